@@ -3,6 +3,7 @@
 /**
  * The folders of each side, from the bottom layer up. A folder imports only from earlier rows, so folders in one row
  * do not import each other. Files at the top of a side are its entry points and may import every folder.
+ * The features inside one folder have no order; test/unit/house/layout.test.ts forbids cycles between them.
  */
 const LAYERS = {
   p2p: [
@@ -21,19 +22,11 @@ const LAYERS = {
   main: [
     ['contract'],
     ['shared'],
-    ['formats'],
-    ['disk', 'engine'],
-    ['device', 'moves'],
-    ['ids'],
-    ['access', 'columns', 'counts', 'files', 'search', 'team'],
-    ['links', 'records'],
-    ['history', 'reminders', 'trash'],
-    ['backup', 'jobs', 'sheets', 'status'],
-    ['editing', 'exports', 'file-text', 'mirror'],
-    ['imports'],
-    ['teams'],
-    ['api'],
-    ['member'],
+    ['base'],
+    ['team'],
+    ['data'],
+    ['exchange'],
+    ['server'],
     ['cli', 'client'],
     ['desktop'],
     ['scripts'],
@@ -42,18 +35,11 @@ const LAYERS = {
     ['ui'],
     ['client'],
     ['context'],
-    ['features/forms', 'features/access'],
-    ['features/text', 'features/local'],
-    ['features/copies', 'features/diagnostics', 'features/due', 'features/space'],
-    ['features/files', 'features/outline', 'features/tags', 'features/templates'],
-    ['features/notes', 'features/columns'],
-    ['features/conflicts', 'features/labels'],
-    ['features/history'],
-    ['features/editor'],
-    ['features/folders'],
-    ['features/table', 'features/teams'],
-    ['features/transfer', 'features/team', 'features/mirror', 'features/backups'],
-    ['features/settings'],
+    ['status'],
+    ['content'],
+    ['workspace'],
+    ['exchange'],
+    ['manage'],
     ['app'],
   ],
 };
@@ -168,7 +154,7 @@ module.exports = {
     forbid(
       'electron-package',
       'A member also runs in plain Node.',
-      { pathNot: '^(test/|main/(desktop/|index\\.ts|preload\\.ts|member/utility\\.ts))' },
+      { pathNot: '^(test/|main/(desktop/|index\\.ts|preload\\.ts|server/member/utility\\.ts))' },
       { path: ELECTRON },
     ),
 
@@ -187,7 +173,17 @@ module.exports = {
     forbid(
       'disk-and-network',
       'Features reach the disk and the network through the engine.',
-      { path: '^main/', pathNot: anyOf('main', ['member', 'device', 'engine', 'team', 'backup', 'editing']) },
+      {
+        path: '^main/',
+        pathNot: anyOf('main', [
+          'server/member',
+          'base/device',
+          'base/engine',
+          'team',
+          'exchange/backup',
+          'exchange/working-copies',
+        ]),
+      },
       { path: '^(storage|p2p/libp2p)/' },
     ),
 

@@ -79,7 +79,7 @@ const pdfImageBudget: Plugin = {
     const sizeCheck = 'if (maxImageSize !== -1 && w * h > maxImageSize) {';
     if (!code.includes(sizeCheck)) throw new Error('pdf.js has changed its check of image sizes.');
     const budget = JSON.stringify(
-      fileURLToPath(new URL('renderer/features/files/pdf-image-budget.ts', import.meta.url)),
+      fileURLToPath(new URL('renderer/content/files/pdf-image-budget.ts', import.meta.url)),
     );
     const refusal =
       'if (!admitsImage(this, dict)) return this._sendImgData(`img_${this.idFactory.createObjId()}`, null);';

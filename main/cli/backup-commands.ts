@@ -1,9 +1,9 @@
 /** The `backups` command, and the restore of a daily backup. */
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { AGE_EXTENSION, backupNameOf, MARKER_FILE } from '../backup/daily/layout.ts';
+import { AGE_EXTENSION, backupNameOf, MARKER_FILE } from '../exchange/backup/daily/layout.ts';
 import type { BackupState, Params, Result } from '../contract/index.ts';
-import { hiddenLine } from '../device/passphrase.ts';
+import { hiddenLine } from '../base/device/passphrase.ts';
 import { warnOfAbsent } from './absent.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';

@@ -1,6 +1,6 @@
 /** Resolves `--team` to the data folder of that team. */
 import type { TeamList } from '../contract/index.ts';
-import { chosenTeamDir, placeOf, readTeamList } from '../device/team-list.ts';
+import { chosenTeamDir, placeOf, readTeamList } from '../base/device/team-list.ts';
 import { CliError } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
 import { at, memberClient } from './member-client.ts';

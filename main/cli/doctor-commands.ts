@@ -1,8 +1,8 @@
 /** The `doctor` and `dial` commands, which diagnose sync problems. */
 import type { DialResult, DoctorFacts, DoctorReport, Finding } from '../contract/index.ts';
-import { folderReport } from '../status/folder.ts';
+import { folderReport } from '../server/status/folder.ts';
 import { isFine } from '../contract/doctor-report.ts';
-import { span } from '../formats/dial-messages.ts';
+import { span } from '../base/formats/dial-messages.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
 import { at } from './member-client.ts';

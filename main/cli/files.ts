@@ -4,7 +4,7 @@ import { createReadStream, createWriteStream, type ReadStream } from 'node:fs';
 import { readFile, realpath, rename, rm, stat } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { codeOf } from '../disk/local-file.ts';
+import { codeOf } from '../base/disk/local-file.ts';
 import { CliError } from './exit-codes.ts';
 
 const CAUSES: Readonly<Record<string, string>> = {

@@ -2,7 +2,7 @@
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { FileImport, FileImportReport, LeftOutReason } from '../contract/index.ts';
-import { isRunning, reportOf } from '../imports/report.ts';
+import { isRunning, reportOf } from '../exchange/imports/report.ts';
 import { CliError, exitCodeOf, failureCode, type ExitCode } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
 import { at, ConnectionLost } from './member-client.ts';
@@ -25,7 +25,7 @@ const REASONS: Readonly<Record<LeftOutReason, string>> = {
 export async function holdsFiles(path: string): Promise<boolean> {
   const found = await stat(path).catch(() => undefined);
   if (found?.isFile() !== true) return found?.isDirectory() === true;
-  const { formatOfFile } = await import('../imports/sources/recognize.ts');
+  const { formatOfFile } = await import('../exchange/imports/sources/recognize.ts');
   return /\.(?:docx|enex)$/i.test(path) ? true : (await formatOfFile(path).catch(() => 'other')) !== 'other';
 }
 

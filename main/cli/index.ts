@@ -99,7 +99,7 @@ async function main([name = '', ...rest]: readonly string[]): Promise<number> {
   const topic = helpTopic(name, rest);
   if (topic !== undefined) return help(topic);
   if (name === '--version' || name === '-v') return version();
-  if (name === 'start') return (await import('../member/start.ts')).start(rest, process.env);
+  if (name === 'start') return (await import('../server/member/start.ts')).start(rest, process.env);
   if (!isCommand(name)) return noCommand(name);
   try {
     const [command, { invocationOf }, { checkStrayOptions }] = await Promise.all([

@@ -1,6 +1,6 @@
 /** Parses a command's arguments and options. */
 import { parseArgs } from 'node:util';
-import { memberDataDir } from '../device/data-dir-name.ts';
+import { memberDataDir } from '../base/device/data-dir-name.ts';
 import { CliError } from './exit-codes.ts';
 import { closestOption, type CommandName } from './help.ts';
 import { memberClient, type MemberClient } from './member-client.ts';

@@ -1,6 +1,6 @@
 /** Reads the JSON input of a command. */
 import { buffer } from 'node:stream/consumers';
-import { toUtf8 } from '../formats/utf8-body.ts';
+import { toUtf8 } from '../base/formats/utf8-body.ts';
 import { CliError } from './exit-codes.ts';
 import { openFile } from './files.ts';
 

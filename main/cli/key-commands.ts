@@ -12,17 +12,17 @@ import type {
   WriteResult,
   Result,
 } from '../contract/index.ts';
-import { typeOfName } from '../formats/name-type.ts';
-import { formatAuthor } from '../formats/author.ts';
+import { typeOfName } from '../base/formats/name-type.ts';
+import { formatAuthor } from '../base/formats/author.ts';
 import { memberNames, refusedWithNames, warnOfAbsent } from './absent.ts';
-import { decodeManifest, encodeManifest, storedTypeOf } from '../formats/manifest.ts';
+import { decodeManifest, encodeManifest, storedTypeOf } from '../base/formats/manifest.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
 import { saveTo } from './files.ts';
 import type { Invocation } from './invocation.ts';
 import { givenBody, receiveLarge, sendLarge, type LargeBody } from './large-files.ts';
 import { at, ConnectionLost, type MemberRequest, type MemberClient } from './member-client.ts';
 import { warnOfNoBucket } from './no-bucket.ts';
-import { shellWord } from '../formats/shell-word.ts';
+import { shellWord } from '../base/formats/shell-word.ts';
 import { type ReadChoice, readForWrite } from '../shared/reads.ts';
 import { show, showName, table } from './table.ts';
 

@@ -1,7 +1,7 @@
 /** The command line's client for a member: HTTP over the data folder's socket. */
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
-import { socketPath } from '../device/data-dir-name.ts';
+import { socketPath } from '../base/device/data-dir-name.ts';
 import { CliError, exitCodeOf } from './exit-codes.ts';
 
 export interface MemberRequest {

@@ -1,8 +1,8 @@
 /** `ringleaf export --from FOLDER`: backs up a store directly from disk, without the member or its key. */
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { explainFolderError } from '../status/folder.ts';
-import { openStoredRecords, type StoredRecords } from '../backup/stored-records.ts';
+import { explainFolderError } from '../server/status/folder.ts';
+import { openStoredRecords, type StoredRecords } from '../exchange/backup/stored-records.ts';
 import { inAscii } from './ascii-json.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
 import { saveTo } from './files.ts';

@@ -13,13 +13,13 @@ import type {
   SearchPage,
   Status,
 } from '../contract/index.ts';
-import { formatAuthor } from '../formats/author.ts';
+import { formatAuthor } from '../base/formats/author.ts';
 import { namesOf } from './absent.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
 import { at, type MemberRequest } from './member-client.ts';
 import { warnOfNoBucket } from './no-bucket.ts';
-import { shellWord } from '../formats/shell-word.ts';
+import { shellWord } from '../base/formats/shell-word.ts';
 import { show as printable, showName, table } from './table.ts';
 
 /** The member's default page size. */

@@ -1,6 +1,6 @@
 /** `ringleaf teams`: lists, adds, opens and removes the teams of this device, and copies or moves keys between them. */
 import type { LocalTeam, Result, TeamCopy, TeamList } from '../contract/index.ts';
-import { askAtTerminal, askGiven, takePassphrase } from '../device/passphrase.ts';
+import { askAtTerminal, askGiven, takePassphrase } from '../base/device/passphrase.ts';
 import { CliError, exitCodeOf, failureCode, type ExitCode } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
 import { at } from './member-client.ts';

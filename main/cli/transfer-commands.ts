@@ -3,7 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { FileImportReport, ImportReport, SheetReport } from '../contract/index.ts';
-import { REPORTED_ROWS_MAX } from '../sheets/sheet.ts';
+import { REPORTED_ROWS_MAX } from '../exchange/sheets/sheet.ts';
 import { inAscii } from './ascii-json.ts';
 import { warnOfAbsent } from './absent.ts';
 import { isDailyBackup, restoreRequest } from './backup-commands.ts';
@@ -15,7 +15,7 @@ import { holdsFiles, importFiles, printReport, undoImport } from './import-files
 import type { Invocation } from './invocation.ts';
 import { at, ConnectionLost, type MemberRequest } from './member-client.ts';
 import { warnOfNoBucket } from './no-bucket.ts';
-import { shellWord } from '../formats/shell-word.ts';
+import { shellWord } from '../base/formats/shell-word.ts';
 import { show as printable, showName, table } from './table.ts';
 
 const HALF_IMPORTED =

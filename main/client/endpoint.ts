@@ -1,7 +1,7 @@
 /** Turns the options of `connect` into the socket or address of a member. */
 import type { RequestOptions } from 'node:http';
 import { urlToHttpOptions } from 'node:url';
-import { memberDataDir, socketPath } from '../device/data-dir-name.ts';
+import { memberDataDir, socketPath } from '../base/device/data-dir-name.ts';
 import { RingleafError } from './error.ts';
 import type { Address, ConnectOptions } from './types.ts';
 

@@ -1,4 +1,4 @@
-/** The input of the network doctor's checks. `member-report.ts` and `folder.ts` in `main/status` collect it. */
+/** The input of the network doctor's checks. `member-report.ts` and `folder.ts` in `main/server/status` collect it. */
 import type { MemberStatus } from '../../p2p/index.ts';
 import type { LevelInfo } from './level.ts';
 import type { RelayInfo } from './relay.ts';

@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { FIRST_TEAM, isTeamId } from '../device/team-list.ts';
+import { FIRST_TEAM, isTeamId } from '../base/device/team-list.ts';
 
 /** The window's only origin. */
 export const APP_SCHEME = 'app';

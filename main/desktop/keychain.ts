@@ -1,5 +1,5 @@
 import { KEYCHAIN_SEALED_BYTES_MAX, KEYCHAIN_SECRET_BYTES } from '../../p2p/bounds.ts';
-import { KEYCHAIN_FORGOT, type KeychainResponse, type KeychainRequest } from '../device/keychain-messages.ts';
+import { KEYCHAIN_FORGOT, type KeychainResponse, type KeychainRequest } from '../base/device/keychain-messages.ts';
 import type { KeychainStatus } from '../contract/desktop.ts';
 import { t } from './messages.ts';
 import type { Phrase } from '../contract/phrase.ts';

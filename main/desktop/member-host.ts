@@ -1,4 +1,4 @@
-import { type KeychainResponse, type KeychainRequest, parseKeychainRequest } from '../device/keychain-messages.ts';
+import { type KeychainResponse, type KeychainRequest, parseKeychainRequest } from '../base/device/keychain-messages.ts';
 import {
   RESTART_INITIAL,
   restartStep,

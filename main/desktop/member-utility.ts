@@ -3,7 +3,7 @@ import type { LinkPort } from './member-link.ts';
 import type { HostClock, MemberEvents, MemberProcess } from './member-host.ts';
 
 export interface MemberEntry {
-  /** The built `main/member/utility-entry.ts`. */
+  /** The built `main/server/member/utility-entry.ts`. */
   readonly file: string;
   readonly args: readonly string[];
   /** Receives the member's stdout and stderr, which mostly contain its log. */

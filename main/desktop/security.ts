@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { app, protocol, shell, type Session, type WebContents, type WebFrameMain } from 'electron';
 import { APP_SCHEME, appFileOf, isAppUrl, isHomeUrl, isExternalUrl } from './app-files.ts';
-import { contentSecurityPolicy, SCRIPT_POLICY, withNonce } from '../api/http/csp.ts';
+import { contentSecurityPolicy, SCRIPT_POLICY, withNonce } from '../server/api/http/csp.ts';
 import { QUIT_URL, SAFE_MODE_URL, passphraseIn, UNLOCK_BODY_BYTES_MAX, UNLOCK_URL } from './pages.ts';
 import type { TeamFiles } from './team-files.ts';
 

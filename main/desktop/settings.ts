@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { readTextOrEmpty, writeAtomically } from './small-files.ts';
-import { FIRST_TEAM, isTeamId } from '../device/team-list.ts';
+import { FIRST_TEAM, isTeamId } from '../base/device/team-list.ts';
 import { isLanguageChoice, type LanguageChoice } from '../shared/i18n/languages.ts';
 
 /** The desktop app's settings, stored in `desktop.json` in the data folder. */

@@ -1,6 +1,6 @@
 /** Keeps one `MemberWatch` for each team, and combines them for the tray and for quitting. */
 import * as v from 'valibot';
-import { FIRST_TEAM, isTeamId } from '../device/team-list.ts';
+import { FIRST_TEAM, isTeamId } from '../base/device/team-list.ts';
 import { MemberLink, type LinkPort } from './member-link.ts';
 import { MemberWatch, type MemberWatchParts } from './member-watch.ts';
 import { t } from './messages.ts';

@@ -51,12 +51,12 @@ const MAIN_BUNDLES: readonly Pick<Bundle, 'entries' | 'format'>[] = [
   {
     format: 'es',
     entries: {
-      member: 'member/utility-entry.ts',
+      member: 'server/member/utility-entry.ts',
       cli: 'cli/index.ts',
-      'search-worker': 'search/worker.ts',
-      'text-worker': 'file-text/worker.ts',
-      'import-worker': 'imports/read-worker.ts',
-      'workbook-worker': 'sheets/workbook-worker.ts',
+      'search-worker': 'data/search/worker.ts',
+      'text-worker': 'exchange/file-text/worker.ts',
+      'import-worker': 'exchange/imports/read-worker.ts',
+      'workbook-worker': 'exchange/sheets/workbook-worker.ts',
     },
   },
 ];
@@ -99,7 +99,13 @@ const PARTS: readonly Part[] = [
   },
   {
     name: 'client',
-    sources: ['main/client', 'main/contract', 'main/device/data-dir-name.ts', 'p2p/bounds.ts', 'package-lock.json'],
+    sources: [
+      'main/client',
+      'main/contract',
+      'main/base/device/data-dir-name.ts',
+      'p2p/bounds.ts',
+      'package-lock.json',
+    ],
     needs: 'main/client/index.ts',
     build: async (root, outDir) => {
       const folder = join(root, 'main');

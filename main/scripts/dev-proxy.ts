@@ -6,8 +6,8 @@ import { once } from 'node:events';
 import { type ClientRequest, createServer, type IncomingMessage, request as httpRequest, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { finished } from 'node:stream';
-import { sourceCheck } from '../api/http/guard.ts';
-import { LINKS_DIR } from '../files/file-links.ts';
+import { sourceCheck } from '../server/api/http/guard.ts';
+import { LINKS_DIR } from '../data/files/file-links.ts';
 
 export const LOOPBACK = '127.0.0.1';
 const MEMBER_PATH = new RegExp(`^/(?:v1|metrics|healthz|${LINKS_DIR})(?:[/?]|$)`);

@@ -2,12 +2,12 @@
 import { writeFileSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import ts from 'typescript';
-import { CALLS, isCallName } from '../api/calls.ts';
-import type { CallSchemas, ContractSchemas } from '../api/openapi/contract.ts';
+import { CALLS, isCallName } from '../server/api/calls.ts';
+import type { CallSchemas, ContractSchemas } from '../server/api/openapi/contract.ts';
 import { TypeSchemas } from './type-schemas.ts';
 
 const CONTRACT_INDEX = resolve(import.meta.dirname, '../contract/index.ts');
-const OUTPUT = resolve(import.meta.dirname, '../api/openapi/contract.json');
+const OUTPUT = resolve(import.meta.dirname, '../server/api/openapi/contract.json');
 
 /** @throws if a type has no form in JSON, or if two types have the same name. */
 export function contractSchemas(): ContractSchemas {

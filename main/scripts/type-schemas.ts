@@ -3,7 +3,7 @@
  * `extends` and intersections arrive as plain objects.
  */
 import ts from 'typescript';
-import type { Schema } from '../api/openapi/contract.ts';
+import type { Schema } from '../server/api/openapi/contract.ts';
 
 const { TypeFlags, SymbolFlags } = ts;
 

@@ -19,11 +19,11 @@ import type {
   Params,
   TeamInfo,
 } from '../contract/index.ts';
-import { execute, toInviteInfo, whoIn } from '../engine/outcomes.ts';
-import { defineCalls, engineOf } from '../engine/call.ts';
-import { findMember, listMembers, type MembersHost } from '../engine/members.ts';
-import { toDialAddress } from '../formats/dial-address.ts';
-import { dialAnswerText } from '../formats/dial-messages.ts';
+import { execute, toInviteInfo, whoIn } from '../base/engine/outcomes.ts';
+import { defineCalls, engineOf } from '../base/engine/call.ts';
+import { findMember, listMembers, type MembersHost } from '../base/engine/members.ts';
+import { toDialAddress } from '../base/formats/dial-address.ts';
+import { dialAnswerText } from '../base/formats/dial-messages.ts';
 import {
   access,
   flag,
@@ -36,7 +36,7 @@ import {
   text,
   timeoutMs,
   title,
-} from '../formats/schemas.ts';
+} from '../base/formats/schemas.ts';
 import { DEFAULT_ACCESS, type Invites } from './invites.ts';
 import type { PairingGuest } from './pairing-guest.ts';
 import type { PairingHost } from './pairing-host.ts';

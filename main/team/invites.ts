@@ -11,8 +11,8 @@ import type { MemberId, Store } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { Access } from '../contract/index.ts';
 import { INVITE_ID_BYTES, INVITE_SECRET_BYTES } from '../../p2p/libp2p/joining/invite.ts';
-import type { InviteRecord } from '../engine/outcomes.ts';
-import { access as accessSchema } from '../formats/schemas.ts';
+import type { InviteRecord } from '../base/engine/outcomes.ts';
+import { access as accessSchema } from '../base/formats/schemas.ts';
 import { t } from '../shared/messages/membership.ts';
 
 export interface NewInvite {

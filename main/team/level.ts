@@ -12,8 +12,8 @@ import { DEFAULT_SETTINGS, FEATURE_LEVELS, isActive, LEVEL, LEVEL_BUCKETS } from
 import type { Feature, MemberId } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { LevelInfo } from '../contract/index.ts';
-import type { Engine } from '../engine/engine.ts';
-import { toIso } from '../engine/outcomes.ts';
+import type { Engine } from '../base/engine/engine.ts';
+import { toIso } from '../base/engine/outcomes.ts';
 import { t } from '../shared/messages/errors.ts';
 import { nameList } from '../shared/phrases.ts';
 

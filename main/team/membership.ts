@@ -1,9 +1,9 @@
 /** This device's membership status, as data and as a message. */
 import { isActive } from '../../p2p/index.ts';
-import { toRemovedBy, whoIn } from '../engine/outcomes.ts';
+import { toRemovedBy, whoIn } from '../base/engine/outcomes.ts';
 import type { MembershipInfo } from '../contract/index.ts';
-import { formatAuthor } from '../formats/author.ts';
-import type { Engine } from '../engine/engine.ts';
+import { formatAuthor } from '../base/formats/author.ts';
+import type { Engine } from '../base/engine/engine.ts';
 import type { Phrase } from '../contract/phrase.ts';
 import { t } from '../shared/messages/membership.ts';
 

@@ -2,9 +2,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { ApiError } from '../contract/api-error.ts';
 import type { AskedNeighbour, NeighboursInfo, TeamInfo } from '../contract/index.ts';
-import { wordsOf } from '../formats/member-words.ts';
-import { joinAdvicePhrase } from '../formats/dial-messages.ts';
-import type { JoinerNames, Identity, Log, Neighbour, PairingEnd, Parts } from '../engine/engine.ts';
+import { wordsOf } from '../base/formats/member-words.ts';
+import { joinAdvicePhrase } from '../base/formats/dial-messages.ts';
+import type { JoinerNames, Identity, Log, Neighbour, PairingEnd, Parts } from '../base/engine/engine.ts';
 import { t } from '../shared/messages/membership.ts';
 
 export interface PairingGuestInit {

@@ -4,11 +4,11 @@
  */
 import { PairingGate } from '../../p2p/index.ts';
 import type { MemberId } from '../../p2p/index.ts';
-import { toIso } from '../engine/outcomes.ts';
+import { toIso } from '../base/engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { Access, DoorInfo } from '../contract/index.ts';
-import { wordsOf } from '../formats/member-words.ts';
-import type { PairingPrompt, Log, Offer, RunningHost } from '../engine/engine.ts';
+import { wordsOf } from '../base/formats/member-words.ts';
+import type { PairingPrompt, Log, Offer, RunningHost } from '../base/engine/engine.ts';
 import { t } from '../shared/messages/membership.ts';
 
 export interface PairingHostInit {

@@ -2,7 +2,7 @@
 import { BlockList, isIP } from 'node:net';
 import { isActive, isRelayMark } from '../../p2p/index.ts';
 import type { MemberId } from '../../p2p/index.ts';
-import type { Engine } from '../engine/engine.ts';
+import type { Engine } from '../base/engine/engine.ts';
 
 const INVITE_RELAYS_MAX = 2;
 const INVITE_REMOTE_ADDRESSES_MAX = 2;

@@ -9,10 +9,10 @@ import type { MemberId } from '../../p2p/index.ts';
 import { writeDurably } from '../../p2p/libp2p/keys/durable-file.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { Params, RelayInfo } from '../contract/index.ts';
-import { readIfExists } from '../device/data-dir.ts';
-import type { StartOptions } from '../device/options.ts';
-import type { Log, RunningHost } from '../engine/engine.ts';
-import { publicMultiaddr } from '../formats/dial-address.ts';
+import { readIfExists } from '../base/device/data-dir.ts';
+import type { StartOptions } from '../base/device/options.ts';
+import type { Log, RunningHost } from '../base/engine/engine.ts';
+import { publicMultiaddr } from '../base/formats/dial-address.ts';
 import { t } from '../shared/messages/relay.ts';
 
 const FILE = 'relay.json';

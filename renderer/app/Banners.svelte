@@ -1,6 +1,6 @@
 <script lang="ts">
   import { ArchiveRestore, Copy, DoorOpen, Unplug, X } from '@lucide/svelte';
-  import { getClosedEntries } from '../features/editor/closed-entries.ts';
+  import { getClosedEntries } from '../workspace/editor/closed-entries.ts';
   import Banner from '../ui/Banner.svelte';
   import Button from '../ui/Button.svelte';
   import IconButton from '../ui/IconButton.svelte';
@@ -10,14 +10,14 @@
   import { writerAt, writerText } from '../client/writer.ts';
   import { perTeam } from '../client/preconnect.ts';
   import { getApp } from '../context/app.svelte.ts';
-  import { newerRelease } from '../features/team/updates.ts';
+  import { newerRelease } from '../manage/team/updates.ts';
   import { messageOf } from '../client/client.ts';
   import { notify } from '../ui/notices.ts';
-  import { getEverywhere } from '../features/folders/everywhere.svelte.ts';
-  import { getUnsavedDrafts } from '../features/editor/unsaved-drafts.svelte.ts';
-  import { getPairingHost } from '../features/team/pairing-host.svelte.ts';
-  import { getIsolation } from '../features/copies/isolated.svelte.ts';
-  import { getFirstSync } from '../features/team/first-sync.svelte.ts';
+  import { getEverywhere } from '../workspace/folders/everywhere.svelte.ts';
+  import { getUnsavedDrafts } from '../workspace/editor/unsaved-drafts.svelte.ts';
+  import { getPairingHost } from '../manage/team/pairing-host.svelte.ts';
+  import { getIsolation } from '../status/copies/isolated.svelte.ts';
+  import { getFirstSync } from '../manage/team/first-sync.svelte.ts';
   import { t } from './messages.ts';
 
   const app = getApp();
@@ -113,12 +113,12 @@
   </Banner>
 {/if}
 {#if app.status?.teamAccess.enabled === true || app.isReader}
-  {#await import('../features/access/ReaderBanner.svelte') then { default: ReaderBanner }}<ReaderBanner
+  {#await import('../status/access/ReaderBanner.svelte') then { default: ReaderBanner }}<ReaderBanner
       {archive}
     />{/await}
 {/if}
 {#if keptCount > 0 && !app.isPhone}
-  {#await import('../features/transfer/kept/KeptBanner.svelte') then { default: KeptBanner }}<KeptBanner
+  {#await import('../exchange/transfer/kept/KeptBanner.svelte') then { default: KeptBanner }}<KeptBanner
       count={keptCount}
     />{/await}
 {/if}
@@ -187,7 +187,7 @@
   </Banner>
 {/if}
 {#if mayMirror}
-  {#await import('../features/mirror/MirrorBanners.svelte') then { default: MirrorBanners }}<MirrorBanners />{/await}
+  {#await import('../exchange/mirror/MirrorBanners.svelte') then { default: MirrorBanners }}<MirrorBanners />{/await}
 {/if}
 {#each warnings as warning, index (index)}
   {@const isAboutSpace = app.status?.disk.low?.includes(app.status.warnings[index] ?? '')}

@@ -2,10 +2,10 @@
   import { Folder } from '@lucide/svelte';
   import { visible } from '../../main/shared/visible.ts';
   import { getApp } from '../context/app.svelte.ts';
-  import { dropInto } from '../features/folders/dragging.ts';
-  import { folderActions } from '../features/folders/folder-actions.ts';
+  import { dropInto } from '../workspace/folders/dragging.ts';
+  import { folderActions } from '../workspace/folders/folder-actions.ts';
   import { hrefOf } from '../context/router.svelte.ts';
-  import KeyMenu, { type MenuItem } from '../features/folders/KeyMenu.svelte';
+  import KeyMenu, { type MenuItem } from '../workspace/folders/KeyMenu.svelte';
   import NavLink from './NavLink.svelte';
   import { t } from './messages.ts';
 

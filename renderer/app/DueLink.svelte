@@ -4,9 +4,9 @@
   import { getApp } from '../context/app.svelte.ts';
   import { hrefOf } from '../context/router.svelte.ts';
   import { SCREENS } from '../context/screens.ts';
-  import { DueQuery } from '../features/due/due-query.svelte.ts';
-  import { t } from '../features/due/messages.ts';
-  import { watchReminders } from '../features/due/reminder-toasts.ts';
+  import { DueQuery } from '../content/due/due-query.svelte.ts';
+  import { t } from '../content/due/messages.ts';
+  import { watchReminders } from '../content/due/reminder-toasts.ts';
   import NavLink from './NavLink.svelte';
   import { VIEWS } from './views.ts';
 

@@ -7,8 +7,8 @@
   import { getApp } from '../context/app.svelte.ts';
   import { titleOf } from '../context/movable.ts';
   import { hrefOf } from '../context/router.svelte.ts';
-  import { getFavourites } from '../features/folders/favourites.svelte.ts';
-  import KeyMenu from '../features/folders/KeyMenu.svelte';
+  import { getFavourites } from '../workspace/folders/favourites.svelte.ts';
+  import KeyMenu from '../workspace/folders/KeyMenu.svelte';
   import NavLink from './NavLink.svelte';
   import { t } from './messages.ts';
 

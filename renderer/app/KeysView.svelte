@@ -5,17 +5,17 @@
   import EmptyState from '../ui/EmptyState.svelte';
   import Kbd from '../ui/Kbd.svelte';
   import { getApp } from '../context/app.svelte.ts';
-  import { Deletion } from '../features/history/deletion.svelte.ts';
-  import { FolderView } from '../features/table/folder-view.svelte.ts';
-  import EditorPane from '../features/editor/EditorPane.svelte';
+  import { Deletion } from '../workspace/history/deletion.svelte.ts';
+  import { FolderView } from '../workspace/table/folder-view.svelte.ts';
+  import EditorPane from '../workspace/editor/EditorPane.svelte';
   import { getPanes } from '../context/panes.svelte.ts';
-  import AwayLine from '../features/folders/OfflineLine.svelte';
-  import DeleteDialog from '../features/folders/DeleteDialog.svelte';
-  import KeyList from '../features/folders/KeyList.svelte';
-  import NewPage from '../features/folders/NewPage.svelte';
+  import AwayLine from '../workspace/folders/OfflineLine.svelte';
+  import DeleteDialog from '../workspace/folders/DeleteDialog.svelte';
+  import KeyList from '../workspace/folders/KeyList.svelte';
+  import NewPage from '../workspace/folders/NewPage.svelte';
   import Later from '../ui/Lazy.svelte';
   import Unanswered from '../context/LoadingState.svelte';
-  import { getOfflineDevices } from '../features/copies/offline-devices.svelte.ts';
+  import { getOfflineDevices } from '../status/copies/offline-devices.svelte.ts';
   import { SCREENS } from '../context/screens.ts';
   import { t } from './messages.ts';
   import Message from '../ui/Message.svelte';
@@ -41,7 +41,7 @@
   const isNew = $derived(app.overlays.open === 'new-key');
   const isTable = $derived(folder.view === 'table');
   /** Loaded lazily, because not every team has records. */
-  const table = () => import('../features/table/TableView.svelte');
+  const table = () => import('../workspace/table/TableView.svelte');
 
   /** Tracks only the folder: `untrack` keeps the state that `open` reads from rerunning this effect. */
   $effect(() => {

@@ -4,11 +4,11 @@
   import { onDestroy } from 'svelte';
   import { getApp } from '../context/app.svelte.ts';
   import { Palette } from './palette.svelte.ts';
-  import AwayLine from '../features/folders/OfflineLine.svelte';
-  import ThingIcon from '../features/folders/KindIcon.svelte';
-  import { handleScan } from '../features/labels/scan.ts';
-  import { getOfflineDevices } from '../features/copies/offline-devices.svelte.ts';
-  import { getPairingHost } from '../features/team/pairing-host.svelte.ts';
+  import AwayLine from '../workspace/folders/OfflineLine.svelte';
+  import ThingIcon from '../workspace/folders/KindIcon.svelte';
+  import { handleScan } from '../content/labels/scan.ts';
+  import { getOfflineDevices } from '../status/copies/offline-devices.svelte.ts';
+  import { getPairingHost } from '../manage/team/pairing-host.svelte.ts';
   import { t } from './messages.ts';
 
   const app = getApp();

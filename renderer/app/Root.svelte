@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import Toasts from '../context/Toasts.svelte';
   import { setApp, type App } from '../context/app.svelte.ts';
-  import NotLetIn from '../features/team/PhoneLockedOut.svelte';
+  import NotLetIn from '../manage/team/PhoneLockedOut.svelte';
   import Screen from './Screen.svelte';
   import Shell from './Shell.svelte';
   import Starting from './Starting.svelte';
@@ -26,11 +26,11 @@
   $effect(() => app.desktop.setLanguage(language.choice));
   $effect(() => app.desktop.setMenu(goMenuEntries(app.access), app.isReader));
   /** These are needed only when joining a team, so they load lazily. */
-  const welcome = () => import('../features/team/WelcomeView.svelte');
-  const firstSync = () => import('../features/team/FirstSyncView.svelte');
-  const joinLink = () => import('../features/team/JoinLinkDialog.svelte');
-  const switcher = () => import('../features/teams/TeamSwitcher.svelte');
-  const teamDown = () => import('../features/teams/TeamDownView.svelte');
+  const welcome = () => import('../manage/team/WelcomeView.svelte');
+  const firstSync = () => import('../manage/team/FirstSyncView.svelte');
+  const joinLink = () => import('../manage/team/JoinLinkDialog.svelte');
+  const switcher = () => import('../exchange/other-teams/TeamSwitcher.svelte');
+  const teamDown = () => import('../exchange/other-teams/TeamDownView.svelte');
   const title = $derived(
     app.status?.team && app.connection !== 'refused' ? `${app.status.team.name} · Ringleaf` : 'Ringleaf',
   );

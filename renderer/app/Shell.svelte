@@ -6,10 +6,10 @@
   import { globalShortcuts } from '../context/shortcuts.ts';
   import Later from '../ui/Lazy.svelte';
   import { getPanes } from '../context/panes.svelte.ts';
-  import FileDrop from '../features/files/FileDrop.svelte';
-  import JobProgress from '../features/folders/JobProgress.svelte';
-  import NewFolderDialog from '../features/folders/NewFolderDialog.svelte';
-  import UploadList from '../features/files/UploadList.svelte';
+  import FileDrop from '../content/files/FileDrop.svelte';
+  import JobProgress from '../workspace/folders/JobProgress.svelte';
+  import NewFolderDialog from '../workspace/folders/NewFolderDialog.svelte';
+  import UploadList from '../content/files/UploadList.svelte';
   import Banners from './Banners.svelte';
   import PaletteDialog from './PaletteDialog.svelte';
   import Sidebar from './Sidebar.svelte';
@@ -46,24 +46,24 @@
   });
 
   /** These dialogs are rarely opened, so they load lazily. */
-  const moving = () => import('../features/folders/MoveDialog.svelte');
-  const deleting = () => import('../features/folders/DeleteItemsDialog.svelte');
-  const toTeam = () => import('../features/teams/CopyDialog.svelte');
-  const exporting = () => import('../features/transfer/ExportDialog.svelte');
-  const importing = () => import('../features/transfer/imports/ImportDialog.svelte');
-  const importBar = () => import('../features/transfer/imports/ImportBar.svelte');
-  const backup = () => import('../features/transfer/BackupDialog.svelte');
-  const restoring = () => import('../features/backups/RestoreDialog.svelte');
+  const moving = () => import('../workspace/folders/MoveDialog.svelte');
+  const deleting = () => import('../workspace/folders/DeleteItemsDialog.svelte');
+  const toTeam = () => import('../exchange/other-teams/CopyDialog.svelte');
+  const exporting = () => import('../exchange/transfer/ExportDialog.svelte');
+  const importing = () => import('../exchange/transfer/imports/ImportDialog.svelte');
+  const importBar = () => import('../exchange/transfer/imports/ImportBar.svelte');
+  const backup = () => import('../exchange/transfer/BackupDialog.svelte');
+  const restoring = () => import('../exchange/backups/RestoreDialog.svelte');
   const help = () => import('./help/HelpDialog.svelte');
   const guide = () => import('./help/GuideDrawer.svelte');
-  const invite = () => import('../features/team/InviteDialog.svelte');
-  const invitations = () => import('../features/team/InvitationsDrawer.svelte');
-  const rejoin = () => import('../features/team/RejoinDialog.svelte');
-  const doctor = () => import('../features/diagnostics/DoctorDrawer.svelte');
-  const goingBack = () => import('../features/history/GoBackDialog.svelte');
-  const mirror = () => import('../features/mirror/MirrorDialog.svelte');
-  const labels = () => import('../features/labels/LabelsDialog.svelte');
-  const sheet = () => import('../features/transfer/SheetDialog.svelte');
+  const invite = () => import('../manage/team/InviteDialog.svelte');
+  const invitations = () => import('../manage/team/InvitationsDrawer.svelte');
+  const rejoin = () => import('../manage/team/RejoinDialog.svelte');
+  const doctor = () => import('../status/diagnostics/DoctorDrawer.svelte');
+  const goingBack = () => import('../workspace/history/GoBackDialog.svelte');
+  const mirror = () => import('../exchange/mirror/MirrorDialog.svelte');
+  const labels = () => import('../content/labels/LabelsDialog.svelte');
+  const sheet = () => import('../exchange/transfer/SheetDialog.svelte');
 </script>
 
 <svelte:window onkeydown={globalShortcuts(app)} />

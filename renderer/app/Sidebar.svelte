@@ -23,11 +23,11 @@
   const dueLink = import('./DueLink.svelte');
   let Switcher = $state<Component>();
   if (!app.isPhone)
-    import('../features/teams/TeamSwitcher.svelte').then(
+    import('../exchange/other-teams/TeamSwitcher.svelte').then(
       (loaded) => (Switcher = loaded.default),
       () => undefined,
     );
-  const backupLine = () => import('../features/backups/BackupLine.svelte');
+  const backupLine = () => import('../exchange/backups/BackupLine.svelte');
   const ThemeIcon = $derived({ system: Monitor, light: Sun, dark: Moon }[app.theme.choice]);
 </script>
 

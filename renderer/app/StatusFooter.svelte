@@ -13,7 +13,7 @@
   import { closingText } from '../../main/shared/phrases.ts';
   import { visible } from '../../main/shared/visible.ts';
   import { getApp } from '../context/app.svelte.ts';
-  import ClosingCard from '../features/copies/ClosingCard.svelte';
+  import ClosingCard from '../status/copies/ClosingCard.svelte';
   import { t } from './messages.ts';
 
   const app = getApp();

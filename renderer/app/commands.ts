@@ -1,13 +1,13 @@
 /** The palette's commands in display order: navigation, the open view's actions, then global actions. */
 import { accessOf, isAllowed, type Restricted } from '../context/access.ts';
-import { TEMPLATES } from '../features/forms/templates.ts';
+import { TEMPLATES } from '../content/forms/templates.ts';
 import type { App } from '../context/app.svelte.ts';
 import { isCommandOnPhone } from '../context/on-phone.ts';
 import { ALL_SCREENS, routeTo, bucketIn } from '../context/screens.ts';
 import type { RecordKind } from '../../main/shared/content-type.ts';
 import type { ThemeChoice } from '../ui/theme.svelte.ts';
 import { visible } from '../../main/shared/visible.ts';
-import type { PairingHost } from '../features/team/pairing-host.svelte.ts';
+import type { PairingHost } from '../manage/team/pairing-host.svelte.ts';
 import { t } from './messages.ts';
 
 export interface Command extends Restricted {

@@ -1,19 +1,19 @@
 /** Creates the feature state that lives as long as the window. Components read it from their feature's context. */
 import { newWriteId } from '../../main/shared/write-id.ts';
 import type { App } from '../context/app.svelte.ts';
-import { UnfinishedUploads } from '../features/files/unfinished-uploads.ts';
-import { MergePresence, setMergePresence } from '../features/conflicts/merge-presence.svelte.ts';
-import { Everywhere, setEverywhere } from '../features/folders/everywhere.svelte.ts';
-import { Favourites, setFavourites } from '../features/folders/favourites.svelte.ts';
-import { OfflineDevices, setOfflineDevices } from '../features/copies/offline-devices.svelte.ts';
-import { UnsavedDrafts, setUnsavedDrafts } from '../features/editor/unsaved-drafts.svelte.ts';
-import { Uploads, setUploads } from '../features/files/uploads.svelte.ts';
-import { PairingHost, setPairingHost } from '../features/team/pairing-host.svelte.ts';
-import { TypedAhead, setTypedAhead } from '../features/editor/typed-ahead.ts';
-import { ClosedEntries, setClosedEntries } from '../features/editor/closed-entries.ts';
+import { UnfinishedUploads } from '../content/files/unfinished-uploads.ts';
+import { MergePresence, setMergePresence } from '../workspace/conflicts/merge-presence.svelte.ts';
+import { Everywhere, setEverywhere } from '../workspace/folders/everywhere.svelte.ts';
+import { Favourites, setFavourites } from '../workspace/folders/favourites.svelte.ts';
+import { OfflineDevices, setOfflineDevices } from '../status/copies/offline-devices.svelte.ts';
+import { UnsavedDrafts, setUnsavedDrafts } from '../workspace/editor/unsaved-drafts.svelte.ts';
+import { Uploads, setUploads } from '../content/files/uploads.svelte.ts';
+import { PairingHost, setPairingHost } from '../manage/team/pairing-host.svelte.ts';
+import { TypedAhead, setTypedAhead } from '../workspace/editor/typed-ahead.ts';
+import { ClosedEntries, setClosedEntries } from '../workspace/editor/closed-entries.ts';
 import { Panes, setPanes } from '../context/panes.svelte.ts';
-import { Isolation, setIsolation } from '../features/copies/isolated.svelte.ts';
-import { FirstSync, setFirstSync } from '../features/team/first-sync.svelte.ts';
+import { Isolation, setIsolation } from '../status/copies/isolated.svelte.ts';
+import { FirstSync, setFirstSync } from '../manage/team/first-sync.svelte.ts';
 
 export class Features {
   readonly mergingNow: MergePresence;

@@ -7,9 +7,9 @@ import { commandsOf, type Command } from './commands.ts';
 import { essenceOf, recordKindOf, type RecordKind } from '../../main/shared/content-type.ts';
 import { toSearchQuery } from '../../main/shared/search-query.ts';
 import { existingPages } from '../context/recent-pages.ts';
-import { recordKindsOf, type Typed } from '../features/folders/record-kinds.ts';
+import { recordKindsOf, type Typed } from '../workspace/folders/record-kinds.ts';
 import { bucketIn } from '../context/screens.ts';
-import { findTemplates } from '../features/templates/find-templates.ts';
+import { findTemplates } from '../content/templates/find-templates.ts';
 import type { Features } from './features.ts';
 import { t } from './messages.ts';
 

@@ -54,7 +54,7 @@ interface Pending {
 /** Longer than every deadline in the engine, so only a hung engine triggers it. */
 export const CALL_TIMEOUT_MS = 90_000;
 
-/** The member closes the connection on a larger frame (`main/api/socket/socket.ts`). The largest text value fits. */
+/** The member closes the connection on a larger frame (`main/server/api/socket/socket.ts`). The largest text value fits. */
 const CALL_BYTES_MAX = 8_000_000;
 
 export function connect(): Client {

@@ -7,7 +7,7 @@
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { Parser } from 'htmlparser2';
-import { glyphsOf, type Glyph } from '../unit/renderer/features/notes/page-glyphs.ts';
+import { glyphsOf, type Glyph } from '../unit/renderer/content/notes/page-glyphs.ts';
 
 interface Example {
   readonly number: number;

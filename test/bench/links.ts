@@ -6,8 +6,8 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative, sep } from 'node:path';
-import { openIndex } from '../../main/search/index-file.ts';
-import type { Document } from '../../main/search/protocol.ts';
+import { openIndex } from '../../main/data/search/index-file.ts';
+import type { Document } from '../../main/data/search/protocol.ts';
 import { relinked } from '../../main/shared/links/rewrites.ts';
 import { scanNote } from '../../main/shared/links/scan.ts';
 import { sectionOf } from '../../main/shared/links/sections.ts';

@@ -6,7 +6,7 @@ import { signRecord } from '../../p2p/membership/admission.ts';
 import type { Identity } from '../../p2p/libp2p/keys/identity.ts';
 import { identityOf } from '../../p2p/libp2p/keys/identity.ts';
 import { startHost } from '../../p2p/libp2p/host.ts';
-import { systemClock, systemRandom } from '../../main/engine/system-ports.ts';
+import { systemClock, systemRandom } from '../../main/base/engine/system-ports.ts';
 import { openStore } from '../../storage/index.ts';
 import type { Outcome } from '../../p2p/index.ts';
 import type { BenchRequest, BenchResult, FloodRequest } from './bench-protocol.ts';

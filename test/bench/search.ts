@@ -22,7 +22,7 @@ const OUT_DIR = join(PROJECT_ROOT, '.cache/bench-search');
 await rm(OUT_DIR, { recursive: true, force: true });
 await bundle({
   format: 'es',
-  entries: { measure: 'test/bench/search/measure.ts', 'search-worker': 'main/search/worker.ts' },
+  entries: { measure: 'test/bench/search/measure.ts', 'search-worker': 'main/data/search/worker.ts' },
   folder: PROJECT_ROOT,
   outDir: OUT_DIR,
   packages: new Set(),

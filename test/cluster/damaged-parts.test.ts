@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { readFileSync, rmSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { openStoredRecords } from '../../main/backup/stored-records.ts';
+import { openStoredRecords } from '../../main/exchange/backup/stored-records.ts';
 import { readAt } from '../../storage/index.ts';
 import { partFilesOf } from '../unit/storage/parts/part-samples.ts';
 import {

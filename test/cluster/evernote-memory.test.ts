@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import type { FileImport } from '../../main/contract/index.ts';
 import { TIMEOUT } from '../patience.ts';
-import { ENEX_HEAD, note } from '../unit/main/imports/readers/documents.ts';
+import { ENEX_HEAD, note } from '../unit/main/exchange/imports/readers/documents.ts';
 import { removeDir, startMember, temporaryDir, type RunningMember } from './member-harness.ts';
 
 const MIB = 1024 ** 2;

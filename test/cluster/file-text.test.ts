@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import type { SearchPage } from '../../main/contract/index.ts';
 import { TIMEOUT } from '../patience.ts';
-import { pdfWith, wordWith } from '../unit/main/file-text/documents.ts';
+import { pdfWith, wordWith } from '../unit/main/exchange/file-text/documents.ts';
 import {
   removeDir,
   samePlace,

@@ -12,7 +12,7 @@ import { tcp } from '@libp2p/tcp';
 import { yamux } from '@libp2p/yamux';
 import { multiaddr } from '@multiformats/multiaddr';
 import { createLibp2p } from 'libp2p';
-import { decodeCredentials } from '../../main/device/team-credentials.ts';
+import { decodeCredentials } from '../../main/base/device/team-credentials.ts';
 import { EMPTY_CONTEXT } from '../../p2p/causality/causal-context.ts';
 import { EMPTY_OBJECT, write } from '../../p2p/causality/key-object.ts';
 import { encodeObject } from '../../p2p/causality/object-codec.ts';

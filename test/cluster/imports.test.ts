@@ -8,8 +8,8 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { after, before, test } from 'node:test';
 import { TIMEOUT } from '../patience.ts';
-import { zipOf } from '../unit/main/imports/archives.ts';
-import { folderWith } from '../unit/main/imports/folders.ts';
+import { zipOf } from '../unit/main/exchange/imports/archives.ts';
+import { folderWith } from '../unit/main/exchange/imports/folders.ts';
 import { LAUNCHER, removeDir, startMember, temporaryDir, until, type RunningMember } from './member-harness.ts';
 
 let dir: string;

@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
-import { stablePort } from '../../main/device/listen-ports.ts';
+import { stablePort } from '../../main/base/device/listen-ports.ts';
 import { PATIENCE_MS } from '../patience.ts';
 
 /** `npm test` uses the built CLI, which starts at half the cost. A test file run on its own uses the sources. */

@@ -4,7 +4,7 @@ import { cp, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { ArchivedStores } from '../../main/backup/archive.ts';
+import { ArchivedStores } from '../../main/exchange/backup/archive.ts';
 import { openStore } from '../../storage/index.ts';
 import { TIMEOUT } from '../patience.ts';
 import { putBack, takeSnapshot } from './machine-snapshot.ts';

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import WebSocket from 'ws';
 import { TIMEOUT } from '../patience.ts';
-import { zipOf } from '../unit/main/imports/archives.ts';
+import { zipOf } from '../unit/main/exchange/imports/archives.ts';
 import { removeDir, soon, startMember, temporaryDir, until } from './member-harness.ts';
 import type { Answer, RunningMember } from './member-harness.ts';
 import { Conformance } from './openapi-conformance.ts';

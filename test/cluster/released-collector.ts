@@ -5,7 +5,7 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
-import type { Engine, Parts } from '../../main/engine/engine.ts';
+import type { Engine, Parts } from '../../main/base/engine/engine.ts';
 import { provideRelease } from '../provide/release.ts';
 
 /** The released modules, as far as they are used here. */

@@ -6,7 +6,7 @@ import { after, afterEach, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import type { DoctorReport } from '../../main/contract/doctor-report.ts';
 import type { LevelInfo } from '../../main/contract/index.ts';
-import { stablePort } from '../../main/device/listen-ports.ts';
+import { stablePort } from '../../main/base/device/listen-ports.ts';
 import { provideRelease } from '../provide/release.ts';
 import { databaseBytes, partFilesOf } from '../unit/storage/parts/part-samples.ts';
 import {

@@ -1,6 +1,6 @@
 /** Runs `ringleaf start` with a day shortened to one millisecond, so tombstones are collected within seconds. */
-import { partsWith } from '../../main/member/parts.ts';
-import { start } from '../../main/member/start.ts';
+import { partsWith } from '../../main/server/member/parts.ts';
+import { start } from '../../main/server/member/start.ts';
 import { DEFAULT_CONFIG } from '../../p2p/index.ts';
 
 const HASTE = { dayMs: 1, reapIntervalMs: 500, reapQuietMs: 1_000, exchangeIntervalMs: 2_000 };

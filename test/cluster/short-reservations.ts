@@ -2,9 +2,9 @@
  * Runs `ringleaf start` with reservations that last four seconds instead of twenty minutes. Writes a line to stderr for
  * each reservation and each lost member.
  */
-import type { HostInit, RunningHost } from '../../main/engine/engine.ts';
-import { realParts } from '../../main/member/parts.ts';
-import { start } from '../../main/member/start.ts';
+import type { HostInit, RunningHost } from '../../main/base/engine/engine.ts';
+import { realParts } from '../../main/server/member/parts.ts';
+import { start } from '../../main/server/member/start.ts';
 
 const HASTE = { limits: { reservationMs: 4_000 } };
 

@@ -1,8 +1,8 @@
 /** Tests the Due screen, its menu entry and its toast. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { localDay } from '../../main/formats/timestamp.ts';
-import { addDays } from '../../main/reminders/days.ts';
+import { localDay } from '../../main/base/formats/timestamp.ts';
+import { addDays } from '../../main/data/reminders/days.ts';
 import { soon } from '../cluster/member-harness.ts';
 import { TIMEOUT } from '../patience.ts';
 import { pathOf, writeInTurn } from './apart.ts';

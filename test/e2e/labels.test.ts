@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
-import { FORMATS, layOut } from '../../renderer/features/labels/formats.ts';
+import { FORMATS, layOut } from '../../renderer/content/labels/formats.ts';
 import { LAUNCHER } from '../cluster/member-harness.ts';
 import { TIMEOUT } from '../patience.ts';
 import { assertUsable, close, goTo, type OpenWindow, runCommand } from './browser.ts';

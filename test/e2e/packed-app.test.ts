@@ -17,7 +17,7 @@ import { ask, soon, startMember } from '../cluster/member-harness.ts';
 import { provideElectron } from '../provide/index.ts';
 import { PATIENCE_MS } from '../patience.ts';
 import { type DesktopUnderTest, withDesktop } from './electron-harness.ts';
-import { zipWith } from '../unit/main/file-text/documents.ts';
+import { zipWith } from '../unit/main/exchange/file-text/documents.ts';
 import { HOSTILE_PDF } from './hostile-pdf.ts';
 import { screenshot, writeNote } from './story.ts';
 

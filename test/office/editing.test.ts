@@ -9,7 +9,7 @@ import { buffer } from 'node:stream/consumers';
 import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import type { ReadResult, TypingWindow, WorkingCopy } from '../../main/contract/index.ts';
-import { exportTable, writeTable } from '../../main/sheets/index.ts';
+import { exportTable, writeTable } from '../../main/exchange/sheets/index.ts';
 import {
   LAUNCHER,
   removeDir,
@@ -23,7 +23,7 @@ import {
 import { allSeeAll, answered, writeToAll } from '../cluster/team-steps.ts';
 import { TIMEOUT } from '../patience.ts';
 import { provideLibreOffice, provideUno } from '../provide/libreoffice.ts';
-import { officeBucket } from '../unit/main/sheets/office-records.ts';
+import { officeBucket } from '../unit/main/exchange/sheets/office-records.ts';
 
 const KEY = '/v1/buckets/files/keys/Budget.xlsx';
 const [ADA, BEN] = [0, 1];

@@ -6,11 +6,11 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import { exportTable, writeTable } from '../../main/sheets/index.ts';
+import { exportTable, writeTable } from '../../main/exchange/sheets/index.ts';
 import { removeDir, temporaryDir } from '../cluster/member-harness.ts';
 import { PATIENCE_MS, TIMEOUT } from '../patience.ts';
 import { provideLibreOffice } from '../provide/libreoffice.ts';
-import { changesBy, officeBucket } from '../unit/main/sheets/office-records.ts';
+import { changesBy, officeBucket } from '../unit/main/exchange/sheets/office-records.ts';
 
 /** LibreOffice CSV filter options: comma, double quote, UTF-8, start at line 1, English, and the dialog's defaults. */
 const CSV = '44,34,76,1,,1033,false,false';

@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { type LinePorts, reserve } from '../../main/counts/lines.ts';
-import { inverseOf, movementsOf, parseDecimal, withMovements } from '../../main/formats/movements.ts';
-import { aligned, type Counted, textOf } from '../../main/moves/counted.ts';
-import type { Content } from '../../main/moves/writes.ts';
+import { type LinePorts, reserve } from '../../main/data/counts/lines.ts';
+import { inverseOf, movementsOf, parseDecimal, withMovements } from '../../main/base/formats/movements.ts';
+import { aligned, type Counted, textOf } from '../../main/data/moves/counted.ts';
+import type { Content } from '../../main/data/moves/writes.ts';
 import { EMPTY_CONTEXT, union } from '../../p2p/index.ts';
 
 const NAME = { bucket: 'stock', key: 'bearing' };

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { diagnose } from '../../main/status/diagnose.ts';
+import { diagnose } from '../../main/server/status/diagnose.ts';
 import type {
   DialFact,
   DoctorFacts,
@@ -11,7 +11,7 @@ import type {
   MemberFact,
   NetworkFacts,
 } from '../../main/contract/doctor-facts.ts';
-import { folderFindings } from '../../main/status/folder-findings.ts';
+import { folderFindings } from '../../main/server/status/folder-findings.ts';
 import { isFine, reportOf, type Finding } from '../../main/contract/doctor-report.ts';
 
 const ms = fc.oneof(fc.nat(120_000), fc.double({ noNaN: true }), fc.constantFrom(0, 1e308, -1e308));

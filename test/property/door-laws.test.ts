@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { importCommand } from '../../main/backup/backup-line.ts';
-import { CALLS } from '../../main/api/calls.ts';
-import { checkParams } from '../../main/formats/schemas.ts';
-import { parseStartOptions } from '../../main/device/options.ts';
+import { importCommand } from '../../main/exchange/backup/backup-line.ts';
+import { CALLS } from '../../main/server/api/calls.ts';
+import { checkParams } from '../../main/base/formats/schemas.ts';
+import { parseStartOptions } from '../../main/base/device/options.ts';
 import { decodeObject, encodeObject } from '../../p2p/causality/object-codec.ts';
 import { STAMP_MAX } from '../../p2p/causality/stamp.ts';
 import { parseDot } from '../../p2p/causality/dot.ts';

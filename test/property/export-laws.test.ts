@@ -5,8 +5,15 @@ import fc from 'fast-check';
 import { catalogueOf, resolve } from '../../main/shared/links/resolve.ts';
 import { scanNote } from '../../main/shared/links/scan.ts';
 import { addressTo } from '../../main/shared/links/targets.ts';
-import { exported, imported, JSON_TYPE, MARKDOWN, sorted, type Stored } from '../unit/main/exports/memory-team.ts';
-import { openedBy } from '../unit/main/exports/obsidian.ts';
+import {
+  exported,
+  imported,
+  JSON_TYPE,
+  MARKDOWN,
+  sorted,
+  type Stored,
+} from '../unit/main/exchange/exports/memory-team.ts';
+import { openedBy } from '../unit/main/exchange/exports/obsidian.ts';
 
 const NAMES = [
   ...['a', 'A', 'a.md', 'a (2)', 'a (conflict).md', 'a.json', 'a.png', 'xa', 'b c', 'Why?', 'Whyʔ', 'C# x', 'C♯ x'],

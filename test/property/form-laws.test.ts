@@ -12,7 +12,7 @@ import {
   setItemDone,
   setItemText,
   type ChecklistItem,
-} from '../../renderer/features/forms/checklist.ts';
+} from '../../renderer/content/forms/checklist.ts';
 import { parseSource, type SourceNode } from '../../main/shared/merge/json-source.ts';
 import {
   addField,
@@ -26,9 +26,9 @@ import {
 } from '../../main/shared/fields/record.ts';
 import { fitsField, fromField } from '../../main/shared/fields/text-field.ts';
 import { isFullyAutomatic } from '../../main/shared/merge/merge-model.ts';
-import { mergeModel } from '../../renderer/features/conflicts/model/merge-model.ts';
-import { outcomeOf } from '../../renderer/features/conflicts/model/outcome.ts';
-import { reading, sibling } from '../unit/renderer/features/conflicts/support.ts';
+import { mergeModel } from '../../renderer/workspace/conflicts/model/merge-model.ts';
+import { outcomeOf } from '../../renderer/workspace/conflicts/model/outcome.ts';
+import { reading, sibling } from '../unit/renderer/workspace/conflicts/support.ts';
 
 /** Spellings that a round trip through JSON.parse and JSON.stringify would change. */
 const number = fc.constantFrom('0', '-0', '1.0', '12345678901234567890', '1e3', '0.10', '-7');

@@ -6,12 +6,12 @@ import type { ReadResult } from '../../main/contract/index.ts';
 import { cellKey, sameCell, type Cell, type Decision } from '../../main/shared/merge/decision.ts';
 import { canonical, parseLossless, type Json } from '../../main/shared/merge/json-value.ts';
 import { isFullyAutomatic } from '../../main/shared/merge/merge-model.ts';
-import { mergeModel, type MergeModel } from '../../renderer/features/conflicts/model/merge-model.ts';
-import { outcomeOf, type Outcome } from '../../renderer/features/conflicts/model/outcome.ts';
-import { chosenCell, type Choices } from '../../renderer/features/conflicts/model/resolution.ts';
-import { readDraft, restore, writeDraft } from '../../renderer/features/conflicts/model/draft.ts';
-import { variantsOf } from '../../renderer/features/conflicts/model/variants.ts';
-import { jsonReading, reading, sibling, textReading } from '../unit/renderer/features/conflicts/support.ts';
+import { mergeModel, type MergeModel } from '../../renderer/workspace/conflicts/model/merge-model.ts';
+import { outcomeOf, type Outcome } from '../../renderer/workspace/conflicts/model/outcome.ts';
+import { chosenCell, type Choices } from '../../renderer/workspace/conflicts/model/resolution.ts';
+import { readDraft, restore, writeDraft } from '../../renderer/workspace/conflicts/model/draft.ts';
+import { variantsOf } from '../../renderer/workspace/conflicts/model/variants.ts';
+import { jsonReading, reading, sibling, textReading } from '../unit/renderer/workspace/conflicts/support.ts';
 
 const key = fc.constantFrom('a', 'b', 'c', '__proto__', 'constructor', '0', '');
 const leaf = fc.oneof(

@@ -4,10 +4,10 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { canonical, parseLossless, type Json } from '../../main/shared/merge/json-value.ts';
 import { serializeLike } from '../../main/shared/merge/json-style.ts';
-import type { Choice, Choices } from '../../renderer/features/conflicts/model/resolution.ts';
-import { outcomeOf } from '../../renderer/features/conflicts/model/outcome.ts';
-import { mergeModel } from '../../renderer/features/conflicts/model/merge-model.ts';
-import { reading, sibling } from '../unit/renderer/features/conflicts/support.ts';
+import type { Choice, Choices } from '../../renderer/workspace/conflicts/model/resolution.ts';
+import { outcomeOf } from '../../renderer/workspace/conflicts/model/outcome.ts';
+import { mergeModel } from '../../renderer/workspace/conflicts/model/merge-model.ts';
+import { reading, sibling } from '../unit/renderer/workspace/conflicts/support.ts';
 
 const { value } = fc.letrec<{ value: Json }>((tie) => ({
   value: fc.oneof(

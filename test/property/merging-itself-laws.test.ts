@@ -4,9 +4,9 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { autoMerge } from '../../main/shared/merge/auto-merge.ts';
 import type { Version } from '../../main/shared/merge/versions.ts';
-import { mergeModel } from '../../renderer/features/conflicts/model/merge-model.ts';
-import { outcomeOf } from '../../renderer/features/conflicts/model/outcome.ts';
-import { reading, sibling } from '../unit/renderer/features/conflicts/support.ts';
+import { mergeModel } from '../../renderer/workspace/conflicts/model/merge-model.ts';
+import { outcomeOf } from '../../renderer/workspace/conflicts/model/outcome.ts';
+import { reading, sibling } from '../unit/renderer/workspace/conflicts/support.ts';
 
 const RUNS = { seed: 20_261_221, numRuns: 300 };
 

@@ -2,15 +2,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ApiError } from '../../main/contract/api-error.ts';
-import { isCopyName } from '../../main/mirror/names.ts';
-import { ASIDE_MS } from '../../main/mirror/sync.ts';
-import { covering } from '../../main/moves/marks.ts';
-import { moveKey } from '../../main/moves/move-key.ts';
-import { isLive } from '../../main/moves/writes.ts';
+import { isCopyName } from '../../main/exchange/mirror/names.ts';
+import { ASIDE_MS } from '../../main/exchange/mirror/sync.ts';
+import { covering } from '../../main/data/moves/marks.ts';
+import { moveKey } from '../../main/data/moves/move-key.ts';
+import { isLive } from '../../main/data/moves/writes.ts';
 import { BUCKET, FOLDER, textOf } from '../sim/moves/team.ts';
 import { SeededRandom } from '../sim/random.ts';
-import type { Inode } from '../unit/main/mirror/memory-disk.ts';
-import { Crash, Mirrored } from '../unit/main/mirror/mirrored.ts';
+import type { Inode } from '../unit/main/exchange/mirror/memory-disk.ts';
+import { Crash, Mirrored } from '../unit/main/exchange/mirror/mirrored.ts';
 
 const [FIRST = 1, LAST = FIRST] = (process.env['MIRROR_SEEDS'] ?? '1-25').split('-').map(Number);
 /** Each of these seeds once found a bug. */

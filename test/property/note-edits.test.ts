@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { autoMerge } from '../../main/shared/merge/auto-merge.ts';
 import type { Version } from '../../main/shared/merge/versions.ts';
-import { interleave } from '../../renderer/features/text/interleave.ts';
+import { interleave } from '../../renderer/content/text/interleave.ts';
 
 const RUNS = { seed: 20_261_222, numRuns: 3_000 };
 

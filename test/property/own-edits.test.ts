@@ -12,8 +12,8 @@ import {
   type Changes,
 } from '../../main/shared/merge/changes.ts';
 import { changesBetween } from '../../main/shared/merge/difference.ts';
-import { mergeText } from '../../renderer/features/text/merge-text.ts';
-import { toStored, toShown } from '../../renderer/features/text/line-endings.ts';
+import { mergeText } from '../../renderer/content/text/merge-text.ts';
+import { toStored, toShown } from '../../renderer/content/text/line-endings.ts';
 import {
   edited,
   withSavePoint,
@@ -22,7 +22,7 @@ import {
   redone,
   undone,
   type UndoHistory,
-} from '../../renderer/features/text/undo-history.ts';
+} from '../../renderer/content/text/undo-history.ts';
 
 const SEED = { seed: 20_261_219 };
 const text = fc.string({ unit: fc.constantFrom('a', 'b', ' ', '\n', '\r\n', '😀', '😁'), maxLength: 12 });

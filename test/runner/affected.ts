@@ -55,8 +55,9 @@ export function findAffected(
     const implicit = Object.entries(IMPLICIT).flatMap(([folder, paths]) => (file.startsWith(folder) ? paths : []));
     if (implicit.some((path) => changed.some((other) => other === path || isInside(other, path))))
       reach(file, WEAK_DISTANCE);
-    const feature = `renderer/features/${posix.basename(file, '.test.ts')}`;
-    if (file.startsWith('test/e2e/') && changed.some((other) => isInside(other, feature))) reach(file, 1);
+    const feature = posix.basename(file, '.test.ts');
+    const isInFeature = (other: string): boolean => other.startsWith('renderer/') && other.split('/')[2] === feature;
+    if (file.startsWith('test/e2e/') && changed.some(isInFeature)) reach(file, 1);
   }
   for (const file of queue)
     for (const dependent of dependents.get(file) ?? []) reach(dependent, (distances.get(file) ?? 0) + 1);

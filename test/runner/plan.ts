@@ -51,26 +51,26 @@ export const SERIAL: readonly string[] = ['test/cluster/flooding-peer.test.ts', 
 export const OWN_PROCESS: readonly string[] = [
   // Their harness has an `after` hook, which only the first file of a group would get.
   'test/unit/p2p/libp2p/',
-  'test/unit/main/status/activity-file.test.ts',
+  'test/unit/main/server/status/activity-file.test.ts',
 ];
 
 export const FULL_ONLY: readonly { readonly reason: string; readonly files: readonly string[] }[] = [
   {
     reason: 'unit tests that start a process for each case, wait for real timeouts or search many inputs',
     files: [
-      'test/unit/main/backup/daily/daily-backups.test.ts',
+      'test/unit/main/exchange/backup/daily/daily-backups.test.ts',
       'test/property/mirror-laws.test.ts',
       'test/unit/main/cli/cli.test.ts',
-      'test/unit/main/search/loose.test.ts',
-      'test/unit/main/file-text/extractor.test.ts',
-      'test/unit/main/exports/zip.test.ts',
-      'test/unit/main/imports/again.test.ts',
-      'test/unit/main/imports/imports.test.ts',
-      'test/unit/main/member/own-records.test.ts',
-      'test/unit/main/mirror/sync.test.ts',
-      'test/unit/main/sheets/export-memory.test.ts',
-      'test/unit/main/teams/copies.test.ts',
-      'test/unit/main/teams/teams.test.ts',
+      'test/unit/main/data/search/loose.test.ts',
+      'test/unit/main/exchange/file-text/extractor.test.ts',
+      'test/unit/main/exchange/exports/zip.test.ts',
+      'test/unit/main/exchange/imports/again.test.ts',
+      'test/unit/main/exchange/imports/imports.test.ts',
+      'test/unit/main/server/member/own-records.test.ts',
+      'test/unit/main/exchange/mirror/sync.test.ts',
+      'test/unit/main/exchange/sheets/export-memory.test.ts',
+      'test/unit/main/exchange/other-teams/copies.test.ts',
+      'test/unit/main/exchange/other-teams/teams.test.ts',
       'test/unit/p2p/libp2p/device-key.test.ts',
       'test/unit/p2p/libp2p/host.test.ts',
       'test/unit/p2p/libp2p/relay.test.ts',

@@ -1,5 +1,5 @@
 /**
- * Exports a bucket as `main/backup/transfer-export.ts` does: lists the buckets, then each page, then reads each key.
+ * Exports a bucket as `main/exchange/backup/transfer-export.ts` does: lists the buckets, then each page, then reads each key.
  */
 import type { Command, Outcome } from '../../p2p/kernel/commands.ts';
 import type { BucketName } from '../../p2p/types.ts';

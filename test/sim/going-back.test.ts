@@ -1,8 +1,8 @@
 /** Restoring records to a point in time through the engine, including times that the version history does not cover. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { KeyRestorer } from '../../main/history/restore-key.ts';
-import type { Engine } from '../../main/engine/engine.ts';
+import { KeyRestorer } from '../../main/data/history/restore-key.ts';
+import type { Engine } from '../../main/base/engine/engine.ts';
 import { DEFAULT_SETTINGS, type BucketSettings, type Command } from '../../p2p/index.ts';
 import { Lab } from './lab.ts';
 import { everywhere, ReapingLab } from './reaping-lab.ts';

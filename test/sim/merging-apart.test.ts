@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { MergeScheduler } from '../../main/records/merge-scheduler.ts';
+import { MergeScheduler } from '../../main/data/records/merge-scheduler.ts';
 import { DEFAULT_SETTINGS } from '../../p2p/index.ts';
 import type { Outcome, ReadOutcome, ReadSibling } from '../../p2p/kernel/commands.ts';
 import { autoMerge } from '../../main/shared/merge/auto-merge.ts';
-import { isUndone, undoOf, undoStep, type WriteApi } from '../../renderer/features/conflicts/model/saving.ts';
+import { isUndone, undoOf, undoStep, type WriteApi } from '../../renderer/workspace/conflicts/model/saving.ts';
 import { commonAncestorOf } from '../../renderer/client/sibling.ts';
-import { sibling } from '../unit/renderer/features/conflicts/support.ts';
+import { sibling } from '../unit/renderer/workspace/conflicts/support.ts';
 import { Lab } from './lab.ts';
 import { MERGED } from '../../p2p/write-id.ts';
 

@@ -1,5 +1,5 @@
-/** Runs the real auto-merge (`main/records/merge-scheduler.ts`) on simulated members, in virtual time. */
-import { MergeScheduler, type MergePorts } from '../../main/records/merge-scheduler.ts';
+/** Runs the real auto-merge (`main/data/records/merge-scheduler.ts`) on simulated members, in virtual time. */
+import { MergeScheduler, type MergePorts } from '../../main/data/records/merge-scheduler.ts';
 import type { Notice, Outcome, ReadOutcome } from '../../p2p/kernel/commands.ts';
 import { DEFAULT_SETTINGS } from '../../p2p/membership/bucket-registry.ts';
 import { keyRef } from '../../p2p/ring/position.ts';

@@ -3,8 +3,8 @@
   import { ChevronLeft, Keyboard } from '@lucide/svelte';
   import Button from '../../ui/Button.svelte';
   import Drawer from '../../ui/Drawer.svelte';
-  import { draw, type DrawParts } from '../../features/notes/draw.ts';
-  import { piecesOf } from '../../features/notes/pieces.ts';
+  import { draw, type DrawParts } from '../../content/notes/draw.ts';
+  import { piecesOf } from '../../content/notes/pieces.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { CONTENTS, pageOf, pagesByName, splitTitle } from './guide-pages.ts';
   import { languageTag } from '../../../main/shared/i18n/translator.ts';

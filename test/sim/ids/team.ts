@@ -1,11 +1,11 @@
 /** A simulated team whose members issue permanent ids and keep them up to date. */
 import assert from 'node:assert/strict';
 import type { KeyName } from '../../../main/contract/index.ts';
-import { findRecord, recordIds, updateIdsAt } from '../../../main/ids/ids.ts';
-import { IdUpdater, type UpdaterInit } from '../../../main/ids/updater.ts';
-import { logOf } from '../../../main/moves/marks.ts';
-import { moveKey } from '../../../main/moves/move-key.ts';
-import { isLive } from '../../../main/moves/writes.ts';
+import { findRecord, recordIds, updateIdsAt } from '../../../main/data/ids/ids.ts';
+import { IdUpdater, type UpdaterInit } from '../../../main/data/ids/updater.ts';
+import { logOf } from '../../../main/data/moves/marks.ts';
+import { moveKey } from '../../../main/data/moves/move-key.ts';
+import { isLive } from '../../../main/data/moves/writes.ts';
 import { MOVES_BUCKET, type Notice } from '../../../p2p/index.ts';
 import { MoveTeam, textOf, type TeamOptions } from '../moves/team.ts';
 import { nameOf, TITLES } from '../moves/users.ts';

@@ -1,9 +1,9 @@
 /** Two members change notes while they cannot reach each other, and one of them moves notes. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { moveKey } from '../../../main/moves/move-key.ts';
-import { keepTitle, movedTo, otherTitleOf, trailOf } from '../../../main/moves/trail.ts';
-import { isLive } from '../../../main/moves/writes.ts';
+import { moveKey } from '../../../main/data/moves/move-key.ts';
+import { keepTitle, movedTo, otherTitleOf, trailOf } from '../../../main/data/moves/trail.ts';
+import { isLive } from '../../../main/data/moves/writes.ts';
 import type { ReadOutcome } from '../../../p2p/index.ts';
 import { FOLDER, MoveTeam, textOf, type TeamOptions } from './team.ts';
 import { nameOf, TITLES } from './users.ts';

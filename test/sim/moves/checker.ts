@@ -1,6 +1,6 @@
 /** The invariants of moves, checked once the faults have ended. */
-import { logOf } from '../../../main/moves/marks.ts';
-import { isDeparture, isLive } from '../../../main/moves/writes.ts';
+import { logOf } from '../../../main/data/moves/marks.ts';
+import { isDeparture, isLive } from '../../../main/data/moves/writes.ts';
 import { MOVES_BUCKET, type ReadSibling } from '../../../p2p/index.ts';
 import { demand } from '../violation.ts';
 import { textOf, type MoveTeam } from './team.ts';

@@ -1,6 +1,6 @@
 /** Runs one seed of counts, and checks that at rest each count is the sum of its changes. */
-import { aligned, counted, type Counted } from '../../../main/moves/counted.ts';
-import { isDeparture, isLive } from '../../../main/moves/writes.ts';
+import { aligned, counted, type Counted } from '../../../main/data/moves/counted.ts';
+import { isDeparture, isLive } from '../../../main/data/moves/writes.ts';
 import { drawFaults } from '../fault-draws.ts';
 import { Faults } from '../faults.ts';
 import { MoveTeam, type TeamOptions } from '../moves/team.ts';

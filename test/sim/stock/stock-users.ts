@@ -2,12 +2,12 @@
  * Users who change the counts of a few records, retry at other members, edit other fields, move the records and import
  * old backups. The n-th change is ±5^n, so a count's digits show how often it includes each change.
  */
-import { prepareAddition } from '../../../main/counts/add.ts';
+import { prepareAddition } from '../../../main/data/counts/add.ts';
 import type { KeyName } from '../../../main/contract/index.ts';
-import { lineageSeenBy, staysOf } from '../../../main/moves/counted.ts';
-import { covering } from '../../../main/moves/marks.ts';
-import { moveKey } from '../../../main/moves/move-key.ts';
-import { isLive } from '../../../main/moves/writes.ts';
+import { lineageSeenBy, staysOf } from '../../../main/data/moves/counted.ts';
+import { covering } from '../../../main/data/moves/marks.ts';
+import { moveKey } from '../../../main/data/moves/move-key.ts';
+import { isLive } from '../../../main/data/moves/writes.ts';
 import { hasCode } from '../../../main/shared/reads.ts';
 import type { ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { textOf, type MoveTeam } from '../moves/team.ts';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 import { test } from 'node:test';
-import { CALLS } from '../../../main/api/calls.ts';
+import { CALLS } from '../../../main/server/api/calls.ts';
 import { helpOf } from '../../../main/cli/help.ts';
 import { blocksOf, pageAt, pages, proseOf, ROOT, type Page } from './documents.ts';
 
@@ -109,7 +109,7 @@ test('every npm script that a page names exists', () => {
 });
 
 test('the reference has every HTTP request, error code and metric', () => {
-  const sources = readAll('main/api/http/routes/*.ts') + read('main/api/http/http-server.ts');
+  const sources = readAll('main/server/api/http/routes/*.ts') + read('main/server/api/http/http-server.ts');
   const withoutNames = (path: string): string => path.replaceAll(/:\w+|\{\w+\}/g, '*');
   const handWritten = [...sources.matchAll(/'(\/(?:v1\/[^'\s]+|metrics|healthz))'/g)].map(([, path = '']) => path);
   const declared = Object.values(CALLS).flatMap(({ http }) => http?.path ?? []);
@@ -127,7 +127,7 @@ test('the reference has every HTTP request, error code and metric', () => {
     ),
     [],
   );
-  const metrics = [...read('main/status/metrics.ts').matchAll(/(?:name: 'ringleaf_|gauge\(')(\w+)'/g)].map(
+  const metrics = [...read('main/server/status/metrics.ts').matchAll(/(?:name: 'ringleaf_|gauge\(')(\w+)'/g)].map(
     ([, name = '']) => `ringleaf_${name}`,
   );
   assert.deepEqual(missingIn(pageAt('docs/reference/status.md'), metrics), []);
@@ -135,7 +135,7 @@ test('the reference has every HTTP request, error code and metric', () => {
 
 test('the reference has every start option, command and finding', () => {
   const page = pageAt('docs/reference/command-line.md');
-  const lists = [...read('main/device/options.ts').matchAll(/_OPTIONS = \[([^\]]+)\]/g)]
+  const lists = [...read('main/base/device/options.ts').matchAll(/_OPTIONS = \[([^\]]+)\]/g)]
     .map(([, names = '']) => names)
     .join();
   const options = [...lists.matchAll(/'([\w-]+)'/g)].map(([, name = '']) => `--${name}`);
@@ -152,7 +152,9 @@ test('the reference has every start option, command and finding', () => {
     names.filter((name) => !new RegExp(`^\\|.*\`${name}\\b`, 'm').test(page.text)),
     [],
   );
-  const findings = [...readAll('main/status/*.ts').matchAll(/\bid: '([a-z-]+)'/g)].map(([, id = '']) => `\`${id}\``);
+  const findings = [...readAll('main/server/status/*.ts').matchAll(/\bid: '([a-z-]+)'/g)].map(
+    ([, id = '']) => `\`${id}\``,
+  );
   assert.deepEqual(missingIn(pageAt('docs/reference/connection-help.md'), findings), []);
 });
 

@@ -1,7 +1,7 @@
 /** A window client backed by a simulated member, so that tests get the real engine's answers. */
 import './svelte-modules.ts';
 import assert from 'node:assert/strict';
-import { expect, toReadResult, toWriteResult } from '../../../main/engine/outcomes.ts';
+import { expect, toReadResult, toWriteResult } from '../../../main/base/engine/outcomes.ts';
 import { ApiError } from '../../../main/contract/api-error.ts';
 import type { Params, ReadResult, WriteResult } from '../../../main/contract/index.ts';
 import type { Command, Outcome } from '../../../p2p/index.ts';

@@ -1,9 +1,9 @@
 /** Adds the member's real record operations to a fake client that implements only the basic calls. */
 import type { Api } from '../../../main/contract/index.ts';
-import { withFallback } from '../../../main/engine/offline-fallback.ts';
-import { deleteRecord, restoreVersion, undelete } from '../../../main/history/deletion.ts';
-import { patch } from '../../../main/records/patch.ts';
-import type { Links } from '../../../main/links/links.ts';
+import { withFallback } from '../../../main/base/engine/offline-fallback.ts';
+import { deleteRecord, restoreVersion, undelete } from '../../../main/data/history/deletion.ts';
+import { patch } from '../../../main/data/records/patch.ts';
+import type { Links } from '../../../main/data/links/links.ts';
 import { exactNamesOf } from '../../../main/shared/links/resolve.ts';
 import { scan } from '../../../main/shared/links/scan.ts';
 

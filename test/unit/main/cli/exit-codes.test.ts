@@ -3,8 +3,8 @@ import { relative } from 'node:path';
 import { test } from 'node:test';
 import { exitCodeOf } from '../../../../main/cli/exit-codes.ts';
 import { invocationOf } from '../../../../main/cli/invocation.ts';
-import { pipePath } from '../../../../main/device/data-dir-name.ts';
-import { parseStartOptions } from '../../../../main/device/options.ts';
+import { pipePath } from '../../../../main/base/device/data-dir-name.ts';
+import { parseStartOptions } from '../../../../main/base/device/options.ts';
 
 test('CL-1 refusals exit with 4, missing members 5, bad use 1', () => {
   const codes = [

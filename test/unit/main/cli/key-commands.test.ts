@@ -3,8 +3,8 @@ import { writeFile } from 'node:fs/promises';
 import type { RequestListener } from 'node:http';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { encodeManifest, storedTypeOf } from '../../../../main/formats/manifest.ts';
-import { manifestFor } from '../files/manifests.ts';
+import { encodeManifest, storedTypeOf } from '../../../../main/base/formats/manifest.ts';
+import { manifestFor } from '../data/files/manifests.ts';
 import { run, withMember } from './fake-member.ts';
 
 const sibling = (dot: string, value: string, more: object = {}) => ({

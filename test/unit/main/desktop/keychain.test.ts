@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type SafeStorage, SystemKeychain } from '../../../../main/desktop/keychain.ts';
-import { KeychainProxy } from '../../../../main/device/keychain-proxy.ts';
-import { parseKeychainResponse, parseKeychainRequest } from '../../../../main/device/keychain-messages.ts';
+import { KeychainProxy } from '../../../../main/base/device/keychain-proxy.ts';
+import { parseKeychainResponse, parseKeychainRequest } from '../../../../main/base/device/keychain-messages.ts';
 import { FakeSafeStorage } from './fake-safe-storage.ts';
 
 const SECRET = Uint8Array.from({ length: 32 }, (_, at) => 255 - at);

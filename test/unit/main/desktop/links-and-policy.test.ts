@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { contentSecurityPolicy, withNonce } from '../../../../main/api/http/csp.ts';
+import { contentSecurityPolicy, withNonce } from '../../../../main/server/api/http/csp.ts';
 import { parseDeepLink, welcomeRoute } from '../../../../main/desktop/deep-link.ts';
 import { launchOf } from '../../../../main/desktop/launch.ts';
 import { safeModePage } from '../../../../main/desktop/pages.ts';

@@ -10,7 +10,7 @@ import {
   trayState,
 } from '../../../../main/desktop/tray-model.ts';
 import { applyLanguage } from '../../../../main/desktop/language.ts';
-import { closingOf } from '../../../../main/status/closing.ts';
+import { closingOf } from '../../../../main/server/status/closing.ts';
 
 const FINE: DesktopFacts = { ...FACTS_UNKNOWN, phase: 'running', team: 'Orchard', members: 3, alive: 3 };
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { contentSecurityPolicy } from '../../../../main/api/http/csp.ts';
+import { contentSecurityPolicy } from '../../../../main/server/api/http/csp.ts';
 import { Unlocking } from '../../../../main/desktop/unlocking.ts';
 import { memberMessageOf } from '../../../../main/desktop/member-host.ts';
 import { passphraseIn, UNLOCK_BODY_BYTES_MAX, unlockPage } from '../../../../main/desktop/pages.ts';

@@ -4,7 +4,7 @@ import { ENGLISH, useLanguage } from '../../../../main/shared/i18n/translator.ts
 import closing from '../../../../main/shared/messages/closing.de.ts';
 import common from '../../../../main/shared/messages/common.de.ts';
 import { closingText } from '../../../../main/shared/phrases.ts';
-import { type ClosingFacts, closingOf } from '../../../../main/status/closing.ts';
+import { type ClosingFacts, closingOf } from '../../../../main/server/status/closing.ts';
 
 const GERMAN = { tag: 'de', translations: { ...closing, ...common } };
 const FACTS: ClosingFacts = {

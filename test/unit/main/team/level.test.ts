@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { MemberSnapshot } from '../../../../main/engine/engine.ts';
-import { toBucket } from '../../../../main/formats/names.ts';
+import type { MemberSnapshot } from '../../../../main/base/engine/engine.ts';
+import { toBucket } from '../../../../main/base/formats/names.ts';
 import { TeamLevel, type LevelInit } from '../../../../main/team/level.ts';
 import { DEFAULT_SETTINGS, type MemberStatus } from '../../../../p2p/index.ts';
 

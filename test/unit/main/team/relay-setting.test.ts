@@ -3,7 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
-import { parseStartOptions } from '../../../../main/device/options.ts';
+import { parseStartOptions } from '../../../../main/base/device/options.ts';
 import { isAnnounced } from '../../../../main/team/relay-addresses.ts';
 import { RelaySetting } from '../../../../main/team/relay-setting.ts';
 import { addressesToAdvertise, relayMark } from '../../../../p2p/index.ts';

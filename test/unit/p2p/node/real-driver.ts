@@ -1,5 +1,5 @@
 /** Ada's driver on a real store and clock, without a network. */
-import { systemClock, systemRandom } from '../../../../main/engine/system-ports.ts';
+import { systemClock, systemRandom } from '../../../../main/base/engine/system-ports.ts';
 import { DEFAULT_CONFIG, type NodeConfig } from '../../../../p2p/config.ts';
 import { admitMember, signRecord } from '../../../../p2p/membership/admission.ts';
 import { foundTeam } from '../../../../p2p/membership/team.ts';

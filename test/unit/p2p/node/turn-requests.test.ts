@@ -4,7 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
-import { inBatches } from '../../../../main/engine/batches.ts';
+import { inBatches } from '../../../../main/base/engine/batches.ts';
 import type { NodeConfig } from '../../../../p2p/config.ts';
 import type { Command, Outcome } from '../../../../p2p/kernel/commands.ts';
 import { openStore } from '../../../../storage/index.ts';

@@ -1,11 +1,11 @@
 /** How a member tracks confirmation of its own writes, in a simulated team of three. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { COLUMNS_SETTINGS } from '../../../../main/columns/schemas.ts';
-import { LEDGER_SETTINGS } from '../../../../main/counts/ledger.ts';
-import { REGISTRY_SETTINGS } from '../../../../main/ids/registry.ts';
-import { LOG_SETTINGS } from '../../../../main/moves/move-log.ts';
-import { TRASH_SETTINGS } from '../../../../main/trash/trash-records.ts';
+import { COLUMNS_SETTINGS } from '../../../../main/data/columns/schemas.ts';
+import { LEDGER_SETTINGS } from '../../../../main/data/counts/ledger.ts';
+import { REGISTRY_SETTINGS } from '../../../../main/data/ids/registry.ts';
+import { LOG_SETTINGS } from '../../../../main/data/moves/move-log.ts';
+import { TRASH_SETTINGS } from '../../../../main/data/trash/trash-records.ts';
 import { only, withWrite } from '../../../../p2p/causality/causal-context.ts';
 import type { Outcome } from '../../../../p2p/kernel/commands.ts';
 import { DEFAULT_SETTINGS } from '../../../../p2p/membership/bucket-registry.ts';

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { registerHooks } from 'node:module';
 import { test, type TestContext } from 'node:test';
 import type { ApiEvent } from '../../../../main/contract/index.ts';
-import { isCallName, PHONE_CALL_NAMES } from '../../../../main/api/calls.ts';
+import { isCallName, PHONE_CALL_NAMES } from '../../../../main/server/api/calls.ts';
 import type { Client } from '../../../../renderer/client/client.ts';
 
 /** Stubs the toast library, whose components cannot load in Node. */

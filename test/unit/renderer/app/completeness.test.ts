@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { test } from 'node:test';
-import { TEMPLATES } from '../../../../renderer/features/forms/templates.ts';
+import { TEMPLATES } from '../../../../renderer/content/forms/templates.ts';
 import { commandsOf, type CommandApp } from '../../../../renderer/app/commands.ts';
 import { ALL_SCREENS, type Route } from '../../../../renderer/context/screens.ts';
 import { shortcutGroups } from '../../../../renderer/app/help/shortcut-list.ts';
@@ -26,24 +26,24 @@ const GROUPS_BY_PATH: Readonly<Record<string, readonly string[]>> = {
   'ui/Drawer.svelte': ['Everywhere'],
   'ui/': ['Editor'],
   'app/PaletteDialog.svelte': [],
-  'features/editor/': ['Editor'],
-  'features/editor/typed-ahead.ts': [],
-  'features/editor/forms/Checklist': ['Checklist'],
-  'features/notes/': ['Note'],
-  'features/tags/': ['Note'],
-  'features/outline/': [],
-  'features/columns/': [],
-  'features/labels/': [],
-  'features/due/': [],
-  'features/folders/': ['Notes & lists'],
-  'features/table/': ['Table'],
-  'features/table/views/cards/': ['Board and calendar'],
-  'features/history/': ['History and trash'],
-  'features/conflicts/': ['Merging'],
-  'features/conflicts/Conflict': ['To merge'],
-  'features/diagnostics/': ['Where copies are'],
-  'features/diagnostics/ActivityView.svelte': ['Changes'],
-  'features/team/': ['Team'],
+  'workspace/editor/': ['Editor'],
+  'workspace/editor/typed-ahead.ts': [],
+  'workspace/editor/forms/Checklist': ['Checklist'],
+  'content/notes/': ['Note'],
+  'content/tags/': ['Note'],
+  'content/outline/': [],
+  'content/columns/': [],
+  'content/labels/': [],
+  'content/due/': [],
+  'workspace/folders/': ['Notes & lists'],
+  'workspace/table/': ['Table'],
+  'workspace/table/views/cards/': ['Board and calendar'],
+  'workspace/history/': ['History and trash'],
+  'workspace/conflicts/': ['Merging'],
+  'workspace/conflicts/Conflict': ['To merge'],
+  'status/diagnostics/': ['Where copies are'],
+  'status/diagnostics/ActivityView.svelte': ['Changes'],
+  'manage/team/': ['Team'],
 };
 /** Keys that every control of its kind handles, by file name. The help does not list them. */
 const STANDARD_KEYS: Readonly<Record<string, readonly string[]>> = {

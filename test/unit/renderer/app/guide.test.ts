@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { piecesOf, type Piece } from '../../../../renderer/features/notes/pieces.ts';
+import { piecesOf, type Piece } from '../../../../renderer/content/notes/pieces.ts';
 import { CONTENTS, pageOf, pagesByName, splitTitle } from '../../../../renderer/app/help/guide-pages.ts';
 
 const FOLDER = join(import.meta.dirname, '../../../../docs/guide');

@@ -3,18 +3,18 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
-import { isCallName, PHONE_CALL_NAMES } from '../../../../main/api/calls.ts';
+import { isCallName, PHONE_CALL_NAMES } from '../../../../main/server/api/calls.ts';
 
 const ROOT = join(import.meta.dirname, '../../../..');
 /** Screens and dialogs that cannot be opened on a phone. */
 const ELSEWHERE = new RegExp(
-  `^renderer/features/(${[
+  `^renderer/[^/]+/(${[
     'backups/.*',
     'diagnostics/.*',
     'mirror/.*',
     'settings/.*',
     'team/.*',
-    'teams/.*',
+    'other-teams/.*',
     'transfer/.*',
     'history/(TrashView|GoBackDialog)',
   ].join('|')})\\.svelte$`,

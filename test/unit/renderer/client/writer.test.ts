@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { formatAuthor } from '../../../../main/formats/author.ts';
+import { formatAuthor } from '../../../../main/base/formats/author.ts';
 import {
   devicesText,
   writerAt,

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { KeyPage, Params } from '../../../../main/contract/index.ts';
 import { RecentPages, existingPages } from '../../../../renderer/context/recent-pages.ts';
-import { reading, sibling } from '../features/conflicts/support.ts';
+import { reading, sibling } from '../workspace/conflicts/support.ts';
 
 function storage(kept = new Map<string, string>()) {
   return {

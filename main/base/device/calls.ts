@@ -1,0 +1,99 @@
+/** Calls that configure this device: its names, its key and its phones. */
+import * as v from 'valibot';
+import { PASSPHRASE_CHARS_MAX, PASSPHRASE_CHARS_MIN } from '../../../p2p/bounds.ts';
+import type { AccessInfo, KeyChoice, PhoneRegistry } from '../../contract/index.ts';
+import { defineCalls } from '../engine/call.ts';
+import { flag, hexId, noParams, optional, person, title } from '../formats/schemas.ts';
+import type { NameChange } from './own-names.ts';
+
+export interface DeviceHost {
+  readonly name: string;
+  /** The device's user; `null` if none was given. */
+  readonly person: string | null;
+  readonly phones: PhoneRegistry;
+  /** @throws ApiError `BAD_REQUEST`, `OVERLOADED`, `STORE_READ_ONLY`. */
+  rename(change: NameChange): Promise<void>;
+  /** @throws ApiError `KEYCHAIN_UNAVAILABLE`. */
+  protectKey(choice: KeyChoice): Promise<AccessInfo>;
+}
+
+/** Each step has its own message, because Valibot's default messages quote the input. */
+const passphrase = v.pipe(
+  v.string('a text'),
+  v.check(
+    (text) => text.length >= PASSPHRASE_CHARS_MIN && text.length <= PASSPHRASE_CHARS_MAX,
+    `${PASSPHRASE_CHARS_MIN} to ${PASSPHRASE_CHARS_MAX} characters`,
+  ),
+);
+
+const keyChoice = v.pipe(
+  v.strictObject({ passphrase: optional(v.nullable(passphrase)), keychain: optional(v.literal(true)) }),
+  v.rawTransform(({ dataset, addIssue, NEVER }): KeyChoice => {
+    const { passphrase, keychain } = dataset.value;
+    if (passphrase === undefined && keychain === true) return { keychain };
+    if (passphrase !== undefined && keychain === undefined) return { passphrase };
+    addIssue({ message: 'either passphrase or keychain' });
+    return NEVER;
+  }),
+);
+
+export const DEVICE_CALLS = defineCalls<DeviceHost>()({
+  rename: {
+    needs: 'reader',
+    params: v.strictObject({ name: optional(title()), person: optional(person) }),
+    http: { method: 'PUT', path: '/v1/names', summary: 'Set the names of this device and its user' },
+    async handle(host, change) {
+      await host.rename(change);
+      return { name: host.name, person: host.person };
+    },
+  },
+  protectKey: {
+    needs: 'reader',
+    params: keyChoice,
+    http: {
+      method: 'PUT',
+      path: '/v1/key-protection',
+      summary: 'Choose how the device key is protected',
+      errors: ['KEYCHAIN_UNAVAILABLE'],
+    },
+    handle: (host, choice) => host.protectKey(choice),
+  },
+  phones: {
+    needs: 'reader',
+    params: noParams,
+    http: { method: 'GET', path: '/v1/phones', summary: 'List the phones' },
+    handle: (host) => host.phones.list(),
+  },
+  addPhone: {
+    needs: 'reader',
+    params: v.strictObject({
+      name: title(),
+      host: optional(v.pipe(v.string(), v.ip('an IP address'))),
+      readOnly: flag,
+    }),
+    http: { method: 'POST', path: '/v1/phones', summary: 'Create a link that admits one phone' },
+    handle: (host, phone) => host.phones.add(phone),
+  },
+  changePhone: {
+    needs: 'reader',
+    params: v.strictObject({ phoneId: hexId(16), readOnly: v.boolean() }),
+    http: {
+      method: 'PUT',
+      path: '/v1/phones/:phoneId',
+      summary: 'Choose whether a phone may only read',
+      errors: ['NOT_FOUND'],
+    },
+    handle: (host, { phoneId, readOnly }) => host.phones.setReadOnly(phoneId, readOnly),
+  },
+  removePhone: {
+    needs: 'reader',
+    params: v.strictObject({ phoneId: hexId(16) }),
+    http: {
+      method: 'DELETE',
+      path: '/v1/phones/:phoneId',
+      summary: 'Revoke the key of a phone',
+      errors: ['NOT_FOUND'],
+    },
+    handle: (host, { phoneId }) => host.phones.remove(phoneId),
+  },
+});

@@ -1,0 +1,75 @@
+/** Gets the secret of an encrypted device key from the user or the keychain. */
+import { randomBytes } from 'node:crypto';
+import { KEYCHAIN_SECRET_BYTES } from '../../../p2p/bounds.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { KeyChoice } from '../../contract/index.ts';
+import type { KeyOpeners, KeyProtection } from '../engine/engine.ts';
+import { KEYCHAIN_FORGOT } from './keychain-messages.ts';
+import { StartError } from '../engine/start-error.ts';
+import { t } from '../../shared/messages/membership.ts';
+
+/** Called repeatedly until the key decrypts. Rejects if no passphrase is available. */
+export type AskPassphrase = KeyOpeners['passphrase'];
+
+/** The system keychain. `seal` encrypts a secret and `open` decrypts it, but only for the same user account. */
+export interface Keychain {
+  /** @throws KeychainError */
+  seal(secret: Uint8Array): Promise<Uint8Array>;
+  /** @throws KeychainError */
+  open(sealed: Uint8Array): Promise<Uint8Array>;
+}
+
+/** The message is shown to the user. */
+export class KeychainError extends Error {
+  override readonly name = 'KeychainError';
+}
+
+export interface KeySources {
+  readonly passphrase: AskPassphrase;
+  /** `undefined` outside the desktop app. */
+  readonly keychain: Keychain | undefined;
+}
+
+export function openersOf({ passphrase, keychain }: KeySources, dataDir: string): KeyOpeners {
+  return {
+    passphrase,
+    keychain: async (sealed, wasWrong) => {
+      if (keychain === undefined) throw new StartError(5, onlyTheDesktop(dataDir));
+      if (wasWrong) throw new StartError(5, refused(KEYCHAIN_FORGOT, dataDir));
+      try {
+        return await keychain.open(sealed);
+      } catch (error) {
+        if (error instanceof KeychainError) throw new StartError(5, refused(error.message, dataDir));
+        throw error;
+      }
+    },
+  };
+}
+
+/** @throws ApiError `KEYCHAIN_UNAVAILABLE`. */
+export async function protectionOf(choice: KeyChoice, keychain: Keychain | undefined): Promise<KeyProtection | null> {
+  if ('passphrase' in choice)
+    return choice.passphrase === null ? null : { by: 'passphrase', passphrase: choice.passphrase };
+  if (keychain === undefined) throw new ApiError('KEYCHAIN_UNAVAILABLE', t.phrase('keychainNeedsDesktop'));
+  const secret = new Uint8Array(randomBytes(KEYCHAIN_SECRET_BYTES));
+  try {
+    return { by: 'keychain', secret, sealed: await keychain.seal(secret) };
+  } catch (error) {
+    if (error instanceof KeychainError) throw new ApiError('KEYCHAIN_UNAVAILABLE', error.message);
+    throw error;
+  }
+}
+
+function onlyTheDesktop(dataDir: string): string {
+  return `This device's key is protected by this computer's keychain, which only the desktop app can ask. Start the desktop app on ${dataDir}. To go on without it, choose a passphrase or nothing there, under Settings, Key protection.`;
+}
+
+/** The message has paragraphs because the safe mode page shows it. */
+function refused(why: string, dataDir: string): string {
+  return [
+    `This computer's keychain does not open this device's key. ${why}`,
+    'Nothing was changed. Once the keychain is as it was when it was chosen, quit Ringleaf and start it again: what a keychain refused once is remembered until then.',
+    'If it is lost, this device joins its team anew, and its records come along. Quit Ringleaf, and run, with an invite from another device:',
+    `ringleaf start --new-identity --data-dir ${dataDir} --join INVITE`,
+  ].join('\n\n');
+}

@@ -1,0 +1,274 @@
+/** The options of `start`: command line first, then `RINGLEAF_<NAME>`, then the default. */
+import { hostname } from 'node:os';
+import { isIP } from 'node:net';
+import { parseArgs } from 'node:util';
+import {
+  ADDRESS_BYTES_MAX,
+  MACHINE_BYTES_MAX,
+  MEMBER_NAME_BYTES_MAX,
+  PARTITIONS_FOUNDED_MAX,
+  TEAM_NAME_BYTES_MAX,
+  WEIGHT_MAX,
+  ZONE_BYTES_MAX,
+} from '../../../p2p/bounds.ts';
+import { isPersonName } from '../../../p2p/index.ts';
+import { tcpMultiaddr } from '../formats/dial-address.ts';
+import { isTitle, PERSON_ERROR, normalizeName, titleError } from '../formats/names.ts';
+import { dataDirOf } from './data-dir-name.ts';
+import { chosenTeamDir } from './team-list.ts';
+import { StartError } from '../engine/start-error.ts';
+
+export interface StartOptions {
+  readonly dataDir: string;
+  readonly name: string;
+  /** True if `name` was given explicitly and is not just the host name. */
+  readonly isNamed: boolean;
+  /** The user's name. `null` clears it, and `undefined` leaves it unchanged. */
+  readonly person: string | null | undefined;
+  readonly createTeam: string | undefined;
+  readonly join: string | undefined;
+  readonly listen: readonly string[];
+  readonly peers: readonly string[];
+  /** Relay for the team in this run, whatever the saved setting says. */
+  readonly relay: boolean;
+  /** Multiaddrs to name in the member record and in invites, beside those listened on. */
+  readonly announce: readonly string[];
+  readonly mdns: boolean;
+  readonly dht: boolean;
+  readonly http: { readonly host: string; readonly port: number } | undefined;
+  /** The phone server's address. `undefined` selects this computer's LAN address. */
+  readonly phones: { readonly host: string; readonly port: number } | undefined;
+  readonly zone: string | undefined;
+  readonly weight: number;
+  /** `undefined` selects this computer's machine id. */
+  readonly machine: string | undefined;
+  readonly partitions: number;
+  readonly open: boolean;
+  /** Become a new member and keep the records. It is a one-time action, so it has no environment variable. */
+  readonly newIdentity: boolean;
+}
+
+type Env = Readonly<Record<string, string | undefined>>;
+
+const TEXT_OPTIONS = [
+  'data-dir',
+  'team',
+  'name',
+  'person',
+  'create-team',
+  'join',
+  'http',
+  'phones',
+  'zone',
+  'weight',
+  'machine',
+  'partitions',
+] as const;
+const LIST_OPTIONS = ['listen', 'peer', 'announce'] as const;
+const FLAG_OPTIONS = ['no-mdns', 'no-dht', 'relay', 'open', 'new-identity'] as const;
+
+const LISTEN_DEFAULT = ['/ip4/0.0.0.0/tcp/0', '/ip6/::/tcp/0'];
+const PARTITIONS_DEFAULT = 1_024;
+const ANNOUNCED_MAX = 4;
+const PORT_MAX = 65_535;
+
+/** @throws StartError with exit code 1, naming the invalid option. */
+export function parseStartOptions(argv: readonly string[], env: Env): StartOptions {
+  const given = readArgv(argv);
+  const text = (name: (typeof TEXT_OPTIONS)[number]): string | undefined => given.texts[name] ?? fromEnv(env, name);
+  const list = (name: (typeof LIST_OPTIONS)[number]): readonly string[] =>
+    given.lists[name] ??
+    fromEnv(env, name)
+      ?.split(',')
+      .map((part) => part.trim())
+      .filter((part) => part !== '') ??
+    [];
+  const flag = (name: (typeof FLAG_OPTIONS)[number]): boolean => given.flags[name] ?? toFlag(name, fromEnv(env, name));
+
+  const listen = list('listen');
+  const options: StartOptions = {
+    dataDir: toTeamDir(dataDirOf(text('data-dir'), env), text('team')),
+    name: toTitle('name', text('name') ?? (hostname() || 'this device'), MEMBER_NAME_BYTES_MAX),
+    isNamed: text('name') !== undefined,
+    person: toPerson(text('person')),
+    createTeam: optionalTitle('create-team', text('create-team'), TEAM_NAME_BYTES_MAX),
+    join: text('join'),
+    listen: (listen.length > 0 ? listen : LISTEN_DEFAULT).map(toListenAddress),
+    peers: list('peer').map((address) => toMultiaddr('peer', address)),
+    relay: flag('relay'),
+    announce: toAnnounced(list('announce')),
+    mdns: !flag('no-mdns'),
+    dht: !flag('no-dht'),
+    http: toHostPort('http', text('http')),
+    phones: toPhonesPlace(text('phones')),
+    zone: optionalTitle('zone', text('zone'), ZONE_BYTES_MAX),
+    weight: toWeight(text('weight')),
+    machine: optionalTitle('machine', text('machine'), MACHINE_BYTES_MAX),
+    partitions: toPartitions(text('partitions')),
+    open: flag('open'),
+    newIdentity: given.flags['new-identity'] ?? false,
+  };
+  if (options.createTeam !== undefined && options.join !== undefined) {
+    throw new StartError(1, '--create-team and --join exclude each other');
+  }
+  return options;
+}
+
+/**
+ * The options of a further team in the same process. It inherits the device's name, place and network interfaces, and
+ * takes its own ports.
+ */
+export function furtherOptions(lead: StartOptions, dataDir: string): StartOptions {
+  const { name, isNamed, mdns, dht, zone, machine, http, phones } = lead;
+  return {
+    ...parseStartOptions([], {}),
+    dataDir,
+    name,
+    isNamed,
+    mdns,
+    dht,
+    zone,
+    machine,
+    listen: [...new Set(lead.listen.map((address) => address.replace(/\d+$/, '0')))],
+    http: http && { ...http, port: 0 },
+    phones: phones && { ...phones, port: 0 },
+  };
+}
+
+function toTeamDir(dataDir: string, team: string | undefined): string {
+  try {
+    return team === undefined ? dataDir : chosenTeamDir(dataDir, team);
+  } catch (error) {
+    throw new StartError(1, error instanceof Error ? error.message : String(error));
+  }
+}
+
+interface Given {
+  readonly texts: Readonly<Record<string, string | undefined>>;
+  readonly lists: Readonly<Record<string, readonly string[] | undefined>>;
+  readonly flags: Readonly<Record<string, boolean | undefined>>;
+}
+
+function readArgv(argv: readonly string[]): Given {
+  const spec = Object.fromEntries([
+    ...TEXT_OPTIONS.map((name) => [name, { type: 'string' as const, multiple: true }]),
+    ...LIST_OPTIONS.map((name) => [name, { type: 'string' as const, multiple: true }]),
+    ...FLAG_OPTIONS.map((name) => [name, { type: 'boolean' as const }]),
+  ]) as Record<string, { type: 'string' | 'boolean'; multiple?: true }>;
+  const values = parseStrictly(argv, spec);
+  const texts: Record<string, string> = {};
+  const lists: Record<string, readonly string[]> = {};
+  const flags: Record<string, boolean> = {};
+  for (const [name, value] of Object.entries(values)) {
+    if (typeof value === 'boolean') flags[name] = value;
+    else if (Array.isArray(value)) collect(name, value.map(String), texts, lists);
+  }
+  return { texts, lists, flags };
+}
+
+function collect(
+  name: string,
+  values: readonly string[],
+  texts: Record<string, string>,
+  lists: Record<string, readonly string[]>,
+): void {
+  const [first = '', ...more] = values;
+  if (LIST_OPTIONS.some((listed) => listed === name)) lists[name] = values;
+  else if (more.length > 0) throw new StartError(1, `--${name} is given more than once`);
+  else texts[name] = first;
+}
+
+function parseStrictly(
+  argv: readonly string[],
+  options: Record<string, { type: 'string' | 'boolean'; multiple?: true }>,
+): Readonly<Record<string, unknown>> {
+  try {
+    return parseArgs({ args: [...argv], options, strict: true, allowPositionals: false }).values;
+  } catch (error) {
+    const message = error instanceof Error ? (error.message.split('. ')[0] ?? '') : String(error);
+    throw new StartError(1, `${message}; "ringleaf start --help" lists the options`);
+  }
+}
+
+function fromEnv(env: Env, name: string): string | undefined {
+  const value = env[`RINGLEAF_${name.replaceAll('-', '_').toUpperCase()}`];
+  return value === '' ? undefined : value;
+}
+
+function toFlag(name: string, text: string | undefined): boolean {
+  if (text === undefined || ['0', 'false', 'no'].includes(text.toLowerCase())) return false;
+  if (['1', 'true', 'yes'].includes(text.toLowerCase())) return true;
+  throw new StartError(1, `--${name}: "${text}" is neither 1 nor 0`);
+}
+
+function toTitle(option: string, text: string, bytesMax: number): string {
+  const title = normalizeName(text);
+  if (isTitle(title, bytesMax)) return title;
+  throw new StartError(1, `--${option}: ${titleError(bytesMax)}`);
+}
+
+function optionalTitle(option: string, text: string | undefined, bytesMax: number): string | undefined {
+  return text === undefined ? undefined : toTitle(option, text, bytesMax);
+}
+
+/** An empty string clears the stored name. */
+function toPerson(text: string | undefined): string | null | undefined {
+  if (text === undefined) return undefined;
+  const person = normalizeName(text);
+  if (person === '') return null;
+  if (isPersonName(person)) return person;
+  throw new StartError(1, `--person: ${PERSON_ERROR}`);
+}
+
+/**
+ * Accepts the `/p2p/` suffix that `ready` prints. Validates now, because the member listens only once it is in a team.
+ */
+function toListenAddress(text: string): string {
+  const [, address = '', family, host = '', port] =
+    /^(\/ip([46])\/([^/]+)\/tcp\/(\d{1,5}))(?:\/p2p\/\w+)?$/.exec(text) ?? [];
+  if (isIP(host) === Number(family) && Number(port) <= PORT_MAX) return address;
+  throw new StartError(1, `--listen: "${text}" is no address to listen on, such as /ip4/0.0.0.0/tcp/24001`);
+}
+
+function toMultiaddr(option: string, text: string): string {
+  if (text.length <= ADDRESS_BYTES_MAX && /^(\/[^/\s]+)+$/.test(text)) return text;
+  throw new StartError(1, `--${option}: "${text}" is no multiaddr such as /ip4/192.168.1.20/tcp/4001`);
+}
+
+function toAnnounced(texts: readonly string[]): readonly string[] {
+  if (texts.length > ANNOUNCED_MAX) throw new StartError(1, `--announce: at most ${ANNOUNCED_MAX} addresses`);
+  return texts.map((text) => {
+    const address = tcpMultiaddr(text);
+    if (address !== undefined) return address;
+    throw new StartError(1, `--announce: "${text}" is no address to dial, such as /dns4/office.example.org/tcp/24001`);
+  });
+}
+
+/** The address goes into a QR code, so it cannot be a wildcard. */
+function toPhonesPlace(text: string | undefined): StartOptions['phones'] {
+  const place = toHostPort('phones', text);
+  if (place?.host === '0.0.0.0' || place?.host === '::')
+    throw new StartError(1, `--phones: "${text}" is no single address of this computer`);
+  return place;
+}
+
+function toHostPort(option: string, text: string | undefined): StartOptions['http'] {
+  if (text === undefined) return undefined;
+  const parts = /^(?:\[([^\]]+)\]|([^:]+)):(\d{1,5})$/.exec(text);
+  const host = parts?.[1] ?? parts?.[2] ?? '';
+  const port = Number(parts?.[3] ?? Number.NaN);
+  if (port <= PORT_MAX && (host === 'localhost' || isIP(host) !== 0)) return { host, port };
+  throw new StartError(1, `--${option}: "${text}" is no HOST:PORT such as 127.0.0.1:0`);
+}
+
+function toWeight(text: string | undefined): number {
+  const weight = text === undefined ? 1 : text.trim() === '' ? Number.NaN : Number(text);
+  if (weight >= 0 && weight <= WEIGHT_MAX) return weight;
+  throw new StartError(1, `--weight: a number from 0 to ${WEIGHT_MAX}`);
+}
+
+function toPartitions(text: string | undefined): number {
+  const count = text === undefined ? PARTITIONS_DEFAULT : /^\d{1,6}$/.test(text) ? Number(text) : 0;
+  if (count >= 1 && count <= PARTITIONS_FOUNDED_MAX && Number.isInteger(Math.log2(count))) return count;
+  throw new StartError(1, `--partitions: a power of two from 1 to ${PARTITIONS_FOUNDED_MAX}`);
+}

@@ -1,0 +1,69 @@
+/** Lets background work yield to interactive requests, by backing off while the engine is overloaded. */
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
+import type { Command, Outcome } from '../../../p2p/index.ts';
+import type { Engine } from './engine.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import { t } from '../../shared/messages/errors.ts';
+
+const TRIES_MAX = 40;
+const FIRST_WAIT_MS = 20;
+const WAIT_MS_MAX = 1_000;
+
+/** Like `engine.execute`, but retries an `overloaded` outcome for about half a minute. */
+export async function executeWithRetry(engine: Pick<Engine, 'execute'>, command: Command): Promise<Outcome> {
+  let waitMs = FIRST_WAIT_MS;
+  for (let tries = 1; ; tries += 1) {
+    const outcome = await engine.execute(command);
+    if (outcome.kind !== 'overloaded' || tries === TRIES_MAX) return outcome;
+    await sleep(waitMs);
+    waitMs = Math.min(2 * waitMs, WAIT_MS_MAX);
+  }
+}
+
+/** Blocking the event loop for this long is barely noticeable. */
+const SLICE_MS = 10;
+
+/**
+ * Returns a function to await before each command in a long loop. Local reads resolve at once, so the loop would
+ * otherwise starve the event loop.
+ */
+export function createYielder(): () => Promise<void> | undefined {
+  let beganMs = performance.now();
+  let turn: Promise<void> | undefined;
+  return () => {
+    if (turn === undefined && performance.now() - beganMs >= SLICE_MS) {
+      turn = nextTurn().then(() => {
+        [beganMs, turn] = [performance.now(), undefined];
+      });
+    }
+    return turn;
+  };
+}
+
+/** These waits give a busy or waking device time to respond. */
+const OWNER_WAITS_MS: readonly number[] = [200, 500, 1_000, 2_000];
+
+/**
+ * Like `executeWithRetry`, but fails if offline devices may hold writes that no reachable device has. @throws ApiError
+ * `QUORUM_UNREACHABLE`.
+ */
+export async function executeRequiringAllOwners(engine: Pick<Engine, 'execute'>, command: Command): Promise<Outcome> {
+  for (const waitMs of OWNER_WAITS_MS) {
+    const outcome = await executeWithRetry(engine, command);
+    if (awayIn(outcome).length === 0) return outcome;
+    await sleep(waitMs);
+  }
+  const last = await executeWithRetry(engine, command);
+  const silent = awayIn(last);
+  if (silent.length === 0) return last;
+  throw new ApiError('QUORUM_UNREACHABLE', t.phrase('ownersWentOffline'), {
+    needed: silent.length,
+    acks: 0,
+    durable: 0,
+    silent,
+  });
+}
+
+function awayIn(outcome: Outcome): readonly string[] {
+  return 'away' in outcome ? (outcome.away ?? []) : [];
+}

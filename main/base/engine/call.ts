@@ -1,0 +1,74 @@
+/**
+ * Declares calls. Each feature lists its calls in its own `calls.ts`, and `api/calls.ts` collects them. The window, a
+ * phone, HTTP and the command line all go through the same declaration.
+ */
+import type * as v from 'valibot';
+import { ApiError } from '../../contract/api-error.ts';
+import type { Access, CallName, ErrorCode, Params, Result } from '../../contract/index.ts';
+import type { Engine } from './engine.ts';
+import { t } from '../../shared/messages/errors.ts';
+
+export interface Call<Name extends CallName, Host, Schema extends v.GenericSchema> {
+  /** The least access that the call needs. The dispatcher checks it before `handle`, and for read-only phones. */
+  readonly needs: Access | ((params: v.InferOutput<Schema>) => Access);
+  /** Validates and converts the parameters. */
+  readonly params: Schema;
+  /** Runs before `params`, to reject input with another error than `BAD_REQUEST`. */
+  readonly precheck?: (params: unknown) => void;
+  readonly handle: (host: Host, params: v.InferOutput<Schema>) => Result<Name> | Promise<Result<Name>>;
+  readonly http?: JsonRoute<Name>;
+  /** Allows the call on phones. A function also removes what a phone must not see from the result. */
+  readonly phone?: true | ((result: Result<Name>, phone: Phone) => Result<Name>);
+}
+
+export interface Phone {
+  readonly name: string;
+  readonly isReadOnly: boolean;
+}
+
+export type Method = 'GET' | 'PUT' | 'POST' | 'PATCH' | 'DELETE';
+/** A `quorum` is a number or a word such as `all`. */
+export type QueryType = 'text' | 'number' | 'boolean' | 'quorum';
+
+/** An HTTP route that responds with the call's result as JSON. */
+export interface JsonRoute<Name extends CallName> {
+  readonly method: Method;
+  /** Each `:name` segment becomes a parameter. */
+  readonly path: `/v1/${string}`;
+  /** One line for the OpenAPI document, without a full stop. */
+  readonly summary: string;
+  /** The errors of this route, apart from those that any route can return, such as `BAD_REQUEST` and `NO_TEAM`. */
+  readonly errors?: readonly ErrorCode[];
+  /** Parameters in the query string. Without this field, every method but GET reads them from a JSON body. */
+  readonly query?: Readonly<Partial<Record<keyof Params<Name>, QueryType>>>;
+  /** Responds with 202 instead of 200 if the work is not complete. */
+  readonly accepted?: { readonly when: (result: Result<Name>) => boolean; readonly description: string };
+  /** Removes the fields that the contract tags `@internal`. Defaults to the whole result. */
+  readonly body?: (result: Result<Name>) => unknown;
+}
+
+/**
+ * Checks a feature's calls against the contract. `Host` is the part of the member that the handlers use. The second
+ * pair of parentheses lets TypeScript infer each handler's parameters from its schema.
+ */
+export function defineCalls<Host>() {
+  return <Schemas extends Readonly<Record<string, v.GenericSchema>>>(calls: {
+    readonly [Name in keyof Schemas]: Call<Name & CallName, Host, Schemas[Name]>;
+  }) => calls;
+}
+
+export interface EngineHost {
+  /** `undefined` without a team. */
+  engine(): Engine | undefined;
+}
+
+/** @throws ApiError `NO_TEAM`. */
+export function engineOf(host: EngineHost): Engine {
+  const engine = host.engine();
+  if (engine === undefined) throw noTeam();
+  return engine;
+}
+
+export function noTeam(): ApiError {
+  return new ApiError('NO_TEAM', t.phrase('noTeam'));
+}

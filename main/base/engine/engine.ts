@@ -1,0 +1,320 @@
+/**
+ * The interfaces through which the member uses the engine, the network and the disk. `member/parts.ts` binds the real
+ * implementations, and tests bind their own.
+ */
+import type { Access } from '../../contract/team.ts';
+import type { DialOutcome, NetworkObservations, RelayFacts } from '../../contract/doctor-facts.ts';
+import type { Phrase } from '../../contract/phrase.ts';
+import type {
+  JoinerNames,
+  BucketName,
+  BucketSettings,
+  Command,
+  Gate,
+  HintRoomSnapshot,
+  Liveness,
+  MemberId,
+  MemberRecord,
+  MergingKey,
+  Notice,
+  Outcome,
+  PeerVitals,
+  ReapingSnapshot,
+  ScrubSnapshot,
+  Signer,
+  Standing,
+  Store,
+  Team,
+  TraceEvent,
+  TransfersSnapshot,
+  Transport,
+  WritesOfActor,
+  WritesSnapshot,
+} from '../../../p2p/index.ts';
+import type { KeyOpeners, KeyProtection } from '../../../p2p/libp2p/keys/device-key.ts';
+import type { Neighbour, PairingDiscovery, Offer } from '../../../p2p/libp2p/discovery/pairing-discovery.ts';
+import type {
+  PairingPrompt,
+  PairingApprover,
+  PairingEnd,
+  PairingRequest,
+} from '../../../p2p/libp2p/joining/pairing.ts';
+
+export interface MemberSnapshot extends PeerVitals {
+  readonly record: MemberRecord;
+  readonly access: Access;
+  /** The member was made a reader, and still hands its teammates' writes to the new owners. */
+  readonly isHandingOver: boolean;
+  readonly liveness: Liveness;
+  readonly heartbeat: number;
+  /**
+   * Time since the member's last message. `undefined` for this member, and for a member that has never sent a message.
+   */
+  readonly lastHeardMs: number | undefined;
+  readonly hintsFor: number;
+  readonly partitionsOwned: number;
+  readonly address: string | undefined;
+}
+
+export interface RingSnapshot {
+  readonly partitions: number;
+  readonly tokensPerMember: number;
+  readonly version: string;
+  readonly owners: readonly (readonly MemberId[])[];
+}
+
+/** The running engine of a member that is in a team. */
+export interface Engine {
+  /** Never rejects for an expected failure. */
+  execute(command: Command): Promise<Outcome>;
+  /** Omits the product's own buckets. */
+  onNotice(handler: (notice: Notice) => void): () => void;
+  /** Reports each key that gains a sibling, in any bucket. */
+  onConflict(handler: (name: { readonly bucket: BucketName; readonly key: string }) => void): () => void;
+  /** Reports each key of the bucket that changes on this device. Also works for the product's own buckets. */
+  onKeyChange(bucket: BucketName, handler: (key: string) => void): () => void;
+  /** Whether the member refuses some of its teammates' writes for lack of disk space. */
+  isLowOnDisk(member: MemberId): boolean;
+  members(): readonly MemberSnapshot[];
+  /** Returns a member's device name in constant time; empty if unknown. */
+  nameOf(member: MemberId): string;
+  /** Returns a member's user name; `undefined` if unset or unknown. */
+  personOf(member: MemberId): string | undefined;
+  ring(): RingSnapshot;
+  bucketSettings(bucket: BucketName): BucketSettings;
+  /** Buckets with non-default settings, including empty buckets. */
+  bucketsWithSettings(): readonly { readonly bucket: BucketName; readonly settings: BucketSettings }[];
+  /** A key's owners that appear to be online, in preference order. */
+  ownersOf(bucket: BucketName, key: string): readonly MemberId[];
+  antiEntropy(): { readonly lastRoundMs: number | undefined; readonly differing: number; readonly repaired: number };
+  scrub(): ScrubSnapshot;
+  standing(): Standing;
+  /** The wall time to use for expiry, in ms. A clock that runs ahead temporarily does not advance it. */
+  earliestMs(): number;
+  /** Members whose absence keeps this one from leaving. */
+  leaveWaitsFor(): readonly MemberId[];
+  /** The reason for a quarantine, if any, and current warnings for the user. */
+  condition(): {
+    readonly quarantine: string | undefined;
+    readonly warnings: readonly string[];
+    /** The warnings that are about disk space. */
+    readonly lowDisks?: readonly string[];
+    readonly lowPeerDisks?: readonly string[];
+  };
+  /** `joining` lists other members that are still fetching their partitions. `members` includes the `readers`. */
+  overview(): {
+    readonly partitionsOwned: number;
+    readonly alive: number;
+    readonly members: number;
+    readonly readers: number;
+    readonly joining: readonly MemberId[];
+  };
+  /** Keys that other members are merging. */
+  merging(): readonly MergingKey[];
+  transfers(): TransfersSnapshot;
+  reaping(): ReapingSnapshot;
+  hintRoom(): HintRoomSnapshot;
+  /** `inherited` is an upper bound on the hints left from before startup. */
+  writes(): WritesSnapshot & { readonly inherited: number };
+  stop(): Promise<void>;
+}
+
+/** The keys that this device stores for the team, and changes to the others. */
+export interface Ownership {
+  /** Whether this device is a primary of the key once all joins and leaves have completed. */
+  owns(bucket: BucketName, key: string): boolean;
+  ownsAll(bucket: BucketName): boolean;
+  /** Changes whenever the owners of a key may have changed. */
+  placementId(): string;
+  /**
+   * Replaces the buckets whose changes are reported for keys that this device does not own.
+   * @param handler Receives `undefined` if reports may have been lost.
+   */
+  follow(
+    buckets: readonly BucketName[],
+    handler: (name: { readonly bucket: BucketName; readonly key: string } | undefined) => void,
+  ): void;
+}
+
+/** The names that this device puts into its signed record. */
+export interface Profile {
+  readonly name: string;
+  readonly person: string | undefined;
+  readonly machine: string;
+  readonly zone: string | undefined;
+  readonly weight: number;
+}
+
+/** A running engine without a network. The libp2p host consults `gate`, and `attach` connects its transport. */
+export interface Membership {
+  readonly gate: Gate;
+  readonly engine: Engine;
+  readonly ownership: Ownership;
+  records(): readonly MemberRecord[];
+  /** The encoded access log. It is empty while access is off. */
+  statements(): Uint8Array;
+  /** Whether this member may admit the device. `again` means that it was a member before. */
+  mayAdmit(joiner: MemberId): 'never' | 'first' | 'again';
+  /** The inviter's answer to a joiner that proved its invite: team, admission, member records, access log. */
+  admit(joiner: MemberId, request: Uint8Array): Uint8Array;
+  attach(transport: Transport, addresses: readonly string[]): void;
+  /** Announces this device's new addresses. */
+  moved(addresses: readonly string[]): void;
+}
+
+/** The device's keys. `signer.member` is its member id. */
+export interface Identity {
+  readonly signer: Signer;
+}
+
+export type Log = (level: 'debug' | 'info' | 'warn' | 'error', message: string, facts?: object) => void;
+
+/**
+ * The inviter's side of a join. `provesSecret` checks the joiner's proof of a secret, which is bound to the encrypted
+ * connection.
+ */
+export interface JoinHandler {
+  /** Whether `redeem` would admit the joiner now. Does not use up the invite. */
+  isOpen(inviteId: string, provesSecret: (secret: Uint8Array) => boolean, joiner: MemberId): Promise<boolean>;
+  redeem(
+    inviteId: string,
+    provesSecret: (secret: Uint8Array) => boolean,
+    joiner: MemberId,
+    request: Uint8Array,
+  ): Promise<{ readonly ok: true; readonly answer: Uint8Array } | { readonly ok: false; readonly reason: string }>;
+}
+
+export interface RunningHost {
+  readonly transport: Transport;
+  /** Multiaddrs with `/p2p/…`. */
+  addresses(): readonly string[];
+  seen(): NetworkObservations & Pick<RelayFacts, 'relays'>;
+  /** The relay that carries each connected member's link, or `null` for a direct link. */
+  routes(): ReadonlyMap<MemberId, MemberId | null>;
+  setRelay(isOn: boolean): void;
+  relayLoad(): Pick<RelayFacts['own'], 'reservations' | 'circuits'>;
+  /** Dials an address now, and keeps redialling it until `forget`. Never rejects. */
+  reach(address: string): Promise<{ readonly outcome: DialOutcome; readonly member: MemberId | undefined }>;
+  forget(address: string): void;
+  /** Advertises this member for pairing. @returns a function that stops advertising. */
+  acceptPairing(offer: Offer, approver: PairingApprover): Promise<() => Promise<void>>;
+  stop(): Promise<void>;
+}
+
+export interface HostInit {
+  readonly identity: Identity;
+  readonly team: Team;
+  readonly listen: readonly string[];
+  readonly peers: readonly string[];
+  readonly mdns: boolean;
+  readonly dht: boolean;
+  readonly gate: Gate;
+  readonly join: JoinHandler;
+  readonly bootNonce: string;
+  readonly log: Log;
+}
+
+export interface InviteText {
+  readonly teamId: string;
+  readonly teamName: string;
+  /** 8 bytes, hex. */
+  readonly inviteId: string;
+  readonly inviter: MemberId;
+  /** 128 bits. */
+  readonly secret: Uint8Array;
+  readonly addresses: readonly string[];
+  /** Unix time in ms. */
+  readonly expiresAt: number;
+  /** The level that a release needs to read the invite. */
+  readonly level: number;
+  /** What the invite grants, for the joiner's information. Absent while access is off. */
+  readonly access?: Access;
+}
+
+export type InviteReading =
+  | ({ readonly ok: true } & Pick<InviteText, 'teamId' | 'teamName' | 'inviter' | 'expiresAt' | 'access'>)
+  | { readonly ok: false; readonly message: string };
+
+/** An inviter's answer to a device that joins. */
+export type JoinAnswer =
+  | { readonly ok: true; readonly answer: Uint8Array }
+  | {
+      readonly ok: false;
+      readonly code: 'INVITE_INVALID' | 'INVITE_REFUSED' | 'INVITER_UNREACHABLE';
+      readonly message: Phrase | string;
+    };
+
+/** The team's credentials: the team itself and this device's admission to it. */
+export interface TeamCredentials {
+  readonly team: Team;
+  /** Stored in the meta row `team`, and passed to `openMembership` at the next start. */
+  readonly bytes: Uint8Array;
+}
+
+export interface MembershipInit {
+  readonly charter: TeamCredentials;
+  readonly identity: Identity;
+  readonly profile: Profile;
+  /** The release number reported to peers. */
+  readonly version: string;
+  readonly store: Store;
+  readonly trace: (event: TraceEvent) => void;
+  /** Called if the store predates tombstones that the team has collected, and must be archived. */
+  readonly setAside: (writes: readonly WritesOfActor[]) => void;
+}
+
+export type { PairingPrompt, JoinerNames, KeyOpeners, KeyProtection, Neighbour, Offer, PairingEnd };
+
+/** This device's key file. */
+export interface DeviceKey {
+  readonly identity: Identity;
+  /** How the key file is encrypted; `null` if it is not. */
+  readonly protectedBy: KeyProtection['by'] | null;
+  /** Re-encrypts the key file atomically; `null` stores it unencrypted. */
+  protect(protection: KeyProtection | null): Promise<void>;
+  /** Archives the current key and stores a new one with the same protection. @returns the path of the archived key. */
+  replace(identity: Identity, why: string): Promise<string>;
+}
+
+/** Everything that the composition root needs from storage, libp2p and the engine. */
+export interface Parts {
+  openStore(dir: string): Promise<Store>;
+  /**
+   * Reads the device's key, or creates it on first start.
+   * @throws any error from `openers`.
+   */
+  openKey(dataDir: string, openers: KeyOpeners): Promise<DeviceKey>;
+  /** Generates a key without storing it. */
+  newIdentity(): Promise<Identity>;
+  foundTeam(init: { readonly identity: Identity; readonly name: string; readonly partitions: number }): TeamCredentials;
+  /** Returns `undefined` if the credentials admit a different key. @throws if the bytes are malformed. */
+  readCharter(bytes: Uint8Array, identity: Identity): TeamCredentials | undefined;
+  /** Decodes the team without checking whom the credentials admit. */
+  teamOf(charter: Uint8Array): Team;
+  /** Returns the credentials with updated member records and access log. */
+  introduce(charter: TeamCredentials, records: readonly MemberRecord[], statements: Uint8Array): TeamCredentials;
+  /** Returns the credentials for rejoining with an empty store. */
+  reenter(charter: TeamCredentials, identity: Identity): TeamCredentials;
+  /** Verifies the inviter's answer. @throws if it does not match the invite. */
+  acceptAdmission(invite: string, answer: Uint8Array, identity: Identity): TeamCredentials;
+  openMembership(init: MembershipInit): Promise<Membership>;
+  startHost(init: HostInit): Promise<RunningHost>;
+  /** Searches for nearby members that accept pairing, until stopped. */
+  searchNeighbours(log: Log): Pick<PairingDiscovery, 'all' | 'stop'>;
+  /** Requests pairing with a nearby member. Never rejects. */
+  askToBeLetIn(
+    request: Omit<PairingRequest, 'identity' | 'log'> & { readonly identity: Identity; readonly log: Log },
+  ): Promise<PairingEnd>;
+  encodeInvite(invite: InviteText): string;
+  /** Decodes an invite link or code without verifying it. */
+  readInvite(invite: string): InviteReading;
+  joinTeam(init: {
+    readonly identity: Identity;
+    readonly invite: string;
+    readonly request: Uint8Array;
+    readonly timeoutMs: number;
+    /** mDNS may be used to find the inviter. */
+    readonly mdns: boolean;
+    readonly log: Log;
+  }): Promise<JoinAnswer>;
+}

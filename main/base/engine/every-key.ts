@@ -1,0 +1,107 @@
+/** Iterates over all keys of a bucket in order, and fails rather than skip any. */
+import type { IndexEntry, ListOutcome } from '../../../p2p/index.ts';
+import type { Engine } from './engine.ts';
+import { expect } from './outcomes.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import { KEYS_LIMIT_MAX } from '../formats/schemas.ts';
+import { executeRequiringAllOwners, executeWithRetry } from './backoff.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { groupsOf, HISTORY_BYTES, UNSIZED_BYTES } from './groups.ts';
+
+export interface Walk<T> {
+  readonly bucket: string;
+  readonly prefix?: string;
+  /** Includes deleted keys. */
+  readonly withDeleted: boolean;
+  /** Continues even if too few owners reply to guarantee a complete list. */
+  readonly acceptsStale: boolean;
+  /** If true, fail when some keys may exist only on offline devices. */
+  readonly requiresAllOwners: boolean;
+  /** Called with each page, which lists the devices that were offline. */
+  readonly onAway?: (page: ListOutcome) => void;
+  /** Selects the keys to read. */
+  readonly only?: (entry: IndexEntry) => boolean;
+  /** Runs for a whole group of keys at once, so it must use an engine from `inBatches`. */
+  readonly read: (key: string, isListedLive: boolean) => Promise<T>;
+  /** True if `read` reads the key's history, whose size the listing does not show. */
+  readonly readsHistory?: boolean;
+  /** Lists all keys before it reads any, so that the listing still shows the keys that leave the bucket meanwhile. */
+  readonly listsFirst?: boolean;
+}
+
+type Listed = Pick<IndexEntry, 'key' | 'live' | 'size'>;
+
+/**
+ * Keys may move while this runs. A caller that needs each note once reads through `moves/note-walk.ts`.
+ * @throws ApiError when a partition or a key cannot be read.
+ */
+export async function* everyKey<T>(
+  engine: Engine,
+  walk: Walk<T>,
+): AsyncGenerator<{ readonly key: string; readonly found: T }, void> {
+  const { read, readsHistory = false, listsFirst = false } = walk;
+  const bytesOf = ({ live, size }: Listed): number => {
+    if (readsHistory) return HISTORY_BYTES;
+    // A listing shows only the size of the newest value.
+    return live > 1 ? live * Math.max(size, UNSIZED_BYTES) : size;
+  };
+  const listed: (readonly Listed[])[] = [];
+  if (listsFirst) for await (const page of pagesOf(engine, walk)) listed.push(page);
+  for await (const page of listsFirst ? listed : pagesOf(engine, walk))
+    for (const group of groupsOf(page, bytesOf))
+      yield* await Promise.all(group.map(async ({ key, live }) => ({ key, found: await read(key, live > 0) })));
+}
+
+async function* pagesOf(engine: Engine, walk: Walk<unknown>): AsyncGenerator<readonly Listed[], void> {
+  const { bucket, prefix = '', withDeleted, acceptsStale, requiresAllOwners, onAway, only = () => true } = walk;
+  let after: string | undefined;
+  do {
+    const page = {
+      kind: 'list',
+      bucket,
+      prefix,
+      limit: KEYS_LIMIT_MAX,
+      withDeleted,
+      isThorough: true,
+      ...(after !== undefined && { after }),
+    } as const;
+    const outcome = expect(
+      await (requiresAllOwners ? executeRequiringAllOwners : executeWithRetry)(engine, page),
+      'listed',
+    );
+    const { entries, next, partial, isMaybeStale = false } = outcome;
+    if (!acceptsStale) requireCompleteListing(partial, isMaybeStale, outcome.away);
+    onAway?.(outcome);
+    yield entries.filter(only).map(({ key, live, size }) => ({ key, live, size }));
+    after = next;
+  } while (after !== undefined);
+}
+
+/** Reads a group of keys at a time, and yields them in the given order. */
+export async function* readKeys<T>(
+  keys: readonly string[],
+  read: (key: string) => Promise<T>,
+): AsyncGenerator<{ readonly key: string; readonly found: T }, void> {
+  for (const group of groupsOf(keys, () => UNSIZED_BYTES))
+    yield* await Promise.all(group.map(async (key) => ({ key, found: await read(key) })));
+}
+
+/**
+ * Throws `QUORUM_UNREACHABLE` if a listing may be incomplete.
+ * @param isMaybeStale Too few owners of some partition replied.
+ * @param silent The owners that did not reply.
+ */
+export function requireCompleteListing(
+  partial: readonly number[],
+  isMaybeStale = false,
+  silent?: readonly string[],
+): void {
+  const facts = { needed: Math.max(1, partial.length), acks: 0, durable: 0, ...(silent && { silent }) };
+  if (partial.length > 0)
+    throw new ApiError(
+      'QUORUM_UNREACHABLE',
+      t.phrase('partitionsUnreachable', { count: String(partial.length) }),
+      facts,
+    );
+  if (isMaybeStale) throw new ApiError('QUORUM_UNREACHABLE', t.phrase('listMayBeIncomplete'), facts);
+}

@@ -1,0 +1,26 @@
+/** The team's members as clients see them. */
+import type { MemberId } from '../../../p2p/index.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { MemberInfo } from '../../contract/index.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { engineOf, type EngineHost } from './call.ts';
+import { toMemberInfo, type Viewer, whoIn } from './outcomes.ts';
+
+export interface MembersHost extends EngineHost {
+  readonly memberId: MemberId;
+  readonly session: { routes(): Viewer['routes'] };
+  founder(): MemberId | undefined;
+}
+
+export function listMembers(host: MembersHost): readonly MemberInfo[] {
+  const engine = engineOf(host);
+  const viewer = { self: host.memberId, founder: host.founder(), whoIs: whoIn(engine), routes: host.session.routes() };
+  return engine.members().map((member) => toMemberInfo(member, viewer));
+}
+
+/** @throws ApiError `NOT_FOUND`. */
+export function findMember(host: MembersHost, member: MemberId): MemberInfo {
+  const found = listMembers(host).find(({ memberId }) => memberId === member);
+  if (found === undefined) throw new ApiError('NOT_FOUND', t.phrase('noSuchMember'));
+  return found;
+}

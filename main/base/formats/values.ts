@@ -1,0 +1,66 @@
+/** Converts values losslessly between bytes and JSON strings. */
+import { isUtf8 } from 'node:buffer';
+import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
+import type { ReadSibling } from '../../../p2p/index.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { Encoding } from '../../contract/index.ts';
+import { isWellFormed } from './names.ts';
+import type { Version } from '../../shared/merge/versions.ts';
+import { t } from '../../shared/messages/errors.ts';
+
+const PADDED_GROUP = /^[A-Za-z0-9+/]{2}[A-Za-z0-9+/=]=$/;
+const CONTENT_TYPE = /^[\x20-\x7e]{1,255}$/;
+
+export const DEFAULT_CONTENT_TYPE = 'application/octet-stream';
+/** The content type of the deletion that a move leaves. It lets a list tell moved keys from deleted ones. */
+export const MOVED_TYPE = 'application/x.ringleaf-moved';
+
+/** Encodes valid UTF-8 as text, and anything else as base64. */
+export function encodeValue(bytes: Uint8Array): { readonly value: string; readonly encoding: Encoding } {
+  const buffer = Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  const encoding = isUtf8(bytes) ? 'utf8' : 'base64';
+  return { value: buffer.toString(encoding), encoding };
+}
+
+/** A stored version in the form that the merge code takes. Only text can be merged, so other bytes are omitted. */
+export function mergeVersionOf({ dot, value, contentType }: ReadSibling): Version {
+  const known = { dot, contentType, deleted: value === undefined };
+  if (value === undefined) return { ...known, value: null, encoding: 'utf8' };
+  return isUtf8(value) ? { ...known, ...encodeValue(value) } : { ...known, value: '', encoding: 'base64' };
+}
+
+/** @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`. */
+export function decodeValue(value: string, encoding: Encoding, bytesMax = VALUE_BYTES_MAX): Uint8Array {
+  const charsMax = encoding === 'utf8' ? bytesMax : Math.ceil(bytesMax / 3) * 4;
+  if (value.length > charsMax) throw tooLarge('value', bytesMax);
+  const bytes = encoding === 'utf8' ? fromText(value) : fromBase64(value);
+  if (bytes.length > bytesMax) throw tooLarge('value', bytesMax);
+  return bytes;
+}
+
+/** @throws ApiError `BAD_REQUEST`. */
+export function toContentType(text: string): string {
+  if (CONTENT_TYPE.test(text)) return text;
+  throw new ApiError('BAD_REQUEST', t.phrase('invalidContentType'));
+}
+
+export function tooLarge(kind = 'value', bytesMax = VALUE_BYTES_MAX): ApiError {
+  return new ApiError('VALUE_TOO_LARGE', t.phrase('tooLarge', { kind, max: String(bytesMax) }));
+}
+
+function fromText(value: string): Uint8Array {
+  if (!isWellFormed(value)) throw new ApiError('BAD_REQUEST', t.phrase('malformedValue'));
+  return Buffer.from(value, 'utf8');
+}
+
+/** Node skips invalid characters. Encoding the result again detects them faster than a regular expression does. */
+function fromBase64(value: string): Uint8Array {
+  const bytes = Buffer.from(value, 'base64');
+  const again = bytes.toString('base64');
+  // The unused bits of the last group may have any value.
+  const isValid =
+    again === value ||
+    (again.length === value.length && again.slice(0, -4) === value.slice(0, -4) && PADDED_GROUP.test(value.slice(-4)));
+  if (!isValid) throw new ApiError('BAD_REQUEST', 'The value is not base64.');
+  return bytes;
+}

@@ -1,0 +1,86 @@
+/** Expands the items of a request into one step for each key, and refuses a request that cannot work. */
+import { MOVES_BUCKET, type ListOutcome } from '../../../p2p/index.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { DeletionItem, KeyName, MoveItem } from '../../contract/index.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { everyKey, requireCompleteListing } from '../../base/engine/every-key.ts';
+import { execute } from '../../base/engine/outcomes.ts';
+import { KEY_BYTES_MAX } from '../../../p2p/bounds.ts';
+import { toKey } from '../../base/formats/names.ts';
+import type { Links } from '../links/links.ts';
+import { LOG_SETTINGS } from '../moves/move-log.ts';
+import { folderOf, idOf } from '../../shared/links/resolve.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { isSameKey } from '../../shared/same-key.ts';
+import type { JobStep } from './journal.ts';
+
+type MoveStep = JobStep & { readonly to: KeyName };
+
+/** @throws ApiError `BAD_REQUEST`, or `NOT_FOUND` if there is nothing to move. */
+export async function moveSteps(
+  engine: Engine,
+  links: Pick<Links, 'attachmentsOf'>,
+  items: readonly MoveItem[],
+): Promise<readonly MoveStep[]> {
+  const steps = new Map<string, MoveStep>();
+  for (const { from, to, folder = false } of items) {
+    if (isSameKey(from, to)) throw new ApiError('BAD_REQUEST', t.phrase('moveToItself'));
+    const isInside = from.bucket === to.bucket && to.key.startsWith(from.key) && folderOf(from.key) === from.key;
+    if (folder && isInside) throw new ApiError('BAD_REQUEST', t.phrase('moveIntoItself'));
+    for (const name of await keysOf(engine, { ...from, folder }))
+      steps.set(idOf(name), {
+        from: name,
+        to: { bucket: to.bucket, key: toKey(to.key + name.key.slice(from.key.length)) },
+      });
+  }
+  const notes = requireSome([...steps.values()]);
+  const leaving = items.filter(
+    ({ from, to, folder }) => folder !== true && (from.bucket !== to.bucket || folderOf(from.key) !== folderOf(to.key)),
+  );
+  const files = leaving.length === 0 ? [] : await links.attachmentsOf(leaving.map(({ from }) => from));
+  const indexes = new Map([...steps.keys()].map((id, index) => [id, index]));
+  const attachments = leaving.flatMap(({ from, to }, at) =>
+    (files[at] ?? []).flatMap((file): readonly MoveStep[] => {
+      const key = folderOf(to.key) + file.key.slice(folderOf(from.key).length);
+      const note = indexes.get(idOf(from));
+      const isPossible = note !== undefined && !steps.has(idOf(file)) && Buffer.byteLength(key) <= KEY_BYTES_MAX;
+      return isPossible ? [{ from: file, to: { bucket: to.bucket, key }, note }] : [];
+    }),
+  );
+  return [...notes, ...attachments];
+}
+
+/** @throws ApiError `NOT_FOUND` if there is nothing to delete. */
+export async function deletionSteps(engine: Engine, items: readonly DeletionItem[]): Promise<readonly JobStep[]> {
+  const steps = new Map<string, JobStep>();
+  for (const item of items) for (const name of await keysOf(engine, item)) steps.set(idOf(name), { from: name });
+  return requireSome([...steps.values()]);
+}
+
+/** Sets up the move log. A bucket that the move creates gets the settings of the bucket that its keys come from. */
+export async function prepareBuckets(engine: Engine, items: readonly MoveItem[]): Promise<void> {
+  const configured = new Set(engine.bucketsWithSettings().map(({ bucket }) => bucket));
+  const wanted = new Map(configured.has(MOVES_BUCKET) ? [] : [[MOVES_BUCKET, LOG_SETTINGS]]);
+  const unset = items.filter(({ from, to }) => configured.has(from.bucket) && !configured.has(to.bucket));
+  const used = unset.length === 0 ? [] : (await execute(engine, { kind: 'buckets' }, 'buckets')).buckets;
+  for (const { from, to } of unset)
+    if (!used.includes(to.bucket)) wanted.set(to.bucket, engine.bucketSettings(from.bucket));
+  for (const [bucket, settings] of wanted)
+    await execute(engine, { kind: 'import-bucket', bucket, settings, dryRun: false }, 'bucket-imported');
+}
+
+async function keysOf(engine: Engine, { bucket, key, folder }: DeletionItem): Promise<readonly KeyName[]> {
+  if (folder !== true) return [{ bucket, key }];
+  const names: KeyName[] = [];
+  // Keys in a partition without a reachable owner would stay behind unnoticed.
+  const onAway = ({ partial }: ListOutcome): void => requireCompleteListing(partial);
+  const walk = { bucket, prefix: key, withDeleted: false, acceptsStale: true, requiresAllOwners: false };
+  for await (const found of everyKey(engine, { ...walk, onAway, read: () => Promise.resolve() }))
+    names.push({ bucket, key: found.key });
+  return names;
+}
+
+function requireSome<Step>(steps: readonly Step[]): readonly Step[] {
+  if (steps.length === 0) throw new ApiError('NOT_FOUND', t.phrase('folderEmpty'));
+  return steps;
+}

@@ -1,0 +1,73 @@
+/** The calls that read and change a folder's columns and views. */
+import * as v from 'valibot';
+import { isInternalBucket } from '../../../p2p/index.ts';
+import type { TableSchema } from '../../contract/index.ts';
+import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
+import { bucket as anyBucket } from '../../base/formats/schemas.ts';
+import { changeSchema, readSchema, updateSchema } from './schemas.ts';
+import * as valid from './validation.ts';
+
+export interface ColumnsHost extends EngineHost {
+  readonly session: { localSchema(bucket: string): Promise<TableSchema> };
+}
+
+const bucket = v.pipe(
+  anyBucket,
+  v.check((name) => !isInternalBucket(name), 'this bucket is reserved for Ringleaf itself'),
+);
+const QUORUM = { withQuorum: true };
+
+export const COLUMN_CALLS = defineCalls<ColumnsHost>()({
+  schema: {
+    needs: 'reader',
+    params: v.strictObject({ bucket }),
+    phone: true,
+    handle: (host, params) => host.session.localSchema(params.bucket),
+  },
+  changeSchema: {
+    needs: 'editor',
+    params: v.strictObject({ bucket, changes: valid.changes }),
+    phone: true,
+    handle: (host, params) => changeSchema(engineOf(host), params.bucket, params.changes),
+  },
+  columns: {
+    needs: 'reader',
+    params: v.strictObject({ bucket }),
+    http: { method: 'GET', path: '/v1/buckets/:bucket/columns', summary: 'Read the columns of a bucket' },
+    handle: async (host, params) => ({ columns: (await readSchema(engineOf(host), params.bucket, QUORUM)).columns }),
+  },
+  setColumns: {
+    needs: 'editor',
+    params: v.strictObject({ bucket, columns: valid.columns }),
+    http: {
+      method: 'PUT',
+      path: '/v1/buckets/:bucket/columns',
+      summary: 'Replace the columns of a bucket',
+      errors: ['NEEDS_UPDATE'],
+    },
+    async handle(host, { bucket: name, ...list }) {
+      const { columns } = await updateSchema(engineOf(host), name, (draft) => draft.replace(list), QUORUM);
+      return { columns };
+    },
+  },
+  views: {
+    needs: 'reader',
+    params: v.strictObject({ bucket }),
+    http: { method: 'GET', path: '/v1/buckets/:bucket/views', summary: 'Read the saved views of a bucket' },
+    handle: async (host, params) => ({ views: (await readSchema(engineOf(host), params.bucket, QUORUM)).views }),
+  },
+  setViews: {
+    needs: 'editor',
+    params: v.strictObject({ bucket, views: valid.views }),
+    http: {
+      method: 'PUT',
+      path: '/v1/buckets/:bucket/views',
+      summary: 'Replace the saved views of a bucket',
+      errors: ['NEEDS_UPDATE'],
+    },
+    async handle(host, { bucket: name, ...list }) {
+      const { views } = await updateSchema(engineOf(host), name, (draft) => draft.replace(list), QUORUM);
+      return { views };
+    },
+  },
+});

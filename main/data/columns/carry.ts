@@ -1,0 +1,163 @@
+/** Plans how the columns and views of buckets follow a move of all their keys. */
+import type { KeyName, MoveItem, SchemaChange, TableSchema } from '../../contract/index.ts';
+import { applyChanges, EMPTY_SCHEMA } from '../../shared/columns/changes.ts';
+import { isEmpty, storedFields } from './contents.ts';
+import { changeSchema, listSchemas, type SchemaEngine } from './schemas.ts';
+
+export interface BucketChanges {
+  readonly bucket: string;
+  readonly changes: readonly SchemaChange[];
+}
+
+export interface CarryPlan {
+  readonly steps: readonly BucketChanges[];
+  /** Absent after a plain rename. The move back then carries the schema as it is by that time. */
+  readonly undo?: readonly BucketChanges[];
+}
+
+interface Carried {
+  readonly from: string;
+  readonly to: string;
+  /** No key has stayed behind. */
+  readonly isEmptied: boolean;
+  /** The source's schema, without the columns that would cover a field of the target's other records. */
+  readonly schema: TableSchema;
+  /** Present if the target had no keys: the fields of its records that its earlier columns would cover. */
+  readonly covered?: ReadonlySet<string>;
+}
+
+export interface Moved {
+  readonly items: readonly MoveItem[];
+  /** The keys that have moved. */
+  readonly keys: readonly { readonly from: KeyName; readonly to: KeyName }[];
+  /** The result of `findEmptyTargets` before the move. */
+  readonly emptyTargets: readonly string[];
+}
+
+/** Lists the buckets that have no keys, and into which a whole bucket is to move. */
+export async function findEmptyTargets(engine: SchemaEngine, items: readonly MoveItem[]): Promise<readonly string[]> {
+  const empty: string[] = [];
+  for (const bucket of new Set(items.filter(isWhole).map(({ to }) => to.bucket)))
+    if (await isEmpty(engine, bucket)) empty.push(bucket);
+  return empty;
+}
+
+/**
+ * The target gains the columns and views that it lacks. If it had no keys, those of the source also replace its own. If
+ * the source is empty now, it loses its own, and link columns that name it name the target.
+ */
+export async function planCarry(engine: SchemaEngine, { items, keys, emptyTargets }: Moved): Promise<CarryPlan> {
+  const left = new Set(keys.map(({ from }) => from.bucket));
+  const whole = items.filter((item) => isWhole(item) && left.has(item.from.bucket));
+  if (whole.length === 0) return { steps: [], undo: [] };
+  const before = new Map((await listSchemas(engine)).map(({ bucket, schema }) => [bucket, schema]));
+  const carried: Carried[] = [];
+  for (const item of whole) {
+    const [from, to] = [item.from.bucket, item.to.bucket];
+    const [source, target] = [before.get(from) ?? EMPTY_SCHEMA, before.get(to) ?? EMPTY_SCHEMA];
+    const arrived = new Set(
+      keys.filter((one) => one.from.bucket === from && one.to.bucket === to).map((one) => one.to.key),
+    );
+    const foreign = await storedFields(engine, to, coveringFields(source), (key) => !arrived.has(key));
+    carried.push({
+      from,
+      to,
+      isEmptied: await isEmpty(engine, from),
+      schema: { ...source, columns: source.columns.filter(({ field }) => !foreign.has(field)) },
+      ...(emptyTargets.includes(to) && { covered: await storedFields(engine, to, coveringFields(target)) }),
+    });
+  }
+  const { steps, undo } = plan(before, carried);
+  const linked = new Set([...before.values()].flatMap(({ columns }) => columns.map(({ folder }) => folder)));
+  const isRename =
+    items.length === 1 &&
+    whole.every(({ to }) => to.key === '') &&
+    carried.every(
+      ({ from, to, isEmptied, schema }) =>
+        isEmptied &&
+        emptyTargets.includes(to) &&
+        schema.columns.length === (before.get(from) ?? EMPTY_SCHEMA).columns.length &&
+        !before.has(to) &&
+        !linked.has(to),
+    );
+  return isRename ? { steps } : { steps, undo };
+}
+
+/** Repeating the steps after an interruption does no harm. */
+export async function carry(engine: SchemaEngine, steps: readonly BucketChanges[]): Promise<void> {
+  for (const { bucket, changes } of steps) await changeSchema(engine, bucket, changes);
+}
+
+function plan(before: ReadonlyMap<string, TableSchema>, carried: readonly Carried[]): Required<CarryPlan> {
+  const schemas = new Map(before);
+  const steps: BucketChanges[] = [];
+  const undo: BucketChanges[] = [];
+  const change = (bucket: string, changesOf: (schema: TableSchema) => SchemaChange[]): void => {
+    const schema = schemas.get(bucket) ?? EMPTY_SCHEMA;
+    const changes = changesOf(schema);
+    if (changes.length === 0) return;
+    const applied = applyChanges(schema, changes);
+    schemas.set(bucket, applied.schema);
+    steps.push({ bucket, changes });
+    undo.unshift({ bucket, changes: applied.undo });
+  };
+  const filled = new Set<string>();
+  for (const { to, schema, covered } of carried) {
+    change(to, (target) =>
+      covered === undefined || filled.has(to) ? additions(schema, target) : replacements(schema, target, covered),
+    );
+    filled.add(to);
+  }
+  const renamed = new Map(carried.filter(({ isEmptied }) => isEmptied).map(({ from, to }) => [from, to]));
+  for (const from of renamed.keys())
+    change(from, ({ columns, views }) => [
+      ...columns.map(({ field }) => ({ column: field, remove: true }) as const),
+      ...views.map(({ id }) => ({ view: id, remove: true }) as const),
+    ]);
+  for (const bucket of schemas.keys())
+    change(bucket, ({ columns }) =>
+      columns.flatMap(({ field, folder = '' }) => {
+        const to = renamed.get(folder);
+        return to === undefined ? [] : [{ column: field, set: { folder: to } }];
+      }),
+    );
+  return { steps, undo };
+}
+
+/** A column that both have keeps the target's properties, and gains the source's choices. */
+function additions(source: TableSchema, target: TableSchema): SchemaChange[] {
+  const columns = new Map(target.columns.map((column) => [column.field, column]));
+  const views = new Set(target.views.map(({ id }) => id));
+  return [
+    ...source.columns.flatMap(({ field, ...set }): SchemaChange[] => {
+      const present = columns.get(field);
+      if (present === undefined) return [{ column: field, set }];
+      if (present.choices === undefined || set.choices === undefined) return [];
+      return [{ column: field, set: { choices: [...new Set([...present.choices, ...set.choices])] } }];
+    }),
+    ...source.views.filter(({ id }) => !views.has(id)).map(({ id, ...set }) => ({ view: id, set })),
+  ];
+}
+
+/** The source's columns and views replace those that both have. The target's other columns follow, unless `covered`. */
+function replacements(source: TableSchema, target: TableSchema, covered: ReadonlySet<string>): SchemaChange[] {
+  const fields = source.columns.map(({ field }) => field);
+  const removals = [
+    ...[...fields, ...covered].map((column) => ({ column, remove: true }) as const),
+    ...source.views.map(({ id }) => ({ view: id, remove: true }) as const),
+  ];
+  return [
+    ...removals,
+    ...additions(source, applyChanges(target, removals).schema),
+    ...fields.map((column, at) => ({ column, after: fields[at - 1] ?? null })),
+  ];
+}
+
+/** The fields whose stored values a table does not show. */
+function coveringFields({ columns }: TableSchema): readonly string[] {
+  return columns.filter(({ deleted, kind }) => deleted === true || kind === 'formula').map(({ field }) => field);
+}
+
+function isWhole({ from, to, folder }: MoveItem): boolean {
+  return folder === true && from.key === '' && from.bucket !== to.bucket;
+}

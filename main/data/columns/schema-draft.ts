@@ -1,0 +1,179 @@
+/** Translates between a folder's schema and its registers. */
+import * as v from 'valibot';
+import type { ColumnSpec, SavedView, SchemaChange, TableSchema } from '../../contract/index.ts';
+import { applyChanges } from '../../shared/columns/changes.ts';
+import { newPlaces } from './places.ts';
+import { pathKey, type Path, type Register, type Registers } from './registers.ts';
+import { COLUMN_PROPERTIES, problemIn, VIEW_PROPERTIES } from './validation.ts';
+
+type List = 'column' | 'view';
+type Item = ColumnSpec | SavedView;
+
+const KNOWN: Readonly<Record<List, ReadonlyMap<string, v.GenericSchema>>> = {
+  column: new Map(Object.entries(COLUMN_PROPERTIES)),
+  view: new Map(Object.entries(VIEW_PROPERTIES)),
+};
+/** The kinds that a table infers for undeclared columns. */
+const INFERRED: ReadonlySet<unknown> = new Set(['text', 'number', 'date', 'boolean']);
+
+/** A schema that is being changed. It writes only the registers whose values change. */
+export class SchemaDraft {
+  readonly #registers: Map<string, Register>;
+  readonly #wallMs: number;
+  #schema: TableSchema;
+  #isChanged = false;
+
+  constructor(registers: Registers, wallMs: number) {
+    this.#registers = new Map(registers);
+    this.#wallMs = wallMs;
+    this.#schema = schemaOf(registers);
+  }
+
+  get registers(): Registers {
+    return this.#registers;
+  }
+
+  get schema(): TableSchema {
+    return this.#schema;
+  }
+
+  get isChanged(): boolean {
+    return this.#isChanged;
+  }
+
+  /** Returns the changes that undo these. */
+  change(changes: readonly SchemaChange[]): SchemaChange[] {
+    const undo: SchemaChange[] = [];
+    for (const change of changes) {
+      const applied = applyChanges(this.#schema, [change]);
+      const id = 'column' in change ? change.column : change.view;
+      this.#become(applied.schema, 'after' in change ? id : undefined);
+      undo.unshift(...applied.undo);
+    }
+    return undo;
+  }
+
+  replace(lists: Partial<TableSchema>): void {
+    this.#become({ ...this.#schema, ...lists }, undefined);
+  }
+
+  #become(target: TableSchema, moved: string | undefined): void {
+    this.#writeList('column', this.#schema.columns, target.columns, moved);
+    this.#writeList('view', this.#schema.views, target.views, moved);
+    this.#schema = target;
+  }
+
+  #writeList(list: List, before: readonly Item[], after: readonly Item[], moved: string | undefined): void {
+    if (before === after) return;
+    const old = new Map(before.map((item) => [idOf(list, item), item]));
+    const ids = after.map((item) => idOf(list, item));
+    for (const id of missing([...old.keys()], ids)) this.#write([list, id], null);
+    for (const item of after) this.#writeItem(list, old.get(idOf(list, item)), item);
+    const placeOf = (id: string) => (id !== moved && old.has(id) ? this.#place([list, id, 'place']) : undefined);
+    for (const [id, place] of newPlaces(ids, placeOf)) this.#write([list, id, 'place'], place, !old.has(id));
+  }
+
+  #writeItem(list: List, old: Item | undefined, item: Item): void {
+    if (old === item) return;
+    const id = idOf(list, item);
+    const [before, after] = [propertiesOf(list, old), propertiesOf(list, item)];
+    const changed = [...new Set([...before.keys(), ...after.keys()])].filter(
+      (name) => JSON.stringify(before.get(name)) !== JSON.stringify(after.get(name)),
+    );
+    if (changed.length === 0) return;
+    // A removed item keeps its registers, so that a later edit on another device restores all of it.
+    if (old === undefined && this.#registers.has(pathKey([list, id])))
+      for (const { path, value } of this.#registers.values())
+        if (path[0] === list && path[1] === id && value !== null) this.#write(path, null);
+    this.#write([list, id], true);
+    for (const name of changed) {
+      const value = after.get(name) ?? null;
+      const hasChoices = list === 'column' && name === 'choices';
+      const isInferred =
+        (name === 'label' && value === id) || (name === 'kind' && INFERRED.has(value)) || name === 'inferredKind';
+      this.#write([list, id, 'property', name], hasChoices && value ? [] : value, old === undefined && isInferred);
+      if (hasChoices) this.#writeChoices(id, choicesOf(old), choicesOf(item));
+    }
+  }
+
+  #writeChoices(field: string, before: readonly string[], after: readonly string[]): void {
+    const path = (choice: string): Path => ['column', field, 'choice', choice];
+    for (const choice of missing(before, after)) this.#write(path(choice), null);
+    for (const [choice, place] of newPlaces(after, (one) => this.#place(path(one)))) this.#write(path(choice), place);
+  }
+
+  #place(path: Path): number | undefined {
+    const value = this.#registers.get(pathKey(path))?.value;
+    return typeof value === 'number' ? value : undefined;
+  }
+
+  /**
+   * @param isDefault The value only records what the table showed before it was declared. Two devices may declare the
+   * same columns while apart, and the later declaration must not override a change that followed the earlier one.
+   */
+  #write(path: Path, value: unknown, isDefault = false): void {
+    const key = pathKey(path);
+    const old = this.#registers.get(key);
+    const stamp = isDefault && old === undefined ? 0 : Math.max(this.#wallMs, (old?.stamp ?? 0) + 1);
+    this.#registers.set(key, { path, stamp, value });
+    this.#isChanged = true;
+  }
+}
+
+function missing(before: readonly string[], after: readonly string[]): string[] {
+  const kept = new Set(after);
+  return before.filter((id) => !kept.has(id));
+}
+
+function idOf(list: List, item: Item): string {
+  return String(Reflect.get(item, list === 'column' ? 'field' : 'id'));
+}
+
+function propertiesOf(list: List, item: Item | undefined): ReadonlyMap<string, unknown> {
+  const properties = new Map<string, unknown>(Object.entries(item ?? {}));
+  properties.delete(list === 'column' ? 'field' : 'id');
+  return properties;
+}
+
+function choicesOf(item: Item | undefined): readonly string[] {
+  return (item && 'kind' in item && item.choices) || [];
+}
+
+/** Omits a known property whose value this release cannot use, such as a later kind. Its register stays. */
+export function schemaOf(registers: Registers): TableSchema {
+  return {
+    columns: itemsOf(registers, 'column').map(([field, properties]): ColumnSpec => {
+      return Object.assign({ field, label: field, kind: 'text' as const }, properties, { field });
+    }),
+    views: itemsOf(registers, 'view').map(([id, properties]): SavedView => {
+      return Object.assign({ id, name: id, layout: 'table' as const }, properties, { id });
+    }),
+  };
+}
+
+function itemsOf(registers: Registers, list: List): [id: string, properties: object][] {
+  const byItem = new Map<string, Register[]>();
+  for (const register of registers.values()) {
+    const [name, id = ''] = register.path;
+    if (name !== list || register.value === null) continue;
+    if (!byItem.has(id)) byItem.set(id, []);
+    byItem.get(id)?.push(register);
+  }
+  const declared = [...byItem.keys()].filter((id) => registers.get(pathKey([list, id]))?.value === true);
+  return inOrder(declared.map((id) => [id, registers.get(pathKey([list, id, 'place']))?.value])).map((id) => {
+    const part = (name: string): [string, unknown][] =>
+      (byItem.get(id) ?? []).flatMap(({ path, value }) => (path[2] === name ? [[path[3] ?? '', value]] : []));
+    const properties = part('property')
+      .filter(([name, value]) => !problemIn({ [name]: null }) && v.is(KNOWN[list].get(name) ?? v.unknown(), value))
+      .sort(([a], [b]) => (a < b ? -1 : 1));
+    const choices = inOrder(part('choice'));
+    return [id, { ...Object.fromEntries(properties), ...(choices.length > 0 && { choices }) }];
+  });
+}
+
+function inOrder(places: readonly (readonly [id: string, place: unknown])[]): string[] {
+  return places
+    .map(([id, place]) => ({ id, place: typeof place === 'number' ? place : 0 }))
+    .sort((a, b) => a.place - b.place || (a.id < b.id ? -1 : 1))
+    .map(({ id }) => id);
+}

@@ -1,0 +1,207 @@
+/**
+ * Adds to the numbers of a record, so that concurrent additions all count, and a retry counts once:
+ *
+ *     reserve ranges on this device's lines ─► write the ledger entry ─► write the record with the ranges as marks
+ *
+ * The last step can be repeated by any member that has the entry.
+ */
+import { COUNTS_BUCKET, difference, union, unionOf } from '../../../p2p/index.ts';
+import type { CausalContext, Command, ReadOutcome } from '../../../p2p/index.ts';
+import { APART, WRITE_ID_REUSED } from '../../../p2p/write-id.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { KeyName } from '../../contract/index.ts';
+import {
+  type Decimal,
+  decimalText,
+  fieldsOf,
+  isBlank,
+  parseDecimal,
+  withMovements,
+} from '../../base/formats/movements.ts';
+import {
+  alignedRead,
+  counted,
+  type Counted,
+  isSameRecord,
+  lineageSeenBy,
+  marksIn,
+  staysOf,
+  textOf,
+} from '../moves/counted.ts';
+import { type Followed, followMoves, needsFollowing } from '../moves/follow.ts';
+import { homeAfter, lineageOf, partsOf } from '../moves/lineage.ts';
+import { covering, hashOf } from '../moves/marks.ts';
+import { isFollowedIn, type MovePorts } from '../moves/move-log.ts';
+import { movedTo } from '../moves/trail.ts';
+import { isLive } from '../moves/writes.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { type Attempt, attemptsIn, type Change, netMovements, writeEntry } from './ledger.ts';
+import { type LinePorts, reserve } from './lines.ts';
+
+export interface CountPorts extends MovePorts, LinePorts {
+  readonly self: string;
+}
+
+export interface Addition {
+  readonly field: string;
+  readonly amount: Decimal;
+}
+
+/** A write of a record, without quorum options. */
+export type RecordPut = Required<
+  Pick<Extract<Command, { readonly kind: 'put' }>, 'bucket' | 'key' | 'contentType' | 'past' | 'writeId'>
+> & { readonly value: Buffer };
+
+/** The version of a record that an addition builds on. */
+interface Target extends Counted {
+  readonly text: string;
+  /** Covers the siblings that the write replaces. */
+  readonly past: CausalContext;
+  readonly stay: string;
+}
+
+/**
+ * Prepares an addition and returns the write that completes it. Calls for one key must not overlap.
+ * @param first A read of the key.
+ * @throws ApiError `NOT_FOUND`, `BAD_REQUEST`, `HAS_SIBLINGS`, or the error of a read or write.
+ */
+export async function prepareAddition(
+  ports: CountPorts,
+  name: KeyName,
+  first: ReadOutcome,
+  { additions, writeId }: { readonly additions: readonly Addition[]; readonly writeId: string },
+): Promise<RecordPut> {
+  const target = await targetIn(ports, name, first);
+  const wanted = additions.filter(({ amount }) => amount.units !== 0n);
+  checkNumbers(target.text, additions);
+  if (wanted.length === 0) return putOf(name, target, []);
+
+  const key = `${target.origins[0] ?? ''}/${hashOf(writeId)}`;
+  const entry = await ports.keys.read({ bucket: COUNTS_BUCKET, key });
+  const { attempts } = attemptsIn(entry);
+  const [earlier] = attempts;
+  if (earlier !== undefined) {
+    const asked = wanted.map(({ field, amount }) => ({ field, amount: decimalText(amount) }));
+    if (summaryOf(earlier.changes) !== summaryOf(asked)) throw new ApiError('BAD_REQUEST', WRITE_ID_REUSED);
+    return putOf(name, target, isFollowedIn(ports, name.bucket) ? attempts : [earlier]);
+  }
+  const changes: Change[] = [];
+  for (const addition of wanted) {
+    const movement = await reserve(ports, name, addition, target.movements);
+    changes.push({ field: addition.field, amount: decimalText(addition.amount), ...movement });
+  }
+  const attempt = { name, stay: target.stay, changes, by: ports.self, at: ports.wallMs() };
+  await writeEntry(ports, key, [attempt], entry.context);
+  return putOf(name, target, [attempt]);
+}
+
+/** Resolves a conflict in the ledger: cancels the later attempts in the record, and then joins the entries. */
+export async function settleEntry(ports: MovePorts, key: string, entry: ReadOutcome): Promise<Followed> {
+  const { attempts, isWhole } = attemptsIn(entry);
+  if (!isWhole) return { state: 'several-notes', read: entry };
+  const [first] = attempts;
+  // Where members do not add siblings up, each attempt is a sibling, and a user keeps one of them.
+  if (first !== undefined && attempts.length > 1 && isFollowedIn(ports, first.name.bucket)) {
+    const [origin = ''] = key.split('/');
+    const home = await homeOf(ports, first, origin);
+    if (home === 'waiting') return { state: 'waiting', read: entry };
+    if (home !== 'deleted') {
+      const target = await targetIn(ports, home.name, home.read, origin);
+      const same = attempts.filter(({ changes }) => summaryOf(changes) === summaryOf(first.changes));
+      if (difference(netMovements(same), target.movements).upper.size > 0)
+        await ports.keys.write(putOf(home.name, target, same));
+    }
+  }
+  await writeEntry(ports, key, attempts, entry.context);
+  return { state: 'several-notes', read: entry };
+}
+
+/** Finds the record of an attempt, which may have moved since. */
+async function homeOf(
+  ports: MovePorts,
+  { name, stay }: Attempt,
+  origin: string,
+): Promise<{ readonly name: KeyName; readonly read: ReadOutcome } | 'waiting' | 'deleted'> {
+  const read = await ports.keys.read(name);
+  const lineage = await lineageOf(ports, name, read);
+  const move = lineage.moves.find((one) => partsOf(one).some((part) => staysOf(lineage, part).includes(stay)));
+  const home = move === undefined ? { name, read } : await homeAfter(ports, move);
+  if (home === undefined || !lineage.isComplete) return 'waiting';
+  const siblings = await Promise.all(home.read.siblings.map((one) => counted(ports, home.name, one)));
+  const own = siblings.filter(({ origins }) => origins.includes(origin));
+  if (own.length === 0) return 'waiting';
+  return own.some(({ version }) => isLive(version)) ? home : 'deleted';
+}
+
+/**
+ * Siblings that differ only in their movements are replaced together. In a real conflict the newest sibling gets the
+ * movement, and readers see it in all of them. Taking turns would leave each context a gap for each change of the other.
+ * @param origin Selects the record, if the key has several.
+ */
+async function targetIn(ports: MovePorts, name: KeyName, first: ReadOutcome, origin?: string): Promise<Target> {
+  const read = await settledRead(ports, name, first);
+  const { siblings, sum } = await alignedRead(ports, name, read);
+  const records = siblings.filter(
+    ({ version, origins }) => isLive(version) && (origin === undefined || origins.includes(origin)),
+  );
+  const record = sum ?? records.toSorted((a, b) => b.version.writtenAt - a.version.writtenAt)[0];
+  const text = record && textOf(record.version);
+  if (record === undefined || record.origins.length === 0 || text === undefined || fieldsOf(text) === undefined)
+    throw new ApiError('BAD_REQUEST', t.phrase('notARecord'));
+  if (!records.every((other) => isSameRecord(record, other)))
+    throw new ApiError('HAS_SIBLINGS', t.phrase('mergeFirst'));
+  // Following a move reads the key again, and another record may have taken it by then.
+  const seen = read === first ? [record] : await Promise.all(first.siblings.map((one) => counted(ports, name, one)));
+  if (!seen.some((one) => isLive(one.version) && isSameRecord(one, record)))
+    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+  const past = covering(sum === undefined ? [record.version] : read.siblings);
+  return { ...record, text, past, stay: staysOf(await lineageSeenBy(ports, name, past), past)[0] };
+}
+
+/** Lets late edits follow their record first. @throws ApiError unless a record remains that can be added to. */
+async function settledRead(ports: MovePorts, name: KeyName, first: ReadOutcome): Promise<ReadOutcome> {
+  const isMerged = isFollowedIn(ports, name.bucket);
+  const { state, read } =
+    isMerged && needsFollowing(first) ? await followMoves(ports, name, first) : { state: 'one-note', read: first };
+  const live = read.siblings.filter(isLive);
+  const to = await movedTo(ports, name, read);
+  if (read.siblings.length === 0 && read.away !== undefined)
+    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('recordOffline'));
+  if (live.length === 0 || to !== undefined)
+    throw new ApiError('NOT_FOUND', t.phrase('noSuchRecord'), to && { movedTo: to });
+  if (state === 'waiting') throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+  if (read.siblings.length > 1 && !isMerged) throw new ApiError('HAS_SIBLINGS', t.phrase('mergeFirst'));
+  return read;
+}
+
+function putOf({ bucket, key }: KeyName, target: Target, attempts: readonly Attempt[]): RecordPut {
+  const { version, text, movements, past, stay } = target;
+  const net = netMovements(attempts);
+  const names = attempts.flatMap(({ changes }) => changes.map(({ field }) => field));
+  const value = withMovements(text, difference(net, movements), names);
+  const marks = marksIn(stay, { ...target, movements: union(movements, net) });
+  // The client's write id would hide one of two attempts, and with it the marks that its number includes.
+  const id = hashOf(value, JSON.stringify([[...past.upper], [...marks.upper], marks.except]));
+  return {
+    bucket,
+    key,
+    value: Buffer.from(value),
+    contentType: version.contentType,
+    past: unionOf([past, marks]),
+    writeId: (version.origin === 'apart' ? APART : 'counted-') + id,
+  };
+}
+
+/** @throws ApiError `BAD_REQUEST` if a field is neither a number nor blank. */
+function checkNumbers(text: string, additions: readonly Addition[]): void {
+  const fields = fieldsOf(text) ?? [];
+  for (const { field } of additions) {
+    const found = fields.find(({ name }) => name === field);
+    if (!isBlank(found) && parseDecimal(found?.written ?? '') === undefined)
+      throw new ApiError('BAD_REQUEST', t.phrase('notACount', { field }));
+  }
+}
+
+function summaryOf(changes: readonly Pick<Change, 'field' | 'amount'>[]): string {
+  return JSON.stringify(changes.map(({ field, amount }) => JSON.stringify([field, amount])).toSorted());
+}

@@ -1,0 +1,170 @@
+/** Changes counts and lists their movements with the member's engine, and deletes old entries of the ledger. */
+import { randomUUID } from 'node:crypto';
+import { COUNTS_BUCKET, difference, type IndexEntry, type Store, unionOf } from '../../../p2p/index.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { FieldAddition, KeyName, MovementInfo, PatchResult, WriteOptions } from '../../contract/index.ts';
+import type { Engine, Log } from '../../base/engine/engine.ts';
+import { withFallback } from '../../base/engine/offline-fallback.ts';
+import { execute, toIso, toWriteResult } from '../../base/engine/outcomes.ts';
+import { withTimeLimit } from '../../base/engine/time-limit.ts';
+import { movementsOf, parseDecimal, SCALE_MAX } from '../../base/formats/movements.ts';
+import { counted } from '../moves/counted.ts';
+import { isFollowedIn } from '../moves/move-log.ts';
+import { movePortsOf } from '../moves/reads.ts';
+import { isLive } from '../moves/writes.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { readForWrite, readOptionsOf } from '../../shared/reads.ts';
+import { type Addition, type CountPorts, prepareAddition } from './add.ts';
+import { attemptsIn, LEDGER_SETTINGS } from './ledger.ts';
+
+export interface CountsInit {
+  readonly engine: Engine;
+  readonly store: Store;
+  readonly self: string;
+  /** @throws ApiError `NEEDS_UPDATE` if a member's release would merge counts wrongly. */
+  readonly requireLevel: () => Promise<void>;
+  readonly log: Log;
+}
+
+const DAY_MS = 24 * 3_600_000;
+/** A retry is recognized for this long. */
+const RETRY_DAYS = 30;
+/** A record's newest entries stay longer, to show who took what. */
+const SHOWN_ENTRIES = 100;
+const SHOWN_DAYS = 400;
+const FIRST_EXPIRY_MS = 20 * 60_000;
+const PAGE = 1_000;
+
+export class Counts {
+  readonly #init: CountsInit;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(init: CountsInit) {
+    this.#init = init;
+    this.#expireAfter(FIRST_EXPIRY_MS);
+  }
+
+  stop(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+  }
+
+  /** Calls for one key must not overlap. @throws ApiError. */
+  async add(
+    { bucket, key, writeId = randomUUID(), ...options }: KeyName & WriteOptions,
+    add: readonly FieldAddition[],
+  ): Promise<PatchResult> {
+    const { engine } = this.#init;
+    const [name, ports, additions] = [
+      { bucket, key },
+      this.#ports(withTimeLimit(engine, options)),
+      add.map(toAddition),
+    ];
+    const get = { kind: 'get', ...name, ...readOptionsOf(options) } as const;
+    const read = await readForWrite(options, (choice) => execute(engine, { ...get, ...choice }, 'read'));
+    if (read.siblings.some(isLive)) await this.#prepare(bucket);
+    const put = await prepareAddition(ports, name, read, { additions, writeId });
+    const write = await withFallback({ ...options, ...put }, async (command) =>
+      toWriteResult(await execute(engine, { kind: 'put', ...command }, 'written')),
+    );
+    return { applied: add.map(({ field }) => field), text: put.value.toString(), context: write.context, write };
+  }
+
+  /** Lists the entries that the record's numbers include. */
+  async movements(name: KeyName, limit: number): Promise<readonly MovementInfo[]> {
+    const { engine } = this.#init;
+    const ports = this.#ports();
+    const { siblings } = await ports.keys.read(name);
+    const records = await Promise.all(siblings.filter(isLive).map((one) => counted(ports, name, one)));
+    if (records.length === 0) throw new ApiError('NOT_FOUND', t.phrase('noSuchRecord'));
+    const included = unionOf(records.map(({ movements }) => movements));
+    if (included.upper.size === 0) return [];
+    const rows: IndexEntry[] = [];
+    for (const origin of new Set(records.flatMap(({ origins }) => origins)))
+      for await (const row of this.#entries(`${origin}/`)) rows.push(row);
+    const found: MovementInfo[] = [];
+    for (const { key } of rows.toSorted((a, b) => b.writtenAt - a.writtenAt)) {
+      if (found.length >= limit) break;
+      const entry = await execute(engine, { kind: 'get', bucket: COUNTS_BUCKET, key, r: 'one', isHere: true }, 'read');
+      const attempt = attemptsIn(entry).attempts.find(
+        ({ changes }) => difference(movementsOf(changes), included).upper.size === 0,
+      );
+      if (attempt === undefined) continue;
+      const { by, at, changes } = attempt;
+      const who = { by, byName: engine.nameOf(by), byPerson: engine.personOf(by) ?? null, at: toIso(at) };
+      found.push(...changes.map(({ field, amount }) => ({ field, amount: Number(amount), ...who })));
+    }
+    return found.toSorted((a, b) => Date.parse(b.at) - Date.parse(a.at)).slice(0, limit);
+  }
+
+  /** Deletes the entries that are too old for a retry and are not shown. */
+  async expire(): Promise<void> {
+    const rows: IndexEntry[] = [];
+    const originOf = ({ key }: IndexEntry): string => key.slice(0, key.indexOf('/'));
+    for await (const row of this.#entries('')) {
+      if (originOf(rows[0] ?? row) !== originOf(row)) await this.#expireAmong(rows.splice(0));
+      rows.push(row);
+    }
+    await this.#expireAmong(rows);
+  }
+
+  async #expireAmong(rows: readonly IndexEntry[]): Promise<void> {
+    const { keys } = this.#ports();
+    const nowMs = this.#init.engine.earliestMs();
+    for (const [rank, { key, writtenAt }] of rows.toSorted((a, b) => b.writtenAt - a.writtenAt).entries()) {
+      if (nowMs - writtenAt < (rank < SHOWN_ENTRIES ? SHOWN_DAYS : RETRY_DAYS) * DAY_MS) continue;
+      const name = { bucket: COUNTS_BUCKET, key };
+      await keys.write({ ...name, value: undefined, contentType: '', context: (await keys.read(name)).context });
+    }
+  }
+
+  /** Only the first of the members that are online does the work. */
+  #expireAfter(ms: number): void {
+    const { engine, self, log } = this.#init;
+    this.#timer = setTimeout(() => {
+      this.#expireAfter(DAY_MS);
+      if (engine.ownersOf(COUNTS_BUCKET, '-')[0] === self)
+        this.expire().catch((error: unknown) =>
+          log('warn', 'Old movements of counts could not be deleted.', { err: error }),
+        );
+    }, ms).unref();
+  }
+
+  async *#entries(prefix: string): AsyncGenerator<IndexEntry, void> {
+    let after: string | undefined;
+    do {
+      const page = { kind: 'list', bucket: COUNTS_BUCKET, prefix, limit: PAGE, isHere: true } as const;
+      const { entries, next } = await execute(
+        this.#init.engine,
+        { ...page, ...(after !== undefined && { after }) },
+        'listed',
+      );
+      yield* entries;
+      after = next;
+    } while (after !== undefined);
+  }
+
+  async #prepare(bucket: string): Promise<void> {
+    const { engine, requireLevel } = this.#init;
+    if (isFollowedIn(this.#ports(), bucket)) await requireLevel();
+    if (engine.bucketSettings(COUNTS_BUCKET).n === LEDGER_SETTINGS.n) return;
+    await execute(
+      engine,
+      { kind: 'import-bucket', bucket: COUNTS_BUCKET, settings: LEDGER_SETTINGS, dryRun: false },
+      'bucket-imported',
+    );
+  }
+
+  #ports(engine = this.#init.engine): CountPorts {
+    const { store, self } = this.#init;
+    return { ...movePortsOf(engine), store, self, random: randomUUID };
+  }
+}
+
+/** @throws ApiError `BAD_REQUEST` unless the amount can be added exactly. */
+export function toAddition({ field, amount: text }: FieldAddition): Addition {
+  const amount = parseDecimal(text);
+  if (amount === undefined || amount.scale > SCALE_MAX || !Number.isSafeInteger(Number(amount.units)))
+    throw new ApiError('BAD_REQUEST', t.phrase('badAmount', { field }));
+  return { field, amount };
+}

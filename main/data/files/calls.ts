@@ -1,0 +1,193 @@
+/**
+ * Calls that transfer large files. Neither a WebSocket nor a MessagePort carries a stream, so the window sends and
+ * fetches one part at a time. Uploads keep no state between calls, and can resume after either side restarts.
+ */
+import * as v from 'valibot';
+import { ApiError } from '../../contract/api-error.ts';
+import type { KeyName, WriteResult } from '../../contract/index.ts';
+import { expect, readKey, toReadResult, toWriteResult, whoIn } from '../../base/engine/outcomes.ts';
+import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
+import { readBeginning, readText } from '../../base/formats/charset.ts';
+import { decodeManifest, FILE_BYTES_MAX, manifestOf, PART_BYTES, type Manifest } from '../../base/formats/manifest.ts';
+import {
+  base64Bytes,
+  bucket,
+  contentType,
+  context,
+  dot,
+  flag,
+  integer,
+  keyName,
+  list,
+  optional,
+  writeId,
+  writeOptions,
+  type writeParams,
+} from '../../base/formats/schemas.ts';
+import { readHistory } from '../moves/reads.ts';
+import type { FileLinks } from './file-links.ts';
+import type { Files } from './files.ts';
+import { checkFileSize } from './uploads.ts';
+import { findVersion } from './one-version.ts';
+import { withFallback } from '../../base/engine/offline-fallback.ts';
+import { PART_BYTES_MAX } from '../../shared/content-cut.ts';
+import { t } from '../../shared/messages/errors.ts';
+
+export interface WriteHost extends EngineHost {
+  readonly session: { readonly files: Files };
+}
+
+export interface FilesHost extends WriteHost {
+  readonly links: FileLinks;
+  /** Caches the manifests of the files that are being read, by dot, oldest first. */
+  readonly manifests: Map<string, Manifest>;
+}
+
+/** A manifest has at most 300 KiB. */
+const CACHED_MANIFESTS_MAX = 16;
+/** Parts that are cut by content have at least 384 KiB. */
+const PARTS_MAX = 2 * (FILE_BYTES_MAX / PART_BYTES);
+
+const byteCount = integer(0);
+/** 16 bytes in base64url. The last character holds only two bits. */
+const fileId = v.pipe(v.string(), v.regex(/^[\w-]{21}[AQgw]$/, 'not the id of a file'));
+const partHash = v.pipe(v.string(), v.regex(/^[\w-]{43}$/, 'not a SHA-256'));
+const upload = { uploadId: writeId, fileId: optional(fileId), generation: optional(fileId) };
+
+export const FILE_CALLS = defineCalls<FilesHost>()({
+  folderFiles: {
+    needs: 'reader',
+    params: v.strictObject({ bucket }),
+    http: { method: 'GET', path: '/v1/buckets/:bucket/files', summary: 'Read the size and limit of a bucket’s files' },
+    handle: (host, { bucket }) => host.session.files.folders.usage(bucket),
+  },
+  limitFiles: {
+    needs: 'admin',
+    params: v.strictObject({ bucket, bytesMax: v.nullable(integer(0, Number.MAX_SAFE_INTEGER)) }),
+    http: { method: 'PUT', path: '/v1/buckets/:bucket/files', summary: 'Limit the size of a bucket’s files' },
+    async handle(host, { bucket, bytesMax }) {
+      const { folders } = host.session.files;
+      await folders.limit(bucket, bytesMax);
+      return folders.usage(bucket);
+    },
+  },
+  beginFile: {
+    needs: 'editor',
+    params: v.strictObject({ ...keyName, uploadId: writeId, size: byteCount, cutsByContent: flag }),
+    phone: true,
+    async handle(host, { uploadId, size, cutsByContent, ...name }) {
+      const { id, generation, stored } = await host.session.files.uploads.begin(name, uploadId, size, cutsByContent);
+      return {
+        fileId: id,
+        ...(generation !== undefined && { generation }),
+        partBytes: PART_BYTES,
+        parts: stored.map(({ offset, hash }) => ({
+          index: generation === undefined ? offset / PART_BYTES : offset,
+          hash: hash.toString('base64url'),
+        })),
+      };
+    },
+  },
+  putPart: {
+    needs: 'editor',
+    params: v.strictObject({
+      ...keyName,
+      ...upload,
+      index: integer(0, FILE_BYTES_MAX - 1),
+      bytes: base64Bytes,
+      w: optional(v.literal('any')),
+      fallback: flag,
+    }),
+    phone: true,
+    async handle(host, { bucket, key, index, ...part }) {
+      const offset = part.generation === undefined ? index * PART_BYTES : index;
+      checkFileSize(offset + part.bytes.length);
+      const hash = await withFallback({ ...part, offset }, (options) =>
+        host.session.files.uploads.storePart({ bucket, key }, options),
+      );
+      return { hash: hash.toString('base64url') };
+    },
+  },
+  putFile: {
+    needs: 'editor',
+    params: v.strictObject({
+      ...keyName,
+      ...writeOptions,
+      ...upload,
+      size: byteCount,
+      hashes: list(partHash, PARTS_MAX),
+      sizes: optional(list(integer(1, PART_BYTES_MAX), PARTS_MAX)),
+      contentType,
+      context: optional(context),
+    }),
+    phone: true,
+    handle(host, { uploadId, fileId, generation, size, hashes, sizes, contentType, ...write }) {
+      const parts = hashes.map((hash) => Buffer.from(hash, 'base64url'));
+      return withFallback(write, async (options) => {
+        const record = await host.session.files.uploads.recordOf(options, {
+          uploadId,
+          fileId,
+          generation,
+          size,
+          sizes,
+          contentType,
+          hashes: parts,
+        });
+        return writeKey(host, { ...options, contentType: record.contentType }, record.value);
+      });
+    },
+  },
+  readFile: {
+    needs: 'reader',
+    params: v.strictObject({ ...keyName, dot, offset: byteCount, length: optional(byteCount), asText: flag }),
+    phone: true,
+    async handle(host, { dot, offset, length = Infinity, asText = false, ...name }) {
+      const manifest = host.manifests.get(dot) ?? (await loadManifest(host, name, dot));
+      const partEnd = (Math.floor(offset / PART_BYTES) + 1) * PART_BYTES;
+      const end = Math.min(manifest.size, offset + length, partEnd);
+      const bytes = offset < end ? await host.session.files.readRange(manifest, offset, end) : Buffer.alloc(0);
+      const text = asText ? (end < manifest.size ? readBeginning : readText)(bytes, manifest.contentType) : undefined;
+      return { bytes: bytes.toString('base64'), ...(text !== undefined && { text }) };
+    },
+  },
+  linkFile: {
+    needs: 'reader',
+    params: v.strictObject({ ...keyName, dot }),
+    handle: (host, { dot, ...name }) => ({ path: host.links.make(name, dot) }),
+  },
+});
+
+/**
+ * Writes a value. A file manifest goes through `Files.keep`, which protects the file's parts from garbage collection.
+ */
+export function writeKey(
+  host: WriteHost,
+  params: v.InferOutput<typeof writeParams>,
+  value: Uint8Array,
+): Promise<WriteResult> {
+  const manifest = decodeManifest(value, params.contentType);
+  return withFallback(params, (options) => {
+    const put = async (): Promise<WriteResult> =>
+      toWriteResult(expect(await engineOf(host).execute({ kind: 'put', ...options, value }), 'written'));
+    return manifest === undefined ? put() : host.session.files.keep(options, manifest, put);
+  });
+}
+
+async function loadManifest(host: FilesHost, name: KeyName, dot: string): Promise<Manifest> {
+  const engine = engineOf(host);
+  const version = await findVersion(
+    {
+      get: async (params) => toReadResult(await readKey(engine, params), whoIn(engine)),
+      history: (params) => readHistory(engine, params),
+    },
+    name,
+    dot,
+  );
+  const manifest = version && manifestOf(version);
+  if (manifest === undefined) throw new ApiError('NOT_FOUND', t.phrase('noSuchFileVersion'));
+  const { manifests } = host;
+  const [oldest] = manifests.keys();
+  if (manifests.size >= CACHED_MANIFESTS_MAX && oldest !== undefined) manifests.delete(oldest);
+  manifests.set(dot, manifest);
+  return manifest;
+}

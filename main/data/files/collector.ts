@@ -1,0 +1,178 @@
+/**
+ * Garbage-collects the parts that no key refers to, in any sibling or retained version.
+ *
+ * A sweep records unused parts in a replicated note, so any member can continue another's work. An offline device may
+ * have renamed or restored the file, so the note lists the members not seen since, and each sweep removes those that
+ * are online. They need not be online together, because content that is added again gets new keys. Parts are deleted
+ * like any key, so offline devices learn of the deletion.
+ *
+ * Each hour, each file is assigned to one member. If that member's release has no files, a later one does the work.
+ */
+import { createHash } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { PARTS_BUCKET } from '../../../p2p/index.ts';
+import { expect } from '../../base/engine/outcomes.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { everyKey } from '../../base/engine/every-key.ts';
+import { executeWithRetry } from '../../base/engine/backoff.ts';
+import type { Engine, Log } from '../../base/engine/engine.ts';
+import { fileFactsOf, isFileType, manifestsIn } from '../../base/formats/manifest.ts';
+import { ChunkedSweeper } from './chunked/chunked-sweeper.ts';
+import { EqualSweeper } from './equal/equal-sweeper.ts';
+import { HOUR_MS, type SweeperInit } from './key-versions.ts';
+import type { Sweeper } from './layout.ts';
+import type { Parts } from './parts.ts';
+import { removeTexts, TextSweeper } from './stored-texts.ts';
+
+export interface CollectorInit extends SweeperInit {
+  readonly engine: Engine;
+  readonly parts: Parts;
+  readonly log: Log;
+  readonly wallMs: () => number;
+}
+
+interface File {
+  readonly sweeper: Sweeper;
+  readonly id: string;
+}
+
+const FIRST_MS = 600_000;
+/** A pause between files, to favour interactive requests. */
+const REST_MS = 50;
+
+export class Collector {
+  readonly #init: CollectorInit;
+  readonly #sweepers: readonly Sweeper[];
+  readonly #stopped = new AbortController();
+
+  constructor(init: CollectorInit) {
+    this.#init = init;
+    this.#sweepers = [
+      new EqualSweeper(init.parts, init),
+      new ChunkedSweeper(init.parts, init),
+      new TextSweeper(init.parts),
+    ];
+    void this.#goOn();
+  }
+
+  stop(): void {
+    this.#stopped.abort();
+  }
+
+  /** Checks each file that is assigned to this member. */
+  async sweep(): Promise<void> {
+    const { engine, self } = this.#init;
+    if (engine.members().some(({ record, access }) => record.member === self && access === 'reader')) return;
+    await this.#collect(this.#assigned(), false);
+  }
+
+  /**
+   * Deletes the unused parts of these files without the usual hour, which allows for writes that are still being
+   * delivered. Call it only after every device has confirmed that it has no such writes.
+   * @returns false if parts remain, because a device is offline or a file is being written.
+   */
+  free(ids: readonly string[]): Promise<boolean> {
+    return this.#collect(
+      [...new Set(ids)].flatMap((id) => this.#sweepers.map((sweeper) => ({ sweeper, id }))),
+      true,
+    );
+  }
+
+  async #goOn(): Promise<void> {
+    for (let waitMs = FIRST_MS; !this.#stopped.signal.aborted; waitMs = HOUR_MS) {
+      await this.#rest(waitMs);
+      if (this.#stopped.signal.aborted) return;
+      await this.sweep().catch((error: unknown) =>
+        this.#init.log('warn', 'Files could not be looked through; it is tried again.', { err: error }),
+      );
+    }
+  }
+
+  async *#assigned(): AsyncGenerator<File, void> {
+    for (const sweeper of this.#sweepers) {
+      for await (const id of sweeper.files()) {
+        if (!this.#isMine(id)) continue;
+        yield { sweeper, id };
+        await this.#rest(REST_MS);
+      }
+    }
+  }
+
+  /** @returns true if no unused part is left waiting. */
+  async #collect(files: AsyncIterable<File> | Iterable<File>, isUrgent: boolean): Promise<boolean> {
+    const due: File[] = [];
+    const failures: unknown[] = [];
+    let isDone = true;
+    // One failing file must not block the rest.
+    const fail = (error: unknown): undefined => void failures.push(error);
+    for await (const file of files) {
+      if (this.#stopped.signal.aborted) return false;
+      const verdict = await file.sweeper.check(file.id, isUrgent).catch(fail);
+      if (verdict === 'due') due.push(file);
+      isDone &&= verdict !== 'waiting';
+    }
+    const users = await this.#underAnyKey(new Set(due.map(({ id }) => id)));
+    for (const { sweeper, id } of due) {
+      if (this.#stopped.signal.aborted) return false;
+      // A text must not outlive its version's parts. The texts of other versions are extracted again on demand.
+      await removeTexts(this.#init.parts, id).catch(fail);
+      await sweeper.collect(id, users.get(id) ?? [], isUrgent).catch(fail);
+      if (isUrgent) isDone &&= (await sweeper.check(id, true).catch(fail)) === 'used';
+    }
+    if (failures.length > 0)
+      this.#init.log('warn', 'Some files could not be looked at; it is tried again.', {
+        files: failures.length,
+        err: failures[0],
+      });
+    return isDone && failures.length === 0;
+  }
+
+  /**
+   * Scans all keys for these files, because a release that does not know a file's format may have copied or renamed it
+   * without a note. @returns the keys of each file found.
+   */
+  async #underAnyKey(ids: ReadonlySet<string>): Promise<ReadonlyMap<string, readonly KeyName[]>> {
+    const { engine } = this.#init;
+    const found = new Map<string, readonly KeyName[]>();
+    if (ids.size === 0) return found;
+    const only = ({ contentType, siblings }: { readonly contentType: string; readonly siblings: number }): boolean => {
+      const id = fileFactsOf(contentType)?.id;
+      return siblings > 1 || (id === undefined ? isFileType(contentType) : ids.has(id));
+    };
+    const { buckets } = expect(await executeWithRetry(engine, { kind: 'buckets' }), 'buckets');
+    for (const bucket of buckets.filter((name) => name !== PARTS_BUCKET)) {
+      const read = async (key: string): Promise<readonly string[]> => {
+        const outcome = await executeWithRetry(engine, { kind: 'get', bucket, key, acceptsMiss: false });
+        return manifestsIn(expect(outcome, 'read').siblings).map(({ id }) => id);
+      };
+      for await (const { key, found: files } of everyKey(engine, {
+        bucket,
+        withDeleted: false,
+        acceptsStale: false,
+        requiresAllOwners: false,
+        only,
+        read,
+      })) {
+        for (const id of files) if (ids.has(id)) found.set(id, [...(found.get(id) ?? []), { bucket, key }]);
+      }
+    }
+    return found;
+  }
+
+  #isMine(id: string): boolean {
+    const { engine, self, wallMs } = this.#init;
+    const turn = Math.floor(wallMs() / HOUR_MS);
+    const alive = engine
+      .members()
+      .filter(({ record, liveness, access }) => record.status === 'up' && liveness === 'alive' && access !== 'reader');
+    const ranked = alive.map(({ record: { member } }) => ({
+      member,
+      rank: createHash('sha256').update(`${id} ${turn} ${member}`).digest('hex'),
+    }));
+    return ranked.toSorted((a, b) => (a.rank < b.rank ? -1 : 1))[0]?.member === self;
+  }
+
+  async #rest(ms: number): Promise<void> {
+    await sleep(ms, undefined, { signal: this.#stopped.signal, ref: false }).catch(() => undefined);
+  }
+}

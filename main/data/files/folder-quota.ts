@@ -1,0 +1,85 @@
+/**
+ * Per-bucket quotas for files. A quota is a note in the parts bucket, so that every release stores and replicates it:
+ *
+ *     limit/hash of the bucket    {"bucket", "bytesMax"}
+ *
+ * Usage is counted only for buckets with a quota, and only before an upload. Small writes never check it.
+ */
+import * as v from 'valibot';
+import { expect } from '../../base/engine/outcomes.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { FolderFiles, KeyName } from '../../contract/index.ts';
+import { executeWithRetry } from '../../base/engine/backoff.ts';
+import { fileFactsOf } from '../../base/formats/manifest.ts';
+import { type Parts, type PartsEngine, sha256 } from './parts.ts';
+import { t } from '../../shared/messages/errors.ts';
+
+const PAGE = 1_000;
+const MEGABYTE = 1_000_000;
+const LIMIT = v.object({ bytesMax: v.pipe(v.number(), v.integer(), v.minValue(0)) });
+
+export class FolderQuota {
+  readonly #engine: PartsEngine;
+  readonly #parts: Pick<Parts, 'note' | 'reachableNote'>;
+
+  constructor(engine: PartsEngine, parts: Pick<Parts, 'note' | 'reachableNote'>) {
+    this.#engine = engine;
+    this.#parts = parts;
+  }
+
+  async usage(bucket: string): Promise<FolderFiles> {
+    return { bucket, bytes: await this.#bytesIn({ bucket, key: '' }), bytesMax: await this.#limitOf(bucket) };
+  }
+
+  /** @param bytesMax `null` removes the quota. @throws ApiError `QUORUM_UNREACHABLE`, `STORE_READ_ONLY`. */
+  async limit(bucket: string, bytesMax: number | null): Promise<void> {
+    await this.#parts.note(noteOf(bucket), bytesMax === null ? undefined : { bucket, bytesMax });
+  }
+
+  /**
+   * Returns the space available for a file that replaces the one under this key.
+   * @throws ApiError `VALUE_TOO_LARGE` if `size` exceeds it.
+   */
+  async mustFit(name: KeyName, size: number): Promise<number> {
+    const bytesMax = await this.#limitOf(name.bucket);
+    if (bytesMax === null) return Infinity;
+    const room = Math.max(0, bytesMax - (await this.#bytesIn(name)));
+    if (size > room)
+      throw new ApiError(
+        'VALUE_TOO_LARGE',
+        t.phrase('fileExceedsQuota', {
+          folder: name.bucket,
+          max: inMegabytes(bytesMax),
+          room: inMegabytes(room),
+          size: inMegabytes(size),
+        }),
+      );
+    return room;
+  }
+
+  async #limitOf(bucket: string): Promise<number | null> {
+    const noted = v.safeParse(LIMIT, (await this.#parts.reachableNote(noteOf(bucket)))?.facts);
+    return noted.success ? noted.output.bytesMax : null;
+  }
+
+  /** Sums the sizes of the bucket's files, except the one under `key`. */
+  async #bytesIn({ bucket, key: but }: KeyName): Promise<number> {
+    let bytes = 0;
+    let after: string | undefined;
+    do {
+      const page = { kind: 'list', bucket, prefix: '', limit: PAGE, ...(after !== undefined && { after }) } as const;
+      const { entries, next } = expect(await executeWithRetry(this.#engine, page), 'listed');
+      for (const { key, contentType } of entries) if (key !== but) bytes += fileFactsOf(contentType)?.size ?? 0;
+      after = next;
+    } while (after !== undefined);
+    return bytes;
+  }
+}
+
+function noteOf(bucket: string): string {
+  return `limit/${sha256(Buffer.from(bucket)).toString('base64url')}`;
+}
+
+function inMegabytes(bytes: number): string {
+  return (bytes / MEGABYTE).toFixed(1);
+}

@@ -1,0 +1,70 @@
+/** Finds the files among a key's siblings and retained versions, and the devices that could know of more. */
+import type { KeyName } from '../../contract/index.ts';
+import { mayHoldWrites } from '../../base/engine/access.ts';
+import { executeWithRetry } from '../../base/engine/backoff.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { expect } from '../../base/engine/outcomes.ts';
+import { type Manifest, manifestsIn } from '../../base/formats/manifest.ts';
+
+export interface SweeperInit {
+  readonly engine: Pick<Engine, 'execute' | 'members'>;
+  readonly self: string;
+  /** The time by which notes age. It is unaffected by a clock that temporarily runs a month ahead. */
+  readonly earliestMs: () => number;
+}
+
+export interface KeyVersions {
+  /** The siblings, and then the earlier versions, newest first. */
+  readonly manifests: readonly Manifest[];
+  /** The replicas that did not report their history. */
+  readonly silent: readonly string[];
+  /** False if a replica has more versions than it could send. */
+  readonly isWhole: boolean;
+}
+
+export const HOUR_MS = 3_600_000;
+/** How long an interrupted upload can be resumed. */
+export const RESUMABLE_MS = 30 * 24 * HOUR_MS;
+/** With more offline devices, nothing is collected, because a note must list them all. */
+export const UNHEARD_MAX = 1_000;
+/** Members with these statuses no longer write. Joining and leaving members may have used a file while offline. */
+const GONE: ReadonlySet<string> = new Set(['left', 'removed']);
+
+/**
+ * Reads the siblings before the history, so that a version that is replaced in between is not missed.
+ * @throws ApiError `QUORUM_UNREACHABLE`.
+ */
+export async function versionsUnder(
+  engine: Pick<Engine, 'execute'>,
+  { bucket, key }: KeyName,
+  r: 'one' | 'quorum',
+): Promise<KeyVersions> {
+  const read = await executeWithRetry(engine, { kind: 'get', bucket, key, r, acceptsMiss: true });
+  const { siblings } = expect(read, 'read');
+  const past = await executeWithRetry(engine, {
+    kind: 'history',
+    bucket,
+    key,
+    withOlder: true,
+    ...(r === 'one' && { r }),
+  });
+  // The reachable owners have no trace of the key, not even a tombstone.
+  const isForgotten = past.kind === 'unreachable' && (past.silent?.length ?? 0) > 0;
+  const {
+    versions,
+    silent = [],
+    isWhole,
+  } = isForgotten ? { ...past, versions: [], isWhole: true } : expect(past, 'history');
+  return { manifests: manifestsIn([...siblings, ...versions]), silent, isWhole };
+}
+
+/** Returns the members that are offline and may still write. */
+export function offlineMembers({ engine, self }: SweeperInit): Set<string> {
+  return new Set(
+    engine
+      .members()
+      .filter(({ record, liveness }) => !GONE.has(record.status) && liveness !== 'alive' && record.member !== self)
+      .filter(mayHoldWrites)
+      .map(({ record }) => record.member),
+  );
+}

@@ -1,0 +1,83 @@
+/** Fetches the parts of kept files that this device neither owns nor has. The engine paces them behind other requests. */
+import { PARTS_BUCKET } from '../../../../p2p/index.ts';
+import type { KeyName } from '../../../contract/index.ts';
+import type { Ownership } from '../../../base/engine/engine.ts';
+import { type Manifest, manifestsIn } from '../../../base/formats/manifest.ts';
+import { eachLimit } from '../../../shared/each-limit.ts';
+import { hasCode } from '../../../shared/reads.ts';
+import type { Parts } from '../parts.ts';
+import { partName } from './copy-folder.ts';
+import type { LocalCopies } from './local-copies.ts';
+import type { OwnStore } from './own-store.ts';
+import { type Obstacle, OBSTACLES, type Progress, type QueueEvents, WorkQueue } from './work-queue.ts';
+
+export interface FetcherInit extends QueueEvents {
+  readonly copies: LocalCopies;
+  readonly own: Pick<OwnStore, 'partsOf'>;
+  readonly ownership: Pick<Ownership, 'owns'>;
+  /** Reading a part copies it. */
+  readonly parts: Pick<Parts, 'read'>;
+  readonly isKept: (name: KeyName) => boolean;
+  /** Called if the key's copy is missing or damaged. */
+  readonly onLost: (name: KeyName) => void;
+  readonly signal: AbortSignal;
+}
+
+/** Leaves most of the member's read slots to people. */
+const PARTS_AT_ONCE = 2;
+
+export class Fetcher {
+  readonly queue: WorkQueue<KeyName>;
+  readonly #init: FetcherInit;
+
+  constructor(init: FetcherInit) {
+    this.#init = init;
+    this.queue = new WorkQueue((name) => this.#fetch(name), init);
+  }
+
+  async #fetch(name: KeyName): Promise<Progress> {
+    const { copies, isKept, onLost, signal } = this.#init;
+    const record = copies.ledger.recordOf(name);
+    if (record === undefined || record.files.length === 0 || !isKept(name)) return 'done';
+    const copy = await copies.readKey(name);
+    if (copy === undefined) onLost(name);
+    // A new version has its own task.
+    const isWanted = (): boolean => !signal.aborted && isKept(name) && copies.ledger.recordOf(name) === record;
+    const obstacles = new Set<Obstacle | undefined>();
+    let isWhole = true;
+    for (const manifest of manifestsIn(copy?.siblings ?? [])) {
+      const missing = await this.#missing(manifest);
+      if (missing.length === 0) continue;
+      await eachLimit(missing, PARTS_AT_ONCE, async (index) => {
+        if (isWanted()) obstacles.add(await this.#fetchPart(manifest, index));
+      });
+      isWhole &&= (await this.#missing(manifest)).length === 0;
+    }
+    if (isWhole || !isWanted()) return 'done';
+    return OBSTACLES.find((one) => obstacles.has(one)) ?? 'later';
+  }
+
+  /** Owned parts are left to replication. */
+  async #fetchPart(manifest: Manifest, index: number): Promise<Obstacle | undefined> {
+    const { copies, ownership, parts } = this.#init;
+    const part = manifest.parts[index];
+    if (part === undefined || ownership.owns(PARTS_BUCKET, part.key)) return undefined;
+    if (!(await copies.hasRoomFor(part.size))) return 'disk-full';
+    try {
+      await parts.read(manifest, index, false);
+      return undefined;
+    } catch (error) {
+      if (hasCode(error, 'QUORUM_UNREACHABLE')) return 'offline-devices';
+      throw error;
+    }
+  }
+
+  /** The indexes of the missing parts. A stored part that this device does not own counts, since handoff removes it. */
+  async #missing(manifest: Manifest): Promise<readonly number[]> {
+    const { copies, own, ownership } = this.#init;
+    const [copied, stored] = await Promise.all([copies.partsOf(manifest.id), own.partsOf(manifest)]);
+    return manifest.parts.flatMap((part, index) =>
+      copied.has(partName(part)) || (stored.has(part.key) && ownership.owns(PARTS_BUCKET, part.key)) ? [] : [index],
+    );
+  }
+}

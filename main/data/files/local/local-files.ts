@@ -1,0 +1,248 @@
+/** Assembles the local copies of files, and runs their background work. docs/design/local-copies.md has the design. */
+import { PARTS_BUCKET, type Store } from '../../../../p2p/index.ts';
+import { ApiError } from '../../../contract/api-error.ts';
+import type { KeptPlace, KeyName, LocalCopies as Report, LocalFile } from '../../../contract/index.ts';
+import type { Engine, Log, Ownership } from '../../../base/engine/engine.ts';
+import { Parts } from '../parts.ts';
+import { Choices } from './choices.ts';
+import { CopyFolder } from './copy-folder.ts';
+import { Fetcher } from './fetcher.ts';
+import { Follower } from './follower.ts';
+import { LocalCopies } from './local-copies.ts';
+import { withLocalCopies } from './offline-engine.ts';
+import { OwnStore } from './own-store.ts';
+import { presenceOf } from './presence.ts';
+import { Renames } from './renames.ts';
+import { OBSTACLES } from './work-queue.ts';
+
+export interface LocalFilesInit {
+  readonly engine: Engine;
+  readonly ownership: Ownership;
+  readonly store: Pick<Store, 'read' | 'list' | 'meta' | 'commit'>;
+  readonly dataDir: string;
+  readonly team: { readonly id: string; readonly partitions: number };
+  readonly self: string;
+  /** Returns the disk space above the store's reserve. */
+  readonly roomBytes: () => Promise<number>;
+  readonly log: Log;
+}
+
+const TICK_MS = 1_000;
+const EVENT_MS = 500;
+/** Owners that run an earlier release report no changes. */
+const COMPARE_EVERY_MS = 3_600_000;
+/** A comparison is followed by a rest of this many times its duration, unless the user asks for something new. */
+const REST_FACTOR = 10;
+
+export class LocalFiles {
+  readonly copies: LocalCopies;
+  /** The engine for clients: see offline-engine.ts. */
+  readonly engine: Engine;
+  readonly #init: LocalFilesInit;
+  readonly #choices: Choices;
+  readonly #folder: CopyFolder;
+  readonly #own: OwnStore;
+  readonly #renames: Renames;
+  readonly #follower: Follower;
+  readonly #fetcher: Fetcher;
+  readonly #stopped = new AbortController();
+  readonly #handlers = new Set<() => void>();
+  readonly #stopNotices: () => void;
+  readonly #timer: NodeJS.Timeout;
+  #event: NodeJS.Timeout | undefined;
+  #maintaining: Promise<void> | undefined;
+  #comparing: Promise<void> | undefined;
+  /** The next comparison: of everything, of the buckets that other devices store, or none. */
+  #due: 'all' | 'elsewhere' | undefined;
+  #comparedMs = 0;
+  #restedMs = 0;
+  #placement: string | undefined;
+
+  private constructor(init: LocalFilesInit, choices: Choices) {
+    const { engine, ownership, store, team, self, roomBytes } = init;
+    this.#init = init;
+    this.#choices = choices;
+    this.#folder = new CopyFolder(init.dataDir, team.id);
+    const own = new OwnStore({ store, partitions: team.partitions, engine });
+    const renames = new Renames(engine, choices, Date.now);
+    const onChange = (): void => this.#changed();
+    const copies = new LocalCopies({
+      folder: this.#folder,
+      own,
+      ownership,
+      self,
+      roomBytes,
+      onChange,
+      isKept: (name) => choices.keptAs(name) !== null || renames.holds(name),
+      bytesMax: () => choices.bytesMax,
+      wallMs: Date.now,
+    });
+    const shared = {
+      copies,
+      ownership,
+      signal: this.#stopped.signal,
+      onError: (error: unknown) => this.#failed(error),
+      onChange,
+    };
+    this.#fetcher = new Fetcher({
+      ...shared,
+      own,
+      parts: new Parts(engine, copies),
+      isKept: (name) => choices.keptAs(name) !== null,
+      onLost: (name) => this.#follower.queue.add({ ...name, isLost: true }),
+    });
+    this.#follower = new Follower({
+      ...shared,
+      engine,
+      choices,
+      renames,
+      onKept: (name) => this.#fetcher.queue.add(name),
+      onGap: () => void (this.#due ??= 'elsewhere'),
+    });
+    [this.copies, this.#own, this.#renames] = [copies, own, renames];
+    this.engine = withLocalCopies({ engine, copies, follower: this.#follower, partitions: team.partitions });
+    this.#stopNotices = engine.onNotice((notice) => {
+      if (notice.kind === 'members') this.#retry();
+      else if ('writtenAt' in notice) this.#follower.changed(notice);
+    });
+    this.#timer = setInterval(() => this.#tick(), TICK_MS).unref();
+  }
+
+  /** The folder of copies is read in the background. */
+  static async open(init: LocalFilesInit): Promise<LocalFiles> {
+    return new LocalFiles(init, await Choices.open(init.store));
+  }
+
+  /** Takes constant time, apart from listing the kept places. */
+  async report(): Promise<Report> {
+    await this.copies.loaded;
+    const { bytes, evictableBytes } = this.copies.ledger;
+    const queues = [this.#follower.queue, this.#fetcher.queue];
+    return {
+      bytes,
+      keptBytes: bytes - evictableBytes,
+      bytesMax: this.#choices.bytesMax,
+      kept: this.#choices.places,
+      waiting: queues.reduce((sum, { size }) => sum + size, 0),
+      blockedBy: OBSTACLES.find((one) => queues.some((queue) => queue.isBlockedBy(one))) ?? null,
+      storesAllParts: this.#init.ownership.ownsAll(PARTS_BUCKET),
+    };
+  }
+
+  async presence(name: KeyName): Promise<LocalFile> {
+    const file = await presenceOf({ copies: this.copies, own: this.#own }, name, this.#choices.keptAs(name));
+    // A copy that was complete has been damaged or deleted on disk.
+    const isLost = file.state === 'fetching' && this.copies.ledger.recordOf(name) !== undefined;
+    if (isLost && !this.#fetcher.queue.has(name) && !this.#follower.queue.has(name))
+      this.#follower.queue.add({ ...name, isLost: true });
+    return file;
+  }
+
+  /** @throws ApiError `BAD_REQUEST`, `STORE_READ_ONLY`. */
+  async keep(place: KeptPlace, isKept: boolean): Promise<void> {
+    await this.#choices.set(place, isKept);
+    await this.copies.loaded;
+    this.#choicesChanged();
+    if (isKept && 'key' in place) this.#follower.queue.add(place);
+    else if (isKept) this.#compareNow();
+    else await this.copies.shrink();
+  }
+
+  /** @throws ApiError `STORE_READ_ONLY`. */
+  async limit(bytesMax: number): Promise<void> {
+    await this.#choices.limit(bytesMax);
+    await this.copies.shrink();
+    this.#changed();
+  }
+
+  /** Subscribes to changes of `report` and `presence`. Returns a function that unsubscribes. */
+  onChange(handler: () => void): () => void {
+    this.#handlers.add(handler);
+    return () => void this.#handlers.delete(handler);
+  }
+
+  /** A device that has left its team deletes its copies. */
+  async stop(): Promise<void> {
+    this.#stopped.abort();
+    this.#stopNotices();
+    clearInterval(this.#timer);
+    clearTimeout(this.#event);
+    void Promise.all([this.#follower.queue.stop(), this.#fetcher.queue.stop()]);
+    await this.copies.loaded;
+    if (this.#init.engine.standing().status === 'left') await this.#folder.remove().catch(() => undefined);
+  }
+
+  #tick(): void {
+    const placement = this.#init.ownership.placementId();
+    if (placement !== this.#placement) {
+      [this.#placement, this.#due, this.#restedMs] = [placement, 'all', 0];
+      this.copies.ringChanged();
+    }
+    const nowMs = performance.now();
+    if (nowMs - this.#comparedMs > COMPARE_EVERY_MS) this.#due ??= 'elsewhere';
+    if (this.#due !== undefined && nowMs >= this.#restedMs)
+      this.#comparing ??= this.#compare().finally(() => (this.#comparing = undefined));
+    this.#maintaining ??= this.#maintain()
+      .catch((error: unknown) => this.#failed(error))
+      .finally(() => (this.#maintaining = undefined));
+  }
+
+  async #maintain(): Promise<void> {
+    await this.copies.prune();
+    await this.copies.shrink();
+    if (!(await this.#renames.settle())) return;
+    this.#choicesChanged();
+    this.#compareNow();
+  }
+
+  async #compare(): Promise<void> {
+    const due = this.#due;
+    [this.#due, this.#comparedMs] = [undefined, performance.now()];
+    try {
+      await this.copies.loaded;
+      if (due === 'all') this.#checkKeptFiles();
+      await this.#follower.compare(due === 'all');
+    } catch (error) {
+      this.#due = due === 'all' ? due : (this.#due ?? due);
+      this.#failed(error);
+    }
+    const nowMs = performance.now();
+    if (this.#due !== 'all') this.#restedMs = nowMs + REST_FACTOR * (nowMs - this.#comparedMs);
+  }
+
+  #compareNow(): void {
+    [this.#due, this.#restedMs] = ['all', 0];
+    this.#tick();
+  }
+
+  #checkKeptFiles(): void {
+    const { ledger } = this.copies;
+    for (const { bucket, key, files } of ledger.buckets.flatMap((one) => ledger.recordsIn(one)))
+      if (files.length > 0 && this.#choices.keptAs({ bucket, key }) !== null) this.#fetcher.queue.add({ bucket, key });
+  }
+
+  #retry(): void {
+    this.#follower.queue.retryNow();
+    this.#fetcher.queue.retryNow();
+  }
+
+  #choicesChanged(): void {
+    this.copies.ledger.reclassify();
+    this.#retry();
+    this.#changed();
+  }
+
+  #changed(): void {
+    if (this.#stopped.signal.aborted) return;
+    this.#event ??= setTimeout(() => {
+      this.#event = undefined;
+      for (const handler of this.#handlers) handler();
+    }, EVENT_MS).unref();
+  }
+
+  /** Refusals of the engine are expected, and are retried. */
+  #failed(error: unknown): void {
+    if (!this.#stopped.signal.aborted && !(error instanceof ApiError))
+      this.#init.log('warn', 'Local copies of files could not be updated; it is tried again.', { err: error });
+  }
+}

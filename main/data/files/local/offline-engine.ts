@@ -1,0 +1,133 @@
+/**
+ * The engine as clients see it. Files that they read or write get local copies. While the owners of a key are offline,
+ * its copy appears in lists, and answers the reads that accept a stale value.
+ */
+import { compareText, isInternalBucket, keyRef } from '../../../../p2p/index.ts';
+import type { Command, ListOutcome, Outcome } from '../../../../p2p/index.ts';
+import type { KeyName } from '../../../contract/index.ts';
+import type { Engine } from '../../../base/engine/engine.ts';
+import { isFileType } from '../../../base/formats/manifest.ts';
+import { essenceOf, isFile } from '../../../shared/content-type.ts';
+import type { Follower } from './follower.ts';
+import type { LocalCopies } from './local-copies.ts';
+
+export interface OfflineInit {
+  readonly engine: Engine;
+  readonly copies: LocalCopies;
+  readonly follower: Follower;
+  readonly partitions: number;
+}
+
+type CommandOf<Kind> = Extract<Command, { readonly kind: Kind }>;
+
+export function withLocalCopies(init: OfflineInit): Engine {
+  const { engine } = init;
+  return {
+    ...engine,
+    execute(command) {
+      const outcome = engine.execute(command);
+      if ('bucket' in command && command.bucket !== undefined && isInternalBucket(command.bucket)) return outcome;
+      switch (command.kind) {
+        case 'get':
+          // Bulk operations set `acceptsMiss`. They open nothing, and must not build on a copy.
+          return command.acceptsMiss === undefined ? outcome.then((read) => afterGet(init, command, read)) : outcome;
+        case 'put':
+          return outcome.then((written) => afterPut(init, command, written));
+        case 'list':
+          return outcome.then((page) =>
+            page.kind === 'listed' && page.partial.length > 0 && command.isThorough !== true
+              ? withCopiedRows(init, command, page)
+              : page,
+          );
+        case 'buckets':
+          return outcome.then((found) =>
+            found.kind === 'buckets' && found.partial.length > 0
+              ? {
+                  ...found,
+                  buckets: [...new Set([...found.buckets, ...init.copies.ledger.buckets])].toSorted(compareText),
+                }
+              : found,
+          );
+        default:
+          return outcome;
+      }
+    },
+  };
+}
+
+/** Programs store untyped bytes under any key, so those count as a file only under a name with an extension. */
+function isFileValue(key: string, contentType: string): boolean {
+  if (isFileType(contentType)) return true;
+  if (essenceOf(contentType) === 'application/octet-stream') return /\.[a-z]\w{0,7}$/i.test(key);
+  return contentType !== '' && isFile(contentType);
+}
+
+function wantsCopy(
+  { follower }: OfflineInit,
+  name: KeyName,
+  values: readonly { readonly contentType: string }[],
+): boolean {
+  return values.some(({ contentType }) => isFileValue(name.key, contentType)) && follower.needsCopy(name, values);
+}
+
+function afterPut(init: OfflineInit, put: CommandOf<'put'>, outcome: Outcome): Outcome {
+  if (outcome.kind !== 'written') return outcome;
+  if (wantsCopy(init, put, [put])) init.follower.track(put);
+  // A write that reached no owner is reported by nobody.
+  else init.follower.changed(put);
+  return outcome;
+}
+
+function afterGet(init: OfflineInit, get: CommandOf<'get'>, outcome: Outcome): Outcome | Promise<Outcome> {
+  if (outcome.kind === 'read' && outcome.siblings.length > 0) {
+    // A client's read always sets `isHere`. The previews of a list do not, and do not count as opening a file.
+    if (get.isHere === undefined || !wantsCopy(init, get, outcome.siblings)) return outcome;
+    const record = init.copies.ledger.recordOf(get);
+    if (record !== undefined) void init.copies.use(record.item);
+    if (record?.dots.join() !== outcome.siblings.map(({ dot }) => dot).join()) init.follower.track(get);
+    return outcome;
+  }
+  const isUnanswered = outcome.kind === 'unreachable' || (outcome.kind === 'read' && outcome.isMaybeStale);
+  const acceptsStale = get.isHere === true || get.r === 'one' || get.r === 1;
+  return isUnanswered && acceptsStale ? fromCopy(init, get, outcome) : outcome;
+}
+
+async function fromCopy({ copies }: OfflineInit, name: KeyName, outcome: Outcome): Promise<Outcome> {
+  const copy = await copies.readKey(name);
+  if (copy === undefined) return outcome;
+  const record = copies.ledger.recordOf(name);
+  if (record !== undefined) void copies.use(record.item);
+  const away = outcome.kind === 'unreachable' ? outcome.silent : 'away' in outcome ? outcome.away : undefined;
+  return {
+    kind: 'read',
+    context: copy.context,
+    siblings: copy.siblings,
+    base: undefined,
+    replies: [],
+    needed: 1,
+    acks: 0,
+    isMaybeStale: true,
+    ...(away !== undefined && { away }),
+  };
+}
+
+/** Adds the copied keys of the partitions that no reachable device owns. */
+async function withCopiedRows(
+  { copies, partitions }: OfflineInit,
+  { bucket, prefix, after, limit }: CommandOf<'list'>,
+  page: ListOutcome,
+): Promise<ListOutcome> {
+  await copies.loaded;
+  const listed = new Set(page.entries.map(({ key }) => key));
+  const partial = new Set(page.partial);
+  const isInPage = (key: string): boolean =>
+    (after === undefined || compareText(key, after) > 0) &&
+    (page.next === undefined || compareText(key, page.next) <= 0);
+  const rows = copies.ledger
+    .recordsIn(bucket)
+    .filter(({ key }) => key.startsWith(prefix) && !listed.has(key) && isInPage(key))
+    .filter(({ key }) => partial.has(keyRef(bucket, key, partitions).partition))
+    .map(({ row }) => row);
+  const all = [...page.entries, ...rows].toSorted((a, b) => compareText(a.key, b.key));
+  return { ...page, entries: all.slice(0, limit), next: all.length > limit ? all[limit - 1]?.key : page.next };
+}

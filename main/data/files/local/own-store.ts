@@ -1,0 +1,43 @@
+/** Reads what this device stores for the team, without asking other devices. */
+import { keyRef, PARTS_BUCKET, storedValues, type Store, type StoredValue } from '../../../../p2p/index.ts';
+import type { KeyName } from '../../../contract/index.ts';
+import type { Engine } from '../../../base/engine/engine.ts';
+import type { Manifest } from '../../../base/formats/manifest.ts';
+
+const PAGE = 1_000;
+
+export interface OwnStoreInit {
+  readonly store: Pick<Store, 'read' | 'list'>;
+  readonly partitions: number;
+  readonly engine: Pick<Engine, 'bucketSettings'>;
+}
+
+export class OwnStore {
+  readonly #init: OwnStoreInit;
+
+  constructor(init: OwnStoreInit) {
+    this.#init = init;
+  }
+
+  /** The key's current values. Returns `undefined` if the key is missing or damaged. */
+  async valuesOf({ bucket, key }: KeyName): Promise<readonly StoredValue[] | undefined> {
+    const { store, partitions, engine } = this.#init;
+    const bytes = await store.read(keyRef(bucket, key, partitions)).catch(() => undefined);
+    return bytes && storedValues(bytes, engine.bucketSettings(bucket).resolution === 'lww');
+  }
+
+  /** The keys of the stored parts that have the file's id. Reads only index rows. */
+  async partsOf({ id, parts }: Manifest): Promise<ReadonlySet<string>> {
+    const first = parts[0]?.key;
+    const stored = new Set<string>();
+    if (first === undefined) return stored;
+    const range = { bucket: PARTS_BUCKET, prefix: first.slice(0, first.indexOf(id) + id.length), conflictsOnly: false };
+    let after: string | undefined;
+    do {
+      const rows = await this.#init.store.list({ ...range, after, limit: PAGE });
+      for (const { key, live } of rows) if (live > 0) stored.add(key);
+      after = rows[PAGE - 1]?.key;
+    } while (after !== undefined);
+    return stored;
+  }
+}

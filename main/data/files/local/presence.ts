@@ -1,0 +1,38 @@
+/** Determines how much of a key is on this device, from the store's index and the folder of local copies. */
+import type { KeyName, LocalFile } from '../../../contract/index.ts';
+import { decodeManifest } from '../../../base/formats/manifest.ts';
+import { partName } from './copy-folder.ts';
+import type { LocalCopies } from './local-copies.ts';
+import type { OwnStore } from './own-store.ts';
+
+export interface PresenceSources {
+  readonly copies: Pick<LocalCopies, 'readKey' | 'partsOf'>;
+  readonly own: Pick<OwnStore, 'valuesOf' | 'partsOf'>;
+}
+
+export async function presenceOf(
+  { copies, own }: PresenceSources,
+  name: KeyName,
+  kept: LocalFile['kept'],
+): Promise<LocalFile> {
+  const values = (await own.valuesOf(name)) ?? (await copies.readKey(name))?.siblings ?? [];
+  let [size, bytesHere, isKnown, isOpened] = [0, 0, false, false];
+  for (const { value, contentType } of values) {
+    if (value === undefined) continue;
+    isKnown = true;
+    const manifest = decodeManifest(value, contentType);
+    size += manifest?.size ?? value.length;
+    if (manifest === undefined) {
+      bytesHere += value.length;
+      continue;
+    }
+    const [copied, stored] = await Promise.all([copies.partsOf(manifest.id), own.partsOf(manifest)]);
+    for (const part of manifest.parts) {
+      const isCopied = copied.size > 0 && copied.has(partName(part));
+      isOpened ||= isCopied;
+      if (isCopied || stored.has(part.key)) bytesHere += part.size;
+    }
+  }
+  const missing = kept === null ? (isOpened ? 'partly' : 'elsewhere') : 'fetching';
+  return { key: name.key, state: isKnown && bytesHere === size ? 'here' : missing, kept, size, bytesHere };
+}

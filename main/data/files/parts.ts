@@ -1,0 +1,336 @@
+/**
+ * Stores file parts, and JSON notes about them, in the team's store. `partKey` gives the keys of parts.
+ *
+ * The bucket is last-write-wins, so parts are written and deleted without being read first.
+ */
+import { createHash } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { PARTS_BUCKET, type Command, type IndexEntry, type Outcome } from '../../../p2p/index.ts';
+import { expect } from '../../base/engine/outcomes.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { KeyName, Phrase } from '../../contract/index.ts';
+import { executeWithRetry } from '../../base/engine/backoff.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { type Manifest, partNameOf, type StoredPart, manifestsIn } from '../../base/formats/manifest.ts';
+import type { LocalParts } from './local/local-copies.ts';
+import { Semaphore } from './semaphore.ts';
+import { eachLimit } from '../../shared/each-limit.ts';
+import { t } from '../../shared/messages/errors.ts';
+
+export type PartsEngine = Pick<Engine, 'execute' | 'bucketSettings' | 'nameOf'>;
+
+export interface Writing {
+  /** The required copies: a number, or `any` to accept a local-only write. Defaults to a majority of the owners. */
+  readonly w?: 'any' | number;
+  /** True once other parts of the file have been written. The write then retries while devices are briefly offline. */
+  readonly isAwaited: boolean;
+}
+
+export interface Note {
+  /** The parsed JSON, not yet validated. */
+  readonly facts: unknown;
+  /** Unix time in ms, by the writer's clock. */
+  readonly writtenAt: number;
+}
+
+export interface Listing {
+  readonly entries: readonly IndexEntry[];
+  /** False if offline devices may have more. */
+  readonly isWhole: boolean;
+}
+
+/** Concurrent part writes across all files, which leaves engine capacity for interactive requests. */
+const WRITES_AT_ONCE = 8;
+const READS_AT_ONCE = 8;
+const DELETIONS_AT_ONCE = 4;
+/** Long, because transferring one part can take seconds on a slow network. */
+const PART_TIMEOUT_MS = 60_000;
+/** After this timeout, fallbacks replace unresponsive owners. */
+const OWNERS_TIMEOUT_MS = 20_000;
+const PAGE = 1_000;
+export const PART_TYPE = 'application/vnd.ringleaf.part';
+const NOTE_TYPE = 'application/json';
+/** These waits outlast a member's restart or a change of Wi-Fi network. */
+const WAITS_MS: readonly number[] = [500, 1_000, 2_000, 4_000, 8_000];
+
+const SETTINGS = { resolution: 'lww', historyVersions: 0 } as const;
+
+export class Parts {
+  readonly #engine: PartsEngine;
+  readonly #local: LocalParts | undefined;
+  readonly #writes = new Semaphore(WRITES_AT_ONCE);
+  readonly #reads = new Semaphore(READS_AT_ONCE);
+
+  /** @param local The local copies of parts that this device does not own. */
+  constructor(engine: PartsEngine, local?: LocalParts) {
+    this.#engine = engine;
+    this.#local = local;
+  }
+
+  /** @throws ApiError `QUORUM_UNREACHABLE`, `STORE_READ_ONLY`. */
+  async write(key: string, bytes: Uint8Array, { isAwaited, ...w }: Writing): Promise<void> {
+    await this.#put({ key, value: bytes, contentType: PART_TYPE, ...w }, isAwaited ? WAITS_MS : []);
+  }
+
+  /**
+   * @param isAwaited True once the reader has received other parts. The read then retries while devices are briefly
+   * offline.
+   * @throws ApiError `QUORUM_UNREACHABLE`, naming the devices that may have the part.
+   */
+  async read({ id, parts }: Manifest, index: number, isAwaited: boolean): Promise<Buffer> {
+    const part = parts[index];
+    if (part === undefined) throw new RangeError(`A file of ${parts.length} parts has none with the number ${index}.`);
+    const { key, hash } = part;
+    const goodIn = (read: Outcome): Uint8Array | undefined =>
+      read.kind === 'read' ? read.siblings.find(({ value }) => value && hash.equals(sha256(value)))?.value : undefined;
+    const copy = await this.#local?.readPart(id, part);
+    if (copy !== undefined) return copy;
+    const command = { kind: 'get', bucket: PARTS_BUCKET, key, r: 'one', timeoutMs: PART_TIMEOUT_MS } as const;
+    const ask = (how: { readonly isHere?: boolean; readonly r?: 'quorum' }): Promise<Outcome> =>
+      this.#again(this.#reads, { ...command, ...how }, isAwaited ? WAITS_MS : []);
+    // Parts are immutable, so a local copy with the right hash needs no quorum.
+    const first = await ask({ isHere: true });
+    const local = goodIn(first);
+    let outcome = first.kind === 'read' && local === undefined ? await ask({ isHere: false }) : first;
+    // On a slow link, the other owners' replies wait behind parts, and a read with R = 1 settles for this device's miss.
+    if (outcome.kind === 'read' && outcome.siblings.length === 0 && outcome.away !== undefined)
+      outcome = await ask({ r: 'quorum' });
+    const position = { part: String(index + 1), parts: String(parts.length) };
+    if (outcome.kind === 'unreachable')
+      throw new ApiError('QUORUM_UNREACHABLE', this.#whereabouts(position, outcome.silent ?? []), factsOf(outcome));
+    const good = local ?? goodIn(expect(outcome, 'read'));
+    if (good !== undefined) {
+      await this.#local?.keepPart(id, part, good, 'read');
+      return Buffer.from(good.buffer, good.byteOffset, good.byteLength);
+    }
+    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('partOnNoDevice', position), { needed: 1, acks: 0, durable: 0 });
+  }
+
+  /** Lists a file's stored parts in the order of their keys. `isWhole` is false if offline devices may have more. */
+  async known(
+    id: string,
+    format: Manifest['format'],
+  ): Promise<{ readonly parts: readonly StoredPart[]; readonly isWhole: boolean }> {
+    const { entries, isWhole } = await this.list(`${format === 1 ? 'part' : 'chunk'}/${id}/`);
+    const parts = entries.flatMap(({ key, size }) => {
+      const hash = partNameOf(key)?.hash;
+      return hash === undefined ? [] : [{ key, size, hash }];
+    });
+    return { parts, isWhole };
+  }
+
+  /** @throws ApiError `NOT_FOUND` if a part is definitely missing, and not merely on an offline device. */
+  async mustBeThere(manifest: Manifest): Promise<void> {
+    const { parts, isWhole } = await this.known(manifest.id, manifest.format);
+    const sizes = new Map(parts.map(({ key, size }) => [key, size]));
+    const lacking = manifest.parts.findIndex(({ key, size }) => (sizes.get(key) ?? (isWhole ? 0 : size)) !== size);
+    if (lacking >= 0) throw partGone(manifest, lacking);
+  }
+
+  /** Returns the responding holders of a part, its write quorum and its number of owners. */
+  async copiesOf(
+    key: string,
+  ): Promise<{ readonly needed: number; readonly owners: number; readonly holders: readonly string[] }> {
+    const placement = { kind: 'placement', bucket: PARTS_BUCKET, key } as const;
+    const { primaries, holders, dots } = expect(await executeWithRetry(this.#engine, placement), 'placed');
+    const current = holders.filter((holder) => holder.dots.some((dot) => dots.includes(dot)));
+    return {
+      needed: Math.floor(primaries.length / 2) + 1,
+      owners: primaries.length,
+      holders: current.map(({ member }) => member),
+    };
+  }
+
+  /** Whether each of these parts is on a majority of its owners. */
+  async haveCopies(parts: readonly StoredPart[]): Promise<boolean> {
+    for (const { key } of parts) {
+      const { needed, holders } = await this.copiesOf(key);
+      if (holders.length < needed) return false;
+    }
+    return true;
+  }
+
+  /**
+   * Writes a JSON note.
+   * @param facts `undefined` deletes the note.
+   * @param w By default the write succeeds on a device that is alone.
+   */
+  async note(key: string, facts: object | undefined, w: 'any' | 'quorum' = 'any'): Promise<void> {
+    await this.#setUp();
+    const value = facts && Buffer.from(JSON.stringify(facts));
+    await this.#put({ key, value, contentType: NOTE_TYPE, ...(w === 'any' && { w }) }, []);
+  }
+
+  /** Reads a note from the reachable devices. */
+  async reachableNote(key: string): Promise<Note | undefined> {
+    const command = { kind: 'get', bucket: PARTS_BUCKET, key } as const;
+    const first = await executeWithRetry(this.#engine, command);
+    const outcome =
+      first.kind === 'unreachable' ? await executeWithRetry(this.#engine, { ...command, r: 'one' }) : first;
+    return outcome.kind === 'unreachable' ? undefined : noteIn(outcome);
+  }
+
+  /** @throws ApiError `QUORUM_UNREACHABLE`. */
+  async quorumNote(key: string): Promise<Note | undefined> {
+    return noteIn(await executeWithRetry(this.#engine, { kind: 'get', bucket: PARTS_BUCKET, key }));
+  }
+
+  /** Deletes parts or notes. @throws ApiError `QUORUM_UNREACHABLE`. */
+  async remove(keys: readonly string[]): Promise<void> {
+    await eachLimit(keys, DELETIONS_AT_ONCE, (key) => this.#put({ key, value: undefined, contentType: '' }, []));
+  }
+
+  /** Lists the keys with a prefix that selects one file or upload. */
+  async list(prefix: string): Promise<Listing> {
+    const pages: Listing[] = [];
+    for await (const page of this.#pages(prefix)) pages.push(page);
+    return { entries: pages.flatMap(({ entries }) => entries), isWhole: pages.every(({ isWhole }) => isWhole) };
+  }
+
+  /** Yields once each `ID` of the keys `prefix` + `ID/…`. */
+  async *idsBelow(prefix: string): AsyncGenerator<string, void> {
+    let last = '';
+    for await (const { entries } of this.#pages(prefix)) {
+      for (const { key } of entries) {
+        const [, id = ''] = key.split('/');
+        if (id !== last) yield id;
+        last = id;
+      }
+    }
+  }
+
+  /**
+   * Restores a part from a backup, even if it was deleted. This is safe because parts are immutable.
+   * @param alone Enables the offline fallback, and is called before a local-only write.
+   */
+  async restore(key: string, value: Uint8Array, contentType: string, alone?: () => Promise<void>): Promise<void> {
+    await this.#setUp();
+    const part = { key, value, contentType };
+    const command = { kind: 'get', bucket: PARTS_BUCKET, key } as const;
+    const outcome = await executeWithRetry(this.#engine, command);
+    const isThere = (found: Outcome): boolean =>
+      found.kind === 'read' &&
+      found.siblings.some((one) => one.value !== undefined && Buffer.compare(one.value, value) === 0);
+    if (alone === undefined || outcome.kind !== 'unreachable') {
+      if (!isThere(expect(outcome, 'read'))) await this.#put(part, WAITS_MS);
+    } else if (!isThere(await executeWithRetry(this.#engine, { ...command, r: 'one' }))) {
+      await alone();
+      await this.#put({ ...part, w: 'any' }, []);
+    }
+  }
+
+  /** Finds the id of a key's current file. @param starts Id prefixes, in order of preference. */
+  async idUnder({ bucket, key }: KeyName, starts: readonly string[]): Promise<string | undefined> {
+    const outcome = await executeWithRetry(this.#engine, { kind: 'get', bucket, key, r: 'one', acceptsMiss: true });
+    if (outcome.kind !== 'read') return undefined;
+    const ids = manifestsIn(outcome.siblings).map(({ id }) => id);
+    return starts.flatMap((start) => ids.filter((id) => id.startsWith(start)))[0];
+  }
+
+  async #setUp(): Promise<void> {
+    const isSetUp = (): boolean => {
+      const { resolution, historyVersions } = this.#engine.bucketSettings(PARTS_BUCKET);
+      return resolution === SETTINGS.resolution && historyVersions === SETTINGS.historyVersions;
+    };
+    if (isSetUp()) return;
+    const command = { kind: 'set-bucket', bucket: PARTS_BUCKET, settings: SETTINGS } as const;
+    const outcome = await executeWithRetry(this.#engine, command);
+    // An editor may only give a bucket its first settings, so the engine refuses the second of two concurrent calls.
+    if (!isSetUp()) expect(outcome, 'settings');
+  }
+
+  /** Tries a strict quorum first, because fallbacks would only have to hand the part off again. */
+  async #put(
+    what: {
+      readonly key: string;
+      readonly value: Uint8Array | undefined;
+      readonly contentType: string;
+      readonly w?: NonNullable<Writing['w']>;
+    },
+    waitsMs: readonly number[],
+  ): Promise<void> {
+    const command = { kind: 'put', bucket: PARTS_BUCKET, ...what } as const;
+    const written = await this.#writes.take(() =>
+      executeWithRetry(this.#engine, { ...command, sloppy: false, timeoutMs: OWNERS_TIMEOUT_MS }),
+    );
+    expect(
+      written.kind === 'unreachable'
+        ? await this.#again(this.#writes, { ...command, timeoutMs: PART_TIMEOUT_MS }, waitsMs)
+        : written,
+      'written',
+    );
+  }
+
+  /** Each attempt takes its own slot, so that waiting for offline devices does not block other parts. */
+  async #again(turns: Semaphore, command: Command, waitsMs: readonly number[]): Promise<Outcome> {
+    const attempt = (): Promise<Outcome> => turns.take(() => executeWithRetry(this.#engine, command));
+    let outcome = await attempt();
+    for (const waitMs of waitsMs) {
+      if (outcome.kind !== 'unreachable') return outcome;
+      await sleep(waitMs, undefined, { ref: false });
+      outcome = await attempt();
+    }
+    return outcome;
+  }
+
+  async *#pages(prefix: string): AsyncGenerator<Listing, void> {
+    let after: string | undefined;
+    do {
+      const page = {
+        kind: 'list',
+        bucket: PARTS_BUCKET,
+        prefix,
+        limit: PAGE,
+        ...(after !== undefined && { after }),
+      } as const;
+      const {
+        entries,
+        next,
+        partial,
+        isMaybeStale = false,
+      } = expect(await executeWithRetry(this.#engine, page), 'listed');
+      yield { entries, isWhole: partial.length === 0 && !isMaybeStale };
+      after = next;
+    } while (after !== undefined);
+  }
+
+  #whereabouts(position: { readonly part: string; readonly parts: string }, silent: readonly string[]): Phrase {
+    const names = silent.map((member) => this.#engine.nameOf(member) || 'a device without a name');
+    if (names.length === 0) return t.phrase('partUnreachable', position);
+    return t.phrase('partOnOfflineDevices', { ...position, names: names.join(', ') });
+  }
+}
+
+export function sha256(bytes: Uint8Array): Buffer {
+  return createHash('sha256').update(bytes).digest();
+}
+
+export function hashOfName({ bucket, key }: KeyName): string {
+  return sha256(Buffer.from(`${bucket}\0${key}`)).toString('base64url');
+}
+
+export function partGone({ parts }: Manifest, index: number): ApiError {
+  return new ApiError('NOT_FOUND', t.phrase('partGone', { part: String(index + 1), parts: String(parts.length) }));
+}
+
+function noteIn(outcome: Outcome): Note | undefined {
+  const { value, writtenAt = 0 } = expect(outcome, 'read').siblings.find((one) => one.value !== undefined) ?? {};
+  return value && { facts: parsed(value), writtenAt };
+}
+
+function factsOf({
+  needed,
+  acks,
+  durable,
+  silent,
+}: Extract<Outcome, { readonly kind: 'unreachable' }>): ApiError['facts'] {
+  return { needed, acks, durable, ...(silent !== undefined && { silent }) };
+}
+
+function parsed(value: Uint8Array): unknown {
+  try {
+    return JSON.parse(Buffer.from(value).toString());
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,94 @@
+/** Deletes and undeletes records. Undeleting or restoring a note also undeletes the files that it links to. */
+import { ApiError } from '../../contract/api-error.ts';
+import type { Api, KeyName, Params, ReadResult, Result, Sibling, UndeletedKey } from '../../contract/index.ts';
+import type { Links } from '../links/links.ts';
+import { isFile } from '../../shared/content-type.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { readHistory, readKey } from '../../shared/reads.ts';
+
+type Records = Pick<Api, 'get' | 'put' | 'delete' | 'history'>;
+type RecordsAndLinks = Records & { readonly links: Pick<Links, 'deletedTargets'> };
+type Version = Pick<Sibling, 'value' | 'encoding' | 'contentType' | 'text' | 'file'>;
+
+/**
+ * Deletes the versions that the user saw. A version that somebody else wrote since then survives as a sibling.
+ *
+ * @throws ApiError `QUORUM_UNREACHABLE` if only offline devices have the record.
+ */
+export async function deleteRecord(
+  api: Pick<Records, 'get' | 'delete'>,
+  { bucket, key, seen, ownContext }: Params<'deleteRecord'>,
+): Promise<Result<'deleteRecord'>> {
+  const current = await readKey(api, { bucket, key });
+  const isCurrentCovered =
+    seen === undefined ||
+    current.context === ownContext ||
+    current.siblings.every(({ dot }) => seen.dots.includes(dot));
+  const context = isCurrentCovered ? current.context : seen.context;
+  // A deletion without a context replaces nothing, so the record would return with the device that has it.
+  if (context === '') {
+    if (current.maybeStale !== true) throw new ApiError('NOT_FOUND', 'There is no record with this key.');
+    throw new ApiError('QUORUM_UNREACHABLE', 'The devices that have this record are offline.');
+  }
+  const write = await api.delete({ bucket, key, context, fallback: true });
+  return { write, ...(isCurrentCovered && { replaced: current }) };
+}
+
+/** @throws ApiError `NOT_FOUND` if the history has no value for the key. */
+export async function undelete(api: RecordsAndLinks, { bucket, key }: KeyName): Promise<Result<'undelete'>> {
+  const name = { bucket, key };
+  const [history, current] = await Promise.all([readHistory(api, name), readKey(api, name)]);
+  if (current.siblings.some(({ deleted }) => !deleted)) return { undeleted: [] };
+  if (current.movedTo !== undefined)
+    throw new ApiError('NOT_FOUND', t.phrase('keyWasMoved'), { movedTo: current.movedTo });
+  const last = lastValue(history.versions);
+  if (last === null) throw new ApiError('NOT_FOUND', t.phrase('noEarlierVersion'));
+  const undeleted = [await writeOver(api, name, last, current), ...(await undeleteAttachments(api, name, last))];
+  return { undeleted, ...(history.gap === true && { maybeNewerOn: history.partial?.silent ?? [] }) };
+}
+
+/** Writes an earlier version again, like `put`. */
+export async function restoreVersion(
+  api: RecordsAndLinks,
+  { text, ...put }: Params<'restoreVersion'>,
+): Promise<Result<'restoreVersion'>> {
+  const write = await api.put(put);
+  const version = text === undefined ? put : ({ ...put, value: text, encoding: 'utf8' } as const);
+  return { write, undeleted: await undeleteAttachments(api, { bucket: put.bucket, key: put.key }, version) };
+}
+
+/** A file that cannot be undeleted stays in the trash, and the note shows it as missing. */
+async function undeleteAttachments(
+  api: RecordsAndLinks,
+  note: KeyName,
+  version: Version,
+): Promise<readonly UndeletedKey[]> {
+  const undeleteFile = async (name: KeyName): Promise<UndeletedKey | undefined> => {
+    const current = await readKey(api, name);
+    if (current.siblings.length === 0 || current.siblings.some(({ deleted, origin }) => !deleted || origin === 'moved'))
+      return undefined;
+    const last = lastValue((await readHistory(api, name)).versions);
+    const isAttachment = last !== null && isFile(last.file?.contentType ?? last.contentType);
+    return isAttachment ? writeOver(api, name, last, current) : undefined;
+  };
+  const undeleted: UndeletedKey[] = [];
+  for (const name of await api.links.deletedTargets(note, version).catch(() => [])) {
+    const file = await undeleteFile(name).catch(() => undefined);
+    if (file !== undefined) undeleted.push(file);
+  }
+  return undeleted;
+}
+
+async function writeOver(api: Records, name: KeyName, version: Version, current: ReadResult): Promise<UndeletedKey> {
+  const { bucket, key } = name;
+  const { value, encoding, contentType } = version;
+  const replaced = current.context === '' ? {} : { context: current.context };
+  const put = { bucket, key, value: value ?? '', encoding, contentType, ...replaced, fallback: true };
+  const { context, hereOnly } = await api.put(put);
+  return { bucket, key, context, ...(hereOnly === true && { hereOnly }) };
+}
+
+/** The newest version that is not a deletion. Undeleting restores it. */
+export function lastValue(versions: readonly Sibling[]): Sibling | null {
+  return versions.find(({ deleted }) => !deleted) ?? null;
+}

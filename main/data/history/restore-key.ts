@@ -1,0 +1,168 @@
+/**
+ * Restores one key to its state at a given time. The old value is written as a new version, so a restore can be undone
+ * like any other write. If the history no longer covers that time, the result is `unknown`.
+ */
+import type { BucketSettings, HistoryOutcome, ReadOutcome } from '../../../p2p/index.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import { OfflineDevices } from '../../base/engine/away.ts';
+import type { KeyName, RestoredKey } from '../../contract/index.ts';
+import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { movePortsOf } from '../moves/reads.ts';
+import { trailOf, type Trail } from '../moves/trail.ts';
+import { isDeparture, isLive, RELINKED } from '../moves/writes.ts';
+
+export type KeyRestored =
+  | { readonly is: 'unchanged' }
+  | { readonly is: 'unknown' }
+  | ({ readonly is: 'changed' } & RestoredKey);
+
+type Version = ReadOutcome['siblings'][number];
+type Then = Version | 'absent' | 'unknown';
+
+const DAY_MS = 24 * 3_600_000;
+const NOTHING = { value: undefined, contentType: '' } as const;
+
+export class KeyRestorer {
+  readonly #engine: Engine;
+  readonly #reach: BulkAccess;
+  readonly #isHereEnough: boolean;
+  /** Offline devices that may hold the only copy of a newer write. */
+  readonly away = new OfflineDevices();
+
+  /** @param isHereEnough Use the offline fallback when no quorum answers. */
+  constructor(engine: Engine, isHereEnough: boolean) {
+    [this.#engine, this.#reach, this.#isHereEnough] = [engine, new BulkAccess(engine, isHereEnough), isHereEnough];
+  }
+
+  /**
+   * @param at Wall-clock time in milliseconds.
+   * @param isListedLive The key had a value when it was listed.
+   * @throws ApiError if the key cannot be read or written.
+   */
+  async restore(name: KeyName, at: number, dryRun: boolean, isListedLive = false): Promise<KeyRestored> {
+    const read = await this.#read(name).catch((error: unknown) => {
+      if (this.#isHereEnough && error instanceof ApiError && error.code === 'QUORUM_UNREACHABLE') return undefined;
+      throw error;
+    });
+    if (read === undefined) return { is: 'unknown' };
+    const [history, now] = read;
+    this.away.note(now);
+    // A restore keeps titles. The note is restored at its new key, unless that key is newer than the listing.
+    if (now.siblings.length > 0 && now.siblings.every(isDeparture))
+      return { is: isListedLive ? 'unknown' : 'unchanged' };
+    const settings = this.#engine.bucketSettings(name.bucket);
+    if (isOnlyRelinkedSince(at, [...now.siblings, ...history.versions], settings)) return { is: 'unchanged' };
+    const then = this.#stateAt(at, now.siblings, history, settings);
+    if (then === 'unknown') {
+      const isConflict = now.siblings.length > 1;
+      if (!isConflict) this.away.note({ away: history.silent });
+      return { is: 'unknown' };
+    }
+    if (isSame(now.siblings, then)) return { is: 'unchanged' };
+    const isGone = then === 'absent' || then.value === undefined;
+    const wasGone = now.siblings.every(({ value }) => value === undefined);
+    const context = dryRun ? now.context : await this.#write(name, then === 'absent' ? NOTHING : then, now.context);
+    return {
+      is: 'changed',
+      key: name.key,
+      becomes: isGone ? 'deleted' : wasGone ? 'back' : 'earlier',
+      context,
+      was: now.siblings[0]?.dot ?? '',
+      ...(then !== 'absent' && { then: then.dot }),
+    };
+  }
+
+  /**
+   * Returns false and leaves the key alone if it was written since the restore, or if its previous version has expired.
+   */
+  async undo(bucket: string, { key, becomes, context, was, then }: RestoredKey): Promise<boolean> {
+    const name = { bucket, key };
+    const [history, now] = await this.#read(name);
+    // The history does not store deletions.
+    const before = becomes === 'back' ? NOTHING : history.versions.find(({ dot }) => dot === was);
+    // An interrupted undo already handled this key, or the restore never reached it.
+    const isBefore = now.siblings.length === 1 && now.siblings[0]?.dot === was;
+    if (isBefore || (before !== undefined && isSame(now.siblings, before))) return true;
+    const restored = becomes === 'deleted' ? 'absent' : history.versions.find(({ dot }) => dot === then);
+    const isLast = history.versions[0]?.dot === was && restored !== undefined && isSame(now.siblings, restored);
+    const isUntouched = now.siblings.length === 1 && (now.context === context || isLast);
+    if (before === undefined || !isUntouched) return false;
+    await this.#write(name, before, now.context);
+    return true;
+  }
+
+  /** A key in conflict is `unknown`: a timestamp cannot choose between siblings. */
+  #stateAt(at: number, siblings: readonly Version[], history: Trail, settings: BucketSettings): Then {
+    const versions = history.versions.filter(({ isOtherNote }) => isOtherNote !== true);
+    const [now, ...others] = siblings;
+    if (others.length > 0) return 'unknown';
+    if (now !== undefined && now.writtenAt <= at) return now;
+    const then = versions.find(({ writtenAt }) => writtenAt <= at);
+    // Two notes would need this key: the one that had it then, and the one that has moved here since.
+    const wasElsewhere = then === undefined || then.at !== undefined;
+    if (wasElsewhere && history.versions.some((one) => one.isOtherNote === true && one.writtenAt <= at))
+      return 'unknown';
+    // The history is thinned, so other versions or a deletion may have existed between two retained versions.
+    if (then !== undefined) return then.until !== undefined && at < then.until ? then : 'unknown';
+    const first = versions.at(-1) ?? now;
+    return first?.isFirst === true && this.#isAll(at, history, settings) ? 'absent' : 'unknown';
+  }
+
+  /**
+   * Whether the key did not exist before its oldest retained version. An empty context on that version is not proof,
+   * because its writer may not have read first.
+   */
+  #isAll(
+    at: number,
+    { versions, unbroken, silent, isWhole }: HistoryOutcome,
+    { resolution, historyVersions, historyDays }: BucketSettings,
+  ): boolean {
+    // Before the retention period the key may have existed and been deleted without a trace.
+    if (at < this.#engine.earliestMs() - historyDays * DAY_MS) return false;
+    const hasAnswers = silent.length === 0 && isWhole;
+    // In a last-writer-wins bucket a write also replaces unseen versions, but the oldest replaced version is always
+    // retained.
+    if (resolution === 'lww') return hasAnswers && historyVersions > 0;
+    return (hasAnswers && versions.length < historyVersions) || unbroken === versions.length;
+  }
+
+  #read(name: KeyName): Promise<readonly [Trail, ReadOutcome]> {
+    const trail = async () => trailOf(movePortsOf(this.#engine), name, await this.#reach.history(name));
+    return Promise.all([trail(), this.#reach.read(name)]);
+  }
+
+  #write(
+    name: KeyName,
+    { value, contentType }: Pick<Version, 'value' | 'contentType'>,
+    context: string,
+  ): Promise<string> {
+    return this.#reach.write({ ...name, context, value, contentType });
+  }
+}
+
+/**
+ * Whether every write since `at` only rewrote links. Reverting those writes would break the links, since a restore
+ * keeps the new titles. The newest versions are all retained, so none is missing among them.
+ */
+function isOnlyRelinkedSince(
+  at: number,
+  newestFirst: readonly Version[],
+  { historyVersions }: BucketSettings,
+): boolean {
+  const count = newestFirst.findIndex(({ writtenAt }) => writtenAt <= at);
+  const since = newestFirst.slice(0, count);
+  const isRelinked = ({ writeId }: Version): boolean => writeId.startsWith(RELINKED);
+  const isMechanical = (version: Version): boolean =>
+    isLive(version) && (isRelinked(version) || version.origin === 'moved');
+  return count > 0 && count <= historyVersions && since.some(isRelinked) && since.every(isMechanical);
+}
+
+function isSame(siblings: readonly Version[], then: Pick<Version, 'value' | 'contentType'> | 'absent'): boolean {
+  const [now, ...others] = siblings;
+  if (then === 'absent') return siblings.every(({ value }) => value === undefined);
+  if (now === undefined || others.length > 0 || now.contentType !== then.contentType) return false;
+  return now.value === undefined || then.value === undefined
+    ? now.value === then.value
+    : Buffer.compare(now.value, then.value) === 0;
+}

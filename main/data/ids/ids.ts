@@ -1,0 +1,140 @@
+/** Issues and resolves permanent ids. Everything here works offline. */
+import { randomBytes } from 'node:crypto';
+import type { ReadSibling } from '../../../p2p/index.ts';
+import type { FoundRecord, KeyName } from '../../contract/index.ts';
+import { logOf } from '../moves/marks.ts';
+import { movedTo } from '../moves/trail.ts';
+import { isLive } from '../moves/writes.ts';
+import { mapLimit } from '../../shared/each-limit.ts';
+import { hasCode } from '../../shared/reads.ts';
+import { parseRecordId, RANDOM_LETTERS, spellRecordId } from '../../shared/record-id.ts';
+import { isSameKey } from '../../shared/same-key.ts';
+import { locate, sightingOf } from './locate.ts';
+import { type IdEngine, Registry } from './registry.ts';
+import { inBatches } from '../../base/engine/batches.ts';
+import { groupsOf, UNSIZED_BYTES, UNSIZED_KEYS } from '../../base/engine/groups.ts';
+
+const UNKNOWN: FoundRecord = { state: 'unknown' };
+
+/** The running requests of each member by key. Concurrent requests for one record share an id. */
+const issuing = new WeakMap<IdEngine, Map<string, Promise<string | null>>>();
+
+/** The ids of one operation. Its concurrent requests form batches. */
+export class Ids {
+  readonly #registry: Registry;
+  readonly #running: Map<string, Promise<string | null>>;
+
+  /** @param engine The member's own engine, which identifies the member. */
+  constructor(engine: IdEngine) {
+    this.#registry = new Registry(inBatches(engine));
+    this.#running = issuing.get(engine) ?? new Map<string, Promise<string | null>>();
+    issuing.set(engine, this.#running);
+  }
+
+  /** Returns the key's id, and issues it if it is missing. `null` if the key has no value, or none can be issued. */
+  idOf(name: KeyName): Promise<string | null> {
+    const slot = logOf(name);
+    const id = this.#running.get(slot) ?? idOf(this.#registry, name).finally(() => this.#running.delete(slot));
+    this.#running.set(slot, id);
+    return id;
+  }
+
+  /**
+   * Gives the key an id that it had in another team. An id that this team knows stays with its record.
+   * @param isUndo Whether a deletion has undone an import, which frees the record's ids.
+   */
+  async adopt(id: string, name: KeyName, isUndo: (deletion: ReadSibling) => boolean): Promise<void> {
+    const registry = this.#registry;
+    const known = registry.exists ? await registry.read(id) : undefined;
+    if (known !== undefined) {
+      const { siblings } = await registry.ports.keys.read(known);
+      if (siblings.length === 0 || siblings.some((one) => isLive(one) || !isUndo(one))) return;
+    }
+    const read = await registry.ports.keys.read(name);
+    const live = read.siblings.find(isLive);
+    if (live === undefined) return;
+    await registry.create();
+    await registry.write(id, sightingOf(name, read, live));
+  }
+
+  /** Returns the id's key. `null` if the record is deleted, or the text is no known id. */
+  async resolve(id: string): Promise<KeyName | null> {
+    const record = await find(this.#registry, id);
+    return record.state === 'found' ? { bucket: record.bucket, key: record.key } : null;
+  }
+}
+
+export function recordIds(
+  engine: IdEngine,
+  bucket: string,
+  keys: readonly string[],
+): Promise<readonly (string | null)[]> {
+  const ids = new Ids(engine);
+  return mapLimit(keys, UNSIZED_KEYS, (key) => ids.idOf({ bucket, key }));
+}
+
+export function resolveIds(engine: IdEngine, texts: readonly string[]): Promise<readonly (KeyName | null)[]> {
+  const ids = new Ids(engine);
+  return mapLimit(texts, UNSIZED_KEYS, (id) => ids.resolve(id));
+}
+
+/** Yields every id with its record's key. It skips records that are deleted, or on offline devices. */
+export async function* everyId(engine: IdEngine): AsyncGenerator<{ id: string; name: KeyName }, void> {
+  const all: string[] = [];
+  for await (const id of new Registry(engine).all()) all.push(id);
+  const ids = new Ids(engine);
+  const resolve = async (id: string) => {
+    const name = await ids.resolve(id).catch((error: unknown) => {
+      if (hasCode(error, 'QUORUM_UNREACHABLE')) return null;
+      throw error;
+    });
+    return name === null ? [] : [{ id, name }];
+  };
+  for (const group of groupsOf(all, () => UNSIZED_BYTES)) yield* (await Promise.all(group.map(resolve))).flat();
+}
+
+export function findRecord(engine: IdEngine, id: string): Promise<FoundRecord> {
+  return find(new Registry(engine), id);
+}
+
+/** Updates the entries of the records that have been at these keys. */
+export async function updateIdsAt(engine: IdEngine, names: readonly KeyName[]): Promise<void> {
+  const registry = new Registry(engine);
+  for (const name of names) for (const id of await registry.idsAt(name)) await updateId(registry, id);
+}
+
+/** Finds the record, and updates its entry if that is out of date. */
+export async function updateId(registry: Registry, id: string): Promise<FoundRecord> {
+  const sighting = await registry.read(id);
+  if (sighting === undefined) return UNKNOWN;
+  const { record, update } = await locate(registry.ports, sighting);
+  // Concurrent writes of a key's list may have lost the id.
+  await (update === undefined ? registry.list(id, sighting) : registry.write(id, update));
+  return record;
+}
+
+async function find(registry: Registry, text: string): Promise<FoundRecord> {
+  const id = parseRecordId(text);
+  const sighting = id === undefined || !registry.exists ? undefined : await registry.read(id);
+  return sighting === undefined ? UNKNOWN : (await locate(registry.ports, sighting)).record;
+}
+
+async function idOf(registry: Registry, name: KeyName): Promise<string | null> {
+  const read = await registry.ports.keys.read(name);
+  const live = read.siblings.find(isLive);
+  // A late edit is about to follow its record to another key.
+  if (live === undefined || (await movedTo(registry.ports, name, read)) !== undefined) return null;
+  for (const id of await registry.idsAt(name)) {
+    const record = await find(registry, id);
+    if (record.state === 'found' && isSameKey(record, name)) return id;
+  }
+  const id = spellRecordId(randomBytes(RANDOM_LETTERS));
+  try {
+    await registry.create();
+    await registry.write(id, sightingOf(name, read, live));
+    return id;
+  } catch (error) {
+    if (hasCode(error, 'FORBIDDEN')) return null;
+    throw error;
+  }
+}

@@ -1,0 +1,146 @@
+/**
+ * The registry of permanent ids, in a last-writer-wins bucket. docs/design/ids.md explains the design.
+ *
+ *     id/ID           {version: 1, bucket, key, context, dot, isReplaced?}: where the record was last seen
+ *     at/HASH         the ids at the key with this hash, separated by spaces
+ */
+import * as v from 'valibot';
+import { contextOfToken, DEFAULT_SETTINGS, IDS_BUCKET, parseDot } from '../../../p2p/index.ts';
+import type { BucketSettings, CausalContext } from '../../../p2p/index.ts';
+import type { KeyName } from '../../contract/index.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { execute } from '../../base/engine/outcomes.ts';
+import { logOf } from '../moves/marks.ts';
+import { type MovePorts, storedContext, withContexts } from '../moves/move-log.ts';
+import { isRecordId } from '../../shared/record-id.ts';
+import { isSameKey } from '../../shared/same-key.ts';
+
+export type IdEngine = Pick<Engine, 'execute' | 'bucketSettings'>;
+
+/** A record at a key. */
+export interface Sighting extends KeyName {
+  /** The context of the key at that time. */
+  readonly context: CausalContext;
+  /** A version that the key had then. */
+  readonly dot: string;
+  /** The record was deleted, and another record has been moved to its key. */
+  readonly isReplaced?: true;
+}
+
+/** Every device has the registry, so that ids work offline. */
+export const REGISTRY_SETTINGS: BucketSettings = {
+  ...DEFAULT_SETTINGS,
+  n: 'all',
+  r: 1,
+  w: 2,
+  resolution: 'lww',
+  historyVersions: 0,
+};
+
+const FORMAT = 1;
+const ENTRY = 'id/';
+const LIST = 'at/';
+const PAGE = 1_000;
+const stored = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.object({
+    version: v.literal(FORMAT),
+    bucket: v.string(),
+    key: v.string(),
+    context: storedContext,
+    dot: v.pipe(
+      v.string(),
+      v.check((text) => parseDot(text) !== undefined),
+    ),
+    isReplaced: v.exactOptional(v.literal(true)),
+  }),
+);
+
+export class Registry {
+  /** Reads prefer this device's copy, and their `withHidden` is always the key's whole context. */
+  readonly ports: MovePorts;
+  readonly #engine: IdEngine;
+  readonly #access: BulkAccess;
+
+  constructor(engine: IdEngine) {
+    this.#engine = engine;
+    const access = (this.#access = new BulkAccess(engine, true));
+    this.ports = {
+      keys: {
+        async read({ bucket, key }) {
+          const get = { bucket, key, isHere: engine.bucketSettings(bucket).n === 'all' };
+          const read = await access.read(get);
+          return { ...read, withHidden: contextOfToken(bucket, key, read.context) };
+        },
+        history: ({ bucket, key }) => access.history({ bucket, key }),
+        write: (put) => access.write(put),
+      },
+      settingsOf: (bucket) => engine.bucketSettings(bucket),
+      wallMs: Date.now,
+    };
+  }
+
+  /** False until the team has issued its first id. */
+  get exists(): boolean {
+    return this.#engine.bucketSettings(IDS_BUCKET).n === REGISTRY_SETTINGS.n;
+  }
+
+  async create(): Promise<void> {
+    if (this.exists) return;
+    const command = { kind: 'import-bucket', bucket: IDS_BUCKET, settings: REGISTRY_SETTINGS, dryRun: false } as const;
+    await execute(this.#engine, command, 'bucket-imported');
+  }
+
+  /** Returns `undefined` if the id is unknown, or its entry has a later format. */
+  async read(id: string): Promise<Sighting | undefined> {
+    const parsed = v.safeParse(stored, await this.#text(ENTRY + id));
+    return parsed.success ? parsed.output : undefined;
+  }
+
+  /** The key's list is written first, so that a move does not overlook the entry. */
+  async write(id: string, sighting: Sighting): Promise<void> {
+    await this.list(id, sighting);
+    await this.#put(ENTRY + id, JSON.stringify({ version: FORMAT, ...sighting }, withContexts), 'application/json');
+  }
+
+  /** The ids whose entries may name this key, in order. */
+  async idsAt(name: KeyName): Promise<readonly string[]> {
+    return this.exists ? (await this.#text(LIST + logOf(name))).split(' ').filter(isRecordId) : [];
+  }
+
+  /** Adds an id to a key's list if it is missing, and then drops the ids of records that have left the key. */
+  async list(id: string, name: KeyName): Promise<void> {
+    const listed = await this.idsAt(name);
+    if (listed.includes(id)) return;
+    const ids = [id];
+    for (const other of listed) if (isSameKey((await this.read(other)) ?? name, name)) ids.push(other);
+    await this.#put(LIST + logOf(name), ids.sort().join(' '), 'text/plain');
+  }
+
+  async *all(): AsyncGenerator<string, void> {
+    if (!this.exists) return;
+    const list = { kind: 'list', bucket: IDS_BUCKET, prefix: ENTRY, limit: PAGE, isHere: true } as const;
+    let after: string | undefined;
+    do {
+      const page = await execute(this.#engine, { ...list, ...(after !== undefined && { after }) }, 'listed');
+      yield* page.entries.flatMap(({ key }) => idOfEntry(key) ?? []);
+      after = page.next;
+    } while (after !== undefined);
+  }
+
+  async #text(key: string): Promise<string> {
+    const get = { bucket: IDS_BUCKET, key, isHere: true };
+    return Buffer.from((await this.#access.read(get)).siblings[0]?.value ?? []).toString();
+  }
+
+  async #put(key: string, text: string, contentType: string): Promise<void> {
+    await this.#access.write({ bucket: IDS_BUCKET, key, value: Buffer.from(text), contentType });
+  }
+}
+
+/** Returns `undefined` for the other keys of the registry. */
+export function idOfEntry(key: string): string | undefined {
+  return key.startsWith(ENTRY) ? key.slice(ENTRY.length) : undefined;
+}

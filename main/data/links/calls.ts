@@ -1,0 +1,85 @@
+import * as v from 'valibot';
+import { defineCalls } from '../../base/engine/call.ts';
+import { bucket, flag, keyName, list, optional, pageLimit, prefix, text } from '../../base/formats/schemas.ts';
+import type { Links } from './links.ts';
+
+export interface LinksHost {
+  readonly session: { readonly links: Links };
+}
+
+const TARGETS_MAX = 1_000;
+/** Enough for the longest key in percent-encoding, with a bucket and a heading. */
+const TARGET_CHARS_MAX = 8_192;
+const TAG_CHARS_MAX = 1_024;
+const TITLES_DEFAULT = 100;
+
+const range = {
+  bucket: optional(bucket),
+  prefix: optional(prefix),
+  limit: optional(pageLimit),
+  after: optional(
+    v.pipe(
+      v.string(),
+      v.regex(/^\d{1,16}\.\d{1,16}$/, 'not of an answer'),
+      v.transform((cursor) => {
+        const [writtenAt = 0, id = 0] = cursor.split('.').map(Number);
+        return { writtenAt, id };
+      }),
+    ),
+  ),
+};
+const RANGE_QUERY = { bucket: 'text', prefix: 'text', limit: 'number', after: 'text' } as const;
+
+export const LINK_CALLS = defineCalls<LinksHost>()({
+  links: {
+    needs: 'reader',
+    params: v.strictObject(keyName),
+    http: {
+      method: 'GET',
+      path: '/v1/buckets/:bucket/keys/:key/links',
+      summary: 'List the links, backlinks and tags of a note',
+      errors: ['NOT_FOUND'],
+    },
+    phone: true,
+    handle: (host, name) => host.session.links.links(name),
+  },
+  resolveLinks: {
+    needs: 'reader',
+    params: v.strictObject({
+      note: v.strictObject(keyName),
+      targets: list(
+        v.strictObject({ kind: v.picklist(['name', 'address']), target: text(TARGET_CHARS_MAX) }),
+        TARGETS_MAX,
+      ),
+      deleted: flag,
+    }),
+    phone: true,
+    handle: (host, params) => host.session.links.resolve(params),
+  },
+  tags: {
+    needs: 'reader',
+    params: v.strictObject({ bucket: optional(bucket) }),
+    http: { method: 'GET', path: '/v1/tags', summary: 'List the tags', query: { bucket: 'text' } },
+    phone: true,
+    handle: (host, params) => host.session.links.tags(params),
+  },
+  tagged: {
+    needs: 'reader',
+    params: v.strictObject({ ...range, tag: text(TAG_CHARS_MAX) }),
+    http: { method: 'GET', path: '/v1/tags/:tag', summary: 'List the notes that have a tag', query: RANGE_QUERY },
+    phone: true,
+    handle: (host, params) => host.session.links.titles({ limit: TITLES_DEFAULT, ...params }),
+  },
+  titles: {
+    needs: 'reader',
+    params: v.strictObject({ ...range, order: optional(v.picklist(['changed'])) }),
+    http: {
+      method: 'GET',
+      path: '/v1/titles',
+      summary: 'List keys by the time of their last change',
+      query: { ...RANGE_QUERY, order: 'text' },
+    },
+    phone: true,
+    handle: (host, params) => host.session.links.titles({ limit: TITLES_DEFAULT, ...params }),
+  },
+});

@@ -1,0 +1,202 @@
+/**
+ * Answers questions about links, tags and titles from the search index. The index covers only the keys on this device,
+ * so in a bucket that is spread over the team, keys that a link names by their full path are read from their owners.
+ */
+import { ApiError } from '../../contract/api-error.ts';
+import type {
+  Indexed,
+  KeyLinks,
+  KeyName,
+  Params,
+  Result,
+  Sibling,
+  TitlePage,
+  WrittenTarget,
+} from '../../contract/index.ts';
+import { executeWithRetry } from '../../base/engine/backoff.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { expect, toKeyRow } from '../../base/engine/outcomes.ts';
+import { toBucket, toKey } from '../../base/formats/names.ts';
+import type { ChangedQuery } from '../search/protocol.ts';
+import type { Search } from '../search/search.ts';
+import type { Value } from '../search/texts.ts';
+import { mapLimit } from '../../shared/each-limit.ts';
+import { distinctNames, type KnownKey } from '../../shared/links/graph.ts';
+import type { Move, RelinkSource } from '../../shared/links/plan.ts';
+import { exactNamesOf, idOf } from '../../shared/links/resolve.ts';
+import { inBatches } from '../../base/engine/batches.ts';
+import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
+
+export interface LinksInit {
+  readonly engine: Engine;
+  readonly search: Pick<Search, 'linkIndex'>;
+}
+
+export interface RelinkPlan {
+  /** Apply each source's rewrites with `relinked` from `shared/links/rewrites.ts`. */
+  readonly sources: readonly RelinkSource[];
+  /** False if notes that are not indexed on this device may link to the moved keys. */
+  readonly complete: boolean;
+}
+
+type Version = Pick<Sibling, 'value' | 'encoding' | 'contentType' | 'text'>;
+
+/** How long a request waits for the index to catch up. */
+const WAIT_MS = 3_000;
+/** A move waits longer, because a link that it misses stays broken. */
+const MOVE_WAIT_MS = 60_000;
+const READS_AT_ONCE = 16;
+
+export class Links {
+  readonly #engine: Engine;
+  readonly #search: LinksInit['search'];
+
+  constructor({ engine, search }: LinksInit) {
+    this.#engine = engine;
+    this.#search = search;
+  }
+
+  /** @throws ApiError `NOT_FOUND`. */
+  async links(name: KeyName): Promise<KeyLinks> {
+    const index = this.#search.linkIndex();
+    const values = await this.#valuesOf(name);
+    if (values.length === 0) throw new ApiError('NOT_FOUND', 'There is no record with this key.');
+    const scanned = await index.scan(values);
+    const complete = await index.catchUp(WAIT_MS);
+    const entry = { ...name, ...scanned };
+    const known = [entry, ...(await this.#unindexed(namesIn(entry), complete))];
+    const [resolved, backlinks] = await Promise.all([
+      index.resolve(name, scanned.links, known),
+      index.backlinks(name, known),
+    ]);
+    const links = scanned.links.map(({ target, embed }, at) => {
+      const to = resolved[at] ?? null;
+      return { target, embed, to: to && { bucket: to.bucket, key: to.key } };
+    });
+    return { links, backlinks, tags: scanned.tags, complete, ...(!this.#holdsAll(name.bucket) && { partial: true }) };
+  }
+
+  async resolve({ note, targets, deleted }: Params<'resolveLinks'>): Promise<Result<'resolveLinks'>> {
+    const index = this.#search.linkIndex();
+    const attempt = async (waitMs: number): Promise<Result<'resolveLinks'>> => {
+      const complete = await index.catchUp(waitMs);
+      const known = await this.#unindexed(namesIn({ ...note, links: targets }), complete);
+      return { resolved: await index.resolve(note, targets, known, deleted), complete };
+    };
+    const first = await attempt(0);
+    return first.complete || !first.resolved.includes(null) ? first : attempt(WAIT_MS);
+  }
+
+  /** Returns the keys that may be deleted, and that the links in this version would lead to if they were not. */
+  async deletedTargets(note: KeyName, { value, encoding, contentType, text }: Version): Promise<readonly KeyName[]> {
+    const source = text?.value ?? (encoding === 'utf8' ? value : null);
+    if (source?.includes('[') !== true) return [];
+    const index = this.#search.linkIndex();
+    const { links } = await index.scan([{ bytes: Buffer.from(source), contentType }]);
+    if (links.length === 0) return [];
+    const complete = await index.catchUp(WAIT_MS);
+    const unindexed = namesIn({ ...note, links }).filter(({ bucket }) => !complete || !this.#holdsAll(bucket));
+    return distinctNames([...(await index.deletedTargets(note, links)), ...unindexed]);
+  }
+
+  /** Call this after the keys have moved, and before any link is rewritten. */
+  async planRelink(moves: readonly Move[]): Promise<RelinkPlan> {
+    const index = this.#search.linkIndex();
+    const complete = await index.catchUp(MOVE_WAIT_MS);
+    const known = await this.#withTargets(
+      moves.map(({ to }) => to),
+      complete,
+    );
+    const buckets = [...new Set(moves.map(({ from }) => from.bucket))];
+    return {
+      sources: await index.planRelink(moves, known),
+      complete: complete && buckets.every((bucket) => this.#holdsAll(bucket)),
+    };
+  }
+
+  /**
+   * Returns, in the order of `notes`, the files in or below each note's folder that no key outside `notes` links to. A
+   * file is listed only once. No file is listed while the index is catching up, or if it lacks part of a bucket.
+   */
+  async attachmentsOf(notes: readonly KeyName[]): Promise<readonly (readonly KeyName[])[]> {
+    const index = this.#search.linkIndex();
+    const isWhole = [...new Set(notes.map(({ bucket }) => bucket))].every((bucket) => this.#holdsAll(bucket));
+    if (!isWhole || !(await index.catchUp(MOVE_WAIT_MS))) return notes.map(() => []);
+    return index.attachments(notes, await this.#withTargets(notes, true));
+  }
+
+  async tags({ bucket }: Params<'tags'>): Promise<Result<'tags'>> {
+    const indexed = await this.#indexed(bucket);
+    return { tags: await this.#search.linkIndex().tags(bucket), ...indexed };
+  }
+
+  async titles({ limit, ...query }: ChangedQuery): Promise<TitlePage> {
+    const index = this.#search.linkIndex();
+    const indexed = await this.#indexed(query.bucket);
+    const found = await index.changed({ ...query, limit: limit + 1 });
+    const rows = await mapLimit(found.slice(0, limit), READS_AT_ONCE, async ({ bucket, key }) => {
+      const { stored } = await index.read({ bucket, key });
+      const [newest] = stored.toSorted((a, b) => b.writtenAt - a.writtenAt);
+      if (newest === undefined) return [];
+      const live = stored.length;
+      return [{ bucket, ...toKeyRow({ ...newest, key, live, siblings: live, size: newest.value.length }) }];
+    });
+    const last = found.length > limit ? found[limit - 1] : undefined;
+    return { keys: rows.flat(), ...(last !== undefined && { next: `${last.writtenAt}.${last.id}` }), ...indexed };
+  }
+
+  async #indexed(bucket: string | undefined): Promise<Indexed> {
+    const complete = await this.#search.linkIndex().catchUp(WAIT_MS);
+    return { complete, ...(bucket !== undefined && !this.#holdsAll(bucket) && { partial: true }) };
+  }
+
+  /** Whether this device has a copy of every key in the bucket. */
+  #holdsAll(bucket: string): boolean {
+    const { n } = this.#engine.bucketSettings(bucket);
+    const { access, hasCopy } = this.#engine.standing();
+    if (access === 'reader') return hasCopy;
+    const { partitionsOwned, members, readers } = this.#engine.overview();
+    return partitionsOwned > 0 && (n === 'all' || n >= members - readers);
+  }
+
+  /** Reads the keys that the index may lack, and likewise the keys that they link to. */
+  async #withTargets(names: readonly KeyName[], isCaughtUp: boolean): Promise<readonly KnownKey[]> {
+    const sources = await this.#unindexed(names, isCaughtUp);
+    const read = new Set(names.map(idOf));
+    const targets = distinctNames(sources.flatMap(namesIn)).filter((name) => !read.has(idOf(name)));
+    return [...sources, ...(await this.#unindexed(targets, isCaughtUp))];
+  }
+
+  /** Reads the keys that the index may lack. A key that is missing or unreachable is left out. */
+  async #unindexed(names: readonly KeyName[], isCaughtUp: boolean): Promise<readonly KnownKey[]> {
+    const buckets = [...new Set(names.map(({ bucket }) => bucket))];
+    const whole = new Set(isCaughtUp ? buckets.filter((bucket) => this.#holdsAll(bucket)) : []);
+    const wanted = names.filter(({ bucket }) => !whole.has(bucket));
+    const batched = inBatches(this.#engine);
+    const found = await mapLimit(wanted, UNSIZED_KEYS, async ({ bucket, key }) => {
+      const values = await this.#valuesOf({ bucket, key }, batched).catch((error: unknown) => {
+        if (error instanceof ApiError) return [];
+        throw error;
+      });
+      return values.length === 0 ? [] : [{ bucket, key, ...(await this.#search.linkIndex().scan(values)) }];
+    });
+    return found.flat();
+  }
+
+  async #valuesOf({ bucket, key }: KeyName, engine = this.#engine): Promise<readonly Value[]> {
+    const command = { kind: 'get', bucket, key, r: 'one', isHere: this.#holdsAll(bucket) } as const;
+    const { siblings } = expect(await executeWithRetry(engine, command), 'read');
+    return siblings.flatMap(({ value, contentType }) => (value === undefined ? [] : [{ bytes: value, contentType }]));
+  }
+}
+
+/** The valid keys that a note's links name by their full path. */
+function namesIn(note: KeyName & { readonly links: readonly WrittenTarget[] }): readonly KeyName[] {
+  return distinctNames(note.links.flatMap((link) => exactNamesOf(link, note))).flatMap(({ bucket, key }) => {
+    try {
+      return [{ bucket: toBucket(bucket), key: toKey(key) }];
+    } catch {
+      return [];
+    }
+  });
+}

@@ -1,0 +1,130 @@
+/** Carries a late edit from a note's old key to its new key: merged into the note if possible, else as a sibling. */
+import { covers, difference, intersection, union, unionOf, withoutMarks, withWrite } from '../../../p2p/index.ts';
+import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
+import { autoMerge } from '../../shared/merge/auto-merge.ts';
+import { mergeVersionOf } from '../../base/formats/values.ts';
+import { isSameKey } from '../../shared/same-key.ts';
+import { aligned, counted, type Counted, isSameRecord, marksIn, stayOf } from './counted.ts';
+import { homeAfter, type Home } from './lineage.ts';
+import { arrivalMark, carriedMark, covering, dotOf, hasMark, logOf, questionMark } from './marks.ts';
+import { isFollowedIn, type Move, type MovePorts } from './move-log.ts';
+import { isLive, writeStep, type Content } from './writes.ts';
+
+/**
+ * @param earlier The history of the old key, newest first.
+ * @returns `there` if the edit had been carried before. `waiting` if it cannot be carried yet.
+ */
+export async function carry(
+  ports: MovePorts,
+  move: Move,
+  edit: ReadSibling,
+  earlier: readonly ReadSibling[],
+): Promise<'there' | 'written' | 'waiting'> {
+  const home = await homeAfter(ports, move);
+  if (home === undefined) return 'waiting';
+  const carried = carriedMark(move, edit);
+  if (hasMark(home.passed, carried)) return 'there';
+  const base = await baseOf(ports, move, edit, { earlier, home });
+  const holders = holdersOf(home, move, edit, base);
+  const isDisputed = move.fork !== undefined && !isSameKey(move.from, home.name);
+  const late = await counted(ports, move.from, edit);
+  const shared =
+    base && (await counted(ports, earlier.includes(base) ? move.from : (move.fork?.at ?? move.from), base));
+  const marks = unionOf([
+    arrivalMark(home.arrival),
+    marksIn(stayOf(home.arrival), late),
+    carried,
+    ...(isDisputed ? [questionMark({ log: logOf(move.from), id: move.id })] : []),
+  ]);
+  const id = [...carried.upper.keys()];
+  const mayMerge = isFollowedIn(ports, home.name.bucket);
+  for (const holder of holders) {
+    const held = await counted(ports, home.name, holder);
+    if (held.origins.length > 0 && late.movements.upper.size > 0 && !isSameRecord(held, late)) continue;
+    const align = (one: Counted): ReadSibling => aligned(one, [held, late]).version;
+    const merged = mergedOf(align(held), align(late), shared && align(shared), mayMerge);
+    if (merged === undefined) continue;
+    await writeStep(ports, home.name, merged, { id: [...id, holder.dot], past: union(covering([holder]), marks) });
+    return 'written';
+  }
+  // A sibling would replace the note there, so the conflict stays at the old key.
+  if (ports.settingsOf(home.name.bucket).resolution === 'lww') return 'waiting';
+  const [holder] = holders;
+  const context = shared === undefined || holder === undefined ? '' : await graft(ports, home, holder, shared, id);
+  await writeStep(ports, home.name, edit, { id, context, past: marks });
+  return 'written';
+}
+
+/** The latest ancestor of the edit that the new key already contains; `undefined` unless it is certain. */
+async function baseOf(
+  ports: MovePorts,
+  move: Move,
+  edit: ReadSibling,
+  { earlier, home }: { readonly earlier: readonly ReadSibling[]; readonly home: Home },
+): Promise<ReadSibling | undefined> {
+  const carried = earlier.filter((version) => hasMark(home.passed, carriedMark(move, version)));
+  // An interrupted move skips a sibling that was replaced meanwhile and that its device no longer has.
+  const isSkipped = (version: ReadSibling): boolean =>
+    move.versions.includes(version.dot) && !carried.includes(version);
+  if (move.versions.length > 1 && earlier.some(isSkipped)) return undefined;
+  const shared = intersection(edit.past, union(move.context, covering(carried)));
+  if (move.fork === undefined || withoutMarks(shared).upper.size > 0) return latestIn(shared, earlier);
+  // A sibling that was carried to the loser's key does not descend from the copy that arrived there.
+  const isArrival = ({ origin, past }: ReadSibling): boolean => origin === 'moved' && hasMark(past, move.context);
+  if (!isArrival(edit) && !earlier.some((one) => isArrival(one) && covers(edit.past, dotOf(one.dot)))) return undefined;
+  return latestIn(move.fork.context, (await ports.keys.history(move.fork.at)).versions);
+}
+
+/** With an older ancestor than the latest, a change that one side reverted would look like no change. */
+function latestIn(shared: CausalContext, versions: readonly ReadSibling[]): ReadSibling | undefined {
+  const [latest, ...older] = versions.filter(({ dot }) => covers(shared, dotOf(dot)));
+  if (latest === undefined || older.some(({ dot }) => !covers(latest.past, dotOf(dot)))) return undefined;
+  const missing = withoutMarks(difference(shared, withWrite(latest.past, dotOf(latest.dot))));
+  return missing.upper.size === 0 ? latest : undefined;
+}
+
+/** The note's siblings at its new key. If only some of them contain the base, the edit continues one of those. */
+function holdersOf(home: Home, move: Move, edit: ReadSibling, base: ReadSibling | undefined): readonly ReadSibling[] {
+  const all = home.read.siblings.filter(
+    (sibling) => isLive(sibling) && sibling.dot !== edit.dot && home.lineage.hasArrival(sibling.past, home.arrival),
+  );
+  const withBase = all.filter(({ past }) => base !== undefined && hasMark(past, carriedMark(move, base)));
+  if (withBase.length > 0) return withBase;
+  // Siblings that moved together may be different notes.
+  return all.length > 1 && !home.isDirect ? [] : all;
+}
+
+function mergedOf(
+  holder: ReadSibling,
+  edit: ReadSibling,
+  base: ReadSibling | undefined,
+  mayMerge: boolean,
+): Content | undefined {
+  if (isSame(edit, holder) || isSame(edit, base)) return holder;
+  if (holder.origin === 'apart' || edit.origin === 'apart' || base === undefined) return undefined;
+  if (isSame(holder, base)) return edit;
+  const merged = mayMerge ? autoMerge([holder, edit].map(mergeVersionOf), mergeVersionOf(base)) : undefined;
+  return merged && { value: Buffer.from(merged.value), contentType: merged.contentType };
+}
+
+function isSame(a: Content, b: Content | undefined): boolean {
+  if (a.value === undefined || b?.value === undefined) return false;
+  return a.contentType === b.contentType && Buffer.compare(a.value, b.value) === 0;
+}
+
+/**
+ * Makes the base an ancestor of the note at its new key, so that the merge view asks only about the parts that clash.
+ * Returns the token of the base.
+ */
+async function graft(
+  ports: MovePorts,
+  { name, arrival }: Home,
+  holder: ReadSibling,
+  { version: { value, contentType }, ...base }: Counted,
+  id: readonly string[],
+): Promise<string> {
+  const step = { id: [...id, 'base'], past: union(arrivalMark(arrival), marksIn(stayOf(arrival), base)) };
+  const context = await writeStep(ports, name, { value, contentType }, step);
+  await writeStep(ports, name, holder, { id: [...id, 'over base', holder.dot], context, past: covering([holder]) });
+  return context;
+}

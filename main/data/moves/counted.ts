@@ -1,0 +1,182 @@
+/**
+ * Decides which movements of counts (`formats/movements.ts`) a version includes, and brings concurrent versions to the
+ * same movements.
+ *
+ * A key's context also has the marks of the records that were there before. Each mark therefore names a *stay*: the
+ * time that one record spends at one key. A move marks the record's movements again, for its stay at the new key,
+ * and adds a mark that names the record by its first stay.
+ */
+import { covers, difference, EMPTY_CONTEXT, unionOf } from '../../../p2p/index.ts';
+import type { CausalContext, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { KeyName } from '../../contract/index.ts';
+import {
+  fieldsOf,
+  hasMovements,
+  marksOf,
+  type Movements,
+  movementsIn,
+  withMovements,
+} from '../../base/formats/movements.ts';
+import { isJsonType } from '../../base/formats/charset.ts';
+import { encodeValue, mergeVersionOf } from '../../base/formats/values.ts';
+import { groupEqual, kindOf } from '../../shared/merge/versions.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { Lineage } from './lineage.ts';
+import {
+  departureMark,
+  departuresIn,
+  dotOf,
+  hashOf,
+  hasMark,
+  logOf,
+  type MoveRef,
+  originMark,
+  originsIn,
+} from './marks.ts';
+import { EMPTY_LOG, readLog, type MovePorts } from './move-log.ts';
+import { type Content, isLive } from './writes.ts';
+
+export interface Counted<V extends Content = ReadSibling> {
+  readonly version: V;
+  readonly movements: Movements;
+  /** Identifies the record across moves, the usual name first. Empty if the version is no record. */
+  readonly origins: readonly string[];
+}
+
+const STAY_CHARS = 8;
+const OPENING_BRACE = 0x7b;
+
+export function stayOf({ id }: Pick<MoveRef, 'id'>): string {
+  return id.slice(0, STAY_CHARS);
+}
+
+/**
+ * The names of the stay of the record that has this context; new marks use the first. A stay is named after the move
+ * that brought the record, or else the move that vacated the key. Concurrent moves give it several names.
+ */
+export function staysOf(lineage: Lineage, context: CausalContext): readonly [string, ...string[]] {
+  const arrivals = lineage.arrivalsOf(context);
+  const seen = lineage.seenBy(context);
+  const last = seen.filter((move) => !seen.some((later) => hasMark(later.context, departureMark(move))));
+  const [first = '', ...others] = (arrivals.length > 0 ? arrivals : last).map(stayOf);
+  return [first, ...others];
+}
+
+/** The moves away from a key that a context has seen. @throws ApiError `QUORUM_UNREACHABLE` if one has not arrived. */
+export async function lineageSeenBy(ports: MovePorts, name: KeyName, context: CausalContext): Promise<Lineage> {
+  const log = departuresIn(context).length === 0 ? EMPTY_LOG : await readLog(ports, logOf(name));
+  const lineage = new Lineage(context, log);
+  if (!lineage.isComplete) throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+  return lineage;
+}
+
+/** Reads the move log only for a record at a key that a record has left. */
+export async function counted(ports: MovePorts, name: KeyName, version: ReadSibling): Promise<Counted> {
+  const { past, contentType, value } = version;
+  const isRecord = isJsonType(contentType) || value?.[0] === OPENING_BRACE;
+  if (!isRecord && !hasMovements(past)) return { version, movements: EMPTY_CONTEXT, origins: [] };
+  // A record without movements does not have to wait for the log.
+  const lineage = await lineageSeenBy(ports, name, past).catch((error: unknown) => {
+    if (hasMovements(past)) throw error;
+  });
+  if (lineage === undefined) return { version, movements: EMPTY_CONTEXT, origins: [] };
+  const stays = staysOf(lineage, past);
+  const marked = stays.flatMap((stay) => originsIn(past, stay)).toSorted();
+  const origins = marked.length > 0 ? marked : stays.map((stay) => hashOf(logOf(name), stay));
+  return { version, movements: movementsIn(past, stays), origins };
+}
+
+/** The marks that give a write during `stay` the movements and the origin of a record. */
+export function marksIn(stay: string, { movements, origins }: Omit<Counted, 'version'>): CausalContext {
+  return unionOf([marksOf(movements, stay), ...origins.slice(0, 1).map((origin) => originMark(origin, stay))]);
+}
+
+/** Like `marksIn`, for the stay of a write with context `past`. */
+export async function marksFor(
+  ports: MovePorts,
+  name: KeyName,
+  past: CausalContext,
+  record: Omit<Counted, 'version'>,
+): Promise<CausalContext> {
+  if (record.origins.length === 0) return EMPTY_CONTEXT;
+  return marksIn(staysOf(await lineageSeenBy(ports, name, past), past)[0], record);
+}
+
+export function isSameRecord(a: Pick<Counted, 'origins'>, b: Pick<Counted, 'origins'>): boolean {
+  return a.origins.some((origin) => b.origins.includes(origin));
+}
+
+/**
+ * Gives a version the movements that other versions of its record include. The numbers of aligned versions differ only
+ * where somebody has set them.
+ */
+export function aligned<V extends Content>(one: Counted<V>, others: readonly Counted<Content>[]): Counted<V> {
+  const same = others.filter((other) => isSameRecord(one, other));
+  const missing = difference(unionOf(same.map(({ movements }) => movements)), one.movements);
+  const text = missing.upper.size === 0 ? undefined : textOf(one.version);
+  if (text === undefined) return one;
+  const names = same.flatMap(({ version }) => fieldsOf(textOf(version) ?? '') ?? []).map(({ name }) => name);
+  const value = Buffer.from(withMovements(text, missing, names, one.movements));
+  return { ...one, version: { ...one.version, value }, movements: unionOf([one.movements, missing]) };
+}
+
+/** Whether a conflict involves movements. This needs no reads. */
+export function needsAligning({ siblings }: ReadOutcome): boolean {
+  return siblings.length > 1 && siblings.some(({ past }) => hasMovements(past));
+}
+
+export interface AlignedRead {
+  /** The read with aligned siblings and ancestors. */
+  readonly read: ReadOutcome;
+  readonly siblings: readonly Counted[];
+  /** The newest sibling, if all are one record and differed only in their movements. */
+  readonly sum: Counted | undefined;
+}
+
+export async function alignedRead(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<AlignedRead> {
+  const all = await Promise.all(read.siblings.map((sibling) => counted(ports, name, sibling)));
+  const siblings = all.map((one) => aligned(one, all));
+  const alignedBase = async (base: ReadSibling): Promise<ReadSibling> =>
+    aligned(await counted(ports, name, base), all).version;
+  const rounds = read.rounds?.map(async (round) => ({ ...round, base: await alignedBase(round.base) }));
+  return {
+    read: {
+      ...read,
+      siblings: siblings.map(({ version }) => version),
+      base: read.base && (await alignedBase(read.base)),
+      ...(rounds && { rounds: await Promise.all(rounds) }),
+    },
+    siblings,
+    sum: sumOf(siblings),
+  };
+}
+
+/** Aligns the versions that a deletion has replaced together, so that undeleting one of them loses no movement. */
+export async function alignedDeleted<V extends ReadSibling>(
+  ports: MovePorts,
+  name: KeyName,
+  { siblings, versions }: { readonly siblings: readonly ReadSibling[]; readonly versions: readonly V[] },
+): Promise<readonly V[]> {
+  if (siblings.some(isLive) || !versions.some(({ past }) => hasMovements(past))) return versions;
+  const last = versions.filter(({ dot }) => !versions.some(({ past }) => covers(past, dotOf(dot))));
+  const all = await Promise.all(last.map(async (version) => ({ ...(await counted(ports, name, version)), version })));
+  return versions.map((version) => {
+    const one = all.find((other) => other.version === version);
+    return one === undefined ? version : aligned(one, all).version;
+  });
+}
+
+function sumOf(siblings: readonly Counted[]): Counted | undefined {
+  const [newest] = siblings.toSorted((a, b) => b.version.writtenAt - a.version.writtenAt);
+  const mayJoin = (one: Counted): boolean =>
+    newest !== undefined && isSameRecord(one, newest) && isLive(one.version) && one.version.origin !== 'apart';
+  const versions = siblings.map(({ version }) => mergeVersionOf(version));
+  return siblings.every(mayJoin) && groupEqual(versions, kindOf(versions)).length === 1 ? newest : undefined;
+}
+
+/** Returns `undefined` for a deletion, and for bytes that are not UTF-8. */
+export function textOf({ value }: Content): string | undefined {
+  const encoded = value && encodeValue(value);
+  return encoded?.encoding === 'utf8' ? encoded.value : undefined;
+}

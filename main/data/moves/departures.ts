@@ -1,0 +1,26 @@
+/** Looks up the move behind a deletion, for the list of changes. */
+import type { KeyMove, KeyName } from '../../contract/index.ts';
+import { toIso } from '../../base/engine/outcomes.ts';
+import { Lineage } from './lineage.ts';
+import { logOf } from './marks.ts';
+import { readLog, type MovePorts } from './move-log.ts';
+import { isDeparture } from './writes.ts';
+
+/** @returns `undefined` if the deletion is no longer kept, or the move's log entry has not arrived yet. */
+export async function moveBehind(
+  ports: MovePorts,
+  deletion: KeyName & { readonly by: string; readonly writtenAt: string },
+): Promise<KeyMove | undefined> {
+  const name = { bucket: deletion.bucket, key: deletion.key };
+  const { siblings, versions } = await ports.keys.history(name);
+  const departures = [...siblings, ...versions].filter(isDeparture);
+  const written = departures.find(
+    ({ writtenBy, writtenAt }) => writtenBy === deletion.by && toIso(writtenAt) === deletion.writtenAt,
+  );
+  if (written === undefined) return undefined;
+  const { lastMove: move, isComplete } = new Lineage(written.past, await readLog(ports, logOf(name)));
+  if (move === undefined || !isComplete) return undefined;
+  const facts = { to: move.to, at: toIso(move.at) };
+  if (move.fork !== undefined) return { ...facts, joins: true };
+  return { ...facts, ...(move.by !== undefined && { by: move.by }) };
+}

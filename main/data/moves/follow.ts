@@ -1,0 +1,110 @@
+/**
+ * Resolves the conflicts that a move leaves at its old key. A late edit of the moved note is carried to the new key and
+ * then removed. A late deletion is dropped: the move wins. A new note at the old key stays.
+ */
+import { union, unionOf, type CausalContext, type ReadOutcome, type ReadSibling } from '../../../p2p/index.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { carry } from './carry.ts';
+import { aligned, counted, marksFor } from './counted.ts';
+import { lineageOf, type Lineage } from './lineage.ts';
+import { arrivalsIn, covering, departureMark, departuresIn } from './marks.ts';
+import type { Move, MovePorts } from './move-log.ts';
+import { type Content, DEPARTED, isDeparture, isLive, writeStep } from './writes.ts';
+
+export interface Followed {
+  /**
+   * `one-note`: the remaining siblings may be merged. `several-notes`: different notes met at this key, and a user has
+   * to decide. `waiting`: some write of a move has not arrived yet.
+   */
+  readonly state: 'one-note' | 'several-notes' | 'waiting';
+  /** The last read of the key. */
+  readonly read: ReadOutcome;
+  /** Marks that a merge of the siblings must have. */
+  readonly marks?: CausalContext;
+}
+
+/** Two rounds are enough unless edits keep arriving. */
+const ROUNDS_MAX = 6;
+
+/** Whether a move may have caused the key's conflict. This needs no reads. */
+export function needsFollowing(read: ReadOutcome): boolean {
+  const { siblings } = read;
+  if (siblings.length < 2 || !siblings.some(isLive)) return false;
+  const moves = ({ past }: ReadSibling): string =>
+    idsOf([...arrivalsIn(past).map(({ id }) => id), ...departuresIn(past)]);
+  return siblings.some(isDeparture) || new Set([...siblings, ...basesOf(read)].map(moves)).size > 1;
+}
+
+export async function followMoves(ports: MovePorts, name: KeyName, first: ReadOutcome): Promise<Followed> {
+  let read = first;
+  for (let round = 0; round < ROUNDS_MAX; round += 1) {
+    const state = needsFollowing(read) ? await step(ports, name, read) : 'one-note';
+    if (state !== 'changed') return { state, read };
+    read = await ports.keys.read(name);
+  }
+  return { state: 'waiting', read };
+}
+
+async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<Followed['state'] | 'changed'> {
+  const { versions } = await ports.keys.history(name);
+  const { siblings } = read;
+  const lineage = await lineageOf(ports, name, read, versions);
+  if (!lineage.isComplete) return 'waiting';
+  const late = new Map<ReadSibling, Move>();
+  for (const sibling of siblings) {
+    const move = isDeparture(sibling) ? undefined : lineage.departureOf(sibling);
+    if (move !== undefined) late.set(sibling, move);
+  }
+  const results = new Set<string>();
+  for (const [edit, move] of late) if (isLive(edit)) results.add(await carry(ports, move, edit, versions));
+  if (results.has('waiting')) return 'waiting';
+  // A note that was moved back is carried to this very key, so `siblings` may be out of date.
+  if (results.has('written')) return 'changed';
+  const gone = siblings.filter((sibling) => isDeparture(sibling) || late.has(sibling));
+  const staying = siblings.filter((sibling) => !gone.includes(sibling));
+  if (gone.length === 0) return isOneNote(lineage, read) ? 'one-note' : 'several-notes';
+  // A deletion beside a value would be a conflict, so a sibling that stays is written again to replace the others.
+  const keeper = staying.find(isLive) ?? staying[0];
+  const replaced = keeper === undefined ? gone : [keeper, ...gone];
+  const past = unionOf([
+    covering(replaced),
+    ...[...late.values()].flatMap((move) => [move.context, departureMark(move)]),
+  ]);
+  const next = keeper === undefined ? { content: DEPARTED, past } : await rewritten(ports, name, keeper, past);
+  await writeStep(ports, name, next.content, { id: replaced.map(({ dot }) => dot), past: next.past });
+  return 'changed';
+}
+
+/**
+ * The version that a sibling becomes if it is written again with a larger context. The departures in that context may
+ * rename its stay. Movements that were marked under the new name then count as included, so the value must have them.
+ */
+async function rewritten(
+  ports: MovePorts,
+  name: KeyName,
+  keeper: ReadSibling,
+  context: CausalContext,
+): Promise<{ readonly content: Content; readonly past: CausalContext }> {
+  const before = await counted(ports, name, keeper);
+  const past = union(context, await marksFor(ports, name, context, before));
+  const after = await counted(ports, name, { ...keeper, past });
+  return { content: aligned(before, [after]).version, past };
+}
+
+/** The base counts too: the latest common ancestor may be a note that had this key before. */
+function isOneNote(lineage: Lineage, read: ReadOutcome): boolean {
+  const { siblings } = read;
+  const notes = siblings.map(({ past }) => idsOf(lineage.arrivalsOf(past).map(({ id }) => id)));
+  const [first, ...others] = siblings;
+  if (first === undefined || new Set(notes).size > 1) return false;
+  const isSame = (version: ReadSibling): boolean => lineage.isSameNote(covering([version]), covering([first]));
+  return [...others, ...basesOf(read)].every(isSame);
+}
+
+function basesOf({ base, rounds = [] }: ReadOutcome): readonly ReadSibling[] {
+  return [...(base === undefined ? [] : [base]), ...rounds.map((round) => round.base)];
+}
+
+function idsOf(ids: readonly string[]): string {
+  return ids.toSorted().join();
+}

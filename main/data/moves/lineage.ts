@@ -1,0 +1,166 @@
+/** Decides which note a version belongs to. One key may hold several notes in turn, and late edits of each of them. */
+import { covers, difference, intersection, unionOf, withoutMarks } from '../../../p2p/index.ts';
+import type { CausalContext, Dot, KeyState, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
+import type { KeyName } from '../../contract/index.ts';
+import {
+  arrivalMark,
+  arrivalsIn,
+  byRank,
+  contextOf,
+  departureMark,
+  departuresIn,
+  dotOf,
+  endedMark,
+  hasMark,
+  logOf,
+  type Arrival,
+} from './marks.ts';
+import { EMPTY_LOG, readLog, type Move, type MoveLog, type MovePorts } from './move-log.ts';
+
+/** The longest chain of moves that is followed. */
+export const HOPS_MAX = 256;
+
+export class Lineage {
+  /** The moves away from the key that have taken effect, highest rank first. */
+  readonly moves: readonly Move[];
+  /** False if the context has a departure whose log entry has not arrived yet. */
+  readonly isComplete: boolean;
+  /** The departures whose log entries will never arrive. */
+  readonly lost: readonly string[];
+  readonly #values: readonly Dot[];
+  readonly #seen = new WeakMap<CausalContext, readonly Move[]>();
+  readonly #arrivals = new WeakMap<CausalContext, readonly Arrival[]>();
+
+  /**
+   * @param context Covers the key's siblings.
+   * @param versions The key's known versions. Only `departureOf` and `isSameNote` need them.
+   */
+  constructor(context: CausalContext, log: MoveLog, versions: readonly ReadSibling[] = []) {
+    this.moves = log.moves
+      .filter((move) => hasMark(context, departureMark(move)))
+      .toSorted((a, b) => byRank(a.arrival, b.arrival));
+    // The log drops its oldest entries, but later entries cover them.
+    const known = new Set(this.moves.flatMap((move) => departuresIn(move.context)));
+    const unlogged = departuresIn(context).filter((id) => !this.moves.some((move) => move.id === id));
+    this.lost = unlogged.filter((id) => log.isOverwritten || log.lost.includes(id));
+    this.isComplete = unlogged.every((id) => known.has(id) || this.lost.includes(id));
+    this.#values = [
+      ...versions.filter(({ value }) => value !== undefined).map(({ dot }) => dot),
+      ...this.moves.flatMap((move) => move.versions),
+    ].map(dotOf);
+  }
+
+  /**
+   * The move that no other move has seen. Among concurrent ones, it is the one with the highest rank. `undefined` if a
+   * lost move may be later.
+   */
+  get lastMove(): Move | undefined {
+    const last = this.moves.find((move) => !this.moves.some(({ context }) => hasMark(context, departureMark(move))));
+    return last && this.lost.every((id) => hasMark(last.context, departureMark({ id }))) ? last : undefined;
+  }
+
+  /** The moves that a writer with this context had seen. */
+  seenBy(context: CausalContext): readonly Move[] {
+    const seen = this.#seen.get(context) ?? this.moves.filter((move) => hasMark(context, departureMark(move)));
+    this.#seen.set(context, seen);
+    return seen;
+  }
+
+  /** The arrivals of the note that has this context, highest rank first. Empty if it was created at this key. */
+  arrivalsOf(context: CausalContext): readonly Arrival[] {
+    const known = this.#arrivals.get(context);
+    if (known !== undefined) return known;
+    const gone = new Set(this.seenBy(context).flatMap((move) => arrivalsIn(move.context).map(({ id }) => id)));
+    const arrivals = arrivalsIn(context)
+      .filter((arrival) => !hasMark(context, endedMark(arrival)))
+      .filter(({ id }) => !gone.has(id))
+      .toSorted(byRank);
+    this.#arrivals.set(context, arrivals);
+    return arrivals;
+  }
+
+  hasArrival(context: CausalContext, { id }: Arrival): boolean {
+    return this.arrivalsOf(context).some((arrival) => arrival.id === id);
+  }
+
+  /** The move that took the version's note away, if the version's writer had not seen that move. */
+  departureOf(version: ReadSibling): Move | undefined {
+    return this.moves.find((move) => this.hasTaken(move, version.past));
+  }
+
+  /** Whether the move took away the note that has this context, without that context having seen the move. */
+  hasTaken(move: Move, context: CausalContext): boolean {
+    return partsOf(move).some((part) => this.isSameNote(context, part));
+  }
+
+  isSameNote(a: CausalContext, b: CausalContext): boolean {
+    const arrivals = this.arrivalsOf(a);
+    if (arrivals.length + this.arrivalsOf(b).length > 0) return arrivals.some((one) => this.hasArrival(b, one));
+    return this.#shareVersion(a, b) && !this.#hasSeenLeave(a, b) && !this.#hasSeenLeave(b, a);
+  }
+
+  #shareVersion(a: CausalContext, b: CausalContext): boolean {
+    const gone = this.seenBy(unionOf([a, b]));
+    const shared = withoutMarks(intersection(a, b));
+    if (gone.length === 0) return shared.upper.size > 0;
+    // Two new notes at a vacated key share the earlier note and its deletion. Only a later value makes them one note.
+    const own = difference(shared, unionOf(this.seenBy(intersection(a, b)).map((move) => move.context)));
+    return this.#values.some((dot) => covers(own, dot));
+  }
+
+  /** Whether `later` has seen a move that took away the note of `earlier`. */
+  #hasSeenLeave(later: CausalContext, earlier: CausalContext): boolean {
+    return this.seenBy(later)
+      .filter((move) => !hasMark(earlier, departureMark(move)))
+      .toSorted((a, b) => a.context.upper.size - b.context.upper.size)
+      .some((move) => this.hasTaken(move, earlier));
+  }
+}
+
+export function partsOf({ parts, context }: Move): readonly CausalContext[] {
+  return parts ?? [context];
+}
+
+/** Reads the log only if a note has left the key. */
+export async function lineageOf(
+  ports: MovePorts,
+  name: KeyName,
+  state: KeyState,
+  earlier: readonly ReadSibling[] = [],
+): Promise<Lineage> {
+  const context = contextOf(state);
+  const log = departuresIn(context).length === 0 ? EMPTY_LOG : await readLog(ports, logOf(name));
+  return new Lineage(context, log, [...state.siblings, ...earlier]);
+}
+
+/** The key that holds a moved note now. */
+export interface Home {
+  readonly name: KeyName;
+  readonly arrival: Arrival;
+  readonly read: ReadOutcome;
+  readonly lineage: Lineage;
+  /** Has the marks of every key on the way. */
+  readonly passed: CausalContext;
+  /** Every move on the way copied a single version, so the copy here descends from the first one. */
+  readonly isDirect: boolean;
+}
+
+/** Follows a move and all later moves of its note. Returns `undefined` if one of their writes has not arrived yet. */
+export async function homeAfter(ports: MovePorts, first: Move): Promise<Home | undefined> {
+  const contexts: CausalContext[] = [];
+  let move = first;
+  let isDirect = true;
+  for (let hop = 0; hop < HOPS_MAX; hop += 1) {
+    const { to: name, arrival } = move;
+    const read = await ports.keys.read(name);
+    const context = contextOf(read);
+    const lineage = await lineageOf(ports, name, read);
+    if (!hasMark(context, arrivalMark(arrival)) || !lineage.isComplete) return undefined;
+    contexts.push(context);
+    isDirect &&= move.versions.length === 1;
+    const next = lineage.moves.find((later) => lineage.hasArrival(later.context, arrival));
+    if (next === undefined) return { name, arrival, read, lineage, passed: unionOf(contexts), isDirect };
+    move = next;
+  }
+  return undefined;
+}

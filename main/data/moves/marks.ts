@@ -1,0 +1,142 @@
+/**
+ * The marks that moves leave in causal contexts. A version carries the marks of every write that its writer had seen,
+ * so its context tells exactly which side of a move it is on. docs/design/moves.md explains the design.
+ *
+ *     @<  log id   arrival: the note came to this key. The counter is the note's number of moves.
+ *     @>  id       departure: the note left this key
+ *     @-  id       the note of this arrival was deleted, and another note has taken its key
+ *     @+  hash     a move carried this version here
+ *     @?  log id   the note was also given another title
+ *     @!  id       a user has chosen between the two titles
+ *     @=  origin stay   the record of this stay began at `origin` (`counted.ts`)
+ */
+import { createHash } from 'node:crypto';
+import { MARK_PREFIX, only, parseDot, union, unionOf } from '../../../p2p/index.ts';
+import type { CausalContext, Dot, KeyState, ReadSibling } from '../../../p2p/index.ts';
+import type { KeyName } from '../../contract/index.ts';
+
+/** Identifies a move. `log` is the key of its record in the bucket of moves. */
+export interface MoveRef {
+  readonly log: string;
+  readonly id: string;
+}
+
+/** A note's stay at a key, from the move that brought it there. */
+export interface Arrival extends MoveRef {
+  readonly depth: number;
+}
+
+const ARRIVAL = `${MARK_PREFIX}<`;
+const DEPARTURE = `${MARK_PREFIX}>`;
+const ENDED = `${MARK_PREFIX}-`;
+const CARRIED = `${MARK_PREFIX}+`;
+const QUESTION = `${MARK_PREFIX}?`;
+const ANSWER = `${MARK_PREFIX}!`;
+const ORIGIN = `${MARK_PREFIX}=`;
+/** 84 bits. Two hashes and a prefix must fit into an actor's 32 bytes. */
+const HASH_CHARS = 14;
+
+export function hashOf(...parts: readonly (string | Uint8Array | undefined)[]): string {
+  const hash = createHash('sha256');
+  for (const part of parts) hash.update(`${part?.length ?? -1}:`).update(part ?? '');
+  return hash.digest('base64url').slice(0, HASH_CHARS);
+}
+
+export function logOf({ bucket, key }: KeyName): string {
+  return hashOf(bucket, key);
+}
+
+export function arrivalMark({ log, id, depth }: Arrival): CausalContext {
+  return mark(ARRIVAL + log + id, depth);
+}
+
+export function departureMark({ id }: Pick<MoveRef, 'id'>): CausalContext {
+  return mark(DEPARTURE + id);
+}
+
+export function endedMark({ id }: Arrival): CausalContext {
+  return mark(ENDED + id);
+}
+
+/** Retries of a write have different dots but get the same mark. */
+export function carriedMark({ id }: Pick<MoveRef, 'id'>, { writeId, dot, value }: ReadSibling): CausalContext {
+  return mark(CARRIED + hashOf(id, writeId === '' ? dot : writeId, value));
+}
+
+export function questionMark({ log, id }: MoveRef): CausalContext {
+  return mark(QUESTION + log + id);
+}
+
+export function answerMark({ id }: MoveRef): CausalContext {
+  return mark(ANSWER + id);
+}
+
+export function originMark(origin: string, stay: string): CausalContext {
+  return mark(ORIGIN + origin + stay);
+}
+
+export function originsIn(context: CausalContext, stay: string): readonly string[] {
+  return marksIn(context, ORIGIN).flatMap(([name]) =>
+    name.slice(HASH_CHARS) === stay ? name.slice(0, HASH_CHARS) : [],
+  );
+}
+
+export function hasMark(context: CausalContext, { upper }: CausalContext): boolean {
+  return [...upper.keys()].every((actor) => context.upper.has(actor));
+}
+
+export function arrivalsIn(context: CausalContext): readonly Arrival[] {
+  return marksIn(context, ARRIVAL).map(([name, depth]) => ({ ...refOf(name), depth }));
+}
+
+/** The ids of the moves that took a note away from the key. */
+export function departuresIn(context: CausalContext): readonly string[] {
+  return marksIn(context, DEPARTURE).map(([id]) => id);
+}
+
+/** Includes the questions that were answered. Cheap enough for every read. */
+export function hasQuestions({ upper }: CausalContext): boolean {
+  for (const actor of upper.keys()) if (actor.startsWith(QUESTION)) return true;
+  return false;
+}
+
+export function openQuestionsIn(context: CausalContext): readonly MoveRef[] {
+  return marksIn(context, QUESTION)
+    .map(([name]) => refOf(name))
+    .filter((move) => !hasMark(context, answerMark(move)));
+}
+
+/** Sorts arrivals with the highest rank first. A note's rank rises with each move, so following a note always ends. */
+export function byRank(a: Arrival, b: Arrival): number {
+  return b.depth - a.depth || Number(b.id > a.id) - Number(b.id < a.id);
+}
+
+/** A context that replaces exactly these versions. */
+export function covering(versions: readonly ReadSibling[]): CausalContext {
+  return unionOf(versions.map((version) => union(version.past, only(dotOf(version.dot)))));
+}
+
+/** Has every mark of the key. */
+export function contextOf({ siblings, withHidden }: KeyState): CausalContext {
+  return withHidden ?? covering(siblings);
+}
+
+export function dotOf(name: string): Dot {
+  const dot = parseDot(name);
+  if (dot === undefined) throw new Error(`"${name}" is not a dot`);
+  return dot;
+}
+
+function mark(actor: string, counter = 1): CausalContext {
+  return { upper: new Map([[actor, counter]]), except: [] };
+}
+
+function marksIn({ upper }: CausalContext, prefix: string): readonly (readonly [string, number])[] {
+  return [...upper].flatMap(([actor, counter]) =>
+    actor.startsWith(prefix) ? [[actor.slice(prefix.length), counter] as const] : [],
+  );
+}
+
+function refOf(name: string): MoveRef {
+  return { log: name.slice(0, HASH_CHARS), id: name.slice(HASH_CHARS) };
+}

@@ -1,0 +1,158 @@
+/**
+ * Moves one key in three writes: the log entry, the copy at the new key, and the deletion at the old key. Each can be
+ * repeated. A move that was interrupted is recognized by its arrival mark and finished.
+ */
+import { covers, EMPTY_CONTEXT, union, unionOf, type ReadOutcome, type ReadSibling } from '../../../p2p/index.ts';
+import { MOVED } from '../../../p2p/write-id.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { counted, marksIn, stayOf } from './counted.ts';
+import { followMoves, needsFollowing } from './follow.ts';
+import { lineageOf } from './lineage.ts';
+import {
+  arrivalMark,
+  arrivalsIn,
+  carriedMark,
+  contextOf,
+  covering,
+  departureMark,
+  dotOf,
+  endedMark,
+  hashOf,
+  hasMark,
+  logOf,
+} from './marks.ts';
+import { addMove, isFollowedIn, readMoves, type Move, type MovePorts } from './move-log.ts';
+import { DEPARTED, isDeparture, isLive, writeStep, type Step } from './writes.ts';
+
+/** @throws ApiError `NOT_FOUND`, `KEY_EXISTS`, `HAS_SIBLINGS`, or the error of a read or write. */
+export async function moveKey(ports: MovePorts, from: KeyName, to: KeyName): Promise<void> {
+  const [source, target] = await Promise.all([readSource(ports, from), ports.keys.read(to)]);
+  const begun = await unfinished(ports, from, source, target);
+  if (begun !== undefined) return finish(ports, begun, source, target);
+  const live = source.siblings.filter(isLive);
+  if (source.context === '' && source.away !== undefined)
+    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveSourceOffline'));
+  if (live.length === 0) throw new ApiError('NOT_FOUND', t.phrase('moveSourceMissing'));
+  if (target.siblings.some(isLive)) throw new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken'));
+  if (live.length > 1 && ports.settingsOf(to.bucket).resolution === 'lww')
+    throw new ApiError('HAS_SIBLINGS', t.phrase('moveWouldDropSiblings'));
+  const context = covering(source.siblings);
+  const log = logOf(from);
+  const id = hashOf(log, logOf(to), ...source.siblings.map(({ dot }) => dot));
+  const depth = 1 + Math.max(0, ...arrivalsIn(context).map((arrival) => arrival.depth));
+  const versions = live.map(({ dot }) => dot);
+  const parts = live.length > 1 && { parts: live.map((version) => covering([version])) };
+  const by = ports.self !== undefined && { by: ports.self };
+  const move = { id, from, to, arrival: { log, id, depth }, context, versions, ...parts, ...by, at: ports.wallMs() };
+  await addMove(ports, move);
+  await arrive(ports, move, live, { base: source.isBaseOld === true ? undefined : source.base, target });
+  await depart(ports, move, source.context);
+  if (ports.settingsOf(from.bucket).resolution === 'lww') await copyOverwritten(ports, move, live[0]?.writtenAt ?? 0);
+}
+
+/** In a last-writer-wins bucket, the deletion also replaces a write that came after the move had read the key. */
+async function copyOverwritten(ports: MovePorts, move: Move, movedAt: number): Promise<void> {
+  const [last] = (await ports.keys.history(move.from)).versions;
+  if (last === undefined || covers(move.context, dotOf(last.dot)) || last.writtenAt < movedAt) return;
+  const { siblings } = await ports.keys.read(move.to);
+  const past = union(covering(siblings.filter(({ origin }) => origin === 'moved')), arrivalMark(move.arrival));
+  await writeStep(ports, move.to, last, { id: [move.id, last.dot], past });
+}
+
+/** Finishes a move that has reached its new key, on behalf of a member that may have given up. */
+export async function finishIfArrived(ports: MovePorts, move: Move): Promise<void> {
+  const [source, target] = await Promise.all([ports.keys.read(move.from), ports.keys.read(move.to)]);
+  const hasBegun = hasMark(contextOf(target), arrivalMark(move.arrival)) && descendsFrom(source, move);
+  if (hasBegun) await finish(ports, move, source, target);
+}
+
+/** The context of the old key starts again when its deletion has been collected. */
+function descendsFrom(source: ReadOutcome, { versions }: Move): boolean {
+  return versions.some((dot) => covers(contextOf(source), dotOf(dot)));
+}
+
+/** Whether the note at `to` came from `from`. A job asks this when it is resumed or undone. */
+export async function hasArrived(ports: MovePorts, from: KeyName, to: KeyName): Promise<boolean> {
+  const read = await ports.keys.read(to);
+  const lineage = await lineageOf(ports, to, read);
+  return lineage.arrivalsOf(covering(read.siblings.filter(isLive))).some(({ log }) => log === logOf(from));
+}
+
+/**
+ * Late edits of a note that left this key earlier must follow that note, not this move. The result has a base only if
+ * its siblings are one note.
+ */
+async function readSource(ports: MovePorts, from: KeyName): Promise<ReadOutcome> {
+  const read = await ports.keys.read(from);
+  if (!needsFollowing(read)) return read;
+  if (!isFollowedIn(ports, from.bucket)) return { ...read, base: undefined };
+  const followed = await followMoves(ports, from, read);
+  if (followed.state === 'waiting') throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+  return followed.state === 'one-note' ? followed.read : { ...followed.read, base: undefined };
+}
+
+/** The move that has reached the new key but has not left the old one. */
+async function unfinished(
+  ports: MovePorts,
+  from: KeyName,
+  source: ReadOutcome,
+  target: ReadOutcome,
+): Promise<Move | undefined> {
+  const here = contextOf(source);
+  const open = arrivalsIn(contextOf(target)).filter(
+    (arrival) => arrival.log === logOf(from) && !hasMark(here, departureMark(arrival)),
+  );
+  if (open.length === 0) return undefined;
+  const moves = (await readMoves(ports, logOf(from))).filter((move) => open.some(({ id }) => id === move.id));
+  if (moves.length === 0 && target.siblings.some(isLive))
+    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+  return moves.find((move) => descendsFrom(source, move));
+}
+
+async function finish(ports: MovePorts, move: Move, source: ReadOutcome, target: ReadOutcome): Promise<void> {
+  if (move.versions.length > 1) {
+    const { versions } = await ports.keys.history(move.from);
+    const moved = [...source.siblings, ...versions].filter(({ dot }) => move.versions.includes(dot));
+    const there = contextOf(target);
+    for (const version of moved.filter((one) => !hasMark(there, carriedMark(move, one))))
+      await copy(ports, move, version, { context: '', past: EMPTY_CONTEXT });
+  }
+  await depart(ports, move, '');
+}
+
+/** Siblings are written over a copy of their common ancestor, so that they merge at the new key as at the old one. */
+async function arrive(
+  ports: MovePorts,
+  move: Move,
+  versions: readonly ReadSibling[],
+  { base, target }: { readonly base: ReadSibling | undefined; readonly target: ReadOutcome },
+): Promise<void> {
+  const hasBase = versions.length > 1 && base?.value !== undefined;
+  const deleted = target.siblings.every(isDeparture) ? [] : arrivalsIn(contextOf(target));
+  const ended = unionOf(deleted.filter(({ id }) => id !== move.id).map(endedMark));
+  const over = { context: target.context, past: ended };
+  const parent = hasBase ? { ...over, context: await copy(ports, move, base, over) } : over;
+  for (const version of versions) await copy(ports, move, version, parent);
+}
+
+async function copy(
+  ports: MovePorts,
+  move: Move,
+  version: ReadSibling,
+  { context, past: over }: Required<Pick<Step, 'context' | 'past'>>,
+): Promise<string> {
+  const record = await counted(ports, move.from, version);
+  const arrival = unionOf([over, arrivalMark(move.arrival), marksIn(stayOf(move), record)]);
+  const past = move.versions.length > 1 ? union(arrival, carriedMark(move, version)) : arrival;
+  return writeStep(ports, move.to, version, { id: [move.id, version.dot], context, past, prefix: MOVED });
+}
+
+async function depart(ports: MovePorts, move: Move, context: string): Promise<void> {
+  await writeStep(ports, move.from, DEPARTED, {
+    id: [move.id],
+    context,
+    past: union(move.context, departureMark(move)),
+  });
+}

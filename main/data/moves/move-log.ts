@@ -1,0 +1,166 @@
+/**
+ * The move log: one replicated record for each key that notes were moved away from. A move adds its entry as a sibling,
+ * without reading. Two moves from one key therefore cause a conflict, which makes a member compare them (`rivals.ts`).
+ * An entry has no effect until the old key's context carries its departure mark.
+ */
+import * as v from 'valibot';
+import { DEFAULT_SETTINGS, MOVES_BUCKET, parseDot } from '../../../p2p/index.ts';
+import type { BucketSettings, CausalContext, ReadSibling } from '../../../p2p/index.ts';
+import type { KeyName } from '../../contract/index.ts';
+import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { hashOf, logOf, type Arrival } from './marks.ts';
+
+/** Everything that moves need from the member. The simulator provides it on virtual time. */
+export interface MovePorts {
+  readonly keys: Pick<BulkAccess, 'read' | 'history' | 'write'>;
+  readonly settingsOf: (bucket: string) => BucketSettings;
+  readonly wallMs: () => number;
+  /** The member that a move's log entry names. Ports that only read have none. */
+  readonly self?: string;
+}
+
+export interface Move {
+  readonly id: string;
+  readonly from: KeyName;
+  readonly to: KeyName;
+  /** The note's stay at `to`. */
+  readonly arrival: Arrival;
+  /** Covers the versions that moved and their ancestors. */
+  readonly context: CausalContext;
+  /** The dots of the versions that moved. */
+  readonly versions: readonly string[];
+  /** The context of each version, if there were several. They may be different notes that met at the old key. */
+  readonly parts?: readonly CausalContext[];
+  /** The mover's member id. */
+  readonly by?: string;
+  /** The mover's wall time in ms. */
+  readonly at: number;
+  /**
+   * Present if this move joins two copies of a note that was moved twice. It copies nothing itself: the versions at
+   * `from` follow like late edits. The field names the old key and the history that both copies share.
+   */
+  readonly fork?: { readonly at: KeyName; readonly context: CausalContext };
+}
+
+export interface MoveLog {
+  /** Oldest first. */
+  readonly moves: readonly Move[];
+  /** The ids of moves whose entries an overwrite has destroyed. */
+  readonly lost: readonly string[];
+  /**
+   * A release up to 0.3 has overwritten the log from a backup, and `lost` has not been recorded yet. Every missing entry
+   * then counts as lost.
+   */
+  readonly isOverwritten: boolean;
+  /** False if a sibling is damaged or has a later format. */
+  readonly isWhole: boolean;
+}
+
+export const EMPTY_LOG: MoveLog = { moves: [], lost: [], isOverwritten: false, isWhole: true };
+
+/** Every device has the log, so that it can follow moves offline. */
+export const LOG_SETTINGS: BucketSettings = {
+  ...DEFAULT_SETTINGS,
+  n: 'all',
+  r: 1,
+  w: 2,
+  historyVersions: 0,
+  merging: 'auto',
+};
+
+const FORMAT = 1;
+/** Entries kept for one key. Each contains a context that grows with every move. */
+const MOVES_MAX = 32;
+/** The write ids of `backup/overwrite.ts`. */
+const OVERWRITE_ID = /^[0-9a-f]{32}$/;
+
+const name = v.object({ bucket: v.string(), key: v.string() });
+const count = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
+/** A causal context in JSON, as `withContexts` writes it. */
+export const storedContext = v.pipe(
+  v.object({
+    upper: v.array(v.tuple([v.string(), count])),
+    except: v.array(v.object({ actor: v.string(), from: count, to: count })),
+  }),
+  v.transform(({ upper, except }): CausalContext => ({ upper: new Map(upper), except })),
+);
+const dot = v.pipe(
+  v.string(),
+  v.check((text) => parseDot(text) !== undefined),
+);
+const stored = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.object({
+    version: v.literal(FORMAT),
+    moves: v.array(
+      v.object({
+        id: v.string(),
+        from: name,
+        to: name,
+        arrival: v.object({ log: v.string(), id: v.string(), depth: count }),
+        context: storedContext,
+        versions: v.array(dot),
+        parts: v.exactOptional(v.array(storedContext)),
+        by: v.exactOptional(v.string()),
+        at: v.number(),
+        fork: v.exactOptional(v.object({ at: name, context: storedContext })),
+      }),
+    ),
+    lost: v.exactOptional(v.array(v.string())),
+  }),
+);
+
+export async function readLog({ keys }: MovePorts, log: string): Promise<MoveLog> {
+  return logIn(await keys.read({ bucket: MOVES_BUCKET, key: log }));
+}
+
+export async function readMoves(ports: MovePorts, log: string): Promise<readonly Move[]> {
+  return (await readLog(ports, log)).moves;
+}
+
+export function logIn({ siblings }: { readonly siblings: readonly Pick<ReadSibling, 'value' | 'writeId'>[] }): MoveLog {
+  const parsed = siblings.flatMap(({ value }) => (value ? [v.safeParse(stored, Buffer.from(value).toString())] : []));
+  const records = parsed.flatMap((result) => (result.success ? [result.output] : []));
+  const all = records.flatMap(({ moves }) => moves);
+  return {
+    moves: [...new Map(all.map((move) => [move.id, move])).values()].sort((a, b) => a.at - b.at),
+    lost: records.flatMap(({ lost = [] }) => lost),
+    isOverwritten: siblings.some(({ writeId }) => OVERWRITE_ID.test(writeId)),
+    isWhole: records.length === parsed.length,
+  };
+}
+
+export function addMove(ports: MovePorts, move: Move): Promise<void> {
+  return writeLog(ports, logOf(move.from), { moves: [move], lost: [] }, '');
+}
+
+/** Replaces the siblings that `token` covers by one record. */
+export async function writeLog(
+  { keys }: MovePorts,
+  log: string,
+  { moves, lost }: Pick<MoveLog, 'moves' | 'lost'>,
+  token: string,
+): Promise<void> {
+  const record = { version: FORMAT, moves: moves.slice(-MOVES_MAX), ...(lost.length > 0 && { lost }) };
+  const text = JSON.stringify(record, withContexts);
+  await keys.write({
+    bucket: MOVES_BUCKET,
+    key: log,
+    value: Buffer.from(text),
+    contentType: 'application/json',
+    context: token,
+    writeId: `log-${hashOf(text, token)}`,
+  });
+}
+
+/** A replacer for `JSON.stringify` that writes causal contexts. */
+export function withContexts(_: string, value: unknown): unknown {
+  return value instanceof Map ? [...value] : value;
+}
+
+/** Edits follow a move only where members may merge by themselves. */
+export function isFollowedIn({ settingsOf }: MovePorts, bucket: string): boolean {
+  const { merging, resolution } = settingsOf(bucket);
+  return merging === 'auto' && resolution === 'siblings';
+}

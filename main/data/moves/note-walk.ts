@@ -1,0 +1,257 @@
+/**
+ * Makes a walk over many keys return each note once, although notes move while it runs. The marks in the contexts show
+ * which side of a move each read is on:
+ *
+ *     old key read before the move, new key after it     the second read is dropped
+ *     old key read after the move, new key not after it  `catchUp` reads the key that has the note now
+ *
+ * docs/design/moves.md explains the design.
+ */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { contextOfToken, covers, EMPTY_CONTEXT, MOVES_BUCKET, union } from '../../../p2p/index.ts';
+import type { CausalContext, ExportOutcome, ReadOutcome } from '../../../p2p/index.ts';
+import { MOVED } from '../../../p2p/write-id.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { inBatches } from '../../base/engine/batches.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
+import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { hasCode } from '../../shared/reads.ts';
+import { homeAfter, HOPS_MAX, Lineage } from './lineage.ts';
+import { arrivalMark, arrivalsIn, contextOf, departureMark, departuresIn, dotOf, hasMark, logOf } from './marks.ts';
+import type { Arrival } from './marks.ts';
+import { EMPTY_LOG, logIn, readLog, type Move, type MoveLog, type MovePorts } from './move-log.ts';
+import { movePortsOf } from './reads.ts';
+import { isDeparture, isLive } from './writes.ts';
+
+type Found = ReadOutcome | ExportOutcome;
+
+export interface NoteWalkInit<T extends Found> {
+  readonly read: (name: KeyName) => Promise<T>;
+  /** Whether the key is one of those that the caller lists. */
+  readonly includes: (name: KeyName) => boolean;
+  /** The caller has said that offline devices may have further keys. */
+  readonly acceptsStale: boolean;
+  /** A second result for a key replaces the first, as a later line of a backup does. */
+  readonly replacesEarlier?: boolean;
+  /** Receives the keys whose notes have moved and cannot be found. Without it, `catchUp` throws. */
+  readonly onMissing?: (name: KeyName) => void;
+}
+
+export interface CaughtUp<T> {
+  readonly name: KeyName;
+  readonly found: T;
+  /** The key that the note had in the listing, if that key was empty when it was read. */
+  readonly listedAs: KeyName | undefined;
+}
+
+/** The state in which a key was returned. */
+interface Returned {
+  readonly dots: readonly string[];
+  /** The number of arrivals and departures. */
+  readonly marks: number;
+  readonly earlier: Returned | undefined;
+}
+
+/** A departure to follow: the last one in `context`. */
+interface Lead {
+  readonly from: KeyName;
+  readonly context: CausalContext;
+  /** The note was listed at `from`, so it belongs to the walk wherever it is now. */
+  readonly isListed: boolean;
+}
+
+/** What the moves that brought a note to its key say about it. */
+interface Source {
+  /** The last move, if nobody has edited its copy. */
+  readonly copyOf: Move | undefined;
+  /** The note was returned under a key that it has left since. */
+  readonly isReturned: boolean;
+}
+
+const NO_SOURCE: Source = { copyOf: undefined, isReturned: false };
+/** A round is repeated for notes that have moved again, or whose writes have not arrived. */
+const ROUNDS_MAX = 12;
+const RETRY_MS = 200;
+
+export class NoteWalk<T extends Found> {
+  readonly #init: NoteWalkInit<T>;
+  readonly #access: BulkAccess;
+  readonly #ports: MovePorts;
+  /** Reads the move log from every reachable device, because this one may not have the latest entries yet. */
+  readonly #thorough: MovePorts;
+  /** By `logOf` the key. Only keys with a value. */
+  readonly #returned = new Map<string, Returned>();
+  /** The ids of the arrivals in all returned keys. */
+  readonly #arrived = new Set<string>();
+  /** The versions whose unchanged copies were returned, each as `logOf` its key and its dot. */
+  readonly #copied = new Set<string>();
+  /** The keys of the departures that were seen, by id. */
+  readonly #departures = new Map<string, KeyName>();
+  readonly #followed = new Set<string>();
+  readonly #leads: Lead[] = [];
+
+  constructor(engine: Pick<Engine, 'execute' | 'bucketSettings'>, init: NoteWalkInit<T>) {
+    const batched = inBatches(engine);
+    this.#init = init;
+    this.#access = new BulkAccess(batched, true);
+    this.#ports = movePortsOf(batched);
+    const { keys } = this.#ports;
+    const read = async (name: KeyName): Promise<ReadOutcome> => {
+      const found = await keys.read(name);
+      if (name.bucket !== MOVES_BUCKET) return found;
+      const { siblings } = await this.#access.export(name);
+      return { ...found, siblings: siblings.map((sibling) => ({ ...sibling, past: EMPTY_CONTEXT })) };
+    };
+    this.#thorough = {
+      ...this.#ports,
+      keys: { read, history: (name) => keys.history(name), write: (put) => keys.write(put) },
+    };
+  }
+
+  /**
+   * Call this for each listed key, including deleted ones. Calls may overlap.
+   * @param isListedLive The listing showed a value.
+   * @returns `undefined` if the key's note was already returned under another key.
+   */
+  async read(name: KeyName, isListedLive: boolean): Promise<T | undefined> {
+    const found = await this.#init.read(name);
+    const context = contextOfToken(name.bucket, name.key, found.context);
+    if (isListedLive && found.siblings.some(isDeparture) && !found.siblings.some(isLive))
+      this.#leads.push({ from: name, context, isListed: true });
+    return this.#admit(name, found, context, await this.#sourceOf(name, found, context)) ? found : undefined;
+  }
+
+  /**
+   * Call this after the last `read`. Yields the notes that the listing has missed because they moved.
+   * @throws ApiError `QUORUM_UNREACHABLE` if such a note cannot be found, unless `onMissing` is set.
+   */
+  async *catchUp(): AsyncGenerator<CaughtUp<T>, void> {
+    for (const id of this.#arrived) this.#departures.delete(id);
+    for (let round = 0; round < ROUNDS_MAX && this.#leads.length + this.#departures.size > 0; round += 1) {
+      // Listed notes go first, so that their results name the listed key.
+      const leads = [this.#leads.splice(0), this.#takeDepartures()];
+      for (const group of leads.flatMap((some) => [...groupsOf(some, () => UNSIZED_BYTES)]))
+        for (const caught of await Promise.all(group.map((lead) => this.#follow(lead)))) if (caught) yield caught;
+      if (this.#leads.length > 0) await sleep(RETRY_MS);
+    }
+    const missing = [...this.#leads.splice(0), ...this.#takeDepartures()].map(({ from }) => from);
+    const { onMissing } = this.#init;
+    const [first] = missing;
+    if (onMissing !== undefined) for (const name of missing) onMissing(name);
+    else if (first !== undefined)
+      throw new ApiError('QUORUM_UNREACHABLE', t.phrase('exportLacksMoved', { ...first, count: missing.length }), {
+        needed: 1,
+        acks: 0,
+        durable: 0,
+      });
+  }
+
+  #takeDepartures(): readonly Lead[] {
+    const leads = [...this.#departures].map(([id, from]) => {
+      this.#followed.add(id);
+      return { from, context: departureMark({ id }), isListed: false };
+    });
+    this.#departures.clear();
+    return leads;
+  }
+
+  async #follow(lead: Lead): Promise<CaughtUp<T> | undefined> {
+    const caught = await this.#find(lead).catch((error: unknown) => {
+      if (!hasCode(error, 'QUORUM_UNREACHABLE') || !(lead.isListed || this.#init.acceptsStale)) throw error;
+      return 'unknown' as const;
+    });
+    // The note of an old departure may have been deleted and collected since, so only a listed note is missed.
+    if (caught === 'moved-on' || (caught === 'unknown' && lead.isListed)) this.#leads.push(lead);
+    return typeof caught === 'string' ? undefined : caught;
+  }
+
+  async #find({ from, context, isListed }: Lead): Promise<CaughtUp<T> | 'settled' | 'moved-on' | 'unknown'> {
+    const { includes, read } = this.#init;
+    const move = new Lineage(context, await this.#log(logOf(from), context)).lastMove;
+    if (move === undefined) return 'unknown';
+    if (!isListed && !includes(move.to)) return 'settled';
+    const home = await homeAfter(this.#thorough, move);
+    if (home === undefined) return 'unknown';
+    const { name, arrival } = home;
+    if (this.#arrived.has(arrival.id) || (!isListed && !includes(name))) return 'settled';
+    const found = await read(name);
+    const there = contextOfToken(name.bucket, name.key, found.context);
+    if (!hasMark(there, arrivalMark(arrival))) return 'unknown';
+    if (departuresIn(there).some((id) => !hasMark(contextOf(home.read), departureMark({ id })))) return 'moved-on';
+    const source = await this.#sourceOf(name, found, there);
+    if (this.#arrived.has(arrival.id) || !this.#admit(name, found, there, source)) return 'settled';
+    return { name, found, listedAs: isListed ? from : undefined };
+  }
+
+  /** Records a read, and returns whether the caller gets it. It must not yield, because reads overlap. */
+  #admit(name: KeyName, { siblings }: T, context: CausalContext, { copyOf, isReturned }: Source): boolean {
+    const log = logOf(name);
+    const live = siblings.filter(isLive);
+    const isRepeated =
+      isReturned ||
+      (copyOf !== undefined && this.#hasTakenReturned(copyOf)) ||
+      (live.length > 0 && live.every(({ dot }) => this.#copied.has(log + dot)));
+    // The note that this result replaces has to be returned again, under its present key.
+    if (!isRepeated && this.#init.replacesEarlier === true && this.#returned.delete(log)) this.#followed.clear();
+    for (const id of departuresIn(context)) if (!this.#followed.has(id)) this.#departures.set(id, name);
+    if (isRepeated) return false;
+    for (const { id } of arrivalsIn(context)) this.#arrived.add(id);
+    if (live.length === 0) return true;
+    const dots = siblings.map(({ dot }) => dot);
+    this.#returned.set(log, { dots, marks: marksIn(context), earlier: this.#returned.get(log) });
+    if (copyOf !== undefined) for (const dot of copyOf.versions) this.#copied.add(logOf(copyOf.from) + dot);
+    return true;
+  }
+
+  /** A move's context also covers the notes that had left the key before, but it has more marks than theirs. */
+  #hasTakenReturned({ from, context }: Move): boolean {
+    for (let one = this.#returned.get(logOf(from)); one !== undefined; one = one.earlier)
+      if (marksIn(context) <= one.marks && one.dots.every((dot) => covers(context, dotOf(dot)))) return true;
+    return false;
+  }
+
+  /** Follows a note back through the move log. A key with several notes has no source. */
+  async #sourceOf(name: KeyName, { siblings }: T, context: CausalContext): Promise<Source> {
+    const live = siblings.filter(isLive);
+    if (live.length === 0 || arrivalsIn(context).length === 0) return NO_SOURCE;
+    const [last, other] = new Lineage(context, await this.#log(logOf(name), context)).arrivalsOf(context);
+    const pasts = live.map((one) => ('past' in one ? one.past : contextOfToken(name.bucket, name.key, one.seen)));
+    if (last === undefined || other !== undefined || !pasts.every((past) => hasMark(past, arrivalMark(last))))
+      return NO_SOURCE;
+    const moves: Move[] = [];
+    let arrival: Arrival | undefined = last;
+    while (arrival !== undefined && moves.length < HOPS_MAX) {
+      const id: string = arrival.id;
+      const log: MoveLog = await this.#log(arrival.log, departureMark(arrival));
+      const move: Move | undefined = log.moves.find((one) => one.id === id);
+      if (move === undefined) break;
+      moves.push(move);
+      [arrival] = new Lineage(union(move.context, departureMark(move)), log).arrivalsOf(move.context);
+    }
+    const copyOf = live.every(({ writeId }) => writeId.startsWith(MOVED)) ? moves[0] : undefined;
+    // After an interrupted move, people see the note under both keys. A copy that they have edited is a note of its own.
+    const taking = moves.find((move) => move !== copyOf && this.#hasTakenReturned(move));
+    if (taking === undefined) return { copyOf, isReturned: false };
+    return { copyOf, isReturned: hasMark(contextOf(await this.#ports.keys.read(taking.from)), departureMark(taking)) };
+  }
+
+  /** Asks other devices only if this one lacks an entry for a departure in `context`. */
+  async #log(log: string, context: CausalContext): Promise<MoveLog> {
+    if (departuresIn(context).length === 0) return EMPTY_LOG;
+    try {
+      const near = await readLog(this.#ports, log);
+      if (new Lineage(context, near).isComplete) return near;
+      return logIn(await this.#access.export({ bucket: MOVES_BUCKET, key: log }));
+    } catch (error) {
+      if (this.#init.acceptsStale && hasCode(error, 'QUORUM_UNREACHABLE')) return EMPTY_LOG;
+      throw error;
+    }
+  }
+}
+
+function marksIn(context: CausalContext): number {
+  return arrivalsIn(context).length + departuresIn(context).length;
+}

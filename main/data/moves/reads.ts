@@ -1,0 +1,68 @@
+/** `get` and `history` as clients see them: both follow moves. */
+import type { HistoryOutcome, ReadOutcome } from '../../../p2p/index.ts';
+import type { HistoryResult, KeyName, Params, ReadResult } from '../../contract/index.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { execute, readKey, toHistoryResult, toReadResult, whoIn } from '../../base/engine/outcomes.ts';
+import { withTimeLimit } from '../../base/engine/time-limit.ts';
+import { hasMovements } from '../../base/formats/movements.ts';
+import { aligned, alignedDeleted, alignedRead, counted, needsAligning } from './counted.ts';
+import { contextOf, hasQuestions } from './marks.ts';
+import { isFollowedIn, type MovePorts } from './move-log.ts';
+import { movedTo, otherTitleOf, trailOf } from './trail.ts';
+import { isDeparture } from './writes.ts';
+
+type Merge = NonNullable<HistoryOutcome['merge']>;
+
+/** Moves always use the offline fallback. */
+export function movePortsOf(engine: Pick<Engine, 'execute' | 'bucketSettings'>): MovePorts {
+  return {
+    keys: new BulkAccess(engine, true),
+    settingsOf: (bucket) => engine.bucketSettings(bucket),
+    wallMs: Date.now,
+  };
+}
+
+/** Reads a key. Concurrent changes of counts are added up, before any member has merged them. */
+export async function readCounted(engine: Engine, params: Params<'get'>): Promise<ReadOutcome> {
+  const read = await readKey(engine, params);
+  return needsAligning(read) ? withCounts(withTimeLimit(engine, params), params, read) : read;
+}
+
+/** Returns the read unchanged if members do not merge in this bucket, or if a move is still arriving. */
+export async function withCounts(engine: Engine, { bucket, key }: KeyName, read: ReadOutcome): Promise<ReadOutcome> {
+  if (!needsAligning(read)) return read;
+  const ports = movePortsOf(engine);
+  if (!isFollowedIn(ports, bucket)) return read;
+  const aligned = await alignedRead(ports, { bucket, key }, read).catch(() => undefined);
+  if (aligned?.sum === undefined) return aligned?.read ?? read;
+  const { rounds: _, isBaseOld: __, ...rest } = read;
+  return { ...rest, siblings: [aligned.sum.version], base: undefined, withHidden: contextOf(read) };
+}
+
+/** Converts a read, and adds where the key's note went. A log that cannot be read does not fail the read. */
+export async function withMoves(engine: Engine, params: Params<'get'>, read: ReadOutcome): Promise<ReadResult> {
+  if (!read.siblings.some((one) => isDeparture(one) || hasQuestions(one.past)))
+    return toReadResult(read, whoIn(engine));
+  const [ports, name] = [movePortsOf(withTimeLimit(engine, params)), { bucket: params.bucket, key: params.key }];
+  const [to, otherTitle] = await Promise.all(
+    [movedTo, otherTitleOf].map((find) => find(ports, name, read).catch(() => undefined)),
+  );
+  return { ...toReadResult(read, whoIn(engine)), ...(to && { movedTo: to }), ...(otherTitle && { otherTitle }) };
+}
+
+export async function readHistory(engine: Engine, params: Params<'history'>): Promise<HistoryResult> {
+  const history = await execute(engine, { kind: 'history', ...params }, 'history');
+  const [ports, name] = [movePortsOf(withTimeLimit(engine, params)), { bucket: params.bucket, key: params.key }];
+  const trail = await trailOf(ports, name, { ...history, versions: await alignedDeleted(ports, name, history) });
+  const merge = trail.merge && (await withAlignedInputs(ports, name, trail.merge));
+  return toHistoryResult({ ...trail, ...(merge && { merge }) }, whoIn(engine));
+}
+
+/** Undoing a merge writes its inputs again, which must not take back the movements of counts. */
+async function withAlignedInputs(ports: MovePorts, name: KeyName, merge: Merge): Promise<Merge> {
+  if (!merge.versions.some(({ past }) => hasMovements(past))) return merge;
+  const inputs = await Promise.all(merge.versions.map((version) => counted(ports, name, version)));
+  const base = merge.base && aligned(await counted(ports, name, merge.base), inputs).version;
+  return { ...merge, versions: inputs.map((one) => aligned(one, inputs).version), ...(base && { base }) };
+}

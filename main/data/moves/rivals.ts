@@ -1,0 +1,58 @@
+/**
+ * Resolves a conflict in the move log. If two moves took the same note to different keys, the copy with the lower rank
+ * is moved into the other, and the note then asks which title it should keep.
+ */
+import { EMPTY_CONTEXT, intersection, union, type ReadOutcome } from '../../../p2p/index.ts';
+import { homeAfter, Lineage, partsOf } from './lineage.ts';
+import { arrivalMark, byRank, contextOf, departureMark, hashOf } from './marks.ts';
+import { finishIfArrived } from './move-key.ts';
+import { addMove, isFollowedIn, logIn, writeLog, type Move, type MovePorts } from './move-log.ts';
+import { DEPARTED, writeStep } from './writes.ts';
+
+/** An entry whose departure is still missing after this long was abandoned, or its deletion has been collected. */
+const ABANDONED_MS = 30 * 24 * 3_600_000;
+
+/** Returns false if the conflict has to remain until more writes have arrived. It is the only reminder to try again. */
+export async function resolveLog(ports: MovePorts, log: string, read: ReadOutcome): Promise<boolean> {
+  const stored = logIn(read);
+  const { moves, isWhole } = stored;
+  const from = moves[0]?.from;
+  if (from === undefined) return false;
+  const history = await ports.keys.history(from);
+  const lineage = new Lineage(contextOf(history), stored, [...history.siblings, ...history.versions]);
+  if (!lineage.isComplete) return false;
+  const open = moves.filter((move) => !lineage.moves.includes(move));
+  for (const move of open) await finishIfArrived(ports, move);
+  let isDone = open.every((move) => ports.wallMs() - move.at > ABANDONED_MS);
+  for (const [index, a] of lineage.moves.entries())
+    for (const b of lineage.moves.slice(index + 1))
+      if (partsOf(b).some((part) => lineage.hasTaken(a, part)) && !(await join(ports, a, b))) isDone = false;
+  if (!isDone || !isWhole) return false;
+  // This device's copy of the key may lack a departure that another device has recorded as lost.
+  const lost = [...new Set([...stored.lost, ...lineage.lost])].sort();
+  await writeLog(ports, log, { moves, lost }, read.context);
+  return true;
+}
+
+/** Returns false if one of the copies cannot be found yet. */
+async function join(ports: MovePorts, a: Move, b: Move): Promise<boolean> {
+  const [one, other] = [await homeAfter(ports, a), await homeAfter(ports, b)];
+  if (one === undefined || other === undefined) return false;
+  if (one.arrival.id === other.arrival.id) return true;
+  if (![one, other].every(({ name }) => isFollowedIn(ports, name.bucket))) return true;
+  const [winner, loser] = byRank(one.arrival, other.arrival) < 0 ? [one, other] : [other, one];
+  const move: Move = {
+    id: hashOf(loser.arrival.id, winner.arrival.id),
+    from: loser.name,
+    to: winner.name,
+    arrival: winner.arrival,
+    context: arrivalMark(loser.arrival),
+    versions: [],
+    at: ports.wallMs(),
+    fork: { at: a.from, context: loser.isDirect ? intersection(a.context, b.context) : EMPTY_CONTEXT },
+  };
+  await addMove(ports, move);
+  // This deletion replaces nothing. It turns the versions at the key into late edits, which then follow.
+  await writeStep(ports, move.from, DEPARTED, { id: [move.id], past: union(move.context, departureMark(move)) });
+  return true;
+}

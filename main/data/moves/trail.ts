@@ -1,0 +1,126 @@
+/** Reads along moves: where a note went, which versions it had under earlier keys, and which other title it was given. */
+import { covers, unionOf } from '../../../p2p/index.ts';
+import type { CausalContext, EarlierVersion, HistoryOutcome, KeyState, ReadSibling } from '../../../p2p/index.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { homeAfter, HOPS_MAX, lineageOf, type Lineage } from './lineage.ts';
+import {
+  answerMark,
+  arrivalsIn,
+  covering,
+  departuresIn,
+  dotOf,
+  logOf,
+  openQuestionsIn,
+  type Arrival,
+  type MoveRef,
+} from './marks.ts';
+import { isFollowedIn, readMoves, type Move, type MovePorts } from './move-log.ts';
+import { isDeparture, isLive, writeStep } from './writes.ts';
+
+/**
+ * The key of the note that last left `name`. `undefined` if no note left, if another note has been there since, or if
+ * a late edit cannot follow and a user has to decide.
+ */
+export async function movedTo(ports: MovePorts, name: KeyName, state: KeyState): Promise<KeyName | undefined> {
+  const { siblings } = state;
+  if (!siblings.some(isDeparture)) return undefined;
+  const lineage = await lineageOf(ports, name, state);
+  const move = lineage.lastMove;
+  if (move === undefined || siblings.some((one) => !isDeparture(one) && !lineage.departureOf(one))) return undefined;
+  const home = (await homeAfter(ports, move))?.name ?? move.to;
+  const canFollow = isFollowedIn(ports, name.bucket) && ports.settingsOf(home.bucket).resolution !== 'lww';
+  return canFollow || !siblings.some(isLive) ? home : undefined;
+}
+
+export interface TrailVersion extends EarlierVersion {
+  /** The key that stores this version, if the note has moved since. */
+  readonly at?: KeyName;
+  /** The version belongs to a note that had the key when this one arrived. Such versions come last. */
+  readonly isOtherNote?: true;
+}
+
+export interface Trail extends HistoryOutcome {
+  readonly versions: readonly TrailVersion[];
+}
+
+/** A key's history, without the notes that have left it, and with the note's versions under its earlier keys. */
+export async function trailOf(ports: MovePorts, name: KeyName, history: HistoryOutcome): Promise<Trail> {
+  const { siblings } = history;
+  const context = covering(siblings);
+  const isPlain = arrivalsIn(context).length + departuresIn(context).length === 0;
+  // A vacated key keeps the history of the note that left.
+  if (isPlain || siblings.every(isDeparture)) return history;
+  const lineage = await lineageOf(ports, name, history, history.versions);
+  const silent = new Set(history.silent);
+  let { isWhole } = history;
+  let [arrival] = lineage.arrivalsOf(context);
+  const here = splitVersions(lineage, context, history.versions);
+  const versions = [...here.own];
+  // A note that moves back and forth passes the same keys again.
+  const keys = new Map([[logOf(name), { history, lineage }]]);
+  for (let hop = 0; arrival !== undefined && hop < HOPS_MAX; hop += 1) {
+    const { log, id }: Arrival = arrival;
+    const move = keys.get(log)?.lineage.moves.find((one) => one.id === id) ?? (await findMove(ports, arrival));
+    isWhole &&= move !== undefined;
+    if (move === undefined) break;
+    const old = keys.get(log)?.history ?? (await ports.keys.history(move.from));
+    const before = keys.get(log)?.lineage ?? (await lineageOf(ports, move.from, old, old.versions));
+    keys.set(log, { history: old, lineage: before });
+    const moved = [...old.siblings, ...old.versions].filter(({ dot }) => covers(move.context, dotOf(dot)));
+    const { own } = splitVersions(before, move.context, moved);
+    versions.push(...own.map((version) => ({ ...version, at: move.from })));
+    for (const member of old.silent) silent.add(member);
+    // Later notes at the old key push this note's versions out of that key's history.
+    isWhole &&= old.isWhole && (own.length > 0 || old.versions.length === 0);
+    [arrival] = before.arrivalsOf(move.context);
+  }
+  const unbroken = Math.min(history.unbroken, versions.length);
+  return { ...history, versions: [...versions, ...here.others], unbroken, silent: [...silent], isWhole };
+}
+
+/**
+ * Separates the versions of the note that has this context from those of a note that it replaced at the key. Versions
+ * of notes that had moved away are dropped.
+ */
+export function splitVersions(
+  lineage: Lineage,
+  context: CausalContext,
+  versions: readonly EarlierVersion[],
+): { readonly own: readonly TrailVersion[]; readonly others: readonly TrailVersion[] } {
+  const gone = lineage.seenBy(context);
+  const hasLeft = ({ dot, past }: ReadSibling): boolean =>
+    gone.some((move) => covers(move.context, dotOf(dot)) || lineage.hasTaken(move, past));
+  const arrivals = lineage.arrivalsOf(context);
+  const isOwn = ({ past }: ReadSibling): boolean =>
+    arrivals.length === 0 || arrivals.some((arrival) => lineage.hasArrival(past, arrival));
+  const kept = versions.filter((version) => isLive(version) && !hasLeft(version));
+  return {
+    own: kept.filter(isOwn),
+    others: kept.filter((version) => !isOwn(version)).map((version) => ({ ...version, isOtherNote: true })),
+  };
+}
+
+/** The other key that the note was moved to at the same time, until a user has chosen between the two. */
+export async function otherTitleOf(ports: MovePorts, name: KeyName, state: KeyState): Promise<KeyName | undefined> {
+  const { siblings } = state;
+  const context = covering(siblings);
+  const questions = openQuestionsIn(context);
+  if (questions.length === 0 || !siblings.some(isLive)) return undefined;
+  const gone = (await lineageOf(ports, name, state)).seenBy(context);
+  const earlier = gone.flatMap((move) => openQuestionsIn(move.context).map(({ id }) => id));
+  const question = questions.find(({ id }) => !earlier.includes(id));
+  return question && (await findMove(ports, question))?.from;
+}
+
+/** Answers the question of `otherTitleOf` in favour of the current key. */
+export async function keepTitle(ports: MovePorts, name: KeyName): Promise<void> {
+  const { siblings } = await ports.keys.read(name);
+  const answers = openQuestionsIn(covering(siblings)).map(answerMark);
+  const note = siblings.find(isLive);
+  if (answers.length === 0 || note === undefined) return;
+  await writeStep(ports, name, note, { id: ['title', note.dot], past: unionOf([covering([note]), ...answers]) });
+}
+
+export async function findMove(ports: MovePorts, { log, id }: MoveRef): Promise<Move | undefined> {
+  return (await readMoves(ports, log)).find((move) => move.id === id);
+}

@@ -1,0 +1,414 @@
+/** Calls that read, write and list records, and that configure their buckets. */
+import * as v from 'valibot';
+import { ALL_KEYS, isInternalBucket, type BucketSettings, type IndexEntry } from '../../../p2p/index.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { BucketInfo, Api, Params, PatchResult } from '../../contract/index.ts';
+import type { CountsHost } from '../counts/calls.ts';
+import { toAddition } from '../counts/counts.ts';
+import { execute, toConflictPage, toKeyPage } from '../../base/engine/outcomes.ts';
+import { requireAccess } from '../../base/engine/access.ts';
+import { defineCalls, engineOf } from '../../base/engine/call.ts';
+import { writeKey, type WriteHost } from '../files/calls.ts';
+import { fromCursor } from '../../base/formats/cursor.ts';
+import {
+  bucket,
+  context,
+  flag,
+  key,
+  keyName,
+  KEYS_LIMIT_MAX,
+  list,
+  noParams,
+  optional,
+  pageLimit,
+  parsed,
+  prefix,
+  quorum,
+  SETTINGS,
+  timeoutMs,
+  writeOptions,
+  writeParams,
+} from '../../base/formats/schemas.ts';
+import { encodeUnsaved, toTypingWindow, unsaved, windowName } from '../../base/formats/unsaved.ts';
+import { decodeValue } from '../../base/formats/values.ts';
+import { withoutLateEdits } from '../moves/late-edits.ts';
+import { movePortsOf, readCounted, readHistory, withMoves } from '../moves/reads.ts';
+import type { AutoMerge } from './auto-merge.ts';
+import { batchParams, checkBatchSize } from './batch-params.ts';
+import { runBatch } from './batch.ts';
+import { readCopies } from './copies.ts';
+import { contextRequired, deleteKey } from './delete-key.ts';
+import { answerEverywhere, beginBucket, everywhereOffer, isNewBucket } from './everywhere.ts';
+import { keepFolder, madeFolders } from './made-folders.ts';
+import { readRows, recordPage } from './record-rows.ts';
+import { readSummaries } from './summaries.ts';
+import { inKeyOrder } from '../../base/engine/key-order.ts';
+import { patch } from './patch.ts';
+import { parseSource } from '../../shared/merge/json-source.ts';
+import { inBatches } from '../../base/engine/batches.ts';
+
+export type RecordsHost = WriteHost &
+  CountsHost & {
+    readonly session: {
+      readonly merging: Pick<AutoMerge, 'merge'>;
+      /** Lists omit the deletions that were emptied from the Trash. */
+      readonly emptyings: { isEmptied(): Promise<(bucket: string, row: IndexEntry) => boolean> };
+    };
+  };
+
+const KEYS_LIMIT_DEFAULT = 100;
+/** Maximum keys per call. Values are at most 1 MiB, so a result is at most 64 MiB. */
+const NAMED_KEYS_MAX = 64;
+const ADDITIONS_MAX = 64;
+/** Time limit for skipping empty pages. */
+const EMPTY_PAGES_MS = 5_000;
+
+const namedKeys = list(key, NAMED_KEYS_MAX);
+const listing = { bucket, prefix: optional(prefix), after: optional(key), limit: optional(pageLimit) };
+
+export const putParams = v.strictObject({
+  ...writeParams.entries,
+  value: v.string(),
+  encoding: v.picklist(['utf8', 'base64']),
+});
+const jsonText = v.pipe(
+  v.string(),
+  v.check((text) => 'root' in parseSource(text), 'a JSON value'),
+);
+
+/** The basic calls as functions, for operations that are built from them. */
+export function recordApi(host: WriteHost): Pick<Api, 'get' | 'put' | 'delete' | 'history'> {
+  const engine = engineOf(host);
+  return {
+    get: async (params) => withMoves(engine, params, await readCounted(engine, params)),
+    put: ({ value, encoding, ...params }) => writeKey(host, params, decodeValue(value, encoding)),
+    delete: (params) => deleteKey(engine, params),
+    history: (params) => readHistory(engine, params),
+  };
+}
+
+export const RECORD_CALLS = defineCalls<RecordsHost>()({
+  // `get`, `put`, `delete` and `patch` carry raw bytes and headers over HTTP: see api/http/routes/keys.ts.
+  get: {
+    needs: 'reader',
+    params: v.strictObject({
+      ...keyName,
+      r: optional(quorum),
+      sloppy: flag,
+      timeoutMs: optional(timeoutMs),
+      here: flag,
+    }),
+    phone: true,
+    handle: (host, params) => recordApi(host).get(params),
+  },
+  put: { needs: 'editor', params: putParams, phone: true, handle: (host, params) => recordApi(host).put(params) },
+  delete: {
+    needs: 'editor',
+    precheck: requireContext,
+    params: v.strictObject({ ...keyName, ...writeOptions, context }),
+    phone: true,
+    handle: (host, params) => recordApi(host).delete(params),
+  },
+  patch: {
+    needs: 'editor',
+    params: v.strictObject({
+      ...keyName,
+      ...writeOptions,
+      fields: v.pipe(
+        v.array(
+          v.strictObject({
+            field: v.string(),
+            to: v.nullable(jsonText),
+            ifOneOf: optional(v.array(v.nullable(v.string()))),
+          }),
+        ),
+        v.check((all) => new Set(all.map(({ field }) => field)).size === all.length, 'each field only once'),
+      ),
+      add: optional(list(v.strictObject({ field: v.string(), amount: v.string() }), ADDITIONS_MAX)),
+      seen: optional(v.strictObject({ text: v.string(), context: v.union([v.literal(''), context]) })),
+    }),
+    phone: true,
+    handle: (host, params) => inKeyOrder(host, params, () => patchAndAdd(host, params)),
+  },
+  // See api/http/routes/batch.ts for the route.
+  batch: {
+    precheck: checkBatchSize,
+    params: batchParams,
+    needs: ({ puts = [], deletes = [] }) => (puts.length + deletes.length > 0 ? 'editor' : 'reader'),
+    handle: runBatch,
+  },
+
+  keys: {
+    needs: 'reader',
+    params: v.strictObject({ ...listing, deleted: flag, here: flag }),
+    http: {
+      method: 'GET',
+      path: '/v1/buckets/:bucket/keys',
+      summary: 'List the keys of a bucket',
+      query: { prefix: 'text', after: 'text', limit: 'number', deleted: 'boolean', here: 'boolean' },
+    },
+    phone: true,
+    async handle(host, { after, deleted = false, here = false, ...range }) {
+      return toKeyPage(await listKeys(host, { ...range, withDeleted: deleted, isHere: here }, after));
+    },
+  },
+  rows: {
+    needs: 'reader',
+    params: v.strictObject({ ...listing, only: optional(namedKeys) }),
+    phone: true,
+    async handle(host, { after, only, ...range }) {
+      const engine = engineOf(host);
+      if (only !== undefined) return { rows: await readRows(engine, range.bucket, only), others: 0 };
+      return recordPage(
+        engine,
+        range.bucket,
+        await listKeys(host, { ...range, withDeleted: false, isHere: true }, after),
+      );
+    },
+  },
+  summaries: {
+    needs: 'reader',
+    params: v.strictObject({ bucket, keys: namedKeys }),
+    phone: true,
+    handle: async (host, { bucket, keys }) => ({ summaries: await readSummaries(engineOf(host), bucket, keys) }),
+  },
+  copies: {
+    needs: 'reader',
+    params: v.strictObject({ bucket, keys: namedKeys }),
+    phone: true,
+    handle: async (host, { bucket, keys }) => ({ copies: await readCopies(engineOf(host), bucket, keys) }),
+  },
+  placement: {
+    needs: 'reader',
+    params: v.strictObject(keyName),
+    http: {
+      method: 'GET',
+      path: '/v1/buckets/:bucket/keys/:key/placement',
+      summary: 'Find the members that own and hold a key',
+    },
+    phone: true,
+    async handle(host, name) {
+      const placed = await execute(engineOf(host), { kind: 'placement', ...name }, 'placed');
+      const { partition, position, primaries, fallbacks, holders, dots, silent, hereOnly } = placed;
+      return { partition, position, primaries, fallbacks, holders, dots, silent, ...(hereOnly && { hereOnly }) };
+    },
+  },
+
+  conflicts: {
+    needs: 'reader',
+    params: v.strictObject({
+      bucket: optional(bucket),
+      after: optional(parsed(fromCursor)),
+      limit: optional(pageLimit),
+    }),
+    http: {
+      method: 'GET',
+      path: '/v1/conflicts',
+      summary: 'List the keys that have siblings',
+      query: { bucket: 'text', after: 'text', limit: 'number' },
+    },
+    phone: true,
+    async handle(host, { limit = KEYS_LIMIT_MAX, after, ...filter }) {
+      const engine = engineOf(host);
+      const page = await skipEmptyPages(after, async (cursor) => {
+        const { entries, ...rest } = await execute(
+          engine,
+          { kind: 'conflicts', limit, ...filter, ...cursor },
+          'conflicts',
+        );
+        return {
+          ...rest,
+          entries: await withoutLateEdits(movePortsOf(inBatches(engine)), entries, (row) => [row.bucket, row.entry]),
+        };
+      });
+      return toConflictPage(page);
+    },
+  },
+  mergeItself: {
+    needs: 'reader',
+    params: v.strictObject(keyName),
+    phone: true,
+    handle: async (host, name) => ({ isOne: await host.session.merging.merge(name) }),
+  },
+  merging: {
+    needs: 'reader',
+    params: noParams,
+    http: { method: 'GET', path: '/v1/merging', summary: 'List the keys that other members are merging' },
+    phone: true,
+    handle: (host) => engineOf(host).merging(),
+  },
+  sayMerging: {
+    params: v.strictObject({ ...keyName, isOn: v.boolean() }),
+    phone: true,
+    needs: ({ isOn }) => (isOn ? 'editor' : 'reader'),
+    async handle(host, params) {
+      const { by } = await execute(engineOf(host), { kind: 'say-merging', ...params }, 'merging');
+      return { bucket: params.bucket, key: params.key, by };
+    },
+  },
+  sayTyping: {
+    params: v.strictObject({
+      bucket,
+      key: v.union([v.literal(ALL_KEYS), key]),
+      window: windowName,
+      unsaved: v.nullable(unsaved),
+    }),
+    http: {
+      method: 'PUT',
+      path: '/v1/buckets/:bucket/keys/:key/typing',
+      summary: 'Announce that a key is open, with its unsaved text',
+    },
+    phone: true,
+    needs: ({ unsaved }) => (unsaved === null || encodeUnsaved(unsaved) === '' ? 'reader' : 'editor'),
+    async handle(host, params) {
+      const unsaved = params.unsaved === null ? undefined : encodeUnsaved(params.unsaved);
+      const { windows } = await execute(engineOf(host), { kind: 'say-typing', ...params, unsaved }, 'typing');
+      return windows.map(toTypingWindow);
+    },
+  },
+
+  buckets: {
+    needs: 'reader',
+    params: noParams,
+    http: { method: 'GET', path: '/v1/buckets', summary: 'List the buckets' },
+    phone: true,
+    async handle(host) {
+      const { buckets, partial } = await execute(engineOf(host), { kind: 'buckets' }, 'buckets');
+      return { buckets: buckets.filter((name) => !isInternalBucket(name)), ...(partial.length > 0 && { partial }) };
+    },
+  },
+  getBucket: {
+    needs: 'reader',
+    params: v.strictObject({ bucket }),
+    http: { method: 'GET', path: '/v1/buckets/:bucket', summary: 'Read the settings of a bucket' },
+    phone: true,
+    handle: (host, { bucket }) => toBucketInfo(bucket, engineOf(host).bucketSettings(bucket)),
+  },
+  setBucket: {
+    needs: 'editor',
+    params: v.strictObject({
+      bucket,
+      n: optional(SETTINGS.n),
+      r: optional(SETTINGS.r),
+      w: optional(SETTINGS.w),
+      sloppy: optional(SETTINGS.sloppy),
+      resolution: optional(SETTINGS.resolution),
+      historyVersions: optional(SETTINGS.historyVersions),
+      historyDays: optional(SETTINGS.historyDays),
+      merging: optional(SETTINGS.merging),
+    }),
+    http: { method: 'PUT', path: '/v1/buckets/:bucket', summary: 'Change settings of a bucket' },
+    async handle(host, { bucket, ...changes }) {
+      const engine = engineOf(host);
+      if (engine.standing().access !== 'admin' && !(await isNewBucket(engine, bucket))) requireAccess(engine, 'admin');
+      const { settings } = await execute(engine, { kind: 'set-bucket', bucket, settings: changes }, 'settings');
+      return toBucketInfo(bucket, settings);
+    },
+  },
+  beginBucket: {
+    needs: 'editor',
+    params: v.strictObject({ bucket }),
+    phone: true,
+    handle: async (host, { bucket }) => toBucketInfo(bucket, await beginBucket(engineOf(host), bucket)),
+  },
+  madeFolders: {
+    needs: 'reader',
+    params: noParams,
+    phone: true,
+    handle: (host) => ({ folders: madeFolders(engineOf(host)) }),
+  },
+  keepFolder: {
+    needs: 'editor',
+    params: v.strictObject({ bucket, isKept: v.boolean() }),
+    async handle(host, { bucket, isKept }) {
+      await keepFolder(engineOf(host), bucket, isKept);
+      return {};
+    },
+  },
+  everywhere: {
+    needs: 'reader',
+    params: noParams,
+    handle: (host) => (engineOf(host).standing().access === 'admin' ? everywhereOffer(engineOf(host)) : null),
+  },
+  answerEverywhere: {
+    needs: 'admin',
+    params: v.strictObject({ isWanted: v.boolean() }),
+    async handle(host, { isWanted }) {
+      await answerEverywhere(engineOf(host), isWanted);
+      return {};
+    },
+  },
+});
+
+/** The two writes are not atomic, but a retry completes them. */
+async function patchAndAdd(host: RecordsHost, { add = [], ...params }: Params<'patch'>): Promise<PatchResult> {
+  if (add.length === 0) return patch(recordApi(host), params);
+  const { fields, seen: _, ...write } = params;
+  const names = [...fields, ...add.map(toAddition)].map(({ field }) => field);
+  if (new Set(names).size < names.length) throw new ApiError('BAD_REQUEST', 'add: each field only once');
+  const set = fields.length === 0 ? [] : (await patch(recordApi(host), params)).applied;
+  const added = await host.session.counts.add(write, add);
+  return { ...added, applied: [...set, ...added.applied] };
+}
+
+function requireContext(params: unknown): void {
+  if (typeof params === 'object' && params !== null && 'context' in params && params.context !== undefined) return;
+  throw contextRequired();
+}
+
+interface KeyRange {
+  readonly bucket: string;
+  readonly prefix?: string;
+  readonly limit?: number;
+  readonly withDeleted: boolean;
+  readonly isHere: boolean;
+}
+
+async function listKeys(host: RecordsHost, range: KeyRange, after: string | undefined) {
+  const engine = engineOf(host);
+  const isEmptied = range.withDeleted ? await host.session.emptyings.isEmptied() : () => false;
+  return skipEmptyPages(after, async (cursor) => {
+    const { entries, ...rest } = await execute(
+      engine,
+      { kind: 'list', prefix: '', limit: KEYS_LIMIT_DEFAULT, ...range, ...cursor },
+      'listed',
+    );
+    const listed = entries.filter((row) => !isEmptied(range.bucket, row));
+    return {
+      ...rest,
+      entries: await withoutLateEdits(movePortsOf(inBatches(engine)), listed, (row) => [range.bucket, row]),
+    };
+  });
+}
+
+interface Page<Cursor> {
+  readonly entries: readonly unknown[];
+  readonly next: Cursor | undefined;
+  readonly partial: readonly number[];
+  readonly isMaybeStale?: boolean;
+  readonly away?: readonly string[];
+}
+
+/** The engine scans a fixed number of keys per page, and all of them may be deleted. Reads on until a page has rows. */
+async function skipEmptyPages<Cursor, P extends Page<Cursor>>(
+  after: Cursor | undefined,
+  readPage: (cursor: { readonly after?: Cursor }) => Promise<P>,
+): Promise<P> {
+  const untilMs = performance.now() + EMPTY_PAGES_MS;
+  let page = await readPage(after === undefined ? {} : { after });
+  while (page.entries.length === 0 && page.next !== undefined && performance.now() < untilMs) {
+    const next = await readPage({ after: page.next });
+    const away = page.away ?? next.away;
+    page = {
+      ...next,
+      partial: [...new Set([...page.partial, ...next.partial])],
+      ...(page.isMaybeStale === true && { isMaybeStale: true }),
+      ...(away && { away }),
+    };
+  }
+  return page;
+}
+
+function toBucketInfo(bucket: string, { merging = 'people', ...settings }: BucketSettings): BucketInfo {
+  return { bucket, ...settings, merging };
+}

@@ -1,0 +1,34 @@
+/**
+ * Folders that exist without notes. A bucket exists only while it has keys, so an empty folder is recorded as the
+ * settings of a marker bucket. Settings reach members of every release and need no quorum. They cannot be deleted, so
+ * removing a folder sets the marker's `sloppy` flag to false.
+ */
+import { BUCKET_BYTES_MAX } from '../../../p2p/bounds.ts';
+import { FOLDER_BUCKETS as MARK } from '../../../p2p/index.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { expect } from '../../base/engine/outcomes.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import { beginBucket } from './everywhere.ts';
+
+const NAME_BYTES_MAX = BUCKET_BYTES_MAX - MARK.length;
+
+export function madeFolders(engine: Pick<Engine, 'bucketsWithSettings'>): readonly string[] {
+  return engine
+    .bucketsWithSettings()
+    .flatMap(({ bucket, settings }) => (bucket.startsWith(MARK) && settings.sloppy ? [bucket.slice(MARK.length)] : []));
+}
+
+/** @throws ApiError `BAD_REQUEST` if the name is too long for the marker's prefix, or `STORE_READ_ONLY`. */
+export async function keepFolder(
+  engine: Pick<Engine, 'execute' | 'bucketSettings'>,
+  bucket: string,
+  isKept: boolean,
+): Promise<void> {
+  if (Buffer.byteLength(bucket) > NAME_BYTES_MAX)
+    throw new ApiError(
+      'BAD_REQUEST',
+      `The name of a folder without notes has at most ${NAME_BYTES_MAX} bytes of UTF-8.`,
+    );
+  if (isKept) await beginBucket(engine, bucket);
+  expect(await engine.execute({ kind: 'set-bucket', bucket: MARK + bucket, settings: { sloppy: isKept } }), 'settings');
+}

@@ -1,0 +1,100 @@
+/**
+ * Changes some fields of a JSON record. The rest of its text stays byte for byte, and the write replaces only the
+ * version that it was based on, so concurrent edits are merged or kept as siblings.
+ */
+import { createHash } from 'node:crypto';
+import { WRITE_ID_REUSED } from '../../../p2p/write-id.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { Api, FieldPatch, Params, PatchResult, ReadResult } from '../../contract/index.ts';
+import { readRecord, withField } from '../../shared/fields/record.ts';
+import { parseSource } from '../../shared/merge/json-source.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { readForWrite, readOptionsOf } from '../../shared/reads.ts';
+
+interface RecordVersion {
+  readonly text: string;
+  readonly context: string;
+  /** The JSON text of each field. */
+  readonly fields: ReadonlyMap<string, string>;
+}
+
+/**
+ * A field whose condition fails is skipped. With `seen`, it is written anyway, but only `seen.context` is replaced:
+ * the other person's edit of that field survives as a sibling.
+ *
+ * @throws ApiError if a change is unconditional and the key does not hold exactly one record.
+ */
+export async function patch(api: Pick<Api, 'get' | 'put'>, params: Params<'patch'>): Promise<PatchResult> {
+  const { bucket, key, fields, seen, ...options } = params;
+  const read = await readForWrite(options, (choice) => api.get({ bucket, key, ...readOptionsOf(options), ...choice }));
+  const current = recordIn(read);
+  const isConditional = fields.every(({ ifOneOf }) => ifOneOf !== undefined);
+  if (current === undefined && !isConditional) throw notOneRecord(read);
+
+  const holds = ({ field, ifOneOf }: FieldPatch): boolean =>
+    current !== undefined && (ifOneOf?.includes(current.fields.get(field) ?? null) ?? true);
+  const applied = seen === undefined ? fields.filter(holds) : fields;
+  // A sibling must continue the text that its context stands for, or a count would get later movements twice.
+  const isCurrent = current !== undefined && (seen === undefined || fields.every(holds));
+  const base = isCurrent ? current : seen && parseRecord(seen.text, seen.context);
+  if (base === undefined) return { applied: [], text: null, context: read.context };
+
+  const changes = applied.filter(({ field, to }) => (base.fields.get(field) ?? null) !== to);
+  const result = { applied: applied.map(({ field }) => field), text: base.text, context: base.context };
+  if (changes.length === 0 && isConditional) return result;
+
+  const text = changes.reduce((source, { field, to }) => withField(source, field, to ?? undefined), base.text);
+  const { context } = base;
+  const contentType = read.siblings[0]?.contentType || 'application/json';
+  /** @param identity Together with the caller's write id, identifies the write across retries. */
+  const save = async (value: string, identity: unknown): Promise<PatchResult> => {
+    const write = await api.put({
+      ...options,
+      ...(options.writeId !== undefined && { writeId: digest([options.writeId, identity]) }),
+      bucket,
+      key,
+      value,
+      encoding: 'utf8',
+      contentType,
+      ...(context !== '' && { context }),
+    });
+    return { ...result, text: value, context: write.context, write };
+  };
+
+  // A retry may be based on a newer version, and so produce another text. Conditions make it safe to write that text.
+  if (isConditional) return save(text, [text, context]);
+  try {
+    return await save(text, fields);
+  } catch (error) {
+    if (!(error instanceof Error && error.message === WRITE_ID_REUSED)) throw error;
+    // The first attempt arrived and was built upon. Applying the patch again could undo the later write.
+    return {
+      ...result,
+      write: { context: base.context, acks: 0, needed: 0, copies: [], siblings: 1, hereOnly: false },
+    };
+  }
+}
+
+function digest(parts: readonly unknown[]): string {
+  return createHash('sha256').update(JSON.stringify(parts)).digest('hex');
+}
+
+function recordIn({ siblings: [only, ...others], context }: ReadResult): RecordVersion | undefined {
+  const text = only?.encoding === 'utf8' ? only.value : null;
+  return text === null || others.length > 0 ? undefined : parseRecord(text, context);
+}
+
+function parseRecord(text: string, context: string): RecordVersion | undefined {
+  const parsed = parseSource(text);
+  const fields = 'root' in parsed ? readRecord(text, parsed.root) : undefined;
+  return fields && { text, context, fields: new Map(fields.map(({ name, written }) => [name, written])) };
+}
+
+function notOneRecord({ siblings, maybeStale, movedTo }: ReadResult): ApiError {
+  if (siblings.length === 0 && maybeStale === true)
+    return new ApiError('QUORUM_UNREACHABLE', t.phrase('recordOffline'));
+  if (siblings.every(({ deleted }) => deleted))
+    return new ApiError('NOT_FOUND', t.phrase('noSuchRecord'), movedTo && { movedTo });
+  if (siblings.length > 1) return new ApiError('HAS_SIBLINGS', t.phrase('mergeFirst'));
+  return new ApiError('BAD_REQUEST', t.phrase('notARecord'));
+}

@@ -1,0 +1,111 @@
+/**
+ * Pages of a bucket that include the values, so that a table of 20,000 records does not need 20,000 calls. A page is
+ * limited by bytes as well as by rows.
+ */
+import type { Engine } from '../../base/engine/engine.ts';
+import type { Command, IndexEntry, ReadOutcome } from '../../../p2p/index.ts';
+import { expect } from '../../base/engine/outcomes.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import { isJsonType } from '../../base/formats/charset.ts';
+import type { KeyPage, RecordPage, RecordRow } from '../../contract/index.ts';
+import { executeWithRetry } from '../../base/engine/backoff.ts';
+import { encodeValue } from '../../base/formats/values.ts';
+import { isLateEdit } from '../moves/late-edits.ts';
+import { movePortsOf, withCounts } from '../moves/reads.ts';
+import { inBatches } from '../../base/engine/batches.ts';
+import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
+
+/** A page ends with the first record that crosses this limit. One record has at most 1 MiB. */
+const PAGE_BYTES = 512 * 1024;
+
+export interface Listed {
+  readonly entries: readonly Pick<IndexEntry, 'key' | 'contentType' | 'size'>[];
+  readonly next: string | undefined;
+  readonly partial: NonNullable<KeyPage['partial']>;
+}
+
+export async function recordPage(
+  engine: Engine,
+  bucket: string,
+  { entries, next, partial }: Listed,
+): Promise<RecordPage> {
+  const shown = entries.slice(0, fitting(entries));
+  const records = shown.filter(({ contentType }) => isJsonType(contentType));
+  const rows = await readGroups(
+    engine,
+    bucket,
+    groupsOf(records, ({ size }) => size),
+  );
+  const end = shown.length < entries.length ? shown.at(-1)?.key : next;
+  return {
+    rows,
+    others: shown.length - rows.length,
+    ...(end !== undefined && { next: end }),
+    ...(partial.length > 0 && { partial }),
+  };
+}
+
+/** Reads the given records. Omits keys that are deleted or do not hold JSON. */
+export function readRows(engine: Engine, bucket: string, keys: readonly string[]): Promise<readonly RecordRow[]> {
+  const names = keys.map((key) => ({ key }));
+  return readGroups(
+    engine,
+    bucket,
+    groupsOf(names, () => UNSIZED_BYTES),
+  );
+}
+
+async function readGroups(
+  engine: Engine,
+  bucket: string,
+  groups: Iterable<readonly { readonly key: string }[]>,
+): Promise<readonly RecordRow[]> {
+  const batched = inBatches(engine);
+  const rows: RecordRow[] = [];
+  // Read locally if the bucket is on every device. Otherwise each row would query up to fifty members.
+  const isHere = engine.bucketSettings(bucket).n === 'all';
+  for (const group of groups) {
+    const read = await Promise.all(group.map(({ key }) => readRow(batched, { bucket, key, isHere })));
+    rows.push(...read.filter((row) => row !== undefined));
+  }
+  return rows;
+}
+
+/** The number of leading entries that fit in a page; at least one. */
+function fitting(entries: Listed['entries']): number {
+  let bytes = 0;
+  const last = entries.findIndex(
+    ({ contentType, size }) => (bytes += isJsonType(contentType) ? size : 0) >= PAGE_BYTES,
+  );
+  return last === -1 ? entries.length : last + 1;
+}
+
+async function readRow(
+  engine: Engine,
+  name: Pick<Extract<Command, { readonly kind: 'get' }>, 'bucket' | 'key' | 'isHere'>,
+): Promise<RecordRow | undefined> {
+  const stored =
+    (await attempt(engine, { kind: 'get', ...name })) ?? (await attempt(engine, { kind: 'get', ...name, r: 'one' }));
+  const { key } = name;
+  if (stored === undefined) return { key, context: '', siblings: 1 };
+  const read = stored.siblings.length > 1 ? await withCounts(engine, name, stored) : stored;
+  // The context covers the move's deletion, so an edit of this row would create a second record.
+  if (await isLateEdit(movePortsOf(engine), { bucket: name.bucket, key }, read)) return undefined;
+  const living = read.siblings.filter(({ value }) => value !== undefined);
+  const [newest] = living.toSorted((a, b) => b.writtenAt - a.writtenAt);
+  if (newest?.value === undefined || !isJsonType(newest.contentType)) return undefined;
+  const { value, encoding } = encodeValue(newest.value);
+  return encoding === 'base64'
+    ? undefined
+    : { key, text: value, context: read.context, siblings: read.siblings.length };
+}
+
+/** Returns `undefined` if no quorum answers. */
+async function attempt(engine: Engine, command: Command): Promise<ReadOutcome | undefined> {
+  try {
+    return expect(await executeWithRetry(engine, command), 'read');
+  } catch (error) {
+    if (error instanceof ApiError && error.code === 'QUORUM_UNREACHABLE') return undefined;
+    throw error;
+  }
+}

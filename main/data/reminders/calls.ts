@@ -1,0 +1,79 @@
+/** The calls that list what is due and mark it as done. */
+import * as v from 'valibot';
+import { changeSchema, readSchema } from '../columns/schemas.ts';
+import type { DoneResult, Occurrence } from '../../contract/index.ts';
+import { defineCalls, engineOf } from '../../base/engine/call.ts';
+import type { WriteHost } from '../files/calls.ts';
+import { integer, keyName, noParams, optional, pageLimit } from '../../base/formats/schemas.ts';
+import { recordApi } from '../records/calls.ts';
+import { inKeyOrder } from '../../base/engine/key-order.ts';
+import { isDay } from './days.ts';
+import { applyToOccurrence, MARK_DONE, UNDO_DONE, type DonePorts, type Transition } from './done.ts';
+import type { Reminders } from './reminders.ts';
+
+export type RemindersHost = WriteHost & {
+  readonly session: { readonly reminders: Pick<Reminders, 'due' | 'take' | 'onChange'> };
+};
+
+const DAYS_MAX = 3_660;
+
+const occurrence = v.strictObject({
+  ...keyName,
+  field: v.string(),
+  date: v.pipe(v.string(), v.check(isDay, 'a day such as 2027-04-03')),
+});
+
+export const REMINDER_CALLS = defineCalls<RemindersHost>()({
+  due: {
+    needs: 'reader',
+    params: v.strictObject({
+      for: optional(v.picklist(['me', 'all'])),
+      days: optional(integer(0, DAYS_MAX)),
+      limit: optional(pageLimit),
+    }),
+    http: {
+      method: 'GET',
+      path: '/v1/due',
+      summary: 'List the dates that are overdue, due or coming',
+      query: { for: 'text', days: 'number', limit: 'number' },
+    },
+    phone: true,
+    handle: (host, query) => host.session.reminders.due(query),
+  },
+  markDone: {
+    needs: 'editor',
+    params: occurrence,
+    http: {
+      method: 'POST',
+      path: '/v1/buckets/:bucket/keys/:key/done',
+      summary: 'Mark a reminder as done',
+      errors: ['NOT_FOUND', 'HAS_SIBLINGS'],
+    },
+    phone: true,
+    handle: (host, params) => apply(host, params, MARK_DONE),
+  },
+  undoDone: {
+    needs: 'editor',
+    params: occurrence,
+    http: {
+      method: 'POST',
+      path: '/v1/buckets/:bucket/keys/:key/undone',
+      summary: 'Mark a reminder as not done',
+      errors: ['NOT_FOUND', 'HAS_SIBLINGS'],
+    },
+    phone: true,
+    handle: (host, params) => apply(host, params, UNDO_DONE),
+  },
+  // A phone must not use up the notifications of its computer.
+  takeReminders: { needs: 'reader', params: noParams, handle: (host) => host.session.reminders.take() },
+});
+
+function apply(host: RemindersHost, params: Occurrence, transition: Transition): Promise<DoneResult> {
+  const engine = engineOf(host);
+  const ports: DonePorts = {
+    api: recordApi(host),
+    readSchema: (bucket) => readSchema(engine, bucket),
+    changeSchema: (bucket, changes) => changeSchema(engine, bucket, changes),
+  };
+  return inKeyOrder(host, params, () => applyToOccurrence(ports, params, transition));
+}

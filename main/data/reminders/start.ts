@@ -1,0 +1,47 @@
+/** Connects `Reminders` to a running member. */
+import { COLUMNS_BUCKET, type MemberId, type Store } from '../../../p2p/index.ts';
+import { listSchemas } from '../columns/schemas.ts';
+import type { Engine, Log, Ownership } from '../../base/engine/engine.ts';
+import type { MovePorts } from '../moves/move-log.ts';
+import { movedTo } from '../moves/trail.ts';
+import type { Search } from '../search/search.ts';
+import { Reminders, type ReminderClock } from './reminders.ts';
+
+export interface ReminderParts {
+  readonly engine: Engine;
+  readonly ownership: Pick<Ownership, 'ownsAll'>;
+  readonly store: Pick<Store, 'meta' | 'commit'>;
+  readonly search: Pick<Search, 'linkIndex'>;
+  readonly moves: MovePorts;
+  readonly self: MemberId;
+  readonly log: Log;
+}
+
+const SYSTEM_CLOCK: ReminderClock = {
+  wallMs: () => Date.now(),
+  nowMs: () => performance.now(),
+  every(ms, run) {
+    const timer = setInterval(run, ms).unref();
+    return () => clearInterval(timer);
+  },
+};
+
+export function startReminders({ engine, ownership, store, search, moves, self, log }: ReminderParts): Reminders {
+  return new Reminders({
+    engine,
+    store,
+    self,
+    clock: SYSTEM_CLOCK,
+    index: () => search.linkIndex(),
+    listSchemas: () => listSchemas(engine),
+    onSchemaChange: (handler) => engine.onKeyChange(COLUMNS_BUCKET, handler),
+    holdsAll: (bucket) => ownership.ownsAll(bucket),
+    // If the move cannot be read, the reminder is shown again rather than not at all.
+    movedTo: ({ bucket, key }) =>
+      moves.keys
+        .read({ bucket, key })
+        .then((read) => movedTo(moves, { bucket, key }, read))
+        .catch(() => undefined),
+    onError: (error) => log('warn', 'The reminders that were shown could not be saved.', { err: error }),
+  });
+}

@@ -1,0 +1,285 @@
+/**
+ * Keeps the search index in sync with the store. At startup, comparing Merkle leaves finds the changed keys without
+ * reading the others. After that, change notices name each key.
+ */
+import { setTimeout as sleep } from 'node:timers/promises';
+import {
+  CorruptRecordError,
+  keyRef,
+  LEAVES_PER_PARTITION,
+  isInternalBucket,
+  storedKey,
+  type KeyRef,
+  type Store,
+} from '../../../p2p/index.ts';
+import type { Index } from './index-thread.ts';
+import type { Document, Leaves } from './protocol.ts';
+import { TextQueue, type StoredKey, type TextSource } from './text-queue.ts';
+
+export interface FollowerInit {
+  readonly store: Pick<Store, 'leaves' | 'leafEntries' | 'read'>;
+  readonly index: Pick<Index, 'sums' | 'compare' | 'add' | 'save'>;
+  readonly partitions: number;
+  readonly showsLatest: (bucket: string) => boolean;
+  /** Without it, documents are found by name only. */
+  readonly documents?: TextSource | undefined;
+  /** Whether the member has been busy since the previous call. */
+  readonly isBusy: () => boolean;
+  /** Indexing is retried a minute after an error. */
+  readonly onError: (error: unknown) => void;
+}
+
+/** Changes within this time are indexed together. */
+const SETTLE_MS = 300;
+/**
+ * More changes than this within `SETTLE_MS` indicate bulk writes. Indexing costs about as much as storing, so during
+ * bulk writes or other load it waits for a pause or a query.
+ */
+const BUSY_CHANGES = 3;
+const LATE_MS_MAX = 60_000;
+/** How long a query waits for pending changes to be indexed. */
+const SOUGHT_MS_MAX = 250;
+/** The most pending keys to track. Beyond that, the Merkle leaves are compared instead. */
+const CHANGED_MAX = 20_000;
+/** A periodic comparison catches keys that moved off this device and changes that could not be read. */
+const COMPARE_AGAIN_MS = 10 * 60_000;
+const TRY_AGAIN_MS = 60_000;
+const LEAF_BYTES = 8;
+/** The size of an indexing batch, which a query may have to wait for. */
+const BATCH_BYTES = 1024 * 1024;
+const BATCH_KEYS = 500;
+/** After this much work, indexing pauses for as long, to favour interactive requests. */
+const WORK_MS = 20;
+const REST_MS_MAX = 200;
+
+interface Changed {
+  readonly ref: KeyRef;
+  /** The key's hash in the Merkle leaves. */
+  readonly hash?: Uint8Array;
+}
+
+export class Follower {
+  readonly #init: FollowerInit;
+  readonly #changed = new Map<KeyRef['id'], KeyRef>();
+  readonly #stopped = new AbortController();
+  /** True once the initial comparison has finished. */
+  #isWhole = false;
+  /** True if there were more than `CHANGED_MAX` pending keys. */
+  #isBehind = false;
+  /** Changes during the current pause. */
+  #changes = 0;
+  /** When pending changes were last indexed. */
+  #tookMs = 0;
+  /** Callbacks of the queries that wait for pending changes. */
+  #waitingQueries: (() => void)[] = [];
+  #isTaking = false;
+  #endPause: () => void = () => undefined;
+  /** Time worked since the last pause. */
+  #workedMs = 0;
+  readonly #texts: TextQueue | undefined;
+  readonly #running: Promise<void>;
+
+  constructor(init: FollowerInit) {
+    this.#init = init;
+    const onReady = ({ bucket, key }: KeyRef): void => this.changed(bucket, key);
+    this.#texts = init.documents && new TextQueue({ source: init.documents, read: (ref) => this.#read(ref), onReady });
+    this.#running = this.#goOn();
+  }
+
+  get isReadingDocuments(): boolean {
+    return this.#texts?.isBusy === true;
+  }
+
+  changed(bucket: string, key: string): void {
+    this.#changes += 1;
+    if (this.#changed.size >= CHANGED_MAX) {
+      this.#isBehind = true;
+      return;
+    }
+    // `keyRef` is cheap here, because the write has just computed it for the same key.
+    const ref = keyRef(bucket, key, this.#init.partitions);
+    this.#changed.set(ref.id, ref);
+  }
+
+  /** Indexes pending changes now, for a query. @returns whether the index is up to date. */
+  async catchUp(): Promise<boolean> {
+    if (!this.#isWhole) return false;
+    if (this.#changed.size === 0 && !this.#isTaking) return !this.#isBehind;
+    const { promise, resolve } = Promise.withResolvers<boolean>();
+    this.#waitingQueries.push(() => resolve(true));
+    this.#endPause();
+    const timer = setTimeout(() => resolve(false), SOUGHT_MS_MAX);
+    const isDone = await promise;
+    clearTimeout(timer);
+    return isDone && !this.#isBehind;
+  }
+
+  /** Waits for running work, so that the store can be closed afterwards. */
+  async stop(): Promise<void> {
+    this.#stopped.abort();
+    this.#endPause();
+    await this.#texts?.stop();
+    await this.#running;
+  }
+
+  /** Retries after errors, since a full disk or a damaged row may be temporary. */
+  async #goOn(): Promise<void> {
+    const { signal } = this.#stopped;
+    while (!signal.aborted) {
+      await this.#run().catch((error: unknown) => {
+        this.#isWhole = false;
+        if (!signal.aborted) this.#init.onError(error);
+      });
+      await sleep(TRY_AGAIN_MS, undefined, { signal, ref: false }).catch(() => undefined);
+    }
+  }
+
+  async #run(): Promise<void> {
+    const { signal } = this.#stopped;
+    while (!signal.aborted) {
+      await this.#compareAll();
+      this.#isWhole = true;
+      const untilMs = performance.now() + COMPARE_AGAIN_MS;
+      do {
+        await this.#takeChanged();
+        await this.#settle();
+      } while (!signal.aborted && !this.#isBehind && performance.now() < untilMs);
+      this.#isWhole = !this.#isBehind;
+    }
+  }
+
+  async #settle(): Promise<void> {
+    const untilMs = performance.now() + LATE_MS_MAX;
+    let isBusy = true;
+    while (
+      isBusy &&
+      this.#waitingQueries.length === 0 &&
+      !this.#stopped.signal.aborted &&
+      performance.now() < untilMs
+    ) {
+      this.#changes = 0;
+      await this.#pause();
+      // Call `isBusy` on every iteration, because it measures the time since its previous call.
+      isBusy = this.#init.isBusy() || this.#changes > BUSY_CHANGES;
+      if (this.#changed.size === 0) return;
+    }
+  }
+
+  async #pause(): Promise<void> {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    this.#endPause = resolve;
+    const timer = setTimeout(resolve, SETTLE_MS).unref();
+    await promise;
+    clearTimeout(timer);
+  }
+
+  async #compareAll(): Promise<void> {
+    this.#isBehind = false;
+    const sums = await this.#init.index.sums();
+    for (let partition = 0; partition < this.#init.partitions && !this.#stopped.signal.aborted; partition += 1) {
+      const stored = await this.#init.store.leaves(partition);
+      const differing = differingLeaves(
+        sums.get(partition),
+        stored.map(({ leaves }) => leaves),
+      );
+      if (differing !== undefined) await this.#take({ partition, ...differing });
+      if (performance.now() - this.#tookMs >= SETTLE_MS) await this.#takeChanged();
+    }
+    await this.#init.index.save();
+  }
+
+  async #takeChanged(): Promise<void> {
+    // Sorting in index order makes each batch touch few pages.
+    const refs = [...this.#changed.values()].sort((a, b) => a.partition - b.partition || a.leaf - b.leaf);
+    const sought = this.#waitingQueries;
+    this.#changed.clear();
+    this.#waitingQueries = [];
+    this.#isTaking = true;
+    await this.#add(refs.map((ref) => ({ ref })));
+    this.#isTaking = false;
+    this.#tookMs = performance.now();
+    for (const tell of sought) tell();
+    if (this.#isWhole && refs.length > 0) await this.#init.index.save();
+  }
+
+  async #take({ partition, first, last }: Leaves): Promise<void> {
+    const { store, index } = this.#init;
+    const beganMs = performance.now();
+    const found = await store.leafEntries(partition, { first, last });
+    const entries = found.map(({ ref, hash }) => ({ bucket: ref.bucket, key: ref.key, leaf: ref.leaf, hash }));
+    const differing = await index.compare({ partition, first, last }, entries);
+    this.#workedMs += performance.now() - beganMs;
+    await this.#add(differing.flatMap((at) => found[at] ?? []));
+  }
+
+  async #add(changed: readonly Changed[]): Promise<void> {
+    let from = 0;
+    while (from < changed.length && !this.#stopped.signal.aborted) {
+      const beganMs = performance.now();
+      const batch: Document[] = [];
+      for (let bytes = 0; from < changed.length && batch.length < BATCH_KEYS && bytes < BATCH_BYTES; from += 1) {
+        const document = await this.#documentOf(changed[from]);
+        if (document !== undefined) batch.push(document);
+        bytes += document?.values.reduce((sum, value) => sum + (value.text ?? value.bytes).length, 0) ?? 0;
+      }
+      if (batch.length > 0) await this.#init.index.add(batch);
+      this.#workedMs += performance.now() - beganMs;
+      if (this.#workedMs >= WORK_MS) await this.#rest();
+    }
+  }
+
+  async #rest(): Promise<void> {
+    const restMs = Math.min(REST_MS_MAX, this.#workedMs);
+    this.#workedMs = 0;
+    await sleep(restMs, undefined, { signal: this.#stopped.signal, ref: false }).catch(() => undefined);
+  }
+
+  /** Returns `undefined` for a corrupt record. Its repair triggers a new change notice. */
+  async #documentOf(changed: Changed | undefined): Promise<Document | undefined> {
+    if (changed === undefined) return undefined;
+    const { ref, hash } = changed;
+    const { bucket, key, partition, leaf } = ref;
+    // Internal buckets are not searchable, and file parts may total gigabytes, so they are not read.
+    if (isInternalBucket(bucket)) return hash && { bucket, key, partition, leaf, hash, values: [] };
+    try {
+      const stored = await this.#read(ref);
+      const taken = this.#texts?.take(ref, stored);
+      const values = (stored?.values ?? []).map(({ value, contentType }, at) => ({
+        bytes: value,
+        contentType,
+        text: taken?.texts[at],
+      }));
+      const writtenAt = Math.max(0, ...(stored?.values ?? []).map((value) => value.writtenAt));
+      return { bucket, key, partition, leaf, hash: (taken ?? stored)?.hash, values, writtenAt };
+    } catch (error) {
+      if (!(error instanceof CorruptRecordError)) throw error;
+      this.#texts?.take(ref, undefined);
+      return undefined;
+    }
+  }
+
+  /** @throws CorruptRecordError */
+  async #read(ref: KeyRef): Promise<StoredKey | undefined> {
+    const object = await this.#init.store.read(ref);
+    if (object === undefined) return undefined;
+    const stored = storedKey(ref, object, this.#init.showsLatest(ref.bucket));
+    if (stored === undefined) throw new CorruptRecordError('The record cannot be decoded.');
+    return stored;
+  }
+}
+
+/** Returns the range of leaves in which the index differs from the XOR of all buckets' leaves. */
+function differingLeaves(
+  sums: Uint8Array | undefined,
+  buckets: readonly Uint8Array[],
+): Pick<Leaves, 'first' | 'last'> | undefined {
+  const together = new Uint8Array(LEAVES_PER_PARTITION * LEAF_BYTES);
+  if (sums !== undefined) together.set(sums);
+  for (const leaves of buckets) for (const [at, byte] of leaves.entries()) together[at] = (together[at] ?? 0) ^ byte;
+  const first = together.findIndex((byte) => byte !== 0);
+  if (first === -1) return undefined;
+  return {
+    first: Math.floor(first / LEAF_BYTES),
+    last: Math.floor(together.findLastIndex((byte) => byte !== 0) / LEAF_BYTES),
+  };
+}

@@ -1,0 +1,26 @@
+/** Finds a record by its permanent id. This needs no index. */
+import type { SearchHit } from '../../contract/index.ts';
+import { toIso } from '../../base/engine/outcomes.ts';
+import { fileFactsOf } from '../../base/formats/manifest.ts';
+import { findRecord } from '../ids/ids.ts';
+import type { IdEngine } from '../ids/registry.ts';
+import { movePortsOf } from '../moves/reads.ts';
+import { isLive } from '../moves/writes.ts';
+import type { SearchRequest } from './search.ts';
+
+/** Returns `undefined` unless the id names a record within the request's bucket and folder. */
+export async function hitOfId(
+  engine: IdEngine,
+  id: string,
+  scope: Pick<SearchRequest, 'bucket' | 'folder'>,
+): Promise<SearchHit | undefined> {
+  const record = await findRecord(engine, id);
+  if (record.state !== 'found') return undefined;
+  const { bucket, key } = record;
+  if (bucket !== (scope.bucket ?? bucket) || !key.startsWith(scope.folder ?? '')) return undefined;
+  const { siblings } = await movePortsOf(engine).keys.read({ bucket, key });
+  const [newest] = siblings.filter(isLive).toSorted((a, b) => b.writtenAt - a.writtenAt);
+  if (newest === undefined) return undefined;
+  const contentType = fileFactsOf(newest.contentType)?.contentType ?? newest.contentType;
+  return { bucket, key, contentType, where: 'id', snippet: id, writtenAt: toIso(newest.writtenAt) };
+}

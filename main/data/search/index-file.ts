@@ -1,0 +1,368 @@
+/**
+ * The search index is a contentless SQLite FTS5 file: it maps words to keys and stores no texts. It is derived from the
+ * store, so it may be deleted at any time, and is rebuilt if damaged or of another version.
+ *
+ *     keys     one row per key, with the hash of its siblings and its word count
+ *     leaves   the XOR of those hashes, one row per partition; equal to the store's Merkle leaves when in sync
+ *     words    the words of a key's name and texts, by row id
+ *     names    the words of its name only, so that words common in texts do not slow name matching
+ *
+ * `link-tables.ts` adds tables for links and tags, `date-tables.ts` for dates, and `vocabulary.ts` for loose search.
+ *
+ * FTS5 writes one segment per transaction and merges segments repeatedly, so a transaction spans many calls.
+ * Uncommitted rows are already searchable, and after a crash the leaves reveal what is missing.
+ */
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import sqlite, { type Database, type Statement } from 'node-sqlite3-wasm';
+import { joinedTermsOf } from '../../shared/search/loose.ts';
+import { termsOf } from '../../shared/search/words.ts';
+import { DATE_TABLES, DateTables } from './date-tables.ts';
+import { LeafSums, unpacked } from './leaf-sums.ts';
+import { LINK_TABLES, LinkTables } from './link-tables.ts';
+import { looseMatchesOf, mayMatchExactly } from './loose-matches.ts';
+import type { Document, IndexCalls, KeyName, Query } from './protocol.ts';
+import { decode, findIn, findLooselyIn, textOf } from './texts.ts';
+import { TEXT_TABLE, TextTable } from './text-table.ts';
+import { Vocabulary, VOCABULARY_TABLES } from './vocabulary.ts';
+
+/** Increase this when the tables, the tokenization or the scanning of notes change. */
+const VERSION = 14;
+/** The suffix of a marker file written after an error. It triggers an integrity check at the next opening. */
+const DOUBTED = '-doubted';
+/** A transaction is committed after this many keys at the latest. */
+const TRANSACTION_KEYS = 4_000;
+/**
+ * Up to this many hits are ranked shortest text first. Larger results are ranked newest first, which avoids reading
+ * them all.
+ */
+const RANKED_MAX = 400;
+/** The most name matches that each query variant puts first. */
+const NAMED_MAX = 200;
+/** Enough hex digits to avoid collisions between folders. */
+const PLACE_DIGITS = 24;
+const PLACES_MAX = 1_000;
+/**
+ * Stores only which words occur in which row. Prefixes of up to four letters are indexed, since each may match
+ * thousands of words.
+ */
+const WORDS = `content='', contentless_delete=1, detail=none, prefix='1 2 3 4', tokenize="unicode61 remove_diacritics 0 categories 'L* N* M* Co'"`;
+
+const TABLES = `
+  CREATE TABLE keys(id INTEGER PRIMARY KEY, partition INTEGER NOT NULL, leaf INTEGER NOT NULL, bucket TEXT NOT NULL, key TEXT NOT NULL, hash BLOB NOT NULL, length INTEGER NOT NULL, title INTEGER, written_at INTEGER, is_file INTEGER NOT NULL);
+  CREATE INDEX by_leaf ON keys(partition, leaf);
+  CREATE TABLE leaves(partition INTEGER PRIMARY KEY, sums BLOB NOT NULL);
+  CREATE VIRTUAL TABLE words USING fts5(text, ${WORDS});
+  CREATE VIRTUAL TABLE names USING fts5(text, ${WORDS});
+  ${LINK_TABLES}
+  ${DATE_TABLES}
+  ${VOCABULARY_TABLES}
+  ${TEXT_TABLE}
+  PRAGMA user_version = ${VERSION};`;
+
+interface KeyRow {
+  readonly id: number;
+  readonly leaf: number;
+  readonly bucket: string;
+  readonly key: string;
+  readonly hash: Uint8Array;
+}
+
+interface FoundRow extends KeyName {
+  /** The key's word count. */
+  readonly length: number;
+}
+
+type Bound = readonly (string | number | Uint8Array | null)[];
+
+/** Caches `placeOf`, because many keys share few folders. */
+const places = new Map<string, string>();
+
+export function openIndex(file: string): IndexCalls {
+  const database = open(file);
+  const statements = new Map<string, Statement>();
+  const prepare = (sql: string): Statement => {
+    const statement = statements.get(sql) ?? database.prepare(sql);
+    statements.set(sql, statement);
+    return statement;
+  };
+  /** The error may be a full disk or a damaged page. The check at the next opening determines which. */
+  const watched = <T>(work: () => T): T => {
+    try {
+      return work();
+    } catch (error) {
+      writeFileSync(`${file}${DOUBTED}`, '');
+      throw error;
+    }
+  };
+  const all = <T>(sql: string, ...values: Bound): readonly T[] =>
+    watched(() => prepare(sql).all([...values]) as unknown as readonly T[]);
+  const run = (sql: string, ...values: Bound): number => Number(prepare(sql).run([...values]).lastInsertRowid);
+  const sums = new LeafSums({
+    read: (partition) =>
+      all<{ readonly sums: Uint8Array }>('SELECT sums FROM leaves WHERE partition = ?', partition)[0]?.sums,
+    write: (partition, row) => void run('INSERT OR REPLACE INTO leaves(partition, sums) VALUES (?, ?)', partition, row),
+  });
+  const links = new LinkTables({ all, run });
+  const dates = new DateTables({ all, run });
+  const texts = new TextTable({ all, run });
+  const vocabulary = new Vocabulary({ all, run });
+  /** Keys added in the current transaction. */
+  let added = 0;
+  const forget = (partition: number, { id, leaf, hash }: Omit<KeyRow, 'bucket' | 'key'>): void => {
+    run('DELETE FROM words WHERE rowid = ?', id);
+    run('DELETE FROM names WHERE rowid = ?', id);
+    run('DELETE FROM keys WHERE id = ?', id);
+    links.forget(id);
+    dates.forget(id);
+    vocabulary.noteRemovedKey();
+    texts.forget(id);
+    sums.fold(partition, leaf, hash);
+  };
+  const under = (partition: number, first: number, last: number): ReadonlyMap<string, KeyRow> =>
+    new Map(
+      all<KeyRow>(
+        'SELECT id, leaf, bucket, key, hash FROM keys WHERE partition = ? AND leaf BETWEEN ? AND ?',
+        partition,
+        first,
+        last,
+      ).map((row) => [idOf(row), row]),
+    );
+  const replace = (document: Document): void => {
+    const { partition, leaf, bucket, key, hash } = document;
+    const values = document.values.map(decode);
+    const old = all<Pick<KeyRow, 'id' | 'hash'>>(
+      'SELECT id, hash FROM keys WHERE partition = ? AND leaf = ? AND key = ? AND bucket = ?',
+      partition,
+      leaf,
+      key,
+      bucket,
+    );
+    dates.noteChange(bucket, old[0]?.id, values);
+    for (const row of old) forget(partition, { ...row, leaf });
+    // The key is no longer in the store.
+    if (hash === undefined) return;
+    const text = textOf(values);
+    const scopes = placesOf(bucket, key);
+    const name = termsOf(key);
+    const words = [...new Set(name.concat(termsOf(text)))];
+    const id = run(
+      'INSERT INTO keys(partition, leaf, bucket, key, hash, length, title, written_at, is_file) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)',
+      partition,
+      leaf,
+      bucket,
+      key,
+      hash,
+      scopes.length + words.length,
+      ...links.columnsOf(document),
+    );
+    if (values.length > 0) {
+      const joinedName = [...joinedTermsOf(key).keys()];
+      const terms = words.concat(joinedName, [...joinedTermsOf(text).keys()]);
+      run('INSERT INTO words(rowid, text) VALUES (?, ?)', id, scopes.concat(terms).join(' '));
+      run('INSERT INTO names(rowid, text) VALUES (?, ?)', id, scopes.concat(name, joinedName).join(' '));
+      vocabulary.add(terms);
+      links.add(id, document, values);
+      dates.add(id, bucket, values);
+      texts.add(id, document);
+    }
+    sums.fold(partition, leaf, hash);
+  };
+  /**
+   * An error rolls back the whole transaction. The next comparison of Merkle leaves finds the keys that were not
+   * indexed.
+   */
+  const inTransaction = (work: () => void): void =>
+    watched(() => {
+      try {
+        if (!database.inTransaction) database.exec('BEGIN');
+        work();
+      } catch (error) {
+        sums.forget();
+        vocabulary.forget();
+        added = 0;
+        if (database.inTransaction) database.exec('ROLLBACK');
+        throw error;
+      }
+    });
+  const save = (): void => {
+    if (!database.inTransaction) return;
+    inTransaction(() => {
+      sums.save();
+      vocabulary.save();
+      database.exec('COMMIT');
+      added = 0;
+    });
+  };
+
+  return {
+    ...links.calls(),
+    dated: (query) => dates.find(query),
+    takeDatedChange: () => dates.takeChange(),
+    sums() {
+      save();
+      return new Map(
+        all<{ readonly partition: number; readonly sums: Uint8Array }>('SELECT partition, sums FROM leaves').map(
+          (row) => [row.partition, unpacked(row.sums)],
+        ),
+      );
+    },
+    compare({ partition, first, last }, entries) {
+      const known = under(partition, first, last);
+      const there = new Set(entries.map(idOf));
+      const gone = [...known].flatMap(([id, row]) => (there.has(id) ? [] : [row]));
+      for (const { bucket, id } of gone) dates.noteChange(bucket, id, []);
+      if (gone.length > 0) inTransaction(() => gone.forEach((row) => forget(partition, row)));
+      return entries.flatMap((entry, at) => (sameBytes(known.get(idOf(entry))?.hash, entry.hash) ? [] : [at]));
+    },
+    add(documents) {
+      inTransaction(() => documents.forEach(replace));
+      added += documents.length;
+      if (added >= TRANSACTION_KEYS) save();
+    },
+    save,
+    find(query) {
+      const { from, limit } = query;
+      const rows = (table: 'names' | 'words', match: string, most: number): readonly FoundRow[] =>
+        all(
+          `SELECT bucket, key, length FROM (SELECT rowid FROM ${table} WHERE ${table} MATCH ? ORDER BY rowid DESC LIMIT ?) JOIN keys ON id = rowid`,
+          match + scopeOf(query),
+          most,
+        );
+      const most = Math.max(RANKED_MAX + 1, from + limit + 3 * NAMED_MAX);
+      const found = new Map<string, FoundRow>();
+      const add = (some: readonly FoundRow[], lengthOf: (row: FoundRow) => number): void => {
+        const ranked = some.length > RANKED_MAX ? some : some.toSorted((a, b) => lengthOf(a) - lengthOf(b));
+        for (const row of ranked) if (!found.has(idOf(row))) found.set(idOf(row), row);
+      };
+      if (query.loose !== undefined && database.inTransaction) inTransaction(() => vocabulary.flush());
+      const matches = query.loose === undefined || mayMatchExactly(query.words, vocabulary) ? matchesOf(query) : [];
+      for (const match of matches) add(rows('names', match, NAMED_MAX), ({ key }) => key.length);
+      for (const match of matches)
+        if (found.size < from + limit) add(rows('words', match, most + found.size), ({ length }) => length);
+      let isCut = false;
+      if (query.loose !== undefined && found.size < from + limit) {
+        for (const loose of looseMatchesOf(query.loose, vocabulary)) {
+          isCut ||= loose.isCut;
+          if (loose.match === undefined) continue;
+          const matching = rows('words', loose.match, most + found.size);
+          // `words` includes the names, and an expansion is costly to open in a second table.
+          if (matching.every((row) => found.has(idOf(row)))) continue;
+          add(rows('names', loose.match, NAMED_MAX), ({ key }) => key.length);
+          add(matching, ({ length }) => length);
+          if (found.size >= from + limit) break;
+        }
+      }
+      return { keys: [...found.values()].slice(from, from + limit), isCut };
+    },
+    explain: ({ words, loose }, documents) =>
+      documents.map((one) => {
+        const values = texts.valuesOf(one);
+        return findIn(one.key, values, words) ?? (loose && findLooselyIn(one.key, values, loose));
+      }),
+    close() {
+      try {
+        save();
+      } finally {
+        for (const statement of statements.values()) statement.finalize();
+        database.close();
+      }
+    },
+  };
+}
+
+/**
+ * Opens or recreates the index. The write-ahead log makes it crash-safe, so no integrity check is needed after a kill
+ * or a power failure.
+ */
+function open(file: string): Database {
+  const dir = dirname(file);
+  mkdirSync(dir, { recursive: true });
+  // These indexes belong to a team that this device has left.
+  for (const name of readdirSync(dir))
+    if (!name.startsWith(basename(file))) rmSync(join(dir, name), { recursive: true, force: true });
+  // A killed process leaves this lock behind. The store's lock already excludes other processes.
+  rmSync(`${file}.lock`, { recursive: true, force: true });
+  try {
+    const database = prepared(file);
+    if (
+      pragma(database, 'user_version') === VERSION &&
+      (!existsSync(`${file}${DOUBTED}`) || pragma(database, 'quick_check') === 'ok')
+    ) {
+      rmSync(`${file}${DOUBTED}`, { force: true });
+      return database;
+    }
+    database.close();
+  } catch {
+    // The file is missing or broken, and is recreated below.
+  }
+  for (const name of readdirSync(dir)) rmSync(join(dir, name), { recursive: true, force: true });
+  const fresh = prepared(file);
+  fresh.exec(TABLES);
+  return fresh;
+}
+
+function prepared(file: string): Database {
+  const database = new sqlite.Database(file);
+  // This SQLite build has no shared memory, so WAL needs exclusive locking. The log is synced once for many changes.
+  database.exec(
+    'PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA cache_size = -8000;',
+  );
+  return database;
+}
+
+function pragma(database: Database, name: string): unknown {
+  return database.get(`PRAGMA ${name}`)?.[name];
+}
+
+/**
+ * Builds the query variants in order: whole words, then the last word as a prefix, then all words as prefixes. Whole
+ * words come first because their rows are read lazily, while a long prefix first merges the rows of every matching
+ * word.
+ */
+function matchesOf({ words }: Query): readonly string[] {
+  // Only a word that is not split into terms has alternative spellings.
+  const terms = words.flatMap(([word, ...others]) => termsOf(word).map((term) => [term, ...others]));
+  // Terms contain only letters and digits, so they need no escaping.
+  const begunFrom = (first: number): string =>
+    terms
+      .map((spellings, at) => `(${spellings.map((one) => `"${one}"${at < first ? '' : '*'}`).join(' OR ')})`)
+      .join(' AND ');
+  return [...new Set([terms.length, terms.length - 1, 0].map(begunFrom))];
+}
+
+/** Restricts an expression to the query's bucket or folder. */
+function scopeOf({ bucket, folder }: Query): string {
+  return bucket === undefined ? '' : ` AND "${placeOf(bucket, folder)}"`;
+}
+
+/** The scope tokens for a key's bucket and each folder above it. */
+function placesOf(bucket: string, key: string): readonly string[] {
+  const tokens = [placeOf(bucket)];
+  for (let end = key.indexOf('/'); end !== -1; end = key.indexOf('/', end + 1))
+    tokens.push(placeOf(bucket, key.slice(0, end + 1)));
+  return tokens;
+}
+
+/**
+ * Hashes a bucket or folder into one token. It starts with a private-use character, which no indexed word contains.
+ * @param folder Includes the trailing slash.
+ */
+function placeOf(bucket: string, folder = ''): string {
+  const path = `${bucket}\0${folder}`;
+  const known = places.get(path);
+  if (known !== undefined) return known;
+  if (places.size === PLACES_MAX) places.clear();
+  const place = `\u{e000}${createHash('sha256').update(path).digest('hex').slice(0, PLACE_DIGITS)}`;
+  places.set(path, place);
+  return place;
+}
+
+function idOf({ bucket, key }: KeyName): string {
+  return `${bucket}\0${key}`;
+}
+
+function sameBytes(one: Uint8Array | undefined, other: Uint8Array): boolean {
+  return one !== undefined && one.length === other.length && one.every((byte, at) => byte === other[at]);
+}

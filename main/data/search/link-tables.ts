@@ -1,0 +1,210 @@
+/**
+ * The part of the index that knows titles, links, tags and times of last change.
+ *
+ *     keys.title        a hash of the key's bucket and `titleKey`, also for a deleted key
+ *     keys.written_at   the time of the newest value; NULL for a deleted key
+ *     scans             the links and aliases of a key, as JSON; a row exists only if it has links, aliases or tags
+ *     mentions          the titles that a key's links are looked up by
+ *     aliases, tags     one row for each
+ *
+ * Links are stored as written and resolved on request, so a new key changes no other key's rows.
+ */
+import { isInternalBucket } from '../../../p2p/index.ts';
+import type { TagCount } from '../../contract/index.ts';
+import { isFile } from '../../shared/content-type.ts';
+import {
+  attachmentsOf,
+  backlinksOf,
+  distinctNames,
+  memoized,
+  mentionsOf,
+  withKnown,
+  type Graph,
+  type KnownKey,
+} from '../../shared/links/graph.ts';
+import { planRelinkAfter } from '../../shared/links/plan.ts';
+import { folded, resolve, titleKey, type Title } from '../../shared/links/resolve.ts';
+import { mayHaveLinks, scan, tagKey, type Scanned } from '../../shared/links/scan.ts';
+import type { Changed, ChangedQuery, Document, KeyName, LinkIndexCalls } from './protocol.ts';
+import { decode, type Decoded, type Value } from './texts.ts';
+
+export const LINK_TABLES = `
+  CREATE INDEX by_title ON keys(title) WHERE title IS NOT NULL;
+  CREATE INDEX by_time ON keys(bucket, written_at) WHERE written_at IS NOT NULL;
+  CREATE TABLE scans(id INTEGER PRIMARY KEY, json TEXT NOT NULL);
+  CREATE TABLE mentions(id INTEGER, title INTEGER, PRIMARY KEY(id, title)) WITHOUT ROWID;
+  CREATE INDEX by_mention ON mentions(title);
+  CREATE TABLE aliases(id INTEGER, path TEXT, title INTEGER NOT NULL, PRIMARY KEY(id, path)) WITHOUT ROWID;
+  CREATE INDEX by_alias ON aliases(title);
+  CREATE TABLE tags(id INTEGER, tag TEXT, written TEXT NOT NULL, PRIMARY KEY(id, tag)) WITHOUT ROWID;
+  CREATE INDEX by_tag ON tags(tag);`;
+
+const NO_LINKS: Scanned = { links: [], aliases: [], tags: [] };
+
+type Bound = readonly (string | number | null)[];
+
+export interface Sql {
+  readonly all: <T>(sql: string, ...values: Bound) => readonly T[];
+  readonly run: (sql: string, ...values: Bound) => unknown;
+}
+
+interface TitleRow {
+  readonly id: number;
+  readonly key: string;
+  readonly isFile: number;
+  readonly isDeleted: number;
+}
+
+export class LinkTables {
+  readonly #sql: Sql;
+
+  constructor(sql: Sql) {
+    this.#sql = sql;
+  }
+
+  /** The values of `title`, `written_at` and `is_file` for a key's row. The product's own buckets have no titles. */
+  columnsOf({ bucket, key, values, writtenAt = 0 }: Document): Bound {
+    if (isInternalBucket(bucket)) return [null, null, 0];
+    return [hashOf(bucket, titleKey(key)), values.length === 0 ? null : writtenAt, Number(holdsFile(values))];
+  }
+
+  add(id: number, { bucket, key }: KeyName, values: readonly Decoded[]): void {
+    if (isInternalBucket(bucket)) return;
+    const { run } = this.#sql;
+    const { links, aliases, tags } = scanValues(values);
+    if (links.length + aliases.length + tags.length === 0) return;
+    run('INSERT INTO scans VALUES (?, ?)', id, JSON.stringify({ links, aliases }));
+    for (const mention of mentionsOf({ bucket, key, links }))
+      run('INSERT OR IGNORE INTO mentions VALUES (?, ?)', id, hashOf(mention.bucket, mention.key));
+    for (const alias of aliases)
+      run('INSERT OR IGNORE INTO aliases VALUES (?, ?, ?)', id, folded(alias), hashOf(bucket, titleKey(alias)));
+    for (const tag of tags) run('INSERT OR IGNORE INTO tags VALUES (?, ?, ?)', id, tagKey(tag), tag);
+  }
+
+  forget(id: number): void {
+    const { all, run } = this.#sql;
+    if (all('SELECT id FROM scans WHERE id = ?', id).length === 0) return;
+    for (const table of ['scans', 'mentions', 'aliases', 'tags']) run(`DELETE FROM ${table} WHERE id = ?`, id);
+  }
+
+  calls(): LinkIndexCalls {
+    const graphWith = (known: readonly KnownKey[]): Graph => withKnown(this.#graph(), known);
+    return {
+      scan: (values) => ({ ...scanValues(values.map(decode)), isFile: holdsFile(values) }),
+      resolve: (note, targets, known, withDeleted = false) => {
+        const graph = withKnown(this.#graph({ withDeleted }), known);
+        return targets.map((target) => {
+          const found = resolve(target, note, graph);
+          return found === undefined ? null : { bucket: found.bucket, key: found.key, fragment: found.fragment };
+        });
+      },
+      deletedTargets: (note, targets) => {
+        const [live, all] = [this.#graph(), this.#graph({ withDeleted: true })];
+        const names = distinctNames(targets.flatMap((target) => resolve(target, note, all) ?? []));
+        return names.filter((name) => live.entryOf(name) === undefined);
+      },
+      backlinks: (name, known) => backlinksOf(graphWith(known), name),
+      planRelink: (moves, known) => planRelinkAfter(graphWith(known), moves),
+      attachments: (notes, known) => attachmentsOf(graphWith(known), notes),
+      tags: (bucket) =>
+        this.#sql.all<TagCount>(
+          'SELECT min(written) AS tag, count(*) AS count FROM tags CROSS JOIN keys USING (id) WHERE ?1 IS NULL OR bucket = ?1 GROUP BY tags.tag ORDER BY tags.tag',
+          bucket ?? null,
+        ),
+      changed: (query) => this.#changed(query),
+    };
+  }
+
+  /** The graph caches its look-ups, so it must not outlive a call. */
+  #graph({ withDeleted = false } = {}): Graph {
+    const { all } = this.#sql;
+    const rowsOf = memoized((bucket, title) => {
+      const rows = all<TitleRow>(
+        'SELECT id, key, is_file AS isFile, written_at IS NULL AS isDeleted FROM keys INDEXED BY by_title WHERE title = ? AND bucket = ?',
+        hashOf(bucket, title),
+        bucket,
+      );
+      return new Map(rows.filter(({ isDeleted }) => withDeleted || isDeleted === 0).map((row) => [row.key, row]));
+    });
+    const entryOf = memoized((bucket, key): KnownKey | undefined => {
+      const row = rowsOf(bucket, titleKey(key)).get(key);
+      if (row === undefined) return undefined;
+      const [scanned] = all<{ readonly json: string }>('SELECT json FROM scans WHERE id = ?', row.id);
+      const { links = [], aliases = [] } = JSON.parse(scanned?.json ?? '{}') as Partial<Scanned>;
+      return { bucket, key, links, aliases, isFile: row.isFile === 1 };
+    });
+    return {
+      titled: memoized((bucket, title) => [
+        ...Array.from(rowsOf(bucket, title).keys(), (key) => ({ key, path: folded(key), isAlias: false })),
+        ...all<Omit<Title, 'isAlias'>>(
+          'SELECT key, path FROM aliases CROSS JOIN keys USING (id) WHERE aliases.title = ? AND bucket = ?',
+          hashOf(bucket, title),
+          bucket,
+        ).map((alias) => ({ ...alias, isAlias: true })),
+      ]),
+      entryOf: ({ bucket, key }) => entryOf(bucket, key),
+      mentioning: (bucket, title) =>
+        all<KeyName>(
+          'SELECT bucket, key FROM mentions CROSS JOIN keys USING (id) WHERE mentions.title = ?',
+          hashOf(bucket, title),
+        ),
+    };
+  }
+
+  #changed({ bucket, prefix = '', tag, after, limit }: ChangedQuery): readonly Changed[] {
+    const select = 'SELECT bucket, key, written_at AS writtenAt, id FROM';
+    const page =
+      'written_at <= ?1 AND (written_at < ?1 OR id < ?2) AND substr(key, 1, length(?3)) = ?3 ORDER BY written_at DESC, id DESC LIMIT ?4';
+    const range = [after?.writtenAt ?? Number.MAX_VALUE, after?.id ?? 0, prefix, limit];
+    if (tag !== undefined)
+      // `0` is the character after `/`, so the range holds the nested tags.
+      return this.#sql.all(
+        `${select} (SELECT DISTINCT id FROM tags WHERE tag = ?6 OR (tag > ?6 || '/' AND tag < ?6 || '0')) CROSS JOIN keys USING (id) WHERE (?5 IS NULL OR bucket = ?5) AND ${page}`,
+        ...range,
+        bucket ?? null,
+        tagKey(tag),
+      );
+    return (bucket === undefined ? this.#buckets() : [bucket])
+      .flatMap((one) => this.#sql.all<Changed>(`${select} keys WHERE bucket = ?5 AND ${page}`, ...range, one))
+      .sort((a, b) => b.writtenAt - a.writtenAt || b.id - a.id)
+      .slice(0, limit);
+  }
+
+  /** Takes one look-up for each bucket, whereas `SELECT DISTINCT` would read every key. */
+  #buckets(): readonly string[] {
+    const buckets: string[] = [];
+    const next = (): string | undefined =>
+      this.#sql.all<Pick<KeyName, 'bucket'>>(
+        'SELECT bucket FROM keys WHERE bucket > ? AND written_at IS NOT NULL ORDER BY bucket LIMIT 1',
+        buckets.at(-1) ?? '',
+      )[0]?.bucket;
+    for (let bucket = next(); bucket !== undefined; bucket = next()) buckets.push(bucket);
+    return buckets;
+  }
+}
+
+function holdsFile(values: readonly Value[]): boolean {
+  return values.length > 0 && values.every(({ contentType }) => isFile(contentType));
+}
+
+function scanValues(values: readonly Decoded[]): Scanned {
+  const texts = values.flatMap(({ text, contentType }) =>
+    text !== undefined && mayHaveLinks(text, contentType) ? [{ text, contentType }] : [],
+  );
+  if (texts.length === 0) return NO_LINKS;
+  try {
+    return scan(texts);
+  } catch (error) {
+    // Thousands of nested quotes overflow the parser's stack. Such a note must not stop the indexing of others.
+    if (error instanceof RangeError) return NO_LINKS;
+    throw error;
+  }
+}
+
+/** FNV-1a. A collision only adds a candidate that the resolver rejects. */
+function hashOf(bucket: string, title: string): number {
+  const text = `${bucket}\0${title}`;
+  let hash = 0x811c9dc5;
+  for (let at = 0; at < text.length; at += 1) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+  return hash;
+}

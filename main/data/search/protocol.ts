@@ -1,0 +1,142 @@
+/** The messages between the member and the index thread. */
+import type { ResolvedLink, TagCount, WrittenTarget } from '../../contract/index.ts';
+import type { KnownKey } from '../../shared/links/graph.ts';
+import type { Move, RelinkSource } from '../../shared/links/plan.ts';
+import type { Scanned } from '../../shared/links/scan.ts';
+import type { LooseQuery } from '../../shared/search/loose.ts';
+import type { Found, Value } from './texts.ts';
+import type { QueryWord } from '../../shared/search/words.ts';
+
+/** A key with its Merkle leaf, and the hash of its siblings' clocks. */
+export interface Entry {
+  readonly bucket: string;
+  readonly key: string;
+  readonly leaf: number;
+  readonly hash: Uint8Array;
+}
+
+/** An inclusive range of Merkle leaves in one partition. */
+export interface Leaves {
+  readonly partition: number;
+  readonly first: number;
+  readonly last: number;
+}
+
+export interface KeyName {
+  readonly bucket: string;
+  readonly key: string;
+}
+
+export interface Document extends KeyName {
+  readonly partition: number;
+  readonly leaf: number;
+  /** `undefined` if the key is no longer in the store. */
+  readonly hash: Uint8Array | undefined;
+  /** Empty for a deleted key, which is tracked but never matches. */
+  readonly values: readonly Value[];
+  /** The wall time of the newest value, in ms. */
+  readonly writtenAt?: number;
+}
+
+export interface Sought {
+  readonly words: readonly QueryWord[];
+  /** Keys that match only this query follow those that match `words`. */
+  readonly loose?: LooseQuery;
+}
+
+export interface Query extends Sought {
+  readonly bucket?: string;
+  /** A folder within the bucket, with its trailing slash. Empty means the whole bucket. */
+  readonly folder?: string;
+  readonly from: number;
+  readonly limit: number;
+}
+
+export interface FoundKeys {
+  readonly keys: readonly KeyName[];
+  /** A loose word matches more terms than were looked up. */
+  readonly isCut: boolean;
+}
+
+/** A key's place in the order of last change. */
+export interface Changed extends KeyName {
+  readonly writtenAt: number;
+  readonly id: number;
+}
+
+export interface ChangedQuery {
+  readonly bucket?: string;
+  readonly prefix?: string;
+  readonly tag?: string;
+  readonly after?: Pick<Changed, 'writtenAt' | 'id'>;
+  readonly limit: number;
+}
+
+export interface DateQuery {
+  readonly bucket: string;
+  readonly field: string;
+  /** The last day to include. */
+  readonly until: string;
+  /** Other fields to return. */
+  readonly fields: readonly string[];
+  /** Omits the records in which this field holds `prefix` followed by the day. */
+  readonly unless?: { readonly field: string; readonly prefix: string };
+}
+
+export interface DatedRow {
+  readonly key: string;
+  readonly day: string;
+  /** The query's `fields`; `undefined` where the record has no short text. */
+  readonly texts: readonly (string | undefined)[];
+}
+
+/** `known` names keys that were read from other devices. They take the place of the index's own entries. */
+export interface LinkIndexCalls {
+  /** Scans the siblings of one key. */
+  readonly scan: (values: readonly Value[]) => Scanned & Pick<KnownKey, 'isFile'>;
+  readonly resolve: (
+    note: KeyName,
+    targets: readonly WrittenTarget[],
+    known: readonly KnownKey[],
+    withDeleted?: boolean,
+  ) => readonly (ResolvedLink | null)[];
+  /** Returns the deleted keys that the targets would lead to if they still existed. */
+  readonly deletedTargets: (note: KeyName, targets: readonly WrittenTarget[]) => readonly KeyName[];
+  readonly backlinks: (name: KeyName, known: readonly KnownKey[]) => readonly KeyName[];
+  readonly planRelink: (moves: readonly Move[], known: readonly KnownKey[]) => readonly RelinkSource[];
+  readonly attachments: (notes: readonly KeyName[], known: readonly KnownKey[]) => readonly (readonly KeyName[])[];
+  readonly tags: (bucket: string | undefined) => readonly TagCount[];
+  /** Lists keys, most recently changed first. */
+  readonly changed: (query: ChangedQuery) => readonly Changed[];
+}
+
+export interface IndexCalls extends LinkIndexCalls {
+  /** Returns the index's Merkle leaves by partition, in the form that `sumLeaves` returns for a store. */
+  readonly sums: () => ReadonlyMap<number, Uint8Array>;
+  /** Removes the keys in this range that are not among `entries`. @returns the positions of new and changed entries. */
+  readonly compare: (leaves: Leaves, entries: readonly Entry[]) => readonly number[];
+  /** Documents are searchable immediately, and durable after the next `save`. */
+  readonly add: (documents: readonly Document[]) => void;
+  /** Lists the records whose field holds a day, in no order. */
+  readonly dated: (query: DateQuery) => readonly DatedRow[];
+  /** Whether a record has changed, since the last call, in a field that `dated` was asked for. */
+  readonly takeDatedChange: () => boolean;
+  readonly save: () => void;
+  readonly find: (query: Query) => FoundKeys;
+  /** Locates the words in each document; `undefined` for a document that no longer matches. */
+  readonly explain: (
+    sought: Sought,
+    documents: readonly (KeyName & { readonly values: readonly Value[] })[],
+  ) => readonly (Found | undefined)[];
+  readonly close: () => void;
+}
+
+export type Op = keyof IndexCalls;
+
+export interface Request {
+  readonly id: number;
+  readonly op: Op;
+  readonly args: readonly unknown[];
+}
+
+export type Reply = { readonly id: number; readonly result: unknown } | { readonly id: number; readonly error: string };

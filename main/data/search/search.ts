@@ -1,0 +1,184 @@
+/** Full-text search over the records on this device. */
+import { join } from 'node:path';
+import { performance } from 'node:perf_hooks';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { CorruptRecordError, keyRef, storedValues, type StoredValue } from '../../../p2p/index.ts';
+import { toIso } from '../../base/engine/outcomes.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { SearchHit, SearchPage } from '../../contract/index.ts';
+import { fileFactsOf } from '../../base/formats/manifest.ts';
+import type { Engine, Log } from '../../base/engine/engine.ts';
+import { looseQueryOf } from '../../shared/search/loose.ts';
+import { wordsOf } from '../../shared/search/words.ts';
+import { Follower, type FollowerInit } from './follower.ts';
+import { startIndex, type Index } from './index-thread.ts';
+import type { KeyName, LinkIndexCalls, Query } from './protocol.ts';
+import type { Found } from './texts.ts';
+
+export interface Search {
+  /** @throws ApiError `BAD_REQUEST` for a query without words, or with a folder but no bucket. */
+  find(question: SearchRequest): Promise<SearchPage>;
+  linkIndex(): LinkIndex;
+  stop(): Promise<void>;
+}
+
+export interface LinkIndex extends Pick<Index, keyof LinkIndexCalls | 'dated' | 'takeDatedChange'> {
+  /** Indexes pending changes, waiting up to about `waitMs`. @returns whether the index is up to date. */
+  catchUp(waitMs: number): Promise<boolean>;
+  /** Reads a key's values on this device. */
+  read(name: KeyName): Promise<Stored>;
+}
+
+export interface SearchRequest {
+  readonly q: string;
+  readonly loose?: boolean;
+  readonly bucket?: string;
+  /** A folder within the bucket, with its trailing slash. Empty means the whole bucket. */
+  readonly folder?: string;
+  readonly limit: number;
+  /** The number of hits to skip. */
+  readonly from: number;
+}
+
+export interface SearchInit {
+  readonly dataDir: string;
+  readonly store: FollowerInit['store'];
+  /** The team's id. Each team has its own index. */
+  readonly team: string;
+  readonly partitions: number;
+  readonly engine: Pick<Engine, 'onNotice' | 'bucketSettings'>;
+  readonly documents?: FollowerInit['documents'];
+  readonly log: Log;
+}
+
+/** The index is outside the store's folder, so that archiving or copying the store leaves the index out. */
+export const INDEX_DIR = 'search';
+/** The index opens after this delay or at the first query, to keep startup fast. */
+const OPENS_AFTER_MS = 10_000;
+/** Indexing is deferred while event loop utilization exceeds this. */
+const BUSY_SHARE = 0.2;
+const CATCH_UP_POLL_MS = 20;
+const CHANGES: ReadonlySet<string> = new Set(['put', 'delete', 'conflict', 'resolved']);
+
+export function openSearch(init: SearchInit): Search {
+  let opened: Opened | undefined;
+  const open = (): Opened => (opened ??= openIndexOf(init));
+  const later = setTimeout(open, OPENS_AFTER_MS).unref();
+  return {
+    async find({ q, loose, ...page }) {
+      const words = [...new Map(wordsOf(q).map((word) => [word.join(' '), word])).values()];
+      if (words.length === 0) throw new ApiError('BAD_REQUEST', 'q: no word to look for');
+      if (page.folder !== undefined && page.bucket === undefined)
+        throw new ApiError('BAD_REQUEST', 'folder: of which bucket?');
+      return open().find({ ...page, words, ...(loose === true && { loose: looseQueryOf(q) }) });
+    },
+    linkIndex: () => open().linkIndex,
+    async stop() {
+      clearTimeout(later);
+      await opened?.stop();
+    },
+  };
+}
+
+interface Opened {
+  readonly linkIndex: LinkIndex;
+  find(query: Query): Promise<SearchPage>;
+  stop(): Promise<void>;
+}
+
+function openIndexOf({ dataDir, store, team, partitions, engine, documents, log }: SearchInit): Opened {
+  const showsLatest = (bucket: string): boolean => engine.bucketSettings(bucket).resolution === 'lww';
+  let isStopping = false;
+  const failed = (error: unknown): void => {
+    if (!isStopping) log('warn', 'The search index could not go on; it is tried again.', { err: error });
+  };
+  const index = startIndex(join(dataDir, INDEX_DIR, `${team}.sqlite`), failed);
+  const follower = new Follower({
+    store,
+    index,
+    partitions,
+    showsLatest,
+    documents,
+    isBusy: loopWatch(),
+    onError: failed,
+  });
+  const stopNotices = engine.onNotice((notice) => {
+    if (CHANGES.has(notice.kind) && 'key' in notice) follower.changed(notice.bucket, notice.key);
+  });
+
+  const read = async (name: KeyName): Promise<Stored> => {
+    const object = await store.read(keyRef(name.bucket, name.key, partitions)).catch((error: unknown) => {
+      if (error instanceof CorruptRecordError) return undefined;
+      throw error;
+    });
+    return { ...name, stored: object === undefined ? [] : storedValues(object, showsLatest(name.bucket)) };
+  };
+
+  const catchUp = async (waitMs: number): Promise<boolean> => {
+    const untilMs = performance.now() + waitMs;
+    while (!(await follower.catchUp())) {
+      if (isStopping || performance.now() >= untilMs) return false;
+      await sleep(CATCH_UP_POLL_MS);
+    }
+    return true;
+  };
+
+  return {
+    linkIndex: { ...index, catchUp, read },
+    async find(query) {
+      const { from, limit } = query;
+      const isCurrent = (await follower.catchUp()) && !follower.isReadingDocuments;
+      const { keys, isCut } = await index.find({ ...query, limit: limit + 1 });
+      const page = await Promise.all(keys.slice(0, limit).map(read));
+      const found = await index.explain(
+        query,
+        page.map(({ bucket, key, stored }) => ({
+          bucket,
+          key,
+          values: stored.map(({ value, contentType }) => ({ bytes: value, contentType })),
+        })),
+      );
+      const hits = page.flatMap((one, at) => hitOf(one, found[at]));
+      return {
+        hits,
+        ...(keys.length > limit && { next: String(from + limit) }),
+        complete: isCurrent && !isCut,
+        ...(isCurrent && isCut && { cut: true }),
+      };
+    },
+    async stop() {
+      isStopping = true;
+      stopNotices();
+      await follower.stop();
+      await index.close().catch(() => undefined);
+    },
+  };
+}
+
+/** Returns a function that reports whether the event loop was busy since its previous call. */
+function loopWatch(): () => boolean {
+  let last = performance.eventLoopUtilization();
+  return () => {
+    const now = performance.eventLoopUtilization();
+    const { utilization } = performance.eventLoopUtilization(now, last);
+    last = now;
+    return utilization > BUSY_SHARE;
+  };
+}
+
+type Stored = KeyName & { readonly stored: readonly StoredValue[] };
+
+/** Returns no hit for a key that has changed since indexing and no longer matches. */
+function hitOf({ bucket, key, stored }: Stored, found: Found | undefined): readonly SearchHit[] {
+  const [newest] = stored.toSorted((a, b) => b.writtenAt - a.writtenAt);
+  if (found === undefined || newest === undefined) return [];
+  return [
+    {
+      bucket,
+      key,
+      contentType: fileFactsOf(newest.contentType)?.contentType ?? newest.contentType,
+      ...found,
+      writtenAt: toIso(newest.writtenAt),
+    },
+  ];
+}

@@ -1,0 +1,137 @@
+/** Extracts the searchable text of a value: the lines of a text, or the fields of a record. */
+import { parseSource, type SourceNode } from '../../shared/merge/json-source.ts';
+import { isJsonType, readText } from '../../base/formats/charset.ts';
+import { looseMatchesIn, writtenIn, type LooseQuery } from '../../shared/search/loose.ts';
+import { begunWords, foldingsOf, placeIn, type QueryWord } from '../../shared/search/words.ts';
+
+export interface Value {
+  readonly bytes: Uint8Array;
+  readonly contentType: string;
+  /** The extracted text of a document such as a PDF. */
+  readonly text?: string | undefined;
+}
+
+/** A value with its text, which is `undefined` if the value is binary. */
+export interface Decoded {
+  readonly text: string | undefined;
+  readonly contentType: string;
+}
+
+interface Passage {
+  readonly text: string;
+  /** The field that contains the text. */
+  readonly field?: string | undefined;
+}
+
+export interface Found {
+  readonly where: 'name' | 'text' | 'field';
+  readonly field?: string;
+  readonly snippet: string;
+  /** Present for a loose match: the matching words of the name or snippet, as they are written. */
+  readonly matched?: readonly string[];
+}
+
+/** JSON nested deeper than this is not indexed. */
+const DEPTH_MAX = 32;
+const SNIPPET_CHARS = 160;
+/** Characters of context before the match. */
+const SNIPPET_LEAD = 40;
+
+export function decode({ bytes, contentType, text }: Value): Decoded {
+  return { text: text ?? readText(bytes, contentType)?.value, contentType };
+}
+
+/** Returns nothing for binary values. */
+function passagesOf({ text, contentType }: Decoded): readonly Passage[] {
+  if (text === undefined) return [];
+  return (isJsonType(contentType) ? fieldsOf(text) : undefined) ?? [{ text }];
+}
+
+/** Keeps numbers as written. `JSON.parse` would turn 12.50 into 12.5 and round long numbers. */
+function fieldsOf(text: string): readonly Passage[] | undefined {
+  const parsed = parseSource(text);
+  if (!('root' in parsed)) return undefined;
+  const found: Passage[] = [];
+  const collect = (node: SourceNode, field: string | undefined, depth: number): void => {
+    if (node.kind === 'string') found.push({ text: node.text, field });
+    else if (node.kind === 'number') found.push({ text: text.slice(node.from, node.to), field });
+    else if (node.kind === 'array' && depth < DEPTH_MAX) for (const part of node.parts) collect(part, field, depth + 1);
+    else if (node.kind === 'object' && depth < DEPTH_MAX)
+      for (const { name, value } of node.parts) collect(value, name, depth + 1);
+  };
+  collect(parsed.root, undefined, 0);
+  return found;
+}
+
+/** The searchable text of a key's values, with a line for each field. */
+export function textOf(values: readonly Decoded[]): string {
+  let all = '';
+  for (const value of values) for (const { text } of passagesOf(value)) all += `${text}\n`;
+  return all;
+}
+
+/** Locates the best match; `undefined` unless all words occur. */
+export function findIn(name: string, values: readonly Value[], sought: readonly QueryWord[]): Found | undefined {
+  return locate(name, values, sought, begunWords);
+}
+
+/** Finds the words that match the query loosely, and locates those. */
+export function findLooselyIn(name: string, values: readonly Value[], query: LooseQuery): Found | undefined {
+  const words = looseMatchesIn(name, query) ?? looseMatchesIn(`${name}\n${textOf(values.map(decode))}`, query);
+  if (words === undefined) return undefined;
+  const sought = words.map((word): QueryWord => [word]);
+  const found = locate(name, values, sought, (line) => {
+    const foldings = foldingsOf(line);
+    return sought.filter(([word]) => foldings.some((letters) => letters.includes(word)));
+  });
+  if (found === undefined) return undefined;
+  const shown = found.where === 'name' ? name : found.snippet;
+  return { ...found, matched: words.flatMap((word) => writtenIn(shown, word) ?? []) };
+}
+
+function locate(
+  name: string,
+  values: readonly Value[],
+  sought: readonly QueryWord[],
+  wordsIn: typeof begunWords,
+): Found | undefined {
+  // The words may be spread over several lines. The line with the most matches is shown.
+  const missing = new Set(sought);
+  const begunIn = (text: string): number => {
+    const begun = wordsIn(text, sought);
+    for (const word of begun) missing.delete(word);
+    return begun.length;
+  };
+  if (begunIn(name) === sought.length) return { where: 'name', snippet: firstLine(values) };
+  let [best, most]: [Passage | undefined, number] = [undefined, 0];
+  for (const { text, ...place } of values.map(decode).flatMap(passagesOf)) {
+    for (const line of text.split('\n')) {
+      const count = begunIn(line);
+      if (count > most) [best, most] = [{ text: line, ...place }, count];
+      if (most === sought.length) break;
+    }
+    if (most === sought.length) break;
+  }
+  if (missing.size > 0 || best === undefined) return undefined;
+  const snippet = around(best.text, sought);
+  return best.field === undefined ? { where: 'text', snippet } : { where: 'field', field: best.field, snippet };
+}
+
+/** Cuts a snippet around a match. */
+function around(line: string, sought: readonly QueryWord[]): string {
+  const text = line.replace(/\s+/g, ' ').trim();
+  if (text.length <= SNIPPET_CHARS) return text;
+  const at = Math.max(0, ...sought.map((word) => placeIn(text, word)));
+  const from = at < SNIPPET_CHARS - SNIPPET_LEAD ? 0 : text.lastIndexOf(' ', at - SNIPPET_LEAD) + 1;
+  const piece = text.slice(from, from + SNIPPET_CHARS).toWellFormed();
+  return `${from > 0 ? '…' : ''}${piece}${from + SNIPPET_CHARS < text.length ? '…' : ''}`;
+}
+
+function firstLine(values: readonly Value[]): string {
+  for (const value of values) {
+    const passages = passagesOf(decode(value));
+    const line = passages.flatMap(({ text }) => text.split('\n')).find((one) => /[\p{L}\p{N}]/u.test(one));
+    if (line !== undefined) return around(line, []);
+  }
+  return '';
+}

@@ -1,0 +1,89 @@
+/** Calls that empty the Trash and report what takes the space. */
+import * as v from 'valibot';
+import type { StoreCounts } from '../../../p2p/index.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { TrashScope } from '../../contract/index.ts';
+import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
+import { isBucketInUse } from '../../base/formats/names.ts';
+import { bucket, key, noParams, optional } from '../../base/formats/schemas.ts';
+import { t } from '../../shared/messages/errors.ts';
+import type { TeamLevel } from '../../team/level.ts';
+import type { LocalFiles } from '../files/local/local-files.ts';
+import { deviceSpace } from './device-space.ts';
+import type { Emptyings } from './emptyings.ts';
+import { contentsOf, markersOf } from './markers.ts';
+import { teamSpace } from './team-space.ts';
+import { trashItems, type TrashItem } from './trash-items.ts';
+
+export interface TrashHost extends EngineHost {
+  readonly dataDir: string;
+  counts(): StoreCounts;
+  readonly session: {
+    readonly emptyings: Emptyings;
+    readonly local: Pick<LocalFiles, 'report'>;
+    readonly level: Pick<TeamLevel, 'require'>;
+  };
+}
+
+const scope = {
+  bucket: optional(
+    v.pipe(
+      bucket,
+      v.check((name) => !isBucketInUse(name), 'this bucket is reserved for Ringleaf itself'),
+    ),
+  ),
+  key: optional(key),
+};
+
+export const TRASH_CALLS = defineCalls<TrashHost>()({
+  trashContents: {
+    needs: 'reader',
+    params: v.strictObject(scope),
+    http: { method: 'GET', path: '/v1/trash', summary: 'Measure the Trash', query: { bucket: 'text', key: 'text' } },
+    handle: async (host, params) => contentsOf(await itemsIn(host, params)),
+  },
+  emptyTrash: {
+    needs: 'editor',
+    params: v.strictObject({ ...scope, ifUnchanged: optional(v.string()) }),
+    http: {
+      method: 'DELETE',
+      path: '/v1/trash',
+      summary: 'Empty the Trash for good',
+      errors: ['NOT_FOUND', 'CHANGED_MEANWHILE', 'NEEDS_UPDATE'],
+      query: { bucket: 'text', key: 'text', ifUnchanged: 'text' },
+    },
+    async handle(host, { ifUnchanged, ...params }) {
+      await host.session.level.require('trash');
+      const items = await itemsIn(host, params);
+      const { token, ...emptied } = contentsOf(items);
+      if (ifUnchanged !== undefined && ifUnchanged !== token)
+        throw new ApiError('CHANGED_MEANWHILE', t.phrase('trashChanged'));
+      if (params.key !== undefined && items.length === 0) throw new ApiError('NOT_FOUND', t.phrase('notInTrash'));
+      const { emptyings } = host.session;
+      if (items.length > 0) await emptyings.start(markersOf(items));
+      return { emptied, emptying: emptyings.progress() };
+    },
+  },
+  emptying: {
+    needs: 'reader',
+    params: noParams,
+    http: { method: 'GET', path: '/v1/trash/emptying', summary: 'Read the progress of emptying the Trash' },
+    handle: (host) => ({ emptying: host.session.emptyings.progress() }),
+  },
+  space: {
+    needs: 'reader',
+    params: noParams,
+    http: { method: 'GET', path: '/v1/space', summary: 'Report what takes the space' },
+    async handle(host) {
+      const team = await teamSpace(engineOf(host), await host.session.emptyings.isEmptied());
+      const { bytes } = await host.session.local.report();
+      return { device: await deviceSpace(host.dataDir, host.counts(), bytes), ...team };
+    },
+  },
+});
+
+async function itemsIn(host: TrashHost, params: TrashScope): Promise<readonly TrashItem[]> {
+  if (params.key !== undefined && params.bucket === undefined)
+    throw new ApiError('BAD_REQUEST', 'A key needs its bucket.');
+  return trashItems(engineOf(host), await host.session.emptyings.isEmptied(), params);
+}

@@ -1,0 +1,45 @@
+/** Measures this device's data folder. */
+import { lstat, readdir, statfs } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { StoreCounts } from '../../../p2p/index.ts';
+import type { DeviceSpace } from '../../contract/index.ts';
+import { STORE_DIR } from '../../base/device/data-dir.ts';
+import { INDEX_DIR } from '../search/search.ts';
+import { mapLimit } from '../../shared/each-limit.ts';
+import { EDITING_DIR } from '../../shared/editing.ts';
+
+const FILES_AT_ONCE = 16;
+
+/** @param copiedBytes The size of the local copies, which are too many to scan. */
+export async function deviceSpace(
+  dataDir: string,
+  { fileBytes }: StoreCounts,
+  copiedBytes: number,
+): Promise<DeviceSpace> {
+  const archived = (await readdir(dataDir)).filter((name) => name.startsWith(`${STORE_DIR}.`));
+  const disk = await statfs(dataDir).catch(() => undefined);
+  const bytesInAll = async (names: readonly string[]): Promise<number> =>
+    sum(await mapLimit(names, 1, (name) => bytesIn(join(dataDir, name), true)));
+  return {
+    // The parts are in a subfolder, and the store counts them itself.
+    records: await bytesIn(join(dataDir, STORE_DIR), false),
+    fileParts: fileBytes,
+    localCopies: copiedBytes + (await bytesInAll([EDITING_DIR])),
+    searchIndex: await bytesInAll([INDEX_DIR]),
+    archives: await bytesInAll(archived),
+    free: disk === undefined ? null : disk.bavail * disk.bsize,
+  };
+}
+
+/** A folder or file that is missing, or disappears meanwhile, counts as empty. */
+async function bytesIn(dir: string, recursive: boolean): Promise<number> {
+  const entries = await readdir(dir, { withFileTypes: true, recursive }).catch(() => []);
+  const files = entries.filter((entry) => entry.isFile()).map(({ parentPath, name }) => join(parentPath, name));
+  return sum(
+    await mapLimit(files, FILES_AT_ONCE, async (file) => (await lstat(file).catch(() => undefined))?.size ?? 0),
+  );
+}
+
+function sum(sizes: readonly number[]): number {
+  return sizes.reduce((total, size) => total + size, 0);
+}

@@ -1,0 +1,277 @@
+/**
+ * Carries out the emptyings of the Trash that any member has started. docs/design/trash.md explains the design.
+ *
+ *     marker arrives ─► forget its versions ─► writes delivered ─► confirm
+ *     all have confirmed ─► one member frees the files' parts ─► deletes the marker, then the confirmations
+ *
+ * Readers forget the versions but confirm nothing, and nobody waits for them.
+ *
+ * Each pass derives the next steps from the records, so it can be repeated and needs no state from before a restart.
+ * Passes run when a record or a member changes. A timer runs only while this device has a step to retry.
+ */
+import { isActive, TRASH_BUCKET, type MemberId, type Store } from '../../../p2p/index.ts';
+import type { Emptying } from '../../contract/index.ts';
+import { isReader, mayHoldWrites } from '../../base/engine/access.ts';
+import type { Engine, Log } from '../../base/engine/engine.ts';
+import { EmptiedRows, type IsEmptied } from './emptied-rows.ts';
+import type { ReceivedMarkers } from './received-markers.ts';
+import { decodeMarker, EMPTIED, HEARD, MARKER, TrashRecords, type Marker } from './trash-records.ts';
+
+export interface EmptyingsInit {
+  readonly engine: Engine;
+  readonly store: Pick<Store, 'list'>;
+  readonly received: ReceivedMarkers;
+  readonly self: MemberId;
+  /** Deletes the files' unused parts. Resolves with false if that has to wait for an offline device. */
+  readonly free: (files: readonly string[]) => Promise<boolean>;
+  readonly log: Log;
+}
+
+/** A marker that has not been deleted, and the members that have confirmed it. */
+interface Open {
+  readonly id: string;
+  readonly marker: Marker;
+  readonly heard: ReadonlySet<MemberId>;
+}
+
+const RETRY_FIRST_MS = 250;
+const RETRY_FACTOR = 1.5;
+const RETRY_MAX_MS = 60_000;
+
+export class Emptyings {
+  readonly #init: EmptyingsInit;
+  readonly #records: TrashRecords;
+  readonly #emptied: EmptiedRows;
+  readonly #closers: readonly (() => void)[];
+  readonly #handlers = new Set<() => void>();
+  #open: readonly Open[] = [];
+  #published = JSON.stringify([[], null]);
+  /** The latest pass, running or queued. */
+  #pass: Promise<void> = Promise.resolve();
+  #isQueued = false;
+  #isFinishing = false;
+  /** A pass found markers ready while others were being finished. */
+  #isFinishDue = false;
+  #retry: NodeJS.Timeout | undefined;
+  #retryMs = RETRY_FIRST_MS;
+  #isStopped = false;
+
+  constructor(init: EmptyingsInit) {
+    const { engine, store } = init;
+    this.#init = init;
+    this.#records = new TrashRecords(engine, store);
+    this.#emptied = new EmptiedRows(engine, this.#records);
+    const wake = (): void => {
+      this.#retryMs = RETRY_FIRST_MS;
+      void this.#run();
+    };
+    this.#closers = [
+      engine.onKeyChange(TRASH_BUCKET, (key) => {
+        if (!key.startsWith(HEARD)) this.#emptied.invalidate();
+        wake();
+      }),
+      engine.onNotice(({ kind }) => kind === 'members' && this.#open.length > 0 && wake()),
+    ];
+    wake();
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    clearTimeout(this.#retry);
+    for (const close of this.#closers) close();
+  }
+
+  /** Calls the handler when a marker arrives or `progress` changes. */
+  onChange(handler: () => void): () => void {
+    this.#handlers.add(handler);
+    return () => void this.#handlers.delete(handler);
+  }
+
+  /** Resolves once the markers are on this device's disk and have taken effect here. */
+  async start(markers: ReadonlyMap<string, Marker>): Promise<void> {
+    await this.#records.setUp();
+    for (const [id, marker] of markers) await this.#records.write(MARKER + id, marker);
+    await this.#run();
+  }
+
+  isEmptied(): Promise<IsEmptied> {
+    return this.#emptied.load([...this.#init.received.all.values()]);
+  }
+
+  progress(): Emptying | null {
+    const open = this.#open;
+    if (open.length === 0) return null;
+    const unheard = this.#members().filter(({ member }) => open.some(({ heard }) => !heard.has(member)));
+    // An online device cannot confirm while it holds writes for an offline one, so the offline one is named.
+    const offline = this.#members().filter(({ isOnline }) => !isOnline);
+    const absent = unheard.filter(({ isOnline }) => !isOnline);
+    const named = [absent, offline, unheard].find((members) => members.length > 0) ?? [];
+    return {
+      items: open.reduce((sum, { marker }) => sum + marker.items.length, 0),
+      bytes: open.reduce((sum, { marker }) => sum + marker.bytes, 0),
+      waitingFor: named.map(({ member }) => ({ member, name: this.#init.engine.nameOf(member) })),
+    };
+  }
+
+  /** Queues a pass, unless one is queued already. Never rejects. */
+  #run(): Promise<void> {
+    if (this.#isQueued) return this.#pass;
+    this.#isQueued = true;
+    this.#pass = this.#pass.then(async () => {
+      this.#isQueued = false;
+      if (!this.#isStopped) await this.#attempt(() => this.#advance());
+    });
+    return this.#pass;
+  }
+
+  /** @param step Resolves with false if it has to be retried. */
+  async #attempt(step: () => Promise<boolean>): Promise<void> {
+    const isDone = await step().catch((error: unknown) => {
+      if (!this.#isStopped && this.#retryMs === RETRY_FIRST_MS)
+        this.#init.log('warn', 'Emptying the Trash was interrupted; it is tried again.', { err: error });
+      return false;
+    });
+    if (isDone || this.#isStopped) return;
+    clearTimeout(this.#retry);
+    this.#retry = setTimeout(() => void this.#run(), this.#retryMs).unref();
+    this.#retryMs = Math.min(RETRY_FACTOR * this.#retryMs, RETRY_MAX_MS);
+  }
+
+  async #advance(): Promise<boolean> {
+    const { received, self, engine } = this.#init;
+    const markers = await this.#records.list(MARKER);
+    const ended = new Map(
+      markers.filter(({ live }) => live === 0).map(({ key, writtenAt }) => [key.slice(MARKER.length), writtenAt]),
+    );
+    const confirmations = (await this.#records.list(HEARD)).flatMap(({ key, live }) => {
+      const [, id = '', member = ''] = key.split('/');
+      return live === 0 ? [] : [{ key, id, member }];
+    });
+    const open: Open[] = [];
+    for (const { key } of markers.filter(({ live }) => live > 0)) {
+      const id = key.slice(MARKER.length);
+      const marker = received.all.get(id) ?? (await this.#receive(MARKER, id));
+      const heard = new Set(confirmations.filter((one) => one.id === id).map(({ member }) => member));
+      if (marker !== undefined) open.push({ id, marker, heard });
+    }
+    this.#open = open;
+    this.#publish();
+    const finished = isReader(engine) ? await this.#receiveFinished() : [];
+    for (const id of received.all.keys())
+      if (!open.some((one) => one.id === id) && !finished.includes(id)) await received.expire(id, ended.get(id));
+    if (!isActive(engine.standing().status)) return true;
+    if (isReader(engine)) return this.#forgetAll();
+    const isConfirmed = await this.#confirm(open.filter(({ heard }) => !heard.has(self)));
+    if (!this.#isFinisher()) return isConfirmed;
+    for (const { key, id } of confirmations) if (ended.has(id)) await this.#records.write(key, undefined);
+    const ready = this.#ready();
+    // Deleting many parts takes long, and must not delay the markers that arrive meanwhile.
+    this.#isFinishDue = ready.length > 0 && this.#isFinishing;
+    if (ready.length > 0 && !this.#isFinishing) void this.#finishInBackground(ready);
+    return isConfirmed;
+  }
+
+  /** Receives the markers that were finished without this reader. Returns the ids of all finished markers. */
+  async #receiveFinished(): Promise<readonly string[]> {
+    const lists = await this.#records.list(EMPTIED);
+    const ids = lists.filter(({ live }) => live > 0).map(({ key }) => key.slice(EMPTIED.length));
+    for (const id of ids) if (!this.#init.received.all.has(id)) await this.#receive(EMPTIED, id);
+    return ids;
+  }
+
+  /** @returns true if this device has none of the received markers' versions left. */
+  async #forgetAll(): Promise<boolean> {
+    const { received } = this.#init;
+    let isDone = true;
+    for (const id of received.all.keys()) if ((await received.sweep(id)) !== 'done') isDone = false;
+    return isDone;
+  }
+
+  async #receive(prefix: string, id: string): Promise<Marker | undefined> {
+    const marker = decodeMarker(await this.#records.read(prefix + id));
+    if (marker !== undefined) await this.#init.received.add(id, marker);
+    this.#emptied.invalidate();
+    return marker;
+  }
+
+  /** @returns true if all the markers were confirmed. */
+  async #confirm(markers: readonly Open[]): Promise<boolean> {
+    const { received, self, engine } = this.#init;
+    const swept: string[] = [];
+    for (const { id } of markers) {
+      const state = await received.sweep(id);
+      // A full device refuses a value that was written after the deletion, so it may never catch up.
+      if (state === 'done' || (state === 'behind' && engine.isLowOnDisk(self))) swept.push(id);
+    }
+    if (swept.length > 0 && this.#holdsUndeliveredWrites()) return false;
+    for (const id of swept) await this.#records.write(`${HEARD}${id}/${self}`, {});
+    return swept.length === markers.length;
+  }
+
+  /**
+   * An undelivered write may restore a file, or carry a forgotten version. Writes that a full device refuses are
+   * exempt, because it accepts them only after the space has been freed.
+   */
+  #holdsUndeliveredWrites(): boolean {
+    const { engine, self } = this.#init;
+    const peers = engine.members().filter(({ record, access }) => record.member !== self && access !== 'reader');
+    const isFull = ({ record }: (typeof peers)[number]): boolean => engine.isLowOnDisk(record.member);
+    if (peers.some((peer) => peer.hintsFor > 0 && !isFull(peer))) return true;
+    const { unconfirmed, isWhole } = engine.writes();
+    return (unconfirmed > 0 || !isWhole) && !peers.some(isFull);
+  }
+
+  /** The markers that all members have confirmed. */
+  #ready(): readonly Open[] {
+    const members = this.#members();
+    return this.#open.filter(({ heard }) => members.every(({ member }) => heard.has(member)));
+  }
+
+  async #finishInBackground(ready: readonly Open[]): Promise<void> {
+    this.#isFinishing = true;
+    await this.#attempt(() => this.#finish(ready));
+    this.#isFinishing = false;
+    if (this.#isFinishDue) await this.#run();
+  }
+
+  async #finish(ready: readonly Open[]): Promise<boolean> {
+    const files = [...new Set(ready.flatMap(({ marker }) => marker.files))];
+    // The return of an offline device starts a pass, so only other causes need the timer.
+    if (files.length > 0 && !(await this.#init.free(files))) return this.#members().some(({ isOnline }) => !isOnline);
+    // A marker can arrive before its bucket's settings. A deletion would then only become its sibling.
+    await this.#records.setUp();
+    const hasReaders = this.#init.engine.members().some(({ access }) => access === 'reader');
+    for (const { id, marker } of ready) {
+      await this.#emptied.add(id, marker, hasReaders);
+      await this.#records.write(MARKER + id, undefined);
+    }
+    await this.#emptied.prune();
+    return true;
+  }
+
+  /** The online member with the lowest id finishes. Two members that disagree about it repeat harmless steps. */
+  #isFinisher(): boolean {
+    const online = this.#members().filter(({ isOnline, mayWrite }) => isOnline && mayWrite);
+    return online.map(({ member }) => member).sort()[0] === this.#init.self;
+  }
+
+  /** The members to wait for. One that is handing over cannot confirm, so the wait lasts until it has finished. */
+  #members(): readonly { readonly member: MemberId; readonly isOnline: boolean; readonly mayWrite: boolean }[] {
+    const { engine, self } = this.#init;
+    return engine
+      .members()
+      .filter((one) => isActive(one.record.status) && mayHoldWrites(one))
+      .map(({ record: { member }, liveness, access }) => ({
+        member,
+        isOnline: member === self || liveness === 'alive',
+        mayWrite: access !== 'reader',
+      }));
+  }
+
+  #publish(): void {
+    const state = JSON.stringify([this.#open.map(({ id }) => id), this.progress()]);
+    if (state === this.#published) return;
+    this.#published = state;
+    for (const handler of this.#handlers) handler();
+  }
+}

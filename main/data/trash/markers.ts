@@ -1,0 +1,40 @@
+/** Turns the items of the Trash into markers. */
+import { createHash, randomBytes } from 'node:crypto';
+import type { TrashContents } from '../../contract/index.ts';
+import { SizeCount } from './size-count.ts';
+import type { TrashItem } from './trash-items.ts';
+import { encodeRecord, FORMAT, type Marker } from './trash-records.ts';
+
+/** A marker ends with the first item that crosses this size. */
+const MARKER_BYTES = 128 * 1024;
+const ID_BYTES = 8;
+
+export function contentsOf(items: readonly TrashItem[]): TrashContents {
+  const [count, hash] = [new SizeCount(), createHash('sha256')];
+  for (const { bucket, key, deletedAt } of items) hash.update(JSON.stringify([bucket, key, deletedAt]));
+  const bytes = items.reduce((sum, { footprint }) => sum + count.add(footprint), 0);
+  return { items: items.length, bytes, token: hash.digest('base64url') };
+}
+
+/** @returns The markers by their new ids. */
+export function markersOf(items: readonly TrashItem[]): ReadonlyMap<string, Marker> {
+  const groups: TrashItem[][] = [];
+  let bytes = MARKER_BYTES;
+  for (const item of items) {
+    if (bytes >= MARKER_BYTES) {
+      groups.push([]);
+      bytes = 0;
+    }
+    groups.at(-1)?.push(item);
+    bytes += encodeRecord([item.bucket, item.key, item.versions, [...item.footprint.files]]).length;
+  }
+  const count = new SizeCount();
+  const markerOf = (group: readonly TrashItem[]): Marker => ({
+    version: FORMAT,
+    items: group.map(({ bucket, key, deletedAt }) => ({ bucket, key, deletedAt })),
+    versions: group.flatMap(({ versions }) => versions),
+    files: [...new Set(group.flatMap(({ footprint }) => [...footprint.files]))],
+    bytes: group.reduce((sum, { footprint }) => sum + count.add(footprint), 0),
+  });
+  return new Map(groups.map((group) => [randomBytes(ID_BYTES).toString('hex'), markerOf(group)]));
+}

@@ -1,0 +1,89 @@
+/**
+ * The markers that this device has received, as rows of its store. The engine refuses a marker's versions for as long
+ * as the row exists. A row outlives its marker by a day, because versions may still be on their way.
+ */
+import type { RowName, Store } from '../../../p2p/index.ts';
+import { executeWithRetry } from '../../base/engine/backoff.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { expect } from '../../base/engine/outcomes.ts';
+import { decodeMarker, encodeRecord, type Marker } from './trash-records.ts';
+
+const ROW = 'trash-marker/';
+const GRACE_MS = 24 * 3_600_000;
+/** Keys per engine command. */
+const BATCH = 256;
+
+export class ReceivedMarkers {
+  readonly #engine: Pick<Engine, 'execute' | 'earliestMs'>;
+  readonly #store: Pick<Store, 'meta' | 'commit'>;
+  readonly #markers = new Map<string, Marker>();
+  /** By marker, the keys that this device may still have forgotten versions of. */
+  readonly #unswept = new Map<string, readonly RowName[]>();
+
+  private constructor(engine: Pick<Engine, 'execute' | 'earliestMs'>, store: Pick<Store, 'meta' | 'commit'>) {
+    this.#engine = engine;
+    this.#store = store;
+  }
+
+  /** Call this before the network starts, so that no peer can give forgotten versions back. */
+  static async open(
+    engine: Pick<Engine, 'execute' | 'earliestMs'>,
+    store: Pick<Store, 'meta' | 'commit'>,
+  ): Promise<ReceivedMarkers> {
+    const received = new ReceivedMarkers(engine, store);
+    for (const { name, bytes } of await store.meta(ROW)) {
+      const marker = decodeMarker(bytes);
+      if (marker !== undefined) await received.#apply(name.slice(ROW.length), marker);
+    }
+    return received;
+  }
+
+  get all(): ReadonlyMap<string, Marker> {
+    return this.#markers;
+  }
+
+  async add(id: string, marker: Marker): Promise<void> {
+    await this.#store.commit([{ kind: 'meta', name: ROW + id, bytes: encodeRecord(marker) }]);
+    await this.#apply(id, marker);
+  }
+
+  /**
+   * Removes a marker's versions from this device's histories.
+   * @returns `behind` if a key still lacks its deletion, and `failed` if the disk refused. Call again in both cases.
+   */
+  async sweep(id: string): Promise<'done' | 'behind' | 'failed'> {
+    const keys = this.#unswept.get(id) ?? [];
+    const [behind, failed]: [RowName[], RowName[]] = [[], []];
+    for (let from = 0; from < keys.length; from += BATCH) {
+      const command = { kind: 'forget', keys: keys.slice(from, from + BATCH) } as const;
+      const outcome = expect(await executeWithRetry(this.#engine, command), 'forgotten');
+      behind.push(...outcome.behind);
+      failed.push(...outcome.failed);
+    }
+    this.#unswept.set(id, [...behind, ...failed]);
+    // Read repair delivers the deletion sooner than anti-entropy would.
+    for (const name of behind.slice(0, BATCH))
+      await executeWithRetry(this.#engine, { kind: 'get', ...name, r: 'quorum', acceptsMiss: true });
+    return failed.length > 0 ? 'failed' : behind.length > 0 ? 'behind' : 'done';
+  }
+
+  /** @param endedAt When the marker was deleted, or `undefined` if that deletion has been collected. */
+  async expire(id: string, endedAt: number | undefined): Promise<void> {
+    if (endedAt !== undefined && this.#engine.earliestMs() - endedAt < GRACE_MS) return;
+    if ((await this.sweep(id)) !== 'done') return;
+    await this.#store.commit([{ kind: 'meta', name: ROW + id, bytes: undefined }]);
+    await this.#setForgotten(id, []);
+    this.#markers.delete(id);
+    this.#unswept.delete(id);
+  }
+
+  async #apply(id: string, marker: Marker): Promise<void> {
+    await this.#setForgotten(id, marker.versions);
+    this.#markers.set(id, marker);
+    this.#unswept.set(id, marker.versions);
+  }
+
+  async #setForgotten(emptying: string, versions: Marker['versions']): Promise<void> {
+    expect(await executeWithRetry(this.#engine, { kind: 'set-forgotten', emptying, versions }), 'forgotten-set');
+  }
+}

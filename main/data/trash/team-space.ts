@@ -1,0 +1,69 @@
+/** Measures the team's files by bucket. Reads the history of each large file and of each item in the Trash. */
+import type { IndexEntry, ListOutcome } from '../../../p2p/index.ts';
+import type { FolderSpace, SpaceReport } from '../../contract/index.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { everyKey } from '../../base/engine/every-key.ts';
+import { fileFactsOf } from '../../base/formats/manifest.ts';
+import { movePortsOf } from '../moves/reads.ts';
+import { trailOf } from '../moves/trail.ts';
+import { isFile } from '../../shared/content-type.ts';
+import type { IsEmptied } from './emptied-rows.ts';
+import { footprintOf, SizeCount, type Footprint } from './size-count.ts';
+import { bucketsOf, trashItems } from './trash-items.ts';
+import { inBatches } from '../../base/engine/batches.ts';
+
+type Use = 'current' | 'earlier' | 'trash';
+
+const LARGEST = 20;
+/** A part that has several uses counts for the first, because it is freed only with that one. */
+const USES: readonly Use[] = ['current', 'earlier', 'trash'];
+
+export async function teamSpace(engine: Engine, isEmptied: IsEmptied): Promise<Omit<SpaceReport, 'device'>> {
+  const ports = movePortsOf(inBatches(engine));
+  const found: { readonly bucket: string; readonly use: Use; readonly footprint: Footprint }[] = [];
+  const files: SpaceReport['largest'][number][] = [];
+  const folders = new Map<string, { -readonly [Field in keyof FolderSpace]: FolderSpace[Field] }>();
+  const listing = { maybeStale: false };
+  const onAway = ({ partial, isMaybeStale = false, away }: ListOutcome): void => {
+    listing.maybeStale ||= partial.length > 0 || isMaybeStale || away !== undefined;
+  };
+  for (const bucket of await bucketsOf(engine)) {
+    const folder = { bucket, current: 0, earlier: 0, trash: 0, trashItems: 0 };
+    folders.set(bucket, folder);
+    // A small file is a plain value. Its size is in the index, whereas its history would have to be transferred.
+    const only = ({ key, contentType, size }: IndexEntry): boolean => {
+      const large = fileFactsOf(contentType);
+      if (large === undefined && !isFile(contentType)) return false;
+      files.push({ bucket, key, bytes: large?.size ?? size });
+      if (large === undefined) folder.current += size;
+      return large !== undefined;
+    };
+    const read = async (key: string) => {
+      const { siblings, versions } = await trailOf(ports, { bucket, key }, await ports.keys.history({ bucket, key }));
+      return { current: footprintOf(siblings), earlier: footprintOf(versions) };
+    };
+    const walk = { bucket, withDeleted: false, acceptsStale: true, requiresAllOwners: false };
+    for await (const { found: file } of everyKey(engine, { ...walk, onAway, only, read, readsHistory: true }))
+      for (const use of ['current', 'earlier'] as const) found.push({ bucket, use, footprint: file[use] });
+    for (const { footprint } of await trashItems(engine, isEmptied, { bucket }, onAway)) {
+      found.push({ bucket, use: 'trash', footprint });
+      folder.trashItems += 1;
+    }
+  }
+  const count = new SizeCount();
+  for (const { bucket, use, footprint } of found.sort((a, b) => USES.indexOf(a.use) - USES.indexOf(b.use))) {
+    const folder = folders.get(bucket);
+    if (folder !== undefined) folder[use] += count.add(footprint);
+  }
+  return {
+    folders: [...folders.values()]
+      .filter((folder) => totalOf(folder) + folder.trashItems > 0)
+      .sort((a, b) => totalOf(b) - totalOf(a)),
+    largest: files.sort((a, b) => b.bytes - a.bytes).slice(0, LARGEST),
+    ...(listing.maybeStale && { maybeStale: true }),
+  };
+}
+
+function totalOf({ current, earlier, trash }: FolderSpace): number {
+  return current + earlier + trash;
+}

@@ -1,0 +1,109 @@
+/**
+ * The records of the bucket `.ringleaf-trash`, which is on every device:
+ *
+ *     marker/ID         the versions to forget; deleted once their space is free
+ *     heard/ID/MEMBER   the member has forgotten them, and has delivered its writes
+ *     emptied/ID        the deletions that the Trash no longer lists; deleted after their tombstones
+ */
+import * as v from 'valibot';
+import {
+  DEFAULT_SETTINGS,
+  TRASH_BUCKET,
+  type BucketSettings,
+  type IndexEntry,
+  type Store,
+} from '../../../p2p/index.ts';
+import { executeWithRetry } from '../../base/engine/backoff.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { expect } from '../../base/engine/outcomes.ts';
+import { storedContext, withContexts } from '../moves/move-log.ts';
+
+export const MARKER = 'marker/';
+export const HEARD = 'heard/';
+export const EMPTIED = 'emptied/';
+export const FORMAT = 1;
+
+export const TRASH_SETTINGS: BucketSettings = {
+  ...DEFAULT_SETTINGS,
+  n: 'all',
+  r: 1,
+  w: 2,
+  resolution: 'lww',
+  historyVersions: 0,
+};
+const PAGE = 1_000;
+
+const name = { bucket: v.string(), key: v.string() };
+const emptied = v.object({
+  version: v.literal(FORMAT),
+  /** `deletedAt` is the time of the deletion. It tells this deletion from a later one of the same key. */
+  items: v.array(v.object({ ...name, deletedAt: v.number() })),
+});
+const marker = v.object({
+  ...emptied.entries,
+  /** Includes the keys that the items had before they were moved. */
+  versions: v.array(v.object({ ...name, context: storedContext })),
+  /** The ids of the files among the versions. */
+  files: v.array(v.string()),
+  bytes: v.number(),
+});
+
+export type Emptied = v.InferOutput<typeof emptied>;
+export type Marker = v.InferOutput<typeof marker>;
+
+/** Both return `undefined` for a record of a later format. */
+export const decodeMarker = (bytes: Uint8Array | undefined): Marker | undefined => decode(marker, bytes);
+export const decodeEmptied = (bytes: Uint8Array | undefined): Emptied | undefined => decode(emptied, bytes);
+
+export function encodeRecord(record: object): Buffer {
+  return Buffer.from(JSON.stringify(record, withContexts));
+}
+
+function decode<Schema extends v.GenericSchema>(
+  schema: Schema,
+  bytes: Uint8Array | undefined,
+): v.InferOutput<Schema> | undefined {
+  const parsed = bytes && v.safeParse(v.pipe(v.string(), v.parseJson(), schema), Buffer.from(bytes).toString());
+  return parsed?.success === true ? parsed.output : undefined;
+}
+
+/** Reads this device's copy of the bucket, and writes without waiting for other devices. */
+export class TrashRecords {
+  readonly #engine: Pick<Engine, 'execute'>;
+  readonly #store: Pick<Store, 'list'>;
+
+  constructor(engine: Pick<Engine, 'execute'>, store: Pick<Store, 'list'>) {
+    this.#engine = engine;
+    this.#store = store;
+  }
+
+  /** Call this before writing or deleting a marker. */
+  async setUp(): Promise<void> {
+    const command = { kind: 'import-bucket', bucket: TRASH_BUCKET, settings: TRASH_SETTINGS, dryRun: false } as const;
+    expect(await executeWithRetry(this.#engine, command), 'bucket-imported');
+  }
+
+  /** Includes deleted records. */
+  async list(prefix: string): Promise<readonly IndexEntry[]> {
+    const entries: IndexEntry[] = [];
+    let page: readonly IndexEntry[];
+    do {
+      const after = entries.at(-1)?.key;
+      page = await this.#store.list({ bucket: TRASH_BUCKET, prefix, after, limit: PAGE, conflictsOnly: false });
+      entries.push(...page);
+    } while (page.length === PAGE);
+    return entries;
+  }
+
+  async read(key: string): Promise<Uint8Array | undefined> {
+    const command = { kind: 'get', bucket: TRASH_BUCKET, key, r: 'one', isHere: true, acceptsMiss: true } as const;
+    return expect(await executeWithRetry(this.#engine, command), 'read').siblings[0]?.value;
+  }
+
+  /** @param record `undefined` deletes the key. */
+  async write(key: string, record: object | undefined): Promise<void> {
+    const content = { value: record && encodeRecord(record), contentType: record ? 'application/json' : '' };
+    const command = { kind: 'put', bucket: TRASH_BUCKET, key, ...content, w: 'any' } as const;
+    expect(await executeWithRetry(this.#engine, command), 'written');
+  }
+}

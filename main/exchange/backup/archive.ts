@@ -1,0 +1,109 @@
+/**
+ * Archived stores that may hold the only copy of some records. This happens if the device was removed while offline,
+ * left its team last or by force, or lost its key. If the store predates tombstones that the team has collected, only
+ * the writes listed in its note are offered, which exist on this device alone.
+ *
+ * A store is offered for import until the team has all of its records. Each store has a note:
+ *
+ *     store.removed-1/ringleaf.json    {"team": "Orchard", "isDone": false}
+ *     store.behind-1/ringleaf.json     {"team": "Orchard", "isDone": false, "writes": [{"actor": "k3J…", "after": 0}]}
+ */
+import { readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import * as v from 'valibot';
+import { ApiError } from '../../contract/api-error.ts';
+import type { SetAsideStore } from '../../contract/index.ts';
+import type { WritesOfActor } from '../../../p2p/index.ts';
+import { writeDurably } from '../../../p2p/libp2p/keys/durable-file.ts';
+import { NOTE_FILE } from '../../../storage/index.ts';
+import { readIfExists } from '../../base/device/data-dir.ts';
+import { openStoredRecords, type StoredRecords } from './stored-records.ts';
+import { t } from '../../shared/messages/errors.ts';
+
+const FOLDER = /^store\.(?:removed|foreign|left|behind)-\d+$/;
+/**
+ * Matches stores archived by leaving a team. Leaving normally hands off all data, so these are offered for import only
+ * if they have a note file.
+ */
+const HANDED_OVER = /^store\.left-/;
+const TOO_OLD = /^store\.behind-/;
+const NOTE = v.object({
+  team: v.nullable(v.string()),
+  isDone: v.boolean(),
+  writes: v.exactOptional(v.array(v.object({ actor: v.string(), after: v.number() }))),
+});
+
+interface Note {
+  readonly team: string | null;
+  /** True if the store is no longer offered. */
+  readonly isDone: boolean;
+  /** Limits the offer to these writes. */
+  readonly writes?: readonly WritesOfActor[];
+}
+
+/** Earlier releases archived stores without a note. */
+const NO_NOTE: Note = { team: null, isDone: false };
+const NO_WRITES: Note = { team: null, isDone: true, writes: [] };
+
+export class ArchivedStores {
+  readonly #dataDir: string;
+  #all: readonly SetAsideStore[] = [];
+
+  constructor(dataDir: string) {
+    this.#dataDir = dataDir;
+  }
+
+  /** The stores that are offered for import. */
+  get all(): readonly SetAsideStore[] {
+    return this.#all;
+  }
+
+  /** Rescans the data folder. Call this after archiving a store. */
+  async refresh(): Promise<void> {
+    const found = (await readdir(this.#dataDir)).filter((name) => FOLDER.test(name)).toSorted();
+    const noted = await Promise.all(found.map(async (folder) => ({ folder, ...(await this.#noteIn(folder)) })));
+    this.#all = noted.filter(({ isDone }) => !isDone).map(({ folder, team }) => ({ folder, team }));
+  }
+
+  /**
+   * Writes the archive's note file. Call before renaming the folder, so that a crash cannot leave an archive without
+   * the file.
+   */
+  async note(folder: string, note: Note): Promise<void> {
+    await writeDurably(join(this.#dataDir, folder, NOTE_FILE), Buffer.from(JSON.stringify(note)));
+  }
+
+  /**
+   * Also opens a store that is no longer offered, since the user may want values that the team has replaced.
+   * @throws ApiError `NOT_FOUND`, `OVERLOADED`.
+   */
+  async open(folder: string): Promise<StoredRecords> {
+    if (!FOLDER.test(folder)) throw new ApiError('NOT_FOUND', t.phrase('notAnArchive', { folder }));
+    const { writes } = await this.#noteIn(folder);
+    const records = await openStoredRecords(join(this.#dataDir, folder), writes).catch((error: unknown) => {
+      const isInUse = error instanceof Error && 'code' in error && error.code === 'STORE_LOCKED';
+      throw isInUse ? new ApiError('OVERLOADED', t.phrase('archiveInUse')) : error;
+    });
+    if (records === undefined) throw new ApiError('NOT_FOUND', t.phrase('archiveEmpty', { folder }));
+    return records;
+  }
+
+  /** Stops offering a store, because the team has all of its records. */
+  async settle(folder: string): Promise<void> {
+    await this.note(folder, { ...(await this.#noteIn(folder)), isDone: true });
+    await this.refresh();
+  }
+
+  async #noteIn(folder: string): Promise<Note> {
+    // Treat an unreadable note as malformed, not as missing.
+    const bytes = await readIfExists(join(this.#dataDir, folder, NOTE_FILE)).catch(() => new Uint8Array());
+    const none = TOO_OLD.test(folder) ? NO_WRITES : NO_NOTE;
+    try {
+      return bytes === undefined
+        ? { ...none, isDone: none.isDone || HANDED_OVER.test(folder) }
+        : v.parse(NOTE, JSON.parse(Buffer.from(bytes).toString()));
+    } catch {
+      return none;
+    }
+  }
+}

@@ -1,0 +1,104 @@
+/**
+ * Encrypts backups in the age format (https://age-encryption.org/v1). Files are encrypted to a random X25519 identity,
+ * and only that identity is encrypted with the passphrase. Daily backups thus need neither the passphrase nor scrypt.
+ *
+ * The library's scrypt blocks the event loop for seconds, so the passphrase stanza is built here with Node's.
+ */
+import { createHmac, randomBytes, scrypt } from 'node:crypto';
+import { Decrypter, Encrypter, generateX25519Identity, identityToRecipient, Stanza } from 'age-encryption';
+import { noiseCipher } from '../../../../p2p/libp2p/tuning/noise-cipher.ts';
+import type { Chunks, Cipher } from './cipher.ts';
+import { AGE_EXTENSION } from './layout.ts';
+
+/** The default of the `age` tool, which needs 256 MiB. It is also the most that a key file may demand. */
+const LOG2_N = 18;
+const BLOCK_SIZE = 8;
+const SALT_BYTES = 16;
+const SALT_LABEL = 'age-encryption.org/v1/scrypt';
+const ZERO_NONCE = new Uint8Array(12);
+const NO_DATA = new Uint8Array(0);
+
+export const newIdentity = generateX25519Identity;
+
+export async function ageCipher(identity: string): Promise<Cipher> {
+  const [encrypter, decrypter] = [new Encrypter(), new Decrypter()];
+  encrypter.addRecipient(await identityToRecipient(identity));
+  decrypter.addIdentity(identity);
+  return {
+    extension: AGE_EXTENSION,
+    encrypt: (plain) => through(plain, (stream) => encrypter.encrypt(stream)),
+    decrypt: (stored) => through(stored, (stream) => decrypter.decrypt(stream)),
+    // A plain hash would confirm that the set has a known file.
+    partName: (hash) => createHmac('sha256', identity).update(hash).digest('hex') + AGE_EXTENSION,
+  };
+}
+
+/** Returns the bytes of a key file, which `age --identity` accepts. */
+export function lockIdentity(identity: string, passphrase: string): Promise<Uint8Array> {
+  const encrypter = new Encrypter();
+  encrypter.addRecipient({
+    async wrapFileKey(fileKey) {
+      const salt = randomBytes(SALT_BYTES);
+      const key = await deriveKey(passphrase, salt, LOG2_N);
+      const body = noiseCipher().chaCha20Poly1305Encrypt(fileKey, ZERO_NONCE, NO_DATA, key).subarray();
+      return [new Stanza(['scrypt', salt.toString('base64').replaceAll('=', ''), String(LOG2_N)], body)];
+    },
+  });
+  return encrypter.encrypt(`${identity}\n`);
+}
+
+/** Returns `undefined` for a wrong passphrase. @throws if the key file is damaged. */
+export async function unlockIdentity(keyFile: Uint8Array, passphrase: string): Promise<string | undefined> {
+  const attempt = { isWrong: false };
+  const decrypter = new Decrypter();
+  decrypter.addIdentity({
+    async unwrapFileKey([stanza]) {
+      const [type, salt = '', cost] = stanza?.args ?? [];
+      if (stanza === undefined || type !== 'scrypt' || !(Number(cost) <= LOG2_N)) return null;
+      const key = await deriveKey(passphrase, Buffer.from(salt, 'base64'), Number(cost));
+      try {
+        return noiseCipher().chaCha20Poly1305Decrypt(stanza.body, ZERO_NONCE, NO_DATA, key).subarray();
+      } catch {
+        attempt.isWrong = true;
+        return null;
+      }
+    },
+  });
+  try {
+    return (await decrypter.decrypt(keyFile, 'text')).trim();
+  } catch (error) {
+    if (attempt.isWrong) return undefined;
+    throw error;
+  }
+}
+
+/** Normalizes to NFC, which is how a terminal passes the same passphrase to `age`. */
+function deriveKey(passphrase: string, salt: Uint8Array, log2N: number): Promise<Buffer> {
+  const options = { N: 2 ** log2N, r: BLOCK_SIZE, p: 1, maxmem: 256 * BLOCK_SIZE * 2 ** LOG2_N };
+  const labelled = Buffer.concat([Buffer.from(SALT_LABEL), salt]);
+  return new Promise((resolve, reject) => {
+    scrypt(passphrase.normalize('NFC'), labelled, 32, options, (error, key) => (error ? reject(error) : resolve(key)));
+  });
+}
+
+/** Passes chunks through a web stream, and closes the source however the stream ends. */
+async function* through(
+  chunks: Chunks,
+  transform: (stream: ReadableStream<Uint8Array>) => Promise<ReadableStream<Uint8Array>>,
+): AsyncGenerator<Uint8Array, void> {
+  const source = (async function* () {
+    yield* chunks;
+  })();
+  const stream = new ReadableStream<Uint8Array>({
+    async pull(controller) {
+      const next = await source.next();
+      if (next.done === true) controller.close();
+      else controller.enqueue(next.value);
+    },
+  });
+  try {
+    yield* await transform(stream);
+  } finally {
+    await source.return();
+  }
+}

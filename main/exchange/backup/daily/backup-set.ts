@@ -1,0 +1,129 @@
+/** Reads the markers and receipts of backup sets. `layout.ts` shows the files. */
+import { mkdir, readdir, readFile, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import * as v from 'valibot';
+import { ApiError } from '../../../contract/api-error.ts';
+import type { ListedBackup } from '../../../contract/index.ts';
+import { codeOf, isMissing } from '../../../base/disk/local-file.ts';
+import { t } from '../../../shared/messages/backups.ts';
+import {
+  AGE_EXTENSION,
+  type BackupName,
+  backupNameOf,
+  MARKER_FILE,
+  receiptPath,
+  SET_FORMAT,
+  SET_PREFIX,
+} from './layout.ts';
+
+const MARKER = v.object({
+  format: v.number(),
+  /** A hash of the team's id and the device's id. */
+  owner: v.optional(v.string(), ''),
+  /** An encrypted set has no names. */
+  team: v.exactOptional(v.string()),
+  device: v.exactOptional(v.string()),
+});
+
+const RECEIPT = v.object({
+  at: v.pipe(v.string(), v.isoTimestamp()),
+  complete: v.boolean(),
+  /** The hash of the file as it is stored. */
+  sha256: v.string(),
+  /** The hash of the list of parts. */
+  contentsSha256: v.string(),
+});
+
+export type Marker = v.InferOutput<typeof MARKER>;
+export type Receipt = v.InferOutput<typeof RECEIPT>;
+
+export interface StoredBackup extends BackupName {
+  readonly file: string;
+  /** `undefined` if the receipt is missing or damaged. Such a backup is never removed. */
+  readonly receipt: Receipt | undefined;
+}
+
+/** Returns `undefined` if the marker is missing or damaged. @throws ApiError for a later format. */
+export async function markerOf(set: string): Promise<Marker | undefined> {
+  const marker = await readJson(join(set, MARKER_FILE), MARKER);
+  if (marker !== undefined && marker.format > SET_FORMAT)
+    throw new ApiError('BAD_REQUEST', t.phrase('laterFormat', { dir: set }));
+  return marker;
+}
+
+export function receiptOf(set: string, stem: string): Promise<Receipt | undefined> {
+  return readJson(receiptPath(set, stem), RECEIPT);
+}
+
+/** Newest first. */
+export async function backupsIn(set: string): Promise<readonly StoredBackup[]> {
+  const found: StoredBackup[] = [];
+  for (const entry of await readdir(set, { withFileTypes: true })) {
+    const name = entry.isFile() ? backupNameOf(entry.name) : undefined;
+    if (name !== undefined)
+      found.push({ ...name, file: join(set, entry.name), receipt: await receiptOf(set, name.stem) });
+  }
+  return found.sort((a, b) => b.sequence - a.sequence);
+}
+
+/** The paths of the sets directly inside a folder. */
+export async function setsIn(dir: string): Promise<readonly string[]> {
+  const entries = await readdir(dir, { withFileTypes: true });
+  return entries
+    .filter((one) => one.isDirectory() && one.name.startsWith(SET_PREFIX))
+    .map(({ name }) => join(dir, name));
+}
+
+/**
+ * Lists the backups of all devices and teams, newest first. Those of one set keep their sequence, whatever the clock said.
+ * @param dir A set, or the folder that contains sets.
+ */
+export async function listBackups(dir: string): Promise<readonly ListedBackup[]> {
+  await requireFolder(dir);
+  const listed: { readonly backup: ListedBackup; readonly orderMs: number }[] = [];
+  for (const set of [dir, ...(await setsIn(dir))]) {
+    // Another user's set may be unreadable, and another release's may have a later format.
+    const marker = await markerOf(set).catch(() => undefined);
+    let orderMs = Infinity;
+    for (const { file, receipt } of await backupsIn(set).catch(() => [])) {
+      const found = await stat(file).catch(() => undefined);
+      if (found === undefined) continue;
+      const backup = {
+        at: receipt?.at ?? found.mtime.toISOString(),
+        file,
+        bytes: found.size,
+        verified: receipt !== undefined,
+        complete: receipt?.complete ?? true,
+        encrypted: file.endsWith(AGE_EXTENSION),
+        team: marker?.team ?? null,
+        device: marker?.device ?? null,
+      };
+      orderMs = Math.min(orderMs, Date.parse(backup.at));
+      listed.push({ backup, orderMs });
+    }
+  }
+  return listed.sort((a, b) => b.orderMs - a.orderMs).map(({ backup }) => backup);
+}
+
+/** @throws ApiError `BAD_REQUEST`. */
+export async function requireFolder(dir: string): Promise<void> {
+  const found = await stat(dir).catch(() => undefined);
+  if (found?.isDirectory() !== true) throw new ApiError('BAD_REQUEST', t.phrase('noSuchFolder', { dir }));
+}
+
+/** Never creates the parents, because they may be the mount point of a missing drive. */
+export async function makeFolder(path: string): Promise<void> {
+  await mkdir(path, { mode: 0o700 }).catch((error: unknown) => {
+    if (codeOf(error) !== 'EEXIST') throw error;
+  });
+}
+
+async function readJson<S extends v.GenericSchema>(path: string, schema: S): Promise<v.InferOutput<S> | undefined> {
+  try {
+    return v.parse(schema, JSON.parse(await readFile(path, 'utf8')));
+  } catch (error) {
+    if (isMissing(error) || codeOf(error) === 'ENOTDIR' || error instanceof SyntaxError || v.isValiError(error))
+      return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,92 @@
+/** Calls for daily backups. They name paths on this device, so phones have none of them. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import * as v from 'valibot';
+import { PASSPHRASE_CHARS_MAX, PASSPHRASE_CHARS_MIN } from '../../../../p2p/bounds.ts';
+import { ApiError } from '../../../contract/api-error.ts';
+import type { BackupState } from '../../../contract/index.ts';
+import { defineCalls, engineOf } from '../../../base/engine/call.ts';
+import { flag, integer, noParams, optional, text, timeoutMs } from '../../../base/formats/schemas.ts';
+import { t } from '../../../shared/messages/backups.ts';
+import { ArchiveImport } from '../archive-import.ts';
+import { absolutePath, backupSource, type BackupHost } from '../calls.ts';
+
+const KEEP_MAX = 1_000;
+
+const passphrase = v.pipe(
+  text(PASSPHRASE_CHARS_MAX),
+  v.check((typed) => typed.length >= PASSPHRASE_CHARS_MIN, `at least ${PASSPHRASE_CHARS_MIN} characters`),
+);
+
+export const DAILY_BACKUP_CALLS = defineCalls<BackupHost>()({
+  backups: {
+    needs: 'reader',
+    params: noParams,
+    http: { method: 'GET', path: '/v1/backups', summary: 'Read the state of daily backups', body: withoutPhrase },
+    handle: ({ backups }) => backups.state(),
+  },
+  setBackups: {
+    needs: 'reader',
+    params: v.strictObject({
+      dir: optional(absolutePath),
+      keep: optional(integer(1, KEEP_MAX)),
+      passphrase: optional(v.nullable(passphrase)),
+    }),
+    http: { method: 'PUT', path: '/v1/backups', summary: 'Set up daily backups', body: withoutPhrase },
+    async handle({ backups }, choice) {
+      await backups.configure(choice);
+      return backups.state();
+    },
+  },
+  stopBackups: {
+    needs: 'reader',
+    params: noParams,
+    http: { method: 'DELETE', path: '/v1/backups', summary: 'Switch daily backups off', query: {} },
+    async handle({ backups }) {
+      await backups.switchOff();
+      return backups.state();
+    },
+  },
+  runBackup: {
+    needs: 'reader',
+    params: v.strictObject({ waitMs: optional(timeoutMs) }),
+    http: {
+      method: 'POST',
+      path: '/v1/backups/run',
+      summary: 'Back up now',
+      query: { waitMs: 'number' },
+      body: withoutPhrase,
+    },
+    async handle({ backups }, { waitMs }) {
+      const done = backups.run();
+      await (waitMs === undefined ? done : Promise.race([done, sleep(waitMs, undefined, { ref: false })]));
+      return backups.state();
+    },
+  },
+  listBackups: {
+    needs: 'reader',
+    params: v.strictObject({ dir: optional(absolutePath) }),
+    http: { method: 'GET', path: '/v1/backups/list', summary: 'List the backups in a folder', query: { dir: 'text' } },
+    async handle({ backups }, { dir = backups.state().dir }) {
+      if (dir === null) throw new ApiError('BAD_REQUEST', t.phrase('notSetUp'));
+      return { backups: await (await import('./backup-set.ts')).listBackups(dir) };
+    },
+  },
+  restoreBackup: {
+    needs: 'editor',
+    params: v.strictObject({ ...backupSource.entries, dryRun: flag, bringBack: flag }),
+    http: {
+      method: 'POST',
+      path: '/v1/backups/restore',
+      summary: 'Merge a daily backup into the team’s data',
+      errors: ['NOT_FOUND'],
+    },
+    async handle(host, { file, passphrase: typed, dryRun = false, bringBack = false }) {
+      const [engine, { level }] = [engineOf(host), host.session];
+      return new ArchiveImport(engine, await host.backups.open(file, typed), { dryRun, bringBack, level }).report();
+    },
+  },
+});
+
+function withoutPhrase(state: BackupState): unknown {
+  return { ...state, error: state.error && { ...state.error, phrase: undefined } };
+}

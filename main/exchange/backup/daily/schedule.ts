@@ -1,0 +1,61 @@
+/** Decides when a backup is due, and when the user is warned. */
+import type { ApiError } from '../../../contract/api-error.ts';
+import type { BackupProblem, Phrase } from '../../../contract/index.ts';
+import { localDay } from '../../../base/formats/timestamp.ts';
+import { t } from '../../../shared/messages/backups.ts';
+import type { BackupSettings } from './settings.ts';
+
+const MINUTE_MS = 60_000;
+const HOUR_MS = 60 * MINUTE_MS;
+const DAY_MS = 24 * HOUR_MS;
+const FIRST_RETRY_MS = 5 * MINUTE_MS;
+const RETRY_MS_MAX = 2 * HOUR_MS;
+/** A long weekend causes no warning. */
+const OLD_DAYS = 4;
+const INCOMPLETE_DAYS = 7;
+
+export interface Circumstances {
+  readonly wallMs: number;
+  /** Monotonic time since the last run of this process ended; `Infinity` before the first. */
+  readonly restedMs: number;
+  /** Consecutive failed runs. */
+  readonly failures: number;
+  /** The last run did not find its folder. Looking for it again costs one read. */
+  readonly isFolderMissing: boolean;
+  readonly isEveryoneOnline: boolean;
+}
+
+/**
+ * A backup is due when the local date differs from that of the last one, in either direction. Monotonic time bounds the
+ * interval on both sides, in case the clock jumps or stands still.
+ */
+export function isDue(last: BackupSettings['last'], now: Circumstances): boolean {
+  const { wallMs, restedMs, failures, isFolderMissing, isEveryoneOnline } = now;
+  if (failures > 0) return isFolderMissing || restedMs >= Math.min(FIRST_RETRY_MS * 2 ** (failures - 1), RETRY_MS_MAX);
+  if (last === undefined) return true;
+  if (restedMs < HOUR_MS) return false;
+  const isNewDay = localDay(wallMs) !== localDay(Date.parse(last.at));
+  const isOverdue = Number.isFinite(restedMs) && restedMs > DAY_MS + HOUR_MS;
+  return isNewDay || isOverdue || (last.away !== undefined && last.away.length > 0 && isEveryoneOnline);
+}
+
+export interface BackupWarning {
+  readonly problem: BackupProblem;
+  readonly text: Phrase;
+}
+
+export function warningOf(
+  settings: Pick<BackupSettings, 'since' | 'last' | 'lastCompleteAt'> | undefined,
+  error: ApiError | undefined,
+  wallMs: number,
+): BackupWarning | undefined {
+  if (error !== undefined)
+    return { problem: 'failed', text: t.phrase('failed', { reason: error.phrase ?? error.message }) };
+  if (settings === undefined) return undefined;
+  const { since, last, lastCompleteAt = since } = settings;
+  const daysSince = (at: string): number => Math.floor((wallMs - Date.parse(at)) / DAY_MS);
+  const [age, ageOfComplete] = [daysSince(last?.at ?? since), daysSince(lastCompleteAt)];
+  if (age >= OLD_DAYS) return { problem: 'old', text: t.phrase('old', { days: age }) };
+  if (ageOfComplete < INCOMPLETE_DAYS) return undefined;
+  return { problem: 'incomplete', text: t.phrase('incomplete', { days: ageOfComplete }) };
+}

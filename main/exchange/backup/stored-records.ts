@@ -1,0 +1,237 @@
+/**
+ * Reads a data folder or an archived store as a backup, without a running member. Records are not encrypted on disk, so
+ * this works even if the device's key is lost.
+ *
+ * The backup has what an export would have, plus the hints for offline members and the kept changes. Importing it
+ * merges by causal context, so old values never undo newer ones.
+ *
+ * From a store that predates collected tombstones, only selected writes are read, with the parts of the files they
+ * refer to.
+ */
+import { existsSync, readdirSync } from 'node:fs';
+import { access, constants, mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import {
+  contextOfToken,
+  decodeBucketRecord,
+  difference,
+  type ExportOutcome,
+  KEPT_SETTINGS_ROW,
+  type KeyRef,
+  PARTS_BUCKET,
+  type Store,
+  storedBackups,
+  type Team,
+  TEAM_NONCE_BYTES,
+  type WritesOfActor,
+} from '../../../p2p/index.ts';
+import { PARTITIONS_MAX } from '../../../p2p/bounds.ts';
+import { openStore, PARTS_DIR, readAt, readTable, type ReadAt } from '../../../storage/index.ts';
+import { isBackedUp, keyLine, settingsLine } from './backup-line.ts';
+import { decodeManifest } from '../../base/formats/manifest.ts';
+import { decodeCredentials } from '../../base/device/team-credentials.ts';
+import { readIfExists, STORE_DIR } from '../../base/device/data-dir.ts';
+import { CREDENTIALS_FILE, CREDENTIALS_ROW, formerTeam } from '../../base/device/new-identity.ts';
+
+/** Objects per page. The number is small because each may be a file part. */
+const PAGE = 8;
+/** Index rows per page. */
+const LISTED = 1_000;
+const PAGE_BYTES = 8 * 1024 * 1024;
+
+export interface StoredRecords {
+  /** The backup's lines, each with its line feed. Can be iterated once. */
+  readonly lines: AsyncIterable<string>;
+  /** The store's warnings, for the user. */
+  readonly warnings: readonly string[];
+  /** Whether damaged records were skipped. Valid after `lines` has been read. */
+  readonly lacksSome: () => boolean;
+  readonly close: () => Promise<void>;
+}
+
+/**
+ * @param folder A data folder, or a store inside one.
+ * @param writes Limits the backup to these writes.
+ * @returns `undefined` if the folder has no store.
+ * @throws like `openStore` if a member is using the store.
+ */
+export async function openStoredRecords(
+  folder: string,
+  writes?: readonly WritesOfActor[],
+  disk: Disk = { isReadOnly, readAt },
+): Promise<StoredRecords | undefined> {
+  const dir = [join(folder, STORE_DIR), folder].find(isStore);
+  if (dir === undefined) return undefined;
+  const { store, hasGaps, close } = (await disk.isReadOnly(dir)) ? await openCopy(dir, disk) : await openInPlace(dir);
+  let isWhole = !hasGaps;
+  const all = { ...(await teamOf(store, dir)), writes, onMissing: () => (isWhole = false) };
+  return {
+    lines: linesOf(store, all),
+    warnings: store.identity.warnings,
+    lacksSome: () => !isWhole || store.counts().corrupt > 0,
+    close,
+  };
+}
+
+/** Without this check, LevelDB would create an empty database in any folder. */
+function isStore(dir: string): boolean {
+  return existsSync(dir) && readdirSync(dir).some((name) => /^\d+\.(ldb|log)$/.test(name));
+}
+
+interface Disk {
+  readonly isReadOnly: (dir: string) => Promise<boolean>;
+  readonly readAt: ReadAt;
+}
+
+interface Opened {
+  readonly store: Store;
+  /** True if parts of the store's files were unreadable. */
+  readonly hasGaps: boolean;
+  readonly close: () => Promise<void>;
+}
+
+async function openInPlace(dir: string, partsIn = dir): Promise<Opened> {
+  const store = await openStore({ dir, archive: { partsIn } });
+  return { store, hasGaps: store.identity.hasGaps === true, close: () => store.close() };
+}
+
+/**
+ * Opens a temporary copy of the database. Opening a store writes to it, and a failing disk may be read-only but mostly
+ * readable. Part files are read in place.
+ */
+async function openCopy(dir: string, disk: Disk): Promise<Opened> {
+  const folder = await mkdtemp(join(tmpdir(), 'ringleaf-'));
+  const remove = (): Promise<void> => rm(folder, { recursive: true, force: true });
+  try {
+    const copy = join(folder, STORE_DIR);
+    await mkdir(copy);
+    let lacksLog = false;
+    for (const name of await readdir(dir)) {
+      if (name === PARTS_DIR) continue;
+      const file = await readTable(join(dir, name), disk.readAt);
+      if (file === undefined) throw new Error(`${name} cannot be read`);
+      // Checksums reveal gaps in tables, but zeros in a log look like unwritten space.
+      lacksLog ||= file.hasGaps && name.endsWith('.log');
+      await writeFile(join(copy, name), file.bytes, { mode: 0o600 });
+    }
+    const { store, hasGaps, close } = await openInPlace(copy, dir);
+    return { store, hasGaps: hasGaps || lacksLog, close: () => close().finally(remove) };
+  } catch (error) {
+    await remove();
+    throw error;
+  }
+}
+
+function isReadOnly(dir: string): Promise<boolean> {
+  return access(dir, constants.W_OK).then(
+    () => false,
+    (error: unknown) => error instanceof Error && 'code' in error && error.code === 'EROFS',
+  );
+}
+
+/**
+ * Reads the store's team, which is needed to seal context tokens. Without credentials, the store is treated as another
+ * team's.
+ */
+async function teamOf(store: Store, dir: string): Promise<Pick<Team, 'nonce' | 'partitions'>> {
+  const row = (await store.meta(CREDENTIALS_ROW)).find(({ name }) => name === CREDENTIALS_ROW);
+  const charter = row?.bytes ?? (await formerTeam(store)) ?? (await readIfExists(join(dirname(dir), CREDENTIALS_FILE)));
+  return charter === undefined
+    ? { nonce: new Uint8Array(TEAM_NONCE_BYTES), partitions: PARTITIONS_MAX }
+    : decodeCredentials(charter).team;
+}
+
+interface Wanted extends Pick<Team, 'nonce' | 'partitions'> {
+  readonly writes: readonly WritesOfActor[] | undefined;
+  /** Called if the index lists records that are missing. */
+  readonly onMissing: () => void;
+}
+
+/** Settings precede the keys whose placement they determine, and parts precede their files. */
+async function* linesOf(store: Store, { writes, onMissing, ...team }: Wanted): AsyncGenerator<string> {
+  for (const { bytes } of [...(await store.meta('bucket/')), ...(await store.meta(KEPT_SETTINGS_ROW))]) {
+    const { bucket, settings } = decodeBucketRecord(bytes);
+    if (isBackedUp(bucket)) yield settingsLine(bucket, settings);
+  }
+  const [anyOf, backupOf] = [storedBackups(team), storedBackups(team, writes)];
+  const files = writes === undefined ? new Set<string>() : await filesIn(store, team.partitions, backupOf);
+  let missing = await countListed(store);
+  for (const areParts of [true, false]) {
+    for await (const { ref, object, target } of objects(store, team.partitions)) {
+      if (areParts && target === undefined) missing -= 1;
+      if ((ref.bucket === PARTS_BUCKET) !== areParts || !isBackedUp(ref.bucket)) continue;
+      const backup = areParts && files.has(ref.key.split('/')[1] ?? '') ? anyOf(ref, object) : backupOf(ref, object);
+      if (backup !== undefined && isWorthALine(backup, areParts)) yield keyLine(ref.bucket, ref.key, backup);
+    }
+  }
+  if (missing > 0) onMissing();
+}
+
+/** Counts the keys in the index, including deleted keys and file parts. */
+async function countListed(store: Store): Promise<number> {
+  let count = 0;
+  for (const bucket of await store.buckets()) {
+    let page: Awaited<ReturnType<Store['list']>> = [];
+    do {
+      page = await store.list({ bucket, prefix: '', after: page.at(-1)?.key, limit: LISTED, conflictsOnly: false });
+      count += page.length;
+    } while (page.length > 0);
+  }
+  return count;
+}
+
+/** Collects the ids of the files among the selected records. */
+async function filesIn(
+  store: Store,
+  partitions: number,
+  backupOf: ReturnType<typeof storedBackups>,
+): Promise<ReadonlySet<string>> {
+  const ids = new Set<string>();
+  for await (const { ref, object } of objects(store, partitions)) {
+    if (ref.bucket === PARTS_BUCKET) continue;
+    for (const { value, contentType } of backupOf(ref, object)?.siblings ?? []) {
+      const file = value && decodeManifest(value, contentType);
+      if (file !== undefined) ids.add(file.id);
+    }
+  }
+  return ids;
+}
+
+/** Deleted file parts are omitted. */
+function isWorthALine({ siblings }: ExportOutcome, isPart: boolean): boolean {
+  return siblings.length > 0 && (!isPart || siblings.some(({ value }) => value !== undefined));
+}
+
+interface Found {
+  readonly ref: KeyRef;
+  readonly object: Uint8Array;
+  /** The hint's target; `undefined` for this device's own copy. */
+  readonly target?: string;
+}
+
+async function* objects(store: Store, partitions: number): AsyncGenerator<Found> {
+  for (let partition = 0; partition < partitions; partition += 1) {
+    let page: readonly Found[] = [];
+    do {
+      page = await store.scanPartition(partition, page.at(-1)?.ref, PAGE);
+      yield* page;
+    } while (page.length > 0);
+  }
+  for (const target of await store.hintTargets()) {
+    let hints: readonly Found[] = [];
+    do {
+      hints = await store.hints({ target, afterId: hints.at(-1)?.ref.id, limit: PAGE, bytesMax: PAGE_BYTES });
+      for (const hint of hints) if (!(await isCovered(store, hint))) yield hint;
+    } while (hints.length > 0);
+  }
+}
+
+/** Whether an intact local copy includes everything in the hint. A reader's copy lacks its kept changes. */
+async function isCovered(store: Store, { ref, object }: Found): Promise<boolean> {
+  const own = await store.read(ref).catch(() => undefined);
+  if (own === undefined) return false;
+  const backupOf = storedBackups({ nonce: new Uint8Array(TEAM_NONCE_BYTES) });
+  const contextOf = (bytes: Uint8Array) => contextOfToken(ref.bucket, ref.key, backupOf(ref, bytes)?.context ?? '');
+  return difference(contextOf(object), contextOf(own)).upper.size === 0;
+}

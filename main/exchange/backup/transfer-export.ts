@@ -1,0 +1,251 @@
+/**
+ * Exports buckets and keys in order, as JSON Lines (`backup-line.ts`). A failed read fails the export, so that a
+ * partial backup never looks complete. Notes that the listing has missed because they moved come last.
+ *
+ * With too few devices online, an export may contain only what is reachable. This happens on request, and on a device
+ * that has not fetched all of its partitions, such as one restored from a copy. The caller is warned before the first
+ * line.
+ *
+ * A file's parts precede its key, as keys of a separate bucket. Siblings that share a part list it once.
+ */
+import {
+  COLUMNS_BUCKET,
+  DEFAULT_SETTINGS,
+  PARTS_BUCKET,
+  type BucketSettings,
+  type ExportOutcome,
+} from '../../../p2p/index.ts';
+import { manifestsIn } from '../../base/formats/manifest.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { expect } from '../../base/engine/outcomes.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import { OfflineDevices } from '../../base/engine/away.ts';
+import { keptLines, type KeptSource } from './kept-lines.ts';
+import { type ExportLine, isBackedUp, keyLine, schemaField, settingsLine, withField } from './backup-line.ts';
+import { everyKey, requireCompleteListing } from '../../base/engine/every-key.ts';
+import { executeRequiringAllOwners, executeWithRetry } from '../../base/engine/backoff.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { inBatches } from '../../base/engine/batches.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { NoteWalk } from '../../data/moves/note-walk.ts';
+
+export interface ExportChoice {
+  /** Exports whatever is reachable, however few devices are online. */
+  readonly isReachable?: boolean;
+  /** Appends the changes that this device has kept since its demotion. */
+  readonly kept?: KeptSource;
+  /** Called before the first line if newer writes may be missing, with the devices that may have them. */
+  readonly onStale?: (missed: { readonly away?: readonly string[] }) => void;
+  /**
+   * Returns the line for a file's part, or `undefined` if the part is unavailable. The file is then marked, and the
+   * export continues. `read` fetches the part.
+   */
+  readonly partLine?: (key: string, read: () => Promise<ExportOutcome | undefined>) => Promise<string | undefined>;
+  /** Returns the line for a key, in place of the usual one. */
+  readonly keyLine?: (bucket: string, key: string, found: ExportOutcome) => Promise<string>;
+}
+
+/** @throws ApiError when a partition or a key cannot be read. */
+export async function* exportLines(
+  engine: Engine,
+  only: string | undefined,
+  choice: ExportChoice = {},
+): AsyncGenerator<ExportLine, void> {
+  const {
+    buckets,
+    configured,
+    partial,
+    isMaybeStale = false,
+  } = expect(await executeWithRetry(engine, { kind: 'buckets' }), 'buckets');
+  const settings = new Map(
+    configured.filter(({ bucket }) => isBackedUp(bucket)).map((one) => [one.bucket, one.settings]),
+  );
+  const names = only === undefined ? [...new Set([...buckets.filter(isBackedUp), ...settings.keys()])] : [only];
+  const reading = await readingOf(
+    engine,
+    { names, settings, unasked: only === undefined ? partial : [], isMaybeStale },
+    choice,
+  );
+  const lines = bucketLines(engine, { names, settings, isTeam: only === undefined }, reading);
+  const ofColumns = settings.get(COLUMNS_BUCKET);
+  yield* only === undefined || ofColumns === undefined ? lines : withSchema(engine, only, ofColumns, lines);
+  if (choice.kept !== undefined) yield* keptLines(choice.kept, only);
+}
+
+async function* bucketLines(
+  engine: Engine,
+  { names, settings, isTeam }: Pick<Exported, 'names' | 'settings'> & { readonly isTeam: boolean },
+  reading: Reading,
+): AsyncGenerator<ExportLine, void> {
+  const { acceptsStale, isTold } = reading;
+  const ask = isTold ? executeWithRetry : executeRequiringAllOwners;
+  const batched = inBatches(engine);
+  const read = async (name: KeyName): Promise<ExportOutcome> =>
+    expect(await ask(batched, { kind: 'export', ...name, acceptsStale }), 'exported');
+  const includes = ({ bucket }: KeyName): boolean => isTeam || names.includes(bucket);
+  const notes = new NoteWalk(engine, { read, includes, acceptsStale, replacesEarlier: true });
+  const ofParts = settings.get(PARTS_BUCKET);
+  let isSaid = ofParts === undefined;
+  async function* linesOf(name: KeyName, found: ExportOutcome): AsyncGenerator<ExportLine, void> {
+    for await (const line of keyLines(name, found, read, reading)) {
+      // Only an export with files includes the settings of the parts bucket.
+      if (line.kind === 'part' && !isSaid && ofParts !== undefined)
+        yield { text: settingsLine(PARTS_BUCKET, ofParts), kind: 'settings' };
+      isSaid ||= line.kind === 'part';
+      yield name.bucket === COLUMNS_BUCKET ? { ...line, kind: 'settings' } : line;
+    }
+  }
+  for (const bucket of names.filter((name) => name !== PARTS_BUCKET)) {
+    const own = settings.get(bucket);
+    if (own !== undefined) yield { text: settingsLine(bucket, own), kind: 'settings' };
+    for await (const { key, found } of everyKey(engine, {
+      bucket,
+      withDeleted: true,
+      acceptsStale,
+      requiresAllOwners: !isTold,
+      listsFirst: !isTeam,
+      read: (listed, isLive) => notes.read({ bucket, key: listed }, isLive),
+    }))
+      if (found !== undefined) yield* linesOf({ bucket, key }, found);
+  }
+  const begun = new Set(names);
+  for await (const { name, found } of notes.catchUp()) {
+    if (!begun.has(name.bucket)) yield* furtherBucket(engine, name.bucket);
+    begun.add(name.bucket);
+    yield* linesOf(name, found);
+  }
+}
+
+/** The settings and columns of a bucket that notes have moved to during the export. */
+function furtherBucket(engine: Engine, bucket: string): AsyncGenerator<ExportLine, void> {
+  const own = engine.bucketsWithSettings().filter((one) => one.bucket === bucket);
+  const lines = own.map(({ settings }): ExportLine => ({ text: settingsLine(bucket, settings), kind: 'settings' }));
+  return withSchema(engine, bucket, engine.bucketSettings(COLUMNS_BUCKET), lines);
+}
+
+/**
+ * Adds a bucket's columns and views to its first line. Every device has them, so their quorum must not hold up the
+ * export.
+ */
+async function* withSchema(
+  engine: Engine,
+  bucket: string,
+  settings: BucketSettings,
+  lines: AsyncIterable<ExportLine> | Iterable<ExportLine>,
+): AsyncGenerator<ExportLine, void> {
+  const found = await new BulkAccess(engine, true).export({ bucket: COLUMNS_BUCKET, key: bucket });
+  let field = found.siblings.length === 0 ? undefined : schemaField(settings, found);
+  // The lines of a file's parts may come first.
+  const start = `{"bucket":${JSON.stringify(bucket)},`;
+  for await (const line of lines) {
+    if (field !== undefined && line.text.startsWith(start)) {
+      yield { ...line, text: withField(line.text, field) };
+      field = undefined;
+    } else yield line;
+  }
+  if (field !== undefined) yield { text: withField(settingsLine(bucket, DEFAULT_SETTINGS), field), kind: 'settings' };
+}
+
+interface Reading extends Pick<ExportChoice, 'partLine' | 'keyLine'> {
+  readonly acceptsStale: boolean;
+  /** True if the caller was warned that the export may be incomplete. */
+  readonly isTold: boolean;
+}
+
+interface Exported {
+  readonly names: readonly string[];
+  readonly settings: ReadonlyMap<string, BucketSettings>;
+  /** Partitions that could not be queried for their buckets. */
+  readonly unasked: readonly number[];
+  readonly isMaybeStale: boolean;
+}
+
+/** @throws ApiError if a complete export is required and data may be missing. */
+async function readingOf(
+  engine: Engine,
+  { names, settings, unasked, isMaybeStale }: Exported,
+  { isReachable = false, onStale, ...lines }: ExportChoice,
+): Promise<Reading> {
+  // File parts may be unreachable even if all records are reachable.
+  const looked = names
+    .filter((name) => name !== PARTS_BUCKET)
+    .concat(isReachable && settings.has(PARTS_BUCKET) ? [PARTS_BUCKET] : []);
+  const { isShort, away } = await whatMayLack(
+    engine,
+    looked.map((name) => [name, settings.get(name) ?? DEFAULT_SETTINGS]),
+  );
+  const acceptsStale = isMaybeStale || (isReachable && (isShort || unasked.length > 0));
+  if (!acceptsStale) requireCompleteListing(unasked, isShort, away.field.away);
+  const isTold = acceptsStale || away.field.away !== undefined;
+  if (isTold) onStale?.(away.field);
+  return { acceptsStale, isTold, ...lines };
+}
+
+/** The line of a key, after those of its parts. */
+async function* keyLines(
+  { bucket, key }: KeyName,
+  found: ExportOutcome,
+  read: (name: KeyName) => Promise<ExportOutcome>,
+  { acceptsStale, partLine, keyLine: ownLine }: Reading,
+): AsyncGenerator<ExportLine, void> {
+  const readPart = (part: string): Promise<ExportOutcome | undefined> =>
+    read({ bucket: PARTS_BUCKET, key: part }).catch((error: unknown) => {
+      if (acceptsStale && error instanceof ApiError && error.code === 'QUORUM_UNREACHABLE') return undefined;
+      throw error;
+    });
+  let isWithoutContents = false;
+  for (const part of partsOf(found)) {
+    const text = await (partLine ?? lineWithContents)(part, () => readPart(part));
+    if (text !== undefined) yield { text, kind: 'part' };
+    else if (acceptsStale || partLine !== undefined) isWithoutContents = true;
+    else throw new ApiError('QUORUM_UNREACHABLE', t.phrase('exportLacksPart', { key }), NOWHERE);
+  }
+  if (found.siblings.length === 0) return;
+  const text = ownLine === undefined ? keyLine(bucket, key, found) : await ownLine(bucket, key, found);
+  yield { text, kind: 'key', ...(isWithoutContents && { isWithoutContents }) };
+}
+
+async function lineWithContents(
+  key: string,
+  read: () => Promise<ExportOutcome | undefined>,
+): Promise<string | undefined> {
+  const stored = await read();
+  return stored?.siblings.some(({ value }) => value !== undefined) === true
+    ? keyLine(PARTS_BUCKET, key, stored)
+    : undefined;
+}
+
+/** Buckets with equal quorums have equal availability, so one page of one such bucket is enough to check. */
+async function whatMayLack(
+  engine: Engine,
+  buckets: readonly (readonly [name: string, settings: BucketSettings])[],
+): Promise<{ readonly isShort: boolean; readonly away: OfflineDevices }> {
+  const one = new Map(buckets.map(([name, { n, r, w }]) => [`${n} ${r} ${w}`, name]));
+  const away = new OfflineDevices();
+  let isShort = false;
+  for (const bucket of one.values()) {
+    const page = expect(
+      await executeWithRetry(engine, {
+        kind: 'list',
+        bucket,
+        prefix: '',
+        limit: 1,
+        withDeleted: true,
+        isThorough: true,
+      }),
+      'listed',
+    );
+    isShort ||= page.partial.length > 0 || page.isMaybeStale === true;
+    away.note(page);
+  }
+  return { isShort, away };
+}
+
+const NOWHERE = { needed: 1, acks: 0, durable: 0 };
+
+/** The keys of the parts of every file among the siblings. */
+function partsOf({ siblings }: ExportOutcome): ReadonlySet<string> {
+  const files = manifestsIn(siblings);
+  return new Set(files.flatMap(({ parts }) => parts.map(({ key }) => key)));
+}

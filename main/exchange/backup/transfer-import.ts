@@ -1,0 +1,352 @@
+/**
+ * Imports a backup as causal writes, never as a rollback. `p2p/causality/import-plan.ts` decides what happens to each
+ * sibling. Different keys are imported in batches, and lines for the same key in order. Settings are applied before
+ * later lines, because they determine placement.
+ *
+ *     lines ──► next batch ─┐ when the previous one is done
+ *                           └─► find the new keys, read the others, then write all
+ */
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
+import { isInternalBucket, PARTS_BUCKET, type Outcome } from '../../../p2p/index.ts';
+import { type Manifest, manifestsIn } from '../../base/formats/manifest.ts';
+import { ImportedFiles, type ImportedFilesInit } from '../../data/files/returning-files.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { expect } from '../../base/engine/outcomes.ts';
+import { ApiError, errorBody } from '../../contract/api-error.ts';
+import { OfflineDevices } from '../../base/engine/away.ts';
+import type { ImportCommand, LineCommand } from './backup-line.ts';
+import { importCommand, isBackedUp, LINE_BYTES_MAX } from './backup-line.ts';
+import { overwriteFromBackup } from './overwrite.ts';
+import { beginBucket } from '../../data/records/everywhere.ts';
+import type { ApiErrorBody, ImportReport } from '../../contract/index.ts';
+import type { FileLine } from '../../base/formats/json-lines.ts';
+import { splitLines } from '../../base/formats/json-lines.ts';
+import { NewKeys } from '../../base/engine/new-keys.ts';
+import { executeWithRetry } from '../../base/engine/backoff.ts';
+import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { importRecord } from './record-line.ts';
+import { toUtf8 } from '../../base/formats/utf8-body.ts';
+import { inBatches } from '../../base/engine/batches.ts';
+import { GROUP_BYTES, GROUP_KEYS, groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
+
+/** An edited line keeps its original timestamp, so it cannot win in a last-write-wins bucket. */
+const CHANGED =
+  'The value was changed in the file, and not written: in this bucket the latest write counts, and the line has the time of the one that is there. A line with bucket, key and value alone is a new write.';
+const FAILURES_MAX = 100;
+/** Lines finish out of order, so more failures are kept than reported. */
+const FAILURES_KEPT = 2 * FAILURES_MAX;
+/** How long lines wait for unresponsive devices, which may only be busy. */
+const DEVICES_MS = 10_000;
+/** Minimum time between such waits. All owners of some keys may be offline for hours. */
+const WAIT_AGAIN_MS = 60_000;
+const ASK_AGAIN_MS = 500;
+
+interface Waiting {
+  readonly line: FileLine;
+  readonly command: Exclude<ImportCommand, { readonly kind: 'import-bucket' }>;
+}
+
+/** A running import. */
+export interface Importing {
+  soFar(): ImportReport;
+  /** Resolves with the final report when no line is in flight, even if the body was aborted. */
+  settled(): Promise<ImportReport>;
+  /** Rejects with an `ApiError` if the body is aborted. */
+  readonly done: Promise<ImportReport>;
+}
+
+export interface ImportChoice extends ImportedFilesInit {
+  /** Counts what would be written, without writing. */
+  readonly dryRun: boolean;
+  /** Also overwrites values that were replaced since the export. */
+  readonly bringBack?: boolean;
+  /** The sender's content type. Its charset applies if the body has no byte order mark. */
+  readonly contentType?: string | undefined;
+}
+
+export function importLines(engine: Engine, body: AsyncIterable<Buffer>, choice: ImportChoice): Promise<ImportReport> {
+  return startImport(engine, body, choice).done;
+}
+
+export function startImport(
+  engine: Engine,
+  body: AsyncIterable<Buffer>,
+  { contentType, ...choice }: ImportChoice,
+): Importing {
+  const run = new ImportRun(inBatches(engine), choice);
+  const take = async (): Promise<ImportReport> => {
+    try {
+      for await (const line of splitLines(toUtf8(body, contentType), LINE_BYTES_MAX)) await run.take(line);
+      await run.end();
+      return run.soFar();
+    } catch (error) {
+      void run.end();
+      throw error;
+    }
+  };
+  return { soFar: () => run.soFar(), settled: () => run.settled(), done: take() };
+}
+
+class ImportRun {
+  readonly #engine: Engine;
+  readonly #isHereEnough: boolean;
+  readonly #reach: BulkAccess;
+  readonly #dryRun: boolean;
+  readonly #bringsBack: boolean;
+  readonly #failed: { line: number; error: ApiErrorBody }[] = [];
+  readonly #counts = { lines: 0, written: 0, present: 0, superseded: 0, changed: 0, failures: 0 };
+  readonly #settings = { written: 0, kept: 0 };
+  readonly #away = new OfflineDevices();
+  #broughtBack = 0;
+  readonly #returning: ImportedFiles;
+  /** The lines of the next batch, by bucket and key. */
+  readonly #next = new Map<string, Waiting>();
+  readonly #newKeys: NewKeys;
+  readonly #begun = new Map<string, Promise<unknown>>();
+  /** The running batch. */
+  #batch: Promise<void> | undefined;
+  /** The size of the lines that are waiting or running. */
+  #bytes = 0;
+  /** When lines started waiting for unresponsive devices. */
+  #silentMs: number | undefined;
+
+  constructor(engine: Engine, choice: ImportChoice) {
+    const { dryRun, bringBack: bringsBack = false, alone } = choice;
+    this.#engine = engine;
+    this.#isHereEnough = alone !== undefined;
+    this.#reach = new BulkAccess(engine, this.#isHereEnough);
+    this.#returning = new ImportedFiles(engine, choice);
+    this.#newKeys = new NewKeys(engine, (page) => this.#away.note(page));
+    this.#dryRun = dryRun;
+    this.#bringsBack = bringsBack;
+  }
+
+  /** Resolves when there is room for the next line. */
+  async take(line: FileLine): Promise<void> {
+    this.#counts.lines += 1;
+    let parsed: LineCommand;
+    try {
+      parsed = importCommand(line, this.#dryRun);
+    } catch (error) {
+      this.#fail(line, error);
+      return;
+    }
+    const { schema = [], ...own } = parsed;
+    for (const command of [...schema, own]) await this.#takeCommand(line, command);
+  }
+
+  async #takeCommand(line: FileLine, command: ImportCommand): Promise<void> {
+    // Older releases export markers like any other settings.
+    if (!isBackedUp(command.bucket)) return;
+    if (command.kind === 'import-bucket') {
+      await this.#idle();
+      await this.#importLine(line, command);
+      return;
+    }
+    // Finish writing a file's parts before its manifest.
+    if (filesIn(command).length > 0) await this.#idle();
+    const id = `${command.bucket}\0${command.key}`;
+    while (this.#next.has(id)) await this.#batch;
+    this.#bytes += line.bytes?.length ?? 0;
+    this.#next.set(id, { line, command });
+    // Start after this event loop turn, so that lines that arrived together share a batch.
+    this.#batch ??= nextTurn().then(() => this.#runBatch());
+    while (this.#next.size >= GROUP_KEYS || (this.#bytes > GROUP_BYTES && this.#next.size > 0)) await this.#batch;
+  }
+
+  async settled(): Promise<ImportReport> {
+    await this.#idle();
+    return this.soFar();
+  }
+
+  /** Called after the last line. If the body was aborted, some lines may still be in flight. */
+  async end(): Promise<void> {
+    await this.#idle();
+    await this.#returning.release();
+  }
+
+  soFar(): ImportReport {
+    const failed = this.#failed.toSorted((a, b) => a.line - b.line).slice(0, FAILURES_MAX);
+    return {
+      dryRun: this.#dryRun,
+      ...this.#counts,
+      settings: { ...this.#settings },
+      failed,
+      ...(this.#bringsBack && { broughtBack: this.#broughtBack }),
+      ...this.#away.field,
+    };
+  }
+
+  async #idle(): Promise<void> {
+    while (this.#batch !== undefined) await this.#batch;
+  }
+
+  async #runBatch(): Promise<void> {
+    const lines = [...this.#next.values()];
+    this.#next.clear();
+    const newKeys = await this.#newKeys.among(lines.map(({ command }) => command));
+    for (const group of groupsOf(lines, ({ command }) => (newKeys.has(command) ? 0 : UNSIZED_BYTES)))
+      await Promise.all(
+        group.map(async ({ line, command }) => {
+          await this.#importLine(line, command, newKeys.has(command));
+          this.#bytes -= line.bytes?.length ?? 0;
+        }),
+      );
+    this.#batch = this.#next.size > 0 ? this.#runBatch() : undefined;
+  }
+
+  /** Never rejects. An error is recorded as the line's failure. */
+  async #importLine(line: FileLine, asked: ImportCommand, isNew = false, hasWaited = false): Promise<void> {
+    try {
+      await this.#write(line, asked, isNew);
+      // Reset the outage timer only if this line had to wait. Other lines may have different owners, so their success
+      // does not prove that the offline devices are back.
+      if (hasWaited) this.#silentMs = undefined;
+    } catch (error) {
+      if (
+        error instanceof ApiError &&
+        error.code === 'QUORUM_UNREACHABLE' &&
+        !this.#areAway(error.facts.silent) &&
+        (await this.#mayBeBack(hasWaited))
+      )
+        await this.#importLine(line, asked, false, true);
+      else this.#fail(line, error);
+    }
+  }
+
+  async #write(line: FileLine, asked: ImportCommand, isNew: boolean): Promise<void> {
+    if (asked.kind === 'import' && asked.bucket === PARTS_BUCKET) {
+      await this.#restorePart(asked);
+      return;
+    }
+    if (asked.kind === 'record') await this.#begin(asked.bucket);
+    const command = await this.#renamed(asked);
+    if (command.kind !== 'import-bucket' && !this.#dryRun) await this.#claimFiles(command);
+    const outcome =
+      command.kind === 'record' ? importRecord(this.#reach, command, isNew) : this.#import(command, isNew);
+    this.#count(line, command, await this.#broughtBackOf(command, await outcome));
+  }
+
+  /** A folder created from a window is replicated to every device. Backups carry their own settings instead. */
+  async #begin(bucket: string): Promise<void> {
+    if (!this.#isHereEnough || this.#dryRun) return;
+    const begun = this.#begun.get(bucket) ?? beginBucket(this.#engine, bucket);
+    this.#begun.set(bucket, begun);
+    // Let a later line retry.
+    begun.catch(() => this.#begun.delete(bucket));
+    await begun;
+  }
+
+  #import(command: Exclude<ImportCommand, { readonly kind: 'record' }>, isNew: boolean): Promise<Outcome> {
+    if (command.kind === 'import-bucket') return executeWithRetry(this.#engine, command);
+    return executeWithRetry(this.#engine, {
+      ...command,
+      ...(this.#isHereEnough && { acceptsStale: true }),
+      ...(isNew && { isNew }),
+    });
+  }
+
+  /** An import from a window does not wait for devices that are known to be offline. */
+  #areAway(silent: readonly string[] = []): boolean {
+    if (!this.#isHereEnough || silent.length === 0) return false;
+    const alive = new Set(
+      this.#engine
+        .members()
+        .filter(({ liveness }) => liveness === 'alive')
+        .map(({ record }) => record.member),
+    );
+    return silent.every((member) => !alive.has(member));
+  }
+
+  /** After a quorum failure, waits briefly and returns whether to retry. */
+  async #mayBeBack(hasWaited: boolean): Promise<boolean> {
+    const nowMs = performance.now();
+    if (this.#silentMs === undefined || (!hasWaited && nowMs - this.#silentMs >= WAIT_AGAIN_MS)) this.#silentMs = nowMs;
+    if (nowMs - this.#silentMs >= DEVICES_MS) return false;
+    await sleep(ASK_AGAIN_MS);
+    return true;
+  }
+
+  /**
+   * With `bringBack`, writes the values that the import skipped as superseded or changed. Internal buckets only merge,
+   * because other keys rely on their later entries.
+   */
+  async #broughtBackOf(command: ImportCommand, outcome: Outcome): Promise<Outcome> {
+    if (
+      !this.#bringsBack ||
+      command.kind === 'import-bucket' ||
+      isInternalBucket(command.bucket) ||
+      outcome.kind !== 'imported' ||
+      outcome.superseded + outcome.changed === 0
+    )
+      return outcome;
+    const { bucket, key } = command;
+    const brought = await overwriteFromBackup(
+      this.#reach,
+      { bucket, key },
+      command.kind === 'record' ? [command] : command.siblings,
+      this.#dryRun,
+    );
+    if (brought === 0) return outcome;
+    this.#broughtBack += Math.max(0, brought - outcome.written);
+    return { ...outcome, superseded: 0, changed: 0 };
+  }
+
+  /** @throws ApiError if the line has only files with missing parts, which could never be opened. */
+  async #claimFiles(command: Exclude<ImportCommand, { readonly kind: 'import-bucket' }>): Promise<void> {
+    const files = filesIn(command);
+    if (files.length === 0) return;
+    const claims = await Promise.allSettled(files.map((file) => this.#returning.claim(command, file)));
+    const errors = claims.flatMap((claim): unknown[] => (claim.status === 'rejected' ? [claim.reason] : []));
+    const failure = errors.find((error) => !(error instanceof ApiError && error.code === 'NOT_FOUND'));
+    if (failure !== undefined || errors.length === valuesIn(command).length) throw failure ?? errors[0];
+  }
+
+  /** Rewrites manifests to the part keys chosen by `returning-files.ts`. */
+  async #renamed(command: ImportCommand): Promise<ImportCommand> {
+    if (filesIn(command).length === 0 || command.kind === 'import-bucket') return command;
+    if (command.kind === 'record') return this.#returning.renamed(command, command);
+    return {
+      ...command,
+      siblings: await Promise.all(command.siblings.map((sibling) => this.#returning.renamed(command, sibling))),
+    };
+  }
+
+  async #restorePart({ key, siblings }: Extract<ImportCommand, { readonly kind: 'import' }>): Promise<void> {
+    const part = siblings.find(({ value }) => value !== undefined);
+    if (part?.value !== undefined) await this.#returning.restorePart(key, part.value, part.contentType);
+  }
+
+  #count(line: FileLine, { kind }: ImportCommand, outcome: Outcome): void {
+    if (kind === 'import-bucket') {
+      this.#settings[expect(outcome, 'bucket-imported').isTaken ? 'written' : 'kept'] += 1;
+      return;
+    }
+    const imported = expect(outcome, 'imported');
+    const { written, present, superseded, changed } = imported;
+    this.#away.note(imported);
+    this.#counts.written += written;
+    this.#counts.present += present;
+    this.#counts.superseded += superseded;
+    this.#counts.changed += changed;
+    if (changed > 0) this.#fail(line, new ApiError('NOT_LATER', CHANGED));
+  }
+
+  #fail({ number }: FileLine, error: unknown): void {
+    this.#counts.failures += 1;
+    if (this.#failed.length < FAILURES_KEPT) this.#failed.push({ line: number, error: errorBody(error) });
+  }
+}
+
+/** The file manifests among a line's values. */
+function filesIn(command: ImportCommand): readonly Manifest[] {
+  return manifestsIn(valuesIn(command));
+}
+
+/** A line's values, excluding deletions. */
+function valuesIn(
+  command: ImportCommand,
+): readonly { readonly value: Uint8Array | undefined; readonly contentType: string }[] {
+  if (command.kind === 'import-bucket') return [];
+  return (command.kind === 'record' ? [command] : command.siblings).filter(({ value }) => value !== undefined);
+}

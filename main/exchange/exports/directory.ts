@@ -1,0 +1,117 @@
+/** Writes an export into a directory. It creates every file and subdirectory itself, so it follows no link. */
+import { mkdir, open, readdir, rm, rmdir, stat, writeFile, type FileHandle } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { ApiError } from '../../contract/api-error.ts';
+import { syncFolder } from '../../base/disk/durable.ts';
+import { codeOf } from '../../base/disk/local-file.ts';
+import { isLitter } from '../../shared/litter.ts';
+import { t } from '../../shared/messages/exports.ts';
+import type { ExportedFile } from './plain-export.ts';
+
+/** Files whose sync is awaited together. */
+const SYNCS_MAX = 32;
+
+export class ExportDirectory {
+  readonly path: string;
+  /** The directories that this export has created, parents first. */
+  readonly #folders = new Set<string>();
+  readonly #files: string[] = [];
+  #syncs: Promise<unknown>[] = [];
+
+  private constructor(path: string) {
+    this.path = path;
+  }
+
+  /** @throws ApiError `BAD_REQUEST` unless `dir` is missing, or has nothing but litter such as `.DS_Store`. */
+  static async open(dir: string): Promise<ExportDirectory> {
+    const directory = new ExportDirectory(dir);
+    try {
+      if ((await mkdir(dir, { recursive: true })) !== undefined) directory.#folders.add(dir);
+      if (!(await readdir(dir)).every(isLitter)) throw new ApiError('BAD_REQUEST', t.phrase('notEmpty', { dir }));
+      return directory;
+    } catch (error) {
+      throw explained(error, dir);
+    }
+  }
+
+  /** Creates a new directory in `parent`. A missing parent may be an unplugged disk, so it is an error. */
+  static async create(parent: string, name: string): Promise<ExportDirectory> {
+    if ((await stat(parent).catch(() => undefined))?.isDirectory() !== true)
+      throw new ApiError('BAD_REQUEST', t.phrase('noFolder', { dir: parent }));
+    for (let number = 1; ; number += 1) {
+      const directory = new ExportDirectory(join(parent, number === 1 ? name : `${name} (${number})`));
+      try {
+        await mkdir(directory.path);
+        directory.#folders.add(directory.path);
+        return directory;
+      } catch (error) {
+        if (codeOf(error) !== 'EEXIST') throw explained(error, parent);
+      }
+    }
+  }
+
+  /** Resolves when all files are on disk. After a failure, it removes what it has written. */
+  async write(files: AsyncIterable<ExportedFile>): Promise<void> {
+    try {
+      for await (const file of files) await this.#write(file);
+      await this.#synced();
+      for (const folder of new Set([this.path, ...this.#folders])) await syncFolder(folder);
+    } catch (error) {
+      await this.#discard();
+      throw explained(error, this.path);
+    }
+  }
+
+  async #write({ path, modifiedMs, content }: ExportedFile): Promise<void> {
+    const target = join(this.path, path);
+    await this.#makeFolder(dirname(target));
+    const handle = await open(target, 'wx');
+    this.#files.push(target);
+    try {
+      await writeFile(handle, content);
+    } catch (error) {
+      await handle.close();
+      throw error;
+    }
+    const sync = finish(handle, new Date(modifiedMs));
+    // `#synced` throws the error.
+    sync.catch(() => undefined);
+    if (this.#syncs.push(sync) >= SYNCS_MAX) await this.#synced();
+  }
+
+  async #makeFolder(folder: string): Promise<void> {
+    if (folder === this.path || this.#folders.has(folder)) return;
+    await this.#makeFolder(dirname(folder));
+    await mkdir(folder);
+    this.#folders.add(folder);
+  }
+
+  async #synced(): Promise<void> {
+    await Promise.all(this.#syncs);
+    this.#syncs = [];
+  }
+
+  /** A directory stays if somebody else has put a file into it. */
+  async #discard(): Promise<void> {
+    await Promise.allSettled(this.#syncs);
+    for (const file of this.#files) await rm(file, { force: true }).catch(() => undefined);
+    for (const folder of [...this.#folders].reverse()) await rmdir(folder).catch(() => undefined);
+  }
+}
+
+async function finish(handle: FileHandle, modified: Date): Promise<void> {
+  try {
+    await handle.utimes(new Date(), modified);
+    await handle.sync();
+  } finally {
+    await handle.close();
+  }
+}
+
+/** Turns an error of the file system into one that the user sees. */
+function explained(error: unknown, dir: string): unknown {
+  if (!(error instanceof Error) || !('syscall' in error)) return error;
+  if (['ENOSPC', 'EDQUOT'].includes(codeOf(error))) return new ApiError('BAD_REQUEST', t.phrase('diskFull', { dir }));
+  const path = 'path' in error ? String(error.path) : dir;
+  return new ApiError('BAD_REQUEST', t.phrase('unwritable', { path, cause: error.message.split(',')[0] ?? '' }));
+}

@@ -1,0 +1,112 @@
+/** Assigns a path to every file of an export. */
+import type { KeyName } from '../../contract/index.ts';
+import { pathOfKey, UniquePaths } from '../../base/disk/paths.ts';
+import { createYielder } from '../../base/engine/backoff.ts';
+import { splitExtension } from '../../base/formats/name-type.ts';
+import { DEFAULT_CONTENT_TYPE } from '../../base/formats/values.ts';
+import { essenceOf } from '../../shared/content-type.ts';
+import { catalogueOf, idOf, type Catalogue } from '../../shared/links/resolve.ts';
+import type { LinkTargets } from './relink.ts';
+import type { ListedKey } from './source.ts';
+import { Vault } from './vault.ts';
+
+export interface PlacedKey extends ListedKey {
+  readonly path: string;
+}
+
+export interface PlacedBucket {
+  readonly bucket: string;
+  /** The bucket's directory with a trailing slash. Empty in the export of one bucket. */
+  readonly root: string;
+  readonly keys: PlacedKey[];
+}
+
+export class Layout implements LinkTargets {
+  readonly buckets: PlacedBucket[] = [];
+  readonly vault = new Vault();
+  readonly #paths = new UniquePaths();
+  readonly #roots = new UniquePaths();
+  readonly #isTeam: boolean;
+  readonly #linked = new Map<string, string>();
+  readonly #verbatim = new Set<string>();
+  #catalogue: Catalogue | undefined;
+
+  private constructor(isTeam: boolean) {
+    this.#isTeam = isTeam;
+  }
+
+  static async of(listed: ReadonlyMap<string, readonly ListedKey[]>, isTeam: boolean): Promise<Layout> {
+    const layout = new Layout(isTeam);
+    for (const [bucket, keys] of listed) await layout.#place(layout.#addBucket(bucket), keys);
+    return layout;
+  }
+
+  /** Built on first use, because an export without links needs none. */
+  get catalogue(): Catalogue {
+    this.#catalogue ??= catalogueOf(
+      this.buckets.flatMap(({ bucket, keys }) => keys.map(({ key }) => ({ bucket, key }))),
+    );
+    return this.#catalogue;
+  }
+
+  readonly isVerbatim = (path: string): boolean => this.#verbatim.has(path);
+
+  pathOf(name: KeyName): string | undefined {
+    return this.#linked.get(idOf(name));
+  }
+
+  /** Makes links to the key lead to this file. */
+  link(name: KeyName, path: string): void {
+    this.#linked.set(idOf(name), path);
+  }
+
+  /** Returns `path`, with a number if it is taken. */
+  claim(path: string): string {
+    const claimed = this.#paths.claim(path);
+    this.vault.add(claimed);
+    return claimed;
+  }
+
+  /** Places a key that was not listed. The export of one bucket has no directory for another. */
+  add(bucket: string, listed: ListedKey): { readonly placed: PlacedBucket; readonly key: PlacedKey } {
+    const placed = this.buckets.find((one) => !this.#isTeam || one.bucket === bucket) ?? this.#addBucket(bucket);
+    return { placed, key: this.#addKey(placed, listed, linkablePath(listed.key, listed.contentType)) };
+  }
+
+  #addBucket(bucket: string): PlacedBucket {
+    const placed = { bucket, root: this.#isTeam ? `${this.#roots.claim(nameOfBucket(bucket))}/` : '', keys: [] };
+    this.buckets.push(placed);
+    return placed;
+  }
+
+  #addKey({ bucket, root, keys }: PlacedBucket, listed: ListedKey, wanted: string): PlacedKey {
+    const key = { ...listed, path: this.claim(root + wanted) };
+    keys.push(key);
+    this.link({ bucket, key: key.key }, key.path);
+    if (key.path === key.key) this.#verbatim.add(key.path);
+    return key;
+  }
+
+  async #place(placed: PlacedBucket, listed: readonly ListedKey[]): Promise<void> {
+    const giveWay = createYielder();
+    // Keys that are valid paths go first, so `Plan.md` keeps its name and `Plan` gets the number.
+    for (const isFirst of [true, false])
+      for (const one of listed) {
+        await giveWay();
+        const wanted = linkablePath(one.key, one.contentType);
+        if ((wanted === one.key) === isFirst) this.#addKey(placed, one, wanted);
+      }
+  }
+}
+
+/** A bucket's name as one segment of a path. */
+export function nameOfBucket(bucket: string): string {
+  return linkablePath(bucket.replaceAll('/', '∕'), DEFAULT_CONTENT_TYPE);
+}
+
+/** Obsidian cannot link to a file that has a `#` in its path, or no extension. */
+function linkablePath(key: string, contentType: string): string {
+  const type = essenceOf(contentType);
+  const extension = type === 'text/plain' && splitExtension(key)[1] === '' ? '.txt' : '';
+  return pathOfKey(key.replaceAll('#', '♯') + extension, type);
+}

@@ -1,0 +1,131 @@
+/**
+ * The manifest of an export holds what file names cannot. It lists only the files that an import of plain files would
+ * get wrong. docs/reference/exports.md describes the format.
+ */
+import * as v from 'valibot';
+import { isInternalBucket } from '../../../p2p/index.ts';
+import * as valid from '../../data/columns/validation.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import { isFileType } from '../../base/formats/manifest.ts';
+import { typeOfName } from '../../base/formats/name-type.ts';
+import { bucket, contentType, integer, key, list, optional } from '../../base/formats/schemas.ts';
+import { DEFAULT_CONTENT_TYPE } from '../../base/formats/values.ts';
+import { parseRecordId } from '../../shared/record-id.ts';
+import { t } from '../../shared/messages/exports.ts';
+
+export const MANIFEST_NAME = '.ringleaf-export.json';
+export const MANIFEST_BYTES_MAX = 128 * 1024 * 1024;
+const VERSION = 1;
+/** A key has several ids only if devices issued them while apart. */
+const IDS_MAX = 1_000;
+const CAUSE_CHARS_MAX = 200;
+
+/** Notion and Joplin name their pages so. */
+const NAMED_BY_ID = /[\da-f]{32}(?:_all)?\.(?:md|csv|html)$/i;
+const CONVERTED = /\.(?:docx|enex|json|xml|zip)$/i;
+/** With such a file, a zip counts as an office document. */
+const PACKAGE_PART = /^(?:\[content_types\]\.xml|_rels\/\.rels|xl\/workbook\.xml|mimetype|index\/document\.iwa)$/i;
+
+const fileSchema = v.object({
+  /** From the root of the export. */
+  path: v.string(),
+  /** Default: the path below the bucket's directory. */
+  key: optional(key),
+  /** Default: `impliedType(path)`. */
+  type: optional(
+    v.pipe(
+      contentType,
+      v.check((type) => !isFileType(type), 'this type is reserved for Ringleaf itself'),
+    ),
+  ),
+  /** A `copy` is another sibling of `key`. A `derived` file shows other files, or the checklist `key`. */
+  role: optional(v.picklist(['copy', 'derived'])),
+  /** The key's permanent ids. */
+  ids: optional(
+    list(
+      v.pipe(
+        v.string(),
+        v.check((id) => parseRecordId(id) === id, 'not an id'),
+      ),
+      IDS_MAX,
+    ),
+  ),
+  /** The SHA-256 of a derived file or of a note that may have links. It shows whether the file was edited. */
+  hash: optional(v.string()),
+  /** The rewritten links in order: the offset in UTF-16 code units, the text in the file, and the text in the value. */
+  links: optional(v.array(v.tuple([integer(0), v.string(), v.string()]))),
+});
+
+const folderSchema = v.object({
+  bucket: v.pipe(
+    bucket,
+    v.check((name) => !isInternalBucket(name), 'this bucket is reserved for Ringleaf itself'),
+  ),
+  /** The bucket's directory in the export of a team. */
+  path: optional(v.string()),
+  columns: optional(valid.columns),
+  views: optional(valid.views),
+});
+
+const manifestSchema = v.object({
+  version: v.literal(VERSION),
+  scope: v.picklist(['bucket', 'team']),
+  buckets: v.array(folderSchema),
+  files: v.array(fileSchema),
+});
+
+export type ManifestFile = v.InferOutput<typeof fileSchema>;
+export type Splice = NonNullable<ManifestFile['links']>[number];
+export type ExportManifest = v.InferOutput<typeof manifestSchema>;
+
+/** The content type that an import gives to a file that the manifest does not list. */
+export function impliedType(path: string): string {
+  return typeOfName(path.replace(/\.markdown$/i, '.md'), undefined) ?? DEFAULT_CONTENT_TYPE;
+}
+
+/** Whether an import without a manifest might unpack or convert these files, or take them for another app's export. */
+export function mayBeMistaken(paths: readonly string[], isZip: boolean): boolean {
+  const has = (pattern: RegExp): boolean => paths.some((path) => pattern.test(path));
+  const top = /^[^/]+\//.exec(paths[0] ?? '')?.[0];
+  // An import drops the folder that wraps all files of an archive.
+  if (isZip && top !== undefined && paths.every((path) => path.startsWith(top))) return true;
+  return has(NAMED_BY_ID) || (isZip && has(PACKAGE_PART)) || (has(CONVERTED) && !has(/\.md$/i));
+}
+
+/** Writes one line for each bucket and each file. */
+export function* manifestLines(
+  scope: ExportManifest['scope'],
+  buckets: readonly object[],
+  files: readonly ManifestFile[],
+): Generator<string, void> {
+  yield `{"version":${VERSION},"scope":"${scope}","buckets":[`;
+  for (const [at, one] of buckets.entries()) yield `${at === 0 ? '' : ','}\n${JSON.stringify(one)}`;
+  yield '\n],"files":[';
+  for (const [at, one] of files.entries()) yield `${at === 0 ? '' : ','}\n${JSON.stringify(one)}`;
+  yield '\n]}\n';
+}
+
+/** @throws ApiError `BAD_REQUEST`. */
+export function parseManifest(text: string): ExportManifest {
+  const json = asDamage((): unknown => JSON.parse(text.replace(/^\uFEFF/, '')));
+  if (v.is(v.object({ version: integer(VERSION + 1) }), json))
+    throw new ApiError('BAD_REQUEST', t.phrase('laterManifest'));
+  const parsed = asDamage(() => v.safeParse(manifestSchema, json, { abortEarly: true }));
+  if (parsed.success) return parsed.output;
+  const [issue] = parsed.issues;
+  throw damagedManifest(`${v.getDotPath(issue) ?? 'JSON'}: ${issue.message}`);
+}
+
+/** The schemas of names throw instead of reporting an issue. */
+function asDamage<T>(parse: () => T): T {
+  try {
+    return parse();
+  } catch (error) {
+    throw damagedManifest(error instanceof Error ? error.message : String(error));
+  }
+}
+
+function damagedManifest(reason: string): ApiError {
+  const cause = reason.slice(0, CAUSE_CHARS_MAX).toWellFormed();
+  return new ApiError('BAD_REQUEST', t.phrase('damagedManifest', { name: MANIFEST_NAME, cause }));
+}

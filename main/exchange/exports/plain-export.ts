@@ -1,0 +1,289 @@
+/**
+ * Turns buckets into a sequence of files, for a directory or a zip:
+ *
+ *     list ─► assign paths ─► records and files ─► notes ─► moved keys ─► tables ─► list of gaps ─► manifest
+ *
+ * Notes come after records, because a link to a checklist leads to its task list. Only names stay in memory.
+ */
+import { isUtf8 } from 'node:buffer';
+import { createHash } from 'node:crypto';
+import type { ExportReport, KeyName, TableSchema } from '../../contract/index.ts';
+import { createYielder } from '../../base/engine/backoff.ts';
+import { groupsOf } from '../../base/engine/groups.ts';
+import { hashOfBytes } from '../../base/formats/content-hash.ts';
+import { extensionOfType, splitExtension } from '../../base/formats/name-type.ts';
+import { itemsIn, type ChecklistItem } from '../../data/records/summaries.ts';
+import { essenceOf, languageOf } from '../../shared/content-type.ts';
+import { idOf } from '../../shared/links/resolve.ts';
+import { inChunks } from '../sheets/chunks.ts';
+import { Layout, nameOfBucket, type PlacedBucket, type PlacedKey } from './layout.ts';
+import { impliedType, MANIFEST_NAME, manifestLines, mayBeMistaken, type ManifestFile } from './manifest.ts';
+import { withVaultLinks } from './relink.ts';
+import type { Content, ExportSource, ListedKey, Version } from './source.ts';
+
+export interface ExportedFile {
+  /** Relative, with `/` between segments, and distinct from all others under case folding. */
+  readonly path: string;
+  readonly modifiedMs: number;
+  /** A stream must be read to its end before the next file is requested. */
+  readonly content: Content;
+}
+
+type Files = AsyncGenerator<ExportedFile, void>;
+
+const GAPS_NAME = 'Not exported.txt';
+const REASONS = {
+  offline: 'it is on devices that were offline',
+  moved: 'it was moved during the export, and could not be found',
+  'too-large': 'the table is too large for one CSV file; its records are here as JSON',
+} as const;
+const MAYBE_STALE =
+  'Some devices were offline. They may have further files, and newer versions of these. Export again when they are online.';
+
+export class PlainExport {
+  readonly #source: ExportSource;
+  /** `undefined` for the whole team. */
+  readonly #bucket: string | undefined;
+  readonly #signal: AbortSignal;
+  readonly #counts = { keys: 0, total: 0, files: 0, bytes: 0, inConflict: 0, relinked: 0 };
+  readonly #listed: ManifestFile[] = [];
+  /** Permanent ids by `idOf` their key. */
+  readonly #ids = new Map<string, string[]>();
+  readonly #missing: string[] = [];
+  /** The listed keys that had no value when they were read, by `idOf`. */
+  readonly #vacated = new Map<string, { readonly placed: PlacedBucket; readonly key: PlacedKey }>();
+  /** The keys of each bucket's records, and the time of the last change. */
+  readonly #tables = new Map<PlacedBucket, { readonly records: string[]; changedMs: number }>();
+  readonly #giveWay = createYielder();
+  #needsManifest: boolean;
+
+  constructor(source: ExportSource, bucket: string | undefined, signal: AbortSignal) {
+    this.#source = source;
+    this.#bucket = bucket;
+    this.#signal = signal;
+    this.#needsManifest = bucket === undefined;
+  }
+
+  get report(): ExportReport {
+    return { ...this.#counts, missing: this.#missing.length, ...this.#source.gaps };
+  }
+
+  /** @throws ApiError if something cannot be read, or the signal's reason. */
+  async *files(target: 'directory' | 'zip'): Files {
+    const layout = await this.#layout();
+    const paths = layout.buckets.flatMap(({ keys }) => keys.map(({ path }) => path));
+    this.#needsManifest ||= mayBeMistaken(paths, target === 'zip');
+    for await (const { content, ...file } of this.#all(layout)) {
+      await this.#giveWay();
+      this.#signal.throwIfAborted();
+      this.#counts.files += 1;
+      if (content instanceof Uint8Array) this.#counts.bytes += content.length;
+      yield { ...file, content: content instanceof Uint8Array ? content : this.#counted(content) };
+    }
+    this.#signal.throwIfAborted();
+  }
+
+  async *#counted(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void> {
+    for await (const chunk of chunks) {
+      this.#signal.throwIfAborted();
+      this.#counts.bytes += chunk.length;
+      yield chunk;
+    }
+  }
+
+  async #layout(): Promise<Layout> {
+    const listed = new Map<string, ListedKey[]>();
+    for (const bucket of this.#bucket === undefined ? await this.#source.buckets() : [this.#bucket]) {
+      const keys: ListedKey[] = [];
+      for await (const key of this.#source.list(bucket)) {
+        this.#signal.throwIfAborted();
+        keys.push(key);
+      }
+      listed.set(bucket, keys);
+    }
+    for (const keys of listed.values()) this.#counts.total += keys.length;
+    for await (const { id, name } of this.#source.ids()) {
+      this.#signal.throwIfAborted();
+      if (listed.has(name.bucket)) this.#ids.set(idOf(name), [...(this.#ids.get(idOf(name)) ?? []), id]);
+    }
+    return Layout.of(listed, this.#bucket === undefined);
+  }
+
+  async *#all(layout: Layout): Files {
+    // A rename takes the columns away from the listed bucket, so they are read first.
+    const schemas = new Map<string, TableSchema>();
+    for (const { bucket } of layout.buckets) schemas.set(bucket, await this.#source.schema(bucket));
+    for (const areNotes of [false, true])
+      for (const placed of layout.buckets) {
+        const keys = placed.keys.filter((key) => isNote(key) === areNotes);
+        for await (const { key, versions } of this.#read(placed, keys)) yield* this.#key(layout, placed, key, versions);
+      }
+    yield* this.#moved(layout);
+    const described: object[] = [];
+    for (const placed of layout.buckets) {
+      const { bucket, root } = placed;
+      const { columns, views } = schemas.get(bucket) ?? (await this.#source.schema(bucket));
+      this.#needsManifest ||= columns.length + views.length > 0;
+      described.push({
+        bucket,
+        ...(root !== '' && { path: root.slice(0, -1) }),
+        ...(columns.length > 0 && { columns }),
+        ...(views.length > 0 && { views }),
+      });
+      yield* this.#table(layout, placed, columns);
+    }
+    const gaps = [...(this.#source.gaps.maybeStale === true ? [MAYBE_STALE] : []), ...this.#missing];
+    if (gaps.length > 0) yield this.#derived(layout.claim(GAPS_NAME), Date.now(), `${gaps.join('\n')}\n`);
+    if (!this.#needsManifest && this.#listed.every(({ role }) => role === undefined)) return;
+    const lines = manifestLines(this.#bucket === undefined ? 'team' : 'bucket', described, this.#listed);
+    yield { path: MANIFEST_NAME, modifiedMs: Date.now(), content: inChunks(lines) };
+  }
+
+  /** A note that has moved since the listing keeps the path of its listed key. */
+  async *#moved(layout: Layout): Files {
+    for await (const { name, listedAs, versions } of this.#source.moved()) {
+      const [newest] = versions ?? [];
+      const vacated = listedAs && this.#vacated.get(idOf(listedAs));
+      if (versions === undefined || newest === undefined) {
+        this.#missing.push(`${vacated?.key.path ?? `${name.bucket}/${name.key}`}: ${REASONS.moved}`);
+        continue;
+      }
+      if (vacated === undefined) this.#counts.total += 1;
+      const { placed, key } =
+        vacated ?? layout.add(name.bucket, { key: name.key, contentType: newest.contentType, weight: newest.size });
+      yield* this.#key(layout, placed, key, versions);
+    }
+  }
+
+  async *#key(layout: Layout, placed: PlacedBucket, key: PlacedKey, versions: readonly Version[]): Files {
+    const name = { bucket: placed.bucket, key: key.key };
+    const [newest] = versions;
+    if (newest === undefined) this.#vacated.set(idOf(name), { placed, key });
+    yield* this.#versions(layout, placed, key, versions);
+    const json = newest && !isNote(key) ? await jsonOf(newest) : undefined;
+    if (newest === undefined || json === undefined) return;
+    const items = itemsIn(json);
+    if (items !== undefined && items.length > 0) {
+      const path = layout.claim(`${splitExtension(key.path)[0]}.md`);
+      layout.link(name, path);
+      yield this.#derived(path, newest.writtenAt, taskListOf(items), key.key);
+    } else if (items === undefined && !Array.isArray(json)) {
+      const table = this.#tables.get(placed) ?? { records: [], changedMs: 0 };
+      table.records.push(key.key);
+      table.changedMs = Math.max(table.changedMs, newest.writtenAt);
+      this.#tables.set(placed, table);
+    }
+  }
+
+  async *#table(layout: Layout, placed: PlacedBucket, columns: TableSchema['columns']): Files {
+    const { bucket, root, keys } = placed;
+    const { records = [], changedMs = 0 } = this.#tables.get(placed) ?? {};
+    // A few JSON files among notes are attachments.
+    const areRows = records.length === keys.length || records.some((key) => !/\.json$/i.test(key));
+    if (columns.length === 0 && (records.length === 0 || !areRows)) return;
+    const path = layout.claim(`${root}${nameOfBucket(bucket)}.csv`);
+    const table = await this.#source.table(bucket, records.sort());
+    if (typeof table === 'string') this.#missing.push(`${path}: ${REASONS[table]}`);
+    else yield { path, modifiedMs: changedMs || Date.now(), content: this.#derivedStream(path, table) };
+  }
+
+  async *#read(
+    { bucket }: PlacedBucket,
+    keys: readonly PlacedKey[],
+  ): AsyncGenerator<{ readonly key: PlacedKey; readonly versions: readonly Version[] }, void> {
+    for (const group of groupsOf(keys, ({ weight }) => weight)) {
+      this.#signal.throwIfAborted();
+      const found = await Promise.all(group.map(({ key }) => this.#source.versions({ bucket, key })));
+      for (const [at, key] of group.entries()) {
+        const versions = found[at];
+        if (versions === undefined) this.#missing.push(`${key.path}: ${REASONS.offline}`);
+        else yield { key, versions };
+      }
+    }
+  }
+
+  /** The newest sibling gets the key's path, and the others become copies beside it. */
+  async *#versions(layout: Layout, { bucket, root }: PlacedBucket, placed: PlacedKey, all: readonly Version[]): Files {
+    const { key } = placed;
+    const ids = this.#ids.get(idOf({ bucket, key }));
+    let isExported = false;
+    for (const [at, version] of all.entries()) {
+      const { contentType, writtenAt } = version;
+      const path = at === 0 ? placed.path : layout.claim(copyPathOf(placed, contentType));
+      const stored = await version.open();
+      if (stored === undefined) {
+        this.#missing.push(`${path}: ${REASONS.offline}`);
+        continue;
+      }
+      const relinked = this.#relinked(layout, { bucket, key, path }, contentType, stored);
+      const facts = {
+        ...(root + key !== path && { key }),
+        ...(contentType !== impliedType(path) && { type: contentType }),
+        ...(at > 0 ? { role: 'copy' as const } : ids && { ids }),
+        ...(relinked !== undefined && relinked.links.length > 0 && { links: relinked.links }),
+      };
+      const hasFacts = Object.keys(facts).length > 0;
+      this.#needsManifest ||= hasFacts;
+      if (hasFacts || relinked !== undefined)
+        this.#listed.push({ path, ...facts, ...(relinked && { hash: hashOfBytes(relinked.bytes) }) });
+      yield { path, modifiedMs: writtenAt, content: relinked?.bytes ?? stored };
+      isExported = true;
+    }
+    if (isExported) this.#counts.keys += 1;
+    if (all.length > 1) this.#counts.inConflict += 1;
+  }
+
+  /** Returns `undefined` unless the content is a note that may have links. */
+  #relinked(layout: Layout, note: KeyName & { readonly path: string }, contentType: string, content: Content) {
+    const before = languageOf(contentType) === 'markdown' ? textOf(content) : undefined;
+    if (before?.includes('[') !== true) return undefined;
+    const { text, links } = withVaultLinks(before, note, layout);
+    this.#counts.relinked += links.length;
+    return { bytes: Buffer.from(text), links };
+  }
+
+  #derived(path: string, modifiedMs: number, text: string, key?: string): ExportedFile {
+    const content = Buffer.from(text);
+    this.#listed.push({ path, ...(key !== undefined && { key }), role: 'derived', hash: hashOfBytes(content) });
+    return { path, modifiedMs, content };
+  }
+
+  async *#derivedStream(path: string, chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void> {
+    const hash = createHash('sha256');
+    for await (const chunk of chunks) {
+      hash.update(chunk);
+      yield chunk;
+    }
+    this.#listed.push({ path, role: 'derived', hash: hash.digest('base64url') });
+  }
+}
+
+function isNote({ contentType }: ListedKey): boolean {
+  return languageOf(contentType) === 'markdown';
+}
+
+function copyPathOf(newest: PlacedKey, contentType: string): string {
+  const [stem, extension] = splitExtension(newest.path);
+  const type = essenceOf(contentType);
+  return `${stem} (conflict)${type === essenceOf(newest.contentType) ? extension : extensionOfType(type)}`;
+}
+
+function textOf(content: Content | undefined): string | undefined {
+  return content instanceof Uint8Array && isUtf8(content) ? Buffer.from(content).toString() : undefined;
+}
+
+/** Returns `undefined` unless the version is a JSON object or array. */
+async function jsonOf(version: Version): Promise<object | undefined> {
+  const text = languageOf(version.contentType) === 'json' ? textOf(await version.open()) : undefined;
+  if (text === undefined) return undefined;
+  try {
+    const value: unknown = JSON.parse(text.trim());
+    return typeof value === 'object' && value !== null ? value : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function taskListOf(items: readonly ChecklistItem[]): string {
+  return items.map(({ text, done }) => `- [${done ? 'x' : ' '}] ${text.replaceAll(/\r?\n/g, '\n  ')}\n`).join('');
+}

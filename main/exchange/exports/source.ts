@@ -1,0 +1,243 @@
+/** Reads what an export needs from the team, and notes which devices were offline. */
+import { buffer } from 'node:stream/consumers';
+import { isInternalBucket } from '../../../p2p/index.ts';
+import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
+import type { ListOutcome, ReadOutcome } from '../../../p2p/index.ts';
+import { listSchemas, readSchema } from '../../data/columns/schemas.ts';
+import type { ExportReport, KeyName, TableSchema } from '../../contract/index.ts';
+import { OfflineDevices } from '../../base/engine/away.ts';
+import { executeWithRetry } from '../../base/engine/backoff.ts';
+import { inBatches } from '../../base/engine/batches.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { everyKey, requireCompleteListing } from '../../base/engine/every-key.ts';
+import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
+import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { expect } from '../../base/engine/outcomes.ts';
+import type { Files } from '../../data/files/files.ts';
+import { decodeManifest, fileFactsOf, type Manifest } from '../../base/formats/manifest.ts';
+import { everyId } from '../../data/ids/ids.ts';
+import { NoteWalk } from '../../data/moves/note-walk.ts';
+import { withCounts } from '../../data/moves/reads.ts';
+import { isLive } from '../../data/moves/writes.ts';
+import { hasCode } from '../../shared/reads.ts';
+
+export type Content = Uint8Array | AsyncIterable<Uint8Array>;
+
+export interface ListedKey {
+  readonly key: string;
+  readonly contentType: string;
+  /** An estimate of the memory that reading the key takes. */
+  readonly weight: number;
+}
+
+export interface Version {
+  readonly contentType: string;
+  readonly writtenAt: number;
+  readonly size: number;
+  /** A large file is a stream. Returns `undefined` if its parts are on offline devices. */
+  open(): Promise<Content | undefined>;
+}
+
+/** A note that the listing has missed because it moved. */
+export interface MovedNote {
+  readonly name: KeyName;
+  /** The listed key that the note has left. */
+  readonly listedAs: KeyName | undefined;
+  /** `undefined` if the note cannot be found. `name` is then the key that it has left. */
+  readonly versions: readonly Version[] | undefined;
+}
+
+export interface ExportSource {
+  readonly gaps: Pick<ExportReport, 'maybeStale' | 'away'>;
+  buckets(): Promise<readonly string[]>;
+  list(bucket: string): AsyncIterable<ListedKey>;
+  /**
+   * The live siblings, newest first. `undefined` if they are on offline devices. Empty if the note was already read
+   * under another key.
+   */
+  versions(name: KeyName): Promise<readonly Version[] | undefined>;
+  /** Call this after reading the listed keys. */
+  moved(): AsyncIterable<MovedNote>;
+  schema(bucket: string): Promise<TableSchema>;
+  /** The permanent ids, which link columns and labels hold. */
+  ids(): AsyncIterable<{ readonly id: string; readonly name: KeyName }>;
+  /** These records as CSV, or the reason why there is none. */
+  table(bucket: string, keys: readonly string[]): Promise<AsyncIterable<Uint8Array> | 'offline' | 'too-large'>;
+}
+
+export interface Team {
+  readonly engine: Engine;
+  readonly files: Pick<Files, 'read'>;
+}
+
+export function isOneOffline(engine: Engine): boolean {
+  return engine
+    .members()
+    .some(({ record, liveness, access }) => record.status === 'up' && access !== 'reader' && liveness !== 'alive');
+}
+
+/** Unless `isReachable`, every method throws `QUORUM_UNREACHABLE` instead of returning less. */
+export class TeamSource implements ExportSource {
+  readonly #team: Team;
+  readonly #batched: Engine;
+  readonly #access: BulkAccess;
+  readonly #isReachable: boolean;
+  readonly #signal: AbortSignal;
+  readonly #away = new OfflineDevices();
+  readonly #notes: NoteWalk<ReadOutcome>;
+  /** The listed buckets and prefixes. */
+  readonly #folders: KeyName[] = [];
+  /** The listed keys without a value. A note may have left one of them while the listing ran. */
+  readonly #deleted: KeyName[] = [];
+  readonly #unfound: KeyName[] = [];
+  #isTeam = false;
+  #isMaybeStale = false;
+
+  constructor(team: Team, isReachable: boolean, signal: AbortSignal) {
+    this.#team = team;
+    this.#batched = inBatches(team.engine);
+    this.#access = new BulkAccess(this.#batched, true);
+    this.#isReachable = isReachable;
+    this.#signal = signal;
+    this.#notes = new NoteWalk(team.engine, {
+      read: (name) => this.#read(name),
+      includes: (name) => this.#isListed(name),
+      acceptsStale: isReachable,
+      ...(isReachable && { onMissing: (name: KeyName) => void this.#unfound.push(name) }),
+    });
+  }
+
+  get gaps(): ExportSource['gaps'] {
+    const { field } = this.#away;
+    return { ...((this.#isMaybeStale || field.away !== undefined) && { maybeStale: true }), ...field };
+  }
+
+  async buckets(): Promise<readonly string[]> {
+    const found = expect(await executeWithRetry(this.#team.engine, { kind: 'buckets' }), 'buckets');
+    if (!this.#isReachable) requireCompleteListing(found.partial, found.isMaybeStale);
+    this.#note(found);
+    this.#isTeam = true;
+    // A table may have columns and no records yet.
+    const declared = (await listSchemas(this.#team.engine)).map(({ bucket }) => bucket);
+    return [...new Set([...found.buckets, ...declared])].filter((bucket) => !isInternalBucket(bucket)).sort();
+  }
+
+  async *list(bucket: string, prefix = ''): AsyncGenerator<ListedKey, void> {
+    const listed = new Map<string, ListedKey>();
+    this.#folders.push({ bucket, key: prefix });
+    const keys = everyKey(this.#team.engine, {
+      bucket,
+      prefix,
+      withDeleted: true,
+      acceptsStale: this.#isReachable,
+      requiresAllOwners: false,
+      onAway: (page) => {
+        this.#note(page);
+        listed.clear();
+        for (const { key, contentType, size, live } of page.entries) {
+          const weight = live > 1 ? live * Math.max(size, UNSIZED_BYTES) : size;
+          if (live === 0) this.#deleted.push({ bucket, key });
+          else listed.set(key, { key, contentType: fileFactsOf(contentType)?.contentType ?? contentType, weight });
+        }
+      },
+      read: (key) => Promise.resolve(listed.get(key)),
+    });
+    for await (const { found } of keys) if (found !== undefined) yield found;
+  }
+
+  async versions(name: KeyName): Promise<readonly Version[] | undefined> {
+    const found = await this.#orOffline(async () => (await this.#notes.read(name, this.#isListed(name))) ?? 'repeated');
+    if (found === 'repeated') return [];
+    // A deletion leaves a tombstone, so a listed key without siblings is on other devices.
+    if (found === undefined || (found.siblings.length === 0 && this.#isReachable)) return undefined;
+    return this.#versionsIn(name, found);
+  }
+
+  async *moved(): AsyncGenerator<MovedNote, void> {
+    for (const group of groupsOf(this.#deleted.splice(0), () => UNSIZED_BYTES)) {
+      this.#signal.throwIfAborted();
+      const found = await Promise.all(group.map((name) => this.#orOffline(() => this.#notes.read(name, false))));
+      for (const [at, name] of group.entries()) {
+        const read = found[at];
+        if (read?.siblings.some(isLive) === true)
+          yield { name, listedAs: undefined, versions: await this.#versionsIn(name, read) };
+      }
+    }
+    for await (const { name, listedAs, found } of this.#notes.catchUp())
+      if (found.siblings.some(isLive)) yield { name, listedAs, versions: await this.#versionsIn(name, found) };
+    for (const name of this.#unfound.splice(0)) yield { name, listedAs: name, versions: undefined };
+  }
+
+  #isListed({ bucket, key }: KeyName): boolean {
+    return this.#isTeam || this.#folders.some((folder) => folder.bucket === bucket && key.startsWith(folder.key));
+  }
+
+  async #versionsIn(name: KeyName, found: ReadOutcome): Promise<readonly Version[]> {
+    this.#note(found);
+    const { siblings } = await withCounts(this.#batched, name, found);
+    return siblings
+      .toSorted((a, b) => b.writtenAt - a.writtenAt)
+      .flatMap(({ value, contentType, writtenAt }): readonly Version[] => {
+        if (value === undefined) return [];
+        const file = decodeManifest(value, contentType);
+        if (file === undefined)
+          return [{ contentType, writtenAt, size: value.length, open: () => Promise.resolve(value) }];
+        return [
+          {
+            contentType: file.contentType,
+            writtenAt,
+            size: file.size,
+            open: () => this.#orOffline(() => this.#open(file)),
+          },
+        ];
+      });
+  }
+
+  schema(bucket: string): Promise<TableSchema> {
+    return readSchema(this.#team.engine, bucket);
+  }
+
+  ids(): ReturnType<ExportSource['ids']> {
+    return everyId(this.#team.engine);
+  }
+
+  async table(bucket: string, only: readonly string[]): ReturnType<ExportSource['table']> {
+    const { exportTable, writeTable } = await import('../sheets/index.ts');
+    const options = { only, isHereEnough: this.#isReachable, onRecord: () => !this.#signal.aborted };
+    try {
+      const table = await this.#orOffline(() => exportTable(this.#team.engine, bucket, options));
+      return table === undefined ? 'offline' : writeTable(table.rows, 'csv');
+    } catch (error) {
+      if (hasCode(error, 'VALUE_TOO_LARGE')) return 'too-large';
+      throw error;
+    }
+  }
+
+  async #read(name: KeyName): Promise<ReadOutcome> {
+    if (this.#isReachable) return this.#access.read(name);
+    return expect(await executeWithRetry(this.#batched, { kind: 'get', ...name, acceptsMiss: false }), 'read');
+  }
+
+  /** A zip cannot take back a file that breaks off. While a device is offline, the file is therefore read twice. */
+  async #open(file: Manifest): Promise<Content> {
+    const { engine, files } = this.#team;
+    if (file.size <= VALUE_BYTES_MAX) return buffer(files.read(file));
+    if (this.#isReachable && isOneOffline(engine))
+      for await (const _ of files.read(file)) this.#signal.throwIfAborted();
+    return files.read(file);
+  }
+
+  async #orOffline<T>(read: () => Promise<T>): Promise<T | undefined> {
+    try {
+      return await read();
+    } catch (error) {
+      if (!this.#isReachable || !hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
+      return undefined;
+    }
+  }
+
+  #note(reply: Partial<Pick<ListOutcome, 'away' | 'partial' | 'isMaybeStale'>>): void {
+    this.#isMaybeStale ||= (reply.partial?.length ?? 0) > 0 || reply.isMaybeStale === true;
+    this.#away.note(reply);
+  }
+}

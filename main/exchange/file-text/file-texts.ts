@@ -1,0 +1,97 @@
+/**
+ * Provides the text of documents to the search index. A device that has a small document's value parses it. The text of
+ * a large file is extracted once and stored beside its parts, because most devices lack those.
+ */
+import type { StoredValue } from '../../../p2p/index.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { isReader } from '../../base/engine/access.ts';
+import type { Engine, Log } from '../../base/engine/engine.ts';
+import type { Files } from '../../data/files/files.ts';
+import { readStoredText, storeText } from '../../data/files/stored-texts.ts';
+import { decodeManifest, fileFactsOf, type Manifest } from '../../base/formats/manifest.ts';
+import type { TextSource } from '../../data/search/text-queue.ts';
+import { Extractor, type Job } from './extractor.ts';
+import { kindOf, TEXT_BYTES_MAX, type DocumentKind } from './kinds.ts';
+
+export interface FileTextsInit {
+  readonly engine: Pick<Engine, 'members' | 'ownersOf' | 'standing'>;
+  readonly files: Pick<Files, 'parts' | 'read'>;
+  readonly self: string;
+  readonly log: Log;
+}
+
+/** A document is parsed in memory. */
+const FILE_BYTES_MAX = 256 * 1024 * 1024;
+/** The time that each device leaves to the one before it. */
+const TURN_MS = 5 * 60_000;
+
+export class FileTexts implements TextSource {
+  readonly #init: FileTextsInit;
+  readonly #extractor = new Extractor();
+  #isStopped = false;
+
+  constructor(init: FileTextsInit) {
+    this.#init = init;
+  }
+
+  isDocument(key: string, value: StoredValue): boolean {
+    return documentKind(key, value) !== undefined;
+  }
+
+  async textOf(name: KeyName, value: StoredValue, waitedMs: number): Promise<string | undefined> {
+    const kind = documentKind(name.key, value);
+    if (kind === undefined) return '';
+    const manifest = decodeManifest(value.value, value.contentType);
+    if (manifest === undefined) return (await this.#extract(name, { kind, bytes: Uint8Array.from(value.value) })) ?? '';
+    const { parts } = this.#init.files;
+    const stored = await readStoredText(parts, manifest);
+    if (stored !== undefined || waitedMs < this.#turnOf(name, value.writtenBy) * TURN_MS) return stored;
+    const text = await this.#extract(name, { kind, bytes: await this.#bytesOf(manifest, kind) });
+    // Another device may have the time or the memory that this one lacked.
+    if (text !== undefined && !isReader(this.#init.engine)) await storeText(parts, manifest, text);
+    return text ?? '';
+  }
+
+  stop(): Promise<void> {
+    this.#isStopped = true;
+    return this.#extractor.stop();
+  }
+
+  /** The writer has the parts, so it goes first. The key's other owners follow, in case it is an older release. */
+  #turnOf({ bucket, key }: KeyName, writer: string): number {
+    const { engine, self } = this.#init;
+    const online = new Set(engine.members().flatMap((one) => (one.liveness === 'alive' ? one.record.member : [])));
+    const owners = engine.ownersOf(bucket, key).filter((member) => member === self || online.has(member));
+    const turn = owners.toSorted((a, b) => Number(b === writer) - Number(a === writer)).indexOf(self);
+    return turn === -1 ? owners.length : turn;
+  }
+
+  async #bytesOf(manifest: Manifest, kind: DocumentKind): Promise<Uint8Array<ArrayBuffer>> {
+    const bytes = new Uint8Array(kind === 'text' ? Math.min(manifest.size, TEXT_BYTES_MAX) : manifest.size);
+    let at = 0;
+    for await (const chunk of this.#init.files.read(manifest, 0, bytes.length)) {
+      if (this.#isStopped) throw new Error('The member is stopping.');
+      bytes.set(chunk, at);
+      at += chunk.length;
+    }
+    return bytes;
+  }
+
+  async #extract({ bucket }: KeyName, job: Job): Promise<string | undefined> {
+    if (this.#isStopped) return undefined;
+    try {
+      return await this.#extractor.extract(job);
+    } catch (error) {
+      if (!this.#isStopped) this.#init.log('warn', 'The text of a file could not be read.', { bucket, err: error });
+      return undefined;
+    }
+  }
+}
+
+function documentKind(key: string, { contentType }: StoredValue): DocumentKind | undefined {
+  const facts = fileFactsOf(contentType);
+  const kind = kindOf(key, facts?.contentType ?? contentType);
+  // The index reads a small text file by itself.
+  if (kind === 'text') return facts && kind;
+  return (facts?.size ?? 0) > FILE_BYTES_MAX ? undefined : kind;
+}

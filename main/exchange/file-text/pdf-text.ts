@@ -1,0 +1,48 @@
+/** Extracts the text of a PDF with pdf.js. No script of the PDF runs, and nothing is rendered. */
+import { readdir, readFile } from 'node:fs/promises';
+import { fileURLToPath } from 'node:url';
+
+const IS_SOURCE = import.meta.url.endsWith('.ts');
+/** The bundle uses the window's copy of the parser and the character maps, which are 2 MB. */
+const ASSETS = new URL('../renderer/assets/', import.meta.url);
+const CMAPS = new URL(
+  IS_SOURCE ? '../../../node_modules/pdfjs-dist/cmaps/' : '../renderer/pdf/cmaps/',
+  import.meta.url,
+);
+
+/** The predefined encodings of Chinese, Japanese and Korean fonts. */
+class CMapReaderFactory {
+  async fetch({ name }: { readonly name: string }): Promise<{ cMapData: Uint8Array; isCompressed: true }> {
+    const file = fileURLToPath(new URL(`${encodeURIComponent(name)}.bcmap`, CMAPS));
+    return { cMapData: new Uint8Array(await readFile(file)), isCompressed: true };
+  }
+}
+
+/** Yields the text of each page. */
+export async function* pdfText(data: Uint8Array): AsyncGenerator<string, void> {
+  // pdf.js creates a matrix when it loads, but uses it only for drawing.
+  Object.assign(globalThis, { DOMMatrix: Object });
+  // Once the parser is loaded, pdf.js runs it in this thread.
+  await import(/* @vite-ignore */ await parserModule());
+  const { getDocument } = await import('pdfjs-dist/legacy/build/pdf.mjs');
+  const fonts = { disableFontFace: true, useSystemFonts: false, useWorkerFetch: false, CMapReaderFactory };
+  const task = getDocument({ data, ...fonts, isEvalSupported: false, useWasm: false, verbosity: 0 });
+  try {
+    const pdf = await task.promise;
+    for (let number = 1; number <= pdf.numPages; number += 1) {
+      const page = await pdf.getPage(number);
+      const { items } = await page.getTextContent();
+      page.cleanup();
+      yield `${items.map((item) => ('str' in item ? item.str + (item.hasEOL ? '\n' : '') : '')).join('')}\n`;
+    }
+  } finally {
+    await task.destroy();
+  }
+}
+
+async function parserModule(): Promise<string> {
+  if (IS_SOURCE) return 'pdfjs-dist/legacy/build/pdf.worker.mjs';
+  const name = (await readdir(fileURLToPath(ASSETS))).find((one) => one.startsWith('pdf.worker-'));
+  if (name === undefined) throw new Error('The window’s PDF parser is not installed.');
+  return new URL(name, ASSETS).href;
+}

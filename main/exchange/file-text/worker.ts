@@ -1,0 +1,36 @@
+/** The thread that parses documents. It answers each job with the document's text. */
+import { parentPort } from 'node:worker_threads';
+import { ApiError } from '../../contract/api-error.ts';
+import { startOf } from '../../base/disk/paths.ts';
+import { readBeginning } from '../../base/formats/charset.ts';
+import type { Job } from './extractor.ts';
+import { TEXT_BYTES_MAX, type DocumentKind } from './kinds.ts';
+import { officeText, openDocumentText, workbookText } from './office-text.ts';
+import { pdfText } from './pdf-text.ts';
+
+const READERS: Record<DocumentKind, (bytes: Uint8Array) => AsyncIterable<string> | Iterable<string>> = {
+  pdf: pdfText,
+  office: officeText,
+  'open-document': openDocumentText,
+  workbook: workbookText,
+  text: (bytes) => [readBeginning(bytes, 'text/csv')?.value ?? ''],
+};
+/** The errors of pdf.js that describe the file. */
+const UNREADABLE = new Set(['InvalidPDFException', 'PasswordException', 'UnknownErrorException']);
+
+/** A damaged or protected file yields the text that could be read. */
+async function textOf({ kind, bytes }: Job): Promise<string> {
+  let text = '';
+  try {
+    for await (const piece of READERS[kind](bytes)) {
+      text += piece;
+      if (text.length > TEXT_BYTES_MAX) break;
+    }
+  } catch (error) {
+    if (!(error instanceof ApiError || (error instanceof Error && UNREADABLE.has(error.name)))) throw error;
+  }
+  return startOf(text.replaceAll(/[^\P{Cc}\n]/gu, ' ').toWellFormed(), TEXT_BYTES_MAX);
+}
+
+// Any other error ends the thread, which the member notices.
+parentPort?.on('message', (job: Job) => void textOf(job).then((text) => parentPort?.postMessage(text)));

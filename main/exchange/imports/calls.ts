@@ -1,0 +1,125 @@
+/** Calls that import folders, archives and the exports of other apps. */
+import { isAbsolute } from 'node:path';
+import * as v from 'valibot';
+import type { FileImport } from '../../contract/index.ts';
+import { defineCalls } from '../../base/engine/call.ts';
+import { bucket, flag, hexId, list, noParams, optional, parsed, prefix, text } from '../../base/formats/schemas.ts';
+import { decodeValue } from '../../base/formats/values.ts';
+import type { ImportJob } from './import-job.ts';
+import { ID_DIGITS, type Imports } from './imports.ts';
+import { isRunning, withoutPhrases } from './report.ts';
+
+export interface ImportsHost {
+  readonly session: { readonly imports: Imports };
+}
+
+const PATHS_MAX = 10_000;
+const UPLOADS_MAX = 1_000;
+const PATH_CHARS_MAX = 32_767;
+/** A socket's frame is the tighter bound. */
+const UPLOAD_BYTES_MAX = 8 * 1024 * 1024;
+const PROGRESS_MS = 500;
+
+const absolutePath = v.pipe(
+  text(PATH_CHARS_MAX),
+  v.check((path) => isAbsolute(path) && !path.includes('\0'), 'an absolute path'),
+);
+const paths = v.pipe(list(absolutePath, PATHS_MAX), v.minLength(1));
+const target = { bucket, prefix: optional(prefix) };
+const byId = v.strictObject({ id: hexId(ID_DIGITS) });
+const uploadedFile = v.strictObject({
+  path: text(PATH_CHARS_MAX),
+  bytes: parsed((encoded) => decodeValue(encoded, 'base64', UPLOAD_BYTES_MAX)),
+  modifiedMs: optional(v.number()),
+});
+
+function action(name: string, summary: string) {
+  const path = `/v1/imports/:id/${name}` as const;
+  return { method: 'POST', path, summary, errors: ['NOT_FOUND'], query: {}, body: withoutPhrases } as const;
+}
+
+function start({ session: { imports } }: ImportsHost, id: string, work: (job: ImportJob) => void): FileImport {
+  const job = imports.get(id);
+  if (!isRunning(job.info)) imports.checkRoom();
+  work(job);
+  return job.info;
+}
+
+export const IMPORT_CALLS = defineCalls<ImportsHost>()({
+  openFileImport: {
+    needs: 'editor',
+    params: v.strictObject({ ...target, paths: optional(paths) }),
+    handle: (host, params) => host.session.imports.create({ ...params, fallback: true, makesFolders: true }).info,
+  },
+  startFileImport: {
+    needs: 'editor',
+    params: v.strictObject({ ...target, paths, dryRun: flag, fallback: flag }),
+    http: {
+      method: 'POST',
+      path: '/v1/imports',
+      summary: 'Start importing files or folders of this device',
+      body: withoutPhrases,
+    },
+    handle: (host, { dryRun, ...params }) =>
+      start(host, host.session.imports.create(params).info.id, (job) => (dryRun === true ? job.preview() : job.run())),
+  },
+  uploadFileImport: {
+    needs: 'editor',
+    params: v.strictObject({ ...byId.entries, files: list(uploadedFile, UPLOADS_MAX) }),
+    async handle(host, { id, files }) {
+      const job = host.session.imports.get(id);
+      await Promise.all(files.map(({ path, bytes, modifiedMs }) => job.upload(path, [bytes], modifiedMs)));
+      return {};
+    },
+  },
+  previewFileImport: {
+    needs: 'editor',
+    params: v.strictObject({ ...byId.entries, bucket: optional(bucket), prefix: optional(prefix) }),
+    handle: (host, { id, ...chosen }) => start(host, id, (job) => job.preview(chosen)),
+  },
+  runFileImport: {
+    needs: 'editor',
+    params: byId,
+    http: action('run', 'Write a previewed import, or continue a stopped one'),
+    handle: (host, { id }) => start(host, id, (job) => job.run()),
+  },
+  awaitFileImport: {
+    needs: 'reader',
+    params: byId,
+    http: {
+      method: 'GET',
+      path: '/v1/imports/:id',
+      summary: 'Wait briefly for an import, and read its progress',
+      errors: ['NOT_FOUND'],
+      body: withoutPhrases,
+    },
+    async handle(host, { id }) {
+      const job = host.session.imports.get(id);
+      if (isRunning(job.info)) await job.changed(PROGRESS_MS);
+      return job.info;
+    },
+  },
+  fileImports: {
+    needs: 'reader',
+    params: noParams,
+    http: {
+      method: 'GET',
+      path: '/v1/imports',
+      summary: 'List the imports of files on this device',
+      body: ({ imports }) => ({ imports: imports.map(withoutPhrases) }),
+    },
+    handle: (host) => ({ imports: host.session.imports.list() }),
+  },
+  stopFileImport: {
+    needs: 'reader',
+    params: byId,
+    http: action('stop', 'Stop an import'),
+    handle: ({ session: { imports } }, { id }) => imports.stop(imports.get(id)),
+  },
+  undoFileImport: {
+    needs: 'editor',
+    params: byId,
+    http: action('undo', 'Start undoing an import'),
+    handle: (host, { id }) => start(host, id, (job) => job.undo()),
+  },
+});

@@ -1,0 +1,204 @@
+/** Checks the items of a reader and writes them as a plan. For files, it runs in the worker. */
+import { closeSync, ftruncateSync, openSync, writeSync } from 'node:fs';
+import { realpath } from 'node:fs/promises';
+import { dirname, join, sep } from 'node:path';
+import { isInternalBucket } from '../../../p2p/index.ts';
+import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { ImportApp, ImportCounts, KeyName, LeftOutFile, LeftOutReason } from '../../contract/index.ts';
+import { syncFolder } from '../../base/disk/durable.ts';
+import { stateOf } from '../../base/disk/local-file.ts';
+import { essenceOf, isJsonType } from '../../base/formats/charset.ts';
+import { FILE_BYTES_MAX, isFileType } from '../../base/formats/manifest.ts';
+import { toBucket, toKey } from '../../base/formats/names.ts';
+import { DEFAULT_CONTENT_TYPE } from '../../base/formats/values.ts';
+import { CONTENT_FILE, PLAN_FILE, type PlanSummary, type Step, type ValueStep } from './plan.ts';
+import type { ReadJob, ReadOptions } from './read-thread.ts';
+import type { Item, ReadContext, TableItem, ValueItem } from './reader.ts';
+import { Scratch, syncFile } from './scratch.ts';
+import { ArchiveError } from './sources/archives.ts';
+import { diskEntry, streamed, type FileEntry } from './sources/entry.ts';
+
+/** The number of left-out things that are named for each reason. */
+const NAMED_MAX = 100;
+const NAME_CHARS_MAX = 1_024;
+
+/** Writes the plan of items that need no parsing, in the member's own thread. */
+export async function planOfItems(
+  items: AsyncIterable<Item>,
+  { folder, bucket, prefix }: Omit<ReadJob, 'given'>,
+  { signal, onSteps }: ReadOptions,
+): Promise<PlanSummary> {
+  const scratch = new Scratch(folder);
+  await scratch.create();
+  const writer: PlanWriter = new PlanWriter(scratch, { bucket, prefix }, () => {
+    signal.throwIfAborted();
+    onSteps(writer.steps);
+  });
+  try {
+    for await (const item of items) await writer.add(item);
+  } catch (error) {
+    writer.close();
+    throw error;
+  }
+  return writer.finish('ringleaf');
+}
+
+export class PlanWriter {
+  readonly #scratch: Scratch;
+  readonly #target: Pick<ReadContext, 'bucket' | 'prefix'>;
+  readonly #onProgress: () => void;
+  readonly #plan: number;
+  readonly #content: number;
+  /** The files that the plan needs. */
+  readonly #needed: Set<string>;
+  readonly #keys = new Set<string>();
+  readonly #buckets = new Set<string>();
+  readonly #tables = new Set<string>();
+  readonly #counts = { notes: 0, records: 0, pictures: 0, files: 0, bytes: 0 };
+  readonly #leftOut: LeftOutFile[] = [];
+  readonly #leftOutCounts: Partial<Record<LeftOutReason, number>> = {};
+  #steps = 0;
+  #planBytes = 0;
+  #contentBytes = 0;
+
+  constructor(scratch: Scratch, target: Pick<ReadContext, 'bucket' | 'prefix'>, onProgress: () => void) {
+    [this.#scratch, this.#target, this.#onProgress] = [scratch, target, onProgress];
+    const [plan, content] = [join(scratch.folder, PLAN_FILE), join(scratch.folder, CONTENT_FILE)];
+    [this.#plan, this.#content, this.#needed] = [openSync(plan, 'w'), openSync(content, 'w'), new Set([plan, content])];
+  }
+
+  get steps(): number {
+    return this.#steps;
+  }
+
+  async add(item: Item): Promise<void> {
+    if (item.kind === 'left-out') this.leaveOut(item);
+    else await (item.kind === 'table' ? this.#addTable(item) : this.#addValue(item));
+    this.#onProgress();
+  }
+
+  leaveOut({ name, reason }: LeftOutFile): void {
+    const count = (this.#leftOutCounts[reason] ?? 0) + 1;
+    this.#leftOutCounts[reason] = count;
+    if (count <= NAMED_MAX) this.#leftOut.push({ name: name.slice(0, NAME_CHARS_MAX), reason });
+  }
+
+  close(): void {
+    for (const fd of [this.#plan, this.#content]) closeSync(fd);
+  }
+
+  async finish(app: ImportApp): Promise<PlanSummary> {
+    ftruncateSync(this.#content, this.#contentBytes);
+    this.close();
+    await this.#scratch.keepOnly(this.#needed, this.#onProgress);
+    // A run that continues after a power failure reads these files. The user's own files are never opened for writing.
+    for (const path of this.#needed) {
+      if (path.startsWith(dirname(this.#scratch.folder) + sep)) await syncFile(path);
+      this.#onProgress();
+    }
+    await syncFolder(this.#scratch.folder);
+    const [total, counts, tables] = [this.#steps, this.#counts, [...this.#tables]];
+    const otherBuckets = [...this.#buckets].filter((one) => one !== this.#target.bucket && !this.#tables.has(one));
+    return { app, total, counts, tables, otherBuckets, leftOut: this.#leftOut, leftOutCounts: this.#leftOutCounts };
+  }
+
+  async #addTable(item: TableItem): Promise<void> {
+    const bucket = this.#nameOf({ bucket: item.bucket, key: item.bucket })?.bucket;
+    if (bucket === undefined) return this.leaveOut({ name: item.bucket, reason: 'name' });
+    this.#tables.add(bucket);
+    await this.#write({ ...item, bucket, at: this.#steps });
+  }
+
+  async #addValue(item: ValueItem): Promise<void> {
+    const name = this.#nameOf(item);
+    const id = `${name?.bucket}\0${name?.key}`;
+    if (name === undefined || (this.#keys.has(id) && item.isSibling !== true))
+      return this.leaveOut({ name: item.key, reason: 'name' });
+    const file = fileOf(item);
+    if (file.size > FILE_BYTES_MAX) return this.leaveOut({ name: item.key, reason: 'size' });
+    let kept: Pick<ValueStep, 'size' | 'content'>;
+    try {
+      kept = (await this.#refer(file)) ?? (await this.#copy(file));
+    } catch (error) {
+      if (!(error instanceof ApiError) || error instanceof ArchiveError || error.code !== 'BAD_REQUEST') throw error;
+      return this.leaveOut({ name: item.key, reason: 'damaged' });
+    }
+    const isValidType = /^[\x20-\x7e]{1,255}$/.test(item.contentType) && !isFileType(item.contentType);
+    const contentType = isValidType ? item.contentType : DEFAULT_CONTENT_TYPE;
+    const isSibling = this.#keys.has(id);
+    this.#keys.add(id);
+    this.#buckets.add(name.bucket);
+    if (!isSibling) this.#counts[categoryOf(contentType)] += 1;
+    this.#counts.bytes += kept.size;
+    await this.#write({
+      kind: 'value',
+      at: this.#steps,
+      ...name,
+      contentType,
+      ...kept,
+      ...(isSibling && { isSibling }),
+      ...(item.ids && { ids: item.ids }),
+    });
+  }
+
+  /** Returns `undefined` if the key or the bucket is invalid. */
+  #nameOf({ bucket, key }: Pick<ValueItem, 'bucket' | 'key'>): KeyName | undefined {
+    try {
+      if (bucket === undefined) return { bucket: this.#target.bucket, key: toKey(this.#target.prefix + key) };
+      return isInternalBucket(bucket) ? undefined : { bucket: toBucket(bucket), key: toKey(key) };
+    } catch {
+      return undefined;
+    }
+  }
+
+  /** A large file on disk is not copied. */
+  async #refer({ onDisk, size }: FileEntry): Promise<Pick<ValueStep, 'size' | 'content'> | undefined> {
+    if (onDisk === undefined || size <= VALUE_BYTES_MAX) return undefined;
+    // The user may have named a symbolic link, whose own stamp says nothing about the content.
+    const path = await realpath(onDisk).catch(() => onDisk);
+    const state = await stateOf(path).catch(() => undefined);
+    if (state?.size !== size) return undefined;
+    this.#needed.add(onDisk);
+    return { size, content: { path, stamp: state.stamp } };
+  }
+
+  async #copy(file: FileEntry): Promise<Pick<ValueStep, 'size' | 'content'>> {
+    const offset = this.#contentBytes;
+    let size = 0;
+    for await (const chunk of file.chunks()) {
+      await this.#put(this.#content, chunk, offset + size);
+      size += chunk.length;
+      this.#onProgress();
+    }
+    this.#contentBytes += size;
+    return { size, content: { offset } };
+  }
+
+  async #write(step: Step): Promise<void> {
+    const line = Buffer.from(`${JSON.stringify(step)}\n`);
+    await this.#put(this.#plan, line, this.#planBytes);
+    this.#planBytes += line.length;
+    this.#steps += 1;
+  }
+
+  async #put(fd: number, bytes: Uint8Array, position: number): Promise<void> {
+    await this.#scratch.reserve(bytes.length);
+    for (let at = 0; at < bytes.length;) at += writeSync(fd, bytes, at, bytes.length - at, position + at);
+  }
+}
+
+function fileOf({ key, content }: ValueItem): FileEntry {
+  if (typeof content === 'string' || content instanceof Uint8Array) {
+    const bytes = typeof content === 'string' ? Buffer.from(content) : content;
+    return { path: key, size: bytes.length, modifiedMs: undefined, chunks: () => streamed([bytes]) };
+  }
+  return 'spooled' in content ? diskEntry(key, content.spooled, content.size, undefined) : content;
+}
+
+function categoryOf(contentType: string): Exclude<keyof ImportCounts, 'bytes'> {
+  const essence = essenceOf(contentType);
+  if (essence === 'text/markdown' || essence === 'text/plain') return 'notes';
+  if (isJsonType(essence)) return 'records';
+  return essence.startsWith('image/') ? 'pictures' : 'files';
+}

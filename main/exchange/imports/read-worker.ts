@@ -1,0 +1,64 @@
+/** The worker thread that reads the source of one import and writes its plan. */
+import { parentPort, workerData } from 'node:worker_threads';
+import { ApiError, errorWithPhrase, fromDiskError } from '../../contract/api-error.ts';
+import { t } from '../../shared/messages/imports.ts';
+import type { PlanSummary } from './plan.ts';
+import { PlanWriter } from './plan-writer.ts';
+import type { ReadJob, ReadMessage } from './read-thread.ts';
+import type { ReadContext } from './reader.ts';
+import { readerOf } from './readers/index.ts';
+import { Scratch } from './scratch.ts';
+import { ArchiveError } from './sources/archives.ts';
+import type { FileEntry } from './sources/entry.ts';
+import { listSource } from './sources/source.ts';
+
+const PROGRESS_MS = 200;
+
+const post = (message: ReadMessage): void => parentPort?.postMessage(message);
+
+async function read({ given, folder, bucket, prefix }: ReadJob): Promise<PlanSummary> {
+  let postedMs = 0;
+  let damage: ArchiveError | undefined;
+  const onProgress = (): void => {
+    if (performance.now() - postedMs < PROGRESS_MS) return;
+    postedMs = performance.now();
+    post({ steps: writer.steps });
+  };
+  async function* watched(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void> {
+    try {
+      for await (const chunk of chunks) {
+        onProgress();
+        yield chunk;
+      }
+    } catch (error) {
+      if (error instanceof ArchiveError) damage = error;
+      throw error;
+    }
+  }
+  const scratch = new Scratch(folder);
+  await scratch.create();
+  const writer = new PlanWriter(scratch, { bucket, prefix }, onProgress);
+  const spool: ReadContext['spool'] = (chunks) => scratch.spool(watched(chunks));
+  const { files, leftOut } = await listSource(given, { spool, onProgress });
+  for (const one of leftOut) writer.leaveOut(one);
+  const source = { files: files.map((file): FileEntry => ({ ...file, chunks: () => watched(file.chunks()) })) };
+  const reader = await readerOf(source);
+  for await (const item of reader.read(source, { bucket, prefix, spool })) {
+    if (damage !== undefined) break;
+    await writer.add(item);
+  }
+  if (damage !== undefined) throw damage;
+  return writer.finish(reader.app);
+}
+
+try {
+  post({ summary: await read(workerData as ReadJob) });
+} catch (thrown) {
+  const error = fromDiskError(thrown);
+  const reason = error instanceof Error ? error.message : String(error);
+  post({
+    error: errorWithPhrase(
+      error instanceof ApiError ? error : new ApiError('BAD_REQUEST', t.phrase('notRead', { reason })),
+    ),
+  });
+}

@@ -1,0 +1,74 @@
+/** The interface between an import and the readers of its formats. Readers run in a worker and never see the store. */
+import type { ColumnSpec, ImportApp, LeftOutReason, SavedView } from '../../contract/index.ts';
+
+export interface SourceFile {
+  /** Relative, in NFC, with `/` between segments, and without `.` or `..`. */
+  readonly path: string;
+  /** An archive may declare a wrong size. Reading fails once the content exceeds it. */
+  readonly size: number;
+  readonly modifiedMs: number | undefined;
+  /** Reads the file from its start. It can be called again. */
+  chunks(): AsyncIterable<Uint8Array>;
+}
+
+/** The files that were given: those of a folder, of an archive, or a single one. */
+export interface Source {
+  /** Sorted by path, without system files such as `.DS_Store`. */
+  readonly files: readonly SourceFile[];
+}
+
+/** Bytes that were written to the import's temporary folder. */
+export interface Spooled {
+  readonly spooled: string;
+  readonly size: number;
+}
+
+export interface ReadContext {
+  /** The bucket that the import goes into. */
+  readonly bucket: string;
+  /** The folder inside the bucket: empty, or ending in `/`. */
+  readonly prefix: string;
+  /** Keeps a stream on disk, for content whose key is known only after it was read. */
+  spool(chunks: AsyncIterable<Uint8Array>): Promise<Spooled>;
+}
+
+export type Item = ValueItem | TableItem | LeftOutItem;
+
+export interface ValueItem {
+  readonly kind: 'value';
+  /** The key below `ReadContext.prefix`. It is unique, and the same each time that the source is read. */
+  readonly key: string;
+  /** Another bucket than that of the import. The prefix does not apply there. */
+  readonly bucket?: string;
+  readonly contentType: string;
+  /** A string is stored as UTF-8. */
+  readonly content: string | Uint8Array | SourceFile | Spooled;
+  /** A further version of the key of an earlier item. It is written beside that one, unless the key has it already. */
+  readonly isSibling?: true;
+  /** Permanent ids that the key had in another team. */
+  readonly ids?: readonly string[];
+}
+
+/** Declares columns. Those that the bucket has already are kept. The rows follow as JSON values. */
+export interface TableItem {
+  readonly kind: 'table';
+  readonly bucket: string;
+  readonly columns: readonly ColumnSpec[];
+  /** Views that the bucket has already are kept too. */
+  readonly views?: readonly SavedView[];
+}
+
+export interface LeftOutItem {
+  readonly kind: 'left-out';
+  /** A path or title by which the user knows the thing. */
+  readonly name: string;
+  readonly reason: LeftOutReason;
+}
+
+export interface Reader {
+  readonly app: ImportApp;
+  /** Decides by names and first bytes. */
+  recognizes(source: Source): boolean | Promise<boolean>;
+  /** @throws ApiError `BAD_REQUEST` if the whole source is unreadable. A single unreadable thing is left out. */
+  read(source: Source, context: ReadContext): AsyncIterable<Item>;
+}

@@ -1,0 +1,143 @@
+/**
+ * Reads Ringleaf's own export of plain files, whose manifest restores keys, content types, links, columns and views.
+ *
+ * The files decide what is imported. The manifest only describes them, so it cannot name anything outside the source,
+ * and files may have been edited, added or removed since the export.
+ */
+import { isUtf8 } from 'node:buffer';
+import { VALUE_BYTES_MAX } from '../../../../p2p/bounds.ts';
+import type { KeyName } from '../../../contract/index.ts';
+import { keyOfPath } from '../../../base/disk/paths.ts';
+import {
+  impliedType,
+  MANIFEST_BYTES_MAX,
+  MANIFEST_NAME,
+  parseManifest,
+  type ExportManifest,
+  type ManifestFile,
+} from '../../exports/manifest.ts';
+import { restored } from '../../exports/relink.ts';
+import { hashOfBytes, hashOfChunks } from '../../../base/formats/content-hash.ts';
+import { languageOf } from '../../../shared/content-type.ts';
+import { idOf } from '../../../shared/links/resolve.ts';
+import type { Item, ReadContext, Reader, Source, SourceFile } from '../reader.ts';
+import { bytesOf } from './notes.ts';
+import { ReturningLinks } from './ringleaf-links.ts';
+
+/** Rewritten links may have made a note larger than a value. */
+const RELINKED_BYTES_MAX = 16 * VALUE_BYTES_MAX;
+
+interface Placed {
+  readonly file: SourceFile;
+  /** From the root of the export. */
+  readonly path: string;
+  readonly listed: ManifestFile | undefined;
+  /** Absent for the bucket of the import. */
+  readonly bucket?: string;
+  readonly key: string;
+  readonly role: ManifestFile['role'];
+}
+
+export const ringleafReader: Reader = {
+  app: 'ringleaf',
+  recognizes: (source) => manifestIn(source) !== undefined,
+  async *read(source, context): AsyncGenerator<Item, void> {
+    const file = manifestIn(source);
+    if (file === undefined) return;
+    const manifest = parseManifest((await bytesOf(file, MANIFEST_BYTES_MAX)).toString());
+    const others = source.files.filter((one) => one !== file);
+    const placed = await placeAll(others, file.path.length - MANIFEST_NAME.length, manifest);
+    for (const { bucket, columns = [], views = [] } of manifest.buckets.slice(
+      0,
+      manifest.scope === 'team' ? undefined : 1,
+    ))
+      if (columns.length + views.length > 0)
+        yield { kind: 'table', bucket: manifest.scope === 'team' ? bucket : context.bucket, columns, views };
+    const links = new ReturningLinks(placed.map((one) => ({ path: one.path, name: linkedName(one, context) })));
+    const [seen, taken] = [new Set<string>(), new Set<string>()];
+    for (const one of placed) {
+      const { path, listed, bucket, key, role } = one;
+      if (role === 'derived') continue;
+      const name = nameOf(one, context);
+      const isSibling = seen.size === seen.add(idOf(name)).size;
+      if (role !== 'copy' && taken.size === taken.add(idOf(name)).size) {
+        yield { kind: 'left-out', name: path, reason: 'name' };
+        continue;
+      }
+      const contentType = listed?.type ?? impliedType(path);
+      const content = languageOf(contentType) === 'markdown' ? await noteOf(one, name, links) : one.file;
+      yield {
+        kind: 'value',
+        key,
+        ...(bucket !== undefined && { bucket }),
+        contentType,
+        content,
+        ...(isSibling && { isSibling }),
+        ...(listed?.ids && { ids: listed.ids }),
+      };
+    }
+  },
+};
+
+/** The manifest lies at the top, or in a directory that holds all other files. */
+function manifestIn({ files }: Source): SourceFile | undefined {
+  const [file] = files
+    .filter(({ path }) => `/${path}`.endsWith(`/${MANIFEST_NAME}`))
+    .sort((a, b) => a.path.length - b.path.length);
+  const root = file?.path.slice(0, -MANIFEST_NAME.length) ?? '';
+  return files.every(({ path }) => path.startsWith(root)) ? file : undefined;
+}
+
+/** Returns the files in the order of writing: copies from the oldest, exported files, and added ones. */
+async function placeAll(
+  files: readonly SourceFile[],
+  rootLength: number,
+  manifest: ExportManifest,
+): Promise<readonly Placed[]> {
+  const entries = new Map(manifest.files.map((one) => [one.path.normalize(), one]));
+  const buckets = new Map<string, string>(
+    manifest.buckets.flatMap(({ path, bucket }) =>
+      manifest.scope === 'team' && path !== undefined ? [[`${path.normalize()}/`, bucket] as const] : [],
+    ),
+  );
+  const placed: Placed[] = [];
+  for (const file of files) {
+    const path = file.path.slice(rootLength);
+    const entry = entries.get(path);
+    // A table or a task list that somebody has edited is imported as a file of its own.
+    const listed = entry?.role === 'derived' && entry.hash !== (await hashOfChunks(file.chunks())) ? undefined : entry;
+    const root = path.slice(0, path.indexOf('/') + 1);
+    const bucket = buckets.get(root);
+    const key = listed?.key ?? keyOfPath(bucket === undefined ? path : path.slice(root.length));
+    placed.push({ file, path, listed, ...(bucket !== undefined && { bucket }), key, role: listed?.role });
+  }
+  // The manifest lists the siblings of a key from the newest.
+  const copyRanks = new Map(
+    manifest.files.flatMap((one, at) => (one.role === 'copy' ? [[one, -1 - at] as const] : [])),
+  );
+  const rank = ({ listed }: Placed): number => (listed === undefined ? 1 : (copyRanks.get(listed) ?? 0));
+  return placed.sort((a, b) => rank(a) - rank(b));
+}
+
+function nameOf({ bucket, key }: Placed, context: ReadContext): KeyName {
+  return bucket === undefined ? { bucket: context.bucket, key: context.prefix + key } : { bucket, key };
+}
+
+/** A task list stands for its checklist. Other derived files have no key. */
+function linkedName(placed: Placed, context: ReadContext): KeyName | undefined {
+  return placed.role === 'derived' && placed.listed?.key === undefined ? undefined : nameOf(placed, context);
+}
+
+async function noteOf(
+  { file, path, listed }: Placed,
+  name: KeyName,
+  links: ReturningLinks,
+): Promise<SourceFile | string> {
+  const splices = listed?.links ?? [];
+  if (file.size > (splices.length > 0 ? RELINKED_BYTES_MAX : VALUE_BYTES_MAX)) return file;
+  const bytes = await bytesOf(file);
+  if (!bytes.includes('[') || !isUtf8(bytes)) return file;
+  const text = bytes.toString();
+  const original = listed?.hash === hashOfBytes(bytes) ? restored(text, splices) : undefined;
+  return original ?? links.inEditedNote(text, { ...name, path }, splices);
+}

@@ -1,0 +1,36 @@
+/** The forms in which clients see an import. */
+import type { FileImport, FileImportReport, Phrase } from '../../contract/index.ts';
+
+export function isRunning({ state }: FileImport): boolean {
+  return state === 'reading' || state === 'importing' || state === 'undoing';
+}
+
+/** An import as HTTP shows it. */
+export function withoutPhrases({ failures, error, ...rest }: FileImport): FileImport {
+  return { ...rest, failures: failures.map(withoutPhrase), ...(error && { error: withoutPhrase(error) }) };
+}
+
+/** The answer to a request that imports a file and waits for the end. */
+export function reportOf(ended: FileImport, dryRun: boolean): FileImportReport {
+  const { id, app = 'files', state, counts, tables, written, changed, unchanged, superseded = 0, failed } = ended;
+  return {
+    ...(!dryRun && { id }),
+    dryRun,
+    app,
+    ...(state === 'stopped' && { stopped: true }),
+    counts,
+    tables,
+    otherBuckets: ended.otherBuckets ?? [],
+    written,
+    changed,
+    unchanged,
+    superseded,
+    failures: ended.failures.map(withoutPhrase),
+    failed,
+    leftOut: { files: ended.leftOut, counts: ended.leftOutCounts },
+  };
+}
+
+export function withoutPhrase<T extends { readonly phrase?: Phrase }>({ phrase: _, ...rest }: T): Omit<T, 'phrase'> {
+  return rest;
+}

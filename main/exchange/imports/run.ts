@@ -1,0 +1,229 @@
+/**
+ * Compares a plan with the team's data, and writes what differs. Each group of keys goes through
+ *
+ *     read ─► compare ─► store the parts of a large file ─► journal ─► write
+ *
+ * A write carries the context of its read, so a concurrent edit is not overwritten: the key gets two versions.
+ */
+import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
+import type { ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import { createYielder } from '../../base/engine/backoff.ts';
+import { GROUP_BYTES, groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
+import { NewKeys } from '../../base/engine/new-keys.ts';
+import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import type { EncodedManifest } from '../../data/files/uploads.ts';
+import { Ids } from '../../data/ids/ids.ts';
+import { beginBucket } from '../../data/records/everywhere.ts';
+import { t } from '../../shared/messages/imports.ts';
+import { t as teams } from '../../shared/messages/teams.ts';
+import { dotsOf, hashOfVersion, isImported, writeIdOf, type JournalEntry, type WriteEntry } from './journal.ts';
+import type { Plan, TableStep, ValueStep } from './plan.ts';
+import { keysOf, type Pass } from './ports.ts';
+import { isSameContent } from './same-content.ts';
+import { declareTable } from './tables.ts';
+import { NO_TALLY, tallied, type Result, type Tally } from './tally.ts';
+
+export interface RunOptions extends Pass {
+  readonly plan: Plan;
+  readonly dryRun: boolean;
+  /** Gives new buckets the settings of a folder that was made in a window. */
+  readonly makesFolders: boolean;
+  /** A key with another value fails with `KEY_EXISTS`. */
+  readonly keepsExisting?: boolean;
+}
+
+interface Write {
+  readonly entry: WriteEntry;
+  readonly value: Buffer;
+  readonly contentType: string;
+  readonly context: string;
+}
+
+const NEVER_WRITTEN: Pick<ReadOutcome, 'context' | 'siblings'> = { context: '', siblings: [] };
+
+/** Continues where the journal ends. @throws the signal's reason, or an ApiError that concerns all keys. */
+export function runPlan(options: RunOptions): Promise<void> {
+  return new Run(options).all();
+}
+
+class Run {
+  readonly #options: RunOptions;
+  readonly #keys: BulkAccess;
+  readonly #begunBuckets = new Set<string>();
+  /** Journalled writes that an interrupted run may or may not have made, by position. */
+  readonly #pending = new Map<number, WriteEntry>();
+  #tally: Tally = NO_TALLY;
+
+  constructor(options: RunOptions) {
+    this.#options = options;
+    this.#keys = keysOf(options);
+  }
+
+  async all(): Promise<void> {
+    const { plan, team, journal, signal, dryRun } = this.#options;
+    await this.#replayJournal();
+    const newKeys = new NewKeys(team.engine, () => undefined);
+    const giveWay = createYielder();
+    try {
+      for await (const page of plan.pages(this.#tally.done)) {
+        signal.throwIfAborted();
+        if ('kind' in page) {
+          this.#count([await this.#declare(page)]);
+          continue;
+        }
+        const added = await newKeys.among(page);
+        const weightOf = (step: ValueStep): number =>
+          isLarge(step) ? GROUP_BYTES + 1 : Math.max(step.size, added.has(step) ? 0 : UNSIZED_BYTES);
+        for (const group of groupsOf(page, weightOf)) {
+          await giveWay();
+          signal.throwIfAborted();
+          this.#count(await this.#importGroup(group, added));
+        }
+      }
+    } catch (error) {
+      if (!dryRun) await journal.append([{ kind: 'progress', tally: this.#tally }]).catch(() => undefined);
+      throw error;
+    }
+  }
+
+  async #replayJournal(): Promise<void> {
+    for await (const entry of this.#options.journal.entries())
+      if (entry.kind === 'write') this.#pending.set(entry.at, entry);
+      else if (entry.kind === 'progress') {
+        this.#tally = entry.tally;
+        for (const at of this.#pending.keys()) if (at < entry.tally.done) this.#pending.delete(at);
+      }
+    this.#options.onTally(this.#tally);
+  }
+
+  #count(results: readonly Result[]): void {
+    this.#tally = tallied(this.#tally, results, this.#options.team.log);
+    this.#options.onTally(this.#tally);
+  }
+
+  async #declare(step: TableStep): Promise<Result> {
+    try {
+      if (this.#options.dryRun) return 'declared';
+      await this.#begin(step.bucket);
+      await declareTable(this.#options, step);
+      return 'declared';
+    } catch (error) {
+      return { key: step.bucket, error };
+    }
+  }
+
+  async #importGroup(steps: readonly ValueStep[], added: ReadonlySet<unknown>): Promise<readonly Result[]> {
+    const { plan, journal, signal } = this.#options;
+    const contents = await plan.bytesOf(steps.filter((step) => !isLarge(step)));
+    const prepared = await Promise.all(
+      steps.map((step) =>
+        this.#prepare(step, contents.get(step), added.has(step)).catch((error: unknown) => ({ key: step.key, error })),
+      ),
+    );
+    signal.throwIfAborted();
+    const entries = prepared.filter(isWrite).map(({ entry }) => entry);
+    if (entries.length > 0) {
+      const fresh: JournalEntry[] = entries.filter(({ at, hash }) => this.#pending.get(at)?.hash !== hash);
+      await journal.append([{ kind: 'progress', tally: this.#tally }, ...fresh]);
+      for (const { bucket } of entries) await this.#begin(bucket);
+    }
+    const results = await Promise.all(prepared.map(async (one) => (isWrite(one) ? this.#write(one) : one)));
+    return this.#options.dryRun ? results : this.#withIds(steps, results);
+  }
+
+  /** Registers the permanent ids of the keys that did not fail, so that link columns find them. */
+  #withIds(steps: readonly ValueStep[], results: readonly Result[]): Promise<readonly Result[]> {
+    const registry = new Ids(this.#options.team.engine);
+    return Promise.all(
+      results.map(async (result, at): Promise<Result> => {
+        const step = steps[at];
+        if (step?.ids === undefined || typeof result === 'object') return result;
+        try {
+          for (const id of step.ids) await registry.adopt(id, { bucket: step.bucket, key: step.key }, isImported);
+          return result;
+        } catch (error) {
+          return { key: step.key, error };
+        }
+      }),
+    );
+  }
+
+  async #prepare(step: ValueStep, bytes: Buffer | undefined, isNew: boolean): Promise<Write | Result> {
+    const { plan, signal, dryRun } = this.#options;
+    const { at, bucket, key, isSibling = false } = step;
+    const { context, siblings } = isNew ? NEVER_WRITTEN : await this.#keys.read({ bucket, key });
+    const [dots, pending] = [dotsOf(siblings), this.#pending.get(at)];
+    // The interrupted run made this write, or somebody has edited the key since. Neither is replaced.
+    if (pending !== undefined && pending.dots !== dots && !isSibling) return resultOf(pending);
+    const live = withValues(siblings);
+    const imported = { ...step, bytes, chunks: () => plan.chunksOf(step, signal) };
+    for (const stored of live) if (await isSameContent(imported, stored)) return 'unchanged';
+    this.#refuseTaken(live);
+    // An import does not roll an edit back to a value that the key had before.
+    if (!live.every(isImported))
+      for (const earlier of withValues((await this.#keys.history({ bucket, key })).versions))
+        if (await isSameContent(imported, earlier)) return 'superseded';
+    if (live.length > 1 && !isSibling) throw new ApiError('HAS_SIBLINGS', t.phrase('inConflict', { key }));
+    const [old] = live;
+    if (dryRun) return old === undefined || isSibling ? 'added' : 'changed';
+    const version =
+      bytes === undefined ? await this.#storeParts(step) : { value: bytes, contentType: step.contentType };
+    const entry: WriteEntry = {
+      kind: 'write',
+      at,
+      bucket,
+      key,
+      hash: hashOfVersion(version),
+      dots,
+      ...(isSibling && { isSibling }),
+      ...(old && { before: { value: Buffer.from(old.value).toString('base64'), contentType: old.contentType } }),
+    };
+    return { entry, ...version, context: isSibling ? '' : context };
+  }
+
+  #refuseTaken(live: readonly ReadSibling[]): void {
+    if (this.#options.keepsExisting && live.length > 0) throw new ApiError('KEY_EXISTS', teams.phrase('taken'));
+  }
+
+  /** The upload's id lets a later attempt use the parts that are stored already. */
+  #storeParts(step: ValueStep): Promise<EncodedManifest> {
+    const { id, plan, team, fallback, signal } = this.#options;
+    const { at, bucket, key, size, contentType } = step;
+    const file = { bucket, key, size, contentType, uploadId: `import-${id}-${at}` };
+    return team.files.uploads.store({ ...file, ...(fallback && { w: 'any' }) }, plan.chunksOf(step, signal));
+  }
+
+  async #write({ entry, value, contentType, context }: Write): Promise<Result> {
+    const { bucket, key } = entry;
+    const writeId = writeIdOf(this.#options.id, entry.hash);
+    try {
+      await this.#keys.write({ bucket, key, value, contentType, writeId, ...(context !== '' && { context }) });
+      return resultOf(entry);
+    } catch (error) {
+      return { key, error };
+    }
+  }
+
+  async #begin(bucket: string): Promise<void> {
+    if (!this.#options.makesFolders || this.#begunBuckets.has(bucket)) return;
+    await beginBucket(this.#options.team.engine, bucket);
+    this.#begunBuckets.add(bucket);
+  }
+}
+
+function withValues(versions: readonly ReadSibling[]): readonly (ReadSibling & { readonly value: Uint8Array })[] {
+  return versions.flatMap(({ value, ...facts }) => (value === undefined ? [] : { ...facts, value }));
+}
+
+function isLarge({ size }: ValueStep): boolean {
+  return size > VALUE_BYTES_MAX;
+}
+
+function isWrite(prepared: Write | Result): prepared is Write {
+  return typeof prepared === 'object' && 'entry' in prepared;
+}
+
+function resultOf({ before, isSibling }: WriteEntry): Result {
+  return before === undefined || isSibling === true ? 'added' : 'changed';
+}

@@ -1,0 +1,42 @@
+/** The entries of folders and archives, before their names are checked. */
+import { ApiError } from '../../../contract/api-error.ts';
+import { rangeOf } from '../../../base/formats/zip.ts';
+import { t } from '../../../shared/messages/imports.ts';
+import type { SourceFile } from '../reader.ts';
+import { openBytes } from './disk-bytes.ts';
+
+/** A path as its folder or archive spells it, with `/` between segments. */
+export type Entry = FileEntry | { readonly path: string; readonly leftOut: 'system' | 'link' | 'unsupported' };
+
+export interface FileEntry extends SourceFile {
+  /** The absolute path, unless the file is inside an archive. */
+  readonly onDisk?: string;
+}
+
+export function diskEntry(path: string, onDisk: string, size: number, modifiedMs: number | undefined): FileEntry {
+  function* read(): Generator<Buffer, void> {
+    const file = openBytes(onDisk);
+    try {
+      yield* rangeOf(file, 0, file.size);
+    } finally {
+      file.close();
+    }
+  }
+  async function* chunks(): AsyncGenerator<Buffer, void> {
+    try {
+      yield* streamed(read());
+    } catch (error) {
+      throw unreadable(path, error);
+    }
+  }
+  return { path, size, modifiedMs, onDisk, chunks };
+}
+
+export async function* streamed<T>(items: Iterable<T>): AsyncGenerator<T, void> {
+  for (const item of items) yield await Promise.resolve(item);
+}
+
+export function unreadable(name: string, error: unknown): ApiError {
+  const reason = error instanceof Error ? error.message : String(error);
+  return new ApiError('BAD_REQUEST', t.phrase('unreadable', { name, reason }));
+}

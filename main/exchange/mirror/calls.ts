@@ -1,0 +1,83 @@
+/** Calls for mirrors. Phones have none of them, because they concern this computer's disk. */
+import * as v from 'valibot';
+import type { Mirror } from '../../contract/index.ts';
+import { defineCalls } from '../../base/engine/call.ts';
+import { isBucketInUse } from '../../base/formats/names.ts';
+import { bucket, noParams, optional, timeoutMs } from '../../base/formats/schemas.ts';
+import type { Mirrors } from './mirrors.ts';
+
+export interface MirrorHost {
+  readonly session: { readonly mirrors: Pick<Mirrors, 'start' | 'end' | 'answer' | 'list' | 'onChange'> };
+}
+
+const PATH_LENGTH_MAX = 4_096;
+
+const ownBucket = v.pipe(
+  bucket,
+  v.check((name) => !isBucketInUse(name), 'this bucket is reserved for Ringleaf itself'),
+);
+
+export const MIRROR_CALLS = defineCalls<MirrorHost>()({
+  startMirror: {
+    needs: 'reader',
+    params: v.strictObject({
+      bucket: ownBucket,
+      dir: v.pipe(v.string(), v.maxLength(PATH_LENGTH_MAX)),
+      waitMs: optional(timeoutMs),
+    }),
+    http: {
+      method: 'PUT',
+      path: '/v1/buckets/:bucket/mirror',
+      summary: 'Keep a folder on disk in step with a bucket',
+      body: withoutPhrases,
+    },
+    handle: (host, params) => host.session.mirrors.start(params.bucket, params.dir, params.waitMs),
+  },
+  stopMirror: {
+    needs: 'reader',
+    params: v.strictObject({ bucket }),
+    http: {
+      method: 'DELETE',
+      path: '/v1/buckets/:bucket/mirror',
+      summary: 'Stop a mirror',
+      errors: ['NOT_FOUND'],
+      query: {},
+    },
+    async handle(host, params) {
+      await host.session.mirrors.end(params.bucket);
+      return {};
+    },
+  },
+  mirrors: {
+    needs: 'reader',
+    params: noParams,
+    http: {
+      method: 'GET',
+      path: '/v1/mirrors',
+      summary: 'List the mirrors',
+      body: ({ mirrors }) => ({ mirrors: mirrors.map(withoutPhrases) }),
+    },
+    handle: async (host) => ({ mirrors: await host.session.mirrors.list() }),
+  },
+  answerMirror: {
+    params: v.strictObject({ bucket, answer: v.picklist(['delete', 'restore']) }),
+    http: {
+      method: 'POST',
+      path: '/v1/buckets/:bucket/mirror/answer',
+      summary: 'Answer the question of a paused mirror',
+      errors: ['NOT_FOUND', 'CHANGED_MEANWHILE'],
+      body: withoutPhrases,
+    },
+    needs: ({ answer }) => (answer === 'delete' ? 'editor' : 'reader'),
+    handle: (host, params) => host.session.mirrors.answer(params.bucket, params.answer),
+  },
+});
+
+/** Phrases are for the window only. */
+function withoutPhrases({ error, problems, ...mirror }: Mirror): unknown {
+  return {
+    ...mirror,
+    problems: problems.map(({ phrase: _, ...problem }) => problem),
+    ...(error && { error: { code: error.code, message: error.message } }),
+  };
+}

@@ -1,0 +1,124 @@
+/** The names of a mirror's files: which are ignored, which key a new file gets, and which path a new key gets. */
+import { isLitter } from '../../shared/litter.ts';
+import { keyOfPath, pathOfKey, startOf, UniquePaths } from '../../base/disk/paths.ts';
+import { splitExtension } from '../../base/formats/name-type.ts';
+import { folderOf } from '../../shared/links/resolve.ts';
+import type { Entry } from './ledger.ts';
+import type { Stat } from './ports.ts';
+
+/** Holds the marker, which is a folder for the files that are on their way in or out. */
+export const OWN_FOLDER = '.ringleaf-mirror';
+
+const OWN = /(?:^|\/)\.ringleaf/i;
+/** The temporary files of downloads, and of the atomic saves of office programs and editors. */
+const TEMPORARY = /\.(?:crdownload|crswap|part|tmp)$|___jb_(?:tmp|old)___$|(?:^|\/)\.goutputstream-[^/]*$/;
+const COPY = / \(conflict [^/]*[\da-f]{6}\)[^/]*$/;
+const WRITER_BYTES_MAX = 12;
+
+export function isIgnored(path: string): boolean {
+  return OWN.test(path) || isLitter(path);
+}
+
+/** Such a file never becomes a key. A key with such a name still gets a file. */
+export function isTemporary(path: string): boolean {
+  return TEMPORARY.test(path);
+}
+
+export function isCopyName(path: string): boolean {
+  return COPY.test(path);
+}
+
+/** Returns a path such as `Plan (conflict Ben 3fa9c1).md`. */
+export function copyPathOf(main: string, writer: string, value: string): string {
+  const [stem, extension] = splitExtension(main);
+  const name = startOf(writer.replaceAll(/[^\p{L}\p{N}]+/gu, ' ').trim(), WRITER_BYTES_MAX).trim();
+  const tag = Buffer.from(value, 'base64url').toString('hex', 0, 3);
+  return `${stem} (conflict ${name === '' ? '' : `${name} `}${tag})${extension}`;
+}
+
+export function parentOf(path: string): string {
+  return folderOf(path).slice(0, -1);
+}
+
+export function nameOf(path: string): string {
+  return path.slice(folderOf(path).length);
+}
+
+/** The keys and paths of one pass. A folder keeps the spelling that it has on each side. */
+export class Names {
+  /** Prefixes of paths by prefixes of keys, and the reverse. */
+  readonly #paths = new Map([['', '']]);
+  readonly #keys = new Map([['', '']]);
+  /** The names in each folder, by its prefix. */
+  readonly #names = new Map<string, string[]>();
+  readonly #taken = new Map<string, UniquePaths>();
+
+  /** @param found The files and folders on disk that new paths must avoid. */
+  constructor(entries: readonly Entry[], found: ReadonlyMap<string, Stat>) {
+    for (const { path, key, role, movesTo = key } of entries) {
+      if (role === 'aside') continue;
+      this.#link(folderOf(movesTo), folderOf(path));
+      if (!found.has(path)) this.#add(path);
+    }
+    for (const [path, { kind }] of found) {
+      this.#add(path);
+      if (kind === 'folder') this.#link(this.#keyPrefix(`${path}/`), `${path}/`);
+    }
+    for (const [key, path] of this.#paths) {
+      const kind = found.get(path.slice(0, -1))?.kind ?? 'folder';
+      if (kind !== 'folder') this.#paths.delete(key);
+    }
+  }
+
+  keyOf(path: string): string {
+    return this.#keyPrefix(folderOf(path)) + keyOfPath(nameOf(path));
+  }
+
+  /** The key for a renamed file. A file that keeps its name keeps the last segment of its key. */
+  keyAfterRename({ path: from, key }: Entry, to: string): string {
+    const isSameName = nameOf(from).normalize() === nameOf(to).normalize();
+    return isSameName ? this.#keyPrefix(folderOf(to)) + nameOf(key) : this.keyOf(to);
+  }
+
+  /** Reserves an unused path for a key. */
+  claim(key: string, contentType: string): string {
+    return this.claimPath(this.#pathPrefix(folderOf(key)) + nameOf(pathOfKey(key, contentType)));
+  }
+
+  /** Reserves a path in its folder. It gets a number if the name is taken, in any letter case. */
+  claimPath(path: string): string {
+    const prefix = folderOf(path);
+    let taken = this.#taken.get(prefix);
+    if (taken === undefined) {
+      this.#taken.set(prefix, (taken = new UniquePaths()));
+      for (const name of this.#names.get(prefix) ?? []) taken.claim(name);
+    }
+    return prefix + taken.claim(nameOf(path));
+  }
+
+  #add(path: string): void {
+    const names = this.#names.get(folderOf(path)) ?? [];
+    names.push(nameOf(path));
+    this.#names.set(folderOf(path), names);
+  }
+
+  #link(key: string, path: string): void {
+    if (this.#paths.has(key) && this.#keys.has(path)) return;
+    if (!this.#paths.has(key)) this.#paths.set(key, path);
+    if (!this.#keys.has(path)) this.#keys.set(path, key);
+    this.#link(folderOf(key.slice(0, -1)), folderOf(path.slice(0, -1)));
+  }
+
+  #keyPrefix(prefix: string): string {
+    return this.#keys.get(prefix) ?? `${this.keyOf(prefix.slice(0, -1))}/`;
+  }
+
+  #pathPrefix(prefix: string): string {
+    const known = this.#paths.get(prefix);
+    if (known !== undefined) return known;
+    const folder = prefix.slice(0, -1);
+    const path = `${this.claimPath(this.#pathPrefix(folderOf(folder)) + nameOf(pathOfKey(folder, '')))}/`;
+    this.#paths.set(prefix, path);
+    return path;
+  }
+}

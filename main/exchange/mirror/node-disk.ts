@@ -1,0 +1,101 @@
+/** The `Disk` port on the real file system. */
+import { constants, linkSync, lstatSync, renameSync, unlinkSync } from 'node:fs';
+import { lstat, mkdir, open, readdir, rm, rmdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { syncFolder } from '../../base/disk/durable.ts';
+import { codeOf, isTruncatedZip, stampOf } from '../../base/disk/local-file.ts';
+import { roomForFiles } from '../../data/files/disk-room.ts';
+import type { Disk } from './ports.ts';
+
+const CHUNK_BYTES = 1024 * 1024;
+/** Longer than a tick of the clock that file systems take their times from. */
+const BACKDATE_MS = 50;
+/** The errors of file systems without hard links, such as FAT. */
+const NO_LINKS = ['EPERM', 'ENOTSUP', 'ENOSYS', 'EISDIR', 'EINVAL'];
+const PERMISSIONS = 0o777;
+
+export function nodeDisk(root: string, signal: AbortSignal): Disk {
+  const at = (path: string): string => join(root, path);
+  return {
+    async stat(path) {
+      const found = await lstat(at(path), { bigint: true }).catch(unless('ENOENT', 'ENOTDIR'));
+      if (found === undefined) return undefined;
+      return {
+        kind: found.isFile() ? 'file' : found.isDirectory() ? 'folder' : 'other',
+        size: Number(found.size),
+        stamp: stampOf(found),
+        modified: String(found.mtimeNs),
+        // File systems give the inode of a deleted file to the next new one.
+        id: [found.ino, found.birthtimeNs].join(),
+      };
+    },
+    list: (folder) => readdir(at(folder)),
+    async *read(path, { start, end } = { start: 0, end: Infinity }) {
+      // The path may have become a link or a pipe since the scan.
+      const file = await open(at(path), constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK);
+      try {
+        for (let position = start; position < end;) {
+          signal.throwIfAborted();
+          const chunk = Buffer.allocUnsafe(Math.min(CHUNK_BYTES, end - position));
+          const { bytesRead } = await file.read(chunk, 0, chunk.length, position);
+          if (bytesRead === 0) return;
+          position += bytesRead;
+          yield chunk.subarray(0, bytesRead);
+        }
+      } finally {
+        await file.close();
+      }
+    },
+    isTruncated: (path, size) => isTruncatedZip(at(path), size),
+    async create(path, content, like) {
+      const mode = like === undefined ? undefined : (await lstat(at(like)).catch(() => undefined))?.mode;
+      const file = await open(at(path), 'wx');
+      try {
+        await writeFile(file, content, { signal });
+        if (mode !== undefined) await file.chmod(mode & PERMISSIONS).catch(unless('EPERM', 'ENOTSUP'));
+        await file.utimes(new Date(), new Date(Date.now() - BACKDATE_MS));
+        await file.sync();
+      } finally {
+        await file.close();
+      }
+    },
+    // These two are synchronous, so that a path is without its file for microseconds only.
+    rename: (from, to) => Promise.resolve().then(() => renameSync(at(from), at(to))),
+    place: (from, to) => Promise.resolve().then(() => place(at(from), at(to))),
+    remove: (path) => rm(at(path), { force: true }),
+    makeFolder: (path) => mkdir(at(path)).catch(unless('EEXIST')),
+    removeFolder: (path) =>
+      rmdir(at(path)).then(
+        () => true,
+        () => false,
+      ),
+    syncFolder: (path) => syncFolder(at(path)).catch(unless('ENOENT', 'ENOTDIR', 'EACCES')),
+    roomBytes: () => roomForFiles(root),
+  };
+}
+
+/** Unlike a rename, a hard link fails if its name exists. */
+function place(from: string, to: string): boolean {
+  try {
+    linkSync(from, to);
+  } catch (error) {
+    unless('EEXIST', ...NO_LINKS)(error);
+    if (lstatSync(to, { throwIfNoEntry: false }) !== undefined) return false;
+    renameSync(from, to);
+    return true;
+  }
+  try {
+    unlinkSync(from);
+  } catch {
+    // The file is in place. A staged name that remains is deleted after the pass.
+  }
+  return true;
+}
+
+/** Returns a handler that rethrows every error without one of these codes. */
+function unless(...codes: readonly string[]): (error: unknown) => undefined {
+  return (error) => {
+    if (codes.includes(codeOf(error))) return undefined;
+    throw error;
+  };
+}

@@ -1,0 +1,67 @@
+/** Everything that a mirror's passes need. The property test provides a disk in memory and a simulated team. */
+import type { IndexEntry, Store } from '../../../p2p/index.ts';
+import type { KeyName, MoveItem } from '../../contract/index.ts';
+import type { Files } from '../../data/files/files.ts';
+import type { MovePorts } from '../../data/moves/move-log.ts';
+
+export interface Stat {
+  readonly kind: 'file' | 'folder' | 'other';
+  readonly size: number;
+  /** Changes with every write to the file, and with a rename. */
+  readonly stamp: string;
+  /** The modification time, which a rename keeps. */
+  readonly modified: string;
+  /** Identifies the file across renames. */
+  readonly id: string;
+}
+
+/** Paths are relative to the mirror's root, which is `''`, and have `/` between segments. */
+export interface Disk {
+  /** Follows no link. Returns `undefined` if nothing has this path. The disk may accept another spelling of a name. */
+  stat(path: string): Promise<Stat | undefined>;
+  list(folder: string): Promise<readonly string[]>;
+  /** `end` is exclusive. */
+  read(path: string, range?: { readonly start: number; readonly end: number }): AsyncIterable<Buffer>;
+  /** Whether the file is an archive that lacks its end. */
+  isTruncated(path: string, size: number): Promise<boolean>;
+  /**
+   * Writes and syncs a new file. Any later write changes its `modified`.
+   * @param like A file whose permissions the new one gets.
+   */
+  create(path: string, content: AsyncIterable<Uint8Array>, like: string | undefined): Promise<void>;
+  /** Renames onto an unused name. */
+  rename(from: string, to: string): Promise<void>;
+  /** Renames atomically unless `to` exists. Returns false if it does. */
+  place(from: string, to: string): Promise<boolean>;
+  remove(path: string): Promise<void>;
+  /** Succeeds if the path exists. Does not create parents. */
+  makeFolder(path: string): Promise<void>;
+  /** Returns false if the folder stays, as it does unless it is empty. */
+  removeFolder(path: string): Promise<boolean>;
+  syncFolder(path: string): Promise<void>;
+  roomBytes(): Promise<number>;
+}
+
+export interface Team {
+  /** Reads and writes with the offline fallback. */
+  readonly moves: MovePorts;
+  readonly files: Pick<Files, 'read'> & { readonly uploads: Pick<Files['uploads'], 'store'> };
+  list(bucket: string): AsyncIterable<{ readonly entries: readonly IndexEntry[]; readonly isWhole: boolean }>;
+  /** Merges a key's siblings now, if its bucket allows that and they do not overlap. */
+  merge(name: KeyName): Promise<unknown>;
+  /** Moves keys with their links. Returns the error of each key that stayed, by that key. */
+  move(items: readonly MoveItem[]): Promise<ReadonlyMap<string, unknown>>;
+  /** The name of a member's user or device. */
+  writerOf(member: string): string;
+}
+
+export interface SyncPorts {
+  readonly disk: Disk;
+  readonly team: Team;
+  readonly store: Pick<Store, 'meta' | 'commit'>;
+  /** Monotonic time. */
+  readonly nowMs: () => number;
+  /** Returns a hexadecimal name that was never used. */
+  readonly newId: () => string;
+  readonly signal: AbortSignal;
+}

@@ -1,0 +1,66 @@
+/** The files and keys that a mirror could not bring into step, and when it tries each again. */
+import { ApiError, fromDiskError } from '../../contract/api-error.ts';
+import type { MirrorError } from '../../contract/index.ts';
+import { t } from '../../shared/messages/mirror.ts';
+
+const RETRY_MS = 2_000;
+const RETRY_MAX_MS = 5 * 60_000;
+
+interface Failure {
+  readonly error: MirrorError;
+  readonly waitMs: number;
+  readonly retryMs: number;
+}
+
+export class Failures {
+  readonly #nowMs: () => number;
+  readonly #byName = new Map<string, Failure>();
+
+  constructor(nowMs: () => number) {
+    this.#nowMs = nowMs;
+  }
+
+  get all(): ReadonlyMap<string, Failure> {
+    return this.#byName;
+  }
+
+  add(name: string, error: unknown): void {
+    const waitMs = Math.min(RETRY_MAX_MS, Math.max(RETRY_MS, 2 * (this.#byName.get(name)?.waitMs ?? 0)));
+    this.#byName.set(name, { error: describe(error), waitMs, retryMs: this.#nowMs() + waitMs });
+  }
+
+  delete(name: string): void {
+    this.#byName.delete(name);
+  }
+
+  isWaiting(name: string): boolean {
+    return this.#nowMs() < (this.#byName.get(name)?.retryMs ?? -Infinity);
+  }
+
+  /** Ends the waiting of one name, or of all. */
+  retryNow(only?: string): void {
+    for (const name of only === undefined ? this.#byName.keys() : [only]) {
+      const failure = this.#byName.get(name);
+      if (failure !== undefined) this.#byName.set(name, { ...failure, retryMs: -Infinity });
+    }
+  }
+
+  /** The monotonic time of the next retry that is not due yet. */
+  nextRetryMs(sinceMs: number): number {
+    let next = Infinity;
+    for (const { retryMs } of this.#byName.values()) if (retryMs > sinceMs) next = Math.min(next, retryMs);
+    return next;
+  }
+}
+
+export function toApiError(thrown: unknown): ApiError {
+  const error = fromDiskError(thrown);
+  if (error instanceof ApiError) return error;
+  const reason = error instanceof Error ? error.message : String(error);
+  return new ApiError('INTERNAL', t.phrase('diskError', { reason }));
+}
+
+export function describe(thrown: unknown): MirrorError {
+  const { code, message, phrase } = toApiError(thrown);
+  return { code, message, ...(phrase && { phrase }) };
+}

@@ -1,0 +1,187 @@
+/** Brings the team's changes to the disk. It runs only for keys whose files have no unstored change. */
+import { covers, type IndexEntry, type ReadOutcome } from '../../../p2p/index.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import { hashOfBytes } from '../../base/formats/content-hash.ts';
+import { arrivalsIn, byRank, covering, dotOf } from '../../data/moves/marks.ts';
+import { findMove, movedTo } from '../../data/moves/trail.ts';
+import { t as errors } from '../../shared/messages/errors.ts';
+import { t } from '../../shared/messages/mirror.ts';
+import type { Entry } from './ledger.ts';
+import { copyPathOf, type Names } from './names.ts';
+import { perform, stage, type Staged } from './swaps.ts';
+import { encodePast, factsOf, isBehind, isVersion, originOf, seenBy } from './versions.ts';
+import { withAllAdditions, type Version } from './versions.ts';
+import type { Workspace } from './workspace.ts';
+
+export interface Pulling {
+  readonly names: () => Names;
+  /** The rows of the last listing that differed from the ledger. */
+  readonly rows: ReadonlyMap<string, IndexEntry>;
+  /** Keys that must not get a file now. A rename adds its new key. */
+  readonly busy: Set<string>;
+}
+
+interface Plan {
+  readonly swaps: Staged[];
+  /** Files that stay as they are, with a newer origin. */
+  readonly kept: Entry[];
+}
+
+/** Siblings with equal values. They share one file. */
+interface Shown {
+  readonly base: string;
+  readonly first: Version;
+  readonly versions: Version[];
+}
+
+export async function pull(space: Workspace, keys: readonly string[], pulling: Pulling): Promise<void> {
+  const plans = new Map<string, readonly Staged[]>();
+  const kept: Entry[] = [];
+  await Promise.all(
+    keys.map(async (key) => {
+      space.changed.delete(key);
+      try {
+        const plan = await planOf(space, key, pulling);
+        plans.set(key, plan.swaps);
+        kept.push(...plan.kept);
+      } catch (error) {
+        space.changed.add(key);
+        space.unfetched.add(key, error);
+      }
+    }),
+  );
+  try {
+    await space.ledger.commit({ set: kept });
+    await perform(space, plans);
+  } catch (error) {
+    for (const key of keys) space.changed.add(key);
+    throw error;
+  }
+  for (const key of plans.keys()) if (!space.changed.has(key)) space.unfetched.delete(key);
+}
+
+async function planOf(space: Workspace, key: string, pulling: Pulling): Promise<Plan> {
+  const { bucket, team, ledger } = space;
+  const name = { bucket, key };
+  let read = await team.moves.keys.read(name);
+  if (read.siblings.length > 1 && read.siblings.some(isVersion)) {
+    await team.merge(name);
+    read = await team.moves.keys.read(name);
+  }
+  const entries = ledger.of(key);
+  if (entries.some((entry) => isBehind(bucket, entry, read)) || (entries.length > 0 && read.siblings.length === 0))
+    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('unknownToTeam'));
+  const row = pulling.rows.get(key);
+  if (read.siblings.length === 0 && (read.away !== undefined || (row?.live ?? 0) > 0))
+    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('notReadable'));
+  // A move writes its new key first. Waiting once for the old key's deletion lets the file be renamed.
+  if (entries.length === 0 && !space.unfetched.all.has(key) && (await comesFromFile(space, read)))
+    throw new ApiError('QUORUM_UNREACHABLE', errors.phrase('moveStillArriving'));
+  const shown = shownIn(await withAllAdditions(team.moves, name, read));
+  if (shown.length > 0) return planFiles(space, key, { read, shown, listed: listedAs(row, read) }, pulling.names);
+  const swaps: Staged[] = [];
+  for (const old of entries)
+    swaps.push((old.role === 'main' && (await planRename(space, old, read, pulling))) || { name: space.newId(), old });
+  return { swaps, kept: [] };
+}
+
+async function planFiles(
+  space: Workspace,
+  key: string,
+  {
+    read,
+    shown,
+    listed,
+  }: { readonly read: ReadOutcome; readonly shown: readonly Shown[]; readonly listed?: string | undefined },
+  names: () => Names,
+): Promise<Plan> {
+  const entries = space.ledger.of(key);
+  const main = entries.find(({ role }) => role === 'main');
+  const plan: Plan = { swaps: [], kept: [] };
+  const unused = new Set(entries);
+  let mainPath = main?.path;
+  for (const [at, { base, first, versions }] of mainFirst(space, shown).entries()) {
+    const role = at === 0 ? 'main' : 'copy';
+    const old = at === 0 ? main : entries.find((entry) => entry.role === role && entry.base === base);
+    const origin = { ...originOf(read, versions), listed };
+    mainPath ??= names().claim(key, factsOf(first).contentType);
+    if (old !== undefined) unused.delete(old);
+    if (old?.base === base) {
+      const entry = { ...old, ...origin, contentType: factsOf(first).contentType };
+      const isSame = old.context === entry.context && old.past === entry.past;
+      if (!isSame || (listed !== undefined && listed !== old.listed)) plan.kept.push(entry);
+      continue;
+    }
+    const path =
+      at === 0 ? mainPath : names().claimPath(copyPathOf(mainPath, space.team.writerOf(first.writtenBy), base));
+    plan.swaps.push(await stage(space, first, { ...origin, key, path, role }, old));
+  }
+  for (const old of unused) plan.swaps.push({ name: space.newId(), old });
+  return plan;
+
+  /** The main file keeps its version, or else shows the newest one that no copy shows. */
+  function mainFirst({ bucket }: Workspace, all: readonly Shown[]): readonly Shown[] {
+    if (all.length === 1) return all;
+    const seen = main && seenBy(bucket, main);
+    const rank = ({ base, versions }: Shown): number => {
+      if (base === main?.base || (seen && versions.some(({ dot }) => covers(seen, dotOf(dot))))) return 0;
+      return entries.some((entry) => entry.base === base) ? 2 : 1;
+    };
+    return all.toSorted((a, b) => rank(a) - rank(b));
+  }
+}
+
+/** Renames the file of a key that has moved within the bucket. A later pull brings any change of its content. */
+async function planRename(space: Workspace, old: Entry, read: ReadOutcome, pulling: Pulling): Promise<Staged | false> {
+  const { bucket, team, ledger, tree } = space;
+  const to = await movedTo(team.moves, { bucket, key: old.key }, read);
+  if (to?.bucket !== bucket) return false;
+  const arrival = await arrivalAt(space, old, to.key);
+  if (arrival === undefined || ledger.of(to.key).length > 0 || pulling.busy.has(to.key)) return false;
+  pulling.busy.add(to.key);
+  space.changed.add(to.key);
+  space.unfetched.delete(to.key);
+  const next = { ...arrival, path: pulling.names().claim(to.key, old.contentType) };
+  return { name: space.newId(), old, next, modified: tree.found.get(old.path)?.modified ?? '' };
+}
+
+async function comesFromFile({ bucket, team, ledger }: Workspace, { siblings }: ReadOutcome): Promise<boolean> {
+  const arrived = siblings.find((one) => isVersion(one) && one.origin === 'moved');
+  const [arrival] = arrived === undefined ? [] : arrivalsIn(arrived.past).toSorted(byRank);
+  const from = arrival && (await findMove(team.moves, arrival))?.from;
+  return (
+    from?.bucket === bucket &&
+    ledger.of(from.key).some(({ base }) => base === hashOfBytes(arrived?.value ?? Buffer.of()))
+  );
+}
+
+/** The entry of a file under the key that it has moved to. `undefined` if the move took another version. */
+export async function arrivalAt({ bucket, team }: Workspace, entry: Entry, key: string): Promise<Entry | undefined> {
+  const { siblings, versions } = await team.moves.keys.history({ bucket, key });
+  const isBase = (one: Version): boolean => one.origin === 'moved' && hashOfBytes(one.value) === entry.base;
+  const arrived = [...siblings, ...versions].filter(isVersion).find(isBase);
+  if (arrived === undefined) return undefined;
+  return { ...entry, key, context: '', past: encodePast(covering([arrived])), listed: undefined, movesTo: undefined };
+}
+
+/** Newest first. */
+function shownIn({ siblings }: ReadOutcome): readonly Shown[] {
+  const shown = new Map<string, Shown>();
+  for (const first of siblings.filter(isVersion).toSorted((a, b) => b.writtenAt - a.writtenAt)) {
+    const base = hashOfBytes(first.value);
+    const same = shown.get(base) ?? { base, first, versions: [] };
+    same.versions.push(first);
+    shown.set(base, same);
+  }
+  return [...shown.values()];
+}
+
+/** The row's hash, if the row describes the state that was read. */
+function listedAs(row: IndexEntry | undefined, { siblings }: ReadOutcome): string | undefined {
+  const isSame = row?.siblings === siblings.length && siblings.some(({ writtenAt }) => writtenAt === row.writtenAt);
+  return isSame ? hashOfRow(row) : undefined;
+}
+
+export function hashOfRow({ hash }: IndexEntry): string {
+  return Buffer.from(hash).toString('base64url');
+}

@@ -1,0 +1,199 @@
+/**
+ * Stores the changes of files in the team:
+ *
+ *     read the file ─► stamp still the same ─► journal the write id ─► write ─► journal the new origin
+ *
+ * A write has the context of the version that the file continues, so it never replaces a version that the disk has not
+ * shown.
+ */
+import { isUtf8 } from 'node:buffer';
+import { createHash } from 'node:crypto';
+import { buffer } from 'node:stream/consumers';
+import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
+import { covers, union, unionOf, type CausalContext, type ReadOutcome } from '../../../p2p/index.ts';
+import { checkFileSize, type EncodedManifest } from '../../data/files/uploads.ts';
+import { typeOfName } from '../../base/formats/name-type.ts';
+import { toKey } from '../../base/formats/names.ts';
+import { covering, dotOf, hashOf } from '../../data/moves/marks.ts';
+import { isLive } from '../../data/moves/writes.ts';
+import { eachLimit } from '../../shared/each-limit.ts';
+import { HISTORY_KEYS } from '../../base/engine/groups.ts';
+import { hashOfBytes, hashOfChunks } from '../../base/formats/content-hash.ts';
+import type { Change, Entry } from './ledger.ts';
+import type { Stat } from './ports.ts';
+import { exactStat } from './tree.ts';
+import { encodePast, factsOf, holds, isBehind, isVersion } from './versions.ts';
+import { hasUnseenAddition, originOf, pastOf, seenBy, type Version } from './versions.ts';
+import type { Workspace } from './workspace.ts';
+
+/** A file that has changed, or without `stat`, that is gone. */
+export interface Save {
+  readonly entry: Entry;
+  readonly stat: Stat | undefined;
+}
+
+interface Write {
+  readonly entry: Entry;
+  readonly put: {
+    readonly value: Uint8Array | undefined;
+    readonly contentType: string;
+    readonly context: string;
+    readonly past: CausalContext;
+    readonly writeId: string;
+  };
+  /** The entry after the write, apart from its context. `undefined` for a deletion. */
+  readonly next: Entry | undefined;
+}
+
+/** The entry of a file that the team does not have yet. */
+export function newEntry(path: string, key: string): Entry {
+  return { path, key, role: 'main', context: '', base: '', hash: '', contentType: '', stamp: '', id: '', size: 0 };
+}
+
+export async function push(space: Workspace, saves: readonly Save[]): Promise<void> {
+  const { bucket, team, ledger, unstored, changed } = space;
+  for (const { entry } of saves) changed.add(entry.key);
+  const [writes, changes]: [Write[], Change[]] = [[], []];
+  await Promise.all(
+    saves.map(async ({ entry, stat }) => {
+      try {
+        const step = await (stat === undefined ? prepareDeletion(space, entry) : prepare(space, entry, stat));
+        if ('put' in step) return void writes.push(step);
+        changes.push(step);
+        unstored.delete(entry.path);
+      } catch (error) {
+        space.tree.touch(entry.path);
+        unstored.add(entry.path, error);
+      }
+    }),
+  );
+  const pending = writes.map(({ entry, put, next }) => ({
+    ...entry,
+    pending: { writeId: put.writeId, hash: next?.hash ?? '' },
+  }));
+  await ledger.commit(...changes, { set: pending });
+  const written = await Promise.all(
+    writes.map(async ({ entry: { path, key }, put, next }): Promise<Change> => {
+      try {
+        const context = await team.moves.keys.write({ bucket, key, ...put });
+        unstored.delete(path);
+        return next === undefined ? { drop: [path] } : { set: [{ ...next, context }] };
+      } catch (error) {
+        unstored.add(path, error);
+        return {};
+      }
+    }),
+  );
+  await ledger.commit(...written);
+}
+
+/** Finds out whether the journalled writes happened, so that the next save of a file replaces its last one. */
+export async function recoverWrites(space: Workspace): Promise<void> {
+  const { bucket, team, ledger, unstored, changed } = space;
+  const changes: Change[] = [];
+  const entries = ledger.entries.filter(({ path, pending }) => pending !== undefined && !unstored.isWaiting(path));
+  await eachLimit(entries, HISTORY_KEYS, async ({ pending, ...entry }) => {
+    const history = await team.moves.keys.history({ bucket, key: entry.key }).catch(() => undefined);
+    const all = [...(history?.siblings ?? []), ...(history?.versions ?? [])];
+    const found = all.filter(({ writeId }) => writeId === pending?.writeId);
+    const [version] = found;
+    changed.add(entry.key);
+    if (version === undefined) changes.push(entry.base === '' ? { drop: [entry.path] } : { set: [entry] });
+    else if (!isVersion(version)) changes.push({ drop: [entry.path] });
+    else {
+      const past = encodePast(union(pastOf(entry), covering(found)));
+      const origin = { past, base: hashOfBytes(version.value), hash: pending?.hash ?? '' };
+      changes.push({ set: [{ ...entry, ...origin, ...factsOf(version), stamp: '' }] });
+    }
+  });
+  await ledger.commit(...changes);
+}
+
+async function prepare(space: Workspace, entry: Entry, { stamp, id, size }: Stat): Promise<Write | Change> {
+  const { bucket, disk, tree } = space;
+  const { path, key } = entry;
+  toKey(key);
+  checkFileSize(size);
+  const hasChanged = async (): Promise<boolean> => {
+    const now = await disk.stat(path);
+    if (now?.stamp !== stamp) tree.touch(entry.role === 'aside' ? undefined : path);
+    return now?.stamp !== stamp;
+  };
+  const bytes = size <= VALUE_BYTES_MAX ? await buffer(disk.read(path, { start: 0, end: size })) : undefined;
+  const hash = bytes === undefined ? await hashOfChunks(disk.read(path)) : hashOfBytes(bytes);
+  if (await hasChanged()) return {};
+  if (hash === entry.hash) return { set: [{ ...entry, stamp, id, size }] };
+  const contentType = entry.contentType || (typeOfName(path, bytes) ?? typeOfContent(bytes));
+  const file = { ...entry, hash, stamp, id, size, contentType, listed: undefined };
+
+  const read = await readIfReachable(space, key);
+  const same: Version[] = [];
+  for (const version of read?.siblings.filter(isVersion) ?? [])
+    if (!hasUnseenAddition(bucket, entry, version) && (await holds(disk, file, version))) same.push(version);
+  const seen = seenBy(bucket, entry);
+  const isReplacing = read?.siblings.some(
+    (one) => covers(seen, dotOf(one.dot)) && !same.some(({ dot }) => dot === one.dot),
+  );
+  if (read !== undefined && same[0] !== undefined && isReplacing !== true && !isBehind(bucket, entry, read))
+    return (await hasChanged()) ? {} : { set: [{ ...file, ...originOf(read, same), ...factsOf(same[0]) }] };
+
+  const stored = bytes === undefined ? await upload(space, file) : { value: bytes, contentType };
+  if (stored === undefined) {
+    await hasChanged();
+    return {};
+  }
+  const past = unionOf([pastOf(entry), covering(same), alsoReplaced(entry, read)]);
+  const put = { ...stored, context: entry.context, past, writeId: writeIdOf(space, entry, stamp, stored.value) };
+  return { entry, put, next: { ...file, past: undefined, base: hashOfBytes(stored.value) } };
+}
+
+/** Stores the parts of a large file, and returns its manifest. `undefined` if the file has changed meanwhile. */
+async function upload({ bucket, disk, team, ledger }: Workspace, file: Entry): Promise<EncodedManifest | undefined> {
+  const { path, key, contentType, size, stamp, hash } = file;
+  const uploaded = createHash('sha256');
+  async function* chunks(): AsyncGenerator<Buffer, void> {
+    for await (const chunk of disk.read(path)) {
+      uploaded.update(chunk);
+      yield chunk;
+    }
+  }
+  const uploadId = hashOf(ledger.settings.id, stamp, hash);
+  const manifest = await team.files.uploads.store({ bucket, key, contentType, size, uploadId, w: 'any' }, chunks());
+  return uploaded.digest('base64url') === hash ? manifest : undefined;
+}
+
+async function prepareDeletion(space: Workspace, entry: Entry): Promise<Write | Change> {
+  const read = await readIfReachable(space, entry.key);
+  if ((await exactStat(space.disk)(entry.path))?.kind === 'file') {
+    space.tree.touch(entry.path);
+    return {};
+  }
+  if (read !== undefined && !read.siblings.some(isLive) && !isBehind(space.bucket, entry, read))
+    return { drop: [entry.path] };
+  const past = union(pastOf(entry), alsoReplaced(entry, read));
+  const writeId = writeIdOf(space, entry, entry.stamp, undefined);
+  return { entry, put: { value: undefined, contentType: '', context: entry.context, past, writeId }, next: undefined };
+}
+
+/** A new file replaces the deletions of its key. Another one replaces the siblings that repeat the value it continues. */
+function alsoReplaced({ base }: Entry, read: ReadOutcome | undefined): CausalContext {
+  const siblings = read?.siblings ?? [];
+  if (base === '') return covering(siblings.some(isLive) ? [] : siblings);
+  return covering(siblings.filter(({ value }) => value !== undefined && hashOfBytes(value) === base));
+}
+
+/** A retry has the same id, also after a crash. */
+function writeIdOf({ ledger }: Workspace, entry: Entry, stamp: string, value: Uint8Array | undefined): string {
+  return `mirror-${hashOf(ledger.settings.id, entry.key, entry.context, entry.past, stamp, value)}`;
+}
+
+/** A write does not depend on the read, which only avoids needless conflicts. */
+function readIfReachable({ bucket, team }: Workspace, key: string): Promise<ReadOutcome | undefined> {
+  return team.moves.keys.read({ bucket, key }).catch(() => undefined);
+}
+
+function typeOfContent(bytes: Buffer | undefined): string {
+  return bytes !== undefined && isUtf8(bytes) && !bytes.includes(0)
+    ? 'text/plain; charset=utf-8'
+    : 'application/octet-stream';
+}

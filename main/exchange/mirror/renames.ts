@@ -1,0 +1,83 @@
+/** Recognizes files that were renamed on disk, and moves their keys. */
+import { HISTORY_KEYS } from '../../base/engine/groups.ts';
+import { hashOfChunks } from '../../base/formats/content-hash.ts';
+import { eachLimit } from '../../shared/each-limit.ts';
+import { hasCode } from '../../shared/reads.ts';
+import type { Change, Entry } from './ledger.ts';
+import { isCopyName, type Names } from './names.ts';
+import type { Stat } from './ports.ts';
+import { arrivalAt } from './pull.ts';
+import type { Workspace } from './workspace.ts';
+
+/** A move that fails with one of these codes would fail again. */
+const REFUSED = ['BAD_REQUEST', 'NOT_FOUND', 'KEY_EXISTS', 'HAS_SIBLINGS'] as const;
+
+/** Pairs missing files with new ones: by the file's identity, or else by content that nothing rivals. */
+export async function findRenames(
+  { disk }: Workspace,
+  missing: readonly Entry[],
+  added: ReadonlyMap<string, Stat>,
+): Promise<ReadonlyMap<Entry, string>> {
+  const pairs = new Map<Entry, string>();
+  if (missing.length === 0) return pairs;
+  const pair = (traits: ReadonlyMap<string, string>, traitOf: (entry: Entry) => string): void => {
+    const paths = uniqueBy(traits.keys(), (path) => traits.get(path) ?? '');
+    const unpaired = missing.filter((entry) => !pairs.has(entry));
+    for (const [trait, entry] of uniqueBy(unpaired, traitOf)) {
+      const path = paths.get(trait);
+      // A conflict copy that gets an ordinary name is a new file.
+      if (path !== undefined && isCopyName(path) === isCopyName(entry.path)) pairs.set(entry, path);
+    }
+  };
+  pair(new Map([...added].map(([path, { id }]) => [path, id])), ({ id }) => id);
+  const paired = new Set(pairs.values());
+  const sizes = new Set(missing.filter((entry) => !pairs.has(entry)).map(({ size }) => size));
+  const hashes = new Map<string, string>();
+  for (const [path, { size }] of added)
+    if (size > 0 && sizes.has(size) && !paired.has(path))
+      hashes.set(path, await hashOfChunks(disk.read(path)).catch(() => ''));
+  pair(hashes, ({ hash }) => hash);
+  return pairs;
+}
+
+/** Gives an entry its new path. `undefined` if another file has the new key. */
+export function renamed({ ledger }: Workspace, names: Names, entry: Entry, path: string): Change | undefined {
+  const key =
+    entry.role === 'main' ? names.keyAfterRename({ ...entry, key: entry.movesTo ?? entry.key }, path) : entry.key;
+  if (key !== entry.key && ledger.of(key).length > 0) return undefined;
+  return { drop: [entry.path], set: [{ ...entry, path, movesTo: key === entry.key ? undefined : key }] };
+}
+
+/** Moves the keys of renamed files whose content is stored. */
+export async function moveKeys(space: Workspace, entries: readonly Entry[]): Promise<void> {
+  if (entries.length === 0) return;
+  const { bucket, team, ledger, unstored, changed } = space;
+  const items = entries.map(({ key, movesTo = key }) => ({ from: { bucket, key }, to: { bucket, key: movesTo } }));
+  const errors = await team.move(items);
+  const changes: Change[] = [];
+  await eachLimit(entries, HISTORY_KEYS, async (entry) => {
+    const { path, key, movesTo = key } = entry;
+    const error = errors.get(key);
+    if (error !== undefined && !REFUSED.some((code) => hasCode(error, code))) return unstored.add(path, error);
+    unstored.delete(path);
+    changed.add(key).add(movesTo);
+    // After a refusal the file counts as new, and joins whatever has its key.
+    if (error !== undefined) return void changes.push({ drop: [path] });
+    // If the move took a teammate's later version, a save must not replace that version.
+    const unrelated = { ...entry, key: movesTo, context: '', past: undefined, listed: undefined, movesTo: undefined };
+    changes.push({ set: [(await arrivalAt(space, entry, movesTo).catch(() => undefined)) ?? unrelated] });
+  });
+  await ledger.commit(...changes);
+}
+
+/** The items whose trait is not empty, and belongs to no other item. */
+function uniqueBy<T>(items: Iterable<T>, traitOf: (item: T) => string): ReadonlyMap<string, T> {
+  const unique = new Map<string, T>();
+  const shared = new Set(['']);
+  for (const item of items) {
+    const trait = traitOf(item);
+    if (unique.delete(trait)) shared.add(trait);
+    if (!shared.has(trait)) unique.set(trait, item);
+  }
+  return unique;
+}

@@ -1,0 +1,189 @@
+/**
+ * Changes files on disk without overwriting anything:
+ *
+ *     stage the new file ─► journal ─► check the old file ─► move it aside ─► place the new file ─► sync ─► journal
+ *
+ * Placing fails if a save has created the path meanwhile. A save that reaches the old file is found in the file aside,
+ * which keeps its entry. A creation has no old file, a removal has no new one, and a rename places the old file.
+ */
+import { createHash } from 'node:crypto';
+import { ApiError } from '../../contract/api-error.ts';
+import { decodeManifest } from '../../base/formats/manifest.ts';
+import { t } from '../../shared/messages/mirror.ts';
+import type { Change, Entry, Swap } from './ledger.ts';
+import { parentOf } from './names.ts';
+import type { Stat } from './ports.ts';
+import { factsOf, type Version } from './versions.ts';
+import { markerPath, type Workspace } from './workspace.ts';
+
+export interface Staged extends Swap {
+  /** The `modified` of the file that is placed. */
+  readonly modified?: string;
+}
+
+interface Outcome {
+  isAside: boolean;
+  isPlaced: boolean;
+  /** A save took the path while it had no file. That save continues the old version. */
+  isOvertaken?: boolean;
+}
+
+const STAGED = 'new-';
+const ASIDE = 'old-';
+
+/** Writes a version into the marker folder. */
+export async function stage(
+  space: Workspace,
+  version: Version,
+  next: Omit<Entry, 'hash' | 'stamp' | 'id' | 'size' | 'contentType'>,
+  old: Entry | undefined,
+): Promise<Staged> {
+  const { disk, team } = space;
+  const name = space.newId();
+  const path = pathIn(space, STAGED + name);
+  const manifest = decodeManifest(version.value, version.contentType);
+  const hash = createHash('sha256');
+  async function* chunks(): AsyncGenerator<Uint8Array, void> {
+    for await (const chunk of manifest === undefined ? [version.value] : team.files.read(manifest)) {
+      hash.update(chunk);
+      yield chunk;
+    }
+  }
+  if (manifest === undefined) await disk.create(path, chunks(), old?.path);
+  else
+    await space.downloads.take(async () => {
+      if (manifest.size > (await disk.roomBytes())) throw new ApiError('STORE_READ_ONLY', t.phrase('noRoom'));
+      await disk.create(path, chunks(), old?.path);
+    });
+  const { id = '', modified = '' } = (await disk.stat(path)) ?? {};
+  return { name, old, modified, next: { ...next, ...factsOf(version), hash: hash.digest('base64url'), stamp: '', id } };
+}
+
+/** Performs the swaps of each key in order, and skips the rest of a key's swaps after one that did not succeed. */
+export async function perform(space: Workspace, plans: ReadonlyMap<string, readonly Staged[]>): Promise<void> {
+  const all = [...plans.values()].flat();
+  await space.ledger.commit({ begun: all });
+  const changes: Change[] = [];
+  for (const [key, swaps] of plans) {
+    let isOn = true;
+    for (const swap of swaps) {
+      const outcome: Outcome = { isAside: false, isPlaced: false };
+      if (isOn) {
+        await run(space, swap, outcome).catch((error: unknown) => space.unfetched.add(key, error));
+        isOn = swap.next === undefined ? outcome.isAside : outcome.isPlaced;
+        if (!isOn) fetchAgain(space, swap);
+      }
+      changes.push(await changeOf(space, swap, outcome));
+    }
+  }
+  await finish(space, all, changes);
+}
+
+/** Ends the swaps that a crash or an error has interrupted, by what is on the disk. */
+export async function recoverSwaps(space: Workspace): Promise<void> {
+  const { disk, ledger } = space;
+  const { swaps } = ledger;
+  const changes: Change[] = [];
+  for (const swap of swaps) {
+    const { name, next } = swap;
+    // A file that was placed and then replaced counts as not placed. Its successor is then a new file.
+    const isPlaced = next !== undefined && (await disk.stat(next.path))?.id === next.id;
+    const isAside = (await disk.stat(pathIn(space, ASIDE + name))) !== undefined || (isPlaced && isRename(swap));
+    changes.push(await changeOf(space, swap, { isAside, isPlaced }));
+    fetchAgain(space, swap);
+  }
+  await finish(space, swaps, changes);
+}
+
+/** Deletes the staged files that were not placed. */
+export async function removeStaged(space: Workspace): Promise<void> {
+  for (const name of await space.disk.list(markerPath(space.ledger.settings.marker)))
+    if (name.startsWith(STAGED)) await space.disk.remove(pathIn(space, name));
+}
+
+async function run(space: Workspace, swap: Staged, outcome: Outcome): Promise<void> {
+  const { disk } = space;
+  const { name, old, next } = swap;
+  const aside = pathIn(space, ASIDE + name);
+  if (next !== undefined) await makeParents(space, next.path);
+  if (old !== undefined) {
+    if ((await disk.stat(old.path))?.stamp !== old.stamp) return;
+    await disk.rename(old.path, aside);
+    outcome.isAside = true;
+  }
+  if (next === undefined) return;
+  outcome.isPlaced = await disk.place(isRename(swap) ? aside : pathIn(space, STAGED + name), next.path);
+  outcome.isOvertaken = !outcome.isPlaced && next.path === old?.path;
+}
+
+async function changeOf(space: Workspace, swap: Staged, { isAside, isPlaced, isOvertaken }: Outcome): Promise<Change> {
+  const { name, old, next, modified } = swap;
+  const [drop, set]: [string[], Entry[]] = [[], []];
+  if (old !== undefined) {
+    await look(space, old.path, swap);
+    if (isAside && isOvertaken !== true) drop.push(old.path);
+    if (isAside && !(isPlaced && isRename(swap)))
+      set.push({ ...old, path: pathIn(space, ASIDE + name), role: 'aside', stamp: '' });
+  }
+  if (next !== undefined) {
+    const stat = await look(space, next.path, swap);
+    const isIntact = stat?.size === next.size && stat.modified === modified && stat.id === next.id;
+    if (isPlaced) set.push({ ...next, stamp: isIntact ? stat.stamp : '' });
+  }
+  return { drop, set, ended: [swap] };
+}
+
+/** Without the sync, a power failure could bring back an old file, which would look like a save. */
+async function finish(space: Workspace, swaps: readonly Swap[], changes: readonly Change[]): Promise<void> {
+  if (swaps.length === 0) return;
+  const { disk, ledger, tree } = space;
+  const folders = new Set([markerPath(ledger.settings.marker), '']);
+  for (const { old, next } of swaps)
+    for (const entry of [old, next])
+      for (let at = parentOf(entry?.path ?? ''); at !== ''; at = parentOf(at)) folders.add(at);
+  for (const folder of folders) await disk.syncFolder(folder);
+  await ledger.commit(...changes);
+  for (const path of changes.flatMap(({ drop = [] }) => drop)) {
+    if (tree.found.has(path)) continue;
+    for (let at = parentOf(path); at !== '' && (await disk.removeFolder(at)); at = parentOf(at))
+      tree.note(at, undefined);
+  }
+}
+
+/** Refuses to pass through a link, or through a name that no listing has, such as Windows' `GIT~1` for `.git`. */
+async function makeParents(space: Workspace, path: string): Promise<void> {
+  const folder = parentOf(path);
+  if (folder === '') return;
+  await makeParents(space, folder);
+  let stat = await space.disk.stat(folder);
+  if (stat === undefined) {
+    await space.disk.makeFolder(folder);
+    stat = await space.disk.stat(folder);
+    space.tree.note(folder, stat);
+    // The scan starts watching the new folder.
+    space.tree.touch(folder);
+  }
+  if (stat?.kind === 'folder' && space.tree.found.has(folder)) return;
+  space.tree.touch(folder);
+  throw new ApiError('BAD_REQUEST', t.phrase('notAFolder', { dir: folder }));
+}
+
+/** Records what is at a path. A file other than the expected ones may have another spelling, so it causes a scan. */
+async function look({ disk, tree }: Workspace, path: string, { old, next }: Swap): Promise<Stat | undefined> {
+  const stat = await disk.stat(path).catch(() => undefined);
+  tree.note(path, stat);
+  if (stat !== undefined && stat.id !== old?.id && stat.id !== next?.id) tree.touch();
+  return stat;
+}
+
+function fetchAgain({ changed }: Workspace, { old, next }: Swap): void {
+  for (const entry of [old, next]) if (entry !== undefined) changed.add(entry.key);
+}
+
+function isRename({ old, next }: Swap): boolean {
+  return old !== undefined && old.id === next?.id && old.hash === next.hash;
+}
+
+function pathIn({ ledger }: Workspace, name: string): string {
+  return `${markerPath(ledger.settings.marker)}/${name}`;
+}

@@ -1,0 +1,449 @@
+/**
+ * One folder and one bucket, and the pass that brings them into step. It has no timers, and reaches the disk and the team
+ * only through ports. docs/design/mirror.md explains the design.
+ *
+ *     marker ─► recover ─► scan ─► renames ─► deletions ─► store saves ─► move keys ─► fetch changes
+ */
+import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { Mirror, MirrorAnswer, MirrorProblem, MirrorQuestion } from '../../contract/index.ts';
+import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
+import { Semaphore } from '../../data/files/semaphore.ts';
+import { hashOfChunks } from '../../base/formats/content-hash.ts';
+import { splitExtension } from '../../base/formats/name-type.ts';
+import { t } from '../../shared/messages/mirror.ts';
+import { areTooMany, deleteMissing, keysGone, undeleteRecent, unlinkAliases } from './deletions.ts';
+import { Ledger, type Change, type Entry } from './ledger.ts';
+import { compareListing, type Listing } from './listing.ts';
+import { isCopyName, isTemporary, nameOf, Names } from './names.ts';
+import type { SyncPorts } from './ports.ts';
+import { describe, Failures } from './problems.ts';
+import { pull } from './pull.ts';
+import { newEntry, push, recoverWrites, type Save } from './push.ts';
+import { findRenames, moveKeys, renamed } from './renames.ts';
+import type { MirrorSettings } from './settings.ts';
+import { recoverSwaps, removeStaged } from './swaps.ts';
+import { exactStat, Tree, type Found } from './tree.ts';
+import { advanceMarker, failureOf, hasMarker, makeMarker, removeMarker, type Workspace } from './workspace.ts';
+
+/** A save or a rename has ended when nothing has changed for this long. */
+export const SETTLE_MS = 1_000;
+/** Deletions wait until no further file has gone for this long. */
+const DELETION_SETTLE_MS = 2_000;
+/** A file that was emptied or lacks the end of its archive is probably still being written. */
+const SLOW_SETTLE_MS = 10_000;
+/** A replaced file is kept until it has not changed for this long, for programs that still have it open. */
+export const ASIDE_MS = 30_000;
+/** The marker is looked for this often while it is missing. */
+const MARKER_POLL_MS = 3_000;
+const PROBLEMS_MAX = 100;
+const EXAMPLES_MAX = 5;
+
+export class Sync {
+  readonly #space: Workspace;
+  /** Monotonic time at which each missing file was first missed. */
+  #missedMs = new Map<string, number>();
+  #asides = new Map<string, Found>();
+  #listing: Listing | undefined;
+  #needsListing = true;
+  #isLoaded = false;
+  #mayHaveStaged = true;
+  #question: { readonly reason: MirrorQuestion['reason']; readonly paths: readonly string[] } | undefined;
+  /** The root's stamp when the files of a folder without its marker were last examined. */
+  #rootStamp: string | undefined;
+  #approved = new Set<string>();
+  /** Files that stay out of the team as long as they have their name. */
+  #skipped = new Map<string, ApiError>();
+  /** Keys with a change on disk that is not stored yet. */
+  #busy = new Set<string>();
+  #names: Names | undefined;
+  #dueMs = Infinity;
+  #isSettling = false;
+
+  constructor(ports: SyncPorts, settings: MirrorSettings, onFolder: (path: string, id: string) => void) {
+    this.#space = {
+      ...ports,
+      bucket: settings.bucket,
+      ledger: new Ledger(ports.store, settings),
+      tree: new Tree(ports.disk, ports.nowMs, onFolder),
+      unstored: new Failures(ports.nowMs),
+      unfetched: new Failures(ports.nowMs),
+      downloads: new Semaphore(1),
+      changed: new Set(),
+    };
+  }
+
+  get settings(): MirrorSettings {
+    return this.#space.ledger.settings;
+  }
+
+  /** Whether the last pass left a change on disk that had not settled. */
+  get isSettling(): boolean {
+    return this.#isSettling;
+  }
+
+  get report(): Pick<Mirror, 'files' | 'conflicts' | 'problems' | 'problemCount' | 'question' | 'error'> {
+    const { ledger, tree, unstored, unfetched } = this.#space;
+    const problems: MirrorProblem[] = [];
+    for (const [name, { error }] of [...unstored.all, ...unfetched.all]) problems.push({ name, ...error });
+    for (const [name, error] of [...tree.unreadable, ...this.#skipped]) problems.push({ name, ...describe(error) });
+    if (this.#listing?.isWhole === false)
+      problems.push({ name: '', ...describe(new ApiError('QUORUM_UNREACHABLE', t.phrase('listIncomplete'))) });
+    const files = ledger.entries.filter(({ role }) => role !== 'aside');
+    const { reason, paths = [] } = this.#question ?? {};
+    const error = reason === undefined ? failureOf(this.#space) : undefined;
+    return {
+      files: files.length,
+      conflicts: files.filter(({ role }) => role === 'copy').length,
+      problems: problems.slice(0, PROBLEMS_MAX),
+      problemCount: problems.length,
+      ...(reason && { question: { reason, files: paths.length, examples: paths.slice(0, EXAMPLES_MAX) } }),
+      ...(error && { error }),
+    };
+  }
+
+  hasFolder(path: string): boolean {
+    return (
+      this.#question?.reason !== 'folder-missing' &&
+      (path === '' || this.#space.tree.found.get(path)?.kind === 'folder')
+    );
+  }
+
+  /** Without a path, the next pass scans everything. */
+  diskChanged(path?: string): void {
+    this.#space.tree.touch(path);
+  }
+
+  /** Without a key, the next pass lists the bucket. */
+  teamChanged(key?: string): void {
+    if (key === undefined) this.#needsListing = true;
+    else {
+      this.#space.changed.add(key);
+      this.#space.unfetched.retryNow(key);
+    }
+  }
+
+  /** Lets the next pass repeat everything that has failed. */
+  retryNow(): void {
+    this.#space.unstored.retryNow();
+    this.#space.unfetched.retryNow();
+    this.#needsListing ||= this.#listing?.isWhole === false;
+  }
+
+  /** Returns the monotonic time at which the next pass is due if nothing changes. Passes must not overlap. */
+  async pass(): Promise<number> {
+    const space = this.#space;
+    const { bucket, ledger, tree, unstored, unfetched, nowMs } = space;
+    const beganMs = nowMs();
+    await this.#load();
+    [this.#dueMs, this.#isSettling, this.#names] = [Infinity, false, undefined];
+    if (space.team.moves.settingsOf(bucket).resolution === 'lww')
+      throw new ApiError('BAD_REQUEST', t.phrase('lastWriterWins', { bucket }));
+    if (!(await hasMarker(space))) return this.#pauseWithoutMarker();
+    await recoverSwaps(space);
+    if (this.#mayHaveStaged) await removeStaged(space);
+    this.#mayHaveStaged = false;
+    await recoverWrites(space);
+    // A file that seems to be missing may be in a folder whose event has yet to arrive.
+    if (!(await tree.scan()) && this.#missing().length > 0) {
+      tree.touch();
+      await tree.scan();
+    }
+    if (!(await hasMarker(space))) return this.#pauseWithoutMarker();
+    if (this.#needsListing) await this.#list();
+    [this.#busy, this.#skipped] = [new Set(), new Map()];
+    const reserved = await this.#handleMissing();
+    if (this.#question !== undefined) return this.#dueMs;
+    await this.#storeSaves(reserved);
+    await this.#fetchChanges();
+    const { isSettling } = this;
+    await this.#watchAsides();
+    this.#isSettling = isSettling;
+    // Saves are also stored from a full or read-only disk. The next pass tries again.
+    await advanceMarker(space).catch(() => undefined);
+    for (const path of unstored.all.keys()) {
+      const entry = ledger.at(path);
+      if (entry === undefined ? !tree.found.has(path) : this.#isInStep(entry)) unstored.delete(path);
+    }
+    return Math.min(this.#dueMs, unstored.nextRetryMs(beganMs), unfetched.nextRetryMs(beganMs));
+  }
+
+  /** Applies an answer to the files that the question named. The next pass does the rest. */
+  async answer(answer: MirrorAnswer): Promise<void> {
+    const space = this.#space;
+    const { disk, ledger } = space;
+    if (this.#question === undefined) throw new ApiError('CHANGED_MEANWHILE', t.phrase('noQuestion'));
+    const { reason, paths } = this.#question;
+    const named = new Set(paths);
+    const drop: string[] = [];
+    let { marker, generation } = ledger.settings;
+    const isOtherFolder = !(await hasMarker(space));
+    if (isOtherFolder !== (reason === 'folder-missing'))
+      throw new ApiError('CHANGED_MEANWHILE', t.phrase('noQuestion'));
+    if (answer === 'restore') await undeleteRecent(space);
+    // With the old marker, the old disk could return and pass its outdated files off as saves.
+    if (isOtherFolder) {
+      [marker, generation] = [space.newId(), undefined];
+      await makeMarker(disk, marker);
+    }
+    const statOf = exactStat(disk);
+    for (const { path, stamp } of ledger.entries) {
+      if (!isOtherFolder && !named.has(path)) continue;
+      const stat = await statOf(path);
+      const isGone = stat?.kind !== 'file';
+      if (isGone ? answer === 'restore' || !named.has(path) : isOtherFolder && stat.stamp !== stamp) drop.push(path);
+    }
+    const ended = isOtherFolder ? ledger.swaps : [];
+    await ledger.commit({ drop, ended, settings: { ...ledger.settings, marker, generation, deleted: [] } });
+    [this.#question, this.#approved] = [undefined, answer === 'delete' ? named : new Set()];
+    this.diskChanged();
+    this.teamChanged();
+  }
+
+  /** Forgets the mirror and removes its marker. A replaced file that has an unstored save stays in the marker folder. */
+  async erase(): Promise<void> {
+    const space = this.#space;
+    const { disk, ledger } = space;
+    await this.#load();
+    const isHere = await hasMarker(space).catch(() => false);
+    if (isHere) await recoverSwaps(space).catch(() => undefined);
+    await ledger.erase();
+    if (!isHere) return;
+    try {
+      await removeStaged(space);
+      for (const { path, role, hash } of ledger.entries)
+        if (role === 'aside' && (await hashOfChunks(disk.read(path))) === hash) await disk.remove(path);
+      await removeMarker(space);
+    } catch {
+      // The mirror has ended even if its folder is read-only.
+    }
+  }
+
+  async #load(): Promise<void> {
+    if (!this.#isLoaded) await this.#space.ledger.load();
+    this.#isLoaded = true;
+  }
+
+  async #list(): Promise<void> {
+    this.#needsListing = false;
+    try {
+      this.#listing = await compareListing(this.#space);
+    } catch (error) {
+      this.#needsListing = true;
+      throw error;
+    }
+  }
+
+  async #pauseWithoutMarker(): Promise<number> {
+    const { disk, ledger, tree, nowMs } = this.#space;
+    const root = await disk.stat('');
+    if (this.#question?.reason !== 'folder-missing' || root?.stamp !== this.#rootStamp) {
+      const paths: string[] = [];
+      const statOf = exactStat(disk);
+      for (const { path, role } of ledger.entries)
+        if (role !== 'aside' && (root === undefined || (await statOf(path))?.kind !== 'file')) paths.push(path);
+      [this.#question, this.#rootStamp] = [{ reason: 'folder-missing', paths }, root?.stamp];
+    }
+    this.#missedMs.clear();
+    tree.touch();
+    return nowMs() + MARKER_POLL_MS;
+  }
+
+  /** Handles renames and deletions. Returns the new files that are about to be recognized as renamed. */
+  async #handleMissing(): Promise<ReadonlySet<string>> {
+    const space = this.#space;
+    const { ledger, nowMs } = space;
+    await unlinkAliases(space, this.#missing());
+    let missing = this.#missing();
+    this.#missedMs = new Map(missing.map(({ path }) => [path, this.#missedMs.get(path) ?? nowMs()]));
+    this.#approved = new Set([...this.#approved].filter((path) => this.#missedMs.has(path)));
+    const missedMs = ({ path }: Entry): number => this.#missedMs.get(path) ?? nowMs();
+    const [reserved, waiting, changes] = [new Set<string>(), new Set<Entry>(), [] as Change[]];
+    for (const [entry, path] of await findRenames(space, missing, this.#added(missing))) {
+      const change = entry.pending === undefined ? renamed(space, this.#currentNames(), entry, path) : {};
+      if (change === undefined) continue;
+      if (entry.pending === undefined && this.#hasLasted(missedMs(entry), SETTLE_MS)) changes.push(change);
+      else {
+        reserved.add(path);
+        waiting.add(entry);
+      }
+    }
+    await ledger.commit(...changes);
+    if (changes.length > 0) this.#names = undefined;
+    missing = missing.filter((entry) => ledger.at(entry.path) === entry);
+    for (const { key } of missing) this.#busy.add(key);
+    // The files of a conflict are handled together, because each may be the one that resolves it.
+    const held = new Set([...waiting, ...ledger.entries.filter(({ pending }) => pending)].map(({ key }) => key));
+    const gone = missing.filter(({ key }) => !held.has(key));
+    const unapproved = gone.filter(({ path }) => !this.#approved.has(path));
+    const lasting = unapproved.filter((entry) => this.#hasLasted(missedMs(entry), DELETION_SETTLE_MS));
+    const isMany = areTooMany(space, keysGone(space, lasting));
+    this.#question = isMany ? { reason: 'many-deleted', paths: unapproved.map(({ path }) => path) } : undefined;
+    const isQuiet = !isMany && lasting.length === unapproved.length;
+    const due = isQuiet ? gone : gone.filter(({ path }) => this.#approved.has(path));
+    if (due.length > 0) await deleteMissing(space, due, this.#approved);
+    for (const { key } of due)
+      if (ledger.of(key).every(({ path }) => !this.#missedMs.has(path))) this.#busy.delete(key);
+    return reserved;
+  }
+
+  async #storeSaves(reserved: ReadonlySet<string>): Promise<void> {
+    const space = this.#space;
+    const { ledger, tree, unstored, signal } = space;
+    const saves: Save[] = [];
+    const keys = new Set(ledger.entries.flatMap(({ movesTo }) => movesTo ?? []));
+    for (const [path, stat] of tree.found) {
+      let entry = ledger.at(path);
+      if (stat.kind === 'other') this.#skip(path, 'notAFile');
+      if (stat.kind !== 'file' || entry?.stamp === stat.stamp) continue;
+      if (entry === undefined) {
+        const key = this.#newKeyOf(path, keys);
+        if (key === undefined) continue;
+        entry = newEntry(path, key);
+        if (reserved.has(path)) continue;
+      }
+      if (await this.#isReady(entry, stat)) saves.push({ entry, stat });
+    }
+    for (const group of groupsOf(saves, ({ stat }) => Math.min(stat?.size ?? 0, 8 * VALUE_BYTES_MAX))) {
+      signal.throwIfAborted();
+      await push(space, group);
+    }
+    const renames = ledger.entries.filter((entry) => entry.movesTo !== undefined && !unstored.isWaiting(entry.path));
+    await moveKeys(
+      space,
+      renames.filter((entry) => this.#isStored(entry)),
+    );
+    if (renames.some(({ path }) => ledger.at(path)?.movesTo === undefined)) this.#dueMs = 0;
+    for (const key of keys) if (ledger.of(key).length === 0) this.#busy.add(key);
+  }
+
+  /** The key of a file without an entry, which is added to `taken`. `undefined` if the file stays out of the team. */
+  #newKeyOf(path: string, taken: Set<string>): string | undefined {
+    const { ledger } = this.#space;
+    const joined = this.#listing?.joins.get(path);
+    const key = joined !== undefined && ledger.of(joined).length === 0 ? joined : this.#currentNames().keyOf(path);
+    const isListed = this.#listing?.rows.has(key) === true;
+    if (isTemporary(path) && !isListed) return undefined;
+    if (isCopyName(path) && !isListed) return this.#skip(path, 'strayCopy');
+    // The key is about to become free.
+    if (ledger.of(key).some((entry) => entry.movesTo !== undefined || this.#missedMs.has(entry.path))) return undefined;
+    const [stem, extension] = splitExtension(key);
+    let free = key;
+    for (let number = 2; taken.has(free) || ledger.of(free).some(({ role }) => role === 'main'); number += 1)
+      free = `${stem} (${number})${extension}`;
+    taken.add(free);
+    return free;
+  }
+
+  async #isReady(entry: Entry, { sinceMs, size }: Found): Promise<boolean> {
+    const { disk, unstored } = this.#space;
+    const failure = unstored.all.get(entry.path);
+    const isNewSave = failure !== undefined && sinceMs > failure.retryMs - failure.waitMs;
+    if (isNewSave) unstored.retryNow(entry.path);
+    if (entry.pending !== undefined) {
+      if (isNewSave) this.#dueMs = 0;
+      return false;
+    }
+    if (unstored.isWaiting(entry.path) || !this.#hasLasted(sinceMs, SETTLE_MS)) return false;
+    const isIncomplete = size === 0 ? entry.size > 0 : await disk.isTruncated(entry.path, size).catch(() => false);
+    return !isIncomplete || this.#hasLasted(sinceMs, SLOW_SETTLE_MS);
+  }
+
+  async #fetchChanges(): Promise<void> {
+    const space = this.#space;
+    const { ledger, changed, unfetched, signal } = space;
+    const rows = this.#listing?.rows ?? new Map<string, never>();
+    const isDue = (key: string): boolean =>
+      !this.#busy.has(key) && !unfetched.isWaiting(key) && ledger.of(key).every((entry) => this.#isInStep(entry));
+    this.#names = undefined;
+    const pulling = { rows, busy: this.#busy, names: () => this.#currentNames() };
+    const keys = [...changed];
+    // Keys with a file come first, so that a moved key renames its file before the new key gets one.
+    const rounds = [true, false].map((hasFile) => keys.filter((key) => ledger.of(key).length > 0 === hasFile));
+    for (const round of rounds) {
+      for (const group of groupsOf(round.filter(isDue), () => UNSIZED_BYTES)) {
+        signal.throwIfAborted();
+        this.#mayHaveStaged = true;
+        await pull(space, group, pulling);
+        for (const key of group) if (!changed.has(key)) rows.delete(key);
+      }
+      this.#names = undefined;
+    }
+    if (this.#mayHaveStaged) await removeStaged(space);
+    this.#mayHaveStaged = false;
+    // A swap that met a save, and a rename, leave their keys for the next pass.
+    if (keys.length > 0 && [...changed].some((key) => isDue(key) || (this.#busy.has(key) && ledger.of(key).length > 0)))
+      this.#dueMs = Math.min(this.#dueMs, space.nowMs() + SETTLE_MS);
+  }
+
+  /** Stores the saves that reached a file after it was replaced, and deletes the files that stayed unchanged. */
+  async #watchAsides(): Promise<void> {
+    const space = this.#space;
+    const { disk, ledger, nowMs } = space;
+    const [saves, drop, asides]: [Save[], string[], Map<string, Found>] = [[], [], new Map()];
+    for (const entry of ledger.entries.filter(({ role }) => role === 'aside')) {
+      const { path } = entry;
+      const stat = await disk.stat(path);
+      if (stat?.kind !== 'file') {
+        drop.push(path);
+        continue;
+      }
+      const known = this.#asides.get(path);
+      const found = known?.stamp === stat.stamp ? known : { ...stat, sinceMs: nowMs() };
+      asides.set(path, found);
+      if (stat.stamp !== entry.stamp || entry.pending !== undefined) {
+        if (await this.#isReady(entry, found)) saves.push({ entry, stat });
+      } else if (nowMs() >= found.sinceMs + ASIDE_MS) {
+        await disk.remove(path);
+        drop.push(path);
+        continue;
+      }
+      if (nowMs() < found.sinceMs + ASIDE_MS) this.#dueMs = Math.min(this.#dueMs, found.sinceMs + ASIDE_MS);
+    }
+    this.#asides = asides;
+    await ledger.commit({ drop });
+    for (const group of groupsOf(saves, () => UNSIZED_BYTES)) await push(space, group);
+    if (saves.length > 0) this.#dueMs = 0;
+  }
+
+  #missing(): readonly Entry[] {
+    const { ledger, tree } = this.#space;
+    return ledger.entries.filter(({ path, role }) => role !== 'aside' && tree.isGone(path));
+  }
+
+  /** A temporary name counts only if a missing file has it too, as when the folder of such a key is renamed. */
+  #added(missing: readonly Entry[]): ReadonlyMap<string, Found> {
+    const { ledger, tree } = this.#space;
+    const names = new Set(missing.map(({ path }) => nameOf(path)));
+    const added = new Map<string, Found>();
+    for (const [path, stat] of tree.found)
+      if (stat.kind === 'file' && ledger.at(path) === undefined && (!isTemporary(path) || names.has(nameOf(path))))
+        added.set(path, stat);
+    return added;
+  }
+
+  #isStored({ path, stamp, pending }: Entry): boolean {
+    return pending === undefined && this.#space.tree.found.get(path)?.stamp === stamp;
+  }
+
+  #isInStep(entry: Entry): boolean {
+    return this.#isStored(entry) && entry.movesTo === undefined;
+  }
+
+  /** If the time has not passed yet, a pass becomes due when it has. */
+  #hasLasted(sinceMs: number, ms: number): boolean {
+    if (this.#space.nowMs() >= sinceMs + ms) return true;
+    this.#dueMs = Math.min(this.#dueMs, sinceMs + ms);
+    this.#isSettling = true;
+    return false;
+  }
+
+  #currentNames(): Names {
+    return (this.#names ??= new Names(this.#space.ledger.entries, this.#space.tree.found));
+  }
+
+  #skip(path: string, reason: 'notAFile' | 'strayCopy'): undefined {
+    this.#skipped.set(path, new ApiError('BAD_REQUEST', t.phrase(reason)));
+    return undefined;
+  }
+}

@@ -1,0 +1,89 @@
+/** Compares files with the versions of a key. */
+import * as v from 'valibot';
+import { contextOfToken, difference, EMPTY_CONTEXT, union, withoutMarks } from '../../../p2p/index.ts';
+import type { CausalContext, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { hashOfBytes, hashOfChunks } from '../../base/formats/content-hash.ts';
+import { decodeManifest } from '../../base/formats/manifest.ts';
+import { hasMovements } from '../../base/formats/movements.ts';
+import { alignedRead, marksFor, needsAligning } from '../../data/moves/counted.ts';
+import { contextOf, covering } from '../../data/moves/marks.ts';
+import { isFollowedIn, storedContext, withContexts, type MovePorts } from '../../data/moves/move-log.ts';
+import { isDeparture, isLive } from '../../data/moves/writes.ts';
+import type { Entry, Origin } from './ledger.ts';
+import type { Disk } from './ports.ts';
+
+export type Version = ReadSibling & { readonly value: Uint8Array };
+
+export function isVersion(sibling: ReadSibling): sibling is Version {
+  return isLive(sibling);
+}
+
+export function pastOf({ past }: Pick<Origin, 'past'>): CausalContext {
+  return past === undefined ? EMPTY_CONTEXT : v.parse(storedContext, JSON.parse(past));
+}
+
+export function encodePast(past: CausalContext): string {
+  return JSON.stringify(past, withContexts);
+}
+
+/** The writes that a save of the file replaces. */
+export function seenBy(bucket: string, entry: Entry): CausalContext {
+  return union(contextOfToken(bucket, entry.key, entry.context), pastOf(entry));
+}
+
+/** Whether the read lacks a write that the file has seen. Such a read must not change the file. */
+export function isBehind(bucket: string, entry: Entry, read: ReadOutcome): boolean {
+  const known = union(contextOfToken(bucket, entry.key, read.context), contextOf(read));
+  return difference(withoutMarks(seenBy(bucket, entry)), known).upper.size > 0;
+}
+
+/** Whether the version includes an addition to a count that the file has not shown. */
+export function hasUnseenAddition(bucket: string, entry: Entry, { past }: Version): boolean {
+  return entry.base !== '' && hasMovements(difference(past, seenBy(bucket, entry)));
+}
+
+/** Applies all additions to each sibling and marks them in its past, so that any sibling can resolve the conflict. */
+export async function withAllAdditions(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<ReadOutcome> {
+  if (!needsAligning(read) || !isFollowedIn(ports, name.bucket)) return read;
+  const siblings = (await alignedRead(ports, name, read)).siblings.map(async ({ version, ...record }) =>
+    isVersion(version)
+      ? { ...version, past: union(version.past, await marksFor(ports, name, version.past, record)) }
+      : version,
+  );
+  return { ...read, siblings: await Promise.all(siblings) };
+}
+
+/**
+ * The origin of a file that shows `shown`, which are siblings with equal content. A save of the file also replaces the
+ * deletions beside them. It does not replace the deletion of a move, because the save must follow that move.
+ */
+export function originOf(read: ReadOutcome, shown: readonly Version[]): Omit<Origin, 'hash'> {
+  const base = hashOfBytes(shown[0]?.value ?? new Uint8Array());
+  const replaced = [...shown, ...read.siblings.filter((one) => !isLive(one) && !isDeparture(one))];
+  return replaced.length === read.siblings.length
+    ? { base, context: read.context, past: undefined }
+    : { base, context: '', past: encodePast(covering(replaced)) };
+}
+
+/** The size and type of a version's content. */
+export function factsOf({ value, contentType }: Version): { readonly size: number; readonly contentType: string } {
+  const facts = decodeManifest(value, contentType) ?? { size: value.length, contentType };
+  return { size: facts.size, contentType: facts.contentType };
+}
+
+/** Whether the file has the version's content. A large file is compared by the hashes of its parts, without a fetch. */
+export async function holds(
+  disk: Disk,
+  { path, size, hash }: Pick<Entry, 'path' | 'size' | 'hash'>,
+  { value, contentType }: Version,
+): Promise<boolean> {
+  const manifest = decodeManifest(value, contentType);
+  if (manifest === undefined) return value.length === size && hashOfBytes(value) === hash;
+  if (manifest.size !== size) return false;
+  for (const part of manifest.parts) {
+    const found = await hashOfChunks(disk.read(path, { start: part.offset, end: part.offset + part.size }));
+    if (found !== part.hash.toString('base64url')) return false;
+  }
+  return true;
+}

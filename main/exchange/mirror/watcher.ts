@@ -1,0 +1,60 @@
+/** Watches each folder of a mirror, without a watcher or any memory for each file. */
+import { watch, type FSWatcher } from 'node:fs';
+import { basename, join, sep } from 'node:path';
+import { isMissing } from '../../base/disk/local-file.ts';
+import { isIgnored, OWN_FOLDER } from './names.ts';
+
+/** These systems watch a whole tree at once. On Windows, a watched subfolder could not be renamed with its parent. */
+const IS_RECURSIVE = process.platform === 'win32' || process.platform === 'darwin';
+
+export class Watcher {
+  readonly #root: string;
+  readonly #onChange: (path: string | undefined) => void;
+  /** `watcher` is absent if the system refused it. */
+  readonly #folders = new Map<string, { readonly id: string; readonly watcher?: FSWatcher }>();
+
+  /** @param onChange Receives `undefined` if anything may have changed. */
+  constructor(root: string, onChange: (path: string | undefined) => void) {
+    this.#root = root;
+    this.#onChange = onChange;
+  }
+
+  /** False if changes in some folder cause no event, as when the system's limit on watches is reached. */
+  get isComplete(): boolean {
+    return [...this.#folders.values()].every(({ watcher }) => watcher !== undefined);
+  }
+
+  /** @param id Identifies the folder, so that another folder at the same path gets a new watcher. */
+  add(folder: string, id: string): void {
+    const known = this.#folders.get(folder);
+    if ((IS_RECURSIVE && folder !== '') || (known?.id === id && known.watcher !== undefined)) return;
+    known?.watcher?.close();
+    const full = join(this.#root, folder);
+    try {
+      const watcher = watch(full, { persistent: false, recursive: IS_RECURSIVE }, (_, name) => {
+        const path = [folder, name?.replaceAll(sep, '/')].filter(Boolean).join('/');
+        // The system reports a change of the watched folder itself under that folder's name.
+        if (name === null || name === basename(full) || path === OWN_FOLDER) this.#onChange(undefined);
+        // Other systems may spell the name differently than a listing does.
+        else if (!isIgnored(path)) this.#onChange(IS_RECURSIVE ? undefined : path);
+      });
+      watcher.on('error', () => {
+        this.#folders.set(folder, { id });
+        this.#onChange(undefined);
+      });
+      this.#folders.set(folder, { id, watcher });
+    } catch (error) {
+      if (isMissing(error)) this.#folders.delete(folder);
+      else this.#folders.set(folder, { id });
+    }
+  }
+
+  /** Stops watching the other folders. */
+  keep(isWanted: (folder: string) => boolean): void {
+    for (const [folder, { watcher }] of this.#folders) {
+      if (isWanted(folder)) continue;
+      watcher?.close();
+      this.#folders.delete(folder);
+    }
+  }
+}

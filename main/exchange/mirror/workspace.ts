@@ -1,0 +1,88 @@
+/** The state that the steps of a pass share. */
+import { Readable } from 'node:stream';
+import { FILE_BYTES_MAX } from '../../base/formats/manifest.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { MirrorError } from '../../contract/index.ts';
+import type { Semaphore } from '../../data/files/semaphore.ts';
+import { t } from '../../shared/messages/mirror.ts';
+import type { Ledger } from './ledger.ts';
+import { OWN_FOLDER } from './names.ts';
+import type { SyncPorts } from './ports.ts';
+import { describe, type Failures } from './problems.ts';
+import type { Tree } from './tree.ts';
+
+export interface Workspace extends SyncPorts {
+  readonly bucket: string;
+  readonly ledger: Ledger;
+  readonly tree: Tree;
+  /** Files that could not be stored, by path. */
+  readonly unstored: Failures;
+  /** Keys that could not be written to the disk. */
+  readonly unfetched: Failures;
+  /** Large files are fetched in turn, so that each sees the room that the others have left. */
+  readonly downloads: Semaphore;
+  /** The keys that may differ from their files. */
+  readonly changed: Set<string>;
+}
+
+/** Keeps `git add` and `git clean` away from the marker folder. */
+const GIT_IGNORE = '.gitignore';
+const GENERATION = 'at-';
+
+/**
+ * Summarizes the changes that could not be stored or written. Files above the size limit, which stay out of the team,
+ * and keys that wait for other devices are no failures.
+ */
+export function failureOf({ ledger, tree, unstored, unfetched }: Workspace): MirrorError | undefined {
+  const isLeftOut = (path: string): boolean =>
+    ledger.at(path) === undefined && (tree.found.get(path)?.size ?? 0) > FILE_BYTES_MAX;
+  const codes = [
+    ...[...unstored.all].filter(([path]) => !isLeftOut(path)),
+    ...[...unfetched.all].filter(([, { error }]) => error.code !== 'QUORUM_UNREACHABLE'),
+  ].map(([, { error }]) => error.code);
+  return codes[0] && describe(new ApiError(codes[0], t.phrase('changesFailed', { count: codes.length })));
+}
+
+export function markerPath(marker: string): string {
+  return `${OWN_FOLDER}/${marker}`;
+}
+
+/** False also for a copy of the folder that is older than the mirror's last change. */
+export async function hasMarker({ disk, ledger }: Workspace): Promise<boolean> {
+  const { marker, generation } = ledger.settings;
+  return (
+    (await disk.stat(generation === undefined ? markerPath(marker) : generationPath(marker, generation))) !== undefined
+  );
+}
+
+/** Creates the root, if its parent exists, and a marker in it. */
+export async function makeMarker(disk: SyncPorts['disk'], marker: string): Promise<void> {
+  for (const path of ['', OWN_FOLDER, markerPath(marker)]) await disk.makeFolder(path);
+  await disk.create(`${markerPath(marker)}/${GIT_IGNORE}`, Readable.from([Buffer.from('*\n')]), undefined);
+  for (const path of [OWN_FOLDER, '']) await disk.syncFolder(path);
+}
+
+/** Outdates all earlier copies of the folder, whose old files would otherwise pass for saves and deletions. */
+export async function advanceMarker(space: Workspace): Promise<void> {
+  const { disk, ledger } = space;
+  if (!ledger.isAheadOfMarker || !(await hasMarker(space))) return;
+  const { marker, generation = 0 } = ledger.settings;
+  const next = generationPath(marker, generation + 1);
+  if ((await disk.stat(next)) === undefined) await disk.create(next, Readable.from([]), undefined);
+  await disk.syncFolder(markerPath(marker));
+  await ledger.commit({ settings: { ...ledger.settings, generation: generation + 1 } });
+  ledger.isAheadOfMarker = false;
+  await disk.remove(generationPath(marker, generation));
+}
+
+/** The marker folder stays if it still has a replaced file. */
+export async function removeMarker({ disk, ledger }: Workspace): Promise<void> {
+  const folder = markerPath(ledger.settings.marker);
+  for (const name of await disk.list(folder))
+    if (name === GIT_IGNORE || name.startsWith(GENERATION)) await disk.remove(`${folder}/${name}`);
+  if (await disk.removeFolder(folder)) await disk.removeFolder(OWN_FOLDER);
+}
+
+function generationPath(marker: string, generation: number): string {
+  return `${markerPath(marker)}/${GENERATION}${generation}`;
+}

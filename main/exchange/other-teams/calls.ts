@@ -1,0 +1,187 @@
+/** Calls about the other teams of this device. Phones get none of them. */
+import * as v from 'valibot';
+import { isInternalBucket } from '../../../p2p/index.ts';
+import { PASSPHRASE_CHARS_MAX, TEAM_NAME_BYTES_MAX } from '../../../p2p/bounds.ts';
+import type { LocalTeam, Params, Result, TeamCopy, TeamList } from '../../contract/index.ts';
+import { defineCalls } from '../../base/engine/call.ts';
+import { bucket, flag, hexId, key, list, noParams, optional, prefix, text, title } from '../../base/formats/schemas.ts';
+import { withoutPhrase } from '../imports/report.ts';
+import { invite } from '../../team/calls.ts';
+import type { Copies } from './copies.ts';
+
+/** The device's teams, as one of them sees them. */
+export interface Teams {
+  list(): Promise<TeamList>;
+  add(params: Params<'addTeam'>): Promise<LocalTeam>;
+  open(params: Params<'openTeam'>): Promise<LocalTeam>;
+  remove(team: string): Promise<Result<'removeTeam'>>;
+  takeReminders(team: string): Promise<Result<'takeReminders'>>;
+  /** The copies out of this team. */
+  copies(): Promise<Copies>;
+  /** The folders of the copies whose record cannot be read. */
+  unreadableCopies(): readonly string[];
+}
+
+export interface TeamsHost {
+  readonly teams: Teams;
+}
+
+const KEYS_MAX = 100_000;
+const team = text(TEAM_NAME_BYTES_MAX);
+const userBucket = v.pipe(
+  bucket,
+  v.check((name) => !isInternalBucket(name), 'this bucket is reserved for Ringleaf itself'),
+);
+const byId = v.strictObject({ id: hexId(16) });
+/** Valibot's default messages quote the input. */
+const passphrase = v.pipe(v.string('a text'), v.maxLength(PASSPHRASE_CHARS_MAX, 'too long'));
+
+function plainTeam({ closing, ...rest }: LocalTeam): object {
+  return { ...rest, closing: closing && { ...closing, phrases: undefined } };
+}
+
+function plainCopy({ failures, error, ...rest }: TeamCopy): TeamCopy {
+  return { ...rest, failures: failures.map(withoutPhrase), ...(error && { error: withoutPhrase(error) }) };
+}
+
+function action(name: string, summary: string) {
+  const path = `/v1/team-copies/:id/${name}` as const;
+  return { method: 'POST', path, summary, errors: ['NOT_FOUND'], query: {}, body: plainCopy } as const;
+}
+
+/** These calls also work in a window whose own team is not running. */
+export const TEAM_LIST_CALLS = defineCalls<TeamsHost>()({
+  teams: {
+    needs: 'reader',
+    params: noParams,
+    http: {
+      method: 'GET',
+      path: '/v1/teams',
+      summary: 'List the teams of this device',
+      body: ({ teams, isSafe, error }) => ({
+        teams: teams.map(plainTeam),
+        isSafe,
+        error: error && withoutPhrase(error),
+      }),
+    },
+    handle: (host) => host.teams.list(),
+  },
+  addTeam: {
+    needs: 'reader',
+    params: v.pipe(
+      v.strictObject({ name: optional(title(TEAM_NAME_BYTES_MAX)), invite: optional(invite) }),
+      v.check((given) => given.name === undefined || given.invite === undefined, 'either name or invite'),
+    ),
+    http: {
+      method: 'POST',
+      path: '/v1/teams',
+      summary: 'Create or join a further team',
+      errors: [
+        'ALREADY_IN_TEAM',
+        'NEEDS_UPDATE',
+        'INVITE_INVALID',
+        'INVITE_REFUSED',
+        'INVITER_UNREACHABLE',
+        'CANNOT_LISTEN',
+        'TEAM_UNAVAILABLE',
+      ],
+      body: plainTeam,
+    },
+    handle: (host, params) => host.teams.add(params),
+  },
+  openTeam: {
+    needs: 'reader',
+    params: v.strictObject({ team, passphrase: optional(passphrase) }),
+    http: {
+      method: 'POST',
+      path: '/v1/teams/:team/open',
+      summary: 'Start a team that is locked or has failed',
+      errors: ['NOT_FOUND'],
+      body: plainTeam,
+    },
+    handle: (host, params) => host.teams.open(params),
+  },
+  takeTeamReminders: {
+    needs: 'reader',
+    params: v.strictObject({ team }),
+    handle: (host, params) => host.teams.takeReminders(params.team),
+  },
+  removeTeam: {
+    needs: 'reader',
+    params: v.strictObject({ team }),
+    http: {
+      method: 'DELETE',
+      path: '/v1/teams/:team',
+      summary: 'Take a team off the list, and keep its data folder',
+      errors: ['NOT_FOUND', 'ALREADY_IN_TEAM'],
+    },
+    handle: (host, params) => host.teams.remove(params.team),
+  },
+});
+
+export const TEAM_COPY_CALLS = defineCalls<TeamsHost>()({
+  startTeamCopy: {
+    needs: 'reader',
+    params: v.pipe(
+      v.strictObject({
+        team,
+        bucket: userBucket,
+        keys: optional(list(key, KEYS_MAX)),
+        folders: optional(list(prefix, KEYS_MAX)),
+        toBucket: optional(userBucket),
+        move: flag,
+        dryRun: flag,
+      }),
+      v.check(({ keys = [], folders = [] }) => keys.length + folders.length > 0, 'at least one of keys or folders'),
+    ),
+    http: {
+      method: 'POST',
+      path: '/v1/team-copies',
+      summary: 'Start copying or moving keys to another team of this device',
+      errors: ['NOT_FOUND', 'FORBIDDEN', 'TEAM_UNAVAILABLE'],
+      body: plainCopy,
+    },
+    handle: async (host, params) => (await host.teams.copies()).start(params),
+  },
+  teamCopies: {
+    needs: 'reader',
+    params: noParams,
+    http: {
+      method: 'GET',
+      path: '/v1/team-copies',
+      summary: 'List the copies to other teams',
+      body: ({ copies }) => ({ copies: copies.map(plainCopy) }),
+    },
+    handle: async (host) => ({ copies: (await host.teams.copies()).list() }),
+  },
+  awaitTeamCopy: {
+    needs: 'reader',
+    params: byId,
+    http: {
+      method: 'GET',
+      path: '/v1/team-copies/:id',
+      summary: 'Wait briefly for a copy, and read its progress',
+      errors: ['NOT_FOUND'],
+      body: plainCopy,
+    },
+    handle: async (host, { id }) => (await host.teams.copies()).get(id).progress(),
+  },
+  runTeamCopy: {
+    needs: 'reader',
+    params: byId,
+    http: action('run', 'Write a previewed copy'),
+    handle: async (host, { id }) => (await host.teams.copies()).get(id).run(),
+  },
+  stopTeamCopy: {
+    needs: 'reader',
+    params: byId,
+    http: action('stop', 'Stop a copy'),
+    handle: async (host, { id }) => (await host.teams.copies()).stop(id),
+  },
+  undoTeamCopy: {
+    needs: 'reader',
+    params: byId,
+    http: action('undo', 'Start undoing a copy or a move'),
+    handle: async (host, { id }) => (await host.teams.copies()).get(id).undo(),
+  },
+});

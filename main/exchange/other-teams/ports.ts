@@ -1,0 +1,29 @@
+/** The parts of two members that a copy uses. */
+import type { Engine, Log } from '../../base/engine/engine.ts';
+import type { Files } from '../../data/files/files.ts';
+import type { Imports } from '../imports/imports.ts';
+import type { Links } from '../../data/links/links.ts';
+
+export interface CopyTeam {
+  readonly teamId: string;
+  readonly name: string;
+  readonly isReader: boolean;
+  readonly engine: Engine;
+  readonly files: Pick<Files, 'read'>;
+  readonly links: Pick<Links, 'links'>;
+  readonly imports: Imports;
+}
+
+export interface CopyPorts {
+  /** The source's id in the list of teams. */
+  readonly id: string;
+  readonly dataDir: string;
+  readonly log: Log;
+  /** Resolves an id or a name to an id. @throws ApiError `NOT_FOUND`. */
+  idOf(team: string): string;
+  /** Waits for a team that is starting. @throws ApiError `TEAM_UNAVAILABLE`, `NO_TEAM`. */
+  team(id: string): Promise<CopyTeam>;
+}
+
+/** The folder of the journals, in the source's data folder. */
+export const COPIES_DIR = 'team-copies';

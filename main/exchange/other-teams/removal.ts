@@ -1,0 +1,211 @@
+/**
+ * The second half of a move. A key is deleted only if the other team holds the content that the key has now. The
+ * deletion carries the context of that read, so a concurrent edit survives. A repeated pass deletes nothing more.
+ */
+import { appendFile } from 'node:fs/promises';
+import { buffer } from 'node:stream/consumers';
+import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
+import type { ReadOutcome } from '../../../p2p/index.ts';
+import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { isMissing } from '../../base/disk/local-file.ts';
+import { inBatches } from '../../base/engine/batches.ts';
+import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
+import { isOneOffline } from '../exports/source.ts';
+import { decodeManifest } from '../../base/formats/manifest.ts';
+import { linesOf } from '../imports/plan.ts';
+import { isSameContent } from '../imports/same-content.ts';
+import { streamed } from '../imports/sources/entry.ts';
+import type { Failure } from '../imports/tally.ts';
+import { undelete } from '../../data/bulk/key-steps.ts';
+import { movePortsOf, withCounts } from '../../data/moves/reads.ts';
+import { isDeparture, isLive } from '../../data/moves/writes.ts';
+import { idOf } from '../../shared/links/resolve.ts';
+import { t } from '../../shared/messages/teams.ts';
+import type { CopyTeam } from './ports.ts';
+import type { CopiedKey } from './selection.ts';
+
+/** `uncopied`: the copy has reported the key as a failure. `shared`: a file that other keys may need. */
+export type Removal = 'removed' | 'uncopied' | 'shared' | Failure;
+
+export interface RemovalInit {
+  readonly source: CopyTeam;
+  readonly target: CopyTeam;
+  readonly targetOf: (name: KeyName) => KeyName;
+  /** Whether the copy has reported this key as a failure. */
+  readonly hasFailed: (name: KeyName) => boolean;
+  /** Whether the user selected this key. */
+  readonly isSelected: (name: KeyName) => boolean;
+  /** Whether the user selected this key by its own name, and not as part of a folder. */
+  readonly isNamed: (name: KeyName) => boolean;
+  /** The path of the journal, which lists each key before it is deleted. */
+  readonly journal: string;
+  readonly signal: AbortSignal;
+  readonly onResults: (results: readonly Removal[]) => void;
+}
+
+interface JournalEntry extends KeyName {
+  readonly dots: readonly string[];
+}
+
+interface Deletion extends JournalEntry {
+  readonly context: string;
+}
+
+export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]): Promise<void> {
+  const { source, target, journal, signal, onResults } = init;
+  const engine = inBatches(source.engine);
+  const [here, there] = [movePortsOf(engine).keys, movePortsOf(inBatches(target.engine)).keys];
+
+  const prepare = async ({ role, ...name }: CopiedKey): Promise<Deletion | Removal> => {
+    const read = await here.read(name);
+    if (read.siblings.length === 0 && isOneOffline(source.engine))
+      throw new ApiError('QUORUM_UNREACHABLE', t.phrase('offline'));
+    if (!read.siblings.some(isLive))
+      return read.siblings.some(isDeparture) ? { key: name.key, error: changed() } : 'removed';
+    const counted = await withCounts(engine, name, read);
+    const copy = init.targetOf(name);
+    if (!(await isHeld(source, counted, await withCounts(target.engine, copy, await there.read(copy)))))
+      return init.hasFailed(name) ? 'uncopied' : { key: name.key, error: changed() };
+    if (role !== 'note' && (await isNeeded(init, { ...name, role }))) return 'shared';
+    return { ...name, dots: read.siblings.filter(isLive).map(({ dot }) => dot), context: read.context };
+  };
+  const remove = async ({ bucket, key, context }: Deletion): Promise<Removal> => {
+    await here.write({ bucket, key, context, value: undefined, contentType: '' });
+    return 'removed';
+  };
+
+  // Files come last, because a note that stays keeps its files.
+  for (const areNotes of [true, false])
+    for (const group of groupsOf(
+      keys.filter(({ role }) => (role === 'note') === areNotes),
+      () => UNSIZED_BYTES,
+    )) {
+      signal.throwIfAborted();
+      const prepared = await Promise.all(group.map((one) => prepare(one).catch(failureOf(one))));
+      const lines = prepared.filter(isDeletion).map(({ context: _, ...entry }) => `\n${JSON.stringify(entry)}`);
+      if (lines.length > 0) await appendFile(journal, lines.join(''), { flush: true });
+      onResults(
+        await Promise.all(prepared.map(async (one) => (isDeletion(one) ? remove(one).catch(failureOf(one)) : one))),
+      );
+    }
+}
+
+/**
+ * Undeletes the keys in the journal.
+ * @returns The ids of those that had a value already, which may be another note's.
+ * @throws ApiError if a key cannot be restored.
+ */
+export async function restoreRemoved(
+  { engine }: CopyTeam,
+  journal: string,
+  signal: AbortSignal,
+): Promise<ReadonlySet<string>> {
+  const ports = movePortsOf(inBatches(engine));
+  const taken = new Set<string>();
+  const restore = async ({ dots, ...name }: JournalEntry): Promise<void> => {
+    try {
+      if ((await ports.keys.read(name)).siblings.some(isLive)) taken.add(idOf(name));
+      else await undelete({ ports, isResumed: false }, name, dots);
+    } catch (error) {
+      const { code, message, phrase } = errorWithPhrase(error);
+      throw new ApiError(code, t.phrase('notRestored', { key: name.key, reason: phrase ?? message }));
+    }
+  };
+  for (const group of groupsOf(await entriesOf(journal), () => UNSIZED_BYTES)) {
+    signal.throwIfAborted();
+    const failed = (await Promise.allSettled(group.map(restore))).find((one) => one.status === 'rejected');
+    if (failed !== undefined) throw failed.reason;
+  }
+  return taken;
+}
+
+/**
+ * Returns the target's names of the copied keys that the source lacks, for example after a later move. An undo must not
+ * delete them in the target too.
+ * @param taken The result of `restoreRemoved`.
+ */
+export async function onlyInTarget(
+  { source, target, targetOf, signal }: Pick<RemovalInit, 'source' | 'target' | 'targetOf' | 'signal'>,
+  keys: readonly KeyName[],
+  taken: ReadonlySet<string>,
+): Promise<readonly KeyName[]> {
+  const [here, there] = [movePortsOf(inBatches(source.engine)).keys, movePortsOf(inBatches(target.engine)).keys];
+  const ifLacking = async ({ bucket, key }: KeyName): Promise<KeyName | []> => {
+    const [name, copy] = [{ bucket, key }, targetOf({ bucket, key })];
+    const read = await here.read(name);
+    const isHere = taken.has(idOf(name))
+      ? await isHeld(source, await withCounts(source.engine, name, read), await there.read(copy))
+      : read.siblings.some(isLive);
+    return isHere ? [] : copy;
+  };
+  const lacking: KeyName[] = [];
+  for (const group of groupsOf(keys, () => UNSIZED_BYTES)) {
+    signal.throwIfAborted();
+    lacking.push(...(await Promise.all(group.map(ifLacking))).flat());
+  }
+  return lacking;
+}
+
+/** Whether the target has the source's only version. */
+async function isHeld({ files }: CopyTeam, source: ReadOutcome, target: ReadOutcome): Promise<boolean> {
+  const [version, other] = source.siblings.filter(isLive);
+  if (version?.value === undefined || other !== undefined) return false;
+  const file = decodeManifest(version.value, version.contentType);
+  const { contentType, size } = file ?? { contentType: version.contentType, size: version.value.length };
+  const chunks = (): AsyncIterable<Uint8Array> => (file === undefined ? streamed([]) : files.read(file));
+  // The target stores a small file as a plain value.
+  const isSmall = size <= VALUE_BYTES_MAX;
+  const bytes = file === undefined ? Buffer.from(version.value) : isSmall ? await buffer(chunks()) : undefined;
+  for (const { value, ...stored } of target.siblings)
+    if (value !== undefined && (await isSameContent({ contentType, size, bytes, chunks }, { ...stored, value })))
+      return true;
+  return false;
+}
+
+/**
+ * Whether a file must stay for a key that links to it. An attachment also stays if the index may lack such a key. A file
+ * that the user named stays only for a selected key.
+ */
+async function isNeeded({ source, isSelected, isNamed }: RemovalInit, { role, ...name }: CopiedKey): Promise<boolean> {
+  const { backlinks, complete, partial = false } = await source.links.links(name);
+  if (isNamed(name)) return backlinks.some(isSelected);
+  return backlinks.length > 0 || (role === 'attachment' && (!complete || partial));
+}
+
+async function entriesOf(journal: string): Promise<readonly JournalEntry[]> {
+  const entries = new Map<string, JournalEntry>();
+  try {
+    for await (const line of linesOf(journal)) {
+      const entry = parsed(line);
+      if (entry !== undefined) entries.set(idOf(entry), entry);
+    }
+  } catch (error) {
+    if (!isMissing(error)) throw error;
+  }
+  return [...entries.values()];
+}
+
+/** The key of a torn line was never deleted. */
+function parsed(line: string): JournalEntry | undefined {
+  try {
+    return JSON.parse(line) as JournalEntry;
+  } catch {
+    return undefined;
+  }
+}
+
+function isDeletion(prepared: Deletion | Removal): prepared is Deletion {
+  return typeof prepared === 'object' && 'context' in prepared;
+}
+
+function changed(): ApiError {
+  return new ApiError('CHANGED_MEANWHILE', t.phrase('changed'));
+}
+
+function failureOf({ key }: KeyName): (error: unknown) => Failure {
+  return (error) => {
+    const { code, message, phrase } = errorWithPhrase(error);
+    return { key, error: new ApiError(code, t.phrase('notRemoved', { reason: phrase ?? message })) };
+  };
+}

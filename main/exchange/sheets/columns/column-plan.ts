@@ -1,0 +1,184 @@
+/**
+ * Decides how an import reads each column, and which columns it declares.
+ *
+ *     the heading matches a declared column    read by the declared kind, unless it is inferred and the cells differ
+ *     the records have the field already       read by its cells, and left undeclared
+ *     all cells are empty                      left undeclared, so that a later file decides the kind
+ *     otherwise                                read by a proposed kind, and declared
+ *
+ * A folder that has records and no declared column stays undeclared, unless the user chooses a kind that needs it.
+ */
+import { COLUMNS_MAX, NAME_CHARS_MAX } from '../../../data/columns/validation.ts';
+import type { ColumnSpec, DeclaredKind } from '../../../contract/index.ts';
+import { createYielder } from '../../../base/engine/backoff.ts';
+import { isWellFormed } from '../../../base/formats/names.ts';
+import { cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
+import type { KeyedTable } from '../row-keys.ts';
+import { isFormulaError, type AmountFormat } from '../sheet.ts';
+import type { Column, ColumnChoice } from '../table.ts';
+import { choicesIn, isExactNumber, readingKind } from './declared-cells.ts';
+import { matchHeadings } from './headings.ts';
+import { amountsIn, asInferred, numberProposal, proposeKind, withChoices, type Proposal } from './proposals.ts';
+
+export interface Folder {
+  readonly declared: readonly ColumnSpec[];
+  /** The fields of some of its records. `undefined` if it has no records. */
+  readonly fields: ReadonlySet<string> | undefined;
+}
+
+export interface PlanOptions {
+  /** The user's choices, by the index of the column. */
+  readonly choices: ReadonlyMap<number, ColumnChoice | undefined>;
+  /** The number formats of a workbook, likewise. */
+  readonly formats: readonly (AmountFormat | undefined)[];
+  /** Also reads amounts with a currency or with grouped digits as numbers. */
+  readonly readsAmounts: boolean;
+}
+
+export interface ColumnPlan {
+  /** The columns that are imported. */
+  readonly columns: readonly Column[];
+  /** The columns that match a formula or a deleted column. */
+  readonly ignored: readonly Column[];
+  /** The columns to declare, or whose kind the user has changed. */
+  readonly declarations: readonly ColumnSpec[];
+}
+
+const LIKE_THOUSANDS = /^-?\d+([.,])\d{3}$/;
+
+export async function planColumns(table: KeyedTable, folder: Folder, options: PlanOptions): Promise<ColumnPlan> {
+  const matches = matchHeadings(
+    table.columns.map(({ field, name }) => field ?? name),
+    folder.declared,
+  );
+  const isUndeclared = folder.declared.length === 0;
+  const needsDeclaration = [...options.choices.values()].some(({ kind } = {}) => kind && kind !== readingKind(kind));
+  const added = table.columns.filter((_, at) => matches[at] === undefined);
+  const taken = new Set(folder.declared.map(({ field }) => field));
+  const declares =
+    (!isUndeclared || folder.fields === undefined || needsDeclaration) &&
+    taken.size + added.length <= COLUMNS_MAX &&
+    added.every(({ name, field = name }) => isDeclarable(field));
+  const planned: Column[] = [];
+  const giveWay = createYielder();
+  for (const [at, column] of table.columns.entries()) {
+    await giveWay();
+    const cells = table.rows.map((row) => row.cells[column.index] ?? null).filter((cell) => !isEmpty(cell));
+    const source = { ...options, column, cells: cells.filter((cell) => !isFormulaError(cell)) };
+    const match = matches[at];
+    if (match !== undefined) planned.push(matchedColumn(source, match));
+    else {
+      const existing = [column.heading, column.field, column.name].find((name) => name && folder.fields?.has(name));
+      const field = existing ?? unusedField(column.field ?? column.name, taken);
+      // Only a declaration can give the column a field that differs from its heading.
+      const isBlank = cells.length === 0 && (existing !== undefined || field === (column.field ?? column.name));
+      const isWanted =
+        (!isBlank && (existing === undefined || isUndeclared)) || options.choices.get(column.index)?.kind !== undefined;
+      taken.add(field);
+      planned.push(newColumn(source, declares && isWanted ? field : undefined, existing !== undefined));
+    }
+  }
+  const isIgnored = ({ spec }: Column): boolean => spec?.kind === 'formula' || spec?.deleted === true;
+  return {
+    columns: planned.filter((column) => !isIgnored(column)),
+    ignored: planned.filter(isIgnored),
+    declarations: planned.flatMap(({ spec }, at) => (spec === undefined || spec === matches[at] ? [] : spec)),
+  };
+}
+
+interface Source extends PlanOptions {
+  readonly column: Column;
+  /** The filled cells. */
+  readonly cells: readonly Cell[];
+}
+
+function matchedColumn(source: Source, declared: ColumnSpec): Column {
+  const { inferredKind, ...confirmed } = declared;
+  if (inferredKind !== declared.kind || declared.deleted === true) return declaredColumn(source, declared);
+  if (source.choices.get(source.column.index)?.kind !== undefined) return declaredColumn(source, confirmed);
+  return fitsKind(source, declared)
+    ? declaredColumn(source, declared)
+    : { ...source.column, field: declared.field, isMatched: true };
+}
+
+function declaredColumn(source: Source, declared: ColumnSpec): Column {
+  const { isEitherDate, ...column } = source.column;
+  const { kind = declared.kind, folder } = source.choices.get(column.index) ?? {};
+  const isSame = kind === declared.kind && (folder ?? declared.folder) === declared.folder;
+  const isKept = isSame || declared.kind === 'formula' || declared.deleted === true;
+  const spec = isKept ? declared : { ...declared, ...chosenKind(source, kind, declared.choices) };
+  return {
+    ...column,
+    ...(isEitherDate && (spec.kind === 'date' || spec.kind === 'text') && { isEitherDate }),
+    kind: readingKind(spec.kind),
+    decimalMark: column.decimalMark ?? decimalMarkBy(spec, source.cells),
+    field: spec.field,
+    spec,
+    isMatched: true,
+    ...(isKept && (spec.kind === 'number' || spec.kind === 'count') && { isStrict: true }),
+  };
+}
+
+/** Whether the cells have the column's kind. Its decimals make a number of `4.10`, which alone would be text. */
+function fitsKind({ column, cells }: Source, spec: ColumnSpec): boolean {
+  if (cells.length === 0 || column.kind === readingKind(spec.kind)) return true;
+  if (spec.kind !== 'number' || spec.decimals === undefined) return false;
+  const mark = column.decimalMark ?? decimalMarkBy(spec, cells);
+  return cells.every((cell) => isExactNumber(cellToText(cell).trim(), mark, spec));
+}
+
+/** @param field `undefined` leaves the column undeclared. */
+function newColumn(source: Source, field: string | undefined, isExisting: boolean): Column {
+  const { cells, choices, formats, readsAmounts } = source;
+  let { column } = source;
+  let format = formats[column.index];
+  const chosen = choices.get(column.index)?.kind;
+  const amounts = !column.isTyped && column.kind === 'text' && !isExisting && !chosen ? amountsIn(cells) : undefined;
+  // Only a declaration can keep the currency and the grouping.
+  if (amounts !== undefined && (amounts.isPlain || (readsAmounts && field !== undefined))) {
+    const { decimalMark, decimals } = amounts;
+    column = { ...column, kind: 'number', decimalMark, ...(decimals !== undefined && { decimals }) };
+    format = amounts;
+  }
+  if (field === undefined) return column;
+  const proposal = chosen === undefined ? proposeKind(column, cells, format) : chosenKind(source, chosen);
+  // The other records may have values that the file lacks.
+  const kind = isExisting && chosen === undefined && proposal.kind === 'choice' ? { kind: 'text' as const } : proposal;
+  const spec = { field, label: column.field ?? column.name, ...(chosen === undefined ? asInferred(kind) : kind) };
+  return { ...column, decimalMark: column.decimalMark ?? decimalMarkBy(spec, cells), field, spec };
+}
+
+function chosenKind(
+  { column, cells, choices, formats }: Source,
+  kind: DeclaredKind,
+  old: readonly string[] = [],
+): Proposal {
+  const { folder } = choices.get(column.index) ?? {};
+  if (kind === 'number' || kind === 'money' || kind === 'count')
+    return numberProposal(
+      kind,
+      formats[column.index] ?? amountsIn(cells.filter((cell) => /\d/.test(cellToText(cell)))),
+    );
+  if (kind !== 'choice' && kind !== 'choices') return { kind, ...(kind === 'link' && folder && { folder }) };
+  const spec = { field: '', label: '', kind, choices: old };
+  const values = cells.flatMap((cell) => choicesIn(spec, cell));
+  return { kind, choices: withChoices(old, values) };
+}
+
+/** The declaration can tell what `1.250` means: money has thousands, unless the column shows three decimals. */
+function decimalMarkBy({ kind, decimals }: ColumnSpec, cells: readonly Cell[]): Column['decimalMark'] {
+  if (decimals !== 3) return kind === 'money' ? amountsIn(cells)?.decimalMark : undefined;
+  const marks = new Set(cells.map((cell) => LIKE_THOUSANDS.exec(cellToText(cell).trim())?.[1]));
+  return marks.size === 1 ? (['.', ','] as const).find((mark) => marks.has(mark)) : undefined;
+}
+
+/** A heading can equal the field of a column that another heading has matched by its label. */
+function unusedField(name: string, taken: ReadonlySet<string>): string {
+  let field = name;
+  for (let count = 2; taken.has(field); count += 1) field = `${name} (${count})`;
+  return field;
+}
+
+function isDeclarable(field: string): boolean {
+  return field.length < NAME_CHARS_MAX - 8 && field !== '__proto__' && isWellFormed(field);
+}

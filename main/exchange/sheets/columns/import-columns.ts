@@ -1,0 +1,87 @@
+/** Reads the folder that an import writes to, and declares the import's columns in it. */
+import { changeSchema, readSchema } from '../../../data/columns/schemas.ts';
+import type { ColumnSpec, SchemaChange } from '../../../contract/index.ts';
+import { executeWithRetry } from '../../../base/engine/backoff.ts';
+import type { Engine } from '../../../base/engine/engine.ts';
+import { BulkAccess } from '../../../base/engine/offline-fallback.ts';
+import { isJsonType } from '../../../base/formats/charset.ts';
+import { KEYS_LIMIT_MAX } from '../../../base/formats/schemas.ts';
+import type { Cell } from '../../../shared/fields/cell.ts';
+import { hasCode } from '../../../shared/reads.ts';
+import { recordIn } from '../record-row.ts';
+import type { ColumnPlan, Folder } from './column-plan.ts';
+import { choicesIn } from './declared-cells.ts';
+import { withChoices } from './proposals.ts';
+import { inBatches } from '../../../base/engine/batches.ts';
+
+const SAMPLE_RECORDS = 20;
+/** Pages may hold only notes or deleted keys. */
+const SAMPLE_PAGES = 50;
+
+/** Uses whichever devices answer. The rows report it if too few do. */
+export async function readFolder(engine: Engine, bucket: string): Promise<Folder> {
+  const keys: string[] = [];
+  let after: string | undefined;
+  for (let pages = 0; pages < SAMPLE_PAGES && keys.length === 0 && (pages === 0 || after !== undefined); pages += 1) {
+    const list = { kind: 'list', bucket, prefix: '', limit: KEYS_LIMIT_MAX, isHere: true } as const;
+    const page = await executeWithRetry(engine, { ...list, ...(after !== undefined && { after }) }).catch(
+      () => undefined,
+    );
+    if (page?.kind !== 'listed') break;
+    keys.push(...page.entries.filter(({ contentType }) => isJsonType(contentType)).map(({ key }) => key));
+    after = page.next;
+  }
+  const reach = new BulkAccess(inBatches(engine), true);
+  const fieldsOf = async (key: string): Promise<readonly string[]> => {
+    const read = await reach.read({ bucket, key }).catch(() => undefined);
+    const records = (read?.siblings ?? []).map(({ value = [] }) => recordIn(Buffer.from(value).toString()));
+    return records.flatMap((record) => record?.parts.map(({ name }) => name) ?? []);
+  };
+  const fields = await Promise.all(keys.slice(0, SAMPLE_RECORDS).map(fieldsOf));
+  const { columns } = await readSchema(engine, bucket);
+  return { declared: columns, fields: keys.length === 0 ? undefined : new Set(fields.flat()) };
+}
+
+/** Changes the schema only if a row is written, so that a file without changes writes nothing at all. */
+export class ColumnDeclarations {
+  readonly #write: (changes: readonly SchemaChange[]) => Promise<void>;
+  readonly #plan: ColumnPlan;
+  readonly #choices: readonly { readonly index: number; readonly spec: ColumnSpec; readonly used: Set<string> }[];
+  #declaring: Promise<void> | undefined;
+
+  /** @param onUndo Receives the undo of each change of the schema. */
+  constructor(engine: Engine, bucket: string, plan: ColumnPlan, onUndo?: (undo: readonly SchemaChange[]) => void) {
+    this.#plan = plan;
+    this.#choices = plan.columns.flatMap(({ index, spec }) =>
+      spec?.kind === 'choice' || spec?.kind === 'choices' ? [{ index, spec, used: new Set<string>() }] : [],
+    );
+    this.#write = async (changes) => {
+      if (changes.length === 0) return;
+      try {
+        const { undo } = await changeSchema(engine, bucket, changes);
+        onUndo?.(undo);
+      } catch (error) {
+        // The records are worth having even if the schema is full, or belongs to a later release.
+        if (!hasCode(error, 'BAD_REQUEST') && !hasCode(error, 'NEEDS_UPDATE')) throw error;
+      }
+    };
+  }
+
+  /** Declares the columns before the first row, so that an interrupted import continues with the same kinds. */
+  beforeWrite(cells: readonly Cell[]): Promise<void> {
+    for (const { index, spec, used } of this.#choices) for (const one of choicesIn(spec, cells[index])) used.add(one);
+    return (this.#declaring ??= this.#write(
+      this.#plan.declarations.map(({ field, ...set }) => ({ column: field, set })),
+    ));
+  }
+
+  /** Adds the new values of the written rows to their columns' choices. */
+  finish(): Promise<void> {
+    return this.#write(
+      this.#choices.flatMap(({ spec: { field, choices: seenChoices = [] }, used }) => {
+        const choices = withChoices(seenChoices, used);
+        return choices.length === seenChoices.length ? [] : [{ column: field, set: { choices }, seenChoices }];
+      }),
+    );
+  }
+}

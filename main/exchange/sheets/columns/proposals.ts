@@ -1,0 +1,105 @@
+/** Proposes the kind of a new column from its cells. */
+import { CHOICES_MAX, NAME_CHARS_MAX } from '../../../data/columns/validation.ts';
+import type { ColumnSpec } from '../../../contract/index.ts';
+import { decimalMarkOf } from '../../../shared/fields/amounts.ts';
+import { CalendarDate, cellToText, type Cell } from '../../../shared/fields/cell.ts';
+import { dateKind } from '../../../shared/fields/kinds/date.ts';
+import { readAmount, type DecimalMark } from '../../../shared/merge/amounts.ts';
+import type { AmountFormat } from '../sheet.ts';
+import type { Column } from '../table.ts';
+import { currencyOf, signIn } from './currencies.ts';
+
+export type Proposal = Omit<ColumnSpec, 'field' | 'label'>;
+
+/** A column of amounts in a text file. */
+export interface Amounts extends AmountFormat {
+  readonly decimalMark: DecimalMark;
+  /** Each cell is only digits with the same number of decimals, so the number reads back as the same text. */
+  readonly isPlain: boolean;
+}
+
+const PLAIN_DECIMAL = /^-?(?:0|[1-9]\d*)[.,]\d+$/;
+const INFERRED_KINDS: ReadonlySet<string> = new Set(['text', 'number', 'date', 'boolean', 'choice']);
+const DECIMALS_MAX = 15;
+const PROPOSED_CHOICES_MAX = 12;
+const CHOICE_CHARS_MAX = 40;
+/** On average, each choice occurs at least this often. */
+const REPEATS_MIN = 2.5;
+
+/**
+ * Returns `undefined` unless every cell is an exact amount in one notation and in at most one currency. A single value
+ * such as `1.10` is too little to tell a price from a version.
+ */
+export function amountsIn(cells: readonly Cell[]): Amounts | undefined {
+  const first = cellToText(cells[0]).trim();
+  // Most columns of text end here, before all their cells are collected.
+  if (cells.length === 0 || (readAmount(first, '.') ?? readAmount(first, ',')) === undefined) return undefined;
+  const texts = [...new Set(cells.map((cell) => cellToText(cell).trim()))];
+  const decimalMark = decimalMarkOf(texts);
+  if (decimalMark === undefined) return undefined;
+  let decimals = 0;
+  const currencies = new Set<string | undefined>();
+  for (const sign of new Set(texts.flatMap((text) => signIn(text) ?? []))) currencies.add(currencyOf(sign));
+  for (const text of texts) {
+    const amount = readAmount(text, decimalMark);
+    if (amount?.isExact !== true || Object.is(amount.value, -0) || /%|\de/i.test(text.replace(/[A-Z]{3}/, '')))
+      return undefined;
+    decimals = Math.max(decimals, amount.decimals);
+  }
+  const [currency] = currencies;
+  if (currencies.size > 1 || currencies.has(undefined) || decimals > DECIMALS_MAX) return undefined;
+  if (currency === undefined && texts.length === 1) return undefined;
+  const isPlain = texts.every((text) => PLAIN_DECIMAL.test(text));
+  return { decimalMark, isPlain, ...(decimals > 0 && { decimals }), ...(currency !== undefined && { currency }) };
+}
+
+/** @param cells The filled cells. */
+export function proposeKind(column: Column, cells: readonly Cell[], format: AmountFormat | undefined): Proposal {
+  const { kind, isEitherDate } = column;
+  if (kind === 'number') return numberProposal(format?.currency === undefined ? 'number' : 'money', format);
+  if (kind === 'date') {
+    const isDay = (cell: Cell): boolean =>
+      dateKind.recognizes(dateKind.fromCell(cell, cellToText(cell).trim(), column));
+    return { kind: cells.every(isDay) ? 'date' : 'text' };
+  }
+  const choices = kind === 'text' && isEitherDate !== true ? repeatedWords(cells) : undefined;
+  return choices === undefined ? { kind } : { kind: 'choice', choices };
+}
+
+/** Marks a kind that nobody chose. Other kinds rest on more than the cells' spelling, such as a currency. */
+export function asInferred(proposal: Proposal): Proposal {
+  return INFERRED_KINDS.has(proposal.kind) ? { ...proposal, inferredKind: proposal.kind } : proposal;
+}
+
+export function numberProposal(
+  kind: 'number' | 'money' | 'count',
+  { currency, decimals }: AmountFormat = {},
+): Proposal {
+  const isMoney = kind === 'money' && currency !== undefined;
+  const isUsual = isMoney && decimals === decimalsOf(currency);
+  return { kind, ...(isMoney && { currency }), ...(decimals !== undefined && !isUsual && { decimals }) };
+}
+
+export function decimalsOf(currency: string): number {
+  return new Intl.NumberFormat('en', { style: 'currency', currency }).resolvedOptions().maximumFractionDigits ?? 2;
+}
+
+/** Appends the values that can be choices, as far as there is room. */
+export function withChoices(choices: readonly string[], values: Iterable<string>): readonly string[] {
+  const all = new Set(choices);
+  for (const value of values) if (all.size < CHOICES_MAX && value.length <= NAME_CHARS_MAX) all.add(value);
+  return [...all];
+}
+
+export function repeatedWords(cells: readonly Cell[]): readonly string[] | undefined {
+  const values = new Set<string>();
+  for (const cell of cells) {
+    if (cell instanceof CalendarDate || values.add(cellToText(cell)).size > PROPOSED_CHOICES_MAX) return undefined;
+  }
+  const isWord = (value: string): boolean =>
+    value.length <= CHOICE_CHARS_MAX && value === value.trim() && /\p{L}/u.test(value) && !value.includes('\n');
+  const choices = [...values];
+  return choices.length > 1 && cells.length >= REPEATS_MIN * choices.length && choices.every(isWord)
+    ? choices
+    : undefined;
+}

@@ -1,0 +1,250 @@
+/**
+ * Exports the records of a bucket as a table: the key, the declared columns, and a column for every other field of any record. An unreadable
+ * record fails the export, so that a partial table is never mistaken for a complete one. An export for the window
+ * instead uses the available data, and reports what may be missing.
+ */
+import { deserialize, serialize } from 'node:v8';
+import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
+import { expect } from '../../base/engine/outcomes.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import { OfflineDevices } from '../../base/engine/away.ts';
+import { everyKey, readKeys, type Walk } from '../../base/engine/every-key.ts';
+import { executeWithRetry, createYielder } from '../../base/engine/backoff.ts';
+import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { encodeValue } from '../../base/formats/values.ts';
+import { NoteWalk } from '../../data/moves/note-walk.ts';
+import { withCounts } from '../../data/moves/reads.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import type { ListOutcome, ReadOutcome } from '../../../p2p/index.ts';
+
+import { readSchema } from '../../data/columns/schemas.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { ExportColumns } from './columns/export-columns.ts';
+import { headingsOf } from './columns/headings.ts';
+import { cellOf, recordIn } from './record-row.ts';
+import { KEY_COLUMN, keyFromText } from './row-keys.ts';
+import { cellToText, type Cell } from '../../shared/fields/cell.ts';
+import { revived, type Rows } from './sheet.ts';
+import { isTotalLabel } from './total-row.ts';
+import { t } from '../../shared/messages/sheets.ts';
+import { inBatches } from '../../base/engine/batches.ts';
+
+/** The limits of an Excel sheet. */
+const ROWS_MAX = 1_048_576;
+const COLUMNS_MAX = 16_384;
+/** Limit for all values together. It bounds the memory of the packed rows. */
+const BYTES_MAX = 256 * 1024 * 1024;
+
+export interface ExportedTable {
+  readonly rows: Rows;
+  /** The number of keys that are not records, such as notes, files and lists. */
+  readonly leftOut: number;
+  /** The number of records with several versions. The table has the newest version. */
+  readonly inConflict: number;
+  /** Records or later writes may be missing. */
+  readonly isMaybeStale?: true;
+  /** Offline devices that may hold the only copies of newer writes. */
+  readonly away?: readonly string[];
+}
+
+interface StoredRecord {
+  readonly json: string;
+  readonly fields: ReadonlyMap<string, Cell>;
+}
+
+export interface TableExport {
+  /** Exports only these keys, in this order. */
+  readonly only?: readonly string[];
+  /** Falls back to the local copy if other devices are offline. */
+  readonly isHereEnough?: boolean;
+  /** Called after each record. Returning `false` stops the export. */
+  readonly onRecord?: () => boolean;
+}
+
+/** @throws ApiError if a key cannot be read, or `VALUE_TOO_LARGE` if the table exceeds the limits. */
+export async function exportTable(
+  engine: Engine,
+  bucket: string,
+  { only, isHereEnough = false, onRecord }: TableExport = {},
+): Promise<ExportedTable> {
+  const away = new OfflineDevices();
+  const records = new PackedRows();
+  const columns = new Set<string>();
+  let [count, leftOut, inConflict, bytes] = [0, 0, 0, 0];
+  const batched = inBatches(engine);
+  const reach = new BulkAccess(batched, isHereEnough);
+  const lacks = { something: false };
+  const onAway = (page: Pick<ListOutcome, 'away' | 'partial' | 'isMaybeStale'>): void => {
+    lacks.something ||= page.partial.length > 0 || page.isMaybeStale === true;
+    away.note(page);
+  };
+  const read = async (name: KeyName): Promise<ReadOutcome> =>
+    isHereEnough
+      ? reach.read(name)
+      : expect(await executeWithRetry(batched, { kind: 'get', ...name, acceptsMiss: false }), 'read');
+  const versionsIn = async (name: KeyName, found: ReadOutcome): Promise<ReadOutcome['siblings']> => {
+    const counted = found.siblings.length > 1 ? await withCounts(batched, name, found) : found;
+    return counted.siblings.filter(({ value }) => value !== undefined);
+  };
+  const readRecord = async (name: KeyName) => newestRecord(await versionsIn(name, await read(name)))?.json;
+  const declared = new ExportColumns(engine, (await readSchema(engine, bucket)).columns, readRecord);
+  for await (const { key, name, found } of everyNote(
+    engine,
+    { bucket, acceptsStale: isHereEnough, onAway },
+    read,
+    only,
+  )) {
+    const siblings = await versionsIn(name, found);
+    if (siblings.length === 0) continue;
+    const record = newestRecord(siblings);
+    if (record === undefined) {
+      leftOut += 1;
+      continue;
+    }
+    if (siblings.length > 1) inConflict += 1;
+    bytes += siblings.reduce((sum, { value }) => sum + (value?.length ?? 0), 0);
+    if (bytes > BYTES_MAX)
+      throw new ApiError('VALUE_TOO_LARGE', t.phrase('exportTooLarge', { mib: BYTES_MAX / 1024 ** 2 }));
+    const { json, fields } = record;
+    for (const name of fields.keys()) if (!declared.fields.has(name)) columns.add(name);
+    count += 1;
+    if (count >= ROWS_MAX || declared.shown.length + columns.size >= COLUMNS_MAX)
+      throw new ApiError(
+        'VALUE_TOO_LARGE',
+        t.phrase('exportTooManyCells', { rows: String(ROWS_MAX), columns: String(COLUMNS_MAX) }),
+      );
+    records.add([
+      key,
+      ...(await declared.cells(key, json, fields)),
+      ...Array.from(columns, (name) => fields.get(name) ?? null),
+    ]);
+    if (onRecord?.() === false) break;
+  }
+  return {
+    rows: {
+      ...withHeading([KEY_COLUMN, ...headingsOf(declared.shown, [...columns])], records),
+      formats: [undefined, ...declared.formats],
+    },
+    leftOut,
+    inConflict,
+    ...(lacks.something && { isMaybeStale: true }),
+    ...away.field,
+  };
+}
+
+/**
+ * Reads the keys of a bucket, or those of `only` that exist, in that order. Notes that have moved since the listing come
+ * last, with the listed `key` and their present `name`.
+ */
+async function* everyNote(
+  engine: Engine,
+  listing: Pick<Walk<unknown>, 'bucket' | 'acceptsStale' | 'onAway'>,
+  read: (name: KeyName) => Promise<ReadOutcome>,
+  only: readonly string[] | undefined,
+): AsyncGenerator<{ readonly key: string; readonly name: KeyName; readonly found: ReadOutcome }, void> {
+  const { bucket, acceptsStale } = listing;
+  const includes = (name: KeyName): boolean => only === undefined && name.bucket === bucket;
+  const notes = new NoteWalk(engine, { read, includes, acceptsStale });
+  const readNote = (key: string, isLive = true) => notes.read({ bucket, key }, isLive);
+  const walk = { ...listing, withDeleted: true, requiresAllOwners: false };
+  const unlisted = new Set(only);
+  if (only !== undefined)
+    for await (const { key } of everyKey(engine, { ...walk, read: () => Promise.resolve() })) unlisted.delete(key);
+  const selected = only && [...new Set(only)].filter((key) => !unlisted.has(key));
+  for await (const { key, found } of selected === undefined
+    ? everyKey(engine, { ...walk, listsFirst: true, read: readNote })
+    : readKeys(selected, readNote))
+    if (found !== undefined) yield { key, name: { bucket, key }, found };
+  for await (const { name, found, listedAs = name } of notes.catchUp()) yield { key: listedAs.key, name, found };
+}
+
+/** Prepends the heading row, and pads each row with the columns that later records added. */
+function withHeading(heading: readonly string[], records: PackedRows): Rows {
+  return {
+    *[Symbol.iterator]() {
+      yield heading;
+      for (const cells of records) yield heading.map((_, at) => cells[at] ?? null);
+    },
+  };
+}
+
+/**
+ * Drops the key column if another column duplicates it. That column moves to the front, so that it names the records on
+ * import. The keys are kept if a cell reads "Total", because an import without a key column could mistake that record
+ * for a total row.
+ */
+export async function withoutKeys(rows: Rows): Promise<Rows> {
+  const duplicate = await keyDuplicateColumn(rows);
+  if (duplicate === undefined) return rows;
+  const others = <T>(columns: readonly T[]): T[] => columns.filter((_, at) => at !== 0 && at !== duplicate);
+  return {
+    formats: [undefined, ...others(rows.formats ?? [])],
+    *[Symbol.iterator]() {
+      for (const cells of rows) yield [cells[duplicate] ?? null, ...others(cells)];
+    },
+  };
+}
+
+/** The first column that can replace the keys. */
+async function keyDuplicateColumn(rows: Rows): Promise<number | undefined> {
+  const giveWay = createYielder();
+  let candidates: readonly number[] | undefined;
+  let duplicate: number | undefined;
+  for (const cells of rows) {
+    if (candidates === undefined) {
+      if (cells.lastIndexOf(KEY_COLUMN) > 0) return undefined;
+      candidates = [...cells.keys()].slice(1).filter((at) => rows.formats?.[at] === undefined);
+      continue;
+    }
+    const key = cellToText(cells[0]);
+    candidates = candidates.filter((at) => cellToText(cells[at]) === key);
+    [duplicate] = candidates;
+    if (duplicate === undefined || keyFromText(key) !== key || cells.some(isTotalLabel)) return undefined;
+    await giveWay();
+  }
+  return duplicate;
+}
+
+function newestRecord(siblings: ReadOutcome['siblings']): StoredRecord | undefined {
+  for (const { value } of siblings.toSorted((a, b) => b.writtenAt - a.writtenAt)) {
+    if (value === undefined) continue;
+    const text = encodeValue(value);
+    const record = text.encoding === 'utf8' ? recordIn(text.value) : undefined;
+    if (record === undefined) continue;
+    return {
+      json: text.value,
+      fields: new Map(record.parts.map((part) => [part.name, cellOf(part.value, text.value)])),
+    };
+  }
+  return undefined;
+}
+
+/** Each cell counts as the length of its text plus one. */
+const BATCH_CHARS = 64 * 1024;
+
+/**
+ * Buffers the rows of an export, whose heading row is known only after the last record. The rows stay in memory as
+ * deflated batches, because a temporary file would put decrypted records on the disk and fail if the disk is full.
+ */
+class PackedRows {
+  readonly #batches: Uint8Array[] = [];
+  #pending: (readonly Cell[])[] = [];
+  #pendingChars = 0;
+
+  add(row: readonly Cell[]): void {
+    this.#pending.push(row);
+    for (const cell of row) this.#pendingChars += typeof cell === 'string' ? cell.length + 1 : 1;
+    if (this.#pendingChars < BATCH_CHARS) return;
+    // Copy the result, so that zlib's larger output buffer can be freed.
+    this.#batches.push(new Uint8Array(deflateRawSync(serialize(this.#pending), { level: constants.Z_BEST_SPEED })));
+    this.#pending = [];
+    this.#pendingChars = 0;
+  }
+
+  *[Symbol.iterator](): Generator<readonly Cell[], void> {
+    for (const batch of this.#batches) {
+      for (const row of deserialize(inflateRawSync(batch)) as readonly (readonly Cell[])[]) yield row.map(revived);
+    }
+    yield* this.#pending;
+  }
+}

@@ -1,0 +1,147 @@
+/**
+ * Detects the heading row. It is normally the first row that fills most columns. Remarks beside the table can make that
+ * a data row, so an earlier row is also a candidate if it has most of the usual width or spans a block of columns.
+ *
+ *     Inventory 2026                                   a title
+ *     Name     Count   Place                           the headings
+ *     Lamp     3       A1             Sign   Means     the first row that fills most columns
+ *     Chair    4       B2             x      sold
+ */
+import { numberOf } from '../../shared/merge/amounts.ts';
+import { isEmpty, cellToText, type Cell } from '../../shared/fields/cell.ts';
+import type { TableRow } from './sheet.ts';
+import { dateOf } from '../../shared/fields/spellings.ts';
+
+/** The heading row must be among this many first rows. */
+const HEAD_ROWS_MAX = 20;
+/** The number of rows sampled for the usual row width. */
+const SAMPLE_ROWS = 200;
+/** A heading row fills at least this share of all columns, or of a usual row. */
+const HEAD_SHARE = 0.6;
+/** A cell such as `Team:` labels its neighbour, not a column. */
+const LABEL = /:\s*$/;
+
+export interface HeadingHints {
+  /** The table is known to have headings. */
+  readonly hasHeadings: boolean;
+  /** The name of a column that must exist. */
+  readonly wanted: string | undefined;
+  /** The sheet's column for each cell of a row, if the rows omit empty columns. */
+  readonly columns: readonly number[] | undefined;
+}
+
+/**
+ * @param used The columns that have a value.
+ * @returns `undefined` if the first full row is data.
+ */
+export function detectHeadingRow(
+  rows: readonly TableRow[],
+  used: readonly number[],
+  { hasHeadings, wanted, columns }: HeadingHints,
+): TableRow | undefined {
+  const widths = rows.slice(0, SAMPLE_ROWS).map((row) => filledIn(row, used).length);
+  const usual = widths.toSorted((a, b) => a - b)[Math.floor(widths.length / 2)] ?? 0;
+  const fullAt = widths.slice(0, HEAD_ROWS_MAX).findIndex((width) => width >= HEAD_SHARE * used.length);
+  const full = rows[fullAt];
+  const above = rows.slice(0, full === undefined ? HEAD_ROWS_MAX : fullAt);
+  const first = above.find(
+    (row, at) => (widths[at] ?? 0) > 1 && ((widths[at] ?? 0) >= HEAD_SHARE * usual || isBlock(row, used, columns)),
+  );
+  const head =
+    first !== undefined && (full === undefined || isBetterHeading(first, full, { rows, used, columns })) ? first : full;
+  const isHead =
+    head !== undefined &&
+    (hasHeadings ||
+      head.cells.some((cell) => columnName(cell) === wanted) ||
+      (head.cells.some(isName) && !isData(head, rows, used)));
+  return isHead ? lastHeadingRow(head, rows) : undefined;
+}
+
+export function columnName(heading: Cell | undefined): string {
+  return cellToText(heading).replace(/\s+/g, ' ').trim();
+}
+
+/**
+ * Whether the candidate starts a run of numbered rows, such as "1, Lamp" above "2, Chair". "2025, Budget" above "101,
+ * 500" does not.
+ */
+function isData(head: TableRow, rows: readonly TableRow[], [first = 0]: readonly number[]): boolean {
+  const from = rows.indexOf(head);
+  const [number, next, ...others] = rows
+    .slice(from, from + SAMPLE_ROWS)
+    .map(({ cells }) => /^\d+$/.exec(cellToText(cells[first]).trim())?.[0]);
+  return (
+    number !== undefined && next !== undefined && Number(next) === Number(number) + 1 && !others.includes(undefined)
+  );
+}
+
+/**
+ * The last row of a multi-row heading, such as "Street" and "City" below "Address". A heading cell that is merged
+ * across rows reveals it.
+ */
+function lastHeadingRow(head: TableRow, rows: readonly TableRow[]): TableRow {
+  const next = rows[rows.indexOf(head) + 1];
+  const isPart = next?.repeated?.some((column) => next.cells[column] === head.cells[column]) === true;
+  return next !== undefined && isPart ? lastHeadingRow(next, rows) : head;
+}
+
+/**
+ * Whether `first` is a better heading row than the later row `full`. A row of names beats a row with values, but
+ * `first` must also span a block, because headings can be years. Otherwise the winner is the row that leaves fewer
+ * cells unnamed or skipped.
+ */
+function isBetterHeading(
+  first: TableRow,
+  full: TableRow,
+  {
+    rows,
+    used,
+    columns,
+  }: { readonly rows: readonly TableRow[]; readonly used: readonly number[] } & Pick<HeadingHints, 'columns'>,
+): boolean {
+  const isAllNames = ({ cells }: TableRow): boolean =>
+    cells.every((cell) => isEmpty(cell) || (isName(cell) && !LABEL.test(cellToText(cell))));
+  if (isAllNames(full) && !isAllNames(first)) return false;
+  if (isAllNames(first) && !isAllNames(full) && isBlock(first, used, columns)) return true;
+  return (
+    unnamedBelow(first, rows, used) <=
+    unnamedBelow(full, rows, used) + rowsAbove(full, rows).reduce((sum, row) => sum + filledIn(row, used).length, 0)
+  );
+}
+
+/** The rows above the heading row that have more than one filled cell, and so are not just a title. */
+export function rowsAbove(head: TableRow | undefined, rows: readonly TableRow[]): readonly TableRow[] {
+  return rows
+    .slice(0, head === undefined ? 0 : rows.indexOf(head))
+    .filter(({ cells }) => cells.filter((cell) => !isEmpty(cell)).length > 1);
+}
+
+function unnamedBelow(head: TableRow, rows: readonly TableRow[], used: readonly number[]): number {
+  const unnamed = used.filter((index) => isEmpty(head.cells[index]));
+  return rows.slice(rows.indexOf(head) + 1, SAMPLE_ROWS).reduce((sum, row) => sum + filledIn(row, unnamed).length, 0);
+}
+
+/** Whether the row fills all columns between two empty columns, and no others. */
+function isBlock(row: TableRow, used: readonly number[], columns: HeadingHints['columns']): boolean {
+  const columnOf = (index: number): number => columns?.[index] ?? index;
+  const filled = filledIn(row, used).map(columnOf);
+  const from = filled[0] ?? 0;
+  const to = filled.at(-1) ?? 0;
+  return (
+    filled.length === to - from + 1 && !used.map(columnOf).some((column) => column === from - 1 || column === to + 1)
+  );
+}
+
+function filledIn({ cells }: TableRow, columns: readonly number[]): readonly number[] {
+  return columns.filter((index) => !isEmpty(cells[index]));
+}
+
+function isName(cell: Cell | undefined): boolean {
+  return (
+    typeof cell === 'string' &&
+    !isEmpty(cell) &&
+    numberOf(cell, '.') === undefined &&
+    numberOf(cell, ',') === undefined &&
+    dateOf(cell) === undefined
+  );
+}

@@ -1,0 +1,206 @@
+/** Imports spreadsheet files into the records of a bucket, and exports records as spreadsheets. */
+import { ApiError } from '../../contract/api-error.ts';
+import type { RestoredKey, SchemaChange, SheetReport, SheetSource } from '../../contract/index.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { inChunks } from './chunks.ts';
+import { planColumns } from './columns/column-plan.ts';
+import { ColumnDeclarations, readFolder } from './columns/import-columns.ts';
+import { importTable } from './import-table.ts';
+import { withPlainKeys } from './padded-names.ts';
+import { readCsv } from './read-csv.ts';
+import { KEY_COLUMN, keyRows, type KeyedTable } from './row-keys.ts';
+import { normalizedNamesForReport, normalizedNames, withMatchedKeys, type NormalizedName } from './normalized-names.ts';
+import { REPORTED_ROWS_MAX, type Rows, type Sheet, type TableRow } from './sheet.ts';
+import { readTable, type Column, type Table, type TableOptions } from './table.ts';
+import { totalRow } from './total-row.ts';
+import { readWorkbookInWorker } from './workbook-thread.ts';
+import { writeCsv } from './write-csv.ts';
+import { writeWorkbook } from './xlsx/write-workbook.ts';
+import { t } from '../../shared/messages/sheets.ts';
+import type { Phrase } from '../../contract/phrase.ts';
+import type { SheetWarning } from '../../contract/sheet-report.ts';
+import { isEmpty } from '../../shared/fields/cell.ts';
+
+export { exportTable, withoutKeys } from './export-table.ts';
+
+export const CSV_TYPE = 'text/csv; charset=utf-8';
+export const WORKBOOK_TYPE = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
+/** Limits memory use: an import holds the file several times, as rows, cells and records. */
+export const SHEET_BYTES_MAX = 32 * 1024 * 1024;
+
+const ZIP = [0x50, 0x4b, 0x03, 0x04];
+/** The first bytes of XLS and of a workbook with a password. */
+const COMPOUND = [0xd0, 0xcf, 0x11, 0xe0];
+
+export interface SheetImport extends TableOptions {
+  readonly bucket: string;
+  readonly contentType: string;
+  /** The name of a sheet of the workbook. */
+  readonly sheet?: string | undefined;
+  readonly dryRun: boolean;
+  /** Falls back to the local copy if other devices are offline. */
+  readonly isHereEnough?: boolean;
+  /** Keeps changes and deletions that were made after the file was saved. */
+  readonly keepsLater?: boolean;
+  /**
+   * If `true`, a row named `7` updates the record `007`, provided that is the only match. If absent, such rows are only
+   * reported. If `false`, they are reported only in a dry run.
+   */
+  readonly findsRespelled?: boolean;
+  /** Reads a new column of amounts with a currency or with grouped digits as numbers. By default it stays text. */
+  readonly readsAmounts?: boolean;
+  /** Called after each change of the folder's columns, with its undo. */
+  readonly onDeclared?: (undo: readonly SchemaChange[]) => void;
+  /** Adds a translatable `phrase` to failures and warnings, for the window. */
+  readonly withPhrases?: boolean;
+  /** Called once the file is parsed, before the first row. */
+  readonly onTable?: (table: Table, source: SheetSource) => void;
+  /** Called after each row. Returning `false` stops the import. */
+  readonly onRow?: () => boolean;
+  /** Called after each write, with its undo information. */
+  readonly onWritten?: (written: RestoredKey) => void;
+}
+
+/**
+ * Errors in single rows are listed in the report.
+ * @throws ApiError if the file is not a table.
+ */
+export async function importSheet(engine: Engine, bytes: Uint8Array, request: SheetImport): Promise<SheetReport> {
+  const { bucket, keyColumn, findsRespelled, onTable } = request;
+  const sheet = await readSheet(bytes, request);
+  const whole = await readTable(sheet, request);
+  // With a key column, every row is a record, even one named "Total".
+  const isNamed = keyColumn !== undefined || whole.columns.some(({ name }) => name === KEY_COLUMN);
+  const total = isNamed ? undefined : totalRow(whole)?.number;
+  const table =
+    total === undefined
+      ? whole
+      : await readTable({ ...sheet, rows: sheet.rows.filter(({ number }) => number < total) }, request);
+  if (table.columns.length === 0) throw new ApiError('BAD_REQUEST', t.phrase('tableEmpty'));
+  const source = { ...sheet.workbook, headerRow: table.head?.number ?? 0 };
+  const named = withPlainKeys(keyRows(table, keyColumn));
+  const plan = await planColumns(named, await readFolder(engine, bucket), {
+    choices: new Map(table.columns.map(({ index, name }) => [index, request.choices?.get(name)])),
+    formats: sheet.formats ?? [],
+    readsAmounts: request.readsAmounts === true,
+  });
+  const keyed = { ...(sheet.hasInvalidBytes === true ? failDamagedRows(named) : named), columns: plan.columns };
+  const onColumns = (imported: readonly Column[]): void => {
+    const known = new Map([...imported, ...plan.ignored].map((column) => [column.index, column]));
+    const columns = table.columns.map((column) => ({ ...(known.get(column.index) ?? column), name: column.name }));
+    onTable?.({ ...table, columns }, source);
+  };
+  onColumns(plan.columns);
+  const respelled = await findNormalizedNames(keyed, engine, request);
+  const declarations = new ColumnDeclarations(engine, bucket, plan, request.onDeclared);
+  const rowWarnings: SheetWarning[] = [];
+  const report = await importTable(engine, findsRespelled === true ? withMatchedKeys(keyed, respelled) : keyed, {
+    ...request,
+    onColumns,
+    beforeWrite: (cells) => declarations.beforeWrite(cells),
+    onWarning: (row, code, phrase) => rowWarnings.push(warning(row, code, phrase)),
+    onMissingLink: (row, link) => rowWarnings.push(warning(row, 'LINK_NOT_FOUND', t.phrase('linkNotFound', link))),
+  });
+  await declarations.finish();
+  const warnings = warningsOf(sheet, table, rowWarnings);
+  const deleted = plan.ignored.filter(({ spec }) => spec?.deleted === true).map(({ name }) => name);
+  return {
+    ...report,
+    ...source,
+    ...warnings,
+    ...(request.withPhrases !== true && {
+      failures: report.failures.map(({ row, code, message }) => ({ row, code, message })),
+      warnings: warnings.warnings.map(({ row, code, message }) => ({ row, code, message })),
+    }),
+    ...(report.written > 0 && plan.declarations.length > 0 && { declared: plan.declarations }),
+    ...fileNotes(sheet, table.above, total, deleted),
+    ...(respelled.length > 0 && { respelled: respelled.slice(0, REPORTED_ROWS_MAX) }),
+  };
+}
+
+/** Streams a table as a file. @throws ApiError `VALUE_TOO_LARGE`, before the first chunk. */
+export function writeTable(rows: Rows, format: 'csv' | 'xlsx'): AsyncGenerator<Uint8Array, void> {
+  return format === 'csv' ? inChunks(writeCsv(rows)) : writeWorkbook(rows);
+}
+
+function findNormalizedNames(
+  table: KeyedTable,
+  engine: Engine,
+  { bucket, dryRun, isHereEnough = false, findsRespelled }: SheetImport,
+): Promise<readonly NormalizedName[]> {
+  if (dryRun || findsRespelled === true)
+    return normalizedNames(engine, table, { bucket, acceptsStale: isHereEnough || findsRespelled !== true });
+  return findsRespelled === false ? Promise.resolve([]) : normalizedNamesForReport(engine, table, bucket);
+}
+
+function readSheet(bytes: Uint8Array, { contentType, sheet }: SheetImport): Promise<Sheet> {
+  const begins = (mark: readonly number[]): boolean => mark.every((byte, at) => bytes[at] === byte);
+  if (begins(COMPOUND)) throw new ApiError('BAD_REQUEST', t.phrase('oldOrProtected'));
+  // The magic bytes decide, because the declared content type is often wrong.
+  if (begins(ZIP)) return readWorkbookInWorker({ bytes, sheet });
+  if (sheet !== undefined) throw new ApiError('BAD_REQUEST', t.phrase('noSheets', { sheet }));
+  return readCsv(bytes, contentType);
+}
+
+/** The report's fields on how the file was decoded and which parts were skipped. */
+function fileNotes(
+  { encoding, strayQuotes, workbook, links, comments }: Sheet,
+  above: readonly number[],
+  total: number | undefined,
+  deleted: readonly string[],
+): Pick<SheetReport, 'charset' | 'isGuess' | 'strayQuotes' | 'leftOut'> {
+  const sheets = workbook?.sheets.filter((name) => name !== workbook.sheet) ?? [];
+  const leftOut = {
+    ...(above.length > 0 && { above: above.slice(0, REPORTED_ROWS_MAX) }),
+    ...(total !== undefined && { totalRow: total }),
+    ...(sheets.length > 0 && { sheets }),
+    ...(deleted.length > 0 && { columns: deleted.slice(0, REPORTED_ROWS_MAX) }),
+    ...(links !== undefined && { links }),
+    ...(comments !== undefined && { comments }),
+  };
+  return {
+    ...encoding,
+    ...(strayQuotes !== undefined && { strayQuotes: strayQuotes.slice(0, REPORTED_ROWS_MAX) }),
+    ...(Object.keys(leftOut).length > 0 && { leftOut }),
+  };
+}
+
+/** Fails the rows with undecodable characters. Written silently, they would go unnoticed among thousands. */
+function failDamagedRows(table: KeyedTable): KeyedTable {
+  const lost = new ApiError('BAD_REQUEST', t.phrase('damagedCharacter'));
+  const isWhole = (cell: unknown): boolean => typeof cell !== 'string' || !cell.includes('\uFFFD');
+  return { ...table, rows: table.rows.map((row) => (row.cells.every(isWhole) ? row : { ...row, key: lost })) };
+}
+
+/** Warnings about rows that can be imported but look wrong. */
+function warningsOf(
+  { isTyped, strayQuotes = [] }: Sheet,
+  table: Table,
+  others: readonly SheetWarning[],
+): Pick<SheetReport, 'warnings' | 'warned'> {
+  const quotes = strayQuotes.map((row) => warning(row, 'STRAY_QUOTE', t.phrase('strayQuote')));
+  const all = [...quotes, ...others, ...(isTyped ? [] : longRows(table))].sort((a, b) => a.row - b.row);
+  return { warnings: all.slice(0, REPORTED_ROWS_MAX), warned: all.length };
+}
+
+/** An unquoted separator in a value shifts the rest of its row to the right. */
+function longRows({ head, rows }: Table): readonly SheetWarning[] {
+  const usual = rows.map(({ cells }) => cells.length).sort((a, b) => a - b)[Math.floor((rows.length - 1) / 2)] ?? 0;
+  const expected = head?.cells.length ?? usual;
+  // Some programs end each data row with a separator.
+  const isLong = ({ cells }: TableRow): boolean =>
+    cells.length > Math.max(expected, usual) || !cells.slice(expected).every(isEmpty);
+  return rows
+    .filter(isLong)
+    .map(({ number, cells }) =>
+      warning(
+        number,
+        'TOO_MANY_CELLS',
+        t.phrase('tooManyCells', { count: String(cells.length), expected: String(expected) }),
+      ),
+    );
+}
+
+function warning(row: number, code: SheetWarning['code'], phrase: Phrase): SheetWarning {
+  return { row, code, message: phrase.text, phrase };
+}

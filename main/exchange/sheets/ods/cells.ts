@@ -1,0 +1,59 @@
+/** The value of one cell (OpenDocument 1.3, part 3, 19.389). */
+import type { Cell } from '../../../shared/fields/cell.ts';
+import { unescapeFormula } from '../formula-escape.ts';
+import { isFormulaError } from '../sheet.ts';
+import { fromDuration, fromIso } from '../workbook/dates.ts';
+import { NOT_CALCULATED, type GridCell } from '../workbook/grid.ts';
+import type { Attributes } from '../workbook/package.ts';
+import { isTrue } from '../xlsx/cells.ts';
+import { formatCode, type NumberFormat } from '../xlsx/number-formats.ts';
+
+export type CellValue = Pick<GridCell, 'value' | 'unpadded' | 'amountFormat'>;
+
+const NUMBERS = new Set(['float', 'percentage', 'currency']);
+
+/** @param shown The text of the cell's paragraphs, or `undefined` if it has none. */
+export function cellValue(attributes: Attributes, shown: string | undefined, format: NumberFormat): CellValue {
+  const stored = attributes['office:value']?.trim() ?? '';
+  const isCode = format?.kind === 'code' && attributes['office:value-type'] === 'float' && /^\d+$/.test(stored);
+  if (isCode && !isError(attributes))
+    return { value: formatCode(stored, format), unpadded: stored, amountFormat: undefined };
+  const value =
+    logicalResult(attributes, shown) ?? typedValue(attributes, stored, format) ?? textValue(attributes, shown);
+  return { value, unpadded: undefined, amountFormat: format?.kind === 'amount' ? format : undefined };
+}
+
+function isError(attributes: Attributes): boolean {
+  return attributes['calcext:value-type'] === 'error';
+}
+
+/** In a cell without a format, LibreOffice stores a formula's `TRUE` as the number 1, and shows it as a word. */
+function logicalResult(attributes: Attributes, shown = ''): boolean | undefined {
+  const stored = attributes['office:value'];
+  const isLogical = 'table:formula' in attributes && (stored === '0' || stored === '1') && /^\p{L}+$/u.test(shown);
+  return isLogical ? stored === '1' : undefined;
+}
+
+function typedValue(attributes: Attributes, stored: string, format: NumberFormat): Cell | undefined {
+  const type = isError(attributes) ? '' : (attributes['office:value-type'] ?? '');
+  if (NUMBERS.has(type) && stored !== '') {
+    const number = Number(stored);
+    // A double would lose digits of a long integer.
+    return Number.isFinite(number) && Math.abs(number) <= Number.MAX_SAFE_INTEGER ? number : stored;
+  }
+  const text = attributes[`office:${type}-value`];
+  if (text === undefined) return undefined;
+  const timeFormat = format?.kind === 'code' || format?.kind === 'amount' ? undefined : format;
+  if (type === 'boolean') return isTrue(text);
+  if (type === 'date') return fromIso(text, timeFormat);
+  if (type === 'time') return fromDuration(text, timeFormat ?? { kind: 'duration', showsFractions: true });
+  return text === '' ? undefined : unescapeFormula(text);
+}
+
+function textValue(attributes: Attributes, shown: string | undefined): Cell {
+  if (isError(attributes)) return isFormulaError(shown) ? shown : '#VALUE!';
+  if (shown !== undefined) return shown === '' ? null : unescapeFormula(shown);
+  return attributes['table:formula'] !== undefined && attributes['office:string-value'] === undefined
+    ? NOT_CALCULATED
+    : null;
+}

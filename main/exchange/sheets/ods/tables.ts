@@ -1,0 +1,163 @@
+/** Reads the sheets of `content.xml`. Repeated rows and cells stay runs, so their cost is that of their XML. */
+import { isEmpty } from '../../../shared/fields/cell.ts';
+import { checkCharacters, referenceOf, type Range } from '../workbook/grid.ts';
+import { hidesAddress, hidesLinkFormula, Omissions } from '../workbook/omissions.ts';
+import type { Attributes, XmlVisitor } from '../workbook/package.ts';
+import { cellValue, type CellValue } from './cells.ts';
+import type { Styles } from './styles.ts';
+
+/** `count` equal cells from the zero-based `column` on. */
+interface CellRun extends CellValue {
+  readonly column: number;
+  readonly count: number;
+}
+
+/** `count` equal rows from the one-based `row` on. */
+export interface RowRun {
+  readonly row: number;
+  readonly count: number;
+  readonly cells: CellRun[];
+}
+
+export interface OdsTable {
+  readonly name: string;
+  readonly isHidden: boolean;
+  /** Only rows with a value. */
+  readonly rows: RowRun[];
+  readonly merges: Range[];
+  readonly omitted: Omissions;
+}
+
+interface OpenCell {
+  readonly attributes: Attributes;
+  readonly addresses: string[];
+  shown: string | undefined;
+}
+
+const CELLS = new Set(['table-cell', 'covered-table-cell']);
+/** The elements in a paragraph whose text is not part of the cell. */
+const ASIDES = new Set(['annotation', 'note', 'frame', 'ruby-text']);
+const REPEATS_MAX = 2 ** 31;
+
+export class TableReader implements XmlVisitor {
+  readonly #styles: Styles;
+  readonly #onTable: (table: OdsTable) => void;
+  #table: OdsTable | undefined;
+  /** The default cell style of the columns before `end`, in ascending order. */
+  #columns: { readonly end: number; readonly style: string | undefined }[] = [];
+  #row: RowRun = { row: 1, count: 0, cells: [] };
+  #rowStyle: string | undefined;
+  #column = 0;
+  #cell: OpenCell | undefined;
+  /** The number of open elements inside the cell. */
+  #depth = 0;
+  /** The number of open elements inside a comment or a drawing, which may hold paragraphs and tables. */
+  #skipped = 0;
+  #spaces = 0;
+
+  constructor(styles: Styles, onTable: (table: OdsTable) => void) {
+    this.#styles = styles;
+    this.#onTable = onTable;
+  }
+
+  open(name: string, attributes: Attributes, parent: string): void {
+    if (this.#skipped > 0) this.#skipped += 1;
+    else if (this.#cell !== undefined) this.#openInCell(this.#cell, name, attributes);
+    else if (name === 'table' && parent === 'spreadsheet') this.#openTable(attributes);
+    else if (this.#table !== undefined) this.#openInTable(name, attributes);
+  }
+
+  text(text: string): void {
+    if (this.#cell !== undefined && this.#depth > 0 && this.#skipped === 0) this.#cell.shown += text;
+  }
+
+  close(name: string, _text: string, parent: string): void {
+    const table = this.#table;
+    if (this.#skipped > 0) this.#skipped -= 1;
+    else if (this.#depth > 0) this.#depth -= 1;
+    else if (table === undefined) return;
+    else if (this.#cell !== undefined) this.#closeCell(table, this.#cell);
+    else if (name === 'table-row' && !this.#row.cells.every(({ value }) => isEmpty(value))) table.rows.push(this.#row);
+    else if (name === 'table' && parent === 'spreadsheet') {
+      this.#table = undefined;
+      this.#onTable(table);
+    }
+  }
+
+  #openTable(attributes: Attributes): void {
+    const [name = '', style] = [attributes['table:name'], attributes['table:style-name']];
+    this.#table = { name, isHidden: this.#styles.hides(style), rows: [], merges: [], omitted: new Omissions() };
+    this.#columns = [];
+    this.#row = { row: 1, count: 0, cells: [] };
+  }
+
+  #openInTable(name: string, attributes: Attributes): void {
+    const style = attributes['table:default-cell-style-name'];
+    if (CELLS.has(name)) this.#cell = { attributes, addresses: [], shown: undefined };
+    else if (name === 'shapes') this.#skipped = 1;
+    else if (name === 'table-column') {
+      const end = (this.#columns.at(-1)?.end ?? 0) + countOf(attributes['table:number-columns-repeated']);
+      this.#columns.push({ end, style });
+    } else if (name === 'table-row') {
+      const count = countOf(attributes['table:number-rows-repeated']);
+      this.#row = { row: this.#row.row + this.#row.count, count, cells: [] };
+      this.#rowStyle = style;
+      this.#column = 0;
+    }
+  }
+
+  #openInCell(cell: OpenCell, name: string, attributes: Attributes): void {
+    if (name === 'annotation') this.#table?.omitted.add('comments', this.#reference());
+    const isParagraph = name === 'p' || name === 'h';
+    if (this.#depth === 0 ? !isParagraph : ASIDES.has(name)) {
+      this.#skipped = 1;
+      return;
+    }
+    this.#depth += 1;
+    if (isParagraph) cell.shown = cell.shown === undefined ? '' : `${cell.shown}\n`;
+    else if (name === 'line-break') cell.shown += '\n';
+    else if (name === 'tab') cell.shown += '\t';
+    else if (name === 'a') cell.addresses.push(attributes['xlink:href'] ?? '');
+    else if (name === 's') {
+      const count = countOf(attributes['text:c']);
+      this.#spaces += count;
+      checkCharacters(this.#spaces);
+      cell.shown += ' '.repeat(count);
+    }
+  }
+
+  #closeCell({ merges, omitted }: OdsTable, { attributes, addresses, shown }: OpenCell): void {
+    const [{ row, cells }, column] = [this.#row, this.#column];
+    const count = countOf(attributes['table:number-columns-repeated']);
+    const style = attributes['table:style-name'] ?? this.#rowStyle ?? this.#columnStyle() ?? 'Default';
+    const cell = cellValue(attributes, shown, this.#styles.formatOf(style, attributes['office:currency']));
+    if (cell.value !== null) {
+      cells.push({ ...cell, column, count });
+      const height = countOf(attributes['table:number-rows-spanned']);
+      if (height > 1) merges.push({ first: { row, column }, last: { row: row + height - 1, column } });
+      const isHidden = (address: string): boolean => !address.startsWith('#') && hidesAddress(address, cell.value);
+      if (addresses.some(isHidden) || hidesLinkFormula(attributes['table:formula'], cell.value))
+        omitted.add('links', this.#reference());
+    }
+    this.#column += count;
+    this.#cell = undefined;
+  }
+
+  #columnStyle(): string | undefined {
+    let [low, high] = [0, this.#columns.length];
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if ((this.#columns[middle]?.end ?? 0) > this.#column) high = middle;
+      else low = middle + 1;
+    }
+    return this.#columns[low]?.style;
+  }
+
+  #reference(): string {
+    return referenceOf({ row: this.#row.row, column: this.#column });
+  }
+}
+
+function countOf(attribute: string | undefined): number {
+  return attribute === undefined ? 1 : Math.min(REPEATS_MAX, Math.max(1, Math.trunc(Number(attribute)) || 1));
+}

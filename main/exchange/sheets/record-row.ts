@@ -1,0 +1,312 @@
+/**
+ * Converts between table rows and records. An import changes only the fields whose cells differ in meaning. An
+ * equivalent value keeps its type and spelling.
+ */
+import {
+  hasSameDigits,
+  couldBeDisplayedAs,
+  couldBeWrittenAs,
+  readingsOf,
+  type Amount,
+} from '../../shared/merge/amounts.ts';
+import { appendMembers, insertMember, replaceAll, type Edit } from '../../shared/merge/json-edit.ts';
+import { hasRepeatedNames, parseSource, type SourceNode, type SourceObject } from '../../shared/merge/json-source.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import { booleanOf } from '../../shared/fields/spellings.ts';
+import { isEmpty, cellToText, type Cell } from '../../shared/fields/cell.ts';
+import { BARE_NUMBER, choicesCell, choicesIn, isExactNumber, isForeign } from './columns/declared-cells.ts';
+import { isFormulaError, withDecimals } from './sheet.ts';
+import type { Column } from './table.ts';
+import { timestampsIn, matchesText } from './text-readings.ts';
+import { columnKindNamed, kindOf } from '../../shared/fields/kinds.ts';
+import { valueOfNode } from '../../shared/fields/record.ts';
+import { t } from '../../shared/messages/sheets.ts';
+
+type Value = string | number | boolean | null | readonly string[];
+
+/** The JSON of a new record, with one member per column. */
+export function newRecord(columns: readonly Column[], cells: readonly Cell[]): string {
+  const members = columns.map(
+    (column) => `  ${JSON.stringify(column.field ?? column.name)}: ${jsonOf(cells[column.index], column)}`,
+  );
+  return members.length === 0 ? '{}' : `{\n${members.join(',\n')}\n}`;
+}
+
+/** Applies a row to the JSON of a record. Returns `undefined` if `text` is not a record. */
+export function changedRecord(text: string, columns: readonly Column[], cells: readonly Cell[]): string | undefined {
+  const object = recordIn(text);
+  if (object === undefined) return undefined;
+  const members = membersOf(object);
+  const replaced: Edit[] = [];
+  const added: Member[] = [];
+  for (const column of columns) {
+    const stored = valueIn(members, column);
+    const cell = cells[column.index];
+    if (isEquivalent(stored, text, cell, column)) continue;
+    if (stored !== undefined && isFormulaError(cell))
+      throw new ApiError('BAD_REQUEST', t.phrase('formulaError', { column: column.name, error: cell.trim() }));
+    if (stored === undefined) added.push([column.field ?? column.name, jsonOf(cell, column)]);
+    else replaced.push({ from: stored.from, to: stored.to, written: writtenLike(stored, cell, column) });
+  }
+  const changed = withMembers(replaceAll(text, replaced), added);
+  return recordIn(changed) === undefined ? undefined : changed;
+}
+
+/** Whether the column is read by a declaration that the folder had before the import. */
+function isDeclared({ isMatched, spec }: Column): boolean {
+  return isMatched === true && spec !== undefined;
+}
+
+/** Tries the exact heading first, because a field name may have surrounding spaces. */
+function valueIn(members: ReadonlyMap<string, SourceNode>, column: Column): SourceNode | undefined {
+  const { heading, name, field = name, spec, isMatched } = column;
+  // A declared field differs from the heading if the heading is its label, or another column's field.
+  if (isMatched === true || spec?.field !== spec?.label) return members.get(field);
+  return (heading === undefined ? undefined : members.get(heading)) ?? members.get(name);
+}
+
+/** Uses the trimmed heading as the field name wherever this record does. */
+export function withFieldNamesOf(text: string, columns: readonly Column[]): readonly Column[] {
+  const object = recordIn(text);
+  const members = object && membersOf(object);
+  return columns.map((column) =>
+    column.spec === undefined &&
+    column.isMatched !== true &&
+    column.field !== undefined &&
+    members?.has(column.field) === false &&
+    members.has(column.name)
+      ? { ...column, field: column.name }
+      : column,
+  );
+}
+
+/** Infers the order of day and month from a record: if it has 2 March, then 3/2/2026 is month-first. */
+export function withDayOrderOf(text: string, columns: readonly Column[], cells: readonly Cell[]): readonly Column[] {
+  const object = recordIn(text);
+  const members = object && membersOf(object);
+  return columns.map((column) => {
+    const stored = members && column.hasEitherDates === true ? valueIn(members, column) : undefined;
+    if (stored?.kind !== 'string') return column;
+    const [dayOrder, other] = DAY_ORDERS.filter((order) =>
+      matchesText(cells[column.index], { ...column, dayOrder: order }, stored.text),
+    );
+    if (dayOrder === undefined || other !== undefined) return column;
+    const { hasEitherDates: _, isEitherDate, ...rest } = column;
+    return { ...rest, dayOrder, ...(isEitherDate === true && { kind: 'date' }) };
+  });
+}
+
+type Member = readonly [name: string, written: string];
+
+/** Appends members. An empty object gets one member first, which sets the layout for the rest. */
+function withMembers(text: string, added: readonly Member[]): string {
+  const [first, ...others] = added;
+  const object = recordIn(text);
+  if (first === undefined || object === undefined) return text;
+  return object.parts.length > 0
+    ? appendMembers(text, object, added)
+    : withMembers(insertMember(text, object, 0, ...first), others);
+}
+
+function membersOf({ parts }: SourceObject): ReadonlyMap<string, SourceNode> {
+  return new Map(parts.map(({ name, value }) => [name, value]));
+}
+
+/** The columns in which the row differs from the record, or `undefined` if `text` is not a record. */
+export function differingColumns(
+  text: string,
+  columns: readonly Column[],
+  cells: readonly Cell[],
+): readonly Column[] | undefined {
+  const object = recordIn(text);
+  const members = object && membersOf(object);
+  return (
+    members && columns.filter((column) => !isEquivalent(valueIn(members, column), text, cells[column.index], column))
+  );
+}
+
+/** The cell of a record's field, or `undefined` if the record lacks the field. */
+export function storedCell(text: string, column: Column): Cell | undefined {
+  const object = recordIn(text);
+  const node = object && valueIn(membersOf(object), column);
+  return node && cellOf(node, text);
+}
+
+/** The declared numeric columns in which the write from `before` to `after` stores the row's cell as text. */
+export function columnsKeptAsText(
+  before: string | undefined,
+  after: string,
+  columns: readonly Column[],
+  cells: readonly Cell[],
+): readonly Column[] {
+  return columns.filter((column) => {
+    const cell = cells[column.index];
+    if (!isDeclared(column) || column.kind !== 'number' || typeof valueOf(cell, column) !== 'string') return false;
+    return storedCell(after, column) === cell && (before === undefined || storedCell(before, column) !== cell);
+  });
+}
+
+/** Parses a record. Returns `undefined` unless the text is a JSON object without duplicate names. */
+export function recordIn(text: string): SourceObject | undefined {
+  const parsed = parseSource(text);
+  return 'root' in parsed && parsed.root.kind === 'object' && !hasRepeatedNames(parsed.root) ? parsed.root : undefined;
+}
+
+/** The exported cell for a value. Arrays and objects are exported as JSON. */
+export function cellOf(node: SourceNode, source: string): Cell {
+  const text = node.kind === 'string' ? node.text : source.slice(node.from, node.to);
+  const { toCell } = kindOf(valueOfNode(node));
+  return toCell === undefined ? text : toCell(text);
+}
+
+function isEquivalent(node: SourceNode | undefined, text: string, cell: Cell | undefined, column: Column): boolean {
+  const stored = node === undefined ? null : cellOf(node, text);
+  if (column.spec?.kind === 'choices' && node?.kind === 'array') {
+    const listed = choicesCell(cellToText(stored));
+    if (listed === cellToText(cell) || listed === choicesIn(column.spec, cell).join(', ')) return true;
+  }
+  if (isEmpty(cell)) return cellToText(stored) === cellToText(cell) || isEmpty(stored);
+  if (cellToText(stored) === cellToText(cell)) return true;
+  if (node === undefined) return false;
+  const cellText = cellToText(cell).trim();
+  if (node.kind === 'boolean') return booleanOf(cellText) === node.flag;
+  if (node.kind === 'number') return isNumberShown(node.value, cell, column);
+  if (node.kind !== 'string') return false;
+  if (valueOf(cell, column) === node.text || matchesText(cell, column, node.text)) return true;
+  // Text in a workbook is literal, except for a number that was too long to be read as a double.
+  const isNumber = typeof cell === 'number' || !column.isTyped || Math.abs(Number(cellText)) > Number.MAX_SAFE_INTEGER;
+  return isNumber && isReformatted(node.text, cell, column);
+}
+
+/**
+ * Whether the cell displays this number. A text file has numbers as they were displayed: `118.000`, `50%`, or `12.50`
+ * for 12.504.
+ */
+function isNumberShown(number: number, cell: Cell | undefined, { decimalMark, isFormatted }: Column): boolean {
+  if (typeof cell === 'number') return hasSameDigits(cell, number);
+  return readingsOf(cellToText(cell).trim(), decimalMark).some((amount) =>
+    (isFormatted || amount.isFormatted ? couldBeDisplayedAs : couldBeWrittenAs)(amount, number),
+  );
+}
+
+const DAY_ORDERS = ['day-first', 'month-first'] as const;
+const TIMESTAMP = /^\d{4}-\d{2}-\d{2}(?:[T ]\d{2}:\d{2}(?::\d{2})?)?$/;
+const DIGITS = /^[+-]?[\d.,]+(?:e[+-]?\d+)?$/i;
+
+/**
+ * Whether the cell is the stored text after a spreadsheet's round trip: `007` becomes 7, `1.10` becomes 1.1, and a
+ * 20-digit number ends in five zeros. That is not an edit, so the record must keep its text.
+ */
+function isReformatted(text: string, cell: Cell | undefined, { decimalMark }: Column): boolean {
+  const cellText = cellToText(cell).trim();
+  if (!DIGITS.test(text) || !DIGITS.test(cellText)) return false;
+  // Spreadsheets only remove zeros, so an added zero is an edit: 1.10 does not match 1.1.
+  const isPadded = ({ decimals }: Amount): boolean =>
+    /^[+-]?0\d/.test(cellText) || (decimals > 0 && /^[^e]*0$/i.test(cellText));
+  const isSame = (number: number): boolean =>
+    typeof cell === 'number'
+      ? hasSameDigits(cell, number)
+      : readingsOf(cellText, decimalMark).some((amount) => !isPadded(amount) && couldBeWrittenAs(amount, number));
+  // The stored text may use either decimal mark, regardless of this file's.
+  return readingsOf(text.replace(/[.,]$/, ''), undefined).some(({ value }) => isSame(value));
+}
+
+/**
+ * The JSON that replaces `node`.
+ * @throws ApiError if `node` is an array or an object and the cell is not JSON.
+ */
+function writtenLike(node: SourceNode, cell: Cell | undefined, column: Column): string {
+  if (column.spec?.kind === 'choices' || (column.spec !== undefined && isForeign(cell, column.spec)))
+    return jsonOf(cell, column);
+  if (node.kind === 'number' && typeof cell === 'string') return numberLike(node.value, cell, column);
+  if (column.isStrict === true && node.kind !== 'array' && node.kind !== 'object') return jsonOf(cell, column);
+  if (node.kind !== 'array' && node.kind !== 'object') return JSON.stringify(valueLike(node, cell, column));
+  const text = cellToText(cell).trim();
+  if (text === '' || 'fault' in parseSource(text))
+    throw new ApiError('BAD_REQUEST', t.phrase('cellNotJson', { column: column.name }));
+  return text;
+}
+
+/** Keeps the type of the replaced value: a string stays a string even in a column of numbers, unless that is declared. */
+function valueLike(node: SourceNode, cell: Cell | undefined, column: Column): Value {
+  if (node.kind !== 'string' || typeof cell !== 'string') return valueOf(cell, column);
+  if (!columnKindNamed(column.kind).isString) return isDeclared(column) ? valueOf(cell, column) : cell;
+  return timestampLike(node.text, cell, column) ?? valueOf(cell, column);
+}
+
+/**
+ * Keeps an ISO 8601 date or timestamp in that format, even in a mixed column.
+ * @throws ApiError if the order of day and month is ambiguous.
+ */
+function timestampLike(stored: string, cell: string, column: Column): string | undefined {
+  const [timestamp, other] =
+    column.isTyped || !TIMESTAMP.test(stored) ? [] : timestampsIn(cell.trim(), column.dayOrder);
+  if (timestamp !== undefined && other !== undefined && column.hasEitherDates === true) {
+    throw new ApiError(
+      'BAD_REQUEST',
+      t.phrase('ambiguousDate', { column: column.name, cell: cell.trim(), first: timestamp, second: other }),
+    );
+  }
+  return other === undefined ? timestamp?.replace(' ', stored.charAt(10) || ' ') : undefined;
+}
+
+const WHOLE_NUMBER = /^-?[1-9]\d{0,99}$/;
+const EXPONENT = /\de[-+]?\d/i;
+
+/**
+ * The JSON that replaces a number.
+ * @throws ApiError if the cell is ambiguous or rounded, because a wrong number would go unnoticed.
+ */
+function numberLike(stored: number, cell: string, column: Column): string {
+  const text = cell.trim();
+  // JSON numbers have any length, and the stored one already exceeds a double's precision.
+  if (Number.isInteger(stored) && !Number.isSafeInteger(stored) && WHOLE_NUMBER.test(text)) return text;
+  const either = readingsOf(text, undefined);
+  // The column's decimal mark may be wrong if one of the two readings equals the stored number.
+  const isDoubtful = either.length > 1 && either.some((amount) => couldBeDisplayedAs(amount, stored));
+  const [amount, other] = isDoubtful ? either : readingsOf(text, column.decimalMark);
+  const isCut = amount?.isExact === false && EXPONENT.test(text);
+  if (amount !== undefined && (other !== undefined || isCut)) {
+    const values = { column: column.name, cell: text };
+    const message =
+      other === undefined
+        ? t.phrase('inexactNumber', values)
+        : t.phrase('ambiguousNumber', { ...values, first: String(amount.value), second: String(other.value) });
+    throw new ApiError('BAD_REQUEST', message);
+  }
+  const digits = column.spec?.kind === 'number' ? text.replace(/%$/, '') : text;
+  if (amount?.isExact !== true || (column.isStrict === true && !BARE_NUMBER.test(digits))) return jsonOf(cell, column);
+  return withDecimals(amount.value, spelledDecimals(text, column));
+}
+
+function jsonOf(cell: Cell | undefined, column: Column): string {
+  const value = valueOf(cell, column);
+  return typeof value === 'number'
+    ? withDecimals(value, column.decimals ?? spelledDecimals(cell, column))
+    : JSON.stringify(value);
+}
+
+/** In a column with declared decimals, the JSON keeps the cell's trailing zeros: `1.10` differs from `1.1`. */
+function spelledDecimals(cell: Cell | undefined, { spec, decimalMark }: Column): number | undefined {
+  if (spec?.decimals === undefined || typeof cell !== 'string') return undefined;
+  const [amount] = readingsOf(cell.trim(), decimalMark);
+  return amount && Math.min(amount.decimals, spec.decimals);
+}
+
+/** Whether a number would lose part of the cell, such as leading zeros or a unit. */
+function isCode(cell: Cell | undefined, { kind, spec, isStrict, decimalMark }: Column): boolean {
+  if (kind !== 'number' || typeof cell !== 'string') return false;
+  return isStrict === true && spec !== undefined
+    ? !isExactNumber(cell.trim(), decimalMark, spec)
+    : /^\s*0\d/.test(cell);
+}
+
+/** A cell that does not fit the column's kind is stored as text. */
+function valueOf(cell: Cell | undefined, column: Column): Value {
+  const text = cellToText(cell);
+  const { spec } = column;
+  if (spec?.kind === 'choices') return choicesIn(spec, cell);
+  if (isEmpty(cell)) return column.kind === 'text' && spec?.kind !== 'link' ? text : null;
+  if (spec !== undefined && (isForeign(cell, spec) || (column.isMatched === true && isCode(cell, column)))) return text;
+  return columnKindNamed(column.kind).fromCell(cell ?? null, text.trim(), column) ?? text;
+}

@@ -1,0 +1,141 @@
+/**
+ * Gives each row its record's key, from the key column or derived from the row. Keys are deterministic, so importing a
+ * file again finds the records of the first import.
+ */
+import { KEY_BYTES_MAX } from '../../../p2p/bounds.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import { toKey } from '../../base/formats/names.ts';
+import { isEmpty, cellToText } from '../../shared/fields/cell.ts';
+import type { TableRow } from './sheet.ts';
+import type { Column, Table } from './table.ts';
+import { t } from '../../shared/messages/sheets.ts';
+
+/** The column that an export puts first. */
+export const KEY_COLUMN = 'key';
+/** Leaves room for a suffix such as " (1234567)". */
+const DERIVED_BYTES_MAX = KEY_BYTES_MAX - 12;
+
+export interface KeyedRow extends TableRow {
+  /** An error if the row has no valid key. */
+  readonly key: string | ApiError;
+  /** Several rows have the same name and are numbered, so the key does not reliably identify an existing record. */
+  readonly isNumbered?: true;
+  /** The column that supplied the key. */
+  readonly namedBy?: Column;
+  /** The unpadded key, such as `7` for a cell displayed as `0007`. Used if only that key exists. */
+  readonly plainKey?: string;
+  /** True if the key belongs to an existing record and the cell holds a reformatted version of that key. */
+  readonly isNormalized?: true;
+}
+
+export interface KeyedTable {
+  /** Excludes the `key` column of an export. */
+  readonly columns: readonly Column[];
+  readonly rows: readonly KeyedRow[];
+}
+
+/**
+ * @param chosen The name of the key column.
+ * @throws ApiError `BAD_REQUEST` if the table has no such column.
+ */
+export function keyRows(table: Table, chosen?: string): KeyedTable {
+  const named = table.columns.find(({ name }) => name === (chosen ?? KEY_COLUMN));
+  if (named === undefined && chosen !== undefined) {
+    const names = table.columns.map(({ name }) => `"${name}"`).join(', ');
+    throw new ApiError(
+      'BAD_REQUEST',
+      names === '' ? t.phrase('noColumns', { column: chosen }) : t.phrase('noSuchColumn', { column: chosen, names }),
+    );
+  }
+  if (named === undefined) return { columns: table.columns, rows: deriveKeys(table) };
+  const isExportKey = named.name === KEY_COLUMN;
+  const columns = isExportKey ? table.columns.filter((column) => column !== named).map(asExported) : table.columns;
+  const taken = new Map<string, number>();
+  const rows = table.rows.map((row) => {
+    const key = attempt(() => givenKey(row, named, isExportKey));
+    if (typeof key !== 'string') return { ...row, key };
+    const before = taken.get(key);
+    taken.set(key, before ?? row.number);
+    return {
+      ...row,
+      namedBy: named,
+      key:
+        before === undefined
+          ? key
+          : new ApiError('BAD_REQUEST', t.phrase('duplicateKey', { row: String(before), column: named.name, key })),
+    };
+  });
+  return { columns, rows };
+}
+
+/**
+ * Restores the field name of an exported column. A second `key` column is the record's own `key` field, and spaces in a
+ * heading are part of the name.
+ */
+function asExported(column: Column): Column {
+  const { name, heading = '' } = column;
+  if (name === `${KEY_COLUMN} (2)`) return { ...column, name: KEY_COLUMN };
+  return heading.trim() === '' ? column : { ...column, field: heading };
+}
+
+function givenKey(row: TableRow, column: Column, isExact: boolean): string {
+  const text = cellToText(row.cells[column.index]);
+  if (isEmpty(text)) throw new ApiError('BAD_REQUEST', t.phrase('keyMissing', { column: column.name }));
+  return toKey(isExact ? text : text.trim());
+}
+
+/** Derives each key from the row's first filled cell, and numbers duplicates. */
+function deriveKeys({ columns, rows }: Table): readonly KeyedRow[] {
+  const naming = rows.map(({ cells, repeated = [] }) =>
+    columns.find(({ index }) => !isEmpty(cells[index]) && !repeated.includes(index)),
+  );
+  const names = rows.map(
+    ({ cells, number }, at) => keyFromText(cellToText(cells[naming[at]?.index ?? 0])) || `Row ${number}`,
+  );
+  const [once, repeated] = [new Set<string>(), new Set<string>()];
+  for (const name of names) (once.has(name) ? repeated : once).add(name);
+  const used = new Set<string>();
+  const nextOf = new Map<string, number>();
+  return rows.map((row, at) => {
+    const name = names[at] ?? '';
+    let count = nextOf.get(name) ?? 1;
+    while (used.has(numbered(name, count))) count += 1;
+    const key = numbered(name, count);
+    nextOf.set(name, count + 1);
+    used.add(key);
+    const namedBy = naming[at];
+    return {
+      ...row,
+      key: attempt(() => toKey(key)),
+      ...(repeated.has(name) && { isNumbered: true }),
+      ...(namedBy !== undefined && { namedBy }),
+    };
+  });
+}
+
+function numbered(name: string, count: number): string {
+  return count === 1 ? name : `${name} (${count})`;
+}
+
+/** Turns a cell's text into a key. */
+export function keyFromText(text: string): string {
+  return truncate(text.replace(/[\p{Cc}\s]+/gu, ' ').trim());
+}
+
+/** Truncates at a character boundary. */
+function truncate(text: string): string {
+  return Buffer.from(text.normalize('NFC'))
+    .subarray(0, DERIVED_BYTES_MAX)
+    .toString('utf8')
+    .replace(/\uFFFD$/, '')
+    .trim();
+}
+
+function attempt(run: () => string): string | ApiError {
+  try {
+    return run();
+  } catch (error) {
+    if (error instanceof ApiError) return error;
+    throw error;
+  }
+}

@@ -1,0 +1,79 @@
+/** The raw rows and cells of a spreadsheet file, in any format. */
+import type { ColumnSpec, TextReading } from '../../contract/index.ts';
+import { CalendarDate, type Cell } from '../../shared/fields/cell.ts';
+
+/** The maximum length of each list of rows in a report. */
+export const REPORTED_ROWS_MAX = 100;
+
+/** How a column shows its numbers. */
+export type AmountFormat = Pick<ColumnSpec, 'decimals' | 'currency'>;
+
+/** A table to export, with the heading row first. It can be iterated more than once. */
+export interface Rows extends Iterable<readonly Cell[]> {
+  /** By column. */
+  readonly formats?: readonly (AmountFormat | undefined)[];
+}
+
+export interface Sheet {
+  /** In ascending order. Empty rows may be omitted. */
+  readonly rows: readonly TableRow[];
+  /** The file's zero-based column for each index of `cells`. Absent if no column is omitted. */
+  readonly columns?: readonly number[];
+  /** For each index of `cells`, the format of most of a workbook's numbers. */
+  readonly formats?: readonly (AmountFormat | undefined)[];
+  /**
+   * True for a workbook, which declares the type of each cell. In a text file, types are inferred from the spelling.
+   */
+  readonly isTyped: boolean;
+  /** Some bytes could not be decoded and were replaced by U+FFFD. */
+  readonly hasInvalidBytes?: boolean;
+  /** The numbers of the rows with an unclosed quote. */
+  readonly strayQuotes?: readonly number[];
+  /** The charset of a text file, unless it is UTF-8. */
+  readonly encoding?: Pick<TextReading, 'charset' | 'isGuess'>;
+  /** The name of this sheet, and those of all sheets of its workbook that have a value. */
+  readonly workbook?: { readonly sheet: string; readonly sheets: readonly string[] };
+  /** References of the first cells with a link address that their text does not show. */
+  readonly links?: readonly string[];
+  /** References of the first cells with a comment. */
+  readonly comments?: readonly string[];
+}
+
+export interface TableRow {
+  /** The one-based row number that a spreadsheet shows. */
+  readonly number: number;
+  readonly cells: readonly Cell[];
+  /** The columns whose cell is merged with the row above. */
+  readonly repeated?: readonly number[];
+  /** By column, the stored number of a cell that is shown with leading zeros: `7` for `0007`. */
+  readonly unpadded?: ReadonlyMap<number, string>;
+}
+
+/** The error values of formulas, in English, German and French. */
+const FORMULA_ERROR =
+  /^#(?:DIV\/0!|N\/A|NV|(?:NAME|NOM)\?|(?:CALC|NULL?|NUM|REF|SPILL|VALUE|BEZUG|WERT|ZAHL|ÜBERLAUF|NOMBRE|PROPAGATION|VALEUR)!)$/;
+
+export const isFormulaError = (cell: Cell | undefined): cell is string =>
+  typeof cell === 'string' && FORMULA_ERROR.test(cell.trim());
+
+/** The letters of a zero-based column: A to Z, then AA and so on. */
+export function columnLetters(index: number): string {
+  const last = String.fromCharCode(65 + (index % 26));
+  return index < 26 ? last : columnLetters(Math.floor(index / 26) - 1) + last;
+}
+
+/** Pads a number with zeros. It is never rounded. */
+export function withDecimals(number: number, decimals: number | undefined): string {
+  const padded = decimals === undefined ? undefined : number.toFixed(decimals);
+  return padded !== undefined && Number(padded) === number && padded.includes(String(number)) ? padded : String(number);
+}
+
+/** Restores the class of a `CalendarDate`, which serialization drops. */
+export function revived(cell: Cell): Cell {
+  return typeof cell === 'object' && cell !== null ? new CalendarDate(cell.iso) : cell;
+}
+
+/** The zero-based index of a column such as `AB`. */
+export function columnAt(letters: string): number {
+  return Array.from(letters).reduce((index, letter) => index * 26 + letter.charCodeAt(0) - 64, 0) - 1;
+}

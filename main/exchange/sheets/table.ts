@@ -1,0 +1,179 @@
+/**
+ * Turns a raw sheet into a table: the heading row, the data rows and the kind of each column. It tolerates titles above
+ * the table, empty rows and columns, and duplicate headings.
+ */
+import { decimalMarkIn, haveFormat } from '../../shared/merge/amounts.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { ColumnSpec, DeclaredKind } from '../../contract/index.ts';
+import { readingKind } from './columns/declared-cells.ts';
+import { createYielder } from '../../base/engine/backoff.ts';
+import { columnName, detectHeadingRow, rowsAbove } from './heading.ts';
+import { dateOf, orderOf, withoutTime, type DayOrder } from '../../shared/fields/spellings.ts';
+import { isEmpty, cellToText } from '../../shared/fields/cell.ts';
+import { columnLetters, isFormulaError, type Sheet, type TableRow } from './sheet.ts';
+import type { CellNotation } from '../../shared/fields/kind.ts';
+import { COLUMN_KINDS, type ColumnKindName } from '../../shared/fields/kinds.ts';
+import { t } from '../../shared/messages/sheets.ts';
+
+export interface Column extends CellNotation {
+  readonly name: string;
+  /** The exact heading, if it is unique and differs from `name`. An existing field may have this name. */
+  readonly heading?: string;
+  /** The name for a new field. Default: `name`. */
+  readonly field?: string;
+  readonly kind: ColumnKindName;
+  /** The declaration by which the cells are read: the column's own, or the one that the import gives it. */
+  readonly spec?: ColumnSpec;
+  /** The heading names a column that the folder has declared, so `field` is certain. */
+  readonly isMatched?: true;
+  /** The folder declares the column as a number or a count, and the user has not chosen its kind for this file. */
+  readonly isStrict?: true;
+  /** The number of decimals to which a new record's number is padded, as in the file. */
+  readonly decimals?: number;
+
+  /** The index into a row's cells. */
+  readonly index: number;
+
+  /** The numbers appear to have a display format, so they may be rounded. */
+  readonly isFormatted: boolean;
+  /** All cells are dates, but the order of day and month is ambiguous. They stay text until the user chooses. */
+  readonly isEitherDate?: true;
+  /** At least one cell is a date with an ambiguous order of day and month. */
+  readonly hasEitherDates?: true;
+}
+
+export interface Table {
+  readonly columns: readonly Column[];
+  readonly rows: readonly TableRow[];
+  /** `undefined` if the table has no headings. */
+  readonly head: TableRow | undefined;
+  /** The numbers of the rows above the heading row that have more than one filled cell. */
+  readonly above: readonly number[];
+}
+
+/** The user's choices for a column, which override detection. */
+export interface ColumnChoice {
+  readonly kind?: DeclaredKind;
+  /** The bucket of a link column's records. */
+  readonly folder?: string;
+  readonly dayOrder?: DayOrder;
+}
+
+export interface TableOptions {
+  readonly choices?: ReadonlyMap<string, ColumnChoice> | undefined;
+  /** The number of the heading row, or 0 if there is none. By default it is detected. */
+  readonly headerRow?: number | undefined;
+  /** Whether the table has headings, if `headerRow` is absent. */
+  readonly hasHeadings?: boolean | undefined;
+  /** The name of a column that must exist. */
+  readonly keyColumn?: string | undefined;
+}
+
+/** @throws ApiError `BAD_REQUEST` if the chosen heading row is empty. */
+export async function readTable(sheet: Sheet, options: TableOptions = {}): Promise<Table> {
+  const filled = sheet.rows.filter(({ cells }) => !cells.every(isEmpty));
+  const head = await headingRow(filled, sheet.columns, options);
+  const headAt = head === undefined ? -1 : filled.indexOf(head);
+  const rows = filled.slice(headAt + 1);
+  const used = await usedColumns(filled.slice(Math.max(0, headAt)));
+  const names = uniqueNames(
+    used.map((index) => columnName(head?.cells[index])),
+    used.map((index) => columnLetters(sheet.columns?.[index] ?? index)),
+  );
+  const headings = used.map((index) => cellToText(head?.cells[index]));
+  const [once, repeated] = [new Set<string>(), new Set<string>()];
+  for (const heading of headings) (once.has(heading) ? repeated : once).add(heading);
+  const giveWay = createYielder();
+  const columns: Column[] = [];
+  for (const [at, index] of used.entries()) {
+    await giveWay();
+    const name = names[at] ?? '';
+    const heading = headings[at] ?? '';
+    columns.push({
+      name,
+      ...(heading !== name && head !== undefined && !repeated.has(heading) && { heading }),
+      index,
+      ...detectFormat(rows, index, sheet.isTyped, options.choices?.get(name)),
+    });
+  }
+  return { columns, rows, head, above: rowsAbove(head, filled).map(({ number }) => number) };
+}
+
+async function headingRow(
+  rows: readonly TableRow[],
+  columns: Sheet['columns'],
+  { headerRow, hasHeadings, keyColumn }: TableOptions,
+): Promise<TableRow | undefined> {
+  if (headerRow === undefined)
+    return hasHeadings === false
+      ? undefined
+      : detectHeadingRow(rows, await usedColumns(rows), {
+          hasHeadings: hasHeadings === true,
+          wanted: keyColumn,
+          columns,
+        });
+  if (headerRow === 0) return undefined;
+  const head = rows.find(({ number }) => number === headerRow);
+  if (head !== undefined) return head;
+  const nearest = rows.find(({ number }) => number > headerRow) ?? rows.at(-1);
+  const row = String(headerRow);
+  if (nearest === undefined) throw new ApiError('BAD_REQUEST', t.phrase('headingEmpty', { row }));
+  const id = nearest.number > headerRow ? 'headingEmptyNext' : 'headingEmptyLast';
+  throw new ApiError('BAD_REQUEST', t.phrase(id, { row, nearest: String(nearest.number) }));
+}
+
+async function usedColumns(rows: readonly TableRow[]): Promise<readonly number[]> {
+  const used = new Set<number>();
+  const giveWay = createYielder();
+  for (const { cells } of rows) {
+    await giveWay();
+    for (let index = 0; index < cells.length; index += 1)
+      if (!used.has(index) && !isEmpty(cells[index])) used.add(index);
+  }
+  return [...used].sort((a, b) => a - b);
+}
+
+/** A column without a name gets its letters; a repeated name gets a number. */
+function uniqueNames(given: readonly string[], letters: readonly string[]): readonly string[] {
+  const taken = new Set<string>();
+  return given.map((name, at) => {
+    const plain = name === '' ? (letters[at] ?? '') : name;
+    let unique = plain;
+    for (let count = 2; taken.has(unique) || (unique !== plain && given.includes(unique)); count += 1)
+      unique = `${plain} (${count})`;
+    taken.add(unique);
+    return unique;
+  });
+}
+
+type ColumnFormat = Omit<Column, 'name' | 'index'>;
+
+function detectFormat(
+  rows: readonly TableRow[],
+  index: number,
+  isTyped: boolean,
+  choice: ColumnChoice = {},
+): ColumnFormat {
+  // Formula errors do not count for detection.
+  const cells = rows.map((row) => row.cells[index] ?? null).filter((cell) => !isEmpty(cell) && !isFormulaError(cell));
+  const texts = cells.map((cell) => cellToText(cell).trim());
+  const spelled = texts.filter((_, at) => typeof cells[at] === 'string');
+  const decimalMark = decimalMarkIn(spelled);
+  const dayOrder = choice.dayOrder ?? orderOf(texts);
+  const format = {
+    isTyped,
+    decimalMark,
+    isFormatted: haveFormat(spelled, decimalMark),
+    ...(dayOrder !== undefined && { dayOrder }),
+  } as const;
+  if (choice.kind !== undefined) return { kind: readingKind(choice.kind), ...format };
+  if (cells.length === 0) return { kind: 'text', ...format };
+  const matching = COLUMN_KINDS.findLast(({ matchesCell }) =>
+    cells.every((cell, at) => matchesCell(cell, texts[at] ?? '', format)),
+  );
+  const kind = matching?.name ?? 'text';
+  const hasEitherDates = !isTyped && texts.some((text) => dateOf(withoutTime(text), dayOrder) === 'either');
+  if (!hasEitherDates) return { kind, ...format };
+  const isEitherDate = texts.every((text) => dateOf(text, dayOrder) !== undefined);
+  return { kind, ...format, hasEitherDates, ...(isEitherDate && { isEitherDate }) };
+}

@@ -1,0 +1,122 @@
+/** The cells of a worksheet and their values, in the order of the file (ECMA-376, part 1, 18.3.1.4 and 18.18.11). */
+import { unescapeFormula } from '../formula-escape.ts';
+import type { Cell } from '../../../shared/fields/cell.ts';
+import { columnAt } from '../sheet.ts';
+import { NOT_CALCULATED, referenceOf, type GridCell, type Position } from '../workbook/grid.ts';
+import { fromIso, fromSerial } from '../workbook/dates.ts';
+import { formatCode, type NumberFormat } from './number-formats.ts';
+import { damaged, type Attributes, type XmlVisitor } from '../workbook/package.ts';
+import { decodeText, RichText } from './strings.ts';
+import { t } from '../../../shared/messages/sheets.ts';
+
+/** The parts of a workbook that give cells their meaning. */
+export interface CellContext {
+  readonly strings: readonly string[];
+  readonly formats: readonly NumberFormat[];
+  readonly is1904: boolean;
+}
+
+interface WorksheetCell extends GridCell {
+  readonly formula: string | undefined;
+}
+
+const REFERENCE = /^\$?([A-Za-z]{1,3})\$?(\d{1,10})$/;
+
+/** Calls `onCell` for each cell that has a value. */
+export class CellReader implements XmlVisitor {
+  readonly #context: CellContext;
+  readonly #onCell: (cell: WorksheetCell) => void;
+  readonly #inline = new RichText();
+  #row = 0;
+  #column = -1;
+  #attributes: Attributes = {};
+  #stored: string | undefined;
+  #formula: string | undefined;
+
+  constructor(context: CellContext, onCell: (cell: WorksheetCell) => void) {
+    this.#context = context;
+    this.#onCell = onCell;
+  }
+
+  /** A row or a cell without a reference follows the previous one. */
+  open(name: string, attributes: Attributes, parent: string): void {
+    if (name === 'row' && parent === 'sheetData') {
+      this.#row = Number(attributes.r) || this.#row + 1;
+      this.#column = -1;
+    } else if (name === 'c' && parent === 'row') {
+      const position = attributes.r === undefined ? undefined : positionOf(attributes.r);
+      this.#row = position?.row ?? this.#row;
+      this.#column = position?.column ?? this.#column + 1;
+      this.#attributes = attributes;
+      this.#stored = undefined;
+      this.#formula = undefined;
+    } else this.#inline.open(name);
+  }
+
+  close(name: string, text: string, parent: string): void {
+    if (name === 'v' && parent === 'c') this.#stored = text;
+    else if (name === 'f' && parent === 'c') this.#formula = text;
+    else if (name === 'c' && parent === 'row') this.#emit();
+    else this.#inline.close(name, text);
+  }
+
+  #emit(): void {
+    const { s: style, t: type = 'n' } = this.#attributes;
+    const format = this.#context.formats[Number(style ?? 0)];
+    const stored = this.#stored?.trim() ?? '';
+    const isCode = type === 'n' && format?.kind === 'code' && /^\d+$/.test(stored);
+    const value = isCode ? formatCode(stored, format) : this.#value(type, stored, format);
+    if (value === null || value === '') return;
+    this.#onCell({
+      row: this.#row,
+      column: this.#column,
+      value,
+      unpadded: isCode ? stored : undefined,
+      amountFormat: format?.kind === 'amount' ? format : undefined,
+      formula: this.#formula,
+    });
+  }
+
+  #value(type: string, stored: string, format: NumberFormat): Cell {
+    const inline = this.#inline.take();
+    if (inline !== '') return unescapeFormula(inline);
+    if ((type === 'str' || type === 'inlineStr') && this.#stored !== undefined)
+      return unescapeFormula(decodeText(this.#stored));
+    if (stored === '') return this.#formula === undefined ? null : NOT_CALCULATED;
+    const timeFormat = format?.kind === 'code' || format?.kind === 'amount' ? undefined : format;
+    switch (type) {
+      case 's':
+        return unescapeFormula(this.#sharedString(stored));
+      case 'b':
+        return isTrue(stored);
+      case 'd':
+        return fromIso(stored, timeFormat);
+      case 'e':
+        return stored;
+      default: {
+        const number = Number(stored);
+        // A double would lose digits of a long integer.
+        if (!Number.isFinite(number) || Math.abs(number) > Number.MAX_SAFE_INTEGER) return stored;
+        return timeFormat === undefined ? number : fromSerial(number, timeFormat, this.#context.is1904);
+      }
+    }
+  }
+
+  #sharedString(index: string): string {
+    const text = this.#context.strings[Number(index)];
+    if (text === undefined)
+      throw damaged(t.phrase('causeTextMissing', { cell: referenceOf({ row: this.#row, column: this.#column }) }));
+    return text;
+  }
+}
+
+/** An `xsd:boolean`. */
+export function isTrue(text: string | undefined): boolean {
+  return /^\s*(?:1|true)\s*$/i.test(text ?? '');
+}
+
+/** The position of a reference such as `B12`. */
+export function positionOf(reference: string): Position | undefined {
+  const [, letters, row] = REFERENCE.exec(reference) ?? [];
+  return letters === undefined ? undefined : { row: Number(row), column: columnAt(letters.toUpperCase()) };
+}

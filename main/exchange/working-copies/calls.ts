@@ -1,0 +1,85 @@
+/** Calls for editing files in place. Phones have none of the first three, which concern this computer's disk. */
+import * as v from 'valibot';
+import type { Fetching, WorkingCopy } from '../../contract/index.ts';
+import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
+import { isBucketInUse } from '../../base/formats/names.ts';
+import { bucket, dot, key, list, noParams, optional, timeoutMs } from '../../base/formats/schemas.ts';
+import type { MovePorts } from '../../data/moves/move-log.ts';
+import type { Editing } from './editing.ts';
+import { keepBoth } from './keep-both.ts';
+
+export interface EditingHost extends EngineHost {
+  readonly editing: Pick<Editing, 'open' | 'end' | 'list' | 'onChange'>;
+  readonly session: { readonly moves: MovePorts };
+}
+
+const SIBLINGS_MAX = 1_000;
+
+const name = {
+  bucket: v.pipe(
+    bucket,
+    v.check((text) => !isBucketInUse(text), 'this bucket is reserved for Ringleaf itself'),
+  ),
+  key,
+};
+
+export const EDITING_CALLS = defineCalls<EditingHost>()({
+  edit: {
+    needs: 'editor',
+    params: v.strictObject({ ...name, waitMs: optional(timeoutMs) }),
+    http: {
+      method: 'POST',
+      path: '/v1/buckets/:bucket/keys/:key/edit',
+      summary: 'Open a working copy of a key',
+      errors: ['NOT_FOUND', 'HAS_SIBLINGS', 'VALUE_TOO_LARGE'],
+      query: { waitMs: 'number' },
+      accepted: { when: ({ state }) => state === 'fetching', description: 'The file is still being fetched.' },
+      body: withoutPhrase,
+    },
+    handle: (host, { waitMs, ...params }) => host.editing.open(params, waitMs),
+  },
+  edits: {
+    needs: 'reader',
+    params: noParams,
+    http: {
+      method: 'GET',
+      path: '/v1/edits',
+      summary: 'List the working copies',
+      body: ({ copies }) => ({ copies: copies.map(withoutPhrase) }),
+    },
+    handle: (host) => ({ copies: host.editing.list() }),
+  },
+  endEdit: {
+    needs: 'reader',
+    params: v.strictObject(name),
+    http: {
+      method: 'DELETE',
+      path: '/v1/buckets/:bucket/keys/:key/edit',
+      summary: 'Close the working copy of a key',
+      query: {},
+      body: ({ copies }) => ({ copies: copies.map(withoutPhrase) }),
+    },
+    handle: async (host, params) => ({ copies: await host.editing.end(params) }),
+  },
+  keepBoth: {
+    needs: 'editor',
+    params: v.strictObject({ ...name, dot, others: optional(list(dot, SIBLINGS_MAX)) }),
+    http: {
+      method: 'POST',
+      path: '/v1/buckets/:bucket/keys/:key/keep-both',
+      summary: 'Resolve a conflict by keeping siblings under new keys',
+      errors: ['CHANGED_MEANWHILE', 'KEY_EXISTS'],
+    },
+    phone: true,
+    async handle(host, params) {
+      const engine = engineOf(host);
+      const writerOf = (member: string): string => engine.personOf(member) ?? engine.nameOf(member);
+      return { keys: await keepBoth(host.session.moves, params, writerOf) };
+    },
+  },
+});
+
+/** Phrases are for the window only. */
+function withoutPhrase(copy: WorkingCopy | Fetching): unknown {
+  return copy.state === 'failed' ? { ...copy, error: { ...copy.error, phrase: undefined } } : copy;
+}

@@ -1,0 +1,242 @@
+/** Keeps this device's working copies, from opening a file until its copy is deleted. See docs/design/editing.md. */
+import { readdir, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import type { ReadOutcome } from '../../../p2p/index.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { Fetching, KeyName, WorkingCopy } from '../../contract/index.ts';
+import { noTeam } from '../../base/engine/call.ts';
+import { execute } from '../../base/engine/outcomes.ts';
+import { EDITING_DIR } from '../../shared/editing.ts';
+import { t } from '../../shared/messages/editing.ts';
+import { t as errors } from '../../shared/messages/errors.ts';
+import { isSameKey } from '../../shared/same-key.ts';
+import { checkOut, INCOMPLETE, type Checkout } from './checkout.ts';
+import { CopyFolder } from './copy-folder.ts';
+import { SETTLE_MS, type Copy } from './copy.ts';
+import { readJournal, type Journal } from './journal.ts';
+import type { EditingPorts, EditingTeam } from './ports.ts';
+import { Presence } from './presence.ts';
+import { hashOfValue, unlessUnreachable } from './target.ts';
+
+/** The period of scans without an event, and of announcements. */
+const TICK_MS = 10_000;
+const JOURNAL = /^([\da-f]+)\.json$/;
+
+export interface EditingInit extends Omit<EditingPorts, 'signal'> {
+  readonly dataDir: string;
+  /** Returns the disk space available for files. */
+  readonly roomBytes: () => Promise<number>;
+}
+
+interface Opening {
+  readonly cancel: AbortController;
+  readonly copy: Promise<Copy>;
+  readonly progress: { bytes: number };
+}
+
+export class Editing {
+  /** The folders whose journal is damaged or has a later format. They are left as they are. */
+  readonly unreadable: string[] = [];
+  readonly #root: string;
+  readonly #roomBytes: EditingInit['roomBytes'];
+  readonly #ports: EditingPorts;
+  readonly #stopping = new AbortController();
+  readonly #folders = new Set<CopyFolder>();
+  readonly #openings = new Map<string, Opening>();
+  readonly #handlers = new Set<(failed: readonly KeyName[]) => void>();
+  readonly #presence = new Presence();
+  #reported: readonly WorkingCopy[] = [];
+  #timer: NodeJS.Timeout | undefined;
+  #notices: { readonly engine: EditingTeam['engine']; readonly stop: () => void } | undefined;
+
+  constructor({ dataDir, roomBytes, ...ports }: EditingInit) {
+    this.#root = join(dataDir, EDITING_DIR);
+    this.#roomBytes = roomBytes;
+    this.#ports = { ...ports, signal: this.#stopping.signal };
+  }
+
+  /** Loads the journals. Saves made while the member was not running count as unstored once this resolves. */
+  async resume(): Promise<void> {
+    for (const name of await readdir(this.#root).catch(() => [])) {
+      const [, id] = JOURNAL.exec(name) ?? [];
+      try {
+        if (name.endsWith(INCOMPLETE)) await rm(join(this.#root, name), { recursive: true, force: true });
+        if (id === undefined) continue;
+        const path = join(this.#root, id);
+        const journal = await readJournal(path).catch((error: unknown) => {
+          this.unreadable.push(path);
+          throw error;
+        });
+        await this.#add(path, journal).refresh();
+      } catch (error) {
+        this.#ports.log('warn', 'A working copy was not resumed. Its folder stays as it is.', { name, err: error });
+      }
+    }
+    void this.scan();
+  }
+
+  /** Most recently used first. */
+  list(): readonly WorkingCopy[] {
+    return this.#copiesIn([...this.#folders]).map(({ info }) => info);
+  }
+
+  /** @throws ApiError `NO_TEAM`, `NOT_FOUND`, `HAS_SIBLINGS`, `QUORUM_UNREACHABLE`, `VALUE_TOO_LARGE`. */
+  async open(name: KeyName, waitMs?: number): Promise<WorkingCopy | Fetching> {
+    const { copy, progress } = this.#openings.get(idOf(name)) ?? this.#beginOpening(name);
+    const ready = await (waitMs === undefined ? copy : Promise.race([copy, delay(waitMs, undefined, { ref: false })]));
+    return ready?.info ?? { state: 'fetching', bytes: progress.bytes };
+  }
+
+  /** Returns the key's copies that were not deleted. */
+  async end(name: KeyName): Promise<readonly WorkingCopy[]> {
+    this.#openings.get(idOf(name))?.cancel.abort();
+    for (const folder of this.#foldersOf(name)) {
+      const copies = folder.copies.filter(({ record }) => isSameKey(record.name, name));
+      for (const copy of copies) copy.resetBackoff();
+      await folder.scan();
+      if (copies.some(({ info }) => info.state === 'saving')) await delay(SETTLE_MS).then(() => folder.scan());
+      for (const copy of copies) await copy.markDone();
+      await folder.deleteIfDone();
+    }
+    return this.#copiesOf(name).map(({ info }) => info);
+  }
+
+  /** Scans every folder, and repeats the announcements. */
+  async scan(): Promise<void> {
+    this.#publish();
+    await Promise.all([...this.#folders].map((folder) => folder.scan()));
+  }
+
+  /** Subscribes to changes of `list`. The handler receives the keys whose save has just failed. */
+  onChange(handler: (failed: readonly KeyName[]) => void): () => void {
+    this.#handlers.add(handler);
+    return () => void this.#handlers.delete(handler);
+  }
+
+  async stop(): Promise<void> {
+    this.#stopping.abort();
+    clearInterval(this.#timer);
+    this.#notices?.stop();
+    await Promise.all([...this.#folders].map((folder) => folder.close()));
+  }
+
+  #beginOpening(name: KeyName): Opening {
+    const [cancel, progress] = [new AbortController(), { bytes: 0 }];
+    const signal = AbortSignal.any([cancel.signal, this.#stopping.signal]);
+    const copy = this.#copyToOpen(name, { signal, onBytes: (count) => (progress.bytes += count) }).finally(() => {
+      this.#openings.delete(idOf(name));
+      this.#onChange();
+      for (const folder of this.#foldersOf(name)) void folder.scan();
+    });
+    // A caller with `waitMs` may have stopped waiting.
+    copy.catch(() => undefined);
+    const opening = { cancel, copy, progress };
+    this.#openings.set(idOf(name), opening);
+    return opening;
+  }
+
+  /** Prefers a copy with unstored changes, then one of the current version. Otherwise it fetches that version. */
+  async #copyToOpen(name: KeyName, fetching: Pick<Checkout, 'signal' | 'onBytes'>): Promise<Copy> {
+    const team = this.#ports.team();
+    if (team === undefined) throw noTeam();
+    for (const folder of this.#foldersOf(name)) await folder.refresh();
+    const existing = (): readonly Copy[] => this.#copiesOf(name).filter(({ exists }) => exists);
+    const changed = existing().find(({ isStored }) => !isStored);
+    if (changed !== undefined) return reopened(changed);
+    const read = await readToOpen(team, name);
+    const [last] = existing();
+    if (read.siblings.length === 0 && read.away !== undefined && last !== undefined) return reopened(last);
+    const version = onlyVersionOf(read);
+    const current = existing().find(({ record }) => record.base === hashOfValue(version.value));
+    if (current !== undefined) return reopened(current);
+    const [roomBytes, wallMs] = [await this.#roomBytes(), this.#ports.wallMs()];
+    const made = await checkOut({ root: this.#root, team, name, read, version, roomBytes, wallMs, ...fetching });
+    for (const outdated of existing()) if (outdated.info.open === 'maybe') await outdated.markDone();
+    const [copy] = this.#add(made.folder, made.journal).copies;
+    if (copy === undefined) throw new Error('a checkout has no copy');
+    return copy;
+  }
+
+  #add(path: string, journal: Journal): CopyFolder {
+    const folder = new CopyFolder(this.#ports, path, journal, () => this.#onChange());
+    this.#folders.add(folder);
+    this.#timer ??= setInterval(() => void this.scan(), TICK_MS).unref();
+    return folder;
+  }
+
+  #onChange(): void {
+    for (const folder of this.#folders) if (folder.copies.length === 0) this.#folders.delete(folder);
+    const [before, now] = [this.#reported, this.list()];
+    if (JSON.stringify(before) === JSON.stringify(now)) return;
+    this.#reported = now;
+    this.#publish();
+    const hadFailed = new Set(before.filter(({ state }) => state === 'failed').map(({ path }) => path));
+    const failed = now.filter(({ state, path }) => state === 'failed' && !hadFailed.has(path));
+    for (const handler of this.#handlers) handler(failed.map(({ bucket, key }) => ({ bucket, key })));
+  }
+
+  /** Announces the open copies, and subscribes to the deletions that moves leave. */
+  #publish(): void {
+    const team = this.#ports.team();
+    if (team === undefined || this.#stopping.signal.aborted) return;
+    const copies = this.#copiesIn(this.#ownFolders()).map(({ info }) => info);
+    this.#presence.publish(team, copies);
+    if (this.#folders.size === 0 || this.#notices?.engine === team.engine) return;
+    this.#notices?.stop();
+    const stop = team.engine.onNotice((notice) => {
+      if (notice.kind === 'delete') for (const folder of this.#foldersOf(notice)) void folder.scan();
+    });
+    this.#notices = { engine: team.engine, stop };
+  }
+
+  #ownFolders(): readonly CopyFolder[] {
+    const id = this.#ports.team()?.id;
+    return [...this.#folders].filter(({ team }) => team === id);
+  }
+
+  #foldersOf(name: KeyName): readonly CopyFolder[] {
+    return this.#ownFolders().filter(({ copies }) => copies.some(({ record }) => isSameKey(record.name, name)));
+  }
+
+  #copiesOf(name: KeyName): readonly Copy[] {
+    return this.#copiesIn(this.#ownFolders()).filter(({ record }) => isSameKey(record.name, name));
+  }
+
+  #copiesIn(folders: readonly CopyFolder[]): readonly Copy[] {
+    // A deleted copy is still scanned while its folder has other files.
+    const isShown = ({ exists, isStored, info }: Copy): boolean => exists || !isStored || info.open !== 'no';
+    return folders.flatMap(({ copies }) => copies.filter(isShown)).sort((a, b) => b.record.usedAt - a.record.usedAt);
+  }
+}
+
+async function reopened(copy: Copy): Promise<Copy> {
+  copy.resetBackoff();
+  await copy.reopen();
+  return copy;
+}
+
+/** @throws ApiError unless all siblings have one value. */
+function onlyVersionOf({ siblings, away }: ReadOutcome): Checkout['version'] {
+  if (siblings.length === 0 && away !== undefined)
+    throw new ApiError('QUORUM_UNREACHABLE', errors.phrase('moveSourceOffline'));
+  const { value, contentType = '' } = siblings.find((one) => one.value !== undefined) ?? {};
+  if (value === undefined) throw new ApiError('NOT_FOUND', errors.phrase('moveSourceMissing'));
+  if (siblings.some((one) => one.value === undefined || Buffer.compare(one.value, value) !== 0))
+    throw new ApiError('HAS_SIBLINGS', t.phrase('severalVersions'));
+  return { value, contentType };
+}
+
+function idOf({ bucket, key }: KeyName): string {
+  return JSON.stringify([bucket, key]);
+}
+
+/** While the owners of a key are offline, this device's local copy of the key answers. */
+async function readToOpen({ engine, moves }: EditingTeam, name: KeyName): Promise<ReadOutcome> {
+  const read = await unlessUnreachable(moves.keys.read(name));
+  if (read !== undefined && (read.siblings.length > 0 || read.away === undefined)) return read;
+  return execute(engine, { kind: 'get', ...name, r: 'one' }, 'read').catch((error: unknown) => {
+    if (read === undefined) throw error;
+    return read;
+  });
+}

@@ -1,0 +1,49 @@
+/** The durable record of one folder of working copies. It is stored beside the folder, where programs do not see it. */
+import { readFile } from 'node:fs/promises';
+import * as v from 'valibot';
+import { writeDurably } from '../../../p2p/libp2p/keys/durable-file.ts';
+import { storedContext, withContexts } from '../../data/moves/move-log.ts';
+
+const FORMAT = 1;
+
+/** The content of a file on disk. */
+const content = v.object({ hash: v.string(), size: v.number(), stamp: v.string() });
+
+const copyRecord = v.object({
+  file: v.string(),
+  name: v.object({ bucket: v.string(), key: v.string() }),
+  contentType: v.string(),
+  /** The token of the read, and later that of the copy's last write. Empty after a move and for a new file. */
+  context: v.string(),
+  /** Identifies the file among those that have had this key. */
+  seen: storedContext,
+  /** The hash of the value that the copy continues. Empty for a new file. */
+  base: v.string(),
+  /** The content that the team has. */
+  stored: content,
+  saves: v.number(),
+  /** The wall time of the last opening or save, in ms. */
+  usedAt: v.number(),
+  lock: v.picklist(['none', 'held', 'released']),
+  isDone: v.boolean(),
+  /** A write that may have happened. It is repeated exactly, so that its context is known before the next save. */
+  pending: v.optional(v.object({ content, value: v.string(), contentType: v.string(), past: storedContext })),
+});
+
+const journal = v.object({ version: v.literal(FORMAT), team: v.string(), copies: v.array(copyRecord) });
+
+export type CopyRecord = v.InferOutput<typeof copyRecord>;
+export type Journal = Omit<v.InferOutput<typeof journal>, 'version'>;
+
+/** @throws if the journal is damaged or has a later format. */
+export async function readJournal(folder: string): Promise<Journal> {
+  return v.parse(journal, JSON.parse(await readFile(journalOf(folder), 'utf8')));
+}
+
+export function writeJournal(folder: string, { team, copies }: Journal): Promise<void> {
+  return writeDurably(journalOf(folder), Buffer.from(JSON.stringify({ version: FORMAT, team, copies }, withContexts)));
+}
+
+export function journalOf(folder: string): string {
+  return `${folder}.json`;
+}

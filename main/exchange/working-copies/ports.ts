@@ -1,0 +1,23 @@
+/** The parts of the member that editing in place uses. */
+import type { Engine, Log } from '../../base/engine/engine.ts';
+import type { Files } from '../../data/files/files.ts';
+import type { MovePorts } from '../../data/moves/move-log.ts';
+
+export interface EditingTeam {
+  readonly id: string;
+  readonly engine: Pick<Engine, 'execute' | 'onNotice'>;
+  /** Reads and writes with the offline fallback, and protects the parts of the files that it writes. */
+  readonly moves: MovePorts;
+  readonly files: Pick<Files, 'read' | 'uploads'>;
+}
+
+export interface EditingPorts {
+  /** `undefined` without a team. Working copies outlive a team. */
+  readonly team: () => EditingTeam | undefined;
+  readonly wallMs: () => number;
+  /** Monotonic time. */
+  readonly nowMs: () => number;
+  readonly log: Log;
+  /** Aborts when the member stops. */
+  readonly signal: AbortSignal;
+}

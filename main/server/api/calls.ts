@@ -1,0 +1,89 @@
+/** The call registry: the calls of all features, and what their handlers need from the member. */
+import { ACCESS_CALLS, type AccessHost } from '../../team/access/calls.ts';
+import { BACKUP_CALLS, type BackupHost } from '../../exchange/backup/calls.ts';
+import { DAILY_BACKUP_CALLS } from '../../exchange/backup/daily/calls.ts';
+import { COLUMN_CALLS, type ColumnsHost } from '../../data/columns/calls.ts';
+import type { CallName } from '../../contract/index.ts';
+import { COUNT_CALLS } from '../../data/counts/calls.ts';
+import { DEVICE_CALLS, type DeviceHost } from '../../base/device/calls.ts';
+import { EDITING_CALLS, type EditingHost } from '../../exchange/working-copies/calls.ts';
+import type { Call } from '../../base/engine/call.ts';
+import { EXPORT_CALLS, type ExportsHost } from '../../exchange/exports/calls.ts';
+import { FILE_CALLS, type FilesHost } from '../../data/files/calls.ts';
+import { LOCAL_CALLS, type LocalHost } from '../../data/files/local/calls.ts';
+import { HISTORY_CALLS } from '../../data/history/calls.ts';
+import { ID_CALLS } from '../../data/ids/calls.ts';
+import { IMPORT_CALLS, type ImportsHost } from '../../exchange/imports/calls.ts';
+import { LINK_CALLS, type LinksHost } from '../../data/links/calls.ts';
+import { JOB_CALLS, type JobsHost } from '../../data/bulk/calls.ts';
+import { MIRROR_CALLS, type MirrorHost } from '../../exchange/mirror/calls.ts';
+import { RECORD_CALLS, type RecordsHost } from '../../data/records/calls.ts';
+import { REMINDER_CALLS, type RemindersHost } from '../../data/reminders/calls.ts';
+import { SEARCH_CALLS, type SearchHost } from '../../data/search/calls.ts';
+import { SHEET_CALLS, type SheetsHost } from '../../exchange/sheets/calls.ts';
+import { STATUS_CALLS, type StatusHost } from '../status/calls.ts';
+import { TEAM_CALLS, type TeamHost } from '../../team/calls.ts';
+import { TEAM_COPY_CALLS, TEAM_LIST_CALLS, type TeamsHost } from '../../exchange/other-teams/calls.ts';
+import { TRASH_CALLS, type TrashHost } from '../../data/trash/calls.ts';
+
+/** A host's `session` holds the services that exist only in a team. Reading it without a team throws `NO_TEAM`. */
+export type CallHost = AccessHost &
+  BackupHost &
+  ColumnsHost &
+  DeviceHost &
+  EditingHost &
+  ExportsHost &
+  FilesHost &
+  ImportsHost &
+  LinksHost &
+  LocalHost &
+  MirrorHost &
+  JobsHost &
+  RecordsHost &
+  RemindersHost &
+  SearchHost &
+  SheetsHost &
+  StatusHost &
+  TeamHost &
+  TeamsHost &
+  TrashHost;
+
+const DECLARED = {
+  ...RECORD_CALLS,
+  ...COUNT_CALLS,
+  ...COLUMN_CALLS,
+  ...REMINDER_CALLS,
+  ...HISTORY_CALLS,
+  ...TRASH_CALLS,
+  ...JOB_CALLS,
+  ...FILE_CALLS,
+  ...EDITING_CALLS,
+  ...MIRROR_CALLS,
+  ...LOCAL_CALLS,
+  ...ID_CALLS,
+  ...SEARCH_CALLS,
+  ...LINK_CALLS,
+  ...BACKUP_CALLS,
+  ...DAILY_BACKUP_CALLS,
+  ...EXPORT_CALLS,
+  ...SHEET_CALLS,
+  ...IMPORT_CALLS,
+  ...TEAM_CALLS,
+  ...ACCESS_CALLS,
+  ...TEAM_LIST_CALLS,
+  ...TEAM_COPY_CALLS,
+  ...DEVICE_CALLS,
+  ...STATUS_CALLS,
+};
+
+/** If a call is in the contract but no feature declares it, the compiler names the missing property here. */
+type SchemaOf<Name extends CallName> = Pick<typeof DECLARED, CallName>[Name]['params'];
+
+export const CALLS: { readonly [Name in CallName]: Call<Name, CallHost, SchemaOf<Name>> } = DECLARED;
+
+export function isCallName(name: unknown): name is CallName {
+  return typeof name === 'string' && Object.hasOwn(CALLS, name);
+}
+
+export const CALL_NAMES: readonly CallName[] = Object.keys(CALLS).filter(isCallName);
+export const PHONE_CALL_NAMES: readonly CallName[] = CALL_NAMES.filter((name) => CALLS[name].phone !== undefined);

@@ -1,0 +1,158 @@
+/** Runs the calls of all clients: validates the parameters, invokes the handler and records metrics. */
+import { COLUMNS_BUCKET } from '../../../p2p/index.ts';
+import type { ReadOutcome } from '../../../p2p/index.ts';
+import { errorBody, fromDiskError } from '../../contract/api-error.ts';
+import type {
+  Access,
+  ApiEvent,
+  CallName,
+  MembershipInfo,
+  Params,
+  ReadResult,
+  Result,
+  WriteResult,
+} from '../../contract/index.ts';
+import { toApiEvent } from '../../base/engine/outcomes.ts';
+import { requireAccess } from '../../base/engine/access.ts';
+import { engineOf } from '../../base/engine/call.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { writeKey } from '../../data/files/calls.ts';
+import type { FileLinks } from '../../data/files/file-links.ts';
+import type { Files } from '../../data/files/files.ts';
+import { checkParams, writeParams } from '../../base/formats/schemas.ts';
+import { readCounted, withMoves } from '../../data/moves/reads.ts';
+import type { Metrics } from '../status/metrics.ts';
+import { CALLS, type CallHost } from './calls.ts';
+
+/** The member as the API sees it, with or without a team. `member/` implements it. */
+export type Backend = CallHost & {
+  readonly metrics: Metrics;
+  /** Subscribes to changes of the pairing state. Returns a function that unsubscribes. */
+  onDoor(handler: () => void): () => void;
+  /** Subscribes to this device entering or leaving a team. Returns a function that unsubscribes. */
+  onTeam(handler: () => void): () => void;
+};
+
+export interface Dispatch {
+  /** @throws ApiError for every expected failure. */
+  call<C extends CallName>(name: C, params: unknown): Promise<Result<C>>;
+  /** For HTTP routes that write without a call. @throws ApiError `FORBIDDEN`. */
+  require(needed: Access): void;
+  /** For HTTP routes that stream the kept changes. @throws ApiError `NO_TEAM`. */
+  kept(): Backend['session']['kept'];
+  /** Runs `get` without encoding the values for JSON. */
+  read(params: unknown): Promise<BytesRead>;
+  /** Runs `put` with a value in bytes. */
+  write(params: unknown, value: Uint8Array): Promise<WriteResult>;
+  /** For HTTP routes that stream exports and imports. @throws ApiError `NO_TEAM`. */
+  engine(): Engine;
+  /** For HTTP routes that stream files. @throws ApiError `NO_TEAM`. */
+  files(): Files;
+  /** For the HTTP route that streams imports. @throws ApiError `NO_TEAM`. */
+  level(): Backend['session']['level'];
+  /** For the HTTP route that imports its body. @throws ApiError `NO_TEAM`. */
+  imports(): Backend['session']['imports'];
+  /** The links that `linkFile` has issued. */
+  readonly links: Pick<FileLinks, 'find'>;
+  /** Subscribes to all events, and returns a function that unsubscribes. While subscribed, each write encodes a context. */
+  onEvent(handler: (event: ApiEvent) => void): () => void;
+  onTeam: Backend['onTeam'];
+  /** `undefined` without a team. */
+  membership(): MembershipInfo | undefined;
+}
+
+export interface BytesRead {
+  /** The validated parameters. */
+  readonly params: Params<'get'>;
+  readonly outcome: ReadOutcome;
+  /** Converts the outcome to the result of `get`. */
+  result(): Promise<ReadResult>;
+}
+
+export function createDispatch(backend: Backend): Dispatch {
+  const measured = async <T>(name: CallName, run: () => T | Promise<T>): Promise<T> => {
+    const startMs = performance.now();
+    let code = 'OK';
+    try {
+      return await run();
+    } catch (thrown) {
+      const error = fromDiskError(thrown);
+      ({ code } = errorBody(error));
+      throw error;
+    } finally {
+      backend.metrics.observeCall(name, code, (performance.now() - startMs) / 1_000);
+    }
+  };
+  return {
+    call: <C extends CallName>(name: C, params: unknown): Promise<Result<C>> =>
+      measured(name, () => {
+        const call: (typeof CALLS)[C] = CALLS[name];
+        const { needs } = call;
+        if (typeof needs === 'string') requireAccess(backend.engine(), needs);
+        call.precheck?.(params);
+        const checked = checkParams(call.params, params);
+        if (typeof needs === 'function') requireAccess(backend.engine(), needs(checked));
+        return call.handle(backend, checked);
+      }),
+    require: (needed) => requireAccess(backend.engine(), needed),
+    kept: () => backend.session.kept,
+    read: (params) =>
+      measured('get', async () => {
+        const checked = checkParams(CALLS.get.params, params);
+        const outcome = await readCounted(engineOf(backend), checked);
+        return { params: checked, outcome, result: () => withMoves(engineOf(backend), checked, outcome) };
+      }),
+    write: (params, value) => measured('put', () => writeKey(backend, checkParams(writeParams, params), value)),
+    engine: () => engineOf(backend),
+    files: () => backend.session.files,
+    level: () => backend.session.level,
+    imports: () => backend.session.imports,
+    links: backend.links,
+    onEvent: (handler) => subscribe(backend, handler),
+    onTeam: (handler) => backend.onTeam(handler),
+    membership: () => backend.membership(),
+  };
+}
+
+function subscribe(backend: Backend, handler: (event: ApiEvent) => void): () => void {
+  const listen = (): (() => void) | undefined => {
+    const stopEngine = backend.engine()?.onNotice((notice) => handler(toApiEvent(notice)));
+    if (stopEngine === undefined) return undefined;
+    const stopJobs = backend.session.jobs.onChange((job) => handler({ type: 'job', job }));
+    const stopLocal = backend.session.local.onChange(() => handler({ type: 'local' }));
+    const stopMirrors = backend.session.mirrors.onChange(() => handler({ type: 'mirrors' }));
+    const stopDue = backend.session.reminders.onChange(() => handler({ type: 'due' }));
+    const stopTrash = backend.session.emptyings.onChange(() => handler({ type: 'trash' }));
+    const stopKept = backend.session.kept.onChange(() => handler({ type: 'members' }));
+    const stopSchemas = backend.engine()?.onKeyChange(COLUMNS_BUCKET, (bucket) => handler({ type: 'schema', bucket }));
+    return () => {
+      stopSchemas?.();
+      stopLocal();
+      stopMirrors();
+      stopEngine();
+      stopDue();
+      stopTrash();
+      stopKept();
+      stopJobs();
+    };
+  };
+  let stopNotices = listen();
+  const stopActivity = backend.activity.onChange(() => handler({ type: 'activity' }));
+  const stopDoor = backend.onDoor(() => handler({ type: 'door' }));
+  const stopPhones = backend.phones.onChange(() => handler({ type: 'phones' }));
+  const stopEdits = backend.editing.onChange((failed) => handler({ type: 'edits', failed }));
+  const stopTeam = backend.onTeam(() => {
+    // Each team has its own engine.
+    stopNotices?.();
+    stopNotices = listen();
+    handler({ type: 'team' });
+  });
+  return () => {
+    stopTeam();
+    stopDoor();
+    stopActivity();
+    stopPhones();
+    stopEdits();
+    stopNotices?.();
+  };
+}

@@ -1,0 +1,110 @@
+/**
+ * Serves HTTP on one listener, either TCP or the data folder's socket. Requests pass limits, then the guard, then
+ * routing.
+ */
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { ApiError } from '../../../contract/api-error.ts';
+import type { Dispatch } from '../dispatch.ts';
+import { parseTarget, type Exchange } from './exchange.ts';
+import type { Guard } from './guard.ts';
+import { bracketed, openListener, type ListenerInit } from './listener.ts';
+import { LINKS_DIR } from '../../../data/files/file-links.ts';
+import { filesToSpare } from './open-files.ts';
+import { route, type RouteTable, tableOf } from './router.ts';
+import { allRoutes } from './routes/index.ts';
+import type { MemberBackend } from './routes/member.ts';
+import { createSocketEndpoint } from '../socket/socket.ts';
+import { teamSession, type WindowTeams } from '../team-dispatch.ts';
+import type { ServeFile } from './static-files.ts';
+import { createWatchers } from './watch.ts';
+
+export interface HttpServer {
+  /** A URL for TCP, or the path of the socket. */
+  readonly address: string;
+  readonly port: number;
+  stop(): Promise<void>;
+}
+
+export interface HttpInit extends Pick<ListenerInit, 'listen' | 'onUnexpected' | 'idleTimeoutMs'> {
+  readonly dispatch: Dispatch;
+  readonly backend: MemberBackend;
+  readonly serveFile: ServeFile;
+  readonly teams?: WindowTeams | undefined;
+  /** Called once the port is known. */
+  readonly guard: (port: number) => Guard;
+}
+
+/** Large enough for a causal context. */
+const HEADER_BYTES_MAX = 80 * 1024;
+/**
+ * Each connection uses about 30 KB. The limit exceeds the engine's request limit, so that excess requests get an error
+ * response instead of a reset.
+ */
+const CONNECTIONS_MAX = 16_384;
+
+/** @throws the listener's error, such as `EADDRINUSE`. */
+export async function startHttp({
+  dispatch,
+  backend,
+  serveFile,
+  teams,
+  guard: guardAt,
+  ...init
+}: HttpInit): Promise<HttpServer> {
+  const listener = await openListener({
+    ...init,
+    connectionsMax: Math.min(CONNECTIONS_MAX, filesToSpare()),
+    headerBytesMax: HEADER_BYTES_MAX,
+    serve(port) {
+      const guard = guardAt(port);
+      const watchers = createWatchers(dispatch);
+      const door = createSocketEndpoint({
+        admit(request, query) {
+          guard.checkSource(request);
+          guard.checkGivenToken(query.get('token') ?? undefined);
+          return { dispatch: teams === undefined ? dispatch : teamSession(teams.all, query.get('team') ?? teams.id) };
+        },
+        onUnexpected: init.onUnexpected,
+      });
+      const routes = tableOf(allRoutes(dispatch, backend, watchers, teams));
+      return {
+        request: (request, response) => serve(request, response, { routes, guard, serveFile }),
+        upgrade: door.upgrade,
+        stop() {
+          watchers.stop();
+          door.stop();
+        },
+      };
+    },
+  });
+  return {
+    ...listener,
+    address: 'path' in init.listen ? init.listen.path : `http://${bracketed(init.listen.host)}:${listener.port}`,
+  };
+}
+
+interface Parts {
+  readonly routes: RouteTable;
+  readonly guard: Guard;
+  readonly serveFile: ServeFile;
+}
+
+async function serve(
+  request: IncomingMessage,
+  response: ServerResponse,
+  { routes, guard, serveFile }: Parts,
+): Promise<void> {
+  guard.checkSource(request);
+  const method = request.method ?? '';
+  const exchange: Exchange = { request, response, method, ...parseTarget(request.url ?? '') };
+  const [first = ''] = exchange.segments;
+  if (first !== 'v1' && first !== 'metrics') {
+    if (method !== 'GET' && method !== 'HEAD') throw new ApiError('METHOD_NOT_ALLOWED', 'This address takes GET.');
+    // These two routes need no token. Health checks may use any path below `/healthz`.
+    if (first === 'healthz') return route(routes, { ...exchange, segments: [first] });
+    if (first === LINKS_DIR) return route(routes, exchange);
+    return serveFile(exchange.segments, response);
+  }
+  guard.checkToken(request);
+  return route(routes, exchange);
+}

@@ -1,0 +1,104 @@
+/**
+ * Routes ignore parameters that they do not take. This module refuses the exceptions: ignoring them would change more
+ * data than the client asked for.
+ */
+import type { IncomingMessage } from 'node:http';
+import { ApiError } from '../../../contract/api-error.ts';
+import type { CallName } from '../../../contract/index.ts';
+import { discard, readBody, readStart } from './exchange.ts';
+import type { Route } from './router.ts';
+
+/** Operations that change many keys without a list of those keys in the request. */
+const BULK: ReadonlySet<string> = new Set<CallName | 'importBackup' | 'importSheet'>([
+  'answerMirror',
+  'discardKept',
+  'emptyTrash',
+  'importBackup',
+  'importSheet',
+  'keepLocal',
+  'restoreBackup',
+  'restoreBucket',
+  'runFileImport',
+  'runTeamCopy',
+  'startFileImport',
+  'startMirror',
+  'startTeamCopy',
+  'undoFileImport',
+  'undoJob',
+  'undoTeamCopy',
+]);
+/** Operations that use POST only because they have a body. */
+const READING: ReadonlySet<string> = new Set<CallName>(['readInvite', 'resolveIds']);
+/** Parameters that select a part of a bulk operation's keys, in the form that `folded` returns. */
+const SELECTING = /^(?:buckets?|keys?|folders?|prefix|only|after|limit|ifunchanged)$/;
+
+/**
+ * @param given Parameters from a part of the request that the route may not read.
+ * @param obeyed The values that the route acts on.
+ * @throws ApiError `BAD_REQUEST` if a dry run or a selection of keys would be ignored.
+ */
+export function refuseIgnored(
+  { method, operation: { id, query = {} } }: Pick<Route, 'method' | 'operation'>,
+  given: Iterable<readonly [string, unknown]>,
+  obeyed: Readonly<Record<string, unknown>>,
+): void {
+  if (method === 'GET' || READING.has(id)) return;
+  for (const [name, value] of given) {
+    const text = textOf(value);
+    const narrows =
+      folded(name) === 'dryrun'
+        ? !['false', '0', 'null'].includes(text.toLowerCase())
+        : BULK.has(id) && SELECTING.test(folded(name)) && text !== '' && value !== null;
+    if (!narrows || (Object.hasOwn(obeyed, name) && textOf(obeyed[name]) === text)) continue;
+    const known = Object.keys(query).find((other) => folded(other) === folded(name));
+    const reason =
+      known === undefined
+        ? 'this request does not take it here'
+        : known === name
+          ? 'it belongs in the query string'
+          : `it is written ${known}`;
+    throw new ApiError('BAD_REQUEST', `${name}: ${reason}; nothing was done`);
+  }
+}
+
+/** The parameters of a query string that the route does not declare. */
+export function undeclared(
+  { operation }: Pick<Route, 'operation'>,
+  query: URLSearchParams,
+): (readonly [string, string])[] {
+  return [...query].filter(([name]) => operation.query?.[name] === undefined);
+}
+
+/**
+ * Reads the fields of a body that the route does not use. A body over `bytesMax` is ignored.
+ * @throws ApiError `VALUE_TOO_LARGE` for such a body in a bulk operation, where it may be a list of keys.
+ */
+export async function unusedFields(
+  { operation }: Pick<Route, 'operation'>,
+  request: IncomingMessage,
+  bytesMax: number,
+): Promise<Iterable<readonly [string, unknown]>> {
+  if (BULK.has(operation.id)) return fieldsOf(await readBody(request, bytesMax, 'body'));
+  const body = await readStart(request, bytesMax);
+  if (Buffer.isBuffer(body)) return fieldsOf(body);
+  discard(request);
+  return [];
+}
+
+/** The fields of a JSON object or a form. Any other body has none. */
+function fieldsOf(body: Buffer): Iterable<readonly [string, unknown]> {
+  const text = body.toString();
+  try {
+    return Object.entries(JSON.parse(text) ?? {});
+  } catch {
+    return new URLSearchParams(text);
+  }
+}
+
+function folded(name: string): string {
+  return name.toLowerCase().replaceAll(/[-_[\]]/g, '');
+}
+
+function textOf(value: unknown): string {
+  return typeof value === 'string' ? value : JSON.stringify(value);
+}

@@ -1,0 +1,46 @@
+/** The HTTP route for many keys at once. The lists are in the body, and the options in the query. */
+import { ApiError } from '../../../../contract/api-error.ts';
+import type { BatchResult } from '../../../../contract/index.ts';
+import { BATCH_BYTES_MAX, BATCH_LISTS } from '../../../../data/records/batch-params.ts';
+import type { Dispatch } from '../../dispatch.ts';
+import { readJsonObject, sendJson } from '../exchange.ts';
+import { json } from '../operation.ts';
+import { pick, READ_QUERY, WRITE_QUERY } from '../query.ts';
+import type { Route } from '../router.ts';
+
+const QUERY = { ...WRITE_QUERY, r: READ_QUERY.r };
+
+export function batchRoute(dispatch: Dispatch): Route {
+  return {
+    method: 'POST',
+    path: '/v1/buckets/:bucket/batch',
+    needs: 'call',
+    operation: {
+      id: 'batch',
+      summary: 'Write, delete and read many keys',
+      call: 'batch',
+      query: QUERY,
+      body: json('params'),
+      responses: { 200: { description: 'The result of each key, with its own `status`.', content: json('batch') } },
+      errors: ['VALUE_TOO_LARGE'],
+    },
+    async handle({ request, query, response }, args) {
+      const options = pick(query, QUERY);
+      const lists = await readJsonObject(request, BATCH_BYTES_MAX, 'body');
+      const stray = Object.keys(lists).find((name) => !BATCH_LISTS.some((known) => known === name));
+      if (stray !== undefined)
+        throw new ApiError('BAD_REQUEST', `${stray}: there is no such field; there are ${BATCH_LISTS.join(', ')}`);
+      const { puts, deletes, gets } = await dispatch.call('batch', { ...lists, ...options, ...args });
+      sendJson(response, 200, {
+        puts: puts.map(withoutPhrase),
+        deletes: deletes.map(withoutPhrase),
+        gets: gets.map(withoutPhrase),
+      });
+    },
+  };
+}
+
+/** Only the window translates messages. */
+function withoutPhrase(item: BatchResult[keyof BatchResult][number]): object {
+  return 'phrase' in item ? { ...item, phrase: undefined } : item;
+}

@@ -1,0 +1,49 @@
+/** The JSON routes that the calls declare in their `http` field. */
+import type { CallName } from '../../../../contract/index.ts';
+import { CALL_NAMES, CALLS } from '../../calls.ts';
+import type { Dispatch } from '../../dispatch.ts';
+import { readJsonObject, sendJson } from '../exchange.ts';
+import { refuseIgnored, undeclared, unusedFields } from '../narrowing.ts';
+import { json } from '../operation.ts';
+import { pick } from '../query.ts';
+import type { Route } from '../router.ts';
+import type { JsonRoute } from '../../../../base/engine/call.ts';
+
+const JSON_BYTES_MAX = 64 * 1024;
+
+export function callRoutes(dispatch: Dispatch): readonly Route[] {
+  return CALL_NAMES.flatMap((name) => routeOf(dispatch, name) ?? []);
+}
+
+function routeOf<Name extends CallName>(dispatch: Dispatch, name: Name): Route | undefined {
+  const http: JsonRoute<Name> | undefined = CALLS[name].http;
+  if (http === undefined) return undefined;
+  const { method, path, summary, errors = [], query: queryTypes, accepted, body } = http;
+  const hasBody = method !== 'GET' && queryTypes === undefined;
+  const route: Route = {
+    method,
+    path,
+    needs: 'call',
+    operation: {
+      id: name,
+      summary,
+      call: name,
+      errors,
+      ...(hasBody ? { body: json('params') } : { query: queryTypes ?? {} }),
+      responses: {
+        200: { description: 'The result.', content: json('result') },
+        ...(accepted && { 202: { description: accepted.description, content: json('result') } }),
+      },
+    },
+    async handle({ request, query, response }, pathParams) {
+      const given = hasBody ? await readJsonObject(request, JSON_BYTES_MAX) : pick(query, queryTypes ?? {});
+      const params = { ...given, ...pathParams };
+      refuseIgnored(route, undeclared(route, query), params);
+      if (!hasBody && method !== 'GET')
+        refuseIgnored(route, await unusedFields(route, request, JSON_BYTES_MAX), params);
+      const result = await dispatch.call(name, params);
+      sendJson(response, accepted?.when(result) === true ? 202 : 200, body?.(result) ?? result);
+    },
+  };
+  return route;
+}

@@ -1,0 +1,66 @@
+/** Imports the body of a request that is an archive, a Word document or an export of Evernote. */
+import type { IncomingMessage } from 'node:http';
+import { ApiError } from '../../../../contract/api-error.ts';
+import type { FileImportReport } from '../../../../contract/index.ts';
+import { tooLarge } from '../../../../base/formats/values.ts';
+import type { ImportJob } from '../../../../exchange/imports/import-job.ts';
+import type { Imports, NewImport } from '../../../../exchange/imports/imports.ts';
+import { reportOf } from '../../../../exchange/imports/report.ts';
+import {
+  formatOfBytes,
+  formatOfFile,
+  formatOfHead,
+  HEAD_BYTES,
+} from '../../../../exchange/imports/sources/recognize.ts';
+import { discard, readStart } from '../exchange.ts';
+
+interface BodyImport extends NewImport {
+  /** The file's name, from which a document takes its title. */
+  readonly name: string;
+  readonly dryRun: boolean;
+  readonly sheetBytesMax: number;
+}
+
+/** Returns the body instead if it has to be a spreadsheet. @throws ApiError if nothing or only a part was imported. */
+export async function importBody(
+  request: IncomingMessage,
+  imports: Imports,
+  { name, dryRun, sheetBytesMax, ...target }: BodyImport,
+): Promise<FileImportReport | Buffer> {
+  const body = await readStart(request, sheetBytesMax);
+  if (Buffer.isBuffer(body) && (await formatOfBytes(body)) === 'other') return body;
+  const notSheet = tooLarge('spreadsheet', sheetBytesMax);
+  let job: ImportJob | undefined;
+  try {
+    job = imports.create(target);
+    const { onDisk } = await job.upload(
+      name.replaceAll('/', '-'),
+      Buffer.isBuffer(body) ? [body] : recognized(body, notSheet),
+    );
+    if ((await formatOfFile(onDisk)) === 'other') throw notSheet;
+    imports.checkRoom();
+    job[dryRun ? 'preview' : 'run']();
+    const ended = await job.ended();
+    if (ended.error === undefined) return reportOf(ended, dryRun);
+    const { code, message, phrase: _, ...facts } = ended.error;
+    throw new ApiError(code, message, facts);
+  } catch (error) {
+    if (!request.readableEnded) discard(request);
+    throw error;
+  } finally {
+    if (job?.hasBegun === false) await imports.stop(job);
+  }
+}
+
+/** Fails at the first bytes of a body that is in no known format. */
+async function* recognized(body: AsyncIterable<Buffer>, refusal: ApiError): AsyncGenerator<Buffer, void> {
+  let head: Buffer | undefined = Buffer.alloc(0);
+  for await (const chunk of body) {
+    head &&= Buffer.concat([head, chunk]);
+    if (head !== undefined && head.length >= HEAD_BYTES) {
+      if (formatOfHead(head) === 'other') throw refusal;
+      head = undefined;
+    }
+    yield chunk;
+  }
+}

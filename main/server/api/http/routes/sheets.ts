@@ -1,0 +1,153 @@
+/** HTTP routes that import and export a bucket as a spreadsheet. */
+import { ApiError } from '../../../../contract/api-error.ts';
+import { exportsReachable } from '../../../../base/engine/access.ts';
+import { markStale } from '../../../../base/engine/away.ts';
+import type { Dispatch } from '../../dispatch.ts';
+import { drained, sendJson, setSafeHeaders } from '../exchange.ts';
+import { refuseForm, refuseOneLine } from '../form-body.ts';
+import { toBucket, toPrefix } from '../../../../base/formats/names.ts';
+import { json, STALE_HEADERS, type Content } from '../operation.ts';
+import { pick } from '../query.ts';
+import type { Route } from '../router.ts';
+import type { TransferLimit } from './transfer.ts';
+import { MISSING_TRAILER, sendZip, ZIP_TYPE } from './zip-export.ts';
+
+/** Loaded on first use to keep startup fast. */
+const sheets = () => import('../../../../exchange/sheets/index.ts');
+
+const IMPORT_QUERY = {
+  key: 'text',
+  sheet: 'text',
+  headerRow: 'number',
+  dryRun: 'boolean',
+  respelled: 'boolean',
+  amounts: 'boolean',
+  prefix: 'text',
+  name: 'text',
+  fallback: 'boolean',
+} as const;
+const EXPORT_QUERY = { format: 'text', reachable: 'boolean' } as const;
+const SPREADSHEET: Content = {
+  'text/csv': 'text',
+  'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet': 'bytes',
+};
+
+export function sheetRoutes(dispatch: Dispatch, inTurn: TransferLimit): readonly Route[] {
+  return [
+    {
+      method: 'POST',
+      path: '/v1/buckets/:bucket/import',
+      needs: 'editor',
+      operation: {
+        id: 'importSheet',
+        tag: 'sheets',
+        summary: 'Import a spreadsheet, an archive or a document',
+        description: 'The content decides how the body is read. Its `Content-Type` only names the charset of a text.',
+        query: IMPORT_QUERY,
+        parameters: {
+          key: { description: 'The heading of the column that holds the keys.' },
+          sheet: { description: 'The name of the workbook’s sheet.' },
+          headerRow: { description: 'The number of the heading row, or 0 for none. Default: detected.' },
+          respelled: { description: 'Matches rows to keys that a spreadsheet has reformatted, such as `7` for `007`.' },
+          amounts: { description: 'Imports amounts of one currency as a money column.' },
+          prefix: { description: 'The folder inside the bucket for the keys of an archive or a document.' },
+          name: { description: 'The file name of a document, which becomes the title of its note.' },
+          fallback: { description: 'Stores the keys on this device if no quorum answers.' },
+        },
+        body: {
+          ...SPREADSHEET,
+          'text/tab-separated-values': 'text',
+          'application/vnd.oasis.opendocument.spreadsheet': 'bytes',
+          'application/octet-stream': 'bytes',
+        },
+        responses: {
+          200: { description: 'The report, also if some rows or files failed.', content: json('bucketImport') },
+        },
+        errors: ['NEEDS_UPDATE'],
+      },
+      async handle({ request, query, response }, { bucket = '' }) {
+        const { importSheet, SHEET_BYTES_MAX } = await sheets();
+        const { key, sheet, headerRow, dryRun, respelled, amounts, prefix, name, fallback } = pick(query, IMPORT_QUERY);
+        const options = {
+          bucket: toBucket(bucket),
+          contentType: request.headers['content-type'] ?? '',
+          dryRun: dryRun === true,
+          readsAmounts: amounts === true,
+          isHereEnough: fallback === true,
+          ...(typeof respelled === 'boolean' && { findsRespelled: respelled }),
+          ...(typeof key === 'string' && { keyColumn: key }),
+          ...(typeof sheet === 'string' && { sheet }),
+          ...(typeof headerRow === 'number' && { headerRow }),
+        };
+        const engine = dispatch.engine();
+        const { importBody } = await import('./imports.ts');
+        const body = await importBody(request, dispatch.imports(), {
+          bucket: options.bucket,
+          prefix: typeof prefix === 'string' ? toPrefix(prefix) : '',
+          name: typeof name === 'string' ? name : 'Import',
+          dryRun: options.dryRun,
+          fallback: fallback === true,
+          sheetBytesMax: SHEET_BYTES_MAX,
+        });
+        if (!Buffer.isBuffer(body)) return sendJson(response, 200, body);
+        refuseForm(options.contentType);
+        refuseOneLine(options.contentType, body);
+        if (prefix !== undefined && prefix !== '')
+          throw new ApiError('BAD_REQUEST', 'prefix: the rows of a spreadsheet name their own keys; nothing was done');
+        sendJson(response, 200, await importSheet(engine, body, options));
+      },
+    },
+    {
+      method: 'GET',
+      path: '/v1/buckets/:bucket/export',
+      needs: 'reader',
+      operation: {
+        id: 'exportSheet',
+        tag: 'sheets',
+        summary: 'Export a bucket as a spreadsheet, or as a zip of plain files',
+        query: EXPORT_QUERY,
+        parameters: {
+          format: { description: 'Default: `csv`.', enum: ['csv', 'xlsx', 'zip'] },
+          reachable: {
+            description: `Exports what can be read now. For a zip, the trailer \`${MISSING_TRAILER}\` counts the files that were left out.`,
+          },
+        },
+        responses: {
+          200: {
+            description: 'One row for each record, or one file for each value.',
+            content: { ...SPREADSHEET, [ZIP_TYPE]: 'bytes' },
+            headers: ['X-Left-Out', 'X-In-Conflict', ...STALE_HEADERS],
+          },
+        },
+        errors: ['VALUE_TOO_LARGE'],
+      },
+      async handle(exchange, { bucket = '' }) {
+        const { query, response } = exchange;
+        const { format = 'csv', reachable } = pick(query, EXPORT_QUERY);
+        const engine = dispatch.engine();
+        if (format === 'zip')
+          return inTurn(() =>
+            sendZip(dispatch, exchange, { bucket: toBucket(bucket), reachable: exportsReachable(engine, reachable) }),
+          );
+        if (format !== 'csv' && format !== 'xlsx') throw new ApiError('BAD_REQUEST', 'format: csv, xlsx or zip');
+        const { CSV_TYPE, exportTable, WORKBOOK_TYPE, writeTable } = await sheets();
+        const { rows, leftOut, inConflict, away } = await exportTable(engine, toBucket(bucket), {
+          isHereEnough: exportsReachable(engine, reachable),
+        });
+        const chunks = writeTable(rows, format);
+        // A table that does not fit the format is refused here, before any header is set.
+        let next = await chunks.next();
+        if (away !== undefined) markStale(response, { away });
+        response.setHeader('X-Left-Out', leftOut);
+        response.setHeader('X-In-Conflict', inConflict);
+        response.setHeader('Content-Type', format === 'csv' ? CSV_TYPE : WORKBOOK_TYPE);
+        setSafeHeaders(response);
+        while (next.done !== true && !response.destroyed) {
+          if (!response.write(next.value)) await drained(response);
+          next = await chunks.next();
+        }
+        response.end();
+      },
+    },
+  ];
+}

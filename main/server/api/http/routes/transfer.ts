@@ -1,0 +1,173 @@
+/** Export, import and watch over HTTP. */
+import { ApiError } from '../../../../contract/api-error.ts';
+import { exportsReachable } from '../../../../base/engine/access.ts';
+import { markStale } from '../../../../base/engine/away.ts';
+import type { Dispatch } from '../../dispatch.ts';
+import { drained, type Exchange, sendJson, setSafeHeaders } from '../exchange.ts';
+import { refuseForm } from '../form-body.ts';
+import { toBucket, toPrefix } from '../../../../base/formats/names.ts';
+import { json, STALE_HEADERS, type Content } from '../operation.ts';
+import { pick } from '../query.ts';
+import type { Route } from '../router.ts';
+import { keptLines } from '../../../../exchange/backup/kept-lines.ts';
+import type { ExportLine } from '../../../../exchange/backup/backup-line.ts';
+import { exportLines } from '../../../../exchange/backup/transfer-export.ts';
+import { importLines } from '../../../../exchange/backup/transfer-import.ts';
+import type { Watchers } from '../watch.ts';
+import { MISSING_TRAILER, sendZip, ZIP_TYPE } from './zip-export.ts';
+
+/** Concurrent exports and imports. An import may buffer a line of 136 MiB. */
+const TRANSFERS_MAX = 4;
+/** Sent as a trailer, because the count is known only at the end. */
+const WITHOUT_CONTENTS = 'X-Without-Contents';
+
+const WATCH_QUERY = { bucket: 'text', prefix: 'text' } as const;
+const EXPORT_QUERY = { bucket: 'text', format: 'text', reachable: 'boolean' } as const;
+const IMPORT_QUERY = { dryRun: 'boolean', bringBack: 'boolean' } as const;
+const BACKUP: Content = { 'application/x-ndjson': 'text' };
+
+/** Runs a transfer. @throws ApiError `OVERLOADED`. */
+export type TransferLimit = (transfer: () => Promise<void>) => Promise<void>;
+
+export function transferLimit(): TransferLimit {
+  let underWay = 0;
+  return async (transfer) => {
+    if (underWay >= TRANSFERS_MAX) throw new ApiError('OVERLOADED', 'Too many exports and imports at once; try again.');
+    underWay += 1;
+    try {
+      await transfer();
+    } finally {
+      underWay -= 1;
+    }
+  };
+}
+
+export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: TransferLimit): readonly Route[] {
+  return [
+    {
+      method: 'GET',
+      path: '/v1/watch',
+      needs: 'reader',
+      operation: {
+        id: 'watch',
+        tag: 'records',
+        summary: 'Watch the writes that this member coordinates or stores',
+        query: WATCH_QUERY,
+        responses: {
+          200: {
+            description:
+              'Server-sent events `put`, `delete`, `conflict` and `resolved`, each with the data `{bucket, key, context}`.',
+            content: { 'text/event-stream': 'text' },
+          },
+        },
+      },
+      handle({ method, query, response }) {
+        const { bucket, prefix } = pick(query, WATCH_QUERY);
+        watchers.add(response, {
+          bucket: typeof bucket === 'string' ? toBucket(bucket) : undefined,
+          prefix: typeof prefix === 'string' ? toPrefix(prefix) : '',
+        });
+        if (method === 'HEAD') response.end();
+      },
+    },
+    {
+      method: 'GET',
+      path: '/v1/export',
+      needs: 'reader',
+      operation: {
+        id: 'exportBackup',
+        tag: 'backup',
+        summary: 'Export one bucket or all as a backup, or as a zip of plain files',
+        query: EXPORT_QUERY,
+        parameters: {
+          format: { description: 'Default: `jsonl`, a backup.', enum: ['jsonl', 'zip'] },
+          reachable: {
+            description: `Exports whatever the reachable devices have. The trailer \`${WITHOUT_CONTENTS}\` counts the files whose contents are missing; for a zip, \`${MISSING_TRAILER}\` does.`,
+          },
+        },
+        responses: {
+          200: {
+            description: 'JSON Lines, or a zip.',
+            content: { ...BACKUP, [ZIP_TYPE]: 'bytes' },
+            headers: STALE_HEADERS,
+          },
+        },
+      },
+      handle: (exchange) =>
+        inTurn(async () => {
+          const { query, response } = exchange;
+          const { bucket, format, reachable } = pick(query, EXPORT_QUERY);
+          const only = typeof bucket === 'string' ? toBucket(bucket) : undefined;
+          const isReachable = exportsReachable(dispatch.engine(), reachable);
+          if (format === 'zip') return sendZip(dispatch, exchange, { bucket: only, reachable: isReachable });
+          const lines = exportLines(dispatch.engine(), only, {
+            isReachable,
+            kept: dispatch.kept(),
+            onStale: (missed) => markStale(response, missed),
+          });
+          await sendLines(exchange, lines, isReachable);
+        }),
+    },
+    {
+      method: 'GET',
+      path: '/v1/kept/export',
+      needs: 'reader',
+      operation: {
+        id: 'exportKept',
+        tag: 'access',
+        summary: 'Export the kept changes as a backup that an editor can import',
+        responses: { 200: { description: 'JSON Lines.', content: BACKUP } },
+      },
+      handle: (exchange) => inTurn(() => sendLines(exchange, keptLines(dispatch.kept()), false)),
+    },
+    {
+      method: 'POST',
+      path: '/v1/import',
+      needs: 'editor',
+      operation: {
+        id: 'importBackup',
+        tag: 'backup',
+        summary: 'Merge a backup into the team’s data',
+        query: IMPORT_QUERY,
+        parameters: { bringBack: { description: 'Overwrites values that were changed or deleted since the export.' } },
+        body: BACKUP,
+        responses: { 200: { description: 'The report, also if some lines failed.', content: json('importReport') } },
+      },
+      handle: ({ request, query, response }) =>
+        inTurn(async () => {
+          const { dryRun, bringBack } = pick(query, IMPORT_QUERY);
+          const choice = {
+            dryRun: dryRun === true,
+            bringBack: bringBack === true,
+            contentType: request.headers['content-type'],
+          };
+          refuseForm(choice.contentType);
+          sendJson(
+            response,
+            200,
+            await importLines(dispatch.engine(), request, { ...choice, level: dispatch.level() }),
+          );
+        }),
+    },
+  ];
+}
+
+async function sendLines(
+  { request, method, response }: Exchange,
+  lines: AsyncGenerator<ExportLine, void>,
+  isReachable: boolean,
+): Promise<void> {
+  let next = await lines.next();
+  let withoutContents = 0;
+  const hasTrailer = isReachable && method !== 'HEAD' && request.httpVersion !== '1.0';
+  if (hasTrailer) response.setHeader('Trailer', WITHOUT_CONTENTS);
+  response.setHeader('Content-Type', 'application/x-ndjson; charset=utf-8');
+  setSafeHeaders(response);
+  while (next.done !== true && !response.destroyed) {
+    if (next.value.isWithoutContents === true) withoutContents += 1;
+    if (!response.write(next.value.text)) await drained(response);
+    next = await lines.next();
+  }
+  if (hasTrailer) response.addTrailers({ [WITHOUT_CONTENTS]: String(withoutContents) });
+  response.end();
+}

@@ -1,0 +1,35 @@
+/** Responds with a bucket or the whole team as a zip of plain files. */
+import { markStale } from '../../../../base/engine/away.ts';
+import type { Selection } from '../../../../exchange/exports/index.ts';
+import type { Dispatch } from '../../dispatch.ts';
+import { drained, setSafeHeaders, type Exchange } from '../exchange.ts';
+
+export const ZIP_TYPE = 'application/zip';
+/** A trailer, because the count is known only at the end. */
+export const MISSING_TRAILER = 'X-Missing';
+
+export async function sendZip(dispatch: Dispatch, exchange: Exchange, selection: Selection): Promise<void> {
+  const { request, method, response } = exchange;
+  const { plainExport, zipOf } = await import('../../../../exchange/exports/index.ts');
+  const closed = new AbortController();
+  response.once('close', () => closed.abort());
+  const exported = plainExport({ engine: dispatch.engine(), files: dispatch.files() }, selection, closed.signal);
+  const zip = zipOf(exported.files('zip'));
+  try {
+    // The keys are listed before the first chunk, so an incomplete list is refused before any header is set.
+    let next = await zip.next();
+    if (exported.report.maybeStale === true) markStale(response, exported.report);
+    const hasTrailer = method !== 'HEAD' && request.httpVersion !== '1.0';
+    if (hasTrailer) response.setHeader('Trailer', MISSING_TRAILER);
+    response.setHeader('Content-Type', ZIP_TYPE);
+    setSafeHeaders(response);
+    for (; next.done !== true && method !== 'HEAD' && !response.destroyed; next = await zip.next())
+      if (!response.write(next.value)) await drained(response);
+    if (hasTrailer) response.addTrailers({ [MISSING_TRAILER]: String(exported.report.missing) });
+    response.end();
+  } catch (error) {
+    if (!closed.signal.aborted) throw error;
+  } finally {
+    await zip.return();
+  }
+}

@@ -1,0 +1,74 @@
+/** Sends server-sent events to watchers. A watcher that stops reading is disconnected. */
+import type { ServerResponse } from 'node:http';
+import { ApiError } from '../../../contract/api-error.ts';
+import type { ApiEvent } from '../../../contract/index.ts';
+import type { Dispatch } from '../dispatch.ts';
+import { setSafeHeaders } from './exchange.ts';
+
+export interface WatchFilter {
+  readonly bucket: string | undefined;
+  readonly prefix: string;
+}
+
+export interface Watchers {
+  /** Turns the response into a stream of events. @throws ApiError `OVERLOADED`. */
+  add(response: ServerResponse, filter: WatchFilter): void;
+  stop(): void;
+}
+
+const WATCHERS_MAX = 256;
+const QUEUED_BYTES_MAX = 1024 * 1024;
+/** Keeps proxies from closing idle streams, and detects dead connections. */
+const HEARTBEAT_MS = 15_000;
+
+export function createWatchers(dispatch: Dispatch): Watchers {
+  const watchers = new Map<ServerResponse, WatchFilter>();
+  const write = (response: ServerResponse, text: string): void => {
+    if (response.writableLength > QUEUED_BYTES_MAX) response.destroy();
+    else response.write(text);
+  };
+  const tell = (event: ApiEvent): void => {
+    let text: string | undefined;
+    for (const [response, filter] of watchers) if (passes(event, filter)) write(response, (text ??= format(event)));
+  };
+  // Subscribe only while there are watchers, because each event encodes a context.
+  let stopEvents: (() => void) | undefined;
+  const left = (response: ServerResponse): void => {
+    watchers.delete(response);
+    if (watchers.size > 0) return;
+    stopEvents?.();
+    stopEvents = undefined;
+  };
+  const heartbeat = setInterval(() => {
+    for (const response of watchers.keys()) write(response, ': alive\n\n');
+  }, HEARTBEAT_MS);
+  heartbeat.unref();
+
+  return {
+    add(response, filter) {
+      if (watchers.size >= WATCHERS_MAX) throw new ApiError('OVERLOADED', 'Too many watchers.');
+      response.setHeader('Content-Type', 'text/event-stream; charset=utf-8');
+      setSafeHeaders(response);
+      response.statusCode = 200;
+      response.write('retry: 1000\n: watching\n\n');
+      watchers.set(response, filter);
+      stopEvents ??= dispatch.onEvent(tell);
+      response.on('close', () => left(response));
+    },
+    stop() {
+      clearInterval(heartbeat);
+      stopEvents?.();
+      for (const response of watchers.keys()) response.end();
+    },
+  };
+}
+
+function passes(event: ApiEvent, { bucket, prefix }: WatchFilter): boolean {
+  if (!('key' in event) || event.type === 'copies' || event.type === 'merging' || event.type === 'typing') return false;
+  return (bucket === undefined || event.bucket === bucket) && event.key.startsWith(prefix);
+}
+
+/** `JSON.stringify` emits no line breaks, so one `data` line is enough. */
+function format({ type, ...data }: ApiEvent): string {
+  return `event: ${type}\ndata: ${JSON.stringify(data)}\n\n`;
+}

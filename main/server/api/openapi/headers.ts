@@ -1,0 +1,36 @@
+/** The headers that operations name, as OpenAPI describes them. */
+import type * as v from 'valibot';
+import { context, writeId } from '../../../base/formats/schemas.ts';
+import type { RequestHeader, ResponseHeader } from '../http/operation.ts';
+
+interface Header {
+  readonly description: string;
+  /** Default: any string. */
+  readonly schema?: v.GenericSchema;
+}
+
+export const REQUEST_HEADERS: Readonly<Record<RequestHeader, Header>> = {
+  'X-Causal-Context': {
+    description: 'The context of an earlier read or write. The write replaces exactly the versions that it covers.',
+    schema: context,
+  },
+  'Idempotency-Key': { description: 'A random id. Attempts with the same id count as one write.', schema: writeId },
+  'Content-Range': { description: 'Resumes an upload: `bytes RECEIVED-LAST/SIZE`.' },
+  Range: { description: 'One range of bytes, as in RFC 9110.' },
+  'If-Range': { description: 'Ignores `Range` unless the value still has this `ETag`.' },
+  'If-None-Match': { description: 'Responds with 304 if the value still has this `ETag`.' },
+};
+
+export const RESPONSE_HEADERS: Readonly<Record<ResponseHeader, string>> = {
+  'X-Causal-Context': 'Covers the versions that were read or written. Send it with the next write of the key.',
+  'X-Maybe-Stale': '`true` if too few owners answered to be sure that the response is current.',
+  'X-Away': 'The ids of up to 100 offline members that may have a later write, separated by commas.',
+  'X-Written-By': 'The id of the member that wrote the value.',
+  'X-Written-At': 'The time of the write in ISO 8601, by the writer’s clock.',
+  'X-Left-Out': 'The number of keys that are not records.',
+  'X-In-Conflict': 'The number of records with siblings, of which the newest was exported.',
+  ETag: 'The dot of the version, in quotes.',
+  'Content-Range': 'The bytes sent and the size of the value, as in RFC 9110.',
+  'Retry-After': 'The seconds to wait before a retry.',
+  'WWW-Authenticate': '`Bearer`.',
+};

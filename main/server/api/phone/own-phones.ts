@@ -1,0 +1,377 @@
+/** Manages this member's phones and their server. The server runs only while at least one key or code is valid. */
+import * as v from 'valibot';
+import { ApiError } from '../../../contract/api-error.ts';
+import { noTeam } from '../../../base/engine/call.ts';
+import type { NewPhone, PhoneChoice, PhoneInfo, Phones } from '../../../contract/index.ts';
+import type { Dispatch } from '../dispatch.ts';
+import type { PhoneRegistry } from '../../../contract/index.ts';
+import type { Dismissal } from '../socket/socket.ts';
+import type { ServeFile } from '../http/static-files.ts';
+import type { Log } from '../../../base/engine/engine.ts';
+import { stablePort } from '../../../base/device/listen-ports.ts';
+import { type PhoneServer, type Entered, NO_KEY, startPhoneServer, type PhoneKey } from './phone-server.ts';
+import { lanHosts } from './lan-hosts.ts';
+import { phoneDispatch } from './phone-dispatch.ts';
+import { CODE_LIVES_MS, KEY_IDLE_MS, PhoneKeys, phonesForm } from './phone-keys.ts';
+import { t } from '../../../shared/messages/errors.ts';
+import { SerialQueue } from '../../../shared/serial-queue.ts';
+
+export interface OwnPhonesInit {
+  /** The saved file's contents. */
+  readonly kept: Uint8Array | undefined;
+  readonly keep: (bytes: Uint8Array) => Promise<void>;
+  /** The address to listen on. Defaults to this computer's LAN address. */
+  readonly at: Place | undefined;
+  readonly log: Log;
+  readonly now?: () => number;
+}
+
+export interface Served {
+  readonly dispatch: Dispatch;
+  readonly serveFile: ServeFile;
+  /** The current team's id. */
+  readonly teamId: () => string | undefined;
+}
+
+interface Place {
+  readonly host: string;
+  readonly port: number;
+}
+
+type End = (reason: Dismissal) => void;
+
+/** Listening is retried, because a laptop may be on another network for a while. */
+const RETRY_MS = 15_000;
+/** Minimum interval for saving when a phone was last seen. */
+const SEEN_KEPT_MS = 10 * 60_000;
+/**
+ * How often a key's last use is saved while its page stays open, so that the key is still valid after a power failure.
+ */
+const OPEN_KEPT_MS = 24 * 3_600_000;
+const form = v.object({
+  teamId: v.nullable(v.string()),
+  place: v.nullable(
+    v.object({ host: v.string(), port: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(65_535)) }),
+  ),
+  phones: phonesForm,
+});
+
+export class OwnPhones implements PhoneRegistry {
+  readonly #init: OwnPhonesInit;
+  readonly #now: () => number;
+  readonly #keys: PhoneKeys;
+  readonly #handlers = new Set<() => void>();
+  /** The open pages, by phone id. */
+  readonly #open = new Map<string, ReadonlySet<End>>();
+  #served: Served | undefined;
+  #stopEvents: () => void = () => undefined;
+  /** The team that the keys are valid for. */
+  #teamId: string | null;
+  #place: Place | null;
+  #server: PhoneServer | undefined;
+  /** Why the server could not start. */
+  #listenError: string | null = null;
+  #keptAt = 0;
+  /** False while there are unsaved changes. */
+  #isKept = true;
+  #isStopped = false;
+  /** Serializes changes to the server and the file. */
+  readonly #queue = new SerialQueue();
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(init: OwnPhonesInit) {
+    const { teamId, place, phones } = keptIn(init.kept);
+    this.#init = init;
+    this.#now = init.now ?? Date.now;
+    this.#keys = new PhoneKeys(phones, this.#now);
+    this.#teamId = teamId;
+    this.#place = place;
+  }
+
+  /** Starts the server if there are phones. */
+  async begin(served: Served): Promise<void> {
+    this.#served = served;
+    this.#stopEvents = served.dispatch.onTeam(() => this.#onTeamChanged());
+    this.#onTeamChanged();
+    await this.#settle();
+  }
+
+  list(): Phones {
+    const iso = (ms: number): string => new Date(ms).toISOString();
+    const phones = this.#keys.phones.map(({ phoneId, name, madeAt, seenAt, readOnly }): PhoneInfo => {
+      const isHere = this.#open.has(phoneId);
+      const seen = isHere ? this.#now() : seenAt;
+      return {
+        phoneId,
+        name,
+        madeAt: iso(madeAt),
+        seenAt: iso(seen),
+        isHere,
+        readOnly,
+        expiresAt: iso(seen + KEY_IDLE_MS),
+      };
+    });
+    const expected = this.#keys.expected.map(({ phoneId, name, madeAt, expiresAt, readOnly }): PhoneInfo => ({
+      phoneId,
+      name,
+      madeAt: iso(madeAt),
+      seenAt: null,
+      isHere: false,
+      readOnly,
+      expiresAt: iso(expiresAt),
+    }));
+    const hosts = this.#hosts();
+    const door = this.#server;
+    // A listening socket stays open after its address disappears.
+    const trouble = door !== undefined && !hosts.includes(door.host) ? elsewhereWords(door.host) : this.#listenError;
+    return { address: door?.address ?? null, trouble, hosts, phones: [...expected, ...phones] };
+  }
+
+  async add({ name, host, readOnly }: PhoneChoice): Promise<NewPhone> {
+    if (this.#served?.teamId() === undefined) throw noTeam();
+    if (this.#keys.isFull) throw new ApiError('OVERLOADED', t.phrase('tooManyPhones'));
+    const door = await this.#queue
+      .run(() => this.#openAt(this.#choose(host)))
+      .catch((error: unknown) => {
+        // Return to the previous address for the existing phones.
+        void this.#settle();
+        throw error;
+      });
+    const { phoneId, code, expiresAt } = this.#keys.expect(name, readOnly);
+    setTimeout(() => void this.#settle().then(() => this.#notify()), CODE_LIVES_MS + 1).unref();
+    this.#notify();
+    return { phoneId, url: `${door.address}/#phone=${code}`, expiresAt: new Date(expiresAt).toISOString() };
+  }
+
+  async setReadOnly(phoneId: string, readOnly: boolean): Promise<Phones> {
+    if (!this.#keys.setReadOnly(phoneId, readOnly)) throw new ApiError('NOT_FOUND', t.phrase('noSuchPhone'));
+    this.#notify();
+    try {
+      await this.#keep();
+    } catch (error) {
+      this.#init.log('error', 'The setting of a phone could not be saved.', { err: error });
+      throw new ApiError('STORE_READ_ONLY', t.phrase('phoneChangeNotSaved'));
+    }
+    return this.list();
+  }
+
+  async remove(phoneId: string): Promise<Phones> {
+    // Close the pages before revoking the key, so that they can still clear their typing state.
+    for (const end of this.#open.get(phoneId) ?? []) end(NO_KEY);
+    if (!this.#keys.remove(phoneId)) throw new ApiError('NOT_FOUND', t.phrase('noSuchPhone'));
+    this.#notify();
+    try {
+      await this.#keep();
+    } catch (error) {
+      this.#init.log('error', 'The key of a phone could not be taken off the disk.', { err: error });
+      throw new ApiError('STORE_READ_ONLY', t.phrase('phoneRemovalNotSaved'));
+    }
+    await this.#settle();
+    return this.list();
+  }
+
+  onChange(handler: () => void): () => void {
+    this.#handlers.add(handler);
+    return () => void this.#handlers.delete(handler);
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    this.#stopEvents();
+    clearTimeout(this.#timer);
+    for (const phoneId of this.#open.keys()) this.#keys.see(phoneId);
+    if (this.#keys.phones.length > 0 || !this.#isKept)
+      await this.#keep().catch((error: unknown) =>
+        this.#init.log('warn', 'The phones could not be kept.', { err: error }),
+      );
+    await this.#queue.run(() => this.#close());
+  }
+
+  /** Revokes all keys when the team changes. */
+  #onTeamChanged(): void {
+    const teamId = this.#served?.teamId() ?? null;
+    if (teamId === this.#teamId) return;
+    this.#teamId = teamId;
+    for (const end of [...this.#open.values()].flatMap((ends) => [...ends])) end(NO_KEY);
+    const hadPhones = this.#keys.phones.length > 0;
+    this.#keys.clear();
+    if (hadPhones)
+      void this.#keep().catch((error: unknown) =>
+        this.#init.log('error', 'The keys of phones could not be taken off the disk.', { err: error }),
+      );
+    void this.#settle();
+    this.#notify();
+  }
+
+  #settle(): Promise<void> {
+    return this.#queue.run(async () => {
+      const isWanted = !this.#isStopped && this.#keys.phones.length + this.#keys.expected.length > 0;
+      if (!isWanted) return this.#close();
+      if (this.#server !== undefined) return;
+      clearTimeout(this.#timer);
+      try {
+        await this.#openAt(this.#init.at?.host ?? this.#place?.host ?? this.#choose(undefined));
+      } catch {
+        this.#timer = setTimeout(() => void this.#settle(), RETRY_MS).unref();
+      }
+    });
+  }
+
+  #hosts(): readonly string[] {
+    const { at } = this.#init;
+    return at === undefined ? lanHosts() : [at.host];
+  }
+
+  /** @throws ApiError `BAD_REQUEST`. */
+  #choose(host: string | undefined): string {
+    const hosts = this.#hosts();
+    if (host !== undefined && !hosts.includes(host))
+      throw new ApiError(
+        'BAD_REQUEST',
+        `host: one of ${hosts.join(', ') || 'none, as this computer is in no network'}`,
+      );
+    const open = this.#server?.host;
+    const chosen = host ?? (open !== undefined && hosts.includes(open) ? open : hosts[0]);
+    if (chosen === undefined) throw new ApiError('BAD_REQUEST', t.phrase('noNetworkForPhones'));
+    return chosen;
+  }
+
+  /** Starts the server on `host`, or moves it there. @throws ApiError `BAD_REQUEST`. */
+  async #openAt(host: string): Promise<PhoneServer> {
+    if (this.#server?.host === host) return this.#server;
+    if (this.#server !== undefined) await this.#close();
+    const { at, log } = this.#init;
+    const served = this.#served;
+    if (served === undefined || this.#isStopped) throw noTeam();
+    const listenAt = (port: number): Promise<PhoneServer> =>
+      startPhoneServer({
+        host,
+        port,
+        serveFile: served.serveFile,
+        redeem: (code) => this.#redeem(code),
+        enter: (key) => this.#enter(key, served.dispatch),
+        onUnexpected: (error) => log('error', 'A phone’s call failed.', { err: error }),
+      });
+    try {
+      // Reuse the previous port, which is part of the URL that phones have saved.
+      const door =
+        at !== undefined && at.port !== 0
+          ? await listenAt(at.port)
+          : await listenAt(await stablePort(host, this.#place?.port));
+      [this.#server, this.#listenError] = [door, null];
+      this.#place = { host, port: door.port };
+      this.#notify();
+      return door;
+    } catch (error) {
+      const why = error instanceof Error ? error.message : String(error);
+      const isElsewhere = error instanceof Error && 'code' in error && error.code === 'EADDRNOTAVAIL';
+      const trouble = isElsewhere ? elsewhereWords(host) : `Phones cannot come in at ${host}: ${why}`;
+      if (trouble !== this.#listenError) {
+        log('warn', 'Phones cannot come in for now.', { err: error });
+        this.#listenError = trouble;
+        this.#notify();
+      }
+      throw new ApiError('BAD_REQUEST', t.phrase('cannotListenForPhones', { host, why }));
+    }
+  }
+
+  async #close(): Promise<void> {
+    const door = this.#server;
+    [this.#server, this.#listenError] = [undefined, null];
+    await door?.stop();
+  }
+
+  #redeem(code: string): PhoneKey | undefined {
+    const key = this.#keys.redeem(code);
+    if (key === undefined) return undefined;
+    this.#keep().catch((error: unknown) =>
+      this.#init.log('warn', 'The key of a phone lasts until the next start: the disk did not keep it.', {
+        err: error,
+      }),
+    );
+    this.#notify();
+    return key;
+  }
+
+  #enter({ phoneId, key }: PhoneKey, dispatch: Dispatch): Entered | undefined {
+    const phone = this.#keys.find(phoneId, key);
+    if (phone === undefined) return undefined;
+    return {
+      dispatch: phoneDispatch(
+        dispatch,
+        phone.name,
+        () => this.#isLetIn(phoneId),
+        () => this.#keys.isReadOnly(phoneId),
+      ),
+      onOpen: (end) => {
+        // The key may have been revoked during the handshake.
+        if (!this.#keys.has(phoneId)) end(NO_KEY);
+        this.#open.set(phoneId, new Set([...(this.#open.get(phoneId) ?? []), end]));
+        this.#saw(phoneId);
+        return () => {
+          const left = new Set([...(this.#open.get(phoneId) ?? [])].filter((one) => one !== end));
+          if (left.size === 0) this.#open.delete(phoneId);
+          else this.#open.set(phoneId, left);
+          this.#saw(phoneId);
+        };
+      },
+    };
+  }
+
+  /** Runs for every call and event of an open page, and counts as a use of the key. */
+  #isLetIn(phoneId: string): boolean {
+    if (this.#keys.has(phoneId)) {
+      this.#keys.see(phoneId);
+      this.#keepAfter(OPEN_KEPT_MS);
+      return true;
+    }
+    const ends = this.#open.get(phoneId) ?? [];
+    // Delete first: closing a page makes a `sayTyping` call, which re-enters this method.
+    this.#open.delete(phoneId);
+    for (const end of ends) end(NO_KEY);
+    return false;
+  }
+
+  #saw(phoneId: string): void {
+    this.#keys.see(phoneId);
+    this.#notify();
+    this.#keepAfter(SEEN_KEPT_MS);
+  }
+
+  #keepAfter(ms: number): void {
+    if (this.#now() - this.#keptAt < ms || this.#isStopped) return;
+    this.#keep().catch((error: unknown) => this.#init.log('warn', 'The phones could not be kept.', { err: error }));
+  }
+
+  #keep(): Promise<void> {
+    return this.#queue.run(async () => {
+      [this.#keptAt, this.#isKept] = [this.#now(), false];
+      const kept: v.InferOutput<typeof form> = {
+        teamId: this.#teamId,
+        place: this.#place,
+        phones: [...this.#keys.phones],
+      };
+      await this.#init.keep(Buffer.from(`${JSON.stringify(kept)}\n`));
+      this.#isKept = true;
+    });
+  }
+
+  #notify(): void {
+    for (const handler of this.#handlers) handler();
+  }
+}
+
+function elsewhereWords(host: string): string {
+  return `Phones come in at ${host}, which is not an address of this computer now. They find it again once it is back in that network.`;
+}
+
+/** An unreadable file loses the keys, but does not prevent startup. */
+function keptIn(bytes: Uint8Array | undefined): v.InferOutput<typeof form> {
+  const none = { teamId: null, place: null, phones: [] };
+  if (bytes === undefined) return none;
+  try {
+    return v.parse(form, JSON.parse(Buffer.from(bytes).toString('utf8')));
+  } catch {
+    return none;
+  }
+}

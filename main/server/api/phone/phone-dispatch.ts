@@ -1,0 +1,78 @@
+/** Restricts a phone to the calls that are declared with `phone`, and to the events that its screens need. */
+import { ApiError, DISK_REFUSES_WRITES } from '../../../contract/api-error.ts';
+import type { ApiEvent, CallName, Result } from '../../../contract/index.ts';
+import { withoutPaths } from '../../../data/bulk/calls.ts';
+import { checkParams } from '../../../base/formats/schemas.ts';
+import { CALLS, isCallName } from '../calls.ts';
+import type { SessionDispatch } from '../socket/frames.ts';
+import { t as accessText } from '../../../shared/messages/access.ts';
+import { t } from '../../../shared/messages/errors.ts';
+
+const PHONE_EVENTS: ReadonlySet<ApiEvent['type']> = new Set([
+  'put',
+  'delete',
+  'conflict',
+  'resolved',
+  'copies',
+  'merging',
+  'typing',
+  'job',
+  'due',
+  'schema',
+  'members',
+  'team',
+  'missed',
+]);
+
+/**
+ * Wraps the dispatcher for one phone.
+ * @param isLetIn Checked before and after each call, so that a revoked key gets no result.
+ * @param isReadOnly The phone's current setting.
+ */
+export function phoneDispatch(
+  dispatch: SessionDispatch,
+  name: string,
+  isLetIn: () => boolean,
+  isReadOnly: () => boolean,
+): SessionDispatch {
+  const checkKey = (): void => {
+    if (!isLetIn()) throw new ApiError('UNAUTHORIZED', t.phrase('phoneRemoved'));
+  };
+  return {
+    async call<C extends CallName>(call: C, params: unknown): Promise<Result<C>> {
+      checkKey();
+      const access = isCallName(call) ? CALLS[call].phone : undefined;
+      if (access === undefined) throw new ApiError('FORBIDDEN', t.phrase('notOnPhones'));
+      if (isReadOnly() && !onlyReads(call, params)) throw new ApiError('FORBIDDEN', accessText.phrase('phoneReadOnly'));
+      const result = await dispatch.call(call, params).catch((error: unknown) => {
+        throw withoutPath(error);
+      });
+      checkKey();
+      return access === true ? result : access(result, { name, isReadOnly: isReadOnly() });
+    },
+    onEvent(handler) {
+      let wasReadOnly = isReadOnly();
+      return dispatch.onEvent((event) => {
+        if (event.type === 'phones' && wasReadOnly !== isReadOnly() && isLetIn()) {
+          wasReadOnly = !wasReadOnly;
+          handler({ type: 'members' });
+        }
+        if (PHONE_EVENTS.has(event.type) && isLetIn())
+          handler(event.type === 'job' ? { ...event, job: withoutPaths(event.job) } : event);
+      });
+    },
+  };
+}
+
+function onlyReads<C extends CallName>(name: C, params: unknown): boolean {
+  const call: (typeof CALLS)[C] = CALLS[name];
+  const { needs } = call;
+  return (typeof needs === 'string' ? needs : needs(checkParams(call.params, params))) === 'reader';
+}
+
+/** Removes the file path from a disk error. */
+function withoutPath(error: unknown): unknown {
+  return error instanceof ApiError && error.code === 'STORE_READ_ONLY'
+    ? new ApiError(error.code, DISK_REFUSES_WRITES, error.facts)
+    : error;
+}

@@ -1,0 +1,141 @@
+/**
+ * Access keys for phones. A QR code carries a one-time code that is kept in memory for ten minutes and can be exchanged
+ * for a key. The phone stores the key; this device stores only its hash. A key expires after 30 days without use.
+ */
+import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
+import * as v from 'valibot';
+import { MEMBER_NAME_BYTES_MAX } from '../../../../p2p/bounds.ts';
+import { isTitle } from '../../../base/formats/names.ts';
+
+export const CODE_LIVES_MS = 10 * 60_000;
+export const KEY_IDLE_MS = 30 * 24 * 3_600_000;
+export const PHONES_MAX = 32;
+const CODE_BYTES = 16;
+const KEY_BYTES = 32;
+const ID_BYTES = 8;
+
+const wallMs = v.pipe(v.number(), v.integer(), v.minValue(0));
+const phone = v.object({
+  phoneId: v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/)),
+  name: v.pipe(
+    v.string(),
+    v.check((text) => isTitle(text, MEMBER_NAME_BYTES_MAX)),
+  ),
+  madeAt: wallMs,
+  seenAt: wallMs,
+  readOnly: v.optional(v.boolean(), false),
+  /** SHA-256 of its key, hex. */
+  keyHash: v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/)),
+});
+export const phonesForm = v.pipe(v.array(phone), v.maxLength(PHONES_MAX));
+
+/** A phone that has a key. */
+export type Phone = v.InferOutput<typeof phone>;
+
+/** A phone that has not scanned its code yet. */
+export interface Expected extends Pick<Phone, 'phoneId' | 'name' | 'madeAt' | 'readOnly'> {
+  readonly codeHash: Buffer;
+  readonly expiresAt: number;
+}
+
+export class PhoneKeys {
+  readonly #now: () => number;
+  #phones: readonly Phone[];
+  #expected: readonly Expected[] = [];
+
+  constructor(phones: readonly Phone[], now: () => number) {
+    this.#phones = phones;
+    this.#now = now;
+  }
+
+  /** The phones with unexpired keys. */
+  get phones(): readonly Phone[] {
+    const since = this.#now() - KEY_IDLE_MS;
+    return this.#phones.filter(({ seenAt }) => seenAt > since);
+  }
+
+  get expected(): readonly Expected[] {
+    return this.#expected.filter(({ expiresAt }) => expiresAt > this.#now());
+  }
+
+  get isFull(): boolean {
+    return this.phones.length + this.expected.length >= PHONES_MAX;
+  }
+
+  expect(name: string, readOnly = false): Expected & { readonly code: string } {
+    const code = randomBytes(CODE_BYTES).toString('base64url');
+    const madeAt = this.#now();
+    const expected = {
+      phoneId: randomBytes(ID_BYTES).toString('hex'),
+      name,
+      madeAt,
+      readOnly,
+      codeHash: digest(code),
+      expiresAt: madeAt + CODE_LIVES_MS,
+    };
+    this.#expected = [...this.expected, expected];
+    return { ...expected, code };
+  }
+
+  /** Exchanges a code for a key, once. Returns `undefined` for an unknown or expired code. */
+  redeem(code: string): { readonly phoneId: string; readonly key: string } | undefined {
+    const hash = digest(code);
+    const found = this.expected.find(({ codeHash }) => timingSafeEqual(codeHash, hash));
+    if (found === undefined) return undefined;
+    const { phoneId, name, madeAt, readOnly } = found;
+    const key = randomBytes(KEY_BYTES).toString('base64url');
+    this.#expected = this.#expected.filter((one) => one !== found);
+    this.#phones = [
+      ...this.phones,
+      { phoneId, name, madeAt, readOnly, seenAt: this.#now(), keyHash: digest(key).toString('hex') },
+    ];
+    return { phoneId, key };
+  }
+
+  find(phoneId: string, key: string): Phone | undefined {
+    const found = this.phones.find((one) => one.phoneId === phoneId);
+    return found !== undefined && timingSafeEqual(Buffer.from(found.keyHash, 'hex'), digest(key)) ? found : undefined;
+  }
+
+  has(phoneId: string): boolean {
+    return this.phones.some((one) => one.phoneId === phoneId);
+  }
+
+  /** Records a use of the key. */
+  see(phoneId: string): void {
+    this.#phones = this.phones.map((one) => (one.phoneId === phoneId ? { ...one, seenAt: this.#now() } : one));
+  }
+
+  /** An unknown phone counts as read-only. */
+  isReadOnly(phoneId: string): boolean {
+    return this.#phones.find((one) => one.phoneId === phoneId)?.readOnly ?? true;
+  }
+
+  /** Returns false if there is no such phone. */
+  setReadOnly(phoneId: string, readOnly: boolean): boolean {
+    this.#phones = this.#phones.map((one) => (one.phoneId === phoneId ? { ...one, readOnly } : one));
+    this.#expected = this.#expected.map((one) => (one.phoneId === phoneId ? { ...one, readOnly } : one));
+    return this.#isListed(phoneId);
+  }
+
+  /** Returns false if there is no such phone. */
+  remove(phoneId: string): boolean {
+    const isThere = this.#isListed(phoneId);
+    this.#phones = this.#phones.filter((one) => one.phoneId !== phoneId);
+    this.#expected = this.#expected.filter((one) => one.phoneId !== phoneId);
+    return isThere;
+  }
+
+  clear(): void {
+    [this.#phones, this.#expected] = [[], []];
+  }
+
+  #isListed(phoneId: string): boolean {
+    return this.has(phoneId) || this.expected.some((one) => one.phoneId === phoneId);
+  }
+}
+
+/** Codes and keys are random, so unsalted SHA-256 is sufficient. */
+function digest(text: string): Buffer {
+  return createHash('sha256').update(text).digest();
+}

@@ -1,0 +1,139 @@
+/** The WebSocket endpoint for browsers, at `/v1/socket?token=…`. Frames are JSON text. */
+import type { IncomingMessage } from 'node:http';
+import type { Duplex } from 'node:stream';
+import { WebSocketServer, type WebSocket } from 'ws';
+import { errorBody, statusOf } from '../../../contract/api-error.ts';
+import { parseTarget } from '../http/exchange.ts';
+import { openSession, type SessionDispatch } from './frames.ts';
+
+export interface SocketEndpoint {
+  upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void;
+  stop(): void;
+}
+
+export interface SocketEndpointInit {
+  /** Authenticates the upgrade request. @throws ApiError to reject it. */
+  readonly admit: (request: IncomingMessage, query: URLSearchParams) => Admission;
+  readonly onUnexpected: (error: unknown) => void;
+  readonly socketsMax?: number;
+}
+
+export type Admission = Admitted | Dismissed;
+
+interface Admitted {
+  /** The calls and events available to this client. */
+  readonly dispatch: SessionDispatch;
+  /**
+   * Called when the socket opens.
+   * @param end Closes the socket immediately.
+   * @returns a function to call when the socket has closed.
+   */
+  readonly onOpen?: (end: (reason: Dismissal) => void) => () => void;
+}
+
+/** Opens the socket only to close it with this reason, because a page cannot see why a handshake failed. */
+interface Dismissed {
+  readonly dismissal: Dismissal;
+}
+
+export interface Dismissal {
+  /** 4,000 to 4,999. */
+  readonly code: number;
+  readonly words: string;
+}
+
+/** Fits a 1 MiB value in which JSON escapes every character. */
+const FRAME_BYTES_MAX = 8 * 1024 * 1024;
+const QUEUED_BYTES_MAX = 32 * 1024 * 1024;
+const SOCKETS_MAX = 64;
+const PING_MS = 30_000;
+/** How long a dismissed client has to complete the closing handshake. */
+const FAREWELL_MS = 500;
+
+export function createSocketEndpoint({
+  admit,
+  onUnexpected,
+  socketsMax = SOCKETS_MAX,
+}: SocketEndpointInit): SocketEndpoint {
+  const server = new WebSocketServer({ noServer: true, maxPayload: FRAME_BYTES_MAX, perMessageDeflate: false });
+  const answered = new WeakSet<WebSocket>();
+  const ping = setInterval(() => {
+    for (const client of server.clients) {
+      if (!answered.delete(client)) client.terminate();
+      else client.ping();
+    }
+  }, PING_MS);
+  ping.unref();
+
+  const serve = (client: WebSocket, { dispatch, onOpen }: Admitted): void => {
+    const session = openSession(
+      dispatch,
+      (frame) => {
+        if (client.bufferedAmount > QUEUED_BYTES_MAX) client.terminate();
+        else client.send(JSON.stringify(frame));
+      },
+      onUnexpected,
+    );
+    answered.add(client);
+    client.on('pong', () => answered.add(client));
+    client.on('message', (data, isBinary) => {
+      const frame = isBinary ? undefined : parse(String(data));
+      if (frame === undefined) client.close(1003, 'JSON text frames only');
+      else session.receive(frame);
+    });
+    client.on('error', () => client.terminate());
+    const onClose = onOpen?.((reason) => {
+      session.close();
+      dismiss(client, reason);
+    });
+    client.on('close', () => {
+      session.close();
+      onClose?.();
+    });
+  };
+
+  return {
+    upgrade(request, socket, head) {
+      socket.on('error', () => socket.destroy());
+      try {
+        const { segments, query } = parseTarget(request.url ?? '');
+        if (segments.join('/') !== 'v1/socket') return refuse(socket, 404);
+        const admission = admit(request, query);
+        if (server.clients.size >= socketsMax) return refuse(socket, 429);
+        server.handleUpgrade(request, socket, head, (client) => {
+          if ('dismissal' in admission) dismiss(client, admission.dismissal);
+          else serve(client, admission);
+        });
+      } catch (error) {
+        refuse(socket, statusOf(errorBody(error).code));
+      }
+    },
+    stop() {
+      clearInterval(ping);
+      for (const client of server.clients) client.close(1001);
+      setTimeout(() => {
+        for (const client of server.clients) client.terminate();
+      }, 500).unref();
+      server.close();
+    },
+  };
+}
+
+function dismiss(client: WebSocket, { code, words }: Dismissal): void {
+  client.on('error', () => client.terminate());
+  client.close(code, words);
+  setTimeout(() => client.terminate(), FAREWELL_MS).unref();
+}
+
+function refuse(socket: Duplex, status: number): void {
+  socket.end(`HTTP/1.1 ${status} Refused\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`);
+}
+
+function parse(text: string): object | undefined {
+  try {
+    const frame: unknown = JSON.parse(text);
+    return typeof frame === 'object' && frame !== null ? frame : undefined;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,115 @@
+/** Creates or joins a team. */
+import { LEVEL } from '../../../p2p/index.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { Params } from '../../contract/index.ts';
+import type { NewTeam } from '../../team/calls.ts';
+import type { TeamCredentials, Identity, Log, Parts } from '../../base/engine/engine.ts';
+import { assertCanListen } from '../../base/device/listen-ports.ts';
+import { assertFormerTeam } from '../../base/device/new-identity.ts';
+import type { StartOptions } from '../../base/device/options.ts';
+import type { LocalState } from './local-state.ts';
+import type { TeamLifecycle } from './team-lifecycle.ts';
+import { t } from '../../shared/messages/errors.ts';
+
+export interface EnteringInit {
+  readonly parts: Parts;
+  readonly options: Pick<StartOptions, 'listen' | 'mdns'>;
+  readonly seat: LocalState;
+  readonly stay: TeamLifecycle;
+  readonly log: Log;
+  /** Stores the name of the device's user; `null` clears it. */
+  readonly namePerson: (person: string | null) => Promise<void>;
+}
+
+const JOIN_TIMEOUT_MS = 20_000;
+
+export class Entering {
+  readonly #init: EnteringInit;
+  /** Prevents concurrent attempts. */
+  #isUnderWay = false;
+
+  constructor(init: EnteringInit) {
+    this.#init = init;
+  }
+
+  create({ person, ...choices }: NewTeam): Promise<TeamCredentials> {
+    const { parts } = this.#init;
+    return this.#enter(person, (identity) => {
+      assertFormerTeam(this.#former, undefined);
+      return parts.foundTeam({ identity, ...choices });
+    });
+  }
+
+  join({ invite, person }: Params<'join'>): Promise<TeamCredentials> {
+    return this.#enter(person, (identity) => {
+      // Check this before the invite is consumed. A malformed invite is rejected later.
+      const reading = this.#init.parts.readInvite(invite);
+      assertFormerTeam(this.#former, reading.ok ? reading.teamId : this.#former?.id);
+      return this.#askInviter(identity, invite);
+    });
+  }
+
+  /** @param person The user's name. It is stored only if entering succeeds. */
+  async #enter(
+    person: string | null | undefined,
+    makeCharter: (identity: Identity) => Promise<TeamCredentials> | TeamCredentials,
+  ): Promise<TeamCredentials> {
+    const { parts, options, seat, stay, log, namePerson } = this.#init;
+    const wasRemoved = stay.membership()?.status === 'removed';
+    const isIn = stay.session !== undefined && !wasRemoved;
+    if (isIn || this.#isUnderWay || stay.isLeaving) throw new ApiError('ALREADY_IN_TEAM', t.phrase('alreadyInTeam'));
+    this.#isUnderWay = true;
+    try {
+      // Check the ports before the invite is consumed: joining is useless if peers cannot connect.
+      await assertCanListen(options.listen);
+      const identity = wasRemoved ? await parts.newIdentity() : seat.identity;
+      const charter = await makeCharter(identity);
+      // Verify before storing: with unreadable credentials the device could not start again.
+      if (parts.readCharter(charter.bytes, identity) === undefined)
+        throw new Error('the charter does not let this device in');
+      // Replace the identity only after admission, so that a refusal loses nothing.
+      if (wasRemoved) {
+        await stay.end();
+        await seat.replaceIdentity(identity);
+      }
+      await seat.take(charter);
+      // The device has already entered the team, so a failure to store the name is only logged.
+      if (person !== undefined)
+        await namePerson(person).catch((error: unknown) => log('warn', 'The person was not kept.', { err: error }));
+      await stay.start(charter);
+      stay.notify();
+      await stay.session?.online;
+      return charter;
+    } finally {
+      this.#isUnderWay = false;
+    }
+  }
+
+  /**
+   * The team whose records are in the store. It is irrelevant for a removed member, whose store is archived on
+   * rejoining.
+   */
+  get #former(): LocalState['former'] {
+    return this.#init.stay.session === undefined ? this.#init.seat.former : undefined;
+  }
+
+  /** @throws ApiError `INVITE_INVALID`, `INVITE_REFUSED`, `INVITER_UNREACHABLE`. */
+  async #askInviter(identity: Identity, invite: string): Promise<TeamCredentials> {
+    const { parts, options, log } = this.#init;
+    const joined = await parts.joinTeam({
+      identity,
+      invite,
+      request: Uint8Array.of(LEVEL),
+      timeoutMs: JOIN_TIMEOUT_MS,
+      mdns: options.mdns,
+      log,
+    });
+    if (!joined.ok) throw new ApiError(joined.code, joined.message);
+    try {
+      return parts.acceptAdmission(invite, joined.answer, identity);
+    } catch (error) {
+      log('warn', 'The answer of the inviter is not sound.', { err: error });
+      throw new ApiError('INVITE_REFUSED', t.phrase('invalidAdmission'));
+    }
+  }
+}

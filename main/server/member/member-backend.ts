@@ -1,0 +1,357 @@
+/** Implements the API's `Backend` by delegating to the member's components. */
+import { join } from 'node:path';
+import { expect, toIso } from '../../base/engine/outcomes.ts';
+import type { MemberId, StoreCounts } from '../../../p2p/index.ts';
+import { withoutKept } from '../../team/access/kept-writes.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { Backend } from '../api/dispatch.ts';
+import type { NetworkFacts } from '../../contract/doctor-facts.ts';
+import type {
+  Access,
+  AccessInfo,
+  InviteFacts,
+  KeyChoice,
+  LeaveResult,
+  MembershipInfo,
+  NewInvite,
+  Params,
+  PhoneRegistry,
+  TeamInfo,
+} from '../../contract/index.ts';
+import { memberWords } from '../../base/formats/member-words.ts';
+import { Editing } from '../../exchange/working-copies/editing.ts';
+import { WindowTransfers } from '../../base/engine/open-transfers.ts';
+import { FolderExports } from '../../exchange/exports/folder-exports.ts';
+import { ZipTransfer } from '../../exchange/exports/zip-transfer.ts';
+import { roomForFiles } from '../../data/files/disk-room.ts';
+import { FileLinks } from '../../data/files/file-links.ts';
+import type { Manifest } from '../../base/formats/manifest.ts';
+import type { Text } from '../../shared/phrases.ts';
+import { SheetExport } from '../../exchange/sheets/sheet-transfers.ts';
+import { ActivityLog } from '../status/activity.ts';
+import { fileMode, httpTokenFile } from '../../base/device/data-dir.ts';
+import type { TeamCredentials, Engine, Log, Parts, Profile } from '../../base/engine/engine.ts';
+import { Entering } from './entering.ts';
+import { type Keychain, protectionOf } from '../../base/device/key-secrets.ts';
+import { createMetrics, type Metrics } from '../status/metrics.ts';
+import type { NewTeam } from '../../team/calls.ts';
+import { KEY_FILE } from '../../base/device/new-identity.ts';
+import { PairingGuest } from '../../team/pairing-guest.ts';
+import type { StartOptions } from '../../base/device/options.ts';
+import type { NameChange, OwnNames } from '../../base/device/own-names.ts';
+import type { LocalState } from './local-state.ts';
+import { peerWarnings } from '../../base/device/peer-address.ts';
+import type { ArchivedStores } from '../../exchange/backup/archive.ts';
+import { DailyBackups } from '../../exchange/backup/daily/daily-backups.ts';
+import { unreadableWarnings } from '../status/unreadable.ts';
+import { removedPhrase } from '../../team/membership.ts';
+import type { Teams } from '../../exchange/other-teams/calls.ts';
+import { TeamLifecycle } from './team-lifecycle.ts';
+import type { TeamSession } from './team-session.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { SerialQueue } from '../../shared/serial-queue.ts';
+
+export interface BackendInit {
+  readonly parts: Parts;
+  readonly options: StartOptions;
+  readonly seat: LocalState;
+  readonly names: OwnNames;
+  readonly phones: PhoneRegistry;
+  /** The placement attributes in this device's member record. */
+  readonly place: Pick<Profile, 'machine' | 'zone' | 'weight'>;
+  /** `undefined` if no keychain is available. */
+  readonly keychain: Keychain | undefined;
+  readonly version: string;
+  readonly log: Log;
+  /** `undefined` for a member that was started outside a `MemberGroup`. */
+  readonly teams: Teams | undefined;
+}
+
+export interface MemberBackend extends Backend {
+  /** @throws ApiError `NO_TEAM`, also after this device was removed. */
+  readonly activeSession: TeamSession;
+  /** Records the address of the HTTP server. */
+  servesAt(http: string): void;
+  /** Resolves when the network has started, or at once without a team. Rejects if an address cannot be bound. */
+  online(): Promise<void>;
+  stop(): Promise<void>;
+}
+
+/** Creates the backend, and resumes the stored team if there is one. */
+export async function openBackend(init: BackendInit): Promise<MemberBackend> {
+  const desk = new LocalBackend(init);
+  await desk.resume();
+  return desk;
+}
+
+class LocalBackend implements MemberBackend {
+  readonly metrics: Metrics;
+  readonly editing: Editing;
+  readonly backups: DailyBackups;
+  readonly activity = new ActivityLog(Date.now);
+  readonly links = new FileLinks();
+  readonly manifests = new Map<string, Manifest>();
+  readonly transfers = new WindowTransfers();
+  readonly exportSheet: Backend['exportSheet'] = (engine, selection) => new SheetExport(engine, selection);
+  readonly exportZip: Backend['exportZip'] = (engine, selection) =>
+    new ZipTransfer({ engine, files: this.session.files }, selection);
+  readonly folderExports = new FolderExports((...line) => this.#init.log(...line));
+  readonly #init: BackendInit;
+  readonly #doorHandlers = new Set<() => void>();
+  readonly #newcomer: PairingGuest;
+  readonly #stay: TeamLifecycle;
+  readonly #entering: Entering;
+  readonly #renames = new SerialQueue();
+  #http: string | undefined;
+
+  constructor(init: BackendInit) {
+    this.#init = init;
+    const { parts, options, seat, names, log } = init;
+    this.#newcomer = new PairingGuest({
+      parts,
+      log,
+      mdns: options.mdns,
+      identity: () => seat.identity,
+      asker: () => ({ name: names.current.name, person: names.current.person ?? '' }),
+      join: (invitation) => this.join(invitation),
+    });
+    this.metrics = createMetrics({
+      counts: () => this.counts(),
+      engine: () => this.engine(),
+      backup: () => this.backups.summary(),
+    });
+    this.#stay = new TeamLifecycle({
+      ...init,
+      activity: this.activity,
+      trace: (event) => this.metrics.observeTrace(event),
+      onStarted: () => this.#newcomer.stopDiscovery(),
+      onDoor: () => {
+        for (const handler of this.#doorHandlers) handler();
+      },
+    });
+    this.editing = new Editing({
+      dataDir: options.dataDir,
+      log,
+      roomBytes: () => roomForFiles(options.dataDir),
+      wallMs: Date.now,
+      nowMs: () => performance.now(),
+      team: () => {
+        const { session } = this.#stay;
+        if (session === undefined || this.membership()?.status === 'removed') return undefined;
+        return { id: session.charter.team.id, engine: session.engine, moves: session.moves, files: session.files };
+      },
+    });
+    this.backups = new DailyBackups({
+      dataDir: options.dataDir,
+      log,
+      wallMs: Date.now,
+      nowMs: () => performance.now(),
+      team: () => {
+        const { session } = this.#stay;
+        if (session === undefined || this.membership()?.status === 'removed') return undefined;
+        const { id, name } = session.charter.team;
+        return { id, name, memberId: this.memberId, deviceName: this.name, engine: session.engine };
+      },
+    });
+    this.#entering = new Entering({
+      parts,
+      options,
+      seat,
+      log,
+      stay: this.#stay,
+      namePerson: (person) => this.rename({ person }),
+    });
+  }
+
+  /** @throws ApiError `NO_TEAM`. */
+  get session(): TeamSession {
+    return this.#stay.present;
+  }
+
+  get activeSession(): TeamSession {
+    return this.#stay.activeSession;
+  }
+
+  get teams(): Teams {
+    if (this.#init.teams === undefined)
+      throw new ApiError('TEAM_UNAVAILABLE', 'This member runs without a list of teams.');
+    return this.#init.teams;
+  }
+
+  get memberId(): string {
+    return this.#init.seat.identity.signer.member;
+  }
+
+  get name(): string {
+    return this.#init.names.current.name;
+  }
+
+  get person(): string | null {
+    return this.#init.names.current.person ?? null;
+  }
+
+  get phones(): PhoneRegistry {
+    return this.#init.phones;
+  }
+
+  get version(): string {
+    return this.#init.version;
+  }
+
+  get dataDir(): string {
+    return this.#init.options.dataDir;
+  }
+
+  get setAside(): ArchivedStores {
+    return this.#init.seat.setAside;
+  }
+
+  servesAt(http: string): void {
+    this.#http = http;
+  }
+
+  access(): AccessInfo {
+    const keyFile = join(this.dataDir, KEY_FILE);
+    const { protectedBy } = this.#init.seat.key;
+    return {
+      http: this.#http === undefined ? null : { address: this.#http, tokenFile: httpTokenFile(this.dataDir) },
+      key: { file: keyFile, mode: fileMode(keyFile), isProtected: protectedBy !== null, protectedBy },
+    };
+  }
+
+  async protectKey(choice: KeyChoice): Promise<AccessInfo> {
+    await this.#init.seat.key.protect(await protectionOf(choice, this.#init.keychain));
+    return this.access();
+  }
+
+  async resume(): Promise<void> {
+    await this.#stay.resume();
+    await this.editing.resume();
+    await this.backups.resume();
+  }
+
+  async online(): Promise<void> {
+    await this.#stay.session?.online;
+  }
+
+  listen(): readonly string[] {
+    return this.#stay.session?.addresses() ?? [];
+  }
+
+  team(): TeamInfo | undefined {
+    const { session } = this.#stay;
+    return session && infoOf(session.charter);
+  }
+
+  founder(): MemberId | undefined {
+    return this.#stay.session?.charter.team.founder;
+  }
+
+  engine(): Engine | undefined {
+    return this.#stay.session?.engine;
+  }
+
+  membership(): MembershipInfo | undefined {
+    return this.#stay.membership();
+  }
+
+  counts(): StoreCounts {
+    return withoutKept(this.#init.seat.store.counts(), this.memberId);
+  }
+
+  warnings(): readonly Text[] {
+    const { seat, options, teams } = this.#init;
+    const standing = this.membership();
+    return [
+      ...(standing?.status === 'removed' ? [removedPhrase(standing)] : []),
+      ...seat.warnings,
+      ...peerWarnings(options.peers),
+      ...unreadableWarnings({
+        imports: this.#stay.session?.imports.unreadable ?? [],
+        copies: teams?.unreadableCopies() ?? [],
+        workingCopies: this.editing.unreadable,
+      }),
+    ];
+  }
+
+  network(): NetworkFacts | null {
+    return this.#stay.session?.network() ?? null;
+  }
+
+  keptAddresses(): readonly string[] {
+    return this.#stay.session?.keptAddresses() ?? [];
+  }
+
+  /** Changes are serialized, because each builds on the previous names. */
+  rename(change: NameChange): Promise<void> {
+    return this.#renames.run(() => this.#rename(change));
+  }
+
+  async createTeam(choices: NewTeam): Promise<TeamInfo> {
+    return infoOf(await this.#entering.create(choices));
+  }
+
+  async join(invitation: Params<'join'>): Promise<TeamInfo> {
+    return infoOf(await this.#entering.join(invitation));
+  }
+
+  newcomer(): PairingGuest {
+    if (this.#stay.session !== undefined) throw new ApiError('ALREADY_IN_TEAM', t.phrase('alreadyInTeam'));
+    return this.#newcomer;
+  }
+
+  onDoor(handler: () => void): () => void {
+    this.#doorHandlers.add(handler);
+    return () => void this.#doorHandlers.delete(handler);
+  }
+
+  readInvite(invite: string): InviteFacts {
+    const reading = this.#init.parts.readInvite(invite);
+    if (!reading.ok) throw new ApiError('INVITE_INVALID', t.phrase('inviteInvalid', { reason: reading.message }));
+    const { teamId, teamName, inviter, expiresAt, access } = reading;
+    return {
+      teamId,
+      teamName,
+      inviter,
+      words: memberWords(inviter),
+      expiresAt: toIso(expiresAt),
+      ...(access && { access }),
+    };
+  }
+
+  async invite(expiresInMs: number, access: Access | undefined): Promise<NewInvite> {
+    return this.#stay.activeSession.invite(expiresInMs, access);
+  }
+
+  leave(choice: Required<Params<'leave'>>): Promise<LeaveResult> {
+    return this.#stay.leave(choice);
+  }
+
+  onTeam(handler: () => void): () => void {
+    return this.#stay.onTeam(handler);
+  }
+
+  async stop(): Promise<void> {
+    this.#newcomer.stop();
+    await this.backups.stop();
+    await this.folderExports.stopAll();
+    await this.editing.stop();
+    await this.#stay.stop();
+  }
+
+  async #rename(change: NameChange): Promise<void> {
+    const { names } = this.#init;
+    const engine = this.engine();
+    if (engine !== undefined) expect(await engine.execute({ kind: 'rename', ...names.with(change) }), 'renamed');
+    try {
+      await names.save(change);
+    } catch (error) {
+      this.#init.log('warn', 'The names could not be kept.', { err: error });
+      throw new ApiError('STORE_READ_ONLY', t.phrase('nameNotSaved'));
+    }
+  }
+}
+
+function infoOf({ team }: TeamCredentials): TeamInfo {
+  return { teamId: team.id, name: team.name, partitions: team.partitions };
+}

@@ -1,0 +1,270 @@
+/**
+ * Runs the members of all teams of this device in one process. The lead is the member of the data folder that the
+ * process was started with. It gets the start options, and the others inherit only those about the device.
+ */
+import { randomBytes } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import type { Dispatch } from '../api/dispatch.ts';
+import type { TeamDispatches } from '../api/team-dispatch.ts';
+import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
+import type { LocalTeam, Params, Result, TeamList } from '../../contract/index.ts';
+import { makeDataDir } from '../../base/device/data-dir.ts';
+import type { AskPassphrase, KeySources } from '../../base/device/key-secrets.ts';
+import { furtherOptions, type StartOptions } from '../../base/device/options.ts';
+import {
+  encodeTeamList,
+  FIRST_TEAM,
+  placeOf,
+  readTeamList,
+  teamDirOf,
+  teamListPath,
+  teamsDirOf,
+  teamsNamed,
+  type ListedTeam,
+} from '../../base/device/team-list.ts';
+import { writeDurably } from '../../base/disk/durable.ts';
+import type { Log, Parts } from '../../base/engine/engine.ts';
+import { StartError } from '../../base/engine/start-error.ts';
+import { t } from '../../shared/messages/teams.ts';
+import { SerialQueue } from '../../shared/serial-queue.ts';
+import type { Teams } from '../../exchange/other-teams/calls.ts';
+import { startMember, type Member } from './member.ts';
+import { realParts } from './parts.ts';
+import { offer, TeamSlot } from './team-slot.ts';
+
+export interface GroupInit {
+  readonly options: StartOptions;
+  readonly log: Log;
+  readonly keychain: KeySources['keychain'];
+  readonly parts?: Parts;
+}
+
+const TEAMS_MAX = 8;
+
+export class MemberGroup implements TeamDispatches {
+  readonly #init: GroupInit;
+  readonly #firstDir: string;
+  readonly #lead: TeamSlot;
+  readonly #handlers = new Set<() => void>();
+  #slots: readonly TeamSlot[];
+  /** Set if the list is unreadable. The file is then never written. */
+  readonly #listError: ApiError | undefined;
+  /** The list as it is on disk; `undefined` while there is no file. */
+  #saved: string | undefined;
+  readonly #saving = new SerialQueue();
+  readonly #changing = new SerialQueue();
+  #isStopped = false;
+
+  constructor(init: GroupInit) {
+    this.#init = init;
+    const { firstDir, id } = placeOf(init.options.dataDir);
+    this.#firstDir = firstDir;
+    let listed: readonly ListedTeam[] = [];
+    try {
+      listed = readTeamList(firstDir);
+    } catch (error) {
+      init.log('error', 'The list of teams cannot be read.', { err: error });
+      this.#listError = new ApiError('TEAM_UNAVAILABLE', t.phrase('listUnreadable', { reason: messageOf(error) }));
+    }
+    if (listed.length > 0) this.#saved = encodeTeamList(listed);
+    // Starting with the folder of a team that was taken off the list puts it back.
+    const names = new Map([[FIRST_TEAM, null], ...listed.map((one) => [one.id, one.name] as const)]);
+    this.#lead = this.#slotOf({ id, name: names.get(id) ?? null });
+    this.#slots = [...new Set([...names.keys(), id])].map((one) =>
+      one === id ? this.#lead : this.#slotOf({ id: one, name: names.get(one) ?? null }),
+    );
+  }
+
+  get teams(): readonly Pick<TeamSlot, 'id' | 'name' | 'state' | 'dataDir'>[] {
+    return this.#slots;
+  }
+
+  /**
+   * Starts the lead, and then each other team, even if the lead fails.
+   * @param ask Asks for the lead's passphrase. The other teams try its last answer, or else `given`.
+   * @throws StartError of the lead.
+   */
+  start(ask: AskPassphrase, given?: string): Promise<Member> {
+    let passphrase = given;
+    const lead = this.#lead.start(async (wasWrong) => (passphrase = await ask(wasWrong)));
+    let previous: Promise<unknown> = lead.catch(() => undefined);
+    for (const slot of this.#slots.filter((one) => one !== this.#lead))
+      previous = slot
+        .start((wasWrong) => offer(passphrase)(wasWrong), previous)
+        .catch((error: unknown) => {
+          if (!this.#isStopped) this.#init.log('warn', 'A team is not open.', { localTeam: slot.id, err: error });
+        });
+    return lead;
+  }
+
+  /** Resolves when every team has started or failed. */
+  async settled(): Promise<void> {
+    await Promise.allSettled(this.#slots.map(async (slot) => (await slot.running()).online));
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    await Promise.all(this.#slots.map((slot) => slot.closeCopies()));
+    await Promise.all(this.#slots.map((slot) => slot.stop()));
+    await this.#saving.settled();
+  }
+
+  async dispatchOf(id: string): Promise<Dispatch> {
+    return (await this.#slot(id).running()).dispatch;
+  }
+
+  running(): readonly Dispatch[] {
+    return this.#slots.flatMap(({ member }) => member?.dispatch ?? []);
+  }
+
+  onChange(handler: () => void): () => void {
+    this.#handlers.add(handler);
+    return () => void this.#handlers.delete(handler);
+  }
+
+  teamsFor(id: string): Teams {
+    const infoOf = (slot: TeamSlot): Promise<LocalTeam> => slot.info(slot.id === id, this.#slots.length > 1);
+    return {
+      list: async (): Promise<TeamList> => {
+        const teams = await Promise.all(this.#slots.map(infoOf));
+        const isSafe = teams.every(({ closing }) => closing?.isSafe !== false);
+        return { teams, isSafe, ...(this.#listError && { error: errorWithPhrase(this.#listError) }) };
+      },
+      add: async (params) => infoOf(await this.#changing.run(() => this.#add(params, id))),
+      open: async (params) => infoOf(await this.#open(params)),
+      remove: (team) => this.#changing.run(() => this.#remove(this.#named(team))),
+      takeReminders: async (team) => (await this.#named(team).running()).dispatch.call('takeReminders', {}),
+      copies: () => this.#slot(id).copies(),
+      unreadableCopies: () => this.#slots.find((slot) => slot.id === id)?.unreadableCopies ?? [],
+    };
+  }
+
+  #slotOf({ id, name }: ListedTeam, isNew = false): TeamSlot {
+    const { options, keychain, parts = realParts } = this.#init;
+    const dataDir = teamDirOf(this.#firstDir, id);
+    const log: Log =
+      id === FIRST_TEAM
+        ? this.#init.log
+        : (level, text, facts) => this.#init.log(level, text, { ...facts, localTeam: id });
+    const start = (passphrase: AskPassphrase): Promise<Member> => {
+      if (this.#isStopped) throw new StartError(5, 'Ringleaf is stopping.');
+      const isLead = dataDir === options.dataDir;
+      // An empty member in its place would hide the loss.
+      if (!isLead && !isNew && id !== FIRST_TEAM && !existsSync(dataDir))
+        throw new StartError(5, `The data folder ${dataDir} is missing.`);
+      const own = isLead ? options : furtherOptions(options, dataDir);
+      return startMember(own, log, { passphrase, keychain }, parts, { id, all: this });
+    };
+    const idOf = (team: string): string => this.#named(team).id;
+    const ports = { id, dataDir, log, idOf, team: async (other: string) => this.#slot(other).copyTeam() };
+    return new TeamSlot({ id, name, ports, start, onChange: () => this.#onChange() });
+  }
+
+  async #add({ name, invite }: Params<'addTeam'>, from: string): Promise<TeamSlot> {
+    if (this.#listError !== undefined) throw this.#listError;
+    const asking = (this.#slots.find(({ id }) => id === from) ?? this.#lead).member?.backend;
+    const invitedTo = invite === undefined ? undefined : asking?.readInvite(invite).teamId;
+    const present = this.#slots.find((slot) => slot.isInTeam && slot.member?.ready.teamId === invitedTo);
+    if (present !== undefined)
+      throw new ApiError('ALREADY_IN_TEAM', t.phrase('alreadyAdded', { team: present.name ?? '' }));
+    const unused = this.#slots.find((slot) => slot.id !== FIRST_TEAM && slot.name === null && slot.state === 'running');
+    const slot = unused ?? (await this.#create());
+    try {
+      const { dispatch } = await slot.running();
+      if (asking !== undefined) await dispatch.call('rename', { name: asking.name, person: asking.person });
+      if (name !== undefined) await dispatch.call('createTeam', { name });
+      if (invite !== undefined) await dispatch.call('join', { invite });
+    } catch (error) {
+      if (unused === undefined && !slot.isInTeam) await this.#remove(slot);
+      throw error;
+    }
+    await this.#save();
+    return slot;
+  }
+
+  async #create(): Promise<TeamSlot> {
+    if (this.#slots.length >= TEAMS_MAX)
+      throw new ApiError('BAD_REQUEST', t.phrase('tooManyTeams', { max: TEAMS_MAX }));
+    const slot = this.#slotOf({ id: randomBytes(4).toString('hex'), name: null }, true);
+    try {
+      await makeDataDir(teamsDirOf(this.#firstDir));
+      await slot.start(offer(undefined));
+      this.#slots = [...this.#slots, slot];
+      await this.#save();
+    } catch (error) {
+      this.#slots = this.#slots.filter((one) => one !== slot);
+      await slot.stop();
+      await rm(slot.dataDir, { recursive: true, force: true }).catch(() => undefined);
+      throw new ApiError('TEAM_UNAVAILABLE', t.phrase('notAdded', { reason: messageOf(error) }));
+    }
+    this.#onChange();
+    return slot;
+  }
+
+  async #open({ team, passphrase }: Params<'openTeam'>): Promise<TeamSlot> {
+    const slot = this.#named(team);
+    const isDown = slot.state === 'locked' || slot.state === 'failed';
+    await (isDown ? slot.start(offer(passphrase)) : slot.running()).catch(() => undefined);
+    if (slot.state === 'locked' && passphrase !== undefined)
+      throw new ApiError('BAD_REQUEST', t.phrase('wrongPassphrase'));
+    return slot;
+  }
+
+  async #remove(slot: TeamSlot): Promise<Result<'removeTeam'>> {
+    if (slot.id === FIRST_TEAM || slot === this.#lead) throw new ApiError('BAD_REQUEST', t.phrase('firstStays'));
+    const member = await slot.running().catch(() => undefined);
+    if (slot.isInTeam) throw new ApiError('ALREADY_IN_TEAM', t.phrase('leaveFirst', { team: slot.name ?? '' }));
+    const status = await member?.dispatch.call('status', {});
+    const isEmpty = slot.name === null && status?.counts.keys === 0 && status.setAside === undefined;
+    const before = this.#slots;
+    this.#slots = before.filter((one) => one !== slot);
+    await this.#save().catch((error: unknown) => {
+      this.#slots = before;
+      throw error;
+    });
+    await slot.closeCopies();
+    await slot.stop();
+    if (isEmpty) await rm(slot.dataDir, { recursive: true, force: true });
+    this.#onChange();
+    return { keptAt: isEmpty ? null : slot.dataDir };
+  }
+
+  #slot(id: string): TeamSlot {
+    const slot = this.#slots.find((one) => one.id === id);
+    if (slot === undefined) throw new ApiError('TEAM_UNAVAILABLE', t.phrase('unknownTeam', { team: id }));
+    return slot;
+  }
+
+  #named(team: string): TeamSlot {
+    const [slot, other] = teamsNamed(this.#slots, team);
+    if (slot === undefined) throw new ApiError('NOT_FOUND', t.phrase('unknownTeam', { team }));
+    if (other !== undefined) throw new ApiError('BAD_REQUEST', t.phrase('ambiguousTeam', { team }));
+    return slot;
+  }
+
+  #onChange(): void {
+    if (this.#isStopped) return;
+    // A second process on the same folders holds no lock, and must not write.
+    if (this.#slots.some(({ state }) => state === 'running'))
+      this.#save().catch((error: unknown) =>
+        this.#init.log('warn', 'The list of teams was not saved.', { err: error }),
+      );
+    for (const handler of this.#handlers) handler();
+  }
+
+  /** A device that has only ever had one team has no file. */
+  #save(): Promise<void> {
+    return this.#saving.run(async () => {
+      const text = encodeTeamList(this.#slots);
+      const isUnneeded = this.#saved === undefined && this.#slots.length === 1;
+      if (this.#listError !== undefined || isUnneeded || text === this.#saved) return;
+      await writeDurably(teamListPath(this.#firstDir), text);
+      this.#saved = text;
+    });
+  }
+}
+
+function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}

@@ -1,0 +1,275 @@
+/**
+ * The composition root of a member process. It takes the store's lock first, which keeps other processes out. Then it
+ * loads the identity, starts the engine and the network if there is a team, and finally opens the client endpoints.
+ */
+import { chmod } from 'node:fs/promises';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { Store } from '../../../p2p/index.ts';
+import { createDispatch, type Dispatch } from '../api/dispatch.ts';
+import { socketGuard, tcpGuard } from '../api/http/guard.ts';
+import { startHttp, type HttpServer } from '../api/http/http-server.ts';
+import { serveFiles, type ServeFile } from '../api/http/static-files.ts';
+import type { WindowTeams } from '../api/team-dispatch.ts';
+import { FIRST_TEAM } from '../../base/device/team-list.ts';
+import { explainFolderError } from '../status/folder.ts';
+import { OwnPhones } from '../api/phone/own-phones.ts';
+import {
+  httpPort,
+  httpToken,
+  isServed,
+  saveHttpPort,
+  savePhones,
+  makeDataDir,
+  readPhones,
+  removeStaleSocket,
+  STORE_DIR,
+} from '../../base/device/data-dir.ts';
+import { socketPath } from '../../base/device/data-dir-name.ts';
+import type { Log, Parts } from '../../base/engine/engine.ts';
+import { type KeySources, openersOf } from '../../base/device/key-secrets.ts';
+import { stablePort } from '../../base/device/listen-ports.ts';
+import { machineId } from '../../base/device/machine-id.ts';
+import { takeNewIdentity } from '../../base/device/new-identity.ts';
+import { LocalState } from './local-state.ts';
+import type { StartOptions } from '../../base/device/options.ts';
+import { OwnNames } from '../../base/device/own-names.ts';
+import { realParts } from './parts.ts';
+import { peerWarnings } from '../../base/device/peer-address.ts';
+import { StartError } from '../../base/engine/start-error.ts';
+import { openBackend, type MemberBackend } from './member-backend.ts';
+
+export interface ReadyLine {
+  readonly event: 'ready';
+  readonly pid: number;
+  readonly memberId: string;
+  readonly teamId: string | null;
+  readonly http: string | null;
+  readonly ui: string | null;
+  readonly listen: readonly string[];
+  readonly dataDir: string;
+}
+
+export interface Member {
+  /** The current values. `listen` is empty until the member is online. */
+  readonly ready: ReadyLine;
+  readonly dispatch: Dispatch;
+  readonly backend: MemberBackend;
+  /** Resolves when the network has started. A rejection is fatal for the member. */
+  readonly online: Promise<void>;
+  /** Shuts down cleanly. Repeated calls return the same promise. */
+  stop(): Promise<void>;
+}
+
+// These relative paths resolve correctly from both `main/server/member/` and the bundle in `dist/main/`.
+/** The bundles are in `dist/main`. */
+const PROJECT_ROOT = new URL(import.meta.url.endsWith('.ts') ? '../../../' : '../../', import.meta.url);
+const PACKAGE_FILE = new URL('package.json', PROJECT_ROOT);
+const INTERFACE_DIR = fileURLToPath(new URL('dist/renderer', PROJECT_ROOT));
+
+/** @param asking Unlocks the device's key if it is encrypted. @throws StartError with the exit code. */
+export async function startMember(
+  options: StartOptions,
+  log: Log,
+  asking: KeySources,
+  parts: Parts = realParts,
+  teams?: WindowTeams,
+): Promise<Member> {
+  const { dataDir } = options;
+  await makeDataDir(dataDir).catch(async (error: unknown) => {
+    throw new StartError(5, `The data folder ${dataDir} cannot be used: ${await explainFolderError(dataDir, error)}`);
+  });
+  const store = await openOwnStore(dataDir, parts);
+  const opened: (() => Promise<void>)[] = [];
+  let closeStore = (): Promise<void> => store.close();
+  const closeAll = async (): Promise<void> => {
+    for (const close of opened.splice(0).reverse()) {
+      await close().catch((error: unknown) => log('error', 'Closing failed.', { err: error }));
+    }
+    await closeStore().catch((error: unknown) => log('error', 'The store did not close.', { err: error }));
+  };
+  try {
+    if (options.newIdentity) await takeNewIdentity(dataDir, store);
+    const key = await parts.openKey(dataDir, openersOf(asking, dataDir));
+    const machine = options.machine ?? (await machineId(dataDir));
+    const { zone, weight } = options;
+    const names = await OwnNames.open(dataDir, options);
+    const seat = await LocalState.open({ dataDir, parts, log, store, key });
+    closeStore = () => seat.close();
+    const phones = new OwnPhones({
+      kept: await readPhones(dataDir),
+      keep: (bytes) => savePhones(dataDir, bytes),
+      at: options.phones,
+      log,
+    });
+    const desk = await openBackend({
+      parts,
+      options,
+      seat,
+      names,
+      phones,
+      place: { machine, zone, weight },
+      keychain: asking.keychain,
+      log,
+      version: packageVersion(),
+      teams: teams?.all.teamsFor(teams.id),
+    });
+    opened.push(() => desk.stop());
+    for (const warning of peerWarnings(options.peers)) log('warn', warning);
+    await enterTeam(desk, options, log, parts);
+    const dispatch = createDispatch(desk);
+    const token = await httpToken(dataDir);
+    const serveFile = serveFiles(INTERFACE_DIR);
+    const http = await openEndpoints({ options, dispatch, backend: desk, serveFile, token, log, opened, teams });
+    opened.push(() => phones.stop());
+    await phones.begin({ dispatch, serveFile, teamId: () => desk.team()?.teamId });
+    const url = http?.address ?? null;
+    if (url !== null) desk.servesAt(url);
+    const ready = (): ReadyLine => ({
+      event: 'ready',
+      pid: process.pid,
+      memberId: desk.memberId,
+      teamId: desk.team()?.teamId ?? null,
+      http: url,
+      ui:
+        url === null
+          ? null
+          : `${url}/?token=${token}${teams === undefined || teams.id === FIRST_TEAM ? '' : `&team=${teams.id}`}`,
+      listen: desk.listen(),
+      dataDir,
+    });
+    let stopping: Promise<void> | undefined;
+    const online = desk.online();
+    online.catch(() => undefined);
+    return {
+      get ready() {
+        return ready();
+      },
+      dispatch,
+      backend: desk,
+      online,
+      stop: () => (stopping ??= closeAll()),
+    };
+  } catch (error) {
+    await closeAll();
+    throw error;
+  }
+}
+
+async function openOwnStore(dataDir: string, parts: Parts): Promise<Store> {
+  const inUse = `Another Ringleaf runs on ${dataDir} already. Stop it first, or use another --data-dir.`;
+  if (await isServed(dataDir)) throw new StartError(5, inUse);
+  try {
+    return await parts.openStore(join(dataDir, STORE_DIR));
+  } catch (error) {
+    if (error instanceof Error && 'code' in error && error.code === 'STORE_LOCKED') throw new StartError(5, inUse);
+    throw new StartError(5, `The store in ${dataDir} cannot be opened: ${await explainFolderError(dataDir, error)}`);
+  }
+}
+
+/** Applies `--create-team` or `--join`. Both are ignored if this device is in a team, but apply if it was removed. */
+async function enterTeam(
+  desk: MemberBackend,
+  options: StartOptions,
+  log: Log,
+  { readInvite }: Pick<Parts, 'readInvite'>,
+): Promise<void> {
+  const wanted = options.createTeam ?? options.join;
+  if (wanted === undefined) return;
+  const present = desk.team();
+  const isOut = desk.membership()?.status === 'removed';
+  if (present !== undefined && !isOut) {
+    if (options.createTeam !== undefined && options.createTeam !== present.name) {
+      throw new StartError(1, `This device is in the team "${present.name}" already.`);
+    }
+    const reading = options.join === undefined ? undefined : readInvite(options.join);
+    const isOther = reading?.ok === true && reading.teamId !== present.teamId;
+    if (isOther)
+      log('warn', 'This device stays in its team. To join the one of the invite, leave first.', {
+        team: present.name,
+        invitedTo: reading.teamName,
+      });
+    else log('info', 'This device is in its team already.', { team: present.name });
+    return;
+  }
+  try {
+    if (options.createTeam !== undefined) await desk.createTeam({ name: wanted, partitions: options.partitions });
+    else await desk.join({ invite: wanted });
+  } catch (error) {
+    if (isOut) {
+      // A service may still be configured with an old invite. Start anyway, so that the owner can reach the data.
+      log('warn', 'This device was removed from its team, and did not get into another.', { err: error });
+      return;
+    }
+    const code = error instanceof Error && 'code' in error ? error.code : '';
+    throw new StartError(code === 'INVITER_UNREACHABLE' || code === 'CANNOT_LISTEN' ? 5 : 1, messageOf(error));
+  }
+}
+
+interface EndpointsInit {
+  readonly options: StartOptions;
+  readonly dispatch: Dispatch;
+  readonly backend: MemberBackend;
+  readonly serveFile: ServeFile;
+  readonly token: string;
+  readonly log: Log;
+  readonly opened: (() => Promise<void>)[];
+  readonly teams: WindowTeams | undefined;
+}
+
+/** Opens the socket for the command line, and HTTP over TCP if configured. */
+async function openEndpoints({
+  options,
+  dispatch,
+  backend,
+  serveFile,
+  token,
+  log,
+  opened,
+  teams,
+}: EndpointsInit): Promise<HttpServer | undefined> {
+  const shared = {
+    dispatch,
+    backend,
+    serveFile,
+    teams,
+    onUnexpected: (error: unknown) => log('error', 'A call failed.', { err: error }),
+  };
+  const path = socketPath(options.dataDir);
+  if (path === undefined) log('warn', 'The path of the data folder is too long for a socket: the CLI cannot be used.');
+  else {
+    await removeStaleSocket(path);
+    const local = await startHttp({ ...shared, listen: { path }, guard: socketGuard });
+    opened.push(() => local.stop());
+    if (process.platform !== 'win32') await chmod(path, 0o600);
+  }
+  if (options.http === undefined) return undefined;
+  const { host, port } = options.http;
+  const known = port === 0 ? await httpPort(options.dataDir) : undefined;
+  const listenAt = (at: number): Promise<HttpServer> =>
+    startHttp({ ...shared, listen: { host, port: at }, guard: (bound) => tcpGuard({ host, port: bound, token }) });
+  try {
+    // Another process may take the port between the check and the bind.
+    const http =
+      port === 0 ? await listenAt(await stablePort(host, known)).catch(() => listenAt(0)) : await listenAt(port);
+    opened.push(() => http.stop());
+    if (port === 0 && http.port !== known)
+      await saveHttpPort(options.dataDir, http.port).catch((error: unknown) =>
+        log('warn', 'The port of HTTP could not be kept.', { err: error }),
+      );
+    return http;
+  } catch (error) {
+    throw new StartError(5, `HTTP cannot listen on ${host}:${port}: ${messageOf(error)}`);
+  }
+}
+
+function packageVersion(): string {
+  const manifest: unknown = JSON.parse(readFileSync(PACKAGE_FILE, 'utf8'));
+  const found = typeof manifest === 'object' && manifest !== null && 'version' in manifest ? manifest.version : '';
+  return typeof found === 'string' ? found : '';
+}
+
+function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}

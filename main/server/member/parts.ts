@@ -1,0 +1,285 @@
+/** Implements `Parts`. This is the only module that connects storage, libp2p and the engine. */
+import {
+  DEFAULT_CONFIG,
+  Driver,
+  foundTeam,
+  isActive,
+  isInternalBucket,
+  isSignedIn,
+  TEAM_NONCE_BYTES,
+  TOKENS_PER_WEIGHT,
+  admitMember,
+} from '../../../p2p/index.ts';
+import type { MemberId, NodeConfig, Signer } from '../../../p2p/index.ts';
+import { DeviceKey } from '../../../p2p/libp2p/keys/device-key.ts';
+import type { Identity as NetIdentity } from '../../../p2p/libp2p/keys/identity.ts';
+import { newIdentity } from '../../../p2p/libp2p/keys/identity.ts';
+import { decodeInvite, encodeInvite, InviteInvalidError } from '../../../p2p/libp2p/joining/invite.ts';
+import type { NetLog } from '../../../p2p/libp2p/log.ts';
+import { PairingDiscovery } from '../../../p2p/libp2p/discovery/pairing-discovery.ts';
+import { randomBytes } from 'node:crypto';
+import { openStore } from '../../../storage/index.ts';
+import { withoutKept } from '../../team/access/kept-writes.ts';
+import { joinAdvicePhrase } from '../../base/formats/dial-messages.ts';
+import { admitJoiner, asReturning, decodeCredentials, encodeCredentials } from '../../base/device/team-credentials.ts';
+import type { StoredCredentials } from '../../base/device/team-credentials.ts';
+import type {
+  TeamCredentials,
+  Engine,
+  Identity,
+  Log,
+  Membership,
+  MembershipInit,
+  Parts,
+} from '../../base/engine/engine.ts';
+import { inheritedHints, withInherited } from '../status/inherited-hints.ts';
+import { systemClock, systemRandom } from '../../base/engine/system-ports.ts';
+import { t } from '../../shared/messages/errors.ts';
+
+/** Maps each signer to its key pair, which only the network needs. */
+const netIdentities = new WeakMap<Signer, NetIdentity>();
+
+const fixedParts: Omit<Parts, 'openMembership'> = {
+  openStore: (dir) => openStore({ dir }),
+
+  openKey: async (dataDir, openers) => {
+    const key = await DeviceKey.open(dataDir, openers);
+    return {
+      get identity() {
+        return known(key.identity);
+      },
+      get protectedBy() {
+        return key.protectedBy;
+      },
+      protect: (protection) => key.protect(protection),
+      replace: (identity, why) => key.replace(netIdentityOf(identity), why),
+    };
+  },
+
+  newIdentity: async () => known(await newIdentity()),
+
+  foundTeam: ({ identity, name, partitions }) => {
+    const { signer } = identity;
+    const nonce = new Uint8Array(randomBytes(TEAM_NONCE_BYTES));
+    const team = foundTeam({ name, partitions, founder: signer.member, nonce });
+    const admission = admitMember(team, signer, signer.member, Date.now());
+    return charterOf({ team, admission, firstStatus: 'up', introduced: [] });
+  },
+
+  readCharter: (bytes, { signer }) => {
+    const facts = decodeCredentials(bytes);
+    return isSignedIn(facts.team, signer.member, facts.admission, signer) ? charterOf(facts) : undefined;
+  },
+
+  teamOf: (charter) => decodeCredentials(charter).team,
+
+  introduce: (charter, introduced, statements) =>
+    charterOf({ ...decodeCredentials(charter.bytes), introduced, statements }),
+
+  reenter: (charter, { signer }) => charterOf(asReturning(decodeCredentials(charter.bytes), signer.member)),
+
+  acceptAdmission: (invite, answer, { signer }) => {
+    const { teamId } = decodeInvite(invite);
+    const facts = decodeCredentials(answer);
+    const isForUs = isSignedIn(facts.team, signer.member, facts.admission, signer);
+    if (facts.team.id !== teamId || !isForUs) throw new Error('the answer is not to this invite');
+    const isKnown = facts.introduced.some(({ member }) => member === facts.admission.by);
+    if (!isKnown) throw new Error('the answer does not introduce who admitted this device');
+    return charterOf(facts);
+  },
+
+  // libp2p is most of the member's code. Loading it lazily lets the engine start first.
+  startHost: async (init) =>
+    (await import('../../../p2p/libp2p/host.ts')).startHost({
+      ...init,
+      identity: netIdentityOf(init.identity),
+      log: netLog(init.log),
+      isInviteOpen: (inviteId, ...claim) => init.join.isOpen(Buffer.from(inviteId).toString('hex'), ...claim),
+      join: {
+        redeem: async (inviteId, proofCheck, joiner, payload) => {
+          const result = await init.join.redeem(Buffer.from(inviteId).toString('hex'), proofCheck, joiner, payload);
+          return result.ok ? result.answer : undefined;
+        },
+      },
+    }),
+
+  searchNeighbours: (log) => new PairingDiscovery(netLog(log)),
+
+  askToBeLetIn: async ({ identity, log, ...request }) =>
+    (await import('../../../p2p/libp2p/joining/pairing.ts')).requestPairing({
+      ...request,
+      identity: netIdentityOf(identity),
+      log: netLog(log),
+    }),
+
+  encodeInvite: (invite) => encodeInvite({ ...invite, inviteId: new Uint8Array(Buffer.from(invite.inviteId, 'hex')) }),
+
+  readInvite: (invite) => {
+    try {
+      const { teamId, teamName, inviter, expiresAt, access } = decodeInvite(invite);
+      return { ok: true, teamId, teamName, inviter, expiresAt, ...(access && { access }) };
+    } catch (error) {
+      if (error instanceof InviteInvalidError) return { ok: false, message: error.message };
+      throw error;
+    }
+  },
+
+  joinTeam: async ({ identity, invite, request, timeoutMs, mdns, log }) => {
+    const { JoinError, joinTeam } = await import('../../../p2p/libp2p/joining/join.ts');
+    try {
+      const answer = await joinTeam({
+        identity: netIdentityOf(identity),
+        invite,
+        payload: request,
+        timeoutMs,
+        mdns,
+        log: netLog(log),
+      });
+      return { ok: true, answer };
+    } catch (error) {
+      if (error instanceof JoinError && error.code === 'INVITER_UNREACHABLE') {
+        return {
+          ok: false,
+          code: error.code,
+          message: t.phrase('inviterUnreachable', {
+            reason: error.message,
+            advice: joinAdvicePhrase(error.outcome, process.platform),
+          }),
+        };
+      }
+      if (error instanceof InviteInvalidError || error instanceof JoinError)
+        return {
+          ok: false,
+          code: error.code,
+          message: t.phrase(error.code === 'INVITE_INVALID' ? 'inviteInvalid' : 'inviteRefused', {
+            reason: error.message,
+          }),
+        };
+      throw error;
+    }
+  },
+};
+
+export const realParts = partsWith(DEFAULT_CONFIG);
+
+/** @param config The engine's configuration. Tests override it to shorten month-long timeouts. */
+export function partsWith(config: NodeConfig): Parts {
+  return { ...fixedParts, openMembership: (init) => openMembership(init, config) };
+}
+
+async function openMembership(
+  { charter, identity, profile, version, store, trace, setAside }: MembershipInit,
+  config: NodeConfig,
+): Promise<Membership> {
+  const { team, ...admitted } = decodeCredentials(charter.bytes);
+  const clock = systemClock();
+  const { signer } = identity;
+  const driver = await Driver.start({
+    team,
+    profile: { ...profile, ...admitted },
+    store,
+    clock,
+    random: systemRandom(),
+    signer,
+    config,
+    release: version,
+    trace,
+    setAside,
+  });
+  const counts = () => withoutKept(store.counts(), signer.member);
+  const hintsFor = (member: MemberId): number => counts().hints.get(member) ?? 0;
+  const inherited = inheritedHints({ counts });
+  const members: Engine['members'] = () =>
+    driver.members().map((snapshot) => ({ ...snapshot, hintsFor: hintsFor(snapshot.record.member) }));
+  const engine: Engine = {
+    execute: (command) => driver.execute(command),
+    onNotice: (handler) =>
+      driver.onNotice((notice) => {
+        if (!('bucket' in notice) || !isInternalBucket(notice.bucket)) handler(notice);
+      }),
+    onConflict: (handler) =>
+      driver.onNotice((notice) => {
+        if (notice.kind === 'conflict') handler(notice);
+      }),
+    onKeyChange: (bucket, handler) =>
+      driver.onNotice((notice) => {
+        if ('by' in notice && 'context' in notice && notice.bucket === bucket) handler(notice.key);
+      }),
+    isLowOnDisk: (member) => driver.isLowOnDisk(member),
+    members,
+    nameOf: (member) => driver.nameOf(member),
+    personOf: (member) => driver.personOf(member),
+    ring: () => ({ ...driver.ring(), tokensPerMember: TOKENS_PER_WEIGHT }),
+    bucketSettings: (bucket) => driver.bucketSettings(bucket),
+    bucketsWithSettings: () => driver.bucketsWithSettings(),
+    ownersOf: (bucket, key) => driver.ownersOf(bucket, key),
+    antiEntropy: () => driver.antiEntropy(),
+    scrub: () => driver.scrub(),
+    standing: () => driver.standing(),
+    earliestMs: () => driver.earliestMs(),
+    leaveWaitsFor: () => driver.leaveWaitsFor(),
+    condition: () => driver.condition(),
+    merging: () => driver.merging(),
+    transfers: () => driver.transfers(),
+    reaping: () => driver.reaping(),
+    hintRoom: () => driver.hintRoom(),
+    writes: () => withInherited(driver.writes(), inherited()),
+    overview: () => {
+      const all = members();
+      return {
+        partitionsOwned: all.find(({ record }) => record.member === signer.member)?.partitionsOwned ?? 0,
+        alive: all.filter(({ record, liveness }) => isActive(record.status) && liveness === 'alive').length,
+        members: all.filter(({ record }) => isActive(record.status)).length,
+        readers: all.filter(({ record, access }) => isActive(record.status) && access === 'reader').length,
+        joining: all
+          .filter(({ record }) => record.status === 'joining' && record.member !== signer.member)
+          .map(({ record }) => record.member),
+      };
+    },
+    stop: () => {
+      driver.stop();
+      clock.stop();
+      return Promise.resolve();
+    },
+  };
+  return {
+    gate: driver.gate,
+    engine,
+    ownership: driver,
+    records: () => driver.records(),
+    statements: () => driver.statements(),
+    mayAdmit: (joiner) => {
+      const record = driver.records().find(({ member }) => member === joiner);
+      const { status, access } = driver.standing();
+      const isRemoved = record?.removal !== undefined && !isActive(record.status);
+      if (isRemoved || !isActive(status) || access !== 'admin') return 'never';
+      return record === undefined ? 'first' : 'again';
+    },
+    admit: (joiner) => admitJoiner(team, signer, joiner, driver.records(), driver.statements()),
+    attach: (transport, addresses) => driver.attach(transport, addresses),
+    moved: (addresses) => driver.moved(addresses),
+  };
+}
+
+function known(identity: NetIdentity): Identity {
+  netIdentities.set(identity.signer, identity);
+  return { signer: identity.signer };
+}
+
+function charterOf(facts: StoredCredentials): TeamCredentials {
+  return { team: facts.team, bytes: encodeCredentials(facts) };
+}
+
+function netIdentityOf({ signer }: Identity): NetIdentity {
+  const identity = netIdentities.get(signer);
+  if (identity === undefined) throw new Error('this identity was not loaded here');
+  return identity;
+}
+
+function netLog(log: Log): NetLog {
+  return {
+    debug: (facts, line) => log('debug', line, facts),
+    info: (facts, line) => log('info', line, facts),
+    warn: (facts, line) => log('warn', line, facts),
+  };
+}

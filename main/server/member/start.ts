@@ -1,0 +1,82 @@
+/** `ringleaf start`: runs the members of this device's teams in the foreground until it receives a signal. */
+import './older-node.ts';
+import { spawn } from 'node:child_process';
+import { openLog } from '../../base/engine/log.ts';
+import type { Parts } from '../../base/engine/engine.ts';
+import { tuneHeap } from './heap.ts';
+import { MemberGroup } from './member-group.ts';
+import { askAtTerminal, askGiven, takePassphrase } from '../../base/device/passphrase.ts';
+import { parseStartOptions, type StartOptions } from '../../base/device/options.ts';
+import { realParts } from './parts.ts';
+import { StartError } from '../../base/engine/start-error.ts';
+
+/** Exit even if shutdown hangs. The store is crash-safe. */
+const STOP_DEADLINE_MS = 10_000;
+const DAY_MS = 86_400_000;
+
+/** Resolves with the exit code when the member has stopped. */
+export async function start(
+  argv: readonly string[],
+  env: NodeJS.ProcessEnv,
+  parts: Parts = realParts,
+): Promise<number> {
+  const log = openLog(env['RINGLEAF_LOG_LEVEL']);
+  const stopAsked = new Promise<void>((resolve) => {
+    for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => resolve());
+  });
+  // While joining, only an `AbortSignal` timeout may be pending, and that does not keep the process alive.
+  const alive = setInterval(() => undefined, DAY_MS);
+  try {
+    const options = withHttpForOpen(parseStartOptions(argv, env));
+    const given = takePassphrase(env);
+    const ask = askGiven(
+      given,
+      askAtTerminal(process.stdin, (text) => process.stderr.write(text)),
+    );
+    const stopped = stopAsked.then(() =>
+      Promise.reject(new StartError(5, 'It was stopped before its key was opened.')),
+    );
+    stopped.catch(() => undefined);
+    const group = new MemberGroup({ options, log, keychain: undefined, parts });
+    const lead = group.start((wasWrong) => Promise.race([ask(wasWrong), stopped]), given);
+    await lead
+      .then(({ online }) => online)
+      .catch(async (error: unknown) => {
+        await group.stop();
+        throw error;
+      });
+    await Promise.race([group.settled(), stopAsked]);
+    const member = await lead;
+    tuneHeap();
+    process.stdout.write(`${JSON.stringify(member.ready)}\n`);
+    if (options.open && member.ready.ui !== null) openBrowser(member.ready.ui);
+    await stopAsked;
+    setTimeout(() => process.exit(1), STOP_DEADLINE_MS).unref();
+    await group.stop();
+    return 0;
+  } catch (error) {
+    process.stderr.write(`ringleaf: ${error instanceof Error ? error.message : String(error)}\n`);
+    if (!(error instanceof StartError)) log('error', 'The member could not start.', { err: error });
+    return error instanceof StartError ? error.exitCode : 5;
+  } finally {
+    clearInterval(alive);
+  }
+}
+
+/** `--open` implies an HTTP server. */
+function withHttpForOpen(options: StartOptions): StartOptions {
+  return options.open && options.http === undefined ? { ...options, http: { host: '127.0.0.1', port: 0 } } : options;
+}
+
+function openBrowser(url: string): void {
+  const [command, ...args] =
+    process.platform === 'win32'
+      ? ['rundll32', 'url.dll,FileProtocolHandler', url]
+      : [process.platform === 'darwin' ? 'open' : 'xdg-open', url];
+  const child = spawn(command, args, { stdio: 'ignore', detached: true });
+  const offer = (): void => void process.stderr.write(`ringleaf: no browser could be opened; go to ${url}\n`);
+  child.on('error', offer);
+  // Without a display, the opener starts but exits with an error.
+  child.on('exit', (code) => code !== 0 && offer());
+  child.unref();
+}

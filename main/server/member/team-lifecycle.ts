@@ -1,0 +1,186 @@
+/** Manages this device's team session, from joining or resuming until leaving. At most one session runs at a time. */
+import type { TraceEvent, WritesOfActor } from '../../../p2p/index.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import { noTeam } from '../../base/engine/call.ts';
+import type { LeaveResult, MembershipInfo } from '../../contract/index.ts';
+import type { ActivityLog } from '../status/activity.ts';
+import { moveBehind } from '../../data/moves/departures.ts';
+import { ActivityMoves } from '../status/activity-moves.ts';
+import { ActivityFile } from '../status/activity-file.ts';
+import type { TeamCredentials, Log, Parts, Profile } from '../../base/engine/engine.ts';
+import { Leaving } from './leaving.ts';
+import type { StartOptions } from '../../base/device/options.ts';
+import type { OwnNames } from '../../base/device/own-names.ts';
+import type { LocalState } from './local-state.ts';
+import { removedPhrase, membershipOf } from '../../team/membership.ts';
+import { startSession, type TeamSession } from './team-session.ts';
+
+export interface LifecycleInit {
+  readonly parts: Parts;
+  readonly options: StartOptions;
+  readonly seat: LocalState;
+  readonly names: OwnNames;
+  /** The placement attributes in this device's member record. */
+  readonly place: Pick<Profile, 'machine' | 'zone' | 'weight'>;
+  readonly version: string;
+  readonly log: Log;
+  readonly activity: ActivityLog;
+  readonly trace: (event: TraceEvent) => void;
+  /** Called when the pairing state changes. */
+  readonly onDoor: () => void;
+  /** Called when the team's engine is ready. */
+  readonly onStarted: () => void;
+}
+
+export class TeamLifecycle {
+  readonly #init: LifecycleInit;
+  readonly #leaving: Leaving;
+  readonly #activityFile: ActivityFile;
+  readonly #handlers = new Set<() => void>();
+  #session: TeamSession | undefined;
+  #activityMoves: ActivityMoves | undefined;
+  #status: string | undefined;
+  /** Pending while a stale store is being replaced. */
+  #renewing: Promise<void> | undefined;
+  #isStopped = false;
+
+  constructor(init: LifecycleInit) {
+    this.#init = init;
+    this.#activityFile = new ActivityFile(init.options.dataDir, init.activity, init.log);
+    this.#leaving = new Leaving({
+      seat: init.seat,
+      log: init.log,
+      onEnded: () => {
+        this.#session = undefined;
+        this.#status = undefined;
+      },
+      onOver: () => this.notify(),
+    });
+  }
+
+  /** `undefined` without a team. */
+  get session(): TeamSession | undefined {
+    return this.#session;
+  }
+
+  /** @throws ApiError `NO_TEAM`. */
+  get present(): TeamSession {
+    if (this.#session === undefined) throw noTeam();
+    return this.#session;
+  }
+
+  get isLeaving(): boolean {
+    return this.#leaving.isUnderWay;
+  }
+
+  membership(): MembershipInfo | undefined {
+    return this.#session && membershipOf(this.#session.engine);
+  }
+
+  /** Like `present`, but also throws `NO_TEAM` if this device was removed. */
+  get activeSession(): TeamSession {
+    const { present } = this;
+    const standing = membershipOf(present.engine);
+    if (standing.status === 'removed') throw new ApiError('NO_TEAM', removedPhrase(standing));
+    return present;
+  }
+
+  /** Starts a session for the stored team, if there is one. */
+  async resume(): Promise<void> {
+    const { charter } = this.#init.seat;
+    if (charter !== undefined) await this.start(charter);
+  }
+
+  async start(charter: TeamCredentials): Promise<void> {
+    const { seat, names, place, activity, onStarted, trace, ...rest } = this.#init;
+    await this.#activityFile.open(charter.team.id);
+    const session = await startSession({
+      ...rest,
+      charter,
+      profile: { ...place, ...names.current },
+      store: seat.store,
+      identity: seat.identity,
+      remember: (records, statements) => seat.remember(records, statements),
+      setAside: (writes) => setImmediate(() => this.#beginAnew(writes)),
+      trace: (event) => {
+        trace(event);
+        activity.trace(event);
+        rest.log('debug', event.kind, { trace: event });
+      },
+    });
+    this.#session = session;
+    onStarted();
+    this.#status = session.engine.standing().status;
+    activity.begin(session.engine.members().map(({ record }) => record));
+    this.#activityMoves?.stop();
+    this.#activityMoves = new ActivityMoves(activity, (entry) => moveBehind(session.moves, entry));
+    session.engine.onNotice((notice) => {
+      activity.notice(notice);
+      if (notice.kind === 'members') this.#onMembersChanged();
+    });
+    // The process ended before the store was archived, so it is unknown whether the handoff was complete.
+    if (this.#status === 'left') this.#closeDown(session, true);
+  }
+
+  /** Ends the session of a removed member that is about to take a new identity. */
+  async end(): Promise<void> {
+    const former = this.#session;
+    this.#session = undefined;
+    await former?.stop();
+  }
+
+  async leave(choice: { readonly force: boolean; readonly timeoutMs: number }): Promise<LeaveResult> {
+    return this.#leaving.ask(this.activeSession.engine, choice);
+  }
+
+  /** Subscribes to this device entering or leaving a team. */
+  onTeam(handler: () => void): () => void {
+    this.#handlers.add(handler);
+    return () => void this.#handlers.delete(handler);
+  }
+
+  notify(): void {
+    for (const handler of this.#handlers) handler();
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    this.#init.seat.stopTrying();
+    await this.#leaving.settled();
+    await this.#renewing;
+    this.#activityMoves?.stop();
+    await this.#session?.stop();
+    await this.#activityFile.close();
+  }
+
+  /**
+   * Restarts as the same member with an empty store, because the old one may hold values whose tombstones were
+   * collected.
+   */
+  #beginAnew(writes: readonly WritesOfActor[]): void {
+    const session = this.#session;
+    if (session === undefined || this.#isStopped || this.isLeaving) return;
+    const { seat, log } = this.#init;
+    this.#session = undefined;
+    this.#renewing = session
+      .stop()
+      .then(() => seat.replaceStaleStore(writes))
+      .then(() => this.resume())
+      .catch((error: unknown) => log('error', 'The old store could not be set aside.', { err: error }))
+      .finally(() => this.notify());
+  }
+
+  /** Reacts to a change of this device's membership status. */
+  #onMembersChanged(): void {
+    const session = this.#session;
+    const status = session?.engine.standing().status;
+    if (session === undefined || status === this.#status) return;
+    this.#status = status;
+    if (status === 'removed') this.notify();
+    if (status === 'left') this.#closeDown(session);
+  }
+
+  #closeDown(session: TeamSession, isUnsure = false): void {
+    if (!this.#isStopped) this.#leaving.closeDown(session, isUnsure);
+  }
+}

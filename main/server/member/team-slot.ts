@@ -1,0 +1,166 @@
+/** One entry of the list of teams, and its member, which may fail to start without affecting the others. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { ApiError } from '../../contract/api-error.ts';
+import type { LocalTeam } from '../../contract/index.ts';
+import type { AskPassphrase } from '../../base/device/key-secrets.ts';
+import type { ListedTeam } from '../../base/device/team-list.ts';
+import { StartError } from '../../base/engine/start-error.ts';
+import { t } from '../../shared/messages/teams.ts';
+import { ConflictCount } from '../../exchange/other-teams/conflict-count.ts';
+import type { Copies } from '../../exchange/other-teams/copies.ts';
+import { COPIES_DIR, type CopyPorts, type CopyTeam } from '../../exchange/other-teams/ports.ts';
+import type { Member } from './member.ts';
+
+export interface SlotInit extends ListedTeam {
+  readonly ports: CopyPorts;
+  readonly start: (passphrase: AskPassphrase) => Promise<Member>;
+  /** Called when the state or the name has changed. */
+  readonly onChange: () => void;
+}
+
+/** The same limit as in the window's list of conflicts. */
+const CONFLICTS_COUNTED = 200;
+
+export class TeamSlot implements ListedTeam {
+  readonly id: string;
+  readonly dataDir: string;
+  name: string | null;
+  state: LocalTeam['state'] = 'starting';
+  /** Empty until the copies have been opened. */
+  unreadableCopies: readonly string[] = [];
+  readonly #init: SlotInit;
+  readonly #conflicts = new ConflictCount(async () => {
+    const page = await this.#member?.dispatch.call('conflicts', { limit: CONFLICTS_COUNTED });
+    return page?.conflicts.length ?? 0;
+  });
+  #member: Member | undefined;
+  #error: string | undefined;
+  #settled: Promise<unknown> = Promise.resolve();
+  #copies: Promise<Copies> | undefined;
+
+  constructor(init: SlotInit) {
+    [this.#init, this.id, this.name, this.dataDir] = [init, init.id, init.name, init.ports.dataDir];
+  }
+
+  get member(): Member | undefined {
+    return this.#member;
+  }
+
+  /** Whether this device is a member of a team here, and was not removed. */
+  get isInTeam(): boolean {
+    const status = this.#member?.dispatch.membership()?.status;
+    return status !== undefined && status !== 'removed';
+  }
+
+  /**
+   * @param passphrase Without an answer from it, an encrypted key leaves the team `locked`.
+   * @param after The start waits for this.
+   * @throws the cause, which also becomes the team's state.
+   */
+  start(passphrase: AskPassphrase, after: Promise<unknown> = Promise.resolve()): Promise<Member> {
+    let isLocked = false;
+    const ask: AskPassphrase = (wasWrong) =>
+      passphrase(wasWrong).catch((error: unknown) => {
+        isLocked = true;
+        throw error;
+      });
+    [this.state, this.#error] = ['starting', undefined];
+    const started = after
+      .then(() => this.#init.start(ask))
+      .then(
+        (member) => this.#onStarted(member),
+        (error: unknown) => {
+          this.#onFailed(error, isLocked);
+          throw error;
+        },
+      );
+    this.#settled = started.catch(() => undefined);
+    return started;
+  }
+
+  /** Waits for a start. @throws ApiError `TEAM_UNAVAILABLE`. */
+  async running(): Promise<Member> {
+    if (this.#member === undefined) await this.#settled;
+    if (this.#member !== undefined) return this.#member;
+    throw new ApiError('TEAM_UNAVAILABLE', t.phrase('unavailable', { team: this.name ?? this.id }));
+  }
+
+  /** @throws ApiError `TEAM_UNAVAILABLE`, `NO_TEAM`. */
+  async copyTeam(): Promise<CopyTeam> {
+    const { backend, dispatch, online } = await this.running();
+    await online.catch(() => undefined);
+    const isReader = (await dispatch.call('status', {})).teamAccess.own === 'reader';
+    const { charter, engine, files, links, imports } = backend.activeSession;
+    return { teamId: charter.team.id, name: charter.team.name, isReader, engine, files, links, imports };
+  }
+
+  copies(): Promise<Copies> {
+    return (this.#copies ??= import('../../exchange/other-teams/copies.ts').then(async ({ Copies }) => {
+      const copies = await Copies.open(this.#init.ports);
+      this.unreadableCopies = copies.unreadable;
+      return copies;
+    }));
+  }
+
+  /** @param countsConflicts Counting asks the team's other devices. */
+  async info(current: boolean, countsConflicts: boolean): Promise<LocalTeam> {
+    const status = await this.#member?.dispatch.call('status', {}).catch(() => undefined);
+    return {
+      id: this.id,
+      name: this.name,
+      current,
+      state: this.state,
+      dataDir: this.dataDir,
+      http: this.#member?.ready.http ?? null,
+      teamId: status?.team?.teamId ?? null,
+      membership: status?.membership?.status ?? null,
+      conflicts: countsConflicts && this.isInTeam ? await this.#conflicts.read() : 0,
+      closing: status?.closing ?? null,
+      ...(this.#error !== undefined && { error: this.#error }),
+    };
+  }
+
+  /** Call this for all teams before `stop`, because a copy uses two of them. */
+  async closeCopies(): Promise<void> {
+    await (await this.#copies)?.close();
+  }
+
+  async stop(): Promise<void> {
+    await this.#settled;
+    const member = this.#member;
+    this.#member = undefined;
+    await member?.stop();
+  }
+
+  #onStarted(member: Member): Member {
+    [this.#member, this.state] = [member, 'running'];
+    const rename = (): void => {
+      this.name = member.backend.team()?.name ?? this.name;
+      this.#init.onChange();
+    };
+    member.dispatch.onTeam(rename);
+    rename();
+    member.online.catch((error: unknown) => {
+      if (this.#member !== member) return;
+      this.#member = undefined;
+      this.#settled = member.stop().then(() => this.#onFailed(error, false));
+    });
+    if (existsSync(join(this.dataDir, COPIES_DIR))) void this.copies();
+    return member;
+  }
+
+  #onFailed(error: unknown, isLocked: boolean): void {
+    this.state = isLocked ? 'locked' : 'failed';
+    if (!isLocked) this.#error = error instanceof Error ? error.message : String(error);
+    this.#init.onChange();
+  }
+}
+
+/** Offers one passphrase, if there is one, and asks nobody. */
+export function offer(passphrase: string | undefined): AskPassphrase {
+  return (wasWrong) =>
+    passphrase === undefined || wasWrong
+      ? Promise.reject(new StartError(5, 'The key of this team needs its passphrase.'))
+      : Promise.resolve(passphrase);
+}

@@ -1,0 +1,136 @@
+/** Runs the members of all teams as one Electron utility process. The parent passes clients as MessagePorts and requests shutdown. */
+import { openSession } from '../api/socket/frames.ts';
+import { KeychainProxy } from '../../base/device/keychain-proxy.ts';
+import { openLog } from '../../base/engine/log.ts';
+import { tuneHeap } from './heap.ts';
+import { MemberGroup } from './member-group.ts';
+import { offer } from './team-slot.ts';
+import { teamSession } from '../api/team-dispatch.ts';
+import { FIRST_TEAM } from '../../base/device/team-list.ts';
+import { parseStartOptions } from '../../base/device/options.ts';
+import { askGiven, takePassphrase } from '../../base/device/passphrase.ts';
+import { PassphrasePrompt } from '../../base/device/passphrase-prompt.ts';
+import { StartError } from '../../base/engine/start-error.ts';
+
+/** The parts of Electron's `MessagePortMain` and `ParentPort` that are used here. */
+interface ClientPort {
+  on(event: 'message', handler: (message: { readonly data: unknown }) => void): void;
+  on(event: 'close', handler: () => void): void;
+  postMessage(message: unknown): void;
+  start(): void;
+}
+interface ParentPort {
+  on(
+    event: 'message',
+    handler: (message: { readonly data: unknown; readonly ports: readonly ClientPort[] }) => void,
+  ): void;
+  postMessage(message: unknown): void;
+}
+
+/** Eight times the client's acknowledgement interval. Typically about 100 kB, and 32 MiB with the largest contexts. */
+const EVENTS_UNTAKEN_MAX = 512;
+const ORPHAN_CHECK_MS = 1_000;
+const STOP_DEADLINE_MS = 8_000;
+
+const log = openLog(process.env['RINGLEAF_LOG_LEVEL']);
+
+// Exit on an unhandled rejection; since Electron 37 a utility process only warns. A member with a broken invariant must
+// stop, and the main process restarts it.
+process.on('unhandledRejection', (error) => {
+  log('error', 'The member stops after an unexpected error.', { err: error });
+  process.exit(1);
+});
+
+await main();
+
+async function main(): Promise<void> {
+  const parent = parentPort();
+  if (parent === undefined) {
+    log('error', 'This is the member of the desktop app: run "ringleaf start" instead.');
+    process.exit(1);
+  }
+  const person = new PassphrasePrompt((message) => parent.postMessage(message));
+  const keychain = new KeychainProxy((message) => parent.postMessage(message));
+  const given = takePassphrase(process.env);
+  const group = new MemberGroup({ options: parseOptions(parent), log, keychain });
+  // With several teams, the window shows which of them are locked or have failed, and the others keep running.
+  const isAlone = group.teams.length === 1;
+  const running = group.start(isAlone ? askGiven(given, (wasWrong) => person.ask(wasWrong)) : offer(given), given);
+  const publishTeams = (): void =>
+    parent.postMessage({ type: 'teams', teams: group.teams.map(({ id, name, state }) => ({ id, name, state })) });
+  group.onChange(publishTeams);
+  publishTeams();
+  parent.on('message', ({ data, ports }) => {
+    if (typeof data !== 'object' || data === null || !('type' in data)) return;
+    person.receive(data);
+    keychain.receive(data);
+    if (data.type === 'stop') void stop(group);
+    if (data.type !== 'client') return;
+    const team = 'team' in data && typeof data.team === 'string' ? data.team : FIRST_TEAM;
+    for (const port of ports) serve(group, team, port);
+  });
+  exitWithParent(group);
+  if (!isAlone) {
+    running.catch((error: unknown) => log('warn', 'The first team is not open.', { err: error }));
+    parent.postMessage({ type: 'ready', pid: process.pid });
+    await group.settled();
+    return tuneHeap();
+  }
+  try {
+    const member = await running;
+    const { event: type, ...ready } = member.ready;
+    parent.postMessage({ type, ...ready });
+    // `ready` is sent first, so that the window can show local data before the network is up.
+    await member.online;
+    tuneHeap();
+  } catch (error) {
+    fail(parent, error);
+  }
+}
+
+function parseOptions(parent: ParentPort): ReturnType<typeof parseStartOptions> {
+  try {
+    // In the desktop app, the chosen team is only the one that the window shows.
+    return parseStartOptions(process.argv.slice(2), { ...process.env, RINGLEAF_TEAM: undefined });
+  } catch (error) {
+    return fail(parent, error);
+  }
+}
+
+function serve(group: MemberGroup, team: string, port: ClientPort): void {
+  const session = openSession(
+    teamSession(group, team),
+    (frame) => port.postMessage(frame),
+    (error) => log('error', 'A call failed.', { err: error }),
+    EVENTS_UNTAKEN_MAX,
+  );
+  port.on('message', ({ data }) => session.receive(data));
+  port.on('close', () => session.close());
+  port.start();
+}
+
+function fail(parent: ParentPort, error: unknown): never {
+  const message = error instanceof Error ? error.message : String(error);
+  log('error', 'The member could not start.', { err: error });
+  const exitCode = error instanceof StartError ? error.exitCode : 5;
+  parent.postMessage({ type: 'failed', exitCode, message });
+  process.exit(exitCode);
+}
+
+async function stop(group: MemberGroup): Promise<void> {
+  setTimeout(() => process.exit(1), STOP_DEADLINE_MS).unref();
+  await group.stop().catch(() => undefined);
+  process.exit(0);
+}
+
+/** A killed parent sends no message, so detect it by the change of the parent's pid. */
+function exitWithParent(group: MemberGroup): void {
+  const parentPid = process.ppid;
+  setInterval(() => {
+    if (process.ppid !== parentPid) void stop(group);
+  }, ORPHAN_CHECK_MS).unref();
+}
+
+function parentPort(): ParentPort | undefined {
+  return 'parentPort' in process ? process.parentPort : undefined;
+}

@@ -1,0 +1,139 @@
+/**
+ * Decides whether this device is safe to close, for the window, the quit dialog and the command line. The verdict
+ * covers only the writes made here since startup and the hints queued for offline members.
+ */
+import type { TeamAccess } from '../../contract/access.ts';
+import type { ClosingVerdict, Closing } from '../../contract/closing.ts';
+import type { WorkingCopy } from '../../contract/editing.ts';
+import type { Phrase } from '../../contract/phrase.ts';
+import { t } from '../../shared/messages/closing.ts';
+import { nameList, plainCount, sentences } from '../../shared/phrases.ts';
+
+export interface ClosingFacts {
+  /** The disk's error message, or `null` if it is writable. */
+  readonly readOnly: string | null;
+  /** False if this device has left its team or was removed. */
+  readonly isMember: boolean;
+  /** Members of the team, this one included. */
+  readonly members: number;
+  /** The members that may only read. Their copies count for nothing. */
+  readonly readers?: number;
+  readonly access?: Pick<TeamAccess, 'own' | 'handingOver' | 'kept'>;
+  /** Names of the other members that are still in their first sync. */
+  readonly joining: readonly string[];
+  /** Queued hints per target member. */
+  readonly hints: readonly { readonly name: string; readonly count: number }[];
+  /** The working copies whose last save is not stored. */
+  readonly unstored: readonly WorkingCopy[];
+  readonly writes: {
+    readonly underWay: number;
+    readonly unconfirmed: number;
+    readonly hereOnly: number;
+    /** False if there may be more unconfirmed writes than were counted. */
+    readonly isWhole: boolean;
+    readonly inherited: number;
+  };
+}
+
+const NAMES_MAX = 3;
+
+export function closingOf(facts: ClosingFacts): Closing {
+  const { unconfirmed, hereOnly, inherited } = facts.writes;
+  const underWay = facts.writes.underWay + facts.unstored.filter(({ state }) => state === 'saving').length;
+  const verdict = verdictOf(facts);
+  const isSafe = verdict === 'safe' || verdict === 'covered' || verdict === 'alone';
+  const phrases = phrasesOf(verdict, facts);
+  const detail = phrases.detail?.text ?? facts.readOnly ?? '';
+  return { verdict, isSafe, words: phrases.words.text, detail, phrases, underWay, unconfirmed, hereOnly, inherited };
+}
+
+/** Returns the worst verdict that applies. */
+function verdictOf(facts: ClosingFacts): ClosingVerdict {
+  const { readOnly, isMember, members, readers = 0, access, hints, writes, unstored } = facts;
+  if (readOnly !== null) return 'read-only';
+  if (unstored.length > 0) return unstored.some(({ state }) => state === 'failed') ? 'unstored' : 'saving';
+  if (isMember && access?.own === 'reader') return access.handingOver ? 'waiting' : 'safe';
+  if (!isMember || members - readers <= 1) return 'alone';
+  if (writes.hereOnly > 0) return 'here-only';
+  if (writes.underWay > 0) return 'saving';
+  if (writes.unconfirmed > 0 || writes.inherited > 0 || !writes.isWhole || areAllOthersJoining(facts)) return 'waiting';
+  return hints.some(({ count }) => count > 0) ? 'covered' : 'safe';
+}
+
+/** Records written before anyone joined have no other copy until one member finishes its first sync. */
+function areAllOthersJoining({ members, readers = 0, joining }: ClosingFacts): boolean {
+  return joining.length > 0 && joining.length === members - readers - 1;
+}
+
+function phrasesOf(verdict: ClosingVerdict, facts: ClosingFacts): NonNullable<Closing['phrases']> {
+  const { underWay, hereOnly, isWhole } = facts.writes;
+  switch (verdict) {
+    case 'read-only':
+      return { words: t.phrase('readOnly') };
+    case 'alone':
+      return facts.isMember
+        ? { words: t.phrase('alone'), detail: t.phrase(facts.members > 1 ? 'onlyReadersDetail' : 'aloneDetail') }
+        : { words: t.phrase('noTeam'), detail: t.phrase('noTeamDetail') };
+    case 'here-only': {
+      const records = recordCount(hereOnly, isWhole);
+      const detail = sentences(t.phrase('localOnlyDetail', records), ...queuedHints(facts), t.phrase('keepOn'));
+      return { words: t.phrase('localOnly', records), detail };
+    }
+    case 'unstored':
+      return { words: t.phrase('unstored'), detail: unstoredDetail(facts) };
+    case 'saving':
+      if (facts.unstored.length > 0) return { words: t.phrase('storing'), detail: t.phrase('storingDetail') };
+      return {
+        words: t.phrase('copying', { digits: String(underWay) }),
+        detail: t.phrase('copyingDetail', plainCount(underWay)),
+      };
+    case 'waiting':
+      if (facts.access?.handingOver === true)
+        return { words: t.phrase('handingOver'), detail: sentences(t.phrase('handingOverDetail'), t.phrase('keepOn')) };
+      return { words: t.phrase('tooFew'), detail: waitingDetail(facts) };
+    case 'covered':
+      return { words: t.phrase('safe'), detail: sentences(t.phrase('coveredDetail'), ...queuedHints(facts)) };
+    case 'safe':
+      return { words: t.phrase('safe'), detail: safeDetail(facts) };
+  }
+}
+
+function safeDetail({ access }: ClosingFacts): Phrase {
+  const detail = t.phrase(access?.own === 'reader' ? 'readerDetail' : 'safeDetail');
+  if (access === undefined || access.kept === 0) return detail;
+  return sentences(detail, t.phrase('keptDetail', plainCount(access.kept)));
+}
+
+function unstoredDetail({ unstored }: ClosingFacts): Phrase {
+  const failed = unstored.flatMap(({ path, error }) =>
+    error === undefined ? [] : [t.phrase('unstoredFile', { path, reason: error.phrase ?? error.message })],
+  );
+  return sentences(t.phrase('unstoredDetail', { count: failed.length }), ...failed.slice(0, NAMES_MAX));
+}
+
+function waitingDetail(facts: ClosingFacts): Phrase {
+  const { unconfirmed, isWhole, inherited } = facts.writes;
+  if (unconfirmed > 0 || !isWhole)
+    return sentences(t.phrase('tooFewDetail', recordCount(unconfirmed, isWhole)), ...queuedHints(facts));
+  if (inherited > 0) return sentences(t.phrase('inheritedHints', plainCount(inherited)), ...queuedHints(facts));
+  const names = nameList(facts.joining.slice(0, NAMES_MAX));
+  return sentences(t.phrase('stillJoining', { names, count: facts.joining.length }), t.phrase('keepOn'));
+}
+
+function queuedHints({ hints }: ClosingFacts): readonly Phrase[] {
+  const targets = hints.filter(({ count }) => count > 0);
+  if (targets.length === 0) return [];
+  const copies = targets.reduce((sum, { count }) => sum + count, 0);
+  const names = nameList(
+    targets.map(({ name }) => name),
+    NAMES_MAX,
+  );
+  return [t.phrase(targets.length === 1 ? 'hintsForOne' : 'hintsForSeveral', { names, ...plainCount(copies) })];
+}
+
+function recordCount(
+  count: number,
+  isExact: boolean,
+): { readonly amount: number | 'atLeast'; readonly digits: string } {
+  return { amount: isExact ? count : 'atLeast', digits: String(count) };
+}

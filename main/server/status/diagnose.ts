@@ -1,0 +1,77 @@
+/** Turns the facts about a running member into findings. The checks are pure, and report only what the facts show. */
+import type { DoctorFacts } from '../../contract/doctor-facts.ts';
+import { bySeverity, isFine, type Finding } from '../../contract/doctor-report.ts';
+import { t } from '../../shared/messages/findings.ts';
+import { plainCount } from '../../shared/phrases.ts';
+import { deviceFindings } from './device-findings.ts';
+import { finding, isInTeam, otherMembers } from './finding.ts';
+import { levelFindings } from './level-findings.ts';
+import { networkFindings } from './network-findings.ts';
+
+/** Returns at least one finding, most severe first. @param known Findings that do not follow from the facts. */
+export function diagnose(facts: DoctorFacts, known: readonly Finding[] = []): readonly Finding[] {
+  const found = [
+    ...teamFindings(facts),
+    ...quarantineFindings(facts),
+    ...deviceFindings(facts),
+    ...levelFindings(facts),
+    ...networkFindings(facts),
+    ...syncFindings(facts),
+    ...known,
+  ];
+  // During discovery it is too early to report that all is well.
+  const isWell = found.every(({ id, severity }) => isFine(severity) && id !== 'looking');
+  return bySeverity(isWell ? [...found, allWell(facts)] : found);
+}
+
+function teamFindings(facts: DoctorFacts): readonly Finding[] {
+  const { team } = facts;
+  if (team === null)
+    return [
+      finding('no-team', 'note', 'team', { title: t.phrase('noTeam'), seen: [], todo: [t.phrase('noTeamTodo')] }),
+    ];
+  if (team.standing === 'removed') {
+    const seen = [
+      team.removedBy === null ? t.phrase('removedSeen') : t.phrase('removedBySeen', { name: team.removedBy }),
+    ];
+    return [
+      finding('removed', 'problem', 'team', { title: t.phrase('removed'), seen, todo: [t.phrase('removedTodo')] }),
+    ];
+  }
+  if (team.standing === 'left' || otherMembers(facts).length > 0) return [];
+  return [
+    finding('alone', 'note', 'team', {
+      title: t.phrase('alone'),
+      seen: [t.phrase('aloneSeen')],
+      todo: [t.phrase('aloneTodo')],
+    }),
+  ];
+}
+
+function quarantineFindings({ quarantine }: DoctorFacts): readonly Finding[] {
+  if (quarantine === null) return [];
+  const todo = [t.phrase('quarantinedCopyTodo'), t.phrase('quarantinedBackupTodo')];
+  return [finding('quarantined', 'problem', 'folder', { title: t.phrase('quarantined'), seen: [quarantine], todo })];
+}
+
+function syncFindings(facts: DoctorFacts): readonly Finding[] {
+  const { sync, team } = facts;
+  if (team === null || !isInTeam(facts)) return [];
+  const seen = [
+    t.phrase('syncSeen', { ...plainCount(sync.owed), keys: sync.keysMoved, keyDigits: String(sync.keysMoved) }),
+  ];
+  const isConnected = otherMembers(facts).some(({ liveness }) => liveness === 'alive');
+  const todo = [t.phrase(isConnected ? 'syncTodo' : 'syncIsolatedTodo')];
+  if (team.standing === 'joining')
+    return [finding('first-sync', 'note', 'sync', { title: t.phrase('firstSync'), seen, todo })];
+  if (team.standing === 'leaving')
+    return [finding('leaving', 'note', 'sync', { title: t.phrase('leaving'), seen: [], todo })];
+  return sync.owed === 0 ? [] : [finding('fetching', 'note', 'sync', { title: t.phrase('fetching'), seen, todo })];
+}
+
+function allWell(facts: DoctorFacts): Finding {
+  const others = otherMembers(facts);
+  const reached = others.filter(({ liveness }) => liveness === 'alive').length;
+  const seen = others.length > 0 && isInTeam(facts) ? [t.phrase('allWellSeen', { reached, count: others.length })] : [];
+  return finding('all-well', 'ok', 'team', { title: t.phrase('allWell'), seen, todo: [] });
+}

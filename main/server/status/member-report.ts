@@ -1,0 +1,88 @@
+/** Collects the facts about a running member and builds the doctor's report from them. */
+import { networkInterfaces } from 'node:os';
+import { diagnose } from './diagnose.ts';
+import type { DoctorFacts, InterfaceFact, MemberFact, NetworkFacts } from '../../contract/doctor-facts.ts';
+import { reportOf, type DoctorReport } from '../../contract/doctor-report.ts';
+import { t } from '../../shared/messages/backups.ts';
+import { finding } from './finding.ts';
+import { freeBytesOf } from './folder.ts';
+import { backupWarning, levelFrom, type StatusSource } from './status.ts';
+
+export interface ReportSource extends StatusSource {
+  /** `null` without a team, and after this device was removed. */
+  network(): NetworkFacts | null;
+  /** The peer addresses that the user entered. */
+  keptAddresses(): readonly string[];
+}
+
+const INTERFACES_MAX = 64;
+
+export async function memberReport(source: ReportSource): Promise<DoctorReport> {
+  const facts = await memberFacts(source);
+  const backups = backupWarning(source).map((seen) =>
+    finding('backups', 'warning', 'disk', {
+      title: t.phrase('finding'),
+      seen: [seen],
+      todo: [t.phrase('findingTodo')],
+    }),
+  );
+  return reportOf(diagnose(facts, backups), facts, new Date().toISOString());
+}
+
+async function memberFacts(source: ReportSource): Promise<DoctorFacts> {
+  const engine = source.engine();
+  const membership = source.membership();
+  const { readOnly = null, corrupt } = source.counts();
+  const { owed = 0, keysMoved = 0 } = engine?.transfers() ?? {};
+  const freeBytes = await freeBytesOf(source.dataDir);
+  return {
+    release: source.version,
+    platform: process.platform,
+    team:
+      membership === undefined ? null : { standing: membership.status, removedBy: membership.removed?.byName ?? null },
+    quarantine: engine?.condition().quarantine ?? null,
+    interfaces: interfacesNow(),
+    listen: source.listen(),
+    keptAddresses: source.keptAddresses(),
+    members: membersOf(source),
+    ...levelFrom(source),
+    network: source.network(),
+    disk: { readOnly, corruptRecords: corrupt, refusedRecords: engine?.scrub().refused ?? 0, freeBytes },
+    lowPeerDisks: engine?.condition().lowPeerDisks ?? [],
+    sync: { owed, keysMoved },
+  };
+}
+
+function membersOf(source: ReportSource): readonly MemberFact[] {
+  return (source.engine()?.members() ?? []).map(
+    ({ record, liveness, lastHeardMs, address, roundTripMs, clockOffsetMs, release }) => ({
+      memberId: record.member,
+      name: record.name,
+      self: record.member === source.memberId,
+      machine: record.machine,
+      status: record.status,
+      liveness,
+      lastHeardMs: lastHeardMs ?? null,
+      addresses: [...new Set([...record.addresses, ...(address === undefined ? [] : [address])])].filter(isDirect),
+      roundTripMs: roundTripMs ?? null,
+      clockOffsetMs: clockOffsetMs ?? null,
+      release: release ?? null,
+    }),
+  );
+}
+
+function isDirect(address: string): boolean {
+  return !address.includes('/p2p-circuit');
+}
+
+function interfacesNow(): readonly InterfaceFact[] {
+  const all = Object.entries(networkInterfaces()).flatMap(([name, addresses = []]) =>
+    addresses.map(({ address, cidr, internal }) => ({
+      name,
+      address,
+      prefix: Number(cidr?.split('/')[1] ?? Number.NaN),
+      internal,
+    })),
+  );
+  return all.filter(({ prefix }) => Number.isInteger(prefix)).slice(0, INTERFACES_MAX);
+}

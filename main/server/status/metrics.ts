@@ -1,0 +1,208 @@
+/**
+ * Prometheus metrics. Calls and trace events are counted as they happen. Gauges such as keys, hints and peers are read
+ * at each scrape.
+ */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
+import type { StoreCounts, TraceEvent } from '../../../p2p/index.ts';
+import { isActive, totalHintBytes } from '../../../p2p/index.ts';
+import type { BackupSummary } from '../../contract/index.ts';
+import { conflictsShown } from '../../data/records/conflicts-shown.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+
+/** Sources of the gauge values. */
+export interface MetricsSource {
+  counts(): StoreCounts;
+  engine(): Engine | undefined;
+  backup(): BackupSummary | undefined;
+}
+
+export interface Metrics {
+  readonly contentType: string;
+  text(): Promise<string>;
+  /**
+   * Records a finished call.
+   * @param code `OK` or the error code.
+   */
+  observeCall(call: string, code: string, seconds: number): void;
+  observeTrace(event: TraceEvent): void;
+}
+
+/** In seconds. A quorum on a LAN takes milliseconds, and a timeout five seconds. */
+const LATENCY_BUCKETS = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5];
+
+export function createMetrics(source: MetricsSource): Metrics {
+  const registry = new Registry();
+  const registers = [registry];
+  let measuring: Promise<void> | undefined;
+  gauges(registers, source);
+  const calls = new Histogram({
+    name: 'ringleaf_call_seconds',
+    help: 'Time from a call of the window, HTTP or the command line to its answer.',
+    labelNames: ['call', 'code'],
+    buckets: LATENCY_BUCKETS,
+    registers,
+  });
+  const events = new Counter({
+    name: 'ringleaf_events_total',
+    help: 'What happened inside the engine, by kind.',
+    labelNames: ['kind'],
+    registers,
+  });
+  const repaired = new Counter({
+    name: 'ringleaf_repaired_keys_total',
+    help: 'Keys that Merkle exchange has mended.',
+    registers,
+  });
+  const reaped = new Counter({
+    name: 'ringleaf_reaped_keys_total',
+    help: 'Deleted keys that were forgotten here, as every member agreed.',
+    registers,
+  });
+  // Cache the labelled metrics, because looking one up costs more than updating it.
+  const timed = new LabelCache<ReturnType<typeof calls.labels>>();
+  const counted = new LabelCache<ReturnType<typeof events.labels>>();
+  return {
+    contentType: registry.contentType,
+    async text() {
+      await (measuring ??= measureProcess(registry));
+      return registry.metrics();
+    },
+    observeCall(call, code, seconds) {
+      timed.of(`${call} ${code}`, () => calls.labels(call, code)).observe(seconds);
+    },
+    observeTrace(event) {
+      counted.of(event.kind, () => events.labels(event.kind)).inc();
+      if (event.kind === 'exchange') repaired.inc(event.repaired);
+      if (event.kind === 'reaped') reaped.inc(event.keys);
+    },
+  };
+}
+
+/** Sampling interval of the event loop delay. */
+const LOOP_SAMPLE_MS = 10;
+/** Intervals to wait for the first sample of the event loop delay. */
+const FIRST_SAMPLE_TURNS = 3;
+
+/**
+ * Starts the process metrics on the first scrape. Measuring the event loop wakes the process 100 times a second, which
+ * would waste battery if nobody read the result.
+ */
+async function measureProcess(registry: Registry): Promise<void> {
+  const { user, system } = process.cpuUsage();
+  collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: LOOP_SAMPLE_MS });
+  // prom-client counts CPU time from now, but readers expect the time since the process started.
+  for (const [name, micros] of [
+    ['user_', user],
+    ['system_', system],
+    ['', user + system],
+  ] as const) {
+    const counter = registry.getSingleMetric(`process_cpu_${name}seconds_total`);
+    if (counter instanceof Counter) counter.inc(micros / 1_000_000);
+  }
+  // Without a sample, the delays would be NaN.
+  for (let turn = 0; turn < FIRST_SAMPLE_TURNS; turn += 1) await sleep(LOOP_SAMPLE_MS);
+}
+
+class LabelCache<T> {
+  readonly #all = new Map<string, T>();
+
+  of(name: string, make: () => T): T {
+    const known = this.#all.get(name) ?? make();
+    this.#all.set(name, known);
+    return known;
+  }
+}
+
+function gauges(registers: Registry[], source: MetricsSource): void {
+  const gauge = (name: string, help: string, value: () => number): void => {
+    new Gauge({
+      name: `ringleaf_${name}`,
+      help,
+      registers,
+      collect() {
+        this.set(value());
+      },
+    });
+  };
+  gauge('keys', 'Live keys on this device.', () => source.counts().keys);
+  gauge('conflicts', 'Keys on this device of which a reader finds more than one sibling.', () =>
+    conflictsShown(source.counts(), source.engine()),
+  );
+  gauge('backup_last_success_timestamp_seconds', 'When the last verified backup began; 0 if there is none.', () => {
+    const at = source.backup()?.at ?? null;
+    return at === null ? 0 : Date.parse(at) / 1_000;
+  });
+  gauge('backup_problem', '1 if the last backup failed, or backups are old or incomplete.', () =>
+    Number(source.backup()?.problem !== undefined),
+  );
+  gauge('corrupt_records', 'Records whose checksum failed since the start.', () => source.counts().corrupt);
+  gauge(
+    'scrubbed_records',
+    'Records that the scrub has looked at since the start.',
+    () => source.engine()?.scrub().looked ?? 0,
+  );
+  gauge(
+    'mended_records',
+    'Damaged records that were fetched from others and written anew, since the start.',
+    () => source.engine()?.scrub().mended ?? 0,
+  );
+  gauge(
+    'refused_records',
+    'Damaged records that nobody reachable has: refused, never served.',
+    () => source.engine()?.scrub().refused ?? 0,
+  );
+  gauge(
+    'last_scrub_timestamp_seconds',
+    'When every record had been looked at last; 0 = not yet.',
+    () => (source.engine()?.scrub().lastMs ?? 0) / 1_000,
+  );
+  gauge('hint_bytes', 'Bytes of the records kept here for members that are away.', () =>
+    totalHintBytes(source.counts()),
+  );
+  gauge(
+    'hints_refused',
+    'Requests to keep a record for a member that is away, refused for want of room, since the start.',
+    () => source.engine()?.hintRoom().refused ?? 0,
+  );
+  gauge('store_read_only', '1 while the disk takes no writes.', () => Number(source.counts().readOnly !== undefined));
+  gauge(
+    'deletions_waiting',
+    'Deletions old enough to be forgotten that this device is to see to.',
+    () => source.engine()?.reaping().waiting ?? 0,
+  );
+  gauge(
+    'deletions_blocked_by',
+    'Members that did not agree to forget deletions, or are away.',
+    () => source.engine()?.reaping().blockedBy.length ?? 0,
+  );
+  gauge('quarantined', '1 while a copy of the data folder runs elsewhere, or it is an old one.', () =>
+    Number(source.engine()?.condition().quarantine !== undefined),
+  );
+  gauge(
+    'partitions',
+    'Partitions that this device is to keep.',
+    () => source.engine()?.overview().partitionsOwned ?? 0,
+  );
+  new Gauge({
+    name: 'ringleaf_hints',
+    help: 'Writes kept here for a member that is away.',
+    labelNames: ['target'],
+    registers,
+    collect() {
+      this.reset();
+      for (const [target, count] of source.counts().hints) this.labels(target).set(count);
+    },
+  });
+  new Gauge({
+    name: 'ringleaf_members',
+    help: 'Members of the team as this device sees them.',
+    labelNames: ['liveness'],
+    registers,
+    collect() {
+      this.reset();
+      for (const { record, liveness } of source.engine()?.members() ?? [])
+        if (isActive(record.status)) this.labels(liveness).inc();
+    },
+  });
+}

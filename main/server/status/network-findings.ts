@@ -1,0 +1,341 @@
+/**
+ * Explains why other members are unreachable. If no member is reachable, every possible cause is reported. If some
+ * are, the missing ones are probably switched off, and only evidence to the contrary ranks above a note.
+ */
+import type { DialFact, DialOutcome, DoctorFacts, MemberFact, NetworkFacts } from '../../contract/doctor-facts.ts';
+import type { Finding, Severity } from '../../contract/doctor-report.ts';
+import type { Phrase } from '../../contract/phrase.ts';
+import { t } from '../../shared/messages/findings.ts';
+import { duration, nameList, permissionAdvice } from '../../shared/phrases.ts';
+import { finding, isInTeam, otherMembers, SHOWN_MAX, subjectOf } from './finding.ts';
+import { hasRelay, needsRelay, relayFindings } from './relay-findings.ts';
+import { t as relayText } from '../../shared/messages/relay.ts';
+import { ipOf, isOutsideSubnets, isLoopback, routableIps, tunnels } from './subnets.ts';
+
+/** Time allowed for discovery after startup. */
+export const SETTLING_MS = 10_000;
+/** mDNS queries go out every ten seconds. A device that misses three is considered absent. */
+const MDNS_SILENT_MS = 35_000;
+/** A member counts as running if gossip carried its heartbeat within this time. */
+const RECENT_HEARTBEAT_MS = 30_000;
+const RECENT_STRANGER_MS = 10 * 60_000;
+/** Allowance for the time between the start of the failure detector and the start of the network. */
+const START_MS = 2_000;
+/** A connection that is neither admitted nor closed after this time counts as silent. */
+const ADMISSION_MS = 10_000;
+
+interface Situation {
+  readonly facts: DoctorFacts;
+  readonly network: NetworkFacts;
+  readonly others: readonly MemberFact[];
+  /** Members that are not alive and have not refused this device. */
+  readonly missing: readonly MemberFact[];
+  /** No other member is reachable. */
+  readonly isIsolated: boolean;
+  /** The severity of a possible cause. */
+  readonly severity: Severity;
+}
+
+type Check = (situation: Situation) => Finding | readonly Finding[];
+
+const CHECKS: readonly Check[] = [
+  noNetwork,
+  portTaken,
+  listening,
+  nobodyReached,
+  refusals,
+  relays,
+  failedDials,
+  discovery,
+  otherNetworks,
+  absentMembers,
+  manualAddresses,
+  otherTeams,
+];
+
+export function networkFindings(facts: DoctorFacts): readonly Finding[] {
+  const { network } = facts;
+  if (network === null || !isInTeam(facts)) return [];
+  const others = otherMembers(facts);
+  const refusing = new Set(network.refusals.map(({ member }) => member));
+  const absent = others.filter(({ liveness }) => liveness !== 'alive');
+  const isIsolated = others.length > 0 && absent.length === others.length;
+  if (isIsolated && network.sinceMs < SETTLING_MS && refusing.size === 0) {
+    const seen = [t.phrase('lookingSeen', { span: duration(network.sinceMs) })];
+    return [
+      finding('looking', 'note', 'network', { title: t.phrase('looking'), seen, todo: [t.phrase('lookingTodo')] }),
+    ];
+  }
+  const missing = absent.filter(({ memberId }) => !refusing.has(memberId));
+  const severity = isIsolated ? 'warning' : 'note';
+  return CHECKS.flatMap((check) => check({ facts, network, others, missing, isIsolated, severity }));
+}
+
+function noNetwork({ facts, isIsolated }: Situation): Finding | [] {
+  if (hasNetwork(facts) || !isIsolated) return [];
+  return finding('no-network', 'problem', 'network', {
+    title: t.phrase('noNetwork'),
+    seen: [t.phrase('noNetworkSeen')],
+    todo: [t.phrase('noNetworkTodo')],
+  });
+}
+
+function portTaken({ facts, network, severity }: Situation): Finding | [] {
+  if (network.portsLost.length === 0) return [];
+  const ports = nameList(network.portsLost.map(String));
+  const addresses = nameList(facts.listen.map(withoutPeer).slice(0, SHOWN_MAX));
+  return finding('port-taken', severity, 'address', {
+    title: t.phrase('portTaken'),
+    seen: [t.phrase('portTakenSeen', { ports, addresses })],
+    todo: [t.phrase('portTakenTodo')],
+  });
+}
+
+function listening({ facts, missing }: Situation): Finding | [] {
+  const { listen } = facts;
+  const isUrgent = missing.length > 0;
+  if (listen.length === 0) {
+    return finding('not-listening', isUrgent ? 'problem' : 'note', 'address', {
+      title: t.phrase('notListening'),
+      seen: [t.phrase('notListeningSeen')],
+      todo: [t.phrase('notListeningTodo')],
+    });
+  }
+  if (!hasNetwork(facts) || !listen.every((address) => isLoopback(ipOf(address) ?? ''))) return [];
+  return finding('loopback-only', isUrgent ? 'warning' : 'note', 'address', {
+    title: t.phrase('loopbackOnly'),
+    seen: [t.phrase('loopbackOnlySeen', { addresses: nameList(listen.map(withoutPeer)) })],
+    todo: [t.phrase('loopbackOnlyTodo')],
+  });
+}
+
+function nobodyReached({ network, others, isIsolated }: Situation): Finding | [] {
+  if (!isIsolated) return [];
+  return finding('nobody-reached', 'problem', 'network', {
+    title: t.phrase('nobodyReached'),
+    seen: describeAbsent(network, others),
+    todo: [t.phrase('nobodyReachedTodo'), t.phrase('nobodyReachedDialTodo')],
+  });
+}
+
+function refusals({ network, facts }: Situation): readonly Finding[] {
+  const names = new Map(facts.members.map(({ memberId, name }) => [memberId, name]));
+  return (['removed', 'copy'] as const).flatMap((reason) => {
+    const members = network.refusals
+      .filter((refusal) => refusal.reason === reason)
+      .map(({ member }) => ({ name: names.get(member) ?? `…${member.slice(-8)}` }));
+    if (members.length === 0) return [];
+    const id = reason === 'removed' ? 'refusedAsRemoved' : 'refusedAsCopy';
+    return finding(`refused-as-${reason}`, 'problem', 'admission', {
+      title: t.phrase(id, subjectOf(members)),
+      seen: [t.phrase(`${id}Seen`)],
+      todo: [t.phrase(`${id}Todo`)],
+    });
+  });
+}
+
+function relays(situation: Situation): readonly Finding[] {
+  return relayFindings(situation, (member) => describeDial(member.name, lastDial(situation.network, member)));
+}
+
+/** The likely cause of each kind of failed dial. */
+const CAUSES = {
+  reached: undefined,
+  self: undefined,
+  refused: { layer: 'address', title: 'dialRefused', todo: ['dialRefusedTodo'] },
+  'timed-out': { layer: 'firewall', title: 'dialTimedOut', todo: ['dialTimedOutTodo', 'guestWifiTodo'] },
+  unreachable: {
+    layer: 'network',
+    title: 'dialUnreachable',
+    todo: ['dialUnreachableTodo', 'dialUnreachableFirewallTodo'],
+  },
+  'no-such-name': { layer: 'address', title: 'dialNoSuchName', todo: ['dialNoSuchNameTodo'] },
+  'other-peer': { layer: 'address', title: 'dialOtherPeer', todo: ['addressChangedTodo'] },
+  'not-ringleaf': { layer: 'address', title: 'dialNotRingleaf', todo: ['addressChangedTodo'] },
+  'turned-away': { layer: 'admission', title: 'dialTurnedAway', todo: ['dialTurnedAwayTodo'] },
+  silent: { layer: 'process', title: 'dialSilent', todo: ['dialSilentTodo'] },
+  'no-address': { layer: 'address', title: 'dialNoAddress', todo: ['dialNoAddressTodo'] },
+  failed: { layer: 'network', title: 'dialFailed', todo: ['dialFailedTodo'] },
+} as const;
+
+/** Returns one finding per dial outcome, if this device is isolated. */
+function failedDials(situation: Situation): readonly Finding[] {
+  const { facts, network, isIsolated } = situation;
+  if (!isIsolated) return [];
+  const missing = situation.missing.filter((member) => !needsRelay(situation, member));
+  const outcomes = new Set(missing.flatMap((member) => lastDial(network, member)?.outcome ?? []));
+  return [...outcomes].flatMap((outcome) => {
+    const cause = CAUSES[settled(outcome)];
+    if (cause === undefined) return [];
+    const members = missing.filter((member) => lastDial(network, member)?.outcome === outcome);
+    return finding(`dial-${settled(outcome)}`, 'warning', cause.layer, {
+      title: t.phrase(cause.title, subjectOf(members)),
+      seen: members.slice(0, SHOWN_MAX).map((member) => describeDial(member.name, lastDial(network, member))),
+      todo: [...cause.todo.map((id) => t.phrase(id)), ...permissionAdvice(outcome, facts.platform)],
+    });
+  });
+}
+
+function discovery({ network: { mdns, sinceMs }, isIsolated, others, severity }: Situation): Finding | [] {
+  if (others.length === 0) return [];
+  if (!mdns.on)
+    return finding('mdns-off', severity, 'mdns', {
+      title: t.phrase('mdnsOff'),
+      seen: [t.phrase('mdnsOffSeen')],
+      todo: [t.phrase('mdnsOffTodo')],
+    });
+  if (isIsolated && mdns.deafOn.length > 0) {
+    const seen = [t.phrase('mdnsDeafSeen', { addresses: nameList(mdns.deafOn) })];
+    return finding('mdns-deaf', severity, 'mdns', {
+      title: t.phrase('mdnsDeaf'),
+      seen,
+      todo: [t.phrase('mdnsDeafTodo')],
+    });
+  }
+  const isSilent = mdns.lastAgoMs === null || mdns.lastAgoMs > MDNS_SILENT_MS;
+  if (isSilent && sinceMs > MDNS_SILENT_MS) {
+    const span = duration(mdns.lastAgoMs ?? sinceMs);
+    const seen = [t.phrase(mdns.lastAgoMs === null ? 'mdnsNeverSeen' : 'mdnsLastSeen', { span })];
+    return finding('mdns-silent', severity, 'mdns', {
+      title: t.phrase('mdnsSilent'),
+      seen,
+      todo: [t.phrase('mdnsSilentTodo')],
+    });
+  }
+  // Answers from before the last contact may come from a network that this device has left.
+  const isOutdated = others.some(({ lastHeardMs }) => lastHeardMs !== null && lastHeardMs < (mdns.lastAgoMs ?? 0));
+  if (isSilent || isOutdated || !isIsolated) return [];
+  return finding('heard-not-connected', 'warning', 'firewall', {
+    title: t.phrase('discoveredOnly'),
+    seen: [t.phrase('discoveredOnlySeen', { count: mdns.heard })],
+    todo: [t.phrase('discoveredOnlyTodo')],
+  });
+}
+
+function otherNetworks({ facts, network, missing, isIsolated, severity }: Situation): Finding | [] {
+  // A working relay joins the networks.
+  if (hasRelay(network) && !isIsolated) return [];
+  const remote = missing.filter(({ addresses }) => isOutsideSubnets(addresses, facts.interfaces));
+  if (remote.length === 0) return [];
+  const seen = remote.slice(0, SHOWN_MAX).map(({ name, addresses }) => {
+    const ips = routableIps(addresses).slice(0, 3);
+    return t.phrase('otherNetworkSeen', { name, addresses: nameList(ips) });
+  });
+  const vpn = tunnels(facts.interfaces);
+  if (vpn.length > 0) {
+    return finding('vpn', severity, 'vpn', {
+      title: t.phrase('vpn'),
+      seen: [...seen, t.phrase('vpnSeen', { tunnels: nameList(vpn) })],
+      todo: [t.phrase('vpnTodo')],
+    });
+  }
+  return finding('other-network', severity, 'network', {
+    title: t.phrase('otherNetwork', subjectOf(remote)),
+    seen,
+    todo: [t.phrase('otherNetworkTodo')],
+  });
+}
+
+/** Separates members that are offline from members that other devices can reach but this one cannot. */
+function absentMembers({ network, missing, isIsolated }: Situation): readonly Finding[] {
+  if (isIsolated || network.sinceMs < SETTLING_MS) return [];
+  const isRunning = ({ lastHeardMs }: MemberFact): boolean =>
+    lastHeardMs !== null && lastHeardMs < RECENT_HEARTBEAT_MS && lastHeardMs < network.sinceMs - SETTLING_MS;
+  const blocked = missing.filter((member) => isRunning(member) && (lastDial(network, member)?.failures ?? 0) > 1);
+  const offline = missing.filter((member) => !blocked.includes(member));
+  const found: Finding[] = [];
+  if (blocked.length > 0) {
+    const title = t.phrase('blocked', subjectOf(blocked));
+    const seen = [t.phrase('blockedSeen'), ...describeAbsent(network, blocked)];
+    const todo = [t.phrase('blockedTodo'), ...(hasRelay(network) ? [relayText.phrase('blockedTodo')] : [])];
+    found.push(finding('not-reached-from-here', 'warning', 'firewall', { title, seen, todo }));
+  }
+  if (offline.length > 0) {
+    const title = t.phrase('offline', subjectOf(offline));
+    const seen = describeAbsent(network, offline);
+    found.push(finding('away', 'note', 'network', { title, seen, todo: [t.phrase('offlineTodo')] }));
+  }
+  return found;
+}
+
+const WRONG_ADDRESS: readonly DialOutcome[] = ['turned-away', 'other-peer', 'not-ringleaf', 'self'];
+
+function manualAddresses({ network, facts }: Situation): Finding | [] {
+  const alive = new Set(facts.members.filter(({ liveness }) => liveness === 'alive').map(({ memberId }) => memberId));
+  const failing = network.dials.filter(
+    (dial) => dial.byHand && dial.failures > 0 && !(dial.member !== null && alive.has(dial.member)),
+  );
+  if (failing.length === 0) return [];
+  const isWrong = failing.some(({ outcome }) => WRONG_ADDRESS.includes(outcome));
+  const seen = failing
+    .slice(0, SHOWN_MAX)
+    .map(({ addresses: [address = ''], outcome }) =>
+      t.phrase('badAddressSeen', { address, outcome: t.phrase('outcome', { outcome }) }),
+    );
+  return finding('address-by-hand', isWrong ? 'warning' : 'note', 'address', {
+    title: t.phrase('badAddress', { count: failing.length }),
+    seen,
+    todo: [t.phrase('badAddressTodo')],
+  });
+}
+
+function otherTeams({ network, severity }: Situation): Finding | [] {
+  const { devices, lastAgoMs } = network.otherTeams;
+  if (devices === 0 || lastAgoMs === null || lastAgoMs > RECENT_STRANGER_MS) return [];
+  return finding('other-team', severity, 'admission', {
+    title: t.phrase('otherTeam', { count: devices }),
+    seen: [t.phrase('otherTeamSeen', { span: duration(lastAgoMs) })],
+    todo: [t.phrase('otherTeamTodo')],
+  });
+}
+
+function describeAbsent(network: NetworkFacts, members: readonly MemberFact[]): readonly Phrase[] {
+  return members.slice(0, SHOWN_MAX).map((member) => {
+    const values = { name: member.name, contact: lastContact(network, member) };
+    const outcome = failureOf(lastDial(network, member));
+    return outcome === undefined ? t.phrase('absentSeen', values) : t.phrase('absentDialSeen', { ...values, outcome });
+  });
+}
+
+function describeDial(name: string, dial: DialFact | undefined): Phrase {
+  const outcome = failureOf(dial);
+  const subject = outcome === undefined ? name : t.phrase('nameAndOutcome', { name, outcome });
+  const addresses = (dial?.addresses ?? []).map(withoutPeer).slice(0, 3);
+  return addresses.length === 0
+    ? t.phrase('dialSeen', { subject })
+    : t.phrase('dialAtSeen', { subject, addresses: nameList(addresses) });
+}
+
+/**
+ * The failure detector initializes every member's last contact to the startup time, so a contact that old is not a real
+ * one.
+ */
+function lastContact({ sinceMs }: NetworkFacts, { lastHeardMs }: MemberFact): Phrase {
+  if (lastHeardMs === null) return t.phrase('noContact');
+  return lastHeardMs > sinceMs - START_MS
+    ? t.phrase('noContactSinceStart')
+    : t.phrase('lastContact', { span: duration(lastHeardMs) });
+}
+
+function failureOf(dial: DialFact | undefined): Phrase | undefined {
+  const isPending = dial?.outcome === 'knocking' && dial.agoMs < ADMISSION_MS;
+  if (dial === undefined || dial.outcome === 'reached' || isPending) return undefined;
+  return t.phrase('outcome', { outcome: settled(dial.outcome) });
+}
+
+function lastDial({ dials }: NetworkFacts, { memberId }: MemberFact): DialFact | undefined {
+  return dials.filter(({ member }) => member === memberId).toSorted((a, b) => a.agoMs - b.agoMs)[0];
+}
+
+/** A connection that is still waiting for admission is reported as silent. */
+function settled(outcome: DialOutcome): Exclude<DialOutcome, 'knocking'> {
+  return outcome === 'knocking' ? 'silent' : outcome;
+}
+
+function hasNetwork({ interfaces }: DoctorFacts): boolean {
+  return interfaces.some(({ internal }) => !internal);
+}
+
+function withoutPeer(address: string): string {
+  return address.replace(/\/p2p\/.*$/, '');
+}

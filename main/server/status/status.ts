@@ -1,0 +1,150 @@
+/** The status of this member, with or without a team. */
+import { DEFAULT_CONFIG, DEFAULT_SETTINGS, isActive, totalHintBytes } from '../../../p2p/index.ts';
+import type { StoreCounts } from '../../../p2p/index.ts';
+import { type AccessSource, teamAccessOf } from '../../team/access/team-access.ts';
+import { conflictsShown } from '../../data/records/conflicts-shown.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { toIso } from '../../base/engine/outcomes.ts';
+import type { EngineHost } from '../../base/engine/call.ts';
+import type { Files } from '../../data/files/files.ts';
+import type { TeamLevel } from '../../team/level.ts';
+import { english, type Text } from '../../shared/phrases.ts';
+import { closingOf } from './closing.ts';
+import type {
+  AccessInfo,
+  BackupSummary,
+  Closing,
+  MembershipInfo,
+  Phrase,
+  ScrubInfo,
+  SetAsideStore,
+  Status,
+  TeamInfo,
+  WorkingCopy,
+} from '../../contract/index.ts';
+import { t } from '../../shared/messages/errors.ts';
+
+export interface StatusSource extends EngineHost, Pick<Status, 'memberId' | 'name' | 'person' | 'version' | 'dataDir'> {
+  readonly session: AccessSource['session'] & { readonly files: Files; readonly level: Pick<TeamLevel, 'info'> };
+  readonly editing: { list(): readonly WorkingCopy[] };
+  readonly backups: { summary(): BackupSummary | undefined; warning(): { readonly text: Phrase } | undefined };
+  readonly setAside: { readonly all: readonly SetAsideStore[] };
+  /** The multiaddrs that peers can dial; empty without a team. */
+  listen(): readonly string[];
+  access(): AccessInfo;
+  team(): TeamInfo | undefined;
+  membership(): MembershipInfo | undefined;
+  counts(): StoreCounts;
+  warnings(): readonly Text[];
+}
+
+const MEBIBYTE = 1024 * 1024;
+
+export function statusFrom(source: StatusSource): Status {
+  const engine = source.engine();
+  const counts = source.counts();
+  const overview = engine?.overview() ?? { partitionsOwned: 0, alive: 0, members: 0, joining: [] };
+  const repair = engine?.antiEntropy();
+  const hintRoom = hintRoomFrom(counts, engine);
+  const condition = engine?.condition() ?? { quarantine: undefined, warnings: [] };
+  const warnings = [...source.warnings(), ...condition.warnings, ...roomWarning(hintRoom), ...backupWarning(source)];
+  return {
+    memberId: source.memberId,
+    name: source.name,
+    person: source.person,
+    version: source.version,
+    dataDir: source.dataDir,
+    listen: source.listen(),
+    access: source.access(),
+    team: source.team() ?? null,
+    membership: source.membership() ?? null,
+    teamAccess: teamAccessOf(source),
+    ...levelFrom(source),
+    counts: {
+      keys: counts.keys,
+      partitions: overview.partitionsOwned,
+      siblings: conflictsShown(counts, engine),
+      members: overview.members,
+      alive: overview.alive,
+    },
+    hints: Object.fromEntries(counts.hints),
+    hintBytes: Object.fromEntries(counts.hintBytes),
+    hintRoom,
+    antiEntropy: {
+      lastRound: repair?.lastRoundMs === undefined ? null : toIso(repair.lastRoundMs),
+      differing: repair?.differing ?? 0,
+      repaired: repair?.repaired ?? 0,
+    },
+    transfers: engine?.transfers() ?? { owed: 0, keysMoved: 0, underWay: [] },
+    reaping: engine?.reaping() ?? { waiting: 0, reaped: 0, blockedBy: [] },
+    disk: diskFrom(counts, engine, condition.lowDisks),
+    quorum: { n: DEFAULT_SETTINGS.n, r: DEFAULT_SETTINGS.r, w: DEFAULT_SETTINGS.w },
+    quarantine: condition.quarantine ?? null,
+    closing: closingFrom(source),
+    ...backupFrom(source),
+    warnings: warnings.map(english),
+    warningPhrases: warnings,
+    ...setAsideFrom(source),
+  };
+}
+
+function diskFrom(counts: StoreCounts, engine: Engine | undefined, low: readonly string[] = []): Status['disk'] {
+  const { readOnly = null, corrupt } = counts;
+  return { readOnly, corruptRecords: corrupt, scrub: scrubFrom(engine), ...(low.length > 0 && { low }) };
+}
+
+export function levelFrom(source: StatusSource): Pick<Status, 'level'> {
+  return isActive(source.engine()?.standing().status) ? { level: source.session.level.info() } : {};
+}
+
+export function backupWarning({ backups }: StatusSource): readonly Phrase[] {
+  const warning = backups.warning();
+  return warning === undefined ? [] : [warning.text];
+}
+
+function backupFrom({ backups }: StatusSource): Pick<Status, 'backup'> {
+  const backup = backups.summary();
+  return backup === undefined ? {} : { backup };
+}
+
+function setAsideFrom({ setAside: { all } }: StatusSource): Pick<Status, 'setAside'> {
+  return all.length > 0 ? { setAside: all } : {};
+}
+
+export function hintRoomFrom(
+  counts: Pick<StoreCounts, 'hintBytes'>,
+  engine: Pick<Engine, 'hintRoom'> | undefined,
+): Status['hintRoom'] {
+  return {
+    bytes: totalHintBytes(counts),
+    ...(engine?.hintRoom() ?? { bytesMax: DEFAULT_CONFIG.hintBytesMax, refused: 0, isFull: false }),
+  };
+}
+
+export function roomWarning({ bytes, isFull }: Status['hintRoom']): readonly Text[] {
+  return isFull ? [t.phrase('hintsFull', { size: String(Math.ceil(bytes / MEBIBYTE)) })] : [];
+}
+
+export function scrubFrom(engine: Pick<Engine, 'scrub'> | undefined): ScrubInfo {
+  const { lastMs, looked = 0, found = 0, mended = 0, refused = 0 } = engine?.scrub() ?? {};
+  return { last: lastMs === undefined ? null : toIso(lastMs), records: looked, damaged: found, mended, refused };
+}
+
+function closingFrom(source: StatusSource): Closing {
+  const engine = source.engine();
+  const counts = source.counts();
+  const standing = source.membership()?.status;
+  const writes = engine?.writes() ?? { underWay: 0, unconfirmed: 0, hereOnly: 0, isWhole: true, inherited: 0 };
+  const files = engine === undefined ? 0 : (source.session.files.scarce?.inherited ?? 0);
+  return closingOf({
+    readOnly: counts.readOnly ?? null,
+    isMember: standing !== undefined && standing !== 'left' && standing !== 'removed',
+    members: engine?.overview().members ?? 0,
+    readers: engine?.overview().readers ?? 0,
+    access: teamAccessOf(source),
+    joining: engine?.overview().joining.map((member) => engine.nameOf(member) || 'a device') ?? [],
+    hints: [...counts.hints].map(([member, count]) => ({ name: engine?.nameOf(member) || 'a device', count })),
+    unstored: source.editing.list().filter(({ state }) => state !== 'stored'),
+    writes: { ...writes, inherited: writes.inherited + files },
+  });
+}

@@ -1,0 +1,72 @@
+/** Calls that switch access on, grant it, and handle the changes that a demoted device keeps. */
+import * as v from 'valibot';
+import { ApiError } from '../../contract/api-error.ts';
+import { defineCalls, engineOf } from '../../base/engine/call.ts';
+import { findMember, type MembersHost } from '../../base/engine/members.ts';
+import { execute } from '../../base/engine/outcomes.ts';
+import { access, flag, memberId, noParams } from '../../base/formats/schemas.ts';
+import { t } from '../../shared/messages/access.ts';
+import type { KeptWrites } from './kept-writes.ts';
+import { teamAccessOf } from './team-access.ts';
+
+export interface AccessHost extends MembersHost {
+  readonly session: MembersHost['session'] & {
+    readonly kept: KeptWrites;
+    readonly level: { require(feature: 'access'): Promise<void> };
+  };
+}
+
+export const ACCESS_CALLS = defineCalls<AccessHost>()({
+  teamAccess: {
+    needs: 'reader',
+    params: noParams,
+    http: { method: 'GET', path: '/v1/access', summary: 'Read the access of this device' },
+    handle(host) {
+      engineOf(host); // Throws without a team.
+      return teamAccessOf(host);
+    },
+  },
+  enableAccess: {
+    needs: 'admin',
+    precheck(params) {
+      if (v.is(v.object({ enabled: v.literal(false) }), params))
+        throw new ApiError('BAD_REQUEST', t.phrase('accessStaysOn'));
+    },
+    params: v.strictObject({ enabled: v.literal(true) }),
+    http: { method: 'PUT', path: '/v1/access', summary: 'Switch access on', errors: ['NEEDS_UPDATE'] },
+    async handle(host) {
+      await host.session.level.require('access');
+      await execute(engineOf(host), { kind: 'enable-access' }, 'granted');
+      return teamAccessOf(host);
+    },
+  },
+  setAccess: {
+    needs: 'admin',
+    params: v.strictObject({ memberId, access, force: flag }),
+    http: {
+      method: 'PUT',
+      path: '/v1/members/:memberId/access',
+      summary: 'Grant a member its access',
+      errors: ['NOT_FOUND'],
+    },
+    async handle(host, { memberId: member, ...grant }) {
+      const engine = engineOf(host);
+      if (!engine.standing().isAccessOn) throw new ApiError('BAD_REQUEST', t.phrase('accessOff'));
+      await execute(engine, { kind: 'grant', member, ...grant }, 'granted');
+      return findMember(host, member);
+    },
+  },
+  // Their file is streamed: see api/http/routes/transfer.ts.
+  keptChanges: {
+    needs: 'reader',
+    params: noParams,
+    http: { method: 'GET', path: '/v1/kept', summary: 'List the changes that this device has kept since its demotion' },
+    handle: (host) => host.session.kept.list(),
+  },
+  discardKept: {
+    needs: 'reader',
+    params: noParams,
+    http: { method: 'DELETE', path: '/v1/kept', summary: 'Delete the kept changes for good' },
+    handle: async (host) => ({ discarded: await host.session.kept.discard() }),
+  },
+});

@@ -1,0 +1,334 @@
+<script lang="ts">
+  /** Imports a spreadsheet into a folder: a preview of its columns, then the import, then the resulting table. */
+  import { FileSpreadsheet } from '@lucide/svelte';
+  import { onDestroy } from 'svelte';
+  import Button from '../../ui/Button.svelte';
+  import CharsetSelect from '../../client/CharsetSelect.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
+  import Field from '../../ui/Field.svelte';
+  import Progress from '../../ui/Progress.svelte';
+  import { nameOf } from '../../content/files/file-title.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { notify } from '../../ui/notices.ts';
+  import { FolderRestore } from '../../workspace/history/restore.svelte.ts';
+  import { SheetImport } from './sheet-import.svelte.ts';
+  import { saveViewSettings } from '../../workspace/table/view-settings.ts';
+  import SheetColumns from './SheetColumns.svelte';
+  import ErrorCard from './ErrorCard.svelte';
+  import { getUploads } from '../../content/files/uploads.svelte.ts';
+  import { t } from './messages.ts';
+  import { translate } from '../../../main/shared/i18n/translator.ts';
+  import type { RowMessage } from '../../../main/contract/sheet-report.ts';
+
+  const app = getApp();
+  const uploads = getUploads();
+  const { folder, file } = app.overlays.sheet ?? { folder: '', file: null };
+  const sheet = new SheetImport(app.client, folder);
+  let input = $state<HTMLInputElement>();
+  if (file !== null) void sheet.check(file);
+  /** The folder that was open when the file was dropped or chosen. */
+  const place = uploads.place;
+
+  const TITLES = {
+    choose: 'sheetTitle',
+    preview: 'sheetConfirm',
+    importing: 'importing',
+    done: 'imported',
+    stopped: 'stopped',
+    failed: 'notImported',
+  } as const;
+  const description = $derived.by(() => {
+    if (sheet.stage === 'choose') return t('sheetHint');
+    return sheet.stage === 'preview' ? t('sheetPreview') : undefined;
+  });
+  const isBusy = $derived(sheet.stage === 'importing');
+  const changes = $derived(sheet.report?.written ?? 0);
+  const later = $derived(sheet.report?.later ?? 0);
+  const same = $derived(sheet.report?.unchanged ?? 0);
+  const written = $derived(same > 0 ? t('writtenAndSame', { count: changes, same }) : t('written', { count: changes }));
+
+  onDestroy(() => sheet.stop());
+  $effect(() => (isBusy ? app.overlays.hold() : undefined));
+  $effect(() => (isBusy || sheet.stage === 'done' ? undefined : app.overlays.allowFileDrop()));
+
+  function chooseFile({ currentTarget }: Event & { readonly currentTarget: HTMLInputElement }): void {
+    const chosen = currentTarget.files?.[0];
+    if (chosen !== undefined) void sheet.check(chosen);
+    // Lets the user choose the same file again.
+    currentTarget.value = '';
+  }
+
+  function cellList(cells: readonly string[]): string {
+    const list = cells.slice(0, 5).map(visible).join(', ');
+    return cells.length > 5 ? t('listAndMore', { list }) : list;
+  }
+
+  function rowText({ row, message, phrase }: RowMessage<string>): string {
+    return t('rowMessage', { row: String(row), message: visible(phrase === undefined ? message : translate(phrase)) });
+  }
+
+  function close(): void {
+    if (isBusy) sheet.stop();
+    else app.overlays.close();
+  }
+
+  /** Uploads the file unchanged, with its formulas, sheets and colours. */
+  function keepFile(): void {
+    if (sheet.file === null || place === null) return;
+    app.overlays.close();
+    uploads.add(place, [{ file: sheet.file, path: nameOf(sheet.file.name) }]);
+  }
+
+  /** Imports the file and opens its table. The dialog stays open only to report failures, warnings or skipped parts. */
+  async function importNow(): Promise<void> {
+    if (sheet.folderError !== null) return;
+    const imported = await sheet.importNow();
+    // A stopped import can be undone too.
+    const undoable =
+      imported.records.length === 0
+        ? null
+        : FolderRestore.imported(app.client, imported.folder, imported.name, imported.records, async () => {
+            if (imported.columns.length > 0)
+              await app.client.changeSchema({ bucket: imported.folder, changes: imported.columns });
+          });
+    if (undoable !== null) app.restores.add(undoable);
+    if (!imported.isWhole) return;
+    saveViewSettings(window.localStorage, app.status?.team?.teamId ?? '', imported.folder, { view: 'table' });
+    app.overlays.sheetImports += 1;
+    app.router.go({ screen: 'keys', bucket: imported.folder });
+    app.overlays.importedInto = imported.folder;
+    if (
+      sheet.report === null ||
+      sheet.report.failed > 0 ||
+      sheet.report.warned > 0 ||
+      sheet.report.leftOut !== undefined
+    )
+      return;
+    app.overlays.close();
+    notify(
+      'success',
+      written,
+      undoable === null ? undefined : { label: t('undoImport'), onClick: () => app.overlays.undoImport(undoable) },
+    );
+  }
+</script>
+
+<!-- Skipped parts, warnings and failures. They precede the long column list, so that they are visible. -->
+{#snippet remarks()}
+  {#if sheet.report?.leftOut !== undefined}
+    {@const { above = [], totalRow, sheets = [], columns, links, comments } = sheet.report.leftOut}
+    <div class="left" data-testid="sheet-left">
+      {#if above.length > 0}<p>{t('rowsAbove', { count: above.length, rows: above.join(', ') })}</p>{/if}
+      {#if totalRow !== undefined}<p>{t('totalRow', { row: totalRow })}</p>{/if}
+      {#if sheets.length > 0}<p>{t('sheetsLeftOut', { names: sheets.map(visible).join(', ') })}</p>{/if}
+      {#if columns !== undefined}<p>{t('columnsLeftOut', { names: cellList(columns) })}</p>{/if}
+      {#if links !== undefined}<p>{t('linksLeftOut', { cells: cellList(links) })}</p>{/if}
+      {#if comments !== undefined}<p>{t('commentsLeftOut', { cells: cellList(comments) })}</p>{/if}
+    </div>
+  {/if}
+  {#if sheet.report !== null && sheet.report.warned > 0}
+    <div class="failed" data-testid="sheet-warnings">
+      <ul>
+        {#each sheet.report.warnings.slice(0, 3) as warning, index (index)}<li>
+            {rowText(warning)}
+          </li>{/each}
+      </ul>
+      {#if sheet.report.warned > 3}<p>{t('moreWarnings', { count: sheet.report.warned - 3 })}</p>{/if}
+    </div>
+  {/if}
+  {#if sheet.report !== null && sheet.report.failed > 0}
+    <div class="failed" data-testid="sheet-failures">
+      <p>{t('rowsFailed', { count: sheet.report.failed })}</p>
+      <ul>
+        {#each sheet.report.failures.slice(0, 5) as failure (failure.row)}<li>{rowText(failure)}</li>{/each}
+      </ul>
+      {#if sheet.report.failed > 5}<p>{t('andMore', { count: sheet.report.failed - 5 })}</p>{/if}
+    </div>
+  {/if}
+{/snippet}
+
+<Dialog
+  open
+  title={t(TITLES[sheet.stage])}
+  {...description === undefined ? {} : { description }}
+  step={sheet.stage}
+  returnsFocus={sheet.stage !== 'done'}
+  testid="sheet-dialog"
+  onClose={close}
+>
+  <input
+    bind:this={input}
+    class="file"
+    type="file"
+    accept=".csv,.tsv,.txt,.xlsx,.ods"
+    tabindex="-1"
+    aria-hidden="true"
+    data-testid="sheet-file"
+    onchange={chooseFile}
+  />
+  {#if sheet.stage !== 'choose'}
+    <p class="name">
+      <FileSpreadsheet size={16} aria-hidden="true" /><span>{visible(sheet.name)}</span>{#if sheet.rows > 0}<span
+          class="rows"
+        >
+          {t('rows', { count: sheet.rows })}
+        </span>{/if}
+    </p>
+  {/if}
+  {#if sheet.trouble !== null}<ErrorCard trouble={sheet.trouble} testid="sheet-trouble" />{/if}
+  {#if sheet.stage === 'preview'}
+    <form id="sheet" onsubmit={(event) => (event.preventDefault(), void importNow())}>
+      <Field
+        label={t('targetFolder')}
+        bind:value={sheet.folder}
+        error={sheet.folderError}
+        data-testid="sheet-folder"
+        onfocus={({ currentTarget }) => currentTarget.select()}
+        onchange={() => void sheet.checkAgain()}
+      />
+    </form>
+    {#if sheet.charsets.length > 0}
+      <label class="letters">
+        {t('charset')}
+        <CharsetSelect
+          choices={sheet.charsets}
+          chosen={sheet.charset}
+          onChoose={(charset) => void sheet.chooseCharset(charset)}
+        />
+      </label>
+    {/if}
+    {@render remarks()}
+    {#if sheet.columns.length > 0}<SheetColumns {sheet} folders={app.buckets ?? []} />{/if}
+    <div class="outcome" role="status" data-testid="sheet-outcome">
+      {#if sheet.isChecking}
+        <Progress label={t('comparing')} done={sheet.done} of={sheet.rows} />
+      {:else if sheet.report !== null}
+        {same > 0 ? t('toWriteAndSame', { count: changes, same }) : t('toWrite', { count: changes })}
+      {/if}
+    </div>
+    {#if sheet.report?.respelled !== undefined}
+      {@const [first] = sheet.report.respelled}
+      <div class="later" data-testid="sheet-respelled">
+        <p>{t('namesNormalized', { name: visible(first?.name ?? ''), key: visible(first?.keys[0] ?? '') })}</p>
+        <label>
+          <input
+            type="checkbox"
+            checked={sheet.respelled}
+            onchange={({ currentTarget }) => void sheet.matchNormalized(currentTarget.checked)}
+          />
+          {t('matchNormalized')}
+        </label>
+      </div>
+    {/if}
+    {#if later > 0 || sheet.overwrites}
+      <div class="later" data-testid="sheet-later">
+        {#if later > 0}<p>{t('changedSince', { count: later })}</p>{/if}
+        <label>
+          <input
+            type="checkbox"
+            checked={sheet.overwrites}
+            onchange={({ currentTarget }) => void sheet.overwrite(currentTarget.checked)}
+          />
+          {t('overwrite')}
+        </label>
+      </div>
+    {/if}
+  {:else if isBusy}
+    <Progress label={t('importing')} done={sheet.done} of={sheet.rows} />
+    <p class="numbers" data-testid="sheet-progress">{t('rowsProgress', { done: sheet.done, count: sheet.rows })}</p>
+  {:else if sheet.stage === 'stopped'}
+    <p role="status">{t('sheetStopped', { count: sheet.done })}</p>
+  {:else if sheet.stage === 'done' && sheet.report !== null}
+    <p role="status" data-testid="sheet-done">{written}</p>
+  {/if}
+  {#if sheet.stage !== 'preview'}{@render remarks()}{/if}
+  {#snippet footer()}
+    {#if sheet.stage === 'choose'}
+      <Button onclick={close}>{t('cancel')}</Button>
+      <Button variant="primary" data-testid="sheet-choose" onclick={() => input?.click()}>{t('chooseFile')}</Button>
+    {:else if isBusy}
+      <Button data-testid="sheet-stop" onclick={() => sheet.stop()}>{t('stop')}</Button>
+    {:else if sheet.stage === 'done'}
+      <Button variant="primary" data-testid="sheet-open" onclick={close}>{t('showTable')}</Button>
+    {:else}
+      {#if place !== null && (sheet.stage === 'preview' || sheet.stage === 'failed')}
+        <Button
+          data-testid="sheet-keep"
+          title={t('keepFileTitle', { folder: visible(place.bucket) })}
+          onclick={keepFile}
+        >
+          {t('keepFile')}
+        </Button>
+      {/if}
+      <Button onclick={() => input?.click()}>{t('otherFile')}</Button>
+      {#if sheet.stage === 'preview'}
+        <Button
+          variant="primary"
+          type="submit"
+          form="sheet"
+          disabled={changes === 0 || sheet.folderError !== null}
+          data-testid="sheet-import"
+        >
+          {t('import')}
+        </Button>
+      {:else}
+        <Button variant="primary" onclick={close}>{t('close')}</Button>
+      {/if}
+    {/if}
+  {/snippet}
+</Dialog>
+
+<style>
+  .left {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .letters {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2);
+    font-size: var(--size-s);
+    font-weight: var(--weight-medium);
+  }
+  .later {
+    font-size: var(--size-s);
+  }
+  .file {
+    display: none;
+  }
+  .name {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    overflow-wrap: anywhere;
+  }
+  .name :global(svg) {
+    flex: none;
+    color: var(--text-muted);
+  }
+  .rows {
+    flex: none;
+    margin-left: auto;
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .outcome {
+    min-height: 1.5rem;
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .numbers {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    font-variant-numeric: tabular-nums;
+  }
+  .failed {
+    padding: var(--space-3);
+    border-radius: var(--radius-m);
+    background: var(--warn-soft);
+    font-size: var(--size-s);
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,106 @@
+<script lang="ts">
+  /** The progress and the result of an import. Closing the dialog does not stop it. */
+  import type { FileImport } from '../../../../main/contract/index.ts';
+  import { messageOf } from '../../../client/client.ts';
+  import { errorText } from '../../../client/error-text.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
+  import Button from '../../../ui/Button.svelte';
+  import Dialog from '../../../ui/Dialog.svelte';
+  import Progress from '../../../ui/Progress.svelte';
+  import { saveViewSettings } from '../../../workspace/table/view-settings.ts';
+  import ErrorCard from '../ErrorCard.svelte';
+  import Contents from './Contents.svelte';
+  import LeftOut from './LeftOut.svelte';
+  import { t } from './messages.ts';
+  import { runText } from './run-text.ts';
+  import { importRunsOf, isRunning, isUndoable } from './runs.svelte.ts';
+
+  let { run }: { run: FileImport } = $props();
+  const app = getApp();
+  const runs = importRunsOf(app);
+  let refusal = $state<string | null>(null);
+  const error = $derived(refusal ?? (run.error === undefined ? null : errorText(run.error)));
+  const isPartial = $derived(run.state === 'done' && run.failed > 0);
+  const title = $derived.by(() => {
+    if (run.state === 'undone' && run.failed > 0) return t('partlyUndone');
+    return isPartial ? t('partlyImported') : t('state', { state: run.state });
+  });
+  const close = (): void => app.overlays.close();
+
+  $effect(() => {
+    if (!isRunning(run)) runs.markSeen(run.id);
+  });
+
+  async function call(name: 'runFileImport' | 'stopFileImport' | 'undoFileImport'): Promise<void> {
+    refusal = null;
+    try {
+      runs.update(await app.client[name]({ id: run.id }));
+    } catch (cause) {
+      refusal = messageOf(cause);
+    }
+  }
+
+  /** An export that holds only tables writes nothing into the import's own folder. */
+  async function open(): Promise<void> {
+    const { bucket, tables, counts } = run;
+    // A folder with columns opens as a table, which would hide the notes of a workspace that has one small database.
+    if (tables.includes(bucket) && counts.notes > 2 * counts.records) {
+      saveViewSettings(window.localStorage, app.status?.team?.teamId ?? '', bucket, { view: 'list' });
+      app.overlays.sheetImports += 1;
+    }
+    await app.refreshBuckets();
+    app.router.go({ screen: 'keys', bucket: [bucket, ...tables].find((one) => app.buckets?.includes(one)) ?? bucket });
+    close();
+  }
+</script>
+
+<Dialog open {title} step={run.state} testid="import-dialog" onClose={close}>
+  {#if error !== null}<ErrorCard trouble={{ title: t('failed'), text: error }} testid="import-trouble" />{/if}
+  <div id="import-figures" data-testid="import-run" data-state={run.state}>
+    {#if isRunning(run)}<Progress label={title} done={run.done} of={run.total} />{/if}
+    <p>{runText(run)}</p>
+    {#if isRunning(run)}
+      <p class="muted">{t('goesOn')}</p>
+    {:else if run.state === 'done'}
+      {#if !isPartial}<Contents of={run} />{/if}
+      {#if run.changed > 0}<p class="muted">{t('replaced', { count: run.changed })}</p>{/if}
+      {#if run.unchanged > 0}<p class="muted">{t('wereThere', { count: run.unchanged })}</p>{/if}
+    {:else if run.state === 'undone' && (run.kept ?? 0) > 0}
+      <p data-testid="import-kept">{t('kept', { count: run.kept ?? 0 })}</p>
+    {/if}
+  </div>
+  {#if !isRunning(run)}<LeftOut of={run} />{/if}
+  {#snippet footer()}
+    {#if run.state === 'importing'}
+      <Button data-testid="import-stop" onclick={() => void call('stopFileImport')}>{t('stop')}</Button>
+    {/if}
+    {#if isUndoable(run)}
+      <Button data-testid="import-undo" onclick={() => void call('undoFileImport')}>{t('undo')}</Button>
+    {/if}
+    {#if run.state === 'stopped' || run.state === 'failed'}
+      <Button data-testid="import-resume" onclick={() => void call('runFileImport')}>{t('resume')}</Button>
+    {/if}
+    {#if isUndoable(run)}
+      <Button variant="primary" aria-describedby="import-figures" data-testid="import-open" onclick={() => void open()}>
+        {t('open')}
+      </Button>
+    {:else}
+      <Button variant="primary" aria-describedby="import-figures" data-testid="import-close" onclick={close}>
+        {t('close')}
+      </Button>
+    {/if}
+  {/snippet}
+</Dialog>
+
+<style>
+  div {
+    display: grid;
+    gap: var(--space-3);
+    font-variant-numeric: tabular-nums;
+    overflow-wrap: anywhere;
+  }
+  .muted {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+</style>

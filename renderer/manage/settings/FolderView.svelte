@@ -1,0 +1,20 @@
+<script lang="ts">
+  import MirrorSection from '../../exchange/mirror/MirrorSection.svelte';
+  import BucketSection from './BucketSection.svelte';
+  import SettingsPage from './SettingsPage.svelte';
+  import { t } from './messages.ts';
+
+  interface Props {
+    bucket: string;
+  }
+  let { bucket }: Props = $props();
+</script>
+
+<SettingsPage
+  title={t('folders')}
+  testid="settings-folder"
+  parent={{ route: { screen: 'advanced' }, label: t('advanced') }}
+>
+  <BucketSection {bucket} />
+  <MirrorSection {bucket} />
+</SettingsPage>

@@ -1,0 +1,91 @@
+<script lang="ts">
+  /** Shows the progress of the first sync, or connection help if no device is reachable. */
+  import { onDestroy, untrack, type Snippet } from 'svelte';
+  import Button from '../../ui/Button.svelte';
+  import Progress from '../../ui/Progress.svelte';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { Doctor } from '../../status/diagnostics/doctor.svelte.ts';
+  import { firstSyncText } from './first-sync-text.ts';
+  import { getFirstSync } from './first-sync.svelte.ts';
+  import AddressForm from '../../status/diagnostics/AddressForm.svelte';
+  import FindingList from '../../status/diagnostics/FindingList.svelte';
+  import WelcomePage from './WelcomePage.svelte';
+  import { getIsolation } from '../../status/copies/isolated.svelte.ts';
+  import { t } from './messages.ts';
+
+  const LOOK_EVERY_MS = 1_000;
+
+  let { banners }: { banners: Snippet } = $props();
+  const app = getApp();
+  const isolation = getIsolation();
+  const firstSync = getFirstSync();
+  const timer = setInterval(() => void app.refreshTeam(), LOOK_EVERY_MS);
+  let doctor = $state.raw<Doctor | null>(null);
+  onDestroy(() => {
+    clearInterval(timer);
+    doctor?.close();
+  });
+
+  // Run the doctor only while this device is isolated.
+  $effect(() => {
+    const isWanted = isolation.isIsolated;
+    untrack(() => {
+      if (isWanted) doctor ??= new Doctor(app);
+      else {
+        doctor?.close();
+        doctor = null;
+      }
+    });
+  });
+</script>
+
+<WelcomePage {banners} title={t('joined', { team: app.status?.team?.name ?? '' })} testid="first-sync" width="34rem">
+  {#snippet intro()}
+    {#if doctor === null}
+      <p>{t('syncIntro')}</p>
+    {:else}
+      <p>{t('syncIsolated')}</p>
+    {/if}
+  {/snippet}
+  {#if doctor === null}
+    <div class="progress">
+      <Progress label={t('firstSync')} done={firstSync.done} of={firstSync.total} />
+      <p role="status" data-testid="first-sync-words">
+        {firstSyncText(firstSync)}
+      </p>
+    </div>
+  {:else}
+    <div class="doctor">
+      <h2 class="visually-hidden">{t('connectionHelp')}</h2>
+      {#if doctor.canDial}<div class="address"><AddressForm {doctor} /></div>{/if}
+      <FindingList {doctor} />
+    </div>
+  {/if}
+  <p class="skip">
+    <Button data-testid="first-sync-skip" onclick={() => firstSync.skip()}>{t('skipSync')}</Button>
+  </p>
+</WelcomePage>
+
+<style>
+  .progress {
+    display: grid;
+    gap: var(--space-2);
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    font-variant-numeric: tabular-nums;
+    text-align: center;
+  }
+  .doctor {
+    padding: 0 var(--space-5);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+  }
+  .address {
+    padding: var(--space-4) 0 var(--space-3);
+    border-bottom: 1px solid var(--line);
+  }
+  .skip {
+    text-align: center;
+  }
+</style>

@@ -1,0 +1,156 @@
+<script lang="ts">
+  import { Check, Copy, UserCheck } from '@lucide/svelte';
+  import { onDestroy } from 'svelte';
+  import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
+  import MemberWords from '../../ui/MemberWords.svelte';
+  import Spinner from '../../ui/Spinner.svelte';
+  import { getApp } from '../../context/app.svelte.ts';
+  import AccessChoice from '../../status/access/AccessChoice.svelte';
+  import { Grant } from '../../status/access/grant.svelte.ts';
+  import { Invitation } from './invitation.svelte.ts';
+  import Later from '../../ui/Lazy.svelte';
+  import Message from '../../ui/Message.svelte';
+  import TimeMessage from './TimeMessage.svelte';
+  import { t } from './messages.ts';
+
+  const app = getApp();
+  const invitation = new Invitation(app.client);
+  const grant = new Grant(app);
+  const access = $derived(grant.isPossible ? grant.access : null);
+  $effect(() => void invitation.replace(access));
+  onDestroy(app.onEvent(({ type }) => void (type === 'members' && invitation.refresh())));
+
+  const joiner = $derived(app.members.find(({ memberId }) => memberId === invitation.used?.by) ?? null);
+  const qrCode = () => import('../../ui/qr/QrCode.svelte');
+</script>
+
+<Dialog
+  open
+  title={t('inviteTitle', { team: app.status?.team?.name ?? t('theTeam') })}
+  description={t('inviteText')}
+  testid="invite-dialog"
+  onClose={() => app.overlays.close()}
+>
+  <AccessChoice bind:value={grant.access} />
+  {#if invitation.made !== null}
+    <div class="link">
+      <input
+        readonly
+        value={invitation.made.invite}
+        aria-label={t('inviteLink')}
+        data-testid="invite-link"
+        onfocus={(event) => event.currentTarget.select()}
+      />
+      <Button variant="primary" data-testid="copy-invite" onclick={() => void invitation.copy()}>
+        {#if invitation.copied}<Check aria-hidden="true" />{t('copied')}{:else}<Copy aria-hidden="true" />{t(
+            'copy',
+          )}{/if}
+      </Button>
+    </div>
+    <div class="picture">
+      <div class="code">
+        <Later load={qrCode}>
+          {#snippet children(QrCode)}<QrCode text={invitation.made?.invite ?? ''} label={t('inviteQrCode')} />{/snippet}
+        </Later>
+      </div>
+      <p class="fine">
+        <Message parts={t.rich('inviteByPicture')} />
+      </p>
+    </div>
+    {#if app.self !== null}
+      <section aria-labelledby="own-words">
+        <h3 id="own-words">{t('ownWords')}</h3>
+        <MemberWords words={app.self.words} large testid="own-words" />
+      </section>
+    {/if}
+    <div role="status">
+      {#if invitation.used === null}
+        <p class="fine" data-testid="invite-expiry">
+          <TimeMessage parts={t.rich('inviteExpiry')} at={invitation.made.expiresAt} />
+          {t('inviteReplaced')}
+        </p>
+        {#if app.status !== null && (app.status.level?.current ?? 0) > 0}
+          <p class="fine" data-testid="invite-release">{t('inviteNeedsRelease', { release: app.status.version })}</p>
+        {/if}
+      {:else}
+        <p class="came" data-testid="invite-used">
+          <UserCheck size={16} aria-hidden="true" /><span>
+            <Message parts={t.rich('inviteUsedBy', { name: joiner?.name ?? t('yourTeammate') })} />
+          </span>
+        </p>
+        {#if joiner !== null}<MemberWords words={joiner.words} testid="comer-words" />{/if}
+      {/if}
+    </div>
+  {:else if invitation.error === null && grant.isPossible}
+    <p class="fine"><Spinner /> {t('creatingInvite')}</p>
+  {/if}
+  {#if invitation.error !== null}<p class="error" role="alert">{invitation.error}</p>{/if}
+  {#if invitation.used !== null}
+    <div class="again">
+      <Button data-testid="invite-another" onclick={() => void invitation.replace(access)}>{t('inviteAnother')}</Button>
+    </div>
+  {/if}
+</Dialog>
+
+<style>
+  .link {
+    display: flex;
+    gap: var(--space-2);
+  }
+  input {
+    flex: 1;
+    min-width: 0;
+    padding: 0 var(--space-3);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-m);
+    background: var(--bg-sunken);
+    font-family: var(--font-mono);
+    font-size: var(--size-s);
+  }
+  .picture {
+    display: grid;
+    grid-template-columns: 14rem minmax(0, 1fr);
+    gap: var(--space-4);
+    align-items: center;
+  }
+  .code {
+    aspect-ratio: 1;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+  }
+  section {
+    display: grid;
+    gap: var(--space-2);
+  }
+  h3 {
+    font-size: var(--size-s);
+    font-weight: var(--weight-medium);
+  }
+  .fine {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .came {
+    display: flex;
+    gap: var(--space-2);
+    align-items: center;
+    color: var(--ok);
+  }
+  .again {
+    display: flex;
+    justify-content: flex-end;
+  }
+  .error {
+    color: var(--danger);
+  }
+  @media (max-width: 37.4375rem) {
+    .picture {
+      grid-template-columns: minmax(0, 1fr);
+    }
+    .code {
+      justify-self: center;
+      width: min(14rem, 100%);
+    }
+  }
+</style>

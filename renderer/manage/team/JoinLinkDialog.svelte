@@ -1,0 +1,101 @@
+<script lang="ts">
+  /** Asks before using a `ringleaf://join/…` link, since any web page can contain one. */
+  import { untrack } from 'svelte';
+  import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { messageOf } from '../../client/client.ts';
+  import { teamsOf } from '../../exchange/other-teams/teams.svelte.ts';
+  import { Welcome } from './welcome.svelte.ts';
+  import InviteSaying from './InvitePreview.svelte';
+  import PersonField from './PersonField.svelte';
+  import { t } from './messages.ts';
+
+  interface Props {
+    invite: string;
+  }
+  let { invite }: Props = $props();
+
+  const app = getApp();
+  const welcome = new Welcome(app);
+  const team = $derived(app.status?.membership?.status === 'removed' ? null : (app.status?.team ?? null));
+  const teams = teamsOf(app);
+  /** Another team of this device that the link leads to. */
+  const other = $derived(app.copyTargets.find(({ teamId }) => teamId === welcome.reading.facts?.teamId));
+  const isOwn = $derived(other !== undefined || (team !== null && welcome.reading.facts?.teamId === team.teamId));
+  let isAdding = $state(false);
+  let addError = $state<string | null>(null);
+  const close = (): void => app.router.dropInvite();
+  welcome.choose('join');
+  welcome.onDone = close;
+
+  welcome.invite = `ringleaf://join/${untrack(() => invite)}`;
+  welcome.readInvite();
+
+  async function joinFurther(): Promise<void> {
+    [isAdding, addError] = [true, null];
+    await teams.add({ invite: welcome.invite }).catch((error: unknown) => (addError = messageOf(error)));
+    isAdding = false;
+  }
+</script>
+
+<Dialog
+  open
+  title={team === null ? t('linkTitle') : isOwn ? t('linkToOwnTeamTitle') : t('linkToOtherTeamTitle')}
+  description={team === null
+    ? t('linkText')
+    : isOwn
+      ? t('linkToOwnTeam', { team: other?.name ?? team.name })
+      : t('linkToOtherTeam', { team: team.name })}
+  testid="join-link-dialog"
+  onClose={close}
+>
+  {#if welcome.reading.facts !== null}
+    {#if !isOwn}<InviteSaying facts={welcome.reading.facts} />{/if}
+  {:else}
+    <p class="code">{invite.length > 48 ? `${invite.slice(0, 47)}…` : invite}</p>
+  {/if}
+  {#if team === null && welcome.reading.error === null}<PersonField {welcome} />{/if}
+  {#if welcome.reading.error !== null}<p class="error" role="alert">{welcome.reading.error}</p>{/if}
+  {#if welcome.error !== null}<p class="error" role="alert">{welcome.error}</p>{/if}
+  {#if addError !== null}<p class="error" role="alert">{addError}</p>{/if}
+  <p role="status">{welcome.busy || isAdding ? t('reachingInviter') : ''}</p>
+  {#snippet footer()}
+    {#if team === null}<Button
+        variant="primary"
+        busy={welcome.busy}
+        data-testid="join-link-submit"
+        disabled={welcome.reading.error !== null}
+        onclick={() => void welcome.submit()}
+      >
+        {t('submitJoin')}
+      </Button>
+    {:else if other !== undefined}
+      <Button variant="primary" onclick={() => void teams.switchTo(other.id)}>{t('openOtherTeam')}</Button>
+    {:else if !isOwn}
+      <Button
+        variant="primary"
+        busy={isAdding}
+        disabled={welcome.reading.facts === null}
+        data-testid="join-link-further"
+        onclick={() => void joinFurther()}
+      >
+        {t('joinFurther')}
+      </Button>
+    {/if}
+    <Button data-testid="join-link-cancel" onclick={close}>{team !== null && isOwn ? t('close') : t('notNow')}</Button>
+  {/snippet}
+</Dialog>
+
+<style>
+  .code {
+    color: var(--text-muted);
+    font-family: var(--font-mono);
+    font-size: var(--size-xs);
+    overflow-wrap: anywhere;
+  }
+  .error {
+    color: var(--danger);
+    font-size: var(--size-s);
+  }
+</style>

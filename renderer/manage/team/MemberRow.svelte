@@ -1,0 +1,152 @@
+<script lang="ts">
+  import { UserMinus } from '@lucide/svelte';
+  import type { MemberInfo } from '../../../main/contract/index.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import Avatar from '../../ui/Avatar.svelte';
+  import Badge from '../../ui/Badge.svelte';
+  import Button from '../../ui/Button.svelte';
+  import MemberWords from '../../ui/MemberWords.svelte';
+  import { clockWarning } from '../../client/doctor-text.ts';
+  import { writerAt, writerParts, writerShort, writerText } from '../../client/writer.ts';
+  import { hrefOf } from '../../context/router.svelte.ts';
+  import MemberAccess from '../../status/access/MemberAccess.svelte';
+  import MemberNotices from '../../status/access/MemberNotices.svelte';
+  import Liveness from './Liveness.svelte';
+  import { t } from './messages.ts';
+
+  interface Props {
+    member: MemberInfo;
+    /** Whether the member's release is below the level of this one. */
+    isBehind: boolean;
+    /** `undefined` if this device cannot remove members. */
+    onRemove: (() => void) | undefined;
+  }
+  let { member, isBehind, onRemove }: Props = $props();
+
+  const app = getApp();
+
+  const isAccessOn = $derived(app.status?.teamAccess.enabled === true);
+  const writer = $derived(writerAt(member));
+  const parts = $derived(writerParts(writer));
+
+  const warning = $derived(member.self ? null : clockWarning(member));
+</script>
+
+<li data-testid="member" data-member={member.memberId} data-liveness={member.liveness}>
+  <Avatar name={writerShort(writer)} size="large" />
+  <div class="who">
+    <h2>
+      <span>{parts.who}<span class="device">{parts.where}</span></span>
+      {#if member.role === 'founder'}<Badge>{t('founder')}</Badge>{/if}
+      {#if member.relay}<Badge data-testid="relays">{t('relay')}</Badge>{/if}
+      {#if member.self}<Badge tone="ok">{t('thisDevice')}</Badge>{/if}
+      {#if member.status !== 'up'}<Badge tone="warn">{t('memberStatus', { status: member.status })}</Badge>{/if}
+      {#if isBehind}<Badge tone="warn" data-testid="needs-update">{t('needsUpdate')}</Badge>{/if}
+    </h2>
+    {#if member.self && member.person === null}<p class="nobody">
+        <a href={hrefOf({ screen: 'settings' })} data-testid="say-person">{t('addName')}</a>
+      </p>{/if}
+  </div>
+  <div class="alive"><Liveness {member} /></div>
+  {#if warning !== null}<p class="warning" data-testid="clock-warning">{warning}</p>{/if}
+  <div class={['rest', { wide: isAccessOn && app.isAdmin }]}>
+    {#if member.hintsFor > 0}<Badge tone="warn" data-testid="hints-for">
+        {t('hintsQueued', { count: member.hintsFor })}
+      </Badge>{/if}
+    {#if isAccessOn}<MemberAccess {member} />{/if}
+    {#if !member.self && onRemove !== undefined}
+      <Button
+        variant="ghost"
+        data-testid="remove-member"
+        aria-label={t('removeMember', { name: writerText(writer) })}
+        onclick={onRemove}
+      >
+        <UserMinus aria-hidden="true" />{t('removeButton')}
+      </Button>
+    {/if}
+  </div>
+  <div class="words"><MemberWords words={member.words} /></div>
+  <MemberNotices {member} />
+</li>
+
+<style>
+  li {
+    display: grid;
+    grid-template-columns: auto minmax(8rem, 1fr) 10rem auto;
+    gap: var(--space-3) var(--space-4);
+    align-items: center;
+    padding: var(--space-3) var(--space-4);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+  }
+  .who {
+    min-width: 0;
+  }
+  h2 {
+    display: flex;
+    flex-wrap: wrap;
+    overflow-wrap: anywhere;
+    align-items: center;
+    gap: var(--space-1) var(--space-2);
+  }
+  .device {
+    color: var(--text-muted);
+    font-weight: 400;
+  }
+  .nobody {
+    font-size: var(--size-s);
+  }
+  .rest {
+    display: flex;
+    flex-wrap: wrap;
+    grid-row: 1;
+    grid-column: 4;
+    align-items: center;
+    justify-content: flex-end;
+    gap: var(--space-1);
+    min-width: 8rem;
+  }
+  .words {
+    grid-column: 2 / -1;
+  }
+  .warning {
+    grid-column: 2 / -1;
+    color: var(--warn);
+    font-size: var(--size-s);
+  }
+  /* Room for the menu of access, so that the rows' columns line up. */
+  @media (min-width: 60.0625rem) {
+    .wide {
+      min-width: 16rem;
+    }
+  }
+
+  @media (max-width: 60rem) {
+    li {
+      grid-template-columns: auto minmax(8rem, 1fr) auto;
+      grid-auto-flow: dense;
+    }
+    .alive {
+      justify-self: end;
+    }
+    /* Place this beside the verification words. */
+    .rest {
+      grid-row: auto;
+      grid-column: 3;
+      min-width: 0;
+    }
+    .rest:empty {
+      display: none;
+    }
+    .words {
+      grid-column: 2;
+    }
+  }
+  @media (max-width: 37.4375rem) {
+    .rest,
+    .words {
+      grid-column: 2 / -1;
+    }
+  }
+</style>

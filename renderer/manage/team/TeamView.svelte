@@ -1,0 +1,193 @@
+<script lang="ts">
+  import type { MemberInfo } from '../../../main/contract/index.ts';
+  import { Fingerprint, LogOut, MailOpen, Stethoscope, UserPlus } from '@lucide/svelte';
+  import { onDestroy, untrack } from 'svelte';
+  import Badge from '../../ui/Badge.svelte';
+  import Button from '../../ui/Button.svelte';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import { getApp } from '../../context/app.svelte.ts';
+  import AccessSection from '../../status/access/AccessSection.svelte';
+  import { Departure } from './departure.svelte.ts';
+  import { Invitations } from './invitation.svelte.ts';
+  import { notify } from '../../ui/notices.ts';
+  import { isForScreen } from '../../context/shortcuts.ts';
+  import DepartureDialog from './DepartureDialog.svelte';
+  import FormerMembers from './FormerMembers.svelte';
+  import LetInPanel from './PairingPanel.svelte';
+  import LevelNotices from './LevelNotices.svelte';
+  import MemberRow from './MemberRow.svelte';
+  import PhoneSection from './PhoneSection.svelte';
+  import Unanswered from '../../context/LoadingState.svelte';
+  import { t } from './messages.ts';
+
+  const app = getApp();
+  const departure = new Departure(app, (words) => notify('success', words));
+  const isFormer = (member: MemberInfo): boolean => member.status === 'left' || member.status === 'removed';
+  const members = $derived(app.members.filter((member) => !isFormer(member)));
+  const former = $derived(app.members.filter(isFormer));
+  const isOut = $derived(app.status?.membership?.status === 'removed');
+  const canAdmit = $derived(app.isAdmin && !isOut);
+  const alone = $derived(members.length === 1);
+  const alive = $derived(members.filter((member) => member.liveness === 'alive').length);
+
+  /** Used for the count of open invitations. */
+  const invitations = new Invitations({ client: app.client, onWithdrawn: () => undefined });
+  onDestroy(app.onEvent(({ type }) => void (type === 'members' && canAdmit && invitations.refresh())));
+  onDestroy(app.onReconnect(() => void (canAdmit && invitations.refresh())));
+  /** Refresh when an overlay closes, because it may have created or withdrawn an invitation. */
+  $effect(() => void (app.overlays.open === null && canAdmit && untrack(() => void invitations.refresh())));
+  const open = $derived(invitations.all?.filter(({ used }) => used === null).length ?? 0);
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (!isForScreen(app, event)) return;
+    if (event.key === 'i' && canAdmit) app.overlays.show('invite');
+    else if (event.key === 'a' && canAdmit) app.overlays.show('invitations');
+    else if (event.key === 'd') app.overlays.show('doctor');
+    else return;
+    event.preventDefault();
+  }
+
+  $effect(() =>
+    app.actions.offer([
+      {
+        id: 'leave-team',
+        label: t('leaveAction'),
+        detail: t('team'),
+        can: () => !isOut,
+        run: () => departure.ask({ kind: 'leave' }),
+      },
+    ]),
+  );
+</script>
+
+<svelte:window {onkeydown} />
+
+<div class="team" data-testid="team">
+  <header>
+    <div>
+      <h1>{app.status?.team?.name}</h1>
+      {#if members.length > 0}<p>
+          {t('devicesOnline', { alive, count: members.length })}
+        </p>{/if}
+    </div>
+    <div class="actions">
+      <Button variant="ghost" data-testid="open-doctor" onclick={() => app.overlays.show('doctor')}>
+        <Stethoscope aria-hidden="true" />{t('connectionHelp')}
+      </Button>
+      {#if isOut}
+        <Button variant="primary" data-testid="rejoin" onclick={() => app.overlays.show('rejoin')}>
+          <UserPlus aria-hidden="true" />{t('rejoin')}
+        </Button>
+      {:else}
+        <Button variant="ghost" data-testid="leave-team" onclick={() => departure.ask({ kind: 'leave' })}>
+          <LogOut aria-hidden="true" />{t('leaveButton')}
+        </Button>
+        {#if canAdmit}
+          <Button variant="ghost" data-testid="open-invitations" onclick={() => app.overlays.show('invitations')}>
+            <MailOpen aria-hidden="true" />{t('invitations')}{#if open > 0}&nbsp;<Badge
+                tone="info"
+                data-testid="invitations-open"
+              >
+                {t('openInvitations', { count: open })}
+              </Badge>{/if}
+          </Button>
+          <Button variant="primary" data-testid="invite" onclick={() => app.overlays.show('invite')}>
+            <UserPlus aria-hidden="true" />{t('invite')}
+          </Button>
+        {/if}
+      {/if}
+    </div>
+  </header>
+  {#if canAdmit}<LetInPanel />{/if}
+  <LevelNotices />
+  {#if app.members.length === 0}
+    <Unanswered
+      waiting={t('membersLoading')}
+      title={t('membersUnknown')}
+      trouble={app.error}
+      onRetry={() => void app.refreshTeam()}
+    />
+  {/if}
+  <ul aria-label={t('members')}>
+    {#each members as member (member.memberId)}<MemberRow
+        {member}
+        isBehind={app.status?.level?.behind.some(({ memberId }) => memberId === member.memberId) ?? false}
+        onRemove={canAdmit ? () => departure.ask({ kind: 'remove', member }) : undefined}
+      />{/each}
+  </ul>
+  {#if members.length > 0}
+    <p class="meaning" data-testid="words-meaning">
+      <Fingerprint size={14} aria-hidden="true" />{t('sixWordsHint')}
+    </p>
+  {/if}
+  {#if former.length > 0}<FormerMembers members={former} />{/if}
+  {#if alone && !isOut}
+    <!-- The wrapper keeps the empty state from filling the page, since more content follows. -->
+    <div class="alone">
+      <EmptyState title={t('alone')} text={t('aloneText')}>
+        {#snippet icon()}<UserPlus />{/snippet}
+      </EmptyState>
+    </div>
+  {/if}
+  {#if !isOut}<AccessSection /><PhoneSection />{/if}
+</div>
+<DepartureDialog
+  {departure}
+  team={app.status?.team?.name ?? t('theTeam')}
+  hasKept={(app.status?.teamAccess.kept ?? 0) > 0}
+/>
+
+<style>
+  .team {
+    height: 100%;
+    padding: var(--space-5);
+    overflow: auto;
+  }
+  header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: flex-start;
+    justify-content: space-between;
+    gap: var(--space-3) var(--space-4);
+  }
+  header > div:first-child {
+    flex: 1 1 14rem;
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  header,
+  ul {
+    max-width: 60rem;
+  }
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+  }
+  h1 {
+    font-size: var(--size-xl);
+  }
+  p {
+    color: var(--text-muted);
+    font-variant-numeric: tabular-nums;
+  }
+  .alone,
+  .meaning {
+    max-width: 60rem;
+  }
+  .meaning {
+    display: flex;
+    gap: var(--space-2);
+    padding-top: var(--space-3);
+    font-size: var(--size-s);
+  }
+  .meaning :global(svg) {
+    flex: none;
+    margin-top: 0.2em;
+  }
+  ul {
+    display: grid;
+    gap: var(--space-2);
+    padding-top: var(--space-5);
+  }
+</style>

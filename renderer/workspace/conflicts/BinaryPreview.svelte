@@ -1,0 +1,92 @@
+<script lang="ts">
+  /** A binary version: a picture, or a hex dump around its first difference from another version. */
+  import { formatSize } from '../../ui/size.ts';
+  import { fileKindLabel } from '../../content/files/kinds.ts';
+  import { bytesOf, excerpt } from '../../client/hex-dump.ts';
+  import type { Column } from './model/siblings.ts';
+  import { getMerge } from './merge.svelte.ts';
+  import Thumbnail from '../../content/files/Thumbnail.svelte';
+  import { t } from './messages.ts';
+
+  interface Props {
+    column: Column;
+    /** The version's display name. */
+    name: string;
+    /** The version to compare with. */
+    against: Column | undefined;
+  }
+  let { column, name, against }: Props = $props();
+
+  const PICTURES = /^image\/(png|jpeg|gif|webp|avif|bmp)\b/;
+  const PICTURE_CHARS_MAX = 12_000_000;
+  const LINES = 4;
+  const merge = getMerge();
+  const picture = $derived(
+    column.encoding === 'base64' && PICTURES.test(column.contentType) && column.value.length <= PICTURE_CHARS_MAX,
+  );
+  const bytes = $derived(column.encoding === 'base64' ? bytesOf(column.value) : new TextEncoder().encode(column.value));
+  const other = $derived(against?.encoding === 'base64' ? bytesOf(against.value) : undefined);
+  const lines = $derived(picture ? [] : excerpt(bytes, other, LINES));
+  let size = $state<string | null>(null);
+  let broken = $state(false);
+</script>
+
+<span class="bytes">
+  {#if column.file !== undefined}
+    <Thumbnail of={merge.name} dot={column.authors[0].dot} file={column.file} label={name} />
+  {:else if picture && !broken}
+    <img
+      src={`data:${column.contentType.split(';')[0]};base64,${column.value}`}
+      alt={t('picture', { name })}
+      onload={(event) =>
+        (size = `${(event.currentTarget as HTMLImageElement).naturalWidth} × ${(event.currentTarget as HTMLImageElement).naturalHeight}`)}
+      onerror={() => (broken = true)}
+    />
+  {:else}
+    {#each lines as { offset, hex, text } (offset)}
+      <span class="line">
+        <span class="offset">{offset.toString(16).padStart(4, '0')}</span>{hex.join(' ')}
+        <span class="text">{text}</span>
+      </span>
+    {/each}
+  {/if}
+  {#if column.file === undefined}<span class="about">
+      {fileKindLabel(column.contentType) ?? column.contentType} · {formatSize(bytes.length)}{size === null
+        ? ''
+        : ` · ${size}`}
+    </span>{/if}
+</span>
+
+<style>
+  .bytes {
+    display: grid;
+    gap: var(--space-1);
+    justify-items: start;
+  }
+  img {
+    min-width: 3rem;
+    max-width: 100%;
+    min-height: 3rem;
+    max-height: 9rem;
+    border-radius: var(--radius-s);
+    background: repeating-conic-gradient(var(--bg-sunken) 0 25%, var(--surface) 0 50%) 0 0 / 1rem 1rem;
+    object-fit: contain;
+    image-rendering: auto;
+  }
+  .line {
+    font-family: var(--font-mono);
+    font-size: var(--size-xs);
+    white-space: pre-wrap;
+  }
+  .offset {
+    margin-right: var(--space-2);
+    color: var(--text-faint);
+  }
+  .text,
+  .about {
+    color: var(--text-muted);
+  }
+  .about {
+    font-size: var(--size-xs);
+  }
+</style>

@@ -1,0 +1,159 @@
+<script lang="ts">
+  /** A row of the conflict list. Its summary is fetched when the row scrolls into view. */
+  import { CircleHelp, CloudOff, Sparkles } from '@lucide/svelte';
+  import { untrack } from 'svelte';
+  import type { ConflictRow } from '../../../main/contract/index.ts';
+  import Badge from '../../ui/Badge.svelte';
+  import RelativeTime from '../../context/RelativeTime.svelte';
+  import { visible, visibleText } from '../../../main/shared/visible.ts';
+  import { writersShort, writerShort, writerText } from '../../client/writer.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { getFieldLabels } from '../../content/columns/field-labels.ts';
+  import { isAutoMergeable, type Inbox } from './inbox.svelte.ts';
+  import { questionText } from './labels.ts';
+  import { hrefOf } from '../../context/router.svelte.ts';
+  import { getMergePresence } from './merge-presence.svelte.ts';
+  import { t } from './messages.ts';
+
+  interface Props {
+    row: ConflictRow;
+    index: number;
+    inbox: Inbox;
+  }
+  let { row, index, inbox }: Props = $props();
+  const app = getApp();
+  const labels = getFieldLabels();
+  const mergingNow = getMergePresence();
+
+  const look = $derived(inbox.cachedSummary(row));
+  const known = $derived(typeof look === 'object' ? look : null);
+  const safe = $derived(isAutoMergeable(look));
+  const merging = $derived(mergingNow.membersMerging(row).map((member) => app.writerOf(member)));
+
+  $effect(() => {
+    const seen = row;
+    untrack(() => void inbox.fetchSummary(seen));
+  });
+</script>
+
+<a
+  href={hrefOf({ screen: 'merge', bucket: row.bucket, key: row.key })}
+  data-index={index}
+  data-testid="conflict-row"
+  onfocus={() => (inbox.selected = index)}
+>
+  <span class="name">
+    <span class="key">{visible(row.key)}</span><span class="bucket">
+      {visible(row.bucket)}{#if merging.length > 0}
+        · <span class="merging" data-testid="conflict-merging">
+          {t('beingMergedBy', { names: writersShort(merging, 2) })}
+        </span>{/if}
+    </span>
+  </span>
+  <span class="what">
+    {#if known !== null && known.questions.length > 0}<span class="asked" data-testid="conflict-asked">
+        {visibleText(known.questions.map((decision) => questionText(decision, labels)).join(' · '))}
+      </span>{/if}
+    <span class="who" title={known?.authorsFull ?? writerText(app.writerOf(row.writtenBy))}>
+      {known?.authors ?? writerShort(app.writerOf(row.writtenBy))}{#if row.siblings > 2}, {t('versionCount', {
+          count: row.siblings,
+        })}{/if}
+    </span>
+  </span>
+  <span class="verdict">
+    {#if look === 'unknown'}
+      <Badge tone="warn"><CloudOff aria-hidden="true" />{t('unreadable')}</Badge>
+    {:else if known === null}
+      <Badge>{t('checking')}</Badge>
+    {:else if safe}
+      <Badge tone="ok" data-testid="conflict-safe"><Sparkles aria-hidden="true" />{t('autoMergeable')}</Badge>
+    {:else if known.questions.length === 0}
+      <Badge>{t('justMerged')}</Badge>
+    {:else}
+      <Badge tone="conflict">
+        <CircleHelp aria-hidden="true" />{t('questionCount', { count: known.questions.length })}
+      </Badge>
+      {#if known.settled > 0}<span class="settled" data-testid="conflict-settled">
+          {t('autoCount', { count: known.settled })}
+        </span>{/if}
+    {/if}
+  </span>
+  <span class="age"><RelativeTime at={known?.newestAt ?? row.writtenAt} /></span>
+</a>
+
+<style>
+  a {
+    display: grid;
+    grid-template-columns: minmax(9rem, 1fr) minmax(12rem, 2fr) minmax(9rem, min-content) 5rem;
+    align-items: center;
+    gap: var(--space-4);
+    padding: var(--space-3) var(--space-5);
+    border-bottom: 1px solid var(--line);
+    color: inherit;
+    text-decoration: none;
+  }
+  a:hover {
+    background: var(--surface-hover);
+  }
+  a:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+  }
+  .name,
+  .what {
+    display: grid;
+    min-width: 0;
+  }
+  .asked {
+    display: -webkit-box;
+    overflow: hidden;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+    overflow-wrap: anywhere;
+  }
+  .key {
+    overflow: hidden;
+    font-weight: var(--weight-medium);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .bucket,
+  .who,
+  .age {
+    overflow: hidden;
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .verdict {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-1) var(--space-2);
+  }
+  .settled {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .merging {
+    color: var(--info);
+  }
+  .age {
+    text-align: right;
+  }
+  @media (max-width: 64rem) {
+    a {
+      grid-template-columns: minmax(0, 1fr) auto;
+      gap: var(--space-1) var(--space-4);
+    }
+    .what,
+    .verdict {
+      grid-column: 1;
+    }
+    .age {
+      grid-column: 2;
+      grid-row: 1;
+    }
+  }
+</style>

@@ -1,0 +1,112 @@
+<script lang="ts">
+  /** Asks whether to keep a key that one person deleted while another edited it. */
+  import { cellOf, type Decision } from '../../../main/shared/merge/decision.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { writersShort } from '../../client/writer.ts';
+  import Button from '../../ui/Button.svelte';
+  import { getFieldLabels } from '../../content/columns/field-labels.ts';
+  import BytesShown from './BinaryPreview.svelte';
+  import ColumnLabel from './ColumnLabel.svelte';
+  import { fieldLines } from './labels.ts';
+  import { getMerge } from './merge.svelte.ts';
+  import type { MergeModel } from './model/merge-model.ts';
+  import type { Column } from './model/siblings.ts';
+  import ValueText from './ValueText.svelte';
+  import { t } from './messages.ts';
+
+  interface Props {
+    model: MergeModel;
+    decision: Decision;
+  }
+  let { model, decision }: Props = $props();
+  const merge = getMerge();
+  const labels = getFieldLabels();
+
+  const chosen = $derived(merge.cellOf(decision));
+  const own = $derived(model.columns[merge.ownColumn]);
+  const namesOf = (isDeletion: boolean): string =>
+    writersShort(model.columns.filter(({ deleted }) => deleted === isDeletion).flatMap(({ authors }) => authors));
+  const story = $derived.by(() => {
+    if (own === undefined || model.columns.length > 2)
+      return t('deletedAndEdited', { deleters: namesOf(true), editors: namesOf(false) });
+    return own.deleted ? t('youDeleted', { names: namesOf(false) }) : t('youEdited', { names: namesOf(true) });
+  });
+  /** The first edit and the first deletion, in the order of their number keys. */
+  const answers = $derived(
+    [...model.columns.entries()].filter(
+      ([index, { deleted }]) => model.columns.findIndex((column) => column.deleted === deleted) === index,
+    ),
+  );
+  const textOf = ({ value }: Column) => cellOf(model.kind === 'json' ? fieldLines(value, labels) : value);
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (the question is a stop for the arrow keys and for Tab) -->
+<section
+  tabindex="0"
+  aria-labelledby="keep-or-delete"
+  data-testid="keep-or-delete"
+  data-decision={decision.id}
+  data-place={decision.id}
+  onfocusin={() => (merge.focused = decision.id)}
+>
+  <h2 id="keep-or-delete">{t('keepOrDelete')}</h2>
+  <p>{story}</p>
+  <div class="answers">
+    {#each answers as [index, { deleted, authors }] (index)}
+      {@const isChosen = chosen !== undefined && (chosen.is === 'deleted') === deleted}
+      <Button
+        variant={!isChosen ? 'secondary' : deleted ? 'danger' : 'primary'}
+        aria-pressed={isChosen}
+        disabled={merge.phase !== 'merging'}
+        data-testid={deleted ? 'merge-delete' : 'merge-keep'}
+        onclick={() => merge.choose(decision.id, { take: 'sibling', dot: authors[0].dot })}
+      >
+        <span aria-hidden="true"><ColumnLabel number={index + 1} /></span>{t(deleted ? 'deleteIt' : 'keepIt')}
+      </Button>
+    {/each}
+  </div>
+  {#if merge.onlyEdit !== undefined}
+    {@const base = model.base?.deleted === false ? model.base : undefined}
+    <div class="text" data-testid="merge-edited">
+      {#if model.kind === 'binary'}
+        <BytesShown column={merge.onlyEdit} name={visible(merge.name.key)} against={undefined} />
+      {:else}
+        <ValueText cell={textOf(merge.onlyEdit)} against={base && textOf(base)} />
+      {/if}
+    </div>
+  {/if}
+</section>
+
+<style>
+  section {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-2);
+    max-width: 46rem;
+    margin-block: var(--space-2) var(--space-4);
+    padding: var(--space-4);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+  }
+  h2 {
+    font-size: var(--size-l);
+  }
+  p {
+    color: var(--text-muted);
+  }
+  .answers {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+  }
+  .text {
+    margin-top: var(--space-2);
+    padding-top: var(--space-3);
+    border-top: 1px solid var(--line);
+  }
+  .text :global(.value) {
+    font-family: var(--font);
+    font-size: var(--size-m);
+  }
+</style>

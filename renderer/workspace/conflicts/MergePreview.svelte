@@ -1,0 +1,116 @@
+<script lang="ts">
+  /** A live preview of the value that would be saved. */
+  import { UNDECIDED } from './model/outcome.ts';
+  import { visibleText } from '../../../main/shared/visible.ts';
+  import { getFieldLabels } from '../../content/columns/field-labels.ts';
+  import BytesShown from './BinaryPreview.svelte';
+  import { fieldLines } from './labels.ts';
+  import { columnByDot, type Column } from './model/siblings.ts';
+  import { getMerge } from './merge.svelte.ts';
+  import { t } from './messages.ts';
+
+  const merge = getMerge();
+  const labels = getFieldLabels();
+  let paper = $state<HTMLElement>();
+  const CHARS_MAX = 100_000;
+
+  const outcome = $derived(merge.outcome);
+  const plan = $derived(outcome?.ready === true ? outcome.plan : null);
+  const chosen = $derived(
+    plan?.do === 'put'
+      ? merge.model?.columns.find(({ value, encoding }) => value === plan.value && encoding === plan.encoding)
+      : undefined,
+  );
+  const preview = $derived(outcome?.preview ?? '');
+  const text = $derived(visibleText(merge.model?.kind === 'json' ? fieldLines(preview, labels) : preview));
+  const parts = $derived(text.slice(0, CHARS_MAX).split(UNDECIDED));
+
+  /** Keep the first undecided part in view. */
+  $effect(() => {
+    void merge.openCount;
+    const mark = paper?.querySelector('mark');
+    if (paper !== undefined && mark instanceof HTMLElement)
+      paper.scrollTop = mark.offsetTop - paper.offsetTop - paper.clientHeight / 2;
+  });
+
+  function keepsTitle([first]: readonly Column[]): string {
+    const column = columnByDot(merge.model?.columns ?? [], first?.authors[0].dot ?? '');
+    return column === merge.ownColumn
+      ? t('yoursKeepsTitle')
+      : t('versionKeepsTitle', { name: merge.names[column + 1] ?? '' });
+  }
+</script>
+
+<section aria-labelledby="merge-preview-title" data-testid="merge-preview">
+  <h2 id="merge-preview-title">
+    {t('result')}
+    <span class="hint">
+      {merge.openCount > 0
+        ? t('openCount', { count: merge.openCount })
+        : merge.saved === null
+          ? t('previewUnsaved')
+          : t('previewSaved')}
+    </span>
+  </h2>
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex (a long result scrolls by keyboard) -->
+  <div class="paper" bind:this={paper} tabindex="0" role="region" aria-label={t('preview')}>
+    {#if plan?.do === 'delete'}
+      <p>{t('previewDelete')}</p>
+    {:else if plan?.do === 'split'}
+      <p>
+        {keepsTitle(plan.columns)}
+        {t('othersGetTitles', { count: plan.columns.length - 1 })}
+      </p>
+    {:else if merge.model?.kind === 'binary'}
+      {#if chosen !== undefined}<BytesShown column={chosen} name={t('result')} against={undefined} />{:else}<p>
+          {t('previewChooseFile')}
+        </p>{/if}
+    {:else}
+      <pre>{#each parts as part, index (index)}{#if index > 0}<mark>{t('undecided')}</mark
+            >{/if}{part}{/each}{#if text.length > CHARS_MAX}…{/if}</pre>
+    {/if}
+  </div>
+</section>
+
+<style>
+  section {
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+  }
+  h2 {
+    padding: var(--space-2) var(--space-5);
+    font-size: var(--size-s);
+  }
+  .hint {
+    margin-left: var(--space-2);
+    color: var(--text-muted);
+    font-weight: 400;
+  }
+  .paper {
+    flex: 1;
+    min-height: 0;
+    padding: 0 var(--space-5) var(--space-3);
+    overflow: auto;
+  }
+  .paper:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+  }
+  p {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  pre {
+    font-family: var(--font-mono);
+    font-size: var(--size-s);
+    line-height: 1.5;
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
+  mark {
+    padding: 0 2px;
+    border-radius: 3px;
+    background: var(--conflict-soft);
+    color: var(--conflict);
+  }
+</style>

@@ -1,0 +1,242 @@
+<script lang="ts">
+  /** The screen for merging one key: a field grid or passage cards, and a preview of the result. */
+  import { CircleCheck } from '@lucide/svelte';
+  import { tick, untrack } from 'svelte';
+  import Button from '../../ui/Button.svelte';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { provideFieldLabels } from '../../content/columns/field-labels.ts';
+  import { Merge, setMerge } from './merge.svelte.ts';
+  import { editResult, focusBeside, focusPlace, mergeKeys, nextOpen, type MergeNavigation } from './merge-keys.ts';
+  import MergeBanners from './MergeBanners.svelte';
+  import MergeBody from './MergeBody.svelte';
+  import MergeFooter from './MergeFooter.svelte';
+  import MergeHeader from './MergeHeader.svelte';
+  import MergePreview from './MergePreview.svelte';
+  import MergeSaved from './MergeSaved.svelte';
+  import Unanswered from '../../context/LoadingState.svelte';
+  import { getMergePresence } from './merge-presence.svelte.ts';
+  import { t } from './messages.ts';
+
+  interface Props {
+    bucket: string;
+    key: string;
+  }
+  let { bucket, key }: Props = $props();
+  const app = getApp();
+  const mergingNow = getMergePresence();
+
+  const merge = untrack(
+    () =>
+      new Merge(
+        { bucket, key },
+        {
+          api: app.client,
+          storage: window.localStorage,
+          onEvent: (handler) => app.onEvent(handler),
+          team: app.status?.team?.teamId ?? '',
+          self: app.status?.memberId ?? '',
+        },
+      ),
+  );
+  setMerge(merge);
+  provideFieldLabels(
+    app,
+    untrack(() => bucket),
+  );
+
+  /** The combined width of the field and result columns. */
+  const BESIDE_PX = 360;
+  const VERSION_PX = 108;
+  let width = $state(0);
+  $effect(() => {
+    if (width > 0) merge.fittingColumns = Math.max(1, Math.floor((width - BESIDE_PX) / VERSION_PX) - 1);
+  });
+
+  const rows = $derived(app.conflicts?.conflicts ?? []);
+  const place = $derived(rows.findIndex((row) => row.bucket === bucket && row.key === key));
+  const waiting = $derived(rows.length - (place < 0 ? 0 : 1));
+  const open = $derived(['merging', 'saving', 'saved', 'undoing'].includes(merge.phase));
+  let root = $state<HTMLElement>();
+
+  $effect(() => {
+    void untrack(begin);
+    const unsubscribe = untrack(() => app.onReconnect(() => void (merge.phase === 'failed' && begin())));
+    return () => {
+      unsubscribe();
+      merge.close();
+    };
+  });
+
+  /** Teammates see that this key is being merged until the merge is saved. */
+  const merges = $derived(merge.phase === 'merging' || merge.phase === 'saving');
+  $effect(() => (merges ? mergingNow.announce({ bucket, key }) : undefined));
+
+  /** Loads the merge and focuses the first open decision, unless something else has the focus. */
+  async function begin(): Promise<void> {
+    await merge.load();
+    await tick();
+    const idle = document.activeElement === null || document.activeElement === document.body;
+    if (idle && merge.focused !== null) focusPlace(root, merge.focused);
+  }
+
+  function leave(): void {
+    app.router.go({ screen: 'conflicts' });
+  }
+
+  function next(step: 1 | -1): void {
+    const start = place < 0 && step === -1 ? 0 : place;
+    const row = rows[(start + step + rows.length) % rows.length];
+    if (row !== undefined) app.router.go({ screen: 'merge', bucket: row.bucket, key: row.key });
+  }
+
+  async function focus(id: string): Promise<void> {
+    merge.focused = id;
+    await tick();
+    focusPlace(root, id);
+  }
+
+  const moves: MergeNavigation = {
+    leave,
+    next,
+    focus: (id) => void focus(id),
+    beside: (id, by) => focusBeside(root, id, by),
+    edit: (id) => editResult(root, id),
+    isCovered: (event) => app.layers.wasCovered(event),
+  };
+  const onkeydown = mergeKeys(merge, moves);
+
+  $effect(() =>
+    app.actions.offer([
+      {
+        id: 'merge-save',
+        label: t('commandSave'),
+        detail: t('commandGroup'),
+        can: () => merge.canSave,
+        run: () => void merge.save(),
+      },
+      {
+        id: 'merge-safe',
+        label: t('resetAllToAuto'),
+        detail: t('commandGroup'),
+        can: () => merge.phase === 'merging',
+        run: () => merge.resetToAutomatic(),
+      },
+      {
+        id: 'merge-question',
+        label: t('nextQuestion'),
+        detail: t('commandGroup'),
+        can: () => merge.openCount > 0,
+        run: () => void nextOpen(merge, moves),
+      },
+      {
+        id: 'merge-undo',
+        label: t('undo'),
+        detail: t('commandGroup'),
+        can: () => open,
+        run: () => void (merge.phase === 'saved' ? merge.undoSave() : merge.undoChoice()),
+      },
+      {
+        id: 'merge-layout',
+        label: t('commandLayout'),
+        detail: t('commandGroup'),
+        can: () => open,
+        run: () => merge.switchLayout(),
+      },
+      {
+        id: 'merge-previous',
+        label: t('commandPrevious'),
+        detail: t('commandGroup'),
+        can: () => rows.length > 1,
+        run: () => next(-1),
+      },
+      {
+        id: 'merge-next',
+        label: t('commandNext'),
+        detail: t('commandGroup'),
+        can: () => waiting > 0,
+        run: () => next(1),
+      },
+    ]),
+  );
+</script>
+
+<svelte:window {onkeydown} />
+
+<div class="merge" bind:this={root} bind:clientWidth={width} data-testid="merge-view">
+  {#if open}
+    <div class="middle">
+      <MergeHeader place={place + 1} count={rows.length} onNext={next} />
+      <MergeBanners />
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
+      <div class="work" tabindex="0" role="region" aria-label={t('differences')}><MergeBody /></div>
+      {#if merge.onlyEdit === undefined}<div class="preview"><MergePreview /></div>{/if}
+    </div>
+    {#if merge.phase === 'saved' || merge.phase === 'undoing'}
+      <MergeSaved {waiting} onNext={() => next(1)} onLeave={leave} />
+    {:else}
+      <MergeFooter onLeave={leave} onQuestion={() => void nextOpen(merge, moves)} />
+    {/if}
+  {:else if merge.phase === 'calm'}
+    <MergeHeader place={place + 1} count={rows.length} onNext={next} />
+    <EmptyState title={t('noConflict')} text={t('noConflictText')}>
+      {#snippet icon()}<CircleCheck />{/snippet}
+      {#snippet action()}<Button variant="primary" onclick={leave}>{t('backToList')}</Button>{/snippet}
+    </EmptyState>
+  {:else}
+    <MergeHeader place={place + 1} count={rows.length} onNext={next} />
+    <Unanswered
+      waiting={t('mergeLoading')}
+      title={t('mergeFailed')}
+      trouble={merge.error}
+      onRetry={() => void merge.load()}
+    />
+  {/if}
+</div>
+
+<style>
+  .merge {
+    display: flex;
+    flex-direction: column;
+    height: 100%;
+    min-width: 0;
+  }
+  .middle {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-height: 0;
+  }
+  .work {
+    position: relative;
+    container: merge / inline-size;
+    flex: 3;
+    min-height: 8rem;
+    padding: var(--space-1) var(--space-5) var(--space-5);
+    overflow: auto;
+  }
+  .work:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+  }
+  .preview {
+    display: grid;
+    flex: 1;
+    min-height: 7rem;
+    border-top: 1px solid var(--line);
+    background: var(--bg-sunken);
+  }
+  /* Small windows scroll as a whole, because separate panes would show only a few lines each. */
+  @media (max-height: 40rem), (max-width: 37.4375rem) {
+    .middle {
+      display: block;
+      overflow: auto;
+    }
+    .work {
+      min-height: 0;
+      overflow: visible;
+    }
+    .preview {
+      min-height: 0;
+    }
+  }
+</style>

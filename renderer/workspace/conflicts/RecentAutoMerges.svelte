@@ -1,0 +1,31 @@
+<script lang="ts">
+  /** The number of automatic merges since the member started, with a link to the activity screen. */
+  import { onDestroy } from 'svelte';
+  import { countAutoMerged } from '../../status/diagnostics/activity-lines.ts';
+  import { ActivityScreen } from '../../status/diagnostics/activity.svelte.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { hrefOf } from '../../context/router.svelte.ts';
+  import { t } from './messages.ts';
+
+  const app = getApp();
+  const lately = new ActivityScreen({
+    api: app.client,
+    onEvent: (handler) => app.onEvent(handler),
+    onReconnect: (handler) => app.onReconnect(handler),
+  });
+  onDestroy(() => lately.close());
+  const count = $derived(countAutoMerged((lately.entries ?? []).filter(({ at }) => at >= (lately.since ?? ''))));
+</script>
+
+{#if count > 0}
+  <p data-testid="conflicts-settled">
+    {t('mergedLately', { count })} <a href={hrefOf({ screen: 'activity' })}>{t('seeMerged', { count })}</a>
+  </p>
+{/if}
+
+<style>
+  p {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+</style>

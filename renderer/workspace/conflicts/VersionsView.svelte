@@ -1,0 +1,111 @@
+<script lang="ts">
+  /** Shows a reader all versions of a key, side by side. */
+  import { onDestroy, untrack } from 'svelte';
+  import type { ReadResult } from '../../../main/contract/index.ts';
+  import { languageOf } from '../../../main/shared/content-type.ts';
+  import { readKey } from '../../../main/shared/reads.ts';
+  import { visible, visibleText } from '../../../main/shared/visible.ts';
+  import { isChange, messageOf } from '../../client/client.ts';
+  import { asText } from '../../client/sibling.ts';
+  import { formatTimestamp } from '../../client/timestamps.ts';
+  import { writerOf, writerText } from '../../client/writer.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import LoadingState from '../../context/LoadingState.svelte';
+  import { hrefOf } from '../../context/router.svelte.ts';
+  import { oneAtATime } from '../../ui/one-at-a-time.ts';
+  import { provideFieldLabels } from '../../content/columns/field-labels.ts';
+  import OpenVersion from '../../content/files/editing/OpenVersion.svelte';
+  import { fieldLines } from './labels.ts';
+  import { t } from './messages.ts';
+
+  interface Props {
+    bucket: string;
+    key: string;
+  }
+  let { bucket, key }: Props = $props();
+
+  /** A longer text is offered as a file. */
+  const CHARS_MAX = 100_000;
+
+  const app = getApp();
+  const name = untrack(() => ({ bucket, key }));
+  const labels = provideFieldLabels(app, name.bucket);
+  let read = $state.raw<ReadResult | null>(null);
+  let error = $state<string | null>(null);
+
+  const load = oneAtATime(async () => {
+    try {
+      read = await readKey(app.client, name, { here: true });
+    } catch (failure) {
+      error = messageOf(failure);
+    }
+  });
+  void load();
+  onDestroy(app.onEvent((event) => void (isChange(event) && event.bucket === bucket && event.key === key && load())));
+</script>
+
+<div class="versions" data-testid="versions-view">
+  <h1><a href={hrefOf({ screen: 'keys', ...name })}>{visible(key)}</a></h1>
+  {#if read === null}
+    <LoadingState waiting={t('mergeLoading')} title={t('mergeFailed')} trouble={error} onRetry={() => void load()} />
+  {:else}
+    <p>{t(read.siblings.length > 1 ? 'readerVersions' : 'noConflict')}</p>
+    <ul>
+      {#each read.siblings as version (version.dot)}
+        {@const { value, encoding } = asText(version)}
+        <li data-testid="version">
+          <h2>{writerText(writerOf(version))}</h2>
+          <p>{formatTimestamp(version.writtenAt, app.clock.nowMs)}</p>
+          {#if version.deleted}
+            <p>{t('deleted')}</p>
+          {:else if encoding === 'utf8' && version.file === undefined && (value ?? '').length <= CHARS_MAX}
+            {@const text = value ?? ''}
+            <pre>{visibleText(languageOf(version.contentType) === 'json' ? fieldLines(text, labels) : text)}</pre>
+          {:else}
+            <OpenVersion {name} {version} />
+          {/if}
+        </li>
+      {/each}
+    </ul>
+  {/if}
+</div>
+
+<style>
+  .versions {
+    height: 100%;
+    padding: var(--space-5);
+    overflow: auto;
+    overflow-wrap: anywhere;
+  }
+
+  h1 {
+    font-size: var(--size-xl);
+  }
+
+  h2 {
+    font-size: var(--size-m);
+  }
+
+  p {
+    margin-bottom: var(--space-3);
+    color: var(--text-muted);
+  }
+
+  ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(18rem, 100%), 1fr));
+    gap: var(--space-3);
+  }
+
+  li {
+    padding: var(--space-4);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-l);
+    background: var(--surface);
+  }
+
+  pre {
+    font: inherit;
+    white-space: pre-wrap;
+  }
+</style>

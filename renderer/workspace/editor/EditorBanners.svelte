@@ -1,0 +1,140 @@
+<script lang="ts">
+  import { GitMerge, HardDrive } from '@lucide/svelte';
+  import { languageOf } from '../../../main/shared/content-type.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import Banner from '../../ui/Banner.svelte';
+  import Button from '../../ui/Button.svelte';
+  import Message from '../../ui/Message.svelte';
+  import CharsetSelect from '../../client/CharsetSelect.svelte';
+  import { fromBase64 } from '../../client/base64.ts';
+  import { writerOf, writerText } from '../../client/writer.ts';
+  import { messageOf } from '../../client/client.ts';
+  import type { Entry } from './entry.svelte.ts';
+  import { offerUndo } from './undo-discard.ts';
+  import { notify } from '../../ui/notices.ts';
+  import { hrefOf } from '../../context/router.svelte.ts';
+  import { charsetChoices } from '../../client/charsets.ts';
+  import { getOfflineDevices } from '../../status/copies/offline-devices.svelte.ts';
+  import TitleQuestion from './TitleQuestion.svelte';
+  import { t } from './messages.ts';
+
+  interface Props {
+    entry: Entry;
+  }
+  let { entry }: Props = $props();
+
+  const app = getApp();
+  const offlineDevices = getOfflineDevices();
+  const other = $derived(entry.remoteVersion?.siblings.at(-1));
+  const charsets = $derived(
+    entry.readAs !== null && entry.current?.encoding === 'base64'
+      ? charsetChoices(fromBase64(entry.current.value ?? ''))
+      : [],
+  );
+
+  /** Edits that were unsaved when this device became a reader. */
+  const isStranded = $derived(app.isReader && (entry.dirty || entry.invalidInputs.length > 0));
+  const EXTENSIONS = { markdown: '.md', json: '.json', text: '.txt' } as const;
+  const draftName = $derived.by(() => {
+    const title = entry.key.slice(entry.key.lastIndexOf('/') + 1);
+    if (entry.invalidInputs.length > 0) return title + EXTENSIONS.text;
+    return /\.\w+$/.test(title) ? title : title + EXTENSIONS[languageOf(entry.contentType)];
+  });
+
+  /** The text, followed by a line for each form input that is not a valid value. */
+  function draftText(): string {
+    return [entry.text, ...entry.invalidInputs.map(({ field, typed }) => `${field}: ${typed}`)].join('\n\n');
+  }
+
+  function choose(charset: string): void {
+    entry.chooseCharset(charset).catch((error: unknown) => notify('error', messageOf(error)));
+  }
+</script>
+
+{#if entry.readAs !== null}
+  <Banner tone="info" testid="read-as">
+    {t(entry.readAs.isGuess ? 'charsetGuessed' : 'charsetDeclared', { charset: entry.readAs.charset })}
+    {#if entry.readAs.value.includes('\uFFFD')}{t('unreadableCharacters')}{/if}
+    {#if !app.isReader}{t('savedAsUtf8')}{/if}
+    {#snippet actions()}
+      {#if charsets.length > 0 && !entry.dirty && !app.isReader}<CharsetSelect
+          choices={charsets}
+          chosen={entry.readAs?.charset ?? ''}
+          onChoose={choose}
+        />{/if}
+    {/snippet}
+  </Banner>
+{/if}
+<!-- Offline devices are reported once, below the folder. -->
+{#if entry.mayBeStale && !app.isReader && offlineDevices.mayHaveNewer.length === 0}
+  <Banner tone="info" testid="maybe-stale">
+    <Message parts={t.rich('mayBeStale')} />
+  </Banner>
+{/if}
+{#if entry.inConflict}
+  <Banner tone="conflict" testid="conflict-banner">
+    {#snippet icon()}<GitMerge />{/snippet}
+    <Message
+      parts={t.rich(app.isReader ? 'inConflictReader' : 'inConflict', { count: entry.read?.siblings.length ?? 0 })}
+    />
+    {#snippet actions()}
+      <a href={hrefOf({ screen: 'merge', bucket: entry.bucket, key: entry.key })} data-testid="open-conflict">
+        {t(app.isReader ? 'showVersions' : 'merge')}
+      </a>
+    {/snippet}
+  </Banner>
+{/if}
+{#if entry.read?.otherTitle !== undefined && !app.isReader}<TitleQuestion {entry} other={entry.read.otherTitle} />{/if}
+{#if isStranded}
+  {#await import('../../status/access/UnsavedText.svelte') then { default: UnsavedText }}
+    <UnsavedText name={draftName} text={draftText} onDiscard={() => offerUndo(entry.discardDraft())} />
+  {/await}
+{:else if entry.saveError !== null}
+  <Banner tone="danger" testid="save-error">
+    <strong>{t('notSaved')}</strong>
+    {entry.saveError}
+    {entry.draft.isOutOfSpace ? t('draftOutOfSpace') : t('draftStored')}
+    {#snippet actions()}<Button onclick={() => void entry.save()}>{t('retry')}</Button>{/snippet}
+  </Banner>
+{/if}
+{#if entry.saved.kind === 'here' && !app.isReader}
+  <Banner tone="warn" testid="here-only">
+    {#snippet icon()}<HardDrive />{/snippet}
+    <Message parts={t.rich('savedLocally')} />
+  </Banner>
+{/if}
+{#if entry.remoteVersion !== null && !isStranded}
+  <Banner tone="warn" testid="changed-elsewhere">
+    <strong>
+      {other === undefined
+        ? t('changedByUnknown')
+        : t(other.deleted ? 'deletedRemotely' : 'changedRemotely', { writer: writerText(writerOf(other)) })}
+    </strong>
+    {entry.dirty ? t('bothChanged') : t('showingOlderVersion')}
+    {#snippet actions()}
+      {#if entry.dirty}<Button data-testid="keep-mine" onclick={() => entry.keepMine()}>{t('keepMine')}</Button>{/if}
+      <Button data-testid="take-theirs" onclick={() => offerUndo(entry.takeRemote())}>
+        {entry.dirty ? t('takeRemote') : t('showRemote')}
+      </Button>
+    {/snippet}
+  </Banner>
+{:else if entry.draftRestored && !app.isReader}
+  <Banner tone="info" testid="draft-restored">
+    {t('draftRestored')}
+    {#snippet actions()}
+      <Button data-testid="save-draft" onclick={() => void entry.save()}>{t('saveDraft')}</Button>
+      <Button data-testid="discard-draft" onclick={() => offerUndo(entry.discardDraft())}>{t('discardDraft')}</Button>
+    {/snippet}
+  </Banner>
+{/if}
+
+<style>
+  a {
+    padding: var(--space-1) var(--space-3);
+    border-radius: var(--radius-m);
+    background: var(--conflict);
+    color: var(--bg);
+    font-weight: var(--weight-medium);
+    text-decoration: none;
+  }
+</style>

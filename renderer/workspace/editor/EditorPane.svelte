@@ -1,0 +1,214 @@
+<script lang="ts">
+  import { FileX } from '@lucide/svelte';
+  import { onDestroy, untrack } from 'svelte';
+  import { isFile } from '../../../main/shared/content-type.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import type { Deletion } from '../history/deletion.svelte.ts';
+  import { Entry } from './entry.svelte.ts';
+  import { notify } from '../../ui/notices.ts';
+  import WithSidePanel from '../../content/outline/WithSidePanel.svelte';
+  import EditorBanners from './EditorBanners.svelte';
+  import EditorHeader from './EditorHeader.svelte';
+  import EntryBody from './EntryBody.svelte';
+  import InvalidJsonDialog from './InvalidJsonDialog.svelte';
+  import Later from '../../ui/Lazy.svelte';
+  import Unanswered from '../../context/LoadingState.svelte';
+  import { getClosedEntries } from './closed-entries.ts';
+  import { getPanes } from '../../context/panes.svelte.ts';
+  import { t } from './messages.ts';
+
+  interface Props {
+    bucket: string;
+    entryKey: string;
+    deletion: Deletion;
+  }
+  let { bucket, entryKey, deletion }: Props = $props();
+
+  const app = getApp();
+  const closedEntries = getClosedEntries();
+  const panes = getPanes();
+  const entry = untrack(() => new Entry(app, closedEntries, bucket, entryKey));
+  onDestroy(() => entry.close());
+  $effect(() => app.unsavedTyping.add({ isUnsaved: () => entry.dirty, save: () => entry.flush() }));
+  /** Saves the edits that were left by a demotion, once the device may write again. */
+  $effect(() => void (app.isReader || untrack(() => entry.autosaveNow())));
+
+  let showHistory = $state(false);
+  const fileArea = () => import('../../content/files/FileArea.svelte');
+  const textFileBar = () => import('../../content/files/editing/TextFileBar.svelte').catch(() => null);
+  let body = $state<EntryBody>();
+
+  function togglePanel(): void {
+    panes.side.toggle();
+    panes.focusesSide = panes.side.isOn;
+    // The focus may be in the panel, so give it back to the text.
+    if (!panes.side.isOn) body?.focus();
+  }
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.defaultPrevented || !(event.ctrlKey || event.metaKey)) return;
+    const key = event.key.toLowerCase();
+    // ⌘H hides the window on a Mac, so history is Ctrl+H there too.
+    const isHistory = key === 'h' && event.ctrlKey;
+    const isWide = key === 'f' && event.shiftKey;
+    const isPanel = key === 'o' && event.shiftKey;
+    if (key !== 's' && !isHistory && !isWide && !isPanel) return;
+    event.preventDefault();
+    if (app.layers.wasCovered(event)) return;
+    if (isHistory) showHistory = !entry.isNew || entry.tombstone !== null;
+    else if (isWide) panes.wide.toggle();
+    else if (isPanel) togglePanel();
+    else void entry.save();
+  }
+
+  const historyDrawer = () =>
+    import('../history/HistoryDrawer.svelte').catch(() => {
+      notify('error', t('historyNotLoaded'));
+      showHistory = false;
+      return null;
+    });
+
+  $effect(() =>
+    app.actions.offer([
+      {
+        id: 'history',
+        label: t('history'),
+        detail: t('commandGroup'),
+        can: () => !entry.isNew || entry.tombstone !== null,
+        run: () => (showHistory = true),
+      },
+      {
+        id: 'wide',
+        label: t(panes.wide.isOn ? 'showListAndMenu' : 'hideListAndMenu'),
+        detail: t('commandGroup'),
+        run: () => panes.wide.toggle(),
+      },
+      { id: 'side-panel', label: t('sidePanel'), detail: t('commandGroup'), run: togglePanel },
+      {
+        id: 'delete',
+        needs: 'editor',
+        label: t('deleteNote'),
+        detail: t('commandGroup'),
+        can: () => entry.current !== null,
+        run: () => deletion.ask({ bucket, key: entryKey }),
+      },
+      {
+        id: 'label',
+        needs: 'editor',
+        label: t('printLabel'),
+        detail: t('commandGroup'),
+        can: () => entry.current !== null,
+        run: () => app.overlays.showLabels(entry.bucket, [entry.key]),
+      },
+      {
+        id: 'key-on-ring',
+        label: t('copiesInDetail'),
+        detail: t('commandGroup'),
+        run: () => app.router.go({ screen: 'ring', bucket, key: entryKey }),
+      },
+      {
+        id: 'merge-key',
+        needs: 'editor',
+        label: t('mergeNote'),
+        detail: t('commandGroup'),
+        can: () => entry.inConflict,
+        run: () => app.router.go({ screen: 'merge', bucket, key: entryKey }),
+      },
+    ]),
+  );
+
+  $effect(() => {
+    const { bucket: home, key } = entry;
+    untrack(() => app.recent.visit(app.status?.team?.teamId ?? '', { bucket: home, key }));
+  });
+
+  /** Retries a failed or stale read whenever the team's membership changes. */
+  $effect(() => {
+    if (entry.loadError === null && entry.read?.maybeStale !== true) return undefined;
+    return app.onEvent(({ type }) => {
+      if (type === 'members') void entry.refresh();
+    });
+  });
+</script>
+
+<svelte:window {onkeydown} onbeforeunload={() => entry.flush()} />
+<svelte:document onvisibilitychange={() => document.hidden && entry.flush()} />
+
+<section class="editor" aria-label={visible(entryKey)} data-testid="editor">
+  <EditorHeader {entry} {deletion} onHistory={() => (showHistory = true)} onPanel={togglePanel} />
+  <EditorBanners {entry} />
+  {#if entry.read === null}
+    <Unanswered
+      waiting={t('reading')}
+      title={entry.offline?.title ?? t('readFailed')}
+      trouble={entry.loadError}
+      isCalm={entry.offline !== null}
+      onRetry={() => void entry.load()}
+    />
+  {:else if app.isReader && entry.isNew && !entry.dirty}
+    <EmptyState title={t(entry.tombstone === null ? 'noSuchNote' : 'noteDeleted')}>
+      {#snippet icon()}<FileX />{/snippet}
+    </EmptyState>
+  {:else}
+    {#if !entry.binary && entry.current !== null && isFile(entry.current.contentType)}
+      {#key JSON.stringify([bucket, entryKey])}
+        {#await textFileBar() then bar}
+          {#if bar !== null}
+            <bar.default
+              name={{ bucket, key: entryKey }}
+              version={entry.current}
+              canOpen={!entry.dirty && !entry.inConflict}
+            />
+          {/if}
+        {/await}
+      {/key}
+    {/if}
+    <div class="body">
+      {#if entry.binary}
+        {@const { current: version, read } = entry}
+        <WithSidePanel {entry}>
+          {#if version !== null && read !== null}
+            {#key version.dot}
+              <Later load={fileArea}>
+                {#snippet children(FileArea)}<FileArea name={{ bucket, key: entryKey }} {version} {read} />{/snippet}
+              </Later>
+            {/key}
+          {/if}
+        </WithSidePanel>
+      {:else}
+        <EntryBody bind:this={body} {entry} />
+      {/if}
+    </div>
+  {/if}
+</section>
+<InvalidJsonDialog {entry} />
+{#if showHistory}
+  {#await historyDrawer() then drawer}
+    {#if drawer !== null}
+      {#key JSON.stringify([bucket, entryKey])}
+        <drawer.default
+          {bucket}
+          {entryKey}
+          onWritten={() => void entry.showRestored()}
+          onClose={() => (showHistory = false)}
+        />
+      {/key}
+    {/if}
+  {/await}
+{/if}
+
+<style>
+  .editor {
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+  }
+  .body {
+    display: flex;
+    flex: 1;
+    min-height: 0;
+  }
+</style>

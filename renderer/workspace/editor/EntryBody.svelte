@@ -1,0 +1,220 @@
+<script lang="ts">
+  /** Shows the value of the open key as a form if it has one, and otherwise as text. */
+  import type { Command } from '@codemirror/view';
+  import { onDestroy, untrack } from 'svelte';
+  import { getApp } from '../../context/app.svelte.ts';
+  import type { Entry } from './entry.svelte.ts';
+  import { languageOf } from '../../../main/shared/content-type.ts';
+  import { offerUndo } from './undo-discard.ts';
+  import type * as Paper from '../../content/notes/print.ts';
+  import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
+  import { Form } from './form.svelte.ts';
+  import { LiveTyping } from './live-typing.svelte.ts';
+  import { NoteView } from '../../content/notes/note-view.svelte.ts';
+  import { followLink, picturesOf } from '../../content/notes/links.ts';
+  import WithSidePanel from '../../content/outline/WithSidePanel.svelte';
+  import Later from '../../ui/Lazy.svelte';
+  import { formArea, noteBar } from './chunks.ts';
+  import type { TextEditor } from './codemirror.ts';
+  import FaultBar from './forms/JsonErrorBar.svelte';
+  import FormBar from './forms/FormBar.svelte';
+  import { bodyOf, printSheet } from './print-sheet.ts';
+  import TextArea from './TextArea.svelte';
+  import { t } from './messages.ts';
+
+  interface Props {
+    entry: Entry;
+  }
+  let { entry }: Props = $props();
+
+  const app = getApp();
+  const live = untrack(() => new LiveTyping(app, entry));
+  const form = untrack(() => new Form(entry, live));
+  const note = new NoteView();
+  const isNote = $derived(languageOf(entry.contentType) === 'markdown');
+  /** A checklist reaches its source only through the shortcut or the palette. */
+  const hasFormBar = $derived(
+    form.isJson && (form.view !== 'form' || form.shape?.form !== 'checklist' || entry.invalidReason !== null),
+  );
+  let editor = $state.raw<TextEditor | null>(null);
+  const fault = $derived(form.shape?.form === 'none' && form.shape.is === 'fault' ? form.shape.fault : null);
+
+  function onkeydown(event: KeyboardEvent): void {
+    const letter = event.key.toLowerCase();
+    if (
+      !(event.ctrlKey || event.metaKey) ||
+      event.altKey ||
+      event.shiftKey ||
+      event.defaultPrevented ||
+      app.layers.wasCovered(event)
+    )
+      return;
+    if (letter !== 'e' || !(form.isJson || isNote)) return;
+    event.preventDefault();
+    turn();
+  }
+
+  export function focus(): void {
+    editor?.focus();
+  }
+
+  function run(command: Command): void {
+    editor?.run(command);
+  }
+
+  function turn(): void {
+    if (isNote) return note.show(!note.isPage);
+    if (!form.show(form.view === 'form' ? 'source' : 'form')) focusHeld();
+  }
+
+  $effect(() =>
+    app.actions.offer([
+      {
+        id: 'save',
+        label: t('save'),
+        detail: t('commandGroup'),
+        can: () => !entry.readOnly,
+        run: () => void entry.save(),
+      },
+      {
+        id: 'form-or-source',
+        label: t('formOrSource'),
+        detail: t('commandGroup'),
+        can: () => form.hasForm || isNote,
+        run: turn,
+      },
+      { id: 'print', label: t('print'), detail: t('commandGroup'), can: () => !entry.binary, run: () => void print() },
+      {
+        id: 'undo-form',
+        label: t('undo'),
+        detail: t('commandGroup'),
+        can: () => entry.canUndo,
+        run: () => void form.undo(),
+      },
+      {
+        id: 'discard-draft',
+        label: t('discardTheDraft'),
+        detail: t('commandGroup'),
+        can: () => entry.draftRestored,
+        run: () => offerUndo(entry.discardDraft()),
+      },
+      {
+        id: 'keep-mine',
+        needs: 'editor',
+        label: t('keepMineBeside'),
+        detail: t('commandGroup'),
+        can: () => entry.remoteVersion !== null && entry.dirty,
+        run: () => entry.keepMine(),
+      },
+      {
+        id: 'take-theirs',
+        label: t('showRemoteChanges'),
+        detail: t('commandGroup'),
+        can: () => entry.remoteVersion !== null,
+        run: () => offerUndo(entry.takeRemote()),
+      },
+    ]),
+  );
+
+  const pictures = untrack(() => picturesOf(app, entry));
+  $effect(() => live.update());
+
+  let paper: typeof Paper | undefined;
+  const loadPaper = async () => (paper ??= await import('../../content/notes/print.ts'));
+
+  /** `beforeprint` cannot wait for an import, so load the print renderer in advance. */
+  $effect(() => {
+    if (isNote) void loadPaper();
+  });
+
+  /** Fetches the pictures that were never scrolled into view, then prints. */
+  async function print(): Promise<void> {
+    if (isNote) await pictures.ready((await loadPaper()).picturesIn(entry.text));
+    window.print();
+  }
+
+  function follow(target: WrittenTarget): void {
+    void followLink(app, target, entry);
+  }
+
+  let sheet: HTMLElement | undefined;
+
+  /** Adds the sheet that is printed instead of the page. */
+  function layOut(): void {
+    clearAway();
+    if (entry.binary || entry.read === null) return;
+    const note = isNote
+      ? paper?.renderForPrint(entry.text, (target, words) => pictures.element(target, words))
+      : undefined;
+    sheet = printSheet(entry.key, note ?? bodyOf(entry.text, form.view === 'form' ? form.shape : null));
+    document.body.append(sheet);
+  }
+
+  function clearAway(): void {
+    sheet?.remove();
+  }
+
+  onDestroy(() => {
+    clearAway();
+    pictures.close();
+    live.close();
+  });
+
+  function focusHeld(): void {
+    document.querySelector<HTMLElement>('[data-testid="form"] [aria-invalid="true"]')?.focus();
+  }
+</script>
+
+<svelte:window {onkeydown} onbeforeprint={layOut} onafterprint={clearAway} />
+
+<div class="value">
+  {#if hasFormBar}<FormBar {form} onHeld={focusHeld} />{/if}
+  {#if isNote && !(app.isReader && note.isPage)}
+    <div class="note-bar">
+      {#await noteBar() then { default: NoteBar }}<NoteBar
+          {entry}
+          {note}
+          readOnly={entry.readOnly}
+          onDo={run}
+        />{/await}
+    </div>
+  {/if}
+  <WithSidePanel {entry} onDo={run}>
+    {#if form.view === 'form'}
+      <Later load={formArea}>
+        {#snippet children(FormArea)}<FormArea {form} {entry} />{/snippet}
+      </Later>
+    {:else}
+      <TextArea
+        {entry}
+        {live}
+        {note}
+        {pictures}
+        onFollow={follow}
+        focus={entry.isNew}
+        faultAt={fault?.at ?? null}
+        onTyped={() => form.keepSource()}
+        onReady={(ready) => (editor = ready)}
+      />
+    {/if}
+  </WithSidePanel>
+  {#if fault !== null && form.view !== 'form'}<FaultBar
+      text={entry.text}
+      {fault}
+      onGo={() => editor?.goTo(fault.at)}
+    />{/if}
+</div>
+
+<style>
+  .value {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+  }
+  .note-bar {
+    flex: none;
+    min-height: 2.75rem;
+  }
+</style>

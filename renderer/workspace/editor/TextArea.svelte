@@ -1,0 +1,191 @@
+<script lang="ts">
+  import { onDestroy, tick, untrack } from 'svelte';
+  import type { Attachment } from 'svelte/attachments';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { writerShort } from '../../client/writer.ts';
+  import { languageOf } from '../../../main/shared/content-type.ts';
+  import type { Attach } from '../../content/notes/attaching.ts';
+  import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { messageOf } from '../../client/client.ts';
+  import { attachOrQueue } from '../../content/files/attach.ts';
+  import { notesFor } from '../../content/notes/links.ts';
+  import { notify } from '../../ui/notices.ts';
+  import type { Entry } from './entry.svelte.ts';
+  import { putLate } from '../../content/notes/late-link.ts';
+  import type { LiveTyping } from './live-typing.svelte.ts';
+  import type { NoteView } from '../../content/notes/note-view.svelte.ts';
+  import type { Pictures } from '../../content/files/picture-store.ts';
+  import { storedOffset, shownOffset } from '../../content/text/line-endings.ts';
+  import { textEditor } from './chunks.ts';
+  import type { TextEditor, TextEditorState, UndoResult } from './codemirror.ts';
+  import type { RemoteTyping } from './remote-typing.ts';
+  import { getUploads } from '../../content/files/uploads.svelte.ts';
+  import { getTypedAhead } from './typed-ahead.ts';
+  import { t } from './messages.ts';
+
+  interface Props {
+    entry: Entry;
+    live: LiveTyping;
+    note: NoteView;
+    pictures: Pictures;
+    onFollow: (target: WrittenTarget) => void;
+    focus: boolean;
+    /** The offset of a JSON syntax error. */
+    faultAt?: number | null;
+    onTyped?: () => void;
+    onReady?: (editor: TextEditor) => void;
+  }
+  let { entry, live, note, pictures, onFollow, focus, faultAt = null, onTyped, onReady }: Props = $props();
+
+  const app = getApp();
+  const typedAhead = getTypedAhead();
+  const uploads = getUploads();
+  onDestroy(() => (live.cursor = null));
+  const home = $derived({ bucket: entry.bucket, key: entry.key });
+  let editor = $state.raw<TextEditor | null>(null);
+
+  /** Scrolls to the match when the key was opened from a search result. */
+  $effect(() => {
+    const { searchTarget: sought } = app.overlays;
+    if (editor === null || sought?.name.bucket !== home.bucket || sought.name.key !== home.key) return;
+    app.overlays.searchTarget = null;
+    void tick().then(() => editor?.reveal(sought.words));
+  });
+
+  /** Scrolls to the heading or block when the key was opened from a link. */
+  $effect(() => {
+    const { linkTarget: target } = app.overlays;
+    if (editor === null || target?.bucket !== home.bucket || target.key !== home.key) return;
+    app.overlays.linkTarget = null;
+    void tick().then(() => {
+      if (editor?.revealSection(target.fragment) === false)
+        notify('info', t('sectionMissing', { name: visible(target.fragment) }));
+    });
+  });
+
+  /** Ctrl+F searches the open text, wherever the focus is. */
+  function onkeydown(event: KeyboardEvent): void {
+    if (!(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey || event.key.toLowerCase() !== 'f') return;
+    if (event.defaultPrevented || editor === null || app.layers.wasCovered(event)) return;
+    event.preventDefault();
+    editor.find();
+  }
+
+  $effect(() =>
+    app.actions.offer([
+      {
+        id: 'find-in-text',
+        label: t(app.isReader ? 'findInText' : 'findAndReplace'),
+        detail: t('commandGroup'),
+        can: () => editor !== null,
+        run: () => editor?.find(),
+      },
+    ]),
+  );
+
+  function turned(at: number | undefined): UndoResult | undefined {
+    return at === undefined ? undefined : { text: entry.text, at };
+  }
+
+  const notLinked = (): string => t('attachmentNotLinked', { key: visible(home.key) });
+  const attach: Attach = {
+    upload: (file) => attachOrQueue({ client: app.client, uploads, notify }, home, file),
+    putLate: (left, markdown) =>
+      void putLate(app.client, home, left, markdown).then(
+        (isThere) => !isThere && notify('info', notLinked()),
+        (error: unknown) => notify('error', `${notLinked()} ${messageOf(error)}`),
+      ),
+  };
+
+  /** Mounts CodeMirror, which manages its own DOM and is loaded lazily. */
+  const codemirror: Attachment<HTMLElement> = (parent) => {
+    let page = $state.raw<TextEditorState['page']>(null);
+    let gone = false;
+    let others = $state.raw<RemoteTyping | null>(null);
+    const begin = ({
+      TextEditor: Editor,
+      notePage,
+      othersTyping,
+      noteTags,
+    }: Awaited<ReturnType<typeof textEditor>>): void => {
+      if (gone) return;
+      page = notePage({
+        onFormats: (formats) => (note.formats = formats),
+        onFollow,
+        picture: (target, words) => pictures.element(target, words),
+        note: entry,
+        notesFor: (typed) => notesFor(app, typed, entry),
+        attach,
+        tell: (words) => notify('info', words),
+      });
+      const onTag = (tag: string): void => app.router.go({ screen: 'tags', tag });
+      page = [page, noteTags({ allTags: async () => (await app.client.tags({})).tags, onTag })];
+      others = othersTyping((at) => (live.cursor = at === null ? null : storedOffset(entry.text, at)));
+      editor = new Editor({
+        parent,
+        id: () => JSON.stringify([entry.bucket, entry.key]),
+        label: t('textOf', { key: visible(entry.key) }),
+        onEdit: (changes, typing) => {
+          onTyped?.();
+          entry.edit(changes, 'source', typing);
+        },
+        onUndo: () => turned(entry.undo()),
+        onRedo: () => turned(entry.redo()),
+        onSave: () => void entry.save(),
+        remoteTyping: others.extension,
+        onLeave: () => document.querySelector<HTMLElement>('[data-testid="key-rows"]')?.focus(),
+      });
+      onReady?.(editor);
+      const ahead = typedAhead.take(entry);
+      if (focus || ahead !== null) editor.focus();
+      if (ahead !== null) void tick().then(() => editor?.type(ahead));
+    };
+    const code = textEditor();
+    if (code instanceof Promise) void code.then(begin);
+    else untrack(() => begin(code));
+    $effect(() => {
+      const language = languageOf(entry.contentType);
+      const shownPage = language === 'markdown' && note.isPage ? page : null;
+      editor?.show(
+        { text: entry.text, language, readOnly: entry.readOnly, isViewer: app.isReader, page: shownPage },
+        live.remoteEdit,
+      );
+    });
+    $effect(() => editor?.markError(faultAt));
+    $effect(() =>
+      others?.show(
+        live.marks.map((mark) => ({
+          ...mark,
+          from: shownOffset(entry.text, mark.from),
+          to: shownOffset(entry.text, mark.to),
+          name: writerShort(app.writerOf(mark.member)),
+        })),
+      ),
+    );
+    return () => {
+      gone = true;
+      editor?.destroy();
+      editor = null;
+    };
+  };
+</script>
+
+<svelte:window {onkeydown} />
+
+<div class="text" {@attach codemirror}></div>
+
+<style>
+  .text {
+    flex: 1;
+    min-width: 0;
+    min-height: 0;
+    overflow: hidden;
+  }
+  .text :global(.cm-content:focus-visible) {
+    box-shadow: none;
+  }
+  .text:focus-within {
+    box-shadow: inset 2px 0 0 var(--accent);
+  }
+</style>

@@ -1,0 +1,114 @@
+<script lang="ts">
+  import { Plus } from '@lucide/svelte';
+  import { onMount } from 'svelte';
+  import Button from '../../../ui/Button.svelte';
+  import { COLUMN_KINDS } from '../../../../main/shared/fields/kinds.ts';
+  import { addField, fieldNameError, initialValue, type FieldKind } from '../../../../main/shared/fields/record.ts';
+  import type { Form } from '../form.svelte.ts';
+  import { typeInto, getTypedAhead } from '../typed-ahead.ts';
+  import { today } from '../../../content/forms/today.ts';
+  import { t } from './messages.ts';
+
+  interface Props {
+    form: Form;
+    names: readonly string[];
+    isFirst: boolean;
+    /** The record has no text field, so this input receives the text that was typed before the form loaded. */
+    isNext: boolean;
+    onAdded: (name: string) => void;
+  }
+  let { form, names, isFirst, isNext, onAdded }: Props = $props();
+
+  const typedAhead = getTypedAhead();
+  const id = $props.id();
+  let name = $state('');
+  let kind = $state<FieldKind>('text');
+  let tried = $state(false);
+  let field = $state<HTMLInputElement>();
+  /** A checklist reserves the name `items`. */
+  const taken = $derived(form.shape?.form === 'checklist' ? [...names, 'items'] : names);
+  const why = $derived(tried ? fieldNameError(name, taken) : null);
+
+  onMount(() => {
+    const ahead = isNext ? typedAhead.take(form.entry) : null;
+    if (isFirst || ahead !== null) field?.focus();
+    typeInto(field, ahead);
+  });
+
+  function add(event: SubmitEvent): void {
+    event.preventDefault();
+    tried = true;
+    if (fieldNameError(name, taken) !== null) return field?.focus();
+    const added = name;
+    form.changeKind(added, kind, (source) => addField(source, added, initialValue(kind, today())));
+    form.announcement = t('fieldAdded', { name: added });
+    [name, tried] = ['', false];
+    onAdded(added);
+  }
+</script>
+
+<form onsubmit={add}>
+  <input
+    bind:this={field}
+    bind:value={name}
+    type="text"
+    placeholder={t('newField')}
+    aria-label={t('newFieldName')}
+    aria-invalid={why !== null}
+    aria-describedby={why === null ? undefined : `${id}-why`}
+    autocomplete="off"
+    spellcheck="false"
+    data-testid="add-field-name"
+  />
+  <select bind:value={kind} aria-label={t('newFieldKind')} data-testid="add-field-kind">
+    {#each COLUMN_KINDS as option (option.name)}<option value={option.name}>{option.label()}</option>{/each}
+  </select>
+  <Button type="submit" data-testid="add-field"><Plus aria-hidden="true" />{t('addField')}</Button>
+  {#if why !== null}<p id={`${id}-why`} role="alert">{why}</p>{/if}
+</form>
+
+<style>
+  form {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+    margin-top: var(--space-3);
+    padding: var(--space-3) 0.25rem 0;
+    border-top: 1px solid var(--line);
+  }
+  input {
+    width: 11rem;
+    height: var(--control-height);
+    padding: 0 0.625rem;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+  }
+  input::placeholder {
+    color: var(--text-faint);
+  }
+  input[aria-invalid='true'] {
+    border-color: var(--danger);
+  }
+  select {
+    height: var(--control-height);
+    padding: 0 var(--space-2);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    cursor: pointer;
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    input {
+      flex: 1 1 100%;
+    }
+    select {
+      flex: 1;
+    }
+  }
+  p {
+    flex-basis: 100%;
+    color: var(--danger);
+    font-size: var(--size-s);
+  }
+</style>

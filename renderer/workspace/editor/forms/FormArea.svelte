@@ -1,0 +1,142 @@
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { getApp } from '../../../context/app.svelte.ts';
+  import type { FormPlace } from '../../../content/forms/places.ts';
+  import type { Entry } from '../entry.svelte.ts';
+  import type { Form } from '../form.svelte.ts';
+  import { undoCommandOf } from '../../../ui/undo-command.ts';
+  import BlankForm from './BlankForm.svelte';
+  import ChecklistForm from './ChecklistForm.svelte';
+  import FolderRecord from './columns/FolderRecord.svelte';
+
+  interface Props {
+    form: Form;
+    entry: Entry;
+  }
+  let { form, entry }: Props = $props();
+
+  const app = getApp();
+  const bucket = $derived(entry.bucket);
+  let area = $state<HTMLElement>();
+  let cursor = $state.raw<Cursor | null>(null);
+
+  interface Cursor {
+    readonly place: FormPlace;
+    readonly caret: number;
+  }
+
+  /** Records which item or field has the focus: `null` if none has, or if the window is inactive. */
+  function trackFocus(): void {
+    const focused = area?.contains(document.activeElement) === true ? document.activeElement : null;
+    const [item, name] = [
+      focused?.closest<HTMLElement>('[data-item]')?.dataset['item'],
+      focused?.closest<HTMLElement>('[data-field]')?.dataset['field'],
+    ];
+    const place = item !== undefined ? { item } : name === undefined ? undefined : { field: name };
+    const caret =
+      focused instanceof HTMLTextAreaElement || focused instanceof HTMLInputElement ? (focused.selectionStart ?? 0) : 0;
+    cursor = place === undefined || !document.hasFocus() ? null : { place, caret };
+    form.setFocus(place ?? null);
+  }
+
+  $effect(() => form.publishCursor(cursor));
+  /** An edit may have renamed or removed the focused field. */
+  $effect(() => {
+    void form.entry.text;
+    trackFocus();
+  });
+  $effect(() => () => form.publishCursor(null));
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.defaultPrevented) return;
+    if (event.key === 'Escape') leave();
+    else if (!(event.ctrlKey || event.metaKey) || event.altKey || !command(event)) return;
+    event.preventDefault();
+  }
+
+  function command(event: KeyboardEvent): boolean {
+    if (event.key.toLowerCase() !== 's' || form.entry.invalidReason === null) return handleUndo(event);
+    area?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus();
+    return true;
+  }
+
+  /** Handles undo and redo for the whole form. An input's native undo would cover only that input. */
+  function handleUndo(event: KeyboardEvent | InputEvent): boolean {
+    const direction = undoCommandOf(event);
+    // The name of a new field is not in the form's history yet, so native undo applies.
+    const isDraft =
+      event.target instanceof HTMLInputElement && event.target.closest('form') !== null && event.target.value !== '';
+    if (direction === undefined || isDraft) return false;
+    void keepFocus(() => (direction === 'undo' ? form.undo() : form.redo()));
+    return true;
+  }
+
+  function onbeforeinput(event: InputEvent): void {
+    if (handleUndo(event)) event.preventDefault();
+  }
+
+  /** Runs an undo or redo. If that removes the focused input, the input that takes its position gets the focus. */
+  async function keepFocus(step: () => boolean): Promise<void> {
+    const fields = (): HTMLElement[] => [...(area?.querySelectorAll<HTMLElement>('textarea, input') ?? [])];
+    const place = fields().findIndex((field) => field === document.activeElement);
+    if (!step()) return;
+    await tick();
+    if (area?.contains(document.activeElement) !== true)
+      fields()[Math.min(Math.max(0, place), fields().length - 1)]?.focus();
+  }
+
+  function leave(): void {
+    document.querySelector<HTMLElement>('[data-testid="key-rows"]')?.focus();
+  }
+</script>
+
+<svelte:document onselectionchange={trackFocus} />
+
+<!-- The key events bubble up from the inputs, which have their own roles. -->
+<!-- svelte-ignore a11y_no_static_element_interactions -->
+<div
+  bind:this={area}
+  class={['area', { viewer: app.isReader }]}
+  data-testid="form"
+  {onkeydown}
+  {onbeforeinput}
+  onfocusin={trackFocus}
+  onfocusout={() => (form.endUndoStep(), setTimeout(trackFocus))}
+>
+  <div class="page">
+    {#if form.shape?.form === 'checklist'}
+      <ChecklistForm {form} items={form.shape.items} fields={form.shape.fields} />
+    {:else if form.shape?.form === 'record'}
+      {#key bucket}<FolderRecord {form} {entry} fields={form.shape.fields} />{/key}
+    {:else}
+      <BlankForm {form} />
+    {/if}
+  </div>
+  <p class="visually-hidden" aria-live="polite" data-testid="form-said">{form.announcement}</p>
+</div>
+
+<style>
+  .area {
+    flex: 1;
+    min-height: 0;
+    overflow: auto;
+    container-type: inline-size;
+  }
+  .page {
+    max-width: 48rem;
+    margin: 0 auto;
+    padding: var(--space-5) var(--space-5) var(--space-8);
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    .page {
+      padding: var(--space-3) var(--space-2) var(--space-8);
+    }
+  }
+
+  /* A reader's values do not look like inputs. */
+  .area.viewer .page :global(:is(input[type='text'], textarea, [role='combobox'])) {
+    border-color: transparent;
+    background: none;
+    text-align: start;
+  }
+</style>

@@ -1,0 +1,225 @@
+<script lang="ts">
+  /** A choice, several choices, a person, a link or a file. The button opens the picker, also when the user types. */
+  import { ArrowUpRight, ChevronDown } from '@lucide/svelte';
+  import type { ColumnSpec } from '../../../../../main/contract/index.ts';
+  import { isEmptyValue, typeOf } from '../../../../../main/shared/fields/column-types.ts';
+  import { fileNameOf } from '../../../../../main/shared/fields/kinds/file.ts';
+  import { withField } from '../../../../../main/shared/fields/record.ts';
+  import { linksIn, type FieldLink } from '../../../../../main/shared/links/field-links.ts';
+  import { isExternal } from '../../../../../main/shared/links/targets.ts';
+  import { visible } from '../../../../../main/shared/visible.ts';
+  import { getApp } from '../../../../context/app.svelte.ts';
+  import { hrefOf } from '../../../../context/router.svelte.ts';
+  import IconButton from '../../../../ui/IconButton.svelte';
+  import { notify } from '../../../../ui/notices.ts';
+  import { attachOne } from '../../../../content/columns/controls/attach-one.ts';
+  import Chips from '../../../../content/columns/controls/Chips.svelte';
+  import ValuePicker from '../../../../content/columns/controls/ValuePicker.svelte';
+  import FieldPicture from '../../../../content/files/FieldPicture.svelte';
+  import { findTarget } from '../../../../content/files/find-target.ts';
+  import { getUploads } from '../../../../content/files/uploads.svelte.ts';
+  import { followLink } from '../../../../content/notes/links.ts';
+  import type { Form } from '../../form.svelte.ts';
+  import { t } from '../messages.ts';
+  import type { DeclaredRecord } from './declared-record.svelte.ts';
+
+  interface Props {
+    form: Form;
+    record: DeclaredRecord;
+    spec: ColumnSpec;
+    value: unknown;
+    fits: boolean;
+    place: string;
+    whyId: string;
+  }
+  let { form, record, spec, value, fits, place, whyId }: Props = $props();
+
+  const app = getApp();
+  const uploads = getUploads();
+  const id = $props.id();
+  const { entry, schema, links } = $derived(record);
+  let button = $state<HTMLElement>();
+  /** The picker's first text. `undefined` while it is closed. */
+  let typed = $state<string>();
+  /** Pressing the button closes the picker, and the click that follows must not open it again. */
+  let wasOpen = false;
+
+  const text = $derived(fits && typeof value === 'string' ? value : '');
+  const isLink = $derived(spec.kind === 'link' && text !== '');
+  const linked = $derived(isLink ? links.get(text) : undefined);
+  const files = $derived(spec.kind === 'file' ? linksIn(text) : []);
+
+  function write(written: string | undefined): void {
+    if (written === undefined && isEmptyValue(value)) return;
+    const { field } = spec;
+    form.editAndSave(place, (source) => withField(source, field, written ?? typeOf(spec).blank));
+  }
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.ctrlKey || event.metaKey || event.altKey || entry.readOnly) return;
+    if (event.key === 'Delete' || event.key === 'Backspace') write(undefined);
+    else if (event.key === 'ArrowDown') typed = '';
+    else if (/^\S$/u.test(event.key)) typed = (typed ?? '') + event.key;
+    else return;
+    event.preventDefault();
+    // Single letters are shortcuts outside an input.
+    event.stopPropagation();
+  }
+
+  function close(): void {
+    // A click on another input has already moved the focus.
+    const isFocusElsewhere = document.activeElement?.matches(':not(body, .value-picker, .value-picker *)') === true;
+    typed = undefined;
+    if (!isFocusElsewhere) button?.focus();
+  }
+
+  function ondrop(event: DragEvent): void {
+    const dropped = [...(event.dataTransfer?.files ?? [])];
+    if (spec.kind !== 'file' || entry.readOnly || dropped.length === 0) return;
+    event.preventDefault();
+    const target = button;
+    void attachOne({ client: app.client, uploads, notify }, entry, dropped, (written) => {
+      if (target?.isConnected !== true || entry.readOnly) return false;
+      write(written);
+      return true;
+    });
+  }
+
+  async function open(file: FieldLink): Promise<void> {
+    const link = { kind: 'address', target: file.target } as const;
+    if (isExternal(link)) return followLink(app, link, entry);
+    const found = await findTarget(app.client, link, entry);
+    if (typeof found === 'string') notify('info', t('fileGone', { name: visible(fileNameOf(file)) }));
+    else app.router.go({ screen: 'keys', bucket: found.bucket, key: found.key });
+  }
+</script>
+
+<div class="picked">
+  <button
+    bind:this={button}
+    type="button"
+    role="combobox"
+    disabled={entry.readOnly}
+    aria-haspopup="dialog"
+    aria-expanded={typed !== undefined}
+    aria-controls={typed === undefined ? undefined : id}
+    aria-label={visible(spec.label)}
+    aria-describedby={whyId}
+    data-testid="field-value"
+    onpointerdown={() => (wasOpen = typed !== undefined)}
+    onclick={() => ((typed = wasOpen ? typed : ''), (wasOpen = false))}
+    {onkeydown}
+    {ondrop}
+  >
+    <span class="shown">
+      {#if isEmptyValue(value)}
+        {#if !app.isReader}<span class="faint">{t('choose')}</span>{/if}
+      {:else if isLink}
+        {#if linked}{visible(linked.key)}{:else if linked === null}<span class="faint">{t('linkUnknown')}</span>{/if}
+      {:else if spec.kind === 'link' || spec.kind === 'file'}
+        {visible(typeOf(spec).format(value))}
+      {:else}
+        <Chips {spec} {value} />
+      {/if}
+    </span>
+    {#if !app.isReader}
+      <ChevronDown size={15} aria-hidden="true" />
+    {/if}
+  </button>
+  {#if linked}
+    {@const label = t('openLinked', { name: visible(linked.key) })}
+    <a
+      href={hrefOf({ screen: 'keys', bucket: linked.bucket, key: linked.key })}
+      aria-label={label}
+      title={label}
+      data-testid="field-open"
+    >
+      <ArrowUpRight size={16} aria-hidden="true" />
+    </a>
+  {/if}
+  {#each files as file, index (index)}
+    <IconButton
+      label={t('openLinked', { name: visible(fileNameOf(file)) })}
+      data-testid="field-open"
+      onclick={() => void open(file)}
+    >
+      <ArrowUpRight />
+    </IconButton>
+  {/each}
+</div>
+{#if linked === null}<p>{t('linkGone')}</p>{/if}
+{#if spec.kind === 'file'}<FieldPicture {text} record={entry} />{/if}
+{#if typed !== undefined && button && !entry.readOnly}
+  <ValuePicker
+    {id}
+    {spec}
+    bucket={entry.bucket}
+    key={entry.key}
+    {value}
+    anchor={button}
+    {typed}
+    {schema}
+    {links}
+    onPick={write}
+    onPickLater={(finding) => void finding.then((written) => written !== undefined && write(written))}
+    onClose={close}
+  />
+{/if}
+
+<style>
+  .picked {
+    display: flex;
+    gap: var(--space-1);
+    max-width: 100%;
+    --chips-wrap: wrap;
+  }
+  button {
+    display: flex;
+    flex: 0 1 auto;
+    align-items: center;
+    gap: var(--space-2);
+    min-width: min(14rem, 70cqw);
+    min-height: var(--control-height);
+    padding: 0.1875rem 0.5rem 0.1875rem 0.625rem;
+    border: 1px solid var(--line);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    text-align: left;
+    cursor: pointer;
+  }
+  button:hover {
+    border-color: var(--line-strong);
+  }
+  button:disabled {
+    cursor: default;
+  }
+  button > :global(svg) {
+    flex: none;
+    color: var(--text-muted);
+  }
+  .shown {
+    flex: 1;
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  .faint {
+    color: var(--text-faint);
+  }
+  a {
+    display: grid;
+    flex: none;
+    place-items: center;
+    width: var(--control-height);
+    height: var(--control-height);
+    border-radius: var(--radius-m);
+    color: var(--text-muted);
+  }
+  a:hover {
+    color: var(--text);
+  }
+  p {
+    padding: var(--space-1) 0 0 var(--space-1);
+    color: var(--warn);
+    font-size: var(--size-s);
+  }
+</style>

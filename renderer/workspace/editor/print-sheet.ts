@@ -1,0 +1,46 @@
+/**
+ * Builds the element that is printed. The editor renders only the visible lines, so printing uses a separate element
+ * with the whole value.
+ */
+import type { Shape } from '../../content/forms/shape.ts';
+import { textOf } from '../../../main/shared/fields/record.ts';
+import { visible } from '../../../main/shared/visible.ts';
+
+/** The styles of `[data-print-sheet]` are in base.css. */
+export function printSheet(key: string, body: readonly (HTMLElement | string)[]): HTMLElement {
+  const sheet = element('article', '', element('header', visible(key)), ...body);
+  sheet.dataset['printSheet'] = '';
+  for (const cell of sheet.querySelectorAll<HTMLElement>('td, th'))
+    cell.toggleAttribute('data-whole', hasShortWords(cell.textContent));
+  return sheet;
+}
+
+/** Words up to this length, such as prices, are never broken in a table cell. Longer ones, such as URLs, may be. */
+const WHOLE_WORD_CHARS_MAX = 16;
+
+function hasShortWords(text: string): boolean {
+  return text.split(/\s+/).every((word) => word.length <= WHOLE_WORD_CHARS_MAX);
+}
+
+export function bodyOf(text: string, shape: Shape | null): readonly HTMLElement[] {
+  if (shape === null || shape.form === 'none') {
+    const plain = element('pre', text);
+    plain.dataset['plain'] = '';
+    return [plain];
+  }
+  const fields = shape.fields.flatMap((field) => [element('dt', visible(field.name)), element('dd', textOf(field))]);
+  const record = element('dl', '', ...fields);
+  if (shape.form === 'record') return [record];
+  const items = shape.items.map((item) => {
+    const line = element('li', `${item.done ? '☑' : '☐'} ${item.text}`);
+    line.dataset['done'] = String(item.done);
+    return line;
+  });
+  return fields.length === 0 ? [element('ul', '', ...items)] : [element('ul', '', ...items), record];
+}
+
+function element(name: string, text: string, ...children: readonly (HTMLElement | string)[]): HTMLElement {
+  const made = document.createElement(name);
+  made.append(text, ...children);
+  return made;
+}

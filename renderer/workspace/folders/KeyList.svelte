@@ -1,0 +1,325 @@
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte';
+  import type { KeyName } from '../../../main/contract/index.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { linkTo } from '../../../main/shared/links/targets.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { BucketBrowser } from './bucket-browser.svelte.ts';
+  import type { Deletion } from '../history/deletion.svelte.ts';
+  import type { ViewChoice } from './view-choice.ts';
+  import { isFolder, type ListEntry } from '../../client/key-tree.ts';
+  import { notify } from '../../ui/notices.ts';
+  import { ListCopies } from '../../status/copies/list-copies.svelte.ts';
+  import { RowSummaries } from './row-summaries.svelte.ts';
+  import { isForScreen } from '../../context/shortcuts.ts';
+  import { prefetchEditors } from '../editor/chunks.ts';
+  import KeyListHeader from './KeyListHeader.svelte';
+  import CopiesPopover from '../../status/copies/CopiesPopover.svelte';
+  import KeyMenu, { type MenuItem } from './KeyMenu.svelte';
+  import KeyRows from './KeyRows.svelte';
+  import SelectionBar from './SelectionBar.svelte';
+  import { duplicate } from './duplicate.ts';
+  import { getFavourites } from './favourites.svelte.ts';
+  import { ListCommands } from './list-commands.svelte.ts';
+  import { LIST_ORDERS, readListOrder, saveListOrder, type ListOrder } from './list-order.ts';
+  import { ListSelection } from './list-selection.svelte.ts';
+  import { getUploads } from '../../content/files/uploads.svelte.ts';
+  import { loadLocal, localParts } from '../../status/local/lazy.svelte.ts';
+  import { t } from './messages.ts';
+
+  interface Props {
+    bucket: string;
+    openKey: string | undefined;
+    folder: ViewChoice;
+    deletion: Deletion;
+  }
+  let { bucket, openKey, folder, deletion }: Props = $props();
+
+  const app = getApp();
+  const uploads = getUploads();
+  const browser = untrack(() => new BucketBrowser(app, bucket, readListOrder(window.localStorage)));
+  onDestroy(() => browser.close());
+  const selection = new ListSelection(browser);
+  const favourites = getFavourites();
+  const commands = untrack(() => new ListCommands({ app, bucket, selection, deletion, favourites }));
+  const lines = untrack(() => new RowSummaries(app.client, bucket));
+  onDestroy(() => lines.close());
+  const copies = untrack(
+    () =>
+      new ListCopies(
+        { api: app.client, onEvent: (handler) => app.onEvent(handler), isHidden: () => document.hidden },
+        bucket,
+      ),
+  );
+  onDestroy(() => copies.close());
+  let section = $state<HTMLElement>();
+  let searchField = $state<HTMLInputElement>();
+  /** The key whose copies popover is open. */
+  let copiesOf = $state<string | null>(null);
+
+  function open(entry: ListEntry): void {
+    if (isFolder(entry)) browser.enter(entry.path);
+    else app.router.go({ screen: 'keys', bucket, key: entry.key });
+  }
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (choose(event) || (isForScreen(app, event) && act(event))) event.preventDefault();
+  }
+
+  /** Whether the focus is in the list but not in one of its fields, or the list is alone on the screen. */
+  function isInList(target: Element): boolean {
+    if (target === document.body) return openKey === undefined;
+    return section?.contains(target) === true && !target.matches('input, select');
+  }
+
+  /** Handles the keys that choose several entries. Returns true if the key was handled. */
+  function choose(event: KeyboardEvent): boolean {
+    const { target } = event;
+    if (!(target instanceof Element) || !isInList(target)) return false;
+    if (event.defaultPrevented || event.altKey || app.layers.wasCovered(event)) return false;
+    const hasModifier = event.ctrlKey || event.metaKey;
+    const by = STEPS[event.key];
+    if (hasModifier && event.key.toLowerCase() === 'a') void selection.chooseAll();
+    else if (event.shiftKey && by !== undefined) selection.extendTo(browser.selectedIndex + by);
+    else if (event.key === ' ' && target.closest('button, a') === null) selection.toggle(browser.selectedIndex);
+    else if (event.key === 'Escape' && selection.isActive) selection.clear();
+    else return false;
+    return true;
+  }
+
+  /** `null` if nothing or a folder is selected. */
+  const selectedKey = $derived(browser.selected === null || isFolder(browser.selected) ? null : browser.selected.key);
+
+  const STEPS: Readonly<Record<string, number>> = { j: 1, ArrowDown: 1, k: -1, ArrowUp: -1 };
+
+  /** Returns true if the key was handled. */
+  function act(event: KeyboardEvent): boolean {
+    const elsewhere = event.target instanceof Element && event.target.closest('button, a') !== null;
+    const { selected } = browser;
+    const by = STEPS[event.key];
+    if (by !== undefined) browser.select(browser.selectedIndex + by);
+    else if (event.key === 'Home') browser.select(0);
+    else if (event.key === 'End') void browser.selectLast();
+    else if (event.key === '/') searchField?.focus();
+    else if (event.key === 'd') app.router.go({ screen: 'trash', bucket });
+    else if (event.key === 'c' && selectedKey !== null) copiesOf = selectedKey;
+    else if (event.key === 'Backspace' && browser.folder !== '') browser.leave();
+    else if (event.key === 'Enter' && selected !== null && !elsewhere) open(selected);
+    else return !app.isReader && change(event);
+    return true;
+  }
+
+  /** Handles the keys that write. Returns true if the key was handled. */
+  function change({ key }: KeyboardEvent): boolean {
+    if (key === 'n') app.overlays.showNewKey(bucket, null, browser.folder);
+    else if (key === 'F2' && openKey === undefined) commands.move();
+    else if (key === 'Delete' && commands.items.length > 0) commands.delete();
+    else return false;
+    return true;
+  }
+
+  const menu = $derived.by((): readonly MenuItem[] => {
+    const { selected } = browser;
+    if (selected === null) return [];
+    const isOne = commands.items.length === 1;
+    const note = isOne ? commands.notes[0] : undefined;
+    const items: readonly (MenuItem | false | undefined)[] = [
+      isOne && { id: 'open', label: t('menuOpen'), key: 'Enter', run: () => open(selected) },
+      {
+        id: 'rename',
+        needs: 'editor',
+        label: t(isOne ? 'menuMove' : 'menuMoveMany'),
+        key: 'F2',
+        run: () => commands.move(),
+      },
+      app.copyTargets.length > 0 && { id: 'to-team', label: t('toTeam'), run: toTeam },
+      commands.areOnlyNotes && {
+        id: 'duplicate',
+        needs: 'editor',
+        label: t('menuDuplicate'),
+        run: () => void commands.duplicate(),
+      },
+      commands.areOnlyNotes && {
+        id: 'favourite',
+        label: t(commands.areFavourites ? 'menuRemoveFavourite' : 'menuAddFavourite'),
+        run: () => commands.toggleFavourite(),
+      },
+      note && { id: 'copy-link', label: t('menuCopyLink'), run: () => void copyLink(note) },
+      note && { id: 'copies', label: t('menuCopies'), key: 'c', run: () => (copiesOf = note.key) },
+      localParts()?.localFilesOf(app).actionFor(commands.items),
+      !selection.isActive && { id: 'choose', label: t('chooseSeveral'), run: beginChoosing },
+      { id: 'delete', needs: 'editor', label: t('menuDelete'), key: 'Del', run: () => commands.delete() },
+    ];
+    return items.filter((item) => item !== false && item !== undefined);
+  });
+
+  function toTeam(): void {
+    const isOpenOne = !selection.isActive && commands.items.length === 0 && openKey !== undefined;
+    app.moves.askFor('team', isOpenOne ? [{ bucket, key: openKey, isFolder: false }] : commands.items);
+  }
+
+  function duplicateChosenOrOpen(): void {
+    if (selection.isActive || openKey === undefined) void commands.duplicate();
+    else void duplicate(app, [{ bucket, key: openKey }]);
+  }
+
+  function sortBy(order: ListOrder): void {
+    browser.order = order;
+    saveListOrder(window.localStorage, order);
+  }
+
+  function beginChoosing(): void {
+    selection.togglesOnClick = true;
+    selection.toggle(browser.selectedIndex);
+  }
+
+  function pick(target: Element): boolean {
+    const row = target.closest<HTMLElement>('[role=option]');
+    const index = browser.entries.findIndex(
+      (entry) => (isFolder(entry) ? entry.path : entry.key) === row?.dataset['key'],
+    );
+    const entry = browser.entries[index];
+    if (entry === undefined) return false;
+    if (!selection.has(entry)) {
+      if (selection.togglesOnClick) selection.toggle(index);
+      else selection.clear();
+    }
+    browser.select(index);
+    return true;
+  }
+
+  /** Copies an absolute link, which works in any note. */
+  async function copyLink(name: KeyName): Promise<void> {
+    try {
+      await navigator.clipboard.writeText(linkTo(name, { bucket: '', key: '' }));
+      notify('success', t('linkCopied'));
+    } catch {
+      notify('error', t('linkNotCopied'));
+    }
+  }
+
+  /** Files dropped anywhere in the window go to the open folder. */
+  $effect(() => uploads.setDropTarget({ bucket, folder: browser.folder }));
+  $effect(() => {
+    void browser.folder;
+    untrack(() => selection.clear());
+  });
+
+  /** Load the remaining rows after the first page, so that an open record's request is not delayed by them. */
+  $effect(() => {
+    if (!browser.loading) untrack(() => void browser.readWhole());
+  });
+  /** Preload the editor once the rows are shown. */
+  $effect(() => {
+    if (!browser.loading) prefetchEditors();
+    if (!browser.loading && !app.isPhone) void loadLocal(app);
+  });
+  $effect(() => {
+    if (!browser.loading && openKey === undefined) folder.chooseDefault(browser.entries);
+  });
+  $effect(() => {
+    if (openKey !== undefined || folder.settings.view !== undefined) return;
+    let isCurrent = true;
+    app.client.schema({ bucket }).then(
+      (schema) => isCurrent && folder.followSchema(schema),
+      () => undefined,
+    );
+    return () => (isCurrent = false);
+  });
+  $effect(() =>
+    app.actions.offer([
+      {
+        id: 'copies',
+        label: t('commandCopies'),
+        detail: t('commandGroup'),
+        can: () => selectedKey !== null,
+        run: () => (copiesOf = selectedKey),
+      },
+      {
+        id: 'move',
+        needs: 'editor',
+        label: t('commandMove'),
+        detail: t('commandGroup'),
+        can: () => commands.items.length > 0,
+        run: () => commands.move(),
+      },
+      {
+        id: 'to-team',
+        label: t('toTeam'),
+        detail: t('commandGroup'),
+        can: () => app.copyTargets.length > 0 && (commands.items.length > 0 || openKey !== undefined),
+        run: toTeam,
+      },
+      {
+        id: 'delete-chosen',
+        needs: 'editor',
+        label: t('commandDelete'),
+        detail: t('commandGroup'),
+        can: () => commands.items.length > 0 && (selection.isActive || selectedKey !== openKey),
+        run: () => commands.delete(),
+      },
+      {
+        id: 'duplicate',
+        needs: 'editor',
+        label: t('menuDuplicate'),
+        detail: t('commandGroup'),
+        can: () => commands.areOnlyNotes || (!selection.isActive && openKey !== undefined),
+        run: duplicateChosenOrOpen,
+      },
+      {
+        id: 'choose-all',
+        label: t('chooseAll'),
+        detail: t('commandGroup'),
+        can: () => browser.entries.length > 0,
+        run: () => void selection.chooseAll(),
+      },
+      ...LIST_ORDERS.map((order) => ({
+        id: `sort-${order}`,
+        label: t('sortBy', { order }),
+        detail: t('commandGroup'),
+        can: () => browser.order !== order,
+        run: () => sortBy(order),
+      })),
+      {
+        id: 'folder-above',
+        label: t('parentFolder'),
+        detail: t('commandGroup'),
+        can: () => browser.folder !== '',
+        run: () => browser.leave(),
+      },
+    ]),
+  );
+</script>
+
+<svelte:window {onkeydown} />
+
+<section
+  bind:this={section}
+  class="key-list"
+  aria-label={t('notesIn', { folder: visible(bucket) })}
+  data-testid="key-list"
+>
+  <KeyListHeader {browser} {selection} {folder} onSort={sortBy} bind:searchField />
+  <KeyMenu items={menu} onPick={pick}>
+    <KeyRows {browser} {selection} {copies} {lines} {openKey} onOpen={open} onCopies={(key) => (copiesOf = key)} />
+  </KeyMenu>
+  {#if selection.isActive}<SelectionBar {selection} {commands} />{/if}
+  {#if copiesOf !== null}
+    {@const key = copiesOf}
+    <CopiesPopover
+      {bucket}
+      entryKey={key}
+      anchor={`[data-testid=key-row][data-key=${CSS.escape(key)}]`}
+      onClose={() => (copiesOf = null)}
+    />
+  {/if}
+</section>
+
+<style>
+  .key-list {
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+    border-right: 1px solid var(--line);
+  }
+</style>

@@ -1,0 +1,160 @@
+<script lang="ts">
+  import { Check, ChevronLeft, CircleCheck, Plus } from '@lucide/svelte';
+  import { DropdownMenu } from 'bits-ui';
+  import IconButton from '../../ui/IconButton.svelte';
+  import Kbd from '../../ui/Kbd.svelte';
+  import SearchField from '../../ui/SearchField.svelte';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { titleOf } from '../../content/files/file-title.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import type { BucketBrowser } from './bucket-browser.svelte.ts';
+  import type { ViewChoice } from './view-choice.ts';
+  import PhotoButton from '../../content/files/PhotoButton.svelte';
+  import BucketMenu from './BucketMenu.svelte';
+  import FolderChoice from './FolderChoice.svelte';
+  import { dropInto } from './dragging.ts';
+  import { LIST_ORDERS, type ListOrder } from './list-order.ts';
+  import type { ListSelection } from './list-selection.svelte.ts';
+  import { parentOf } from '../../client/key-tree.ts';
+  import ViewSwitch from './ViewSwitch.svelte';
+  import { getUploads } from '../../content/files/uploads.svelte.ts';
+  import { focusAfterScan, handleScan } from '../../content/labels/scan.ts';
+  import { t } from './messages.ts';
+
+  interface Props {
+    browser: BucketBrowser;
+    selection: ListSelection;
+    folder: ViewChoice;
+    onSort: (order: ListOrder) => void;
+    searchField: HTMLInputElement | undefined;
+  }
+  let { browser, selection, folder, onSort, searchField = $bindable() }: Props = $props();
+  const app = getApp();
+  const uploads = getUploads();
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (handleScan(app, event, () => browser.setSearch(''))) return;
+    if (event.key === 'Escape') browser.setSearch('');
+    if (event.key === 'ArrowDown') browser.select(0);
+    if (event.key === 'Escape' || event.key === 'ArrowDown' || event.key === 'Enter') {
+      searchField?.blur();
+      event.preventDefault();
+    }
+  }
+</script>
+
+<header>
+  <div class="top">
+    {#if browser.folder !== ''}
+      <IconButton
+        label={t('parentFolder')}
+        data-testid="folder-up"
+        onclick={() => browser.leave()}
+        {@attach dropInto(app.moves, { bucket: browser.bucket, key: parentOf(browser.folder) })}
+      >
+        <ChevronLeft />
+      </IconButton>
+    {/if}
+    <FolderChoice bucket={browser.bucket} path={browser.folder} />
+    <h2>
+      {visible(browser.bucket)}{#if browser.folder !== ''}<span class="folder" data-testid="folder">
+          /{visible(browser.folder)}
+        </span>{/if}
+    </h2>
+    {#if app.isPhone && !app.isReader}<PhotoButton
+        onPhoto={(photos) =>
+          uploads.add(
+            { bucket: browser.bucket, folder: browser.folder },
+            photos.map((file) => ({ file, path: titleOf(file) })),
+          )}
+      />{/if}
+    {#if !app.isReader}
+      <IconButton
+        label={t('newNote')}
+        title={t('newNoteTitle')}
+        data-testid="new-key"
+        onclick={() => app.overlays.showNewKey(browser.bucket, null, browser.folder)}
+      >
+        <Plus />
+      </IconButton>
+    {/if}
+    <ViewSwitch {folder} />
+    <BucketMenu bucket={browser.bucket}>
+      <DropdownMenu.RadioGroup value={browser.order} aria-label={t('sortOrder')}>
+        {#each LIST_ORDERS as order (order)}
+          <DropdownMenu.RadioItem
+            class="menu-item"
+            value={order}
+            data-testid="sort-{order}"
+            onSelect={() => onSort(order)}
+          >
+            <span class="tick">
+              {#if order === browser.order}<Check size={16} aria-hidden="true" />{/if}
+            </span>{t('sortBy', { order })}
+          </DropdownMenu.RadioItem>
+        {/each}
+      </DropdownMenu.RadioGroup>
+      <DropdownMenu.Separator class="menu-line" />
+      <DropdownMenu.Item
+        class="menu-item"
+        data-testid="choose-several"
+        onSelect={() => (selection.togglesOnClick = true)}
+      >
+        <CircleCheck size={16} aria-hidden="true" />{t('chooseSeveral')}
+      </DropdownMenu.Item>
+    </BucketMenu>
+  </div>
+  <div class="search">
+    <SearchField
+      label={t('search')}
+      bind:field={searchField}
+      bind:value={() => browser.search, (text) => browser.setSearch(text)}
+      {onkeydown}
+      placeholder={t('search')}
+      data-testid="key-search"
+      {@attach focusAfterScan}
+    >
+      <Kbd keys={['/']} />
+    </SearchField>
+  </div>
+</header>
+
+<style>
+  header {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-3);
+    padding: var(--space-3) var(--space-3) var(--space-3) var(--space-4);
+    border-bottom: 1px solid var(--line);
+  }
+  .top {
+    display: flex;
+    align-items: center;
+    gap: var(--space-1);
+    min-height: var(--control-height);
+  }
+  h2 {
+    flex: 1;
+    overflow: hidden;
+    font-size: var(--size-l);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .tick {
+    display: grid;
+    width: 16px;
+  }
+  .folder {
+    color: var(--text-muted);
+    font-weight: 400;
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    header {
+      gap: var(--space-2);
+      padding: var(--space-2) var(--space-2) var(--space-2) var(--space-3);
+    }
+    .search {
+      margin-right: var(--space-1);
+    }
+  }
+</style>

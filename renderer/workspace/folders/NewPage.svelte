@@ -1,0 +1,369 @@
+<script lang="ts">
+  /**
+   * The blank page for a new note, checklist or record. Nothing is written before the title is confirmed. In a folder
+   * of records it defaults to a record with the same fields.
+   */
+  import { Braces, CornerDownLeft, FileText, ListChecks, Rows3 } from '@lucide/svelte';
+  import { untrack } from 'svelte';
+  import Button from '../../ui/Button.svelte';
+  import { freeKey } from '../../client/free-key.ts';
+  import { fieldsIn, isAmongRecords, recordTemplate } from '../../content/forms/record-template.ts';
+  import { kindOfName, TEMPLATES } from '../../content/forms/templates.ts';
+  import { findTemplates, type NoteTemplate } from '../../content/templates/find-templates.ts';
+  import { messageOf } from '../../client/client.ts';
+  import { isSameKey } from '../../../main/shared/same-key.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import type { KeyName } from '../../../main/contract/index.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { FIRST_FOLDER, validateName } from '../../client/key-name.ts';
+  import { notify } from '../../ui/notices.ts';
+  import { hrefOf } from '../../context/router.svelte.ts';
+  import { getTypedAhead } from '../editor/typed-ahead.ts';
+  import type { KeyKind } from '../../context/overlays.svelte.ts';
+  import { t } from './messages.ts';
+  import Message from '../../ui/Message.svelte';
+
+  const app = getApp();
+  const typedAhead = getTypedAhead();
+  const { overlays } = app;
+  const NEIGHBOURS = 20;
+  const UNTITLED = 'Untitled'; // eslint-disable-line ringleaf/no-bare-text -- stored as the key
+  const NO_NEIGHBOURS = { record: '{}', areRecords: false, labels: [] as readonly string[] };
+
+  /** The target folder can change while this page is open. The typed title is kept. */
+  const inBucket = $derived(overlays.newKeyBucket);
+  /** The team has no folders yet, so the first note also names the first folder. */
+  const isFirst = $derived(inBucket === '' && untrack(() => (app.buckets ?? []).length === 0));
+  let bucket = $derived(isFirst ? FIRST_FOLDER : inBucket);
+  let title = $state('');
+  let tried = $state(false);
+  let isBeginning = false;
+  let titleField = $state<HTMLInputElement>();
+  /** The last title that was found to be taken. */
+  let taken = $state.raw<KeyName | null>(null);
+  /** The typed name in NFC, the form in which members store names. */
+  const asked = $derived({ bucket: bucket.normalize('NFC'), key: (overlays.newKeyPath + title).normalize('NFC') });
+  const isTaken = $derived(taken !== null && isSameKey(taken, asked));
+  let chosen = $derived<KeyKind | null>(overlays.newKeyKind);
+  let neighbours = $state.raw(NO_NEIGHBOURS);
+  let templates = $state.raw<readonly NoteTemplate[]>([]);
+  const source = $derived(overlays.newKeyTemplate);
+  const kind = $derived(source === null ? (chosen ?? (neighbours.areRecords ? 'record' : kindOfName(title))) : 'note');
+
+  /** Raw JSON is offered only if the title or the command that opened the page asks for it. */
+  const offered = $derived(
+    TEMPLATES.filter(
+      (template) => template.kind !== 'json' || [kind, kindOfName(title), overlays.newKeyKind].includes('json'),
+    ),
+  );
+  const fields = $derived(kind === 'record' ? [...neighbours.labels, ...fieldsIn(neighbours.record)] : []);
+
+  const icons = { note: FileText, checklist: ListChecks, record: Rows3, json: Braces } as const satisfies Record<
+    KeyKind,
+    unknown
+  >;
+  const bucketFault = $derived(validateName('bucket', bucket));
+  const titleFault = $derived(title === '' ? null : validateName('key', title));
+
+  $effect(() => {
+    const [of, prefix] = [overlays.newKeyBucket, overlays.newKeyPath];
+    untrack(() => void loadNeighbours(of, prefix));
+  });
+
+  $effect(() => {
+    const of = inBucket;
+    void untrack(() => findTemplates(app.client, app.buckets ?? [], of)).then((found) => {
+      if (of === inBucket) templates = found;
+    });
+  });
+
+  async function loadNeighbours(of: string, prefix: string): Promise<void> {
+    neighbours = NO_NEIGHBOURS;
+    if (of === '') return;
+    const [page, { columns }] = await Promise.all([
+      app.client.rows({ bucket: of, limit: NEIGHBOURS, ...(prefix !== '' && { prefix }) }).catch(() => null),
+      app.client.schema({ bucket: of }).catch(() => ({ columns: [] })),
+    ]);
+    if (page === null || of !== overlays.newKeyBucket || prefix !== overlays.newKeyPath) return;
+    const labels = columns.flatMap(({ label, deleted }) => (deleted === true ? [] : [label]));
+    const areRecords = labels.length > 0 || isAmongRecords(page.rows, page.others);
+    neighbours = { record: recordTemplate(page.rows, columns), areRecords, labels };
+  }
+
+  /** Navigating away cancels the page. Compare URLs, because a route event can arrive after the page has opened. */
+  const address = untrack(() => hrefOf(app.router.route));
+  $effect(() => {
+    if (hrefOf(app.router.route) !== address) untrack(() => overlays.close());
+  });
+
+  async function begin(): Promise<void> {
+    tried = true;
+    if (bucketFault !== null || titleFault !== null || isBeginning) return;
+    const wanted = title === '' ? { ...asked, key: asked.key + UNTITLED } : asked;
+    isBeginning = true;
+    typedAhead.begin(wanted);
+    const key = await freeKey(
+      { keys: (params) => app.client.keys({ ...params, here: true }) },
+      wanted.bucket,
+      wanted.key,
+    ).catch(() => wanted.key);
+    const isRefused = title !== '' && key !== wanted.key && !(await continueUnderFreeTitle(wanted, key));
+    const name = { bucket: wanted.bucket, key };
+    const text = isRefused ? null : await firstText(name);
+    isBeginning = false;
+    if (overlays.open !== 'new-key' || text === null) return typedAhead.end();
+    typedAhead.rename(name);
+    overlays.close();
+    overlays.beginKey(name, kind, text);
+    app.router.go({ screen: 'keys', ...name });
+  }
+
+  /** `undefined` starts with the blank text of the kind. `null` if the template cannot be read. */
+  async function firstText(name: KeyName): Promise<string | null | undefined> {
+    const template = source;
+    if (template === null) return kind === 'record' ? neighbours.record : undefined;
+    try {
+      const { fillTemplate } = await import('../../content/templates/fill-template.ts');
+      const text = await fillTemplate(app.client, template, name, new Date());
+      if (text === null) notify('error', t('templateGone'));
+      return text;
+    } catch (error) {
+      notify('error', t('templateFailed', { reason: messageOf(error) }));
+      return null;
+    }
+  }
+
+  /**
+   * Handles a title that is taken; the existing record is never opened in its place. If the user is already typing the
+   * body, returns true to continue under the free title. Otherwise the user has to pick another title.
+   */
+  async function continueUnderFreeTitle(wanted: KeyName, free: string): Promise<boolean> {
+    taken = wanted;
+    const isWriting = await typedAhead.isTyping();
+    if (overlays.open !== 'new-key') return false;
+    if (isWriting) notify('info', t('titleChanged', { wanted: visible(wanted.key), title: visible(free) }));
+    else if (typedAhead.hasFocus) titleField?.focus();
+    return isWriting;
+  }
+
+  /** Enter in the folder field moves on to the empty title instead of submitting. */
+  function onfolderkey(event: KeyboardEvent): void {
+    if (event.key !== 'Enter' || event.isComposing || title !== '') return;
+    event.preventDefault();
+    titleField?.focus();
+  }
+
+  /** Cancelling returns the focus to this element. */
+  const before = document.activeElement;
+  function cancel(): void {
+    overlays.close();
+    if (before instanceof HTMLElement && before.isConnected) before.focus();
+  }
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.key !== 'Escape') return;
+    event.preventDefault();
+    cancel();
+  }
+
+  function focusFirst(field: HTMLInputElement): void {
+    field.focus();
+  }
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions (Esc gives the page up wherever one is on it) -->
+<form
+  class="page"
+  aria-label={t('newPage')}
+  data-testid="new-page"
+  {onkeydown}
+  onsubmit={(event) => {
+    event.preventDefault();
+    void begin();
+  }}
+>
+  {#if inBucket === ''}
+    <label class="folder">
+      <span>{t('folder')}</span>
+      <input
+        bind:value={bucket}
+        onkeydown={onfolderkey}
+        autocomplete="off"
+        spellcheck="false"
+        placeholder={t('folderPlaceholder')}
+        aria-invalid={tried && bucketFault !== null}
+        data-testid="new-key-bucket"
+        {@attach (field) => (isFirst ? undefined : focusFirst(field))}
+      />
+    </label>
+    {#if tried && bucketFault !== null}<p class="error" role="alert">{bucketFault}</p>{/if}
+  {:else}
+    <p class="folder">
+      {visible(inBucket)}{#if overlays.newKeyPath !== ''}/{visible(overlays.newKeyPath)}{/if}
+    </p>
+  {/if}
+  <input
+    class="title"
+    bind:this={titleField}
+    bind:value={title}
+    autocomplete="off"
+    placeholder={t('title')}
+    aria-label={t('title')}
+    aria-invalid={titleFault !== null || isTaken}
+    data-testid="new-key-name"
+    {@attach (field) => (inBucket === '' && !isFirst ? undefined : focusFirst(field))}
+  />
+  {#if titleFault !== null}<p class="error" role="alert">{titleFault}</p>{/if}
+  {#if taken !== null && isTaken}
+    {@const href = hrefOf({ screen: 'keys', ...taken })}
+    <p class="error" role="alert" data-testid="new-key-taken">
+      <Message parts={t.rich('titleTaken', { title: visible(title) })}>
+        {#snippet link(text)}<a {href} onclick={() => overlays.close()}>{text}</a>{/snippet}
+      </Message>
+    </p>
+  {/if}
+  <fieldset>
+    <legend class="visually-hidden">{t('kindLegend')}</legend>
+    {#each offered as template (template.kind)}
+      {@const Icon = icons[template.kind]}
+      <label title={template.description}>
+        <input
+          type="radio"
+          name="kind"
+          value={template.kind}
+          checked={kind === template.kind}
+          onchange={() => ([chosen, overlays.newKeyTemplate] = [template.kind, null])}
+          data-testid={`new-key-kind-${template.kind}`}
+        />
+        <Icon size={15} aria-hidden="true" />{template.label}
+      </label>
+    {/each}
+  </fieldset>
+  {#if templates.length > 0}
+    <label class="folder">
+      <span>{t('template')}</span>
+      <select
+        bind:value={
+          () => templates.findIndex((one) => source !== null && isSameKey(one, source)),
+          (index) => (overlays.newKeyTemplate = templates[index] ?? null)
+        }
+        data-testid="new-key-template"
+      >
+        <option value={-1}>{t('noTemplate')}</option>
+        {#each templates as { label }, index (index)}<option value={index}>{visible(label)}</option>{/each}
+      </select>
+    </label>
+  {/if}
+  {#if fields.length > 0}<p class="fields" data-testid="new-key-fields">
+      {t('inheritedFields', { fields: fields.map(visible).join(', ') })}
+    </p>{/if}
+  <div class="go">
+    <Button variant="primary" type="submit" data-testid="new-key-submit">
+      {t('startWriting')}
+      <CornerDownLeft aria-hidden="true" />
+    </Button>
+    <Button variant="ghost" onclick={cancel}>{t('cancel')}</Button>
+  </div>
+</form>
+
+<style>
+  .page {
+    display: grid;
+    align-content: start;
+    gap: var(--space-3);
+    min-width: 0;
+    min-height: 0;
+    padding: var(--space-5);
+    overflow: auto;
+  }
+  .folder {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .folder :is(input, select) {
+    flex: 0 1 16rem;
+    min-width: 0;
+    height: var(--control-height);
+    padding: 0 var(--space-2);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    color: var(--text);
+  }
+  .title {
+    width: 100%;
+    padding: 0;
+    border: 0;
+    outline: none;
+    background: none;
+    box-shadow: none;
+    font-size: var(--size-2xl);
+    font-weight: var(--weight-strong);
+  }
+  .title::placeholder {
+    color: var(--text-faint);
+  }
+  .fields {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+  .error {
+    color: var(--danger);
+    font-size: var(--size-s);
+  }
+  fieldset {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+    min-width: 0;
+    padding: 0;
+    border: 0;
+  }
+  fieldset label {
+    position: relative;
+    display: inline-flex;
+    align-items: center;
+    gap: var(--space-1);
+    min-height: var(--control-height);
+    padding: 0 var(--space-3);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-round);
+    background: var(--surface);
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    cursor: pointer;
+  }
+  fieldset label:has(:checked) {
+    border-color: var(--accent);
+    background: var(--accent-soft);
+    color: var(--text);
+  }
+  fieldset label:has(:focus-visible) {
+    box-shadow: var(--focus-ring);
+  }
+  fieldset input {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+    margin: 0;
+    opacity: 0;
+    cursor: inherit;
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    .page {
+      padding: var(--space-4) var(--space-3);
+    }
+    .title {
+      min-height: var(--control-height);
+    }
+  }
+  .go {
+    display: flex;
+    gap: var(--space-2);
+    padding-top: var(--space-3);
+  }
+</style>

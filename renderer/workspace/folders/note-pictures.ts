@@ -1,0 +1,119 @@
+/**
+ * Finds the pictures that a note or record in the same folder embeds, so that the list can hide them. This is derived
+ * from the notes' contents, so a picture is listed again once it is removed from its note.
+ */
+import type { Api, KeyRow, WrittenTarget } from '../../../main/contract/index.ts';
+import { isPicture } from '../../content/files/kinds.ts';
+import { catalogueOf, resolve } from '../../../main/shared/links/resolve.ts';
+import { recordKindOf } from '../../../main/shared/content-type.ts';
+import { oneAtATime } from '../../ui/one-at-a-time.ts';
+
+type Row = Pick<KeyRow, 'key' | 'contentType' | 'writtenAt'>;
+
+const AT_ONCE_MAX = 64;
+/** In a larger folder, only the first notes are checked. */
+const NOTES_MAX = 1_000;
+/** Unchecked pictures stay hidden for at most this long. */
+const HIDE_UNCHECKED_MS = 1_000;
+/** A new picture stays hidden for this long, because its note is saved shortly after it. */
+const NEW_PICTURE_MS = 3_000;
+
+export interface NotePicturesInit {
+  readonly api: Pick<Api, 'summaries'>;
+  readonly bucket: string;
+  /** Called when the results of `has` may have changed. */
+  readonly onChange: () => void;
+}
+
+export class NotePictures {
+  readonly #init: NotePicturesInit;
+  /** The pictures that each note embeds. A changed note keeps its old entry until the new one is loaded. */
+  readonly #shown = new Map<string, { readonly writtenAt: string; readonly targets: readonly WrittenTarget[] }>();
+  /** Recently added pictures, which may belong to a note that is not saved yet. */
+  readonly #new = new Set<string>();
+  readonly #timers = new Set<ReturnType<typeof setTimeout>>();
+  #pictures: ReadonlySet<string> = new Set();
+  #notes: readonly Row[] = [];
+  #inNotes: ReadonlySet<string> = new Set();
+  /** The pictures that existed when all notes were last checked. */
+  #known: ReadonlySet<string> = new Set();
+  #hidesUnchecked = true;
+
+  constructor(init: NotePicturesInit) {
+    this.#init = init;
+  }
+
+  close(): void {
+    for (const timer of this.#timers) clearTimeout(timer);
+    this.#notes = [];
+  }
+
+  /** True if the picture is embedded in a note, or if that is still being checked. */
+  has(key: string): boolean {
+    if (!this.isAny || !this.#pictures.has(key)) return false;
+    return this.#inNotes.has(key) || this.#new.has(key) || (this.#hidesUnchecked && !this.#known.has(key));
+  }
+
+  get isAny(): boolean {
+    return this.#pictures.size > 0 && this.#notes.length > 0;
+  }
+
+  /** The number of pictures known to be embedded. */
+  get count(): number {
+    return [...this.#pictures].filter((key) => this.#inNotes.has(key)).length;
+  }
+
+  /** Call it when a row was just written. A new picture is hidden briefly. */
+  onRowWritten({ key, contentType }: Row): void {
+    if (!isPicture(contentType) || this.#pictures.has(key)) return;
+    this.#new.add(key);
+    this.#after(NEW_PICTURE_MS, () => this.#new.delete(key));
+  }
+
+  /** Updates the state from the rows directly in the folder. A folder without pictures causes no requests. */
+  update(rows: readonly Row[]): void {
+    const pictures = new Set(rows.filter(({ contentType }) => isPicture(contentType)).map(({ key }) => key));
+    if (this.#pictures.size === 0 && pictures.size > 0)
+      this.#after(HIDE_UNCHECKED_MS, () => (this.#hidesUnchecked = false));
+    this.#pictures = pictures;
+    const hasPictures = ({ contentType }: Row): boolean => ['Note', 'Record'].includes(recordKindOf(contentType));
+    this.#notes = this.#pictures.size === 0 ? [] : rows.filter(hasPictures).slice(0, NOTES_MAX);
+    this.#settle();
+    if (this.#pictures.size > 0) void this.#fetch();
+  }
+
+  readonly #fetch = oneAtATime(async () => {
+    const { api, bucket, onChange } = this.#init;
+    const unasked = (): readonly Row[] =>
+      this.#notes.filter(({ key, writtenAt }) => this.#shown.get(key)?.writtenAt !== writtenAt).slice(0, AT_ONCE_MAX);
+    for (let asked = unasked(); asked.length > 0; asked = unasked()) {
+      const { summaries } = await api
+        .summaries({ bucket, keys: asked.map(({ key }) => key) })
+        .catch(() => ({ summaries: [] }));
+      const found = new Map(summaries.map(({ key, pictures = [] }) => [key, pictures]));
+      for (const { key, writtenAt } of asked)
+        this.#shown.set(key, { writtenAt, targets: found.get(key) ?? this.#shown.get(key)?.targets ?? [] });
+    }
+    this.#known = this.#pictures;
+    this.#settle();
+    onChange();
+  });
+
+  #settle(): void {
+    const { bucket } = this.#init;
+    const pictures = catalogueOf([...this.#pictures].map((key) => ({ bucket, key })));
+    const embedded = this.#notes.flatMap(({ key }) =>
+      (this.#shown.get(key)?.targets ?? []).flatMap((target) => resolve(target, { bucket, key }, pictures) ?? []),
+    );
+    this.#inNotes = new Set(embedded.filter((name) => name.bucket === bucket).map(({ key }) => key));
+  }
+
+  #after(ms: number, change: () => void): void {
+    const timer = setTimeout(() => {
+      this.#timers.delete(timer);
+      change();
+      this.#init.onChange();
+    }, ms);
+    this.#timers.add(timer);
+  }
+}

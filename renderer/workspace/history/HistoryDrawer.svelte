@@ -1,0 +1,203 @@
+<script lang="ts">
+  /** Lists the earlier versions of a key, compares them with the current one, and restores one. */
+  import { onDestroy, untrack } from 'svelte';
+  import { GitMerge, History, RotateCcw, TriangleAlert } from '@lucide/svelte';
+  import Banner from '../../ui/Banner.svelte';
+  import Button from '../../ui/Button.svelte';
+  import Drawer from '../../ui/Drawer.svelte';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import Kbd from '../../ui/Kbd.svelte';
+  import Spinner from '../../ui/Spinner.svelte';
+  import { emptyHistoryText, historyNotes, formatNames } from '../../client/history-text.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { writerOf, writerShort } from '../../client/writer.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { provideFieldLabels } from '../../content/columns/field-labels.ts';
+  import { KeyHistory } from './key-history.svelte.ts';
+  import { historyPorts } from './ports.ts';
+  import Comparison from './Comparison.svelte';
+  import VersionList from './VersionList.svelte';
+  import { t } from './messages.ts';
+  import Message from '../../ui/Message.svelte';
+
+  interface Props {
+    bucket: string;
+    entryKey: string;
+    onClose: () => void;
+    /** Called after a restore or its undo has written the key. */
+    onWritten?: () => void;
+  }
+  let { bucket, entryKey, onClose, onWritten = () => undefined }: Props = $props();
+
+  const app = getApp();
+  const history = untrack(
+    () => new KeyHistory({ ...historyPorts(app), onWritten: () => onWritten() }, { bucket, key: entryKey }),
+  );
+  onDestroy(() => history.close());
+  provideFieldLabels(
+    app,
+    untrack(() => bucket),
+  );
+
+  const { loaded } = $derived(history);
+  const notes = $derived(
+    loaded === null ? [] : historyNotes(loaded.history, loaded.kept, (member) => app.nameOf(member)),
+  );
+  const empty = $derived(loaded === null ? null : emptyHistoryText(loaded.history, loaded.kept, history.isDeleted));
+  const count = $derived(history.versions.length);
+  const description = $derived(
+    loaded === null || count === 0
+      ? t('inFolder', { folder: visible(bucket) })
+      : t('versionCount', { count, folder: visible(bucket) }),
+  );
+
+  async function restore(): Promise<void> {
+    if (await history.restore()) onClose();
+  }
+
+  const STEPS: Readonly<Record<string, number>> = {
+    j: 1,
+    ArrowDown: 1,
+    k: -1,
+    ArrowUp: -1,
+    Home: -Infinity,
+    End: Infinity,
+  };
+
+  function onkeydown(event: KeyboardEvent): void {
+    // E toggles the source view with or without Ctrl, as in the editor.
+    const isTurn = event.key.toLowerCase() === 'e' && !event.altKey && !event.defaultPrevented;
+    if (!isTurn && (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented)) return;
+    const by = STEPS[event.key];
+    const isInText = event.target instanceof Element && event.target.closest('[data-scrolls]') !== null;
+    if (isTurn) history.isPage = !history.isPage;
+    else if (by !== undefined && !(isInText && event.key.length > 1)) history.choose(history.index + by);
+    else if (event.key === 'r' && !app.isReader) void restore();
+    else return;
+    event.preventDefault();
+  }
+</script>
+
+<Drawer title={t('historyTitle', { name: visible(entryKey) })} {description} {onkeydown} testid="history" {onClose}>
+  {#if history.error !== null && loaded !== null}
+    <Banner tone="warn" testid="history-stale"><strong>{t('maybeOld')}</strong> {history.error}</Banner>
+  {/if}
+  {#each notes as note (note.kind)}
+    <Banner tone={note.kind === 'silent' ? 'warn' : 'info'} testid={`history-${note.kind}`}>{note.text}</Banner>
+  {/each}
+  {#if history.unfinished !== null}
+    <Banner tone="warn" testid="history-unfinished">
+      <strong>{t('notAllBack')}</strong>
+      {t('notAllBackDetail')}
+      {#snippet actions()}{#if !app.isReader}
+          <Button busy={history.restoring} data-testid="history-go-on" onclick={() => void history.resume()}>
+            {t('resume')}
+          </Button>
+        {/if}{/snippet}
+    </Banner>
+  {:else if loaded?.history.merge !== undefined}
+    {@const writers = new Set(loaded.history.merge.versions.map((version) => writerShort(writerOf(version))))}
+    <Banner tone="info" testid="history-merged">
+      {#snippet icon()}<GitMerge />{/snippet}
+      <Message parts={t.rich('autoMerged', { names: formatNames([...writers]) })} />
+      {#snippet actions()}{#if !app.isReader}
+          <Button busy={history.restoring} data-testid="history-apart" onclick={() => void history.undoMerge()}>
+            {t('takeApart')}
+          </Button>
+        {/if}{/snippet}
+    </Banner>
+  {/if}
+  {#if history.currentCount > 1 && !app.isReader}
+    <Banner tone="conflict" testid="history-conflict">
+      {t('siblingsNow', { count: history.currentCount })}
+    </Banner>
+  {/if}
+  {#if loaded === null && history.error !== null}
+    <EmptyState title={t('historyUnreadable')} text={history.error}>
+      {#snippet icon()}<TriangleAlert />{/snippet}
+      {#snippet action()}<Button
+          busy={history.loading}
+          data-testid="history-retry"
+          onclick={() => void history.refresh()}
+        >
+          {t('tryAgain')}
+        </Button>{/snippet}
+    </EmptyState>
+  {:else if loaded === null}
+    <div class="loading"><Spinner label={t('loadingHistory')} /></div>
+  {:else if count === 0}
+    <EmptyState title={empty?.title ?? ''} text={empty?.text ?? ''}>
+      {#snippet icon()}<History />{/snippet}
+    </EmptyState>
+  {:else}
+    <div class={['body', { record: history.saves.size > 0 }]}>
+      <VersionList {history} />
+      <Comparison {history} />
+    </div>
+    {#if !app.isReader}
+      <footer>
+        <p class="keys">
+          <Message parts={t.rich('historyKeys')}>
+            {#snippet move()}<Kbd keys={['j']} /> <Kbd keys={['k']} />{/snippet}{#snippet restore()}<Kbd
+                keys={['r']}
+              />{/snippet}
+          </Message>
+        </p>
+        <Button
+          variant="primary"
+          busy={history.restoring}
+          disabled={!history.canRestore}
+          data-testid="history-restore"
+          onclick={() => void restore()}
+        >
+          <RotateCcw aria-hidden="true" />{t('restoreThis')}
+        </Button>
+      </footer>
+    {/if}
+  {/if}
+</Drawer>
+
+<style>
+  .loading {
+    display: grid;
+    flex: 1;
+    place-items: center;
+    color: var(--text-muted);
+  }
+  .body {
+    display: grid;
+    flex: 1;
+    grid-template-columns: minmax(13rem, 18rem) minmax(0, 1fr);
+    min-height: 0;
+  }
+  /* For a record, the list of saves is the main content and gets the wider column. */
+  .record {
+    grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
+  }
+  footer {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--space-3);
+    padding: var(--space-3) var(--space-5);
+    border-top: 1px solid var(--line);
+    background: var(--surface);
+  }
+  /* On narrow screens the version list is stacked above the comparison. */
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    .body {
+      grid-template-rows: minmax(6rem, 2fr) minmax(0, 3fr);
+      grid-template-columns: minmax(0, 1fr);
+    }
+    .record {
+      grid-template-rows: minmax(6rem, 3fr) minmax(0, 2fr);
+    }
+    .keys {
+      display: none;
+    }
+  }
+  .keys {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+</style>

@@ -1,0 +1,109 @@
+<script lang="ts">
+  import { History, RotateCcw, Trash2 } from '@lucide/svelte';
+  import Avatar from '../../ui/Avatar.svelte';
+  import Button from '../../ui/Button.svelte';
+  import IconButton from '../../ui/IconButton.svelte';
+  import RelativeTime from '../../context/RelativeTime.svelte';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { writerShort, writerText } from '../../client/writer.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import type { DeletedRow, TeamTrash } from './team-trash.svelte.ts';
+  import { t as tSpace } from '../../status/space/messages.ts';
+  import { t } from './messages.ts';
+  import Message from '../../ui/Message.svelte';
+
+  interface Props {
+    row: DeletedRow;
+    trash: TeamTrash;
+    isSelected: boolean;
+    /** True if the list contains several folders. */
+    showsFolder: boolean;
+    onLook: () => void;
+    onEmpty: () => void;
+  }
+  let { row, trash, isSelected, showsFolder, onLook, onEmpty }: Props = $props();
+  const app = getApp();
+  const refusal = $derived(trash.refusalOf(row));
+  const writer = $derived(app.writerOf(row.writtenBy));
+  const by = $derived(
+    row.writtenBy === app.status?.memberId ? t('deletedByYou') : t('deletedBy', { name: writerText(writer) }),
+  );
+</script>
+
+{#snippet hidden(text: string)}<span class="visually-hidden">{text}</span>{/snippet}
+
+<div
+  class={['row', { selected: isSelected }]}
+  aria-current={isSelected ? 'true' : undefined}
+  data-testid="trash-row"
+  data-key={row.key}
+>
+  <Avatar name={writerShort(writer)} />
+  <div class="words">
+    <span class="name">{visible(row.key)}</span>
+    <span class="by">
+      {showsFolder ? `${visible(row.bucket)} · ` : ''}{by} · <RelativeTime at={row.writtenAt} />
+    </span>
+  </div>
+  <Button variant="ghost" data-testid="trash-history" onclick={onLook}>
+    <History aria-hidden="true" /><Message parts={t.rich('rowHistory', { name: visible(row.key) })} {hidden} />
+  </Button>
+  {#if !app.isReader}
+    <Button
+      busy={trash.isUndeleting(row)}
+      disabled={trash.isBusy}
+      data-testid="trash-undelete"
+      onclick={() => void trash.undelete(row)}
+    >
+      <RotateCcw aria-hidden="true" /><Message parts={t.rich('rowUndelete', { name: visible(row.key) })} {hidden} />
+    </Button>
+    <IconButton label={tSpace('deleteItem', { name: visible(row.key) })} data-testid="trash-for-good" onclick={onEmpty}>
+      <Trash2 />
+    </IconButton>
+  {/if}
+  {#if refusal !== null}<p class="refusal" role="alert" data-testid="trash-refusal">{refusal}</p>{/if}
+</div>
+
+<style>
+  .row {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr) auto auto auto;
+    gap: var(--space-1) var(--space-3);
+    align-items: center;
+    padding: var(--space-3) var(--space-5);
+    border-bottom: 1px solid var(--line);
+  }
+  .selected {
+    background: var(--surface-selected);
+    box-shadow: inset 3px 0 0 var(--accent);
+  }
+  .words {
+    display: grid;
+    min-width: 0;
+  }
+  .name {
+    overflow: hidden;
+    font-weight: var(--weight-medium);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .by {
+    color: var(--text-muted);
+    font-size: var(--size-xs);
+    font-variant-numeric: tabular-nums;
+  }
+  .refusal {
+    grid-column: 2 / -1;
+    color: var(--warn);
+    font-size: var(--size-s);
+  }
+  @media (max-width: 37.4375rem) {
+    .row {
+      grid-template-columns: auto minmax(0, 1fr);
+    }
+    .row > :global(button) {
+      grid-column: 2;
+      justify-self: start;
+    }
+  }
+</style>

@@ -1,0 +1,212 @@
+<script lang="ts">
+  /** The filter of one column: a list of values, or a range of days or numbers. */
+  import { untrack } from 'svelte';
+  import Button from '../../ui/Button.svelte';
+  import Field from '../../ui/Field.svelte';
+  import { today } from '../../content/forms/today.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import type { RecordTable } from './record-table.svelte.ts';
+  import {
+    filterKindOf,
+    filterValueLabel,
+    formatBound,
+    parseBound,
+    valueChoices,
+    type ColumnFilter,
+  } from './column-filter.ts';
+  import type { Column } from './columns.ts';
+  import { hasWords } from './rows.ts';
+  import { t } from './messages.ts';
+
+  interface Props {
+    table: RecordTable;
+    column: Column;
+  }
+  let { table, column }: Props = $props();
+
+  /** Further values are reached through the search field. */
+  const SHOWN_MAX = 100;
+  const SOON_DAYS = 30;
+  /** Shorter lists need no search field. */
+  const SEARCHED_MIN = 8;
+
+  const filter = $derived(table.columnFilters.get(column.name));
+  const isDayRange = $derived(filterKindOf(column, table.rows) === 'days');
+  const days = $derived(filter?.kind === 'days' ? filter : { from: '', to: '' });
+  /** The bounds as typed. */
+  let numbers = $state.raw({ from: '', to: '' });
+  const initialFilter = untrack(() => filter);
+  if (initialFilter?.kind === 'numbers')
+    numbers = untrack(() => ({
+      from: formatBound(initialFilter.from, column),
+      to: formatBound(initialFilter.to, column),
+    }));
+  /** Which bounds were invalid when the user left the input. */
+  let isInvalid = $state.raw({ from: false, to: false });
+
+  const values = $derived(filter?.kind === 'values' ? filter.values : new Set<string>());
+  const choices = $derived(isDayRange || column.isNumeric ? [] : valueChoices(table.rowsFor(column.name), column));
+  let query = $state('');
+  const found = $derived(choices.filter(({ words }) => hasWords(filterValueLabel(words), query)));
+
+  function set(next: ColumnFilter | null): void {
+    table.filterColumn(column.name, next);
+  }
+
+  function setDays(from: string, to: string): void {
+    set(from === '' && to === '' ? null : { kind: 'days', from, to });
+  }
+
+  function setNumbers(typed: { readonly from: string; readonly to: string }): void {
+    numbers = typed;
+    isInvalid = { from: false, to: false };
+    const [from, to] = [parseBound(typed.from, column) ?? null, parseBound(typed.to, column) ?? null];
+    set(from === null && to === null ? null : { kind: 'numbers', from, to });
+  }
+
+  function checkNumbers(): void {
+    isInvalid = {
+      from: parseBound(numbers.from, column) === undefined,
+      to: parseBound(numbers.to, column) === undefined,
+    };
+  }
+
+  function showAll(): void {
+    numbers = { from: '', to: '' };
+    isInvalid = { from: false, to: false };
+    set(null);
+  }
+
+  function toggle(words: string): void {
+    const next = new Set(values);
+    if (!next.delete(words)) next.add(words);
+    set(next.size === 0 ? null : { kind: 'values', values: next });
+  }
+</script>
+
+<div class="card">
+  <h3>{t('filterTitle')}</h3>
+  {#if isDayRange}
+    <div class="quick">
+      <Button data-testid="filter-due" onclick={() => setDays('', today())}>{t('untilToday')}</Button>
+      <Button onclick={() => setDays(today(), today(SOON_DAYS))}>{t('nextDays', { count: SOON_DAYS })}</Button>
+    </div>
+    <div class="range">
+      <Field
+        label={t('from')}
+        type="date"
+        bind:value={() => days.from, (from) => setDays(from, days.to)}
+        data-testid="filter-from"
+      />
+      <Field
+        label={t('to')}
+        type="date"
+        bind:value={() => days.to, (to) => setDays(days.from, to)}
+        data-testid="filter-to"
+      />
+    </div>
+  {:else if column.isNumeric}
+    <div class="range">
+      <Field
+        label={t('from')}
+        inputmode="decimal"
+        bind:value={() => numbers.from, (from) => setNumbers({ ...numbers, from })}
+        onchange={checkNumbers}
+        error={isInvalid.from ? t('notANumber') : null}
+        data-testid="filter-from"
+      />
+      <Field
+        label={t('to')}
+        inputmode="decimal"
+        bind:value={() => numbers.to, (to) => setNumbers({ ...numbers, to })}
+        onchange={checkNumbers}
+        error={isInvalid.to ? t('notANumber') : null}
+        data-testid="filter-to"
+      />
+    </div>
+  {:else}
+    {#if choices.length > SEARCHED_MIN}<Field
+        label={t('findValue')}
+        bind:value={query}
+        data-testid="filter-find"
+      />{/if}
+    <ul>
+      {#each found.slice(0, SHOWN_MAX) as { words, count } (words)}
+        <li>
+          <label>
+            <input
+              type="checkbox"
+              checked={values.has(words)}
+              onchange={() => toggle(words)}
+              data-testid="filter-value"
+              data-value={words}
+            /><span class={['words', { empty: words === '' }]}>
+              {words === '' ? t('emptyChoice') : visible(filterValueLabel(words))}
+            </span><span class="count">
+              {count.toLocaleString()}
+            </span>
+          </label>
+        </li>
+      {/each}
+    </ul>
+    {#if found.length > SHOWN_MAX}<p class="count">{t('moreValues', { count: found.length - SHOWN_MAX })}</p>{/if}
+  {/if}
+  {#if filter !== undefined}<Button variant="ghost" data-testid="filter-clear" onclick={showAll}>
+      {t('clearFilter')}
+    </Button>{/if}
+</div>
+
+<style>
+  .card {
+    display: grid;
+    gap: var(--space-3);
+  }
+  h3 {
+    font-size: var(--size-s);
+  }
+  .quick,
+  .range {
+    display: flex;
+    gap: var(--space-2);
+  }
+  .range > :global(*) {
+    flex: 1;
+    min-width: 0;
+  }
+  ul {
+    max-height: 16rem;
+    overflow-y: auto;
+  }
+  label {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    min-height: 1.75rem;
+    padding: 0 var(--space-1);
+    border-radius: var(--radius-s);
+    cursor: pointer;
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    label {
+      min-height: var(--control-height);
+    }
+  }
+  label:hover {
+    background: var(--surface-hover);
+  }
+  .words {
+    flex: 1;
+    min-width: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .empty,
+  .count {
+    color: var(--text-muted);
+  }
+  .count {
+    font-size: var(--size-s);
+    font-variant-numeric: tabular-nums;
+  }
+</style>

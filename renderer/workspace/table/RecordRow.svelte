@@ -1,0 +1,278 @@
+<script lang="ts">
+  import { GitMerge, Unplug } from '@lucide/svelte';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { hrefOf } from '../../context/router.svelte.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import PeopleHere from '../../ui/PeopleHere.svelte';
+  import { colorOf } from '../../ui/hue.ts';
+  import type { FormMarks } from '../../content/text/form-marks.ts';
+  import type { CellEditing } from './saving/cell-editing.svelte.ts';
+  import type { Column } from './columns.ts';
+  import type { RecordTable } from './record-table.svelte.ts';
+  import type { TableRow } from './rows.ts';
+  import CellEditor from './CellEditor.svelte';
+  import CellValue from './CellValue.svelte';
+  import { cellView } from './cells/cell-view.ts';
+  import CellPicker from './cells/CellPicker.svelte';
+  import { t } from './messages.ts';
+
+  interface Props {
+    table: RecordTable;
+    row: TableRow;
+    index: number;
+    /** The position in the grid, which also counts the headings of groups. */
+    line: number;
+    columns: readonly Column[];
+    /** The index of the active column, or -1 if another row is active. */
+    active: number;
+    /** The first and last selected column, or `null` if the row is not part of a multi-cell selection. */
+    chosen: readonly [left: number, right: number] | null;
+    isOpen: boolean;
+    /** Teammates' carets and unsaved input in this row. */
+    marks: FormMarks;
+    idOf: (index: number, column: number) => string;
+    editing: CellEditing;
+    /** Called when the cell editor closes. */
+    onLeave: (event?: KeyboardEvent) => void;
+    /** Writes the editor's input to all selected cells. */
+    onFill: () => void;
+    /** Called when a picker closes, with the key that closed it. */
+    onPicked: (event?: KeyboardEvent) => void;
+  }
+  let {
+    table,
+    row,
+    index,
+    line,
+    columns,
+    active,
+    chosen,
+    isOpen,
+    marks,
+    idOf,
+    editing,
+    onLeave,
+    onFill,
+    onPicked,
+  }: Props = $props();
+
+  const app = getApp();
+  const bucket = $derived(table.bucket);
+  const record = $derived({ bucket, key: row.key });
+  const isChosen = (at: number): boolean => chosen !== null && at >= chosen[0] && at <= chosen[1];
+</script>
+
+<div
+  class={['row', { open: isOpen, conflict: row.inConflict, raised: active > 0 }]}
+  role="row"
+  aria-rowindex={line + 2}
+  data-testid="record"
+  data-key={row.key}
+>
+  {#each columns as column, at (column.name)}
+    {#if at === 0}
+      <div
+        id={idOf(index, 0)}
+        class={['cell', 'name', { active: active === 0, chosen: isChosen(0) }]}
+        role="rowheader"
+        aria-selected={isChosen(0) || undefined}
+        data-row={index}
+        data-column="0"
+      >
+        <a
+          href={hrefOf({ screen: 'keys', bucket, key: row.key })}
+          tabindex="-1"
+          title={visible(row.key)}
+          data-testid="record-name"
+        >
+          {visible(row.key)}
+        </a>
+        {#if row.inConflict}
+          <a
+            class="mark"
+            href={hrefOf({ screen: 'merge', bucket, key: row.key })}
+            tabindex="-1"
+            data-testid="record-conflict"
+          >
+            <GitMerge size={13} aria-hidden="true" />{t('conflict')}
+          </a>
+        {:else if row.text === undefined}
+          <span class="away" title={t('offlineTitle')} data-testid="record-away">
+            <Unplug size={13} aria-hidden="true" />{t('offline')}
+          </span>
+        {/if}
+      </div>
+    {:else}
+      {@const mark = marks.fields.get(column.name)}
+      {@const field = mark?.isRemoved ? undefined : (mark?.field ?? row.fields.get(column.name))}
+      {@const view = cellView(column, row, field, table.links)}
+      {@const isEdited = active === at && editing.typed !== null}
+      {@const people = mark === undefined ? [] : app.othersAmong(mark.here)}
+      <div
+        id={idOf(index, at)}
+        class={[
+          'cell',
+          {
+            json: field?.kind === 'json' && column.spec === undefined,
+            explained: active === at && view.shape === 'marked',
+            active: active === at,
+            chosen: isChosen(at),
+            numeric: column.isNumeric,
+            theirs: mark?.by !== undefined,
+            others: people.length > 0,
+          },
+        ]}
+        style:--ink={people[0] === undefined ? undefined : colorOf(people[0])}
+        role="gridcell"
+        aria-selected={isChosen(at) || undefined}
+        data-row={index}
+        data-column={at}
+        data-testid="cell"
+      >
+        {#if isEdited && editing.control !== 'picker'}
+          <CellEditor
+            {editing}
+            label={t('cellLabel', { column: visible(column.label), record: visible(row.key) })}
+            isDeclared={column.spec !== undefined}
+            {onLeave}
+            {onFill}
+          />
+        {:else if people.length > 0}
+          <span class="words">
+            <CellValue {view} spec={column.spec} {record} isActive={active === at} />
+          </span><PeopleHere names={people} />
+        {:else}<CellValue {view} spec={column.spec} {record} isActive={active === at} />{/if}
+        {#if isEdited && editing.control === 'picker' && column.spec !== undefined}
+          <CellPicker {table} {editing} spec={column.spec} {row} onClose={onPicked} />
+        {/if}
+      </div>
+    {/if}
+  {/each}
+</div>
+
+<style>
+  .row {
+    display: grid;
+    grid-template-columns: var(--columns);
+    height: var(--row-height);
+    border-bottom: 1px solid var(--line);
+    background: var(--bg);
+  }
+  .row:hover {
+    background: var(--surface-hover);
+  }
+  .open {
+    background: var(--surface-selected);
+  }
+  .cell {
+    overflow: hidden;
+    padding: 0 var(--space-3);
+    border-right: 1px solid var(--line);
+    line-height: calc(var(--row-height) - 1px);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+    cursor: default;
+  }
+  /* The browser can then reuse a cell's painting while the table scrolls. Only the active cell may overflow. */
+  .cell:not(.active) {
+    contain: paint;
+  }
+  .active {
+    box-shadow: inset 0 0 0 2px var(--accent);
+  }
+  .explained {
+    position: relative;
+    z-index: 1;
+    overflow: visible;
+  }
+  .cell:has(> :global(input)) {
+    position: relative;
+    z-index: 1;
+    overflow: visible;
+    padding: 0;
+  }
+  .others {
+    display: flex;
+    align-items: center;
+    gap: var(--space-1);
+    padding-right: var(--space-1);
+    box-shadow: inset 0 0 0 2px var(--ink);
+  }
+  .words {
+    flex: 1;
+    min-width: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .chosen.chosen {
+    background: var(--surface-selected);
+  }
+  .numeric {
+    text-align: right;
+    font-variant-numeric: tabular-nums;
+  }
+  /* In the last column, the editor's hint extends to the left, where there is room. */
+  .cell:last-child > :global(.fill),
+  .cell:last-child > :global(.reason),
+  .cell:last-child > :global([role='alert']) {
+    right: 0;
+    left: auto;
+  }
+  .json {
+    color: var(--text-muted);
+    font-family: var(--font-mono);
+    font-size: var(--size-xs);
+  }
+  .name {
+    position: sticky;
+    left: 0;
+    z-index: 2;
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    background: inherit;
+    font-weight: var(--weight-medium);
+  }
+  .name a:first-child {
+    overflow: hidden;
+    color: var(--text);
+    text-decoration: none;
+    text-overflow: ellipsis;
+  }
+  .name a:first-child:hover {
+    color: var(--accent);
+    text-decoration: underline;
+  }
+  .mark,
+  .away {
+    display: inline-flex;
+    flex: none;
+    align-items: center;
+    gap: var(--space-1);
+    margin-left: auto;
+    padding: 0 var(--space-2);
+    border-radius: var(--radius-round);
+    background: var(--conflict-soft);
+    color: var(--conflict);
+    font-size: var(--size-xs);
+    line-height: 1.25rem;
+    text-decoration: none;
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    /* On a phone, only the icon is shown, to leave room for the name. */
+    .mark {
+      position: relative;
+      gap: 0;
+      font-size: 0;
+    }
+    .mark::before {
+      position: absolute;
+      inset: -0.75rem 0;
+      content: '';
+    }
+  }
+  .away {
+    background: var(--warn-soft);
+    color: var(--warn);
+  }
+</style>

@@ -1,0 +1,105 @@
+<script lang="ts">
+  /** The table's footer: the record count, notices about missing data, and the save state. */
+  import { Table2, TriangleAlert, Undo2 } from '@lucide/svelte';
+  import Button from '../../ui/Button.svelte';
+  import Spinner from '../../ui/Spinner.svelte';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { ROWS_MAX, type RecordTable } from './record-table.svelte.ts';
+  import type { SavedState } from '../../status/copies/saved-state.ts';
+  import SavedBadge from '../../status/copies/SavedBadge.svelte';
+  import { t } from './messages.ts';
+
+  interface Props {
+    table: RecordTable;
+    /** `null` until the user edits a cell. */
+    saved: SavedState | null;
+    /** Several rows are selected, so the selection bar offers the export instead. */
+    hasChosen: boolean;
+  }
+  let { table, saved, hasChosen }: Props = $props();
+
+  const app = getApp();
+
+  /** How long the footer offers to undo an import. After that, the Changes screen does. */
+  const IMPORT_MS = 3_600_000;
+  const imported = $derived(
+    app.restores.undoable.find(
+      ({ bucket, file, at }) => file !== null && bucket === table.bucket && app.clock.nowMs - at < IMPORT_MS,
+    ),
+  );
+  const isFiltered = $derived(table.shown.length < table.rows.length);
+</script>
+
+<footer>
+  <p role="status" data-testid="table-count">
+    {#if table.rows.length > 0 || !table.loading}{isFiltered
+        ? t('recordsShown', { shown: table.shown.length, count: table.rows.length })
+        : t('records', { count: table.rows.length })}{/if}
+    {#if table.isLoose && table.shown.length > 0}· {t('similarShown')}{/if}
+  </p>
+  {#if isFiltered && !hasChosen && table.shown.length > 0 && !app.isPhone}
+    <Button
+      variant="ghost"
+      data-testid="save-shown"
+      onclick={() =>
+        app.overlays.showExport(
+          'xlsx',
+          table.shown.map(({ key }) => key),
+        )}
+    >
+      <Table2 />{t('exportShown')}
+    </Button>
+  {/if}
+  {#if imported !== undefined && !app.isReader}
+    <Button
+      variant="ghost"
+      data-testid="undo-import"
+      title={t('importedFrom', { count: imported.written, file: visible(imported.file ?? '') })}
+      onclick={() => app.overlays.undoImport(imported)}
+    >
+      <Undo2 />{t('undoImport')}
+    </Button>
+  {/if}
+  {#if table.loading && table.rows.length > 0}<p><Spinner />{t('loadingMore')}</p>{/if}
+  {#if table.others > 0}<p data-testid="table-others">{t('notRecords', { count: table.others })}</p>{/if}
+  {#if table.hiddenColumns > 0}<p>{t('hiddenFields', { count: table.hiddenColumns })}</p>{/if}
+  {#if table.isTruncated}<p class="warn">
+      <TriangleAlert size={14} aria-hidden="true" />{t('truncated', { count: ROWS_MAX })}
+    </p>{/if}
+  {#if table.partial.length > 0}<p class="warn">
+      <TriangleAlert size={14} aria-hidden="true" />{t('partial')}
+    </p>{/if}
+  {#if table.error !== null && table.rows.length > 0}
+    <p class="warn"><TriangleAlert size={14} aria-hidden="true" />{t('stale', { reason: table.error })}</p>
+    <Button onclick={() => void table.reload()}>{t('retry')}</Button>
+  {/if}
+  {#if saved !== null}<div class="saved"><SavedBadge {saved} /></div>{/if}
+</footer>
+
+<style>
+  footer {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-1) var(--space-4);
+    min-height: 2rem;
+    margin-top: auto;
+    padding: var(--space-1) var(--space-4);
+    border-top: 1px solid var(--line);
+    color: var(--text-muted);
+    font-size: var(--size-s);
+    font-variant-numeric: tabular-nums;
+  }
+  p {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+  }
+  .saved {
+    margin-left: auto;
+  }
+  .warn {
+    color: var(--warn);
+  }
+</style>

@@ -1,0 +1,101 @@
+<script lang="ts">
+  import { Plus } from '@lucide/svelte';
+  import Button from '../../ui/Button.svelte';
+  import SearchField from '../../ui/SearchField.svelte';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import type { FolderView } from './folder-view.svelte.ts';
+  import type { RecordTable } from './record-table.svelte.ts';
+  import BucketMenu from '../folders/BucketMenu.svelte';
+  import FolderChoice from '../folders/FolderChoice.svelte';
+  import ViewSwitch from '../folders/ViewSwitch.svelte';
+  import type { TableViews } from './views/table-views.svelte.ts';
+  import ViewOptions from './views/ViewOptions.svelte';
+  import { focusAfterScan, handleScan } from '../../content/labels/scan.ts';
+  import { t } from './messages.ts';
+
+  interface Props {
+    table: RecordTable;
+    views: TableViews;
+    folder: FolderView;
+    filterField: HTMLInputElement | undefined;
+    /** Moves the focus from the search field to the grid. */
+    onLeave: () => void;
+  }
+  let { table, views, folder, filterField = $bindable(), onLeave }: Props = $props();
+  const app = getApp();
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (handleScan(app, event, () => (table.filter = ''))) return;
+    if (event.key === 'Escape') table.filter = '';
+    if (event.key === 'Escape' || event.key === 'Enter' || event.key === 'ArrowDown') {
+      onLeave();
+      event.preventDefault();
+    }
+  }
+</script>
+
+<header>
+  <FolderChoice bucket={table.bucket} />
+  <h2>{visible(table.bucket)}</h2>
+  <div class="filter">
+    <SearchField
+      label={t('searchLabel')}
+      bind:field={filterField}
+      bind:value={table.filter}
+      {onkeydown}
+      placeholder={t('searchPlaceholder')}
+      data-testid="table-filter"
+      {@attach focusAfterScan}
+    />
+  </div>
+  {#if !app.isReader}
+    <Button
+      data-testid="new-key"
+      title={t('newRecordTitle')}
+      onclick={() => app.overlays.showNewKey(table.bucket, 'record')}
+    >
+      <Plus />{t('new')}
+    </Button>
+  {/if}
+  <ViewOptions {table} {views} />
+  <ViewSwitch {folder} />
+  {#if !(app.isPhone && app.isReader)}
+    <BucketMenu bucket={table.bucket} />
+  {/if}
+</header>
+
+<style>
+  header {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    padding: var(--space-3) var(--space-3) var(--space-3) var(--space-4);
+    border-bottom: 1px solid var(--line);
+  }
+  h2 {
+    flex: 0 1 auto;
+    min-width: 4rem;
+    margin-right: auto;
+    overflow: hidden;
+    font-size: var(--size-l);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  /* The search field shrinks before the folder name does. */
+  .filter {
+    flex: 0 1000 20rem;
+    min-width: 6rem;
+  }
+  @media (max-width: 37.4375rem) and (min-height: 30rem) {
+    header {
+      flex-wrap: wrap;
+      gap: var(--space-2) var(--space-1);
+      padding: var(--space-2) var(--space-3);
+    }
+    .filter {
+      flex: 1 1 100%;
+      order: 1;
+    }
+  }
+</style>

@@ -1,0 +1,107 @@
+<script lang="ts">
+  /** The options of the kind that a column's dialog has chosen. */
+  import type { ColumnSpec } from '../../../../main/contract/index.ts';
+  import { visible } from '../../../../main/shared/visible.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
+  import FormulaEditor from '../../../content/columns/formula/FormulaEditor.svelte';
+  import ReminderFields from '../../../content/columns/reminder/ReminderFields.svelte';
+  import type { TableRow } from '../rows.ts';
+  import ChoiceList from './ChoiceList.svelte';
+  import { CHOICES_PROPOSED_MAX, type ColumnDraft } from './column-draft.svelte.ts';
+  import { t } from './messages.ts';
+
+  interface Props {
+    draft: ColumnDraft;
+    /** The folder's columns, with the draft among them. */
+    columns: readonly ColumnSpec[];
+    /** The record for which a formula's result is previewed. */
+    sample: TableRow | undefined;
+  }
+  let { draft, columns, sample }: Props = $props();
+
+  const app = getApp();
+  const DECIMALS = [0, 1, 2, 3, 4, 5, 6];
+
+  function currencies(): readonly (readonly [code: string, text: string])[] {
+    const names = new Intl.DisplayNames([document.documentElement.lang || 'en'], { type: 'currency' });
+    return withValue(Intl.supportedValuesOf('currency'), draft.currency).map((code) => [
+      code,
+      `${code} · ${names.of(code) ?? code}`,
+    ]);
+  }
+
+  /** A stored value stays selectable, even if the list does not offer it. */
+  function withValue<T>(offered: readonly T[], value: T | undefined): readonly T[] {
+    return value === undefined || offered.includes(value) ? offered : [...offered, value];
+  }
+</script>
+
+{#if draft.kind === 'choice' || draft.kind === 'choices'}
+  <ChoiceList bind:choices={draft.choices} bind:typed={draft.typedChoice} />
+  {#if draft.valueChoices.length > CHOICES_PROPOSED_MAX}
+    <p>{t('tooManyValues', { count: draft.valueChoices.length, max: CHOICES_PROPOSED_MAX })}</p>
+  {/if}
+{:else if draft.kind === 'link'}
+  <label>
+    {t('linkedFolder')}
+    <select bind:value={draft.folder} data-testid="column-folder">
+      {#each withValue(app.buckets ?? [], draft.folder) as bucket (bucket)}
+        <option value={bucket}>{visible(bucket)}</option>
+      {/each}
+    </select>
+  </label>
+{:else if draft.kind === 'date'}
+  <ReminderFields {columns} bind:reminder={draft.reminder} />
+{:else if draft.kind === 'formula'}
+  <FormulaEditor {columns} field={draft.field} bind:formula={draft.formula} {sample} />
+{/if}
+{#if draft.hasDecimals}
+  <div class="numbers">
+    {#if draft.kind === 'money'}
+      <label>
+        {t('currency')}
+        <select bind:value={draft.currency} data-testid="column-currency">
+          {#each currencies() as [code, text] (code)}<option value={code}>{text}</option>{/each}
+        </select>
+      </label>
+    {/if}
+    <label>
+      {t('decimals')}
+      <select bind:value={draft.decimals} data-testid="column-decimals">
+        <option value={null}>{t('automatic')}</option>
+        {#each withValue(DECIMALS, draft.decimals ?? undefined) as count (count)}
+          <option value={count}>{count}</option>
+        {/each}
+      </select>
+    </label>
+  </div>
+{/if}
+
+<style>
+  .numbers {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(11rem, 1fr));
+    gap: var(--space-3);
+  }
+  label {
+    display: grid;
+    gap: var(--space-1);
+    font-size: var(--size-s);
+    font-weight: var(--weight-medium);
+  }
+  select {
+    width: 100%;
+    min-width: 0;
+    height: max(2.25rem, var(--control-height));
+    padding: 0 var(--space-2);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-m);
+    background: var(--surface);
+    font-size: var(--size-m);
+    font-weight: 400;
+  }
+  p {
+    color: var(--text-muted);
+    font-size: var(--size-s);
+  }
+</style>

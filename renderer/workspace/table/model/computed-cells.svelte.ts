@@ -1,0 +1,71 @@
+/** The cells of a table that are not stored as they are shown: results of formulas, and titles of linked records. */
+import type { ColumnSpec } from '../../../../main/contract/index.ts';
+import type { compileFormulas } from '../../../../main/shared/formula/formulas.ts';
+import { isRecordId } from '../../../../main/shared/record-id.ts';
+import type { FolderSchema } from '../../../content/columns/folder-schema.svelte.ts';
+import type { LinkedRecords } from '../../../content/columns/linked-records.svelte.ts';
+import { valueIn, type TableRow } from '../rows.ts';
+
+export class ComputedCells {
+  readonly #schema: FolderSchema;
+  readonly #links: LinkedRecords;
+  readonly #today: () => string;
+  #compile = $state.raw<typeof compileFormulas>();
+
+  readonly #day = $derived.by(() => this.#today());
+  /** Replaced whenever something changes on which the cells of an unchanged row depend. */
+  readonly generation = $derived.by(() => this.#newGeneration());
+
+  /** @param today Reactive. */
+  constructor(schema: FolderSchema, links: LinkedRecords, today: () => string) {
+    this.#schema = schema;
+    this.#links = links;
+    this.#today = today;
+  }
+
+  /** Loads the interpreter if the folder has a formula. Until then, formula cells are empty. */
+  async prepare(): Promise<void> {
+    if (this.#schema.columns.some(({ kind }) => kind === 'formula'))
+      this.#compile ??= (await import('../../../../main/shared/formula/formulas.ts')).compileFormulas;
+  }
+
+  /** Returns the function that reads a declared column's value from a row. */
+  readerOf({ field, kind }: ColumnSpec): (row: TableRow) => unknown {
+    if (kind === 'formula') return (row) => this.#result(field, row);
+    if (kind === 'link') return (row) => this.#title(valueIn(row, field));
+    return (row) => valueIn(row, field);
+  }
+
+  #newGeneration() {
+    const day = this.#day;
+    return {
+      linksVersion: this.#links.version,
+      formulas: this.#compile?.(this.#schema.columns, {
+        columnsOf: (bucket) => this.#links.columnsOf(bucket),
+        linked: (id) => this.#links.get(id),
+        today: () => day,
+      }),
+      /** By field. A row is immutable, so its results stay valid. */
+      results: new Map<string, WeakMap<TableRow, unknown>>(),
+    };
+  }
+
+  #result(field: string, row: TableRow): unknown {
+    const { formulas, results } = this.generation;
+    if (formulas === undefined || row.text === undefined) return null;
+    let byRow = results.get(field);
+    if (byRow === undefined) results.set(field, (byRow = new WeakMap()));
+    const cached = byRow.get(row);
+    if (cached !== undefined) return cached;
+    const result = formulas.valueOf(field, row);
+    byRow.set(row, result);
+    return result;
+  }
+
+  /** A link is empty while it loads. It shows its id if the record is gone. */
+  #title(value: unknown): unknown {
+    if (typeof value !== 'string' || !isRecordId(value)) return value;
+    const record = this.#links.get(value);
+    return record === null ? value : record?.key;
+  }
+}

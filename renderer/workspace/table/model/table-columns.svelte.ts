@@ -1,0 +1,174 @@
+/** The columns of an open table: the declared ones in their order, then the other fields of the records. */
+import type { ColumnSpec, SchemaChange } from '../../../../main/contract/index.ts';
+import { typeOf } from '../../../../main/shared/fields/column-types.ts';
+import type { FolderSchema } from '../../../content/columns/folder-schema.svelte.ts';
+import {
+  clampWidth,
+  columnKind,
+  COLUMNS_MAX,
+  initialWidth,
+  inUserOrder,
+  SAMPLE_ROWS,
+  undeclaredColumn,
+  widenedColumns,
+  withNewColumns,
+  type Column,
+  type ObservedColumn,
+} from '../columns.ts';
+import { t } from '../messages.ts';
+import { folded, NAME_COLUMN, repeatsNames, type TableRow } from '../rows.ts';
+import type { ViewSettings } from '../view-settings.ts';
+import type { ComputedCells } from './computed-cells.svelte.ts';
+
+/** The cells of these kinds show text that their records do not contain. */
+const REWORDED: ReadonlySet<ColumnSpec['kind']> = new Set(['formula', 'link', 'money']);
+
+export class TableColumns {
+  readonly #schema: FolderSchema;
+  readonly #computed: ComputedCells;
+
+  #observed = $state.raw<readonly ObservedColumn[]>(withNewColumns([], []));
+  /**
+   * The observed columns, except those that only repeat the records' names. They are in the order in which they
+   * qualified, so that a new column never pushes out one that the user may be editing.
+   */
+  #useful = $state.raw<ReadonlySet<string>>(new Set([NAME_COLUMN]));
+  /** The first rows, as they were loaded. They decide the width and alignment of computed columns. */
+  #sample = $state.raw<readonly TableRow[]>([]);
+  /** The widths that the user set, by column name. */
+  #widths = $state.raw<ReadonlyMap<string, number>>(new Map());
+  /** The order of the undeclared columns on this device. */
+  readonly #places: readonly string[];
+  /** The columns that a view has chosen, in order. */
+  fields = $state.raw<readonly string[] | null>(null);
+
+  /** The field that repeats the records' names, such as "Inventory no.". */
+  readonly nameField = $derived(this.#observed.find(({ name }) => !this.#useful.has(name))?.name);
+  readonly #unsized = $derived.by(() => this.#build());
+  /** Includes hidden columns, but not deleted ones. */
+  readonly all = $derived(
+    this.#unsized.map((column) => ({ ...column, widthPx: this.#widths.get(column.name) ?? column.widthPx })),
+  );
+  readonly #chosen = $derived.by(() => this.#choose());
+  readonly visible = $derived.by(() => this.#withinLimit());
+  /** The number of columns that exceed `COLUMNS_MAX`. */
+  readonly omitted = $derived(this.#chosen.length - this.visible.length);
+  /** Returns the folded text that a row shows beyond its stored values. `undefined` if no column has such text. */
+  readonly computedText = $derived.by(() => this.#newComputedText());
+
+  constructor(schema: FolderSchema, computed: ComputedCells, { widths = {}, places = [] }: ViewSettings) {
+    this.#schema = schema;
+    this.#computed = computed;
+    this.#widths = new Map(Object.entries(widths).map(([name, widthPx]) => [name, clampWidth(widthPx)]));
+    this.#places = places;
+  }
+
+  named(name: string): Column | undefined {
+    return this.all.find((column) => column.name === name);
+  }
+
+  /** Adds and widens columns for rows that were loaded. */
+  observeLoaded(rows: readonly TableRow[]): void {
+    this.#observed = widenedColumns(this.#observed, rows);
+    this.#observe(rows, []);
+  }
+
+  /** Adds columns for rows that changed. A declared column stays visible, even if its first value equals the name. */
+  observeChanged(rows: readonly TableRow[]): void {
+    const conflicts = rows.filter(({ inConflict }) => inConflict);
+    if (conflicts.length > 0)
+      this.#observed = [...widenedColumns(this.#observed.slice(0, 1), conflicts), ...this.#observed.slice(1)];
+    const observed = new Set(this.#observed.map(({ name }) => name));
+    this.#observe(
+      rows,
+      this.#schema.columns.map(({ field }) => field).filter((field) => !observed.has(field)),
+    );
+  }
+
+  setWidth(name: string, widthPx: number): void {
+    this.#widths = new Map([...this.#widths, [name, widthPx]]);
+  }
+
+  /** The changes that declare the undeclared columns as they are now. No kind describes nested JSON, so it is left out. */
+  declare(rows: readonly TableRow[]): readonly SchemaChange[] {
+    return this.all.flatMap(({ name, spec }) => {
+      const kind = name === NAME_COLUMN || spec !== undefined ? 'json' : columnKind(rows, name);
+      return kind === 'json' ? [] : [{ column: name, set: { label: name, kind: kind === 'empty' ? 'text' : kind } }];
+    });
+  }
+
+  #observe(rows: readonly TableRow[], useful: readonly string[]): void {
+    this.#observed = withNewColumns(this.#observed, rows);
+    const added = this.#observed.filter(
+      ({ name }) => !this.#useful.has(name) && (useful.includes(name) || !repeatsNames(rows, name)),
+    );
+    if (added.length > 0) this.#useful = new Set([...this.#useful, ...added.map(({ name }) => name)]);
+    if (this.#sample.length >= SAMPLE_ROWS) return;
+    const sampled = new Set(this.#sample.map(({ key }) => key));
+    const fresh = rows.slice(0, SAMPLE_ROWS).filter(({ key }) => !sampled.has(key));
+    if (fresh.length > 0) this.#sample = [...this.#sample, ...fresh];
+  }
+
+  #build(): readonly Column[] {
+    const specs = new Map(this.#schema.columns.map((spec) => [spec.field, spec]));
+    const observed = new Map(this.#observed.map((column) => [column.name, column]));
+    const nameLabel = this.nameField === undefined ? t('name') : (specs.get(this.nameField)?.label ?? this.nameField);
+    const [first, ...undeclared] = inUserOrder(this.#observed, this.#places)
+      .filter(({ name }) => this.#useful.has(name) && !specs.has(name))
+      .map((column) => undeclaredColumn(column, column.name || nameLabel));
+    const declared = [...specs.values()]
+      .filter(({ field, deleted }) => deleted !== true && (this.#useful.has(field) || !observed.has(field)))
+      .map((spec) => this.#declared(spec, observed.get(spec.field)));
+    return [...(first === undefined ? [] : [first]), ...declared, ...undeclared];
+  }
+
+  #declared(spec: ColumnSpec, observed: ObservedColumn | undefined): Column {
+    const type = typeOf(spec);
+    const valueOf = this.#computed.readerOf(spec);
+    const textOf = (row: TableRow): string => type.format(valueOf(row));
+    // Amounts that are stored as text keep sorting by value.
+    const decimalMark = spec.kind === 'text' ? observed?.decimalMark : undefined;
+    const isNumeric =
+      spec.kind === 'formula'
+        ? this.#sample.some((row) => typeof valueOf(row) === 'number')
+        : type.filter === 'numbers' || decimalMark !== undefined;
+    const column = { name: spec.field, label: spec.label, spec, type, isNumeric, valueOf, textOf };
+    const storedPx = spec.kind === 'text' ? (observed?.widthPx ?? 0) : 0;
+    const widthPx = Math.max(storedPx, initialWidth(column, this.#sample));
+    return { ...column, widthPx, ...(decimalMark !== undefined && { decimalMark }) };
+  }
+
+  #choose(): readonly Column[] {
+    const { all, fields } = this;
+    if (fields === null) return all.filter(({ spec }) => spec?.hidden !== true);
+    return inUserOrder(
+      all.filter(({ name }) => name === NAME_COLUMN || fields.includes(name)),
+      fields,
+    );
+  }
+
+  #withinLimit(): readonly Column[] {
+    if (this.#chosen.length <= COLUMNS_MAX) return this.#chosen;
+    const chosen = new Set(this.#chosen.map(({ name }) => name));
+    const byPriority = new Set([NAME_COLUMN, ...this.#schema.columns.map(({ field }) => field), ...this.#useful]);
+    const kept = new Set([...byPriority].filter((name) => chosen.has(name)).slice(0, COLUMNS_MAX));
+    return this.#chosen.filter(({ name }) => kept.has(name));
+  }
+
+  #newComputedText(): ((row: TableRow) => string) | undefined {
+    const columns = this.#schema.columns
+      .filter(({ kind, deleted }) => REWORDED.has(kind) && deleted !== true)
+      .map((spec) => ({ valueOf: this.#computed.readerOf(spec), type: typeOf(spec) }));
+    if (columns.length === 0) return undefined;
+    // The texts are valid for one generation of computed cells.
+    void this.#computed.generation;
+    const texts = new WeakMap<TableRow, string>();
+    return (row) => {
+      let text = texts.get(row);
+      if (text !== undefined) return text;
+      text = folded(columns.map(({ valueOf, type }) => type.format(valueOf(row))).join('\n'));
+      texts.set(row, text);
+      return text;
+    };
+  }
+}

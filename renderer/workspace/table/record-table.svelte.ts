@@ -1,0 +1,452 @@
+/**
+ * The state of a table. It loads all records of a folder page by page, then sorts and filters them locally, without
+ * further requests. A record that changes remotely is fetched again and keeps its position.
+ */
+import type { ApiEvent, RecordPage, SchemaChange } from '../../../main/contract/index.ts';
+import { passes, type ColumnFilter } from './column-filter.ts';
+import { clampWidth, fittingWidth, type Column } from './columns.ts';
+import type { ViewSettings } from './view-settings.ts';
+import { withFields } from './saving/save-field.ts';
+import { BY_NAME, looseRowMatcherOf, matcherOf, rowOf, type Order, type TableRow } from './rows.ts';
+import { ComputedCells } from './model/computed-cells.svelte.ts';
+import { grouped, inserted, rowComparator, type RowComparator, type RowGroup } from './model/row-order.ts';
+import { TableColumns } from './model/table-columns.svelte.ts';
+import { FolderSchema, type SchemaPorts } from '../../content/columns/folder-schema.svelte.ts';
+import { LinkedRecords, type LinkPorts } from '../../content/columns/linked-records.svelte.ts';
+import { today } from '../../content/forms/today.ts';
+import type { App } from '../../context/app.svelte.ts';
+import { isChange, messageOf, type Unsubscribe } from '../../client/client.ts';
+import { oneAtATime } from '../../ui/one-at-a-time.ts';
+import { t } from './messages.ts';
+
+/** The first page is small, about one screen, so that it appears at once. */
+const FIRST_ROWS = 100;
+const LATER_ROWS = 1_000;
+/** The most rows that a table loads. */
+export const ROWS_MAX = 100_000;
+/** The most keys that one request may name. */
+const KEYS_PER_REQUEST_MAX = 64;
+/** If more than this many records change, the whole table is reloaded. */
+const CHANGED_MAX = 1_000;
+const CHANGES_PAUSE_MS = 120;
+/** Longer synchronous work would delay a frame. */
+const SLICE_MS = 6;
+
+/** Batches the display of saved rows, because a bulk edit saves many and each update scans the whole table. */
+const SETTLED_PAUSE_MS = 50;
+
+/** An unsaved local edit of a cell. `written` is `undefined` if the edit removes the field. */
+export interface UnsavedCell {
+  readonly key: string;
+  readonly column: string;
+  readonly written: string | undefined;
+}
+
+export type TablePorts = SchemaPorts & LinkPorts & { readonly clock: Pick<App['clock'], 'nowMs'> };
+
+export class RecordTable {
+  readonly bucket: string;
+  readonly schema: FolderSchema;
+  readonly links: LinkedRecords;
+  readonly #computed: ComputedCells;
+  readonly #columns: TableColumns;
+  readonly #ports: TablePorts;
+  readonly #unsubscribes: readonly Unsubscribe[];
+
+  /** In sort order, except that an edited row keeps its position. */
+  rows = $state.raw<readonly TableRow[]>([]);
+  #order = $state.raw<Order>(BY_NAME);
+  #filter = $state('');
+  /** Keyed by column name. */
+  #columnFilters = $state.raw<ReadonlyMap<string, ColumnFilter>>(new Map());
+  /** The keys edited since the filter was set. Their rows stay visible even if they stop matching. */
+  #exemptKeys = $state.raw<ReadonlySet<string>>(new Set());
+  /** The record that is being edited. If it is deleted remotely, its row stays until the editor closes. */
+  #edited: { readonly key: string; readonly isGone: boolean } | null = null;
+  loading = $state(true);
+  error = $state<string | null>(null);
+  /** The number of keys that are not records, such as notes, files and lists. */
+  others = $state(0);
+  partial = $state.raw<readonly number[]>([]);
+  /** The folder has more than `ROWS_MAX` records. */
+  isTruncated = $state(false);
+
+  /** The field by which the rows are grouped. */
+  groupBy = $state<string | null>(null);
+
+  readonly #matches = $derived.by(() => this.#matching());
+  readonly #grouped = $derived.by(() => this.#grouping());
+  readonly shown = $derived(this.#grouped.rows);
+  /** Empty unless the rows are grouped. */
+  readonly groups = $derived(this.#grouped.groups);
+  /** No row contains the search words, so similar words match. Mixing both would falsify totals and bulk changes. */
+  readonly isLoose = $derived.by(
+    () => this.#filter.trim() !== '' && !this.rows.some(matcherOf(this.#filter, this.#columns.computedText)),
+  );
+  readonly isFiltered = $derived(this.#filter.trim() !== '' || this.#columnFilters.size > 0);
+
+  #load = 0;
+  #reading: Promise<void> | undefined;
+  #changesTimer: ReturnType<typeof setTimeout> | undefined;
+  readonly #changed = new Set<string>();
+  /** Unsaved edits by key and column. They are applied on top of every row that is fetched. */
+  readonly #unsaved = new Map<string, Map<string, UnsavedCell>>();
+  #settledTimer: ReturnType<typeof setTimeout> | undefined;
+  readonly #settled = new Map<string, TableRow>();
+  /** Reloads after a membership change, because missing records may be reachable now. */
+  readonly #reloadMissing = oneAtATime(() => this.reload());
+  readonly #takeChanges = oneAtATime(() => this.#readChanged());
+
+  constructor(ports: TablePorts, bucket: string, settings: ViewSettings = {}) {
+    this.#ports = ports;
+    this.#order = settings.order ?? BY_NAME;
+    this.bucket = bucket;
+    this.schema = new FolderSchema(ports, bucket);
+    this.links = new LinkedRecords(ports);
+    // Reading the clock makes TODAY() follow midnight.
+    this.#computed = new ComputedCells(this.schema, this.links, () => (void ports.clock.nowMs, today()));
+    this.#columns = new TableColumns(this.schema, this.#computed, settings);
+    this.#unsubscribes = [
+      ports.onEvent((event) => this.#onEvent(event)),
+      ports.onReconnect(() => void this.reload()),
+      $effect.root(() => this.#followColumns()),
+      () => this.schema.close(),
+      () => this.links.close(),
+    ];
+    void this.reload();
+  }
+
+  close(): void {
+    for (const unsubscribe of this.#unsubscribes) unsubscribe();
+    clearTimeout(this.#changesTimer);
+    clearTimeout(this.#settledTimer);
+    this.#load += 1;
+  }
+
+  /** The current rows stay visible until the reload completes. */
+  reload(): Promise<void> {
+    return (this.#reading = this.#readAll());
+  }
+
+  async #readAll(): Promise<void> {
+    const load = ++this.#load;
+    const isFirst = this.rows.length === 0;
+    const read = { rows: [] as TableRow[], others: 0, partial: new Set<number>() };
+    this.loading = true;
+    const fetchPage = (limit: number, after?: string): Promise<RecordPage> =>
+      this.#ports.client.rows({ bucket: this.bucket, limit, ...(after !== undefined && { after }) });
+    try {
+      for (let requested: Promise<RecordPage> | undefined = fetchPage(FIRST_ROWS); requested !== undefined;) {
+        const page: RecordPage = await requested;
+        if (load !== this.#load) return;
+        this.isTruncated = page.next !== undefined && read.rows.length + page.rows.length >= ROWS_MAX;
+        // Requests the next page while this one is parsed.
+        requested = page.next === undefined || this.isTruncated ? undefined : fetchPage(LATER_ROWS, page.next);
+        requested?.catch(() => undefined);
+        // The first rows appear with their columns and formulas.
+        await this.schema.loaded;
+        // A closed table must not read its derived state, so every `await` is followed by this check.
+        if (load !== this.#load) return;
+        await this.#computed.prepare();
+        if (load !== this.#load) return;
+        const rows = await parseInSlices(page.rows, this.#columns.computedText);
+        if (load !== this.#load) return;
+        read.rows.push(...rows);
+        read.others += page.others + page.rows.length - rows.length;
+        for (const partition of page.partial ?? []) read.partial.add(partition);
+        // Shows the rows each time their number doubles, so that they are sorted a few times rather than once per page.
+        const added = read.rows.length - this.rows.length;
+        if (isFirst && (requested === undefined || added >= this.rows.length))
+          this.#show(read.rows.slice(-added), read.rows);
+        else if (requested === undefined) this.#show(read.rows, read.rows);
+      }
+      [this.others, this.partial, this.error] = [read.others, [...read.partial], null];
+    } catch (error) {
+      if (load === this.#load) this.error = messageOf(error);
+    } finally {
+      if (load === this.#load) this.loading = false;
+    }
+  }
+
+  get filter(): string {
+    return this.#filter;
+  }
+
+  set filter(words: string) {
+    this.#resetExemptions();
+    this.#filter = words;
+  }
+
+  get columnFilters(): ReadonlyMap<string, ColumnFilter> {
+    return this.#columnFilters;
+  }
+
+  set columnFilters(filters: ReadonlyMap<string, ColumnFilter>) {
+    this.#resetExemptions();
+    this.#columnFilters = filters;
+  }
+
+  /** @param filter `null` removes the column's filter. */
+  filterColumn(name: string, filter: ColumnFilter | null): void {
+    const others = [...this.#columnFilters].filter(([column]) => column !== name);
+    this.columnFilters = new Map(filter === null ? others : [...others, [name, filter]]);
+  }
+
+  showAll(): void {
+    [this.filter, this.#columnFilters] = ['', new Map()];
+  }
+
+  /** The rows that pass every filter except this column's. They supply the values that its filter offers. */
+  rowsFor(name: string): readonly TableRow[] {
+    return this.rows.filter(this.#passing(name));
+  }
+
+  /** Keeps a record's row visible while it is edited, despite filters and deletion, until `release`. */
+  hold(key: string): void {
+    this.release();
+    this.#edited = { key, isGone: false };
+    this.#exemptFromFilter([key]);
+  }
+
+  release(): void {
+    const edited = this.#edited;
+    this.#edited = null;
+    if (edited?.isGone === true) this.rows = this.rows.filter(({ key }) => key !== edited.key);
+  }
+
+  /** Shows records that were changed or created locally. */
+  showSaved(rows: readonly TableRow[]): void {
+    this.#exemptFromFilter(rows.map(({ key }) => key));
+    this.#replace([], rows);
+  }
+
+  /**
+   * Shows unsaved edits until `settle` is called for each.
+   * @param seen The row to show if the record has left the table.
+   */
+  showUnsaved(cells: readonly UnsavedCell[], seen?: TableRow): void {
+    for (const cell of cells)
+      this.#unsaved.set(cell.key, new Map([...(this.#unsaved.get(cell.key) ?? []), [cell.column, cell]]));
+    const keys = new Set(cells.map(({ key }) => key));
+    this.#exemptFromFilter([...keys]);
+    const rows = this.rows.filter(({ key }) => keys.has(key));
+    this.#replace([], seen === undefined || rows.length > 0 ? rows : [seen]);
+  }
+
+  /**
+   * Ends an unsaved edit.
+   * @param row The saved record, or `undefined` if the cell was not saved and the record must be fetched again.
+   */
+  settle(cell: UnsavedCell, row: TableRow | undefined): void {
+    const unsaved = this.#unsaved.get(cell.key);
+    if (unsaved?.get(cell.column) === cell) unsaved.delete(cell.column);
+    if (unsaved?.size === 0) this.#unsaved.delete(cell.key);
+    if (row === undefined) return this.#scheduleRefresh(cell.key);
+    this.#settled.set(row.key, row);
+    if (this.#unsaved.size === 0) this.#showSettled();
+    else this.#settledTimer ??= setTimeout(() => this.#showSettled(), SETTLED_PAUSE_MS);
+  }
+
+  get order(): Order {
+    return this.#order;
+  }
+
+  set order(order: Order) {
+    this.#order = order;
+    this.rows = this.rows.toSorted(this.#comparing());
+  }
+
+  sortBy(column: string): void {
+    this.order = { column, isDown: this.order.column === column && !this.order.isDown };
+  }
+
+  /** The columns that the grid shows. The first has the records' names. */
+  get columns(): readonly Column[] {
+    return this.#columns.visible;
+  }
+
+  /** Includes hidden columns, but not deleted ones. */
+  get allColumns(): readonly Column[] {
+    return this.#columns.all;
+  }
+
+  /** The number of columns that do not fit into a table. */
+  get hiddenColumns(): number {
+    return this.#columns.omitted;
+  }
+
+  /** The field that repeats the records' names, such as "Inventory no.", or else the name column's heading. */
+  get nameTitle(): string {
+    return this.#columns.nameField ?? t('name');
+  }
+
+  /** The columns that a view has chosen, in order. `null` shows all that are not hidden. */
+  get fields(): readonly string[] | null {
+    return this.#columns.fields;
+  }
+
+  set fields(fields: readonly string[] | null) {
+    this.#columns.fields = fields;
+  }
+
+  /** The changes that declare the undeclared columns with their present kinds and order. */
+  declare(): readonly SchemaChange[] {
+    return this.#columns.declare(this.rows);
+  }
+
+  /** Sets a column's width, by default to fit its widest cell. Returns the width after clamping. */
+  setWidth(name: string, widthPx?: number): number {
+    const column = this.#columns.named(name);
+    const wanted = clampWidth(widthPx ?? (column === undefined ? 0 : fittingWidth(column, this.shown)));
+    this.#columns.setWidth(name, wanted);
+    return wanted;
+  }
+
+  /** Fetches these records again. */
+  async refresh(keys: readonly string[]): Promise<void> {
+    const load = this.#load;
+    for (let from = 0; from < keys.length; from += KEYS_PER_REQUEST_MAX) {
+      const only = keys.slice(from, from + KEYS_PER_REQUEST_MAX);
+      const { rows } = await this.#ports.client.rows({ bucket: this.bucket, only });
+      if (load !== this.#load) return;
+      this.#replace(
+        only,
+        rows.map(rowOf).filter((row) => row !== undefined),
+      );
+    }
+  }
+
+  #exemptFromFilter(keys: readonly string[]): void {
+    if (this.isFiltered && keys.some((key) => !this.#exemptKeys.has(key)))
+      this.#exemptKeys = new Set([...this.#exemptKeys, ...keys]);
+  }
+
+  #showSettled(): void {
+    clearTimeout(this.#settledTimer);
+    this.#settledTimer = undefined;
+    const rows = [...this.#settled.values()];
+    this.#settled.clear();
+    this.#replace([], rows);
+  }
+
+  #withUnsaved(row: TableRow): TableRow {
+    const unsaved = this.#unsaved.get(row.key);
+    if (unsaved === undefined || row.inConflict) return row;
+    return withFields(row, new Map([...unsaved.values()].map(({ column, written }) => [column, written])));
+  }
+
+  /** Resets the filter's exemptions when it changes. Only the record that is being edited stays exempt. */
+  #resetExemptions(): void {
+    this.#exemptKeys = new Set(this.#edited === null ? [] : [this.#edited.key]);
+  }
+
+  #matching(): readonly TableRow[] {
+    if (!this.isFiltered) return this.rows;
+    const [passing, exempt] = [this.#passing(), this.#exemptKeys];
+    return this.rows.filter((row) => passing(row) || exempt.has(row.key));
+  }
+
+  #grouping(): { readonly rows: readonly TableRow[]; readonly groups: readonly RowGroup[] } {
+    const column = this.groupBy === null ? undefined : this.#columns.named(this.groupBy);
+    if (column === undefined) return { rows: this.#matches, groups: [] };
+    return grouped(this.#matches, column, this.#order.column === column.name && this.#order.isDown);
+  }
+
+  /** Ignores the filters of columns that no longer exist. @param except A further column whose filter is ignored. */
+  #passing(except?: string): (row: TableRow) => boolean {
+    const tests = [(this.isLoose ? looseRowMatcherOf : matcherOf)(this.#filter, this.#columns.computedText)];
+    for (const [name, filter] of this.#columnFilters) {
+      const column = this.#columns.named(name);
+      if (name !== except && column !== undefined) tests.push(passes(filter, column));
+    }
+    return (row) => tests.every((test) => test(row));
+  }
+
+  #show(added: readonly TableRow[], all: readonly TableRow[]): void {
+    this.#columns.observeLoaded(added);
+    const edited = this.rows.find(({ key }) => key === this.#edited?.key);
+    const isGone = edited !== undefined && !all.some(({ key }) => key === edited.key);
+    if (edited !== undefined) this.#edited = { key: edited.key, isGone };
+    this.rows = (isGone ? [...all, edited] : all).map((row) => this.#withUnsaved(row)).toSorted(this.#comparing());
+  }
+
+  #replace(requested: readonly string[], found: readonly TableRow[]): void {
+    const rows = this.#unsaved.size === 0 ? found : found.map((row) => this.#withUnsaved(row));
+    const gone = new Set(requested);
+    // A fetched row is at least as new as a saved row that awaits display.
+    for (const key of requested) this.#settled.delete(key);
+    const read = new Map(rows.map((row) => [row.key, row]));
+    const edited = this.#edited?.key;
+    if (edited !== undefined && (gone.delete(edited) || read.has(edited)))
+      this.#edited = { key: edited, isGone: !read.has(edited) };
+    let next: readonly TableRow[] = this.rows.flatMap((row) => {
+      const now = read.get(row.key);
+      if (now === undefined) return gone.has(row.key) ? [] : [row];
+      read.delete(row.key);
+      return [now];
+    });
+    const compare = this.#comparing();
+    for (const row of read.values()) next = inserted(next, row, compare);
+    this.#columns.observeChanged(rows);
+    this.rows = next;
+  }
+
+  #comparing(): RowComparator {
+    return rowComparator(this.#columns.named(this.#order.column), this.#order.isDown);
+  }
+
+  /** Sorts again when the sort column changes its kind, its formula or its linked records, but not when a row does. */
+  #followColumns(): void {
+    const spec = $derived(this.schema.column(this.#order.column));
+    const declaration = $derived(JSON.stringify(spec));
+    const generation = $derived(spec?.kind === 'formula' || spec?.kind === 'link' ? this.#computed.generation : null);
+    $effect(() => {
+      void [declaration, generation];
+      // Deferred, so that the effect does not depend on the rows.
+      queueMicrotask(() => (this.rows = this.rows.toSorted(this.#comparing())));
+    });
+    $effect(() => void this.#computed.prepare().catch((error: unknown) => (this.error = messageOf(error))));
+  }
+
+  #onEvent(event: ApiEvent): void {
+    if (event.type === 'members' && this.partial.length > 0) void this.#reloadMissing();
+    if (isChange(event) && event.bucket === this.bucket) this.#scheduleRefresh(event.key);
+  }
+
+  #scheduleRefresh(key: string): void {
+    this.#changed.add(key);
+    clearTimeout(this.#changesTimer);
+    this.#changesTimer = setTimeout(() => void this.#takeChanges().catch(() => undefined), CHANGES_PAUSE_MS);
+  }
+
+  async #readChanged(): Promise<void> {
+    // Waits for a running load, whose pages may predate the change.
+    await this.#reading;
+    const keys = [...this.#changed];
+    this.#changed.clear();
+    await (keys.length > CHANGED_MAX ? this.reload() : this.refresh(keys));
+  }
+}
+
+/**
+ * Parses records in time slices, so that the page can paint and handle input in between.
+ * @param compute Computes a row's formulas ahead, so that the first filter does not have to.
+ */
+async function parseInSlices(
+  records: RecordPage['rows'],
+  compute?: (row: TableRow) => unknown,
+): Promise<readonly TableRow[]> {
+  const rows: TableRow[] = [];
+  let beganMs = performance.now();
+  for (const record of records) {
+    const row = rowOf(record);
+    if (row !== undefined) {
+      rows.push(row);
+      compute?.(row);
+    }
+    if (performance.now() - beganMs < SLICE_MS) continue;
+    await new Promise((resolve) => setTimeout(resolve));
+    beganMs = performance.now();
+  }
+  return rows;
+}

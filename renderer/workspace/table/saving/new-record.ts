@@ -1,0 +1,204 @@
+/** Creates records from a table. They get the fields of the last rows and are saved immediately. */
+import type { ColumnSpec, KeyName, Params, ReadResult, WriteResult } from '../../../../main/contract/index.ts';
+import { fieldsIn, recordTemplate } from '../../../content/forms/record-template.ts';
+import { visible } from '../../../../main/shared/visible.ts';
+import { withField } from '../../../../main/shared/fields/record.ts';
+import { typeOf } from '../../../../main/shared/fields/column-types.ts';
+import { fitsCell, kindIn, parseCell } from '../cell-edit.ts';
+import { rowOf, type TableRow } from '../rows.ts';
+import { RECORDS_AT_ONCE } from './cell-writes.ts';
+import { writtenIn } from './save-field.ts';
+import { messageOf, type Client } from '../../../client/client.ts';
+import { eachBatch } from '../../../../main/shared/each-limit.ts';
+import { validateName } from '../../../client/key-name.ts';
+import { readKey } from '../../../../main/shared/reads.ts';
+import type { RecordTable } from '../record-table.svelte.ts';
+import { deleteWithFallback } from '../../../client/writing.ts';
+import type { RecordStep, StepResult } from '../../history/deleted-records.ts';
+import { t } from './messages.ts';
+
+const NEIGHBOURS = 20;
+
+export interface NewRecordPorts {
+  readonly read: (name: KeyName) => Promise<ReadResult>;
+  readonly put: (params: Params<'put'>) => Promise<WriteResult>;
+}
+
+export type Preset = readonly (readonly [field: string, written: string])[];
+
+export interface Added {
+  readonly rows: readonly TableRow[];
+  /** An error message for each record that failed. */
+  readonly errors: readonly string[];
+}
+
+/**
+ * @param block One row per record: its name, then its cells. A cell that is invalid for its column is stored as text.
+ * @param preset Fields that each record starts with.
+ */
+export async function addRecords(
+  ports: NewRecordPorts,
+  table: RecordTable,
+  block: readonly (readonly string[])[],
+  preset: Preset = [],
+): Promise<Added> {
+  const [rows, faults]: [TableRow[], string[]] = [[], []];
+  const like = withBlanks(recordTemplate(table.rows.slice(-NEIGHBOURS)), table.schema.columns);
+  const start = preset.reduce((text, [field, written]) => withField(text, field, written), like);
+  const begun = new Set<string>();
+  await eachBatch(
+    block.filter((cells) => cells.some((cell) => cell.trim() !== '')),
+    RECORDS_AT_ONCE,
+    async ([name = '', ...cells]) => {
+      const key = name.trim().normalize('NFC');
+      // Two concurrent writes with the same name would become siblings.
+      if (begun.has(key)) return void faults.push(t('nameTaken', { record: visible(key) }));
+      begun.add(key);
+      await addRecord(ports, table.bucket, { key, text: filled(start, table, [key, ...cells]) }).then(
+        (row) => rows.push(row),
+        (error: unknown) => faults.push(messageOf(error)),
+      );
+    },
+  );
+  table.showSaved(rows);
+  return { rows, errors: faults };
+}
+
+/** Gives each declared column its blank value. Formulas and deleted columns get no field. */
+function withBlanks(record: string, columns: readonly ColumnSpec[]): string {
+  return columns.reduce((text, spec) => {
+    const { control, blank } = typeOf(spec);
+    return withField(text, spec.field, control === 'none' || spec.deleted === true ? undefined : blank);
+  }, record);
+}
+
+async function addRecord(
+  { read, put }: NewRecordPorts,
+  bucket: string,
+  { key, text }: { readonly key: string; readonly text: string },
+): Promise<TableRow> {
+  const fault = validateName('key', key);
+  if (fault !== null) throw new Error(fault);
+  const { siblings, context } = await read({ bucket, key });
+  if (siblings.some(({ deleted }) => !deleted)) throw new Error(t('nameTaken', { record: visible(key) }));
+  const result = await put({
+    bucket,
+    key,
+    value: text,
+    encoding: 'utf8',
+    contentType: 'application/json',
+    ...(context !== '' && { context }),
+  });
+  const row = rowOf({ key, text, context: result.context, siblings: result.siblings });
+  if (row === undefined) throw new Error(t('notARecord', { record: visible(key) }));
+  return row;
+}
+
+/** The undo step for records that were created together. */
+export class CreatedRecords implements RecordStep {
+  readonly #ports: NewRecordPorts & { readonly client: Pick<Client, 'get' | 'delete'> };
+  readonly #table: RecordTable;
+  /** The records that the last undo removed or the last redo created. */
+  #rows: readonly TableRow[];
+
+  constructor(
+    ports: NewRecordPorts & { readonly client: Pick<Client, 'get' | 'delete'> },
+    table: RecordTable,
+    rows: readonly TableRow[],
+  ) {
+    [this.#ports, this.#table, this.#rows] = [ports, table, rows];
+  }
+
+  /** Deletes the records, except those whose fields differ from their initial values. */
+  async undo(): Promise<StepResult | null> {
+    const asked = this.#rows.map(({ key }) => key);
+    const { rows, errors } = await deleteRecords(this.#ports.client, this.#table.bucket, this.#rows);
+    this.#rows = rows;
+    await this.#table.refresh(asked).catch(() => undefined);
+    return noticeOf(errors);
+  }
+
+  async redo(): Promise<StepResult | null> {
+    const [rows, faults]: [TableRow[], string[]] = [[], []];
+    await eachBatch(this.#rows, RECORDS_AT_ONCE, async ({ key, text = '{}' }) => {
+      await addRecord(this.#ports, this.#table.bucket, { key, text }).then(
+        (row) => rows.push(row),
+        (error: unknown) => faults.push(messageOf(error)),
+      );
+    });
+    this.#rows = rows;
+    this.#table.showSaved(rows);
+    return noticeOf(faults);
+  }
+}
+
+function noticeOf([first]: readonly string[]): StepResult | null {
+  return first === undefined ? null : { tone: 'info', text: first };
+}
+
+/** @returns the deleted records, and an error message for each one that stays. */
+async function deleteRecords(
+  client: Pick<Client, 'get' | 'delete'>,
+  bucket: string,
+  rows: readonly TableRow[],
+): Promise<Added> {
+  const [gone, faults]: [TableRow[], string[]] = [[], []];
+  await eachBatch(rows, RECORDS_AT_ONCE, async (row) => {
+    await deleteIfUnchanged(client, bucket, row).then(
+      (isOut) => isOut && gone.push(row),
+      (error: unknown) => faults.push(t('recordNotRemoved', { record: visible(row.key), reason: messageOf(error) })),
+    );
+  });
+  return { rows: gone, errors: faults };
+}
+
+/** @returns false if the record was already deleted. */
+async function deleteIfUnchanged(
+  client: Pick<Client, 'get' | 'delete'>,
+  bucket: string,
+  row: TableRow,
+): Promise<boolean> {
+  const name = { bucket, key: row.key };
+  const { siblings, context } = await readKey(client, name);
+  if (siblings.every(({ deleted }) => deleted)) return false;
+  const isAsBegun = siblings.every(
+    ({ value }) => value !== null && isSame(row, rowOf({ key: row.key, text: value, context, siblings: 1 })),
+  );
+  if (!isAsBegun) throw new Error(t('reasonChangedSince'));
+  await deleteWithFallback(client, { ...name, context });
+  return true;
+}
+
+function isSame(a: TableRow, b: TableRow | undefined): boolean {
+  return (
+    b !== undefined &&
+    a.fields.size === b.fields.size &&
+    [...a.fields.keys()].every((column) => writtenIn(a, column) === writtenIn(b, column))
+  );
+}
+
+/** Counts the non-empty cells to the right of the last column. */
+export function cellsBeyond({ columns }: Pick<RecordTable, 'columns'>, block: readonly (readonly string[])[]): number {
+  return block.reduce(
+    (sum, cells) => sum + cells.slice(Math.max(1, columns.length)).filter((cell) => cell.trim() !== '').length,
+    0,
+  );
+}
+
+/** Fills a template with one row's cells. Imported records repeat their name in a field, so that field is set too. */
+function filled(record: string, table: RecordTable, [name = '', ...cells]: readonly string[]): string {
+  const { columns, nameTitle } = table;
+  const hasNameField = fieldsIn(record).includes(nameTitle) && columns.every((column) => column.name !== nameTitle);
+  const typed = [
+    ...(hasNameField ? [[nameTitle, name] as const] : []),
+    ...cells.flatMap((cell, at) =>
+      columns[at + 1] === undefined || cell === '' ? [] : [[columns[at + 1]?.name ?? '', cell] as const],
+    ),
+  ];
+  return typed.reduce((text, [column, cell]) => {
+    const kind = kindIn(table, column);
+    if (!fitsCell(undefined, kind)) return text;
+    const read = parseCell(cell, undefined, kind);
+    return withField(text, column, 'fault' in read ? JSON.stringify(cell) : read.written);
+  }, record);
+}

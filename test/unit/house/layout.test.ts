@@ -1,0 +1,32 @@
+/** The part of the import law that dependency-cruiser cannot express. */
+import assert from 'node:assert/strict';
+import { globSync, readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { test } from 'node:test';
+import { ROOT } from './documents.ts';
+
+const GROUPS = '{main/{base,data,exchange,server},renderer/{status,content,workspace,exchange,manage}}';
+
+const featureOf = (path: string): string => path.split('/').slice(0, 3).join('/');
+
+test('no two features import each other, directly or through others', () => {
+  const imports = new Map<string, Set<string>>();
+  for (const found of globSync(`${GROUPS}/*/**/*.{ts,svelte}`, { cwd: ROOT })) {
+    const file = found.replaceAll('\\', '/');
+    const imported = imports.get(featureOf(file)) ?? new Set();
+    for (const [, path = ''] of readFileSync(join(ROOT, file), 'utf8').matchAll(/(?:from |import\()'(\.[^']+)'/g))
+      imported.add(featureOf(posix.join(posix.dirname(file), path)));
+    imported.delete(featureOf(file));
+    imports.set(featureOf(file), imported);
+  }
+  assert.ok(imports.size > 40, 'the features were found');
+  const inCycles = [...imports].filter(([feature, imported]) => {
+    const reached = new Set(imported);
+    for (const one of reached) for (const next of imports.get(one) ?? []) reached.add(next);
+    return reached.has(feature);
+  });
+  assert.deepEqual(
+    inCycles.map(([feature]) => feature),
+    [],
+  );
+});

@@ -1,0 +1,83 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { CALLS } from '../../../../../main/server/api/calls.ts';
+import { checkParams } from '../../../../../main/base/formats/schemas.ts';
+import { type Keychain, KeychainError, openersOf, protectionOf } from '../../../../../main/base/device/key-secrets.ts';
+
+const SEALED = new Uint8Array([9, 9, 9]);
+const passphrase = (): Promise<string> => Promise.resolve('correct horse');
+const failing = (error: Error): Keychain => ({ seal: () => Promise.reject(error), open: () => Promise.reject(error) });
+
+test('SC-18 a key in the keychain needs the desktop, exit 5', async () => {
+  const { keychain } = openersOf({ passphrase, keychain: undefined }, '/data');
+  await assert.rejects(keychain(SEALED, false), ({ message, exitCode }: Error & { exitCode: number }) => {
+    assert.match(
+      message,
+      /keychain, which only the desktop app can ask\. Start the desktop app on \/data\. .*choose a passphrase or nothing there/,
+    );
+    assert.equal(message.includes('\n'), false);
+    return exitCode === 5;
+  });
+});
+
+test('SC-18 a failing keychain explains how to recover, exit 5', async () => {
+  const way = /its records come along\. [^]*\n\nringleaf start --new-identity --data-dir \/data --join INVITE$/;
+  const refusing = openersOf({ passphrase, keychain: failing(new KeychainError('It is locked.')) }, '/data');
+  await assert.rejects(refusing.keychain(SEALED, false), {
+    exitCode: 5,
+    message: /does not open this device's key\. It is locked\.\n\nNothing was changed/,
+  });
+  await assert.rejects(refusing.keychain(SEALED, false), { message: way });
+  const other = openersOf(
+    { passphrase, keychain: { ...failing(new Error()), open: () => Promise.resolve(SEALED) } },
+    '/data',
+  );
+  assert.equal(await other.keychain(SEALED, false), SEALED);
+  await assert.rejects(other.keychain(SEALED, true), { exitCode: 5, message: /was reset/ });
+  await assert.rejects(other.keychain(SEALED, true), { message: way });
+});
+
+test('SC-17 each choice of a keychain has its own secret', async () => {
+  const given: Uint8Array[] = [];
+  const keychain: Keychain = {
+    seal: (secret) => Promise.resolve(given.push(secret) > 0 ? SEALED : SEALED),
+    open: () => assert.fail('nothing is opened'),
+  };
+  const one = await protectionOf({ keychain: true }, keychain);
+  assert.deepEqual(one, { by: 'keychain', secret: given[0], sealed: SEALED });
+  await protectionOf({ keychain: true }, keychain);
+  assert.equal(given[0]?.byteLength, 32);
+  assert.notDeepEqual(given[0], given[1]);
+  assert.deepEqual(await protectionOf({ passphrase: 'correct horse' }, undefined), {
+    by: 'passphrase',
+    passphrase: 'correct horse',
+  });
+  assert.equal(await protectionOf({ passphrase: null }, keychain), null);
+  await assert.rejects(protectionOf({ keychain: true }, undefined), {
+    code: 'KEYCHAIN_UNAVAILABLE',
+    message: /Only the desktop app/,
+  });
+  await assert.rejects(protectionOf({ keychain: true }, failing(new KeychainError('It is locked.'))), {
+    code: 'KEYCHAIN_UNAVAILABLE',
+    message: 'It is locked.',
+  });
+});
+
+test('SC-17 one protection is chosen, and no message reveals it', () => {
+  assert.deepEqual(checkParams(CALLS.protectKey.params, { keychain: true }), { keychain: true });
+  assert.deepEqual(checkParams(CALLS.protectKey.params, { passphrase: null }), { passphrase: null });
+  assert.deepEqual(checkParams(CALLS.protectKey.params, { passphrase: 'correct horse' }), {
+    passphrase: 'correct horse',
+  });
+  for (const neither of [{}, { keychain: true, passphrase: 'correct horse' }, { keychain: true, passphrase: null }]) {
+    assert.throws(() => checkParams(CALLS.protectKey.params, neither), {
+      code: 'BAD_REQUEST',
+      message: /either passphrase or keychain$/,
+    });
+  }
+  assert.throws(() => checkParams(CALLS.protectKey.params, { keychain: false }), { code: 'BAD_REQUEST' });
+  assert.throws(
+    () => checkParams(CALLS.protectKey.params, { passphrase: 'seven77' }),
+    ({ message }: Error) => !message.includes('seven77'),
+  );
+});

@@ -1,0 +1,38 @@
+import assert from 'node:assert/strict';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test, type TestContext } from 'node:test';
+import { writeDurably } from '../../../../../main/base/disk/durable.ts';
+import { isLitter } from '../../../../../main/shared/litter.ts';
+import { walk } from '../../../../../main/base/disk/walk.ts';
+
+function folderFor(context: TestContext): string {
+  const folder = mkdtempSync(join(tmpdir(), 'ringleaf-disk-'));
+  context.after(() => rmSync(folder, { recursive: true }));
+  return folder;
+}
+
+test('PA-4 a walk enters folders, but neither links nor what it skips', async (context) => {
+  const root = folderFor(context);
+  for (const folder of ['a/b', '.git']) mkdirSync(join(root, folder), { recursive: true });
+  for (const file of ['a/b/note.md', 'a/.DS_Store', '.git/HEAD']) writeFileSync(join(root, file), 'text');
+  symlinkSync(root, join(root, 'loop'));
+  const found = [];
+  for await (const { path, kind } of walk(root, isLitter)) found.push(`${kind} ${path}`);
+  assert.deepEqual(found, ['skipped .git', 'link loop', 'skipped a/.DS_Store', 'file a/b/note.md']);
+  await assert.rejects(walk(join(root, 'gone'), isLitter).next(), { code: 'ENOENT' });
+});
+
+test('PA-5 a write that fails leaves the earlier file and nothing else', async (context) => {
+  const root = folderFor(context);
+  const path = join(root, 'file');
+  await writeDurably(path, 'first');
+  function* failing(): Generator<Uint8Array> {
+    yield Buffer.from('sec');
+    throw new Error('unplugged');
+  }
+  await assert.rejects(writeDurably(path, failing()), /unplugged/);
+  assert.equal(readFileSync(path, 'utf8'), 'first');
+  assert.deepEqual(readdirSync(root), ['file']);
+});

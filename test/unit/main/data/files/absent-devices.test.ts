@@ -1,0 +1,554 @@
+/** Files in teams whose devices go offline. */
+import assert from 'node:assert/strict';
+import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
+import { test } from 'node:test';
+import { setImmediate } from 'node:timers/promises';
+import type { ApiError } from '../../../../../main/contract/api-error.ts';
+import type { WriteResult } from '../../../../../main/contract/index.ts';
+import { importLines } from '../../../../../main/exchange/backup/transfer-import.ts';
+import { Collector } from '../../../../../main/data/files/collector.ts';
+import { Claims } from '../../../../../main/data/files/equal/claims.ts';
+import { Files } from '../../../../../main/data/files/files.ts';
+import type { EncodedManifest, Incoming } from '../../../../../main/data/files/uploads.ts';
+import { decodeManifest, PART_BYTES, type Manifest } from '../../../../../main/base/formats/manifest.ts';
+import { UnreplicatedFiles, type ScarceInit } from '../../../../../main/data/files/unreplicated-files.ts';
+import type { Engine } from '../../../../../main/base/engine/engine.ts';
+import { PARTS_BUCKET, type Command } from '../../../../../p2p/index.ts';
+import { SmallTeam } from './small-team.ts';
+
+const HOUR_MS = 3_600_000;
+const NAME = { bucket: 'films', key: 'lift.mkv' };
+const INCOMING: Incoming = { ...NAME, contentType: 'video/x', uploadId: 'lift' };
+
+/** The result of a write that reached both devices. */
+const WRITTEN: WriteResult = {
+  context: 'c',
+  acks: 2,
+  needed: 1,
+  copies: ['a', 'b'].map((member) => ({ member, role: 'primary', durable: true })),
+  siblings: 1,
+  hereOnly: false,
+};
+
+function filesOf(team: SmallTeam, roomBytes = Infinity): Files {
+  return new Files({ engine: team.engine, roomBytes: () => Promise.resolve(roomBytes) });
+}
+
+/** A file with one part per letter, each filled with that letter. */
+function bodyOf(letters: string): Buffer {
+  return Buffer.concat([...letters].map((letter) => Buffer.alloc(PART_BYTES, letter)));
+}
+
+const store = (files: Files, letters: string, more: Partial<Incoming> = {}): Promise<EncodedManifest> =>
+  files.uploads.store({ ...INCOMING, ...more }, Readable.from([bodyOf(letters)]));
+
+function manifestOf({ value, contentType }: EncodedManifest): Manifest {
+  const manifest = decodeManifest(value, contentType);
+  assert.ok(manifest);
+  return manifest;
+}
+
+async function storeHere(team: SmallTeam, scarce: UnreplicatedFiles | undefined): Promise<void> {
+  const files = new Files({
+    engine: team.engine,
+    roomBytes: () => Promise.resolve(Infinity),
+    ...(scarce && { scarce }),
+  });
+  const body = bodyOf('ab');
+  await files.uploads.begin(NAME, 'lift', body.length);
+  for (const from of [0, PART_BYTES])
+    await files.uploads.storePart(NAME, {
+      uploadId: 'lift',
+      offset: from,
+      bytes: body.subarray(from, from + PART_BYTES),
+      w: 'any',
+    });
+}
+
+/** An engine whose only member is assigned every file. */
+function engineOf(team: SmallTeam): Engine {
+  return {
+    ...team.engine,
+    members: () => [{ record: { member: 'a', status: 'up' }, liveness: 'alive' }],
+  } as unknown as Engine;
+}
+
+/** Backup lines for a file: its parts, then its manifest under a new key. */
+async function backupOf(team: SmallTeam, { value, contentType }: EncodedManifest): Promise<readonly Buffer[]> {
+  const lines: object[] = [];
+  for (const key of team.partsAt('a')) {
+    const outcome = await team.engine.execute({ kind: 'get', bucket: PARTS_BUCKET, key });
+    assert.ok(outcome.kind === 'read');
+    const siblings = outcome.siblings.map((one) => ({
+      value: Buffer.from(one.value ?? []).toString('base64'),
+      encoding: 'base64',
+      contentType: one.contentType,
+      deleted: false,
+      dot: 'AAAAAAAAAAA:1',
+      writtenBy: 'a',
+      writtenAt: '2026-01-01T00:00:00Z',
+    }));
+    lines.push({ bucket: PARTS_BUCKET, key, context: '', siblings });
+  }
+  lines.push({ ...NAME, value: value.toString('base64'), encoding: 'base64', contentType });
+  return lines.map((line) => Buffer.from(`${JSON.stringify(line)}\n`));
+}
+
+/** Runs one sweep, by default two hours in the future so that unused file parts are old enough to free. */
+async function sweep(
+  team: SmallTeam,
+  files: Files,
+  engine: Engine,
+  warned: (line: string) => void = (line) => assert.fail(line),
+  dateMs = team.wallMs + 2 * HOUR_MS,
+): Promise<void> {
+  const collector = new Collector({
+    engine,
+    parts: files.parts,
+    self: 'a',
+    log: (_level, line) => warned(line),
+    wallMs: () => team.wallMs,
+    earliestMs: () => dateMs,
+  });
+  await collector.sweep();
+  collector.stop();
+}
+
+test('FI-2 another file under a used upload id replaces nothing', async () => {
+  const files = filesOf(new SmallTeam('a'));
+  const first = manifestOf(await store(files, 'abc'));
+  await assert.rejects(store(files, 'ax', { size: 3 * PART_BYTES }), { code: 'BAD_REQUEST' });
+  assert.ok((await buffer(files.read(first))).equals(bodyOf('abc')));
+  assert.equal(
+    (await files.uploads.received(NAME, 'lift')).length,
+    1,
+    'only what both have in common is surely of this file',
+  );
+  const second = manifestOf(await store(files, 'axc'));
+  assert.ok((await buffer(files.read(second))).equals(bodyOf('axc')));
+  assert.ok((await buffer(files.read(first))).equals(bodyOf('abc')));
+});
+
+test('FI-9 a file is kept while the other device is off', async () => {
+  const team = new SmallTeam('a', 'b');
+  const files = filesOf(team);
+  team.switch('b', false);
+  const manifest = manifestOf(await store(files, 'abc', { w: 'any' }));
+  const kept = await files.keep({ ...NAME, w: 'any' }, manifest, () => Promise.resolve(WRITTEN));
+  assert.deepEqual(
+    [kept.acks, kept.copies.map(({ member }) => member), kept.hereOnly],
+    [1, ['a'], true],
+    'the record may be on both, and the parts are not',
+  );
+});
+
+test('FI-2 each part is replicated before the manifest is written', async () => {
+  const team = new SmallTeam('a', 'b');
+  const files = filesOf(team);
+  team.switch('b', false);
+  await store(files, 'ab', { w: 'any' });
+  const manifest = manifestOf(await store(files, 'ab', { w: 'any' }));
+  await assert.rejects(
+    files.keep(NAME, manifest, () => assert.fail('the record is put')),
+    { code: 'QUORUM_UNREACHABLE' },
+  );
+  team.switch('b', true);
+  assert.deepEqual(team.partsAt('b'), []);
+  assert.deepEqual(await files.keep(NAME, manifest, () => Promise.resolve(WRITTEN)), WRITTEN);
+  assert.equal(team.partsAt('b').length, 2);
+});
+
+test('TS-4 local-only files are remembered across a restart', async () => {
+  const team = new SmallTeam('a', 'b');
+  const rows = new Map<string, Uint8Array>();
+  const store: ScarceInit['store'] = {
+    meta: (prefix) =>
+      Promise.resolve([...rows].filter(([name]) => name.startsWith(prefix)).map(([name, bytes]) => ({ name, bytes }))),
+    commit: (operations) => {
+      for (const one of operations)
+        if (one.kind === 'meta') one.bytes === undefined ? rows.delete(one.name) : rows.set(one.name, one.bytes);
+      return Promise.resolve();
+    },
+  };
+  const open = (): Promise<UnreplicatedFiles> =>
+    UnreplicatedFiles.open({ store, parts: filesOf(team).parts, log: (_level, line) => assert.fail(line) });
+  const before = await open();
+  team.switch('b', false);
+  await storeHere(team, before);
+  assert.equal(before.inherited, 0, 'the writes themselves are counted until then');
+  const after = await open();
+  await after.refresh();
+  assert.equal(after.inherited, 1);
+  team.switch('b', true);
+  await storeHere(team, undefined);
+  await after.refresh();
+  assert.deepEqual([after.inherited, (await open()).inherited], [0, 0]);
+  for (const one of [before, after]) one.stop();
+});
+
+test('FI-2 a file written with w=all has each part on all its owners', async () => {
+  const team = new SmallTeam('a', 'b', 'c');
+  const files = filesOf(team);
+  team.switch('c', false);
+  const manifest = manifestOf(await store(files, 'ab'));
+  const keep = (): Promise<WriteResult> => files.keep({ ...NAME, w: 'all' }, manifest, () => Promise.resolve(WRITTEN));
+  await assert.rejects(keep(), { code: 'QUORUM_UNREACHABLE' });
+  team.switch('c', true);
+  await keep();
+  assert.equal(team.partsAt('c').length, 2);
+});
+
+test('FI-3 a failed upload without an id is marked unused', async () => {
+  const team = new SmallTeam('a');
+  const files = filesOf(team);
+  const { uploadId: _, ...nameless } = INCOMING;
+  async function* broken(): AsyncGenerator<Buffer, void> {
+    yield await Promise.resolve(bodyOf('ab'));
+    throw new Error('the line went dead');
+  }
+  await assert.rejects(files.uploads.store(nameless, broken()), /went dead/);
+  assert.ok(team.partsAt('a').length > 0);
+  await sweep(team, files, engineOf(team));
+  assert.deepEqual(team.partsAt('a'), []);
+});
+
+test('FI-3 an upload outlives a clock that is ahead for a while', async () => {
+  const team = new SmallTeam('a');
+  const files = filesOf(team);
+  const dateMs = team.wallMs;
+  const look = (): Promise<void> => sweep(team, files, engineOf(team), undefined, dateMs);
+  const begin = (uploadId: string): Promise<unknown> =>
+    store(files, 'ab', { uploadId, size: 3 * PART_BYTES }).catch(() => undefined);
+  await begin('before');
+  team.wallMs += 40 * 24 * HOUR_MS;
+  await begin('meanwhile');
+  for (let sweeps = 0; sweeps < 2; sweeps += 1) await look();
+  team.wallMs = dateMs;
+  for (let sweeps = 0; sweeps < 2; sweeps += 1) await look();
+  assert.equal(team.partsAt('a').length, 4);
+});
+
+test('FI-10 a note dated years ahead does not delay freeing file parts', async () => {
+  const team = new SmallTeam('a');
+  const files = filesOf(team);
+  const { id } = manifestOf(await store(files, 'ab'));
+  const rightMs = team.wallMs;
+  team.wallMs += 9_000 * 24 * HOUR_MS;
+  await new Claims(files.parts).claim(id, NAME, 'unused');
+  team.wallMs = rightMs;
+  await sweep(team, files, engineOf(team));
+  assert.equal(team.partsAt('a').length, 2, 'it is noted anew');
+  await sweep(team, files, engineOf(team));
+  assert.deepEqual(team.partsAt('a'), []);
+});
+
+test('FI-4 a resumed upload needs space only for the remainder', async () => {
+  const team = new SmallTeam('a');
+  const size = 3 * PART_BYTES;
+  await store(filesOf(team), 'ab');
+  await store(filesOf(team, PART_BYTES), 'abc', { size });
+  assert.equal((await filesOf(team, 0).uploads.begin(NAME, 'lift', size)).stored.length, 3);
+  await assert.rejects(filesOf(team, PART_BYTES).uploads.begin(NAME, 'other', size), { code: 'VALUE_TOO_LARGE' });
+});
+
+test('FI-12 an upload continues without a file id', async () => {
+  const files = filesOf(new SmallTeam('a'));
+  const size = PART_BYTES;
+  const { id } = await files.uploads.begin(NAME, 'lift', size);
+  const hash = await files.uploads.storePart(NAME, { uploadId: 'lift', offset: 0, bytes: bodyOf('a') });
+  const record = { uploadId: 'lift', size, contentType: 'video/x', hashes: [hash] };
+  const manifest = manifestOf(await files.uploads.recordOf(NAME, record));
+  assert.equal(manifest.id, id);
+  assert.ok((await buffer(files.read(manifest))).equals(bodyOf('a')));
+  await assert.rejects(files.uploads.recordOf(NAME, { ...record, uploadId: 'other' }), { code: 'NOT_FOUND' });
+});
+
+test('FI-6 a read waiting for a device does not block other reads', async () => {
+  const team = new SmallTeam('a');
+  const files = filesOf(team);
+  const lost = manifestOf(await store(files, 'abcdefghij'));
+  const there = manifestOf(await store(files, 'x', { key: 'there' }));
+  let isAway = true;
+  team.before = (command) =>
+    isAway && command.kind === 'get' && command.key.includes(lost.id)
+      ? { kind: 'unreachable', needed: 1, acks: 0, durable: 0 }
+      : undefined;
+  let waiting = 10;
+  const readers = lost.parts.map((_, index) => files.parts.read(lost, index, true).finally(() => (waiting -= 1)));
+  assert.equal((await files.parts.read(there, 0, false)).length, PART_BYTES);
+  assert.equal(waiting, 10);
+  isAway = false;
+  await Promise.all(readers);
+});
+
+test('FI-10 a file that gains a reference during a sweep is kept', async () => {
+  const team = new SmallTeam('a');
+  const files = filesOf(team);
+  const record = await store(files, 'abc');
+  await new Claims(files.parts).claim(manifestOf(record).id, NAME, 'unused');
+  team.before = async ({ kind }) => {
+    if (kind === 'buckets') await team.engine.execute({ kind: 'put', ...NAME, ...record });
+    return undefined;
+  };
+  const engine = engineOf(team);
+  // The scan of all buckets has already passed this one.
+  const { execute } = engine;
+  Object.assign(engine, {
+    execute: (command: Parameters<typeof execute>[0]) =>
+      command.kind === 'list' && command.bucket === NAME.bucket
+        ? Promise.resolve({ kind: 'listed', entries: [], next: undefined, partial: [] })
+        : execute(command),
+  });
+  await sweep(team, files, engine);
+  assert.equal(team.partsAt('a').length, 3);
+});
+
+/** Deletes a file's parts, and copies the file to another key just before the first matching write. */
+async function keptWhileFreed(
+  isThen: (command: Extract<Command, { readonly kind: 'put' }>) => boolean,
+): Promise<{ readonly parts: number; readonly isThere: boolean }> {
+  const team = new SmallTeam('a');
+  const files = filesOf(team);
+  const manifest = manifestOf(await store(files, 'abc'));
+  await new Claims(files.parts).claim(manifest.id, NAME, 'unused');
+  let keeping: Promise<boolean> | undefined;
+  const keep = (): Promise<boolean> =>
+    files
+      .keep({ ...NAME, key: 'copy' }, manifest, () => Promise.resolve(WRITTEN))
+      .then(
+        () => true,
+        (error: unknown) => (assert.equal((error as ApiError).code, 'NOT_FOUND'), false),
+      );
+  team.before = async (command) => {
+    if (keeping !== undefined || command.kind !== 'put' || !isThen(command)) return undefined;
+    keeping = keep();
+    await Promise.race([keeping, setImmediate()]);
+    return undefined;
+  };
+  await new Claims(files.parts).drop(manifest.id);
+  return { isThere: (await keeping) ?? assert.fail('nothing was freed'), parts: team.partsAt('a').length };
+}
+
+test('FI-10 a file copied while its parts are being freed stays complete', async () => {
+  assert.deepEqual(await keptWhileFreed(() => true), { isThere: true, parts: 3 });
+  assert.deepEqual(await keptWhileFreed(({ key, value }) => value === undefined && key.startsWith('part/')), {
+    isThere: false,
+    parts: 0,
+  });
+});
+
+test('FI-10 an unreadable file does not block the sweep', async () => {
+  const team = new SmallTeam('a');
+  const files = filesOf(team);
+  const names = ['one', 'two', 'three'].map((key) => ({ bucket: 'films', key }));
+  for (const name of names)
+    await new Claims(files.parts).claim(manifestOf(await store(files, 'a', name)).id, name, 'unused');
+  const ids = [...new Set(team.partsAt('a').map((key) => key.split('/')[1]))];
+  let refused: string | undefined;
+  team.before = (command) => {
+    if (command.kind !== 'get' || command.bucket !== 'films') return undefined;
+    refused ??= command.key;
+    return command.key === refused ? { kind: 'unreachable', needed: 2, acks: 1, durable: 0 } : undefined;
+  };
+  const told: string[] = [];
+  await sweep(team, files, engineOf(team), (line) => told.push(line));
+  assert.deepEqual(
+    team.partsAt('a').map((key) => key.split('/')[1]),
+    ids.slice(0, 1),
+    'the first one was refused',
+  );
+  assert.equal(told.length, 1);
+});
+
+test('FI-10 an interrupted deletion is resumed', async () => {
+  const team = new SmallTeam('a');
+  const files = filesOf(team);
+  const { id } = manifestOf(await store(files, 'abc'));
+  await new Claims(files.parts).claim(id, NAME, 'unused');
+  let deletions = 0;
+  team.before = (command) => {
+    if (command.kind !== 'put' || command.value !== undefined) return undefined;
+    deletions += 1;
+    return deletions > 2 ? { kind: 'unreachable', needed: 2, acks: 1, durable: 1 } : undefined;
+  };
+  await assert.rejects(new Claims(files.parts).drop(id), { code: 'QUORUM_UNREACHABLE' });
+  assert.equal(team.partsAt('a').length, 1);
+  team.before = () => undefined;
+  await sweep(team, files, engineOf(team));
+  assert.deepEqual(team.partsAt('a'), []);
+  assert.deepEqual(await new Claims(files.parts).owners(id), []);
+});
+
+test('FI-10 a deletion interrupted at its end leaves no note behind', async () => {
+  const team = new SmallTeam('a');
+  const files = filesOf(team);
+  // This key's claim sorts before the deletion note.
+  const name = { ...NAME, key: 'door.mkv' };
+  const { id } = manifestOf(await store(files, 'x', name));
+  await new Claims(files.parts).claim(id, name, 'unused');
+  let deletions = 0;
+  const notesLeft = async (breaksAt: number): Promise<readonly string[]> => {
+    team.before = (command) => {
+      const isNote = command.kind === 'put' && command.value === undefined && command.key.startsWith('file/');
+      if (isNote) deletions += 1;
+      return isNote && deletions >= breaksAt ? { kind: 'unreachable', needed: 1, acks: 0, durable: 0 } : undefined;
+    };
+    await new Claims(files.parts).drop(id).catch(() => undefined);
+    const listed = await team.engine.execute({ kind: 'list', bucket: PARTS_BUCKET, prefix: `file/${id}/`, limit: 10 });
+    return listed.kind === 'listed' ? listed.entries.map(({ key }) => key) : assert.fail(listed.kind);
+  };
+  assert.equal((await notesLeft(2)).filter((key) => !key.endsWith('/going')).length, 1, 'by this it is found again');
+  assert.deepEqual(await notesLeft(Infinity), []);
+});
+
+test('FI-10 freeing file parts does not need all devices online at once', async () => {
+  const team = new SmallTeam('a', 'b', 'c');
+  const files = filesOf(team);
+  await new Claims(files.parts).claim(manifestOf(await store(files, 'ab')).id, NAME, 'kept');
+  const sweepWithout = async (name: string): Promise<number> => {
+    for (const device of team.devices) device.isOn = device.name !== name;
+    await sweep(team, files, engineOf(team));
+    return team.partsAt('a').length;
+  };
+  assert.deepEqual(
+    [await sweepWithout('b'), await sweepWithout('b'), await sweepWithout('b')],
+    [2, 2, 2],
+    'b may have taken it into use',
+  );
+  assert.deepEqual([await sweepWithout('c'), await sweepWithout('b')], [2, 0], 'each was there at a look since');
+});
+
+test('FI-10 an offline leaving device still blocks freeing file parts', async () => {
+  for (const [status, parts] of [
+    ['leaving', 2],
+    ['left', 0],
+  ] as const) {
+    const team = new SmallTeam('a');
+    const files = filesOf(team);
+    await new Claims(files.parts).claim(manifestOf(await store(files, 'ab')).id, NAME, 'kept');
+    const here = engineOf(team);
+    const members = [...here.members(), { record: { member: 'b', status }, liveness: 'down' }];
+    const engine = { ...here, members: () => members } as unknown as Engine;
+    for (let look = 0; look < 3; look += 1) await sweep(team, files, engine);
+    assert.equal(team.partsAt('a').length, parts);
+  }
+});
+
+test('FI-10 a file added again on an offline device is kept', async () => {
+  const team = new SmallTeam('a', 'b', 'c');
+  const files = filesOf(team);
+  const only = (...names: readonly string[]): void => {
+    for (const device of team.devices) device.isOn = names.includes(device.name);
+  };
+  const first = manifestOf(await store(files, 'ab'));
+  await new Claims(files.parts).claim(first.id, NAME, 'kept');
+  await sweep(team, files, engineOf(team));
+  assert.deepEqual(
+    (await new Claims(files.parts).owners(first.id)).map(({ state }) => state),
+    ['unused'],
+  );
+
+  only('b');
+  const again = manifestOf(await store(files, 'ab', { w: 'any' }));
+  assert.deepEqual(manifestOf(await store(files, 'ab', { w: 'any' })), again, 'another attempt goes on');
+  only('a', 'c');
+  await sweep(team, files, engineOf(team));
+  assert.deepEqual(team.partsAt('a'), [], 'b was there since');
+  only('a', 'b', 'c');
+  assert.ok((await buffer(files.read(again))).equals(bodyOf('ab')));
+});
+
+test('FI-4 an upload of unknown size stops when the disk is full', async () => {
+  const team = new SmallTeam('a');
+  const files = filesOf(team, 0);
+  const body = Readable.from(Array.from({ length: 200 }, (_, index) => Buffer.alloc(PART_BYTES, index)));
+  await assert.rejects(files.uploads.store(INCOMING, body), { code: 'VALUE_TOO_LARGE' });
+  assert.ok(team.partsAt('a').length < 128);
+});
+
+test('FI-10 a file imported offline survives when other devices free its parts', async () => {
+  const team = new SmallTeam('a', 'b', 'c', 'd');
+  team.copies = 3;
+  const files = filesOf(team);
+  const only = (...names: readonly string[]): void => {
+    for (const device of team.devices) device.isOn = names.includes(device.name);
+  };
+  const record = await store(files, 'ab');
+  const first = manifestOf(record);
+  const backup = await backupOf(team, record);
+  await new Claims(files.parts).claim(first.id, NAME, 'kept');
+  await sweep(team, files, engineOf(team));
+
+  only('c', 'd');
+  const bringBack = async (): Promise<Manifest> => {
+    const report = await importLines(engineOf(team), Readable.from(backup), { dryRun: false });
+    assert.deepEqual(report.failed, []);
+    const outcome = await team.engine.execute({ kind: 'get', ...NAME });
+    assert.ok(outcome.kind === 'read' && outcome.siblings[0]?.value !== undefined);
+    return manifestOf({ value: Buffer.from(outcome.siblings[0].value), contentType: outcome.siblings[0].contentType });
+  };
+  const returned = await bringBack();
+  assert.deepEqual(await bringBack(), returned, 'the same backup brings the same file');
+  only('a', 'b');
+  await sweep(team, files, engineOf(team));
+  assert.deepEqual(team.partsAt('a'), [], 'each device was there since it was noted');
+  only('a', 'b', 'c', 'd');
+  assert.ok((await buffer(files.read(returned))).equals(bodyOf('ab')));
+  await sweep(team, files, engineOf(team));
+  assert.deepEqual(await new Claims(files.parts).owners(first.id), [], 'nothing of the old id is left');
+  const rehearsed = await importLines(engineOf(team), Readable.from(backup), { dryRun: true });
+  assert.deepEqual([rehearsed.written, rehearsed.present], [0, 1]);
+  const parts = team.partsAt('a');
+  assert.deepEqual(await bringBack(), returned, 'nor does it make a second version later');
+  assert.deepEqual(team.partsAt('a'), parts);
+});
+
+test('BK-16 a device alone imports a file, and notes that others lack it', async () => {
+  const old = new SmallTeam('a');
+  const backup = await backupOf(old, await store(filesOf(old), 'ab'));
+  const team = new SmallTeam('a', 'b', 'c');
+  for (const name of ['b', 'c']) team.switch(name, false);
+  const noted = new Set<string>();
+  const { failed, written } = await importLines(engineOf(team), Readable.from(backup), {
+    dryRun: false,
+    alone: { note: (id) => Promise.resolve(void noted.add(id)) },
+  });
+  assert.deepEqual([failed, written], [[], 1]);
+  const outcome = await team.engine.execute({ kind: 'get', ...NAME, r: 'one' });
+  assert.ok(outcome.kind === 'read' && outcome.siblings[0]?.value !== undefined);
+  const returned = manifestOf({
+    value: Buffer.from(outcome.siblings[0].value),
+    contentType: outcome.siblings[0].contentType,
+  });
+  assert.ok((await buffer(filesOf(team).read(returned))).equals(bodyOf('ab')));
+  assert.deepEqual([...noted], [returned.id]);
+});
+
+test('FI-21 a resumable upload over the quota leaves no parts', async () => {
+  const team = new SmallTeam('a');
+  const files = filesOf(team);
+  await files.folders.limit(NAME.bucket, 2 * PART_BYTES);
+  await assert.rejects(store(files, 'abc'), { code: 'VALUE_TOO_LARGE' });
+  assert.equal(team.partsAt('a').length, 2);
+  await sweep(team, files, engineOf(team));
+  assert.deepEqual(team.partsAt('a'), []);
+});
+
+test('FI-21 a folder is counted once after its quota was raised', async () => {
+  const team = new SmallTeam('a');
+  const files = filesOf(team);
+  await files.folders.limit(NAME.bucket, PART_BYTES);
+  let counts = 0;
+  team.before = ({ kind, bucket }: { readonly kind: string; readonly bucket?: string }) => {
+    if (kind === 'list' && bucket === NAME.bucket) counts += 1;
+    return undefined;
+  };
+  async function* body(): AsyncGenerator<Buffer, void> {
+    yield bodyOf('a');
+    await files.folders.limit(NAME.bucket, 9 * PART_BYTES);
+    yield bodyOf('bcdef');
+  }
+  await files.uploads.store(INCOMING, body());
+  assert.equal(counts, 2, 'before the first part, and where the first bound ended');
+});

@@ -1,0 +1,432 @@
+/** Files of format 2: parts that versions share, and their collection, in a team whose devices go offline. */
+import assert from 'node:assert/strict';
+import { createCipheriv } from 'node:crypto';
+import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
+import { test } from 'node:test';
+import { setImmediate } from 'node:timers/promises';
+import fc from 'fast-check';
+import type { ApiError } from '../../../../../../main/contract/api-error.ts';
+import type { KeyName, WriteResult } from '../../../../../../main/contract/index.ts';
+import type { Engine } from '../../../../../../main/base/engine/engine.ts';
+import { expect, toWriteResult } from '../../../../../../main/base/engine/outcomes.ts';
+import { Collector } from '../../../../../../main/data/files/collector.ts';
+import { Files } from '../../../../../../main/data/files/files.ts';
+import type { Incoming } from '../../../../../../main/data/files/uploads.ts';
+import { sha256 } from '../../../../../../main/data/files/parts.ts';
+import {
+  decodeManifest,
+  encodeManifest,
+  type Manifest,
+  PART_BYTES,
+  partKey,
+  storedTypeOf,
+} from '../../../../../../main/base/formats/manifest.ts';
+import { PARTS_BUCKET } from '../../../../../../p2p/index.ts';
+import { partsOf } from '../manifests.ts';
+import { SmallTeam } from '../small-team.ts';
+
+const HOUR_MS = 3_600_000;
+const MIB = 1024 * 1024;
+const NAME = { bucket: 'films', key: 'lift.mkv' };
+const COPY = { bucket: 'films', key: 'copy.mkv' };
+const FILM = noise(1, 6 * MIB);
+const CHANGED = spliced(FILM, 3 * MIB, 0, noise(2, 1024));
+
+function noise(seed: number, size: number): Buffer {
+  return createCipheriv('aes-128-ctr', Buffer.alloc(16, seed), Buffer.alloc(16)).update(Buffer.alloc(size));
+}
+
+function spliced(bytes: Buffer, at: number, removed: number, added: Buffer): Buffer {
+  return Buffer.concat([bytes.subarray(0, at), added, bytes.subarray(at + removed)]);
+}
+
+async function* brokenAfter(bytes: Buffer): AsyncGenerator<Buffer, void> {
+  yield await Promise.resolve(bytes);
+  throw new Error('the line went dead');
+}
+
+class Office extends SmallTeam {
+  readonly files = new Files({
+    engine: this.engine,
+    roomBytes: () => Promise.resolve(Infinity),
+    level: { reach: () => Promise.resolve(true) },
+  });
+
+  only(...names: readonly string[]): void {
+    for (const device of this.devices) device.isOn = names.includes(device.name);
+  }
+
+  async upload(body: Buffer | AsyncIterable<Buffer>, more: Partial<Incoming> = {}): Promise<Manifest> {
+    const incoming = { ...NAME, contentType: 'video/x', ...more };
+    const { value, contentType } = await this.files.uploads.store(
+      incoming,
+      Buffer.isBuffer(body) ? Readable.from([body]) : body,
+    );
+    return decodeManifest(value, contentType) ?? assert.fail('no manifest');
+  }
+
+  keep(manifest: Manifest, name: KeyName & { readonly w?: 'any' } = NAME): Promise<WriteResult> {
+    const put = { kind: 'put', ...name, value: encodeManifest(manifest), contentType: storedTypeOf(manifest) } as const;
+    return this.files.keep(name, manifest, async () =>
+      toWriteResult(expect(await this.engine.execute(put), 'written')),
+    );
+  }
+
+  async save(bytes: Buffer, more: Partial<Incoming> = {}): Promise<Manifest> {
+    const manifest = await this.upload(bytes, more);
+    await this.keep(manifest, { ...NAME, ...(more.w && { w: more.w }) });
+    return manifest;
+  }
+
+  /** Expires all but the newest `kept` versions of a key on the devices that are on. */
+  expire({ bucket, key }: KeyName, kept: number): void {
+    const id = `${bucket}\0${key}`;
+    for (const { rows, isOn } of this.devices)
+      if (isOn) rows.set(id, kept === 0 ? [] : (rows.get(id) ?? []).slice(-kept));
+  }
+
+  /** Runs `work` on a collector of the first device that is on. */
+  async collecting<T>(work: (collector: Collector) => Promise<T>): Promise<T> {
+    const members = () =>
+      this.devices.map(({ name, isOn }) => ({
+        record: { member: name, status: name === self ? 'up' : 'joining' },
+        liveness: isOn ? 'alive' : 'down',
+      }));
+    const self = this.devices.find(({ isOn }) => isOn)?.name ?? '';
+    const collector = new Collector({
+      engine: { ...this.engine, members } as unknown as Engine,
+      parts: this.files.parts,
+      self,
+      log: (_level, line, facts) => assert.fail(`${line} ${JSON.stringify(facts)}`),
+      wallMs: () => this.wallMs,
+      earliestMs: () => this.wallMs,
+    });
+    return work(collector).finally(() => collector.stop());
+  }
+
+  /** Sweeps `count` times, each an hour after the last event. */
+  async sweep(count = 1): Promise<void> {
+    for (let swept = 0; swept < count; swept += 1) {
+      this.wallMs += HOUR_MS;
+      await this.collecting((collector) => collector.sweep());
+    }
+  }
+
+  /** The live keys of the parts bucket on a device. */
+  keysAt(name: string, prefix: string): readonly string[] {
+    const rows = this.devices.find((device) => device.name === name)?.rows ?? assert.fail(name);
+    return [...rows]
+      .filter(([id, found]) => id.startsWith(`${PARTS_BUCKET}\0${prefix}`) && found.at(-1)?.value !== undefined)
+      .map(([id]) => id.slice(PARTS_BUCKET.length + 1))
+      .toSorted();
+  }
+
+  get parts(): readonly string[] {
+    return this.keysAt('a', 'chunk/');
+  }
+
+  async mustRead(manifest: Manifest, bytes: Buffer): Promise<void> {
+    assert.ok((await buffer(this.files.read(manifest))).equals(bytes));
+  }
+}
+
+const keysOf = (...manifests: readonly Manifest[]): readonly string[] =>
+  [...new Set(manifests.flatMap(({ parts }) => parts.map(({ key }) => key)))].toSorted();
+
+test('FI-30 a small edit anywhere stores at most three parts', async () => {
+  await fc.assert(
+    fc.asyncProperty(fc.nat(FILM.length), fc.nat(1024), fc.nat(1024), async (at, removed, added) => {
+      const office = new Office('a');
+      const first = await office.save(FILM);
+      const edited = spliced(FILM, at, removed, noise(3, added));
+      const second = await office.save(edited);
+      assert.equal(second.id, first.id);
+      assert.ok(office.parts.length <= first.parts.length + 3);
+      await office.mustRead(second, edited);
+      await office.mustRead(first, FILM);
+    }),
+    { numRuns: 12, seed: 35 },
+  );
+});
+
+test('FI-30 the cuts are fixed, and do not depend on how the bytes arrive', async () => {
+  const pieces = Array.from({ length: Math.ceil(FILM.length / 70_001) }, (_, at) =>
+    FILM.subarray(at * 70_001, (at + 1) * 70_001),
+  );
+  const { parts } = await new Office('a').upload(Readable.from(pieces));
+  assert.deepEqual(
+    parts.map(({ size }) => size),
+    partsOf(FILM).map(({ length }) => length),
+  );
+  assert.deepEqual(
+    parts.slice(0, 3).map(({ size }) => size),
+    [638_125, 463_449, 409_350],
+  );
+});
+
+test('FI-31 format 2 uses no key that an earlier release collects', async () => {
+  const office = new Office('a');
+  await office.save(FILM);
+  assert.deepEqual([office.keysAt('a', 'part/'), office.keysAt('a', 'file/')], [[], []]);
+});
+
+test('FI-32 a part goes with the last version that has it, under any key', async () => {
+  const office = new Office('a', 'b');
+  const first = await office.save(FILM);
+  const second = await office.save(CHANGED);
+  await office.keep(first, COPY);
+  office.expire(NAME, 1);
+  await office.sweep(3);
+  assert.deepEqual(office.parts, keysOf(first, second), 'the copy has the first version');
+  office.expire(COPY, 0);
+  await office.sweep();
+  assert.deepEqual(office.parts, keysOf(first, second), 'the parts are only noted');
+  await office.sweep();
+  assert.deepEqual(office.parts, keysOf(second));
+  await assert.rejects(office.keep(first), { code: 'NOT_FOUND' });
+  office.expire(NAME, 0);
+  await office.sweep(2);
+  assert.deepEqual(office.keysAt('b', 'chunk'), [], 'no note remains either');
+});
+
+test('FI-32 a copy that has no note keeps its parts', async () => {
+  const office = new Office('a');
+  const first = await office.save(FILM);
+  await office.engine.execute({ kind: 'put', ...COPY, value: encodeManifest(first), contentType: storedTypeOf(first) });
+  office.expire(NAME, 0);
+  await office.sweep(3);
+  await office.mustRead(first, FILM);
+});
+
+test('FI-33 parts wait for a device that may share them in a new version', async () => {
+  const office = new Office('a', 'b', 'c');
+  await office.save(FILM);
+  office.only('a', 'b');
+  await office.save(noise(4, 2 * MIB));
+  office.expire(NAME, 1);
+  await office.sweep(3);
+  office.only('c');
+  const apart = await office.save(CHANGED, { w: 'any' });
+  office.only('a', 'b', 'c');
+  await office.sweep(3);
+  await office.mustRead(apart, CHANGED);
+});
+
+test('FI-33 content that returns on a device apart gets new keys', async () => {
+  const office = new Office('a', 'b', 'c');
+  const first = await office.save(FILM, { uploadId: 'always' });
+  await office.save(CHANGED, { uploadId: 'always' });
+  office.expire(NAME, 1);
+  await office.sweep();
+  office.only('c');
+  const reverted = await office.save(FILM, { uploadId: 'always', w: 'any' });
+  office.only('a', 'b');
+  await office.sweep();
+  assert.ok(!keysOf(first).every((key) => office.parts.includes(key)), 'c was online when they were noted');
+  office.only('a', 'b', 'c');
+  await office.mustRead(reverted, FILM);
+});
+
+test('FI-34 a version restored during a deletion is whole or refused', async () => {
+  const outcomes = [];
+  for (const prefix of ['chunked/', 'chunk/']) {
+    const office = new Office('a');
+    const first = await office.save(FILM);
+    await office.save(CHANGED);
+    office.expire(NAME, 1);
+    let restored: Promise<boolean> | undefined;
+    office.before = async (command) => {
+      if (restored !== undefined || command.kind !== 'put' || !command.key.startsWith(prefix)) return undefined;
+      restored = Promise.resolve()
+        .then(() => office.keep(first))
+        .then(
+          () => true,
+          (error: unknown) => (assert.equal((error as ApiError).code, 'NOT_FOUND'), false),
+        );
+      await Promise.race([restored, setImmediate()]);
+      return undefined;
+    };
+    // The refused write polls with a timer that does not keep the process alive.
+    const alive = setInterval(() => undefined, 1_000);
+    await office.collecting((collector) => collector.free([first.id]));
+    outcomes.push([await restored, keysOf(first).every((key) => office.parts.includes(key))]);
+    clearInterval(alive);
+  }
+  assert.deepEqual(outcomes, [
+    [true, true],
+    [false, false],
+  ]);
+});
+
+test('FI-35 emptied files are freed at once, but only with all devices online', async () => {
+  const office = new Office('a', 'b', 'c');
+  const { id } = await office.save(FILM);
+  const old = new Files({ engine: office.engine, roomBytes: () => Promise.resolve(Infinity) });
+  const { value, contentType } = await old.uploads.store({ ...COPY, contentType: 'a/b' }, Readable.from([FILM]));
+  const equal = decodeManifest(value, contentType) ?? assert.fail();
+  await office.keep(equal, COPY);
+  await setImmediate();
+  for (const name of [NAME, COPY]) office.expire(name, 0);
+  const free = async (): Promise<readonly unknown[]> => [
+    await office.collecting((collector) => collector.free([id, equal.id])),
+    office.parts.length > 0,
+    office.partsAt('a').length > 0,
+  ];
+  office.only('a', 'b');
+  assert.deepEqual(await free(), [false, true, true]);
+  office.only('a', 'b', 'c');
+  assert.deepEqual(await free(), [true, false, false]);
+});
+
+test('FI-3 an upload resumes at any multiple, with the parts of an uninterrupted one', async () => {
+  const office = new Office('a');
+  const more = { uploadId: 'u', size: FILM.length };
+  let from = 0;
+  for (const end of [700_000, 2_700_000, 4 * MIB]) {
+    await assert.rejects(office.upload(brokenAfter(FILM.subarray(from, end)), { ...more, from }), /went dead/);
+    const hashes = await office.files.uploads.received(NAME, 'u');
+    assert.equal(hashes.length, Math.floor(end / PART_BYTES));
+    from = hashes.length * PART_BYTES;
+    assert.deepEqual(hashes.at(-1), sha256(FILM.subarray(from - PART_BYTES, from)));
+  }
+  const whole = await office.save(FILM.subarray(MIB), { ...more, from: MIB });
+  assert.deepEqual(
+    whole.parts.map(({ size }) => size),
+    partsOf(FILM).map(({ length }) => length),
+  );
+  await office.mustRead(whole, FILM);
+  assert.deepEqual(await office.upload(FILM.subarray(from), { ...more, from }), whole, 'a retry is the same write');
+});
+
+test('FI-3 a repeated upload has the same manifest, also with equal parts', async () => {
+  const office = new Office('a');
+  await office.save(FILM);
+  const padded = Buffer.concat([CHANGED, Buffer.alloc(4 * MIB)]);
+  assert.deepEqual(await office.save(padded, { uploadId: 'u' }), await office.upload(padded, { uploadId: 'u' }));
+});
+
+test('FI-3 an abandoned upload keeps only its own parts, for a month', async () => {
+  const office = new Office('a');
+  const first = await office.save(FILM);
+  await assert.rejects(office.upload(brokenAfter(CHANGED), { uploadId: 'u' }));
+  const own = office.parts.filter((key) => !keysOf(first).includes(key));
+  office.expire(NAME, 0);
+  await office.sweep(3);
+  assert.deepEqual([office.parts, own.length > 0], [own, true]);
+  office.wallMs += 30 * 24 * HOUR_MS;
+  await office.sweep(2);
+  assert.deepEqual(office.keysAt('a', 'chunk'), []);
+});
+
+test('FI-2 a long upload fails if the version whose parts it shares is gone', async (t) => {
+  t.mock.timers.enable({ apis: ['Date'] });
+  const office = new Office('a');
+  await office.save(FILM);
+  async function* slow(): AsyncGenerator<Buffer, void> {
+    yield await Promise.resolve(CHANGED);
+    t.mock.timers.tick(2 * HOUR_MS);
+    office.expire(NAME, 0);
+  }
+  await assert.rejects(office.upload(slow()), { code: 'NOT_FOUND' });
+});
+
+test('FI-2 shared parts that were written apart get their copies first', async () => {
+  const office = new Office('a', 'b');
+  office.only('a');
+  await office.save(FILM, { w: 'any' });
+  office.only('a', 'b');
+  const second = await office.save(CHANGED);
+  assert.deepEqual(office.keysAt('b', 'chunk/'), keysOf(second));
+});
+
+test('FI-12 a window’s upload is cut by content, and a retry has the same manifest', async () => {
+  const office = new Office('a');
+  const send = async (): Promise<Manifest> => {
+    const { id, generation } = await office.files.uploads.begin(NAME, 'u', FILM.length, true);
+    const upload = { uploadId: 'u', fileId: id, generation };
+    const parts = partsOf(FILM);
+    let end = 0;
+    for (const bytes of parts)
+      await office.files.uploads.storePart(NAME, { ...upload, bytes, offset: (end += bytes.length) - bytes.length });
+    const record = {
+      ...upload,
+      size: end,
+      contentType: 'a/b',
+      hashes: parts.map(sha256),
+      sizes: parts.map(({ length }) => length),
+    };
+    const { value, contentType } = await office.files.uploads.recordOf(NAME, record);
+    return decodeManifest(value, contentType) ?? assert.fail();
+  };
+  const first = await send();
+  await office.keep(first);
+  assert.deepEqual(await send(), first);
+  await office.save(CHANGED);
+  assert.ok(office.parts.length <= first.parts.length + 2);
+  assert.ok((await office.files.readRange(first, MIB - 5, 2 * MIB)).equals(FILM.subarray(MIB - 5, 2 * MIB)));
+});
+
+test('FI-3 attempts that are shorter than a part still finish', async () => {
+  const office = new Office('a');
+  const more = { uploadId: 'u', size: FILM.length };
+  for (let from = 0; from + 600_000 < FILM.length; from += PART_BYTES) {
+    await assert.rejects(office.upload(brokenAfter(FILM.subarray(from, from + 600_000)), { ...more, from }), /dead/);
+    assert.equal((await office.files.uploads.received(NAME, 'u')).length * PART_BYTES, from + PART_BYTES);
+  }
+});
+
+test('FI-3 a new version resumes after the parts that it shares', async () => {
+  const office = new Office('a');
+  await office.save(FILM);
+  const more = { uploadId: 'u', size: CHANGED.length };
+  await assert.rejects(office.upload(brokenAfter(CHANGED.subarray(0, 2 * MIB)), more));
+  await assert.rejects(
+    office.upload(brokenAfter(CHANGED.subarray(2 * MIB, 5 * MIB)), { ...more, from: 2 * MIB }),
+    /dead/,
+  );
+  assert.equal((await office.files.uploads.received(NAME, 'u')).length * PART_BYTES, 5 * MIB);
+  const second = await office.save(CHANGED.subarray(5 * MIB), { ...more, from: 5 * MIB });
+  await office.mustRead(second, CHANGED);
+  assert.deepEqual(await office.upload(CHANGED.subarray(5 * MIB), { ...more, from: 5 * MIB }), second);
+});
+
+test('FI-35 an interrupted upload does not hold back the other parts', async () => {
+  const office = new Office('a');
+  const first = await office.save(FILM);
+  await assert.rejects(office.upload(brokenAfter(CHANGED), { uploadId: 'u' }));
+  office.expire(NAME, 0);
+  assert.equal(await office.collecting((collector) => collector.free([first.id])), true);
+  assert.deepEqual(
+    office.parts.filter((key) => keysOf(first).includes(key)),
+    [],
+  );
+  assert.deepEqual(await office.files.uploads.received(NAME, 'u'), []);
+});
+
+test('FI-35 a deletion writes only notes that a full device accepts', async () => {
+  const office = new Office('a');
+  const { id } = await office.save(FILM);
+  for (let place = 1; place <= 400; place += 1)
+    await office.files.parts.write(
+      partKey({ id, generation: id, place, hash: sha256(FILM.subarray(0, 1)) }),
+      FILM.subarray(0, 1),
+      { isAwaited: false },
+    );
+  office.expire(NAME, 0);
+  office.before = (command) => void assert.ok(command.kind !== 'put' || (command.value?.length ?? 0) < 3_500);
+  assert.deepEqual([await office.collecting((collector) => collector.free([id])), office.parts], [true, []]);
+});
+
+test('FI-2 parts that were written apart are verified until all have their copies', async () => {
+  const office = new Office('a', 'b');
+  office.only('a');
+  await office.save(FILM, { w: 'any' });
+  office.only('a', 'b');
+  await office.save(FILM.subarray(0, 2 * MIB));
+  const again = await office.save(FILM);
+  assert.deepEqual(
+    keysOf(again).filter((key) => !office.keysAt('b', 'chunk/').includes(key)),
+    [],
+  );
+});

@@ -1,0 +1,207 @@
+/** The limit, eviction and pruning of local copies, and the fetching of kept files, on a real folder. */
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test, type TestContext } from 'node:test';
+import { ApiError } from '../../../../../main/contract/api-error.ts';
+import { CopyFolder, fileItem, keyItem, partName } from '../../../../../main/data/files/local/copy-folder.ts';
+import { Fetcher } from '../../../../../main/data/files/local/fetcher.ts';
+import { LocalCopies, MARGIN_BYTES } from '../../../../../main/data/files/local/local-copies.ts';
+import { presenceOf } from '../../../../../main/data/files/local/presence.ts';
+import { OBSTACLES } from '../../../../../main/data/files/local/work-queue.ts';
+import { sha256 } from '../../../../../main/data/files/parts.ts';
+import { encodeManifest, manifestWith, partKey, storedTypeOf } from '../../../../../main/base/formats/manifest.ts';
+import { EMPTY_CONTEXT } from '../../../../../p2p/index.ts';
+
+const PART = 100_000;
+const newId = (): string => randomBytes(16).toString('base64url');
+const newParts = (count: number): readonly Buffer[] => Array.from({ length: count }, () => randomBytes(PART));
+
+function fileOf(key: string, contents = newParts(2), id = newId()) {
+  const parts = contents.map((bytes, index) => {
+    const hash = sha256(bytes);
+    return { key: partKey({ id, generation: id, place: index * PART, hash }), size: PART, hash, bytes };
+  });
+  const manifest = manifestWith({ format: 2, id, contentType: 'a/b' }, parts);
+  const facts = { dot: `a:${newId()}`, writtenBy: 'me', writtenAt: 1, writeId: '', past: EMPTY_CONTEXT };
+  const siblings = [{ ...facts, value: encodeManifest(manifest), contentType: storedTypeOf(manifest) }];
+  return { bucket: 'b', key, id, parts, contents, siblings };
+}
+type File = ReturnType<typeof fileOf>;
+
+async function device(t: TestContext) {
+  const dir = await mkdtemp(join(tmpdir(), 'ringleaf-local-'));
+  t.after(() => rm(dir, { recursive: true }));
+  const state = { bytesMax: Infinity, diskBytes: Infinity, nowMs: Date.now() };
+  const [kept, owned] = [new Set<string>(), new Set<string>()];
+  const ports = {
+    own: { partsOf: () => Promise.resolve(owned), valuesOf: () => Promise.resolve(undefined) },
+    ownership: { owns: (_: string, key: string) => owned.has(key) },
+    isKept: ({ key }: { readonly key: string }) => kept.has(key),
+    onChange: () => undefined,
+  };
+  const start = (): LocalCopies =>
+    new LocalCopies({
+      ...ports,
+      folder: new CopyFolder(dir, 'team'),
+      self: 'me',
+      bytesMax: () => state.bytesMax,
+      roomBytes: () => Promise.resolve(MARGIN_BYTES + state.diskBytes - self.copies.ledger.bytes),
+      wallMs: () => state.nowMs,
+    });
+  const self = {
+    dir,
+    state,
+    kept,
+    owned,
+    ports,
+    copies: start(),
+    async restart() {
+      await self.copies.loaded;
+      self.copies = start();
+      await self.copies.loaded;
+    },
+    save: ({ bucket, key, siblings }: File) => self.copies.saveKey({ bucket, key, siblings, context: 'c' }),
+    async keepParts({ id, parts }: File, source: 'upload' | 'read') {
+      for (const part of parts) await self.copies.keepPart(id, part, part.bytes, source);
+    },
+    async open(...files: readonly File[]) {
+      for (const file of files) {
+        await self.save(file);
+        await self.keepParts(file, 'read');
+      }
+    },
+    async pruneAfter(seconds: number) {
+      state.nowMs += seconds * 1_000;
+      await self.copies.prune();
+    },
+    partCount: async ({ id }: File) => [...(await self.copies.partsOf(id))].filter((name) => name.includes('-')).length,
+    async states(...files: readonly File[]) {
+      const found = await Promise.all(files.map((file) => presenceOf({ ...ports, copies: self.copies }, file, null)));
+      return found.map((one) => one.state);
+    },
+  };
+  return self;
+}
+
+test('FI-17 an opened file is read from its copies after a restart, unless they are damaged', async (t) => {
+  const ada = await device(t);
+  const file = fileOf('a');
+  await ada.open(file);
+  const { bytes } = ada.copies.ledger;
+  await mkdir(join(ada.dir, 'opened', 'team', 'old'), { recursive: true });
+  await ada.restart();
+  assert.deepEqual([ada.copies.ledger.bytes, existsSync(join(ada.dir, 'opened', 'team'))], [bytes, false]);
+  const part = file.parts[0] ?? assert.fail();
+  assert.deepEqual(await ada.copies.readPart(file.id, part), part.bytes);
+  await writeFile(join(ada.dir, 'local', 'team', fileItem(file.id), partName(part)), Buffer.alloc(PART));
+  assert.equal((await ada.copies.readPart(file.id, part))?.length, undefined);
+  assert.deepEqual([await ada.states(file), ada.copies.ledger.bytes], [['partly'], bytes - PART]);
+  await writeFile(join(ada.dir, 'local', 'team', keyItem(file)), 'x');
+  assert.deepEqual(await ada.states(file), ['elsewhere']);
+});
+
+test('FI-51 an owned part is not copied, and its copy goes once the store has it', async (t) => {
+  const ada = await device(t);
+  const file = fileOf('a');
+  ada.owned.add(file.parts[0]?.key ?? '');
+  await ada.open(file);
+  assert.deepEqual([await ada.partCount(file), await ada.states(file)], [1, ['here']]);
+  ada.owned.add(file.parts[1]?.key ?? '');
+  await ada.pruneAfter(60);
+  assert.deepEqual([await ada.partCount(file), await ada.states(file)], [0, ['here']]);
+});
+
+test('FI-52 the least recently used file is evicted, and never a kept one', async (t) => {
+  const ada = await device(t);
+  const [kept, first, second, third] = [fileOf('kept', newParts(6)), fileOf('1'), fileOf('2'), fileOf('3')];
+  ada.state.bytesMax = 4.5 * PART;
+  ada.kept.add('kept');
+  await ada.open(kept, first, second);
+  await ada.copies.touch(first.id);
+  await ada.open(third);
+  assert.deepEqual(await ada.states(kept, first, second, third), ['here', 'here', 'elsewhere', 'here']);
+  const huge = fileOf('huge', newParts(6));
+  await ada.open(huge);
+  assert.deepEqual(await ada.states(kept, huge), ['here', 'partly']);
+  assert.ok(ada.copies.ledger.evictableBytes <= ada.state.bytesMax);
+  ada.kept.clear();
+  ada.copies.ledger.reclassify();
+  await ada.copies.shrink();
+  assert.ok(ada.copies.ledger.bytes <= ada.state.bytesMax);
+});
+
+test('FI-53 versions share their parts, and the parts of replaced and deleted ones are freed', async (t) => {
+  const ada = await device(t);
+  const first = fileOf('a', newParts(3));
+  const second = fileOf('a', [...newParts(1), ...first.contents.slice(0, 2)], first.id);
+  await ada.open(first, second);
+  assert.equal(await ada.partCount(first), 4);
+  await ada.pruneAfter(40);
+  assert.deepEqual([await ada.partCount(first), await ada.states(second)], [3, ['here']]);
+  await ada.copies.dropKey(second);
+  await ada.restart();
+  await ada.pruneAfter(10);
+  assert.deepEqual([await ada.partCount(first), ada.copies.ledger.bytes], [0, 0]);
+});
+
+test('FI-50 the parts of an upload wait for their manifest, also across a restart', async (t) => {
+  const ada = await device(t);
+  const [slow, abandoned] = [fileOf('slow'), fileOf('abandoned')];
+  for (const file of [slow, abandoned]) await ada.keepParts(file, 'upload');
+  await ada.pruneAfter(600);
+  await ada.restart();
+  await ada.pruneAfter(600);
+  await ada.save(slow);
+  await ada.pruneAfter(3_600);
+  assert.deepEqual([await ada.states(slow), await ada.partCount(abandoned)], [['here'], 0]);
+});
+
+test('FI-57 FI-52 fetching reports offline holders and a full disk, and then fetches only what is missing', async (t) => {
+  const ada = await device(t);
+  const [file, other] = [fileOf('kept', newParts(4)), fileOf('other', newParts(1))];
+  const fetched: number[] = [];
+  let isOffline = true;
+  const fetcher = new Fetcher({
+    ...ada.ports,
+    copies: ada.copies,
+    parts: {
+      async read({ id }, index) {
+        const part = file.parts[index] ?? assert.fail();
+        if (isOffline) throw new ApiError('QUORUM_UNREACHABLE', 'offline');
+        fetched.push(index);
+        await ada.copies.keepPart(id, part, part.bytes, 'read');
+        return part.bytes;
+      },
+    },
+    onLost: () => assert.fail(),
+    onError: (error) => assert.fail(String(error)),
+    signal: t.signal,
+  });
+  t.after(() => fetcher.queue.stop());
+  const attempt = async (): Promise<readonly unknown[]> => {
+    fetcher.queue.retryNow();
+    await fetcher.queue.idle();
+    return [OBSTACLES.filter((one) => fetcher.queue.isBlockedBy(one)), await ada.partCount(file), fetcher.queue.size];
+  };
+  ada.kept.add('kept');
+  await ada.open(other);
+  await ada.save(file);
+  fetcher.queue.add(file);
+  assert.deepEqual(await attempt(), [['offline-devices'], 0, 1]);
+  [isOffline, ada.state.diskBytes] = [false, 0.5 * PART];
+  assert.deepEqual(await attempt(), [['disk-full'], 0, 1]);
+  assert.equal(await ada.partCount(other), 0, 'other copies make room first');
+  ada.state.diskBytes = Infinity;
+  await ada.copies.keepPart(file.id, file.parts[1] ?? assert.fail(), file.contents[1] ?? assert.fail(), 'read');
+  assert.deepEqual(
+    [await attempt(), fetched],
+    [
+      [[], 4, 0],
+      [0, 2, 3],
+    ],
+  );
+});

@@ -1,0 +1,57 @@
+/** Tests the pages of records that the table requests. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { readRows, recordPage } from '../../../../../main/data/records/record-rows.ts';
+import type { Engine } from '../../../../../main/base/engine/engine.ts';
+import { DEFAULT_SETTINGS, type Command, type Outcome } from '../../../../../p2p/index.ts';
+import { OneBucket } from '../../exchange/sheets/one-bucket.ts';
+
+const listed = (keys: readonly string[], size = 1, contentType = 'application/json') => ({
+  entries: keys.map((key) => ({ key, size, contentType })),
+  next: 'last',
+  partial: [],
+});
+
+test('TB-2 a page has its records’ values and counts the rest', async () => {
+  const bucket = new OneBucket().put('a', '{"n":1}').put('b', '{"n":2}', '{"n":3}');
+  const { entries, ...rest } = listed(['a', 'b']);
+  const page = await recordPage(bucket.engine, 'b', {
+    ...rest,
+    entries: [...entries, { key: 'note.md', size: 1, contentType: 'text/markdown' }],
+  });
+  assert.deepEqual(page, {
+    rows: [
+      { key: 'a', text: '{"n":1}', context: 'seen', siblings: 1 },
+      { key: 'b', text: '{"n":3}', context: 'seen', siblings: 2 },
+    ],
+    others: 1,
+    next: 'last',
+  });
+});
+
+test('TB-2 a page ends after half a MiB', async () => {
+  const keys = ['a', 'b', 'c', 'd'];
+  const bucket = keys.reduce((all, key) => all.put(key, '{}'), new OneBucket());
+  const page = await recordPage(bucket.engine, 'b', listed(keys, 300 * 1024));
+  assert.deepEqual([page.rows.map(({ key }) => key), page.next], [['a', 'b'], 'b']);
+  const large = await recordPage(bucket.engine, 'b', listed(keys, 1024 * 1024));
+  assert.deepEqual([large.rows.length, large.next], [1, 'a']);
+});
+
+test('TB-2 an unreachable record is a row without a value', async () => {
+  const asked: Command[] = [];
+  const engine = {
+    bucketSettings: () => DEFAULT_SETTINGS,
+    execute(command: Command): Promise<Outcome> {
+      asked.push(command);
+      return Promise.resolve({ kind: 'unreachable', needed: 2, acks: 1, durable: 0 });
+    },
+  } as unknown as Engine;
+  assert.deepEqual(await readRows(engine, 'b', ['a']), [{ key: 'a', context: '', siblings: 1 }]);
+  assert.deepEqual(
+    asked.map((command) => (command.kind === 'get' ? command.r : undefined)),
+    [undefined, 'one'],
+    'one device is enough to show it',
+  );
+  assert.deepEqual(await readRows(new OneBucket().engine, 'b', ['gone']), []);
+});

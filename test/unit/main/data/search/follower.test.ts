@@ -1,0 +1,42 @@
+/** When the index applies changes, using an empty store. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Follower, type FollowerInit } from '../../../../../main/data/search/follower.ts';
+import { soon } from '../../../../cluster/member-harness.ts';
+
+/** The number of checks during which a pending change must stay unindexed. */
+const LOOKS = 3;
+
+test('SE-3 a busy member indexes pending changes at a query', async () => {
+  const taken: string[] = [];
+  let looks = 0;
+  const index: FollowerInit['index'] = {
+    sums: () => Promise.resolve(new Map()),
+    compare: () => Promise.resolve([]),
+    add: (documents) => Promise.resolve(void taken.push(...documents.map(({ key }) => key))),
+    save: () => Promise.resolve(),
+  };
+  const follower = new Follower({
+    store: {
+      leaves: () => Promise.resolve([]),
+      leafEntries: () => Promise.resolve([]),
+      read: () => Promise.resolve(undefined),
+    },
+    index,
+    partitions: 1,
+    showsLatest: () => false,
+    isBusy: () => (looks += 1) > 0,
+    onError: (error) => assert.ifError(error),
+  });
+  try {
+    await soon(async () => assert.ok(await follower.catchUp()));
+    follower.changed('notes', 'plan');
+    const before = looks;
+    await soon(() => Promise.resolve(assert.ok(looks >= before + LOOKS)));
+    assert.deepEqual(taken, []);
+    assert.ok(await follower.catchUp());
+    assert.deepEqual(taken, ['plan']);
+  } finally {
+    await follower.stop();
+  }
+});

@@ -1,0 +1,105 @@
+/** Runs one member's emptyings on an in-memory bucket. */
+import assert from 'node:assert/strict';
+import { test, type TestContext } from 'node:test';
+import { setImmediate } from 'node:timers/promises';
+import type { Engine } from '../../../../../main/base/engine/engine.ts';
+import { Emptyings } from '../../../../../main/data/trash/emptyings.ts';
+import { ReceivedMarkers } from '../../../../../main/data/trash/received-markers.ts';
+import type { Command, Notice, Store } from '../../../../../p2p/index.ts';
+import { soon } from '../../../../cluster/member-harness.ts';
+
+const MARKER = { version: 1 as const, items: [], versions: [], files: ['film'], bytes: 9 };
+
+async function setUp(t: TestContext) {
+  const records = new Map<string, Uint8Array | undefined>();
+  const world = {
+    hints: 0,
+    unconfirmed: 0,
+    isBenOnline: true,
+    siblingDeletions: 0,
+    freed: [] as (readonly string[])[],
+  };
+  let changed: (key: string) => void = () => undefined;
+  let noticed: (notice: Notice) => void = () => undefined;
+  const write = (key: string, value: Uint8Array | undefined): void => {
+    if (value === undefined && world.siblingDeletions > 0) world.siblingDeletions -= 1;
+    else records.set(key, value);
+    changed(key);
+  };
+  const outcomeOf = (command: Command): object => {
+    if (command.kind === 'put') write(command.key, command.value);
+    if (command.kind === 'get') return { kind: 'read', siblings: [{ value: records.get(command.key) }] };
+    const kinds: Partial<Record<Command['kind'], string>> = { put: 'written', 'set-forgotten': 'forgotten-set' };
+    return { kind: kinds[command.kind] ?? 'bucket-imported' };
+  };
+  const engine = {
+    execute: (command: Command) => setImmediate(outcomeOf(command)),
+    onKeyChange: (_: string, handler: typeof changed) => ((changed = handler), () => undefined),
+    onNotice: (handler: typeof noticed) => ((noticed = handler), () => undefined),
+    members: () => [
+      { record: { member: 'ada', status: 'up' }, liveness: 'alive', hintsFor: 0 },
+      {
+        record: { member: 'ben', status: 'up' },
+        liveness: world.isBenOnline ? 'alive' : 'down',
+        hintsFor: world.hints,
+      },
+      { record: { member: 'cleo', status: 'left' }, liveness: 'down', hintsFor: 0 },
+    ],
+    writes: () => ({ unconfirmed: world.unconfirmed, isWhole: true }),
+    standing: () => ({ status: 'up' }),
+    nameOf: (member: string) => member,
+    isLowOnDisk: () => false,
+    earliestMs: () => 0,
+  } as unknown as Engine;
+  const rowsWith = (prefix: string) =>
+    [...records]
+      .filter(([key]) => key.startsWith(prefix))
+      .map(([key, value]) => ({ key, live: Number(value !== undefined), writtenAt: 0 }));
+  const store = {
+    list: ({ prefix }: { readonly prefix: string }) => Promise.resolve(rowsWith(prefix)),
+    meta: () => Promise.resolve([]),
+    commit: () => Promise.resolve(),
+  } as unknown as Store;
+  const emptyings = new Emptyings({
+    engine,
+    store,
+    received: await ReceivedMarkers.open(engine, store),
+    self: 'ada',
+    free: (files) => (world.freed.push(files), Promise.resolve(world.isBenOnline)),
+    log: () => undefined,
+  });
+  t.after(() => emptyings.stop());
+  const live = (): readonly string[] => rowsWith('').flatMap(({ key, live: count }) => (count > 0 ? [key] : []));
+  return { emptyings, world, write, live, membersChanged: () => noticed({ kind: 'members' }) };
+}
+
+for (const held of ['hints', 'unconfirmed'] as const)
+  test(`TS-164 a device confirms only after it has delivered its writes (${held})`, async (t) => {
+    const { emptyings, world, live } = await setUp(t);
+    world[held] = 1;
+    await emptyings.start(new Map([['e', MARKER]]));
+    assert.deepEqual(live(), ['marker/e']);
+    world[held] = 0;
+    await soon(async () => assert.deepEqual(live(), ['marker/e', 'heard/e/ada']));
+    assert.deepEqual(world.freed, []);
+  });
+
+test('TS-160 freeing is repeated when a device returns, and then the marker and confirmations go', async (t) => {
+  const { emptyings, world, write, live, membersChanged } = await setUp(t);
+  world.isBenOnline = false;
+  await emptyings.start(new Map([['e', MARKER]]));
+  write('heard/e/ben', Buffer.from('{}'));
+  await soon(async () => assert.deepEqual(world.freed[0], ['film']));
+  assert.deepEqual(emptyings.progress()?.waitingFor, [{ member: 'ben', name: 'ben' }]);
+  world.isBenOnline = true;
+  membersChanged();
+  await soon(async () => assert.deepEqual([live(), emptyings.progress()], [['emptied/e'], null]));
+});
+
+test('TS-160 a marker that outlives its first deletion is deleted again', async (t) => {
+  const { emptyings, world, write, live } = await setUp(t);
+  world.siblingDeletions = 1;
+  await emptyings.start(new Map([['e', MARKER]]));
+  write('heard/e/ben', Buffer.from('{}'));
+  await soon(async () => assert.deepEqual([live(), emptyings.progress()], [['emptied/e'], null]));
+});

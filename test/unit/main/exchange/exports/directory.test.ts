@@ -1,0 +1,47 @@
+import assert from 'node:assert/strict';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test, type TestContext } from 'node:test';
+import { ExportDirectory } from '../../../../../main/exchange/exports/directory.ts';
+import type { ExportedFile } from '../../../../../main/exchange/exports/plain-export.ts';
+
+const AT = Date.UTC(2026, 2, 4);
+
+function temporary(t: TestContext): string {
+  const dir = mkdtempSync(join(tmpdir(), 'ringleaf-export-'));
+  t.after(() => rmSync(dir, { recursive: true, force: true }));
+  return dir;
+}
+
+/** Yields a file for each path, and runs each function between them. */
+async function* files(...steps: readonly (string | (() => void))[]): AsyncGenerator<ExportedFile, void> {
+  for (const step of steps)
+    if (typeof step === 'string')
+      yield await Promise.resolve({ path: step, modifiedMs: AT, content: Buffer.from(step) });
+    else step();
+}
+
+test('EX-9 a directory receives the files with their times, and must be empty', async (t) => {
+  const dir = join(temporary(t), 'new', 'vault');
+  await (await ExportDirectory.open(dir)).write(files('a/b/c.md', 'a/d.md'));
+  assert.equal(readFileSync(join(dir, 'a/b/c.md'), 'utf8'), 'a/b/c.md');
+  assert.equal(statSync(join(dir, 'a/d.md')).mtimeMs, AT);
+  await assert.rejects(ExportDirectory.open(dir), /is not empty/);
+  await assert.rejects(ExportDirectory.open(join(dir, 'a/d.md')), { code: 'BAD_REQUEST' });
+  assert.equal((await ExportDirectory.create(dir, 'a')).path, join(dir, 'a (2)'));
+  await assert.rejects(ExportDirectory.create(join(dir, 'unplugged'), 'a'), /There is no folder/);
+});
+
+test('EX-9 a file or a directory that appears meanwhile fails the export, and stays as it is', async (t) => {
+  for (const path of ['theirs.md', 'theirs/a.md']) {
+    const dir = temporary(t);
+    const appear = (): void => {
+      writeFileSync(join(dir, 'theirs.md'), 'theirs');
+      mkdirSync(join(dir, 'theirs'));
+    };
+    await assert.rejects((await ExportDirectory.open(dir)).write(files('x/y.md', appear, path)), /cannot be written/);
+    assert.deepEqual(readdirSync(dir, { recursive: true }).sort(), ['theirs', 'theirs.md']);
+    assert.equal(readFileSync(join(dir, 'theirs.md'), 'utf8'), 'theirs');
+  }
+});

@@ -1,0 +1,40 @@
+/** Ada imports into a simulated team, with a real worker and a real disk. */
+import assert from 'node:assert/strict';
+import type { TestContext } from 'node:test';
+import type { FileImport } from '../../../../../main/contract/index.ts';
+import type { Engine } from '../../../../../main/base/engine/engine.ts';
+import { Imports, type NewImport } from '../../../../../main/exchange/imports/imports.ts';
+import type { ImportTeam } from '../../../../../main/exchange/imports/ports.ts';
+import { Office } from '../working-copies/office.ts';
+
+export const at = (key: string) => ({ bucket: 'b', key });
+export const numbers = ({ state, written, changed, unchanged, failed }: FileImport) =>
+  `${state}: ${written} written, ${changed} changed, ${unchanged} unchanged, ${failed} failed`;
+
+export async function setUp(t: TestContext) {
+  const office = new Office(t, 'people');
+  const team: ImportTeam = {
+    id: 'team',
+    engine: office.ada.engine as Engine,
+    files: office.ada.files,
+    log: assert.fail,
+  };
+  const open = async (dataDir = office.dataDir): Promise<Imports> => {
+    const opened = await Imports.open(team, dataDir, Promise.resolve());
+    t.after(() => opened.close(false));
+    return opened;
+  };
+  const imports = await open();
+  const puts: string[] = [];
+  office.around = (command, run) => {
+    if (command.kind === 'put') puts.push(command.key);
+    return run();
+  };
+  const start = (path: string, options: Partial<NewImport> = {}) => {
+    const job = imports.create({ bucket: 'b', paths: [path], ...options });
+    job.run();
+    return job;
+  };
+  const texts = (...keys: string[]) => Promise.all(keys.map(async (key) => (await office.texts(at(key))).join()));
+  return { office, team, imports, open, puts, start, texts };
+}

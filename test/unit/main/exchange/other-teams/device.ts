@@ -1,0 +1,50 @@
+/** A device with several teams, in the test's process and on loopback. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { TestContext } from 'node:test';
+import type { SessionDispatch } from '../../../../../main/server/api/socket/frames.ts';
+import { teamSession } from '../../../../../main/server/api/team-dispatch.ts';
+import { parseStartOptions } from '../../../../../main/base/device/options.ts';
+import { MemberGroup } from '../../../../../main/server/member/member-group.ts';
+import { offer } from '../../../../../main/server/member/team-slot.ts';
+
+const LOCAL = ['--listen', '/ip4/127.0.0.1/tcp/0', '--no-mdns', '--no-dht', '--phones', '127.0.0.1:0'];
+
+export class Device {
+  readonly root = mkdtempSync(join(tmpdir(), 'ringleaf-teams-'));
+  readonly dataDir = join(this.root, 'data');
+  #group: MemberGroup | undefined;
+
+  /** Everything is stopped and deleted after the test. */
+  static async start(t: TestContext, name = 'Office'): Promise<Device> {
+    const device = new Device();
+    t.after(async () => {
+      await device.stop();
+      rmSync(device.root, { recursive: true, force: true });
+    });
+    await device.restart(['--create-team', name, '--partitions', '8']);
+    return device;
+  }
+
+  async restart(args: readonly string[] = [], passphrase?: string): Promise<void> {
+    await this.stop();
+    const options = parseStartOptions([...LOCAL, ...args], { RINGLEAF_DATA_DIR: this.dataDir });
+    this.#group = new MemberGroup({ options, log: () => undefined, keychain: undefined });
+    await this.#group.start(offer(passphrase), passphrase).catch(() => undefined);
+    await this.#group.settled();
+  }
+
+  async stop(): Promise<void> {
+    await this.#group?.stop();
+  }
+
+  /** The calls of a window that shows this team, also across restarts. */
+  window(team = 'first'): SessionDispatch['call'] {
+    return (name, params) => teamSession(this.#group as MemberGroup, team).call(name, params);
+  }
+
+  async member(team: string): ReturnType<MemberGroup['dispatchOf']> {
+    return (this.#group as MemberGroup).dispatchOf(team);
+  }
+}

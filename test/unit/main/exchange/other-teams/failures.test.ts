@@ -1,0 +1,74 @@
+/** Saved state that cannot be read, and operations that fail in part, as a device and its command line report them. */
+import assert from 'node:assert/strict';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { test } from 'node:test';
+import { soon } from '../../../../cluster/member-harness.ts';
+import { run } from '../../cli/fake-member.ts';
+import { Device } from './device.ts';
+
+test('IM-124 unreadable and newer journals are kept, and the status names them until they are deleted', async (t) => {
+  const device = await Device.start(t);
+  const files = {
+    'imports/cut/import.json': '{"format":1,"te',
+    'imports/cut/journal.jsonl': 'undo',
+    'imports/hollow/import.json': '{"format":1}',
+    'imports/newer/import.json': '{"format":2}',
+    'imports/newer/journal.jsonl': 'undo',
+    'team-copies/hollow/copy.json': '{"version":1}',
+    'team-copies/newer/copy.json': '{"version":2}',
+    'editing/ab.json': '{"version":2}',
+    'editing/ab/Plan.odt': 'saved',
+  };
+  const at = (path: string): string => join(device.dataDir, path);
+  for (const [path, text] of Object.entries({ ...files, 'imports/unbegun/scratch/1': '' })) {
+    mkdirSync(dirname(at(path)), { recursive: true });
+    writeFileSync(at(path), text);
+  }
+  await device.restart();
+  for (const [path, text] of Object.entries(files)) assert.equal(readFileSync(at(path), 'utf8'), text);
+  assert.equal(existsSync(at('imports/unbegun')), false);
+
+  const imports = ['cut', 'hollow', 'newer'].map((name) => `imports/${name}`);
+  const folders = [...imports, 'team-copies/hollow', 'team-copies/newer', 'editing/ab'].map(at);
+  const warnings = async (): Promise<readonly string[]> => (await device.window()('status', {})).warnings;
+  await soon(async () => {
+    const text = (await warnings()).join();
+    assert.deepEqual(
+      folders.filter((folder) => text.includes(folder)),
+      folders,
+    );
+  });
+  for (const folder of folders) rmSync(folder, { recursive: true });
+  assert.deepEqual(await warnings(), []);
+});
+
+test('TM-27 the command line says that a copy failed, wholly or in part', async (t) => {
+  const device = await Device.start(t);
+  const { id } = await device.window()('addTeam', { name: 'Mine' });
+  const note = { bucket: 'notes', encoding: 'utf8', contentType: 'text/plain' } as const;
+  for (const key of ['a', 'b']) await device.window()('put', { ...note, key, value: 'ours' });
+  await device.window(id)('put', { ...note, key: 'a', value: 'mine' });
+  const only = await run(device.dataDir, 'copy-to', 'Mine', 'notes', 'a');
+  assert.deepEqual([only.code, only.out.split(';')[0]], [1, 'failed: copied 0, there already 0, failed 1']);
+  const both = await run(device.dataDir, 'copy-to', 'Mine', 'notes', '--folder');
+  assert.deepEqual([both.code, both.out.split(';')[0]], [1, 'incomplete: copied 1, there already 0, failed 1']);
+  assert.match((await run(device.dataDir, 'copies')).out, / incomplete [^]* failed /);
+});
+
+test('MI-70 a reader’s mirror has failed until its refused changes are gone', async (t) => {
+  const [boss, reader] = [(await Device.start(t, 'Owners')).window(), await Device.start(t)];
+  await boss('enableAccess', { enabled: true });
+  const { invite } = await boss('invite', { access: 'reader' });
+  const { id } = await reader.window()('addTeam', { invite });
+  await soon(async () => assert.equal((await reader.window(id)('teamAccess', {})).own, 'reader'));
+  const dir = join(reader.root, 'notes');
+  mkdirSync(dir);
+  writeFileSync(join(dir, 'Mine.md'), 'mine');
+  const { code, out, err } = await run(reader.dataDir, 'mirror', 'notes', dir, '--team', id);
+  assert.deepEqual([code, out.split(':')[0]], [1, 'failed']);
+  assert.match(err, /Mine\.md: [^]*One change failed/);
+  rmSync(join(dir, 'Mine.md'));
+  const { state, error } = await reader.window(id)('startMirror', { bucket: 'notes', dir });
+  assert.deepEqual([state, error], ['synced', undefined]);
+});

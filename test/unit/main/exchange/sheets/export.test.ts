@@ -1,0 +1,221 @@
+import assert from 'node:assert/strict';
+import { buffer } from 'node:stream/consumers';
+import { test } from 'node:test';
+import fc from 'fast-check';
+import { exportTable, importSheet, withoutKeys, writeTable } from '../../../../../main/exchange/sheets/index.ts';
+import { CalendarDate } from '../../../../../main/shared/fields/cell.ts';
+import type { Rows } from '../../../../../main/exchange/sheets/sheet.ts';
+import { OneBucket } from './one-bucket.ts';
+
+const OPTIONS = { bucket: 'b', contentType: 'text/csv', dryRun: false };
+
+async function csvOf(bucket: OneBucket): Promise<string> {
+  return String(await buffer(writeTable((await exportTable(bucket.engine, 'b')).rows, 'csv')));
+}
+
+function filesOf(rows: Rows): Promise<Buffer[]> {
+  return Promise.all([buffer(writeTable(rows, 'csv')), buffer(writeTable(rows, 'xlsx'))]);
+}
+
+test('SH-6 a bucket is exported with the key as its first column', async () => {
+  const bucket = new OneBucket()
+    .put('a', '{"Name":"Müller, \\"K\\"","Qty":5,"Due":"2026-03-02"}')
+    .put('b', '{"Name":"x","Works":true}')
+    .put('note', 'words')
+    .put('c', '{"Qty":1}', '{"Qty":2}');
+  assert.equal(
+    await csvOf(bucket),
+    '\uFEFFkey,Name,Qty,Due,Works\r\na,"Müller, ""K""",5,2026-03-02,\r\nb,x,,,true\r\nc,,2,,\r\n',
+  );
+  const chosen = await exportTable(bucket.engine, 'b', { only: ['b', 'gone', 'a'] });
+  assert.deepEqual(
+    Array.from(chosen.rows, ([key]) => key),
+    ['key', 'b', 'a'],
+  );
+  const { leftOut, inConflict } = await exportTable(bucket.engine, 'b');
+  assert.deepEqual([leftOut, inConflict], [1, 1]);
+});
+
+test("TB-10 the window's export omits keys that a field duplicates", async () => {
+  const bucket = new OneBucket()
+    .put('00031', '{"Item":"Scales","No.":"00031"}')
+    .put('00032', '{"Item":"Oven","No.":"00032","Room":"B12"}');
+  const rows = await withoutKeys((await exportTable(bucket.engine, 'b')).rows);
+  assert.deepEqual(
+    [...rows],
+    [
+      ['No.', 'Item', 'Room'],
+      ['00031', 'Scales', null],
+      ['00032', 'Oven', 'B12'],
+    ],
+  );
+  for (const file of await filesOf(rows)) {
+    const { written, unchanged } = await importSheet(bucket.engine, file, OPTIONS);
+    assert.deepEqual([written, unchanged], [0, 2]);
+  }
+  for (const other of [
+    [
+      ['key', 'Item'],
+      ['a', 'Scales'],
+    ],
+    [
+      ['key', 'No.', 'key'],
+      ['a', 'a', 'b'],
+    ],
+    [
+      ['key', 'No.'],
+      ['a  b', 'a  b'],
+    ],
+    [['key', 'No.']],
+  ])
+    assert.equal(await withoutKeys(other), other);
+});
+
+test('TB-10 a record named Total survives export and import', async () => {
+  const costs = { Rent: 100, Staff: 200, Total: 300 };
+  const bucket = new OneBucket();
+  for (const [Item, Cost] of Object.entries(costs)) bucket.put(Item, JSON.stringify({ Item, Cost }));
+  const file = await buffer(writeTable(await withoutKeys((await exportTable(bucket.engine, 'b')).rows), 'csv'));
+  const fresh = new OneBucket();
+  assert.equal((await importSheet(fresh.engine, file, OPTIONS)).written, 3);
+});
+
+test('SH-8 a large workbook survives export and import', async () => {
+  const rows = [
+    ['key', 'Number', 'Due'],
+    ...Array.from({ length: 9_000 }, (_, at) => [`k${at}`, at, new CalendarDate('2026-03-02')]),
+  ];
+  const file = await buffer(writeTable(rows, 'xlsx'));
+  const bucket = new OneBucket();
+  const { rows: count, columns, written } = await importSheet(bucket.engine, file, OPTIONS);
+  assert.deepEqual([count, written, columns.map(({ kind }) => kind)], [9_000, 9_000, ['number', 'date']]);
+  assert.deepEqual(bucket.json('k8999'), { Number: 8_999, Due: '2026-03-02' });
+});
+
+test('SH-20 packed rows keep their types and get later columns', async () => {
+  const note = 'n'.repeat(70_000);
+  const bucket = new OneBucket().put('a', JSON.stringify({ Due: '2026-03-02', Note: note })).put('b', '{"Qty":2}');
+  const { rows } = await exportTable(bucket.engine, 'b');
+  assert.deepEqual(
+    [...rows],
+    [
+      ['key', 'Due', 'Note', 'Qty'],
+      ['a', new CalendarDate('2026-03-02'), note, null],
+      ['b', null, null, 2],
+    ],
+  );
+});
+
+test('SH-20 an overlong cell is refused before the first byte', async () => {
+  await assert.rejects(
+    writeTable(
+      [
+        ['key', 'Note'],
+        ['a', 'n'.repeat(32_768)],
+      ],
+      'xlsx',
+    ).next(),
+    { code: 'VALUE_TOO_LARGE' },
+  );
+});
+
+test('SH-6 a number too long for a double is exported as written', async () => {
+  assert.match(await csvOf(new OneBucket().put('a', '{"id":12345678901234567890}')), /a,12345678901234567890/);
+});
+
+test('SH-7 text that looks like a formula stays text', async () => {
+  const texts = ['=1+1', '+49 30 123', '-5', '@home', "'=1", '\tx', "it's"];
+  const bucket = new OneBucket();
+  for (const [at, text] of texts.entries()) bucket.put(`k${at}`, JSON.stringify({ text }));
+  const csv = await csvOf(bucket);
+  for (const cell of csv.split(/\r\n|,/)) assert.doesNotMatch(cell, /^"?[=+\-@\t]/);
+  const fresh = new OneBucket();
+  await importSheet(fresh.engine, Buffer.from(csv), OPTIONS);
+  assert.deepEqual(
+    texts.map((_, at) => (fresh.json(`k${at}`) as { text: string }).text),
+    texts,
+  );
+});
+
+const NAME = fc.string({ minLength: 1, maxLength: 8, unit: 'grapheme' }).filter((name) => name.trim() !== '');
+const VALUE = fc.oneof(
+  fc.string({ unit: 'grapheme', maxLength: 12 }),
+  fc.constantFrom(
+    '007',
+    '5',
+    'true',
+    '1.10',
+    '2026-03-02',
+    '1850-03-01',
+    '=A1',
+    ' x ',
+    'a\nb',
+    '"',
+    '',
+    'constructor',
+    '__proto__',
+    '_x0041_',
+    'a\r\nb',
+    '\u0007',
+    '<a> & b',
+  ),
+  fc.integer(),
+  fc.double({ noNaN: true, noDefaultInfinity: true, min: -1e6, max: 1e6 }),
+  fc.boolean(),
+  fc.constant(null),
+);
+
+test('SH-8 a field name with surrounding spaces is matched on import', async () => {
+  const record = '{" sp ":1,"a\\nb":2,"=f":3,"":4,"x":5,"x (2)":6,"sp":7}';
+  const bucket = new OneBucket().put('k', record);
+  const { rows } = await exportTable(bucket.engine, 'b');
+  for (const file of await filesOf(rows)) {
+    await importSheet(bucket.engine, file, OPTIONS);
+    assert.equal(bucket.text('k'), record);
+  }
+});
+
+test('SH-8 an exported table has the same fields in another bucket', async () => {
+  const record = { ' x': 1, 'y  z': 't', 'a\nb': 2, x: 3, key: 'k' };
+  const { rows } = await exportTable(new OneBucket().put('a', JSON.stringify(record)).engine, 'b');
+  for (const file of await filesOf(rows)) {
+    for (const other of [new OneBucket(), new OneBucket().put('a', '{}')]) {
+      await importSheet(other.engine, file, OPTIONS);
+      assert.deepEqual(other.json('a'), record);
+    }
+  }
+});
+
+test('SH-8 an exported table writes nothing when imported', async () => {
+  await fc.assert(
+    fc.asyncProperty(
+      fc.array(fc.dictionary(NAME, VALUE, { maxKeys: 4 }), { minLength: 1, maxLength: 4 }),
+      async (records) => {
+        const bucket = new OneBucket();
+        for (const [at, record] of records.entries()) bucket.put(`row ${at}`, JSON.stringify(record));
+        const { rows } = await exportTable(bucket.engine, 'b');
+        for (const file of await filesOf(rows)) {
+          const report = await importSheet(bucket.engine, file, OPTIONS);
+          assert.deepEqual([report.written, report.failures], [0, []]);
+        }
+      },
+    ),
+    { seed: 20, numRuns: 15 },
+  );
+});
+
+test('SH-8 new rows get the field names of existing records', async () => {
+  const bucket = new OneBucket().put('a', JSON.stringify({ Name: 'Lamp', 'Price (EUR)': 3 }));
+  await importSheet(
+    bucket.engine,
+    Buffer.from('key,Name ,"Price\n(EUR)",Place \nnew,Saw,5,B2\na,Lamp,3,A1\n'),
+    OPTIONS,
+  );
+  assert.deepEqual(
+    [bucket.json('new'), bucket.json('a')],
+    [
+      { Name: 'Saw', 'Price (EUR)': 5, 'Place ': 'B2' },
+      { Name: 'Lamp', 'Price (EUR)': 3, 'Place ': 'A1' },
+    ],
+  );
+});

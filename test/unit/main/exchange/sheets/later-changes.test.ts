@@ -1,0 +1,24 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { importSheet } from '../../../../../main/exchange/sheets/index.ts';
+import { OneBucket } from './one-bucket.ts';
+
+test('SH-13 a record deleted after the file was saved stays deleted', async () => {
+  const bucket = new OneBucket();
+  const saved = 'Item,Count\nLamp,3\nChair,4\nDesk,5\n';
+  const take = (file: string, keepsLater: boolean): ReturnType<typeof importSheet> =>
+    importSheet(bucket.engine, Buffer.from(file), { bucket: 'b', contentType: 'text/csv', dryRun: false, keepsLater });
+  await take(saved, true);
+  for (const key of ['Lamp', 'Chair'])
+    await bucket.engine.execute({ kind: 'put', bucket: 'b', key, context: 'seen', contentType: '', value: undefined });
+  const { written, later } = await take(saved.replace('Chair,4', 'Chair,40'), true);
+  assert.deepEqual(
+    [written, later, bucket.text('Lamp'), bucket.json('Chair')],
+    [1, 1, undefined, { Item: 'Chair', Count: 40 }],
+  );
+  assert.deepEqual(
+    [(await take(saved, false)).written, bucket.json('Lamp')],
+    [2, { Item: 'Lamp', Count: 3 }],
+    'unless the file is to count',
+  );
+});

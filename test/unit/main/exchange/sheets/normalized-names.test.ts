@@ -1,0 +1,180 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { SheetReport } from '../../../../../main/contract/index.ts';
+import { importSheet, type SheetImport } from '../../../../../main/exchange/sheets/index.ts';
+import { OneBucket } from './one-bucket.ts';
+
+const take = (bucket: OneBucket, lines: readonly string[], options: Partial<SheetImport> = {}): Promise<SheetReport> =>
+  importSheet(bucket.engine, Buffer.from(lines.join('\r\n')), {
+    bucket: 'b',
+    contentType: 'text/csv',
+    dryRun: false,
+    ...options,
+  });
+
+const there = (texts: readonly (string | number)[]): OneBucket => {
+  const bucket = new OneBucket();
+  for (const [at, t] of texts.entries()) bucket.put(`k${at}`, JSON.stringify({ t }));
+  return bucket;
+};
+const lines = (cells: readonly string[]): readonly string[] => ['key;t', ...cells.map((cell, at) => `k${at};${cell}`)];
+const textsIn = (bucket: OneBucket): readonly unknown[] =>
+  [...bucket.keys.keys()].map((key) => (bucket.json(key) as { readonly t: unknown }).t);
+
+test('SH-4 reformatted values are not written, even in a mixed column', async () => {
+  for (const [text, cell] of [
+    ['2026-03-02', '02.03.2026'],
+    ['2026-03-31', '3/31/2026'],
+    ['2026-03-31', '3/31/26'],
+    ['1931-03-02', '02.03.31'],
+    ['2026-03-02 14:30:25', '02.03.2026 14:30'],
+    ['2026-03-02T09:15', '02.03.2026 9:15:00'],
+    ['09:15', '9:15'],
+    ['9:15', '09:15:00'],
+    ['1-2', '2-Jan'],
+    ['1-2', '01. Feb'],
+    ['MARCH1', '1-Mar'],
+    ['true', 'WAHR'],
+    ['1.10', '1,1'],
+    ['2E3', '2.00E+03'],
+  ] as const) {
+    const bucket = there([text, 'on request']);
+    assert.equal((await take(bucket, lines([cell, 'on request']))).written, 0, `${text} as ${cell}`);
+  }
+});
+
+test('SH-3 existing records reveal the order of day and month', async () => {
+  const bucket = there(['2026-03-02', '2026-04-05', '2026-05-06']);
+  const seen: unknown[] = [];
+  const { written, columns } = await take(bucket, lines(['3/2/2026', '4/7/2026', '5/6/2026']), {
+    onTable: ({ columns: found }) => void seen.push(found.at(-1)?.kind),
+  });
+  assert.deepEqual([written, columns[0]?.kind, seen.at(-1)], [1, 'date', 'date']);
+  assert.deepEqual(textsIn(bucket), ['2026-03-02', '2026-04-07', '2026-05-06']);
+  const unclear = there(['2026-03-02', 'soon']);
+  assert.match(
+    (await take(unclear, lines(['4/5/2026', 'soon']))).failures[0]?.message ?? '',
+    /may be 2026-05-04 or 2026-04-05/,
+  );
+});
+
+test('SH-4 a changed date stays a date in a mixed column', async () => {
+  const bucket = there(['2026-03-02', '2026-03-02 14:30', 'soon']);
+  await take(bucket, lines(['03.03.2026', '03.03.2026 9:00', '04.04.2026']));
+  assert.deepEqual(textsIn(bucket), ['2026-03-03', '2026-03-03 09:00', '04.04.2026']);
+});
+
+test('SH-4 added zeros count as an edit', async () => {
+  const bucket = there(['1.1', '7', '1.5']);
+  await take(bucket, lines(['1.10', '007', '1.50']));
+  assert.deepEqual(textsIn(bucket), ['1.10', '007', '1.50']);
+});
+
+const STOCK = ['007', '012', '2026-03-02', '1-2', '4006381333931', '1.10', 'B12'];
+const SAVED = [
+  'No;Place',
+  '7;C3',
+  '12;A1',
+  '02.03.2026;A1',
+  '01. Feb;A1',
+  '4,00638E+12;A1',
+  '1,1;A1',
+  'B12;A1',
+  '13;A1',
+];
+
+function stock(...names: readonly string[]): OneBucket {
+  const bucket = new OneBucket();
+  for (const name of names) bucket.put(name, JSON.stringify({ No: name, Place: 'A1' }));
+  return bucket;
+}
+
+test('SH-15 a record is matched although its name was reformatted', async () => {
+  const saved = SAVED.map((line, at) => `${at === 0 ? 'key' : (line.split(';')[0] ?? '')};${line}`);
+  for (const file of [SAVED, saved]) {
+    const bucket = stock(...STOCK);
+    const { written, failed, respelled } = await take(bucket, file, { findsRespelled: true });
+    assert.deepEqual(
+      [written, failed, respelled?.length, respelled?.[0]],
+      [2, 0, 6, { row: 2, name: '7', keys: ['007'] }],
+    );
+    assert.deepEqual([...bucket.keys.keys()], [...STOCK, '13']);
+    assert.deepEqual(
+      [bucket.json('007'), bucket.json('1-2')],
+      [
+        { No: '007', Place: 'C3' },
+        { No: '1-2', Place: 'A1' },
+      ],
+    );
+  }
+});
+
+test('SH-15 by default, reformatted names are only reported', async () => {
+  const bucket = stock(...STOCK);
+  const { written, respelled } = await take(bucket, SAVED, { dryRun: true });
+  assert.deepEqual([written, respelled?.length], [7, 6]);
+  const done = await take(bucket, SAVED);
+  assert.deepEqual([done.written, done.respelled], [7, respelled]);
+  assert.deepEqual([bucket.keys.size, bucket.json('007')], [STOCK.length + 7, { No: '007', Place: 'A1' }]);
+  assert.equal((await take(bucket, SAVED)).respelled, undefined, 'they have records now');
+  assert.equal(
+    (await take(stock(...STOCK), SAVED, { findsRespelled: false })).respelled,
+    undefined,
+    'somebody said that they are others',
+  );
+});
+
+test('SH-15 reporting reformatted names neither delays nor fails an import', async () => {
+  const large = stock('007', ...Array.from({ length: 5_000 }, (_, at) => `B${at}`));
+  const small = stock('007');
+  const { execute } = small.engine;
+  Object.assign(small.engine, {
+    execute: (command: Parameters<typeof execute>[0]) =>
+      command.kind === 'list' ? Promise.reject(new Error('no list')) : execute(command),
+  });
+  for (const bucket of [large, small]) {
+    const { written, respelled } = await take(bucket, ['No,Place', '7,C3']);
+    assert.deepEqual([written, respelled], [1, undefined]);
+  }
+});
+
+test('SH-15 a row with its own record, or two candidates, is not rematched', async () => {
+  const options = { findsRespelled: true };
+  const own = stock('7', '007', '1.1');
+  assert.deepEqual((await take(own, ['No,Place', '7,C3', '007,A1', '1.10,A1'], options)).respelled, undefined);
+  assert.deepEqual([own.json('7'), own.keys.size], [{ No: '7', Place: 'C3' }, 4]);
+  const two = await take(stock('007', '07'), ['No,Place', '7,C3', '5,A1'], options);
+  assert.deepEqual([two.written, two.failures.map(({ row }) => row)], [1, [2]]);
+  assert.match(two.failures[0]?.message ?? '', /"7" may be the record "007" or "07"/);
+  const books = await take(stock('4006381333931'), ['No,Place', '4.00638E+12,C3', '4.00638E+12,A1'], options);
+  assert.deepEqual([books.written, books.failed], [0, 2], 'two rows about one record');
+});
+
+test('SH-15 thousands of similar long numbers keep candidate lists short', async () => {
+  const numbers = Array.from({ length: 3_000 }, (_, at) => String(4_006_381_000_000 + at));
+  const { failed, failures, respelled } = await take(
+    stock(...numbers),
+    ['No,Place', ...numbers.map(() => '4.00638E+12,C3')],
+    { findsRespelled: true },
+  );
+  assert.deepEqual([failed, respelled?.[0]?.keys], [3_000, numbers.slice(0, 4)]);
+  assert.match(failures[0]?.message ?? '', /"4006381000000" or "4006381000001" or "4006381000002" or another one/);
+});
+
+test('SH-15 a refused row stays refused even if it matches a record', async () => {
+  const bucket = stock('007', '012');
+  const damaged = Buffer.from('No,Place\n7,K#che\n12,M\u00fcller\n012,K#che\n5,L\u00f6we\n6,B\u00e4r\n').map((byte) =>
+    byte === 0x23 ? 0xfc : byte,
+  );
+  const { written, failures } = await importSheet(bucket.engine, damaged, {
+    bucket: 'b',
+    contentType: 'text/csv',
+    dryRun: false,
+    findsRespelled: true,
+  });
+  assert.deepEqual(
+    [written, failures.map(({ row }) => row), bucket.json('007')],
+    [3, [2, 4], { No: '007', Place: 'A1' }],
+  );
+  assert.deepEqual([...bucket.keys.keys()].sort(), ['007', '012', '12', '5', '6'], 'and its name is taken');
+});

@@ -1,0 +1,147 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { strToU8, zipSync } from 'fflate';
+import { cellToText } from '../../../../../main/shared/fields/cell.ts';
+import { importSheet } from '../../../../../main/exchange/sheets/index.ts';
+import { readWorkbook } from '../../../../../main/exchange/sheets/read-workbook.ts';
+import { OneBucket } from './one-bucket.ts';
+
+const cell = (attributes: string, content = ''): string =>
+  `<table:table-cell ${attributes}>${content}</table:table-cell>`;
+const text = (words: string, attributes = ''): string =>
+  cell(`office:value-type="string" ${attributes}`, `<text:p>${words}</text:p>`);
+const typed = (type: string, value: string, attributes = ''): string => {
+  const name = ['float', 'percentage', 'currency'].includes(type) ? 'value' : `${type}-value`;
+  return cell(`office:value-type="${type}" office:${name}="${value}" ${attributes}`, '<text:p>shown</text:p>');
+};
+const row = (cells: string, count = 1): string =>
+  `<table:table-row table:number-rows-repeated="${count}">${cells}</table:table-row>`;
+const table = (name: string, rows: string, attributes = ''): string =>
+  `<table:table table:name="${name}" ${attributes}>${rows}</table:table>`;
+const style = (name: string, kind: string, parts: string, attributes = ''): string =>
+  `<number:${kind}-style style:name="N${name}" ${attributes}>${parts}</number:${kind}-style><style:style style:name="${name}" style:family="table-cell" style:data-style-name="N${name}"/>`;
+const content = (tables: string, styles = ''): string =>
+  `<office:document-content><office:automatic-styles>${styles}</office:automatic-styles><office:body><office:spreadsheet>${tables}</office:spreadsheet></office:body></office:document-content>`;
+const zip = (parts: Readonly<Record<string, string>>): Uint8Array =>
+  zipSync(Object.fromEntries(Object.entries(parts).map(([name, xml]) => [name, strToU8(xml)])));
+const ods = (tables: string, styles = ''): Uint8Array => zip({ 'content.xml': content(tables, styles) });
+const textsOf = async (file: Uint8Array): Promise<string[][]> =>
+  (await readWorkbook(file)).rows.map(({ cells }) => cells.map((one) => cellToText(one)));
+
+const LIST = row(text('a') + text('b'), 2);
+const CLOCK = '<number:hours/><number:text>:</number:text><number:minutes/>';
+
+test('SH-28 the rows of an ODS file become records with declared columns', async () => {
+  const money = style('m', 'currency', '<number:number number:decimal-places="2" number:min-integer-digits="1"/>');
+  const columns = '<table:table-column/><table:table-column table:default-cell-style-name="m"/>';
+  const line = (name: string, price: string): string =>
+    row(text(name) + typed('currency', price, 'office:currency="CAD"') + typed('boolean', 'true'));
+  const rows = row(text('Stock')) + row(text('Name') + text('Price') + text('Lent')) + line('Saw', '12.5');
+  const bucket = new OneBucket();
+  const file = ods(table('Tools', columns + rows + line('Lamp', '3')), money);
+  const report = await importSheet(bucket.engine, file, { bucket: 'b', contentType: '', dryRun: false });
+  assert.deepEqual([report.written, report.sheet, report.headerRow], [2, 'Tools', 2]);
+  assert.deepEqual(bucket.json('Saw'), { Name: 'Saw', Price: 12.5, Lent: true });
+  assert.partialDeepStrictEqual(report.declared?.[1], { kind: 'money', currency: 'CAD' });
+});
+
+test('SH-28 each type of cell keeps its value, whatever text is shown', async () => {
+  const styles = [
+    style('code', 'number', '<number:text>D-</number:text><number:number number:min-integer-digits="5"/>'),
+    '<style:style style:name="child" style:family="table-cell" style:parent-style-name="code"/>',
+    style('time', 'time', CLOCK),
+    style('span', 'time', CLOCK, 'number:truncate-on-overflow="false"'),
+  ].join('');
+  const cases = [
+    [typed('float', '1249.5'), '1249.5'],
+    [typed('float', '12345678901234567890'), '12345678901234567890'],
+    [typed('float', '1234', 'table:style-name="child"'), 'D-01234'],
+    [typed('percentage', '0.19'), '0.19'],
+    [typed('boolean', 'false'), 'false'],
+    [typed('float', '1', 'table:formula="of:=TRUE()"'), 'true'],
+    [typed('date', '2026-03-02'), '2026-03-02'],
+    [typed('date', '2026-03-02T09:15:00'), '2026-03-02T09:15'],
+    [typed('time', 'PT30H05M00S', 'table:style-name="time"'), '06:05'],
+    [typed('time', 'PT30H05M00S', 'table:style-name="span"'), '30:05'],
+    [typed('time', '-PT01H30M00S'), '-01:30'],
+    [text('a<text:s text:c="2"/><text:span>b</text:span> &amp;<text:tab/>c</text:p><text:p>d'), 'a  b &\tc\nd'],
+    [text('#DIV/0!', 'office:string-value="" calcext:value-type="error"'), '#DIV/0!'],
+    [text('Err:502', 'office:string-value="" calcext:value-type="error"'), '#VALUE!'],
+    [cell('table:formula="of:=1+1"'), '#CALC!'],
+  ];
+  const file = ods(table('One', cases.map(([xml = '']) => row(xml)).join('')), styles);
+  assert.deepEqual(
+    (await textsOf(file)).flat(),
+    cases.map(([, value]) => value),
+  );
+});
+
+test('SH-28 a part may choose its own namespace prefixes', async () => {
+  const xml = content(table('One', row(typed('float', '7'))))
+    .replaceAll('office:', 'o:')
+    .replace('>', ' xmlns:o="urn:oasis:names:tc:opendocument:xmlns:office:1.0">');
+  assert.deepEqual(await textsOf(zip({ 'content.xml': xml })), [['7']]);
+});
+
+test('SH-29 the default sheet is the first visible list, and a name selects another', async () => {
+  const file = ods(
+    table('Title', row(text('Stock'))) +
+      table('Empty', row(cell(''))) +
+      table('Hidden', LIST, 'table:style-name="h"') +
+      table('Tools', LIST),
+    '<style:style style:name="h" style:family="table"><style:table-properties table:display="false"/></style:style>',
+  );
+  assert.deepEqual((await readWorkbook(file)).workbook, { sheet: 'Tools', sheets: ['Title', 'Hidden', 'Tools'] });
+  assert.equal((await readWorkbook(file, 'hidden')).workbook?.sheet, 'Hidden');
+  await assert.rejects(readWorkbook(file, 'Other'), /no sheet "Other"; there are "Title"/);
+});
+
+test('SH-30 repeated empty cells are skipped, and repeated values are bounded', async () => {
+  const gap = cell('table:number-columns-repeated="16000"');
+  const pair = text('x', 'table:number-columns-repeated="2"');
+  const { rows, columns } = await readWorkbook(ods(table('One', row(gap, 1e9) + row(gap + pair, 2) + row(gap, 1e9))));
+  assert.deepEqual(
+    [rows.map(({ number, cells }) => [number, ...cells]), columns],
+    [
+      [
+        [1e9 + 1, 'x', 'x'],
+        [1e9 + 2, 'x', 'x'],
+      ],
+      [16_000, 16_001],
+    ],
+  );
+  const full = row(text('x', 'table:number-columns-repeated="16384"'), 1_048_576);
+  await assert.rejects(readWorkbook(ods(table('One', full))), /1048576 rows of 16384 columns/);
+  assert.equal((await textsOf(ods(table('One', LIST) + table('Two', full)))).length, 2);
+  await assert.rejects(readWorkbook(ods(table('One', row(text('<text:s text:c="2000000000"/>'))))), /characters/);
+});
+
+test('SH-31 merged cells count for each row, and comments and link addresses are reported', async () => {
+  const aside =
+    '<office:annotation><text:p>Ask Ben</text:p></office:annotation><draw:frame><text:p>Logo</text:p></draw:frame>';
+  const link = (words: string): string => text(`<text:a xlink:href="https://example.org/">${words}</text:a>`);
+  const file = ods(
+    table(
+      'One',
+      row(text('North', 'table:number-rows-spanned="2"') + cell('', `${aside}<text:p>Saw</text:p>`) + link('Shop')) +
+        row(`<table:covered-table-cell/>${text('Lamp')}${link('example.org')}`),
+    ),
+  );
+  assert.deepEqual(await textsOf(file), [
+    ['North', 'Saw', 'Shop'],
+    ['North', 'Lamp', 'example.org'],
+  ]);
+  const { comments, links } = await readWorkbook(file);
+  assert.deepEqual([comments, links], [['B1'], ['C1']]);
+});
+
+test('SH-32 an unreadable OpenDocument file is refused with its cause', async () => {
+  const whole = content(table('One', LIST));
+  const cases = [
+    [{ 'content.xml': whole.slice(0, whole.indexOf('</table:table-row>')) }, /damaged: content.xml ends inside/],
+    [{ 'content.xml': whole.replaceAll('spreadsheet', 'text') }, /text document/],
+    [{ mimetype: 'x', 'META-INF/manifest.xml': '<m:manifest><m:encryption-data/></m:manifest>' }, /password/],
+    [{ mimetype: 'x', 'META-INF/manifest.xml': '<m:manifest/>' }, /content.xml is missing/],
+  ] as const;
+  for (const [parts, cause] of cases) await assert.rejects(readWorkbook(zip(parts)), cause);
+});

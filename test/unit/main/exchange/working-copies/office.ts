@@ -1,0 +1,127 @@
+/** Ada's working copies on a real disk, in a simulated team with Ben and Cleo. The test moves the clock. */
+import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
+import type { TestContext } from 'node:test';
+import type { KeyName, WorkingCopy } from '../../../../../main/contract/index.ts';
+import { SETTLE_MS } from '../../../../../main/exchange/working-copies/copy.ts';
+import { Editing } from '../../../../../main/exchange/working-copies/editing.ts';
+import type { EditingTeam } from '../../../../../main/exchange/working-copies/ports.ts';
+import type { Engine } from '../../../../../main/base/engine/engine.ts';
+import { Files } from '../../../../../main/data/files/files.ts';
+import { keepingFiles } from '../../../../../main/data/files/keeping-files.ts';
+import { decodeManifest } from '../../../../../main/base/formats/manifest.ts';
+import { movePortsOf } from '../../../../../main/data/moves/reads.ts';
+import { DEFAULT_SETTINGS, type BucketSettings, type Command, type Outcome } from '../../../../../p2p/index.ts';
+import { QUIET } from '../../../../sim/options.ts';
+import { Simulator, UNWATCHED } from '../../../../sim/simulator.ts';
+
+export const NAME = { bucket: 'b', key: 'plans/Budget.xlsx' };
+const COMMAND_MS_MAX = 120_000;
+
+export class Office {
+  readonly sim: Simulator;
+  readonly ada: EditingTeam & { readonly files: Files };
+  readonly ben: EditingTeam;
+  readonly dataDir = mkdtempSync(join(tmpdir(), 'ringleaf-editing-'));
+  /** Wraps each of Ada's commands. */
+  around: (command: Command, run: () => Outcome) => Outcome = (_, run) => run();
+  team: EditingTeam | undefined;
+  nowMs = 1_800_000_000_000;
+  editing: Editing;
+  readonly #settings: BucketSettings;
+
+  constructor(t: TestContext, merging: 'auto' | 'people' = 'auto') {
+    this.#settings = { ...DEFAULT_SETTINGS, merging };
+    this.sim = new Simulator({ ...QUIET, buckets: [{ name: 'b', settings: this.#settings }] }, UNWATCHED);
+    this.sim.startAll();
+    this.sim.run(5_000);
+    [this.ada, this.ben] = [this.#member('ada'), this.#member('ben')];
+    this.team = this.ada;
+    this.editing = this.#newEditing();
+    t.after(async () => {
+      await this.editing.stop();
+      rmSync(this.dataDir, { recursive: true, force: true });
+    });
+  }
+
+  /** Replaces all versions, as Ben. `null` deletes the key. */
+  async benWrites(text: string | null, name: KeyName = NAME): Promise<void> {
+    const { keys } = this.ben.moves;
+    const { context } = await keys.read(name);
+    await keys.write({ ...name, context, value: text === null ? undefined : Buffer.from(text), contentType: 'x/y' });
+  }
+
+  async open(name: KeyName = NAME): Promise<WorkingCopy> {
+    const copy = await this.editing.open(name);
+    await this.editing.scan();
+    return copy.state === 'fetching' ? assert.fail() : copy;
+  }
+
+  /** Scans before and after the time passes. */
+  async settle(ms = SETTLE_MS): Promise<void> {
+    await this.editing.scan();
+    this.nowMs += ms;
+    await this.editing.scan();
+  }
+
+  async restart(meanwhile: () => void = () => undefined): Promise<void> {
+    await this.editing.stop();
+    meanwhile();
+    this.editing = this.#newEditing();
+    await this.editing.resume();
+  }
+
+  /** The sorted contents of the key's siblings. */
+  async texts(name: KeyName = NAME): Promise<readonly string[]> {
+    const texts: string[] = [];
+    for (const { value, contentType } of (await this.ada.moves.keys.read(name)).siblings) {
+      const manifest = value && decodeManifest(value, contentType);
+      const bytes = manifest === undefined ? value : await buffer(this.ada.files.read(manifest));
+      texts.push(bytes === undefined ? '(deleted)' : Buffer.from(bytes).toString());
+    }
+    return texts.sort();
+  }
+
+  get states(): readonly string[] {
+    return this.editing.list().map(({ state }) => state);
+  }
+
+  #newEditing(): Editing {
+    return new Editing({
+      dataDir: this.dataDir,
+      team: () => this.team,
+      roomBytes: () => Promise.resolve(Infinity),
+      wallMs: () => this.nowMs,
+      nowMs: () => this.nowMs,
+      log: () => undefined,
+    });
+  }
+
+  #member(name: string): EditingTeam & { readonly files: Files } {
+    const run = (command: Command): Outcome => {
+      const outcomes: (Outcome | undefined)[] = [];
+      this.sim.member(name).execute(command, (outcome) => outcomes.push(outcome));
+      for (let ms = 0; outcomes.length === 0 && ms < COMMAND_MS_MAX; ms += 20) this.sim.run(20);
+      return outcomes[0] ?? assert.fail(`no answer to ${command.kind}`);
+    };
+    const engine = {
+      execute: async (command: Command) => {
+        await Promise.resolve();
+        return name === 'ada' ? this.around(command, () => run(command)) : run(command);
+      },
+      onNotice: () => () => undefined,
+      bucketSettings: () => this.#settings,
+      nameOf: (member: string) => member,
+      members: () => [],
+    } as unknown as Engine;
+    const files = new Files({
+      engine,
+      roomBytes: () => Promise.resolve(Infinity),
+      level: { reach: () => Promise.resolve(true) },
+    });
+    return { id: 'team', engine, files, moves: movePortsOf(keepingFiles(engine, files)) };
+  }
+}

@@ -1,0 +1,88 @@
+/** The OpenAPI document: its validity, its routes, and the schemas that come from the contract. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Validator } from '@seriousme/openapi-schema-validator';
+import { CALLS } from '../../../../../../main/server/api/calls.ts';
+import type { Dispatch } from '../../../../../../main/server/api/dispatch.ts';
+import { allRoutes } from '../../../../../../main/server/api/http/routes/index.ts';
+import { openApiDocument } from '../../../../../../main/server/api/openapi/document.ts';
+import { CONTRACT } from '../../../../../../main/server/api/openapi/schemas.ts';
+import { contractSchemas } from '../../../../../../main/scripts/openapi.ts';
+import { Conformance, type OpenApi } from '../../../../../cluster/openapi-conformance.ts';
+
+const routes = allRoutes({} as Dispatch, {} as never, {} as never);
+const text = JSON.stringify(openApiDocument(routes, '1.2.3'));
+const document: OpenApi = JSON.parse(text);
+const conformance = new Conformance(document);
+const { operations } = conformance;
+
+test('DM-157 the document is valid OpenAPI 3.1, and so is each schema in it', async () => {
+  const validator = new Validator();
+  assert.deepEqual(await validator.validate(JSON.parse(text)), { valid: true });
+  assert.equal(validator.version, '3.1');
+  conformance.compileAll();
+});
+
+test('DM-158 the document has every route and no other, each with its own id and a summary', () => {
+  assert.deepEqual(
+    operations.map(({ method, path }) => `${method} ${path.replaceAll(/\{(\w+)\}/g, ':$1')}`).sort(),
+    routes.map(({ method, path }) => `${method} ${path}`).sort(),
+  );
+  assert.equal(new Set(operations.map(({ operationId }) => operationId)).size, routes.length);
+  for (const { summary, tags } of operations) {
+    assert.match(summary, /^[A-Z].{8,78}[^.]$/);
+    assert.equal(typeof tags[0], 'string', summary);
+  }
+});
+
+test('DM-158 a route takes every required parameter of its call, and names no unknown one', () => {
+  for (const { path, operation } of routes) {
+    const { id, call, query = {}, parameters = {}, body } = operation;
+    const named = [...Object.keys(query), ...[...path.matchAll(/:(\w+)/g)].map(([, name = '']) => name)];
+    for (const name of Object.keys(parameters)) assert.ok(named.includes(name), `${id} describes ${name}`);
+    if (call === undefined) continue;
+    const { entries } = CALLS[call].params;
+    for (const name of named) assert.ok(name in entries || name in parameters, `${id} names ${name}`);
+    if (body !== undefined || CALLS[call].http === undefined) continue;
+    for (const [name, { type }] of Object.entries(entries))
+      assert.ok(named.includes(name) || type === 'exact_optional', `${id} needs ${name}`);
+  }
+});
+
+test('DM-159 the generated schemas match the contract’s types', () => {
+  assert.deepEqual(CONTRACT, contractSchemas(), 'contract.json is outdated: run "npm run openapi"');
+});
+
+test('DM-159 a schema has the fields, words and comments of its type, without those for the window', () => {
+  const { schemas } = JSON.parse(text).components;
+  assert.deepEqual(schemas.CopyInfo, {
+    type: 'object',
+    properties: {
+      durable: { type: 'boolean' },
+      member: { type: 'string' },
+      role: { type: 'string', enum: ['fallback', 'primary'] },
+    },
+    required: ['durable', 'member', 'role'],
+  });
+  assert.deepEqual(schemas.Sibling.properties.value, {
+    description: '`null` for a deletion.',
+    anyOf: [{ type: 'string' }, { type: 'null' }],
+  });
+  assert.equal(schemas.ReadResult.properties.base.$ref, '#/components/schemas/Sibling');
+  assert.equal(schemas.Phrase, undefined, 'tag each field that holds a phrase with @internal');
+});
+
+test('DM-160 parameters and request bodies have the bounds that the member checks', () => {
+  const limit = operations
+    .find(({ operationId }) => operationId === 'keys')
+    ?.parameters.find(({ name }) => name === 'limit');
+  assert.deepEqual(limit?.schema, { type: 'integer', minimum: 1, maximum: 1_000 });
+  const send = (path: string, body: object) => () =>
+    conformance.checkRequest('PUT', path, { body: JSON.stringify(body) });
+  send('/v1/buckets/b', { n: 'all', historyDays: 30 })();
+  for (const wrong of [{ n: 'some' }, { historyDays: 0 }, { copies: 3 }, { bucket: 'b' }])
+    assert.throws(send('/v1/buckets/b', wrong), /request body/);
+  send('/v1/buckets/b/columns', { columns: [{ field: 'price', kind: 'money', ownProperty: 1 }] })();
+  for (const wrong of [{}, { columns: [{ kind: 'money' }] }, { columns: [{ field: 'price', kind: 'cash' }] }])
+    assert.throws(send('/v1/buckets/b/columns', wrong), /request body/);
+});

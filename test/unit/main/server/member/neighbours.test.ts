@@ -1,0 +1,196 @@
+/** Both sides of pairing, without a network. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Identity } from '../../../../../main/base/engine/engine.ts';
+import { PairingHost } from '../../../../../main/team/pairing-host.ts';
+import { PairingGuest, type PairingGuestInit } from '../../../../../main/team/pairing-guest.ts';
+import type { PairingApprover, PairingEnd } from '../../../../../p2p/libp2p/joining/pairing.ts';
+
+const ANNA = { member: 'anna', team: 'Orchard', person: 'Anna Berg', addresses: [] };
+const BEN = { member: 'ben', name: 'Workshop', person: '', digest: new Uint8Array(32) };
+
+async function openedDoor() {
+  let desk: PairingApprover | undefined;
+  let isServed = false;
+  const lettingIn = new PairingHost({
+    host: async () => ({
+      acceptPairing: async (_, served) => {
+        [desk, isServed] = [served, true];
+        return async () => void (isServed = false);
+      },
+    }),
+    offer: () => ANNA,
+    inviteFor: async (joiner) => `for ${joiner}`,
+    log: () => undefined,
+    onChange: () => undefined,
+  });
+  const { openUntil } = await lettingIn.open(60_000);
+  assert.notEqual(openUntil, null);
+  return { lettingIn, desk: desk ?? assert.fail('nobody can ask'), isServed: () => isServed };
+}
+
+test('SC-163 the user sees the requester and answers only that device', async () => {
+  const { lettingIn, desk, isServed } = await openedDoor();
+  assert.equal(desk.begin('ben'), undefined);
+  const decided = desk.decide(BEN, new AbortController().signal);
+  const { asking } = lettingIn.info;
+  assert.deepEqual(
+    [asking?.memberId, asking?.name, asking?.person, asking?.words.length],
+    ['ben', 'Workshop', null, 6],
+  );
+  assert.throws(() => lettingIn.answer('eve', true), { code: 'NOT_FOUND' });
+  lettingIn.answer('ben', true);
+  assert.equal(await decided, 'for ben');
+  desk.end('ben', 'let-in');
+  assert.equal(lettingIn.info.asking, null);
+  assert.equal((await lettingIn.close()).openUntil, null);
+  assert.equal(isServed(), false);
+  assert.equal(desk.begin('ben'), 'no');
+});
+
+test('SC-163 stopping pairing or disconnecting clears the request', async () => {
+  const { lettingIn, desk } = await openedDoor();
+  const gone = new AbortController();
+  desk.begin('ben');
+  const first = desk.decide(BEN, gone.signal);
+  gone.abort();
+  await assert.rejects(first, /nobody has decided/);
+  desk.end('ben', 'gone');
+  desk.begin('ben');
+  const second = desk.decide(BEN, new AbortController().signal);
+  const closed = lettingIn.close();
+  await assert.rejects(second, /nobody has decided/);
+  assert.deepEqual(await closed, { openUntil: null, asking: null });
+  assert.throws(() => lettingIn.answer('ben', true), { code: 'NOT_FOUND' });
+});
+
+test('SC-163 a request begun before pairing stopped is not shown', async () => {
+  const { lettingIn, desk } = await openedDoor();
+  assert.equal(desk.begin('ben'), undefined);
+  await lettingIn.close();
+  await lettingIn.open(60_000);
+  const decided = desk.decide(BEN, new AbortController().signal);
+  assert.equal(lettingIn.info.asking, null);
+  await assert.rejects(decided, /the door was closed/);
+});
+
+function newcomerAt(end: PairingEnd, over: Partial<PairingGuestInit> = {}, inviter = 'anna') {
+  const joined: unknown[] = [];
+  const newcomer = new PairingGuest({
+    parts: {
+      searchNeighbours: () => ({ all: [ANNA], stop: () => undefined }),
+      askToBeLetIn: async ({ onCompare }) => {
+        onCompare(new Uint8Array(32));
+        return end;
+      },
+      readInvite: () => ({ ok: true, teamId: 't', teamName: 'Orchard', inviter, expiresAt: 0 }),
+    },
+    identity: () => ({}) as Identity,
+    asker: () => ({ name: 'Workshop', person: 'Ben Ito' }),
+    join: async (init) => {
+      joined.push(init);
+      return { teamId: 't', name: 'Orchard', partitions: 8 };
+    },
+    mdns: true,
+    log: () => undefined,
+    pause: async () => undefined,
+    ...over,
+  });
+  newcomer.poll();
+  return { newcomer, joined };
+}
+
+const settled = (): Promise<unknown> => new Promise((resolve) => setImmediate(resolve));
+const INVITED = { kind: 'invited', invite: 'link' } as const;
+
+test('SC-166 an admitted device joins after showing the words long enough', async () => {
+  const shown = Promise.withResolvers<void>();
+  const { newcomer, joined } = newcomerAt(INVITED, { pause: () => shown.promise });
+  const { asked } = await newcomer.ask('anna', undefined);
+  assert.deepEqual([asked?.state, asked?.words.length], ['comparing', 6]);
+  await settled();
+  assert.deepEqual(joined, [], 'somebody may still be reading');
+  shown.resolve();
+  await settled();
+  assert.deepEqual(joined, [{ invite: 'link' }]);
+  newcomer.stop();
+});
+
+test('SC-166 a device that compares the words joins once both users confirm', async () => {
+  const letIn = Promise.withResolvers<PairingEnd>();
+  const { newcomer, joined } = newcomerAt(INVITED, {
+    pause: () => assert.fail('a person needs no time limit'),
+    parts: {
+      searchNeighbours: () => ({ all: [ANNA], stop: () => undefined }),
+      askToBeLetIn: ({ onCompare }) => {
+        onCompare(new Uint8Array(32));
+        return letIn.promise;
+      },
+      readInvite: () => ({ ok: true, teamId: 't', teamName: 'Orchard', inviter: 'anna', expiresAt: 0 }),
+    },
+  });
+  assert.equal((await newcomer.ask('anna', undefined, true)).asked?.toConfirm, true);
+  letIn.resolve(INVITED);
+  await settled();
+  assert.deepEqual([joined, newcomer.poll().asked?.state], [[], 'comparing'], 'whoever answered may be somebody else');
+  assert.equal(newcomer.confirm().asked?.toConfirm, false);
+  await settled();
+  assert.deepEqual(joined, [{ invite: 'link' }]);
+  newcomer.stop();
+});
+
+test('SC-166 words are confirmed no sooner than they are shown', async () => {
+  const reached = Promise.withResolvers<undefined>();
+  const { newcomer, joined } = newcomerAt(INVITED, {
+    parts: {
+      searchNeighbours: () => ({ all: [ANNA], stop: () => undefined }),
+      askToBeLetIn: async ({ onCompare }) => {
+        await reached.promise;
+        onCompare(new Uint8Array(32));
+        return INVITED;
+      },
+      readInvite: () => ({ ok: true, teamId: 't', teamName: 'Orchard', inviter: 'anna', expiresAt: 0 }),
+    },
+  });
+  const asking = newcomer.ask('anna', undefined, true);
+  newcomer.confirm();
+  reached.resolve(undefined);
+  await asking;
+  await settled();
+  assert.deepEqual([joined, newcomer.poll().asked?.toConfirm], [[], true]);
+  newcomer.confirm();
+  await settled();
+  assert.deepEqual(joined, [{ invite: 'link' }]);
+  newcomer.stop();
+});
+
+test('SC-166 a cancelled request does not join', async () => {
+  const pause: PairingGuestInit['pause'] = (_, signal) =>
+    new Promise((_resolve, reject) => signal.addEventListener('abort', () => reject(new Error('over'))));
+  const { newcomer, joined } = newcomerAt(INVITED, { pause });
+  await newcomer.ask('anna', undefined);
+  assert.equal(newcomer.stopAsking().asked, null);
+  await settled();
+  assert.deepEqual([joined, newcomer.poll().asked], [[], null]);
+  newcomer.stop();
+});
+
+test('SC-166 an invalid or foreign invite is reported and not used', async () => {
+  const cases = [
+    [INVITED, 'eve', /not sound/],
+    [{ kind: 'refused', why: 'no' }, 'anna', /does not let you in/],
+    [{ kind: 'unanswered' }, 'anna', /Nobody has answered/],
+  ] as const;
+  for (const [end, inviter, words] of cases) {
+    const { newcomer, joined } = newcomerAt(end, {}, inviter);
+    await newcomer.ask('anna', undefined);
+    await settled();
+    const { asked } = newcomer.poll();
+    assert.deepEqual([asked?.state, joined], ['failed', []]);
+    assert.match(asked?.message ?? '', words);
+    newcomer.stop();
+  }
+  const { newcomer } = newcomerAt(INVITED);
+  await assert.rejects(newcomer.ask('eve', undefined), { code: 'NOT_FOUND' });
+  newcomer.stop();
+});

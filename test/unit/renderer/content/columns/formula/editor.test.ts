@@ -1,0 +1,82 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import fc from 'fast-check';
+import type { ColumnSpec } from '../../../../../../main/contract/index.ts';
+import { FormulaError } from '../../../../../../main/shared/formula/formula-error.ts';
+import { toShown, toStored } from '../../../../../../renderer/content/columns/formula/column-names.ts';
+import { complete, enclosingFunction } from '../../../../../../renderer/content/columns/formula/completion.ts';
+import { previewOf } from '../../../../../../renderer/content/columns/formula/preview.ts';
+
+const COLUMNS: readonly ColumnSpec[] = [
+  { field: 'Price', label: 'Cost', kind: 'money' },
+  { field: 'Price 2', label: 'Price', kind: 'money' },
+  { field: 'n', label: 'In stock', kind: 'count' },
+  { field: 's', label: 'Supplier', kind: 'link', folder: 'Suppliers' },
+  { field: 'total', label: 'Total', kind: 'formula', formula: '1' },
+];
+const SUPPLIERS: readonly ColumnSpec[] = [{ field: 'n', label: 'Phone', kind: 'text' }];
+const SCOPE = {
+  columns: COLUMNS,
+  field: 'total',
+  columnsOf: () => SUPPLIERS,
+  fieldsAt: (links: readonly unknown[]) => (links.length === 0 ? [] : ['n', 'Fax']),
+  linked: () => null,
+  today: () => '2027-04-03',
+};
+
+test('FO-13 the editor shows labels and stores fields', () => {
+  const stored = 'ROUND(Price + [Price 2], n) & "n" & s.n & other';
+  assert.equal(toShown(stored, SCOPE), 'ROUND(Cost + [Price], [In stock]) & "n" & Supplier.Phone & other');
+  assert.equal(
+    toStored('= cost + Price * [in stock] & [Supplier].[Phone]', SCOPE),
+    'Price + [Price 2] * [n] & [s].[n]',
+  );
+});
+
+test('FO-13 showing and storing a formula keeps its columns, whatever their labels', () => {
+  const name = fc.constantFrom('a', 'A', 'b', 'TRUE', 'SUM', 'a b', 'a]', '"', '1', 'a.b');
+  const column = fc.record({ field: name, label: name, kind: fc.constant('text' as const), deleted: fc.boolean() });
+  fc.assert(
+    fc.property(fc.uniqueArray(column, { selector: ({ field }) => field, minLength: 1 }), (columns) => {
+      const formula = columns.map(({ field }) => `[${field.replaceAll(']', ']]')}]`).join(' & ');
+      const scope = { ...SCOPE, columns };
+      assert.equal(toStored(toShown(formula, scope), scope), formula);
+    }),
+    { numRuns: 1_000 },
+  );
+});
+
+test('FO-14 a name is completed at the caret', () => {
+  /** The text after Enter, or `undefined` if Enter would complete nothing. `|` is the caret. */
+  const entered = (marked: string): string | undefined => {
+    const text = marked.replace('|', '');
+    const { span, suggestions, isUnfinished } = complete(text, marked.indexOf('|'), SCOPE);
+    const [first] = isUnfinished ? suggestions : [];
+    return first && text.slice(0, span.from) + first.insert + text.slice(span.to);
+  };
+  assert.equal(entered('1 + co|'), '1 + Cost');
+  assert.equal(entered('sto| * 2'), '[In stock] * 2');
+  assert.equal(entered('2 * in st|'), '2 * [In stock]');
+  assert.equal(entered('[In| * [Cost]'), '[In stock] * [Cost]');
+  assert.equal(entered('rou|'), 'ROUND(');
+  assert.equal(entered('roundu|(1)'), 'ROUNDUP(1)');
+  assert.equal(entered('to|'), 'TODAY()');
+  assert.equal(entered('Supplier.|'), 'Supplier.Phone');
+  assert.equal(entered('[Supplier].f|'), '[Supplier].Fax');
+  for (const text of ['Cost|', '[Cost]|', '"co|', '1 + |', '1.|', 'tot|', 'ROUND|(1)'])
+    assert.equal(entered(text), undefined, text);
+  assert.equal(enclosingFunction('if(ABS(1), (2', 13), 'IF');
+});
+
+test('FO-15 the preview has the result for the sample, or the error’s place in the typed text', () => {
+  const preview = (text: string): unknown => {
+    const { value, span } = previewOf(text, 'total', SCOPE, { key: 'Bolt', values: { Price: 19.99, n: 3 } });
+    return value instanceof FormulaError ? [value.short, span && text.slice(span.from, span.to)] : value;
+  };
+  assert.equal(preview('=Cost * [In stock]'), 59.97);
+  assert.deepEqual(preview('= [In stock] * Price + RUNDEN(1)'), ['#NAME?', 'RUNDEN']);
+  assert.deepEqual(preview('IF(TRUE, Cost, Costs)'), ['#NAME?', 'Costs']);
+  assert.deepEqual(preview('[In stock] + Total'), ['#CYCLE!', 'Total']);
+  assert.deepEqual(preview('[In stock] +'), ['#SYNTAX!', '']);
+  assert.deepEqual(preview('Cost / Price'), ['#DIV/0!', undefined]);
+});

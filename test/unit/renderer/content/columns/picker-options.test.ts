@@ -1,0 +1,42 @@
+/** The options that a picker offers. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { KeyRow, SearchHit } from '../../../../../main/contract/index.ts';
+import {
+  optionsAmong,
+  peopleAmong,
+  recordsAmong,
+  withTicks,
+} from '../../../../../renderer/content/columns/controls/options.ts';
+
+test('FM-16 typing filters the choices, and offers a new one last', () => {
+  const choices = ['Unused', 'Used up', 'used', 'Geöffnet'];
+  assert.deepEqual(optionsAmong(choices, 'Used'), [{ value: 'used' }, { value: 'Used up' }, { value: 'Unused' }]);
+  assert.deepEqual(optionsAmong(choices, ' geoff\u0001 '), [{ value: 'Geöffnet' }, { value: 'geoff', isNew: true }]);
+  assert.equal(optionsAmong([...choices, 'used'], ' ').length, 4);
+});
+
+test('FM-16 ticks keep what a teammate chose meanwhile, and entries that are no text', () => {
+  const ticks = new Map([
+    ['a', false],
+    ['b', true],
+    ['c', true],
+  ]);
+  assert.deepEqual(withTicks(['a', 7, 'theirs', 'c'], ticks), [7, 'theirs', 'c', 'b']);
+  assert.deepEqual(withTicks('single', ticks), ['single', 'b', 'c']);
+});
+
+test('FM-16 the user is the first person, and is found as "me"', () => {
+  const people = ['Amelie', 'Zoe'];
+  assert.deepEqual(peopleAmong(people, { name: 'Zoe', me: 'me' }, ''), [{ value: 'Zoe' }, { value: 'Amelie' }]);
+  assert.deepEqual(peopleAmong(people, { name: 'Zoe', me: 'me' }, 'Me'), [{ value: 'Zoe' }, { value: 'Amelie' }]);
+});
+
+test('FM-17 a link offers records only, also while the search fails', async () => {
+  const row = (key: string, contentType = 'application/json') => ({ key, contentType }) as KeyRow & SearchHit;
+  const keys = async () => ({ keys: [row('Acme'), row('Acme.pdf', 'application/pdf')] });
+  const search = async () => ({ hits: [row('Old Acme'), row('Acme')], complete: true });
+  assert.deepEqual(await recordsAmong({ keys, search }, 'b', 'Acme'), [{ value: 'Acme' }, { value: 'Old Acme' }]);
+  const failing = () => Promise.reject(new Error('no index'));
+  assert.deepEqual(await recordsAmong({ keys, search: failing }, 'b', 'Acme'), [{ value: 'Acme' }]);
+});

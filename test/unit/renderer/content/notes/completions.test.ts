@@ -1,0 +1,66 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Transaction, type TransactionSpec } from '@codemirror/state';
+import type { EditorView } from '@codemirror/view';
+import { runSlashCommand, justTyped, dismissSlashCommand } from '../../../../../renderer/content/notes/completions.ts';
+import { noteState } from './notes.ts';
+import { ENGLISH, useLanguage } from '../../../../../main/shared/i18n/translator.ts';
+import german from '../../../../../renderer/content/notes/messages.de.ts';
+
+interface Before {
+  /** Text to type at the cursor first. */
+  readonly typed?: string;
+  readonly then?: (view: EditorView) => void;
+}
+
+/** The text after Enter; `null` if the key was not handled. */
+function entered(marked: string, { typed = '', then }: Before = {}): string | null {
+  const view = {
+    state: noteState(marked, justTyped),
+    dispatch(change: Transaction | TransactionSpec): void {
+      view.state = (change instanceof Transaction ? change : view.state.update(change)).state;
+    },
+  };
+  const at = view.state.selection.main.head;
+  if (typed !== '')
+    view.dispatch({
+      changes: { from: at, insert: typed },
+      selection: { anchor: at + typed.length },
+      userEvent: 'input.type',
+    });
+  then?.(view as unknown as EditorView);
+  return runSlashCommand(view as unknown as EditorView) ? view.state.doc.toString() : null;
+}
+
+test('NT-3 a slash command followed by Enter starts the block', () => {
+  assert.equal(entered('|', { typed: '/heading 2' }), '## ');
+  assert.equal(entered('Words\n\n/lis|', { typed: 't' }), 'Words\n\n- ');
+  assert.match(entered('/|', { typed: 'table' }) ?? '', /^\|.*\|\n\| *---/);
+  const corrected = (view: EditorView): void =>
+    view.dispatch({ changes: { from: 5, to: 6 }, userEvent: 'delete.backward' });
+  assert.equal(entered('|', { typed: '/listt', then: corrected }), '- ');
+  const colleague = (view: EditorView): void => view.dispatch({ changes: { from: 0, insert: 'Theirs. ' } });
+  assert.equal(entered('Words\n\n|', { typed: '/list', then: colleague }), 'Theirs. Words\n\n- ');
+  for (const text of ['', 'nothing', 'h', 'tab']) assert.equal(entered('/|', { typed: text }), null, text);
+  for (const text of ['and|', '```\n|\n```']) assert.equal(entered(text, { typed: '/table' }), null, text);
+});
+
+test('NT-3 a block is found by its translated name and by its English name', (t) => {
+  const language = { tag: 'de', translations: german };
+  useLanguage(() => language);
+  t.after(() => useLanguage(() => ENGLISH));
+  for (const typed of ['/überschrift 2', '/heading 2']) assert.equal(entered('|', { typed }), '## ', typed);
+  for (const typed of ['/zitat', '/quote']) assert.equal(entered('|', { typed }), '> ', typed);
+});
+
+test('NT-3 Enter keeps a path that looks like a slash command', () => {
+  for (const text of ['|/code', '/code|', '/co|de']) assert.equal(entered(text), null, text);
+  assert.equal(entered('|code', { typed: '/' }), null, 'the cursor is before the word');
+  assert.equal(
+    entered('|', { typed: '/code', then: (view) => assert.equal(dismissSlashCommand(view), false) }),
+    null,
+    'the list was closed',
+  );
+  const back = (view: EditorView): void => [0, 5].forEach((anchor) => view.dispatch({ selection: { anchor } }));
+  assert.equal(entered('|', { typed: '/code', then: back }), null, 'somebody was elsewhere meanwhile');
+});

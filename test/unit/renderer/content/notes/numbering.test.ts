@@ -1,0 +1,54 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { moveLineDown, moveLineUp } from '@codemirror/commands';
+import { insertNewlineContinueMarkup } from '@codemirror/lang-markdown';
+import type { StateCommand, Transaction } from '@codemirror/state';
+import { numbering } from '../../../../../renderer/content/notes/numbering.ts';
+import { dropMark, indent, outdent } from '../../../../../renderer/content/notes/page-keys.ts';
+import { noteState } from './notes.ts';
+
+/** The note after a command, which must dispatch one transaction: that is one undo step. */
+function edited(command: StateCommand, marked: string): string {
+  const transactions: Transaction[] = [];
+  command({ state: noteState(marked, numbering), dispatch: (transaction) => transactions.push(transaction) });
+  assert.equal(transactions.length, 1);
+  return String(transactions[0]?.newDoc);
+}
+
+function replace(text: string, userEvent?: string): StateCommand {
+  return ({ state, dispatch }) => {
+    dispatch(state.update(state.replaceSelection(text), userEvent === undefined ? {} : { userEvent }));
+    return true;
+  };
+}
+
+const remove = replace('', 'delete.selection');
+
+test('NT-46 numbers follow when an item is indented or outdented', () => {
+  assert.equal(edited(indent, '1. a\n2. b|\n3. c\n4. d'), '1. a\n   1. b\n2. c\n3. d');
+  assert.equal(edited(indent, '1. a\n   1. b\n2. c|\n3. d'), '1. a\n   1. b\n   2. c\n2. d');
+  assert.equal(edited(outdent, '1. a\n   1. b|\n   2. c\n2. d'), '1. a\n2. b\n   1. c\n3. d');
+  assert.equal(edited(indent, '> 1) a\n> 2) b|\n> 3) c'), '> 1) a\n>    1) b\n> 2) c');
+});
+
+test('NT-46 numbers follow when a line is deleted, moved or added', () => {
+  assert.equal(edited(remove, '1. a\n|2. b\n|3. c\n4. d'), '1. a\n2. c\n3. d');
+  assert.equal(edited(remove, '1. a\n2. |b\n3. |c\n4. d'), '1. a\n2. c\n3. d');
+  assert.equal(edited(remove, 'Text\n|1. a\n|2. b\n3. c'), 'Text\n1. b\n2. c');
+  assert.equal(edited(remove, '|5. a\n|6. b\n7. c'), '5. b\n6. c');
+  assert.equal(edited(dropMark, '1. a\n2. |b\n3. c'), '1. a\n\nb\n\n2. c');
+  assert.equal(edited(moveLineUp, '1. a\n2. b|\n3. c'), '1. b\n2. a\n3. c');
+  assert.equal(edited(moveLineDown, '1. a|\n2. b\n3. c'), '1. b\n2. a\n3. c');
+  assert.equal(edited(insertNewlineContinueMarkup, '1. a|\n2. b\n3. c'), '1. a\n2. \n3. b\n4. c');
+  assert.equal(edited(replace('4. x\n', 'input.paste'), '8. a\n|9. b\n   - c'), '8. a\n9. x\n10. b\n    - c');
+  assert.equal(edited(replace('5', 'input.type'), '|1|. a\n2. b'), '5. a\n6. b');
+});
+
+test('NT-46 chosen numbers stay, and only the user’s own edits renumber', () => {
+  assert.equal(edited(replace('x', 'input.type'), '1. a|\n1. b\n7. c\n\nd\n\n3. e'), '1. ax\n1. b\n7. c\n\nd\n\n3. e');
+  assert.equal(edited(insertNewlineContinueMarkup, '1. a|\n1. b'), '1. a\n1. \n1. b');
+  assert.equal(edited(remove, '|6. Dec\n|24. Dec\n31. Dec'), '24. Dec\n31. Dec');
+  assert.equal(edited(replace('7', 'input.type'), '1. a\n|2|. b'), '1. a\n7. b');
+  assert.equal(edited(replace(''), '1. a\n|2. b\n|3. c'), '1. a\n3. c');
+  assert.equal(edited(replace('', 'undo'), '1. a\n|2. b\n|3. c'), '1. a\n3. c');
+});

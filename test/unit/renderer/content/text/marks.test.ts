@@ -1,0 +1,153 @@
+/** Checks what each window shows against an oracle that interleaves all unsaved typing. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import fc from 'fast-check';
+import type { TypedSplice, TypingWindow } from '../../../../../main/contract/index.ts';
+import { remoteTextWithin, type DrawnMark } from '../../../../../renderer/content/notes/remote-marks.ts';
+import { marksOf, type Mark } from '../../../../../renderer/content/text/marks.ts';
+import {
+  NOTHING_TYPED,
+  typedSplices,
+  unsavedOf,
+  withSaved,
+  type SavedText,
+  type Typist,
+} from '../../../../../renderer/content/text/unsaved.ts';
+
+const SEED = { seed: 20_261_221 };
+
+/** The oracle: at each offset, every window's insertion, then the original character unless a window deleted it. */
+function woven(saved: string, sides: readonly (readonly TypedSplice[])[]): string {
+  let text = '';
+  for (let at = 0; at <= saved.length; at += 1) {
+    for (const side of sides) for (const { from, insert } of side) if (from === at) text += insert;
+    if (!sides.some((side) => side.some(({ from, to }) => from <= at && at < to))) text += saved.slice(at, at + 1);
+  }
+  return text;
+}
+
+/** The text on the screen. */
+function seen(text: string, marks: readonly Mark[]): string {
+  let shown = '';
+  for (let at = 0; at <= text.length; at += 1) {
+    for (const { from, insert } of marks) if (from === at) shown += insert;
+    if (!marks.some(({ from, to }) => from <= at && at < to)) shown += text.slice(at, at + 1);
+  }
+  return shown;
+}
+
+const typist = (name: string): Typist => ({ member: name, window: name });
+const savedAs = (text: string): readonly SavedText[] => withSaved([], text, null);
+const window = (
+  name: string,
+  text: string,
+  saved: readonly SavedText[],
+  cursor: number | null = null,
+): TypingWindow => ({ key: 'k', member: name, window: name, unsaved: unsavedOf(text, saved, name, cursor) });
+
+const letters = fc.string({ unit: fc.constantFrom('a', 'b', '\n', '😀'), maxLength: 14 });
+const edit = fc.record({
+  at: fc.nat(14),
+  length: fc.nat(4),
+  insert: fc.string({ unit: fc.constantFrom('x', 'y', '\n'), maxLength: 3 }),
+});
+const edited = (text: string, edits: readonly { at: number; length: number; insert: string }[]): string =>
+  edits.reduce((now, { at, length, insert }) => now.slice(0, at) + insert + now.slice(at + length), text);
+
+test('LV-40 all windows see the same text, whatever each has typed', () => {
+  fc.assert(
+    fc.property(letters, fc.array(fc.array(edit, { maxLength: 3 }), { minLength: 2, maxLength: 4 }), (text, all) => {
+      const saved = savedAs(text);
+      const texts = all.map((edits) => edited(text, edits));
+      const names = texts.map((_, index) => `w${index}`);
+      const windows = texts.map((one, index) => window(`w${index}`, one, saved));
+      const whole = woven(
+        text,
+        texts.map((one) => typedSplices(text, one)),
+      );
+      for (const [index, name] of names.entries()) {
+        const marks = marksOf(
+          texts[index] ?? '',
+          saved,
+          windows.filter((one) => one.window !== name),
+          typist(name),
+        );
+        assert.equal(seen(texts[index] ?? '', marks), whole, name);
+      }
+    }),
+    { ...SEED, numRuns: 3_000 },
+  );
+});
+
+test('LV-40 during a save nothing is seen twice or missed', () => {
+  const [first, second, third] = ['one\n\ntwo\n', 'one ANNA\n\ntwo\n', 'one ANNA is\n\ntwo\n'];
+  const begun = savedAs(first);
+  const anna = withSaved(begun, second, 'anna');
+  const ben = 'one\n\ntwo BEN\n';
+  const both = 'one ANNA is\n\ntwo BEN\n';
+  assert.equal(
+    seen(ben, marksOf(ben, begun, [window('anna', third, anna)], typist('ben'))),
+    both,
+    'Ben has not read it yet',
+  );
+  const read = withSaved(begun, second, 'anna');
+  const joined = 'one ANNA\n\ntwo BEN\n';
+  assert.equal(
+    seen(joined, marksOf(joined, read, [window('anna', third, anna)], typist('ben'))),
+    both,
+    'Ben has read it',
+  );
+  assert.equal(
+    seen(joined, marksOf(joined, read, [window('anna', third, begun)], typist('ben'))),
+    joined,
+    'what Anna told before is not shown again',
+  );
+  assert.equal(
+    seen(third, marksOf(third, anna, [window('ben', ben, begun)], typist('anna'))),
+    both,
+    'Anna sees what Ben types over the former text',
+  );
+});
+
+test('LV-40 a remote cursor is drawn where its owner sees it', () => {
+  const saved = savedAs('one two');
+  const at = (theirs: string, cursor: number, mine = 'one two'): readonly unknown[] =>
+    marksOf(mine, saved, [window('ben', theirs, saved, cursor)], typist('anna'))
+      .filter((mark) => mark.cursor !== null)
+      .map(({ from, insert, cursor: inside }) => [from, insert, inside]);
+  assert.deepEqual(at('one two', 3), [[3, '', 0]]);
+  assert.deepEqual(at('one 12 two', 6), [[3, ' 12', 3]]);
+  assert.deepEqual(at('one 12 two', 9), [[6, '', 0]], 'behind what was put in');
+  assert.deepEqual(at('one two', 7, 'ones two'), [[8, '', 0]], 'behind what was typed here');
+  assert.deepEqual(at('two', 0), [[0, '', 0]], 'at what was cut out');
+  assert.deepEqual(at('one two', 99), [[7, '', 0]], 'no further than the end');
+  const since = withSaved(saved, 'so one two', 'cleo');
+  const marks = marksOf('so one two', since, [window('ben', 'one 12 two', saved, 6)], typist('anna'));
+  assert.deepEqual(
+    marks.map(({ from, insert, cursor }) => [from, insert, cursor]),
+    [[6, ' 12', 3]],
+    'over an earlier text',
+  );
+});
+
+test('LV-41 edits that are too large appear only once saved', () => {
+  const saved = savedAs('a');
+  assert.deepEqual(unsavedOf(`a${'b'.repeat(9_000)}`, saved, 'me', 1), NOTHING_TYPED);
+  assert.deepEqual(unsavedOf('b'.repeat(200_001), saved, 'me', 1), NOTHING_TYPED);
+});
+
+test('LV-44 a table cell in a note shows remote typing', () => {
+  const table = '| van | Ben |\n| bus | Cleo |';
+  const mark = (from: number, to: number, insert: string, cursor: number | null = null): DrawnMark => ({
+    from,
+    to,
+    insert,
+    cursor,
+    name: 'Ben',
+  });
+  const cell = (marks: readonly DrawnMark[]): string | undefined => remoteTextWithin(marks, table, 1, 6)?.text;
+  assert.equal(cell([mark(2, 5, ''), mark(5, 5, 'truck')]), ' truck ');
+  assert.equal(cell([mark(5, 5, '', 0)]), ' van ', 'a cursor alone');
+  assert.equal(cell([mark(7, 7, 'x')]), undefined, 'the next cell');
+  assert.equal(cell([mark(5, 5, ' |\n| new')]), undefined, 'a row comes with its save');
+});

@@ -1,0 +1,173 @@
+/** Spreadsheet import and export between the window and a member. */
+import '../../svelte-modules.ts';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import writeWorkbookFile from 'write-excel-file/node';
+import type { Api, CallName, Params, Result } from '../../../../../main/contract/index.ts';
+import { checkParams } from '../../../../../main/base/formats/schemas.ts';
+import { CALLS } from '../../../../../main/server/api/calls.ts';
+import { transferCalls } from '../../../main/server/api/transfer-calls.ts';
+import { OneBucket } from '../../../main/exchange/sheets/one-bucket.ts';
+
+const { SheetImport } = await import('../../../../../renderer/exchange/transfer/sheet-import.svelte.ts');
+const { FileExport } = await import('../../../../../renderer/exchange/transfer/file-export.svelte.ts');
+
+/** A member's calls for this bucket, with their parameters validated as in production. */
+function apiOf(bucket: OneBucket): Api {
+  const calls = transferCalls(() => bucket.engine);
+  const call =
+    <C extends CallName & keyof typeof calls>(name: C) =>
+    async (params: Params<C>): Promise<Result<C>> => {
+      const handler = calls[name] as (checked: unknown) => Result<C> | Promise<Result<C>>;
+      return await handler(checkParams(CALLS[name].params, params));
+    };
+  const names = ['startSheet', 'feedSheet', 'stopSheet', 'startExport', 'nextExport', 'stopExport'] as const;
+  return Object.fromEntries(names.map((name) => [name, call(name)])) as unknown as Api;
+}
+
+const CSV = 'Item;Count;Bought\nLamp;12,5;03/04/2026\nChair;3;05/06/2026\n';
+
+test('TB-9 a preview shows column kinds and writes nothing', async () => {
+  const bucket = new OneBucket();
+  const sheet = new SheetImport(apiOf(bucket), '');
+  await sheet.check(new File([CSV], 'Stock 2026.csv'));
+  assert.deepEqual(
+    [sheet.stage, sheet.folder, sheet.rows, sheet.report?.written, bucket.writes],
+    ['preview', 'Stock 2026', 2, 2, 0],
+  );
+  assert.deepEqual(
+    sheet.columns.map(({ name, kind, isEitherDate, examples }) => [name, kind, isEitherDate, examples]),
+    [
+      ['Item', 'text', undefined, ['Lamp', 'Chair']],
+      ['Count', 'number', undefined, ['12,5', '3']],
+      ['Bought', 'text', true, ['03/04/2026', '05/06/2026']],
+    ],
+  );
+});
+
+test('TB-9 a second file gets its own folder, unless the user named one', async () => {
+  const sheet = new SheetImport(apiOf(new OneBucket()), '');
+  await sheet.check(new File([CSV], 'Stock.csv'));
+  await sheet.check(new File([CSV], 'Guests.csv'));
+  assert.equal(sheet.folder, 'Guests');
+  sheet.folder = 'People';
+  await sheet.check(new File([CSV], 'Staff.csv'));
+  assert.equal(sheet.folder, 'People');
+  sheet.folder = '';
+  await sheet.check(new File([CSV], 'Staff.csv'));
+  assert.equal(sheet.folder, 'Staff');
+});
+
+test('TB-9 the user can choose column kinds and the key column', async () => {
+  const bucket = new OneBucket();
+  const sheet = new SheetImport(apiOf(bucket), 'stock');
+  await sheet.check(new File([CSV], 'a.csv'));
+  await sheet.choose('Bought', 'day-first');
+  await sheet.choose('Count', 'text');
+  sheet.key = 'Bought';
+  await sheet.checkAgain();
+  const { records } = await sheet.importNow();
+  assert.deepEqual([sheet.stage, sheet.report?.written], ['done', 2]);
+  assert.deepEqual(
+    records.map(({ key, becomes }) => [key, becomes]),
+    [
+      ['03/04/2026', 'back'],
+      ['05/06/2026', 'back'],
+    ],
+    'it can be taken back',
+  );
+  assert.deepEqual(
+    [bucket.settings.n, bucket.settings.merging],
+    ['all', 'auto'],
+    'WN-150 as every folder that a window makes',
+  );
+  assert.deepEqual(bucket.json('03/04/2026'), { Item: 'Lamp', Count: '12,5', Bought: '2026-04-03' });
+});
+
+test('TB-9 choosing a key column by letter does not turn data into headings', async () => {
+  const sheet = new SheetImport(apiOf(new OneBucket()), 'rooms');
+  await sheet.check(new File(['1,A\n2,B\n3,C\n'], 'a.csv'));
+  sheet.key = 'A';
+  await sheet.checkAgain();
+  assert.deepEqual([sheet.hasHeadings, sheet.rows, sheet.columns.map(({ name }) => name)], [false, 3, ['A', 'B']]);
+});
+
+test('TB-9 a file name in NFD imports into the NFC folder', async () => {
+  const sheet = new SheetImport(apiOf(new OneBucket()), '');
+  await sheet.check(new File([CSV], 'Bu\u0308ro.csv'));
+  assert.equal((await sheet.importNow()).folder, 'B\u00fcro');
+});
+
+test('TB-9 each import can be undone separately', async () => {
+  const bucket = new OneBucket();
+  const sheet = new SheetImport(apiOf(bucket), 'stock');
+  await sheet.check(new File([CSV], 'a.csv'));
+  const first = sheet.importNow();
+  sheet.stop();
+  await sheet.check(new File([`${CSV}Table;1;07/08/2026\n`], 'b.csv'));
+  sheet.folder = 'other';
+  const second = await sheet.importNow();
+  const { folder, name, isWhole, records } = await first;
+  assert.deepEqual([folder, name, isWhole, records], ['stock', 'a.csv', false, []]);
+  assert.deepEqual([second.folder, second.name, second.isWhole, second.records.length], ['other', 'b.csv', true, 3]);
+  await sheet.check(new File([`${CSV}Shelf;1;07/08/2026\n`], 'c.csv'));
+  assert.deepEqual([(await sheet.importNow()).records.length, second.records.length], [1, 3]);
+});
+
+test('CL-175 a table is read again in the chosen charset', async () => {
+  const bucket = new OneBucket();
+  const sheet = new SheetImport(apiOf(bucket), 'stock');
+  // "Имя" and "Лампа" in Windows-1251, which is not the charset of this device's locale.
+  const bytes = Uint8Array.of(0xc8, 0xec, 0xff, 0x3b, 0x4e, 0x0a, 0xcb, 0xe0, 0xec, 0xef, 0xe0, 0x3b, 0x31, 0x0a);
+  await sheet.check(new File([bytes], 'a.csv', { type: 'text/csv' }));
+  assert.ok(sheet.charsets.some(({ charset, sample }) => charset === 'windows-1251' && sample === 'Имя;N'));
+  await sheet.chooseCharset('windows-1251');
+  assert.deepEqual(
+    sheet.columns.map(({ name, examples }) => [name, examples]),
+    [
+      ['Имя', ['Лампа']],
+      ['N', ['1']],
+    ],
+  );
+});
+
+test('TB-9 a file that is not a table is refused', async () => {
+  const sheet = new SheetImport(apiOf(new OneBucket()), 'stock');
+  await sheet.check(new File([new Uint8Array([0xd0, 0xcf, 0x11, 0xe0])], 'old.xls'));
+  assert.equal(sheet.stage, 'failed');
+  assert.match(sheet.trouble?.text ?? '', /Excel 2003/);
+});
+
+test('TB-10 a folder survives export and import as a spreadsheet', async () => {
+  const bucket = new OneBucket().put('Lamp', '{"Count":3,"Place":"=B12"}').put('Küche', '{"Count":null}');
+  for (const format of ['csv', 'xlsx'] as const) {
+    const saved: { name: string; file: Blob }[] = [];
+    const file = new FileExport({
+      api: apiOf(bucket),
+      save: (name, blob) => (saved.push({ name, file: blob }), Promise.resolve({ outcome: 'given' })),
+      now: () => '2026-12-21T07:00:00Z',
+    });
+    await file.run('stock', format);
+    assert.deepEqual([file.stage, saved[0]?.name, file.keys], ['done', `ringleaf-stock-2026-12-21.${format}`, 2]);
+    const sheet = new SheetImport(apiOf(bucket), 'stock');
+    await sheet.check(new File([saved[0]?.file ?? assert.fail()], `a.${format}`));
+    assert.deepEqual([sheet.report?.written, sheet.report?.unchanged], [0, 2]);
+  }
+});
+
+test('SH-16 the window chooses the sheet and the heading row', async () => {
+  const sheetOf = (sheet: string, ...rows: string[][]) => ({
+    sheet,
+    data: rows.map((row) => row.map((value) => ({ value }))),
+  });
+  const file = await writeWorkbookFile([
+    sheetOf('Tools', ['Item', 'Room'], ['Saw', 'Shed']),
+    sheetOf('People', ['made by', 'office'], ['Name', 'Room'], ['Ada', 'B12']),
+  ]).toBuffer();
+  const sheet = new SheetImport(apiOf(new OneBucket()), 'b');
+  await sheet.check(new File([new Uint8Array(file)], 'a.xlsx'));
+  assert.deepEqual([sheet.sheets, sheet.sheet, sheet.headerRow], [['Tools', 'People'], 'Tools', 1]);
+  await sheet.chooseSheet('People');
+  await sheet.chooseHeaderRow(2);
+  assert.deepEqual([sheet.columns.map(({ name }) => name), sheet.rows], [['Name', 'Room'], 1]);
+});

@@ -1,0 +1,22 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { unreadableText } from '../../../../../renderer/status/copies/unreadable.ts';
+
+const NAMES: Readonly<Record<string, string>> = { a: 'Front desk', b: 'Workshop' };
+const wordsFor = (silent?: readonly string[]) =>
+  unreadableText(
+    { code: 'QUORUM_UNREACHABLE', message: '', ...(silent && { silent }) },
+    (member) => NAMES[member] ?? '',
+  );
+
+test('WN-141 the devices that keep a record are named', () => {
+  assert.deepEqual(wordsFor(['b']), {
+    title: 'This is on another device',
+    text: 'It is kept on Workshop, which is off or out of reach. It opens by itself when that device is back.',
+  });
+  assert.deepEqual(wordsFor(['a', 'b']), {
+    title: 'This is on other devices',
+    text: 'It is kept on Front desk and Workshop, which are off or out of reach. It opens by itself when one of them is back.',
+  });
+  assert.deepEqual([wordsFor([]), wordsFor(), unreadableText(null, () => '')], [undefined, undefined, undefined]);
+});

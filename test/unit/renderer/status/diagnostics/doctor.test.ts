@@ -1,0 +1,202 @@
+import '../../svelte-modules.ts';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { DialResult, DoctorReport, Status } from '../../../../../main/contract/index.ts';
+import {
+  clockWarning,
+  formatClockOffset,
+  layerName,
+  formatRoundTrip,
+} from '../../../../../renderer/client/doctor-text.ts';
+
+const { Doctor } = await import('../../../../../renderer/status/diagnostics/doctor.svelte.ts');
+const { FirstSync } = await import('../../../../../renderer/manage/team/first-sync.svelte.ts');
+const { firstSyncText } = await import('../../../../../renderer/manage/team/first-sync-text.ts');
+const { Isolation, ISOLATED_AFTER_MS } = await import('../../../../../renderer/status/copies/isolated.svelte.ts');
+
+interface Over {
+  readonly standing?: string | null;
+  readonly members?: number;
+  readonly alive?: number;
+  readonly quarantine?: string;
+  readonly owed?: number;
+  readonly sources?: number;
+  readonly keys?: number;
+}
+
+function statusOf({
+  standing = 'up',
+  members = 3,
+  alive = 1,
+  quarantine,
+  owed = 0,
+  sources = 0,
+  keys = 0,
+}: Over = {}): Status {
+  const underWay = Array.from({ length: sources }, () => ({ peer: 'p', direction: 'in', partitions: 1 }));
+  return {
+    team: standing === null ? null : { teamId: 't', name: 'T', partitions: 64 },
+    membership: standing === null ? null : { status: standing, removed: null },
+    counts: { members, alive, keys },
+    quarantine: quarantine ?? null,
+    transfers: { owed, keysMoved: 5, underWay },
+  } as unknown as Status;
+}
+
+test('DR-9 a clock over a minute off is named', () => {
+  assert.deepEqual([null, 0, 0.44, 9.96, 12.4, 1_340].map(formatRoundTrip), [
+    '–',
+    '0.0 ms',
+    '0.4 ms',
+    '10.0 ms',
+    '12 ms',
+    '1.3 s',
+  ]);
+  assert.deepEqual([null, 0, -900, 4_000, -4_000, 180_000].map(formatClockOffset), [
+    '–',
+    'agrees',
+    'agrees',
+    '4 s ahead',
+    '4 s behind',
+    '3 min ahead',
+  ]);
+  const ben = (clockOffsetMs: number | null) => clockWarning({ name: 'Ben', clockOffsetMs });
+  assert.deepEqual([null, 0, 60_000, -60_000].map(ben), [null, null, null, null]);
+  assert.match(ben(61_000) ?? '', /^The clock of Ben is 1 min ahead of this one/);
+  assert.match(ben(-7_200_000) ?? '', /is 2 h behind this one/);
+  assert.equal(layerName('mdns'), 'Discovery (mDNS)');
+});
+
+test('DR-10 lasting isolation is shown if the team has other members', () => {
+  const shownAt = (over: Over, afterMs: number): boolean => {
+    const lone = new Isolation();
+    lone.update(statusOf(over), 1_000);
+    lone.update(statusOf(over), 1_000 + afterMs);
+    return lone.isShown;
+  };
+  assert.equal(shownAt({}, ISOLATED_AFTER_MS - 1), false);
+  assert.equal(shownAt({}, ISOLATED_AFTER_MS), true);
+  for (const over of [
+    { standing: null },
+    { standing: 'removed' },
+    { members: 1 },
+    { alive: 2 },
+    { quarantine: 'twice' },
+  ])
+    assert.equal(shownAt(over, ISOLATED_AFTER_MS), false, JSON.stringify(over));
+  assert.equal(shownAt({ standing: 'joining' }, ISOLATED_AFTER_MS), true);
+});
+
+test('DR-10 a dismissed banner stays hidden until the next outage', () => {
+  const lone = new Isolation();
+  const look = (alive: number, nowMs: number): boolean => {
+    lone.update(statusOf({ alive }), nowMs);
+    return lone.isShown;
+  };
+  look(1, 0);
+  assert.equal(look(1, ISOLATED_AFTER_MS), true);
+  lone.dismiss();
+  assert.deepEqual([look(1, 90_000), lone.isIsolated], [false, true]);
+  assert.equal(look(2, 91_000), false);
+  look(1, 92_000);
+  assert.equal(look(1, 92_000 + ISOLATED_AFTER_MS), true);
+  lone.update(null, 200_000);
+  assert.equal(lone.isShown, false);
+});
+
+test('DR-11 the first sync says what is here and how long it takes', () => {
+  const sync = new FirstSync();
+  const at = (over: Over, nowMs: number): string => (
+    sync.update(statusOf({ standing: 'joining', ...over }), nowMs),
+    firstSyncText(sync)
+  );
+  sync.update(statusOf(), 0);
+  assert.equal(sync.isShown, false);
+  assert.equal(at({ owed: 10 }, 0), 'Nothing is here yet. Looking for the others.');
+  assert.equal(at({ owed: 64, sources: 2 }, 90_000), 'Nothing is here yet. It comes from 2 devices.');
+  assert.equal(
+    at({ owed: 63, sources: 2, keys: 20 }, 91_000),
+    '20 notes and records are here. The rest comes from 2 devices.',
+    'too early to tell',
+  );
+  assert.equal(
+    at({ owed: 48, sources: 1, keys: 320 }, 150_000),
+    '320 notes and records are here. The rest comes from one device, in about 3 minutes.',
+  );
+  assert.deepEqual([sync.isShown, sync.done, sync.total], [true, 16, 64]);
+  assert.equal(
+    at({ owed: 48, sources: 1, keys: 320 }, 170_000),
+    '320 notes and records are here. The rest comes from one device.',
+    'nothing comes',
+  );
+  sync.skip();
+  assert.equal(sync.isShown, false);
+  sync.update(statusOf(), 171_000);
+  assert.equal(at({ owed: 3 }, 172_000), 'Nothing is here yet. Looking for the others.');
+  assert.deepEqual([sync.isShown, sync.total], [true, 3], 'another team, another sync');
+});
+
+const REPORT: DoctorReport = {
+  at: '',
+  verdict: 'problem',
+  summary: 'Bad',
+  findings: [],
+  facts: { keptAddresses: ['/ip4/1.2.3.4/tcp/1'], network: { dials: [] } } as unknown as DoctorReport['facts'],
+};
+const dialled = (outcome: DialResult['outcome']): DialResult => ({
+  address: 'a',
+  outcome,
+  member: null,
+  memberName: null,
+  words: 'w',
+  kept: true,
+});
+
+function opened(dial: (address: string) => Promise<DialResult>) {
+  const asked: string[] = [];
+  const tell =
+    <T>(name: string, answer: T) =>
+    (): Promise<T> =>
+      Promise.resolve((asked.push(name), answer));
+  const client = {
+    doctor: tell('doctor', REPORT),
+    forgetAddress: tell('forget', { keptAddresses: [] }),
+    dial: ({ address }: { address: string }) => (asked.push(`dial ${address}`), dial(address)),
+  };
+  const doctor = new Doctor({ client, refreshTeam: () => Promise.resolve(void asked.push('team')) });
+  return { doctor, asked };
+}
+
+test('DR-9 an address is not dialled twice concurrently', async () => {
+  const { doctor, asked } = opened(() => Promise.resolve(dialled('reached')));
+  try {
+    await new Promise((resolve) => setImmediate(resolve));
+    assert.deepEqual([doctor.report, doctor.keptAddresses, doctor.canDial], [REPORT, ['/ip4/1.2.3.4/tcp/1'], true]);
+    await doctor.dial();
+    assert.deepEqual(asked, ['doctor'], 'nothing was typed');
+    doctor.address = ' desk:1 ';
+    await Promise.all([doctor.dial(), doctor.dial()]);
+    assert.deepEqual(asked, ['doctor', 'dial desk:1', 'doctor', 'team']);
+    assert.deepEqual([doctor.address, doctor.result?.outcome, doctor.dialling], ['', 'reached', false]);
+    await doctor.forget('desk:1');
+    assert.deepEqual(asked.slice(-2), ['forget', 'doctor']);
+  } finally {
+    doctor.close();
+  }
+});
+
+test('DR-9 an invalid address is explained beside it', async () => {
+  const { doctor } = opened((address) =>
+    address === 'x' ? Promise.reject(new Error('no address')) : Promise.resolve(dialled('refused')),
+  );
+  try {
+    doctor.address = 'x';
+    await doctor.dial();
+    assert.deepEqual([doctor.refusal, doctor.result, doctor.address], ['no address', null, 'x']);
+    doctor.address = 'desk:1';
+    await doctor.dial();
+    assert.deepEqual([doctor.refusal, doctor.result?.outcome, doctor.address], [null, 'refused', 'desk:1']);
+  } finally {
+    doctor.close();
+  }
+});

@@ -1,0 +1,92 @@
+/** A fake member with one key. As in the real one, a write replaces the versions that its context covers. */
+import type {
+  ColumnSpec,
+  Params,
+  ReadResult,
+  Sibling,
+  TableSchema,
+  WriteResult,
+} from '../../../../../main/contract/index.ts';
+import type { WriteApi } from '../../../../../renderer/workspace/conflicts/model/saving.ts';
+import { reading, sibling } from './support.ts';
+import { withFallback } from '../../../../../main/base/engine/offline-fallback.ts';
+
+export class FakeApi implements WriteApi {
+  read: ReadResult;
+  columns: readonly ColumnSpec[] = [];
+  /** Errors for the next writes, thrown before they are applied. `undefined` lets a write succeed. */
+  failures: ({ readonly code: string; readonly message: string } | undefined)[] = [];
+  /** The number of upcoming writes that are applied but whose response is lost. */
+  lost = 0;
+  readonly writes: (Params<'put'> | Params<'delete'>)[] = [];
+  readonly others = new Map<string, Sibling[]>();
+  /** The dots that each context covers. */
+  readonly #covers = new Map<string, readonly string[]>();
+  /** Every version ever written, with the dots that its writer had seen. */
+  readonly #versions: { readonly version: Sibling; readonly seen: readonly string[] }[] = [];
+  #counter = 0;
+
+  constructor(siblings: readonly Sibling[], base?: Sibling) {
+    this.read = reading(siblings, base);
+    const before = base === undefined ? [] : [base];
+    this.#versions.push(
+      ...before.map((version) => ({ version, seen: [] })),
+      ...siblings.map((version) => ({ version, seen: before.map(({ dot }) => dot) })),
+    );
+    this.#covers.set(
+      'c0',
+      this.#versions.map(({ version }) => version.dot),
+    );
+  }
+
+  schema = (): Promise<TableSchema> => Promise.resolve({ columns: this.columns, views: [] });
+
+  get = (params: Params<'get'>): Promise<ReadResult> =>
+    params.key === 'k' ? Promise.resolve(this.read) : Promise.resolve(reading(this.others.get(params.key) ?? []));
+
+  put = (params: Params<'put'>): Promise<WriteResult> =>
+    withFallback(params, (options) => this.#write(options, params.value, params.contentType));
+  delete = (params: Params<'delete'>): Promise<WriteResult> =>
+    withFallback(params, (options) => this.#write(options, null, 'text/plain'));
+
+  /** Adds a sibling, as a concurrent write with an older context would. */
+  intrude(value: string, base?: Sibling): void {
+    const contentType = base?.contentType ?? 'text/plain';
+    const version = sibling(`zoe:${++this.#counter}`, value, { contentType });
+    this.#versions.push({ version, seen: base === undefined ? [] : [base.dot] });
+    this.#settle([...this.read.siblings, version]);
+  }
+
+  values(): (string | null)[] {
+    return this.read.siblings.map(({ value }) => value);
+  }
+
+  #write(params: Params<'put'> | Params<'delete'>, value: string | null, contentType: string): Promise<WriteResult> {
+    this.writes.push(params);
+    const failure = this.failures.shift();
+    if (failure !== undefined) return Promise.reject(Object.assign(new Error(failure.message), { code: failure.code }));
+    const written = sibling(`me:${++this.#counter}`, value, { contentType });
+    if (params.key !== 'k') this.others.set(params.key, [written]);
+    const covered = this.#covers.get(params.context ?? '') ?? [];
+    if (params.key === 'k') {
+      this.#versions.push({ version: written, seen: covered });
+      this.#settle([...this.read.siblings.filter(({ dot }) => !covered.includes(dot)), written]);
+    }
+    const isAlone = params.key === 'k' && this.read.siblings.length === 1;
+    const context = isAlone ? this.read.context : `w${this.#counter}`;
+    this.#covers.set(context, [...covered, written.dot]);
+    if (this.lost-- > 0)
+      return Promise.reject(Object.assign(new Error('Ringleaf has stopped.'), { code: 'ENGINE_UNREACHABLE' }));
+    const siblings = params.key === 'k' ? this.read.siblings.length : 1;
+    return Promise.resolve({ context, acks: 2, needed: 2, copies: [], siblings, hereOnly: params.w === 'any' });
+  }
+
+  #settle(siblings: readonly Sibling[]): void {
+    const context = `r${++this.#counter}`;
+    const now = this.#versions.filter(({ version }) => siblings.includes(version));
+    this.#covers.set(context, [...new Set(now.flatMap(({ version, seen }) => [...seen, version.dot]))]);
+    const common = this.#versions.filter(({ version }) => now.every(({ seen }) => seen.includes(version.dot)));
+    const [base, ...others] = common.filter(({ version }) => !common.some(({ seen }) => seen.includes(version.dot)));
+    this.read = { ...reading(siblings, base?.version), context, ...(others.length > 0 && { baseIsOld: true }) };
+  }
+}

@@ -1,0 +1,102 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { readDraft, restore, writeDraft } from '../../../../../../renderer/workspace/conflicts/model/draft.ts';
+import { fingerprint } from '../../../../../../renderer/client/fingerprint.ts';
+import { mergeModel } from '../../../../../../renderer/workspace/conflicts/model/merge-model.ts';
+import { reduce, UNTOUCHED } from '../../../../../../renderer/workspace/conflicts/model/resolution.ts';
+import { counts, jsonReading, textReading } from '../support.ts';
+
+const model = mergeModel(
+  jsonReading({ a: 1, b: 1 }, [
+    { a: 2, b: 2 },
+    { a: 3, b: 3 },
+  ]),
+  counts('b'),
+);
+const [A = '', B = ''] = model.decisions.map(({ id }) => id);
+const one = reduce(UNTOUCHED, { type: 'choose', id: A, choice: { take: 'edit', text: 'é' } });
+const two = reduce(one, { type: 'choose', id: B, choice: { take: 'sum' } });
+
+test('a draft survives a round trip, including its undo history', () => {
+  const draft = readDraft(writeDraft('c0', model, two)) ?? assert.fail();
+  assert.deepEqual(restore(draft, 'c0', model), { resolution: { ...two, typing: null }, lost: 0 });
+});
+
+test('choices for unchanged decisions survive a change of versions', () => {
+  const draft = readDraft(writeDraft('c0', model, two)) ?? assert.fail();
+  const later = mergeModel(
+    jsonReading({ a: 1, b: 1 }, [
+      { a: 2, b: 2 },
+      { a: 3, b: 3 },
+      { a: 9, b: 1 },
+    ]),
+    counts('b'),
+  );
+  assert.deepEqual(restore(draft, 'c1', later), {
+    resolution: { choices: { [B]: two.choices[B] }, past: [], typing: null },
+    lost: 1,
+  });
+  const again = mergeModel(
+    jsonReading({ a: 1, b: 1 }, [
+      { a: 2, b: 2 },
+      { a: 3, b: 3 },
+      { a: 1, b: 3, c: 1 },
+    ]),
+    counts('b'),
+  );
+  assert.deepEqual(restore(draft, 'c1', again).resolution.choices, { [A]: two.choices[A] }, 'the sum is another one');
+  const same = mergeModel(
+    jsonReading({ a: 1, b: 1 }, [
+      { a: 2, b: 2 },
+      { a: 3, b: 9 },
+    ]),
+    counts('b'),
+  );
+  assert.deepEqual(restore(draft, 'c1', same), {
+    resolution: { choices: { [A]: two.choices[A] }, past: [], typing: null },
+    lost: 1,
+  });
+});
+
+test('MG-8 a choice stays with its decision when the base becomes available', () => {
+  const base = 'Our office\nAlarm: 1\nopen at 8\nDoor: 2\nclose at 6\n';
+  const sides = [`Hello all\n\n${base.replace('1', 'A').replace('2', 'A')}`, base.replace('1', 'B').replace('2', 'B')];
+  const [first, later] = [mergeModel(textReading(undefined, sides)), mergeModel(textReading(base, sides))];
+  const idOf = (asked: typeof first, word: string): string =>
+    asked.decisions.find(({ cells }) => JSON.stringify(cells).includes(word))?.id ?? assert.fail();
+  assert.equal(idOf(first, 'Alarm'), idOf(later, 'Door'), 'they count other lines');
+  const answered = reduce(UNTOUCHED, {
+    type: 'choose',
+    id: idOf(first, 'Alarm'),
+    choice: { take: 'edit', text: 'Alarm: 7\n' },
+  });
+  const restored = (resolution: typeof answered) =>
+    restore(readDraft(writeDraft('c0', first, resolution)) ?? assert.fail(), 'c0', later);
+  assert.deepEqual(restored(answered), { resolution: UNTOUCHED, lost: 1 });
+  assert.deepEqual(restored(reduce(answered, { type: 'undo' })), { resolution: UNTOUCHED, lost: 0 });
+  assert.deepEqual(
+    restored(reduce(answered, { type: 'clear', id: idOf(first, 'Alarm') })),
+    { resolution: UNTOUCHED, lost: 0 },
+    'nor is it one step back',
+  );
+});
+
+test('invalid stored text is not accepted as a draft', () => {
+  const good = JSON.parse(writeDraft('c0', model, two)) as Record<string, unknown>;
+  const bad = [
+    '',
+    '{}',
+    '[]',
+    'null',
+    JSON.stringify({ ...good, more: 1 }),
+    JSON.stringify({ ...good, choices: [['a', { take: 'evil' }]] }),
+    JSON.stringify({ ...good, past: {} }),
+  ];
+  for (const text of bad) assert.equal(readDraft(text), undefined, text);
+});
+
+test('similar texts have different fingerprints', () => {
+  const texts = Array.from({ length: 5_000 }, (_, index) => `{"a":${index}}`);
+  assert.equal(new Set(texts.map(fingerprint)).size, texts.length);
+  assert.match(fingerprint(''), /^[0-9a-f]{16}$/);
+});

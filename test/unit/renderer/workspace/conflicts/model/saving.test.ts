@@ -1,0 +1,128 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { mergeInput } from '../../../../../../renderer/workspace/conflicts/model/siblings.ts';
+import {
+  isUndone,
+  savePlan,
+  splitKey,
+  undoOf,
+  undoStep,
+  type Undo,
+} from '../../../../../../renderer/workspace/conflicts/model/saving.ts';
+import { commonAncestorOf } from '../../../../../../renderer/client/sibling.ts';
+import { FakeApi } from '../fake-api.ts';
+import { sibling } from '../support.ts';
+
+const NAME = { bucket: 'b', key: 'k' };
+const PUT = { do: 'put', value: 'M', encoding: 'utf8', contentType: 'text/plain' } as const;
+const QUORUM = { code: 'QUORUM_UNREACHABLE', message: 'not enough' };
+const two = (): FakeApi => new FakeApi([sibling('ada:1', 'A'), sibling('bo:1', 'B')]);
+
+async function undoAll(api: FakeApi, undo: Undo): Promise<void> {
+  for (let left = undo; !isUndone(left);) left = await undoStep(api, left);
+}
+
+test('MG-6 a save replaces the versions shown and keeps later ones', async () => {
+  const api = two();
+  api.intrude('Z');
+  const saved = await savePlan(api, NAME, 'c0', PUT);
+  assert.deepEqual(api.values(), ['Z', 'M']);
+  assert.equal(saved.others, 1);
+});
+
+test('undo makes the former values siblings again', async () => {
+  const api = new FakeApi([sibling('ada:1', 'A'), sibling('bo:1', 'B'), sibling('cy:1', null)]);
+  const shown = api.read;
+  api.intrude('Z');
+  const saved = await savePlan(api, NAME, shown.context, PUT);
+  await undoAll(api, undoOf(NAME, shown, saved));
+  assert.deepEqual(api.values(), ['Z', 'A', 'B', null]);
+});
+
+test('MG-7 undo restores the common version too', async () => {
+  for (const base of [sibling('r:1', 'BASE'), undefined]) {
+    const api = new FakeApi([sibling('ada:1', 'A'), sibling('bo:1', 'B')], base);
+    const shown = api.read;
+    const saved = await savePlan(api, NAME, 'c0', PUT);
+    await undoAll(api, undoOf(NAME, shown, saved));
+    assert.deepEqual([api.values(), commonAncestorOf(api.read)?.value], [['A', 'B'], base?.value]);
+  }
+});
+
+test('MG-7 the merged value remains until all versions are restored', async () => {
+  for (const base of [sibling('r:1', 'BASE'), undefined]) {
+    const api = new FakeApi([sibling('ada:1', 'A'), sibling('bo:1', 'B'), sibling('cy:1', 'C')], base);
+    let left = undoOf(NAME, api.read, await savePlan(api, NAME, 'c0', PUT));
+    while (!isUndone(left)) {
+      assert.ok(api.values().includes('M'));
+      left = await undoStep(api, left);
+    }
+    assert.deepEqual(api.values(), ['A', 'B', 'C']);
+  }
+});
+
+test('MG-7 an undo never overwrites a concurrent write', async () => {
+  const api = new FakeApi([sibling('ada:1', 'A'), sibling('bo:1', 'B')], sibling('r:1', 'BASE'));
+  let left = undoOf(NAME, api.read, await savePlan(api, NAME, 'c0', PUT));
+  left = await undoStep(api, left);
+  api.intrude('Z');
+  await undoAll(api, left);
+  assert.deepEqual(api.values().sort(), ['A', 'B', 'Z']);
+});
+
+test('an undo that fails half way continues there', async () => {
+  const api = two();
+  const shown = api.read;
+  let undo = undoOf(NAME, shown, await savePlan(api, NAME, 'c0', PUT));
+  undo = await undoStep(api, undo);
+  api.failures = [{ code: 'OVERLOADED', message: 'busy' }];
+  await assert.rejects(undoStep(api, undo), /busy/);
+  await undoAll(api, undo);
+  assert.deepEqual(api.values(), ['A', 'B']);
+});
+
+test('without a quorum, a save is stored locally and reported as such', async () => {
+  const api = two();
+  api.failures = [QUORUM];
+  const saved = await savePlan(api, NAME, 'c0', PUT);
+  assert.equal(saved.hereOnly, true);
+  assert.deepEqual(
+    api.writes.map(({ w }) => w),
+    [undefined, 'any'],
+  );
+  const [first, second] = api.writes.map(({ writeId }) => writeId);
+  assert.ok(first !== undefined && first === second, 'both attempts are one write');
+  assert.deepEqual(api.values(), ['M']);
+});
+
+test('"keep all" first saves the other versions under unused names', async () => {
+  const api = two();
+  api.others.set('k (bo)', [sibling('x:1', 'taken')]);
+  const saved = await savePlan(api, NAME, 'c0', { do: 'split', columns: mergeInput(api.read).columns });
+  assert.deepEqual(
+    saved.newKeys.map(({ key }) => key),
+    ['k (bo 2)'],
+  );
+  assert.equal(api.others.get('k (bo 2)')?.[0]?.value, 'B');
+  assert.deepEqual(api.values(), ['A']);
+});
+
+test('MG-7 undoing "keep all" removes the keys it made', async () => {
+  const api = two();
+  const shown = api.read;
+  const saved = await savePlan(api, NAME, 'c0', { do: 'split', columns: mergeInput(api.read).columns });
+  await undoAll(api, undoOf(NAME, shown, saved));
+  assert.deepEqual(api.values(), ['A', 'B']);
+  const [made] = saved.newKeys;
+  const deletion = api.writes.at(-1);
+  assert.deepEqual(
+    [deletion?.key, deletion?.context, deletion !== undefined && 'value' in deletion],
+    ['k (bo)', made?.context, false],
+  );
+});
+
+test('split keys are named after their authors', () => {
+  assert.equal(splitKey('a/plan', '\u2068דנה\u2069', 1), 'a/plan (דנה)');
+  assert.equal(splitKey('a/report.pdf', 'Bo', 1), 'a/report (Bo).pdf');
+  assert.equal(splitKey('.hidden', 'Bo', 2), '.hidden (Bo 2)');
+});

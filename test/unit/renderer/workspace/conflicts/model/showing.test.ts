@@ -1,0 +1,177 @@
+/** The details that help the user distinguish versions. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { bytesOf, excerpt, firstDifference } from '../../../../../../renderer/client/hex-dump.ts';
+import { fieldLabels } from '../../../../../../renderer/content/columns/field-labels.ts';
+import { clockEvidence } from '../../../../../../renderer/workspace/conflicts/model/clock-evidence.ts';
+import { columnNames } from '../../../../../../renderer/workspace/conflicts/model/column-names.ts';
+import { choicesForColumn } from '../../../../../../renderer/workspace/conflicts/model/resolution.ts';
+import { mergeModel } from '../../../../../../renderer/workspace/conflicts/model/merge-model.ts';
+import { variantsOf } from '../../../../../../renderer/workspace/conflicts/model/variants.ts';
+import { summarizeConflict } from '../../../../../../renderer/workspace/conflicts/model/conflict-summary.ts';
+import { isClockOff, clockOffsetText, questionText } from '../../../../../../renderer/workspace/conflicts/labels.ts';
+import type { Merge } from '../../../../../../renderer/workspace/conflicts/merge.svelte.ts';
+import {
+  mergeKeys,
+  DigitReader,
+  type MergeNavigation,
+} from '../../../../../../renderer/workspace/conflicts/merge-keys.ts';
+import { counts, jsonReading } from '../support.ts';
+
+const author = (at: string) => ({ dot: 'a:1', memberId: 'a', device: 'Desk', person: 'Ada', at });
+const NOON = '2026-11-20T12:00:00.000Z';
+const nowMs = Date.parse(NOON);
+
+test('only impossible timestamps mark a clock as wrong', () => {
+  assert.equal(clockEvidence(author('2020-01-01T00:00:00Z'), undefined, nowMs), undefined);
+  assert.equal(clockEvidence(author('2026-11-20T12:00:04Z'), undefined, nowMs), undefined);
+  assert.deepEqual(clockEvidence(author('2026-11-20T12:01:00Z'), undefined, nowMs), { kind: 'ahead', byMs: 60_000 });
+  assert.deepEqual(clockEvidence(author('2026-11-20T11:00:00Z'), author('2026-11-20T11:10:00Z'), nowMs), {
+    kind: 'before-base',
+    byMs: 600_000,
+  });
+  assert.equal(clockEvidence(author('not a time'), author(NOON), nowMs), undefined);
+});
+
+test('MG-12 clock offsets are always described, and flagged if large', () => {
+  const words = (clockOffsetMs: number | null, self = false): string => clockOffsetText({ clockOffsetMs, self });
+  assert.deepEqual(
+    [words(null, true), words(null), words(900), words(-4_000)],
+    ['own clock', 'clock not known', 'clock agrees', 'clock agrees'],
+  );
+  assert.deepEqual([words(180_000), words(-7_200_000)], ['clock 3 min ahead now', 'clock 2 h behind now']);
+  assert.equal(clockOffsetText(undefined), 'clock not known');
+  assert.deepEqual(
+    [isClockOff({ clockOffsetMs: 4_000 }), isClockOff({ clockOffsetMs: -6_000 }), isClockOff(undefined)],
+    [false, true, false],
+  );
+});
+
+test('MG-13 the conflict list counts automatic merges separately', () => {
+  const row = {
+    bucket: 'b',
+    key: 'k',
+    siblings: 2,
+    contentType: 'application/json',
+    size: 1,
+    writtenBy: 'a',
+    writtenAt: NOON,
+  };
+  const look = summarizeConflict(
+    row,
+    jsonReading({ n: 4, room: 'a', owner: 'x' }, [
+      { n: 5, room: 'b', owner: 'x' },
+      { n: 6, room: 'a', owner: 'y' },
+    ]),
+    [],
+  );
+  assert.deepEqual([look.settled, look.plan], [2, null]);
+  const labels = fieldLabels(() => [], { get: () => undefined });
+  assert.deepEqual(
+    look.questions.map((decision) => questionText(decision, labels)),
+    ['n: 5 or 6'],
+  );
+});
+
+test('a negative sum is not offered if no version is negative', () => {
+  const [less, more] = [
+    [5, 7],
+    [13, 14],
+  ].map(
+    (amounts) =>
+      mergeModel(
+        jsonReading(
+          { n: 15 },
+          amounts.map((n) => ({ n })),
+        ),
+        counts('n'),
+      ).decisions[0]?.sum,
+  );
+  assert.deepEqual([less, more], [undefined, 12]);
+});
+
+test('equal cells form one variant, and unchanged cells join the base', () => {
+  const [row] = mergeModel(jsonReading({ n: 4 }, [{ n: 5 }, { n: 4, m: 1 }, { n: 5, m: 2 }, { n: 7 }])).decisions;
+  assert.deepEqual(
+    variantsOf(row ?? assert.fail()).map(({ cell, columns, unchanged }) => [
+      cell.is === 'value' ? cell.value : cell.is,
+      columns,
+      unchanged,
+    ]),
+    [
+      [4, [1], true],
+      [5, [0, 2], false],
+      [7, [3], false],
+    ],
+  );
+});
+
+test('the hex dump shows where the bytes differ', () => {
+  const one = bytesOf(btoa(`${'x'.repeat(100)}A`));
+  const two = bytesOf(btoa(`${'x'.repeat(100)}BC`));
+  assert.equal(firstDifference(one, two), 100);
+  assert.equal(firstDifference(one, one), 101);
+  assert.deepEqual(
+    excerpt(two, one, 4).map(({ offset, text }) => [offset, text]),
+    [
+      [88, 'xxxxxxxx'],
+      [96, 'xxxxBC'],
+    ],
+  );
+  assert.deepEqual(excerpt(bytesOf(btoa('\u0000a')), undefined, 4), [{ offset: 0, hex: ['00', '61'], text: '·a' }]);
+});
+
+test('two digits choose one of many versions', () => {
+  const numbers = new DigitReader();
+  assert.deepEqual([numbers.read(1, 0, 25), numbers.read(2, 500, 25), numbers.read(3, 600, 25)], [1, 12, 3]);
+  assert.deepEqual([numbers.read(1, 5_000, 25), numbers.read(2, 6_000, 25)], [1, 2]);
+  assert.deepEqual([numbers.read(2, 9_000, 25), numbers.read(7, 9_100, 25)], [2, 7]);
+  assert.deepEqual([numbers.read(1, 20_000, 5), numbers.read(0, 20_100, 5)], [1, 0]);
+});
+
+test('after a save, n goes on to the next record', () => {
+  const asked: string[] = [];
+  const moves: MergeNavigation = {
+    leave: () => undefined,
+    next: (step) => asked.push(`record ${step}`),
+    focus: (id) => asked.push(id),
+    beside: () => false,
+    edit: () => false,
+    isCovered: () => false,
+  };
+  const press = (phase: Merge['phase']): void => {
+    const merge = {
+      phase,
+      focused: null,
+      model: { columns: [], decisions: [{ id: 'room' }] },
+      markOf: () => 'open',
+    } as unknown as Merge;
+    mergeKeys(
+      merge,
+      moves,
+    )({ key: 'n', code: 'KeyN', target: null, preventDefault: () => undefined } as unknown as KeyboardEvent);
+  };
+  Object.assign(globalThis, { HTMLElement: class {} });
+  press('merging');
+  press('saved');
+  assert.deepEqual(asked, ['room', 'record 1']);
+});
+
+test('MG-14 versions are named after their authors, this device’s as "Yours"', () => {
+  const { columns } = mergeModel(jsonReading({ n: 1 }, [{ n: 2 }, { n: 3 }, { n: 4 }]));
+  assert.deepEqual(columnNames(columns, 'id-bo'), ['ada', 'Yours', 'cy']);
+  const twice = mergeModel(jsonReading({ n: 1 }, [{ n: 2 }, { n: 2 }, { n: 4 }]));
+  assert.deepEqual(columnNames(twice.columns, 'id-bo'), ['Yours', 'cy']);
+  assert.deepEqual(columnNames(twice.columns, ''), ['ada and 1 more', 'cy']);
+});
+
+test('MG-14 versions and deletions can be taken as a whole', () => {
+  const model = mergeModel(jsonReading({ a: 1, b: 1 }, [{ a: 2, b: 2 }, undefined]));
+  assert.deepEqual(
+    new Set(Object.values(choicesForColumn(model, 0)).map((choice) => JSON.stringify(choice))),
+    new Set(['{"take":"sibling","dot":"ada:1"}']),
+  );
+  assert.equal(Object.keys(choicesForColumn(model, 0)).length, model.decisions.length);
+  assert.deepEqual(Object.values(choicesForColumn(model, 1)), [{ take: 'sibling', dot: 'bo:1' }]);
+  assert.deepEqual(new Set(Object.values(choicesForColumn(model, -1)).map(({ take }) => take)), new Set(['base']));
+});

@@ -1,0 +1,143 @@
+/** Undo in an open key that others save too. */
+import assert from 'node:assert/strict';
+import { test, type TestContext } from 'node:test';
+import {
+  insertItems,
+  moveItem,
+  readChecklist,
+  removeItem,
+  setItemDone,
+  setItemText,
+} from '../../../../../renderer/content/forms/checklist.ts';
+import { setField } from '../../../../../main/shared/fields/record.ts';
+import { parseSource } from '../../../../../main/shared/merge/json-source.ts';
+import { sibling } from '../conflicts/support.ts';
+import { open } from './open-entry.ts';
+
+const JSON_TYPE = 'application/json';
+
+interface Case {
+  readonly before: string;
+  readonly contentType: string;
+  readonly mine: (text: string) => string;
+  readonly theirs: (text: string) => string;
+}
+
+/** Returns the saved text after one person saves a change, another edits it, and the first presses undo. */
+async function undoneAfter(context: TestContext, { before, contentType, mine, theirs }: Case): Promise<string> {
+  const opened = await open(context, { there: [sibling('ada:1', before, { contentType })] });
+  opened.entry.edit(mine(before), 'part', false);
+  await opened.after(1_000);
+  await opened.theirs(theirs(mine(before)), contentType);
+  opened.entry.undo();
+  await opened.after(1_000);
+  assert.equal(opened.api.read.siblings[0]?.value, opened.entry.text);
+  return opened.entry.text;
+}
+
+const RECORD = '{\n  "article": "Lamp",\n  "price": 100,\n  "due": "2026-03-01"\n}';
+const NOTE = 'Rent\n\nThe rent is 100 euros, says Ann.\n';
+
+test('WN-131 undo leaves a value that others changed after it', async (context) => {
+  const cases: readonly (readonly [string, string, string, string])[] = [
+    [RECORD, '100', '200', '300'],
+    [RECORD, '2026-03-01', '2026-05-01', '2026-06-01'],
+    [NOTE, '100', '200', '300'],
+    [NOTE, 'Ann', 'Bob', 'Eve'],
+  ];
+  for (const [before, old, own, other] of cases) {
+    const contentType = before === RECORD ? JSON_TYPE : 'text/markdown';
+    const after = await undoneAfter(context, {
+      before,
+      contentType,
+      mine: (text) => text.replace(old, own),
+      theirs: (text) => text.replace(own, other),
+    });
+    assert.equal(after, before.replace(old, other));
+    context.mock.timers.reset();
+  }
+});
+
+const LIST = JSON.stringify(
+  { items: ['Milk', 'Bread', 'Eggs'].map((text, at) => ({ id: `${'abc'[at]}7k3f9a0x`, text, done: false })) },
+  null,
+  2,
+);
+const [MILK, BREAD] = ['"a7k3f9a0x"', '"b7k3f9a0x"'];
+
+function shown(text: string): string {
+  const parsed = parseSource(text);
+  const items = 'root' in parsed ? readChecklist(parsed.root) : undefined;
+  return items?.map(({ text, done }) => `${done ? 'x' : '-'} ${text}`).join(', ') ?? 'broken';
+}
+
+test('WN-131 undoing a move keeps remote edits of the item', async (context) => {
+  const mine = (text: string): string => moveItem(text, MILK, 1);
+  const cases: readonly (readonly [(text: string) => string, string])[] = [
+    [(text) => setItemText(text, MILK, 'Oat milk'), '- Oat milk, - Bread, - Eggs'],
+    [(text) => setItemDone(text, MILK, true), 'x Milk, - Bread, - Eggs'],
+    [(text) => setItemText(text, BREAD, 'Rye bread'), '- Milk, - Rye bread, - Eggs'],
+    [(text) => removeItem(text, BREAD), '- Milk, - Eggs'],
+  ];
+  for (const [theirs, left] of cases) {
+    assert.equal(shown(await undoneAfter(context, { before: LIST, contentType: JSON_TYPE, mine, theirs })), left);
+    context.mock.timers.reset();
+  }
+});
+
+test('WN-131 undo of an added item leaves others’ items', async (context) => {
+  const add =
+    (id: string, text: string) =>
+    (source: string): string =>
+      insertItems(source, MILK, [{ id, text, done: false }]);
+  const after = await undoneAfter(context, {
+    before: LIST,
+    contentType: JSON_TYPE,
+    mine: add('mine', 'Salt'),
+    theirs: add('theirs', 'Rice'),
+  });
+  assert.equal(shown(after), '- Milk, - Rice, - Bread, - Eggs');
+});
+
+test('WN-131 an edit that others also made is no undo step', async (context) => {
+  const { entry, after, theirs } = await open(context, {
+    there: [sibling('ada:1', RECORD, { contentType: JSON_TYPE })],
+  });
+  entry.edit(setField(entry.text, 'article', '"Light"'), 'article', false);
+  await after(1_000);
+  entry.edit(setField(entry.text, 'price', '200'), 'price', false);
+  await theirs(entry.text, JSON_TYPE);
+  assert.equal(entry.canUndo, true);
+  entry.undo();
+  assert.equal(entry.text, RECORD.replace('100', '200'));
+  assert.equal(entry.canUndo, false);
+  entry.redo();
+  assert.equal(entry.text, RECORD.replace('100', '200').replace('Lamp', 'Light'));
+});
+
+test('WN-131 an older step can be undone after others changed the latest', async (context) => {
+  const { entry, after, theirs } = await open(context, {
+    there: [sibling('ada:1', RECORD, { contentType: JSON_TYPE })],
+  });
+  entry.edit(setField(entry.text, 'article', '"Light"'), 'article', false);
+  entry.edit(setField(entry.text, 'price', '200'), 'price', false);
+  await after(1_000);
+  await theirs(setField(entry.text, 'price', '300'), JSON_TYPE);
+  entry.undo();
+  assert.deepEqual([entry.text, entry.canUndo], [RECORD.replace('100', '300'), false]);
+});
+
+test('WN-131 typing after a save is undone although others edited the line', async (context) => {
+  const { entry, after, theirs } = await open(context, {
+    there: [sibling('ada:1', NOTE, { contentType: 'text/markdown' })],
+  });
+  entry.edit(`${NOTE}Milk`, 'source', true);
+  await after(1_000);
+  entry.edit(`${NOTE}Milk\nBread`, 'source', true);
+  await theirs(`${NOTE.replace('Ann', 'Eve')}Milk`, 'text/markdown');
+  assert.equal(entry.text, `${NOTE.replace('Ann', 'Eve')}Milk\nBread`);
+  entry.undo();
+  assert.equal(entry.text, `${NOTE.replace('Ann', 'Eve')}Milk`);
+  entry.undo();
+  assert.equal(entry.text, NOTE.replace('Ann', 'Eve'));
+});

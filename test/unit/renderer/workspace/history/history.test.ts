@@ -1,0 +1,306 @@
+/** Tests the history drawer's state: restoring, undoing, and the notes about missing versions. */
+import '../../svelte-modules.ts';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { ApiEvent, BucketInfo, HistoryResult, Sibling, Params } from '../../../../../main/contract/index.ts';
+import { emptyHistoryText, historyNotes } from '../../../../../renderer/client/history-text.ts';
+import type { HistoryPorts } from '../../../../../renderer/workspace/history/key-history.svelte.ts';
+import { FakeApi } from '../conflicts/fake-api.ts';
+import { sibling } from '../conflicts/support.ts';
+import { lastValue } from '../../../../../main/data/history/deletion.ts';
+import { withMemberCalls } from '../../member-calls.ts';
+
+const { CallError } = await import('../../../../../renderer/client/client.ts');
+const { KeyHistory } = await import('../../../../../renderer/workspace/history/key-history.svelte.ts');
+
+const KEPT: BucketInfo = {
+  bucket: 'b',
+  n: 3,
+  r: 'quorum',
+  w: 'quorum',
+  sloppy: true,
+  resolution: 'siblings',
+  historyVersions: 2,
+  historyDays: 30,
+  merging: 'people',
+};
+const NAME = { bucket: 'b', key: 'k' };
+const settle = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 5));
+
+async function setUp(
+  current: readonly Sibling[],
+  versions: readonly Sibling[],
+  partial?: HistoryResult['partial'],
+  base?: Sibling,
+  merge?: HistoryResult['merge'],
+) {
+  const fake = new FakeApi(current, base);
+  const handlers = new Set<(event: ApiEvent) => void>();
+  const said: { kind: string; words: string; undo: (() => void) | undefined }[] = [];
+  const world = { error: null as Error | null, unread: null as Error | null, asked: 0, written: 0 };
+  const ports: HistoryPorts = {
+    api: withMemberCalls({
+      get: (params: Params<'get'>) => (world.unread === null ? fake.get(params) : Promise.reject(world.unread)),
+      put: fake.put,
+      delete: fake.delete,
+      getBucket: () => Promise.resolve(KEPT),
+      history: () => {
+        world.asked += 1;
+        return world.error === null
+          ? Promise.resolve({
+              context: 'c0',
+              versions: [...versions],
+              replies: [],
+              ...(partial && { partial }),
+              ...(merge && { merge }),
+            })
+          : Promise.reject(world.error);
+      },
+    }),
+
+    onEvent: (handler) => (handlers.add(handler), () => handlers.delete(handler)),
+    onReconnect: () => () => undefined,
+    onWritten: () => (world.written += 1),
+    announce: (kind, words, undo) => said.push({ kind, words, undo }),
+  };
+  const open = async () => {
+    const history = new KeyHistory(ports, NAME);
+    await settle();
+    return history;
+  };
+  return { history: await open(), open, fake, world, said, handlers };
+}
+
+const OLD = [sibling('ada:2', 'two'), sibling('ada:1', 'one')];
+
+test('TS-6 a restore replaces the shown version and can be undone', async () => {
+  const { history, fake, said, world } = await setUp([sibling('bo:1', 'now')], OLD);
+  history.choose(1);
+  assert.equal(await history.restore(), true);
+  assert.deepEqual(fake.values(), ['one']);
+  assert.equal(fake.writes[0]?.context, 'c0');
+  assert.equal(world.written, 1);
+  said[0]?.undo?.();
+  await settle();
+  assert.deepEqual(fake.values(), ['now']);
+  assert.equal(world.written, 2);
+});
+
+test('AE-32 an earlier version comes back though the latest is damaged', async () => {
+  const { open, fake, world } = await setUp([], OLD);
+  world.unread = new CallError('QUORUM_UNREACHABLE', '1 answers were needed, 0 came.');
+  const history = await open();
+  assert.deepEqual([history.error, history.versions.length, history.canRestore], [null, 2, true]);
+  await history.restore();
+  assert.deepEqual(fake.values(), ['two']);
+});
+
+test('TS-6 the selected version stays listed while others write', async () => {
+  const versions = [...OLD];
+  const { history, handlers } = await setUp([sibling('bo:1', 'now')], versions);
+  const changed = async (): Promise<void> => {
+    for (const handler of handlers) handler({ type: 'put', ...NAME, context: 'x' });
+    await settle();
+  };
+  assert.equal(history.chosen?.value, 'two');
+  versions.unshift(sibling('ada:3', 'three'));
+  await changed();
+  assert.deepEqual([history.index, history.chosen.value], [1, 'two'], 'nobody chose another');
+  versions.splice(1, 1);
+  await changed();
+  assert.deepEqual([history.chosen.value, history.versions.length], ['two', 3], 'newer ones have taken its place');
+  assert.equal(await history.restore(), true);
+});
+
+test('LV-26 a merge is taken apart into its versions', async () => {
+  const merge = {
+    versions: [sibling('ada:2', 'A\n\nb\n'), sibling('bo:1', 'a\n\nB\n')],
+    base: sibling('ada:1', 'a\n\nb\n'),
+    context: 'before',
+  };
+  const { history, fake, world } = await setUp(
+    [sibling('bo:2', 'A\n\nB\n', { origin: 'merged' })],
+    OLD,
+    undefined,
+    undefined,
+    merge,
+  );
+  await history.undoMerge();
+  assert.deepEqual(fake.values(), ['A\n\nb\n', 'a\n\nB\n']);
+  assert.deepEqual(
+    [fake.read.base?.value, fake.read.baseIsOld],
+    ['a\n\nb\n', undefined],
+    'so the questions are the same',
+  );
+  assert.ok(
+    fake.writes.every(({ writeId }) => writeId?.startsWith('apart-')),
+    'no member merges them meanwhile',
+  );
+  assert.equal(world.written, 1);
+});
+
+test('LV-26 an interrupted undo of a merge loses nothing and resumes', async () => {
+  const merge = {
+    versions: [sibling('ada:2', 'A\n\nb\n'), sibling('bo:1', 'a\n\nB\n')],
+    base: sibling('ada:1', 'a\n\nb\n'),
+    context: 'before',
+  };
+  for (const writes of [0, 1, 2]) {
+    const {
+      history: first,
+      open,
+      fake,
+      said,
+      world,
+    } = await setUp([sibling('bo:2', 'A\n\nB\n', { origin: 'merged' })], OLD, undefined, undefined, merge);
+    fake.failures = [
+      ...Array.from({ length: writes }, () => undefined),
+      { code: 'OVERLOADED', message: 'Too much to do.' },
+    ];
+    await first.undoMerge();
+    assert.ok(fake.values().includes('A\n\nB\n'), `after ${writes} writes`);
+    first.close();
+    world.unread = new CallError('QUORUM_UNREACHABLE', 'The others are away for a moment.');
+    (await open()).close();
+    world.unread = null;
+    const history = await open();
+    assert.deepEqual([history.unfinished !== null, world.written], [writes > 0, 0]);
+    assert.deepEqual(
+      said.map(({ words }) => words),
+      [`${writes === 0 ? 'Nothing was brought back' : 'Not all versions are back'}: Too much to do.`],
+    );
+    await (writes === 0 ? history.undoMerge() : history.resume());
+    assert.deepEqual(fake.values(), ['A\n\nb\n', 'a\n\nB\n']);
+    assert.deepEqual(
+      [history.unfinished, (await open()).unfinished, fake.writes.length],
+      [null, null, 4],
+      'no write was repeated',
+    );
+  }
+});
+
+test('TS-6 a concurrent write survives a restore as a sibling', async () => {
+  const { history, fake, said } = await setUp([sibling('bo:1', 'now')], OLD);
+  fake.intrude('meanwhile');
+  await history.restore();
+  assert.deepEqual(fake.values().sort(), ['meanwhile', 'two']);
+  assert.match(said[0]?.words ?? '', /beside a newer version/);
+});
+
+test('TS-6 a deleted key is restored and deleted again', async () => {
+  const { history, fake, said } = await setUp([sibling('bo:1', null)], OLD);
+  assert.equal(history.isDeleted, true);
+  await history.restore();
+  assert.deepEqual(fake.values(), ['two']);
+  said[0]?.undo?.();
+  await settle();
+  assert.deepEqual(fake.values(), [null]);
+});
+
+test('TS-6 undoing a restore brings the conflict back', async () => {
+  const { history, fake, said } = await setUp(
+    [sibling('bo:1', 'mine'), sibling('cy:1', 'yours')],
+    OLD,
+    undefined,
+    sibling('ada:2', 'two'),
+  );
+  assert.equal(history.currentCount, 2);
+  await history.restore();
+  assert.deepEqual(fake.values(), ['two']);
+  said[0]?.undo?.();
+  await settle();
+  assert.deepEqual(fake.values().sort(), ['mine', 'yours']);
+  const written = fake.writes.map((write) => ('value' in write ? write.value : null));
+  assert.deepEqual(
+    written,
+    ['two', 'two', 'mine', 'yours'],
+    'onto the common version, so that merging says what it said',
+  );
+});
+
+test('TS-6 a restore that fails says so and leaves everything', async () => {
+  const { history, fake, said, world } = await setUp([sibling('bo:1', 'now')], OLD);
+  fake.failures = [{ code: 'STORE_READ_ONLY', message: 'The disk is full.' }];
+  assert.equal(await history.restore(), false);
+  assert.deepEqual(
+    said.map(({ kind, words }) => [kind, words]),
+    [['error', 'Not restored: The disk is full.']],
+  );
+  assert.equal(world.written, 0);
+  assert.equal(history.restoring, false);
+});
+
+test('TS-6 deletions and the current value cannot be restored', async () => {
+  const { history, fake } = await setUp([sibling('bo:1', 'two')], [sibling('ada:3', null), ...OLD]);
+  assert.equal(history.canRestore, false);
+  assert.equal(await history.restore(), false);
+  history.choose(1);
+  assert.equal(history.canRestore, false, 'it is what is there now');
+  history.choose(99);
+  assert.deepEqual([history.index, history.canRestore], [2, true]);
+  assert.deepEqual(fake.writes, []);
+});
+
+test('TS-5 a history follows its key and survives failures', async () => {
+  const { history, world, handlers } = await setUp([sibling('bo:1', 'now')], OLD);
+  const tell = (event: ApiEvent): void => handlers.forEach((handler) => handler(event));
+  tell({ type: 'put', bucket: 'b', key: 'other', context: 'x' });
+  tell({ type: 'copies', ...NAME, dot: 'a:1', context: 'x', copies: [], needed: 2 });
+  await settle();
+  assert.equal(world.asked, 1);
+  world.error = new Error('2 answers were needed, 1 came.');
+  tell({ type: 'put', ...NAME, context: 'x' });
+  await settle();
+  assert.deepEqual([world.asked, history.error, history.versions.length], [2, '2 answers were needed, 1 came.', 2]);
+  history.close();
+  assert.equal(handlers.size, 0);
+});
+
+test('TS-5 a history reports which versions may be missing', () => {
+  const nameOf = (id: string): string => id.toUpperCase();
+  const words = (answer: Parameters<typeof historyNotes>[0]): string[] =>
+    historyNotes(answer, KEPT, nameOf).map(({ kind, text: said }) => `${kind}: ${said}`);
+  assert.deepEqual(words({ versions: [] }), []);
+  assert.deepEqual(words({ versions: OLD }), [
+    'bounded: What was before these may be gone: each device keeps the last 2 versions that it saw replaced, and older ones further and further apart, for 30 days.',
+  ]);
+  assert.deepEqual(words({ versions: [], partial: { silent: ['a'], cut: true } }), [
+    'silent: A could not be asked. It may keep versions that are not listed here.',
+    'cut: There are older versions than one answer holds.',
+  ]);
+  assert.deepEqual(words({ versions: [], partial: { silent: ['a', 'b'], cut: false }, away: ['a', 'b'] }), [
+    'silent: A and B could not be asked. They may have newer changes, and keep versions that are not listed here.',
+  ]);
+  assert.match(
+    words({ versions: [], partial: { silent: ['a', 'b', 'c', 'd'], cut: false } })[0] ?? '',
+    /A, B and 2 more could not be asked\. They may/,
+  );
+});
+
+test('TS-5 an empty history says why', () => {
+  assert.match(
+    emptyHistoryText({ versions: [] }, { historyVersions: 0, historyDays: 30 }, false).title,
+    /keeps no earlier versions/,
+  );
+  assert.match(
+    emptyHistoryText({ versions: [], partial: { silent: ['a'], cut: false } }, KEPT, true).text,
+    /once they are back/,
+  );
+  assert.match(
+    emptyHistoryText({ versions: [] }, KEPT, true).text,
+    /nowhere any more\. Each device keeps the last 2 versions/,
+  );
+  assert.match(
+    emptyHistoryText({ versions: [] }, { historyVersions: 1, historyDays: 1 }, false).text,
+    /the last version that it saw replaced, and older ones further and further apart, for one day/,
+  );
+  assert.match(
+    emptyHistoryText({ versions: [] }, null, false).text,
+    /Nothing was replaced yet, or it is too long ago\.$/,
+  );
+});
+
+test('TS-9 undeleting picks the newest version with a value', () => {
+  assert.equal(lastValue([sibling('a:3', null), ...OLD])?.dot, 'ada:2');
+  assert.equal(lastValue([sibling('a:3', null)]), null);
+});

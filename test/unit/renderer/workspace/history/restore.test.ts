@@ -1,0 +1,401 @@
+/** Tests parsing typed times and restoring a folder to a time. */
+import '../../svelte-modules.ts';
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Params, RestoredKey, RestorePart } from '../../../../../main/contract/index.ts';
+import { sibling } from '../conflicts/support.ts';
+import { dateLocale } from '../../../../../renderer/ui/date-format.ts';
+import { describeChange } from '../../../../../renderer/workspace/history/describe-change.ts';
+import { findBulkEdits, timeBefore } from '../../../../../renderer/workspace/history/bulk-edits.ts';
+import { timestampFormats, formatTimestamp } from '../../../../../renderer/client/timestamps.ts';
+import { parsePastTime } from '../../../../../renderer/workspace/history/parse-time.ts';
+
+const READ = { context: 'c', replies: [], needed: 1, acks: 1 } as const;
+const { FolderRestore } = await import('../../../../../renderer/workspace/history/restore.svelte.ts');
+const { CallError } = await import('../../../../../renderer/client/client.ts');
+const { Restores } = await import('../../../../../renderer/context/restores.svelte.ts');
+
+const NOW = new Date(2026, 11, 21, 9, 30).getTime();
+const KEYS = Array.from({ length: 120 }, (_, at) => `k${String(at).padStart(3, '0')}`);
+
+const [WHOLE_DAY, HALF_DAYS] = ['de-DE', 'en-US'].map((language) => timestampFormats(dateLocale(language)));
+const TIMES = [
+  new Date(2026, 11, 21, 8, 5),
+  new Date(2026, 11, 20, 16, 40),
+  new Date(2026, 11, 17, 9, 0),
+  new Date(2026, 2, 3, 14, 2),
+  new Date(2025, 11, 20, 0, 0),
+];
+
+test('TS-122 a version is labelled with its day and time', () => {
+  const said = (formats = WHOLE_DAY): string[] =>
+    TIMES.map((at) => formatTimestamp(at.toISOString(), NOW, formats).replaceAll('\u202f', ' '));
+  assert.deepEqual(said(), [
+    'Today, 08:05',
+    'Yesterday, 16:40',
+    'Thursday, 09:00',
+    '3 March, 14:02',
+    '20 December 2025, 00:00',
+  ]);
+  assert.deepEqual(said(HALF_DAYS), [
+    'Today, 8:05 AM',
+    'Yesterday, 4:40 PM',
+    'Thursday, 9:00 AM',
+    'March 3, 2:02 PM',
+    'December 20, 2025, 12:00 AM',
+  ]);
+  assert.equal(formatTimestamp('?', NOW), 'Unknown time');
+});
+
+test('TS-122 a displayed time can be typed back in', () => {
+  for (const at of TIMES) {
+    for (const formats of [undefined, WHOLE_DAY, HALF_DAYS])
+      assert.equal(parsePastTime(formatTimestamp(at.toISOString(), NOW, formats), NOW), at.getTime());
+  }
+});
+
+/** The current time is Monday, 21 December 2026, 9:30. */
+const MEANT: readonly [
+  typed: string,
+  ...at: readonly [year: number, month: number, day: number, hour: number, minute: number],
+][] = [
+  ['10 minutes ago', 2026, 12, 21, 9, 20],
+  ['half an hour ago', 2026, 12, 21, 9, 0],
+  ['an hour and a half ago', 2026, 12, 21, 8, 0],
+  ['2h ago', 2026, 12, 21, 7, 30],
+  ['three days ago', 2026, 12, 18, 9, 30],
+  ['two days ago at 4pm', 2026, 12, 19, 16, 0],
+  ['a month ago', 2026, 11, 21, 9, 30],
+  ['half a day ago', 2026, 12, 20, 21, 30],
+  ['1.5 days ago', 2026, 12, 19, 21, 30],
+  ['half a month ago', 2026, 12, 6, 9, 30],
+  ['an hour and 10 minutes ago', 2026, 12, 21, 8, 20],
+  ['last week', 2026, 12, 14, 9, 30],
+  ['yesterday evening at 8', 2026, 12, 20, 20, 0],
+  ['last night at 2:15', 2026, 12, 21, 2, 15],
+  ['last night at 11pm', 2026, 12, 20, 23, 0],
+  ['this morning at 8', 2026, 12, 21, 8, 0],
+  ['16.40', 2026, 12, 20, 16, 40],
+  ['yesterday 4:40 pm', 2026, 12, 20, 16, 40],
+  ['Yesterday, 4.40 p.m.', 2026, 12, 20, 16, 40],
+  ['16:40 yesterday', 2026, 12, 20, 16, 40],
+  ['yesterday at noon', 2026, 12, 20, 12, 0],
+  ['yesterday 16', 2026, 12, 20, 16, 0],
+  ['4:40PM', 2026, 12, 20, 16, 40],
+  ['9:00', 2026, 12, 21, 9, 0],
+  ['sat 9:00', 2026, 12, 19, 9, 0],
+  ['last Monday at 9', 2026, 12, 14, 9, 0],
+  ['21.12. 9:00', 2026, 12, 21, 9, 0],
+  ['22.12. 16:40', 2025, 12, 22, 16, 40],
+  ['3.12.2025 16:40', 2025, 12, 3, 16, 40],
+  ['3/12 16:40', 2026, 12, 3, 16, 40],
+  ['12/13/25 4:40 pm', 2025, 12, 13, 16, 40],
+  ['Dec 3rd at 4pm', 2026, 12, 3, 16, 0],
+  ['3 march 14:02', 2026, 3, 3, 14, 2],
+  ['2026-12-20T16:40', 2026, 12, 20, 16, 40],
+  ['2026-3-2 16:40', 2026, 3, 2, 16, 40],
+];
+
+test('TS-122 a time is read as people type it', () => {
+  for (const [typed, year, month, day, hour, minute] of MEANT) {
+    assert.equal(parsePastTime(typed, NOW, false), new Date(year, month - 1, day, hour, minute).getTime(), typed);
+  }
+  assert.equal(parsePastTime('3/12 16:40', NOW, true), new Date(2026, 2, 12, 16, 40).getTime(), 'the month is first');
+});
+
+test('TS-122 a day without a time means the end of that day', () => {
+  for (const [typed, day] of [
+    ['yesterday', 20],
+    ['last Monday', 14],
+    ['monday', 14],
+    ['sunday', 20],
+    ['2026-12-20', 20],
+    ['Dec 20', 20],
+    ['20.12', 20],
+    ['last night', 20],
+    ['yesterday evening', 20],
+  ] as const) {
+    assert.equal(parsePastTime(typed, NOW), new Date(2026, 11, day + 1).getTime() - 1, typed);
+  }
+  assert.equal(parsePastTime('yesterday morning', NOW), new Date(2026, 11, 20, 12).getTime() - 1);
+  assert.equal(
+    parsePastTime('a month ago', new Date(2026, 11, 31, 9, 30).getTime()),
+    new Date(2026, 10, 30, 9, 30).getTime(),
+    'November has no 31st',
+  );
+});
+
+test('TS-122 invalid and future times are refused with a reason', () => {
+  for (const wrong of ['', 'soon', 'someday 16:40', 'next monday', '10 apples ago'])
+    assert.match(String(parsePastTime(wrong, NOW)), /Type it like/, wrong);
+  for (const wrong of [
+    'yesterday 16:40 pm',
+    'yesterday 25:00',
+    '16:70',
+    '2026-02-30 10:00',
+    '2026-12-20 24:00',
+    '31.2. 10:00',
+  ])
+    assert.match(String(parsePastTime(wrong, NOW)), /no such time/, wrong);
+  for (const wrong of ['today 16:40', '21.12. 16:40', '2026-12-22 10:00'])
+    assert.match(String(parsePastTime(wrong, NOW)), /still to come/, wrong);
+  assert.match(String(parsePastTime('today', NOW)), /type a time as well/);
+});
+
+/** Records written one second apart. */
+const work = (by: string, count: number, hour: number, first = 0, minute = 0) =>
+  Array.from({ length: count }, (_, at) => ({
+    key: `${by} ${first + at}`,
+    writtenBy: by,
+    writtenAt: new Date(2026, 11, 20, hour, minute, first + at).toISOString(),
+  }));
+const clock = (hour: number, second = 0, minute = 0): number => new Date(2026, 11, 20, hour, minute, second).getTime();
+
+test('TS-121 a bulk edit is suggested as a restore point', () => {
+  assert.deepEqual(
+    findBulkEdits([...work('ann', 6, 9), ...work('ben', 30, 17), ...work('ann', 2, 17), ...work('ann', 7, 14)]),
+    [
+      { by: 'ben', count: 30, firstMs: clock(17), lastMs: clock(17, 29) },
+      { by: 'ann', count: 7, firstMs: clock(14), lastMs: clock(14, 6) },
+      { by: 'ann', count: 6, firstMs: clock(9), lastMs: clock(9, 5) },
+    ],
+  );
+});
+
+test('TS-121 two passes over the same records are two bulk edits', () => {
+  const [first, second] = [work('ann', 30, 14), work('ann', 20, 14, 5, 4)];
+  assert.deepEqual(
+    findBulkEdits([...first, ...second]).map(({ count, firstMs }) => [count, firstMs]),
+    [
+      [20, clock(14, 5, 4)],
+      [30, clock(14)],
+    ],
+  );
+  const oneByOne = work('ann', 30, 14).flatMap((write) => [write, write, write]);
+  assert.deepEqual(
+    findBulkEdits(oneByOne).map(({ count }) => count),
+    [30],
+    'three cells of each record',
+  );
+});
+
+test('TS-121 with an incomplete history the restore point precedes the whole edit', () => {
+  const [anns = assert.fail()] = findBulkEdits(work('ann', 20, 14, 10));
+  assert.equal(
+    timeBefore(anns, work('ann', 20, 14, 10)),
+    clock(14, 10) - 600_000,
+    'before anything that may belong to it',
+  );
+  assert.equal(
+    timeBefore(anns, [...work('ann', 20, 14, 10), ...work('eva', 3, 14)]),
+    clock(14, 2),
+    'what others wrote before it stays',
+  );
+});
+
+test('TS-121 histories reveal the exact start of a hidden bulk edit', async () => {
+  // Ann has changed all thirty, Ben repaired ten of them, and Ann changed the others again.
+  const now = [...work('ann', 20, 14, 0, 5), ...work('ben', 10, 15)].map((write, at) => ({
+    ...write,
+    key: KEYS[at] ?? '',
+    siblings: 1,
+    contentType: 'text/plain',
+    size: 1,
+  }));
+  const asked: string[] = [];
+  const history = ({ key }: Params<'history'>) => {
+    asked.push(key);
+    return Promise.resolve({
+      ...READ,
+      versions: [
+        { ...sibling('a:1', '1'), writtenBy: 'ann', writtenAt: new Date(clock(14, KEYS.indexOf(key))).toISOString() },
+      ],
+    });
+  };
+  const calls = { ...api(), keys: () => Promise.resolve({ keys: now }), history };
+  const back = new FolderRestore(calls, 'b', null);
+  await back.suggest();
+  assert.deepEqual(asked, KEYS.slice(0, 30));
+  assert.deepEqual(
+    back.bulkEdits.map(({ by, count, beforeMs }) => [by, count, beforeMs]),
+    [
+      ['ben', 10, clock(15) - 1],
+      ['ann', 20, clock(14, 0, 5) - 1],
+      ['ann', 30, clock(14) - 1],
+    ],
+  );
+  const { beforeMs } = back.bulkEdits.at(-1) ?? assert.fail();
+  await back.preview(beforeMs);
+  assert.deepEqual([back.at, calls.asked[0]?.at], [beforeMs, new Date(beforeMs).toISOString()]);
+  back.time = '2026-03-02 16:40';
+  assert.equal(back.at, beforeMs, 'what is typed for another look changes nothing of this one');
+});
+
+test('TS-121 a preview ignores responses for the previous time', async () => {
+  const version = (value: string) => sibling('a:1', value, { contentType: 'application/json' });
+  const slow = Promise.withResolvers<undefined>();
+  const answers = [slow.promise.then(() => version('{"n":1}')), Promise.resolve(version('{"n":2}'))];
+  const history = async () => ({ ...READ, versions: [(await answers.shift()) ?? assert.fail()] });
+  const back = new FolderRestore(
+    { ...api(), history, get: () => Promise.resolve({ ...READ, siblings: [version('{"n":3}')] }) },
+    'b',
+    ['k000'],
+  );
+  await back.preview(1);
+  const first = back.describe(back.found);
+  await back.preview(2);
+  slow.resolve(undefined);
+  await first;
+  await back.describe(back.found);
+  assert.deepEqual([...back.descriptions], [['k000', 'n: 3 → 2']]);
+});
+
+test('TS-121 a preview says what becomes of each record', async () => {
+  const was = (value: string, contentType = 'application/json') => sibling('a:1', value, { contentType });
+  const now = (value: string, contentType = 'application/json') => sibling('b:2', value, { contentType });
+  assert.equal(
+    describeChange(was('{"room":"A2","owner":"Ben","n":1}'), now('{"room":"Store","owner":"","n":1}')),
+    'room: Store → A2 · owner: empty → Ben',
+  );
+  assert.equal(
+    describeChange(was('one\ntwo\nthree', 'text/plain'), now('one\nfour', 'text/plain')),
+    '2 lines back, 1 line gone',
+  );
+  const calls = {
+    ...api(),
+    history: () => Promise.resolve({ ...READ, versions: [was('{"n":1}')] }),
+    get: () => Promise.resolve({ ...READ, siblings: [now('{"n":2}')] }),
+  };
+  const back = new FolderRestore(calls, 'b', ['k000']);
+  await back.preview();
+  await back.describe(back.found);
+  assert.deepEqual([...back.descriptions], [['k000', 'n: 2 → 1']]);
+});
+
+/** Every second record differed at that time, and the state of the last record is unknown. */
+function api() {
+  const asked: Params<'restorePart'>[] = [];
+  const undone: string[] = [];
+  const part = (keys: readonly string[]): RestorePart => ({
+    changed: keys
+      .filter((key) => Number(key.slice(1)) % 2 === 0)
+      .map((key): RestoredKey => ({ key, becomes: 'earlier', context: 'c', was: 'b:2', then: 'a:1' })),
+    unchanged: keys.filter((key) => Number(key.slice(1)) % 2 === 1 && key !== KEYS.at(-1)).length,
+    unknown: keys.filter((key) => key === KEYS.at(-1)),
+  });
+  return {
+    asked,
+    undone,
+    keys: () => Promise.resolve({ keys: [] }),
+    history: () => Promise.resolve({ ...READ, versions: [] }),
+    get: () => Promise.resolve({ ...READ, siblings: [] }),
+    restorePart: (params: Params<'restorePart'>): Promise<RestorePart> => {
+      asked.push(params);
+      if (params.only !== undefined) return Promise.resolve(part(params.only));
+      const from = params.after === undefined ? 0 : KEYS.indexOf(params.after) + 1;
+      const next = KEYS[from + 99];
+      return Promise.resolve({ ...part(KEYS.slice(from, from + 100)), ...(next !== undefined && { next }) });
+    },
+    undoRestore: ({ restored }: Params<'undoRestore'>) => {
+      undone.push(...restored.map(({ key }) => key));
+      return Promise.resolve({ left: restored.map(({ key }) => key).filter((key) => key === 'k002') });
+    },
+  };
+}
+
+test('TS-122 a folder restore can be previewed, run and undone', async () => {
+  const calls = api();
+  const back = new FolderRestore(calls, 'b', null);
+  back.time = 'soon';
+  await back.preview();
+  assert.deepEqual([back.phase, back.timeError === null, calls.asked.length], ['choose', false, 0]);
+  back.time = '2026-03-02 16:40';
+  await back.preview();
+  assert.deepEqual(
+    [back.phase, back.found.length, back.unchanged, back.unknown, back.done],
+    ['review', 60, 59, ['k119'], 120],
+  );
+  assert.ok(calls.asked.every(({ dryRun }) => dryRun));
+  await back.run();
+  assert.deepEqual([back.phase, back.written, back.done], ['done', 60, 60]);
+  await back.undo();
+  assert.deepEqual([back.phase, calls.undone.length, back.left], ['undone', 60, ['k002']]);
+});
+
+test('TS-121 a restore is offered for undo until it is fully undone', async () => {
+  const wentBack = new Restores();
+  const [first, second] = [new FolderRestore(api(), 'b', KEYS), new FolderRestore(api(), 'c', ['k000'])];
+  for (const back of [first, second]) {
+    await back.preview();
+    wentBack.add(back);
+    assert.ok(!wentBack.undoable.includes(back), 'nothing is written yet');
+    await back.run();
+  }
+  assert.deepEqual(
+    wentBack.undoable.map(({ bucket, written }) => [bucket, written]),
+    [
+      ['c', 1],
+      ['b', 60],
+    ],
+  );
+  await first.undo();
+  assert.deepEqual(wentBack.undoable, [second]);
+});
+
+test('TS-122 a stopped restore can be undone', async () => {
+  const calls = api();
+  const back = new FolderRestore(calls, 'b', KEYS);
+  await back.preview();
+  const { restorePart } = calls;
+  calls.restorePart = (params) => (back.stop(), restorePart(params));
+  await back.run();
+  assert.deepEqual([back.phase, back.written, back.unfinished], ['done', 50, 10]);
+  await back.undo();
+  assert.equal(calls.undone.length, 50);
+});
+
+test('TS-121 a failed restore can be undone', async () => {
+  const full = { code: 'STORE_READ_ONLY', message: 'The disk is full.' } as const;
+  const lost = new CallError('ENGINE_UNREACHABLE', 'Ringleaf does not answer.');
+  for (const [answer, trouble, written] of [
+    [(part: RestorePart) => ({ ...part, changed: part.changed.slice(0, 20), fault: full }), full.message, 20],
+    [() => Promise.reject(lost), lost.message, 50],
+    [() => Promise.reject(new CallError('STORE_READ_ONLY', full.message)), full.message, 0],
+  ] as const) {
+    const calls = api();
+    const back = new FolderRestore(calls, 'b', KEYS);
+    await back.preview();
+    const { restorePart } = calls;
+    calls.restorePart = async (params) => (params.dryRun ? restorePart(params) : answer(await restorePart(params)));
+    await back.run();
+    assert.deepEqual([back.phase, back.error, back.written, back.unfinished], ['done', trouble, written, 60 - written]);
+    await back.undo();
+    assert.equal(calls.undone.length, written);
+  }
+});
+
+test('TS-122 a stopped undo can be resumed', async () => {
+  const calls = api();
+  const back = new FolderRestore(calls, 'b', KEYS);
+  await back.preview();
+  await back.run();
+  const { undoRestore } = calls;
+  calls.undoRestore = (params) => (back.stop(), undoRestore(params));
+  await back.undo();
+  assert.deepEqual([back.phase, back.written, back.undone, back.left], ['done', 10, 49, ['k002']]);
+  await back.undo();
+  assert.deepEqual([back.phase, back.written, back.undone, calls.undone.length], ['undone', 0, 59, 60]);
+});
+
+test('TS-122 records changed after the preview are skipped', async () => {
+  const calls = api();
+  const back = new FolderRestore(calls, 'b', ['k000', 'k002']);
+  await back.preview();
+  const { restorePart } = calls;
+  calls.restorePart = async (params) => {
+    const part = await restorePart(params);
+    return { ...part, changed: part.changed.map((one) => (one.key === 'k002' ? { ...one, was: 'b:7' } : one)) };
+  };
+  await back.run();
+  assert.deepEqual([back.written, back.skipped, calls.asked.at(-1)?.only], [1, ['k002'], ['k000']]);
+});

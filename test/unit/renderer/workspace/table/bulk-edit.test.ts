@@ -1,0 +1,75 @@
+/** Planning, running and undoing bulk edits. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import fc from 'fast-check';
+import { readBlock, writeBlock } from '../../../../../renderer/ui/clipboard-cells.ts';
+import { planChanges, sharedValue } from '../../../../../renderer/workspace/table/bulk-edit.ts';
+import { rowOf, type TableRow } from '../../../../../renderer/workspace/table/rows.ts';
+import { openTable } from './saving/open-table.ts';
+
+test('TB-11 a block is read and written like spreadsheets', () => {
+  assert.deepEqual(readBlock('a\tb\r\n"two\nlines"\t"say ""hi"""\r\n'), [
+    ['a', 'b'],
+    ['two\nlines', 'say "hi"'],
+  ]);
+  assert.deepEqual(readBlock('5" pipe\t'), [['5" pipe', '']]);
+  const cells = fc.array(fc.array(fc.string(), { minLength: 2, maxLength: 4 }), { minLength: 1, maxLength: 4 });
+  fc.assert(
+    fc.property(cells, (rows) => assert.deepEqual(readBlock(writeBlock(rows)), rows)),
+    { seed: 7, numRuns: 200 },
+  );
+});
+
+const row = (key: string, record: object, siblings = 1): TableRow =>
+  rowOf({ key, text: JSON.stringify(record), context: 'c', siblings }) ?? assert.fail();
+
+test('TB-11 a bulk edit is planned before anything is written', () => {
+  const rows = [row('a', { n: 1 }), row('b', { n: 2 }), row('c', {}), row('d', { n: 1 }, 2), row('e', { n: [1] })];
+  const { changes, leftOut, fault } = planChanges(
+    rows.map((one) => ({ row: one, column: 'n', kind: 'number', typed: '2' })),
+  );
+  assert.deepEqual(
+    [changes.map(({ seen, written }) => [seen.key, written]), leftOut, fault],
+    [
+      [
+        ['a', '2'],
+        ['c', '2'],
+      ],
+      2,
+      null,
+    ],
+  );
+  assert.match(planChanges([{ row: rows[0], column: 'n', kind: 'number', typed: '1,5' }]).fault ?? '', /1,5.*point/);
+});
+
+test('TB-12 a bulk edit is applied and undone as a whole', async () => {
+  const { api, table, editing, values } = await openTable({
+    a: { place: 'B12' },
+    b: { place: 'B12' },
+    c: { place: 'B12' },
+  });
+  const step = editing.stepOf(table.rows.map((seen) => ({ seen, column: 'place', written: '"Attic"' })));
+  await api('b').put({
+    bucket: 'b',
+    key: 'k',
+    value: '{"place":"Cellar"}',
+    encoding: 'utf8',
+    contentType: 'application/json',
+    context: api('b').read.context,
+  });
+  await editing.run(step);
+  assert.deepEqual(values(), [{ place: 'Attic' }, { place: 'Cellar' }, { place: 'Attic' }]);
+  assert.deepEqual([step.phase, step.saved, step.skipped], ['done', 2, ['b']]);
+  await editing.undoStep(step);
+  assert.deepEqual(values(), [{ place: 'B12' }, { place: 'Cellar' }, { place: 'B12' }]);
+  assert.deepEqual([step.phase, step.saved], ['undone', 2]);
+  table.close();
+});
+
+test("TB-12 a bulk edit starts with the records' shared value", () => {
+  const rows = [row('a', { room: 'B12', n: 1, works: true }), row('b', { room: 'B12', n: 2, works: true })];
+  assert.deepEqual(
+    ['room', 'n', 'works', 'other'].map((name) => sharedValue(rows, name)),
+    ['B12', '', 'yes', ''],
+  );
+});

@@ -1,0 +1,86 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { ReadResult, WriteResult } from '../../../../../../main/contract/index.ts';
+import { notationIn } from '../../../../../../main/shared/fields/notation.ts';
+import { OWN_CELLS } from '../../../../../../renderer/ui/clipboard-cells.ts';
+import { declaredTable } from './declared-table.ts';
+
+const { editorText, parseCell } = await import('../../../../../../renderer/workspace/table/cell-edit.ts');
+const { cellView } = await import('../../../../../../renderer/workspace/table/cells/cell-view.ts');
+const { resolveTitles } = await import('../../../../../../renderer/workspace/table/cells/pasted-links.ts');
+const { pasteConverter } = await import('../../../../../../renderer/workspace/table/pasted-values.ts');
+const { addRecords } = await import('../../../../../../renderer/workspace/table/saving/new-record.ts');
+
+const [BRITISH, GERMAN] = [notationIn('en-GB'), notationIn('de')];
+
+test('TB-44 without declarations, a local date is read, and text among numbers is marked until it is corrected', async () => {
+  assert.deepEqual(parseCell('3/4/2027', undefined, 'date', BRITISH), { written: '"2027-04-03"' });
+  const { table, editing, stored, settled } = await declaredTable([], { a: { n: 1 }, b: { n: 2 }, c: { n: 3 } });
+  const typed = async (text: string) => {
+    editing.begin(text);
+    editing.commit();
+    await settled();
+    const [row, column] = [table.shown[0] ?? assert.fail(), table.columns[1] ?? assert.fail()];
+    return [stored('a')['n'], cellView(column, row, row.fields.get('n'), table.links)];
+  };
+  assert.deepEqual(await typed('twelve'), ['twelve', { shape: 'marked', text: 'twelve', reason: 'Not a number' }]);
+  assert.deepEqual(await typed('12'), [12, { shape: 'text', text: '12' }]);
+});
+
+test('TB-46 a pasted number keeps its value, whichever notation its source has', () => {
+  const price = { field: 'p', label: 'P', kind: 'money', currency: 'EUR' } as const;
+  const pasted = (cell: string, types: readonly string[], html = '') => {
+    const convert = pasteConverter({ types, getData: () => html }, [[cell]], GERMAN);
+    return parseCell(convert(cell, price, 0), undefined, price, GERMAN);
+  };
+  assert.deepEqual(pasted('1.250', [OWN_CELLS]), { written: '1.250' });
+  assert.deepEqual(pasted('1.250', ['text/plain']), { written: '1.250' });
+  assert.deepEqual(pasted('1.250', ['text/html'], '<table>'), { written: '1250' });
+  assert.deepEqual(pasted('€1,250.50', ['text/html'], '<table>'), { written: '1250.50' });
+  assert.deepEqual(pasted('$5', ['text/plain']), { written: '"$5"' });
+  assert.equal(editorText({ name: 'p', kind: 'number', text: '', written: '12.50' }, price, GERMAN), '12,50');
+});
+
+test('TB-46 a pasted title becomes a link, and an unknown one stays text', async () => {
+  const kind = { field: 'm', label: 'M', kind: 'link', folder: 'machines' } as const;
+  const cells = [...[' Lathe', 'Mill', ''].map((typed) => ({ kind, typed })), { kind: undefined, typed: 'Lathe' }];
+  const inputOf = await resolveTitles(
+    { recordIds: ({ keys }) => Promise.resolve({ ids: keys.map((key) => (key === 'Lathe' ? 'ID' : null)) }) },
+    cells,
+  );
+  assert.deepEqual(cells.map(inputOf), ['ID', 'Mill', '', 'Lathe']);
+});
+
+const COLUMNS = [
+  { field: 'n', kind: 'count' },
+  { field: 'double', kind: 'formula', formula: 'n * 2' },
+  { field: 'tags', kind: 'choices', choices: ['red', 'blue'] },
+  { field: 'lent', kind: 'boolean' },
+  { field: 'old', kind: 'text', deleted: true },
+] as const;
+
+test('TB-46 typing, filling and clearing store nothing for a formula', async () => {
+  const { mark, editing, stored, settled } = await declaredTable(COLUMNS, { a: { n: 1, tags: ['red'] }, b: {} });
+  mark.set(0, 2);
+  assert.equal(editing.begin('5'), 'computed');
+  mark.selectAll();
+  await editing.fillDown();
+  assert.deepEqual(stored('b'), { n: 1, tags: ['red'] });
+  await editing.clear();
+  assert.deepEqual(stored('b'), { n: 0, tags: [] });
+  mark.set(1, 4);
+  await editing.toggle();
+  await settled();
+  assert.equal(stored('b')['lent'], true);
+});
+
+test('TB-46 a new record has a blank for each declared column, except formulas and deleted ones', async () => {
+  const { table } = await declaredTable(COLUMNS, { a: { n: 1, double: 2, old: 'x', note: 'y' } });
+  const ports = {
+    read: () => Promise.resolve({ siblings: [], context: '' } as unknown as ReadResult),
+    put: () => Promise.resolve({ siblings: 1, context: '' } as WriteResult),
+  };
+  const values = async (cells: readonly string[]) => (await addRecords(ports, table, [cells])).rows[0]?.values;
+  assert.deepEqual(await values(['b']), { n: 0, note: '', tags: [], lent: false });
+  assert.deepEqual(await values(['c', '4', '8', 'Blue, red']), { n: 4, note: '', tags: ['blue', 'red'], lent: false });
+});

@@ -1,0 +1,62 @@
+/** The lanes of a board and the days of a calendar. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { rowOf, valueIn, type TableRow } from '../../../../../../renderer/workspace/table/rows.ts';
+import {
+  addDays,
+  addMonths,
+  firstWeekday,
+  nearestMonths,
+  NO_DATE,
+  rowsByDay,
+  weeksOf,
+  withDay,
+} from '../../../../../../renderer/workspace/table/views/cards/days.ts';
+import { lanesOf } from '../../../../../../renderer/workspace/table/views/cards/lanes.ts';
+
+const rowsOf = (values: readonly unknown[]): readonly TableRow[] =>
+  values.flatMap((v, at) => rowOf({ key: String(at), text: JSON.stringify({ v }), context: '', siblings: 1 }) ?? []);
+const valueOf = (row: TableRow): unknown => valueIn(row, 'v');
+const keys = (rows: readonly TableRow[]): string => rows.map(({ key }) => key).join('');
+
+test('VW-8 every record is in exactly one lane', () => {
+  const spec = { field: 'v', label: 'v', kind: 'choice', choices: ['none', 'other', '1'] } as const;
+  const lanes = lanesOf({ spec, valueOf }, rowsOf(['other', undefined, 'lost', 1, '', null, 'none', ['none']]));
+  assert.deepEqual(
+    lanes.map(({ label, rows }) => `${label}: ${keys(rows)}`),
+    ['No value: 145', 'none: 6', 'other: 0', '1: ', 'Other values: 237'],
+  );
+  assert.equal(new Set(lanes.map(({ id }) => id)).size, lanes.length);
+});
+
+test('VW-10 a month consists of whole weeks that begin on the locale’s first weekday', () => {
+  const corners = (month: string, locale: string): unknown[] => {
+    const days = weeksOf(month, firstWeekday(locale)).flat();
+    return [days[0], days.at(-1)];
+  };
+  assert.deepEqual(corners('2027-02', 'de-DE'), ['2027-02-01', '2027-02-28']);
+  assert.deepEqual(corners('2027-02', 'en-US'), ['2027-01-31', '2027-03-06']);
+  assert.deepEqual(corners('2027-05', 'de-DE'), ['2027-04-26', '2027-06-06']);
+  assert.equal(new Set(weeksOf('9999-12', 1).flat()).size, 35);
+  assert.deepEqual([addMonths('2027-01', -1), addDays('2028-02-28', 2)], ['2026-12', '2028-03-01']);
+});
+
+test('VW-10 every record is on its day, or among those without a date', () => {
+  const days = rowsByDay({ valueOf }, rowsOf(['2027-04-03', '2027-04-03T14:30', '2027-02-30', 'soon', undefined, 7]));
+  assert.deepEqual(
+    [...days].map(([day, rows]) => [day, keys(rows)]),
+    [
+      ['2027-04-03', '01'],
+      [NO_DATE, '2345'],
+    ],
+  );
+  assert.deepEqual(nearestMonths(['2028-01-01', NO_DATE, '2027-09-09', '2020-02-02'], '2027-04'), [
+    '2020-02',
+    '2027-09',
+  ]);
+});
+
+test('VW-11 a moved timestamp keeps its time', () => {
+  assert.equal(withDay('2027-04-03T14:30', '2027-05-01'), '2027-05-01T14:30');
+  assert.equal(withDay('soon', '2027-05-01'), '2027-05-01');
+});

@@ -1,0 +1,52 @@
+/** The lines of a grouped grid, and the sums in their headings. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import fc from 'fast-check';
+import { typeOf } from '../../../../../../main/shared/fields/column-types.ts';
+import { undeclaredColumn } from '../../../../../../renderer/workspace/table/columns.ts';
+import { rowOf, type TableRow } from '../../../../../../renderer/workspace/table/rows.ts';
+import {
+  isGroup,
+  lineOfRow,
+  linesOf,
+  rowOfLine,
+} from '../../../../../../renderer/workspace/table/views/groups/grid-lines.ts';
+import { exactSum, sumText } from '../../../../../../renderer/workspace/table/views/groups/sums.ts';
+
+const rowsOf = (values: readonly unknown[]): readonly TableRow[] =>
+  values.flatMap((n, at) => rowOf({ key: `r${at}`, text: JSON.stringify({ n }), context: '', siblings: 1 }) ?? []);
+
+test('VW-6 each row has one line, below the heading of its group', () => {
+  fc.assert(
+    fc.property(fc.array(fc.integer({ min: 1, max: 4 })), (counts) => {
+      let end = 0;
+      const groups = counts.map((count) => ({ label: '', from: (end += count) - count, count }));
+      const rows = rowsOf(Array.from({ length: end }));
+      const lines = linesOf(rows, groups);
+      assert.deepEqual(lines.filter(isGroup), groups);
+      for (const [index, row] of rows.entries()) {
+        assert.equal(lines[lineOfRow(groups, index)], row);
+        assert.equal(rowOfLine(groups, lines.indexOf(row)), index);
+      }
+    }),
+  );
+});
+
+test('VW-7 sums are exact in decimals', () => {
+  assert.equal(exactSum([0.1, 0.2]), 0.3);
+  assert.equal(exactSum([1e21, 0.000_000_1, -1e21, 0.1]), 0.100_000_1);
+  fc.assert(
+    fc.property(fc.array(fc.integer()), fc.integer({ min: 0, max: 9 }), (units, decimals) => {
+      const scaled = (whole: number): number => Number(`${whole}e-${decimals}`);
+      assert.equal(exactSum(units.map(scaled)), scaled(units.reduce((sum, one) => sum + one, 0)));
+    }),
+  );
+});
+
+test('VW-7 a sum has the format of its column, and skips values that are no numbers', () => {
+  const plain = undeclaredColumn({ name: 'n', isNumeric: true, widthPx: 100 });
+  const type = typeOf({ field: 'n', label: 'n', kind: 'money', currency: 'EUR' });
+  assert.equal(sumText({ ...plain, type }, rowsOf([1.1, 'ask', 2.2, null])), type.format(3.3));
+  assert.equal(sumText(plain, rowsOf(['ask'])), '');
+  assert.equal(sumText({ ...plain, isNumeric: false }, rowsOf([1])), '');
+});
