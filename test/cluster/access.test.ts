@@ -81,7 +81,7 @@ function assertQuietLog(name: Name): void {
   assert.doesNotMatch(at(name).log(), /"level":"?(?:warn|error|40|50)/);
 }
 
-test('AX-40 a released member blocks switching access on until it is removed', TIMEOUT, async () => {
+test('a released member blocks switching access on until it is removed', TIMEOUT, async () => {
   await start('ada', ['--create-team', 'Workshop', '--partitions', '16']);
   const invite = async (): Promise<string> => (await send('ada', 'POST /v1/invites')).json().invite;
   await start('old', ['--join', await invite()], join(await provideRelease('8983cfe2'), 'main/ringleaf.js'));
@@ -100,7 +100,7 @@ test('AX-40 a released member blocks switching access on until it is removed', T
   await settled({ ada: 'admin', ben: 'editor' });
 });
 
-test('AX-41 an editor changes records and folders, but not the team', TIMEOUT, async () => {
+test('an editor changes records and folders, but not the team', TIMEOUT, async () => {
   await send('ben', `PUT ${NOTES}`, { n: 'all', merging: 'auto' });
   await send('ben', `PUT ${NOTES}`, { n: 1 }, 403);
   for (const [key, text] of Object.entries({ Plan: 'Oak table #wood [[Old]]', Old: 'old', Draft: 'draft' }))
@@ -117,7 +117,7 @@ test('AX-41 an editor changes records and folders, but not the team', TIMEOUT, a
   await send('ada', 'POST /v1/leave', {}, 400);
 });
 
-test('AX-42 an invite says what it grants, and its reader cannot write', TIMEOUT, async () => {
+test('an invite says what it grants, and its reader cannot write', TIMEOUT, async () => {
   const invite = (await cli('ada', 'invite', '--access', 'reader')).trim();
   assert.equal((await send('ben', 'POST /v1/invites/read', { invite })).json().access, 'reader');
   assert.equal((await read('ada', '/v1/invites')).json()[0].access, 'reader');
@@ -136,7 +136,7 @@ test('AX-42 an invite says what it grants, and its reader cannot write', TIMEOUT
   assert.equal((await read('cleo', '/v1/doctor')).json().findings[0].id, 'all-well');
 });
 
-test('AX-43 a reader reads everything offline', TIMEOUT, async () => {
+test('a reader reads everything offline', TIMEOUT, async () => {
   const [id] = (await send('ada', `POST ${STOCK}/ids`, { keys: ['Screws'] })).json().ids;
   await send('ada', `PATCH ${STOCK}/keys/Screws`, { add: { count: -1 } });
   await send('ada', `PUT ${NOTES}/keys/Last.md`, 'sentinel');
@@ -181,7 +181,7 @@ test('AX-43 a reader reads everything offline', TIMEOUT, async () => {
   await at('cleo').stop();
 });
 
-test('AX-44 an editor imports what a device wrote before it heard of its demotion', TIMEOUT, async () => {
+test('an editor imports what a device wrote before it heard of its demotion', TIMEOUT, async () => {
   await start('ben');
   const alone = '?w=any';
   await send(
@@ -245,7 +245,7 @@ test('AX-44 an editor imports what a device wrote before it heard of its demotio
   await soon(async () => assert.equal((await statusOf('ben')).teamAccess.kept, 0));
 });
 
-test('AX-45 nobody waits for an offline reader, which forgets emptied versions on its return', TIMEOUT, async () => {
+test('nobody waits for an offline reader, which forgets emptied versions on its return', TIMEOUT, async () => {
   await send('ada', 'DELETE /v1/trash');
   await soon(async () => assert.equal((await read('ada', '/v1/trash/emptying')).json().emptying, null));
   assert.ok((await statusOf('ada')).closing.isSafe);
@@ -260,7 +260,7 @@ test('AX-45 nobody waits for an offline reader, which forgets emptied versions o
   await start('ada');
 });
 
-test('AX-46 a reader’s mirror keeps a save on disk, and stores it after a promotion', TIMEOUT, async () => {
+test('a reader’s mirror keeps a save on disk, and stores it after a promotion', TIMEOUT, async () => {
   await settled({ ada: 'admin', cleo: 'reader' });
   const [folder, path] = [join(dir, 'mirror'), '/v1/buckets/ideas/keys/Lamp.md'];
   await cli('cleo', 'mirror', 'ideas', folder);
@@ -281,14 +281,14 @@ test('AX-46 a reader’s mirror keeps a save on disk, and stores it after a prom
   await send('cleo', `PUT ${NOTES}/keys/New.md?w=all`, 'new');
 });
 
-test('AX-47 the invite of a device that is no longer an administrator is refused', TIMEOUT, async () => {
+test('the invite of a device that is no longer an administrator is refused', TIMEOUT, async () => {
   const { invite } = (await send('ada', 'POST /v1/invites', { access: 'admin' })).json();
   await send('ada', `PUT /v1/members/${at('ada').memberId}/access`, { access: 'editor' });
   members.set('old', await startMember(join(dir, 'late'), 'late'));
   assert.equal((await send('old', 'POST /v1/join', { invite }, 403)).json().code, 'INVITE_REFUSED');
 });
 
-test('AX-44 a leaving device that is demoted by force offers the store with its last write', TIMEOUT, async () => {
+test('a leaving device that is demoted by force offers the store with its last write', TIMEOUT, async () => {
   await settled({ ada: 'editor', cleo: 'admin' });
   await at('cleo').stop();
   await send('ada', `PUT ${NOTES}/keys/Farewell.md?w=any`, 'only here');

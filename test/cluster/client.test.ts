@@ -42,14 +42,14 @@ describe('the client', TIMEOUT, () => {
     await removeDir(dir);
   });
 
-  it('CN-3 connect says why it fails', async () => {
+  it('connect says why it fails', async () => {
     await assert.rejects(connect({ dataDir: dir }), { code: 'NO_CONNECTION', message: /No member runs on/ });
     await assert.rejects(connect({ url: first.url, token: 'wrong' }), { code: 'UNAUTHORIZED', status: 401 });
     await assert.rejects(connect({ url: first.url }), TypeError);
     await assert.rejects(connect({ dataDir: dir, url: first.url, token: first.token }), TypeError);
   });
 
-  it('CN-4 JSON, text, bytes and files read back as written', async () => {
+  it('JSON, text, bytes and files read back as written', async () => {
     const [json, text] = [client.bucket('kinds'), client.bucket('kinds', { as: 'text' })];
     const bytes = client.bucket('kinds', { as: 'bytes' });
     for (const value of [null, 0, '', { a: ['ü'] }]) {
@@ -73,7 +73,7 @@ describe('the client', TIMEOUT, () => {
     await assert.rejects(json.put('a\n', 1), { code: 'BAD_REQUEST' });
   });
 
-  it('CN-5 a put or delete replaces what the session saw, and nothing else', async () => {
+  it('a put or delete replaces what the session saw, and nothing else', async () => {
     const [mine, theirs] = [client.bucket('seen'), client.session().bucket('seen')];
     await theirs.put('é', 1);
     await assert.rejects(mine.delete('é'), { code: 'CONTEXT_REQUIRED' });
@@ -90,7 +90,7 @@ describe('the client', TIMEOUT, () => {
     assert.equal((await theirs.put('é', 5)).siblings, 1);
   });
 
-  it('CN-6 tasks that share a client keep each other’s writes', async () => {
+  it('tasks that share a client keep each other’s writes', async () => {
     const carts = client.bucket<string[]>('tasks', { resolve: union });
     await carts.put('k', []);
     await Promise.all([carts.get('k'), carts.get('k')]);
@@ -103,7 +103,7 @@ describe('the client', TIMEOUT, () => {
     assert.deepEqual(await stored('tasks', 'n'), [20]);
   });
 
-  it('CN-8 update merges siblings with their base and deletions, or writes nothing', async () => {
+  it('update merges siblings with their base and deletions, or writes nothing', async () => {
     const [mine, theirs] = [client.bucket<string[]>('merge'), other.bucket<string[]>('merge')];
     await mine.put('k', ['base']);
     await theirs.get('k');
@@ -126,14 +126,14 @@ describe('the client', TIMEOUT, () => {
     assert.deepEqual(await stored('merge', 'k'), [['base', 'mine', 'new']]);
   });
 
-  it('CN-8 concurrent additions at two members all survive', async () => {
+  it('concurrent additions at two members all survive', async () => {
     const items = Array.from({ length: 20 }, (_, number) => `${number}`);
     const carts = [client, other].map((one) => one.bucket<string[]>('carts', { resolve: union }));
     await Promise.all(items.map((item, number) => carts[number % 2]!.update('k', (cart = []) => [...cart, item])));
     assert.deepEqual((await carts[0]!.get('k'))?.sort(), items.sort());
   });
 
-  it('CN-9 a write whose answer is lost is one version', async () => {
+  it('a write whose answer is lost is one version', async () => {
     const bucket = proxied.bucket<number>('lost');
     proxy.inject('drop', 'cut', { status: 503, code: 'QUORUM_UNREACHABLE' });
     await bucket.put('k', 1);
@@ -152,7 +152,7 @@ describe('the client', TIMEOUT, () => {
     assert.equal((await proxied.bucket('lost', { as: 'bytes' }).put('file', randomBytes(2 * MIB))).siblings, 1);
   });
 
-  it('CN-10 retries wait for Retry-After, and end', async () => {
+  it('retries wait for Retry-After, and end', async () => {
     const bucket = proxied.bucket('retries');
     const overloaded = { status: 429, code: 'OVERLOADED' };
     proxy.inject({ ...overloaded, retryAfter: '1' });
@@ -167,7 +167,7 @@ describe('the client', TIMEOUT, () => {
     await assert.rejects(bucket.get('k'), { code: 'BAD_RESPONSE', status: 502 });
   });
 
-  it('CN-10 an abort or close ends a request, a pause and a wait for a turn', async () => {
+  it('an abort or close ends a request, a pause and a wait for a turn', async () => {
     for (const fault of ['hang', { status: 429, code: 'OVERLOADED', retryAfter: '3600' }] as const) {
       const own = await connect({ url: proxy.url, token: first.token, retryForMs: Infinity });
       const [bucket, aborter, reason] = [own.bucket('retries'), new AbortController(), new Error('enough')];
@@ -184,7 +184,7 @@ describe('the client', TIMEOUT, () => {
     }
   });
 
-  it('CN-12 a batch is split at 1,000 keys, and survives a lost answer', async () => {
+  it('a batch is split at 1,000 keys, and survives a lost answer', async () => {
     const bucket = proxied.bucket<number>('many');
     const keys = Array.from({ length: 1_100 }, (_, number) => `k${1_000 + number}`);
     proxy.inject('drop');
@@ -193,7 +193,7 @@ describe('the client', TIMEOUT, () => {
     assert.deepEqual(outcomes(gets), [...keys.keys()]);
   });
 
-  it('CN-11 a list pages through all keys, and does not skip unreachable ones in silence', async () => {
+  it('a list pages through all keys, and does not skip unreachable ones in silence', async () => {
     const bucket = proxied.bucket('many', { retryForMs: 0 });
     const listed = async (options = {}): Promise<readonly string[]> => {
       const keys = [];
@@ -211,7 +211,7 @@ describe('the client', TIMEOUT, () => {
     assert.equal((await listed({ prefix: 'k100', allowPartial: true })).length, 10);
   });
 
-  it('CN-12 each key of a batch has its own context, result and retry', async () => {
+  it('each key of a batch has its own context, result and retry', async () => {
     const bucket = proxied.bucket<number>('each');
     await bucket.batch({ puts: ['a', 'b', 'c'].map((key) => ({ key, value: 1 })) });
     await other.bucket('each').put('c', 2);
@@ -234,7 +234,7 @@ describe('the client', TIMEOUT, () => {
     assert.deepEqual(outcomes((await bucket.batch({ gets: ['a'] })).gets), ['NEEDS_UPDATE']);
   });
 
-  it('CN-12 a batch exceeds the size limits of request and answer', async () => {
+  it('a batch exceeds the size limits of request and answer', async () => {
     const bucket = client.bucket('large', { as: 'bytes', timeoutMs: 60_000 });
     const puts = Array.from({ length: 28 }, (_, at) => ({
       key: `${at}`,
@@ -247,7 +247,7 @@ describe('the client', TIMEOUT, () => {
     );
   });
 
-  it('CN-13 a watch reports changes until it is aborted or closed', async () => {
+  it('a watch reports changes until it is aborted or closed', async () => {
     const [own, aborter] = [await connect({ dataDir: first.dataDir }), new AbortController()];
     const bucket = own.bucket('watched');
     const watches = [bucket.watch({ prefix: 'a', signal: aborter.signal }), bucket.watch({ prefix: 'a' })] as const;
@@ -264,7 +264,7 @@ describe('the client', TIMEOUT, () => {
     assert.equal((await closed!).done, true);
   });
 
-  it('CN-9 CN-13 writes and watches continue after a restart with a new token or port', async () => {
+  it('writes and watches continue after a restart with a new token or port', async () => {
     const located = await connect({ locate: () => second, retryForMs: Infinity });
     const local = await connect({ dataDir: second.dataDir, retryForMs: Infinity });
     const watch = located.bucket('restart-watch').watch();

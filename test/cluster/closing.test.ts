@@ -37,7 +37,7 @@ async function again(index: number): Promise<void> {
   members[index] = await startMember(member(index).dataDir, `m${index + 1}`, samePlace(member(index)));
 }
 
-test('TS-3 TS-4 a write that exists only locally is reported until it is replicated', TIMEOUT, async () => {
+test('a write that exists only locally is reported until it is replicated', TIMEOUT, async () => {
   const put = (key: string) =>
     member(0).ask('PUT', `/v1/buckets/b/keys/${key}?w=any`, { headers: { 'content-type': 'text/plain' }, body: 'v' });
   await put('first');

@@ -52,7 +52,7 @@ function ringleaf(input: string | Buffer, ...words: readonly string[]) {
   return spawnSync(process.execPath, [LAUNCHER, ...words, '--data-dir', at(0).dataDir], { input, encoding: 'utf8' });
 }
 
-test('CO-7 HTTP and the command line replace and list columns and views', TIMEOUT, async () => {
+test('HTTP and the command line replace and list columns and views', TIMEOUT, async () => {
   assert.deepEqual(await columnsAt(0), []);
   assert.deepEqual(await put(0, [{ field: 'name', kind: 'text' }, PLACE]), [NAME, PLACE]);
   assert.deepEqual(await columnsAt(1), [NAME, PLACE]);
@@ -65,12 +65,12 @@ test('CO-7 HTTP and the command line replace and list columns and views', TIMEOU
   assert.deepEqual([refused.status, /columns\.0\.kind/.test(refused.stderr)], [1, true]);
 });
 
-test('CO-8 lists omit the bucket of the schemas', TIMEOUT, async () => {
+test('lists omit the bucket of the schemas', TIMEOUT, async () => {
   for (const path of ['/v1/buckets', '/v1/search?q=place', '/v1/activity'])
     assert.doesNotMatch(JSON.stringify((await at(0).ask('GET', path)).json()), /ringleaf-columns|NOT_FOUND/, path);
 });
 
-test('CO-3 CO-11 changes made apart meet at a member of 8983cfe2, and then merge everywhere', TIMEOUT, async () => {
+test('changes made apart meet at a member of 8983cfe2, and then merge everywhere', TIMEOUT, async () => {
   const { invite } = (await at(0).ask('POST', '/v1/invites')).json();
   const released = join(await provideRelease('8983cfe2'), 'main/ringleaf.js');
   members.push(await startMember(join(dir, 'old'), 'old', ['--join', invite], released));

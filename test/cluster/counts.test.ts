@@ -57,7 +57,7 @@ async function apart(work: (member: RunningMember, index: number) => Promise<voi
   await start(0);
 }
 
-test('CT-3 additions at both members at once all count, and every read is plain', TIMEOUT, async () => {
+test('additions at both members at once all count, and every read is plain', TIMEOUT, async () => {
   await create('screws', '{"name": "M6", "count": 100, "price": 0.10}');
   await Promise.all(
     members.map(async (member) => {
@@ -71,7 +71,7 @@ test('CT-3 additions at both members at once all count, and every read is plain'
   assert.equal((await read('screws')).text, '{"name": "M6", "count": 70, "price": 0.10, "kg": 3}');
 });
 
-test('CT-1 takings, retries and stocktakings made apart add up', TIMEOUT, async () => {
+test('takings, retries and stocktakings made apart add up', TIMEOUT, async () => {
   for (const key of ['taken', 'retried', 'counted', 'twice']) await create(key, '{"count":10}');
   const backup = (await ada().ask('GET', '/v1/export?bucket=stock')).text;
   await apart(async (member, index) => {
@@ -100,7 +100,7 @@ test('CT-1 takings, retries and stocktakings made apart add up', TIMEOUT, async 
   assert.deepEqual(await counts(), [8, 9, 17]);
 });
 
-test('CT-4 a conflict keeps its movements when it is exported, kept twice or undeleted', TIMEOUT, async () => {
+test('a conflict keeps its movements when it is exported, kept twice or undeleted', TIMEOUT, async () => {
   const keys = ['both', 'deleted'];
   for (const key of keys) {
     await create(key, '{"count":10,"t":"a"}');
@@ -118,7 +118,7 @@ test('CT-4 a conflict keeps its movements when it is exported, kept twice or und
   for (const key of keys) assert.equal((await read(key)).json().count, 7, key);
 });
 
-test('CT-1 a retry is not cancelled in a bucket that people merge', TIMEOUT, async () => {
+test('a retry is not cancelled in a bucket that people merge', TIMEOUT, async () => {
   const key = '/v1/buckets/manual/keys/bolt';
   await writeToAll(ada(), key, { headers: { 'content-type': 'application/json' }, body: '{"count":10}' });
   const take = (member: RunningMember): Promise<Answer> =>
@@ -137,7 +137,7 @@ test('CT-1 a retry is not cancelled in a bucket that people merge', TIMEOUT, asy
   assert.equal((await ada().ask('GET', key)).text, '{"count":9}');
 });
 
-test('CT-6 the command line adds, and lists the movements after a move', TIMEOUT, async () => {
+test('the command line adds, and lists the movements after a move', TIMEOUT, async () => {
   await create('belt', '{"count":4}');
   const cli = (...words: readonly string[]) =>
     spawnSync(process.execPath, [LAUNCHER, '--data-dir', ada().dataDir, ...words], { encoding: 'utf8' });
@@ -151,7 +151,7 @@ test('CT-6 the command line adds, and lists the movements after a move', TIMEOUT
   assert.deepEqual((await ada().ask('GET', '/v1/buckets')).json().buckets, ['manual', 'stock']);
 });
 
-test('CT-5 a context does not grow with the number of changes', TIMEOUT, async () => {
+test('a context does not grow with the number of changes', TIMEOUT, async () => {
   await create('nuts', '{"count":0}');
   const lengthAfter = async (changes: number): Promise<number> => {
     for (let turn = 0; turn < changes; turn += 1)
@@ -163,7 +163,7 @@ test('CT-5 a context does not grow with the number of changes', TIMEOUT, async (
   assert.equal((await read('nuts')).text, '{"count":60}');
 });
 
-test('CT-7 an impossible addition names its cause and changes nothing', TIMEOUT, async () => {
+test('an impossible addition names its cause and changes nothing', TIMEOUT, async () => {
   await create('oil', '{"name":"oil","count":1}');
   assert.equal((await patch(ada(), 'oil', { add: { count: 1 } }, 'once')).status, 200);
   const refusals: readonly (readonly [object, RegExp, string?])[] = [

@@ -18,7 +18,7 @@ const send = (member: Asked, method: string, path: string, body: object) =>
 const run = async (member: Asked): Promise<BackupState> => (await member.ask('POST', '/v1/backups/run')).json();
 const namesIn = async (dir: string): Promise<readonly string[]> => (await readdir(dir, { recursive: true })).sort();
 
-test('BK-186 a backup without the other devices names them, and the complete one stays', TIMEOUT, async (t) => {
+test('a backup without the other devices names them, and the complete one stays', TIMEOUT, async (t) => {
   const dir = await temporaryDir();
   const members = await startTeam(dir, 3);
   t.after(() => Promise.all(members.map((member) => member.kill())).then(() => removeDir(dir)));
@@ -39,7 +39,7 @@ test('BK-186 a backup without the other devices names them, and the complete one
   );
 });
 
-test('BK-187 a member that is killed during a backup makes it by itself after its restart', TIMEOUT, async (t) => {
+test('a member that is killed during a backup makes it by itself after its restart', TIMEOUT, async (t) => {
   const dir = await temporaryDir();
   const drive = join(dir, 'drive');
   await mkdir(drive);
@@ -61,7 +61,7 @@ test('BK-187 a member that is killed during a backup makes it by itself after it
   assert.equal(report.json().failures, 0);
 });
 
-test('BK-184 a drive that fills up keeps its backups, and gets its space back', { ...TIMEOUT, ...LINUX }, async (t) => {
+test('a drive that fills up keeps its backups, and gets its space back', { ...TIMEOUT, ...LINUX }, async (t) => {
   const { dir, disk, start } = await smallDisk(t, 4 * 1024 * 1024);
   const member = await start(join(dir, 'data'), 'desk', NEW_TEAM);
   await member.ask('PUT', FILM_KEY, { body: randomBytes(2_000_000) });

@@ -62,7 +62,7 @@ async function run(...args: string[]): Promise<{ code: number; out: string }> {
   return { code: await code, out };
 }
 
-test('DR-4 DR-7 a healthy team shows round trips, clocks and releases', TIMEOUT, async () => {
+test('a healthy team shows round trips, clocks and releases', TIMEOUT, async () => {
   const known = async (): Promise<MemberInfo> =>
     ((await member(0).ask('GET', '/v1/members')).json() as MemberInfo[]).find(({ self }) => !self) ?? assert.fail();
   // Retry, because a slow round trip gives a poor estimate of the clock offset.
@@ -84,7 +84,7 @@ test('DR-4 DR-7 a healthy team shows round trips, clocks and releases', TIMEOUT,
   assert.deepEqual(JSON.parse((await run('doctor', '--json', '--data-dir', member(0).dataDir)).out).verdict, 'ok');
 });
 
-test('DR-6 DR-7 dialling manually reaches a member only at the right address', TIMEOUT, async () => {
+test('dialling manually reaches a member only at the right address', TIMEOUT, async () => {
   const gone = member(1);
   await gone.kill();
   await until('it is said', async () => idsOf(await doctor(member(0))).includes('nobody-reached'));
@@ -140,7 +140,7 @@ test('DR-6 DR-7 dialling manually reaches a member only at the right address', T
   }
 });
 
-test('DR-8 without a running member, doctor describes the folder and exits with 5', TIMEOUT, async () => {
+test('without a running member, doctor describes the folder and exits with 5', TIMEOUT, async () => {
   const idsOn = async (dataDir: string): Promise<readonly string[]> => {
     const { code, out } = await run('doctor', '--json', '--data-dir', dataDir);
     assert.equal(code, 5);

@@ -69,7 +69,7 @@ async function imported(member: RunningMember, path: string): Promise<FileImport
   }
 }
 
-test('IM-77 a larger ENEX file takes no more memory, and a second import writes nothing', TIMEOUT, async (t) => {
+test('a larger ENEX file takes no more memory, and a second import writes nothing', TIMEOUT, async (t) => {
   const peaks: number[] = [];
   for (const mib of [SMALL_MIB, LARGE_MIB]) {
     const [path, film] = [join(dir, `${mib}.enex`), createHash('md5')];

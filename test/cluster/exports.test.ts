@@ -50,7 +50,7 @@ function filesIn(root: string): Readonly<Record<string, Buffer>> {
   );
 }
 
-test('EX-13 EX-4 the team goes out as the same files into a directory and a zip', TIMEOUT, async () => {
+test('the team goes out as the same files into a directory and a zip', TIMEOUT, async () => {
   const out = join(dir, 'team');
   const { status, stderr } = ringleaf('export', '--format', 'files', '--dir', out);
   assert.equal(status, 0, stderr);
@@ -72,7 +72,7 @@ test('EX-13 EX-4 the team goes out as the same files into a directory and a zip'
   assert.equal((await first.ask('GET', '/v1/buckets/.ringleaf-columns/export?format=zip')).status, 400);
 });
 
-test('EX-10 the zip writes nothing in its own team, and restores a new one', TIMEOUT, async () => {
+test('the zip writes nothing in its own team, and restores a new one', TIMEOUT, async () => {
   const json = { 'content-type': 'application/json' };
   const issue = { headers: json, body: '{"keys":["Saw"]}' };
   const { ids } = (await first.ask('POST', '/v1/buckets/stock/ids', issue)).json();
@@ -94,7 +94,7 @@ test('EX-10 the zip writes nothing in its own team, and restores a new one', TIM
   }
 });
 
-test('EX-9 a stopped export leaves no files', TIMEOUT, async () => {
+test('a stopped export leaves no files', TIMEOUT, async () => {
   const out = join(dir, 'stopped');
   const request = { headers: { 'content-type': 'application/json' }, body: JSON.stringify({ dir: out }) };
   const { id } = (await first.ask('POST', '/v1/exports', request)).json();
@@ -102,7 +102,7 @@ test('EX-9 a stopped export leaves no files', TIMEOUT, async () => {
   assert.equal(existsSync(out), false);
 });
 
-test('EX-6 without the other devices an export fails, or says what it lacks', TIMEOUT, async () => {
+test('without the other devices an export fails, or says what it lacks', TIMEOUT, async () => {
   for (const name of ['b', 'c', 'd', 'e', 'f']) await put(`films/keys/${name}.mp4`, 'video/mp4', FILM);
   await Promise.all(others.map((member) => member.kill()));
   await soon(async () => {

@@ -52,7 +52,7 @@ function finds(member: RunningMember, word: string, lines: readonly string[]): P
   });
 }
 
-test('SE-40 every member finds the words of a PDF and a Word file, until they are replaced', TIMEOUT, async () => {
+test('every member finds the words of a PDF and a Word file, until they are replaced', TIMEOUT, async () => {
   await write('a.pdf', pdfWith(['Title', 'Check the counterweight']));
   await write('b.docx', wordWith('<w:p><w:t>Oil the counterweight</w:t></w:p>'));
   for (const member of members)
@@ -62,7 +62,7 @@ test('SE-40 every member finds the words of a PDF and a Word file, until they ar
   await finds(ben(), 'counterweight', ['b.docx text Oil the counterweight']);
 });
 
-test('SE-41 the text of a large file is stored beside its parts, and goes with them', TIMEOUT, async () => {
+test('the text of a large file is stored beside its parts, and goes with them', TIMEOUT, async () => {
   // The text is large enough to be kept in a file of its own, like a part.
   const pages = ['Grease the flywheel', ...Array.from({ length: 1_500 }, () => 'and so on '.repeat(10))];
   const partFiles = async (): Promise<number> =>

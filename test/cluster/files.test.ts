@@ -20,7 +20,7 @@ after(async () => {
   await removeDir(dir);
 });
 
-test('FI-3 an interrupted upload resumes at another member', async () => {
+test('an interrupted upload resumes at another member', async () => {
   const [one, two] = members as [RunningMember, RunningMember];
   const broken = await one.ask('PUT', FILE, {
     body: BYTES.subarray(0, 3 * PART_BYTES),

@@ -35,21 +35,21 @@ after(async () => {
 
 // Run concurrently, because each test waits for a real timeout.
 describe('behind a firewall', { concurrency: true }, () => {
-  test('DR-14 joining by link names the firewall', TIMEOUT, async () => {
+  test('joining by link names the firewall', TIMEOUT, async () => {
     const { invite } = (await inviter.ask('POST', '/v1/invites')).json();
     const { code, message } = (await guest.ask('POST', '/v1/join', { body: JSON.stringify({ invite }) })).json();
     assert.equal(code, 'INVITER_UNREACHABLE');
     assert.match(message, /firewall drops/);
   });
 
-  test('DR-14 joining by six words names the firewall', TIMEOUT, async () => {
+  test('joining by six words names the firewall', TIMEOUT, async () => {
     await untilNearby(guest, inviter);
     const { code, message } = (await guest.ask('POST', `/v1/neighbours/${inviter.memberId}/ask`)).json();
     assert.equal(code, 'INVITER_UNREACHABLE');
     assert.match(message, /firewall drops/);
   });
 
-  test('DR-13 connection help names the firewall', TIMEOUT, async () => {
+  test('connection help names the firewall', TIMEOUT, async () => {
     let causes: DoctorReport['findings'] = [];
     await soon(async () => {
       const { findings }: DoctorReport = (await teammate.ask('GET', '/v1/doctor')).json();

@@ -190,7 +190,7 @@ async function metric(member: RunningMember, name: string): Promise<number> {
   return Number(line?.slice(name.length + 1) ?? 0);
 }
 
-test('SC-10 a flooding member exhausts only its own budget', TIMEOUT, async () => {
+test('a flooding member exhausts only its own budget', TIMEOUT, async () => {
   const dir = await temporaryDir();
   const members: RunningMember[] = [];
   try {

@@ -45,7 +45,7 @@ test('ST-142 a member does not fill a small disk, and starts on a full one', LIN
   await soon(async () => assert.equal((await full.ask('PUT', `${NOTE}2?w=any`, { body: 'more' })).status, 202));
 });
 
-test('TS-166 a full device empties the Trash, hears of an emptying, and gets its space back', LINUX, async (t) => {
+test('a full device empties the Trash, hears of an emptying, and gets its space back', LINUX, async (t) => {
   const { dir, disk, members, start } = await smallDisk(t, 320 * MIB);
   const large = await start(join(dir, 'large'), 'large', ['--create-team', 'Test', '--partitions', '8']);
   const { invite } = (await large.ask('POST', '/v1/invites')).json();

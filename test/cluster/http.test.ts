@@ -24,7 +24,7 @@ const put = (path: string, body: string | Uint8Array, headers: Record<string, st
   member.ask('PUT', path, { body, headers });
 
 describe('values', () => {
-  test('CL-194 a compressed body is stored as it was sent', async () => {
+  test('a compressed body is stored as it was sent', async () => {
     const [body, headers] = [gzipSync('Milk'), { 'content-type': 'text/plain', 'content-encoding': 'gzip' }];
     const path = '/v1/buckets/compressed/keys/k';
     assert.equal((await put(path, body, headers)).status, 200);
@@ -110,7 +110,7 @@ describe('values', () => {
     assert.equal((await member.ask('GET', `${K}/${encodeURIComponent('\u00e9')}`)).text, 'nfd');
   });
 
-  test('FI-1 a value over 1 MiB becomes a file', async () => {
+  test('a value over 1 MiB becomes a file', async () => {
     assert.equal((await put(`${K}/large`, Buffer.alloc(1024 * 1024, 1))).status, 200);
     for (const headers of [{}, { 'transfer-encoding': 'chunked' }])
       assert.equal((await put(`${K}/larger`, Buffer.alloc(1024 * 1024 + 1, 1), headers)).status, 200);
@@ -364,7 +364,7 @@ describe('other endpoints', () => {
     );
   });
 
-  test('BK-1 importing a current export writes nothing', async () => {
+  test('importing a current export writes nothing', async () => {
     await put('/v1/buckets/out/keys/k', 'one');
     await put('/v1/buckets/out/keys/k', 'two');
     const exported = (await member.ask('GET', '/v1/export?bucket=out')).text;
@@ -396,7 +396,7 @@ describe('other endpoints', () => {
     assert.equal((await member.ask('GET', '/v1/buckets/out/keys/k2')).status, 404);
   });
 
-  test('BK-3 importing an old export does not restore superseded values', async () => {
+  test('importing an old export does not restore superseded values', async () => {
     const key = '/v1/buckets/monday/keys/k';
     const { context } = (await put(key, 'first')).json();
     const exported = (await member.ask('GET', '/v1/export?bucket=monday')).text;
@@ -406,7 +406,7 @@ describe('other endpoints', () => {
     assert.equal((await member.ask('GET', key)).text, 'second');
   });
 
-  test('BK-2 another team can import a backup with siblings, deletions and settings', async (t) => {
+  test('another team can import a backup with siblings, deletions and settings', async (t) => {
     const folder = '/v1/buckets/whole/keys';
     await member.ask('PUT', '/v1/buckets/whole', { body: '{"w":"all"}' });
     await put(`${folder}/bytes`, Buffer.from([0, 255, 10, 13]), { 'content-type': 'image/x-test' });
@@ -452,7 +452,7 @@ describe('other endpoints', () => {
     assert.ok((await other.ask('GET', `${folder}/gone`)).json().context, 'a deletion is known');
   });
 
-  test('BK-11 a malicious import file is rejected without harm', async () => {
+  test('a malicious import file is rejected without harm', async () => {
     const nested = '['.repeat(5 * 1024 * 1024);
     const report = (
       await member.ask('POST', '/v1/import', { body: `${nested}\n{"__proto__":{"settings":{}}}\n{"settings":null}\n` })
@@ -461,7 +461,7 @@ describe('other endpoints', () => {
     assert.equal((await member.ask('GET', '/healthz')).status, 200);
   });
 
-  test('SC-151 HEAD and HTTP/1.0 end like any request', async () => {
+  test('HEAD and HTTP/1.0 end like any request', async () => {
     await put(`${K}/head`, 'x');
     for (const path of [
       '/v1/watch',

@@ -34,7 +34,7 @@ after(async () => {
   await removeDir(dir);
 });
 
-test('IM-17 a posted archive of any size is imported, whatever its content type', TIMEOUT, async () => {
+test('a posted archive of any size is imported, whatever its content type', TIMEOUT, async () => {
   const film = randomBytes(33 * 1024 ** 2);
   const zip = zipOf([
     { name: 'a.md', content: 'a' },
@@ -54,7 +54,7 @@ test('IM-17 a posted archive of any size is imported, whatever its content type'
   assert.equal(readdirSync(join(anna.dataDir, 'imports')).length, 1);
 });
 
-test('IM-18 Ctrl-C stops the command, a restart continues it, and --undo takes it back', TIMEOUT, async (t) => {
+test('Ctrl-C stops the command, a restart continues it, and --undo takes it back', TIMEOUT, async (t) => {
   const folder = folderWith(t, Object.fromEntries(Array.from({ length: 6_000 }, (_, n) => [`${n}.md`, `${n}`])));
   const begin = async (bucket: string) => {
     const command = ringleaf('import', folder, '--bucket', bucket, '--json');

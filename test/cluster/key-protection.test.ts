@@ -1,4 +1,4 @@
-/** SC-15, SC-18: starts a real member with an encrypted key, with and without its passphrase or keychain. */
+/** Starts a real member with an encrypted key, with and without its passphrase or keychain. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
@@ -50,7 +50,7 @@ async function intoKeychain(dir: string): Promise<void> {
 const protect = async (member: RunningMember, passphrase: unknown) =>
   member.ask('PUT', '/v1/key-protection', { body: JSON.stringify({ passphrase }) });
 
-test('SC-15 an encrypted key opens with its passphrase only', TIMEOUT, async () => {
+test('an encrypted key opens with its passphrase only', TIMEOUT, async () => {
   const dir = await temporaryDir();
   const first = await started(dir, ['--create-team', 'Keys', '--partitions', '8']);
   assert.equal((await first.ask('GET', '/v1/status')).json().access.key.isProtected, false);
@@ -96,7 +96,7 @@ test('SC-15 an encrypted key opens with its passphrase only', TIMEOUT, async () 
   await removeDir(dir);
 });
 
-test('SC-18 start and doctor explain a key in the keychain', TIMEOUT, async () => {
+test('start and doctor explain a key in the keychain', TIMEOUT, async () => {
   const dir = await temporaryDir();
   const first = await started(dir, ['--create-team', 'Keys', '--partitions', '8']);
   const refused = await first.ask('PUT', '/v1/key-protection', { body: '{"keychain":true}' });
@@ -127,7 +127,7 @@ test('SC-18 start and doctor explain a key in the keychain', TIMEOUT, async () =
 });
 
 for (const lostBy of ['passphrase', 'keychain'] as const) {
-  test(`SC-15 SC-18 a device that lost its ${lostBy} rejoins with its records`, TIMEOUT, async () => {
+  test(`a device that lost its ${lostBy} rejoins with its records`, TIMEOUT, async () => {
     const [dir, mateDir] = [await temporaryDir(), await temporaryDir()];
     let mate = await started(mateDir, ['--create-team', 'Keys', '--partitions', '8']);
     const inviteOf = async (): Promise<string> => (await mate.ask('POST', '/v1/invites', { body: '{}' })).json().invite;

@@ -33,7 +33,7 @@ async function remove(path: string): Promise<void> {
   await answered(() => ada().ask('DELETE', `${path}?w=all`, { headers: { 'x-causal-context': context } }));
 }
 
-test('CL-200 links, tags and titles answer over HTTP and as commands', TIMEOUT, async () => {
+test('links, tags and titles answer over HTTP and as commands', TIMEOUT, async () => {
   await write('shed', 'a/Tools.md', '---\naliases: [Toolbox]\n---\n#wood/oak [[Links]]');
   await write('shed', 'Links.md', '[[toolbox#Saws|saws]] ![[Budget]] <https://example.org> #Wood');
   const tools = { bucket: 'shed', key: 'a/Tools.md' };
@@ -63,7 +63,7 @@ test('CL-200 links, tags and titles answer over HTTP and as commands', TIMEOUT, 
   assert.match(cli('titles', 'shed').stdout, /Links\.md.*\n.*a\/Tools\.md/);
 });
 
-test('NT-25 a full path finds a key that only another device holds', TIMEOUT, async () => {
+test('a full path finds a key that only another device holds', TIMEOUT, async () => {
   await answered(() => ada().ask('PUT', '/v1/buckets/spread', { body: '{"n": 1, "r": 1, "w": 1}' }));
   const keys = Array.from({ length: 16 }, (_, at) => `part ${at}`);
   for (const key of keys) await write('spread', key, 'text');
@@ -76,7 +76,7 @@ test('NT-25 a full path finds a key that only another device holds', TIMEOUT, as
   assert.equal((await read<TitlePage>('/v1/titles?bucket=spread')).partial, true);
 });
 
-test('NT-26 undeleting a note restores a picture that it names by its title', TIMEOUT, async () => {
+test('undeleting a note restores a picture that it names by its title', TIMEOUT, async () => {
   await write('trash', 'Attachments/green.png', 'green', 'image/png');
   await write('trash', 'notes/Door.md', '![[Green.png|40]]');
   for (const key of ['notes/Door.md', 'Attachments/green.png']) await remove(pathOf('trash', key));

@@ -97,14 +97,14 @@ async function opensAlone(index: number, files: Readonly<Record<string, Buffer>>
   await allSeeAll(members);
 }
 
-test('FI-51 a team of three makes no local copies', async () => {
+test('a team of three makes no local copies', async () => {
   assert.match(await ringleaf(KEEPER, 'keep', 'docs', 'plans/', '--folder'), /folder +docs +plans\//);
   await write(ADDER, 'plans/early.pdf', EARLY);
   await untilHere(KEEPER, 'plans/early.pdf', EARLY, 'folder');
   for (const { dataDir } of members) assert.equal(existsSync(join(dataDir, 'local')), false);
 });
 
-test('FI-56 a kept file stays complete when the ring changes', async () => {
+test('a kept file stays complete when the ring changes', async () => {
   for (const name of ['m4', 'm5']) {
     const { invite } = (await at(ADDER).ask('POST', '/v1/invites')).json();
     members.push(await startMember(join(dir, name), name, ['--join', invite]));
@@ -117,7 +117,7 @@ test('FI-56 a kept file stays complete when the ring changes', async () => {
   await untilHere(KEEPER, 'plans/early.pdf', EARLY, 'folder');
 });
 
-test('FI-50 the device that added a file opens it alone', async () => {
+test('the device that added a file opens it alone', async () => {
   [large = '', small = ''] = await foreignKeys(2);
   await write(ADDER, large, FIRST);
   await write(ADDER, small, SMALL);
@@ -126,13 +126,13 @@ test('FI-50 the device that added a file opens it alone', async () => {
   await opensAlone(ADDER, { [large]: FIRST, [small]: SMALL });
 });
 
-test('CL-205 `local` lists which keys are on this device', async () => {
+test('`local` lists which keys are on this device', async () => {
   assert.match(await ringleaf(ADDER, 'local', 'docs', large), /\.pdf +here +8000000 +8000000\n/);
   assert.match(await ringleaf(ADDER, 'local', '--bytes-max', '900000000'), /of at most 900000000 other bytes/);
   assert.equal((await fileAt(WRITER, large)).state, 'elsewhere');
 });
 
-test('FI-54 a device that keeps a folder opens a later version alone', async () => {
+test('a device that keeps a folder opens a later version alone', async () => {
   await untilHere(KEEPER, large, FIRST, 'folder');
   const before = await partsAt(KEEPER);
   await write(WRITER, large, SECOND, await contextOf(large));
@@ -142,7 +142,7 @@ test('FI-54 a device that keeps a folder opens a later version alone', async () 
   await opensAlone(KEEPER, { [large]: SECOND, [small]: SMALL, 'plans/early.pdf': EARLY });
 });
 
-test('FI-65 a kept file is edited while all its owners are off', async () => {
+test('a kept file is edited while all its owners are off', async () => {
   const [, , key = ''] = await foreignKeys(3);
   await write(WRITER, key, FIRST);
   await untilHere(KEEPER, key, FIRST, 'folder');
@@ -158,7 +158,7 @@ test('FI-65 a kept file is edited while all its owners are off', async () => {
   await allSeeAll(members);
 });
 
-test('FI-54 a device that was off catches up on a kept folder', async () => {
+test('a device that was off catches up on a kept folder', async () => {
   await at(KEEPER).stop();
   await write(WRITER, small, EARLY.subarray(0, 1_000), await contextOf(small));
   await restart(KEEPER);
@@ -166,19 +166,19 @@ test('FI-54 a device that was off catches up on a kept folder', async () => {
   await allSeeAll(members);
 });
 
-test('FI-55 a kept folder follows its rename', async () => {
+test('a kept folder follows its rename', async () => {
   await ringleaf(WRITER, 'mv', 'docs', 'plans/', 'docs', 'drafts/', '--folder');
   await soon(async () => assert.deepEqual((await copiesAt(KEEPER)).kept, [{ bucket: 'docs', prefix: 'drafts/' }]));
   await untilHere(KEEPER, large.replace('plans', 'drafts'), SECOND, 'folder');
 });
 
-test('FI-55 a kept file follows its move', async () => {
+test('a kept file follows its move', async () => {
   await ringleaf(ADDER, 'keep', 'docs', 'drafts/early.pdf');
   await ringleaf(WRITER, 'mv', 'docs', 'drafts/early.pdf', 'docs', 'drafts/late.pdf');
   await untilHere(ADDER, 'drafts/late.pdf', EARLY, 'file');
 });
 
-test('FI-53 the copies of deleted files are freed', async () => {
+test('the copies of deleted files are freed', async () => {
   await ringleaf(WRITER, 'del-all', 'docs', 'drafts/');
   await soon(async () => assert.deepEqual([(await copiesAt(KEEPER)).bytes, (await copiesAt(ADDER)).bytes], [0, 0]));
 });

@@ -54,7 +54,7 @@ async function isOneEverywhere(path: string): Promise<void> {
   await soon(async () => assert.deepEqual((await first().ask('GET', '/v1/conflicts')).json().conflicts, []));
 }
 
-test('LV-20 without a window an owner merges separate edits', TIMEOUT, async () => {
+test('without a window an owner merges separate edits', TIMEOUT, async () => {
   const set = await first().ask('PUT', '/v1/buckets/cars', { headers: JSON_TYPE, body: '{"merging":"auto"}' });
   assert.equal(set.json().merging, 'auto');
   await soon(async () => {
@@ -64,7 +64,7 @@ test('LV-20 without a window an owner merges separate edits', TIMEOUT, async () 
   await isOneEverywhere('/v1/buckets/cars/keys/van');
 });
 
-test('LV-21 concurrent merges by several members produce one value', TIMEOUT, async () => {
+test('concurrent merges by several members produce one value', TIMEOUT, async () => {
   for (const key of ['a', 'b', 'c', 'd']) {
     const path = `/v1/buckets/cars/keys/${key}`;
     await changeApart(path);
@@ -75,7 +75,7 @@ test('LV-21 concurrent merges by several members produce one value', TIMEOUT, as
   }
 });
 
-test('LV-22 a bucket created over HTTP does not auto-merge by default', TIMEOUT, async () => {
+test('a bucket created over HTTP does not auto-merge by default', TIMEOUT, async () => {
   assert.equal((await first().ask('GET', '/v1/buckets/plain')).json().merging, 'people');
   await changeApart('/v1/buckets/plain/keys/van');
   await Promise.all(members.map((member) => mergeAt(member, 'plain', 'van')));

@@ -52,7 +52,7 @@ async function benWrites(key: string, body: string | Buffer): Promise<void> {
   await writeToAll(ben, pathOf(key), { body, headers });
 }
 
-test('MI-20 the first pass joins both sides, with large files, and follows no link', TIMEOUT, async () => {
+test('the first pass joins both sides, with large files, and follows no link', TIMEOUT, async () => {
   await benWrites('Plan', 'one\n\ntwo\n\nthree\n');
   await benWrites('out/x.md', 'x');
   await benWrites('theirs.md', LARGE);
@@ -73,7 +73,7 @@ test('MI-20 the first pass joins both sides, with large files, and follows no li
   assert.equal((await get('out/secret.txt')).status, 404);
 });
 
-test('MI-21 overlapping folders, the data folder and a second folder are refused', TIMEOUT, async () => {
+test('overlapping folders, the data folder and a second folder are refused', TIMEOUT, async () => {
   for (const [bucket, folder, cause] of [
     ['other', join(root, 'inner'), /overlaps/],
     ['other', join(anna.dataDir, 'inner'), /data of Ringleaf/],
@@ -87,13 +87,13 @@ test('MI-21 overlapping folders, the data folder and a second folder are refused
   }
 });
 
-test('MI-22 changes of keys that only another device stores arrive by notice', TIMEOUT, async () => {
+test('changes of keys that only another device stores arrive by notice', TIMEOUT, async () => {
   const keys = Array.from({ length: 12 }, (_, index) => `new/${index}.md`);
   for (const key of keys) await benWrites(key, key);
   await soon(async () => assert.deepEqual(await Promise.all(keys.map(onDisk)), keys));
 });
 
-test('MI-23 a rename on disk moves the key, and a move renames the file', TIMEOUT, async () => {
+test('a rename on disk moves the key, and a move renames the file', TIMEOUT, async () => {
   await rename(join(root, 'Old.md'), join(root, 'New.md'));
   await soon(async () => assert.equal((await get('Old.md')).json().movedTo?.key, 'New.md'));
   const { ino } = await stat(join(root, 'New.md'));
@@ -104,7 +104,7 @@ test('MI-23 a rename on disk moves the key, and a move renames the file', TIMEOU
   assert.equal((await stat(join(root, 'Last.md'))).ino, ino);
 });
 
-test('MI-24 after kill -9 in the middle of a pass, every file is stored once and edits merge', TIMEOUT, async () => {
+test('after kill -9 in the middle of a pass, every file is stored once and edits merge', TIMEOUT, async () => {
   await mkdir(join(root, 'many'));
   const { files } = await mirror();
   await Promise.all(MANY.map((path) => writeFile(join(root, path), path)));
@@ -125,13 +125,13 @@ test('MI-24 after kill -9 in the middle of a pass, every file is stored once and
   });
 });
 
-test('MI-67 git neither lists nor cleans the marker folder', TIMEOUT, async () => {
+test('git neither lists nor cleans the marker folder', TIMEOUT, async () => {
   const git = (...words: readonly string[]): string => execFileSync('git', words, { cwd: root, encoding: 'utf8' });
   git('init', '--quiet');
   assert.doesNotMatch(git('status', '--short') + git('clean', '-d', '--dry-run'), /ringleaf/);
 });
 
-test('MI-25 the command reports a pause and answers it, and --stop leaves the files', TIMEOUT, async () => {
+test('the command reports a pause and answers it, and --stop leaves the files', TIMEOUT, async () => {
   await rm(join(root, 'many'), { recursive: true });
   await soon(async () => assert.equal((await mirror()).question?.files, MANY.length));
   assert.match((await ringleaf()).text, /docs +paused[^]*--answer restore/);

@@ -64,7 +64,7 @@ async function restart(index: number): Promise<void> {
   members[index] = await startMember(old.dataDir, `m${index + 1}`, samePlace(old));
 }
 
-test('MV-1 a moved note keeps its history, and links to it follow', TIMEOUT, async () => {
+test('a moved note keeps its history, and links to it follow', TIMEOUT, async () => {
   await write('Release 1.2.md', 'first');
   await write('Release 1.2.md', 'second');
   await write('Index.md', 'See [[Release 1.2#Dates|the dates]].');
@@ -91,7 +91,7 @@ test('MV-1 a moved note keeps its history, and links to it follow', TIMEOUT, asy
   assert.equal((await post(`${path('Release 1.2.md')}/undelete`)).status, 404);
 });
 
-test('MV-2 a move that cannot work names its cause and changes nothing', TIMEOUT, async () => {
+test('a move that cannot work names its cause and changes nothing', TIMEOUT, async () => {
   await write('bad/a.md', 'a');
   await write('bad/b.md', 'b');
   for (const [from, to, folder, status, code] of [
@@ -110,7 +110,7 @@ test('MV-2 a move that cannot work names its cause and changes nothing', TIMEOUT
   assert.equal(cli('mv', 'notes', 'bad/none.md', 'notes', 'bad/c.md').status, 2);
 });
 
-test('MV-3 attachments and large files move with their note, and an undo moves them back', TIMEOUT, async () => {
+test('attachments and large files move with their note, and an undo moves them back', TIMEOUT, async () => {
   const file = randomBytes(1_500_000);
   await write('desk/scan.bin', file, 'application/octet-stream');
   await write('desk/logo.png', 'logo', 'image/png');
@@ -126,7 +126,7 @@ test('MV-3 attachments and large files move with their note, and an undo moves t
   assert.deepEqual(await keysIn('desk'), ['desk/Card.md', 'desk/Letter.md', 'desk/logo.png', 'desk/scan.bin']);
 });
 
-test('MV-4 a restore keeps the new titles and uses the history from before the move', TIMEOUT, async () => {
+test('a restore keeps the new titles and uses the history from before the move', TIMEOUT, async () => {
   await write('draft/a.md', 'good');
   const at = new Date().toISOString();
   await until('the clock has advanced', () => Promise.resolve(new Date().toISOString() > at));
@@ -138,7 +138,7 @@ test('MV-4 a restore keeps the new titles and uses the history from before the m
   assert.equal((await read('draft 2/a.md')).text, 'good');
 });
 
-test('MV-5 a folder is deleted with one undo, and a note is duplicated', TIMEOUT, async () => {
+test('a folder is deleted with one undo, and a note is duplicated', TIMEOUT, async () => {
   await write('junk/a.md', 'a');
   assert.equal(cli('duplicate', 'notes', 'junk/a.md').stdout, 'junk/a 2.md\n');
   const { id, done } = JSON.parse(cli('del-all', 'notes', 'junk/', '--json').stdout) as Job;
@@ -147,7 +147,7 @@ test('MV-5 a folder is deleted with one undo, and a note is duplicated', TIMEOUT
   assert.deepEqual([await keysIn('junk'), (await read('junk/a 2.md')).text], [['junk/a 2.md', 'junk/a.md'], 'a']);
 });
 
-test('MV-6 a job can be stopped, and is finished after kill -9', TIMEOUT, async () => {
+test('a job can be stopped, and is finished after kill -9', TIMEOUT, async () => {
   const names = Array.from({ length: 300 }, (_, index) => `n${index}.md`);
   await eachLimit(names, 16, (name) => write(`big/${name}`, name));
   await write('Big.md', names.map((name) => `[${name}](big/${name})`).join('\n'));
@@ -169,7 +169,7 @@ test('MV-6 a job can be stopped, and is finished after kill -9', TIMEOUT, async 
   assert.equal((await read('Big.md')).text, names.map((name) => `[${name}](huge/${name})`).join('\n'));
 });
 
-test('MV-2 of two notes that move onto one key, the second stays', TIMEOUT, async () => {
+test('of two notes that move onto one key, the second stays', TIMEOUT, async () => {
   const items = ['left', 'right'].map((side) => ({
     from: { bucket: 'notes', key: `${side}/x.md` },
     to: { bucket: 'notes', key: 'middle/x.md' },
@@ -182,7 +182,7 @@ test('MV-2 of two notes that move onto one key, the second stays', TIMEOUT, asyn
   assert.equal((await read('middle/x.md')).status, 200);
 });
 
-test('MV-4 a restore neither breaks rewritten links nor replaces a note that took a title', TIMEOUT, async () => {
+test('a restore neither breaks rewritten links nor replaces a note that took a title', TIMEOUT, async () => {
   await write('then/Plan.md', 'old plan');
   await write('then/Sketch.md', 'sketch');
   await write('then/List.md', '[[then/Sketch]]');
@@ -195,7 +195,7 @@ test('MV-4 a restore neither breaks rewritten links nor replaces a note that too
   assert.deepEqual([(await read('then/Plan.md')).text, (await read('then/List.md')).text], ['sketch', '[[then/Plan]]']);
 });
 
-test('MV-5 an undo restores only what the deletion removed', TIMEOUT, async () => {
+test('an undo restores only what the deletion removed', TIMEOUT, async () => {
   await write('reused/a.md', 'secret');
   assert.equal(cli('del', 'notes', 'reused/a.md').status, 0);
   await writeToAll(ada(), path('reused/a.md'), { body: 'new' });
@@ -204,7 +204,7 @@ test('MV-5 an undo restores only what the deletion removed', TIMEOUT, async () =
   assert.equal((await read('reused/a.md')).text, 'new');
 });
 
-test('MV-8 rewriting links keeps every other byte of a text that is not UTF-8', TIMEOUT, async () => {
+test('rewriting links keeps every other byte of a text that is not UTF-8', TIMEOUT, async () => {
   const bytesWith = (link: string): Buffer => Buffer.from(`\xcf\xf0\xe8\xe2\xe5\xf2 [[${link}]]`, 'latin1');
   await write('Greeting.md', bytesWith('Moscow'));
   await write('Moscow.md', 'city');
@@ -213,7 +213,7 @@ test('MV-8 rewriting links keeps every other byte of a text that is not UTF-8', 
   assert.deepEqual((await read('Greeting.md')).bytes, bytesWith('Kazan'));
 });
 
-test('MV-7 a backup keeps moved keys apart from deleted ones', TIMEOUT, async () => {
+test('a backup keeps moved keys apart from deleted ones', TIMEOUT, async () => {
   await write('Saved.md', 'text');
   assert.equal((await move('Saved.md', 'Kept.md')).status, 200);
   const backup = await answered(() => ada().ask('GET', '/v1/export'));
@@ -229,7 +229,7 @@ test('MV-7 a backup keeps moved keys apart from deleted ones', TIMEOUT, async ()
   }
 });
 
-test('MV-34 a late edit is listed as a conflict only where it cannot follow', TIMEOUT, async () => {
+test('a late edit is listed as a conflict only where it cannot follow', TIMEOUT, async () => {
   for (const bucket of ['notes', 'manual']) {
     const headers = { 'content-type': 'text/markdown' };
     const first = await writeToAll(ada(), path('Late.md', bucket), { headers, body: 'one' });
@@ -251,7 +251,7 @@ test('MV-34 a late edit is listed as a conflict only where it cannot follow', TI
   }
 });
 
-test('MV-10 a sentence that was added apart follows a rename', TIMEOUT, async () => {
+test('a sentence that was added apart follows a rename', TIMEOUT, async () => {
   await write('Trip.md', 'Pack.\n');
   await ben().stop();
   assert.equal((await move('Trip.md', 'Journey.md')).status, 200);

@@ -182,7 +182,7 @@ test('RP-13 writes made on two restored machines are offered for recovery', TIME
   }
 });
 
-test('QP-102 BK-101 an isolated old data folder is readable, with a warning', TIMEOUT, async () => {
+test('QP-102 an isolated old data folder is readable, with a warning', TIMEOUT, async () => {
   const dir = await temporaryDir();
   const running = new Set<RunningMember>();
   try {

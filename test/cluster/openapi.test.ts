@@ -71,7 +71,7 @@ after(async () => {
   await removeDir(dir);
 });
 
-test('DM-162 only the operations without a security requirement work without the token', TIMEOUT, async () => {
+test('only the operations without a security requirement work without the token', TIMEOUT, async () => {
   for (const { method, path, security, operationId } of conformance.operations) {
     const target = path.replaceAll(/\{\w+\}/g, 'x');
     const answer = await anna.ask(method, target, { headers: { authorization: undefined } });
@@ -80,7 +80,7 @@ test('DM-162 only the operations without a security requirement work without the
   }
 });
 
-test('DM-161 responses fit the document: without a team', TIMEOUT, async () => {
+test('responses fit the document: without a team', TIMEOUT, async () => {
   const { version } = await json('GET /v1/status');
   assert.equal((await json('GET /v1/openapi.json')).info.version, version);
   await send('GET /v1/doctor');
@@ -93,7 +93,7 @@ test('DM-161 responses fit the document: without a team', TIMEOUT, async () => {
   await send('PUT /v1/key-protection', { body: { passphrase: null } });
 });
 
-test('DM-161 responses fit the document: the team', TIMEOUT, async () => {
+test('responses fit the document: the team', TIMEOUT, async () => {
   await send('POST /v1/team', { body: { name: 'Orchard', partitions: 8 } });
   await send('POST /v1/team', { body: { name: 'Orchard' }, status: 409 });
   const { invite, inviteId } = await json('POST /v1/invites', { body: { expiresInS: 600 } });
@@ -126,7 +126,7 @@ test('DM-161 responses fit the document: the team', TIMEOUT, async () => {
   await send('DELETE /v1/kept');
 });
 
-test('DM-161 responses fit the document: keys, siblings and events', TIMEOUT, async () => {
+test('responses fit the document: keys, siblings and events', TIMEOUT, async () => {
   const plan = `${NOTES}/keys/Plan.md`;
   await send(`PUT ${NOTES}`, { body: { n: 'all', merging: 'people' } });
   await send(`GET ${NOTES}`);
@@ -176,7 +176,7 @@ test('DM-161 responses fit the document: keys, siblings and events', TIMEOUT, as
   await send('GET /v1/buckets');
 });
 
-test('DM-161 responses fit the document: batches', TIMEOUT, async () => {
+test('responses fit the document: batches', TIMEOUT, async () => {
   const batch = 'POST /v1/buckets/carts/batch';
   const puts = [
     { key: 'one', value: 'milk', writeId: 'one' },
@@ -204,7 +204,7 @@ test('DM-161 responses fit the document: batches', TIMEOUT, async () => {
   await send(batch, { body: { gets: Array.from({ length: 1_001 }, String) }, status: 413 });
 });
 
-test('DM-161 responses fit the document: records, columns and spreadsheets', TIMEOUT, async () => {
+test('responses fit the document: records, columns and spreadsheets', TIMEOUT, async () => {
   const saw = `${STOCK}/keys/Saw`;
   const reminder = { daysBefore: 3, repeat: { every: 1, unit: 'year' } };
   const columns = [
@@ -259,7 +259,7 @@ test('DM-161 responses fit the document: records, columns and spreadsheets', TIM
   await send(`POST ${STOCK}/restore?at=2020-01-01&dryRun=true`);
 });
 
-test('DM-161 responses fit the document: several teams', TIMEOUT, async () => {
+test('responses fit the document: several teams', TIMEOUT, async () => {
   const { id: team } = await json('POST /v1/teams', { body: { name: 'Only me' } });
   await send('GET /v1/teams');
   await send(`POST /v1/teams/${team}/open`, { body: {} });
@@ -273,7 +273,7 @@ test('DM-161 responses fit the document: several teams', TIMEOUT, async () => {
   await send('GET /v1/team-copies');
 });
 
-test('DM-161 responses fit the document: daily backups', TIMEOUT, async () => {
+test('responses fit the document: daily backups', TIMEOUT, async () => {
   await send('GET /v1/backups');
   await send('PUT /v1/backups', { body: { dir, keep: 2 } });
   const { last } = await json('POST /v1/backups/run');
@@ -283,7 +283,7 @@ test('DM-161 responses fit the document: daily backups', TIMEOUT, async () => {
   await send('DELETE /v1/backups');
 });
 
-test('DM-161 responses fit the document: search, links and moves', TIMEOUT, async () => {
+test('responses fit the document: search, links and moves', TIMEOUT, async () => {
   const note = { body: 'See [[Plan]] and [[Nothing]] #harvest', headers: { 'content-type': 'text/markdown' } };
   await send(`PUT ${NOTES}/keys/Index.md?w=all`, note);
   await soon(async () => assert.equal((await json('GET /v1/search?q=harvest')).hits.length, 1));
@@ -309,7 +309,7 @@ test('DM-161 responses fit the document: search, links and moves', TIMEOUT, asyn
   await send('POST /v1/move', { body: { from: place('x'.repeat(70_000)), to: place('y') }, status: 413 });
 });
 
-test('DM-161 responses fit the document: mirrors', TIMEOUT, async () => {
+test('responses fit the document: mirrors', TIMEOUT, async () => {
   const [path, folder] = ['/v1/buckets/mirrored/mirror', join(dir, 'mirrored')];
   await send(`PUT ${path}`, { body: { dir: folder } });
   await removeDir(folder);
@@ -318,7 +318,7 @@ test('DM-161 responses fit the document: mirrors', TIMEOUT, async () => {
   await send(`DELETE ${path}`);
 });
 
-test('DM-161 responses fit the document: files', TIMEOUT, async () => {
+test('responses fit the document: files', TIMEOUT, async () => {
   const file = { body: randomBytes(1_200_000), headers: { 'content-type': 'application/octet-stream' } };
   await send(`PUT ${FILE}?upload=one`, file);
   await send(`GET ${FILE}/upload?upload=one`);
@@ -345,7 +345,7 @@ test('DM-161 responses fit the document: files', TIMEOUT, async () => {
   await send(`GET /${link}`);
 });
 
-test('DM-161 responses fit the document: the Trash and the member’s state', TIMEOUT, async () => {
+test('responses fit the document: the Trash and the member’s state', TIMEOUT, async () => {
   const { token } = await json('GET /v1/trash?bucket=notes');
   await send('GET /v1/space');
   await send('DELETE /v1/trash?bucket=notes&ifUnchanged=other', { status: 409 });
@@ -355,7 +355,7 @@ test('DM-161 responses fit the document: the Trash and the member’s state', TI
   for (const name of ['v1/status', 'v1/doctor', 'v1/activity', 'metrics', 'healthz']) await send(`GET /${name}`);
 });
 
-test('DM-161 responses fit the document: without a quorum', TIMEOUT, async () => {
+test('responses fit the document: without a quorum', TIMEOUT, async () => {
   const saw = `${STOCK}/keys/Saw`;
   await ben.kill();
   await send(`GET ${saw}?r=all&timeoutMs=300`, { status: 503 });
@@ -373,6 +373,6 @@ test('DM-161 responses fit the document: without a quorum', TIMEOUT, async () =>
   await send('POST /v1/leave', { body: { force: true } });
 });
 
-test('DM-161 the tests above have called every operation', () => {
+test('the tests above have called every operation', () => {
   assert.deepEqual(conformance.unseen((status) => status === 200).toSorted(), NEED_MDNS.toSorted());
 });

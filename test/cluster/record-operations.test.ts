@@ -35,7 +35,7 @@ async function remove(key: string): Promise<void> {
   assert.equal((await answered(() => ada().ask('DELETE', `${KEYS}/${key}`, { headers }))).status, 200);
 }
 
-test('TB-40 PATCH and ringleaf patch change single fields', TIMEOUT, async () => {
+test('PATCH and ringleaf patch change single fields', TIMEOUT, async () => {
   await write('scope', 'application/json', '{"price": 1.50, "room": "A"}');
   const body = '{"set": {"serial": 12345678901234567890}, "unset": ["room"]}';
   const answer = await ada().ask('PATCH', `${KEYS}/scope?fallback=true`, { body });
@@ -46,7 +46,7 @@ test('TB-40 PATCH and ringleaf patch change single fields', TIMEOUT, async () =>
   assert.equal((await read('scope')).text, expected);
 });
 
-test('TB-40 a retried PATCH does not undo a later one', TIMEOUT, async () => {
+test('a retried PATCH does not undo a later one', TIMEOUT, async () => {
   await write('drill', 'application/json', '{"room":"A"}');
   for (const room of ['B', 'C', 'B']) {
     const request = { headers: { 'idempotency-key': `to-${room}` }, body: JSON.stringify({ set: { room } }) };
@@ -59,7 +59,7 @@ test('TB-40 a retried PATCH does not undo a later one', TIMEOUT, async () => {
   assert.equal(versions.length, 2);
 });
 
-test('TB-40 a bad PATCH names its cause and writes nothing', TIMEOUT, async () => {
+test('a bad PATCH names its cause and writes nothing', TIMEOUT, async () => {
   await write('lamp', 'application/json', '{"a":1}');
   for (const [body, cause] of [
     ['', /not a JSON object/],
@@ -77,7 +77,7 @@ test('TB-40 a bad PATCH names its cause and writes nothing', TIMEOUT, async () =
   assert.equal(cli('patch', 'lab', 'lamp', '--set', 'a').status, 1);
 });
 
-test('TS-140 undelete restores a note with its picture', TIMEOUT, async () => {
+test('undelete restores a note with its picture', TIMEOUT, async () => {
   await write('roof.md', 'text/markdown', '![roof](roof.png)');
   await write('roof.png', 'image/png', 'picture');
   for (const key of ['roof.md', 'roof.png']) await remove(key);

@@ -40,7 +40,7 @@ after(async () => {
 });
 
 describe('working from home', () => {
-  test('RL-1 the switch makes a relay without a restart', TIMEOUT, async () => {
+  test('the switch makes a relay without a restart', TIMEOUT, async () => {
     await setRelay({ enabled: true });
     assert.equal((await findingsAt(server))['relay-no-address'], 'warning');
     const { port, announced } = await setRelay({ enabled: true, address: OFFICE_NAME });
@@ -64,7 +64,7 @@ describe('working from home', () => {
     await allSeeAll([server, ada, ben]);
   });
 
-  test('RL-2 writes, typing and files pass between two homes', TIMEOUT, async () => {
+  test('writes, typing and files pass between two homes', TIMEOUT, async () => {
     await areRelayed();
     assert.deepEqual((await seenBy(ada, server)).connection, { kind: 'direct' });
     assert.equal((await seenBy(ada, server)).relay, true);

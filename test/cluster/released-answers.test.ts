@@ -17,7 +17,7 @@ const paragraphs = readFileSync(join(import.meta.dirname, '../replay/differences
   .map((paragraph) => paragraph.split(/\r?\n/));
 const accepted = paragraphs.flat().filter((line) => !line.startsWith('#'));
 
-test('CL-300 each accepted difference has a reason and names a script', () => {
+test('each accepted difference has a reason and names a script', () => {
   assert.deepEqual(
     paragraphs.filter(([first = '']) => !first.startsWith('# ')),
     [],
@@ -33,7 +33,7 @@ describe('the answers of earlier releases', { concurrency: 3 }, () => {
   after(() => product.close());
 
   for (const script of scripts)
-    test(`CL-300 the script "${script.name}" gets the answers that the releases gave`, async () => {
+    test(`the script "${script.name}" gets the answers that the releases gave`, async () => {
       const today = await play(product, script);
       const found = new Set<string>();
       for (const release of script.releases) {

@@ -115,7 +115,7 @@ test('MB-172 an older release cannot join once the level is raised, and joins by
   await assertOpens(updated, 'first');
 });
 
-test('BK-173 BK-174 an older release and a mixed team refuse a backup of a file that is cut by content', async () => {
+test('an older release and a mixed team refuse a backup of a file that is cut by content', async () => {
   const source = await start('source', FOUNDING);
   await writeToAll(source, `${FILES}/film`, { body: BYTES });
   await writeToAll(source, `${FILES}/note`, { body: 'Hello' });
@@ -137,7 +137,7 @@ test('BK-173 BK-174 an older release and a mixed team refuse a backup of a file 
   assert.equal((await older.ask('GET', `${FILES}/film`)).status, 404);
 });
 
-test('MB-171 FI-80 an older member that was admitted apart keeps files cut by content intact', async () => {
+test('MB-171 an older member that was admitted apart keeps files cut by content intact', async () => {
   let cy = await start('cy', FOUNDING);
   let dan = await start('dan', ['--join', await inviteOf(cy)]);
   await allSeeAll([cy, dan]);
@@ -195,7 +195,7 @@ test('ST-161 ST-132 the files of an older release migrate, and that release then
   await assertOpens(await start('migrating', []), 'film');
 });
 
-test('RL-9 the release joins a team with a relay and reads its record', async () => {
+test('the release joins a team with a relay and reads its record', async () => {
   const address = `/ip4/127.0.0.1/tcp/${await stablePort('127.0.0.1', undefined)}`;
   const relay = await start('relay-of-relayed', [...FOUNDING, '--relay', '--listen', address, '--announce', address]);
   const inviter = await start('inviter-of-relayed', ['--join', await inviteOf(relay)]);

@@ -58,7 +58,7 @@ const cli = (...words: readonly string[]): string =>
 const dueAt = async (by: RunningMember): Promise<readonly string[]> =>
   (JSON.parse(await textAt('/v1/due', by)) as DueList).items.map(({ key, date }) => `${key} ${date}`);
 
-test('RM-7 RM-8 RM-10 done and undo are shared, and survive a rename', TIMEOUT, async () => {
+test('done and undo are shared, and survive a rename', TIMEOUT, async () => {
   const text = '{ "service": "2020-01-31", "price": 12.50, "warranty": "2020-03-01" }';
   await create(path('lathe'), text);
   await soon(async () => assert.match(cli('due'), /overdue +auto +lathe +service +2020-01-31 +everybody/));
@@ -79,7 +79,7 @@ test('RM-7 RM-8 RM-10 done and undo are shared, and survive a rename', TIMEOUT, 
   assert.equal((await done(ada(), path('mill'), 'warranty', '2020-03-01')).json().changed, true);
 });
 
-test('RM-11 done names the cause of a refusal', TIMEOUT, async () => {
+test('done names the cause of a refusal', TIMEOUT, async () => {
   await create(path('saw', 'people'), '{"service":"2999-01-01"}');
   await create(path('saw', 'people'), '{"service":"2999-01-02"}');
   const answers = await Promise.all([
@@ -94,7 +94,7 @@ test('RM-11 done names the cause of a refusal', TIMEOUT, async () => {
   );
 });
 
-test('RM-9 two people who press done apart advance the date once', TIMEOUT, async () => {
+test('two people who press done apart advance the date once', TIMEOUT, async () => {
   const same = BUCKETS.map((bucket) => path('same', bucket));
   const all = [...same, path('edited'), path('twice')];
   for (const at of all) await create(at, '{"service":"2020-01-31","room":1}');
@@ -123,7 +123,7 @@ test('RM-9 two people who press done apart advance the date once', TIMEOUT, asyn
   });
 });
 
-test('RM-3 a device that joins later lists what is due', TIMEOUT, async () => {
+test('a device that joins later lists what is due', TIMEOUT, async () => {
   await create(path('late'), '{"warranty":"2021-05-05"}');
   const { invite } = (await ada().ask('POST', '/v1/invites')).json();
   const cleo = await startMember(join(dir, 'm3'), 'm3', ['--join', invite]);

@@ -47,7 +47,7 @@ test('SC-3 an invite admits one device, once', TIMEOUT, async () => {
   }
 });
 
-test('SC-7 a withdrawn invite is refused, also after a kill', TIMEOUT, async () => {
+test('a withdrawn invite is refused, also after a kill', TIMEOUT, async () => {
   const dir = await temporaryDir();
   const members = await startTeam(dir, 1);
   try {
@@ -122,7 +122,7 @@ test('SC-8 an invite can be inspected without a team or network', TIMEOUT, async
   }
 });
 
-test('WN-24 status shows where secrets are, never their content', TIMEOUT, async () => {
+test('status shows where secrets are, never their content', TIMEOUT, async () => {
   const dir = await temporaryDir();
   const member = await startMember(dir, 'm1');
   try {

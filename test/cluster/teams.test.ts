@@ -38,7 +38,7 @@ function ringleaf(...words: readonly string[]) {
   return spawnSync(process.execPath, [LAUNCHER, ...words], { encoding: 'utf8', env });
 }
 
-test('TM-8 TM-9 the command line joins a further team, moves a note there and chooses it', TIMEOUT, async () => {
+test('the command line joins a further team, moves a note there and chooses it', TIMEOUT, async () => {
   assert.equal(ringleaf('--team', 'office', 'put', 'notes', 'Pay.md', 'Raises').status, 0);
   const joined = ringleaf('teams', 'join', (await ben.ask('POST', '/v1/invites')).json().invite);
   assert.match(joined.stdout, /^[\da-f]{8} +Owners /m, joined.stderr);
@@ -64,7 +64,7 @@ test('TM-8 TM-9 the command line joins a further team, moves a note there and ch
   assert.match(ringleaf('copies').stdout, /move +notes +Owners +done/);
 });
 
-test('TM-19 a further team joins a neighbour by six words', TIMEOUT, async (t) => {
+test('a further team joins a neighbour by six words', TIMEOUT, async (t) => {
   await provideNamespaces();
   const lab = new NamespaceLab(['m1', 'm2'].map((name) => ({ name, subnet: 0 })));
   t.after(() => lab.destroy());

@@ -94,7 +94,7 @@ async function partsOnDisk({ dataDir }: RunningMember): Promise<number> {
   return Math.round(sizes.reduce((sum, size) => sum + size, 0) / MIB);
 }
 
-test('TS-161 CL-201 one item is emptied only after confirmation, and only if the Trash is unchanged', async () => {
+test('one item is emptied only after confirmation, and only if the Trash is unchanged', async () => {
   for (const name of ['few/a', 'few/ab', 'other/a']) {
     await write(name, 'four');
     await remove(name);
@@ -117,14 +117,14 @@ test('TS-161 CL-201 one item is emptied only after confirmation, and only if the
   assert.deepEqual([await trashOf('few'), await versionsOf('few/a')], [['a', 'ab'], ['again']]);
 });
 
-test('TS-167 the records of an emptying stay out of lists, key counts and backups', async () => {
+test('the records of an emptying stay out of lists, key counts and backups', async () => {
   assert.deepEqual((await json('/v1/buckets')).buckets, ['few', 'other']);
   assert.equal((await json('/v1/status')).counts.keys, 0);
   assert.doesNotMatch((await ada().ask('GET', '/v1/export')).text, /ringleaf-trash/);
   assert.equal((await ada().ask('PUT', path('.ringleaf-trash/x'), { body: '' })).status, 400);
 });
 
-test('TS-163 a renamed item loses its versions at earlier keys, and other notes keep theirs', async () => {
+test('a renamed item loses its versions at earlier keys, and other notes keep theirs', async () => {
   for (const text of ['stays 1', 'stays 2']) await write('moved/a', text);
   await move('a', 'kept');
   for (const text of ['goes 1', 'goes 2']) await write('moved/a', text);
@@ -142,7 +142,7 @@ test('TS-163 a renamed item loses its versions at earlier keys, and other notes 
   assert.deepEqual(await versionsOf('moved/kept'), ['stays 2', 'stays 1']);
 });
 
-test('TS-160 TS-162 TS-164 TS-168 CL-202 the space is freed once an offline device has heard', TIMEOUT, async () => {
+test('the space is freed once an offline device has heard', TIMEOUT, async () => {
   const [film, manual] = [randomBytes(5 * MIB), randomBytes(2 * MIB)];
   await write('files/film', film, 'video/mp4');
   await write('files/manual', manual, 'application/pdf');

@@ -13,7 +13,7 @@ const PASSPHRASE = 'quince and medlar';
 
 const stage = setStage(0);
 
-test('BK-191 backups are set up in Settings, report a missing drive, and restore a new team', TIMEOUT, async () => {
+test('backups are set up in Settings, report a missing drive, and restore a new team', TIMEOUT, async () => {
   const [old, fresh] = await Promise.all([stage.start('old', ALONE), stage.start('fresh', ALONE)]);
   const [drive, moved] = [join(stage.dir, 'drive'), join(stage.dir, 'moved')];
   await mkdir(drive);

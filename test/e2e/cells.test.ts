@@ -47,7 +47,7 @@ function assertStored(part: number, field: string, value: unknown): Promise<void
   });
 }
 
-test('TB-44 a British date is read as 3 April, and a word among numbers is kept and marked', TIMEOUT, async () => {
+test('a British date is read as 3 April, and a word among numbers is kept and marked', TIMEOUT, async () => {
   const context = await stage.browser.newContext({ locale: 'en-GB', viewport: { width: 1440, height: 800 } });
   const page = await context.newPage();
   await page.goto(`${stage.member().url}/?token=${stage.member().token}#/keys/parts`);
@@ -80,7 +80,7 @@ test('TB-44 a British date is read as 3 April, and a word among numbers is kept 
   await context.close();
 });
 
-test('TB-45 a picker edits choices and links, links open, and a formula names its error', TIMEOUT, async () => {
+test('a picker edits choices and links, links open, and a formula names its error', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/parts');
   const { page } = opened;
   await cell(page, 4, 'tags').click();
@@ -112,7 +112,7 @@ test('TB-45 a picker edits choices and links, links open, and a formula names it
   await close(opened);
 });
 
-test('TB-46 the keyboard copies a formula’s result into an amount', TIMEOUT, async () => {
+test('the keyboard copies a formula’s result into an amount', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/parts');
   const { page } = opened;
   await cell(page, 8, 'each').getByText('£1.25').click();
@@ -125,7 +125,7 @@ test('TB-46 the keyboard copies a formula’s result into an amount', TIMEOUT, a
   await close(opened);
 });
 
-test('TB-50 a touch screen always shows the buttons of a count', TIMEOUT, async () => {
+test('a touch screen always shows the buttons of a count', TIMEOUT, async () => {
   const context = await stage.browser.newContext({
     hasTouch: true,
     isMobile: true,
@@ -142,7 +142,7 @@ test('TB-50 a touch screen always shows the buttons of a count', TIMEOUT, async 
   await context.close();
 });
 
-test('TB-47 text from an input method arrives in the active cell', TIMEOUT, async () => {
+test('text from an input method arrives in the active cell', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/parts');
   const { page } = opened;
   const devtools = await opened.context.newCDPSession(page);
@@ -173,7 +173,7 @@ test('TB-47 text from an input method arrives in the active cell', TIMEOUT, asyn
   await close(opened);
 });
 
-test('TB-50 two people who each take one of ten while apart leave eight', TIMEOUT, async () => {
+test('two people who each take one of ten while apart leave eight', TIMEOUT, async () => {
   const first = await stage.open('#/keys/parts');
   const other = cell(first.page, 9, 'stock');
   for (let presses = 0; presses < 5; presses += 1) await other.getByTestId('count-add').click();

@@ -47,7 +47,7 @@ async function openTable(bucket: string): ReturnType<typeof stage.open> {
   return opened;
 }
 
-test('CO-30 CO-32 CO-34 CO-36 headings change the columns for the team, with undo', TIMEOUT, async () => {
+test('headings change the columns for the team, with undo', TIMEOUT, async () => {
   await put('tools', 'Drill', { Place: 'Shelf', Note: 'old' });
   const opened = await openTable('tools');
   const { page } = opened;
@@ -105,7 +105,7 @@ test('CO-30 CO-32 CO-34 CO-36 headings change the columns for the team, with und
   await close(opened);
 });
 
-test('CO-33 a new kind counts misfits, and converts amounts and titles on request', TIMEOUT, async () => {
+test('a new kind counts misfits, and converts amounts and titles on request', TIMEOUT, async () => {
   await put('makers', 'Bosch', { Town: 'Stuttgart' });
   await put('parts', 'Belt', { Price: '12,50 €', Maker: 'Bosch' });
   await put('parts', 'Chain', { Price: 'ask', Maker: 'Nobody' });
@@ -136,7 +136,7 @@ test('CO-33 a new kind counts misfits, and converts amounts and titles on reques
   await close(opened);
 });
 
-test('CO-36 an empty folder gets columns before its first record', TIMEOUT, async () => {
+test('an empty folder gets columns before its first record', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/samples');
   const { page } = opened;
   await page.getByTestId('show-table').click();
@@ -160,7 +160,7 @@ test('CO-36 an empty folder gets columns before its first record', TIMEOUT, asyn
   await close(opened);
 });
 
-test('CO-37 sorting shows the top, wherever the active cell was', TIMEOUT, async () => {
+test('sorting shows the top, wherever the active cell was', TIMEOUT, async () => {
   const body = ['Item,Size', ...Array.from({ length: 80 }, (_, at) => `Nail ${at + 1},${80 - at}`)].join('\n');
   await stage
     .member()

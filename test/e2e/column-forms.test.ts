@@ -54,7 +54,7 @@ async function stored(key: string): Promise<string> {
 const row = (page: Page, field: string): Locator => page.locator(`[data-testid=column-field][data-field=${field}]`);
 const input = (page: Page, field: string): Locator => row(page, field).getByTestId('field-value');
 
-test('FM-13 FM-14 FM-15 the form shows every column, and only edits change the record', TIMEOUT, async () => {
+test('the form shows every column, and only edits change the record', TIMEOUT, async () => {
   const text = '{"extra":1.0,  "price":"ask Ben", "stock":4,"old":"x"}';
   await write('Washer', text);
   const opened = await stage.open('#/keys/parts/Washer');
@@ -82,7 +82,7 @@ test('FM-13 FM-14 FM-15 the form shows every column, and only edits change the r
   await close(opened);
 });
 
-test('FM-16 FM-17 FM-18 FM-21 a new record is filled in with the pickers, by keyboard', TIMEOUT, async () => {
+test('a new record is filled in with the pickers, by keyboard', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/parts');
   const { page } = opened;
   await page.getByTestId('new-key').first().click();
@@ -159,7 +159,7 @@ test('FM-16 FM-17 FM-18 FM-21 a new record is filled in with the pickers, by key
   await close(opened);
 });
 
-test('FM-19 FM-20 two people each take one while one of them types in another field', TIMEOUT, async () => {
+test('two people each take one while one of them types in another field', TIMEOUT, async () => {
   await write('Bearing', '{"note": "", "stock": 10}');
   const [anna, ben] = [await stage.open(), await stage.open('#/keys/parts/Bearing', stage.member(1))];
   const gate = await LinkGate.before(anna.page);
@@ -219,7 +219,7 @@ test('FM-19 FM-20 two people each take one while one of them types in another fi
   await Promise.all([close(anna), close(ben)]);
 });
 
-test('FM-17 FM-19 a dropped file moves with its record, and leaving saves a typed count', TIMEOUT, async () => {
+test('a dropped file moves with its record, and leaving saves a typed count', TIMEOUT, async () => {
   await write('Spring', '{"stock": 1}');
   const opened = await stage.open('#/keys/parts/Spring');
   const { page } = opened;
@@ -244,7 +244,7 @@ test('FM-17 FM-19 a dropped file moves with its record, and leaving saves a type
   await close(opened);
 });
 
-test('FM-22 FM-21 a short name is readable beside its conflict, and the merge view shows labels', TIMEOUT, async () => {
+test('a short name is readable beside its conflict, and the merge view shows labels', TIMEOUT, async () => {
   await configure('/v1/buckets/bolts/columns', { columns: [{ field: 'n', label: 'Thread', kind: 'number' }] });
   for (let size = 1; size <= 10; size += 1) await write(`M${size}`, '{"n": 1}', 'bolts');
   const opened = await stage.open('#/keys/bolts');

@@ -84,7 +84,7 @@ async function type(page: Page, keys: string): Promise<void> {
 }
 
 test(
-  'TM-28 the first screen of a team of one device says that its notes are private, and offers to invite',
+  'the first screen of a team of one device says that its notes are private, and offers to invite',
   TIMEOUT,
   async () => {
     const opened = await stage.open('#/keys');
@@ -100,7 +100,7 @@ test(
   },
 );
 
-test('TB-48 Tab, Shift+Tab and Enter save a cell of each kind and move on', TIMEOUT, async () => {
+test('Tab, Shift+Tab and Enter save a cell of each kind and move on', TIMEOUT, async () => {
   const [north, spoke, velo] = await addSuppliers();
   const opened = await openTable('typed', { A: { tags: ['steel'] }, B: {}, C: {}, D: {} });
   const { page } = opened;
@@ -174,7 +174,7 @@ test('TB-48 Tab, Shift+Tab and Enter save a cell of each kind and move on', TIME
   await close(opened);
 });
 
-test('MG-21 MG-22 a merge offers what fits each column, and shows values as the table does', TIMEOUT, async () => {
+test('a merge offers what fits each column, and shows values as the table does', TIMEOUT, async () => {
   const suppliers = await addSuppliers();
   await put('/v1/buckets/stock/columns', { columns: COLUMNS });
   const [base = '', ...versions] = [0, 1, 2].map((at) =>

@@ -21,7 +21,7 @@ const hostPort = (one: RunningMember): string => `127.0.0.1:${/\/tcp\/(\d+)/.exe
 const finding = (page: Page, id: string) => page.locator(`[data-testid=finding][data-id="${id}"]`);
 const result = (page: Page, outcome: string) => page.locator(`[data-testid=doctor-result][data-outcome=${outcome}]`);
 
-test('DR-9 the doctor finds nothing wrong, and settings show device details', TIMEOUT, async () => {
+test('the doctor finds nothing wrong, and settings show device details', TIMEOUT, async () => {
   const opened = await stage.openByKey('v');
   const { page } = opened;
   const other = page.locator(`[data-testid=device][data-member="${member(1).memberId}"]`);
@@ -45,7 +45,7 @@ test('DR-9 the doctor finds nothing wrong, and settings show device details', TI
   await close(opened);
 });
 
-test('DR-10 a banner links to help when no device is reachable', TIMEOUT, async () => {
+test('a banner links to help when no device is reachable', TIMEOUT, async () => {
   await member(1).kill();
   await member(0).stop();
   // Restart both on new ports. Without mDNS they cannot find each other.
@@ -85,7 +85,7 @@ test('DR-10 a banner links to help when no device is reachable', TIMEOUT, async 
   await close(opened);
 });
 
-test('DR-11 a stalled first sync explains why and accepts an address', TIMEOUT, async () => {
+test('a stalled first sync explains why and accepts an address', TIMEOUT, async () => {
   const welcome = await openWindow(stage.browser, await stage.start('fresh'));
   await welcome.page.getByTestId('welcome-doctor').click();
   await finding(welcome.page, 'no-team').waitFor();

@@ -13,7 +13,7 @@ import { screenshot, screenshotThemes } from './story.ts';
 const stage = setStage(2);
 const day = (inDays: number): string => addDays(localDay(Date.now()), inDays);
 
-test('RM-17 RM-18 Due appears with the first reminder, and marks dates as done', TIMEOUT, async () => {
+test('Due appears with the first reminder, and marks dates as done', TIMEOUT, async () => {
   const machines = {
     Lathe: { service: day(-12), who: PEOPLE[0].person },
     'Band saw': { service: day(0) },

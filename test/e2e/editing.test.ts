@@ -42,7 +42,7 @@ async function save(page: Page): Promise<void> {
   await page.locator('[data-testid=saved-state][data-state=safe]').waitFor();
 }
 
-test('WN-131 undo right after opening a note does not clear it', TIMEOUT, async () => {
+test('undo right after opening a note does not clear it', TIMEOUT, async () => {
   await write('three', 'one\ntwo\nthree\n');
   const opened = await openKey('three');
   const { page } = opened;
@@ -58,7 +58,7 @@ test('WN-131 undo right after opening a note does not clear it', TIMEOUT, async 
   await close(opened);
 });
 
-test('CL-175 a note is read in the chosen encoding', TIMEOUT, async () => {
+test('a note is read in the chosen encoding', TIMEOUT, async () => {
   // "Привет" in Windows-1251.
   const bytes = Uint8Array.of(0xcf, 0xf0, 0xe8, 0xe2, 0xe5, 0xf2);
   await writeToAll(stage.member(), '/v1/buckets/desk/keys/ansi.txt', {
@@ -80,7 +80,7 @@ test('CL-175 a note is read in the chosen encoding', TIMEOUT, async () => {
   await close(opened);
 });
 
-test('WN-131 undo does not revert a teammate’s change', TIMEOUT, async () => {
+test('undo does not revert a teammate’s change', TIMEOUT, async () => {
   const context = await write('shared', 'one\ntwo\nthree\n');
   const opened = await openKey('shared');
   const { page } = opened;
@@ -104,7 +104,7 @@ test('WN-131 undo does not revert a teammate’s change', TIMEOUT, async () => {
   await close(opened);
 });
 
-test('WN-233 editing continues after a teammate renames the note', TIMEOUT, async () => {
+test('editing continues after a teammate renames the note', TIMEOUT, async () => {
   await write('Plan', 'one\ntwo\n');
   const opened = await openKey('Plan');
   const { page } = opened;
@@ -136,7 +136,7 @@ test('WN-233 editing continues after a teammate renames the note', TIMEOUT, asyn
   await close(opened);
 });
 
-test('WN-130 editing preserves a file’s line endings', TIMEOUT, async () => {
+test('editing preserves a file’s line endings', TIMEOUT, async () => {
   await write('windows', `\uFEFF${NOTE}`);
   const opened = await openKey('windows');
   const { page } = opened;
@@ -150,7 +150,7 @@ test('WN-130 editing preserves a file’s line endings', TIMEOUT, async () => {
   await close(opened);
 });
 
-test('WN-133 pasting 1,200 lines adds 1,200 items as one undo step', TIMEOUT, async () => {
+test('pasting 1,200 lines adds 1,200 items as one undo step', TIMEOUT, async () => {
   await write('stocktaking', '{"items":[]}', { type: 'application/json' });
   const opened = await openKey('stocktaking');
   const { page } = opened;
@@ -174,7 +174,7 @@ test('WN-133 pasting 1,200 lines adds 1,200 items as one undo step', TIMEOUT, as
   await close(opened);
 });
 
-test('WN-134 a date may be typed as year, month and day', TIMEOUT, async () => {
+test('a date may be typed as year, month and day', TIMEOUT, async () => {
   await write('van', '{"due": "2026-03-02"}', { type: 'application/json' });
   const opened = await openKey('van');
   const { page } = opened;
@@ -191,7 +191,7 @@ test('WN-134 a date may be typed as year, month and day', TIMEOUT, async () => {
   await close(opened);
 });
 
-test('WN-136 an unsaved draft survives a restart of the member', TIMEOUT, async () => {
+test('an unsaved draft survives a restart of the member', TIMEOUT, async () => {
   await write('minutes', 'one\n');
   const opened = await openKey('minutes');
   const { page } = opened;
@@ -210,7 +210,7 @@ test('WN-136 an unsaved draft survives a restart of the member', TIMEOUT, async 
   await opened.context.close();
 });
 
-test('WN-137 printing includes the whole note or checklist and nothing else', TIMEOUT, async () => {
+test('printing includes the whole note or checklist and nothing else', TIMEOUT, async () => {
   const lines = Array.from({ length: 300 }, (_, index) => `line ${index}`);
   await write('long-note', lines.join('\n'));
   await write('long-list', JSON.stringify({ items: lines.map((text, id) => ({ id, text, done: id === 0 })) }), {
@@ -235,7 +235,7 @@ test('WN-137 printing includes the whole note or checklist and nothing else', TI
   await close(opened);
 });
 
-test('WN-142 Ctrl+F finds and replaces in a note of 3,000 lines', TIMEOUT, async () => {
+test('Ctrl+F finds and replaces in a note of 3,000 lines', TIMEOUT, async () => {
   const lines = Array.from({ length: 3_000 }, (_, index) =>
     index % 1_000 === 500 ? `${index}: Müllabfuhr, $1` : `${index}: nothing`,
   );

@@ -42,7 +42,7 @@ after(async () => {
   await removeDir(dir);
 });
 
-test('DM-25 a slow reader gets all output and the exit code', TIMEOUT, async () => {
+test('a slow reader gets all output and the exit code', TIMEOUT, async () => {
   const [value, siblings, backup, misuse] = await Promise.all([
     readSlowly(ringleaf('get', 'notes', 'one')),
     readSlowly(ringleaf('get', 'notes', 'two', '--json')),
@@ -56,7 +56,7 @@ test('DM-25 a slow reader gets all output and the exit code', TIMEOUT, async () 
   assert.match(misuse.stderr.slice(100_000), /is one word too many[^]*says more\)\n$/);
 });
 
-test('DM-25 a reader closing the pipe early is not an error', TIMEOUT, async () => {
+test('a reader closing the pipe early is not an error', TIMEOUT, async () => {
   for (const command of [['get', 'notes', 'one'], ['export']]) {
     const child = ringleaf(...command);
     child.stdout.once('data', () => child.stdout.destroy());
@@ -64,7 +64,7 @@ test('DM-25 a reader closing the pipe early is not an error', TIMEOUT, async () 
   }
 });
 
-test('DM-25 output to a full disk is an error', TIMEOUT, async () => {
+test('output to a full disk is an error', TIMEOUT, async () => {
   const child = spawn('sh', ['-c', 'exec "$@" > /dev/full', 'sh', electron, ...argsOf(['get', 'notes', 'one'])], {
     env: environment(),
   });
@@ -73,7 +73,7 @@ test('DM-25 output to a full disk is an error', TIMEOUT, async () => {
   assert.match(stderr, /the output is not complete: ENOSPC/);
 });
 
-test('DM-25 a command killed by a signal does not report success', TIMEOUT, async () => {
+test('a command killed by a signal does not report success', TIMEOUT, async () => {
   const child = ringleaf('watch', 'notes');
   await once(child.stdout, 'data');
   child.kill('SIGTERM');

@@ -75,7 +75,7 @@ describe('desktop integration', { concurrency: false }, () => {
     return desktop;
   };
 
-  test('DM-2 with a tray the first close asks, then only hides', async () => {
+  test('with a tray the first close asks, then only hides', async () => {
     const desktop = await launch('tray');
     const { app, dataDir, page } = desktop;
     await answerMessageBox(app, 0);
@@ -88,14 +88,14 @@ describe('desktop integration', { concurrency: false }, () => {
     await desktop.stop();
   });
 
-  test('DM-2 without a tray, closing the window quits the app', async () => {
+  test('without a tray, closing the window quits the app', async () => {
     const desktop = await launch('no-tray');
     await untilState(desktop.page, { tray: false });
     await desktop.app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close()).catch(() => undefined);
     await desktop.ended();
   });
 
-  test('DM-3 DM-4 DM-5 DM-30 teammates’ conflicts raise one notification; own conflicts raise none', async () => {
+  test('teammates’ conflicts raise one notification; own conflicts raise none', async () => {
     const own = {
       siblings: [
         { writtenBy: 'me', writtenAt: new Date(Date.now() + 3_600_000).toISOString() },
@@ -126,7 +126,7 @@ describe('desktop integration', { concurrency: false }, () => {
     await desktop.stop();
   });
 
-  test('RM-16 reminders raise a notification while the window is closed', async () => {
+  test('reminders raise a notification while the window is closed', async () => {
     const desktop = await launch('tray');
     const { app, page } = desktop;
     await catchNotifications(app);
@@ -158,7 +158,7 @@ describe('desktop integration', { concurrency: false }, () => {
     await desktop.stop();
   });
 
-  test('DM-1 conflicts raise no notification while notifications are paused', async () => {
+  test('conflicts raise no notification while notifications are paused', async () => {
     const desktop = await launch('no-tray', {
       status: STATUS,
       get: { siblings: [{ writtenBy: 'ben', writtenAt: '2026-01-01T00:00:00Z' }] },
@@ -174,7 +174,7 @@ describe('desktop integration', { concurrency: false }, () => {
     await desktop.stop();
   });
 
-  test('DM-6 quitting shows pending changes and exits after the handoff', async () => {
+  test('quitting shows pending changes and exits after the handoff', async () => {
     const desktop = await launch('no-tray', { status: WAITING, members: BEN });
     const { app, page } = desktop;
     await app.evaluate(({ app: electron }) => electron.quit());
@@ -192,7 +192,7 @@ describe('desktop integration', { concurrency: false }, () => {
     await desktop.ended();
   });
 
-  test('DM-23 closing the window waits for files that are being added', async () => {
+  test('closing the window waits for files that are being added', async () => {
     const desktop = await launch('no-tray');
     const { app, page } = desktop;
     await untilState(page, { tray: false });
@@ -205,7 +205,7 @@ describe('desktop integration', { concurrency: false }, () => {
     await desktop.ended();
   });
 
-  test('TS-151 closing the window asks the page to save, and waits for its typing', async () => {
+  test('closing the window asks the page to save, and waits for its typing', async () => {
     const desktop = await launch('no-tray');
     const { app, page } = desktop;
     await untilState(page, { tray: false });
@@ -224,7 +224,7 @@ describe('desktop integration', { concurrency: false }, () => {
     await desktop.ended();
   });
 
-  test('DM-24 reopening the app while it quits cancels the quit', async () => {
+  test('reopening the app while it quits cancels the quit', async () => {
     const desktop = await launch('no-tray', { status: WAITING, members: BEN });
     const { app } = desktop;
     const isQuitting = ({ BrowserWindow }: typeof Electron): boolean =>
@@ -245,7 +245,7 @@ describe('desktop integration', { concurrency: false }, () => {
     await desktop.ended();
   });
 
-  test('DM-6 "Quit anyway" quits at once', async () => {
+  test('"Quit anyway" quits at once', async () => {
     const desktop = await launch('no-tray', { status: WAITING, members: BEN });
     const { app } = desktop;
     await app.evaluate(({ app: electron }) => electron.quit());
@@ -270,13 +270,13 @@ describe('desktop integration', { concurrency: false }, () => {
     await desktop.ended();
   });
 
-  test('DM-7 SIGTERM quits cleanly without a prompt', async () => {
+  test('SIGTERM quits cleanly without a prompt', async () => {
     const desktop = await launch('no-tray', { status: WAITING, members: BEN });
     desktop.app.process().kill('SIGTERM');
     await desktop.ended();
   });
 
-  test('DM-8 DM-10 the page sets start at login and saves diagnostics', async () => {
+  test('the page sets start at login and saves diagnostics', async () => {
     const desktop = await launch('no-tray');
     const { app, page, dataDir } = desktop;
     const entry = join(home, 'config/autostart/ringleaf.desktop');

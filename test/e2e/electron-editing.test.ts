@@ -17,7 +17,7 @@ const KEY = `${KEYS}/Budget.xlsx`;
 const headers = { 'content-type': 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet' };
 const workbook = (): Buffer => Buffer.concat([Buffer.from([0, 0x81]), randomBytes(1_500_000)]);
 
-test('DM-155 Open hands a working copy to its program, and each save becomes a version', TIMEOUT, async (t) => {
+test('Open hands a working copy to its program, and each save becomes a version', TIMEOUT, async (t) => {
   await build();
   const dir = await temporaryDir();
   const [ben = assert.fail()] = await startTeam(dir, 1, 'Lab', () => ['--person', 'Ben']);

@@ -1,4 +1,4 @@
-/** SC-17, SC-18: tests protecting the device key with the system keychain in a real Electron. */
+/** Tests protecting the device key with the system keychain in a real Electron. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -54,7 +54,7 @@ async function makeTeam(page: Page): Promise<void> {
 
 const keyFileIn = (dataDir: string): Buffer => readFileSync(join(dataDir, 'identity.key'));
 
-test('SC-18 without a keychain Settings says so and offers a passphrase', TIMEOUT, async () => {
+test('without a keychain Settings says so and offers a passphrase', TIMEOUT, async () => {
   await withDesktop({ env: ENV, args: [...FALLBACK, '--http', '127.0.0.1:0'] }, async ({ app, page, dataDir }) => {
     await makeTeam(page);
     await soon(async () =>
@@ -95,7 +95,7 @@ test('SC-18 without a keychain Settings says so and offers a passphrase', TIMEOU
   });
 });
 
-test('SC-17 SC-18 the keychain unlocks the key without a prompt; losing it is explained', TIMEOUT, async () => {
+test('SC-17 the keychain unlocks the key without a prompt; losing it is explained', TIMEOUT, async () => {
   const dataDir = await temporaryDir();
   try {
     let sealed: readonly string[] = [];

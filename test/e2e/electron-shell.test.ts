@@ -108,7 +108,7 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
     });
   });
 
-  test('DM-27 the page may enter full screen', async () => {
+  test('the page may enter full screen', async () => {
     await withFixture({}, [], async ({ page }) => {
       await callMember(page, 'status');
       await page.evaluate(() => void document.body.requestFullscreen());
@@ -116,7 +116,7 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
     });
   });
 
-  test('FI-29 an opened copy is deleted after a crash and at quitting', async () => {
+  test('an opened copy is deleted after a crash and at quitting', async () => {
     const dataDir = await temporaryDir();
     try {
       const crashing = await launchDesktop({ appDir: fixture.appDir, dataDir });
@@ -135,7 +135,7 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
     }
   });
 
-  test('DM-28 the window appears even if ready-to-show never fires', async () => {
+  test('the window appears even if ready-to-show never fires', async () => {
     await withFixture({}, [], async ({ page, app }) => {
       await callMember(page, 'status');
       await app.evaluate(({ app: electron, BrowserWindow }) => {
@@ -156,7 +156,7 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
     });
   });
 
-  test('DM-26 a dictionary is requested only when spell checking is on', async () => {
+  test('a dictionary is requested only when spell checking is on', async () => {
     await provideNamespaces();
     const dataDir = await temporaryDir();
     try {
@@ -233,7 +233,7 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
     });
   });
 
-  test('DM-22 an unusable data folder is reported with advice', async () => {
+  test('an unusable data folder is reported with advice', async () => {
     await withFixture({}, [], async ({ app, dataDir }) => {
       const unusable = join(dataDir, 'unusable');
       mkdirSync(unusable);

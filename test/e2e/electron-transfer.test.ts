@@ -1,4 +1,4 @@
-/** WN-35: tests export and import in a real Electron, from the menu and from the window. */
+/** Tests export and import in a real Electron, from the menu and from the window. */
 import assert from 'node:assert/strict';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -95,7 +95,7 @@ async function choose(page: Page, button: string, path: string): Promise<void> {
   await (await dialog).setFiles(path);
 }
 
-test('WN-35 an export is saved to the chosen path or reports an error', TIMEOUT, async () => {
+test('an export is saved to the chosen path or reports an error', TIMEOUT, async () => {
   await withDesktop(DESKTOP, async (desktop) => {
     const { app, page } = desktop;
     await page.getByTestId('team-name').waitFor(WAIT);
@@ -170,7 +170,7 @@ test('WN-35 an export is saved to the chosen path or reports an error', TIMEOUT,
   });
 });
 
-test('WN-35 menu and window import an exported file after a preview', TIMEOUT, async () => {
+test('menu and window import an exported file after a preview', TIMEOUT, async () => {
   const file = join(dir, 'notes.jsonl');
   await withDesktop(DESKTOP, async ({ app, page }) => {
     await makeTeam(page, 'Other');
@@ -210,7 +210,7 @@ test('WN-35 menu and window import an exported file after a preview', TIMEOUT, a
   });
 });
 
-test('IM-110 the member reads a dropped or picked folder from the disk', TIMEOUT, async () => {
+test('the member reads a dropped or picked folder from the disk', TIMEOUT, async () => {
   const vault = join(dir, 'Vault');
   mkdirSync(join(vault, 'Plans'), { recursive: true });
   writeFileSync(join(vault, 'Plans/Spring.md'), 'Sow');

@@ -1,4 +1,4 @@
-/** SC-16: tests unlocking an encrypted device key in a real Electron. */
+/** Tests unlocking an encrypted device key in a real Electron. */
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -30,7 +30,7 @@ const historyOf = (app: ElectronApplication): Promise<readonly string[]> =>
     ),
   );
 
-test('SC-16 startup asks for the passphrase; a restart after a crash does not', TIMEOUT, async () => {
+test('startup asks for the passphrase; a restart after a crash does not', TIMEOUT, async () => {
   const dataDir = await temporaryDir();
   try {
     await withDesktop({ env: ENV, dataDir }, async ({ page }) => {
@@ -83,7 +83,7 @@ test('SC-16 startup asks for the passphrase; a restart after a crash does not', 
   }
 });
 
-test('SC-16 quitting at the unlock page leaves only the unchanged key', TIMEOUT, async () => {
+test('quitting at the unlock page leaves only the unchanged key', TIMEOUT, async () => {
   const dataDir = await temporaryDir();
   try {
     const key = await DeviceKey.open(dataDir, answering());

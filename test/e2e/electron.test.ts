@@ -70,7 +70,7 @@ test('a desktop makes a team and merges a teammate’s conflict', TIMEOUT, async
   });
 });
 
-test('WN-22 opening an invite link joins only after confirmation', TIMEOUT, async () => {
+test('opening an invite link joins only after confirmation', TIMEOUT, async () => {
   const mate = await startMate('inviter', ['--create-team', 'Orchard', '--partitions', '16']);
   assert.equal((await mate.ask('PUT', WELCOME, { headers: TEXT, body: 'Written before you came.' })).status, 200);
   assert.equal(
@@ -107,7 +107,7 @@ test('WN-22 opening an invite link joins only after confirmation', TIMEOUT, asyn
   });
 });
 
-test('DM-17 a killed member restarts and the window loses nothing', TIMEOUT, async () => {
+test('a killed member restarts and the window loses nothing', TIMEOUT, async () => {
   await withDesktop({ env: ENV }, async (desktop) => {
     const { page } = desktop;
     const mate = await makeTeam(desktop, 'witness');

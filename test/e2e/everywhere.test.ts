@@ -18,7 +18,7 @@ const stage = setStage(3, async () => {
 const copiesOf = async (bucket: string): Promise<readonly unknown[]> =>
   Promise.all(stage.members.map(async (member) => (await member.ask('GET', `/v1/buckets/${bucket}`)).json().n));
 
-test('WN-151 a team is asked once whether to keep everything on every device', TIMEOUT, async () => {
+test('a team is asked once whether to keep everything on every device', TIMEOUT, async () => {
   const opened = await stage.open();
   const { page } = opened;
   const question = page.getByTestId('everywhere');
@@ -31,7 +31,7 @@ test('WN-151 a team is asked once whether to keep everything on every device', T
   await close(opened);
 });
 
-test('WN-150 WN-152 a note edited offline reaches the other devices later', TIMEOUT, async () => {
+test('a note edited offline reaches the other devices later', TIMEOUT, async () => {
   const first = await stage.open('#/keys/trips/Berlin.md');
   await first.page.getByTestId('editor-text').click();
   await first.page.keyboard.type('Tickets');

@@ -21,7 +21,7 @@ const stage = setStage(1, async () => {
     });
 });
 
-test('EX-14 the open folder goes out as a zip, and into a new folder on this computer', TIMEOUT, async () => {
+test('the open folder goes out as a zip, and into a new folder on this computer', TIMEOUT, async () => {
   const window = await stage.open('#/keys/notes', stage.member(0));
   const { page } = window;
   await page.getByTestId('key-row').first().waitFor(STEP);

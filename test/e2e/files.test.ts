@@ -21,7 +21,7 @@ const PIXEL = Buffer.from(
 /** Padded beyond the value size limit. Decoders ignore bytes after the end of a PNG. */
 const PHOTO = Buffer.concat([PIXEL, Buffer.alloc(2_500_000, 7)]);
 
-test('FI-15 a photo is added, shown and downloaded unchanged', TIMEOUT, async () => {
+test('a photo is added, shown and downloaded unchanged', TIMEOUT, async () => {
   const member = stage.member();
   await member.ask('PUT', '/v1/buckets/garden/keys/plan.md', {
     headers: { 'content-type': 'text/markdown' },
@@ -53,7 +53,7 @@ test('FI-15 a photo is added, shown and downloaded unchanged', TIMEOUT, async ()
   await close(opened);
 });
 
-test('FI-27 a note shows both versions of a conflicting picture', TIMEOUT, async () => {
+test('a note shows both versions of a conflicting picture', TIMEOUT, async () => {
   await writeApart(stage.members, {
     bucket: 'garden',
     key: 'IMG_1.png',
@@ -73,7 +73,7 @@ test('FI-27 a note shows both versions of a conflicting picture', TIMEOUT, async
   await close(opened);
 });
 
-test('FI-16 a picture opened in a new tab never runs at the window’s origin', TIMEOUT, async () => {
+test('a picture opened in a new tab never runs at the window’s origin', TIMEOUT, async () => {
   const svg =
     '<svg xmlns="http://www.w3.org/2000/svg" width="7" height="7"><script>localStorage.setItem("ran", "yes")</script><rect width="7" height="7"/></svg>';
   const padded = (bytes: number): string => svg + `<!--${' '.repeat(100_000)}-->`.repeat(bytes / 100_000);
@@ -106,7 +106,7 @@ test('FI-16 a picture opened in a new tab never runs at the window’s origin', 
   await close(opened);
 });
 
-test('FI-28 a 600 dpi scan is drawn; omitted pictures are reported', TIMEOUT, async () => {
+test('a 600 dpi scan is drawn; omitted pictures are reported', TIMEOUT, async () => {
   const a4 = { width: 4961, height: 7016 };
   const huge = { width: 30_000, height: 30_000 };
   const scan = bilevelPdf([
@@ -133,7 +133,7 @@ test('FI-28 a 600 dpi scan is drawn; omitted pictures are reported', TIMEOUT, as
   await close(opened);
 });
 
-test('FI-20 a PDF renders without a built-in viewer', TIMEOUT, async () => {
+test('a PDF renders without a built-in viewer', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/garden');
   const { page } = opened;
   const asked: string[] = [];
@@ -155,7 +155,7 @@ test('FI-20 a PDF renders without a built-in viewer', TIMEOUT, async () => {
   await close(opened);
 });
 
-test('FI-15 a single spreadsheet can be added as a plain file', TIMEOUT, async () => {
+test('a single spreadsheet can be added as a plain file', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/garden');
   const { page } = opened;
   await page.getByTestId('key-row').first().waitFor();
@@ -168,7 +168,7 @@ test('FI-15 a single spreadsheet can be added as a plain file', TIMEOUT, async (
   await close(opened);
 });
 
-test('FI-23 a large PDF shows pages after loading only a few chunks', TIMEOUT, async () => {
+test('a large PDF shows pages after loading only a few chunks', TIMEOUT, async () => {
   const manual = scannedPdf(24);
   const member = stage.member();
   await member.ask('PUT', '/v1/buckets/garden/keys/Manual.pdf', {

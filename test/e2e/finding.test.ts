@@ -15,7 +15,7 @@ async function write(path: string, body: string, contentType = 'text/markdown'):
   await writeToAll(stage.member(), `/v1/buckets/${path}`, { headers: { 'content-type': contentType }, body });
 }
 
-test('WN-140 any word finds a record and shows its line', TIMEOUT, async () => {
+test('any word finds a record and shows its line', TIMEOUT, async () => {
   for (let at = 0; at < 14; at += 1) await write(`folder-${at}/keys/first`, 'Nothing to see');
   await write('folder-last/keys/M%C3%BCllabfuhr.md', '# Bins\nYellow bin: 24 December, number KD-5521\n');
   await write('tools/keys/INV-006', '{"Name": "Stereo microscope", "Room": "B12"}', 'application/json');
@@ -52,7 +52,7 @@ test('WN-140 any word finds a record and shows its line', TIMEOUT, async () => {
   await close(opened);
 });
 
-test('SE-19 the palette finds loosely, and selects the word that matched', TIMEOUT, async () => {
+test('the palette finds loosely, and selects the word that matched', TIMEOUT, async () => {
   await write(
     'loose/keys/words.md',
     'Die Heizungswartung, XK4471B, SN0098231, 6204-2RS.\n\nMaintenance e-mail, Wi-Fi.',
@@ -76,7 +76,7 @@ test('SE-19 the palette finds loosely, and selects the word that matched', TIMEO
   await close(opened);
 });
 
-test('SE-20 the table and `search --loose` find a word despite a slip', TIMEOUT, async () => {
+test('the table and `search --loose` find a word despite a slip', TIMEOUT, async () => {
   await write('machines/keys/M-1', '{"Name": "Forklift", "Part": "XK4471B"}', 'application/json');
   await write('machines/keys/M-2', '{"Name": "Crane", "Part": "6204-2RS"}', 'application/json');
   const search = (...args: readonly string[]): string => {
@@ -96,7 +96,7 @@ test('SE-20 the table and `search --loose` find a word despite a slip', TIMEOUT,
   await close(opened);
 });
 
-test('WN-141 an unavailable record names its device and opens when that returns', TIMEOUT, async () => {
+test('an unavailable record names its device and opens when that returns', TIMEOUT, async () => {
   const [here, other] = [stage.member(), stage.member(1)];
   assert.equal((await here.ask('PUT', '/v1/buckets/solo', { body: '{"n": 1}' })).status, 200);
   const keys = Array.from({ length: 12 }, (_, at) => `note-${at}`);

@@ -38,7 +38,7 @@ async function keysIn(prefix: string): Promise<readonly string[]> {
   return (page.json() as KeyPage).keys.map(({ key }) => key);
 }
 
-test('MV-30 MV-32 a sentence typed apart follows a rename, and the old title stays usable', TIMEOUT, async () => {
+test('a sentence typed apart follows a rename, and the old title stays usable', TIMEOUT, async () => {
   await write('Trip.md', 'Pack.\n');
   await stage.member(1).stop();
   await move(0, 'Trip.md', 'Trip to Rome.md');
@@ -76,7 +76,7 @@ test('MV-30 MV-32 a sentence typed apart follows a rename, and the old title sta
   await close(opened);
 });
 
-test('MV-35 MV-36 MV-37 history, Trash and Changes know that a folder was renamed', TIMEOUT, async () => {
+test('history, Trash and Changes know that a folder was renamed', TIMEOUT, async () => {
   await write('draft/a.md', 'first', 'second');
   await write('draft/b.md', 'other');
   await write('junk.md', 'junk', 'junk too');
@@ -111,7 +111,7 @@ test('MV-35 MV-36 MV-37 history, Trash and Changes know that a folder was rename
   await close(opened);
 });
 
-test('MV-38 a note that two people renamed apart asks for its title', TIMEOUT, async () => {
+test('a note that two people renamed apart asks for its title', TIMEOUT, async () => {
   const notes = ['Menu', 'Rota'];
   for (const note of notes) await write(`${note}.md`, note);
   await stage.member(1).stop();

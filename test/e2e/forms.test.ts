@@ -263,7 +263,7 @@ test('a record can be edited by keyboard; invalid input blocks saving', TIMEOUT,
   await close(opened);
 });
 
-test('FM-12 a teammate removing a field does not discard other edits', TIMEOUT, async () => {
+test('a teammate removing a field does not discard other edits', TIMEOUT, async () => {
   const context = await write('lamp', '{"price": 1, "room": "B12"}');
   const opened = await openKey('lamp');
   const { page } = opened;

@@ -26,7 +26,7 @@ const stage = setStage(1, async () => {
   });
 });
 
-test('FO-14 a formula is written with the keyboard, previewed, and stored with fields', TIMEOUT, async () => {
+test('a formula is written with the keyboard, previewed, and stored with fields', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/parts');
   const { page } = opened;
   const { keyboard } = page;

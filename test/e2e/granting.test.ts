@@ -11,7 +11,7 @@ import { screenshot, screenshotThemes } from './story.ts';
 
 const stage = setStage(2);
 
-test('AX-75 AX-76 inviting a reader switches access on, and only administrators manage the team', TIMEOUT, async () => {
+test('inviting a reader switches access on, and only administrators manage the team', TIMEOUT, async () => {
   const [anna, ben] = [await stage.open('#/team'), await stage.open('#/team', stage.member(1))];
   const { page } = anna;
   await ben.page.getByTestId('set-up-access').click();
@@ -48,7 +48,7 @@ test('AX-75 AX-76 inviting a reader switches access on, and only administrators 
   await close(ben);
 });
 
-test('AX-78 a read-only phone offers editing once it is allowed to write', TIMEOUT, async () => {
+test('a read-only phone offers editing once it is allowed to write', TIMEOUT, async () => {
   await writeInTurn(stage.members, {
     bucket: 'Notes',
     key: 'Saw',
@@ -75,7 +75,7 @@ test('AX-78 a read-only phone offers editing once it is allowed to write', TIMEO
   await close(desk);
 });
 
-test('AX-77 a device that wrote before it heard of its demotion offers those changes as a file', TIMEOUT, async () => {
+test('a device that wrote before it heard of its demotion offers those changes as a file', TIMEOUT, async () => {
   const { memberId } = (await stage.member(1).ask('GET', '/v1/status')).json();
   await stage.member().kill();
   await soon(async () => {

@@ -143,7 +143,7 @@ async function go(page: Page, ...names: readonly string[]): Promise<void> {
   await goTo(page, `#/${names.map(encodeURIComponent).join('/')}`);
 }
 
-test('WN-10 hostile keys and values stay text in every view', TIMEOUT, async () => {
+test('hostile keys and values stay text in every view', TIMEOUT, async () => {
   const { page, calm, close } = await open();
   await page.getByTestId('bucket').filter({ hasText: '<b onclick' }).click();
   await page.getByTestId('key-row').first().waitFor();
@@ -183,7 +183,7 @@ test('WN-10 hostile keys and values stay text in every view', TIMEOUT, async () 
   await close();
 });
 
-test('WN-10 history, copies and editor dialogs show payloads as text', TIMEOUT, async () => {
+test('history, copies and editor dialogs show payloads as text', TIMEOUT, async () => {
   const { page, calm, close } = await open();
   await page.getByTestId('nav-keys').waitFor();
   for (const key of [`told ${TURNED}`, `record ${TURNED}`]) {
@@ -225,7 +225,7 @@ test('WN-10 history, copies and editor dialogs show payloads as text', TIMEOUT, 
   await close();
 });
 
-test('WN-10 deleted keys and their history show payloads as text', TIMEOUT, async () => {
+test('deleted keys and their history show payloads as text', TIMEOUT, async () => {
   const { page, calm, close } = await open();
   await page.getByTestId('nav-keys').waitFor();
   await go(page, 'trash', BUCKET);
@@ -241,7 +241,7 @@ test('WN-10 deleted keys and their history show payloads as text', TIMEOUT, asyn
   await close();
 });
 
-test('WN-10 the conflict list and every kind of merge show payloads as text', TIMEOUT, async () => {
+test('the conflict list and every kind of merge show payloads as text', TIMEOUT, async () => {
   const { page, calm, close } = await open();
   await page.getByTestId('nav-conflicts').click();
   await page.getByTestId('conflict-row').nth(5).waitFor();
@@ -290,7 +290,7 @@ test('WN-10 the conflict list and every kind of merge show payloads as text', TI
   await close();
 });
 
-test('WN-10 WN-11 names in team, ring, activity, settings and palette stay distinct', TIMEOUT, async () => {
+test('names in team, ring, activity, settings and palette stay distinct', TIMEOUT, async () => {
   const { page, calm, close } = await open();
   await page.getByTestId('nav-team').click();
   await page.getByTestId('member').filter({ hasText: 'A⟨U+200B⟩da on A⟨U+200B⟩da' }).waitFor();
@@ -370,7 +370,7 @@ test('WN-10 WN-11 names in team, ring, activity, settings and palette stay disti
   await close();
 });
 
-test('WN-10 payloads in routes, links and invitations stay text', TIMEOUT, async () => {
+test('payloads in routes, links and invitations stay text', TIMEOUT, async () => {
   const alone = await stage.start('alone', ['--name', TURNED]);
   const { page, calm, close } = await open(alone);
   await page.getByTestId('welcome').filter({ hasText: 'exe.⟨U+202E⟩fdp' }).waitFor();
@@ -402,7 +402,7 @@ test('WN-10 payloads in routes, links and invitations stay text', TIMEOUT, async
   await close();
 });
 
-test('WN-10 WN-11 invitations show hostile names as distinct, plain text', TIMEOUT, async () => {
+test('invitations show hostile names as distinct, plain text', TIMEOUT, async () => {
   const { page, calm, close } = await open();
   await page.getByTestId('nav-team').click();
   await page.getByTestId('invite').click();
@@ -425,7 +425,7 @@ test('WN-10 WN-11 invitations show hostile names as distinct, plain text', TIMEO
   await close();
 });
 
-test('WN-10 no value or error is ever served as a page', TIMEOUT, async () => {
+test('no value or error is ever served as a page', TIMEOUT, async () => {
   for (const type of ['text/html', 'image/svg+xml', 'application/xhtml+xml']) {
     await write('served', type, type, [PAYLOADS[0] ?? '']);
     const { headers } = await member().ask('GET', pathOf('served', type));
@@ -449,7 +449,7 @@ test('WN-10 no value or error is ever served as a page', TIMEOUT, async () => {
   }
 });
 
-test('WN-10 WN-11 the network doctor shows hostile names and addresses as text', TIMEOUT, async () => {
+test('the network doctor shows hostile names and addresses as text', TIMEOUT, async () => {
   const finding = (of: Page, id: string) => of.locator(`[data-testid=finding][data-id="${id}"]`);
   const { page, calm, close } = await open();
   await page.getByTestId('nav-team').click();

@@ -24,7 +24,7 @@ const stage = setStage(1, async () => {
 const columns = async (): Promise<readonly ColumnSpec[]> => (await stage.member().ask('GET', COLUMNS)).json().columns;
 const kindOf = (page: Page, column: string) => page.locator(`[data-testid=sheet-kind][data-column=${column}]`);
 
-test('SH-23 the window proposes kinds, takes the user’s, and undoes the columns with the import', TIMEOUT, async () => {
+test('the window proposes kinds, takes the user’s, and undoes the columns with the import', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/Suppliers');
   const { page } = opened;
   await page.getByTestId('bucket-menu').waitFor();

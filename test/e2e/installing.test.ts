@@ -45,7 +45,7 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
   });
   after(() => rmSync(folder, { recursive: true, force: true }));
 
-  test('DM-141 a checkout with a space in its path installs and runs', async () => {
+  test('a checkout with a space in its path installs and runs', async () => {
     const env = await surroundings(oldest);
     const { stdout, stderr } = await run('npm', ['ci', '--no-audit', '--no-fund'], {
       cwd: checkout,
@@ -57,7 +57,7 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
     await teamOfOne(checkout, env);
   });
 
-  test('DM-142 the package contains only runtime files', async () => {
+  test('the package contains only runtime files', async () => {
     const { stdout } = await run('npm', ['pack', '--json', '--ignore-scripts', '--pack-destination', folder], {
       cwd: checkout,
       env: await surroundings(oldest),
@@ -72,18 +72,18 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
     assert.ok(packed.unpackedSize < PACKAGE_BYTES_MAX, `${packed.unpackedSize} bytes`);
   });
 
-  test('CL-141 the tarball installs and runs on each Node version', async (t) => {
+  test('the tarball installs and runs on each Node version', async (t) => {
     consumer = await installed('from a file', join(folder, packed.filename));
     for (const major of NODES)
       await t.test(`Node ${major}`, async (one) => await withNode(one, major, (env) => teamOfOne(consumer, env)));
   });
 
-  test('CN-1 the shopping cart of the README keeps all concurrent additions on each Node version', async (t) => {
+  test('the shopping cart of the README keeps all concurrent additions on each Node version', async (t) => {
     for (const major of NODES)
       await t.test(`Node ${major}`, async (one) => await withNode(one, major, (env) => runsCart(consumer, env)));
   });
 
-  test('CN-2 the client is small, has types for a strict project, and hides no file of the package', async () => {
+  test('the client is small, has types for a strict project, and hides no file of the package', async () => {
     const client = packed.files.filter(({ path }) => path.startsWith('dist/client/'));
     const bytes = client.reduce((sum, { size }) => sum + size, 0);
     assert.ok(bytes < CLIENT_BYTES_MAX, `${bytes} bytes`);
@@ -91,7 +91,7 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
     await resolvesFiles(consumer, await surroundings(oldest));
   });
 
-  test('CL-141 the package installs from a git URL and runs', async () => {
+  test('the package installs from a git URL and runs', async () => {
     const git = async (...args: string[]): Promise<unknown> =>
       await run('git', ['-c', 'user.name=Test', '-c', 'user.email=test@localhost', ...args], { cwd: checkout });
     await git('init', '--quiet');

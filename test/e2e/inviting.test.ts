@@ -29,7 +29,7 @@ async function openTeam(): Promise<OpenWindow> {
 const wordsIn = async (page: Page, testid: string): Promise<readonly string[]> =>
   page.getByTestId(testid).first().locator('li').allInnerTexts();
 
-test('WN-20 WN-22 a teammate joins by QR picture after comparing the six words', TIMEOUT, async () => {
+test('a teammate joins by QR picture after comparing the six words', TIMEOUT, async () => {
   const team = await openTeam();
   await team.page.keyboard.press('i');
   const code = team.page.getByTestId('qr-code');
@@ -72,7 +72,7 @@ test('WN-20 WN-22 a teammate joins by QR picture after comparing the six words',
   await close(team);
 });
 
-test('WN-22 wrapped codes and QR pictures work; invalid ones are explained', TIMEOUT, async () => {
+test('wrapped codes and QR pictures work; invalid ones are explained', TIMEOUT, async () => {
   const { opened } = await stranger('cleo');
   const { page } = opened;
   const { invite } = (await founder().ask('POST', '/v1/invites', { body: '{"expiresInS":2}' })).json() as {
@@ -102,7 +102,7 @@ test('WN-22 wrapped codes and QR pictures work; invalid ones are explained', TIM
   await close(opened);
 });
 
-test('WN-22 an invite link shows its details before joining', TIMEOUT, async () => {
+test('an invite link shows its details before joining', TIMEOUT, async () => {
   const { opened, member } = await stranger('dan');
   const { page } = opened;
   const { invite } = (await founder().ask('POST', '/v1/invites')).json() as { invite: string };
@@ -124,7 +124,7 @@ test('WN-22 an invite link shows its details before joining', TIMEOUT, async () 
   await close(opened);
 });
 
-test('WN-23 the Team screen shows words and founder, and withdraws invitations', TIMEOUT, async () => {
+test('the Team screen shows words and founder, and withdraws invitations', TIMEOUT, async () => {
   await until('all names are known', async () =>
     (await founder().ask('GET', '/v1/invites'))
       .json()

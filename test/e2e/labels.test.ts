@@ -42,7 +42,7 @@ async function scan(page: Page, id: string): Promise<void> {
   await page.keyboard.type(`${id}\n`);
 }
 
-test('LB-16 each printed label has the code of its record, at its place on the paper', TIMEOUT, async () => {
+test('each printed label has the code of its record, at its place on the paper', TIMEOUT, async () => {
   const opened = await openTable();
   const { page } = opened;
   await page.getByTestId('table-grid').focus();
@@ -77,7 +77,7 @@ test('LB-16 each printed label has the code of its record, at its place on the p
   await close(opened);
 });
 
-test('LB-17 the open record and the palette offer labels too', TIMEOUT, async () => {
+test('the open record and the palette offer labels too', TIMEOUT, async () => {
   const opened = await openTable();
   const { page } = opened;
   await goTo(page, '#/keys/tools/Vice');
@@ -92,7 +92,7 @@ test('LB-17 the open record and the palette offer labels too', TIMEOUT, async ()
   await close(opened);
 });
 
-test('LB-11 the command line issues, locates and searches ids', TIMEOUT, async () => {
+test('the command line issues, locates and searches ids', TIMEOUT, async () => {
   const [id = ''] = await idsOf(['Vice']);
   assert.deepEqual(ringleaf('id', 'tools', 'Vice'), [0, `${id}\n`]);
   assert.deepEqual(ringleaf('id', 'tools', 'Anvil'), [2, '']);
@@ -101,7 +101,7 @@ test('LB-11 the command line issues, locates and searches ids', TIMEOUT, async (
   assert.match(ringleaf('search', id)[1], /tools +Vice +id/);
 });
 
-test('LB-18 a scanner opens the record from the palette and from both search fields', TIMEOUT, async () => {
+test('a scanner opens the record from the palette and from both search fields', TIMEOUT, async () => {
   const [grinder = '', meter = '', vice = ''] = await idsOf(['Bench grinder', 'Multimeter', 'Vice']);
   assert.equal(ringleaf('mv', 'tools', 'Multimeter', 'tools', 'Fluke')[0], 0);
   assert.equal(ringleaf('del', 'tools', 'Vice')[0], 0);

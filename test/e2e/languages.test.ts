@@ -49,7 +49,7 @@ async function waitForLanguage(page: Page, tag: string, trash: string): Promise<
   await page.locator(`html[lang=${tag}]`).getByTestId('nav-trash').getByText(trash).waitFor();
 }
 
-test('LN-5 a German browser gets German, and an English guide', TIMEOUT, async () => {
+test('a German browser gets German, and an English guide', TIMEOUT, async () => {
   const page = await open(host, 'de-AT');
   await waitForLanguage(page, 'de', 'Papierkorb');
   await page.getByTestId('open-guide').click();
@@ -58,7 +58,7 @@ test('LN-5 a German browser gets German, and an English guide', TIMEOUT, async (
   await page.context().close();
 });
 
-test('LN-6 the choice in Settings applies without a reload and persists', TIMEOUT, async () => {
+test('the choice in Settings applies without a reload and persists', TIMEOUT, async () => {
   const page = await open(host, 'en-US');
   await waitForLanguage(page, 'en', 'Trash');
   await goTo(page, '#/settings');
@@ -74,7 +74,7 @@ test('LN-6 the choice in Settings applies without a reload and persists', TIMEOU
   await page.context().close();
 });
 
-test('LN-10 LN-11 the pseudo-language shows no English and no overflow', TIMEOUT, async () => {
+test('the pseudo-language shows no English and no overflow', TIMEOUT, async () => {
   const findings = new Map<string, string>();
   const welcome = await open(guest, 'en-US', 'pseudo');
   await welcome.getByTestId('welcome').waitFor();

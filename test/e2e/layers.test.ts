@@ -75,7 +75,7 @@ const press = (page: Page, key: string) => () => page.keyboard.press(key);
 /** Opens a layer by mouse; focus should return to the clicked element. */
 const click = (page: Page, testid: string) => async () => page.getByTestId(testid).first().click();
 
-test('WN-12 dialogs over the notes capture the keyboard and restore focus', TIMEOUT, async () => {
+test('dialogs over the notes capture the keyboard and restore focus', TIMEOUT, async () => {
   const page = await openAt('#/keys/notes', 'key-row');
   await page.getByTestId('key-rows').focus();
   await page.keyboard.press('j');
@@ -100,7 +100,7 @@ test('WN-12 dialogs over the notes capture the keyboard and restore focus', TIME
   await page.context().close();
 });
 
-test('WN-12 bucket menus and dialogs capture the keyboard and restore focus', TIMEOUT, async () => {
+test('bucket menus and dialogs capture the keyboard and restore focus', TIMEOUT, async () => {
   const page = await openAt('#/keys/notes', 'key-row');
   await page.getByTestId('key-rows').focus();
   await page.keyboard.press('j');
@@ -140,7 +140,7 @@ test('WN-12 bucket menus and dialogs capture the keyboard and restore focus', TI
   await page.context().close();
 });
 
-test('WN-12 history and copies capture the keyboard over the editor', TIMEOUT, async () => {
+test('history and copies capture the keyboard over the editor', TIMEOUT, async () => {
   const page = await openAt('#/keys/notes/two', 'editor-text');
   const keys = ['n', 'd', '/', 'c', 'Delete', 'Control+e'];
   await page.getByTestId('open-history').focus();
@@ -152,7 +152,7 @@ test('WN-12 history and copies capture the keyboard over the editor', TIMEOUT, a
   await page.context().close();
 });
 
-test('WN-12 dialogs over the trash, conflicts and a merge capture the keyboard', TIMEOUT, async () => {
+test('dialogs over the trash, conflicts and a merge capture the keyboard', TIMEOUT, async () => {
   const page = await openAt('#/trash/notes', 'trash-row');
   await page.getByTestId('trash-history').focus();
   await assertOwnsKeyboard(page, { open: press(page, 'Enter'), testid: 'history', keys: ['d'] });
@@ -179,7 +179,7 @@ test('WN-12 dialogs over the trash, conflicts and a merge capture the keyboard',
   await page.context().close();
 });
 
-test('WN-12 dialogs over other screens capture the keyboard and restore focus', TIMEOUT, async () => {
+test('dialogs over other screens capture the keyboard and restore focus', TIMEOUT, async () => {
   const page = await openAt('#/team', 'member');
   await page.getByTestId('leave-team').focus();
   await assertOwnsKeyboard(page, { open: press(page, 'Enter'), testid: 'departure-dialog', keys: ['i'] });
@@ -199,7 +199,7 @@ test('WN-12 dialogs over other screens capture the keyboard and restore focus', 
   await page.context().close();
 });
 
-test('WN-12 the palette receives every letter, and Esc closes the top layer', TIMEOUT, async () => {
+test('the palette receives every letter, and Esc closes the top layer', TIMEOUT, async () => {
   const page = await openAt('#/ring', 'ring-drawing');
   await page.getByTestId('ring-table-toggle').focus();
   await page.keyboard.press('Control+k');

@@ -36,7 +36,7 @@ const isNearTop = (line: Locator): Promise<void> =>
     assert.ok(top > 0 && top < 300, `the line is at ${top}`);
   });
 
-test('NT-20 NT-27 links open their note, heading or block', TIMEOUT, async () => {
+test('links open their note, heading or block', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/Shed/Links.md');
   const { page } = opened;
   const follow = async (note: string, words: string): Promise<void> => {
@@ -58,7 +58,7 @@ test('NT-20 NT-27 links open their note, heading or block', TIMEOUT, async () =>
   await close(opened);
 });
 
-test('NT-28 NT-29 pictures have their width, and embeds show their note and follow it', TIMEOUT, async () => {
+test('pictures have their width, and embeds show their note and follow it', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/Shed/Pictures.md');
   const { page } = opened;
   const text = page.getByTestId('editor-text');

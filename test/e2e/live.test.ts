@@ -43,7 +43,7 @@ async function typeAfter(page: Page, line: string, words: string): Promise<void>
   await page.keyboard.type(words, { delay: 20 });
 }
 
-test('LV-1 a note is saved automatically and shows its copies', TIMEOUT, async () => {
+test('a note is saved automatically and shows its copies', TIMEOUT, async () => {
   await write('alone', NOTE);
   const opened = await stage.open('#/keys/desk/alone');
   const { page } = opened;
@@ -58,7 +58,7 @@ test('LV-1 a note is saved automatically and shows its copies', TIMEOUT, async (
   await close(opened);
 });
 
-test('LV-2 two people write in one note and both see everything', TIMEOUT, async () => {
+test('two people write in one note and both see everything', TIMEOUT, async () => {
   await write('rounds', NOTE);
   const windows = await openBoth('rounds');
   const [anna, ben] = windows.map(({ page }) => page) as [Page, Page];
@@ -92,7 +92,7 @@ test('LV-2 two people write in one note and both see everything', TIMEOUT, async
   for (const opened of windows) await close(opened);
 });
 
-test('LV-61 two people type at the end of one line, and their saves cross', TIMEOUT, async () => {
+test('two people type at the end of one line, and their saves cross', TIMEOUT, async () => {
   await write('short', 'Shopping:');
   const windows = await openBoth('short');
   const [anna, ben] = windows.map(({ page }) => page) as [Page, Page];
@@ -121,7 +121,7 @@ test('LV-61 two people type at the end of one line, and their saves cross', TIME
   for (const opened of windows) await close(opened);
 });
 
-test('TS-150 unsaved typing is never safe to close', TIMEOUT, async () => {
+test('unsaved typing is never safe to close', TIMEOUT, async () => {
   await write('draft.json', '[1]', 'application/json');
   await write('beside', NOTE);
   const opened = await stage.open('#/keys/desk/draft.json');
@@ -144,7 +144,7 @@ test('TS-150 unsaved typing is never safe to close', TIMEOUT, async () => {
   await close(opened);
 });
 
-test('LV-40 each sees what the other types before it is saved', TIMEOUT, async () => {
+test('each sees what the other types before it is saved', TIMEOUT, async () => {
   // Invalid JSON is never saved, so the unsaved typing stays visible.
   await write('numbers.json', '[1, 2]', 'application/json');
   const windows = await openBoth('numbers.json');
@@ -169,7 +169,7 @@ test('LV-40 each sees what the other types before it is saved', TIMEOUT, async (
   await close(windows[0] ?? assert.fail('Anna has no window'));
 });
 
-test('LV-2 two people tick one checklist without a conflict', TIMEOUT, async () => {
+test('two people tick one checklist without a conflict', TIMEOUT, async () => {
   await write('shopping', LIST, 'application/json');
   const windows = await openBoth('shopping');
   const [anna, ben] = windows.map(({ page }) => page) as [Page, Page];
@@ -194,7 +194,7 @@ test('LV-2 two people tick one checklist without a conflict', TIMEOUT, async () 
     ),
   );
 
-  // LV-48: outside an input, `n` is the shortcut for a new note.
+  // Outside an input, `n` is the shortcut for a new note.
   await anna.getByTestId('item-text').nth(2).click();
   await ben.getByTestId('checklist-item').nth(2).hover();
   await ben.getByTestId('item-remove').nth(2).click();
@@ -208,7 +208,7 @@ test('LV-2 two people tick one checklist without a conflict', TIMEOUT, async () 
   for (const opened of windows) await close(opened);
 });
 
-test('LV-44 each sees what the other types in a list, record and table', TIMEOUT, async () => {
+test('each sees what the other types in a list, record and table', TIMEOUT, async () => {
   await write('trip', LIST, 'application/json');
   await write('room', '{"room":"4","seats":12,"beamer":false}', 'application/json');
   const lists = await openBoth('trip');
@@ -259,7 +259,7 @@ test('LV-44 each sees what the other types in a list, record and table', TIMEOUT
   await cell.filter({ hasText: '12' }).waitFor();
   await field(ben, 'seats').fill('14');
   await cell.filter({ hasText: '14' }).getByTestId('people-here').waitFor();
-  // The cell shows Ben's unsaved 14 too, but edits the saved value. Two edits of 12 would conflict (LV-43, TB-7).
+  // The cell shows Ben's unsaved 14 too, but edits the saved value. Two edits of 12 would conflict.
   await cell.filter({ hasText: '14' }).and(anna.locator(':not(.theirs)')).dblclick();
   assert.equal(await anna.getByTestId('cell-editor').inputValue(), '14');
   await anna.getByTestId('cell-editor').fill('140');
@@ -269,7 +269,7 @@ test('LV-44 each sees what the other types in a list, record and table', TIMEOUT
   for (const opened of lists) await close(opened);
 });
 
-test('LV-28 every letter stays when two people extend a new note', TIMEOUT, async () => {
+test('every letter stays when two people extend a new note', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/meetings/monday.md');
   const { page: anna } = opened;
   await anna.getByTestId('editor-text').click();

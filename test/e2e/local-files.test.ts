@@ -25,7 +25,7 @@ async function addElsewhere(title: string): Promise<string> {
   return assert.fail('the member owns no key');
 }
 
-test('FI-59 the window shows which files are here, keeps them, and opens them alone', TIMEOUT, async () => {
+test('the window shows which files are here, keeps them, and opens them alone', TIMEOUT, async () => {
   assert.equal((await stage.member().ask('PUT', BUCKET, { body: '{"n":1}' })).status, 200);
   await soon(async () => assert.equal((await stage.member(1).ask('GET', BUCKET)).json().n, 1));
   const [roof, cellar] = [await addElsewhere('Roof'), await addElsewhere('Cellar')];

@@ -39,7 +39,7 @@ async function open(key: string, body: string): ReturnType<typeof stage.open> {
   return stage.open(`#/keys/notes/${key}`);
 }
 
-test('NT-42 NT-43 a note from another program is shown without its markup, and stays unchanged', TIMEOUT, async () => {
+test('a note from another program is shown without its markup, and stays unchanged', TIMEOUT, async () => {
   const opened = await open('look.md', LOOK);
   const { page } = opened;
   const text = page.getByTestId('editor-text');
@@ -60,7 +60,7 @@ test('NT-42 NT-43 a note from another program is shown without its markup, and s
   await close(opened);
 });
 
-test('NT-45 text typed in a table cell is shown as typed', TIMEOUT, async () => {
+test('text typed in a table cell is shown as typed', TIMEOUT, async () => {
   const opened = await open('cells.md', '| a | b |\n| - | - |\n| x | y |\n\nEnd');
   const { page } = opened;
   const cell = page.getByTestId('editor-text').locator('td').first();
@@ -73,7 +73,7 @@ test('NT-45 text typed in a table cell is shown as typed', TIMEOUT, async () => 
   await close(opened);
 });
 
-test('NT-45 NT-46 typed text is shown as typed, and numbers follow in one undo step', TIMEOUT, async () => {
+test('typed text is shown as typed, and numbers follow in one undo step', TIMEOUT, async () => {
   const list = '1. a\n2. b\n3. c\n\nEnd';
   const opened = await open('typed.md', list);
   const { page } = opened;

@@ -89,7 +89,7 @@ test('two versions can be merged and the merge undone by keyboard', TIMEOUT, asy
   await close(opened);
 });
 
-test('MG-11 teammates see who is merging a key until the merge is saved', TIMEOUT, async () => {
+test('teammates see who is merging a key until the merge is saved', TIMEOUT, async () => {
   const opened = await openMerge({
     bucket: 'both',
     key: 'rota',
@@ -194,7 +194,7 @@ test('a merge of twenty-five versions shows each variant once', TIMEOUT, async (
   await close(opened);
 });
 
-test('MG-20 an edit against a deletion is one question, with the text shown once', TIMEOUT, async () => {
+test('an edit against a deletion is one question, with the text shown once', TIMEOUT, async () => {
   const opened = await openMerge({
     bucket: 'gone',
     key: 'chair',

@@ -12,7 +12,7 @@ import { screenshotThemes } from './story.ts';
 
 const stage = setStage(1);
 
-test('MI-30 the window starts a mirror, asks when its files are gone, and stops it', TIMEOUT, async () => {
+test('the window starts a mirror, asks when its files are gone, and stops it', TIMEOUT, async () => {
   const headers = { 'content-type': 'text/markdown' };
   const names = ['Roof.md', 'Cellar.md'];
   for (const name of names) await writeToAll(stage.member(), `/v1/buckets/Plans/keys/${name}`, { body: name, headers });

@@ -48,7 +48,7 @@ async function checkScreen(page: Page, name: string): Promise<void> {
   await page.setViewportSize(size);
 }
 
-test('IM-107 a dropped folder is previewed, imported and undone', TIMEOUT, async () => {
+test('a dropped folder is previewed, imported and undone', TIMEOUT, async () => {
   const vault = writeFolder('Garden', {
     'Home.md': HOME,
     'Plans/Seeds.md': 'Beans',
@@ -100,7 +100,7 @@ test('IM-107 a dropped folder is previewed, imported and undone', TIMEOUT, async
   await close(opened);
 });
 
-test('IM-108 a dropped zip is kept or imported; damage is explained', TIMEOUT, async () => {
+test('a dropped zip is kept or imported; damage is explained', TIMEOUT, async () => {
   const zip = zipSync({ 'Bread.md': strToU8('Flour'), 'Soup.md': strToU8('Leek') });
   const files = writeFolder('downloads', { 'Recipes.zip': zip, 'Broken.zip': zip.slice(0, -30) });
   const headers = { 'content-type': 'text/markdown' };
@@ -129,7 +129,7 @@ test('IM-108 a dropped zip is kept or imported; damage is explained', TIMEOUT, a
   await close(opened);
 });
 
-test('IM-109 an import of many files outlasts the window', TIMEOUT, async () => {
+test('an import of many files outlasts the window', TIMEOUT, async () => {
   const notes = Array.from({ length: 3_000 }, (_, index) => [`${index % 10}/${index}.md`, `Note ${index}`]);
   const archive = writeFolder('Archive', Object.fromEntries(notes));
   const opened = await stage.open('#/team');

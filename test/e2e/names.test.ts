@@ -33,7 +33,7 @@ async function stranger(
 /** Match case-sensitively: a device's six random words are lowercase and may contain a name, as "nasty" does. */
 const memberRow = (page: Page, name: string) => page.getByTestId('member').filter({ hasText: new RegExp(name) });
 
-test('WN-41 creating or joining a team asks for an optional name', TIMEOUT, async () => {
+test('creating or joining a team asks for an optional name', TIMEOUT, async () => {
   const { member: founder, opened } = await stranger('anna', 'Front desk laptop');
   const { page } = opened;
   await soon(async () => assert.equal(await page.getByLabel('Your name').inputValue(), ''));
@@ -82,7 +82,7 @@ test('WN-41 creating or joining a team asks for an optional name', TIMEOUT, asyn
   for (const one of [opened, second.opened, third.opened]) await close(one);
 });
 
-test('WN-40 keys, versions and deletions name their writers with their devices', TIMEOUT, async () => {
+test('keys, versions and deletions name their writers with their devices', TIMEOUT, async () => {
   await writeInTurn(stage.members, {
     bucket: 'notes',
     key: 'plan.md',
@@ -149,7 +149,7 @@ test('WN-40 keys, versions and deletions name their writers with their devices',
   await close(opened);
 });
 
-test('WN-40 merges and the inbox name people with their devices', TIMEOUT, async () => {
+test('merges and the inbox name people with their devices', TIMEOUT, async () => {
   const record = { item: 'Desk lamp', count: 12, shelf: 'A3' };
   const written = { bucket: 'inventory', key: 'lamp', contentType: 'application/json', base: JSON.stringify(record) };
   await writeApart(stage.members, {
@@ -199,7 +199,7 @@ test('WN-40 merges and the inbox name people with their devices', TIMEOUT, async
   await close(opened);
 });
 
-test('WN-42 Settings renames device and person for the whole team', TIMEOUT, async () => {
+test('Settings renames device and person for the whole team', TIMEOUT, async () => {
   const opened = await stage.open('#/settings', stage.member(1));
   const watching = await stage.open('#/team');
   const { page } = opened;

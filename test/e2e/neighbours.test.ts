@@ -60,7 +60,7 @@ async function sitAt(seat: string, name: string): Promise<OpenWindow> {
   return opened;
 }
 
-test('WN-220 WN-221 two new computers share a note after seven clicks', TIMEOUT, async (t) => {
+test('two new computers share a note after seven clicks', TIMEOUT, async (t) => {
   const [here, there] = [anna, ben].map((opened) => (opened ?? assert.fail('no window')).page) as [Page, Page];
   let clicks = 0;
   const click = async (target: Locator): Promise<void> => {

@@ -17,7 +17,7 @@ echo "FATAL:setuid_sandbox_host.cc(163)] The SUID sandbox helper binary was foun
 kill -TRAP $$
 `;
 
-test('DM-144 if Electron cannot start, the launcher explains and offers the browser', TIMEOUT, async () => {
+test('if Electron cannot start, the launcher explains and offers the browser', TIMEOUT, async () => {
   const dir = mkdtempSync(join(tmpdir(), 'ringleaf-no-window-'));
   writeFileSync(join(dir, 'electron'), ELECTRON, { mode: 0o755 });
   writeFileSync(join(dir, 'xdg-open'), '#!/bin/sh\nexit 3\n', { mode: 0o755 });

@@ -24,7 +24,7 @@ async function write(bucket: string, key: string, body: string, type = 'text/mar
 const fontSize = (text: Locator): Promise<number> =>
   text.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
 
-test('WN-260 WN-261 the title is the largest text; list and menu fold away', TIMEOUT, async () => {
+test('the title is the largest text; list and menu fold away', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/Shed/Boiler');
   const { page } = opened;
   assert.ok((await fontSize(page.getByTestId('title'))) > (await fontSize(page.locator('.note-h1'))));
@@ -45,7 +45,7 @@ test('WN-260 WN-261 the title is the largest text; list and menu fold away', TIM
   await close(opened);
 });
 
-test('WN-262 a checklist does not offer its JSON; a table draws ticks', TIMEOUT, async () => {
+test('a checklist does not offer its JSON; a table draws ticks', TIMEOUT, async () => {
   await write('Lists', 'Shopping', '{"items":[{"id":1,"text":"Oil","done":false}]}', JSON_TYPE);
   for (let at = 0; at < 10; at += 1) await write('Stock', `Saw ${at}`, `{"Sharp":${at % 3 === 0}}`, JSON_TYPE);
   const opened = await stage.open('#/keys/Lists/Shopping');
@@ -66,7 +66,7 @@ test('WN-262 a checklist does not offer its JSON; a table draws ticks', TIMEOUT,
   await close(opened);
 });
 
-test('WN-263 the outline leads to a heading by keyboard, and follows typing', TIMEOUT, async () => {
+test('the outline leads to a heading by keyboard, and follows typing', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/Shed/Boiler');
   const { page } = opened;
   await page.locator('.note-h1').waitFor();
@@ -86,7 +86,7 @@ test('WN-263 the outline leads to a heading by keyboard, and follows typing', TI
   await close(opened);
 });
 
-test('WN-264 WN-265 WN-266 a note starts from a template, whose picture lists it', TIMEOUT, async () => {
+test('a note starts from a template, whose picture lists it', TIMEOUT, async () => {
   await write(
     'Templates',
     'logo.svg',
@@ -122,7 +122,7 @@ test('WN-264 WN-265 WN-266 a note starts from a template, whose picture lists it
   await close(opened);
 });
 
-test('WN-267 WN-268 tags are completed, opened by a click and found by the palette', TIMEOUT, async () => {
+test('tags are completed, opened by a click and found by the palette', TIMEOUT, async () => {
   await write('Shed', 'Pump', 'Leaks.');
   const opened = await stage.open('#/keys/Shed/Pump');
   const { page } = opened;

@@ -33,7 +33,7 @@ async function paste(page: Page, data: Readonly<Record<string, string>>): Promis
   }, data);
 }
 
-test('NT-1 ticking a box or editing a cell leaves the rest of the note unchanged', TIMEOUT, async () => {
+test('ticking a box or editing a cell leaves the rest of the note unchanged', TIMEOUT, async () => {
   await write('meeting.md', MEETING);
   await write('dot.png', Buffer.from(PIXEL, 'base64'), 'image/png');
   const opened = await stage.open('#/keys/notes/meeting.md');
@@ -66,7 +66,7 @@ test('NT-1 ticking a box or editing a cell leaves the rest of the note unchanged
   await close(opened);
 });
 
-test('NT-7 leaving a table writes nothing, typing beside it does', TIMEOUT, async () => {
+test('leaving a table writes nothing, typing beside it does', TIMEOUT, async () => {
   const table = '| Item | Count |\n| --- | --- |\n| Lamp | 12 |';
   await write('edge.md', table);
   const opened = await stage.open('#/keys/notes/edge.md');
@@ -88,7 +88,7 @@ test('NT-7 leaving a table writes nothing, typing beside it does', TIMEOUT, asyn
   await close(opened);
 });
 
-test('NT-9 pasted rich text becomes Markdown; plain text stays unchanged', TIMEOUT, async () => {
+test('pasted rich text becomes Markdown; plain text stays unchanged', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/notes/pasted.md');
   const { page } = opened;
   await page.getByTestId('editor-text').click();
@@ -112,7 +112,7 @@ test('NT-9 pasted rich text becomes Markdown; plain text stays unchanged', TIMEO
   await close(opened);
 });
 
-test('WN-168 NT-13 typing works while the editor or a picture is still loading', TIMEOUT, async () => {
+test('typing works while the editor or a picture is still loading', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/notes');
   const { page } = opened;
   const typed = Promise.withResolvers<void>();
@@ -162,7 +162,7 @@ test('WN-168 NT-13 typing works while the editor or a picture is still loading',
   await close(opened);
 });
 
-test('WN-162 WN-168 a new page keeps its text when the folder changes', TIMEOUT, async () => {
+test('a new page keeps its text when the folder changes', TIMEOUT, async () => {
   for (const key of ['Saw', 'File']) {
     const answer = await stage
       .member()
@@ -190,7 +190,7 @@ test('WN-162 WN-168 a new page keeps its text when the folder changes', TIMEOUT,
   await close(opened);
 });
 
-test('NT-11 a link is suggested, opens its note, and follows a rename', TIMEOUT, async () => {
+test('a link is suggested, opens its note, and follows a rename', TIMEOUT, async () => {
   await write('plan.md', '# Plan\n');
   const opened = await stage.open('#/keys/notes/links.md');
   const { page } = opened;

@@ -96,7 +96,7 @@ describe('the packed app', { concurrency: false }, () => {
     assert.equal(existsSync(join(appDir, 'resources/app')), false);
   });
 
-  test('DM-14 ships the licences of everything in it', () => {
+  test('ships the licences of everything in it', () => {
     for (const file of ['LICENSE.electron.txt', 'LICENSES.chromium.html', 'LICENSE.ringleaf.txt'])
       assert.ok(existsSync(join(appDir, file)), file);
     const main = readFileSync(join(appDir, 'THIRD-PARTY.txt'), 'utf8');
@@ -144,7 +144,7 @@ describe('the packed app', { concurrency: false }, () => {
     });
   });
 
-  test('SE-40 imports a zip, and finds the words of its PDF', async () => {
+  test('imports a zip, and finds the words of its PDF', async () => {
     await withDesktop({ executablePath: join(appDir, 'ringleaf') }, async (desktop) => {
       await makeTeam(desktop);
       const socket = join(desktop.dataDir, 'ringleaf.sock');
@@ -155,7 +155,7 @@ describe('the packed app', { concurrency: false }, () => {
     });
   });
 
-  test('DM-150 loads the native cipher, and exchanges files with a member on Node', async () => {
+  test('loads the native cipher, and exchanges files with a member on Node', async () => {
     await withDesktop({ executablePath: join(appDir, 'ringleaf') }, async (desktop) => {
       await makeTeam(desktop);
       await exchangeFiles(desktop, join(outDir, 'teammate'));
@@ -164,7 +164,7 @@ describe('the packed app', { concurrency: false }, () => {
     });
   });
 
-  test('DM-16 the Debian package installs only into its own paths', async () => {
+  test('the Debian package installs only into its own paths', async () => {
     const deb = debIn(outDir);
     const field = async (name: string): Promise<string> =>
       (await run('dpkg-deb', ['--field', deb, name])).stdout.trim();
@@ -204,7 +204,7 @@ describe('the packed app', { concurrency: false }, () => {
     }
   });
 
-  test('DM-13 DM-16 the unpacked app opens; its command line needs no display', async () => {
+  test('the unpacked app opens; its command line needs no display', async () => {
     const root = join(outDir, 'installed');
     await run('dpkg-deb', ['--raw-extract', debIn(outDir), root]);
     const sums = (await run('md5sum', ['--check', '--quiet', 'DEBIAN/md5sums'], { cwd: root })).stdout;

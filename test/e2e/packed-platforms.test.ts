@@ -35,7 +35,7 @@ after(() => rmSync(folder, { recursive: true }));
 
 for (const { platform, arch, program, binary } of TARGETS) {
   const name = `${platform.nodeName}-${Arch[arch]}`;
-  test(`DM-145 the ${name} package contains that platform’s binaries`, async () => {
+  test(`the ${name} package contains that platform’s binaries`, async () => {
     const electronDist = join(folder, name, 'electron');
     mkdirSync(dirname(join(electronDist, program)), { recursive: true });
     writeFileSync(join(electronDist, program), 'no program');

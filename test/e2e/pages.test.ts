@@ -20,7 +20,7 @@ async function write(path: string, body: string, type = 'text/markdown'): Promis
   assert.equal(answer.status, 200, answer.text);
 }
 
-test('WN-168 a typed title is kept when the first folder appears', TIMEOUT, async () => {
+test('a typed title is kept when the first folder appears', TIMEOUT, async () => {
   const opened = await stage.open('#/keys');
   const { page } = opened;
   await page.getByTestId('new-key').click();
@@ -33,7 +33,7 @@ test('WN-168 a typed title is kept when the first folder appears', TIMEOUT, asyn
   await close(opened);
 });
 
-test('WN-167 a new empty folder appears at once and survives a reload', TIMEOUT, async () => {
+test('a new empty folder appears at once and survives a reload', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/stock');
   const { page } = opened;
   await page.getByTestId('new-bucket').click();
@@ -49,7 +49,7 @@ test('WN-167 a new empty folder appears at once and survives a reload', TIMEOUT,
   await close(opened);
 });
 
-test('WN-228 WN-140 WN-227 pictures stay with their notes, and search matches stay in view', TIMEOUT, async () => {
+test('pictures stay with their notes, and search matches stay in view', TIMEOUT, async () => {
   await write('notes/Boiler.svg', TALL, 'image/svg+xml');
   await write(
     'notes/Rounds',

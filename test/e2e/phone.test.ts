@@ -82,68 +82,64 @@ async function assertForThumbs(page: Page, screen: string, ready: Locator): Prom
   await screenshotThemes(page, `phone-${screen}`);
 }
 
-test(
-  'PH-3 PH-4 PH-8 RM-19 a phone ticks a list, adds a photo, and loses access at once when removed',
-  TIMEOUT,
-  async () => {
-    const [member, other] = [stage.member(), stage.member(1)];
-    await writeToAll(member, LIST, { headers: JSON_TYPE, body: JSON.stringify(ITEMS) });
-    const desk = await stage.open('#/team');
-    await desk.page.getByTestId('use-phone').click();
-    await assertAccessible(desk.page, 'letting a phone in');
-    await desk.page.getByTestId('show-phone-code').click();
-    await desk.page.getByTestId('qr-code').waitFor();
-    await screenshotThemes(desk.page, 'phone-code');
+test('a phone ticks a list, adds a photo, and loses access at once when removed', TIMEOUT, async () => {
+  const [member, other] = [stage.member(), stage.member(1)];
+  await writeToAll(member, LIST, { headers: JSON_TYPE, body: JSON.stringify(ITEMS) });
+  const desk = await stage.open('#/team');
+  await desk.page.getByTestId('use-phone').click();
+  await assertAccessible(desk.page, 'letting a phone in');
+  await desk.page.getByTestId('show-phone-code').click();
+  await desk.page.getByTestId('qr-code').waitFor();
+  await screenshotThemes(desk.page, 'phone-code');
 
-    const context = await phoneContext();
-    const page = await context.newPage();
-    const complaints: string[] = [];
-    page.on('pageerror', (error) => complaints.push(error.message));
-    await page.goto(await desk.page.getByTestId('phone-address').inputValue());
-    await page.getByTestId('nav-keys').waitFor();
-    await page.waitForURL((url) => !url.href.includes('phone='));
-    await desk.page.getByTestId('phone-came').waitFor();
-    await desk.page.keyboard.press('Escape');
-    await assertForThumbs(page, 'folder', page.getByTestId('key-row'));
+  const context = await phoneContext();
+  const page = await context.newPage();
+  const complaints: string[] = [];
+  page.on('pageerror', (error) => complaints.push(error.message));
+  await page.goto(await desk.page.getByTestId('phone-address').inputValue());
+  await page.getByTestId('nav-keys').waitFor();
+  await page.waitForURL((url) => !url.href.includes('phone='));
+  await desk.page.getByTestId('phone-came').waitFor();
+  await desk.page.keyboard.press('Escape');
+  await assertForThumbs(page, 'folder', page.getByTestId('key-row'));
 
-    await page.getByTestId('key-row').filter({ hasText: 'Shopping' }).tap();
-    await assertForThumbs(page, 'checklist', page.getByTestId('checklist-item'));
-    await page.getByTestId('item-done').first().tap();
-    await soon(async () => assert.equal((await other.ask('GET', LIST)).json().items[0].done, true));
-    const seen = await answered(() => other.ask('GET', LIST));
-    const changed = { items: [...seen.json().items, { id: 'c', text: 'String', done: false }] };
-    await writeToAll(other, LIST, {
-      headers: { ...JSON_TYPE, 'x-causal-context': String(seen.headers['x-causal-context']) },
-      body: JSON.stringify(changed),
-    });
-    await page.getByTestId('checklist-item').nth(2).waitFor();
+  await page.getByTestId('key-row').filter({ hasText: 'Shopping' }).tap();
+  await assertForThumbs(page, 'checklist', page.getByTestId('checklist-item'));
+  await page.getByTestId('item-done').first().tap();
+  await soon(async () => assert.equal((await other.ask('GET', LIST)).json().items[0].done, true));
+  const seen = await answered(() => other.ask('GET', LIST));
+  const changed = { items: [...seen.json().items, { id: 'c', text: 'String', done: false }] };
+  await writeToAll(other, LIST, {
+    headers: { ...JSON_TYPE, 'x-causal-context': String(seen.headers['x-causal-context']) },
+    body: JSON.stringify(changed),
+  });
+  await page.getByTestId('checklist-item').nth(2).waitFor();
 
-    await page.getByRole('link', { name: 'Back to the list' }).tap();
-    const chooser = page.waitForEvent('filechooser');
-    await page.getByTestId('take-photo').tap();
-    await (await chooser).setFiles({ name: 'Apple tree.png', mimeType: 'image/png', buffer: PIXEL });
-    await page.getByTestId('uploads').getByText('All files are here').waitFor();
-    await page.getByTestId('key-row').filter({ hasText: 'Apple tree.png' }).tap();
-    await assertForThumbs(page, 'file', page.getByTestId('file-preview').locator('img'));
-    assert.ok((await answered(() => other.ask('GET', '/v1/buckets/Garden/keys/Apple%20tree.png'))).bytes.equals(PIXEL));
+  await page.getByRole('link', { name: 'Back to the list' }).tap();
+  const chooser = page.waitForEvent('filechooser');
+  await page.getByTestId('take-photo').tap();
+  await (await chooser).setFiles({ name: 'Apple tree.png', mimeType: 'image/png', buffer: PIXEL });
+  await page.getByTestId('uploads').getByText('All files are here').waitFor();
+  await page.getByTestId('key-row').filter({ hasText: 'Apple tree.png' }).tap();
+  await assertForThumbs(page, 'file', page.getByTestId('file-preview').locator('img'));
+  assert.ok((await answered(() => other.ask('GET', '/v1/buckets/Garden/keys/Apple%20tree.png'))).bytes.equals(PIXEL));
 
-    const columns = [{ field: 'service', label: 'Service', kind: 'date', reminder: {} }];
-    await other.ask('PUT', '/v1/buckets/Shed/columns', { body: JSON.stringify({ columns }) });
-    await writeToAll(other, '/v1/buckets/Shed/keys/Mower', { headers: JSON_TYPE, body: '{"service":"2020-03-01"}' });
-    await page.getByRole('link', { name: 'Back to the list' }).tap();
-    await page.getByTestId('nav-due-count').tap();
-    await assertForThumbs(page, 'due', page.getByTestId('due-row'));
-    await page.getByTestId('due-done').tap();
-    await page.getByTestId('nav-due-count').waitFor({ state: 'detached' });
+  const columns = [{ field: 'service', label: 'Service', kind: 'date', reminder: {} }];
+  await other.ask('PUT', '/v1/buckets/Shed/columns', { body: JSON.stringify({ columns }) });
+  await writeToAll(other, '/v1/buckets/Shed/keys/Mower', { headers: JSON_TYPE, body: '{"service":"2020-03-01"}' });
+  await page.getByRole('link', { name: 'Back to the list' }).tap();
+  await page.getByTestId('nav-due-count').tap();
+  await assertForThumbs(page, 'due', page.getByTestId('due-row'));
+  await page.getByTestId('due-done').tap();
+  await page.getByTestId('nav-due-count').waitFor({ state: 'detached' });
 
-    await goTo(page, '#/team');
-    await page.getByTestId('key-row').first().waitFor();
-    assert.equal(await page.getByTestId('team').count(), 0, 'no screen that is none of its business');
-    await desk.page.getByTestId('take-phone-back').click();
-    await page.getByTestId('not-let-in').waitFor();
-    await page.getByTestId('key-row').first().waitFor({ state: 'detached' });
-    assert.deepEqual(complaints, []);
-    await context.close();
-    await close(desk);
-  },
-);
+  await goTo(page, '#/team');
+  await page.getByTestId('key-row').first().waitFor();
+  assert.equal(await page.getByTestId('team').count(), 0, 'no screen that is none of its business');
+  await desk.page.getByTestId('take-phone-back').click();
+  await page.getByTestId('not-let-in').waitFor();
+  await page.getByTestId('key-row').first().waitFor({ state: 'detached' });
+  assert.deepEqual(complaints, []);
+  await context.close();
+  await close(desk);
+});

@@ -65,7 +65,7 @@ function fits({ os = [], cpu = [], libc = ['glibc'] }: Variant, platform: Platfo
   return os.includes(system) && cpu.includes(processor) && (system !== 'linux' || libc.includes('glibc'));
 }
 
-test('DM-140 the lock file has every binary for every platform', () => {
+test('the lock file has every binary for every platform', () => {
   const found = families();
   for (const name of ['build/node', 'node_modules/rolldown']) assert.ok(found.has(name), `${name} was looked at`);
   const lacking = [...found].flatMap(([user, variants]) =>
@@ -76,7 +76,7 @@ test('DM-140 the lock file has every binary for every platform', () => {
   assert.deepEqual(lacking, []);
 });
 
-test('DM-140 the database package includes a binary for every platform', () => {
+test('the database package includes a binary for every platform', () => {
   const prebuilds = join(PROJECT_ROOT, 'node_modules/classic-level/prebuilds');
   const files: Readonly<Record<Platform, string>> = {
     'linux-x64': 'linux-x64/classic-level.node',
@@ -91,7 +91,7 @@ test('DM-140 the database package includes a binary for every platform', () => {
   );
 });
 
-test('DM-140 the npm registry has every platform’s binaries', { timeout: ASK_TIMEOUT_MS }, async (t) => {
+test('the npm registry has every platform’s binaries', { timeout: ASK_TIMEOUT_MS }, async (t) => {
   const variants = [...families().values()].flat().filter((one) => PLATFORMS.some((platform) => fits(one, platform)));
   const wanted = new Map(variants.map((one) => [`${one.name}@${one.version}`, one]));
   const folder = mkdtempSync(join(tmpdir(), 'ringleaf-platforms-'));

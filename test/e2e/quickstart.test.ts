@@ -113,7 +113,7 @@ async function press(page: Page, name: string): Promise<void> {
   else await one.click();
 }
 
-test('WN-16 the steps of the README lead to a shared note', TIMEOUT, async () => {
+test('the steps of the README lead to a shared note', TIMEOUT, async () => {
   const carried = { link: '' };
   let here: Machine | undefined;
   const steps = stepsOfReadme();

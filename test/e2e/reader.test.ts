@@ -208,7 +208,7 @@ async function beginWalk() {
   return { page, id, check, probe, visit, menu, palette, end };
 }
 
-test('AX-70 AX-72 a reader reads notes, lists, files and their versions', TIMEOUT, async () => {
+test('a reader reads notes, lists, files and their versions', TIMEOUT, async () => {
   const { page, id, check, probe, visit, menu, palette, end } = await beginWalk();
   await visit('keys', '#/keys/Notes/Opening', 'editor-text');
   await page.getByText('To write, ask Anna Berg.').waitFor();
@@ -254,7 +254,7 @@ test('AX-70 AX-72 a reader reads notes, lists, files and their versions', TIMEOU
   await end();
 });
 
-test('AX-70 AX-72 a reader reads tables, records, boards and calendars', TIMEOUT, async () => {
+test('a reader reads tables, records, boards and calendars', TIMEOUT, async () => {
   const { page, id, check, probe, visit, menu, palette, end } = await beginWalk();
   await visit('keys', '#/keys/Machines', 'cell');
   for (const cell of await id('record').getByTestId('cell').all()) {
@@ -284,7 +284,7 @@ test('AX-70 AX-72 a reader reads tables, records, boards and calendars', TIMEOUT
   await end();
 });
 
-test('AX-70 AX-72 a reader reads all other screens', TIMEOUT, async () => {
+test('a reader reads all other screens', TIMEOUT, async () => {
   const { page, probe, visit, palette, end } = await beginWalk();
   for (const [screen, hash, testid] of [
     ['due', '#/due', 'due-row'],
@@ -314,7 +314,7 @@ test('AX-70 AX-72 a reader reads all other screens', TIMEOUT, async () => {
   await end();
 });
 
-test('AX-73 AX-74 a demotion loses no typing, and a promotion brings editing back', TIMEOUT, async () => {
+test('a demotion loses no typing, and a promotion brings editing back', TIMEOUT, async () => {
   await grant('editor');
   const opened = await stage.open('#/keys/Machines/Saw', stage.member(1));
   const { page } = opened;
@@ -343,7 +343,7 @@ test('AX-73 AX-74 a demotion loses no typing, and a promotion brings editing bac
   await close(opened);
 });
 
-test('AX-73 a demotion offers the text of a form input that is not a valid value', TIMEOUT, async () => {
+test('a demotion offers the text of a form input that is not a valid value', TIMEOUT, async () => {
   const body = JSON.stringify({ volts: 230 });
   await stage
     .member()

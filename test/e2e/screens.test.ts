@@ -194,7 +194,7 @@ test('settings change the theme and the replication settings', TIMEOUT, async ()
   await close(opened);
 });
 
-test('WN-24 settings set and remove a passphrase for the device’s key', TIMEOUT, async () => {
+test('settings set and remove a passphrase for the device’s key', TIMEOUT, async () => {
   const opened = await stage.openByKey('v');
   const { page } = opened;
   const [first, again, button] = [

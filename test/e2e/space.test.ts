@@ -13,7 +13,7 @@ import { screenshotThemes } from './story.ts';
 
 const stage = setStage(2);
 
-test('WN-270 WN-271 WN-272 Settings shows what takes the space, and the Trash is emptied', TIMEOUT, async () => {
+test('Settings shows what takes the space, and the Trash is emptied', TIMEOUT, async () => {
   const film = (key: string, ...versions: readonly (Uint8Array | null)[]) =>
     writeInTurn([stage.member()], { bucket: 'Films', key, contentType: 'video/mp4', versions });
   await film('Harvest.mp4', randomBytes(2_000_000), randomBytes(3_000_000));
@@ -58,7 +58,7 @@ test('WN-270 WN-271 WN-272 Settings shows what takes the space, and the Trash is
   await close(opened);
 });
 
-test('WN-272 the banner about a low disk leads to the page on disk space', { ...TIMEOUT, ...LINUX }, async (t) => {
+test('the banner about a low disk leads to the page on disk space', { ...TIMEOUT, ...LINUX }, async (t) => {
   const { disk, start } = await smallDisk(t, 100 * 1024 * 1024);
   const { invite } = (await stage.member().ask('POST', '/v1/invites')).json();
   await start(join(disk, 'd'), 'small', ['--join', invite]);

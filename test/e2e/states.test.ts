@@ -157,7 +157,7 @@ async function press(button: Locator): Promise<void> {
 }
 
 for (const { name, hash, call, waiting, failed, ready, asksByItself } of SCREENS) {
-  test(`WN-13 WN-14 ${name} shows a loading state and stays visible when disconnected`, TIMEOUT, async () => {
+  test(`${name} shows a loading state and stays visible when disconnected`, TIMEOUT, async () => {
     const { page, gate } = await openGated(hash, (held) => held.hold(call));
     await page.getByTestId('waiting').filter({ hasText: waiting }).first().waitFor();
     await screenshotThemes(page, `state-${name}-loading`);
@@ -182,7 +182,7 @@ for (const { name, hash, call, waiting, failed, ready, asksByItself } of SCREENS
     await page.context().close();
   });
 
-  test(`WN-13 the ${name} screen explains a failed call and a stopped member`, TIMEOUT, async () => {
+  test(`the ${name} screen explains a failed call and a stopped member`, TIMEOUT, async () => {
     const { page, gate } = await openGated(hash, (refusing) => refusing.refuse(call, REFUSAL));
     await stateOf(page, failed).filter({ hasText: REFUSAL.message }).waitFor();
     await screenshotThemes(page, `state-${name}-error`);
@@ -200,7 +200,7 @@ for (const { name, hash, call, waiting, failed, ready, asksByItself } of SCREENS
   });
 }
 
-test('WN-13 startup shows loading, error and disconnected states', TIMEOUT, async () => {
+test('startup shows loading, error and disconnected states', TIMEOUT, async () => {
   const { page, gate } = await openGated('', (held) => held.hold('status'));
   await page.getByRole('status', { name: 'Starting Ringleaf' }).waitFor();
   await screenshotThemes(page, 'state-start-loading');
@@ -220,7 +220,7 @@ test('WN-13 startup shows loading, error and disconnected states', TIMEOUT, asyn
   await page.context().close();
 });
 
-test('WN-13 the welcome screen shows progress, error and disconnected states', TIMEOUT, async () => {
+test('the welcome screen shows progress, error and disconnected states', TIMEOUT, async () => {
   const alone = await stage.start('welcome');
   const { page, gate } = await openGated('', (held) => held.hold('createTeam'), alone);
   await page.getByTestId('team-name').fill('Workshop');
@@ -252,7 +252,7 @@ test('WN-13 the welcome screen shows progress, error and disconnected states', T
   await page.context().close();
 });
 
-test('WN-13 a listing that fails keeps its loaded rows and can resume', TIMEOUT, async () => {
+test('a listing that fails keeps its loaded rows and can resume', TIMEOUT, async () => {
   const alone = await stage.start('many', ALONE);
   for (let from = 0; from < 260; from += 20) {
     await Promise.all(
@@ -288,7 +288,7 @@ const EMPTY: readonly (readonly [string, string])[] = [
   ['#/activity', 'Quiet so far'],
 ];
 
-test('WN-13 every empty screen explains what it will show', TIMEOUT, async () => {
+test('every empty screen explains what it will show', TIMEOUT, async () => {
   const alone = await stage.start('empty', ALONE);
   const { page } = await openGated('', undefined, alone);
   await page.getByTestId('nav-keys').waitFor();

@@ -31,7 +31,7 @@ async function undeclareColumns(): Promise<void> {
 
 const names = (page: Page): Promise<string[]> => page.getByTestId('record-name').allInnerTexts();
 
-test('TB-1 records open as a table that can sort and filter', TIMEOUT, async () => {
+test('records open as a table that can sort and filter', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;
   await page.getByTestId('record').first().waitFor();
@@ -51,7 +51,7 @@ test('TB-1 records open as a table that can sort and filter', TIMEOUT, async () 
   await close(opened);
 });
 
-test('TB-14 names leave room for other columns in a narrow window', TIMEOUT, async () => {
+test('names leave room for other columns in a narrow window', TIMEOUT, async () => {
   const rows = Array.from({ length: 12 }, (_, at) => `Desk lamp with a long arm and shade number ${at + 1},Shelf 2`);
   const answer = await stage
     .member()
@@ -68,7 +68,7 @@ test('TB-14 names leave room for other columns in a narrow window', TIMEOUT, asy
   await close(opened);
 });
 
-test('TB-13 a column filter limits the rows until it is removed', TIMEOUT, async () => {
+test('a column filter limits the rows until it is removed', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;
   await page.locator('[data-testid=column-filter][data-column=Place]').click();
@@ -101,7 +101,7 @@ test('TB-13 a column filter limits the rows until it is removed', TIMEOUT, async
   await close(opened);
 });
 
-test('WN-137 a table prints every row that matches its filter', TIMEOUT, async () => {
+test('a table prints every row that matches its filter', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;
   await page.getByTestId('table-filter').fill('kuche');
@@ -117,7 +117,7 @@ test('WN-137 a table prints every row that matches its filter', TIMEOUT, async (
   await close(opened);
 });
 
-test('TB-1 the choice of list or table view is remembered on the device', TIMEOUT, async () => {
+test('the choice of list or table view is remembered on the device', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;
   await page.getByTestId('show-list').click();
@@ -151,7 +151,7 @@ test('TB-1 the choice of list or table view is remembered on the device', TIMEOU
   await undeclareColumns();
 });
 
-test('TB-5 remote changes appear in their row, and a conflict opens the merge view', TIMEOUT, async () => {
+test('remote changes appear in their row, and a conflict opens the merge view', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;
   const row = page.locator('[data-testid=record][data-key="Lamp 3"]');
@@ -174,7 +174,7 @@ test('TB-5 remote changes appear in their row, and a conflict opens the merge vi
   await close(opened);
 });
 
-test("TB-5 two people in one table see each other's cells change", TIMEOUT, async () => {
+test("two people in one table see each other's cells change", TIMEOUT, async () => {
   const [anna, ben] = [await stage.open('#/keys/inventory'), await stage.open('#/keys/inventory', stage.member(1))];
   const row = ({ page }: typeof anna) => page.locator('[data-testid=record][data-key="Lamp 5"]');
   const edit = async (by: typeof anna, column: number, typed: string): Promise<void> => {
@@ -191,7 +191,7 @@ test("TB-5 two people in one table see each other's cells change", TIMEOUT, asyn
   await close(ben);
 });
 
-test('TB-6 the keyboard alone edits cells and saves them everywhere', TIMEOUT, async () => {
+test('the keyboard alone edits cells and saves them everywhere', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;
   await page.getByTestId('record').first().waitFor();
@@ -219,7 +219,7 @@ test('TB-6 the keyboard alone edits cells and saves them everywhere', TIMEOUT, a
   await close(opened);
 });
 
-test('TB-9 a spreadsheet is checked, imported and opened as a table', TIMEOUT, async () => {
+test('a spreadsheet is checked, imported and opened as a table', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;
   await page.getByTestId('record').first().waitFor();
@@ -281,7 +281,7 @@ test('TB-9 a spreadsheet is checked, imported and opened as a table', TIMEOUT, a
   await close(opened);
 });
 
-test('TB-9 pasting a second table does not overwrite the first one’s records', TIMEOUT, async () => {
+test('pasting a second table does not overwrite the first one’s records', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;
   await page.getByTestId('record').first().waitFor();
@@ -311,7 +311,7 @@ test('TB-9 pasting a second table does not overwrite the first one’s records',
   await close(opened);
 });
 
-test('SH-15 the preview says which names a spreadsheet has changed', TIMEOUT, async () => {
+test('the preview says which names a spreadsheet has changed', TIMEOUT, async () => {
   await answered(() =>
     stage
       .member()
@@ -341,7 +341,7 @@ test('SH-15 the preview says which names a spreadsheet has changed', TIMEOUT, as
   await close(opened);
 });
 
-test('TB-15 typing fills all cells selected by dragging', TIMEOUT, async () => {
+test('typing fills all cells selected by dragging', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;
   const cell = (key: string) => page.locator(`[data-testid=record][data-key="${key}"] [data-column="1"]`);
@@ -366,7 +366,7 @@ test('TB-15 typing fills all cells selected by dragging', TIMEOUT, async () => {
   await close(opened);
 });
 
-test('TB-16 selected records can be deleted and restored, and a new one added', TIMEOUT, async () => {
+test('selected records can be deleted and restored, and a new one added', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;
   const name = (key: string) => page.locator(`[data-testid=record][data-key="${key}"] [data-column="0"]`);
@@ -402,7 +402,7 @@ test('TB-16 selected records can be deleted and restored, and a new one added', 
   await close(opened);
 });
 
-test('TB-12 a field of several records is changed and restored together', TIMEOUT, async () => {
+test('a field of several records is changed and restored together', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;
   await page.getByTestId('record').first().waitFor();
@@ -426,7 +426,7 @@ test('TB-12 a field of several records is changed and restored together', TIMEOU
   await close(opened);
 });
 
-test('TB-11 a pasted picture is added to the folder and leaves the cells unchanged', TIMEOUT, async () => {
+test('a pasted picture is added to the folder and leaves the cells unchanged', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;
   const cell = page.locator('[data-testid=record][data-key="Lamp 20"] [data-column="1"]');

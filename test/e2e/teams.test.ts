@@ -38,7 +38,7 @@ function shows(page: Page, team: string): Promise<void> {
   return page.getByTestId('team-switcher').filter({ hasText: team }).waitFor();
 }
 
-test('TM-23 TM-24 a browser adds “Only me”, moves a note there, and keeps each team’s place', TIMEOUT, async () => {
+test('a browser adds “Only me”, moves a note there, and keeps each team’s place', TIMEOUT, async () => {
   const office = await stage.start('office', ['--create-team', 'Office', '--partitions', '8']);
   const film = randomBytes(2 * 1024 * 1024);
   await office.ask('PUT', PLAN, { headers: TEXT, body: 'Raises for next year. [Talk](Talk.bin)' });
@@ -95,7 +95,7 @@ test('TM-23 TM-24 a browser adds “Only me”, moves a note there, and keeps ea
 });
 
 test(
-  'TM-25 TM-26 the desktop app joins a further team by link, and notifies for a team that it does not show',
+  'the desktop app joins a further team by link, and notifies for a team that it does not show',
   TIMEOUT,
   async () => {
     const ben = await stage.start('ben', ['--create-team', 'Owners', '--partitions', '8']);

@@ -38,7 +38,7 @@ function shows(page: Page, selector: string, keys: readonly string[]): Promise<v
   );
 }
 
-test('WN-240 WN-241 chosen notes are dragged into a folder, and a folder to the sidebar', TIMEOUT, async () => {
+test('chosen notes are dragged into a folder, and a folder to the sidebar', TIMEOUT, async () => {
   await write('desk', ['a', 'b', 'c', 'd', 'old/x']);
   await write('shelf', ['y']);
   const opened = await stage.open('#/keys/desk');
@@ -60,7 +60,7 @@ test('WN-240 WN-241 chosen notes are dragged into a folder, and a folder to the 
   await close(opened);
 });
 
-test('WN-242 a favourite stays in the sidebar through a rename and a reload', TIMEOUT, async () => {
+test('a favourite stays in the sidebar through a rename and a reload', TIMEOUT, async () => {
   await write('liked', ['plan', 'rota']);
   const opened = await stage.open('#/keys/liked');
   const { page } = opened;
@@ -83,7 +83,7 @@ test('WN-242 a favourite stays in the sidebar through a rename and a reload', TI
   await close(opened);
 });
 
-test('WN-243 a folder keeps its name at 200 %', TIMEOUT, async () => {
+test('a folder keeps its name at 200 %', TIMEOUT, async () => {
   await write('Workshop', ['saw']);
   const opened = await stage.open('#/keys/Workshop');
   const { page } = opened;
@@ -98,7 +98,7 @@ test('WN-243 a folder keeps its name at 200 %', TIMEOUT, async () => {
   await close(opened);
 });
 
-test('WN-244 the order by last change is remembered', TIMEOUT, async () => {
+test('the order by last change is remembered', TIMEOUT, async () => {
   await write('sorted', ['b', 'a', 'c']);
   const opened = await stage.open('#/keys/sorted');
   const { page } = opened;
@@ -113,39 +113,35 @@ test('WN-244 the order by last change is remembered', TIMEOUT, async () => {
   await close(opened);
 });
 
-test(
-  'WN-245 WN-246 WN-247 taps choose what is duplicated and deleted, and a reload keeps the undo',
-  TIMEOUT,
-  async () => {
-    await write('attic', ['a.md', 'box/1', 'box/2', 'keep']);
-    const opened = await stage.open('#/keys/attic');
-    const { page } = opened;
-    await page.setViewportSize({ width: 390, height: 800 });
-    const choose = async (...keys: readonly string[]): Promise<void> => {
-      await page.getByTestId('bucket-menu').click();
-      await page.getByTestId('choose-several').click();
-      for (const key of keys) await row(page, key).click();
-    };
-    await choose('a.md');
-    await screenshotThemes(page, 'tidying-narrow');
-    await page.getByTestId('chosen-duplicate').click();
-    await choose('box/', 'a 2.md');
-    await page.getByTestId('chosen-delete').click();
-    await page.getByText('3 items go to the trash').waitFor();
-    await screenshotThemes(page, 'tidying-delete');
-    await assertAccessible(page, 'the question before deleting several items');
-    await page.getByTestId('confirm-delete').click();
-    await page.getByText('Deleted 3 items').waitFor();
-    await holds('attic', ['a.md', 'keep']);
-    await page.reload();
-    await row(page, 'keep').waitFor();
-    await runCommand(page, 'Undo the last deletion');
-    await holds('attic', ['a 2.md', 'a.md', 'box/1', 'box/2', 'keep']);
-    await close(opened);
-  },
-);
+test('taps choose what is duplicated and deleted, and a reload keeps the undo', TIMEOUT, async () => {
+  await write('attic', ['a.md', 'box/1', 'box/2', 'keep']);
+  const opened = await stage.open('#/keys/attic');
+  const { page } = opened;
+  await page.setViewportSize({ width: 390, height: 800 });
+  const choose = async (...keys: readonly string[]): Promise<void> => {
+    await page.getByTestId('bucket-menu').click();
+    await page.getByTestId('choose-several').click();
+    for (const key of keys) await row(page, key).click();
+  };
+  await choose('a.md');
+  await screenshotThemes(page, 'tidying-narrow');
+  await page.getByTestId('chosen-duplicate').click();
+  await choose('box/', 'a 2.md');
+  await page.getByTestId('chosen-delete').click();
+  await page.getByText('3 items go to the trash').waitFor();
+  await screenshotThemes(page, 'tidying-delete');
+  await assertAccessible(page, 'the question before deleting several items');
+  await page.getByTestId('confirm-delete').click();
+  await page.getByText('Deleted 3 items').waitFor();
+  await holds('attic', ['a.md', 'keep']);
+  await page.reload();
+  await row(page, 'keep').waitFor();
+  await runCommand(page, 'Undo the last deletion');
+  await holds('attic', ['a 2.md', 'a.md', 'box/1', 'box/2', 'keep']);
+  await close(opened);
+});
 
-test('WN-163 WN-246 an empty folder is renamed, filled and deleted, each with an undo', TIMEOUT, async () => {
+test('an empty folder is renamed, filled and deleted, each with an undo', TIMEOUT, async () => {
   const opened = await stage.open();
   const { page } = opened;
   const folder = (name: string) => page.getByTestId('bucket').filter({ hasText: name });

@@ -63,7 +63,7 @@ async function choose(page: Page, button: string, path: string): Promise<void> {
   await (await dialog).setFiles(path);
 }
 
-test('WN-30 WN-31 a bucket reaches another team by file, after a preview', TIMEOUT, async () => {
+test('a bucket reaches another team by file, after a preview', TIMEOUT, async () => {
   const out = await open(member(0), '#/keys/notes');
   await out.page.getByTestId('key-row').first().waitFor();
   await out.page.getByTestId('bucket-menu').press('Enter');
@@ -162,7 +162,7 @@ test('WN-30 WN-31 a bucket reaches another team by file, after a preview', TIMEO
   await close(into);
 });
 
-test('WN-32 an invalid, empty or incomparable file is refused with an explanation', TIMEOUT, async () => {
+test('an invalid, empty or incomparable file is refused with an explanation', TIMEOUT, async () => {
   const picture = join(stage.dir, 'picture.jsonl');
   await writeFile(
     picture,
@@ -190,7 +190,7 @@ async function longFile(path: string, count: number): Promise<void> {
   await writeFile(path, `${line}\n`.repeat(count));
 }
 
-test('WN-31 WN-32 a stopped import can resume, and reports a stopped member', TIMEOUT, async () => {
+test('a stopped import can resume, and reports a stopped member', TIMEOUT, async () => {
   const file = join(stage.dir, 'long.jsonl');
   await longFile(file, 60_000);
   const { page, context } = await open(member(1), '#/keys/notes');
@@ -217,7 +217,7 @@ test('WN-31 WN-32 a stopped import can resume, and reports a stopped member', TI
   await context.close();
 });
 
-test('BK-16 TS-125 TS-126 an isolated device can import, export and restore', TIMEOUT, async () => {
+test('an isolated device can import, export and restore', TIMEOUT, async () => {
   const file = join(stage.dir, 'backup.jsonl');
   await writeFile(
     file,

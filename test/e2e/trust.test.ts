@@ -54,7 +54,7 @@ const PLANS = [
   PLAN.with(3, 'Ask Cleo about the freezer.').with(18, 'Signed: Ada and Ben').toSpliced(3, 0, 'Clean the hoods.'),
 ].map((lines) => lines.join('\n'));
 
-test('TS-5 TS-6 history compares a note’s lines, restores versions and undoes that', TIMEOUT, async () => {
+test('history compares a note’s lines, restores versions and undoes that', TIMEOUT, async () => {
   await writeInTurn('notes/plan.md', 'text/markdown', PLANS, [0, 1, 2]);
   const opened = await open('#/keys/notes/plan.md');
   const { page } = opened;
@@ -117,7 +117,7 @@ test('TS-5 TS-6 history compares a note’s lines, restores versions and undoes 
   await close(opened);
 });
 
-test('TS-121 a folder can be restored to an earlier time, and the restore undone', TIMEOUT, async () => {
+test('a folder can be restored to an earlier time, and the restore undone', TIMEOUT, async () => {
   await writeInTurn('shelf/changed', 'text/plain', ['then']);
   await writeInTurn('shelf/deleted', 'text/plain', ['then']);
   const thenMs = Math.ceil(Date.now() / 1_000) * 1_000;
@@ -165,7 +165,7 @@ test('TS-121 a folder can be restored to an earlier time, and the restore undone
   await close(opened);
 });
 
-test('TS-5 records are compared by field, bytes by size and fingerprint', TIMEOUT, async () => {
+test('records are compared by field, bytes by size and fingerprint', TIMEOUT, async () => {
   const record = { name: 'Microscope 3', room: 'B12', lenses: 4, service: { by: 'Ada', on: '2026-03-02' } };
   const now = { name: 'Microscope 3', room: 'B14', service: { by: 'Ben', on: '2026-03-02' }, note: 'New stand' };
   await writeInTurn('inventory/microscope', 'application/json', [JSON.stringify(record), JSON.stringify(now, null, 2)]);
@@ -195,7 +195,7 @@ test('TS-5 records are compared by field, bytes by size and fingerprint', TIMEOU
   await close(opened);
 });
 
-test('TS-5 a history says if it is limited, off or empty', TIMEOUT, async () => {
+test('a history says if it is limited, off or empty', TIMEOUT, async () => {
   await member(0).ask('PUT', '/v1/buckets/short', {
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify({ historyVersions: 2 }),
@@ -237,7 +237,7 @@ test('TS-5 a history says if it is limited, off or empty', TIMEOUT, async () => 
   await close(opened);
 });
 
-test('TS-8 TS-9 the trash shows who deleted what, and undeletes or explains', TIMEOUT, async () => {
+test('the trash shows who deleted what, and undeletes or explains', TIMEOUT, async () => {
   await writeInTurn('drafts/letter.md', 'text/markdown', ['Dear all', null], [0, 1]);
   await writeInTurn('drafts/old.md', 'text/markdown', ['Older', 'Old', null], [0, 1, 2]);
   await writeInTurn('drafts/stays.md', 'text/markdown', ['I stay']);
@@ -286,7 +286,7 @@ test('TS-8 TS-9 the trash shows who deleted what, and undeletes or explains', TI
   await close(opened);
 });
 
-test('TS-7 TS-11 TS-12 badge and list show where the copies are', TIMEOUT, async () => {
+test('badge and list show where the copies are', TIMEOUT, async () => {
   await writeInTurn('notes/copied', 'text/plain', ['a']);
   await writeInTurn('notes/large', 'text/plain', ['a'.repeat(200_000)]);
   const opened = await open('#/keys/notes/copied');
@@ -321,7 +321,7 @@ test('TS-7 TS-11 TS-12 badge and list show where the copies are', TIMEOUT, async
   await close(opened);
 });
 
-test('TS-4 TS-5 TS-7 the window shows pending changes and unreachable devices', TIMEOUT, async () => {
+test('the window shows pending changes and unreachable devices', TIMEOUT, async () => {
   await writeInTurn('notes/away', 'text/plain', ['a', 'b']);
   const opened = await open('#/keys/notes/away');
   const { page } = opened;
@@ -368,7 +368,7 @@ test('TS-4 TS-5 TS-7 the window shows pending changes and unreachable devices', 
   await close(opened);
 });
 
-test('TS-4 TS-10 a one-device team is safe to close and shows 200+ conflicts', TIMEOUT, async () => {
+test('a one-device team is safe to close and shows 200+ conflicts', TIMEOUT, async () => {
   const alone = await stage.start('alone', ALONE);
   for (const body of ['a', 'b'])
     await alone.ask('PUT', '/v1/buckets/notes/keys/k', { headers: { 'content-type': 'text/plain' }, body });

@@ -61,7 +61,7 @@ async function centreOf(element: Locator): Promise<{ x: number; y: number }> {
   return { x: x + width / 2, y: y + height / 2 };
 }
 
-test('VW-1 a saved view reaches a teammate, and can be changed, reset and deleted', TIMEOUT, async () => {
+test('a saved view reaches a teammate, and can be changed, reset and deleted', TIMEOUT, async () => {
   const [ours, theirs] = [await openTools(), await openTools(1)];
   const { page } = ours;
   assert.equal(await page.getByTestId('view-bar').count(), 0);
@@ -97,7 +97,7 @@ test('VW-1 a saved view reaches a teammate, and can be changed, reset and delete
   await close(theirs);
 });
 
-test('VW-6 a grouped grid has headings with sums, and the keyboard skips them', TIMEOUT, async () => {
+test('a grouped grid has headings with sums, and the keyboard skips them', TIMEOUT, async () => {
   const opened = await openTools();
   const { page } = opened;
   await runCommand(page, 'Group rows');
@@ -126,7 +126,7 @@ test('VW-6 a grouped grid has headings with sums, and the keyboard skips them', 
   await close(opened);
 });
 
-test('VW-10 a calendar shows records on their days, and moves them', TIMEOUT, async () => {
+test('a calendar shows records on their days, and moves them', TIMEOUT, async () => {
   const opened = await openTools();
   const { page } = opened;
   await page.clock.setFixedTime(new Date(2027, 3, 8, 12));
@@ -154,7 +154,7 @@ test('VW-10 a calendar shows records on their days, and moves them', TIMEOUT, as
   await close(opened);
 });
 
-test('VW-9 cards move by mouse, touch and keyboard, with undo', TIMEOUT, async () => {
+test('cards move by mouse, touch and keyboard, with undo', TIMEOUT, async () => {
   const opened = await openTools();
   const { page } = opened;
   await runCommand(page, 'Show as board');
@@ -191,24 +191,20 @@ test('VW-9 cards move by mouse, touch and keyboard, with undo', TIMEOUT, async (
   await close(opened);
 });
 
-test(
-  'VW-12 a folder with columns and no records shows its headings, and a board offers its column',
-  TIMEOUT,
-  async () => {
-    await send('PUT', 'plans/columns', JSON.stringify({ columns: [{ field: 'Cost', kind: 'number' }] }));
-    const opened = await stage.open('#/keys/plans');
-    const { page } = opened;
-    await page.getByTestId('show-table').or(page.getByTestId('show-list')).waitFor();
-    if (await page.getByTestId('show-table').isVisible()) await page.getByTestId('show-table').click();
-    await page.getByTestId('column').getByText('Cost').waitFor();
-    await assertAccessible(page, 'a table without records');
-    await page.getByTestId('new-record-name').fill('Roof');
-    await page.keyboard.press('Enter');
-    await page.getByTestId('record').waitFor();
-    await runCommand(page, 'Show as board');
-    await page.getByTestId('add-layout-column').click();
-    await card(page, 'Roof').press('Alt+ArrowRight');
-    await lane(page, 'To do').getByText('Roof').waitFor();
-    await close(opened);
-  },
-);
+test('a folder with columns and no records shows its headings, and a board offers its column', TIMEOUT, async () => {
+  await send('PUT', 'plans/columns', JSON.stringify({ columns: [{ field: 'Cost', kind: 'number' }] }));
+  const opened = await stage.open('#/keys/plans');
+  const { page } = opened;
+  await page.getByTestId('show-table').or(page.getByTestId('show-list')).waitFor();
+  if (await page.getByTestId('show-table').isVisible()) await page.getByTestId('show-table').click();
+  await page.getByTestId('column').getByText('Cost').waitFor();
+  await assertAccessible(page, 'a table without records');
+  await page.getByTestId('new-record-name').fill('Roof');
+  await page.keyboard.press('Enter');
+  await page.getByTestId('record').waitFor();
+  await runCommand(page, 'Show as board');
+  await page.getByTestId('add-layout-column').click();
+  await card(page, 'Roof').press('Alt+ArrowRight');
+  await lane(page, 'To do').getByText('Roof').waitFor();
+  await close(opened);
+});

@@ -64,7 +64,7 @@ async function send(target: Locator, type: 'paste' | 'drop', entries: Readonly<R
   );
 }
 
-test('NT-61 pictures and text that are picked, pasted or dropped land in the cell', TIMEOUT, async () => {
+test('pictures and text that are picked, pasted or dropped land in the cell', TIMEOUT, async () => {
   await write('pictures.md', 'First line\n');
   const opened = await stage.open('#/keys/notes/pictures.md');
   const { page } = opened;
@@ -89,7 +89,7 @@ test('NT-61 pictures and text that are picked, pasted or dropped land in the cel
   await close(opened);
 });
 
-test('NT-60 the toolbar and shortcuts change the cell or nothing', TIMEOUT, async () => {
+test('the toolbar and shortcuts change the cell or nothing', TIMEOUT, async () => {
   await write('saws.md', 'Saws');
   await write('tools.md', noteWith(HEAD, RULER, '| red lamp |  |'));
   const opened = await stage.open('#/keys/notes/tools.md');
@@ -126,7 +126,7 @@ test('NT-60 the toolbar and shortcuts change the cell or nothing', TIMEOUT, asyn
   await close(opened);
 });
 
-test('NT-62 typing stays in its cell while a teammate changes rows and columns', TIMEOUT, async () => {
+test('typing stays in its cell while a teammate changes rows and columns', TIMEOUT, async () => {
   await write('stock.md', noteWith(HEAD, RULER, '| Lamp | old |', '| Cable |  |'));
   const opened = await stage.open('#/keys/notes/stock.md');
   const { page } = opened;
@@ -154,7 +154,7 @@ test('NT-62 typing stays in its cell while a teammate changes rows and columns',
   await close(opened);
 });
 
-test('NT-63 going back to a note restores its scroll position and cursor', TIMEOUT, async () => {
+test('going back to a note restores its scroll position and cursor', TIMEOUT, async () => {
   const lines = Array.from({ length: 300 }, (_, at) => `Line ${at}.`).join('\n\n');
   await write('long.md', lines);
   await write('other.md', 'Other');

@@ -92,7 +92,7 @@ async function openWindows(index: number): Promise<readonly string[]> {
   return windows.map(({ window }) => window);
 }
 
-test('FI-78 LibreOffice saves an open document across restarts, and apart from a teammate', TIMEOUT, async () => {
+test('LibreOffice saves an open document across restarts, and apart from a teammate', TIMEOUT, async () => {
   const { rows } = await exportTable(officeBucket().engine, 'b');
   await writeToAll(at(ADA), KEY, { body: await buffer(writeTable(rows, 'xlsx')) });
   const path = cli(ADA, 'edit', 'files', 'Budget.xlsx');

@@ -41,7 +41,7 @@ async function savedAs(format: 'csv' | 'xlsx', name: string): Promise<Buffer> {
   return readFile(join(out, name.replace(/\.\w+$/, `.${format}`)));
 }
 
-test('SH-7 LibreOffice shows every text, number and date unchanged', TIMEOUT, async () => {
+test('LibreOffice shows every text, number and date unchanged', TIMEOUT, async () => {
   const text = String(await savedAs('csv', 'workbook.xlsx'));
   const cells = text.split(/[,\r\n]/);
   for (const cell of ['=1+1', '007', '+49 30 123', '1.10', '12345678901234567890', '12/03', '-5', '@home'])
@@ -51,7 +51,7 @@ test('SH-7 LibreOffice shows every text, number and date unchanged', TIMEOUT, as
 
 for (const name of ['text.csv', 'workbook.xlsx']) {
   for (const format of ['csv', 'xlsx'] as const) {
-    test(`SH-8 reimporting ${name} after LibreOffice saves it as ${format} changes nothing`, TIMEOUT, async () => {
+    test(`reimporting ${name} after LibreOffice saves it as ${format} changes nothing`, TIMEOUT, async () => {
       const file = await savedAs(format, name);
       const { RINGLEAF_OFFICE_FILES: kept } = process.env;
       if (kept !== undefined) await writeFile(join(kept, `libreoffice-${name.replace(/\W/g, '-')}.${format}`), file);

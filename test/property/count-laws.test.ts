@@ -41,7 +41,7 @@ const step = fc.oneof(
   fc.record({ at: place, from: place }),
 );
 
-test('CT-2 a count is the exact sum of the changes that it has seen', async () => {
+test('a count is the exact sum of the changes that it has seen', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(step, { maxLength: 40, size: 'max' }), async (steps) => {
       const start: Replica = {
@@ -75,12 +75,12 @@ test('CT-2 a count is the exact sum of the changes that it has seen', async () =
   );
 });
 
-test('CT-2 an inverse cancels its movement', async () => {
+test('an inverse cancels its movement', async () => {
   const movement = await reserve(linesOf(0), NAME, amountOf('-2.5'), EMPTY_CONTEXT);
   assert.equal(withMovements('{"n":1e1}', movementsOf([movement, inverseOf(movement)]), []), '{"n":10}');
 });
 
-test('CT-5 a line outlasts a restart, but not a restore of the store', async () => {
+test('a line outlasts a restart, but not a restore of the store', async () => {
   const rows = new Map<string, Uint8Array>();
   const take = (restoredAt: number) => reserve(linesOf(0, restoredAt, rows), NAME, amountOf('-2'), EMPTY_CONTEXT);
   const [first, second, third] = [await take(0), await take(0), await take(7)];

@@ -130,7 +130,7 @@ function assertSound(findings: readonly Finding[]): void {
 
 const readable = (some: DoctorFacts): boolean => !/undefined|NaN|\[object/.test(JSON.stringify(some));
 
-test('DR-3 no input crashes the doctor, and each finding appears once', () => {
+test('no input crashes the doctor, and each finding appears once', () => {
   fc.assert(
     fc.property(facts.filter(readable), (some) => {
       const findings = diagnose(some);
@@ -141,7 +141,7 @@ test('DR-3 no input crashes the doctor, and each finding appears once', () => {
   );
 });
 
-test('DR-3 "nothing is wrong" is reported only for a healthy device', () => {
+test('"nothing is wrong" is reported only for a healthy device', () => {
   fc.assert(
     fc.property(facts, (some) => {
       const findings = diagnose(some);
@@ -175,7 +175,7 @@ const folderFacts: fc.Arbitrary<FolderFacts> = fc.record(
   plain,
 );
 
-test('DR-3 if the member is not running, the doctor always gives a reason', () => {
+test('if the member is not running, the doctor always gives a reason', () => {
   fc.assert(
     fc.property(folderFacts, (some) => {
       const findings = folderFindings(some);

@@ -48,7 +48,7 @@ const scopes = fc.constantFrom('shed', undefined);
 const within = (values: readonly Stored[], only: string | undefined): readonly Stored[] =>
   values.filter((one) => one.bucket === (only ?? one.bucket));
 
-test('EX-2 every path is valid on every system, and distinct under case folding', async () => {
+test('every path is valid on every system, and distinct under case folding', async () => {
   await fc.assert(
     fc.asyncProperty(teams, scopes, async (values, only) => {
       const paths = [...(await exported(values, only)).keys()].map((path) => path.toUpperCase());
@@ -62,7 +62,7 @@ test('EX-2 every path is valid on every system, and distinct under case folding'
   );
 });
 
-test('EX-10 an export that is imported again has the same keys, bytes, types, columns and views', async () => {
+test('an export that is imported again has the same keys, bytes, types, columns and views', async () => {
   const schema = {
     columns: [{ field: 'n', label: 'N', kind: 'number' }],
     views: [{ id: 'v', name: 'V', layout: 'table' }],
@@ -78,7 +78,7 @@ test('EX-10 an export that is imported again has the same keys, bytes, types, co
   );
 });
 
-test('EX-3 every link that works in Ringleaf opens the same note or file in Obsidian', async () => {
+test('every link that works in Ringleaf opens the same note or file in Obsidian', async () => {
   await fc.assert(
     fc.asyncProperty(teams, scopes, async (all, only) => {
       const values = within(all, only);

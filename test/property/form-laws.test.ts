@@ -163,7 +163,7 @@ function parsed(text: string): unknown {
   }
 }
 
-test('FM-1 the reader accepts what JSON.parse accepts, and reads the same', () => {
+test('the reader accepts what JSON.parse accepts, and reads the same', () => {
   const broken = fc
     .tuple(value, fc.nat(), fc.constantFrom('', ',', '"', '}', ']', ':', '01', "'", '\\', '.', 'e', ' ', '\u0000'))
     .map(([text, at, what]) => {
@@ -199,7 +199,7 @@ test('FM-1 the reader accepts what JSON.parse accepts, and reads the same', () =
   }
 });
 
-test('FM-1 escaped property names are unescaped', () => {
+test('escaped property names are unescaped', () => {
   const root = rootOf(String.raw`{"\u0041b": 1, "\/": 2, "\u00e9": 3, "\\": 4}`);
   assert.ok(root.kind === 'object');
   assert.deepEqual(
@@ -208,7 +208,7 @@ test('FM-1 escaped property names are unescaped', () => {
   );
 });
 
-test('FM-2 FM-3 an edited item reads back, and others stay', () => {
+test('an edited item reads back, and others stay', () => {
   fc.assert(
     fc.property(checklist, fc.nat(), words, fc.boolean(), (source, pick, text, done) => {
       const items = itemsOf(source);
@@ -252,7 +252,7 @@ test('FM-2 FM-3 an edited item reads back, and others stay', () => {
   );
 });
 
-test('FM-2 FM-3 new items are inserted in place, and only done items are cleared', () => {
+test('new items are inserted in place, and only done items are cleared', () => {
   fc.assert(
     fc.property(
       checklist,
@@ -275,7 +275,7 @@ test('FM-2 FM-3 new items are inserted in place, and only done items are cleared
   );
 });
 
-test('FM-2 FM-3 an edited field reads back, and others stay', () => {
+test('an edited field reads back, and others stay', () => {
   fc.assert(
     fc.property(record, fc.nat(), value, name, (source, pick, written, other) => {
       const fields = fieldsOf(source);
@@ -305,7 +305,7 @@ test('FM-2 FM-3 an edited field reads back, and others stay', () => {
   );
 });
 
-test('FM-6 a field changes its kind only without loss', () => {
+test('a field changes its kind only without loss', () => {
   const kinds: readonly FieldKind[] = ['text', 'number', 'boolean', 'date', 'empty', 'json'];
   fc.assert(
     fc.property(record, fc.constantFrom(...kinds), (source, kind) => {
@@ -323,7 +323,7 @@ test('FM-6 a field changes its kind only without loss', () => {
   );
 });
 
-test('FM-3 text in a field keeps its line breaks', () => {
+test('text in a field keeps its line breaks', () => {
   fc.assert(
     fc.property(fc.string({ unit: fc.constantFrom('a', '\n', '\r', '\r\n', '\t', '\u0001'), maxLength: 8 }), (text) => {
       const shown = text.replaceAll(/\r\n?/g, '\n');
@@ -333,7 +333,7 @@ test('FM-3 text in a field keeps its line breaks', () => {
   );
 });
 
-test('FM-4 edits and additions of different items merge automatically', () => {
+test('edits and additions of different items merge automatically', () => {
   const type = { contentType: 'application/json' };
   const lossless = checklist.filter((source) => !source.includes('12345678901234567890'));
   fc.assert(

@@ -65,7 +65,7 @@ function evaluate(f: string, values: Record<string, unknown> = {}, g = '1'): For
   }).valueOf('f', { key: 'key', values });
 }
 
-test('FO-11 any formula gives a valid value for any record', () => {
+test('any formula gives a valid value for any record', () => {
   const formula = fc.oneof({ arbitrary: expression, weight: 6 }, tokens, fc.string({ unit: 'binary' }));
   fc.assert(
     fc.property(formula, expression, record, (f, g, values) => {
@@ -81,7 +81,7 @@ test('FO-11 any formula gives a valid value for any record', () => {
   );
 });
 
-test('FO-2 decimal arithmetic agrees with integers', () => {
+test('decimal arithmetic agrees with integers', () => {
   const decimal = (units: bigint, decimals: number): number => Number(`${units}e-${decimals}`);
   const units = fc.bigInt({ min: -9_999_999n, max: 9_999_999n });
   fc.assert(
@@ -99,7 +99,7 @@ test('FO-2 decimal arithmetic agrees with integers', () => {
   );
 });
 
-test('FO-1 a date survives being taken apart, and days add up', () => {
+test('a date survives being taken apart, and days add up', () => {
   fc.assert(
     fc.property(isoDay, isoDay, (d, b) => {
       assert.equal(evaluate('DATE(YEAR(d), MONTH(d), DAY(d))', { d }), d);

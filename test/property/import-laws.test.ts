@@ -40,7 +40,7 @@ function shown(object: KeyObject): readonly string[] {
 
 const history = actions.map((script) => run(script));
 
-test('BK-1 an export imported again where it was made writes nothing', () => {
+test('an export imported again where it was made writes nothing', () => {
   fc.assert(
     fc.property(history, ({ reached }) => {
       for (const object of reached) assert.equal(planImport(object, object, false).writes.length, 0);
@@ -49,7 +49,7 @@ test('BK-1 an export imported again where it was made writes nothing', () => {
   );
 });
 
-test('BK-2 an import into an empty key restores everything once', () => {
+test('an import into an empty key restores everything once', () => {
   fc.assert(
     fc.property(history, ({ reached }) => {
       for (const backup of reached) {
@@ -63,7 +63,7 @@ test('BK-2 an import into an empty key restores everything once', () => {
   );
 });
 
-test('BK-3 an older export never brings back what was replaced since', () => {
+test('an older export never brings back what was replaced since', () => {
   fc.assert(
     fc.property(history, ({ reached, replicas }) => {
       const newest = replicas.reduce(merge, EMPTY_OBJECT);
@@ -73,7 +73,7 @@ test('BK-3 an older export never brings back what was replaced since', () => {
   );
 });
 
-test('BK-4 an import into another history is like a merge', () => {
+test('an import into another history is like a merge', () => {
   fc.assert(
     fc.property(history, fc.nat(), fc.nat(), ({ reached }, a, b) => {
       const [here, backup] = [reached[a % reached.length]!, reached[b % reached.length]!];
@@ -86,7 +86,7 @@ test('BK-4 an import into another history is like a merge', () => {
   );
 });
 
-test('BK-4 a partial import followed by a full import equals a merge', () => {
+test('a partial import followed by a full import equals a merge', () => {
   fc.assert(
     fc.property(history, fc.nat(), fc.nat(), fc.nat(), ({ reached }, a, b, cut) => {
       const [here, backup] = [reached[a % reached.length]!, reached[b % reached.length]!];
@@ -109,7 +109,7 @@ test('BK-4 a partial import followed by a full import equals a merge', () => {
   );
 });
 
-test('BK-5 a changed file replaces nothing and is added once', () => {
+test('a changed file replaces nothing and is added once', () => {
   const change = (object: KeyObject): KeyObject => ({
     ...object,
     siblings: object.siblings.map((sibling) => ({
@@ -138,7 +138,7 @@ test('BK-5 a changed file replaces nothing and is added once', () => {
   );
 });
 
-test('BK-5 a file replaces only what its context covers', () => {
+test('a file replaces only what its context covers', () => {
   fc.assert(
     fc.property(keyObject, keyObject, (now, backup) => {
       const { object } = imported(now, backup);
@@ -152,7 +152,7 @@ test('BK-5 a file replaces only what its context covers', () => {
   );
 });
 
-test('BK-6 an import never wins over a later write', () => {
+test('an import never wins over a later write', () => {
   const latest = keyObject.map((object) => (object.siblings.length === 0 ? EMPTY_OBJECT : latestOnly(object)));
   fc.assert(
     fc.property(latest, latest, (now, backup) => {
@@ -169,7 +169,7 @@ test('BK-6 an import never wins over a later write', () => {
   );
 });
 
-test('BK-6 an import never wins over a later write made during the import', () => {
+test('an import never wins over a later write made during the import', () => {
   fc.assert(
     fc.property(dot, fc.nat(9), fc.nat(9), (at, early, late) => {
       const sibling = (writtenAt: number): StoredSibling => ({
@@ -196,7 +196,7 @@ test('BK-6 an import never wins over a later write made during the import', () =
   );
 });
 
-test('BK-7 a write stored under two dots remains one write after an import', () => {
+test('a write stored under two dots remains one write after an import', () => {
   const twin = (actor: string): StoredSibling => ({
     dot: { actor, counter: 1 },
     value: new Uint8Array([1]),

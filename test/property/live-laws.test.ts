@@ -179,7 +179,7 @@ function typeWord(entry: Entry, person: string, word: string): void {
   entry.edit(next.join('\n'), 'source', true);
 }
 
-test('LV-28 concurrent typing loses no word', async (context) => {
+test('concurrent typing loses no word', async (context) => {
   context.mock.timers.enable({ apis: ['setTimeout'] });
   const pass = async (ms: number): Promise<void> => {
     for (let passed = 0; passed < ms; passed += 20) {
@@ -319,7 +319,7 @@ async function writeTogether(
   return { values, typed: people.map(({ typed }) => typed) };
 }
 
-test('LV-40 two people write for minutes and see each letter', async (context) => {
+test('two people write for minutes and see each letter', async (context) => {
   const writers = [
     { name: 'Anna', mark: 'Mon' },
     { name: 'Ben', mark: 'Tue' },
@@ -331,7 +331,7 @@ test('LV-40 two people write for minutes and see each letter', async (context) =
   assert.deepEqual(values, [`Mon${anna}\n\nTue${ben}\n`]);
 });
 
-test('LV-43 two people share a line without a conflict', async (context) => {
+test('two people share a line without a conflict', async (context) => {
   const writers = [
     { name: 'Anna', mark: 'Mon:' },
     { name: 'Ben', mark: 'Tue:' },
@@ -343,7 +343,7 @@ test('LV-43 two people share a line without a conflict', async (context) => {
   assert.deepEqual(values, [`Mon:${anna} Tue:${ben}\nWed:\n`]);
 });
 
-test('LV-43 two people share a field of a record without a conflict', async (context) => {
+test('two people share a field of a record without a conflict', async (context) => {
   const writers = [
     { name: 'Anna', mark: 'Mon:' },
     { name: 'Ben', mark: 'Tue:' },

@@ -6,7 +6,7 @@ import { KINDS, sampleOf, textOf } from './random-edits.ts';
 const SEEDS = Array.from({ length: 200 }, (_, index) => index + 1);
 
 for (const kind of KINDS) {
-  test(`LV-54 automatic merges invent nothing and lose nothing: ${kind}`, () => {
+  test(`automatic merges invent nothing and lose nothing: ${kind}`, () => {
     for (const people of [2, 3]) {
       for (const seed of SEEDS) {
         const sample = sampleOf(kind, people, seed);
@@ -20,7 +20,7 @@ for (const kind of KINDS) {
   });
 }
 
-test('LV-54 more than three quarters of random edits merge automatically', () => {
+test('more than three quarters of random edits merge automatically', () => {
   const samples = KINDS.flatMap((kind) =>
     [2, 3].flatMap((people) => SEEDS.map((seed) => sampleOf(kind, people, seed))),
   );

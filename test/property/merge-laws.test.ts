@@ -50,7 +50,7 @@ function same(a: string, b: string): void {
   assert.equal(canonical(parseLossless(a) ?? null), canonical(parseLossless(b) ?? null));
 }
 
-test('MG-1 choosing one sibling everywhere gives that sibling', () => {
+test('choosing one sibling everywhere gives that sibling', () => {
   fc.assert(
     fc.property(fc.option(record, { nil: undefined }), records, (base, values) => {
       const model = mergeModel(jsonReading(base, values));
@@ -63,7 +63,7 @@ test('MG-1 choosing one sibling everywhere gives that sibling', () => {
   );
 });
 
-test('MG-1 choosing one text everywhere gives that text, byte for byte', () => {
+test('choosing one text everywhere gives that text, byte for byte', () => {
   fc.assert(
     fc.property(fc.option(text, { nil: undefined }), texts, (base, values) => {
       const model = mergeModel(textReading(base, values));
@@ -75,7 +75,7 @@ test('MG-1 choosing one text everywhere gives that text, byte for byte', () => {
   );
 });
 
-test('MG-2 nothing disappears without a rule or a choice', () => {
+test('nothing disappears without a rule or a choice', () => {
   fc.assert(
     fc.property(record, records, (base, values) => {
       const model = mergeModel(jsonReading(base, values));
@@ -91,7 +91,7 @@ test('MG-2 nothing disappears without a rule or a choice', () => {
   );
 });
 
-test('MG-3 without a base, or with an old one, nothing is preselected', () => {
+test('without a base, or with an old one, nothing is preselected', () => {
   const old = (read: ReadResult): ReadResult => ({ ...read, baseIsOld: true });
   const readings = [
     records.map((v) => jsonReading(undefined, v)),
@@ -106,7 +106,7 @@ test('MG-3 without a base, or with an old one, nothing is preselected', () => {
   );
 });
 
-test('MG-3 a deletion is never accepted or dropped automatically', () => {
+test('a deletion is never accepted or dropped automatically', () => {
   fc.assert(
     fc.property(record, records, (base, values) => {
       const model = mergeModel(jsonReading(base, [...values.slice(0, 3), undefined]));
@@ -116,7 +116,7 @@ test('MG-3 a deletion is never accepted or dropped automatically', () => {
   );
 });
 
-test('MG-4 merging equal siblings is the identity', () => {
+test('merging equal siblings is the identity', () => {
   fc.assert(
     fc.property(fc.option(record, { nil: undefined }), record, fc.integer({ min: 2, max: 5 }), (base, value, n) => {
       const model = mergeModel(
@@ -132,7 +132,7 @@ test('MG-4 merging equal siblings is the identity', () => {
   );
 });
 
-test('MG-5 the order in which siblings arrive changes nothing', () => {
+test('the order in which siblings arrive changes nothing', () => {
   const both = fc.oneof(
     fc.tuple(fc.option(record, { nil: undefined }), records).map(([b, v]) => jsonReading(b, v)),
     fc.tuple(fc.option(text, { nil: undefined }), texts).map(([b, v]) => textReading(b, v)),
@@ -170,7 +170,7 @@ test('edits of different fields merge automatically', () => {
   );
 });
 
-test('MG-5 safe merges commute: who wrote which version does not matter', () => {
+test('safe merges commute: who wrote which version does not matter', () => {
   fc.assert(
     fc.property(record, records, fc.nat(), (base, values, turn) => {
       const turned = values.map((_, index) => values[(index + turn) % values.length] ?? null);
@@ -187,7 +187,7 @@ test('MG-5 safe merges commute: who wrote which version does not matter', () => 
   );
 });
 
-test('MG-5 safe text merges commute, also in pairs', () => {
+test('safe text merges commute, also in pairs', () => {
   fc.assert(
     fc.property(text, texts, (base, values) => {
       const model = mergeModel(textReading(base, values));
@@ -244,7 +244,7 @@ test('binary values are taken whole or all kept', () => {
   );
 });
 
-test('MG-8 a draft’s choices are never applied to other decisions', () => {
+test('a draft’s choices are never applied to other decisions', () => {
   fc.assert(
     fc.property(record, records, records, fc.nat(4), (base, before, after, column) => {
       const model = mergeModel(jsonReading(base, before));

@@ -21,7 +21,7 @@ const written = fc
   .tuple(value, fc.constantFrom('', ' ', '\t'), fc.constantFrom('', '\n', '\r\n'))
   .map(([json, indent, end]) => JSON.stringify(json, null, indent).replaceAll('\n', end === '' ? '\n' : end) + end);
 
-test('WN-135 the formatted result parses to the merged value', () => {
+test('the formatted result parses to the merged value', () => {
   fc.assert(
     fc.property(value, fc.array(written, { minLength: 1, maxLength: 3 }), (merged, texts) => {
       const text = serializeLike(merged, texts);
@@ -35,7 +35,7 @@ test('WN-135 the formatted result parses to the merged value', () => {
   );
 });
 
-test('WN-135 a merged record keeps its members’ order and spelling', () => {
+test('a merged record keeps its members’ order and spelling', () => {
   const type = { contentType: 'application/json' };
   const base =
     '\uFEFF{\r\n  "room" : "B12",\r\n  "10": 4.0,\r\n  "rows": [ {"id":1, "n":1e0}, {"id":2, "n":2} ],\r\n  "a": "x"\r\n}\r\n';
@@ -63,7 +63,7 @@ const spelt = (base: string, siblings: readonly string[], choices: Choices = {})
   return outcome.ready && outcome.plan.do === 'put' ? outcome.plan.value : null;
 };
 
-test('WN-135 a number is saved as it is typed or chosen', () => {
+test('a number is saved as it is typed or chosen', () => {
   const [base, siblings] = [
     '{"name":"Lamp","price":12.50}',
     ['{"name":"Lamp","price":13.00}', '{"name":"Lamp","price":14}'],
@@ -75,7 +75,7 @@ test('WN-135 a number is saved as it is typed or chosen', () => {
     assert.equal(price({ take: 'edit', text }), `{"name":"Lamp","price":${text}}`);
 });
 
-test('WN-135 a change to only the spelling of a number is kept', () => {
+test('a change to only the spelling of a number is kept', () => {
   const base = '{"rows":[{"id":1,"price":12.5},{"id":2,"price":4}],"n":1}';
   const one = base.replace('12.5', '12.50');
   const other = base.replace('"n":1', '"n":2');

@@ -36,7 +36,7 @@ const apart = fc
       })),
   );
 
-test('LV-23 the result does not depend on the versions’ order', () => {
+test('the result does not depend on the versions’ order', () => {
   fc.assert(
     fc.property(apart, ({ base, versions }) => {
       assert.deepEqual(autoMerge(versions.toReversed(), base), autoMerge(versions, base));
@@ -45,7 +45,7 @@ test('LV-23 the result does not depend on the versions’ order', () => {
   );
 });
 
-test('LV-23 members auto-merge whatever the window would merge without asking', () => {
+test('members auto-merge whatever the window would merge without asking', () => {
   fc.assert(
     fc.property(apart, ({ base, versions }) => {
       const shown = ({ dot, value, contentType }: Version) => sibling(dot, value, { contentType });
@@ -60,7 +60,7 @@ test('LV-23 members auto-merge whatever the window would merge without asking', 
   );
 });
 
-test('LV-23 a change made by only one side is in the result', () => {
+test('a change made by only one side is in the result', () => {
   const words = (text: string | undefined): string | undefined => text?.replaceAll('\r\n', '\n');
   fc.assert(
     fc.property(apart, ({ base, versions: [one] }) => {
@@ -71,7 +71,7 @@ test('LV-23 a change made by only one side is in the result', () => {
   );
 });
 
-test('LV-21 all releases resolve two competing merges in the same way', () => {
+test('all releases resolve two competing merges in the same way', () => {
   // When two merges conflict, one of them is the base. The result must match the text that earlier releases produce.
   fc.assert(
     fc.property(apart, ({ versions: [one, other] }) => {
@@ -98,7 +98,7 @@ const together = (base: string, ...texts: readonly string[]): string | undefined
     version('z:1', base, 'text/markdown'),
   )?.value;
 
-test('LV-28 lines added by several people are all kept, one below the other', () => {
+test('lines added by several people are all kept, one below the other', () => {
   const cases: readonly (readonly [string, readonly string[], string | undefined])[] = [
     ['Mon\n', ['Mon\nanna\n', 'Mon\nben\n'], 'Mon\nanna\nben\n'],
     ['Mon', ['Mon\nanna', 'Mon\nben'], 'Mon\nanna\nben'],
@@ -122,7 +122,7 @@ test('LV-28 lines added by several people are all kept, one below the other', ()
     assert.equal(together(base, ...texts), result, JSON.stringify([base, texts]));
 });
 
-test('LV-28 a new row and changed columns in one table need a manual merge', () => {
+test('a new row and changed columns in one table need a manual merge', () => {
   const table = (rows: readonly (readonly string[])[]): string =>
     rows.map((cells) => `| ${cells.join(' | ')} |\n`).join('');
   const note = (rows: readonly (readonly string[])[]): string => `# Stock\n\n${table(rows)}\nCall Ben.\n`;
@@ -165,7 +165,7 @@ test('LV-28 a new row and changed columns in one table need a manual merge', () 
   );
 });
 
-test('WN-130 a merged note keeps the line endings of its base', () => {
+test('a merged note keeps the line endings of its base', () => {
   const [unix, windows] = ['Mon\nTue\n', 'Mon\r\nTue\r\n'];
   assert.equal(together(unix, `${windows}anna\r\n`, `${unix}ben\n`), 'Mon\nTue\nanna\nben\n');
   assert.equal(together(windows, `${unix}anna\n`, `${windows}ben\r\n`), 'Mon\r\nTue\r\nanna\r\nben\r\n');
@@ -177,7 +177,7 @@ test('WN-130 a merged note keeps the line endings of its base', () => {
   );
 });
 
-test('LV-28 no written text is lost in a merge', () => {
+test('no written text is lost in a merge', () => {
   const own = (name: string) =>
     fc.array(fc.tuple(fc.nat(4), fc.constantFrom(`${name}1`, `${name}2`)), { maxLength: 3 });
   fc.assert(
@@ -206,7 +206,7 @@ test('LV-28 no written text is lost in a merge', () => {
   );
 });
 
-test('LV-28 a merge has only whole lines, each the right number of times', () => {
+test('a merge has only whole lines, each the right number of times', () => {
   const names = ['milk', 'eggs', 'bread', '', ''];
   const step = fc.record({ do: fc.constantFrom('add', 'change', 'remove', 'space'), at: fc.nat(6) });
   const list = fc
@@ -251,7 +251,7 @@ test('LV-28 a merge has only whole lines, each the right number of times', () =>
   );
 });
 
-test('LV-24 deletions, binary values and versions without a base need a manual merge', () => {
+test('deletions, binary values and versions without a base need a manual merge', () => {
   const [base, one, two] = ['a\nb\nc\n', 'A\nb\nc\n', 'a\nb\nC\n'].map((value, at) =>
     version(`a:${at}`, value, 'text/plain'),
   ) as [Version, Version, Version];

@@ -152,7 +152,7 @@ async function runSeed(seed: number): Promise<void> {
   );
 }
 
-test(`MI-1 seeds ${FIRST} to ${LAST} lose no saved content, and come to rest with both sides equal`, async () => {
+test(`seeds ${FIRST} to ${LAST} lose no saved content, and come to rest with both sides equal`, async () => {
   for (const seed of [...Array.from({ length: LAST - FIRST + 1 }, (_, index) => FIRST + index), ...REGRESSIONS])
     await runSeed(seed).catch((error: unknown) => {
       throw new Error(`seed ${seed}`, { cause: error });

@@ -30,14 +30,14 @@ const name = fc
   .map((parts) => parts.join(''));
 const UNSEEN = /[\p{Cc}\p{Zl}\p{Zp}\p{Cs}\u200b\u200e\u200f\u061c\u00ad\u2060\ufeff\u202a-\u202e\u2066\u2067]/u;
 
-test('WN-11 two different names are displayed differently', () => {
+test('two different names are displayed differently', () => {
   fc.assert(
     fc.property(name, name, (a, b) => assert.equal(visible(a) === visible(b), a === b)),
     { numRuns: 3_000 },
   );
 });
 
-test('WN-11 a displayed name never looks like another name', () => {
+test('a displayed name never looks like another name', () => {
   fc.assert(
     fc.property(name, (given) => {
       const forged = visible(given);
@@ -47,7 +47,7 @@ test('WN-11 a displayed name never looks like another name', () => {
   );
 });
 
-test('WN-11 a displayed name contains no invisible character', () => {
+test('a displayed name contains no invisible character', () => {
   fc.assert(
     fc.property(name, (given) => {
       const shown = visible(given);

@@ -40,7 +40,7 @@ function check(examples: Readonly<Record<string, Example>>): void {
   }
 }
 
-test('LV-49 a line that one person moved and another changed is a conflict', () => {
+test('a line that one person moved and another changed is a conflict', () => {
   const base = '- [ ] milk\n- [ ] eggs\n- [ ] bread\n- [ ] salt\n';
   const moved = '- [ ] eggs\n- [ ] bread\n- [ ] salt\n- [ ] milk\n';
   const [milk, ticked] = ['- [ ] milk\n', '- [x] milk, 2 l\n'];
@@ -81,7 +81,7 @@ test('LV-49 a line that one person moved and another changed is a conflict', () 
   });
 });
 
-test('LV-50 lines stay under the heading or item that they were written under', () => {
+test('lines stay under the heading or item that they were written under', () => {
   const base = '# Mon\n- milk\n# Wed\n- eggs\n  - six\n- salt\n';
   check({
     'a section and an item at one place': {
@@ -165,7 +165,7 @@ test('LV-50 lines stay under the heading or item that they were written under', 
   });
 });
 
-test('LV-51 a merge changes no number', () => {
+test('a merge changes no number', () => {
   const days = '14. Mai: A\n15. Mai: B\n';
   assert.equal(
     together(days, [`${days}16. Mai: dentist\n`, `${days}16. Mai: delivery\n`]),
@@ -191,7 +191,7 @@ test('LV-51 a merge changes no number', () => {
 const row = (...cells: readonly string[]): string => `| ${cells.join(' | ')} |\n`;
 const TABLE = row('Item', 'Count', 'Room') + row('---', '---', '---');
 
-test('LV-53 two different edits of one line are a conflict', () => {
+test('two different edits of one line are a conflict', () => {
   const lamp = (count: string, room: string): string => TABLE + row('Lamp', count, room);
   const stock = row('Item', 'Size', 'Count', 'Remark') + row('---', '---', '---', '---');
   check({
@@ -220,7 +220,7 @@ test('LV-53 two different edits of one line are a conflict', () => {
   });
 });
 
-test('LV-28 a new row and a new column conflict, in any table syntax', () => {
+test('a new row and a new column conflict, in any table syntax', () => {
   for (const [quote, dashes] of [
     ['', ''],
     ['', '|---|\n'],
@@ -244,7 +244,7 @@ test('LV-28 a new row and a new column conflict, in any table syntax', () => {
   }
 });
 
-test('LV-53 each tick is an edit of its own', () => {
+test('each tick is an edit of its own', () => {
   const base = '- [ ] milk\n- [ ] eggs\n- [ ] salt\n';
   check({
     'overlapping runs': {
@@ -274,7 +274,7 @@ test('LV-53 each tick is an edit of its own', () => {
   });
 });
 
-test('LV-55 the same change to a number by two people is a conflict', () => {
+test('the same change to a number by two people is a conflict', () => {
   const base = `${TABLE}${row('Gloves', '10', 'Lab')}\nLog\n`;
   const taken = base.replace('10', '9');
   const moved = base.replace('Lab', 'Hall');
@@ -291,7 +291,7 @@ test('LV-55 the same change to a number by two people is a conflict', () => {
   });
 });
 
-test('LV-43 an edit that two people type at once is made once', () => {
+test('an edit that two people type at once is made once', () => {
   const sides = {
     common: 'Stock 10\n\nLog\n',
     mine: 'Stock 9\n\nLog\nAnn\n',
@@ -301,7 +301,7 @@ test('LV-43 an edit that two people type at once is made once', () => {
   assert.equal(interleave(sides), 'Stock 9\n\nLog\nAnn\nBen\n');
 });
 
-test('LV-56 a line that several people add is there once', () => {
+test('a line that several people add is there once', () => {
   const list = (...items: readonly string[]): string => items.map((item) => `- ${item}\n`).join('');
   const table = (...items: readonly string[]): string => TABLE + items.map((item) => row(item, '1', 'Lab')).join('');
   for (const noteOf of [list, table]) {
@@ -366,7 +366,7 @@ test('LV-56 a line that several people add is there once', () => {
   });
 });
 
-test('LV-28 paragraphs that several people add stay separate paragraphs', () => {
+test('paragraphs that several people add stay separate paragraphs', () => {
   assert.equal(together('A\n\nZ\n', ['A\n\nB\n\nZ\n', 'A\n\nC\n\nZ\n']), 'A\n\nB\n\nC\n\nZ\n');
   assert.equal(together('A\n', ['A\n\nB\n', 'A\n\nC\n']), 'A\n\nB\n\nC\n');
   check({
@@ -379,7 +379,7 @@ test('LV-28 paragraphs that several people add stay separate paragraphs', () => 
   });
 });
 
-test('LV-50 the same new heading from two people appears once', () => {
+test('the same new heading from two people appears once', () => {
   const base = '# Mon\n- milk\n';
   assert.equal(
     together(base, [`${base}\n# Tue\n- eggs\n`, `${base}\n# Tue\n- salt\n`]),
@@ -387,11 +387,11 @@ test('LV-50 the same new heading from two people appears once', () => {
   );
 });
 
-test('LV-24 emptying a note conflicts with concurrent edits', () => {
+test('emptying a note conflicts with concurrent edits', () => {
   check({ emptied: { base: 'milk\neggs\n', one: '', other: 'milk\neggs\nsalt\n', merged: undefined } });
 });
 
-test('LV-28 edits far apart in a long note do not conflict', () => {
+test('edits far apart in a long note do not conflict', () => {
   const lines = Array.from({ length: 1_500 }, (_, index) => `line ${index}\n`);
   const ends = lines.with(0, 'first\n').with(-1, 'last\n');
   check({
@@ -437,7 +437,7 @@ const edited = (lines: Lines, who: string, steps: readonly Step[]): Lines =>
 const textOf = (lines: Lines): string => lines.map((line) => `${line}\n`).join('');
 const namesIn = (text: string): Lines => text.match(/\S+$/gm) ?? [];
 
-test('LV-49 a merge has every line once, and no deleted line', () => {
+test('a merge has every line once, and no deleted line', () => {
   const steps = stepsOf(Object.keys(EDITS) as Step[0][]);
   fc.assert(
     fc.property(note, fc.tuple(steps, steps), fc.constantFrom('text/markdown', 'text/css'), (base, people, type) => {
@@ -456,7 +456,7 @@ test('LV-49 a merge has every line once, and no deleted line', () => {
   );
 });
 
-test('LV-50 lines inserted at the same place stay under their own headings', () => {
+test('lines inserted at the same place stay under their own headings', () => {
   const headings = (text: string): ReadonlyMap<string, string> => {
     let heading = '';
     return new Map(

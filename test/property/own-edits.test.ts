@@ -41,7 +41,7 @@ function changing(source: string, { at, length, insert }: AnySplice): Changes {
   return changesOf(source, [{ from, to: Math.min(source.length, from + length), insert }]);
 }
 
-test('WN-131 concurrent changes converge when rebased onto each other', () => {
+test('concurrent changes converge when rebased onto each other', () => {
   fc.assert(
     fc.property(text, text, text, (base, one, other) => {
       const [a, b] = [changesBetween(base, one), replacement(base, other)];
@@ -73,7 +73,7 @@ function turnedAll(edits: UndoHistory, turn: typeof undone): { readonly edits: U
   return { edits, steps };
 }
 
-test('WN-131 undo stops at the latest remote text', () => {
+test('undo stops at the latest remote text', () => {
   fc.assert(
     fc.property(text, fc.array(event, { maxLength: 25 }), (first, events) => {
       let [edits, outside] = [opened(first), first];
@@ -103,7 +103,7 @@ test('WN-131 undo stops at the latest remote text', () => {
   );
 });
 
-test('WN-132 remote text is shown, and undo does not remove it', () => {
+test('remote text is shown, and undo does not remove it', () => {
   const line = fc.nat({ max: 9 });
   const step = fc.oneof(
     fc.record({ is: fc.constant('type' as const), line }),
@@ -146,7 +146,7 @@ test('WN-132 remote text is shown, and undo does not remove it', () => {
   );
 });
 
-test('WN-131 undo and redo produce only values that were actually written', () => {
+test('undo and redo produce only values that were actually written', () => {
   type Fields = Readonly<Record<string, string>>;
   const step = fc.record({
     is: fc.constantFrom('type', 'type', 'undo', 'redo', 'save', 'theirs'),
@@ -195,7 +195,7 @@ test('WN-131 undo and redo produce only values that were actually written', () =
   );
 });
 
-test('WN-130 typing leaves all other line ends alone', () => {
+test('typing leaves all other line ends alone', () => {
   fc.assert(
     fc.property(
       fc.string({ unit: fc.constantFrom('a', '\n', '\r\n', '\r', '😀'), maxLength: 12 }),

@@ -24,7 +24,7 @@ const merged = (base: unknown, ...values: readonly unknown[]): unknown => {
   return text === undefined ? undefined : (JSON.parse(text) as { readonly it: unknown }).it;
 };
 
-test('LV-52 list entries merge, but two edits of a string conflict', () => {
+test('list entries merge, but two edits of a string conflict', () => {
   const text = 'The lamp flickers in the evening.\nBulb?\nAsk Ben.';
   const place = 'Please deliver it to this address:\nMain St 1\nBerlin';
   const [lamp, desk, sofa] = ['Lamp', 'Desk', 'Sofa'].map((name) => ({ name, room: 'Hall' }));
@@ -73,7 +73,7 @@ test('LV-52 list entries merge, but two edits of a string conflict', () => {
     assert.deepEqual(merged(...(values.slice(0, 3) as [unknown, unknown, unknown])), values[3], what);
 });
 
-test('LV-53 a checklist item merges only if one person made all of its changes', () => {
+test('a checklist item merges only if one person made all of its changes', () => {
   const item = (text: string, done: boolean, id = 'a') => ({ id, text, done });
   assert.equal(
     merged([item('Pay invoice 12', false)], [item('Pay invoice 12', true)], [item('Pay invoice 13', false)]),
@@ -94,7 +94,7 @@ test('LV-53 a checklist item merges only if one person made all of its changes',
   );
 });
 
-test('LV-55 the same change to a number by two people is a conflict', () => {
+test('the same change to a number by two people is a conflict', () => {
   const cases: readonly (readonly [unknown, unknown])[] = [
     [10, 9],
     [null, 1],
@@ -116,7 +116,7 @@ test('LV-55 the same change to a number by two people is a conflict', () => {
   }
 });
 
-test('LV-49 moving an entry to another list conflicts with moving or removing it', () => {
+test('moving an entry to another list conflicts with moving or removing it', () => {
   for (const card of ['toner', { id: 1, title: 'toner' }]) {
     const board = (list?: string): unknown => ({
       open: [],
@@ -130,7 +130,7 @@ test('LV-49 moving an entry to another list conflicts with moving or removing it
   }
 });
 
-test('LV-52 no tag occurs more often in a merge than in any version', () => {
+test('no tag occurs more often in a merge than in any version', () => {
   const tags = fc.array(fc.constantFrom(...'abcd'), { maxLength: 5 });
   fc.assert(
     fc.property(tags, fc.array(tags, { minLength: 2, maxLength: 3 }), (base, lists) => {
@@ -143,7 +143,7 @@ test('LV-52 no tag occurs more often in a merge than in any version', () => {
   );
 });
 
-test('LV-52 rows without ids keep their formatting when they shift', () => {
+test('rows without ids keep their formatting when they shift', () => {
   const base = '{ "rows": [\n  { "name": "Lamp", "cost": 12.50 }\n] }\n';
   const one = base.replace('[\n', '[\n  { "name": "Desk", "cost": 7.0 },\n');
   const other = base.replace(' }\n', ' },\n  { "name": "Sofa", "cost": 9.00 }\n');
@@ -172,7 +172,7 @@ const steps = fc.array(fc.tuple(fc.constantFrom(...(Object.keys(EDITS) as Step[0
   maxLength: 3,
 });
 
-test('FM-4 a merged list has every item once, with its edits, and no deleted item', () => {
+test('a merged list has every item once, with its edits, and no deleted item', () => {
   fc.assert(
     fc.property(fc.integer({ min: 2, max: 7 }), steps, steps, fc.boolean(), (length, one, other, hasIds) => {
       const base = Array.from({ length }, (_, index): Item => ({ id: `i${index}`, text: `item ${index}` }));
@@ -193,7 +193,7 @@ test('FM-4 a merged list has every item once, with its edits, and no deleted ite
   );
 });
 
-test('FM-4 two people move two items of a list', () => {
+test('two people move two items of a list', () => {
   const items = (order: string): Items => [...order].map((id) => ({ id, text: id }));
   assert.deepEqual(merged(items('abcdef'), items('bacdef'), items('abcdfe')), items('bacdfe'));
   assert.equal(merged(items('abcdef'), items('bcadef'), items('bcdefa')), undefined, 'one item to two places');

@@ -27,7 +27,7 @@ function destinations(vault: Vault, name: string): readonly ReturnType<typeof re
   return scanNote(vault[name] ?? '').links.map((one) => resolve(one, nameOf(name), graph));
 }
 
-test('NT-22 NT-23 after any move each link leads to the same note, and a second rewrite changes nothing', () => {
+test('after any move each link leads to the same note, and a second rewrite changes nothing', () => {
   const vaults = fc.dictionary(key, note, { minKeys: 4, maxKeys: 12 });
   fc.assert(
     fc.property(vaults, fc.uniqueArray(key, { minLength: 1, maxLength: 4 }), (vault, wanted) => {

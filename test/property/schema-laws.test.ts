@@ -39,7 +39,7 @@ function changed(registers: Registers, list: readonly SchemaChange[], wallMs: nu
   return typeof stored === 'object' ? stored : assert.fail('unreadable');
 }
 
-test('CO-1 the undo of any changes restores the schema', () => {
+test('the undo of any changes restores the schema', () => {
   fc.assert(
     fc.property(changes, changes, (first, second) => {
       const { schema: before } = applyChanges(EMPTY_SCHEMA, first);
@@ -50,7 +50,7 @@ test('CO-1 the undo of any changes restores the schema', () => {
   );
 });
 
-test('CO-2 the stored schema equals that of the pure changes, whatever the clock shows', () => {
+test('the stored schema equals that of the pure changes, whatever the clock shows', () => {
   fc.assert(
     fc.property(fc.array(fc.tuple(changes, fc.nat(1_000)), { maxLength: 4 }), (writes) => {
       const stored = writes.reduce<Registers>((registers, [list, ms]) => changed(registers, list, ms), new Map());
@@ -61,7 +61,7 @@ test('CO-2 the stored schema equals that of the pure changes, whatever the clock
   );
 });
 
-test('CO-2 a replaced list reads back, and replacing it again writes nothing', () => {
+test('a replaced list reads back, and replacing it again writes nothing', () => {
   fc.assert(
     fc.property(changes, changes, (first, second) => {
       const { schema } = applyChanges(EMPTY_SCHEMA, second);
@@ -76,7 +76,7 @@ test('CO-2 a replaced list reads back, and replacing it again writes nothing', (
   );
 });
 
-test('CO-3 devices that change and merge at random end with the same record', () => {
+test('devices that change and merge at random end with the same record', () => {
   const device = fc.nat(2);
   const step = fc.record({ at: device, from: fc.option(device), list: fc.array(change), wallMs: fc.nat(5) });
   fc.assert(
@@ -95,7 +95,7 @@ test('CO-3 devices that change and merge at random end with the same record', ()
   );
 });
 
-test('CO-4 each device changes its own property, adds a choice and a column, and one moves a column: all survive', () => {
+test('each device changes its own property, adds a choice and a column, and one moves a column: all survive', () => {
   const own = fc.record({ column: id, value: fc.string(), wallMs: fc.nat(9) });
   const edits = fc.array(own, { minLength: 2, maxLength: 4 });
   fc.assert(
@@ -121,7 +121,7 @@ test('CO-4 each device changes its own property, adds a choice and a column, and
   );
 });
 
-test('CO-5 a later declaration of all columns keeps what another device has changed', () => {
+test('a later declaration of all columns keeps what another device has changed', () => {
   const declare = FIELDS.map((column) => ({ column, set: { label: column, kind: 'number' } }) as const);
   const edit = change.filter((one) => !('remove' in one));
   fc.assert(
@@ -133,7 +133,7 @@ test('CO-5 a later declaration of all columns keeps what another device has chan
   );
 });
 
-test('CO-4 the later of two changes of one property wins', () => {
+test('the later of two changes of one property wins', () => {
   const base = changed(new Map(), [{ column: 'a', set: {} }], 1);
   const [early, late] = [
     changed(base, [{ column: 'a', set: { label: 'Z' } }], 5),
@@ -142,7 +142,7 @@ test('CO-4 the later of two changes of one property wins', () => {
   assert.equal(schemaOf(join([late, early])).columns[0]?.label, 'B');
 });
 
-test('CO-2 hundreds of moves into one gap keep the order', () => {
+test('hundreds of moves into one gap keep the order', () => {
   const declared = FIELDS.map((column) => ({ column, set: {} }));
   const moves = Array.from({ length: 301 }, (_, at) => ({ column: FIELDS[at % 3] ?? '', after: 'd' }));
   const draft = new SchemaDraft(changed(new Map(), declared, 1), 2);
@@ -152,7 +152,7 @@ test('CO-2 hundreds of moves into one gap keep the order', () => {
   }
 });
 
-test('CO-2 a kind of a later release reads as text, and survives a new label', () => {
+test('a kind of a later release reads as text, and survives a new label', () => {
   const later = changed(new Map(), [{ column: 'a', set: JSON.parse('{"kind":"rating"}') }], 1);
   assert.equal(schemaOf(later).columns[0]?.kind, 'text');
   assert.match(encode(changed(later, [{ column: 'a', set: { label: 'Stars' } }], 2)), /"rating"/);

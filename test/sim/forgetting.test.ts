@@ -29,7 +29,7 @@ function forget(lab: Lab, by: string, context: CausalContext) {
 const kept = (lab: Lab, name: string): number =>
   lab.member(name).disk.versionsOf(keyRef(NOTE.bucket, NOTE.key, PARTITIONS).id).length;
 
-test('TS-165 versions from a device that has not heard are neither kept nor listed', () => {
+test('versions from a device that has not heard are neither kept nor listed', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
   for (const text of ['one', 'two']) write(lab, 'ada', text);
   const rejoin = lab.isolate('cleo');
@@ -46,7 +46,7 @@ test('TS-165 versions from a device that has not heard are neither kept nor list
   assert.equal(kept(lab, 'cleo'), 0);
 });
 
-test('TS-164 TS-165 a device that lacks the deletion says so, and drops the value when the deletion arrives', () => {
+test('a device that lacks the deletion says so, and drops the value when the deletion arrives', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
   write(lab, 'ada', 'one');
   const rejoin = lab.isolate('cleo');
@@ -59,7 +59,7 @@ test('TS-164 TS-165 a device that lacks the deletion says so, and drops the valu
   assert.equal(kept(lab, 'cleo'), 0);
 });
 
-test('TS-162 an edit that has not seen the deletion keeps its merge base', () => {
+test('an edit that has not seen the deletion keeps its merge base', () => {
   const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
   write(lab, 'ada', 'base');
   const rejoin = lab.isolate('cleo');
@@ -72,7 +72,7 @@ test('TS-162 an edit that has not seen the deletion keeps its merge base', () =>
   assert.equal(Buffer.from(read(lab, 'ada').base?.value ?? []).toString(), 'base');
 });
 
-test('TS-166 a critical disk accepts markers and notes on files, but no parts', () => {
+test('a critical disk accepts markers and notes on files, but no parts', () => {
   const lab = new Lab({ up: ['ada', 'ben'] });
   lab.member('ben').feed({ kind: 'free-space', bytes: 50 * 1024 * 1024 });
   lab.run(100);

@@ -63,7 +63,7 @@ class Life {
   }
 }
 
-test('TS-120 the version from before many saves is restored', async () => {
+test('the version from before many saves is restored', async () => {
   const life = new Life();
   life.save('yesterday');
   const at = life.pause();
@@ -92,7 +92,7 @@ test('CV-13 last evening’s text is restored after a day of overwrites', async 
   assert.deepEqual([found.is, life.text], ['changed', 'final']);
 });
 
-test('TS-120 restoring to a time when the record was deleted changes nothing', async () => {
+test('restoring to a time when the record was deleted changes nothing', async () => {
   const life = new Life();
   life.save('old draft');
   const before = life.pause();
@@ -103,7 +103,7 @@ test('TS-120 restoring to a time when the record was deleted changes nothing', a
   assert.deepEqual([(await life.restorer.restore(NAME, before, false)).is, life.text], ['changed', 'old draft']);
 });
 
-test('TS-121 undoing a restore keeps a record recreated since', async () => {
+test('undoing a restore keeps a record recreated since', async () => {
   const life = new Life();
   const at = life.pause();
   life.save('first');
@@ -114,7 +114,7 @@ test('TS-121 undoing a restore keeps a record recreated since', async () => {
   assert.equal(life.text, 'work of Ben');
 });
 
-test('TS-120 nothing is deleted where no earlier version is kept', async () => {
+test('nothing is deleted where no earlier version is kept', async () => {
   const life = new Life({ resolution: 'lww', historyVersions: 0 });
   life.saveBlindly('first');
   const at = life.pause();
@@ -122,7 +122,7 @@ test('TS-120 nothing is deleted where no earlier version is kept', async () => {
   assert.deepEqual([await life.restorer.restore(NAME, at, false), life.text], [{ is: 'unknown' }, 'second']);
 });
 
-test('TS-120 gaps in a history of blind writes are detected', async () => {
+test('gaps in a history of blind writes are detected', async () => {
   const life = new Life({ resolution: 'lww', historyVersions: 3 });
   const before = life.pause();
   life.saveBlindly('v1');
@@ -144,7 +144,7 @@ test('TS-120 gaps in a history of blind writes are detected', async () => {
   );
 });
 
-test('TS-120 a blind deletion leaves no gap in the history', async () => {
+test('a blind deletion leaves no gap in the history', async () => {
   const life = new Life({ resolution: 'lww' });
   life.saveBlindly('old draft');
   const before = life.pause();
@@ -155,7 +155,7 @@ test('TS-120 a blind deletion leaves no gap in the history', async () => {
   assert.deepEqual([(await life.restorer.restore(NAME, before, false)).is, life.text], ['changed', 'old draft']);
 });
 
-test('TS-120 a note is kept if the tombstone of an earlier note of that name was collected', async () => {
+test('a note is kept if the tombstone of an earlier note of that name was collected', async () => {
   const lab = new ReapingLab();
   const life = new Life({}, lab);
   life.save('list of spring');

@@ -144,7 +144,7 @@ test('CV-9 a merge of the siblings’ common ancestors is their base', () => {
   }
 });
 
-test('LV-29 a three-sibling merge does not revive deleted text', () => {
+test('a three-sibling merge does not revive deleted text', () => {
   const names = ['ada', 'ben', 'cleo'];
   const lab = new Lab({ up: names });
   const merges = new MergeScheduler({
@@ -177,7 +177,7 @@ test('LV-29 a three-sibling merge does not revive deleted text', () => {
   );
 });
 
-test('LV-21 a merge made by two members at once is the next merge’s base', () => {
+test('a merge made by two members at once is the next merge’s base', () => {
   const names = ['ada', 'ben'];
   const lab = new Lab({ up: names });
   const merges = names.map(
@@ -217,7 +217,7 @@ test('LV-21 a merge made by two members at once is the next merge’s base', () 
   }
 });
 
-test('LV-21 two releases that merge differently at the same time converge', () => {
+test('two releases that merge differently at the same time converge', () => {
   const names = ['ada', 'ben'];
   for (const older of names) {
     const lab = new Lab({ up: names });
@@ -307,7 +307,7 @@ function windowOn(lab: Lab, name: string): WriteApi {
   };
 }
 
-test('LV-26 an undone merge stays until its versions are restored on their base', async () => {
+test('an undone merge stays until its versions are restored on their base', async () => {
   const names = ['ada', 'ben', 'cleo'];
   const lab = new Lab({ up: names });
   type(lab, 'ada', ['one\n\ntwo']);

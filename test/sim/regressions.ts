@@ -231,7 +231,7 @@ const BEFORE_BATCHES: readonly Regression[] = [
   {
     seed: 5_020_250,
     found:
-      'TS-110: a device waited for ever for copies of a deletion that all had agreed to forget, once the key was written again',
+      'a device waited for ever for copies of a deletion that all had agreed to forget, once the key was written again',
   },
   {
     seed: 5_026_385,

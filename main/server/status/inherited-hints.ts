@@ -1,4 +1,4 @@
-/** Tracks hints left from before startup. How many other replicas have their data is unknown (TS-4). */
+/** Tracks hints left from before startup. How many other replicas have their data is unknown. */
 import type { MemberId, Store } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 

@@ -1,4 +1,4 @@
-/** TS-110: once all members are back online, no member reports unconfirmed writes. */
+/** Once all members are back online, no member reports unconfirmed writes. */
 import type { Simulator } from '../simulator.ts';
 
 /** Describes a member that still reports an under-replicated write, or returns `undefined`. */

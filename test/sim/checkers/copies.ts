@@ -70,7 +70,7 @@ export function checkNotice(history: History, ref: KeyRef, notice: Extract<Notic
   }
 }
 
-/** TS-7: every reported holder had the siblings on its disk, or has since dropped the key. */
+/** Every reported holder had the siblings on its disk, or has since dropped the key. */
 export function checkHolders(history: History, ref: KeyRef, { holders }: PlacementOutcome): void {
   for (const { member, dots, durable } of holders) {
     const seen = seenBy(history, member, ref);

@@ -16,7 +16,7 @@ const PATHS = [
 
 for (const [title, path, ofA, ofB] of PATHS)
   for (const settings of [FOLDER, LWW])
-    test(`LB-5 an id that is issued apart follows ${title}, and outlives the move log (${settings.resolution})`, async () => {
+    test(`an id that is issued apart follows ${title}, and outlives the move log (${settings.resolution})`, async () => {
       const { ada, ben, apart, find } = await startTeam({ settings });
       const [a, b] = await apart(async () => {
         await ada.move(path);
@@ -28,7 +28,7 @@ for (const [title, path, ofA, ofB] of PATHS)
     });
 
 for (const isBlind of [false, true])
-  test(`LB-5 a new record at the old title, written ${isBlind ? 'without' : 'with'} a context, has its own id`, async () => {
+  test(`a new record at the old title, written ${isBlind ? 'without' : 'with'} a context, has its own id`, async () => {
     const { ada, ben, apart, find } = await startTeam();
     const [old, fresh] = await apart(async () => {
       await ada.move('ac');
@@ -40,7 +40,7 @@ for (const isBlind of [false, true])
     assert.deepEqual([await find(old), await find(fresh)], ['c', 'd']);
   });
 
-test('LB-5 the move of another record with the same title does not take the id along', async () => {
+test('the move of another record with the same title does not take the id along', async () => {
   const { ada, ben, apart, find } = await startTeam();
   const id = await apart(async () => {
     await ada.write('c', 'of Ada');
@@ -53,7 +53,7 @@ test('LB-5 the move of another record with the same title does not take the id a
   assert.equal(await find(id), 'e');
 });
 
-test('LB-5 the id of a deleted record does not pass to the record that is moved to its title', async () => {
+test('the id of a deleted record does not pass to the record that is moved to its title', async () => {
   const { ada, ben, apart, find } = await startTeam();
   const id = await apart(async () => {
     await ada.write('a', undefined);
@@ -63,7 +63,7 @@ test('LB-5 the id of a deleted record does not pass to the record that is moved 
   assert.equal(await find(id), 'deleted');
 });
 
-test('LB-5 two records that meet at a title and are joined keep both ids', async () => {
+test('two records that meet at a title and are joined keep both ids', async () => {
   const { team, ada, ben, apart, find } = await startTeam();
   const a = await ada.id('a');
   const c = await apart(async () => {
@@ -78,7 +78,7 @@ test('LB-5 two records that meet at a title and are joined keep both ids', async
   assert.deepEqual([await find(a), await find(c)], ['d', 'd']);
 });
 
-test('LB-6 two ids that are issued apart for one record both follow two moves that are made apart', async () => {
+test('two ids that are issued apart for one record both follow two moves that are made apart', async () => {
   const { ada, ben, apart, find } = await startTeam();
   const [one, other] = await apart(async () => {
     const ids = [await ada.id('a'), await ben.id('a')] as const;
@@ -92,7 +92,7 @@ test('LB-6 two ids that are issued apart for one record both follow two moves th
   assert.equal(await ada.id(await find(one)), await ben.id(await find(one)));
 });
 
-test('LB-6 a later move updates both ids that were issued apart', async () => {
+test('a later move updates both ids that were issued apart', async () => {
   const { ada, ben, apart, find } = await startTeam();
   const [one, other] = await apart(async () => [await ada.id('a'), await ben.id('a')] as const);
   await ada.move('ac');
@@ -100,7 +100,7 @@ test('LB-6 a later move updates both ids that were issued apart', async () => {
   assert.deepEqual([await find(one), await find(other)], ['c', 'c']);
 });
 
-test('LB-7 an id follows a move that did not update it, also after writes without a context', async () => {
+test('an id follows a move that did not update it, also after writes without a context', async () => {
   const { team, ada, ben, find } = await startTeam({ settings: LWW });
   const id = await ben.id('a');
   await ada.write('a', 'A1', true);
@@ -112,7 +112,7 @@ test('LB-7 an id follows a move that did not update it, also after writes withou
   assert.equal(await find(id), 'c');
 });
 
-test('LB-7 the daily scan updates an entry whose move was missed', async () => {
+test('the daily scan updates an entry whose move was missed', async () => {
   const { team, ada, ben, find } = await startTeam({ exchangeIntervalMs: 600_000 });
   const id = await ben.id('a');
   for (const device of [ada, ben]) device.handlers.clear();
@@ -122,7 +122,7 @@ test('LB-7 the daily scan updates an entry whose move was missed', async () => {
   assert.equal(await find(id), 'c');
 });
 
-test('LB-8 an id is not given to another record when the move log has dropped its move', async () => {
+test('an id is not given to another record when the move log has dropped its move', async () => {
   const { team, ada, ben, apart, find } = await startTeam();
   const id = await apart(async () => {
     for (let count = 0; count < 34; count += 1) {
@@ -137,7 +137,7 @@ test('LB-8 an id is not given to another record when the move log has dropped it
 });
 
 for (let seed = 1; seed <= Number(process.env['ID_SEEDS'] ?? 8); seed += 1)
-  test(`LB-9 each id leads to its own record after random moves that are made apart (seed ${seed})`, async () => {
+  test(`each id leads to its own record after random moves that are made apart (seed ${seed})`, async () => {
     const { ada, ben, apart, find } = await startTeam({ seed });
     let state = seed;
     const pick = <T>(items: readonly T[]): T => {

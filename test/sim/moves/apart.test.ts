@@ -74,7 +74,7 @@ const FOLLOWED: readonly (readonly [title: string, path: string, expected: Recor
 ];
 
 for (const [title, path, expected] of FOLLOWED) {
-  test(`MV-10 an edit follows ${title}, and keeps the mover's edit`, async () => {
+  test(`an edit follows ${title}, and keeps the mover's edit`, async () => {
     const { titles } = await apart(async (ada, ben) => {
       await ada.write('a', 'X23');
       await ada.move(path);
@@ -85,7 +85,7 @@ for (const [title, path, expected] of FOLLOWED) {
   });
 }
 
-test('MV-11 an edit that clashes becomes a sibling at the new key, with the common ancestor', async () => {
+test('an edit that clashes becomes a sibling at the new key, with the common ancestor', async () => {
   const { titles, ben } = await apart(async (ada, other) => {
     await ada.move('ac');
     await ada.write('c', 'X23');
@@ -96,7 +96,7 @@ test('MV-11 an edit that clashes becomes a sibling at the new key, with the comm
 });
 
 for (const isBlind of [false, true]) {
-  test(`MV-12 a new note at the old title stays, written ${isBlind ? 'without' : 'with'} a context`, async () => {
+  test(`a new note at the old title stays, written ${isBlind ? 'without' : 'with'} a context`, async () => {
     const { titles, team, ben } = await apart(async (ada, other) => {
       await ada.move('ac');
       await ada.write('a', '456', isBlind);
@@ -109,7 +109,7 @@ for (const isBlind of [false, true]) {
   });
 }
 
-test('MV-13 a move onto a title that was made meanwhile keeps both notes', async () => {
+test('a move onto a title that was made meanwhile keeps both notes', async () => {
   const { titles } = await apart(async (ada, ben) => {
     await ada.move('ac');
     await ben.write('c', '456');
@@ -117,7 +117,7 @@ test('MV-13 a move onto a title that was made meanwhile keeps both notes', async
   assert.deepEqual(titles, { b: '789', c: '123 456' });
 });
 
-test('MV-13 an edit of a deleted note is not merged into the note that took its title', async () => {
+test('an edit of a deleted note is not merged into the note that took its title', async () => {
   const { titles } = await apart(async (ada, ben) => {
     await ada.write('a', 'X89');
     await ada.write('b', undefined);
@@ -127,7 +127,7 @@ test('MV-13 an edit of a deleted note is not merged into the note that took its 
   assert.deepEqual(titles, { b: '78Y X89' });
 });
 
-test('MV-14 a move wins over a deletion, and an edit meets a later deletion at the new key', async () => {
+test('a move wins over a deletion, and an edit meets a later deletion at the new key', async () => {
   const { titles, team, ben } = await apart(async (ada, other) => {
     await ada.move('ac bd');
     await ada.write('d', undefined);
@@ -138,7 +138,7 @@ test('MV-14 a move wins over a deletion, and an edit meets a later deletion at t
   assert.deepEqual(await team.finish(movedTo(ben.ports, nameOf('a'), await ben.read('a'))), nameOf('c'));
 });
 
-test('MV-15 two moves of one note end as one note that asks for its title', async () => {
+test('two moves of one note end as one note that asks for its title', async () => {
   const { titles, team, ben } = await apart(async (ada, other) => {
     await ada.move('ac');
     await ada.write('c', 'X23');
@@ -153,7 +153,7 @@ test('MV-15 two moves of one note end as one note that asks for its title', asyn
   assert.equal(await question(), undefined);
 });
 
-test('MV-15 two moves to the same title ask nothing', async () => {
+test('two moves to the same title ask nothing', async () => {
   const { titles, team, ben } = await apart(async (ada, other) => {
     await ada.write('a', 'X23');
     await ada.move('ac');
@@ -163,7 +163,7 @@ test('MV-15 two moves to the same title ask nothing', async () => {
   assert.equal(await team.finish(otherTitleOf(ben.ports, nameOf('c'), await ben.read('c'))), undefined);
 });
 
-test('MV-17 in a last-writer-wins bucket, a write during the move reaches the new key', async () => {
+test('in a last-writer-wins bucket, a write during the move reaches the new key', async () => {
   const team = new MoveTeam({ members: 2, settings: { ...FOLDER, resolution: 'lww' } });
   const ada = new Desk(team, 'ada');
   await team.run(2_000);
@@ -178,7 +178,7 @@ test('MV-17 in a last-writer-wins bucket, a write during the move reaches the ne
   assert.deepEqual((await ada.read('c')).siblings.map(lettersOf), ['456']);
 });
 
-test('MV-16 a bucket that people merge keeps its siblings where they arose', async () => {
+test('a bucket that people merge keeps its siblings where they arose', async () => {
   const work = async (ada: Desk, ben: Desk): Promise<void> => {
     await ada.move('ac');
     await ben.write('a', '12Y');

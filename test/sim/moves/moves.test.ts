@@ -9,7 +9,7 @@ const SEEDS = Math.ceil(Number(process.env['SIM_SEEDS'] ?? 700) / 4);
 /** Each of these seeds once found a bug. */
 const REGRESSIONS = [34, 71, 111, 207, 303, 442, 598, 755, 772, 939, 1_177];
 
-test(`MV-20 seeds 1 to ${SEEDS} lose no edit, double no note and come to rest`, async () => {
+test(`seeds 1 to ${SEEDS} lose no edit, double no note and come to rest`, async () => {
   let moves = 0;
   for (const seed of new Set([...Array.from({ length: SEEDS }, (_, index) => index + 1), ...REGRESSIONS])) {
     const run = await runMoves(seed);
@@ -34,7 +34,7 @@ const DEFECTS: readonly (readonly [title: string, invariant: string, defect: Def
 ];
 
 for (const [title, invariant, defect] of DEFECTS) {
-  test(`MV-20 the checker notices when ${title}`, async () => {
+  test(`the checker notices when ${title}`, async () => {
     for (let seed = 1; seed <= 20; seed += 1)
       if ((await runMoves(seed, { defect })).violation?.invariant === invariant) return;
     assert.fail('no seed failed');

@@ -8,7 +8,7 @@ const SEEDS = Math.ceil(Number(process.env['SIM_SEEDS'] ?? 700) / 4);
 /** Each of these seeds once found a bug. */
 const REGRESSIONS = [26, 38, 49, 73, 76, 143];
 
-test(`CT-1 seeds 1 to ${SEEDS} count every change once`, async () => {
+test(`seeds 1 to ${SEEDS} count every change once`, async () => {
   let retries = 0;
   for (const seed of new Set([...Array.from({ length: SEEDS }, (_, index) => index + 1), ...REGRESSIONS])) {
     const run = await runStock(seed);
@@ -18,7 +18,7 @@ test(`CT-1 seeds 1 to ${SEEDS} count every change once`, async () => {
   assert.ok(retries > SEEDS, 'changes are retried');
 });
 
-test('CT-1 the checker notices when a second attempt is not cancelled', async () => {
+test('the checker notices when a second attempt is not cancelled', async () => {
   for (let seed = 1; seed <= 20; seed += 1) {
     const { violation } = await runStock(seed, { defect: { ignores: ({ bucket }) => bucket === COUNTS_BUCKET } });
     if (violation?.message.includes('2 times') === true) return;

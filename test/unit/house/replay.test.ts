@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { differences } from '../../replay/compare.ts';
 
-test('CL-300 a new field is no difference, unlike a changed or missing field and a new item', () => {
+test('a new field is no difference, unlike a changed or missing field and a new item', () => {
   assert.deepEqual(differences({ keys: [{ key: 'a' }] }, { keys: [{ key: 'a', size: 1 }], next: 'a' }), []);
   assert.deepEqual(differences({ body: { size: 1, next: null } }, { body: { size: '1' } }), [
     'body.size: 1 → "1"',
@@ -11,7 +11,7 @@ test('CL-300 a new field is no difference, unlike a changed or missing field and
   assert.deepEqual(differences({ keys: ['a', 'c'] }, { keys: ['a', 'b', 'c'] }), ['keys.1: [] → ["b"]']);
 });
 
-test('CL-301 a table may gain columns only at its end', () => {
+test('a table may gain columns only at its end', () => {
   const compare = (...stdout: string[]) => differences({ stdout: ['name  role', 'a  founder', 'done'] }, { stdout });
   assert.deepEqual(compare('name  role  zone', 'a  founder  hall', 'done'), []);
   assert.equal(compare('name  zone  role', 'a  hall  founder', 'done').length, 2);

@@ -52,7 +52,7 @@ function isValid(pattern: string): boolean {
   }
 }
 
-test('LN-1 catalogue names are unique, and German has the same names and ids', () => {
+test('catalogue names are unique, and German has the same names and ids', () => {
   assert.ok(catalogues.length > 10, 'the catalogues were found');
   const names = catalogues.map(({ name }) => name);
   assert.deepEqual(names, [...new Set(names)]);
@@ -62,7 +62,7 @@ test('LN-1 catalogue names are unique, and German has the same names and ids', (
   }
 });
 
-test('LN-2 every pattern is valid Fluent', () => {
+test('every pattern is valid Fluent', () => {
   // Only patterns with a placeable are parsed at run time.
   const isBroken = (pattern: string): boolean => pattern === '' || (pattern.includes('{') && !isValid(pattern));
   assert.deepEqual(
@@ -71,14 +71,14 @@ test('LN-2 every pattern is valid Fluent', () => {
   );
 });
 
-test('LN-2 every variable is spaced so that the compiler finds it', () => {
+test('every variable is spaced so that the compiler finds it', () => {
   assert.deepEqual(
     messagesWhere((english) => /\{\$|\$\w+\}/.test(english)),
     [],
   );
 });
 
-test('LN-3 German has the same variables and tags as English', () => {
+test('German has the same variables and tags as English', () => {
   const all = /(?<=\{\s*)\$\w+|<\w+(?=\s*\/?>)/g;
   // German may omit a variable that only selects a variant, such as the count behind "was" and "were".
   const printed = /(?<=\{\s*)\$\w+(?=\s*\})|<\w+(?=\s*\/?>)/g;
@@ -90,7 +90,7 @@ test('LN-3 German has the same variables and tags as English', () => {
   );
 });
 
-test('LN-4 every message is used in the source', () => {
+test('every message is used in the source', () => {
   const unused = catalogues.flatMap(({ file, name, english }) => {
     const code = codeThatCanName(file);
     const templates = [...code.matchAll(/(?:\bt|\.rich|\.phrase)\(`([^`]+)`/g)].map(

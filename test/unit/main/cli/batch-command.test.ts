@@ -14,7 +14,7 @@ const READ = { key: 'a', status: 200, siblings: [{ value: 'one', encoding: 'utf8
 const MISSING = { key: 'b', status: 404, code: 'NOT_FOUND', message: 'There is no such key.' };
 const UNREACHABLE = { key: 'a', status: 503, code: 'QUORUM_UNREACHABLE', message: 'Too few answers.' };
 
-test('CL-206 batch sends a file or standard input, and ends with the code of the worst key', async () => {
+test('batch sends a file or standard input, and ends with the code of the worst key', async () => {
   const answers = [
     { puts: [WRITTEN], deletes: [], gets: [READ, MISSING] },
     { puts: [UNREACHABLE], deletes: [], gets: [READ, MISSING] },

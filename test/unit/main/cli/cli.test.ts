@@ -31,7 +31,7 @@ test('wrong usage exits with 1, a missing member with 5', async () => {
   assert.doesNotMatch(nobody.err, /\n\s+at /);
 });
 
-test('CL-166 CL-178 a wrong command line says what would be right', async () => {
+test('a wrong command line says what would be right', async () => {
   const dir = join(tmpdir(), 'ringleaf-nobody-here');
   for (const [typed, meant] of [
     ['lst', 'ls'],
@@ -54,7 +54,7 @@ test('CL-166 CL-178 a wrong command line says what would be right', async () => 
   assert.deepEqual(await run(dir, '--version'), { code: 0, out: `${version}\n`, err: '' });
 });
 
-test('CL-178 a refusal names the option that was typed, and what to do', async () => {
+test('a refusal names the option that was typed, and what to do', async () => {
   const answers = [
     [400, '{"code":"BAD_REQUEST","message":"timeoutMs: not a number"}'],
     [503, '{"code":"NO_TEAM","message":"no team"}'],
@@ -80,7 +80,7 @@ test('CL-178 a refusal names the option that was typed, and what to do', async (
   );
 });
 
-test('CL-181 a dry run of a command without one does nothing', async () => {
+test('a dry run of a command without one does nothing', async () => {
   const asked: string[] = [];
   await withMember(
     (request, response) => {
@@ -98,7 +98,7 @@ test('CL-181 a dry run of a command without one does nothing', async () => {
   );
 });
 
-test('CL-187 a conflicting argument and option cause a warning', async () => {
+test('a conflicting argument and option cause a warning', async () => {
   const asked: string[] = [];
   await withMember(
     ({ url = '' }, response) => {
@@ -127,7 +127,7 @@ test('CL-187 a conflicting argument and option cause a warning', async () => {
   );
 });
 
-test('CL-182 global options may precede the command', async () => {
+test('global options may precede the command', async () => {
   await withMember(
     (_, response) => response.end('{"buckets":["desk"]}'),
     async (dir) => {
@@ -141,7 +141,7 @@ test('CL-182 global options may precede the command', async () => {
   );
 });
 
-test('CL-179 an empty result warns if the bucket does not exist', async () => {
+test('an empty result warns if the bucket does not exist', async () => {
   await withMember(
     ({ url }, response) => {
       if (url === '/v1/buckets') response.end(JSON.stringify({ buckets: ['notes', 'stock'] }));
@@ -159,7 +159,7 @@ test('CL-179 an empty result warns if the bucket does not exist', async () => {
   );
 });
 
-test('CL-179 no such warning if offline devices may have the bucket', async () => {
+test('no such warning if offline devices may have the bucket', async () => {
   await withMember(
     ({ url }, response) => {
       response.end(
@@ -220,7 +220,7 @@ test('QP-101 possibly stale output is marked on stderr', async () => {
   }
 });
 
-test('QP-104 BK-102 offline devices are named on stderr', async () => {
+test('QP-104 offline devices are named on stderr', async () => {
   const answer: RequestListener = ({ url }, response) => {
     if (url === '/v1/members') response.end(JSON.stringify([{ memberId: 'm2', name: 'Attic' }]));
     else if (url === '/v1/export?reachable=true') {
@@ -284,7 +284,7 @@ test('history is a table, and restore uses its context', async () => {
   );
 });
 
-test('CL-174 a file that changes while it is sent is not stored', async () => {
+test('a file that changes while it is sent is not stored', async () => {
   const taken: boolean[] = [];
   let path = '';
   const answer: RequestListener = (request, response) => {
@@ -306,7 +306,7 @@ test('CL-174 a file that changes while it is sent is not stored', async () => {
   assert.deepEqual(taken, [false]);
 });
 
-test('TS-129 restore does not report a version missing while replicas are silent', async () => {
+test('restore does not report a version missing while replicas are silent', async () => {
   const body = { context: 'ctx', versions: [], replies: [], partial: { silent: ['ben'], cut: false } };
   await withMember(
     (_, response) => response.end(JSON.stringify(body)),
@@ -379,7 +379,7 @@ test('an import reports siblings and fails with a bad line', async () => {
   }
 });
 
-test('SH-9 a bucket is imported and exported as a spreadsheet', async () => {
+test('a bucket is imported and exported as a spreadsheet', async () => {
   const sent: string[] = [];
   const report = {
     dryRun: false,
@@ -544,7 +544,7 @@ test('MB-36 names of device and person are shown and set', async () => {
   ]);
 });
 
-test('CL-176 admit lets a device in after a yes, then stops pairing', async () => {
+test('admit lets a device in after a yes, then stops pairing', async () => {
   const asking = { memberId: 'm2', name: 'Hall\u001b', person: 'Ben', words: ['apple', 'river'] };
   const asked: string[] = [];
   const answer: RequestListener = (request, response) => {
@@ -581,7 +581,7 @@ test('CL-176 admit lets a device in after a yes, then stops pairing', async () =
   });
 });
 
-test('CL-176 near lists neighbours, and pairs with a unique match', async () => {
+test('near lists neighbours, and pairs with a unique match', async () => {
   const neighbours = [
     { id: 'm1', team: 'Orchard', person: 'Anna' },
     { id: 'm3', team: 'Orchard', person: null },
@@ -617,7 +617,7 @@ function keeping(): { readonly answer: RequestListener; readonly puts: unknown[]
   return { answer, puts };
 }
 
-test('CL-163 a value that begins with a dash is a value', async () => {
+test('a value that begins with a dash is a value', async () => {
   const { answer, puts } = keeping();
   await withMember(answer, async (dir) => {
     for (const words of [['-5'], ['- milk'], ['--json', '-0.5 °C'], ['--', '-x'], ['---\ntitle: x']])
@@ -632,7 +632,7 @@ test('CL-163 a value that begins with a dash is a value', async () => {
   );
 });
 
-test('CL-164 put rejects ambiguous or unreadable input and writes nothing', async () => {
+test('put rejects ambiguous or unreadable input and writes nothing', async () => {
   const { answer, puts } = keeping();
   await withMember(answer, async (dir) => {
     assert.match((await run(dir, 'put', 'b', 'k', 'two', 'words')).err, /"words" is one word too many.*quotes/);
@@ -643,7 +643,7 @@ test('CL-164 put rejects ambiguous or unreadable input and writes nothing', asyn
   assert.deepEqual(puts, []);
 });
 
-test('CL-186 the where command names the devices with copies', async () => {
+test('the where command names the devices with copies', async () => {
   const placed = {
     partition: 3,
     position: 'ff',
@@ -664,7 +664,7 @@ test('CL-186 the where command names the devices with copies', async () => {
   );
 });
 
-test('CL-185 a command with an extra argument does nothing', async () => {
+test('a command with an extra argument does nothing', async () => {
   const asked: string[] = [];
   await withMember(
     (request, response) => {
@@ -690,7 +690,7 @@ test('CL-185 a command with an extra argument does nothing', async () => {
   assert.deepEqual(asked, ['/v1/buckets/notes/keys?prefix=May']);
 });
 
-test('CL-187 an inapplicable option causes a warning and is ignored', async () => {
+test('an inapplicable option causes a warning and is ignored', async () => {
   await withMember(
     (_, response) => response.end('{"context":"c","siblings":[]}'),
     async (dir) => {
@@ -711,7 +711,7 @@ test('CL-187 an inapplicable option causes a warning and is ignored', async () =
   );
 });
 
-test('CL-188 a retry with the same write id is one write', async () => {
+test('a retry with the same write id is one write', async () => {
   const ids: unknown[] = [];
   await withMember(
     ({ headers }, response) => {
@@ -732,7 +732,7 @@ test('CL-188 a retry with the same write id is one write', async () => {
   );
 });
 
-test('CL-165 the file extension determines the content type', async () => {
+test('the file extension determines the content type', async () => {
   const { answer, puts } = keeping();
   await withMember(answer, async (dir) => {
     const file = join(dir, 'scope.json');
@@ -770,7 +770,7 @@ test('CL-165 the file extension determines the content type', async () => {
   ]);
 });
 
-test('CL-165 a large text gets no charset', async () => {
+test('a large text gets no charset', async () => {
   const { answer, puts } = keeping();
   await withMember(answer, async (dir) => {
     for (const name of ['customers.csv', 'customers']) {
@@ -784,7 +784,7 @@ test('CL-165 a large text gets no charset', async () => {
   );
 });
 
-test('CL-166 each command has help, and starts nothing', async () => {
+test('each command has help, and starts nothing', async () => {
   const dir = join(tmpdir(), 'ringleaf-nobody-here');
   const all = await run(dir, '--help');
   const names = [...all.out.matchAll(/^ringleaf ([\w-]+)/gm)].map(([, name = '']) => name);
@@ -810,7 +810,7 @@ test('CL-166 each command has help, and starts nothing', async () => {
   );
 });
 
-test('CL-167 an export replaces its file whole or not at all', async () => {
+test('an export replaces its file whole or not at all', async () => {
   let isCut = true;
   await withMember(
     (_, response) => {
@@ -838,7 +838,7 @@ test('CL-167 an export replaces its file whole or not at all', async () => {
 });
 
 test(
-  'CL-167 output that a full disk refuses is an error',
+  'output that a full disk refuses is an error',
   { skip: existsSync('/dev/full') ? false : 'no /dev/full' },
   async () => {
     await withMember(
@@ -857,7 +857,7 @@ test(
   },
 );
 
-test('CL-168 a member that stops midway says how to finish importing', async () => {
+test('a member that stops midway says how to finish importing', async () => {
   await withMember(
     (request) => request.once('data', () => request.destroy()),
     async (dir) => {
@@ -869,7 +869,7 @@ test('CL-168 a member that stops midway says how to finish importing', async () 
   );
 });
 
-test('CL-169 a human-readable list fills its page', async () => {
+test('a human-readable list fills its page', async () => {
   const asked: (string | undefined)[] = [];
   const row = (key: string) => ({ key, siblings: 1, contentType: 't', size: 1, writtenAt: 'now' });
   const pages = [
@@ -894,7 +894,7 @@ test('CL-169 a human-readable list fills its page', async () => {
   );
 });
 
-test('CL-173 names are marked as in the window', () => {
+test('names are marked as in the window', () => {
   for (const name of [
     'x',
     'x ',
@@ -912,7 +912,7 @@ test('CL-173 names are marked as in the window', () => {
     assert.equal(showName(name), visible(name), JSON.stringify(name));
 });
 
-test('CL-172 an export for Windows shells is equivalent ASCII', async () => {
+test('an export for Windows shells is equivalent ASCII', async () => {
   const json = JSON.stringify({ value: 'Café 🔌 \\ é', key: '钥匙' });
   const pieces = Readable.from([...Buffer.from(json)].map((byte) => Buffer.from([byte])));
   const printed = await text(Readable.from(inAscii(pieces)));

@@ -6,7 +6,7 @@ import { invocationOf } from '../../../../main/cli/invocation.ts';
 import { pipePath } from '../../../../main/base/device/data-dir-name.ts';
 import { parseStartOptions } from '../../../../main/base/device/options.ts';
 
-test('CL-1 refusals exit with 4, missing members 5, bad use 1', () => {
+test('refusals exit with 4, missing members 5, bad use 1', () => {
   const codes = [
     'QUARANTINED',
     'STORE_READ_ONLY',
@@ -24,7 +24,7 @@ test('CL-1 refusals exit with 4, missing members 5, bad use 1', () => {
   assert.deepEqual(codes.map(exitCodeOf), [4, 4, 4, 4, 4, 5, 5, 5, 2, 1, 1, 1]);
 });
 
-test('CL-2 command line and member agree on a data folder', () => {
+test('command line and member agree on a data folder', () => {
   const given = '/tmp/ringleaf here/data';
   const { dataDir } = parseStartOptions(['--data-dir', given], {});
   for (const one of [given, `${given}/`, relative('.', given), '/tmp/x/../ringleaf here//data']) {
@@ -33,7 +33,7 @@ test('CL-2 command line and member agree on a data folder', () => {
   }
 });
 
-test('CL-2 a folder has one Windows pipe, however it is written', () => {
+test('a folder has one Windows pipe, however it is written', () => {
   const pipe = pipePath('C:\\Users\\Ada\\Ringleaf');
   assert.match(pipe, /^\\\\\.\\pipe\\ringleaf-[0-9a-f]{32}$/);
   for (const same of [

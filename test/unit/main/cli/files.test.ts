@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
 import { saveTo } from '../../../../main/cli/files.ts';
 
-test('CL-167 concurrent exports to one file leave one complete export', async () => {
+test('concurrent exports to one file leave one complete export', async () => {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-files-'));
   const file = join(dir, 'backup.jsonl');
   let running = 0;

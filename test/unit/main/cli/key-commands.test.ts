@@ -39,7 +39,7 @@ function keyWith(
   return { answer, writes };
 }
 
-test('CL-190 resolve replaces what --context covers, and no more', async () => {
+test('resolve replaces what --context covers, and no more', async () => {
   const { answer, writes } = keyWith([
     sibling('a:1', 'A'),
     sibling('b:1', 'B'),
@@ -62,7 +62,7 @@ test('CL-190 resolve replaces what --context covers, and no more', async () => {
   );
 });
 
-test('CL-190 restore replaces a single value, but only lists several siblings', async () => {
+test('restore replaces a single value, but only lists several siblings', async () => {
   const earlier = [sibling('z:1', 'old')];
   for (const [there, code, context] of [
     [[sibling('a:1', 'A'), sibling('b:1', 'B')], 3, undefined],
@@ -83,7 +83,7 @@ test('CL-190 restore replaces a single value, but only lists several siblings', 
   }
 });
 
-test('CL-187 a read-only command warns about --context and ignores it', async () => {
+test('a read-only command warns about --context and ignores it', async () => {
   const { answer } = keyWith([sibling('a:1', 'A')]);
   await withMember(answer, async (dir) => {
     const { code, err } = await run(dir, 'get', 'b', 'k', '--json', '--context', 'seen');
@@ -91,7 +91,7 @@ test('CL-187 a read-only command warns about --context and ignores it', async ()
   });
 });
 
-test('CL-189 a command that changes many things refuses a narrowing option that it lacks', async () => {
+test('a command that changes many things refuses a narrowing option that it lacks', async () => {
   const asked: unknown[] = [];
   await withMember(
     ({ url }, response) => response.end(JSON.stringify(asked.push(url))),
@@ -118,7 +118,7 @@ test('CL-189 a command that changes many things refuses a narrowing option that 
   assert.deepEqual(asked, []);
 });
 
-test('CL-189 the Trash commands obey --bucket and --key, and harmless options stay warnings', async () => {
+test('the Trash commands obey --bucket and --key, and harmless options stay warnings', async () => {
   const asked: string[] = [];
   const answer = { items: 0, bytes: 0, emptied: { items: 0, bytes: 0 }, emptying: null, id: '1', failures: [] };
   await withMember(
@@ -144,7 +144,7 @@ test('CL-189 the Trash commands obey --bucket and --key, and harmless options st
   );
 });
 
-test('CL-187 restore warns of options that belong to its other mode', async () => {
+test('restore warns of options that belong to its other mode', async () => {
   await withMember(
     (request, response) => {
       response.end(
@@ -176,7 +176,7 @@ test('CL-187 restore warns of options that belong to its other mode', async () =
   });
 });
 
-test('CL-178 get does not write siblings to a file, and says so', async () => {
+test('get does not write siblings to a file, and says so', async () => {
   const { answer } = keyWith([sibling('a:1', 'A'), sibling('b:1', 'B')]);
   await withMember(answer, async (dir) => {
     const { code, err } = await run(dir, 'get', 'b', 'k', '--file', 'lamp.txt');
@@ -186,7 +186,7 @@ test('CL-178 get does not write siblings to a file, and says so', async () => {
   });
 });
 
-test('CL-189 an import refuses --context', async () => {
+test('an import refuses --context', async () => {
   const { answer, writes } = keyWith([sibling('a:1', 'A')]);
   await withMember(answer, async (dir) => {
     const { code, err } = await run(dir, 'import', 'plan.jsonl', '--context', 'seen');
@@ -196,7 +196,7 @@ test('CL-189 an import refuses --context', async () => {
   assert.deepEqual(writes, []);
 });
 
-test('CL-191 a new value has the type of the file that it replaces', async () => {
+test('a new value has the type of the file that it replaces', async () => {
   const record = 'application/vnd.ringleaf.file;id=x;size=9;type=image%2Fpng';
   const { answer, writes } = keyWith([
     sibling('a:1', '{}', { contentType: record, file: { size: 9, contentType: 'image/png' } }),
@@ -212,7 +212,7 @@ test('CL-191 a new value has the type of the file that it replaces', async () =>
   );
 });
 
-test('CL-195 changing a file’s type keeps its parts', async () => {
+test('changing a file’s type keeps its parts', async () => {
   const photo = manifestFor([Buffer.alloc(9)], 'application/octet-stream', 'q-kuQnI0u-pMEqc2NJMA0w');
   const version = sibling('a:1', encodeManifest(photo).toString('base64'), {
     encoding: 'base64',
@@ -235,7 +235,7 @@ test('CL-195 changing a file’s type keeps its parts', async () => {
   );
 });
 
-test('CL-174 a download uses the same read options as its lookup', async () => {
+test('a download uses the same read options as its lookup', async () => {
   const asked: string[] = [];
   const version = sibling('a:1', '', { file: { size: 5, contentType: 'image/png' } });
   const answer: RequestListener = ({ url = '', headers: { accept } }, response) => {
@@ -246,7 +246,7 @@ test('CL-174 a download uses the same read options as its lookup', async () => {
   assert.deepEqual(asked, ['r=one', 'r=one&version=a%3A1']);
 });
 
-test('CL-188 a large file that is sent again under its id is one write', async () => {
+test('a large file that is sent again under its id is one write', async () => {
   const ids: unknown[] = [];
   const answer: RequestListener = (request, response) => {
     if (request.method === 'GET') return void response.end('{"partBytes":524288,"hashes":[]}');

@@ -23,7 +23,7 @@ function modulesOf(args: readonly string[]): readonly string[] {
   return (ended.output[3] ?? '').split('\n').filter((url) => url.startsWith('file:'));
 }
 
-test('CL-140 a command loads neither the member nor a package', () => {
+test('a command loads neither the member nor a package', () => {
   const folder = mkdtempSync(join(tmpdir(), 'ringleaf-loading-'));
   try {
     const data = ['--data-dir', folder];

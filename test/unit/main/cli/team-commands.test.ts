@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { run, withMember } from './fake-member.ts';
 
-test('CL-192 each list says how many partitions it lacks', async () => {
+test('each list says how many partitions it lacks', async () => {
   await withMember(
     (_, response) => response.end(JSON.stringify({ buckets: ['notes'], keys: [], conflicts: [], partial: [1, 2, 3] })),
     async (dir) => {
@@ -12,7 +12,7 @@ test('CL-192 each list says how many partitions it lacks', async () => {
   );
 });
 
-test('CL-193 a list prints the option that fetches the next page', async () => {
+test('a list prints the option that fetches the next page', async () => {
   const row = { key: 'milk 2', siblings: 1, contentType: 'text/plain', size: 1, writtenAt: '' };
   await withMember(
     (_, response) => response.end(JSON.stringify({ keys: [row], next: row.key })),
@@ -22,7 +22,7 @@ test('CL-193 a list prints the option that fetches the next page', async () => {
   );
 });
 
-test('TM-27 the list of jobs says which ones failed, wholly or in part', async () => {
+test('the list of jobs says which ones failed, wholly or in part', async () => {
   const job = { id: 'id', kind: 'move', state: 'done', total: 2 };
   const jobs = [0, 1, 2].map((done) => ({ ...job, done, failed: 2 - done }));
   await withMember(

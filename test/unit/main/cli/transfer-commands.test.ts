@@ -34,7 +34,7 @@ function importer(): { readonly answer: RequestListener; readonly came: string[]
   return { answer, came };
 }
 
-test('CL-189 a backup is refused where another bucket or a column is named', async () => {
+test('a backup is refused where another bucket or a column is named', async () => {
   const { answer, came } = importer();
   await withMember(answer, async (dir) => {
     for (const name of ['notes.jsonl', 'notes.txt']) {
@@ -48,7 +48,7 @@ test('CL-189 a backup is refused where another bucket or a column is named', asy
   assert.deepEqual(came, []);
 });
 
-test('CL-189 a backup is imported with the name of its own bucket', async () => {
+test('a backup is imported with the name of its own bucket', async () => {
   const { answer, came } = importer();
   const long = line('notes', 'x'.repeat(100_000));
   // The last line is a file part.
@@ -71,7 +71,7 @@ test('CL-189 a backup is imported with the name of its own bucket', async () => 
   assert.ok(files.every((file, at) => came[2 * at] === file && came[2 * at + 1] === file));
 });
 
-test('SH-9 an import reports its guesses and omissions', async () => {
+test('an import reports its guesses and omissions', async () => {
   const report = {
     dryRun: false,
     rows: 1,
@@ -99,7 +99,7 @@ test('SH-9 an import reports its guesses and omissions', async () => {
   );
 });
 
-test('SH-15 an import reports how many names look reformatted, and the command to match them', async () => {
+test('an import reports how many names look reformatted, and the command to match them', async () => {
   const asked: string[] = [];
   const respelled = [
     { row: 2, name: '7', keys: ['007'] },
@@ -148,7 +148,7 @@ test('SH-15 an import reports how many names look reformatted, and the command t
   );
 });
 
-test('CL-187 an option for the other file format causes a warning', async () => {
+test('an option for the other file format causes a warning', async () => {
   const { answer } = importer();
   await withMember(answer, async (dir) => {
     await writeFile(join(dir, 'notes.jsonl'), line('notes', 'plan'));
@@ -172,7 +172,7 @@ test('CL-187 an option for the other file format causes a warning', async () => 
   );
 });
 
-test('CL-178 exporting a backup to a spreadsheet name causes a warning', async () => {
+test('exporting a backup to a spreadsheet name causes a warning', async () => {
   await withMember(
     (_, response) => response.end(line('notes', 'plan')),
     async (dir) => {
@@ -192,7 +192,7 @@ test('CL-178 exporting a backup to a spreadsheet name causes a warning', async (
   );
 });
 
-test('CL-1 an import that the disk refuses may succeed later', async () => {
+test('an import that the disk refuses may succeed later', async () => {
   const failed = [
     { line: 1, error: { code: 'BAD_REQUEST', message: '' } },
     { line: 2, error: { code: 'STORE_READ_ONLY', message: '' } },

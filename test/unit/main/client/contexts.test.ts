@@ -17,7 +17,7 @@ function afterOverlappingReads(...results: readonly string[]): Contexts {
   return contexts;
 }
 
-test('CN-5 each write follows the last read or write that succeeded', () => {
+test('each write follows the last read or write that succeeded', () => {
   const contexts = new Contexts();
   assert.equal(written(contexts, 'a'), '');
   assert.equal(written(contexts, 'b'), 'a');
@@ -29,7 +29,7 @@ test('CN-5 each write follows the last read or write that succeeded', () => {
   assert.equal(written(contexts), 'e');
 });
 
-test('CN-6 once reads have overlapped, every write of that key needs its own context', () => {
+test('once reads have overlapped, every write of that key needs its own context', () => {
   for (const contexts of [afterOverlappingReads('v', 'v'), afterOverlappingReads('new', 'old')]) {
     for (const _ of [1, 2, 3]) assert.throws(() => written(contexts), REFUSED);
     contexts.read('k').end('later');
@@ -38,7 +38,7 @@ test('CN-6 once reads have overlapped, every write of that key needs its own con
   }
 });
 
-test('CN-6 a read during a write does not lend its context to the writer', () => {
+test('a read during a write does not lend its context to the writer', () => {
   const contexts = new Contexts();
   const [write, read] = [contexts.write('k'), contexts.read('k')];
   write.end('a');
@@ -46,7 +46,7 @@ test('CN-6 a read during a write does not lend its context to the writer', () =>
   assert.throws(() => written(contexts), REFUSED);
 });
 
-test('CN-6 an update is remembered only if no read awaits its write', () => {
+test('an update is remembered only if no read awaits its write', () => {
   const contexts = new Contexts();
   contexts.writeApart('k').end('updated');
   assert.equal(written(contexts), 'updated');
@@ -55,7 +55,7 @@ test('CN-6 an update is remembered only if no read awaits its write', () => {
   assert.equal(written(contexts), 'v');
 });
 
-test('CN-7 the least recently used keys are forgotten, by count and by size', () => {
+test('the least recently used keys are forgotten, by count and by size', () => {
   for (const [count, context] of [[10_001, 'c'] as const, [100, 'c'.repeat(60_000)] as const]) {
     const contexts = new Contexts();
     for (let number = 0; number < count; number += 1) {

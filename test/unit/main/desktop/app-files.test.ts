@@ -53,7 +53,7 @@ test('only the main page, at any route, counts as home', () => {
   assert.equal(isHomeUrl('app://ringleaf/?x=1'), false);
 });
 
-test('DM-19 only web and mail URLs are opened externally', () => {
+test('only web and mail URLs are opened externally', () => {
   for (const url of ['https://example.org/a', 'http://127.0.0.1:8080', 'mailto:ada@example.org'])
     assert.equal(isExternalUrl(url), true, url);
   for (const url of [

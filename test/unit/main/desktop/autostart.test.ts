@@ -12,13 +12,13 @@ import {
 } from '../../../../main/desktop/autostart.ts';
 import { relaunchArgs, launchOf } from '../../../../main/desktop/launch.ts';
 
-test('DM-8 the folder is that of the XDG specification', () => {
+test('the folder is that of the XDG specification', () => {
   assert.equal(autostartDir({}, '/home/ada'), '/home/ada/.config/autostart');
   assert.equal(autostartDir({ XDG_CONFIG_HOME: '/x' }, '/home/ada'), '/x/autostart');
   assert.equal(autostartDir({ XDG_CONFIG_HOME: 'relative' }, '/home/ada'), '/home/ada/.config/autostart');
 });
 
-test('DM-8 the autostart entry escapes and quotes its command', () => {
+test('the autostart entry escapes and quotes its command', () => {
   const text = autostartText(['/opt/Ring "leaf"/a$b`c\\d', '100%', '--hidden']);
   assert.match(text, /^\[Desktop Entry\]\nType=Application\nName=Ringleaf\n/);
   const exec = /^Exec=(.*)$/m.exec(text)?.[1] ?? '';
@@ -49,14 +49,14 @@ function windowsArguments(line: string): string[] {
   return begun || current !== '' ? [...args, current] : args;
 }
 
-test('DM-143 a data folder with a space stays one argument', () => {
+test('a data folder with a space stays one argument', () => {
   const args = ['--data-dir', 'C:\\Users\\Ada Lovelace\\My Data\\', '--hidden'];
   assert.equal(args.map(windowsArgument).join(' '), '--data-dir "C:\\Users\\Ada Lovelace\\My Data\\\\" --hidden');
   for (const hard of [args, ['a\\"b c', '', '\\\\server\\d e'], ['"', 'tab\there']])
     assert.deepEqual(windowsArguments(hard.map(windowsArgument).join(' ')), hard);
 });
 
-test('DM-8 start at login writes and removes its file', () => {
+test('start at login writes and removes its file', () => {
   const home = mkdtempSync(join(tmpdir(), 'ringleaf-autostart-'));
   try {
     const folder = autostartDir({}, home);
@@ -73,7 +73,7 @@ test('DM-8 start at login writes and removes its file', () => {
   }
 });
 
-test('DM-8 a start at login is hidden, on any data folder', () => {
+test('a start at login is hidden, on any data folder', () => {
   const surroundings = { env: {}, appData: '/app' };
   assert.equal(launchOf(['ringleaf', '--hidden'], surroundings).hidden, true);
   assert.equal(launchOf(['ringleaf', 'ringleaf://join/a', '--hidden'], surroundings).hidden, false);
@@ -81,7 +81,7 @@ test('DM-8 a start at login is hidden, on any data folder', () => {
   assert.deepEqual(launchOf(['ringleaf', '--data-dir', '/d'], surroundings).dataDirArgs, ['--data-dir', '/d']);
 });
 
-test('DM-24 a relaunch is visible and gets only the new link', () => {
+test('a relaunch is visible and gets only the new link', () => {
   const first = ['app', '--data-dir', '/d', '--hidden', 'ringleaf://join/old'];
   assert.deepEqual(relaunchArgs(first, null), ['app', '--data-dir', '/d']);
   assert.deepEqual(relaunchArgs(first, { invite: 'new' }), ['app', '--data-dir', '/d', 'ringleaf://join/new']);

@@ -36,7 +36,7 @@ function run(
 const conflict = (key: string): NotificationEvent => ({ type: 'conflict', bucket: 'b', key });
 const resolved = (key: string): NotificationEvent => ({ type: 'resolved', bucket: 'b', key });
 
-test('DM-3 conflicts that come together are one notification', () => {
+test('conflicts that come together are one notification', () => {
   assert.deepEqual(
     run(
       [
@@ -50,7 +50,7 @@ test('DM-3 conflicts that come together are one notification', () => {
   );
 });
 
-test('DM-3 notifications are rate-limited, however many conflicts arrive', () => {
+test('notifications are rate-limited, however many conflicts arrive', () => {
   const storm = Array.from({ length: 2_000 }, (_, nth) => [nth * 100, conflict(`k${nth}`)] as const);
   const shown = run(storm, 100 * QUIET_MS);
   for (const [nth, { at }] of shown.entries()) if (nth > 0) assert.ok(at - shown[nth - 1]!.at >= QUIET_MS, String(at));
@@ -58,7 +58,7 @@ test('DM-3 notifications are rate-limited, however many conflicts arrive', () =>
   assert.ok(shown.length <= 5);
 });
 
-test('DM-3 a conflict is reported once, and only while unresolved', () => {
+test('a conflict is reported once, and only while unresolved', () => {
   assert.deepEqual(
     run(
       [
@@ -84,7 +84,7 @@ test('DM-3 a conflict is reported once, and only while unresolved', () => {
   );
 });
 
-test('DM-3 the list of reported conflicts is bounded', () => {
+test('the list of reported conflicts is bounded', () => {
   let state = INITIAL_NOTIFICATION_STATE;
   for (let nth = 0; nth < 3 * REPORTED_MAX; nth += 1) {
     state = notificationStep(state, conflict(`k${nth}`), nth).state;
@@ -93,7 +93,7 @@ test('DM-3 the list of reported conflicts is bounded', () => {
   assert.ok(state.gathered.length <= REPORTED_MAX && state.reported.length <= REPORTED_MAX);
 });
 
-test('DM-4 a notification opens one conflict directly, several as a list', () => {
+test('a notification opens one conflict directly, several as a list', () => {
   const one: ConflictKey = { bucket: 'no/tes', key: 'a b' };
   assert.deepEqual(notificationText([one], true), {
     title: 'A record was changed by two people',
@@ -112,7 +112,7 @@ test('DM-4 a notification opens one conflict directly, several as a list', () =>
   assert.ok(notificationText([{ bucket: 'b', key: '🌱'.repeat(500) }], true).body.length < 130);
 });
 
-test('DM-5 conflicts caused by local writes are recognized', () => {
+test('conflicts caused by local writes are recognized', () => {
   const now = 1_000_000;
   const by = (writtenBy: string, writtenAtMs: number): { writtenBy: string; writtenAtMs: number } => ({
     writtenBy,

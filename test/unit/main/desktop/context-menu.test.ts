@@ -14,7 +14,7 @@ const shown = (place: Partial<MenuPlace>, platform = 'linux'): readonly string[]
     line.type === 'line' ? '–' : 'label' in line ? line.label : `${line.type} ${line.word}`,
   );
 
-test('DM-19 a misspelled word has suggestions and can be learned', () => {
+test('a misspelled word has suggestions and can be learned', () => {
   assert.deepEqual(shown({ misspelledWord: 'teh', dictionarySuggestions: ['the', 'tech'] }).slice(0, 4), [
     'replace the',
     'replace tech',
@@ -24,7 +24,7 @@ test('DM-19 a misspelled word has suggestions and can be learned', () => {
   assert.deepEqual(shown({ misspelledWord: 'Müllabfuhr' }).slice(0, 2), ['No suggestions', 'learn Müllabfuhr']);
 });
 
-test('DM-19 the context menu offers only actions that apply', () => {
+test('the context menu offers only actions that apply', () => {
   assert.deepEqual(shown({}), ['Cut', 'Copy', 'Paste', 'Paste without format', '–', 'Select all']);
   assert.deepEqual(shown({ isEditable: false }), []);
   assert.deepEqual(shown({ isEditable: false, selectionText: 'word' }), ['Copy']);

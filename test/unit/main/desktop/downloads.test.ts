@@ -73,7 +73,7 @@ function given(
   return { item, told, progress, saving };
 }
 
-test('WN-35 the page learns once how saving a file ended', () => {
+test('the page learns once how saving a file ended', () => {
   for (const [state, outcome] of [
     ['completed', 'saved'],
     ['cancelled', 'cancelled'],
@@ -87,7 +87,7 @@ test('WN-35 the page learns once how saving a file ended', () => {
   }
 });
 
-test('WN-35 an interrupted download counts as failed', () => {
+test('an interrupted download counts as failed', () => {
   const { item, told } = given();
   item.emit('updated', {}, 'interrupted');
   assert.equal(item.cancelled, 1);
@@ -97,7 +97,7 @@ test('WN-35 an interrupted download counts as failed', () => {
   );
 });
 
-test('FI-22 a download reports progress and can be cancelled', () => {
+test('a download reports progress and can be cancelled', () => {
   const { item, told, progress, saving } = given();
   item.emit('updated', {}, 'progressing');
   assert.deepEqual(progress, [7]);
@@ -110,7 +110,7 @@ test('FI-22 a download reports progress and can be cancelled', () => {
   );
 });
 
-test('FI-22 a failed download reports its read error', () => {
+test('a failed download reports its read error', () => {
   const { item, told } = given('plan.pdf', undefined, null, 'It is on Ben’s laptop.');
   item.emit('updated', {}, 'interrupted');
   assert.deepEqual(told, [
@@ -118,7 +118,7 @@ test('FI-22 a failed download reports its read error', () => {
   ]);
 });
 
-test('WN-35 the save dialog opens unless the download was blocked', () => {
+test('the save dialog opens unless the download was blocked', () => {
   assert.deepEqual(given().item.options, {
     title: 'Save x.jsonl',
     defaultPath: '/home/ada/x.jsonl',
@@ -134,7 +134,7 @@ test('WN-35 the save dialog opens unless the download was blocked', () => {
   assert.deepEqual([item.options, told], [{}, []]);
 });
 
-test('FI-14 a document opens, a program is only shown', async () => {
+test('a document opens, a program is only shown', async () => {
   const opened: string[] = [];
   for (const name of ['lift.PDF', 'setup.exe', 'run.desktop']) {
     const { item } = given(name, undefined, opened);
@@ -145,7 +145,7 @@ test('FI-14 a document opens, a program is only shown', async () => {
   await soon(async () => assert.deepEqual(opened.toSorted(), ['open lift.PDF', 'show run.desktop', 'show setup.exe']));
 });
 
-test('FI-29 a sweep deletes unchanged and incomplete copies, and keeps changes', async () => {
+test('a sweep deletes unchanged and incomplete copies, and keeps changes', async () => {
   const opening = { folder: join(COPIES, 'swept'), open: () => Promise.resolve(''), showInFolder: () => undefined };
   const [unchanged, changed, savedAs, incomplete] = ['a.txt', 'b.txt', 'c.txt', 'd.txt'].map((name) =>
     reserveCopyPath(name, opening),

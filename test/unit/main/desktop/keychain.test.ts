@@ -50,7 +50,7 @@ test('SC-17 the asynchronous calls open a synchronously sealed secret', async ()
   await assert.rejects(started(current).open(sealed), /No access .*is locked/);
 });
 
-test('SC-18 Electron’s own fallback does not count as a keychain', async () => {
+test('Electron’s own fallback does not count as a keychain', async () => {
   for (const backend of ['basic_text', 'unknown', 'something new']) {
     const storage = Object.assign(new FakeSafeStorage(), { backend });
     const { isUsable, words } = new SystemKeychain('linux', storage).status;
@@ -63,7 +63,7 @@ test('SC-18 Electron’s own fallback does not count as a keychain', async () =>
   assert.equal(new SystemKeychain('freebsd', new FakeSafeStorage()).status.isUsable, false);
 });
 
-test('SC-18 checking availability does not access the keychain', () => {
+test('checking availability does not access the keychain', () => {
   const storage = new FakeSafeStorage();
   assert.deepEqual(new SystemKeychain('linux', storage).status, {
     isUsable: true,
@@ -72,7 +72,7 @@ test('SC-18 checking availability does not access the keychain', () => {
   assert.equal(storage.asked, 0);
 });
 
-test('SC-18 a locked keychain and a reset one give different errors', async () => {
+test('a locked keychain and a reset one give different errors', async () => {
   const storage = new FakeSafeStorage();
   const sealed = await started(storage).seal(SECRET);
   storage.isAvailable = false;
@@ -90,7 +90,7 @@ test('SC-18 a locked keychain and a reset one give different errors', async () =
   }
 });
 
-test('SC-18 a keychain that loses secrets is not used', async () => {
+test('a keychain that loses secrets is not used', async () => {
   const forgetful = new (class extends FakeSafeStorage {
     override decryptString(): string {
       return 'something else';

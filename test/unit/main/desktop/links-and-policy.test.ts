@@ -66,7 +66,7 @@ test('the safe mode page escapes its reason', () => {
   assert.doesNotMatch(safeModePage({ reason: '<img src=x>', dataDir: '"&', nonce: NONCE }), /<img|"&</);
 });
 
-test('DM-15 a window is restored onto a connected screen', () => {
+test('a window is restored onto a connected screen', () => {
   const place = { x: 10, y: 20, width: 900, height: 600 };
   const screen = { x: 0, y: 0, width: 1_600, height: 1_000 };
   assert.deepEqual(windowStateOf(windowStateText(place, true), [screen]), { place, maximized: true });

@@ -15,7 +15,7 @@ function inFolder(check: (folder: string) => void): void {
   }
 }
 
-test('DM-9 the log keeps within its files across restarts', () => {
+test('the log keeps within its files across restarts', () => {
   inFolder((folder) => {
     const file = join(folder, 'logs', 'ringleaf.log');
     for (let start = 0; start < 3; start += 1) {
@@ -35,7 +35,7 @@ test('DM-9 the log keeps within its files across restarts', () => {
   });
 });
 
-test('DM-9 log lines are bounded, and write errors are ignored', () => {
+test('log lines are bounded, and write errors are ignored', () => {
   inFolder((folder) => {
     const log = new LogFile(join(folder, 'a.log'), 100_000);
     log.write('x'.repeat(1_000_000));
@@ -47,7 +47,7 @@ test('DM-9 log lines are bounded, and write errors are ignored', () => {
   });
 });
 
-test('DM-9 output is split into lines regardless of chunk boundaries', () => {
+test('output is split into lines regardless of chunk boundaries', () => {
   const lines: string[] = [];
   const cut = lineSplitter((line) => lines.push(line));
   for (const text of ['a', 'b\nc\n\nd', 'e\n', 'y'.repeat(40_000)]) cut(text);
@@ -68,7 +68,7 @@ const SECRETS = {
   bucket: 'wages-bucket',
 };
 
-test('DM-10 the diagnostics hold no key, value, name or secret', () => {
+test('the diagnostics hold no key, value, name or secret', () => {
   const { key, value, token, invite, team, home, device, bucket } = SECRETS;
   const line = (facts: object): string => JSON.stringify({ level: 50, time: 1, pid: 7, name: device, ...facts });
   const text = diagnosticsText({
@@ -209,7 +209,7 @@ test('DM-10 the diagnostics hold no key, value, name or secret', () => {
   assert.ok(bundle.options.includes('/ip4/0.0.0.0/tcp/0') && bundle.options.includes('--create-team'));
 });
 
-test('DM-10 only harmless values of options are shown', () => {
+test('only harmless values of options are shown', () => {
   assert.deepEqual(redactedOptions(['--join', 'x', '--weight', '2', '--name=Cleo']), [
     '--join',
     '[left out]',

@@ -52,7 +52,7 @@ function watching(onNews: (keys: readonly string[]) => void): MemberWatch {
   return watch;
 }
 
-test('DM-3 MV-34 conflicts that auto-merge will resolve are not reported', async (context) => {
+test('conflicts that auto-merge will resolve are not reported', async (context) => {
   context.mock.timers.enable({ apis: ['setTimeout', 'setInterval'] });
   let nowMs = 0;
   context.mock.method(performance, 'now', () => nowMs);

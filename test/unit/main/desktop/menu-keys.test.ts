@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { MENUS, menuName, ZOOM_KEYS } from '../../../../main/desktop/menu-keys.ts';
 import { applyLanguage } from '../../../../main/desktop/language.ts';
 
-test('DM-21 each menu has a unique access key, except on macOS', () => {
+test('each menu has a unique access key, except on macOS', () => {
   for (const language of ['de', 'en'] as const) {
     applyLanguage(language, []);
     const letters = MENUS.map((menu) => /&(\w)/.exec(menuName(menu, 'linux'))?.[1]?.toLowerCase());
@@ -14,7 +14,7 @@ test('DM-21 each menu has a unique access key, except on macOS', () => {
   assert.equal(menuName('go', 'darwin'), 'Go');
 });
 
-test('DM-21 extra zoom shortcuts differ from the built-in ones', () => {
+test('extra zoom shortcuts differ from the built-in ones', () => {
   const keys = ZOOM_KEYS.map(([, key]) => key);
   assert.ok(keys.includes('CmdOrCtrl+='));
   assert.equal(new Set(keys).size, keys.length);

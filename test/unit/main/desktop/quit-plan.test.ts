@@ -33,7 +33,7 @@ const HINTS: Waiting = {
 };
 const GONE: Waiting = { ...HINTS, reachable: false };
 
-test('DM-6 a safe device quits at once', () => {
+test('a safe device quits at once', () => {
   assert.deepEqual(quitAction(beginQuit(0, true), SAFE, 0), { kind: 'quit' });
   assert.deepEqual(
     quitAction(beginQuit(0, true), { ...SAFE, hints: 3 }, 0),
@@ -47,7 +47,7 @@ test('DM-6 a safe device quits at once', () => {
   );
 });
 
-test('DM-6 pending copies delay quitting, at first without a window', () => {
+test('pending copies delay quitting, at first without a window', () => {
   const run = beginQuit(0, true);
   for (const waiting of [
     HINTS,
@@ -68,7 +68,7 @@ test('DM-6 pending copies delay quitting, at first without a window', () => {
   }
 });
 
-test('DM-6 quitting always ends by its deadline', () => {
+test('quitting always ends by its deadline', () => {
   for (const waiting of [HINTS, { ...GONE, underWay: 9 }, null]) {
     assert.deepEqual(quitAction(beginQuit(5, true), waiting, 5 + QUIT_DEADLINE_MS), { kind: 'quit' });
     assert.deepEqual(quitAction(beginQuit(5, false), waiting, 5 + SIGTERM_DEADLINE_MS), { kind: 'quit' });
@@ -80,14 +80,14 @@ test('DM-6 quitting always ends by its deadline', () => {
   assert.equal(quitAction(beginQuit(0, true), null, ANSWER_MAX_MS).kind, 'quit');
 });
 
-test('DM-6 "Wait" extends the deadline', () => {
+test('"Wait" extends the deadline', () => {
   const run = extendDeadline(beginQuit(0, true), 10_000);
   const move = quitAction(run, HINTS, QUIT_DEADLINE_MS + 1);
   assert.ok(move.kind === 'show');
   assert.match(move.detail, /10 minutes/);
 });
 
-test('DM-23 file transfers delay quitting and are shown', () => {
+test('file transfers delay quitting and are shown', () => {
   // Large files can keep the member from responding.
   for (const waiting of [SAFE, HINTS, null]) {
     const run = beginQuit(0, true, true);
@@ -100,7 +100,7 @@ test('DM-23 file transfers delay quitting and are shown', () => {
   assert.equal(quitAction(beginQuit(0, false, true), SAFE, 0, true).kind, 'quit', 'nobody looks on');
 });
 
-test('TS-151 quitting waits for unsaved typing, and says why', () => {
+test('quitting waits for unsaved typing, and says why', () => {
   const run = beginQuit(0, true);
   assert.equal(quitAction(run, SAFE, 0, false, true).kind, 'wait');
   const move = quitAction(run, SAFE, SILENT_MS, false, true);
@@ -110,7 +110,7 @@ test('TS-151 quitting waits for unsaved typing, and says why', () => {
   assert.equal(quitAction(beginQuit(0, false), SAFE, SILENT_MS, false, true).kind, 'wait', 'after SIGTERM');
 });
 
-test('DM-23 the short deadline applies once file transfers end', () => {
+test('the short deadline applies once file transfers end', () => {
   const run = afterFiles(beginQuit(0, true, true), 1_000, false);
   assert.deepEqual(quitAction(run, GONE, 1_000 + QUIT_DEADLINE_MS), { kind: 'quit' });
   assert.deepEqual(afterFiles(run, 2_000, false), run, 'counted once');
@@ -118,13 +118,13 @@ test('DM-23 the short deadline applies once file transfers end', () => {
   assert.deepEqual(afterFiles(waited, 1_000, false), waited, 'a person asked for more');
 });
 
-test('DM-7 SIGTERM waits for writes silently, not for absent members', () => {
+test('SIGTERM waits for writes silently, not for absent members', () => {
   const run = beginQuit(0, false);
   assert.equal(quitAction(run, HINTS, SILENT_MS).kind, 'wait');
   assert.equal(quitAction(run, GONE, 0).kind, 'quit');
   assert.equal(quitAction(run, { ...SAFE, underWay: 1 }, SILENT_MS).kind, 'wait');
 });
 
-test('DM-6 the quit page escapes its text', () => {
+test('the quit page escapes its text', () => {
   assert.doesNotMatch(quitPage({ words: '<b>', detail: '"<img>', nonce: 'AAAAAAAAAAAAAAAA' }), /<b>|<img>/);
 });

@@ -63,7 +63,7 @@ test('only a crash loop ends in safe mode', () => {
   assert.equal(crashesEvery(CRASH_WINDOW_MS, CRASHES_MAX * 3).phase, 'starting');
 });
 
-test('DM-17 a member restarts after an uncaught error', () => {
+test('a member restarts after an uncaught error', () => {
   for (const code of [1, 5]) {
     const { effects } = play(
       [0, { type: 'start' }],

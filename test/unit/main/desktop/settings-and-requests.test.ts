@@ -9,7 +9,7 @@ import { pageRequestOf } from '../../../../main/desktop/page-request.ts';
 import { SETTINGS_DEFAULT, SettingsFile, settingsOf } from '../../../../main/desktop/settings.ts';
 import { packageFolderOf } from '../../../../main/scripts/licences.ts';
 
-test('DM-11 settings persist, and invalid ones fall back to defaults', () => {
+test('settings persist, and invalid ones fall back to defaults', () => {
   for (const text of ['', '{', 'null', '[]', '{"notifications":"yes"}'])
     assert.deepEqual(settingsOf(text), SETTINGS_DEFAULT);
   assert.deepEqual(settingsOf('{"keyNames":false,"closeToTray":7}'), { ...SETTINGS_DEFAULT, keyNames: false });
@@ -24,7 +24,7 @@ test('DM-11 settings persist, and invalid ones fall back to defaults', () => {
   }
 });
 
-test('DM-12 only known requests from the page are accepted', () => {
+test('only known requests from the page are accepted', () => {
   assert.deepEqual(pageRequestOf({ type: 'state' }), { type: 'state' });
   assert.deepEqual(pageRequestOf({ type: 'change', change: { keyNames: false, startAtLogin: undefined } }), {
     type: 'change',
@@ -52,7 +52,7 @@ test('DM-12 only known requests from the page are accepted', () => {
   }
 });
 
-test('DM-13 only the launcher starts the command line, with all arguments', () => {
+test('only the launcher starts the command line, with all arguments', () => {
   assert.deepEqual(cliArgsOf(['/opt/ringleaf', '--ringleaf-cli', '--', 'put', 'b', '--type', 't']), [
     'put',
     'b',
@@ -70,7 +70,7 @@ test('DM-13 only the launcher starts the command line, with all arguments', () =
   }
 });
 
-test('DM-1 every call to the member settles', async () => {
+test('every call to the member settles', async () => {
   mock.timers.enable({ apis: ['setTimeout'] });
   try {
     const sent: { id: number }[] = [];
@@ -109,7 +109,7 @@ test('DM-1 every call to the member settles', async () => {
   }
 });
 
-test('DM-14 a bundled module is attributed to its innermost package', () => {
+test('a bundled module is attributed to its innermost package', () => {
   assert.equal(
     packageFolderOf('/p/node_modules/a/node_modules/@s/b/x/y.js?v=1'),
     '/p/node_modules/a/node_modules/@s/b',

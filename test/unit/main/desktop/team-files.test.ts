@@ -25,7 +25,7 @@ const ask = (files: TeamFiles, range?: string): Response =>
   files.answer({ url: addressOf(), headers: new Headers(range === undefined ? {} : { range }) }) ??
   assert.fail('no file');
 
-test('FI-22 a download gets the whole file, a video its range', async () => {
+test('a download gets the whole file, a video its range', async () => {
   const { files, asked } = shell();
   const whole = ask(files);
   assert.deepEqual(
@@ -50,7 +50,7 @@ test('FI-22 a download gets the whole file, a video its range', async () => {
   }
 });
 
-test('FI-22 a cancelled read fetches only a few more parts', async () => {
+test('a cancelled read fetches only a few more parts', async () => {
   const { files, asked } = shell();
   const reader = ask(files).body?.getReader() ?? assert.fail('no body');
   await reader.read();
@@ -58,7 +58,7 @@ test('FI-22 a cancelled read fetches only a few more parts', async () => {
   assert.ok(asked.length <= 2, String(asked));
 });
 
-test('FI-22 a read error is remembered by URL', async () => {
+test('a read error is remembered by URL', async () => {
   const { files } = shell(200);
   await assert.rejects(ask(files).arrayBuffer());
   assert.equal(files.errorAt(addressOf()), 'Part 3 is on Ben’s laptop.');
@@ -66,7 +66,7 @@ test('FI-22 a read error is remembered by URL', async () => {
   assert.equal(files.errorAt(addressOf()), '');
 });
 
-test('FI-22 only valid file URLs are served', () => {
+test('only valid file URLs are served', () => {
   assert.deepEqual(teamFileOf(addressOf()), { ...FILE, size: 1_050 });
   assert.equal(teamFileOf(addressOf({ contentType: 'a\nSet-Cookie: b' }))?.contentType, 'application/octet-stream');
   for (const url of [

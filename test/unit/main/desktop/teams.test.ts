@@ -7,7 +7,7 @@ import { FACTS_UNKNOWN, trayModelOfTeams } from '../../../../main/desktop/tray-m
 
 const OWNERS = '0123abcd';
 
-test('TM-20 the tray has a line for each team, and shows the most urgent state', () => {
+test('the tray has a line for each team, and shows the most urgent state', () => {
   const running = { ...FACTS_UNKNOWN, phase: 'running', members: 2, alive: 2 } as const;
   const { state, tooltip, items } = trayModelOfTeams(
     [
@@ -27,7 +27,7 @@ test('TM-20 the tray has a line for each team, and shows the most urgent state',
   );
 });
 
-test('TM-21 quitting waits for the team that needs it most', () => {
+test('quitting waits for the team that needs it most', () => {
   const safe: Waiting = {
     underWay: 0,
     isSafe: true,
@@ -46,7 +46,7 @@ test('TM-21 quitting waits for the team that needs it most', () => {
   assert.equal(mostPressing([]), null);
 });
 
-test('TM-22 the page’s address names its team, and --team chooses only the one that is shown', () => {
+test('the page’s address names its team, and --team chooses only the one that is shown', () => {
   const url = homeUrl(OWNERS, '#/conflicts');
   assert.deepEqual([isHomeUrl(url), teamIn(url)], [true, OWNERS]);
   for (const other of ['?team=../x', `?team=${OWNERS}&x=1`]) assert.ok(!isHomeUrl(`app://ringleaf/${other}`));

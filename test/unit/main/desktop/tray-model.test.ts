@@ -14,7 +14,7 @@ import { closingOf } from '../../../../main/server/status/closing.ts';
 
 const FINE: DesktopFacts = { ...FACTS_UNKNOWN, phase: 'running', team: 'Orchard', members: 3, alive: 3 };
 
-test('DM-1 the tray shows the most severe state', () => {
+test('the tray shows the most severe state', () => {
   assert.equal(trayState(FINE), 'fine');
   assert.equal(trayState({ ...FINE, alive: 1 }), 'alone');
   assert.equal(trayState({ ...FINE, members: 1, alive: 1 }), 'fine', 'a team of one is not alone');
@@ -24,7 +24,7 @@ test('DM-1 the tray shows the most severe state', () => {
   assert.equal(trayState(FACTS_UNKNOWN), 'fine');
 });
 
-test('DM-1 the menu opens, counts, pauses and quits', () => {
+test('the menu opens, counts, pauses and quits', () => {
   const { items, tooltip } = trayModel({ ...FINE, conflicts: 1, waiting: 2 }, true);
   const labels = items.map((item) => (item.kind === 'separator' ? '-' : item.label));
   assert.deepEqual(labels, [
@@ -46,7 +46,7 @@ test('DM-1 the menu opens, counts, pauses and quits', () => {
   assert.ok(trayModel({ ...FINE, team: 'x'.repeat(500) }, false).tooltip.length <= 120);
 });
 
-test("DM-1 the tray's text follows the member's state", () => {
+test("the tray's text follows the member's state", () => {
   assert.equal(stateText(FINE), 'In step with 2 other devices');
   assert.equal(stateText({ ...FINE, alive: 2 }), 'In step with 1 other device');
   assert.equal(stateText({ ...FINE, alive: 1 }), 'No other device is here');
@@ -56,7 +56,7 @@ test("DM-1 the tray's text follows the member's state", () => {
   assert.equal(stateText(FACTS_UNKNOWN), 'Starting…');
 });
 
-test('DM-2 a window hides only in a tray, after asking once', () => {
+test('a window hides only in a tray, after asking once', () => {
   const facts = { hasTray: true, closeToTray: null, quitting: false, isAdding: false };
   assert.equal(closeAction(facts), 'ask');
   assert.equal(closeAction({ ...facts, closeToTray: true }), 'hide');
@@ -65,7 +65,7 @@ test('DM-2 a window hides only in a tray, after asking once', () => {
   assert.equal(closeAction({ ...facts, closeToTray: true, quitting: true }), 'close');
 });
 
-test('DM-23 closing the window during uploads quits gracefully', () => {
+test('closing the window during uploads quits gracefully', () => {
   const facts = { hasTray: false, closeToTray: null, quitting: false, isAdding: true };
   assert.equal(closeAction(facts), 'quit');
   assert.equal(closeAction({ ...facts, hasTray: true, closeToTray: false }), 'quit');
@@ -83,7 +83,7 @@ const STATUS = {
   closing: { verdict: 'waiting', isSafe: false, words: 'Safe to close', detail: 'All is well.', underWay: 1 },
 };
 
-test('DM-1 an invalid status gives no facts', () => {
+test('an invalid status gives no facts', () => {
   const facts = factsOf({ phase: 'running', status: parseStatus(STATUS), conflicts: 4, safeModeReason: null });
   assert.deepEqual(facts, {
     phase: 'running',
@@ -112,7 +112,7 @@ test('DM-1 an invalid status gives no facts', () => {
   assert.match(problemOf(STATUS, 'secret path') ?? '', /cannot start/);
 });
 
-test('DM-6 hints count as deliverable only if their target is online', () => {
+test('hints count as deliverable only if their target is online', () => {
   const seen = parseStatus(STATUS);
   assert.ok(seen !== null);
   const member = (memberId: string, liveness: string): object => ({ memberId, liveness, self: false });
@@ -129,7 +129,7 @@ test('DM-6 hints count as deliverable only if their target is online', () => {
   assert.equal(waitingOf(seen, 'nonsense').reachable, false);
 });
 
-test('DM-1 the tray follows the system language, including the member’s phrases', (context) => {
+test('the tray follows the system language, including the member’s phrases', (context) => {
   context.after(() => applyLanguage('en', []));
   applyLanguage('system', ['fr-FR', 'de-AT']);
   const writes = { underWay: 0, unconfirmed: 2, hereOnly: 2, isWhole: true, inherited: 0 };
@@ -147,7 +147,7 @@ test('DM-1 the tray follows the system language, including the member’s phrase
   assert.equal(trayModel(facts, false).tooltip, 'Ringleaf: Orchard\n1 Konflikt. 2 nur hier');
 });
 
-test('TS-151 the tray names unsaved typing, and closing the window waits for it', () => {
+test('the tray names unsaved typing, and closing the window waits for it', () => {
   for (const facts of [FINE, { ...FINE, members: 1, alive: 1 }])
     assert.equal(stateText({ ...facts, hasUnsavedTyping: true }), 'Your typing is not saved yet');
   const facts = { hasTray: false, closeToTray: null, quitting: false, isAdding: false };

@@ -14,7 +14,7 @@ function started(): { readonly unlocking: Unlocking; readonly sent: string[]; re
   return { unlocking, sent, asked: () => asked };
 }
 
-test('SC-16 the user is prompted until the key unlocks', () => {
+test('the user is prompted until the key unlocks', () => {
   const { unlocking, sent, asked } = started();
   unlocking.onPassphrase('nobody asked');
   unlocking.onLocked(false);
@@ -30,7 +30,7 @@ test('SC-16 the user is prompted until the key unlocks', () => {
   assert.deepEqual(sent, ['wrong', 'right']);
 });
 
-test('SC-16 a restarted member asks only for a changed passphrase', () => {
+test('a restarted member asks only for a changed passphrase', () => {
   const { unlocking, sent, asked } = started();
   unlocking.onLocked(false);
   unlocking.onPassphrase('right');
@@ -43,7 +43,7 @@ test('SC-16 a restarted member asks only for a changed passphrase', () => {
   assert.deepEqual([sent.length, asked()], [2, 3], 'what was wrong is forgotten');
 });
 
-test('SC-16 the page has no script and explains a lost passphrase', () => {
+test('the page has no script and explains a lost passphrase', () => {
   const pages = (['asking', 'wrong', 'trying'] as const).map((phase) => unlockPage({ phase, nonce: NONCE }));
   for (const page of pages) {
     assert.doesNotMatch(page, /<script/);
@@ -58,7 +58,7 @@ test('SC-16 the page has no script and explains a lost passphrase', () => {
   assert.match(contentSecurityPolicy(NONCE), /form-action 'none'/);
 });
 
-test('SC-16 the submitted passphrase is bounded', () => {
+test('the submitted passphrase is bounded', () => {
   const longest = '東'.repeat(1_024);
   const body = new URLSearchParams({ passphrase: longest }).toString();
   assert.ok(body.length <= UNLOCK_BODY_BYTES_MAX);
@@ -68,7 +68,7 @@ test('SC-16 the submitted passphrase is bounded', () => {
     assert.equal(passphraseIn(nothing), null);
 });
 
-test("SC-16 the member's locked message is validated", () => {
+test("the member's locked message is validated", () => {
   assert.deepEqual(memberMessageOf({ type: 'locked', wasWrong: true }), { type: 'locked', wasWrong: true });
   for (const wasWrong of [undefined, 1, 'true', false])
     assert.deepEqual(memberMessageOf({ type: 'locked', wasWrong }), { type: 'locked', wasWrong: false });

@@ -6,7 +6,7 @@ import { diagnoseCrash } from '../../../../main/scripts/no-window.ts';
 const CLOSED =
   "[32301:1221/053831.935706:FATAL:setuid_sandbox_host.cc(163)] The SUID sandbox helper binary was found, but is not configured correctly. Rather than run without sandboxing I'm aborting now. You need to make sure that /x/chrome-sandbox is owned by root and has mode 4755.\n";
 
-test('DM-144 disabled user namespaces are reported, with a command that fixes it', () => {
+test('disabled user namespaces are reported, with a command that fixes it', () => {
   const why = diagnoseCrash(CLOSED, '/home/ada/My Projects/electron/chrome-sandbox');
   assert.match(why, /user namespaces/);
   assert.ok(
@@ -23,7 +23,7 @@ test('DM-144 disabled user namespaces are reported, with a command that fixes it
   );
 });
 
-test('DM-144 a missing library is reported by name', () => {
+test('a missing library is reported by name', () => {
   assert.match(
     diagnoseCrash(
       '/x/electron: error while loading shared libraries: libnss3.so: cannot open shared object file: No such file or directory\n',

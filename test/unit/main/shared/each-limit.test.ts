@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { eachBatch, eachLimit } from '../../../../main/shared/each-limit.ts';
 
-test('WN-169 each item runs once, within the concurrency limit', async () => {
+test('each item runs once, within the concurrency limit', async () => {
   const [begun, running]: [number[], Set<number>] = [[], new Set()];
   let most = 0;
   await eachLimit(Array(20).keys(), 3, async (index) => {
@@ -15,7 +15,7 @@ test('WN-169 each item runs once, within the concurrency limit', async () => {
   assert.deepEqual([begun, most, running.size], [[...Array(20).keys()], 3, 0]);
 });
 
-test('WN-169 no further item starts after a failure', async () => {
+test('no further item starts after a failure', async () => {
   const begun: string[] = [];
   const working = eachLimit(['a', 'b', 'c', 'd'], 2, async (name) => {
     begun.push(name);
@@ -26,7 +26,7 @@ test('WN-169 no further item starts after a failure', async () => {
   assert.deepEqual(begun, ['a', 'b']);
 });
 
-test('TB-74 a batch of items starts when the previous batch has ended', async () => {
+test('a batch of items starts when the previous batch has ended', async () => {
   const log: string[] = [];
   await eachBatch(['a', 'b', 'c'], 2, async (name) => {
     log.push(name);

@@ -8,11 +8,11 @@ const IDS = Array.from({ length: 50 }, () => spellRecordId(randomBytes(RANDOM_LE
 const QWERTY = 'qwertyuiop asdfghjkl; zxcvbnm';
 const OTHERS = ['qwertzuiop asdfghjklö yxcvbnm', 'azertyuiop qsdfghjklm wxcvbn,', 'qwertyuıop asdfghjklş zxcvbnm'];
 
-test('LB-1 the spelling of ids never changes', () => {
+test('the spelling of ids never changes', () => {
   assert.equal(spellRecordId(Uint8Array.from({ length: RANDOM_LETTERS }, (_, at) => at + 3)), 'FGHJKLNPRSTVXBTT');
 });
 
-test('LB-1 an id survives another keyboard layout, Caps Lock, and being typed in groups', () => {
+test('an id survives another keyboard layout, Caps Lock, and being typed in groups', () => {
   for (const id of IDS) {
     for (const layout of OTHERS)
       assert.equal(parseRecordId(id.toLowerCase().replaceAll(/./g, (key) => layout.charAt(QWERTY.indexOf(key)))), id);
@@ -20,7 +20,7 @@ test('LB-1 an id survives another keyboard layout, Caps Lock, and being typed in
   }
 });
 
-test('LB-1 words and mistyped ids are not ids', () => {
+test('words and mistyped ids are not ids', () => {
   for (const text of ['', 'Schraubendreher1', 'responsibilities', 'B'.repeat(16), 'X'.repeat(16)])
     assert.equal(isRecordId(text), false, text);
   for (const id of IDS)

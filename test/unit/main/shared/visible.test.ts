@@ -11,7 +11,7 @@ import type {
 import { withVisibleNames } from '../../../../renderer/client/visible-answers.ts';
 import { visible, visibleKey, visibleText } from '../../../../main/shared/visible.ts';
 
-test('WN-11 invisible and direction characters are shown as marks', () => {
+test('invisible and direction characters are shown as marks', () => {
   for (const [name, shown] of [
     ['Ada\u202eneB', 'Ada⟨U+202E⟩neB'],
     ['\u2066Ada\u2069', '⟨U+2066⟩Ada⟨U+2069⟩'],
@@ -29,7 +29,7 @@ test('WN-11 invisible and direction characters are shown as marks', () => {
   }
 });
 
-test('WN-11 unusual, repeated and outer spaces are shown as marks', () => {
+test('unusual, repeated and outer spaces are shown as marks', () => {
   assert.equal(visible(' Ada'), '⟨U+0020⟩Ada');
   assert.equal(visible('Ada '), 'Ada⟨U+0020⟩');
   assert.equal(visible('Ada  Ben'), 'Ada⟨U+0020⟩ Ben');
@@ -37,7 +37,7 @@ test('WN-11 unusual, repeated and outer spaces are shown as marks', () => {
   assert.equal(visible(' '), '⟨U+0020⟩');
 });
 
-test('WN-11 ordinary names are unchanged', () => {
+test('ordinary names are unchanged', () => {
   for (const name of [
     'Front desk laptop',
     'Zoë',
@@ -52,13 +52,13 @@ test('WN-11 ordinary names are unchanged', () => {
     assert.equal(visible(name), name);
 });
 
-test('WN-11 marks cannot be forged or reordered', () => {
+test('marks cannot be forged or reordered', () => {
   assert.equal(visible('Ada⟨U+202E⟩'), 'Ada⟨U+27E8⟩U+202E⟨U+27E9⟩');
   assert.equal(visible('דנה 3'), '\u2068דנה 3\u2069');
   assert.equal(visibleKey('דנה', 'a\u202eb'), '\u2068דנה\u2069/a⟨U+202E⟩b');
 });
 
-test('WN-11 a value keeps its lines and spaces', () => {
+test('a value keeps its lines and spaces', () => {
   assert.equal(visibleText(' a\n\tb\u202ec  d⟨\u0007 👩‍💻'), ' a\n\tb⟨U+202E⟩c  d⟨⟨U+0007⟩ 👩‍💻');
 });
 
@@ -74,7 +74,7 @@ const SIBLING = {
   writtenAt: '',
 } as Sibling;
 
-test('WN-11 display names in responses are escaped, keys are not', () => {
+test('display names in responses are escaped, keys are not', () => {
   const read = withVisibleNames('get', {
     context: 'c',
     siblings: [SIBLING],

@@ -71,7 +71,7 @@ test('nobody is admitted if marking the invite fails', async () => {
   assert.equal(await invites.redeem(inviteId, knows, 'ben'), true);
 });
 
-test('SC-7 the list has open and used invites, no secret', async () => {
+test('the list has open and used invites, no secret', async () => {
   const { invites, wait } = fixture();
   const first = await invites.issue(5_000);
   wait(10);
@@ -93,7 +93,7 @@ test('SC-7 the list has open and used invites, no secret', async () => {
     assert.equal(JSON.stringify(listed).includes(Buffer.from(secret).toString('hex')), false);
 });
 
-test('SC-7 a withdrawn invite lets nobody in, also after a restart', async () => {
+test('a withdrawn invite lets nobody in, also after a restart', async () => {
   const { invites, reopen, rows } = fixture();
   const { inviteId } = await invites.issue(1_000);
   await invites.withdraw(inviteId);
@@ -104,7 +104,7 @@ test('SC-7 a withdrawn invite lets nobody in, also after a restart', async () =>
   await assert.rejects(invites.withdraw(inviteId), { code: 'NOT_FOUND' });
 });
 
-test('SC-7 only one of a concurrent withdrawal and use succeeds', async () => {
+test('only one of a concurrent withdrawal and use succeeds', async () => {
   for (const withdrawFirst of [true, false]) {
     const { invites } = fixture();
     const { inviteId } = await invites.issue(1_000);
@@ -121,7 +121,7 @@ test('SC-7 only one of a concurrent withdrawal and use succeeds', async () => {
   }
 });
 
-test('SC-7 a withdrawal that the disk refuses is an error', async () => {
+test('a withdrawal that the disk refuses is an error', async () => {
   const { invites, breakDisk } = fixture();
   const { inviteId } = await invites.issue(1_000);
   breakDisk(true);

@@ -25,7 +25,7 @@ async function device(t: TestContext): Promise<(...argv: string[]) => Promise<Re
   };
 }
 
-test('RL-1 the public address is taken as people write it', async (t) => {
+test('the public address is taken as people write it', async (t) => {
   const setting = await (await device(t))();
   for (const [address, expected] of [
     [' Office.example.org ', '/dns/office.example.org/tcp/24001'],
@@ -42,7 +42,7 @@ test('RL-1 the public address is taken as people write it', async (t) => {
   assert.deepEqual((await setting.set({ enabled: true, address: '' })).announced, []);
 });
 
-test('RL-1 the switch, the address and the port are remembered', async (t) => {
+test('the switch, the address and the port are remembered', async (t) => {
   const start = await device(t);
   await (await start()).set({ enabled: true, address: 'office.example.org' });
   const again = await start();
@@ -52,7 +52,7 @@ test('RL-1 the switch, the address and the port are remembered', async (t) => {
   assert.deepEqual((await start()).recorded(LISTENING), LISTENING);
 });
 
-test('RL-8 the options apply to one run, and a full record keeps them', async (t) => {
+test('the options apply to one run, and a full record keeps them', async (t) => {
   const start = await device(t);
   const announced = '/dns4/office.example.org/tcp/443';
   const many = Array.from({ length: 30 }, (_, index) => `/ip4/172.17.${index}.1/tcp/1/p2p/ada`);
@@ -62,7 +62,7 @@ test('RL-8 the options apply to one run, and a full record keeps them', async (t
   assert.equal((await start()).isOn, false);
 });
 
-test('RL-8 the options are also variables, and a bad address is named', () => {
+test('the options are also variables, and a bad address is named', () => {
   const addresses = ['/ip4/203.0.113.7/tcp/1', '/dns4/a.example/tcp/2'];
   const { relay, announce } = parseStartOptions([], { RINGLEAF_RELAY: '1', RINGLEAF_ANNOUNCE: addresses.join(',') });
   assert.deepEqual([relay, announce], [true, addresses]);

@@ -67,7 +67,7 @@ test('CV-12 a deletion is a sibling without a value', () => {
   assert.deepEqual(liveSiblings({ context, siblings }), [siblings[1]]);
 });
 
-test('LV-29 siblings that have most in common are merged first', () => {
+test('siblings that have most in common are merged first', () => {
   const rounds = (...siblings: readonly StoredSibling[]): readonly (readonly number[])[] =>
     roundsOf(siblings).map((round) => round.map((one) => one.dot.counter));
   assert.deepEqual(

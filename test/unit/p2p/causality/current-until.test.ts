@@ -33,14 +33,14 @@ function until(of: StoredSibling, versions: readonly StoredSibling[], replacedAt
   return ms === undefined ? undefined : ms / MINUTE_MS;
 }
 
-test('TS-120 a version was current until its direct successor was written', () => {
+test('a version was current until its direct successor was written', () => {
   const [a1, a2, b1] = [version('a1', 1), version('a2', 10, 'a1'), version('b1', 20, 'a1')];
   const merged = version('a3', 90, 'a1', 'a2', 'b1');
   assert.equal(until(a1, [a2, a1]), 10);
   assert.equal(until(a2, [merged, b1, a2, a1]), 90, 'a version beside it replaces nothing');
 });
 
-test("TS-120 a blind write does not determine a version's end time", () => {
+test("a blind write does not determine a version's end time", () => {
   const [a1, a9] = [version('a1', 1), version('a9', 50)];
   assert.equal(until(a1, [a9, a1]), undefined);
   assert.equal(until(a1, [a9, a1], 5), 5);
@@ -48,7 +48,7 @@ test("TS-120 a blind write does not determine a version's end time", () => {
   assert.equal(until(a1, [b1, a1], 5), 5, 'others have replaced it before');
 });
 
-test('TS-120 the end time is unknown on a device that was offline', () => {
+test('the end time is unknown on a device that was offline', () => {
   const [a1, b9] = [version('a1', 1), version('b9', 60, 'a1', 'b1', 'b8')];
   assert.equal(until(a1, [b9, a1], 60 + 1 / 60), 60 + 1 / 60, 'it was there when b9 was written');
   assert.equal(until(a1, [b9, a1], 60 + 1 / 12), undefined, 'b1 may have replaced it long before');

@@ -21,7 +21,7 @@ function version(name: string, ...seen: readonly string[]): StoredSibling {
   };
 }
 
-test('TS-123 versions follow each other up to the first gap', () => {
+test('versions follow each other up to the first gap', () => {
   const [a1, b2, a5, a7] = [
     version('a1'),
     version('b2', 'a1'),
@@ -36,7 +36,7 @@ test('TS-123 versions follow each other up to the first gap', () => {
   assert.deepEqual(unbroken(), []);
 });
 
-test('TS-123 a merge follows all versions that it was made from', () => {
+test('a merge follows all versions that it was made from', () => {
   const [a1, a2, b1] = [version('a1'), version('a2', 'a1'), version('b1', 'a1')];
   const merged = version('c1', 'a1', 'a2', 'b1');
   assert.deepEqual(gaplessPrefix([merged], [a2, b1, a1], [a2, b1, a1]), [a2, b1, a1]);

@@ -25,7 +25,7 @@ function feedIn(effects: readonly Effect[]): readonly unknown[] {
   });
 }
 
-test('FI-58 a follower subscribes at each peer, and reports changes and gaps', () => {
+test('a follower subscribes at each peer, and reports changes and gaps', () => {
   const { node, connect } = team();
   const follow = { kind: 'follow', buckets: ['b'] } as const;
   const changed = (bucket: string) =>
@@ -37,7 +37,7 @@ test('FI-58 a follower subscribes at each peer, and reports changes and gaps', (
   assert.deepEqual(feedIn(changed('other')), [{ to: 'ben', ...follow }]);
 });
 
-test('FI-58 an owner reports only followed keys that the follower does not own', () => {
+test('an owner reports only followed keys that the follower does not own', () => {
   const { kernel, team: state } = team().node.core;
   const feed = new ChangeFeed(kernel, state);
   feed.receive('ben', { kind: 'follow', buckets: ['b'] });

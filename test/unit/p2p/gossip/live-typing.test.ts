@@ -51,7 +51,7 @@ const noticed = (effects: readonly Effect[]): unknown[] =>
     effect.kind === 'notify' && effect.notice.kind === 'typing' ? [[effect.notice.window, effect.notice.unsaved]] : [],
   );
 
-test('LV-42 typed text goes only where the key is open', () => {
+test('typed text goes only where the key is open', () => {
   const node = team();
   assert.deepEqual(told(says(node, 'a')), [
     ['ben', true, ''],
@@ -73,7 +73,7 @@ test('LV-42 typed text goes only where the key is open', () => {
   );
 });
 
-test('LV-42 updates for keys that are not open locally are ignored', () => {
+test('updates for keys that are not open locally are ignored', () => {
   const node = team();
   assert.deepEqual(noticed(hears(node, 'ben', 'B')), []);
   says(node, '');
@@ -83,7 +83,7 @@ test('LV-42 updates for keys that are not open locally are ignored', () => {
   assert.deepEqual(says(node, '').find((effect) => effect.kind === 'reply')?.outcome, { kind: 'typing', windows: [] });
 });
 
-test('LV-42 rapid updates are coalesced to the latest', () => {
+test('rapid updates are coalesced to the latest', () => {
   const node = team();
   says(node, '');
   hears(node, 'ben', '1');
@@ -93,14 +93,14 @@ test('LV-42 rapid updates are coalesced to the latest', () => {
   assert.deepEqual(noticed(hears(node, 'ben', '3', { nowMs: 900 })), [], 'nothing new');
 });
 
-test("LV-42 two windows on one device receive each other's updates", () => {
+test("two windows on one device receive each other's updates", () => {
   const node = team();
   says(node, '', 0, 'one');
   assert.deepEqual(noticed(says(node, 'x', 5, 'two')), [['two', 'x']]);
   assert.deepEqual(noticed(says(node, undefined, 99, 'two')), [['two', undefined]]);
 });
 
-test('LV-42 a window is removed when it closes the key or falls silent', () => {
+test('a window is removed when it closes the key or falls silent', () => {
   const node = team();
   says(node, '');
   hears(node, 'ben', 'B');
@@ -114,7 +114,7 @@ test('LV-42 a window is removed when it closes the key or falls silent', () => {
   assert.deepEqual(later, [['cleo', undefined]]);
 });
 
-test('LV-47 a window with the folder open receives updates for every key', () => {
+test('a window with the folder open receives updates for every key', () => {
   const node = team();
   says(node, 'a');
   assert.deepEqual(
@@ -146,7 +146,7 @@ test('LV-47 a window with the folder open receives updates for every key', () =>
   assert.deepEqual(noticed(hears(folder, 'ben', 'Ben', { key: 'any', nowMs: 30 })), [], 'nobody looks at it any more');
 });
 
-test('LV-41 the number of tracked windows is bounded', () => {
+test('the number of tracked windows is bounded', () => {
   const node = team();
   says(node, '');
   for (let number = 0; number < 2 * WINDOWS_PER_KEY_MAX; number += 1) hears(node, 'ben', 'B', { window: `w${number}` });

@@ -37,7 +37,7 @@ const noticed = (effects: readonly Effect[]): unknown[] =>
     effect.kind === 'notify' && effect.notice.kind === 'merging' ? [[effect.notice.key, effect.notice.by]] : [],
   );
 
-test('MG-11 members announce and learn who is merging a key', () => {
+test('members announce and learn who is merging a key', () => {
   const node = team();
   hears(node, 'cleo', 'k', true);
   const effects = says(node, true);
@@ -55,7 +55,7 @@ test('MG-11 members announce and learn who is merging a key', () => {
   );
 });
 
-test('MG-11 a change is noticed, a repetition is not', () => {
+test('a change is noticed, a repetition is not', () => {
   const node = team();
   assert.deepEqual(noticed(hears(node, 'ben', 'k', true)), [['k', ['ben']]]);
   assert.deepEqual(noticed(hears(node, 'ben', 'k', true, 10)), []);
@@ -65,7 +65,7 @@ test('MG-11 a change is noticed, a repetition is not', () => {
   assert.deepEqual(node.mergePresence.snapshot(), [{ bucket: 'b', key: 'k', by: ['cleo'] }]);
 });
 
-test('MG-11 a merge that is no longer repeated ends', () => {
+test('a merge that is no longer repeated ends', () => {
   const node = team();
   hears(node, 'ben', 'k', true);
   hears(node, 'ben', 'k', true, MERGING_ANNOUNCE_MS);
@@ -79,7 +79,7 @@ test('MG-11 a merge that is no longer repeated ends', () => {
   assert.deepEqual(later, [['k', []]]);
 });
 
-test('MG-11 presence is limited per member and ignored from non-members', () => {
+test('presence is limited per member and ignored from non-members', () => {
   const node = team();
   for (let number = 0; number < 2 * MERGING_PER_MEMBER_MAX; number += 1) hears(node, 'ben', `k${number}`, true);
   hears(node, 'cleo', 'k', true);

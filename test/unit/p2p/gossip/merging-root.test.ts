@@ -55,12 +55,12 @@ function contacts(ours: BucketRecord, theirs: BucketRecord) {
   return { answered, begun };
 }
 
-test('LV-27 facts are rarely compared with a peer that lacks the setting', () => {
+test('facts are rarely compared with a peer that lacks the setting', () => {
   const { answered, begun } = contacts(record(1, 'auto'), record(1));
   for (const count of [answered, begun]) assert.ok(count > 0 && count < CONTACTS / 8, `${count} of ${CONTACTS}`);
 });
 
-test('LV-27 a changed setting alone spreads at the next contact', () => {
+test('a changed setting alone spreads at the next contact', () => {
   for (const [ours, theirs] of [
     [record(2, 'auto'), record(1)],
     [record(2), record(1, 'auto')],

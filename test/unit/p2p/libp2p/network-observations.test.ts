@@ -25,7 +25,7 @@ async function port(onConnection?: (server: Server) => void): Promise<number> {
 const coded = (code: string): Error => Object.assign(new Error(code), { code });
 const named = (name: string, cause?: unknown): Error => Object.assign(new Error(name, { cause }), { name });
 
-test('DR-5 network errors become kinds that a person can act on', () => {
+test('network errors become kinds that a person can act on', () => {
   const table: readonly (readonly [unknown, DialOutcome])[] = [
     [coded('ECONNREFUSED'), 'refused'],
     [coded('EHOSTUNREACH'), 'unreachable'],
@@ -47,7 +47,7 @@ test('DR-5 network errors become kinds that a person can act on', () => {
   assert.equal(outcomeOf(circle), 'failed');
 });
 
-test('DR-5 observations are bounded, count failures, and end with an admission', () => {
+test('observations are bounded, count failures, and end with an admission', () => {
   let nowMs = 0;
   const encounters = new NetworkObservations(() => nowMs, true);
   for (let at = 0; at < 500; at += 1) {
@@ -86,7 +86,7 @@ test('DR-5 observations are bounded, count failures, and end with an admission',
   });
 });
 
-test('DR-6 a dialled address has one of six outcomes', TIMEOUT, async () => {
+test('a dialled address has one of six outcomes', TIMEOUT, async () => {
   const members = new Set<string>();
   const [here, there] = [await startPeer(members), await startPeer(members)];
   members.add(here.id).add(there.id);
@@ -120,7 +120,7 @@ test('DR-6 a dialled address has one of six outcomes', TIMEOUT, async () => {
   assert.equal(here.host.seen().dials.length, before - 1);
 });
 
-test('DR-5 a refused dial is distinguished from a refused admission', TIMEOUT, async () => {
+test('a refused dial is distinguished from a refused admission', TIMEOUT, async () => {
   const [here, there] = [await startPeer(new Set(['x'])), await startPeer(new Set())];
   const gone = await startPeer(new Set());
   const hereMembers = new Set([there.id, gone.id]);

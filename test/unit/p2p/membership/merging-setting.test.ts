@@ -16,13 +16,13 @@ const record = (merging?: 'auto' | 'people', version = 1): BucketRecord => ({
   settings: { ...DEFAULT_SETTINGS, ...(merging && { merging }) },
 });
 
-test('LV-27 the default is left out, so old records stay equal', () => {
+test('the default is left out, so old records stay equal', () => {
   assert.deepEqual(encodeBucketRecord(record('people')), encodeBucketRecord(record()));
   assert.equal(decodeBucketRecord(encodeBucketRecord(record())).settings.merging, undefined);
   assert.equal(decodeBucketRecord(encodeBucketRecord(record('auto'))).settings.merging, 'auto');
 });
 
-test('LV-27 a setting survives earlier releases that do not know it', () => {
+test('a setting survives earlier releases that do not know it', () => {
   for (const order of [
     [record('auto'), record()],
     [record(), record('auto')],
@@ -37,7 +37,7 @@ test('LV-27 a setting survives earlier releases that do not know it', () => {
   assert.notEqual(registry.settings('b').merging, 'auto');
 });
 
-test('LV-27 an earlier release that changes another setting keeps it', () => {
+test('an earlier release that changes another setting keeps it', () => {
   const changed = (version: number, historyDays: number): BucketRecord => ({
     bucket: 'b',
     version,
@@ -58,7 +58,7 @@ test('LV-27 an earlier release that changes another setting keeps it', () => {
   }
 });
 
-test('LV-27 a person can reset it together with other settings', () => {
+test('a person can reset it together with other settings', () => {
   const [here, there] = [new BucketRegistry(), new BucketRegistry()];
   for (const registry of [here, there]) registry.merge(record('auto'));
   const chosen = here.next('b', { merging: 'people', historyDays: 7 }, 'ada') ?? assert.fail('no room');
@@ -68,7 +68,7 @@ test('LV-27 a person can reset it together with other settings', () => {
   }
 });
 
-test('LV-27 choosing manual merging wins over concurrent changes', () => {
+test('choosing manual merging wins over concurrent changes', () => {
   const [ada, ben] = [new BucketRegistry(), new BucketRegistry()];
   for (const registry of [ada, ben]) registry.merge(record('auto'));
   const chosen = ada.next('b', { merging: 'people' }, 'ada') ?? assert.fail('no room');

@@ -29,7 +29,7 @@ function started(others: readonly string[] = ['ben']): Node {
   return node;
 }
 
-test('DR-4 a peer’s clock is corrected by half the round trip', () => {
+test('a peer’s clock is corrected by half the round trip', () => {
   const node = started();
   const [question] = asked(connect(node, 'ben'));
   assert.equal(question?.to, 'ben');
@@ -44,7 +44,7 @@ test('DR-4 a peer’s clock is corrected by half the round trip', () => {
   );
 });
 
-test('DR-4 a round trip is smoothed, and any prompt answer counts', () => {
+test('a round trip is smoothed, and any prompt answer counts', () => {
   const node = started();
   const effects = connect(node, 'ben');
   answer(node, asked(effects)[0]?.id ?? 0, WALL, 8);
@@ -57,7 +57,7 @@ test('DR-4 a round trip is smoothed, and any prompt answer counts', () => {
   assert.equal(vitalsOf(node, 'ben').roundTripMs, 9);
 });
 
-test('DR-4 peers are asked one at a time, all in turn', () => {
+test('peers are asked one at a time, all in turn', () => {
   const others = Array.from({ length: 40 }, (_, index) => `m${index}`);
   const node = started(others);
   for (const member of others) connect(node, member);
@@ -73,7 +73,7 @@ test('DR-4 peers are asked one at a time, all in turn', () => {
   assert.ok(node.load().requests < 60, 'who does not answer is forgotten');
 });
 
-test('DR-4 a member answers with its clock and a valid release', () => {
+test('a member answers with its clock and a valid release', () => {
   const node = started();
   connect(node, 'ben');
   const effects = node.step({ kind: 'message', from: 'ben', message: { kind: 'about', id: 7 } }, at(5));

@@ -73,7 +73,7 @@ function exportOf(sim: Simulator, member: string): ExportOutcome {
   return outcome;
 }
 
-test('BK-2 author, time, write id and context are kept, dots not', () => {
+test('author, time, write id and context are kept, dots not', () => {
   const sim = teamOf();
   const deletion = sibling({ dot: 'old:2', value: undefined, contentType: '', writeId: 'w2', seen: CONTEXT });
   assert.deepEqual(ask(sim, ['ada', importOf(sibling(), deletion)]), [
@@ -88,7 +88,7 @@ test('BK-2 author, time, write id and context are kept, dots not', () => {
   assert.ok(siblings.every(({ dot }) => dot.startsWith('ada')));
 });
 
-test('BK-4 two imports at once still show one sibling', () => {
+test('two imports at once still show one sibling', () => {
   const once = teamOf();
   ask(once, ['ada', importOf(sibling())], ['ada', importOf(sibling())]);
   assert.equal(stored(once, 'ada').length, 1);
@@ -107,7 +107,7 @@ test('BK-4 two imports at once still show one sibling', () => {
   assert.ok(apart > 0, 'sometimes neither knew of the other');
 });
 
-test('BK-17 an offline import causes no conflict when peers return', () => {
+test('an offline import causes no conflict when peers return', () => {
   const everywhere: BucketSettings = { ...SETTINGS, n: 'all', w: 2, sloppy: true };
   const sim = teamOf({ buckets: [{ name: 'b', settings: everywhere }] });
   const others = ['ben', 'cleo'];
@@ -159,7 +159,7 @@ test('BK-17 an offline import causes no conflict when peers return', () => {
   );
 });
 
-test('BK-13 the highest importable stamp leaves room above it', () => {
+test('the highest importable stamp leaves room above it', () => {
   const sim = teamOf({ members: 5, buckets: [{ name: 'b', settings: { ...SETTINGS, w: 'all', resolution: 'lww' } }] });
   const [elsewhere] = [...sim.members.keys()].filter(
     (name) => sim.member(name).node?.core.team.placement.isPrimary(name, REF.partition, 2) === false,
@@ -197,7 +197,7 @@ test('BK-13 the highest importable stamp leaves room above it', () => {
   );
 });
 
-test('BK-165 an edited value is detected in a last-writer-wins bucket', () => {
+test('an edited value is detected in a last-writer-wins bucket', () => {
   const sim = teamOf({
     members: 1,
     buckets: [{ name: 'b', settings: { ...SETTINGS, n: 1, w: 1, resolution: 'lww' } }],
@@ -225,7 +225,7 @@ test('BK-165 an edited value is detected in a last-writer-wins bucket', () => {
   assert.deepEqual(ask(sim, [name, edited]), [{ kind: 'imported', written: 0, present: 0, superseded: 1, changed: 0 }]);
 });
 
-test('BK-4 a forwarded import keeps its time and dot', () => {
+test('a forwarded import keeps its time and dot', () => {
   const sim = teamOf({ members: 5, buckets: [{ name: 'b', settings: { ...SETTINGS, w: 'all' } }] });
   const elsewhere = [...sim.members.keys()].find(
     (name) => sim.member(name).node?.core.team.placement.isPrimary(name, REF.partition, 2) === false,
@@ -242,7 +242,7 @@ test('BK-4 a forwarded import keeps its time and dot', () => {
   }
 });
 
-test('BK-4 siblings larger than a user’s limit are imported', () => {
+test('siblings larger than a user’s limit are imported', () => {
   const sim = teamOf();
   const large = Array.from({ length: 5 }, (_, index) =>
     sibling({ dot: `old:${index + 1}`, writeId: `w${index}`, value: new Uint8Array(1024 * 1024).fill(index) }),
@@ -255,7 +255,7 @@ test('BK-4 siblings larger than a user’s limit are imported', () => {
   assert.deepEqual(outcome, { kind: 'imported', written: 5, present: 0, superseded: 0, changed: 0 });
 });
 
-test('BK-5 a line that no export could produce is rejected entirely', () => {
+test('a line that no export could produce is rejected entirely', () => {
   const sim = teamOf();
   const other = contextToken(
     keyRef('b', 'other', OPTIONS.partitions),
@@ -284,7 +284,7 @@ test('BK-5 a line that no export could produce is rejected entirely', () => {
   assert.deepEqual(stored(sim, 'ada'), []);
 });
 
-test('BK-7 the other half of a doubled write replaces its context', () => {
+test('the other half of a doubled write replaces its context', () => {
   const sim = teamOf();
   ask(sim, ['ada', importOf(sibling())]);
   const [put] = ask(sim, [
@@ -315,7 +315,7 @@ test('BK-7 the other half of a doubled write replaces its context', () => {
   assert.deepEqual(ask(sim, ['ada', line]), [{ kind: 'imported', written: 0, present: 1, superseded: 0, changed: 0 }]);
 });
 
-test('BK-8 keys that may be missing are reported', () => {
+test('keys that may be missing are reported', () => {
   const sim = teamOf({ buckets: [{ name: 'b', settings: { ...SETTINGS, n: 1 } }] });
   sim.member('cleo').stop();
   sim.run(40_000);
@@ -327,7 +327,7 @@ test('BK-8 keys that may be missing are reported', () => {
   assert.equal(partial(other), 0);
 });
 
-test('BK-8 deleted keys are listed when they are asked for', () => {
+test('deleted keys are listed when they are asked for', () => {
   const sim = teamOf();
   ask(sim, ['ada', importOf(sibling({ value: undefined, contentType: '' }))]);
   const list: Command = { kind: 'list', bucket: 'b', prefix: '', limit: 10 };
@@ -336,7 +336,7 @@ test('BK-8 deleted keys are listed when they are asked for', () => {
   assert.deepEqual([live.entries.length, all.entries.map(({ key, live: left }) => [key, left])], [0, [['k', 0]]]);
 });
 
-test('BK-9 imported settings lose to what a person set', () => {
+test('imported settings lose to what a person set', () => {
   const sim = teamOf();
   const settings: BucketSettings = { ...SETTINGS, n: 1 };
   const take = (bucket: string, dryRun = false): Command => ({ kind: 'import-bucket', bucket, settings, dryRun });
@@ -353,7 +353,7 @@ test('BK-9 imported settings lose to what a person set', () => {
   );
 });
 
-test('BK-10 a dry run predicts the import and writes nothing', () => {
+test('a dry run predicts the import and writes nothing', () => {
   const sim = teamOf();
   const line = importOf(sibling(), sibling({ dot: 'old:2', writeId: 'w2', value: new Uint8Array([2]) })) as Extract<
     Command,
@@ -374,7 +374,7 @@ const foreign = (...siblings: readonly BackupSibling[]): Command => ({
   ),
 });
 
-test('BK-12 another team’s file is imported once and restores no deletion', () => {
+test('another team’s file is imported once and restores no deletion', () => {
   const sim = teamOf();
   const line = foreign(sibling(), sibling({ dot: 'old:2', writeId: 'w2', value: undefined, contentType: '' }));
   assert.deepEqual(ask(sim, ['ada', line]), [{ kind: 'imported', written: 2, present: 0, superseded: 0, changed: 0 }]);

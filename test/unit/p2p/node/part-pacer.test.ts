@@ -1,4 +1,4 @@
-/** FI-24: throttling of file parts during interactive requests. */
+/** Throttling of file parts during interactive requests. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
@@ -57,7 +57,7 @@ class World {
   }
 }
 
-test('FI-24 interactive requests get half of the time', () => {
+test('interactive requests get half of the time', () => {
   const world = new World();
   world.ask();
   world.bring(4, 100);
@@ -71,7 +71,7 @@ test('FI-24 interactive requests get half of the time', () => {
   }, first);
 });
 
-test('FI-24 a quick part is followed by a short pause', () => {
+test('a quick part is followed by a short pause', () => {
   const world = new World();
   world.ask();
   world.bring(10, 10);
@@ -79,7 +79,7 @@ test('FI-24 a quick part is followed by a short pause', () => {
   assert.equal(world.begun.length, 10);
 });
 
-test('FI-24 parts are not throttled without interactive requests', () => {
+test('parts are not throttled without interactive requests', () => {
   const world = new World();
   world.bring(4, 100);
   assert.equal(world.begun.length, 4);
@@ -91,7 +91,7 @@ test('FI-24 parts are not throttled without interactive requests', () => {
   assert.equal(world.begun.length, 8, 'people have gone, and none is left behind');
 });
 
-test('FI-24 a stalled part does not delay others for long', () => {
+test('a stalled part does not delay others for long', () => {
   const world = new World();
   world.ask();
   world.bring(50, 1e9);
@@ -118,7 +118,7 @@ function askedNode(others: readonly string[]): Node {
   return node;
 }
 
-test('FI-24 local part reads and writes are throttled', () => {
+test('local part reads and writes are throttled', () => {
   const node = askedNode([]);
   const begun = (token: number, command: Command): number =>
     partsIn(node, node.step({ kind: 'client', token, command }, NOW));
@@ -136,7 +136,7 @@ test('FI-24 local part reads and writes are throttled', () => {
   assert.deepEqual([get(4), get(5), get(6)], [1, 1, 0], 'somebody waits for a file that is read');
 });
 
-test("FI-24 a peer's parts are throttled too", () => {
+test("a peer's parts are throttled too", () => {
   const node = askedNode(['ben']);
   const dot = { actor: node.core.kernel.identity.actor, counter: 1 };
   const sibling = {
@@ -165,7 +165,7 @@ test("FI-24 a peer's parts are throttled too", () => {
   assert.deepEqual([begun(1), begun(2)], [1, 0]);
 });
 
-test('FI-24 members that upload at once do not wait for each other', () => {
+test('members that upload at once do not wait for each other', () => {
   const lab = new Lab({ up: ['ada', 'ben'], buckets: { notes: 2, [PARTS_BUCKET]: 2 } });
   const uploaded = { ada: 0, ben: 0 };
   const upload = (name: 'ada' | 'ben', index: number): void => {

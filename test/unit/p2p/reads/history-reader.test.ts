@@ -74,7 +74,7 @@ test('CV-15 a member whose history query fails is reported as silent', () => {
   assert.deepEqual([textsOf(versions), silent], [['one'], ['ben']]);
 });
 
-test('LV-7 saving every second does not evict older versions', () => {
+test('saving every second does not evict older versions', () => {
   for (const merging of ['auto', 'people'] as const) {
     const { sim, ask, put } = team({ ...DEFAULT_SETTINGS, historyVersions: 3, merging });
     let context = put('ada', 'yesterday');
@@ -101,7 +101,7 @@ test('LV-7 saving every second does not evict older versions', () => {
   }
 });
 
-test('LV-26 a history says what a version was merged from', () => {
+test('a history says what a version was merged from', () => {
   const { sim, ask, put } = team({ ...DEFAULT_SETTINGS, merging: 'auto' });
   const base = put('ada', 'base');
   sim.run(100);
@@ -176,7 +176,7 @@ test('CV-15 fetching a merge base does not exceed the read’s timeout', () => {
   assert.ok(sim.queue.nowMs - startMs <= 310, `${sim.queue.nowMs - startMs} ms`);
 });
 
-test('TS-123 a device alone has a history without gaps', () => {
+test('a device alone has a history without gaps', () => {
   const { sim, ask, put } = team();
   let context = put('ada', 'one');
   for (const [member, text] of [

@@ -96,7 +96,7 @@ const said = (placed: ReturnType<ReturnType<typeof lookUp>['placed']>) =>
     silent: [...silent],
   }));
 
-test('TS-12 holders of the same copy answer with a hash', () => {
+test('holders of the same copy answer with a hash', () => {
   const { digest, values, placed } = lookUp(NEW);
   digest('ben', NEW);
   digest('cleo', NEW);
@@ -106,7 +106,7 @@ test('TS-12 holders of the same copy answer with a hash', () => {
   assert.deepEqual(values(), []);
 });
 
-test('TS-12 an unknown copy is fetched once, however many hold it', () => {
+test('an unknown copy is fetched once, however many hold it', () => {
   const { digest, send, values, placed } = lookUp(undefined);
   digest('ben', NEW);
   assert.deepEqual(values(), ['ben']);
@@ -116,7 +116,7 @@ test('TS-12 an unknown copy is fetched once, however many hold it', () => {
   assert.deepEqual(said(placed()), [{ holders: { ben: ['x:2'], cleo: ['x:2'] }, dots: ['x:2'], silent: [] }]);
 });
 
-test('TS-12 an older copy is distinguished from the newer one', () => {
+test('an older copy is distinguished from the newer one', () => {
   const { digest, send, values, placed } = lookUp(OLD);
   digest('ben', undefined);
   digest('cleo', NEW);
@@ -125,7 +125,7 @@ test('TS-12 an older copy is distinguished from the newer one', () => {
   assert.deepEqual(values(), ['cleo']);
 });
 
-test('TS-12 a copy that changed meanwhile is fetched from another holder', () => {
+test('a copy that changed meanwhile is fetched from another holder', () => {
   const first = lookUp(undefined);
   first.digest('ben', OLD);
   first.digest('cleo', OLD);
@@ -140,7 +140,7 @@ test('TS-12 a copy that changed meanwhile is fetched from another holder', () =>
   assert.deepEqual(said(second.placed()), [{ holders: {}, dots: [], silent: ['ben'] }]);
 });
 
-test('TS-7 a refused or invalid copy is unknown', () => {
+test('a refused or invalid copy is unknown', () => {
   const { reply, digest, values, placed, effects } = lookUp(undefined);
   reply('cleo', { refused: true });
   digest('ben', NEW);
@@ -154,7 +154,7 @@ test('TS-7 a refused or invalid copy is unknown', () => {
   );
 });
 
-test('TS-7 a late holder of a unique copy is asked', () => {
+test('a late holder of a unique copy is asked', () => {
   const { reply, digest, values, placed } = lookUp(undefined);
   digest('ben', NEW);
   reply('ben', { object: new Uint8Array([9, 9]) });
@@ -162,7 +162,7 @@ test('TS-7 a late holder of a unique copy is asked', () => {
   assert.deepEqual([values(), placed()], [['ben', 'cleo'], []]);
 });
 
-test('TS-7 silent members are reported at the timeout, in a single reply', () => {
+test('silent members are reported at the timeout, in a single reply', () => {
   const { node, digest, readHere, placed, effects } = lookUp('late');
   digest('ben', NEW);
   digest('cleo', undefined);

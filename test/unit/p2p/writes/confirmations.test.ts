@@ -62,7 +62,7 @@ function team() {
   return { sim, ada, put, counts, writes, crash, back };
 }
 
-test('TS-1 a write is under way until enough machines have it', () => {
+test('a write is under way until enough machines have it', () => {
   const { sim, ada, counts } = team();
   ada.execute({ kind: 'put', bucket: 'b', key: 'k', value: new Uint8Array(1), contentType: 't' }, () => undefined);
   let most = 0;
@@ -74,7 +74,7 @@ test('TS-1 a write is under way until enough machines have it', () => {
   assert.deepEqual(counts(), [0, 0, 0]);
 });
 
-test('TS-2 delivered hints confirm a local write machine by machine', () => {
+test('delivered hints confirm a local write machine by machine', () => {
   const { put, counts, crash, back } = team();
   crash('ben', 'cleo');
   assert.equal(put('k', { w: 'any' }).kind, 'written');
@@ -87,7 +87,7 @@ test('TS-2 delivered hints confirm a local write machine by machine', () => {
   assert.deepEqual(counts(), [0, 0, 0]);
 });
 
-test('TS-110 a write made while cut off becomes safe later', () => {
+test('a write made while cut off becomes safe later', () => {
   for (const openMs of [100, 1_000, 4_000]) {
     const lab = new Lab({ up: ['ada', 'ben', 'cleo'] });
     const writes = () => lab.member('ada').node?.confirmations.snapshot() ?? assert.fail();
@@ -102,7 +102,7 @@ test('TS-110 a write made while cut off becomes safe later', () => {
   }
 });
 
-test('TS-112 writes to keys that are not stored here stop being tracked', () => {
+test('writes to keys that are not stored here stop being tracked', () => {
   const { sim, ada, writes } = team();
   const { confirmations, core } = ada.node ?? assert.fail();
   for (let number = 1; number <= UNCONFIRMED_MAX + 1; number += 1) {
@@ -116,7 +116,7 @@ test('TS-112 writes to keys that are not stored here stop being tracked', () => 
   assert.deepEqual(writes(), { underWay: 0, unconfirmed: 0, hereOnly: 0, isWhole: true }, 'nothing of them is here');
 });
 
-test('TS-112 a collected write is not tracked beside a later one', () => {
+test('a collected write is not tracked beside a later one', () => {
   const { sim, ada, put, counts } = team();
   const { confirmations, core } = ada.node ?? assert.fail();
   put('k', { w: 'all' });
@@ -126,7 +126,7 @@ test('TS-112 a collected write is not tracked beside a later one', () => {
   assert.deepEqual(counts(), [0, 0, 0]);
 });
 
-test('TS-111 confirming an earlier write does not confirm a later one', () => {
+test('confirming an earlier write does not confirm a later one', () => {
   const { ada, counts } = team();
   const { confirmations, core } = ada.node ?? assert.fail();
   const write = (counter: number) => confirmations.begin(core.team.keyRef('b', 'k'), { actor: 'a', counter });
@@ -136,7 +136,7 @@ test('TS-111 confirming an earlier write does not confirm a later one', () => {
   assert.deepEqual(counts(), [0, 1, 1]);
 });
 
-test('TS-2 the bucket’s w, not the request’s, decides when a write is confirmed', () => {
+test('the bucket’s w, not the request’s, decides when a write is confirmed', () => {
   const { sim, put, counts, crash } = team();
   crash('cleo');
   put('k', { bucket: 'one' });
@@ -147,7 +147,7 @@ test('TS-2 the bucket’s w, not the request’s, decides when a write is confir
   assert.deepEqual(counts(), [0, 1, 0], 'the bucket asks for two, and there are two others');
 });
 
-test('TS-2 a later write on enough machines confirms the earlier one', () => {
+test('a later write on enough machines confirms the earlier one', () => {
   const { ada, counts } = team();
   const { confirmations, core } = ada.node ?? assert.fail();
   const write = (counter: number) => confirmations.begin(core.team.keyRef('b', 'k'), { actor: 'a', counter });
@@ -161,7 +161,7 @@ test('TS-2 a later write on enough machines confirms the earlier one', () => {
   assert.deepEqual(counts(), [0, 0, 0]);
 });
 
-test('TS-2 confirming the latest write does not confirm its sibling', () => {
+test('confirming the latest write does not confirm its sibling', () => {
   const { ada, counts } = team();
   const { confirmations, core } = ada.node ?? assert.fail();
   const ref = core.team.keyRef('b', 'k');
@@ -176,7 +176,7 @@ test('TS-2 confirming the latest write does not confirm its sibling', () => {
   assert.deepEqual(counts(), [0, 0, 0]);
 });
 
-test('TS-1 a write stays under way while the local commit is pending', () => {
+test('a write stays under way while the local commit is pending', () => {
   const { sim, ada, counts, crash } = team();
   crash('ben', 'cleo');
   ada.disk.slowness = 120;
@@ -192,7 +192,7 @@ test('TS-1 a write stays under way while the local commit is pending', () => {
   assert.deepEqual(counts(), [0, 1, 1], 'it is here, and nowhere else');
 });
 
-test('TS-2 removing a member lowers the number of required copies', () => {
+test('removing a member lowers the number of required copies', () => {
   const { sim, ada, put, counts, crash } = team();
   crash('cleo');
   put('k');
@@ -202,7 +202,7 @@ test('TS-2 removing a member lowers the number of required copies', () => {
   assert.deepEqual(counts(), [0, 0, 0]);
 });
 
-test('TS-3 the record of writes is bounded, and says when exceeded', () => {
+test('the record of writes is bounded, and says when exceeded', () => {
   const { ada, writes } = team();
   const { confirmations, core } = ada.node ?? assert.fail();
   for (let number = 1; number <= UNCONFIRMED_MAX + 1; number += 1) {
@@ -214,14 +214,14 @@ test('TS-3 the record of writes is bounded, and says when exceeded', () => {
   assert.deepEqual([writes().unconfirmed, writes().isWhole], [UNCONFIRMED_MAX, false]);
 });
 
-test('TS-3 a write that the local disk refused is not tracked', () => {
+test('a write that the local disk refused is not tracked', () => {
   const { ada, counts } = team();
   const { confirmations, core } = ada.node ?? assert.fail();
   confirmations.settle(confirmations.begin(core.team.keyRef('b', 'k'), { actor: 'a', counter: 1 }), false);
   assert.deepEqual(counts(), [0, 0, 0]);
 });
 
-test('TS-7 a placement lookup names the members that did not reply', () => {
+test('a placement lookup names the members that did not reply', () => {
   const { sim, ada, put } = team();
   put('k', { w: 'all' });
   sim.member('cleo').crash();
@@ -234,7 +234,7 @@ test('TS-7 a placement lookup names the members that did not reply', () => {
   assert.deepEqual(placed.holders.map(({ member }) => member).sort(), ['ada', 'ben']);
 });
 
-test('TS-11 a placement leaves out copies known to be replaced', () => {
+test('a placement leaves out copies known to be replaced', () => {
   const { sim, ada, put } = team();
   put('k', { w: 'all' });
   sim.member('cleo').crash();
@@ -268,7 +268,7 @@ test('TS-11 a placement leaves out copies known to be replaced', () => {
   }
 });
 
-test("FI-7 a file's unconfirmed parts count once, and get no hints", () => {
+test("a file's unconfirmed parts count once, and get no hints", () => {
   const { ada, put, counts, crash, back } = team();
   crash('ben', 'cleo');
   for (const part of ['00000', '00001', '00002'])
@@ -288,7 +288,7 @@ const INTERNAL_SETTINGS: Readonly<Record<string, BucketSettings>> = {
   [TRASH_BUCKET]: TRASH_SETTINGS,
 };
 
-test('TS-180 new internal buckets need two copies, which earlier releases read from their settings', () => {
+test('new internal buckets need two copies, which earlier releases read from their settings', () => {
   for (const [bucket, { w }] of Object.entries(INTERNAL_SETTINGS)) assert.equal(w, 2, bucket);
 });
 
@@ -296,7 +296,7 @@ for (const [online, size] of [
   [3, 5],
   [4, 12],
 ] as const)
-  test(`TS-180 with ${online} of ${size} devices on, internal buckets of release 0.3 confirm their writes`, () => {
+  test(`with ${online} of ${size} devices on, internal buckets of release 0.3 confirm their writes`, () => {
     const up = ['ada', ...Array.from({ length: size - 1 }, (_, at) => `m${at}`)];
     const lab = new Lab({ up, partitions: 8 });
     const released: Readonly<Record<string, BucketSettings>> = {

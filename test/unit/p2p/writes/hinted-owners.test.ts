@@ -23,7 +23,7 @@ test('HH-30 three offline owners get a hint, and the rest use anti-entropy', () 
   lab.until('all have it', () => lab.difference() === undefined, 10_000);
 });
 
-test('TS-110 copies that came without a hint make a write safe', () => {
+test('copies that came without a hint make a write safe', () => {
   const { lab, hinted } = aloneWithOneKey();
   const unconfirmed = (): number | undefined => lab.member('ada').node?.confirmations.snapshot().unconfirmed;
   assert.equal(unconfirmed(), 1);

@@ -40,7 +40,7 @@ async function openApp(context: TestContext, calls: Readonly<Partial<Record<stri
   return { app, features: new Features(app), asked };
 }
 
-test('SH-10 an import into a new folder coalesces folder refreshes', async (context) => {
+test('an import into a new folder coalesces folder refreshes', async (context) => {
   const handlers: ((event: ApiEvent) => void)[] = [];
   let asked = 0;
   const { app } = await openApp(context, {
@@ -55,7 +55,7 @@ test('SH-10 an import into a new folder coalesces folder refreshes', async (cont
   assert.ok(asked <= 3, `asked ${asked} times`);
 });
 
-test('WN-153 a partial folder listing is fetched again', async (context) => {
+test('a partial folder listing is fetched again', async (context) => {
   const pages = [{ buckets: [], partial: [0, 1] }, { buckets: ['notes'] }];
   const { app } = await openApp(context, {
     onConnection: () => undefined,
@@ -79,7 +79,7 @@ test('WN-153 a partial folder listing is fetched again', async (context) => {
   assert.deepEqual(app.buckets, ['notes']);
 });
 
-test('WN-153 a device with records never shows a team without folders', async (context) => {
+test('a device with records never shows a team without folders', async (context) => {
   const { app } = await openApp(context, {
     onConnection: () => undefined,
     onEvent: () => undefined,
@@ -103,7 +103,7 @@ test('WN-153 a device with records never shows a team without folders', async (c
   }
 });
 
-test('PH-2 PH-5 a phone makes only allowed calls and renews its key', async (context) => {
+test('a phone makes only allowed calls and renews its key', async (context) => {
   const renewed = context.mock.method(globalThis, 'fetch', () => Promise.resolve(new Response()));
   const status = {
     phone: { name: 'Ada’s phone' },

@@ -98,7 +98,7 @@ function toldIn(title: string): readonly string[] {
   return rows.flatMap(({ keys, description }) => [...keys, ...(/also (.+)$/.exec(description)?.[1]?.split(' ') ?? [])]);
 }
 
-test('FM-8 every key that a view handles is in the help', () => {
+test('every key that a view handles is in the help', () => {
   const listening = [...sources].filter(
     ([, text]) => /KeyboardEvent|onkeydown|keymap\.of/.test(text) && keysIn(text).length > 0,
   );
@@ -120,7 +120,7 @@ test('FM-8 every key that a view handles is in the help', () => {
   }
 });
 
-test('FM-8 no help group lists a key twice', () => {
+test('no help group lists a key twice', () => {
   for (const { title, rows } of SHORTCUTS) {
     const keys = rows.map((row) => row.keys.join(' '));
     assert.equal(new Set(keys).size, keys.length, title);
@@ -156,7 +156,7 @@ function offered(): readonly string[] {
     .flatMap(([, body]) => [...(body ?? '').matchAll(/\bid: '([\w-]+)'/g)].map(([, id]) => id ?? ''));
 }
 
-test('FM-8 the palette leads to every screen and opens every dialog', () => {
+test('the palette leads to every screen and opens every dialog', () => {
   const { app, went } = appAt({ screen: 'keys', bucket: 'notes' });
   const out = appAt(
     { screen: 'team' },
@@ -186,7 +186,7 @@ test('FM-8 the palette leads to every screen and opens every dialog', () => {
   assert.match(all, /^theme light\ntheme dark$/m);
 });
 
-test("FM-8 every shortcut's command exists in the palette", () => {
+test("every shortcut's command exists in the palette", () => {
   const ids = commandsOf(appAt({ screen: 'keys', bucket: 'notes' }).app, pairingHost).map(({ id }) => id);
   const known = new Set([...ids, ...offered()]);
   assert.equal(new Set(ids).size, ids.length, 'each id once');
@@ -196,7 +196,7 @@ test("FM-8 every shortcut's command exists in the palette", () => {
   }
 });
 
-test('AX-71 the palette offers only the commands that the access allows', () => {
+test('the palette offers only the commands that the access allows', () => {
   const idsOf = (own: string): readonly string[] => {
     const status = { teamAccess: { own } } as unknown as CommandApp['status'];
     return commandsOf(appAt({ screen: 'keys', bucket: 'notes' }, { status }).app, pairingHost).map(({ id }) => id);
@@ -214,7 +214,7 @@ test('AX-71 the palette offers only the commands that the access allows', () => 
   ]);
 });
 
-test('FM-8 a view offers its actions while it is open', () => {
+test('a view offers its actions while it is open', () => {
   const actions = new Actions();
   let can = true;
   const run = (): void => undefined;

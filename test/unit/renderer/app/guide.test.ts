@@ -21,12 +21,12 @@ function linksIn(parts: readonly (Piece | string)[]): readonly string[] {
   );
 }
 
-test('WN-225 the contents of the guide lead to each of its pages', () => {
+test('the contents of the guide lead to each of its pages', () => {
   const led = linksIn(piecesOf(splitTitle(pages.get(CONTENTS) ?? '').body)).map(pageOf);
   assert.deepEqual([...new Set(led)].sort(), [...pages.keys()].filter((name) => name !== CONTENTS).sort());
 });
 
-test('WN-225 a page of the guide has a title, and text without pictures', () => {
+test('a page of the guide has a title, and text without pictures', () => {
   for (const [name, text] of pages) {
     const { title, body } = splitTitle(text);
     assert.match(title, /^[A-Z][^#]+$/, name);

@@ -22,7 +22,7 @@ function windowAt(hash: string, kept: Map<string, string>) {
   };
 }
 
-test('WN-226 a window reopens the last route', () => {
+test('a window reopens the last route', () => {
   const kept = new Map<string, string>();
   const first = windowAt('', kept);
   assert.equal(first.location.hash, '', 'there was none');

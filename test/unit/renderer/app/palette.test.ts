@@ -40,7 +40,7 @@ const says = async (query: string, search: Api['search'], words: RegExp): Promis
   palette.close();
 };
 
-test('WN-140 "nothing found" appears only after a successful search', async () => {
+test('"nothing found" appears only after a successful search', async () => {
   await says(
     'Heizkeller',
     () => Promise.resolve({ hits: [], complete: true }),
@@ -59,7 +59,7 @@ test('WN-140 "nothing found" appears only after a successful search', async () =
   palette.close();
 });
 
-test('WN-140 a long query is truncated', async () => {
+test('a long query is truncated', async () => {
   const asked: string[] = [];
   await says(
     'Der Mieter meldet Schäden. '.repeat(20),
@@ -72,7 +72,7 @@ test('WN-140 a long query is truncated', async () => {
   );
 });
 
-test('WN-140 the palette reports that there are more hits', async () => {
+test('the palette reports that there are more hits', async () => {
   const hit: SearchHit = {
     bucket: 'b',
     key: 'Lamp',
@@ -88,7 +88,7 @@ test('WN-140 the palette reports that there are more hits', async () => {
   );
 });
 
-test('WN-140 a checklist hit is shown without a field name', async () => {
+test('a checklist hit is shown without a field name', async () => {
   const found = {
     bucket: 'b',
     contentType: 'application/json',
@@ -116,7 +116,7 @@ test('WN-140 a checklist hit is shown without a field name', async () => {
   palette.close();
 });
 
-test('SE-19 loose hits follow the commands, and a cut answer asks for another word', async (t) => {
+test('loose hits follow the commands, and a cut answer asks for another word', async (t) => {
   const hit: SearchHit = {
     bucket: 'b',
     key: 'Bins',

@@ -57,7 +57,7 @@ function sourcesOnPhone(): readonly string[] {
   return [...texts.values()];
 }
 
-test('PH-2 a phone may make the calls of its screens, and no others', () => {
+test('a phone may make the calls of its screens, and no others', () => {
   const called = new Set(
     sourcesOnPhone()
       .flatMap((text) => [...text.matchAll(CALLED)].map(([, name = '']) => name))

@@ -4,7 +4,7 @@ import type { ClientFrame } from '../../../../main/contract/index.ts';
 import { CALL_TIMEOUT_MS, connect } from '../../../../renderer/client/client.ts';
 import { isRemotePage, connectionLostText } from '../../../../renderer/client/connection-text.ts';
 
-test('WN-13 calls reach the member and fail when it is lost', async (t) => {
+test('calls reach the member and fail when it is lost', async (t) => {
   const page = Object.assign(new EventTarget(), { ringleaf: { desktop: true }, postMessage: () => undefined });
   Object.assign(globalThis, { window: page });
   const { port1, port2 } = new MessageChannel();
@@ -27,7 +27,7 @@ test('WN-13 calls reach the member and fail when it is lost', async (t) => {
   await assert.rejects(client.members({}), { message: 'Front desk is not reached.' });
 });
 
-test('WN-13 screens reload when an unresponsive member responds again', async (t) => {
+test('screens reload when an unresponsive member responds again', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const page = Object.assign(new EventTarget(), { ringleaf: { desktop: true }, postMessage: () => undefined });
   Object.assign(globalThis, { window: page });
@@ -50,7 +50,7 @@ test('WN-13 screens reload when an unresponsive member responds again', async (t
   assert.deepEqual(seen, ['missed']);
 });
 
-test('WN-13 an oversized call is rejected and the connection stays open', async (t) => {
+test('an oversized call is rejected and the connection stays open', async (t) => {
   const page = Object.assign(new EventTarget(), { ringleaf: { desktop: true }, postMessage: () => undefined });
   Object.assign(globalThis, { window: page });
   const { port1, port2 } = new MessageChannel();
@@ -76,7 +76,7 @@ test('WN-13 an oversized call is rejected and the connection stays open', async 
   assert.equal(sent.length, 1);
 });
 
-test('PH-11 a phone without a status reports the computer as unreachable', () => {
+test('a phone without a status reports the computer as unreachable', () => {
   const page = (address: string): URL => new URL(address);
   for (const here of ['http://127.0.0.1:40001', 'http://localhost:40001', 'http://[::1]:40001', 'app://ringleaf/']) {
     assert.equal(isRemotePage(page(here)), false, here);

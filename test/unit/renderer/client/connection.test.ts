@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import type { ServerFrame } from '../../../../main/contract/index.ts';
 import { openConnection } from '../../../../renderer/client/connection.ts';
 
-test('WN-18 the window acknowledges received events', async (t) => {
+test('the window acknowledges received events', async (t) => {
   const page = Object.assign(new EventTarget(), { ringleaf: { desktop: true }, postMessage: () => undefined });
   Object.assign(globalThis, { window: page });
   const { port1, port2 } = new MessageChannel();

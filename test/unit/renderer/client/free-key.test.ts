@@ -20,13 +20,13 @@ function folder(keys: readonly string[]) {
   return { api, asked };
 }
 
-test('FI-15 a taken name is detected among thousands with the same prefix', async () => {
+test('a taken name is detected among thousands with the same prefix', async () => {
   const bills = Array.from({ length: 1_001 }, (_, at) => `Bill 2026-${String(at).padStart(4, '0')}.pdf`);
   assert.equal(await freeKey(folder([...bills, 'Bill.pdf', 'Bill 2.pdf']).api, 'b', 'Bill.pdf'), 'Bill 3.pdf');
   assert.equal(await freeKey(folder(bills).api, 'b', 'Bill.pdf'), 'Bill.pdf');
 });
 
-test('FI-15 the next free number is found in few requests', async () => {
+test('the next free number is found in few requests', async () => {
   const { api, asked } = folder(['Scan', ...Array.from({ length: 999 }, (_, at) => `Scan ${at + 2}`)]);
   assert.equal(await freeKey(api, 'b', 'Scan'), 'Scan 1001');
   assert.ok(asked.length < 25, `${asked.length} questions`);

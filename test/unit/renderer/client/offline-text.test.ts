@@ -4,7 +4,7 @@ import { notComparedText, failedLineText, exportGapsText } from '../../../../ren
 
 const nameOf = (member: string): string => ({ a: 'Attic', b: 'Barn' })[member] ?? 'a device';
 
-test('BK-102 a backup names the devices whose work it may lack', () => {
+test('a backup names the devices whose work it may lack', () => {
   assert.equal(exportGapsText({}, nameOf), '');
   assert.equal(
     exportGapsText({ maybeStale: true, away: ['a', 'b'] }, nameOf),
@@ -17,7 +17,7 @@ test('BK-102 a backup names the devices whose work it may lack', () => {
   assert.equal(exportGapsText({ withoutContents: 1 }, nameOf), 'Of one file it has the name alone.');
 });
 
-test('BK-103 an import names the devices that it was not compared with', () => {
+test('an import names the devices that it was not compared with', () => {
   assert.equal(notComparedText(undefined, nameOf), '');
   assert.match(
     notComparedText(['a'], nameOf),
@@ -25,7 +25,7 @@ test('BK-103 an import names the devices that it was not compared with', () => {
   );
 });
 
-test('BK-16 a failed import line names the offline devices that hold it', () => {
+test('a failed import line names the offline devices that hold it', () => {
   const refused = { code: 'QUORUM_UNREACHABLE', message: '1 answers were needed, 0 came.' } as const;
   assert.equal(
     failedLineText({ ...refused, silent: ['a', 'b'] }, nameOf),

@@ -41,7 +41,7 @@ function openPage() {
   return { states, lookAgain };
 }
 
-test('PH-10 a page that wakes up replaces a dead socket', (t) => {
+test('a page that wakes up replaces a dead socket', (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const { states, lookAgain } = openPage();
   const [first] = FakeSocket.all;
@@ -57,7 +57,7 @@ test('PH-10 a page that wakes up replaces a dead socket', (t) => {
   assert.equal(FakeSocket.all.length, 2);
 });
 
-test('PH-4 a page without a valid key does not reconnect', (t) => {
+test('a page without a valid key does not reconnect', (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const { states, lookAgain } = openPage();
   FakeSocket.all[0]?.onopen();

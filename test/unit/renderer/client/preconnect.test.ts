@@ -1,4 +1,4 @@
-/** WN-231: requests sent before the window's code has loaded, and the delivery of their responses. */
+/** Requests sent before the window's code has loaded, and the delivery of their responses. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { connect } from '../../../../renderer/client/client.ts';
@@ -72,7 +72,7 @@ function openWindow(): {
   return { states, rows, client };
 }
 
-test('WN-231 a response that arrived early is delivered to the first call', async () => {
+test('a response that arrived early is delivered to the first call', async () => {
   preconnect();
   const socket = FakeSocket.last;
   socket.open();
@@ -95,7 +95,7 @@ test('WN-231 a response that arrived early is delivered to the first call', asyn
   assert.deepEqual(await later, { keys: ['late'] });
 });
 
-test('WN-231 a pending request is not sent twice', async () => {
+test('a pending request is not sent twice', async () => {
   preconnect();
   const socket = FakeSocket.last;
   const { rows } = openWindow();
@@ -106,7 +106,7 @@ test('WN-231 a pending request is not sent twice', async () => {
   assert.deepEqual(await Promise.all(rows), [{ keys: [] }]);
 });
 
-test('WN-231 a socket that was lost is dialled again', async () => {
+test('a socket that was lost is dialled again', async () => {
   preconnect();
   const lost = FakeSocket.last;
   lost.onclose?.({ code: 1_006 });
@@ -120,7 +120,7 @@ test('WN-231 a socket that was lost is dialled again', async () => {
   assert.deepEqual(await Promise.all(rows), [{ keys: [] }]);
 });
 
-test('WN-231 a phone with an invalid key connects only once', async () => {
+test('a phone with an invalid key connects only once', async () => {
   preconnect();
   const turnedAway = FakeSocket.last;
   turnedAway.onclose?.({ code: NO_KEY_CODE });
@@ -130,7 +130,7 @@ test('WN-231 a phone with an invalid key connects only once', async () => {
   assert.equal(FakeSocket.last, turnedAway);
 });
 
-test('WN-231 the prefetched bucket is the one in the URL', () => {
+test('the prefetched bucket is the one in the URL', () => {
   const bucketsIn = (hash: string): unknown[] =>
     startupRequests(hash).flatMap(({ call, params }) =>
       call === 'keys' ? [(params as { readonly bucket: string }).bucket] : [],

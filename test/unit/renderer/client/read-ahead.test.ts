@@ -1,4 +1,4 @@
-/** WN-230: prefetching a record on mouse-down. */
+/** Prefetching a record on mouse-down. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Params, ReadResult } from '../../../../main/contract/index.ts';
@@ -18,7 +18,7 @@ function setUp() {
   return { asked, client, ahead: new ReadAhead() };
 }
 
-test('WN-230 a record is fetched once, on mouse-down', async () => {
+test('a record is fetched once, on mouse-down', async () => {
   const { asked, client, ahead } = setUp();
   ahead.prefetch(client, NAME, 0);
   assert.deepEqual(asked, [{ ...NAME, here: true }]);
@@ -28,7 +28,7 @@ test('WN-230 a record is fetched once, on mouse-down', async () => {
   assert.equal((await ahead.reader(client, NAME, 90).get(NAME)).context, '3', 'and so has another page');
 });
 
-test('WN-230 a prefetch that may be stale is discarded', async () => {
+test('a prefetch that may be stale is discarded', async () => {
   const { client, ahead } = setUp();
   ahead.prefetch(client, NAME, 0);
   ahead.drop();

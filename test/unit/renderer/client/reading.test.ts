@@ -16,7 +16,7 @@ test('QP-103 without a quorum, only a new key can be opened', async () => {
   await assert.rejects(readOrBegin(failing('QUARANTINED'), NAME, true), { code: 'QUARANTINED' });
 });
 
-test('TS-125 without a quorum, a history request falls back to one replica', async () => {
+test('without a quorum, a history request falls back to one replica', async () => {
   const asked: unknown[] = [];
   const versions = { context: 'c', versions: [], replies: [], partial: { silent: ['m2'], cut: false } };
   const alone = {

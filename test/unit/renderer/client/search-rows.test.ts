@@ -13,7 +13,7 @@ const row = (key: string): KeyRow => ({
   writtenAt: '2026-11-20T14:02:00.000Z',
 });
 
-test('WN-222 the search is limited to the folder and reports more hits', async () => {
+test('the search is limited to the folder and reports more hits', async () => {
   const asked: Params<'search'>[] = [];
   const search: Api['search'] = (question) => {
     asked.push(question);
@@ -34,14 +34,14 @@ test('WN-222 the search is limited to the folder and reports more hits', async (
   );
 });
 
-test('SE-17 a cut answer has more hits, and is not repeated', async () => {
+test('a cut answer has more hits, and is not repeated', async () => {
   const search: Api['search'] = ({ loose }) => Promise.resolve({ hits: [], complete: false, cut: loose === true });
   const keys: Api['keys'] = () => Promise.resolve({ keys: [] });
   const found = await searchRows({ search, keys }, { bucket: 'b', folder: '', query: 'ung' });
   assert.deepEqual(found, { rows: [], hasMore: true, complete: true });
 });
 
-test('WN-222 a failed or partial search is marked incomplete', async () => {
+test('a failed or partial search is marked incomplete', async () => {
   const keys: Api['keys'] = () => Promise.resolve({ keys: [] });
   const sought = { bucket: 'b', folder: '', query: 'budget' };
   for (const search of [

@@ -1,4 +1,4 @@
-/** WN-40: formatting the author of a write. */
+/** Formatting the author of a write. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
@@ -20,7 +20,7 @@ const annaToo: Writer = { memberId: 'member-too', device: 'Workshop', person: 'A
 const nas: Writer = { memberId: 'member-nas', device: 'NAS', person: null };
 const gone: Writer = { memberId: 'member-12345678', device: '', person: null };
 
-test('WN-40 a writer is shown as person and device, or as an unknown device', () => {
+test('a writer is shown as person and device, or as an unknown device', () => {
   assert.deepEqual([anna, nas, gone].map(writerText), [
     'Anna Berg on Front desk laptop',
     'NAS',
@@ -34,7 +34,7 @@ test('WN-40 a writer is shown as person and device, or as an unknown device', ()
   assert.deepEqual(writerBy({ by: 'm', byName: '', byPerson: null }), { memberId: 'm', device: '', person: null });
 });
 
-test('WN-40 several writers never look alike', () => {
+test('several writers never look alike', () => {
   assert.equal(writersShort([anna, nas, anna]), 'Anna Berg and NAS');
   assert.equal(writersShort([anna, annaToo, nas]), 'Anna Berg on Front desk laptop, Anna Berg on Workshop and NAS');
   assert.equal(
@@ -49,19 +49,19 @@ test('WN-40 several writers never look alike', () => {
   assert.equal(writersShort([]), 'unknown');
 });
 
-test('WN-40 the device list omits writers without a person', () => {
+test('the device list omits writers without a person', () => {
   assert.equal(devicesText([anna]), 'on Front desk laptop');
   assert.equal(devicesText([anna, annaToo, anna]), 'on Front desk laptop and Workshop');
   assert.equal(devicesText([nas, gone]), '');
 });
 
-test('WN-40 the command line names writers as the window does', () => {
+test('the command line names writers as the window does', () => {
   for (const writer of [anna, annaToo, nas])
     assert.equal(formatAuthor({ id: writer.memberId, name: writer.device, person: writer.person }), writerText(writer));
   assert.equal(formatAuthor({ id: 'm', name: '', person: null }), 'm');
 });
 
-test('WN-40 two writers never get the same name', () => {
+test('two writers never get the same name', () => {
   const name = fc.constantFrom('', 'Ada', 'Ada on Desk', 'Desk', 'Desk on Ada');
   const writers = fc.uniqueArray(
     fc.record({

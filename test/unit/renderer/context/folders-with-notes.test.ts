@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import type { KeyPage, Params } from '../../../../main/contract/index.ts';
 import { FoldersWithNotes } from '../../../../renderer/context/folders-with-notes.ts';
 
-test('WN-167 empty folders are left out, and rechecked only after changes', async () => {
+test('empty folders are left out, and rechecked only after changes', async () => {
   const asked: string[] = [];
   const pages: Record<string, object> = {
     full: { keys: [{}] },

@@ -63,7 +63,7 @@ function setUp(route: Route = { screen: 'keys', bucket: 'b' }) {
   return { member, client, moves, router, createdFolders, notices, texts, end, openWindow };
 }
 
-test('WN-163 the open note stays open through a rename and its undo', async () => {
+test('the open note stays open through a rename and its undo', async () => {
   const { member, moves, router, notices, texts, end } = setUp({ screen: 'keys', ...name('a') });
   const moved = moves.move(note('a'), name('Bu\u0308ro'));
   assert.equal(moves.isMoving(name('a')), true);
@@ -78,7 +78,7 @@ test('WN-163 the open note stays open through a rename and its undo', async () =
   assert.deepEqual(texts(), ['success: a is now B\u00fcro. The links in 2 notes follow.']);
 });
 
-test('WN-163 nothing moves or moves back while typing cannot be saved', async () => {
+test('nothing moves or moves back while typing cannot be saved', async () => {
   const { member, moves, notices, end } = setUp();
   let isSaved = false;
   for (const key of ['f/1', 'g/1'])
@@ -95,7 +95,7 @@ test('WN-163 nothing moves or moves back while typing cannot be saved', async ()
   assert.equal(member.jobs.length, 1);
 });
 
-test('WN-163 a refusal stays in the dialog, and is announced after a drag', async () => {
+test('a refusal stays in the dialog, and is announced after a drag', async () => {
   const { member, moves, texts, end } = setUp();
   moves.openDialog(note('a'));
   const moved = moves.move(note('a'), name('x'));
@@ -107,7 +107,7 @@ test('WN-163 a refusal stays in the dialog, and is announced after a drag', asyn
   assert.deepEqual([texts(), moves.isMoving(name('a'))], [['error: Away.'], false]);
 });
 
-test('WN-163 TB-16 a large move closes only its own dialog, and reports what stayed', async () => {
+test('a large move closes only its own dialog, and reports what stayed', async () => {
   const { member, moves, texts, end } = setUp();
   const items = [{ ...note('f/a'), title: 'f/a' }, note('f/x'), folder('f/g/')];
   member.total = 5;
@@ -124,7 +124,7 @@ test('WN-163 TB-16 a large move closes only its own dialog, and reports what sta
   assert.deepEqual([moves.dialog?.items, texts()], [[note('other')], ['info: 3 moved, 2 stayed. Taken.']]);
 });
 
-test('WN-245 a reloaded window takes over a running job, and can undo one that has ended', async () => {
+test('a reloaded window takes over a running job, and can undo one that has ended', async () => {
   const { member, moves, texts, end, openWindow } = setUp();
   member.total = 900;
   void moves.move(folder('f/'), name('g/'));
@@ -139,7 +139,7 @@ test('WN-245 a reloaded window takes over a running job, and can undo one that h
   assert.deepEqual([later.jobs.undoable?.id, texts().length], ['j0', 1]);
 });
 
-test('WN-245 a job ends although its last event was missed', async () => {
+test('a job ends although its last event was missed', async () => {
   const { member, moves, end, openWindow } = setUp();
   const moved = moves.move(note('a'), name('c'));
   await end({}, openWindow());
@@ -153,7 +153,7 @@ test('WN-245 a job ends although its last event was missed', async () => {
   assert.deepEqual([moves.jobs.running, moves.isMoving(name('c'))], [[], false]);
 });
 
-test('WN-246 deleting a folder closes its open note, and an undo lists the folder again', async () => {
+test('deleting a folder closes its open note, and an undo lists the folder again', async () => {
   const { moves, router, createdFolders, notices, end } = setUp({ screen: 'keys', ...name('a') });
   await createdFolders.create('b');
   const calls: string[] = [];
@@ -166,7 +166,7 @@ test('WN-246 deleting a folder closes its open note, and an undo lists the folde
   assert.deepEqual(createdFolders.all, ['b']);
 });
 
-test('AX-41 an editor renames an empty folder to a name that still has settings', async () => {
+test('an editor renames an empty folder to a name that still has settings', async () => {
   const { client, moves, createdFolders } = setUp();
   const refuse = (code: string) => () => Promise.reject(Object.assign(new Error(code), { code }));
   Object.assign(client, {

@@ -8,7 +8,7 @@ import { isScreenOnPhone } from '../../../../renderer/context/on-phone.ts';
 import { KeyRenewal, takeCode } from '../../../../renderer/client/phone-code.ts';
 import { ALL_SCREENS } from '../../../../renderer/context/screens.ts';
 
-test('PH-2 a phone is offered only the screens and commands it may use', () => {
+test('a phone is offered only the screens and commands it may use', () => {
   assert.deepEqual(ALL_SCREENS.map(({ screen }) => screen).filter(isScreenOnPhone), [
     'keys',
     'tags',
@@ -48,7 +48,7 @@ test('PH-2 a phone is offered only the screens and commands it may use', () => {
   );
 });
 
-test('PH-3 the code is removed from the URL when it is read', () => {
+test('the code is removed from the URL when it is read', () => {
   const replaced: unknown[] = [];
   const location = { hash: '#phone=dGhpcyBpcyBhIGNvZGU', pathname: '/' };
   Object.assign(globalThis, {
@@ -63,7 +63,7 @@ test('PH-3 the code is removed from the URL when it is read', () => {
   }
 });
 
-test('PH-5 a page that stays open renews its key once a day', async (t) => {
+test('a page that stays open renews its key once a day', async (t) => {
   const day = 24 * 3_600_000;
   let isThere = true;
   const { mock } = t.mock.method(globalThis, 'fetch', () =>
@@ -82,7 +82,7 @@ test('PH-5 a page that stays open renews its key once a day', async (t) => {
   assert.equal(mock.callCount(), 3, 'nobody had answered');
 });
 
-test('PH-9 a keyboard is distinguished from a toolbar and from zooming', () => {
+test('a keyboard is distinguished from a toolbar and from zooming', () => {
   assert.equal(heightAboveKeyboard(844, { height: 508, scale: 1 }), 508);
   assert.equal(heightAboveKeyboard(844, { height: 790, scale: 1 }), null);
   assert.equal(heightAboveKeyboard(844, { height: 422, scale: 2 }), null);

@@ -15,7 +15,7 @@ function storage(kept = new Map<string, string>()) {
 
 const keysOf = (recent: RecentPages, team = 't'): readonly string[] => recent.of(team).map(({ key }) => key);
 
-test('WN-227 recent notes are listed newest first, without duplicates', () => {
+test('recent notes are listed newest first, without duplicates', () => {
   const there = storage();
   const recent = new RecentPages(there);
   for (const key of ['a', 'b', 'a', 'c']) recent.visit('t', { bucket: 'notes', key });
@@ -25,7 +25,7 @@ test('WN-227 recent notes are listed newest first, without duplicates', () => {
   assert.equal(keysOf(recent).length, 30);
 });
 
-test('WN-227 full or corrupt storage causes no error', () => {
+test('full or corrupt storage causes no error', () => {
   const full = {
     getItem: () => '{"not": ["a list',
     setItem: () => {
@@ -45,7 +45,7 @@ test('WN-227 full or corrupt storage causes no error', () => {
   );
 });
 
-test('WN-227 deleted notes are dropped, and uncheckable ones are kept', async () => {
+test('deleted notes are dropped, and uncheckable ones are kept', async () => {
   const row = (key: string, contentType: string) => ({
     key,
     contentType,
@@ -75,7 +75,7 @@ test('WN-227 deleted notes are dropped, and uncheckable ones are kept', async ()
   );
 });
 
-test('MV-32 a recent page follows its note, and is listed once', async () => {
+test('a recent page follows its note, and is listed once', async () => {
   const row = { contentType: 'text/plain', siblings: 1, size: 1, writtenBy: 'ada', writtenAt: '' };
   const to = { bucket: 'notes', key: 'new' };
   const keys = async ({ prefix: key = '' }: Params<'keys'>): Promise<KeyPage> => ({

@@ -7,14 +7,14 @@ import { ALL_SCREENS, MENU, routeTo, type Route } from '../../../../renderer/con
 Object.assign(globalThis, { window: { location: { hash: '' }, addEventListener: () => undefined } });
 const { goMenuEntries, hrefOf, parseRoute } = await import('../../../../renderer/context/router.svelte.ts');
 
-test('WN-5 the address of every screen leads back to it', () => {
+test('the address of every screen leads back to it', () => {
   for (const { screen } of ALL_SCREENS) {
     const route = routeTo(screen, 'shopping list', 'fruit/äpfel?#%') ?? assert.fail(screen);
     assert.deepEqual(parseRoute(hrefOf(route)), route);
   }
 });
 
-test('WN-5 parameters choose between screens that share an address', () => {
+test('parameters choose between screens that share an address', () => {
   const routes: readonly (readonly [string, Route])[] = [
     ['', { screen: 'keys' }],
     ['#/keys//k', { screen: 'keys' }],
@@ -33,14 +33,14 @@ test('WN-5 parameters choose between screens that share an address', () => {
   for (const [hash, route] of routes) assert.deepEqual(parseRoute(hash), route, hash);
 });
 
-test('FM-8 no two screens have the same letter or menu entry', () => {
+test('no two screens have the same letter or menu entry', () => {
   const letters = ALL_SCREENS.flatMap(({ letter }) => letter ?? []);
   assert.equal(new Set(letters).size, letters.length);
   const marked = new Set(ALL_SCREENS.flatMap(({ menu }) => menu ?? []));
   assert.deepEqual(new Set(MENU.map(({ line }) => line)), marked);
 });
 
-test('FM-8 the app menu has the screens of the window menu', () => {
+test('the app menu has the screens of the window menu', () => {
   const expected = MENU.filter(({ line }) => line !== 'settings' && line !== 'due').map(({ line, label }) => ({
     label: label(),
     route: hrefOf({ screen: line }),

@@ -28,7 +28,7 @@ async function open(context: TestContext, languages: string[], de = () => Promis
   return { language, html };
 }
 
-test('LN-5 the window follows a change of the system’s languages', async (context) => {
+test('the window follows a change of the system’s languages', async (context) => {
   const languages = ['fr', 'en'];
   const { html } = await open(context, languages);
   assert.deepEqual([html.lang, t('close')], ['en', 'Close']);
@@ -37,7 +37,7 @@ test('LN-5 the window follows a change of the system’s languages', async (cont
   await context.waitFor(() => assert.deepEqual([html.lang, t('close')], ['de', 'Schließen']), { timeout: PATIENCE_MS });
 });
 
-test('LN-6 a slow load does not override a later choice', async (context) => {
+test('a slow load does not override a later choice', async (context) => {
   const loading = Promise.withResolvers<typeof GERMAN>();
   const { language, html } = await open(context, ['en'], () => loading.promise);
   const german = language.set('de');
@@ -47,12 +47,12 @@ test('LN-6 a slow load does not override a later choice', async (context) => {
   assert.deepEqual([html.lang, t('close')], ['en', 'Close']);
 });
 
-test('LN-7 the window is English if the translation cannot be loaded', async (context) => {
+test('the window is English if the translation cannot be loaded', async (context) => {
   const { html } = await open(context, ['de'], () => Promise.reject(new Error('offline')));
   assert.deepEqual([html.lang, t('close')], ['en', 'Close']);
 });
 
-test('LN-8 dates and relative times follow the language', async (context) => {
+test('dates and relative times follow the language', async (context) => {
   const { language } = await open(context, ['en']);
   const texts = () => [dateFormat({ weekday: 'long' }).format(new Date(2026, 11, 21)), relativeTime(0, 180_000)];
   assert.deepEqual(texts(), ['Monday', '3m ago']);
@@ -60,7 +60,7 @@ test('LN-8 dates and relative times follow the language', async (context) => {
   assert.deepEqual(texts(), ['Montag', 'vor 3 Min.']);
 });
 
-test('LN-9 an error is shown by its phrase, or else by its code', async (context) => {
+test('an error is shown by its phrase, or else by its code', async (context) => {
   const invalid: ApiErrorBody = { code: 'BAD_REQUEST', message: 'person: is too long' };
   const errors: readonly ApiErrorBody[] = [
     { code: 'NO_TEAM', message: 'Create a team first.' },

@@ -13,7 +13,7 @@ const UNITS = [
   ['minute', 60],
 ] as const;
 
-test('WN-34 relative times match those of Intl', () => {
+test('relative times match those of Intl', () => {
   for (let seconds = 45; seconds < 20 * 365 * 86_400; seconds = Math.ceil(seconds * 1.01)) {
     for (const from of [-seconds, seconds]) {
       const [unit, size] = UNITS.find(([, length]) => seconds >= length) ?? ['minute', 60];
@@ -22,7 +22,7 @@ test('WN-34 relative times match those of Intl', () => {
   }
 });
 
-test('WN-34 near times are just now, invalid ones are named', () => {
+test('near times are just now, invalid ones are named', () => {
   assert.deepEqual(
     [-44, 0, 44].map((seconds) => relativeTime(seconds * 1_000, 0)),
     ['just now', 'just now', 'just now'],
@@ -30,7 +30,7 @@ test('WN-34 near times are just now, invalid ones are named', () => {
   assert.equal(relativeTime(Number.NaN, 0), 'unknown time');
 });
 
-test("WN-224 English dates use the system's hour cycle", () => {
+test("English dates use the system's hour cycle", () => {
   const at = new Date(2026, 11, 21, 16, 40);
   const written = (language: string): string => {
     const { locale, hourCycle } = dateLocale(language);

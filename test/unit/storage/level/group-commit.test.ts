@@ -35,21 +35,21 @@ async function groupsOf(commits: readonly Named[], slow: string, isFailing = fal
   return groups;
 }
 
-test("FI-19 a user's write overtakes queued file parts", async () => {
+test("a user's write overtakes queued file parts", async () => {
   const groups = await groupsOf([part('p1'), part('p2'), part('p3'), write('w1'), part('p4'), write('w2')], 'p2');
   assert.deepEqual(groups, ['p1 w1 w2', 'p2 p3 p4']);
 });
 
-test('FI-19 a commit that may depend on earlier writes overtakes none', async () => {
+test('a commit that may depend on earlier writes overtakes none', async () => {
   const groups = await groupsOf([part('p1'), part('p2'), write('w1'), other('o1'), write('w2')], 'p2');
   assert.deepEqual(groups, ['p1 w1', 'p2 o1 w2']);
 });
 
-test('FI-19 a part whose file cannot be written fails alone', async () => {
+test('a part whose file cannot be written fails alone', async () => {
   assert.deepEqual(await groupsOf([part('p1'), part('p2'), other('o1')], 'p1', true), ['p2 o1']);
 });
 
-test('FI-19 a batch is ranked by the keys that it writes', () => {
+test('a batch is ranked by the keys that it writes', () => {
   const [note, piece] = [keyRef('notes', 'a'), keyRef(PARTS_BUCKET, 'part/x')];
   assert.equal(prepare([objectMutation(note, 'x'), hint('ben', note, 'x')]).rank, 'write');
   assert.equal(prepare([objectMutation(piece, 'x')]).rank, 'part');

@@ -234,7 +234,7 @@ test('ST-110 conflicts in many buckets survive a restart', async () => {
   await store.close();
 });
 
-test('FI-7 file parts do not count as keys', async () => {
+test('file parts do not count as keys', async () => {
   const dir = await freshDir();
   const before = await openStore({ dir });
   await before.commit([

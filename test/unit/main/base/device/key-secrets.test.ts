@@ -8,7 +8,7 @@ const SEALED = new Uint8Array([9, 9, 9]);
 const passphrase = (): Promise<string> => Promise.resolve('correct horse');
 const failing = (error: Error): Keychain => ({ seal: () => Promise.reject(error), open: () => Promise.reject(error) });
 
-test('SC-18 a key in the keychain needs the desktop, exit 5', async () => {
+test('a key in the keychain needs the desktop, exit 5', async () => {
   const { keychain } = openersOf({ passphrase, keychain: undefined }, '/data');
   await assert.rejects(keychain(SEALED, false), ({ message, exitCode }: Error & { exitCode: number }) => {
     assert.match(
@@ -20,7 +20,7 @@ test('SC-18 a key in the keychain needs the desktop, exit 5', async () => {
   });
 });
 
-test('SC-18 a failing keychain explains how to recover, exit 5', async () => {
+test('a failing keychain explains how to recover, exit 5', async () => {
   const way = /its records come along\. [^]*\n\nringleaf start --new-identity --data-dir \/data --join INVITE$/;
   const refusing = openersOf({ passphrase, keychain: failing(new KeychainError('It is locked.')) }, '/data');
   await assert.rejects(refusing.keychain(SEALED, false), {

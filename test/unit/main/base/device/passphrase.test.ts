@@ -12,7 +12,7 @@ class FakeTerminal extends PassThrough {
   }
 }
 
-test('SC-15 RINGLEAF_PASSPHRASE is removed from the environment and tried once', async () => {
+test('RINGLEAF_PASSPHRASE is removed from the environment and tried once', async () => {
   const env: NodeJS.ProcessEnv = { RINGLEAF_PASSPHRASE: 'correct horse', PATH: '/bin' };
   const ask = askGiven(takePassphrase(env), () => assert.fail('nobody else is asked'));
   assert.deepEqual(env, { PATH: '/bin' });
@@ -21,7 +21,7 @@ test('SC-15 RINGLEAF_PASSPHRASE is removed from the environment and tried once',
   assert.equal(takePassphrase({ RINGLEAF_PASSPHRASE: '' }), undefined);
 });
 
-test('SC-15 without a terminal the error names the variable', async () => {
+test('without a terminal the error names the variable', async () => {
   const nothing: Terminal = new FakeTerminal();
   Object.assign(nothing, { isTTY: false });
   await assert.rejects(askAtTerminal(nothing, assert.fail)(false), {
@@ -30,7 +30,7 @@ test('SC-15 without a terminal the error names the variable', async () => {
   });
 });
 
-test('SC-15 a terminal hides typing and is restored', async () => {
+test('a terminal hides typing and is restored', async () => {
   const terminal = new FakeTerminal();
   let shown = '';
   const ask = askAtTerminal(terminal, (text) => (shown += text));
@@ -51,7 +51,7 @@ test('SC-15 a terminal hides typing and is restored', async () => {
   assert.deepEqual(terminal.modes.length % 2, 0);
 });
 
-test('SC-16 the member waits for a passphrase until it is stopped', async () => {
+test('the member waits for a passphrase until it is stopped', async () => {
   const told: unknown[] = [];
   const person = new PassphrasePrompt((message) => told.push(message));
   person.receive({ type: 'unlock', passphrase: 'nobody asked' });

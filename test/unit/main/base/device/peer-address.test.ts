@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { parseStartOptions } from '../../../../../main/base/device/options.ts';
 import { canBeDialled, peerWarnings } from '../../../../../main/base/device/peer-address.ts';
 
-test('CL-178 a peer address without a port only causes a warning', () => {
+test('a peer address without a port only causes a warning', () => {
   const peer = '/p2p/12D3KooWKQvw3s1TfE5iMVd2BGZnbuzxBkpQP67TjkHCcxHLpwx6';
   const right = [
     '/ip4/192.168.1.20/tcp/4001',

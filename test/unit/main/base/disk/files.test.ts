@@ -13,7 +13,7 @@ function folderFor(context: TestContext): string {
   return folder;
 }
 
-test('PA-4 a walk enters folders, but neither links nor what it skips', async (context) => {
+test('a walk enters folders, but neither links nor what it skips', async (context) => {
   const root = folderFor(context);
   for (const folder of ['a/b', '.git']) mkdirSync(join(root, folder), { recursive: true });
   for (const file of ['a/b/note.md', 'a/.DS_Store', '.git/HEAD']) writeFileSync(join(root, file), 'text');
@@ -24,7 +24,7 @@ test('PA-4 a walk enters folders, but neither links nor what it skips', async (c
   await assert.rejects(walk(join(root, 'gone'), isLitter).next(), { code: 'ENOENT' });
 });
 
-test('PA-5 a write that fails leaves the earlier file and nothing else', async (context) => {
+test('a write that fails leaves the earlier file and nothing else', async (context) => {
   const root = folderFor(context);
   const path = join(root, 'file');
   await writeDurably(path, 'first');

@@ -10,7 +10,7 @@ const PIECES = [
 ];
 const keys = fc.array(fc.constantFrom(...PIECES), { minLength: 1, maxLength: 8 }).map((pieces) => pieces.join(''));
 
-test('PA-1 every key has a portable path that leads back to it', () => {
+test('every key has a portable path that leads back to it', () => {
   fc.assert(
     fc.property(keys, (key) => {
       const path = pathOfKey(key, 'text/plain');
@@ -22,13 +22,13 @@ test('PA-1 every key has a portable path that leads back to it', () => {
   );
 });
 
-test('PA-1 long names are shortened, stay distinct and keep their extension', () => {
+test('long names are shortened, stay distinct and keep their extension', () => {
   const paths = ['1', '2'].map((last) => pathOfKey(`${'😀'.repeat(200)}${last}.pdf`, 'application/pdf'));
   assert.notEqual(paths[0], paths[1]);
   for (const path of paths) assert.match(path, /^(?:😀){51} [\da-f]{8}\.pdf$/u);
 });
 
-test('PA-2 ordinary keys are their own paths, and a missing extension is added', () => {
+test('ordinary keys are their own paths, and a missing extension is added', () => {
   for (const [key, type, path] of [
     ['Shed/Plan für 2027.md', 'text/markdown; charset=utf-8', 'Shed/Plan für 2027.md'],
     ['なぜ？.md', 'text/markdown', 'なぜ？.md'],
@@ -40,7 +40,7 @@ test('PA-2 ordinary keys are their own paths, and a missing extension is added',
     assert.equal(pathOfKey(key, type), path);
 });
 
-test('PA-3 claimed paths differ in more than case, and no file is also a folder', () => {
+test('claimed paths differ in more than case, and no file is also a folder', () => {
   const paths = new UniquePaths();
   const claimed = ['a.md', 'A.md', 'x', 'x/1', 'x/2', 'Y/1', 'y/1', 'y'].map((path) => paths.claim(path));
   assert.deepEqual(claimed, ['a.md', 'A (2).md', 'x', 'x (2)/1', 'x (2)/2', 'Y/1', 'y (2)/1', 'y (3)']);

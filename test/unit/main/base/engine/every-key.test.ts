@@ -4,7 +4,7 @@ import { everyKey } from '../../../../../main/base/engine/every-key.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import type { Outcome } from '../../../../../p2p/index.ts';
 
-test('BK-103 a key scan continues without devices that it does not require', async () => {
+test('a key scan continues without devices that it does not require', async () => {
   const entry = {
     key: 'a',
     live: 1,

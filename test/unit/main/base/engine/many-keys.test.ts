@@ -95,12 +95,12 @@ async function linesOf(bucket: string): Promise<number> {
   return keys;
 }
 
-test('BK-175 a backup is imported and exported in batches', async () => {
+test('a backup is imported and exported in batches', async () => {
   await assertBatched(() => fill('lines'));
   await assertBatched(async () => assert.equal(await linesOf('lines'), KEYS.length));
 });
 
-test('BK-176 a table is imported and exported in batches, and its new keys are not read', async () => {
+test('a table is imported and exported in batches, and its new keys are not read', async () => {
   const made = await requestsOf(async () => assert.equal(await importCsv('table', 1), KEYS.length));
   const ofRows = made.filter(([first]) => first !== undefined && 'bucket' in first && first.bucket === 'table');
   assert.deepEqual(
@@ -112,18 +112,18 @@ test('BK-176 a table is imported and exported in batches, and its new keys are n
   await assertBatched(async () => assert.equal([...(await exportTable(engine, 'table')).rows].length, KEYS.length + 1));
 });
 
-test('BK-177 a stopped import ends with its running group', async () => {
+test('a stopped import ends with its running group', async () => {
   assert.equal(await importCsv('stopped', 1, () => false), GROUP_KEYS);
 });
 
-test('BK-178 a group is bounded by keys and by bytes', () => {
+test('a group is bounded by keys and by bytes', () => {
   const sizesOf = (bytes: readonly number[]) => [...groupsOf(bytes, (one) => one)].map(({ length }) => length);
   assert.deepEqual(sizesOf(Array<number>(GROUP_KEYS + 1).fill(0)), [GROUP_KEYS, 1]);
   assert.deepEqual(sizesOf([GROUP_BYTES - 1, 1, 1, 2 * GROUP_BYTES, 1]), [2, 1, 1, 1]);
   assert.deepEqual(sizesOf([]), []);
 });
 
-test('BK-178 an export reads large values in smaller groups, and so does an import over existing keys', async () => {
+test('an export reads large values in smaller groups, and so does an import over existing keys', async () => {
   await fill('large', KEYS.slice(0, 20), 'x'.repeat(MEBIBYTE));
   const largest = async (operation: () => Promise<unknown>): Promise<number> =>
     Math.max(...(await requestsOf(async () => void (await operation()))).map(({ length }) => length));
@@ -132,7 +132,7 @@ test('BK-178 an export reads large values in smaller groups, and so does an impo
   assert.equal(await largest(() => importCsv('again', 2)), UNSIZED_KEYS);
 });
 
-test('BK-179 a restore runs in batches', async () => {
+test('a restore runs in batches', async () => {
   await fill('restored');
   const at = Date.now();
   await soon(async () => assert.ok(Date.now() > at));
@@ -143,13 +143,13 @@ test('BK-179 a restore runs in batches', async () => {
   });
 });
 
-test('MV-39 a folder is moved in batches', async () => {
+test('a folder is moved in batches', async () => {
   await fill('moved');
   const [from, to] = ['rows/', 'lines/'].map((key) => ({ bucket: 'moved', key }));
   await assertBatched(async () => void (await finished(call('startMove', { items: [{ from, to, folder: true }] }))));
 });
 
-test('MV-40 a folder is deleted, undeleted and emptied from the Trash in batches', async () => {
+test('a folder is deleted, undeleted and emptied from the Trash in batches', async () => {
   await fill('deleted');
   const items = [{ bucket: 'deleted', key: 'rows/', folder: true }];
   await assertBatched(async () => {
@@ -162,7 +162,7 @@ test('MV-40 a folder is deleted, undeleted and emptied from the Trash in batches
   );
 });
 
-test('TB-73 rows, summaries and ids are read in batches', async () => {
+test('rows, summaries and ids are read in batches', async () => {
   const bucket = 'shown';
   await fill(bucket);
   const parts = [...groupsOf(KEYS, () => UNSIZED_BYTES)];

@@ -59,7 +59,7 @@ test('QP-105 a 404 names the devices that may have the key', async () => {
   );
 });
 
-test('TS-126 a history reports a gap that an offline member may fill', () => {
+test('a history reports a gap that an offline member may fill', () => {
   const version = { value: Buffer.from('old'), contentType: 't/x', dot: 'a:1', writtenBy: 'm1', writtenAt: 0 };
   const isGap = (unbroken: number, silent: readonly string[]): boolean => {
     const outcome = {

@@ -44,7 +44,7 @@ const wave = (from: number, count = 16): { readonly bucket: string; readonly key
 const told = async (newKeys: NewKeys, names: ReturnType<typeof wave>): Promise<readonly string[]> =>
   [...(await newKeys.among(names))].map(({ key }) => key);
 
-test('BK-161 one listing identifies many new keys', async (t) => {
+test('one listing identifies many new keys', async (t) => {
   const { newKeys, clock } = holding(t, ['a', 'k0003', 'k0020', 'z']);
   const [first, second] = [wave(0), wave(16)];
   assert.deepEqual(
@@ -61,7 +61,7 @@ test('BK-161 one listing identifies many new keys', async (t) => {
   assert.equal(clock.looks, 2);
 });
 
-test('BK-161 a key is reported new once, and only within the listed range', async (t) => {
+test('a key is reported new once, and only within the listed range', async (t) => {
   const { newKeys } = holding(
     t,
     Array.from({ length: 500 }, (_, index) => `k0030${index + 100}`),
@@ -77,7 +77,7 @@ test('BK-161 a key is reported new once, and only within the listed range', asyn
   );
 });
 
-test('BK-161 an incomplete listing identifies no new keys', async (t) => {
+test('an incomplete listing identifies no new keys', async (t) => {
   for (const change of [{ partial: [1] }, { isMaybeStale: true }]) {
     const { newKeys, clock } = holding(t, [], change);
     assert.equal((await newKeys.among(wave(0))).size, 0);

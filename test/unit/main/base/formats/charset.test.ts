@@ -7,7 +7,7 @@ const ANSI = Buffer.from('436166e920696e205afc726963682c203320800d0af666666e656e
 const wide = (text: string, isBig = false): Buffer =>
   isBig ? Buffer.from(text, 'utf16le').swap16() : Buffer.from(text, 'utf16le');
 
-test('CL-160 a byte order mark determines the charset', () => {
+test('a byte order mark determines the charset', () => {
   const saved = [
     [Buffer.from(`\ufeff${NOTE}`), 'utf-8'],
     [wide(`\ufeff${NOTE}`), 'utf-16le'],
@@ -17,7 +17,7 @@ test('CL-160 a byte order mark determines the charset', () => {
     assert.deepEqual(readText(bytes, 'application/octet-stream'), { value: NOTE, charset, isGuess: false });
 });
 
-test('CL-160 the declared charset applies if the bytes are valid in it', () => {
+test('the declared charset applies if the bytes are valid in it', () => {
   const russian = Buffer.from([0xca, 0xeb, 0xfe, 0xf7]);
   assert.deepEqual(readText(russian, 'text/plain; charset="windows-1251"', 'de'), {
     value: 'Ключ',
@@ -32,7 +32,7 @@ test('CL-160 the declared charset applies if the bytes are valid in it', () => {
   assert.equal(readText(ANSI, 'text/plain; charset=klingon', 'de')?.value, NOTE);
 });
 
-test('CL-161 a code page is guessed by language, and reported', () => {
+test('a code page is guessed by language, and reported', () => {
   assert.deepEqual(readText(ANSI, 'text/plain', 'de-CH'), { value: NOTE, charset: 'windows-1252', isGuess: true });
   assert.deepEqual(readText(Buffer.from([0xca, 0xeb, 0xfe, 0xf7]), 'text/plain', 'ru'), {
     value: 'Ключ',
@@ -44,7 +44,7 @@ test('CL-161 a code page is guessed by language, and reported', () => {
   assert.deepEqual(readText(wide('Lamp, 3'), 'text/plain'), { value: 'Lamp, 3', charset: 'utf-16le', isGuess: true });
 });
 
-test('CL-161 pictures, archives and random bytes are not text', () => {
+test('pictures, archives and random bytes are not text', () => {
   const png = Buffer.from('89504e470d0a1a0a0000000d49484452', 'hex');
   for (const type of ['image/png', 'application/octet-stream', 'text/plain', ''])
     assert.equal(readText(png, type), undefined, type);
@@ -53,7 +53,7 @@ test('CL-161 pictures, archives and random bytes are not text', () => {
   assert.equal(readText(Buffer.from([0xff, 0xfe, 0x3c]), 'text/plain'), undefined);
 });
 
-test('CL-171 damaged UTF-8 is not mistaken for another encoding', () => {
+test('damaged UTF-8 is not mistaken for another encoding', () => {
   const damaged = Buffer.concat([Buffer.from(NOTE), Buffer.from([0xe9, 0x0a])]);
   assert.deepEqual(readText(damaged, 'text/plain', 'de'), {
     value: `${NOTE}\ufffd\n`,

@@ -8,7 +8,7 @@ import { parseAddress } from '../../../../../p2p/libp2p/dialling/addresses.ts';
 
 const PEER = '12D3KooWKQvw3s1TfE5iMVd2BGZnbuzxBkpQP67TjkHCcxHLpwx6';
 
-test('DR-6 typed addresses are normalized to one multiaddr', () => {
+test('typed addresses are normalized to one multiaddr', () => {
   const table: readonly (readonly [string, string])[] = [
     ['192.168.1.20:4001', '/ip4/192.168.1.20/tcp/4001'],
     ['  192.168.1.20:04001 ', '/ip4/192.168.1.20/tcp/4001'],
@@ -26,7 +26,7 @@ test('DR-6 typed addresses are normalized to one multiaddr', () => {
   }
 });
 
-test('DR-6 an invalid address is refused before anything is dialled', () => {
+test('an invalid address is refused before anything is dialled', () => {
   const wrong = [
     '',
     ':',
@@ -69,7 +69,7 @@ test('DR-6 an invalid address is refused before anything is dialled', () => {
     );
 });
 
-test('DR-6 any input is either rejected or a valid multiaddr', () => {
+test('any input is either rejected or a valid multiaddr', () => {
   const part = fc.constantFrom(
     '/',
     ':',

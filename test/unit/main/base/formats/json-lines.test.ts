@@ -32,7 +32,7 @@ test('lines are complete and numbered regardless of chunk boundaries', async () 
   );
 });
 
-test('BK-11 an oversized line is dropped, and the next one read', async () => {
+test('an oversized line is dropped, and the next one read', async () => {
   assert.deepEqual(await linesOf(`ab\n${'x'.repeat(50)}\ncd\n`, 7, 10), [
     [1, 'ab'],
     [2, undefined],
@@ -41,7 +41,7 @@ test('BK-11 an oversized line is dropped, and the next one read', async () => {
   assert.throws(() => parseLine({ number: 1, bytes: undefined }, STRUCTURE), { code: 'VALUE_TOO_LARGE' });
 });
 
-test('BK-11 a line nested too deeply is refused before parsing', () => {
+test('a line nested too deeply is refused before parsing', () => {
   const parse = (text: string): unknown => parseLine({ number: 1, bytes: Buffer.from(text) }, STRUCTURE);
   assert.deepEqual(parse('{"a":[{"b":"[[[[[,,,,,,,,,"},1,2]}'), { a: [{ b: '[[[[[,,,,,,,,,' }, 1, 2] });
   assert.deepEqual(parse(String.raw`{"a":"\\","b":"\"[[[[["}`), { a: '\\', b: '"[[[[[' });

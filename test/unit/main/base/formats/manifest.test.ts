@@ -48,7 +48,7 @@ const manifest: fc.Arbitrary<Manifest> = fc
     );
   });
 
-test('FI-7 a manifest round-trips, and its content type has the file’s type', () => {
+test('a manifest round-trips, and its content type has the file’s type', () => {
   fc.assert(
     fc.property(manifest, (one) => {
       const stored = storedTypeOf(one);
@@ -61,7 +61,7 @@ test('FI-7 a manifest round-trips, and its content type has the file’s type', 
   );
 });
 
-test('FI-7 the largest file’s manifest fits in a value', () => {
+test('the largest file’s manifest fits in a value', () => {
   const name = { id: 'A'.repeat(22), generation: 'A'.repeat(22), place: 0, hash: Buffer.alloc(HASH_BYTES, 65) };
   const part = { key: partKey(name), size: PART_BYTES / 2, hash: name.hash };
   const parts = Array.from({ length: FILE_BYTES_MAX / part.size }, () => part);
@@ -70,7 +70,7 @@ test('FI-7 the largest file’s manifest fits in a value', () => {
   assert.throws(() => new TextDecoder('utf-8', { fatal: true }).decode(bytes));
 });
 
-test('FI-7 an invalid manifest is an ordinary value', () => {
+test('an invalid manifest is an ordinary value', () => {
   const sound = manifestFor([Buffer.alloc(6), Buffer.alloc(4)], 'a/b');
   const bytes = encodeManifest(sound);
   const type = storedTypeOf(sound);
@@ -88,7 +88,7 @@ test('FI-7 an invalid manifest is an ordinary value', () => {
     assert.equal(decodeManifest(encodeManifest({ ...sound, ...bad }), type), undefined);
 });
 
-test('FI-1 a stream is cut into parts of one size', async () => {
+test('a stream is cut into parts of one size', async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.array(fc.uint8Array({ maxLength: 30 })),

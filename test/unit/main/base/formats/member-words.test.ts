@@ -14,7 +14,7 @@ function slowly(member: string): readonly string[] {
   );
 }
 
-test('SC-6 a member has the same six words everywhere', () => {
+test('a member has the same six words everywhere', () => {
   assert.deepEqual(
     memberWords('12D3KooWEZXjE41uU4EL2gpkAQeDXYok6wghN7wwNVPF5bwkaNfS'),
     'theme nice treat trouble paddle proud'.split(' '),

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { test } from 'node:test';
 import { shellWord } from '../../../../../main/base/formats/shell-word.ts';
 
-test('CL-193 a name is one word in a shell, whatever is in it', { skip: process.platform === 'win32' }, () => {
+test('a name is one word in a shell, whatever is in it', { skip: process.platform === 'win32' }, () => {
   const names = ['lamp.txt', 'milk 2', 'price $HOME', "Ada's `list`", 'a\\b "c"', '*', '~', '#1', 'größe', '!x', ''];
   const { stdout } = spawnSync('sh', ['-c', `printf '%s\\n' ${names.map((name) => shellWord(name)).join(' ')}`], {
     encoding: 'utf8',
@@ -12,7 +12,7 @@ test('CL-193 a name is one word in a shell, whatever is in it', { skip: process.
   assert.equal(shellWord('größe/lamp.txt', 'linux'), 'größe/lamp.txt');
 });
 
-test('CL-193 on Windows a name is quoted for both shells', () => {
+test('on Windows a name is quoted for both shells', () => {
   assert.deepEqual(
     ['milk 2', "Ada's $5"].map((name) => shellWord(name, 'win32')),
     ['"milk 2"', "'Ada''s $5'"],

@@ -9,7 +9,7 @@ after(() => {
   else process.env['TZ'] = zone;
 });
 
-test('TS-127 a time without a zone is local', () => {
+test('a time without a zone is local', () => {
   const cases: Readonly<Record<string, string>> = {
     '2026-12-21': '2026-12-20T23:00:00.000Z',
     '2026-12': '2026-11-30T23:00:00.000Z',
@@ -28,7 +28,7 @@ test('TS-127 a time without a zone is local', () => {
     assert.equal(new Date(parseTimestamp(text)).toISOString(), expected, text);
 });
 
-test('TS-127 a bare number or an impossible date is rejected', () => {
+test('a bare number or an impossible date is rejected', () => {
   for (const text of [
     '',
     '5',

@@ -19,7 +19,7 @@ const move = (from: string, to: string) =>
   member.call('move', { from: { bucket: from, key: '' }, to: { bucket: to, key: '' }, folder: true });
 const undo = async (id: string) => member.call('awaitJob', { id: (await member.call('undoJob', { id })).id });
 
-test('CO-6 concurrent changes at one member all survive, and each is announced', async () => {
+test('concurrent changes at one member all survive, and each is announced', async () => {
   const events: ApiEvent[] = [];
   const stop = member.onEvent((event) => void events.push(event));
   await change('busy', { column: 'place', set: { kind: 'choice', choices: ['old', 'gone'] } });
@@ -43,7 +43,7 @@ test('CO-6 concurrent changes at one member all survive, and each is announced',
   assert.ok(events.every((event) => event.type !== 'put'));
 });
 
-test('CO-7 invalid columns and views are refused with the cause', async () => {
+test('invalid columns and views are refused with the cause', async () => {
   const one = (properties: object) => ({ columns: [{ field: 'a', ...properties }] });
   const refused: readonly (readonly [object, RegExp])[] = [
     [{}, /^columns is missing/],
@@ -76,7 +76,7 @@ test('CO-7 invalid columns and views are refused with the cause', async () => {
   assert.deepEqual(await schemaOf('bad'), { columns: [], views: [] });
 });
 
-test('CO-7 the largest list of columns can be replaced again and again', async () => {
+test('the largest list of columns can be replaced again and again', async () => {
   for (const prefix of ['a', 'b', 'c', 'd']) {
     const columns = Array.from({ length: 1_000 }, (_, at) => ({ field: `${prefix}${at}`, label: 'L', kind: 'text' }));
     assert.deepEqual(await member.call('setColumns', { bucket: 'wide', columns }), { columns });
@@ -84,7 +84,7 @@ test('CO-7 the largest list of columns can be replaced again and again', async (
   await assert.rejects(change('wide', { column: 'more', set: {} }), /at most 1000 declared columns/);
 });
 
-test('CO-9 the backup of one bucket has its schema and no other, and merges with that of another team', async () => {
+test('the backup of one bucket has its schema and no other, and merges with that of another team', async () => {
   await putRecord(member, 'saved', 'saw', { price: 12.5 });
   await change('saved', { column: 'price', set: { kind: 'money' } }, { view: 'v', set: { name: 'All' } });
   await change('unsaved', { column: 'secret', set: {} });
@@ -100,7 +100,7 @@ test('CO-9 the backup of one bucket has its schema and no other, and merges with
   });
 });
 
-test('CO-9 every line of the backup of one bucket names that bucket, as earlier releases require', async () => {
+test('every line of the backup of one bucket names that bucket, as earlier releases require', async () => {
   await putRecord(member, 'keyed', 'saw', {});
   await member.call('beginBucket', { bucket: 'begun' });
   for (const bucket of ['keyed', 'begun', 'vacant']) {
@@ -117,7 +117,7 @@ test('CO-9 every line of the backup of one bucket names that bucket, as earlier 
   assert.equal((await other.call('get', { bucket: 'keyed', key: 'saw' })).siblings.length, 1);
 });
 
-test('CO-10 a renamed bucket keeps its schema and its links, and the undo keeps later edits', async () => {
+test('a renamed bucket keeps its schema and its links, and the undo keeps later edits', async () => {
   await putRecord(member, 'parts', 'saw', {});
   const { undo: _, ...schema } = await change('parts', { column: 'a', set: { kind: 'count' } }, { view: 'v', set: {} });
   await change('jobs', { column: 'part', set: { kind: 'link', folder: 'parts' } });
@@ -130,7 +130,7 @@ test('CO-10 a renamed bucket keeps its schema and its links, and the undo keeps 
   assert.equal((await schemaOf('jobs')).columns[0]?.folder, 'parts');
 });
 
-test('CO-10 a move into a bucket with columns adds to them, and the undo separates them again', async () => {
+test('a move into a bucket with columns adds to them, and the undo separates them again', async () => {
   const buckets = ['left', 'right', 'both'];
   for (const bucket of ['left', 'right']) {
     await putRecord(member, bucket, bucket, {});
@@ -145,7 +145,7 @@ test('CO-10 a move into a bucket with columns adds to them, and the undo separat
   assert.deepEqual(await Promise.all(buckets.map((bucket) => schemaOf(bucket))), before);
 });
 
-test('CO-10 a bucket in which a key stays behind keeps its schema', async () => {
+test('a bucket in which a key stays behind keeps its schema', async () => {
   await Promise.all([
     putRecord(member, 'half', 'a', {}),
     putRecord(member, 'half', 'b', {}),
@@ -156,7 +156,7 @@ test('CO-10 a bucket in which a key stays behind keeps its schema', async () => 
   assert.deepEqual([await fieldsOf('half'), await fieldsOf('full')], [['x'], ['x']]);
 });
 
-test('CO-10 a bucket without keys takes the columns of the bucket that moves into it, and the undo restores both', async () => {
+test('a bucket without keys takes the columns of the bucket that moves into it, and the undo restores both', async () => {
   await change(
     'machines',
     ...['old', 'qty', 'service'].map((column) => ({ column, set: { hidden: true } })),
@@ -181,7 +181,7 @@ test('CO-10 a bucket without keys takes the columns of the bucket that moves int
   assert.deepEqual([await schemaOf('m2'), await schemaOf('machines')], [source, target]);
 });
 
-test('CO-10 a deleted or formula column does not follow a move if it would cover a field of the target', async () => {
+test('a deleted or formula column does not follow a move if it would cover a field of the target', async () => {
   await putRecord(member, 'own', 'x', { notes: 'keep', total: 99, a: 2 });
   await putRecord(member, 'coming', 'y', { a: 1, gone: 1 });
   await change(

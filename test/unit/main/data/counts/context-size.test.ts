@@ -35,13 +35,13 @@ async function assertConstantSize(key: string): Promise<void> {
   assert.ok((await storedChars(key)) <= chars + 16, `${chars} characters became ${await storedChars(key)}`);
 }
 
-test('CT-5 the stored context does not grow with the number of changes', async () => {
+test('the stored context does not grow with the number of changes', async () => {
   await putRecord(member, bucket, 'Bolt', { n: 100 });
   await assertConstantSize('Bolt');
   assert.deepEqual(await valuesOf('Bolt'), ['{"n":80}']);
 });
 
-test('CT-5 the stored contexts do not grow while the record is in conflict', async () => {
+test('the stored contexts do not grow while the record is in conflict', async () => {
   await putRecord(member, bucket, 'Nail', { n: 100, shelf: 'A' });
   const { context } = await member.call('get', { bucket, key: 'Nail' });
   for (const shelf of ['B', 'C']) {
@@ -59,7 +59,7 @@ test('CT-5 the stored contexts do not grow while the record is in conflict', asy
   assert.deepEqual(await valuesOf('Nail'), ['{"n":80,"shelf":"B"}', '{"n":80,"shelf":"C"}']);
 });
 
-test('CT-5 a record whose context has reached the limit can be changed again', async () => {
+test('a record whose context has reached the limit can be changed again', async () => {
   const [key, actor, last] = ['Screw', 'AAAAAAAAAAA', 100_000];
   const put = (past: CausalContext): Promise<unknown> =>
     execute(

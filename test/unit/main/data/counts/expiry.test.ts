@@ -6,7 +6,7 @@ import { openedMember, putRecord } from '../columns/lone-member.ts';
 
 const DAY_MS = 24 * 3_600_000;
 
-test('CT-6 old movements expire, and the number stays', async () => {
+test('old movements expire, and the number stays', async () => {
   const { member, engine, store } = await openedMember();
   const take = (key: string): Promise<unknown> =>
     member.call('patch', { bucket: 'stock', key, fields: [], add: [{ field: 'n', amount: '-1' }] });

@@ -115,7 +115,7 @@ async function sweep(
   collector.stop();
 }
 
-test('FI-2 another file under a used upload id replaces nothing', async () => {
+test('another file under a used upload id replaces nothing', async () => {
   const files = filesOf(new SmallTeam('a'));
   const first = manifestOf(await store(files, 'abc'));
   await assert.rejects(store(files, 'ax', { size: 3 * PART_BYTES }), { code: 'BAD_REQUEST' });
@@ -130,7 +130,7 @@ test('FI-2 another file under a used upload id replaces nothing', async () => {
   assert.ok((await buffer(files.read(first))).equals(bodyOf('abc')));
 });
 
-test('FI-9 a file is kept while the other device is off', async () => {
+test('a file is kept while the other device is off', async () => {
   const team = new SmallTeam('a', 'b');
   const files = filesOf(team);
   team.switch('b', false);
@@ -143,7 +143,7 @@ test('FI-9 a file is kept while the other device is off', async () => {
   );
 });
 
-test('FI-2 each part is replicated before the manifest is written', async () => {
+test('each part is replicated before the manifest is written', async () => {
   const team = new SmallTeam('a', 'b');
   const files = filesOf(team);
   team.switch('b', false);
@@ -159,7 +159,7 @@ test('FI-2 each part is replicated before the manifest is written', async () => 
   assert.equal(team.partsAt('b').length, 2);
 });
 
-test('TS-4 local-only files are remembered across a restart', async () => {
+test('local-only files are remembered across a restart', async () => {
   const team = new SmallTeam('a', 'b');
   const rows = new Map<string, Uint8Array>();
   const store: ScarceInit['store'] = {
@@ -187,7 +187,7 @@ test('TS-4 local-only files are remembered across a restart', async () => {
   for (const one of [before, after]) one.stop();
 });
 
-test('FI-2 a file written with w=all has each part on all its owners', async () => {
+test('a file written with w=all has each part on all its owners', async () => {
   const team = new SmallTeam('a', 'b', 'c');
   const files = filesOf(team);
   team.switch('c', false);
@@ -199,7 +199,7 @@ test('FI-2 a file written with w=all has each part on all its owners', async () 
   assert.equal(team.partsAt('c').length, 2);
 });
 
-test('FI-3 a failed upload without an id is marked unused', async () => {
+test('a failed upload without an id is marked unused', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team);
   const { uploadId: _, ...nameless } = INCOMING;
@@ -213,7 +213,7 @@ test('FI-3 a failed upload without an id is marked unused', async () => {
   assert.deepEqual(team.partsAt('a'), []);
 });
 
-test('FI-3 an upload outlives a clock that is ahead for a while', async () => {
+test('an upload outlives a clock that is ahead for a while', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team);
   const dateMs = team.wallMs;
@@ -229,7 +229,7 @@ test('FI-3 an upload outlives a clock that is ahead for a while', async () => {
   assert.equal(team.partsAt('a').length, 4);
 });
 
-test('FI-10 a note dated years ahead does not delay freeing file parts', async () => {
+test('a note dated years ahead does not delay freeing file parts', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team);
   const { id } = manifestOf(await store(files, 'ab'));
@@ -243,7 +243,7 @@ test('FI-10 a note dated years ahead does not delay freeing file parts', async (
   assert.deepEqual(team.partsAt('a'), []);
 });
 
-test('FI-4 a resumed upload needs space only for the remainder', async () => {
+test('a resumed upload needs space only for the remainder', async () => {
   const team = new SmallTeam('a');
   const size = 3 * PART_BYTES;
   await store(filesOf(team), 'ab');
@@ -252,7 +252,7 @@ test('FI-4 a resumed upload needs space only for the remainder', async () => {
   await assert.rejects(filesOf(team, PART_BYTES).uploads.begin(NAME, 'other', size), { code: 'VALUE_TOO_LARGE' });
 });
 
-test('FI-12 an upload continues without a file id', async () => {
+test('an upload continues without a file id', async () => {
   const files = filesOf(new SmallTeam('a'));
   const size = PART_BYTES;
   const { id } = await files.uploads.begin(NAME, 'lift', size);
@@ -264,7 +264,7 @@ test('FI-12 an upload continues without a file id', async () => {
   await assert.rejects(files.uploads.recordOf(NAME, { ...record, uploadId: 'other' }), { code: 'NOT_FOUND' });
 });
 
-test('FI-6 a read waiting for a device does not block other reads', async () => {
+test('a read waiting for a device does not block other reads', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team);
   const lost = manifestOf(await store(files, 'abcdefghij'));
@@ -282,7 +282,7 @@ test('FI-6 a read waiting for a device does not block other reads', async () => 
   await Promise.all(readers);
 });
 
-test('FI-10 a file that gains a reference during a sweep is kept', async () => {
+test('a file that gains a reference during a sweep is kept', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team);
   const record = await store(files, 'abc');
@@ -330,7 +330,7 @@ async function keptWhileFreed(
   return { isThere: (await keeping) ?? assert.fail('nothing was freed'), parts: team.partsAt('a').length };
 }
 
-test('FI-10 a file copied while its parts are being freed stays complete', async () => {
+test('a file copied while its parts are being freed stays complete', async () => {
   assert.deepEqual(await keptWhileFreed(() => true), { isThere: true, parts: 3 });
   assert.deepEqual(await keptWhileFreed(({ key, value }) => value === undefined && key.startsWith('part/')), {
     isThere: false,
@@ -338,7 +338,7 @@ test('FI-10 a file copied while its parts are being freed stays complete', async
   });
 });
 
-test('FI-10 an unreadable file does not block the sweep', async () => {
+test('an unreadable file does not block the sweep', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team);
   const names = ['one', 'two', 'three'].map((key) => ({ bucket: 'films', key }));
@@ -361,7 +361,7 @@ test('FI-10 an unreadable file does not block the sweep', async () => {
   assert.equal(told.length, 1);
 });
 
-test('FI-10 an interrupted deletion is resumed', async () => {
+test('an interrupted deletion is resumed', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team);
   const { id } = manifestOf(await store(files, 'abc'));
@@ -380,7 +380,7 @@ test('FI-10 an interrupted deletion is resumed', async () => {
   assert.deepEqual(await new Claims(files.parts).owners(id), []);
 });
 
-test('FI-10 a deletion interrupted at its end leaves no note behind', async () => {
+test('a deletion interrupted at its end leaves no note behind', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team);
   // This key's claim sorts before the deletion note.
@@ -402,7 +402,7 @@ test('FI-10 a deletion interrupted at its end leaves no note behind', async () =
   assert.deepEqual(await notesLeft(Infinity), []);
 });
 
-test('FI-10 freeing file parts does not need all devices online at once', async () => {
+test('freeing file parts does not need all devices online at once', async () => {
   const team = new SmallTeam('a', 'b', 'c');
   const files = filesOf(team);
   await new Claims(files.parts).claim(manifestOf(await store(files, 'ab')).id, NAME, 'kept');
@@ -419,7 +419,7 @@ test('FI-10 freeing file parts does not need all devices online at once', async 
   assert.deepEqual([await sweepWithout('c'), await sweepWithout('b')], [2, 0], 'each was there at a look since');
 });
 
-test('FI-10 an offline leaving device still blocks freeing file parts', async () => {
+test('an offline leaving device still blocks freeing file parts', async () => {
   for (const [status, parts] of [
     ['leaving', 2],
     ['left', 0],
@@ -435,7 +435,7 @@ test('FI-10 an offline leaving device still blocks freeing file parts', async ()
   }
 });
 
-test('FI-10 a file added again on an offline device is kept', async () => {
+test('a file added again on an offline device is kept', async () => {
   const team = new SmallTeam('a', 'b', 'c');
   const files = filesOf(team);
   const only = (...names: readonly string[]): void => {
@@ -459,7 +459,7 @@ test('FI-10 a file added again on an offline device is kept', async () => {
   assert.ok((await buffer(files.read(again))).equals(bodyOf('ab')));
 });
 
-test('FI-4 an upload of unknown size stops when the disk is full', async () => {
+test('an upload of unknown size stops when the disk is full', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team, 0);
   const body = Readable.from(Array.from({ length: 200 }, (_, index) => Buffer.alloc(PART_BYTES, index)));
@@ -467,7 +467,7 @@ test('FI-4 an upload of unknown size stops when the disk is full', async () => {
   assert.ok(team.partsAt('a').length < 128);
 });
 
-test('FI-10 a file imported offline survives when other devices free its parts', async () => {
+test('a file imported offline survives when other devices free its parts', async () => {
   const team = new SmallTeam('a', 'b', 'c', 'd');
   team.copies = 3;
   const files = filesOf(team);
@@ -504,7 +504,7 @@ test('FI-10 a file imported offline survives when other devices free its parts',
   assert.deepEqual(team.partsAt('a'), parts);
 });
 
-test('BK-16 a device alone imports a file, and notes that others lack it', async () => {
+test('a device alone imports a file, and notes that others lack it', async () => {
   const old = new SmallTeam('a');
   const backup = await backupOf(old, await store(filesOf(old), 'ab'));
   const team = new SmallTeam('a', 'b', 'c');
@@ -525,7 +525,7 @@ test('BK-16 a device alone imports a file, and notes that others lack it', async
   assert.deepEqual([...noted], [returned.id]);
 });
 
-test('FI-21 a resumable upload over the quota leaves no parts', async () => {
+test('a resumable upload over the quota leaves no parts', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team);
   await files.folders.limit(NAME.bucket, 2 * PART_BYTES);
@@ -535,7 +535,7 @@ test('FI-21 a resumable upload over the quota leaves no parts', async () => {
   assert.deepEqual(team.partsAt('a'), []);
 });
 
-test('FI-21 a folder is counted once after its quota was raised', async () => {
+test('a folder is counted once after its quota was raised', async () => {
   const team = new SmallTeam('a');
   const files = filesOf(team);
   await files.folders.limit(NAME.bucket, PART_BYTES);

@@ -21,7 +21,7 @@ function hostWith(bytes: Buffer): FilesHost {
   return { engine: () => engine, session: { files }, manifests: new Map() } as unknown as FilesHost;
 }
 
-test('FI-23 the beginning of a large text is read in its encoding', async () => {
+test('the beginning of a large text is read in its encoding', async () => {
   const line = 'Müller, Jörg: Größe 3\r\n';
   for (const encoding of ['latin1', 'utf16le', 'utf8'] as const) {
     const bytes = Buffer.from((encoding === 'utf16le' ? '\ufeff' : '') + line.repeat(30_000), encoding);

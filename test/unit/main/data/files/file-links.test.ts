@@ -11,7 +11,7 @@ const NAME = { bucket: 'b', key: 'plan.txt' };
 const HOURS_MS = 3_600_000;
 const idOf = (path: string): string => path.split('/')[1] ?? '';
 
-test('FI-22 an unused download link expires', () => {
+test('an unused download link expires', () => {
   let now = 0;
   const links = new FileLinks(() => now);
   const id = idOf(links.make(NAME, 'a:1'));
@@ -60,7 +60,7 @@ async function served(dispatch: Partial<Dispatch>, use: (get: Get) => Promise<vo
   }
 }
 
-test('FI-22 a download link serves one version', async () => {
+test('a download link serves one version', async () => {
   const links = new FileLinks();
   const call = (() => Promise.resolve({ siblings: [VERSION], versions: [] })) as unknown as Dispatch['call'];
   await served({ links, call }, async (get) => {
@@ -75,7 +75,7 @@ test('FI-22 a download link serves one version', async () => {
   });
 });
 
-test('FI-22 a replaced version can be read while other devices are offline', async () => {
+test('a replaced version can be read while other devices are offline', async () => {
   const links = new FileLinks();
   const call = ((_call: string, { r }: { readonly r?: string }) =>
     r === 'one'
@@ -87,7 +87,7 @@ test('FI-22 a replaced version can be read while other devices are offline', asy
   });
 });
 
-test('FI-22 a version stored only on other devices is fetched', async () => {
+test('a version stored only on other devices is fetched', async () => {
   const links = new FileLinks();
   // Simulates a local replica with a full disk, which still has an older version.
   const older = { ...VERSION, dot: 'a:0' };

@@ -97,7 +97,7 @@ async function collect(laterMs = 0): Promise<void> {
   }
 }
 
-test('FI-1 a large body comes back with type, tag and length', async () => {
+test('a large body comes back with type, tag and length', async () => {
   const written = await put('lift.pdf', BYTES);
   assert.equal(written.status, 200, written.text);
   const read = await http('GET', `${KEYS}/lift.pdf`);
@@ -116,7 +116,7 @@ test('FI-1 a large body comes back with type, tag and length', async () => {
   assert.ok((await http('GET', `${KEYS}/chunked.pdf`)).bytes.equals(BYTES));
 });
 
-test('FI-4 a rejected body of unknown size is drained', async () => {
+test('a rejected body of unknown size is drained', async () => {
   const sent = request({
     socketPath: join(dir, 'ringleaf.sock'),
     method: 'PUT',
@@ -131,7 +131,7 @@ test('FI-4 a rejected body of unknown size is drained', async () => {
   await until('the whole body is taken', () => Promise.resolve(sent.writableFinished));
 });
 
-test('FI-5 ranges of files and of small values', async () => {
+test('ranges of files and of small values', async () => {
   await put('small.txt', Buffer.from('0123456789'), { 'content-type': 'text/plain' });
   const part = await http('GET', `${KEYS}/small.txt`, { range: 'bytes=2-4' });
   assert.deepEqual([part.status, part.headers['content-range'], part.text], [206, 'bytes 2-4/10', '234']);
@@ -151,7 +151,7 @@ test('FI-5 ranges of files and of small values', async () => {
   assert.equal((await http('GET', `${KEYS}/lift.pdf`, { 'if-none-match': tag })).status, 304);
 });
 
-test('FI-7 a file is one key, and its parts are hidden', async () => {
+test('a file is one key, and its parts are hidden', async () => {
   const { keys } = (await http('GET', KEYS)).json();
   const lift = keys.find(({ key }: { key: string }) => key === 'lift.pdf');
   assert.deepEqual([lift.size, lift.contentType, lift.isFile], [BYTES.length, 'application/pdf', true]);
@@ -165,7 +165,7 @@ test('FI-7 a file is one key, and its parts are hidden', async () => {
   assert.equal((await http('GET', `/v1/buckets/${PARTS_BUCKET}/keys`)).status, 400);
 });
 
-test('FI-4 an oversized file is refused before it is sent', async () => {
+test('an oversized file is refused before it is sent', async () => {
   const refused = await http('PUT', `${KEYS}/huge`, { 'content-length': `${2 ** 31 + 1}` }, Buffer.from('x')).catch(
     (error: Error) => error.message,
   );
@@ -174,7 +174,7 @@ test('FI-4 an oversized file is refused before it is sent', async () => {
   assert.match(refused.json().message, /2147483648/);
 });
 
-test('FI-3 an interrupted upload is invisible and can be resumed', async () => {
+test('an interrupted upload is invisible and can be resumed', async () => {
   const id = { 'idempotency-key': 'upload-1' };
   const received = async (): Promise<number> => (await http('GET', `${KEYS}/broken.pdf/upload`, id)).json().received;
   assert.equal(await received(), 0);
@@ -212,7 +212,7 @@ test('FI-3 an interrupted upload is invisible and can be resumed', async () => {
   assert.equal(again.json().siblings, 1, 'a retry is the same write');
 });
 
-test('FI-8 two files under one key are siblings', async () => {
+test('two files under one key are siblings', async () => {
   const other = randomBytes(PART_BYTES * 2 + 7);
   await put('two.pdf', BYTES);
   await put('two.pdf', other);
@@ -232,7 +232,7 @@ test('FI-8 two files under one key are siblings', async () => {
   assert.equal((await http('GET', `${KEYS}/two.pdf?version=nobody:1`)).status, 404);
 });
 
-test('CL-174 the command line sends and fetches files of any size', async () => {
+test('the command line sends and fetches files of any size', async () => {
   const file = join(dir, 'scan.tiff');
   await writeFile(file, BYTES);
   const put = await ringleaf(['put', 'manuals', 'scan.tiff', '--file', file]);
@@ -245,7 +245,7 @@ test('CL-174 the command line sends and fetches files of any size', async () => 
   assert.match((await ringleaf(['get', 'manuals', 'none', '--file', `${file}.none`])).err, /no such key/);
 });
 
-test('FI-9 a copied manifest is the same file', async () => {
+test('a copied manifest is the same file', async () => {
   const {
     siblings: [{ value, contentType }],
   } = (await http('GET', `${KEYS}/lift.pdf`, { accept: 'application/json' })).json();
@@ -257,7 +257,7 @@ test('FI-9 a copied manifest is the same file', async () => {
   assert.deepEqual((await put('gone.pdf', gone, { 'content-type': contentType })).json().code, 'NOT_FOUND');
 });
 
-test('FI-11 an export holds and restores the parts of files', async () => {
+test('an export holds and restores the parts of files', async () => {
   const lines: string[] = [];
   for await (const { text } of exportLines(engine(), 'manuals')) lines.push(text);
   await collect();
@@ -294,7 +294,7 @@ test('FI-11 an export holds and restores the parts of files', async () => {
   assert.equal((await storedParts()).length, PARTS, 'parts that came back for keys without them are freed');
 });
 
-test('FI-11 a file without its parts is not imported', async () => {
+test('a file without its parts is not imported', async () => {
   await put('partial.pdf', BYTES);
   const lines: string[] = [];
   for await (const { text } of exportLines(engine(), 'manuals')) lines.push(text);
@@ -321,7 +321,7 @@ test('FI-11 a file without its parts is not imported', async () => {
   assert.equal((await http('GET', '/v1/buckets/again/keys/partial.pdf')).status, 404);
 });
 
-test('FI-3 an abandoned upload’s parts are deleted after a month', async () => {
+test('an abandoned upload’s parts are deleted after a month', async () => {
   const before = await storedParts();
   const left = async (): Promise<number> => (await storedParts()).filter((part) => !before.includes(part)).length;
   const files = member.dispatch.files();
@@ -340,7 +340,7 @@ test('FI-3 an abandoned upload’s parts are deleted after a month', async () =>
   assert.equal(await left(), 0);
 });
 
-test('FI-21 a folder accepts files up to its quota', async () => {
+test('a folder accepts files up to its quota', async () => {
   const [folder, size] = ['/v1/buckets/bounded', BYTES.length];
   const bound = await http('PUT', `${folder}/files`, {}, Buffer.from(JSON.stringify({ bytesMax: 2 * size })));
   assert.deepEqual(bound.json(), { bucket: 'bounded', bytes: 0, bytesMax: 2 * size });
@@ -364,7 +364,7 @@ test('FI-21 a folder accepts files up to its quota', async () => {
   assert.equal((await send('d')).status, 200);
 });
 
-test('CL-177 a large text gets no unverified charset', async () => {
+test('a large text gets no unverified charset', async () => {
   const latin = Buffer.alloc(2 * PART_BYTES + 1, 'Müller;1\n', 'latin1');
   assert.equal((await http('PUT', `${KEYS}/customers.csv`, {}, latin)).status, 200);
   assert.equal((await http('HEAD', `${KEYS}/customers.csv`)).headers['content-type'], 'text/csv');

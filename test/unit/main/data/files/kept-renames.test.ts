@@ -32,7 +32,7 @@ async function keptAfterMove(others: Readonly<Record<string, number>>): Promise<
   return choices.places.map((place) => 'prefix' in place && place.prefix);
 }
 
-test('FI-55 a kept folder follows only if all of it has moved to a new folder', async () => {
+test('a kept folder follows only if all of it has moved to a new folder', async () => {
   assert.deepEqual(await keptAfterMove({}), ['new/']);
   assert.deepEqual(await keptAfterMove({ 'new/added later': 9 }), ['new/']);
   assert.deepEqual(await keptAfterMove({ 'old/b': 1 }), ['old/']);

@@ -87,7 +87,7 @@ async function device(t: TestContext) {
   return self;
 }
 
-test('FI-17 an opened file is read from its copies after a restart, unless they are damaged', async (t) => {
+test('an opened file is read from its copies after a restart, unless they are damaged', async (t) => {
   const ada = await device(t);
   const file = fileOf('a');
   await ada.open(file);
@@ -104,7 +104,7 @@ test('FI-17 an opened file is read from its copies after a restart, unless they 
   assert.deepEqual(await ada.states(file), ['elsewhere']);
 });
 
-test('FI-51 an owned part is not copied, and its copy goes once the store has it', async (t) => {
+test('an owned part is not copied, and its copy goes once the store has it', async (t) => {
   const ada = await device(t);
   const file = fileOf('a');
   ada.owned.add(file.parts[0]?.key ?? '');
@@ -115,7 +115,7 @@ test('FI-51 an owned part is not copied, and its copy goes once the store has it
   assert.deepEqual([await ada.partCount(file), await ada.states(file)], [0, ['here']]);
 });
 
-test('FI-52 the least recently used file is evicted, and never a kept one', async (t) => {
+test('the least recently used file is evicted, and never a kept one', async (t) => {
   const ada = await device(t);
   const [kept, first, second, third] = [fileOf('kept', newParts(6)), fileOf('1'), fileOf('2'), fileOf('3')];
   ada.state.bytesMax = 4.5 * PART;
@@ -134,7 +134,7 @@ test('FI-52 the least recently used file is evicted, and never a kept one', asyn
   assert.ok(ada.copies.ledger.bytes <= ada.state.bytesMax);
 });
 
-test('FI-53 versions share their parts, and the parts of replaced and deleted ones are freed', async (t) => {
+test('versions share their parts, and the parts of replaced and deleted ones are freed', async (t) => {
   const ada = await device(t);
   const first = fileOf('a', newParts(3));
   const second = fileOf('a', [...newParts(1), ...first.contents.slice(0, 2)], first.id);
@@ -148,7 +148,7 @@ test('FI-53 versions share their parts, and the parts of replaced and deleted on
   assert.deepEqual([await ada.partCount(first), ada.copies.ledger.bytes], [0, 0]);
 });
 
-test('FI-50 the parts of an upload wait for their manifest, also across a restart', async (t) => {
+test('the parts of an upload wait for their manifest, also across a restart', async (t) => {
   const ada = await device(t);
   const [slow, abandoned] = [fileOf('slow'), fileOf('abandoned')];
   for (const file of [slow, abandoned]) await ada.keepParts(file, 'upload');
@@ -160,7 +160,7 @@ test('FI-50 the parts of an upload wait for their manifest, also across a restar
   assert.deepEqual([await ada.states(slow), await ada.partCount(abandoned)], [['here'], 0]);
 });
 
-test('FI-57 FI-52 fetching reports offline holders and a full disk, and then fetches only what is missing', async (t) => {
+test('fetching reports offline holders and a full disk, and then fetches only what is missing', async (t) => {
   const ada = await device(t);
   const [file, other] = [fileOf('kept', newParts(4)), fileOf('other', newParts(1))];
   const fetched: number[] = [];

@@ -29,7 +29,7 @@ const history = (silent: readonly string[], ...dots: readonly string[]): History
   ...(silent.length > 0 && { partial: { silent, cut: false } }),
 });
 
-test('TS-129 a version is reported missing only if all replicas replied', async () => {
+test('a version is reported missing only if all replicas replied', async () => {
   const asked = { get: () => read('a:9'), history: () => history(['ben'], 'a:1') };
   assert.equal((await findVersion(asked, NAME, 'a:1'))?.dot, 'a:1');
   await assert.rejects(findVersion(asked, NAME, 'a:2'), {
@@ -39,7 +39,7 @@ test('TS-129 a version is reported missing only if all replicas replied', async 
   assert.equal(await findVersion({ ...asked, history: () => history([]) }, NAME, 'a:2'), undefined);
 });
 
-test('TS-129 a version that only others have is found while one is silent', async () => {
+test('a version that only others have is found while one is silent', async () => {
   const get = ({ r }: { readonly r?: 'one' }): ReadResult => (r === 'one' ? read() : read('a:2'));
   assert.equal((await findVersion({ get, history: () => history(['ben']) }, NAME, 'a:2'))?.dot, 'a:2');
 });

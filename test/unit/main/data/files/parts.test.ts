@@ -43,7 +43,7 @@ function filesWith(answer: (index: number) => Buffer | undefined): { readonly fi
   return { files: new Files({ engine, roomBytes: () => Promise.resolve(Infinity) }), asked };
 }
 
-test('FI-6 a missing part names the devices that may have it', async () => {
+test('a missing part names the devices that may have it', async () => {
   const { files, asked } = filesWith(() => undefined);
   await assert.rejects(buffer(files.read(MANIFEST)), {
     code: 'QUORUM_UNREACHABLE',
@@ -52,13 +52,13 @@ test('FI-6 a missing part names the devices that may have it', async () => {
   assert.deepEqual(asked, [0], 'nothing else is asked for before the first part is there');
 });
 
-test('FI-6 a part with wrong bytes is never served', async () => {
+test('a part with wrong bytes is never served', async () => {
   const { files } = filesWith((index) => (index === 1 ? PARTS[0] : PARTS[index]));
   await assert.rejects(buffer(files.read(MANIFEST)), { code: 'QUORUM_UNREACHABLE' });
   assert.equal((await buffer(files.read(MANIFEST, 5, 25))).length, 20);
 });
 
-test('FI-1 a range is read from the parts that it touches', async () => {
+test('a range is read from the parts that it touches', async () => {
   const { files, asked } = filesWith((index) => PARTS[index]);
   const whole = Buffer.concat(PARTS);
   for (const [start, end] of [
@@ -72,7 +72,7 @@ test('FI-1 a range is read from the parts that it touches', async () => {
   assert.deepEqual(asked, [0, 0, 1, 1, 2]);
 });
 
-test('AX-41 an editor’s first two files may set up the bucket of parts at the same time', async () => {
+test('an editor’s first two files may set up the bucket of parts at the same time', async () => {
   const { engine } = new SmallTeam('Editor');
   let settings = DEFAULT_SETTINGS;
   const execute = async (command: Command): Promise<Outcome> => {

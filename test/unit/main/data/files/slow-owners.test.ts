@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { Parts, sha256, type PartsEngine } from '../../../../../main/data/files/parts.ts';
 import type { Manifest } from '../../../../../main/base/formats/manifest.ts';
 
-test('RL-10 a part that this device lacks is read from owners that answer late', async () => {
+test('a part that this device lacks is read from owners that answer late', async () => {
   const value = Buffer.from('part');
   const execute = async ({ r }: { r: string }) =>
     r === 'one' ? { kind: 'read', siblings: [], away: ['ada', 'ben'] } : { kind: 'read', siblings: [{ value }] };

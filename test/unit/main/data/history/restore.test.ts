@@ -157,7 +157,7 @@ const LIVES: Readonly<Record<string, Life>> = {
   ],
 };
 
-test('TS-120 a bucket is restored to an earlier time, including deleted keys', async () => {
+test('a bucket is restored to an earlier time, including deleted keys', async () => {
   const { engine, written } = engineWith(LIVES);
   const report = await restoreBucket(engine, { bucket: 'b', prefix: '', at: 10, dryRun: false });
   assert.deepEqual(written, { changed: 'then', deleted: 'then', created: null });
@@ -173,7 +173,7 @@ test('TS-120 a bucket is restored to an earlier time, including deleted keys', a
   });
 });
 
-test('TS-120 a key with an incomplete history is reported as unknown, not restored', async () => {
+test('a key with an incomplete history is reported as unknown, not restored', async () => {
   const { engine, written } = engineWith({
     often: [
       [1, 'a'],
@@ -187,13 +187,13 @@ test('TS-120 a key with an incomplete history is reported as unknown, not restor
   assert.deepEqual([unknown, written], [['often'], {}]);
 });
 
-test('TS-120 a dry run gives the same report and writes nothing', async () => {
+test('a dry run gives the same report and writes nothing', async () => {
   const { engine, written } = engineWith(LIVES);
   assert.equal((await restoreBucket(engine, { bucket: 'b', prefix: '', at: 10, dryRun: true })).restored, 3);
   assert.deepEqual(written, {});
 });
 
-test('TS-121 selected keys are restored, and one undo reverts them all', async () => {
+test('selected keys are restored, and one undo reverts them all', async () => {
   const { engine, written } = engineWith(LIVES);
   const only = ['changed', 'deleted', 'created', 'untouched', 'forgotten'];
   const looked = await restorePart(engine, { bucket: 'b', at: 10, dryRun: true, only });
@@ -207,7 +207,7 @@ test('TS-121 selected keys are restored, and one undo reverts them all', async (
   assert.deepEqual(written, { changed: 'now', deleted: null, created: 'new' });
 });
 
-test('TS-121 an undo skips records that were changed since', async () => {
+test('an undo skips records that were changed since', async () => {
   const { engine, written } = engineWith({
     changed: [
       [1, 'then'],
@@ -231,7 +231,7 @@ test('TS-121 an undo skips records that were changed since', async () => {
   assert.deepEqual(written, { changed: 'now', other: 'newer' });
 });
 
-test('TS-121 a restore interrupted by a full disk can be undone', async () => {
+test('a restore interrupted by a full disk can be undone', async () => {
   const keys = Array.from({ length: 40 }, (_, at) => `k${at}`);
   const team: Team = { room: 20 };
   const { engine, written } = engineWith(
@@ -264,7 +264,7 @@ test('TS-121 a restore interrupted by a full disk can be undone', async () => {
   assert.ok(Object.values(written).every((text) => text === 'now'));
 });
 
-test('TS-123 an isolated device restores and undoes locally', async () => {
+test('an isolated device restores and undoes locally', async () => {
   const { engine, written } = engineWith(LIVES, { isAlone: true });
   await assert.rejects(
     restoreBucket(engine, { bucket: 'b', prefix: '', at: 10, dryRun: false }),
@@ -281,7 +281,7 @@ test('TS-123 an isolated device restores and undoes locally', async () => {
   assert.deepEqual(written, { changed: 'now', deleted: null, created: 'new' });
 });
 
-test('TS-123 versions that only others may have are not guessed', async () => {
+test('versions that only others may have are not guessed', async () => {
   const { engine, written } = engineWith(
     {
       changed: [
@@ -296,13 +296,13 @@ test('TS-123 versions that only others may have are not guessed', async () => {
   assert.deepEqual([changed.map(({ key }) => key), unknown, written], [['created'], ['changed'], { created: null }]);
 });
 
-test('TS-120 a restore names offline devices that may have the earlier state', async () => {
+test('a restore names offline devices that may have the earlier state', async () => {
   const { engine } = engineWith({ k: [[20, 'new']] }, { lwwAt: 1, silent: ['cleo'] });
   const { unknown, away } = await restoreBucket(engine, { bucket: 'b', prefix: '', at: 10, dryRun: true });
   assert.deepEqual([unknown, away], [['k'], ['cleo']]);
 });
 
-test('TS-120 a write without context counts as the first within the retention period', async () => {
+test('a write without context counts as the first within the retention period', async () => {
   for (const [days, becomes] of [
     [29, { k: null }],
     [31, {}],
@@ -313,7 +313,7 @@ test('TS-120 a write without context counts as the first within the retention pe
   }
 });
 
-test('TS-120 a restore reports how to undo it despite fast clocks', async () => {
+test('a restore reports how to undo it despite fast clocks', async () => {
   const ahead = Date.now() + 180_000;
   const { engine } = engineWith({
     changed: [

@@ -79,7 +79,7 @@ async function newTeam() {
   };
 }
 
-test('LB-2 issuing an id leaves the record as it is, and a record has one id', async () => {
+test('issuing an id leaves the record as it is, and a record has one id', async () => {
   const { dispatch, put, id } = await newTeam();
   await put('stock/Drill');
   const state = async () => [
@@ -98,7 +98,7 @@ test('LB-2 issuing an id leaves the record as it is, and a record has one id', a
   assert.deepEqual(records, [null, null, nameOf('stock/Drill')]);
 });
 
-test('LB-3 an id follows renames, moves of folders and a swap, and passes to no copy or successor', async () => {
+test('an id follows renames, moves of folders and a swap, and passes to no copy or successor', async () => {
   const { dispatch, put, move, id, find } = await newTeam();
   await put('stock/Drill');
   await put('stock/Saw');
@@ -121,7 +121,7 @@ test('LB-3 an id follows renames, moves of folders and a swap, and passes to no 
   assert.equal(await id('machines/electric/Drill'), drill);
 });
 
-test('LB-3 an id returns with its deleted record, unless another record has been moved to the title', async () => {
+test('an id returns with its deleted record, unless another record has been moved to the title', async () => {
   const { dispatch, put, move, id, find } = await newTeam();
   await put('stock/Drill');
   await put('stock/Saw');
@@ -136,7 +136,7 @@ test('LB-3 an id returns with its deleted record, unless another record has been
   assert.notEqual(await id('stock/Drill'), drill);
 });
 
-test('LB-4 an id needs neither the move log nor the history', async () => {
+test('an id needs neither the move log nor the history', async () => {
   const { dispatch, engine, put, move, id, find } = await newTeam();
   await dispatch.call('setBucket', { bucket: 'stock', historyVersions: 0 });
   await put('stock/Drill');
@@ -148,7 +148,7 @@ test('LB-4 an id needs neither the move log nor the history', async () => {
   assert.equal(await find(drill), 'stock/Old drill');
 });
 
-test('LB-4 ids survive a backup that is imported into a new team, and into another one after that', async () => {
+test('ids survive a backup that is imported into a new team, and into another one after that', async () => {
   const first = await newTeam();
   for (const key of ['Drill', 'Saw', 'Vice', 'File']) await first.put(`stock/${key}`);
   const ids = [await first.id('stock/Drill'), await first.id('stock/Saw'), await first.id('stock/Vice')];
@@ -168,7 +168,7 @@ test('LB-4 ids survive a backup that is imported into a new team, and into anoth
   assert.deepEqual(await Promise.all(ids.map(third.find)), ['stock/Spare drill', 'stock/Hand saw', 'deleted']);
 });
 
-test('LB-10 the search finds a record by its id', async () => {
+test('the search finds a record by its id', async () => {
   const { dispatch, put, move, id } = await newTeam();
   await put('stock/Drill');
   const drill = await id('stock/Drill');

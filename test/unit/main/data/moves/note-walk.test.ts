@@ -117,7 +117,7 @@ function assertEachOnce(text: string, bucket: string): void {
 
 for (const [kind, exported] of Object.entries(EXPORTS))
   for (const [story, { at, moves }] of Object.entries(STORIES))
-    test(`MV-42 ${kind} has each note once if ${story}`, async () => {
+    test(`${kind} has each note once if ${story}`, async () => {
       const bucket = await filledBucket();
       const engine = interrupted(at(bucket), async () => {
         for (const [from, to] of moves) await team.move(from.replace('B', bucket), to.replace('B', bucket));
@@ -125,7 +125,7 @@ for (const [kind, exported] of Object.entries(EXPORTS))
       assertEachOnce(await exported(engine, bucket), bucket);
     });
 
-test('MV-42 a file export keeps the paths and the table of a bucket that is renamed', async () => {
+test('a file export keeps the paths and the table of a bucket that is renamed', async () => {
   const bucket = await filledBucket();
   const before = await filesOf(team.engine, bucket);
   const engine = interrupted(reading(`${bucket}/m/1`), () => team.move(`${bucket}/`, `${bucket}-new/`));
@@ -135,7 +135,7 @@ test('MV-42 a file export keeps the paths and the table of a bucket that is rena
 });
 
 for (const to of ['a', 'z'])
-  test(`MV-42 a note that is under both keys of a move to "${to}" is exported once`, async () => {
+  test(`a note that is under both keys of a move to "${to}" is exported once`, async () => {
     const bucket = await filledBucket();
     const ports = movePortsOf(team.engine);
     const keys: typeof ports.keys = {
@@ -154,7 +154,7 @@ for (const to of ['a', 'z'])
     }
   });
 
-test('MV-42 a daily backup restores each note of a folder that was renamed while it ran', async (context) => {
+test('a daily backup restores each note of a folder that was renamed while it ran', async (context) => {
   const set = mkdtempSync(join(tmpdir(), 'ringleaf-set-'));
   context.after(() => rmSync(set, { recursive: true, force: true }));
   const bucket = await filledBucket();
@@ -172,7 +172,7 @@ test('MV-42 a daily backup restores each note of a folder that was renamed while
   assert.equal((await fresh.member.call('columns', { bucket: 'Archive' })).columns.length, 1);
 });
 
-test('MV-43 an export names a moved note that it cannot find', async () => {
+test('an export names a moved note that it cannot find', async () => {
   const withoutLog: Engine = {
     ...team.engine,
     execute: (command) =>
@@ -191,7 +191,7 @@ test('MV-43 an export names a moved note that it cannot find', async () => {
   ]);
 });
 
-test('MV-43 a copy to another team reports the keys that moved while it read them', async () => {
+test('a copy to another team reports the keys that moved while it read them', async () => {
   const bucket = await filledBucket();
   const engine = interrupted(reading(`${bucket}/m/1`), () => team.move(`${bucket}/m/3`, `${bucket}/a`));
   const selected = { bucket, toBucket: bucket, keys: [], folders: ['m/'] };
@@ -204,7 +204,7 @@ test('MV-43 a copy to another team reports the keys that moved while it read the
 });
 
 for (const restore of [restoreBucket, restorePart])
-  test(`MV-43 ${restore.name} names a note that moved before it was restored`, async () => {
+  test(`${restore.name} names a note that moved before it was restored`, async () => {
     const at = Date.now() - 1;
     const bucket = await filledBucket();
     const isKeyCommand: Moment = (command) => 'key' in command;

@@ -84,7 +84,7 @@ function start(
   return { key, merging, after };
 }
 
-test('LV-20 the first owner merges first, the next one later', async (context) => {
+test('the first owner merges first, the next one later', async (context) => {
   const ben = start(context, 'ben');
   ben.key.conflict();
   await ben.after(1_900);
@@ -96,7 +96,7 @@ test('LV-20 the first owner merges first, the next one later', async (context) =
   );
 });
 
-test('LV-20 an owner skips a key that another owner has merged', async (context) => {
+test('an owner skips a key that another owner has merged', async (context) => {
   const cleo = start(context, 'cleo');
   cleo.key.conflict();
   await cleo.after(2_000);
@@ -110,7 +110,7 @@ test('LV-20 an owner skips a key that another owner has merged', async (context)
   assert.equal(cleo.key.puts.length, 1, 'a late version is merged again');
 });
 
-test('LV-21 the write id depends on the versions, not on the member', async (context) => {
+test('the write id depends on the versions, not on the member', async (context) => {
   const { key, merging } = start(context, 'ada');
   for (const siblings of [EDITS, EDITS.toReversed(), [...EDITS, version('cleo:1', 'a\n\nB\n\nc\n')]]) {
     key.siblings = siblings;
@@ -122,7 +122,7 @@ test('LV-21 the write id depends on the versions, not on the member', async (con
   assert.notEqual(third, first);
 });
 
-test('LV-22 a bucket set to manual merging is not merged', async (context) => {
+test('a bucket set to manual merging is not merged', async (context) => {
   const { key, merging } = start(context, 'ada');
   key.merging = 'people';
   assert.equal(await merging.merge(NAME), false);
@@ -132,7 +132,7 @@ test('LV-22 a bucket set to manual merging is not merged', async (context) => {
   assert.equal(key.puts.length, 0);
 });
 
-test('LV-25 a key is merged ten times a minute at most', async (context) => {
+test('a key is merged ten times a minute at most', async (context) => {
   const { key, merging } = start(context, 'ada');
   for (let time = 0; time < 12; time += 1) {
     key.siblings = EDITS;

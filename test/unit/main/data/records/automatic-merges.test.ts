@@ -44,7 +44,7 @@ class Held {
   }
 }
 
-test('LV-20 a requested merge runs before scheduled ones', () => {
+test('a requested merge runs before scheduled ones', () => {
   const held = new Held();
   for (const key of ['first', 'second', 'third']) held.merges.found({ bucket: 'notes', key });
   held.passTime();
@@ -53,7 +53,7 @@ test('LV-20 a requested merge runs before scheduled ones', () => {
   assert.equal(held.reads.at(-1), 'open');
 });
 
-test('LV-24 an outdated base is not used for merging', () => {
+test('an outdated base is not used for merging', () => {
   const version = (text: string, dot: string): ReadSibling => ({
     value: Buffer.from(text),
     contentType: 'text/plain',
@@ -82,7 +82,7 @@ test('LV-24 an outdated base is not used for merging', () => {
   }
 });
 
-test('LV-22 thousands of waiting merges can be switched off at once', () => {
+test('thousands of waiting merges can be switched off at once', () => {
   const held = new Held();
   const waiting = 10_000;
   let answered = 0;

@@ -5,7 +5,7 @@ import type { Engine } from '../../../../../main/base/engine/engine.ts';
 
 type Execute = Engine['execute'];
 
-test('TS-11 durable copies and offline devices are counted separately', async () => {
+test('durable copies and offline devices are counted separately', async () => {
   let running = 0;
   let most = 0;
   const execute = async (command: Parameters<Execute>[0]): ReturnType<Execute> => {

@@ -72,7 +72,7 @@ class FakeTeam {
   }
 }
 
-test('WN-150 a folder created in a window is stored on every device', async () => {
+test('a folder created in a window is stored on every device', async () => {
   const team = new FakeTeam();
   team.buckets.push('stock');
   team.settings.set('later', { ...DEFAULT_SETTINGS, n: 2 });
@@ -82,7 +82,7 @@ test('WN-150 a folder created in a window is stored on every device', async () =
   assert.equal((await beginBucket(team.engine, 'later')).n, 2, 'somebody has set it up');
 });
 
-test('WN-151 a team is asked once about folders that are not on every device', async () => {
+test('a team is asked once about folders that are not on every device', async () => {
   const team = new FakeTeam();
   assert.equal(await everywhereOffer(team.engine), null, 'there is nothing yet');
   team.buckets.push('notes', 'stock');
@@ -97,7 +97,7 @@ test('WN-151 a team is asked once about folders that are not on every device', a
   assert.deepEqual(team.engine.bucketSettings(ASKED_BUCKET), DEFAULT_SETTINGS, 'nothing else follows from it');
 });
 
-test('WN-151 accepting the offer changes only the replication of folders', async () => {
+test('accepting the offer changes only the replication of folders', async () => {
   const team = new FakeTeam();
   team.buckets.push('notes', 'stock', 'log', PARTS_BUCKET);
   team.settings.set('stock', { ...DEFAULT_SETTINGS, n: 2, w: 'one', resolution: 'lww' });
@@ -113,7 +113,7 @@ test('WN-151 accepting the offer changes only the replication of folders', async
   assert.equal(await everywhereOffer(team.engine), null);
 });
 
-test('WN-151 accepting the offer never makes writes wait for every device', async () => {
+test('accepting the offer never makes writes wait for every device', async () => {
   const team = new FakeTeam();
   team.buckets.push('stock', 'log');
   team.settings.set('stock', { ...DEFAULT_SETTINGS, w: 'all', r: 'one' });

@@ -23,7 +23,7 @@ function fakeEngine(): Engine {
   return { execute, bucketSettings, bucketsWithSettings: configured } as unknown as Engine;
 }
 
-test('WN-167 an empty folder exists until it is removed', async () => {
+test('an empty folder exists until it is removed', async () => {
   const engine = fakeEngine();
   await keepFolder(engine, 'Projects', true);
   await keepFolder(engine, 'Büro', true);
@@ -35,7 +35,7 @@ test('WN-167 an empty folder exists until it is removed', async () => {
   assert.deepEqual(madeFolders(engine), ['Projects', 'Büro'], 'and may be made again');
 });
 
-test('WN-167 a name too long for the marker prefix is refused', async () => {
+test('a name too long for the marker prefix is refused', async () => {
   const engine = fakeEngine();
   await assert.rejects(keepFolder(engine, 'ü'.repeat(60), true), { code: 'BAD_REQUEST', message: /at most 111 bytes/ });
   assert.deepEqual(madeFolders(engine), []);

@@ -11,7 +11,7 @@ const record = (...texts: readonly (string | null)[]): FakeApi =>
   new FakeApi(texts.map((text, index) => sibling(`a:${index + 1}`, text, { contentType: 'application/json' })));
 const change = (api: FakeApi, fields: Params<'patch'>['fields']) => patch(api, { ...NAME, fields });
 
-test('TB-40 a patch changes its fields and no other byte', async () => {
+test('a patch changes its fields and no other byte', async () => {
   const api = record('{ "price": 1.50, "id": 12345678901234567890, "old": true }');
   await change(api, [
     { field: 'price', to: '2.00' },
@@ -21,7 +21,7 @@ test('TB-40 a patch changes its fields and no other byte', async () => {
   assert.deepEqual(api.values(), ['{ "price": 2.00, "id": 12345678901234567890, "room": "Lab" }']);
 });
 
-test('TB-40 a patch refuses deletions, siblings and values that are not records', async () => {
+test('a patch refuses deletions, siblings and values that are not records', async () => {
   const cases = [
     [record(null), 'NOT_FOUND'],
     [record('{"a":1}', '{"a":2}'), 'HAS_SIBLINGS'],
@@ -34,7 +34,7 @@ test('TB-40 a patch refuses deletions, siblings and values that are not records'
   }
 });
 
-test('TB-40 a field whose condition fails is skipped', async () => {
+test('a field whose condition fails is skipped', async () => {
   const api = record('{"a":1,"b":2}');
   const { applied } = await change(api, [
     { field: 'a', to: '5', ifOneOf: ['0', null] },
@@ -43,13 +43,13 @@ test('TB-40 a field whose condition fails is skipped', async () => {
   assert.deepEqual([applied, api.values()], [['b'], ['{"a":1,"b":6}']]);
 });
 
-test('CT-4 a clashing edit continues the text that the user saw', async () => {
+test('a clashing edit continues the text that the user saw', async () => {
   const fields = [{ field: 't', to: '"c"', ifOneOf: ['"a"'] }];
   const seen = { text: '{"n":10,"t":"a"}', context: '' };
   assert.equal((await patch(record('{"n":7,"t":"b"}'), { ...NAME, fields, seen })).text, '{"n":10,"t":"c"}');
 });
 
-test('TB-40 concurrent patches at one member all apply, also after a failure', async () => {
+test('concurrent patches at one member all apply, also after a failure', async () => {
   const api = record('{}');
   api.failures.push({ code: 'STORE_READ_ONLY', message: 'The disk is full.' });
   await Promise.allSettled(

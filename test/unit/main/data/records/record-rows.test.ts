@@ -12,7 +12,7 @@ const listed = (keys: readonly string[], size = 1, contentType = 'application/js
   partial: [],
 });
 
-test('TB-2 a page has its records’ values and counts the rest', async () => {
+test('a page has its records’ values and counts the rest', async () => {
   const bucket = new OneBucket().put('a', '{"n":1}').put('b', '{"n":2}', '{"n":3}');
   const { entries, ...rest } = listed(['a', 'b']);
   const page = await recordPage(bucket.engine, 'b', {
@@ -29,7 +29,7 @@ test('TB-2 a page has its records’ values and counts the rest', async () => {
   });
 });
 
-test('TB-2 a page ends after half a MiB', async () => {
+test('a page ends after half a MiB', async () => {
   const keys = ['a', 'b', 'c', 'd'];
   const bucket = keys.reduce((all, key) => all.put(key, '{}'), new OneBucket());
   const page = await recordPage(bucket.engine, 'b', listed(keys, 300 * 1024));
@@ -38,7 +38,7 @@ test('TB-2 a page ends after half a MiB', async () => {
   assert.deepEqual([large.rows.length, large.next], [1, 'a']);
 });
 
-test('TB-2 an unreachable record is a row without a value', async () => {
+test('an unreachable record is a row without a value', async () => {
   const asked: Command[] = [];
   const engine = {
     bucketSettings: () => DEFAULT_SETTINGS,

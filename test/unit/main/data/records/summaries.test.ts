@@ -6,7 +6,7 @@ const markdown = (text: string, key = 'k'): string => summaryOf(key, Buffer.from
 const record = (value: unknown, key = 'k'): string =>
   summaryOf(key, Buffer.from(JSON.stringify(value)), 'application/json').line;
 
-test('WN-160 a note shows its first words without its title', () => {
+test('a note shows its first words without its title', () => {
   assert.equal(
     markdown('# Opening hours\n\n**Monday** to [Friday](x.md)\n', 'desk/opening hours.md'),
     'Monday to Friday',
@@ -18,7 +18,7 @@ test('WN-160 a note shows its first words without its title', () => {
   assert.ok(markdown('x'.repeat(5_000)).length <= 140);
 });
 
-test('WN-160 a record shows its first fields but no repeated title', () => {
+test('a record shows its first fields but no repeated title', () => {
   assert.equal(
     record({ name: 'Lamp 3', room: 'Lab', legs: 4, lit: true, note: '', parts: [1] }, 'Lamp 3'),
     'room: Lab · legs: 4 · lit: yes',
@@ -27,7 +27,7 @@ test('WN-160 a record shows its first fields but no repeated title', () => {
   assert.equal(record([1, 2]), '2 entries');
 });
 
-test('WN-160 a checklist shows what is left', () => {
+test('a checklist shows what is left', () => {
   const items = [
     { text: 'Milk', done: true },
     { text: 'Bread', done: false },
@@ -47,7 +47,7 @@ test('WN-160 a checklist shows what is left', () => {
   ]);
 });
 
-test('WN-160 binary values and invalid JSON do not throw', () => {
+test('binary values and invalid JSON do not throw', () => {
   assert.equal(summaryOf('k', new Uint8Array([0, 255, 1, 0]), 'image/png').line, '');
   assert.equal(summaryOf('k', Buffer.from('{"a": '), 'application/json').line, '{"a":');
 });

@@ -16,7 +16,7 @@ function series(first: string, repeat: Repeat, count: number): readonly string[]
   return Array.from({ length: count }, () => (now = advance(now, repeat)).date);
 }
 
-test('RM-6 the day of the month survives short months', () => {
+test('the day of the month survives short months', () => {
   const monthly = { every: 1, unit: 'month' } as const;
   assert.deepEqual(series('2027-01-31', monthly, 4), ['2027-02-28', '2027-03-31', '2027-04-30', '2027-05-31']);
   assert.deepEqual(series('2028-01-30', monthly, 2), ['2028-02-29', '2028-03-30']);
@@ -24,7 +24,7 @@ test('RM-6 the day of the month survives short months', () => {
   assert.deepEqual(series('2027-07-31', { every: 2, unit: 'month' }, 3), ['2027-09-30', '2027-11-30', '2028-01-31']);
 });
 
-test('RM-6 a leap day returns in the next leap year', () => {
+test('a leap day returns in the next leap year', () => {
   assert.deepEqual(series('2028-02-29', { every: 1, unit: 'year' }, 4), [
     '2029-02-28',
     '2030-02-28',
@@ -34,12 +34,12 @@ test('RM-6 a leap day returns in the next leap year', () => {
   assert.deepEqual(series('2028-02-22', { every: 1, unit: 'week' }, 2), ['2028-02-29', '2028-03-07']);
 });
 
-test('RM-6 a date that somebody entered replaces the remembered day', () => {
+test('a date that somebody entered replaces the remembered day', () => {
   const entered = { date: '2027-04-30', state: 'nominal 2027-02-31' };
   assert.deepEqual(advance(entered, { every: 1, unit: 'month' }), { date: '2027-05-30', state: undefined });
 });
 
-test('RM-8 undo reverts any number of advances', () => {
+test('undo reverts any number of advances', () => {
   const repeats = fc.record({
     every: fc.integer({ min: 1, max: 30 }),
     unit: fc.constantFrom('day', 'week', 'month', 'year'),
@@ -58,12 +58,12 @@ test('RM-8 undo reverts any number of advances', () => {
   );
 });
 
-test('RM-11 a date does not advance beyond the year 9999', () => {
+test('a date does not advance beyond the year 9999', () => {
   for (const unit of ['day', 'month'] as const)
     assert.throws(() => series('9999-12-31', { every: 1, unit }, 1), { code: 'BAD_REQUEST' });
 });
 
-test('RM-1 the day is that of the time zone', () => {
+test('the day is that of the time zone', () => {
   const at = Date.parse('2027-04-03T23:30:00Z');
   const days = ['Pacific/Auckland', 'America/Los_Angeles'].map((zone) => {
     process.env['TZ'] = zone;

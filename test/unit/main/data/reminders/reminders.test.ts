@@ -124,7 +124,7 @@ function device(t: TestContext, firstColumns: readonly ColumnSpec[]) {
   };
 }
 
-test('RM-1 dates are overdue, due today or coming', async (t) => {
+test('dates are overdue, due today or coming', async (t) => {
   const ada = device(t, [service({ daysBefore: 3 })]);
   const dates = { old: '2019-01-01', now: '2027-04-03', soon: '2027-04-06', later: '2027-04-07', far: '2027-06-01' };
   for (const [key, date] of Object.entries({ ...dates, none: '', typo: '2027-02-30', words: 'in April' }))
@@ -135,7 +135,7 @@ test('RM-1 dates are overdue, due today or coming', async (t) => {
   assert.deepEqual([total, reminding, items.length], [5, 3, 1]);
 });
 
-test('RM-2 a row reminds its person, or else everybody', async (t) => {
+test('a row reminds its person, or else everybody', async (t) => {
   const ada = device(t, [service({ person: 'who' }), PERSON]);
   for (const [key, who] of Object.entries({ a: ' ada', b: 'Ben', c: '', d: 'Zoe', e: 7 }))
     ada.put(key, { service: '2027-04-03', who });
@@ -147,7 +147,7 @@ test('RM-2 a row reminds its person, or else everybody', async (t) => {
   assert.deepEqual(await ada.pass(90), ['1: b']);
 });
 
-test('RM-3 the list follows changes, and a write queries nothing', async (t) => {
+test('the list follows changes, and a write queries nothing', async (t) => {
   const ada = device(t, []);
   ada.put('lathe', { service: '2027-04-01' });
   await ada.pass(30);
@@ -163,7 +163,7 @@ test('RM-3 the list follows changes, and a write queries nothing', async (t) => 
   assert.equal((await ada.due()).hasReminders, false);
 });
 
-test('RM-3 only a write that changes a date, its state or its person is announced', async (t) => {
+test('only a write that changes a date, its state or its person is announced', async (t) => {
   const ada = device(t, [service({ person: 'who' }), PERSON]);
   let record: object = { service: '2027-05-01', who: 'Ada', qty: 1 };
   ada.put('lathe', record);
@@ -183,20 +183,20 @@ test('RM-3 only a write that changes a date, its state or its person is announce
   assert.ok((await eventsOf('saw')) > 0);
 });
 
-test('RM-4 each version of a record reminds of its date', async (t) => {
+test('each version of a record reminds of its date', async (t) => {
   const ada = device(t, [service({ person: 'who' }), PERSON]);
   ada.put('drill', { service: '2027-04-01' }, { service: '2027-04-05' });
   ada.put('saw', { service: '2027-04-03', who: 'Ada' }, { service: '2027-04-03', who: 'Ben' });
   assert.deepEqual(await ada.listed(), ['drill -2', 'saw 0', 'drill 2']);
 });
 
-test('RM-5 a folder that is only partly here is named', async (t) => {
+test('a folder that is only partly here is named', async (t) => {
   const ada = device(t, [service({})]);
   ada.state.isWhole = false;
   assert.deepEqual((await ada.due()).partial, [BUCKET]);
 });
 
-test('RM-7 done ends a single reminder for its date only', async (t) => {
+test('done ends a single reminder for its date only', async (t) => {
   const ada = device(t, [service({})]);
   ada.put('ended', { service: '2027-04-01', 'service (reminder)': 'done 2027-04-01' });
   ada.put('again', { service: '2027-04-02', 'service (reminder)': 'done 2027-04-01' });
@@ -206,7 +206,7 @@ test('RM-7 done ends a single reminder for its date only', async (t) => {
   assert.deepEqual(await ada.listed(), ['ended -2', 'again -1']);
 });
 
-test('RM-12 an occurrence is shown once, from midnight', async (t) => {
+test('an occurrence is shown once, from midnight', async (t) => {
   const ada = device(t, [service({ daysBefore: 2 })]);
   ada.put('lathe', { service: '2027-04-06' });
   ada.jumpTo('2027-04-03T23:58');
@@ -220,7 +220,7 @@ test('RM-12 an occurrence is shown once, from midnight', async (t) => {
   assert.equal(ada.rows.size, 1);
 });
 
-test('RM-12 a renamed or restored record is not shown again', async (t) => {
+test('a renamed or restored record is not shown again', async (t) => {
   const ada = device(t, [service({})]);
   const record = { service: '2027-04-03' };
   for (const key of ['lathe', 'saw']) ada.put(key, record);
@@ -233,7 +233,7 @@ test('RM-12 a renamed or restored record is not shown again', async (t) => {
   assert.deepEqual(await ada.pass(90), []);
 });
 
-test('RM-13 a week of sleep ends with one notification', async (t) => {
+test('a week of sleep ends with one notification', async (t) => {
   const ada = device(t, [service({})]);
   for (const day of [4, 5, 6, 7, 8, 9]) ada.put(`m${day}`, { service: `2027-04-0${day}` });
   assert.deepEqual(await ada.pass(60), []);
@@ -243,7 +243,7 @@ test('RM-13 a week of sleep ends with one notification', async (t) => {
   assert.deepEqual(await ada.pass(300), ['5: m5 m6 m7']);
 });
 
-test('RM-14 a clock that was ahead loses no reminder', async (t) => {
+test('a clock that was ahead loses no reminder', async (t) => {
   const ada = device(t, [service({})]);
   ada.put('lathe', { service: '2027-04-20' });
   ada.put('saw', { service: '2027-04-01' });
@@ -256,7 +256,7 @@ test('RM-14 a clock that was ahead loses no reminder', async (t) => {
   assert.deepEqual(shown, [['1: lathe'], [], ['1: lathe'], [], []]);
 });
 
-test('RM-15 steady changes cause one notification a minute', async (t) => {
+test('steady changes cause one notification a minute', async (t) => {
   const ada = device(t, [service({})]);
   await ada.pass(30);
   const shown = [];

@@ -7,7 +7,7 @@ import { soon } from '../../../../cluster/member-harness.ts';
 /** The number of checks during which a pending change must stay unindexed. */
 const LOOKS = 3;
 
-test('SE-3 a busy member indexes pending changes at a query', async () => {
+test('a busy member indexes pending changes at a query', async () => {
   const taken: string[] = [];
   let looks = 0;
   const index: FollowerInit['index'] = {

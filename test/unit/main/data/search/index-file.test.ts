@@ -15,7 +15,7 @@ const documentOf = (key: string, byte: number): Document => ({
   values: [{ bytes: Buffer.from(`about ${key}`), contentType: 'text/plain' }],
 });
 
-test('SE-4 a killed index loses unsaved keys and their leaves together', async () => {
+test('a killed index loses unsaved keys and their leaves together', async () => {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-index-'));
   const file = join(dir, 'search', 'team.sqlite');
   const found = (index: ReturnType<typeof openIndex>): readonly string[] =>

@@ -18,7 +18,7 @@ function documentOf(name: string, text: string | null, writtenAt = 1): Document 
   return { ...nameOf(name), partition: 0, leaf: 0, hash: new Uint8Array(8).fill(1), values, writtenAt };
 }
 
-test('SE-10 links, aliases and tags follow changes and deletions, and survive a restart', () => {
+test('links, aliases and tags follow changes and deletions, and survive a restart', () => {
   let index = open('changes');
   const state = () => ({
     backlinks: index.backlinks(nameOf('a/Tools.md'), []).map(shown),
@@ -47,7 +47,7 @@ test('SE-10 links, aliases and tags follow changes and deletions, and survive a 
   index.close();
 });
 
-test('SE-11 keys are paged by their last change, within a bucket, a folder or a tag', () => {
+test('keys are paged by their last change, within a bucket, a folder or a tag', () => {
   const index = open('order');
   index.add([
     documentOf('a/old', '#wood', 1),

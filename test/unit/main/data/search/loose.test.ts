@@ -61,7 +61,7 @@ function assertLoose(t: TestContext, text: string, cases: Readonly<Record<string
   }
 }
 
-test('SE-12 the end and the middle of a compound are found', (t) => {
+test('the end and the middle of a compound are found', (t) => {
   assertLoose(t, WORDS, { Wartung: 'Heizungswartung', zungswar: 'Heizungswartung', 'mai lift': 'forklift' });
   assertLoose(t, 'Die Haustürschlüssel, водонагреватель', {
     Schlüssel: 'Haustürschlüssel',
@@ -71,11 +71,11 @@ test('SE-12 the end and the middle of a compound are found', (t) => {
   assertLoose(t, '東京都庁舎の forklift', { '都庁 lift': 'forklift' });
 });
 
-test('SE-12 the middle and the end of a part number are found', (t) => {
+test('the middle and the end of a part number are found', (t) => {
   assertLoose(t, WORDS, { 4471: 'XK4471B', 98231: 'SN0098231', '042r': '6204-2RS' });
 });
 
-test('SE-13 other spellings of a number are found', (t) => {
+test('other spellings of a number are found', (t) => {
   assertLoose(t, WORDS, { 'XK-4471': 'XK4471B', '62042RS': '6204-2RS', 'SN 009 8231': 'SN0098231' });
   assertLoose(t, 'Call 030 1234 567 about 1,250,000 of DIN 912\nOrder 7731 costs 48500', {
     '0301234567': '030 1234 567',
@@ -87,12 +87,12 @@ test('SE-13 other spellings of a number are found', (t) => {
   assert.deepEqual(indexOf(t, { price: '12.50' }).keys('1250'), []);
 });
 
-test('SE-13 a word is found with and without its hyphens', (t) => {
+test('a word is found with and without its hyphens', (t) => {
   assertLoose(t, WORDS, { email: 'e-mail', wifi: 'Wi-Fi', 'fork-lift': 'forklift' });
   assertLoose(t, 'The wifi of Müller‑Lüdenscheid', { 'Wi-Fi': 'wifi', muellerluedenscheid: 'Müller‑Lüdenscheid' });
 });
 
-test('SE-14 each slip at each place of a word is found', (t) => {
+test('each slip at each place of a word is found', (t) => {
   assertLoose(t, WORDS, { maintenence: 'Maintenance', 'forklfit send': 'forklift' });
   const words = ['house', 'garden', 'kitchen', 'forklift'];
   const { keys } = indexOf(t, Object.fromEntries(words.map((word, at) => [at, word])));
@@ -106,13 +106,13 @@ test('SE-14 each slip at each place of a word is found', (t) => {
   }
 });
 
-test('SE-14 short words, digits and two slips do not match', (t) => {
+test('short words, digits and two slips do not match', (t) => {
   const { keys } = indexOf(t, { 'words.md': WORDS, short: 'lamp' });
   for (const q of ['camp', 'SN0098232', '98232', 'mointenence', 'ng', 'wartung kitchen'])
     assert.deepEqual(keys(q), [], q);
 });
 
-test('SE-15 exact hits come first, slips last, and pages have no gaps', (t) => {
+test('exact hits come first, slips last, and pages have no gaps', (t) => {
   const kinds = ['wartung', 'wartungsplan', 'heizungswartung', 'warnung'];
   const texts = Array.from({ length: 1_800 }, (_, at) => [String(at), kinds[at % kinds.length] ?? ''] as const);
   const { keys, exact } = indexOf(t, Object.fromEntries(texts));
@@ -128,7 +128,7 @@ test('SE-15 exact hits come first, slips last, and pages have no gaps', (t) => {
   );
 });
 
-test('SE-15 a loose hit in the name ranks first, and stays within its folder', (t) => {
+test('a loose hit in the name ranks first, and stays within its folder', (t) => {
   const { keys, hits } = indexOf(t, { 'a/Heizungswartung 2026': 'Im Mai', 'b/c': 'Autowartung' });
   assert.deepEqual(keys('wartung'), ['a/Heizungswartung 2026', 'b/c']);
   assert.deepEqual(hits('wartung')[0], { where: 'name', snippet: 'Im Mai', matched: ['Heizungswartung'] });
@@ -136,12 +136,12 @@ test('SE-15 a loose hit in the name ranks first, and stays within its folder', (
   assert.deepEqual(hits('auto'), [{ where: 'text', snippet: 'Autowartung' }]);
 });
 
-test('SE-16 the snippet of a long line shows the loose match', (t) => {
+test('the snippet of a long line shows the loose match', (t) => {
   const filler = 'some more text '.repeat(40);
   assertLoose(t, `${filler}Maintenance ${filler}e-mail ${filler}`, { maintenence: 'Maintenance', email: 'e-mail' });
 });
 
-test('SE-17 a cut expansion is reported, until its terms are out of use', (t) => {
+test('a cut expansion is reported, until its terms are out of use', (t) => {
   const numbers = Array.from({ length: 300 }, (_, at) => `p${at}x777`).join(' ');
   const { find, keys, put, save, reopen } = indexOf(t, { kept: 'a777', numbers });
   assert.deepEqual([find('777').isCut, find('9x777').isCut], [true, false]);
@@ -155,14 +155,14 @@ test('SE-17 a cut expansion is reported, until its terms are out of use', (t) =>
   assert.deepEqual(keys('99x7'), ['numbers']);
 });
 
-test('SE-17 a word that begins very many terms is cut beside a loose word', (t) => {
+test('a word that begins very many terms is cut beside a loose word', (t) => {
   const numbers = Array.from({ length: 600 }, (_, at) => `order${at}`).join(' ');
   const { find, keys } = indexOf(t, { numbers, whole: 'order forklift', begun: 'order599 forklift' });
   assert.deepEqual([keys('order lift'), find('order lift').isCut], [['whole'], true]);
   assert.deepEqual([keys('order5 lift'), find('order5 lift').isCut], [['begun'], false]);
 });
 
-test('SE-18 the index finds exactly the texts that the rules match', (t) => {
+test('the index finds exactly the texts that the rules match', (t) => {
   let seed = 1;
   const next = (below: number): number => (seed = (seed * 48_271) % 2_147_483_647) % below;
   const letters = ['a', 'a', 'b', 'b', 'e', 'e', 'ä', 'ж', '0', '1', '-', '.', ' '];

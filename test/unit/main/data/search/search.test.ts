@@ -73,7 +73,7 @@ async function withStore(run: (desk: Desk, dir: string) => Promise<void>): Promi
   }
 }
 
-test('SE-1 the index finds umlauts in both spellings', async () => {
+test('the index finds umlauts in both spellings', async () => {
   await withStore(async ({ put, keys }) => {
     const texts = { with: 'Herr Müller, Größe 5', without: 'Herr Mueller, Groesse 5', bare: 'Herr Muller, Grosse 5' };
     for (const [key, text] of Object.entries(texts)) await put(key, text);
@@ -85,7 +85,7 @@ test('SE-1 the index finds umlauts in both spellings', async () => {
   });
 });
 
-test('SE-17 a cut answer is not complete', async () => {
+test('a cut answer is not complete', async () => {
   await withStore(async ({ put, search }) => {
     await put('parts', Array.from({ length: 300 }, (_, at) => `p${at}x777`).join(' '));
     const find = async (q: string, loose: boolean): Promise<readonly unknown[]> => {
@@ -98,7 +98,7 @@ test('SE-17 a cut answer is not complete', async () => {
   });
 });
 
-test('SE-3 a change is found, a replaced or deleted value not', async () => {
+test('a change is found, a replaced or deleted value not', async () => {
   await withStore(async ({ put, remove, keys }) => {
     await put('plan', 'Paint the kitchen');
     await soon(async () => assert.deepEqual(await keys('kitchen'), ['plan']));
@@ -109,7 +109,7 @@ test('SE-3 a change is found, a replaced or deleted value not', async () => {
   });
 });
 
-test('SE-4 file parts are indexed without being read', async () => {
+test('file parts are indexed without being read', async () => {
   await withStore(async (desk) => {
     await desk.again(async () => {
       await desk.put('file/0', 'apple', PARTS_BUCKET);
@@ -122,7 +122,7 @@ test('SE-4 file parts are indexed without being read', async () => {
   });
 });
 
-test('SE-4 changes while the index was closed are found later', async () => {
+test('changes while the index was closed are found later', async () => {
   await withStore(async (desk, dir) => {
     await desk.put('a', 'apple');
     await soon(async () => assert.deepEqual(await desk.keys('apple'), ['a']));
@@ -138,7 +138,7 @@ test('SE-4 changes while the index was closed are found later', async () => {
   });
 });
 
-test('SE-1 words of any language are found', async () => {
+test('words of any language are found', async () => {
   await withStore(async ({ put, keys }) => {
     const texts = {
       th: ['ประชุมวันจันทร์ที่กรุงเทพ', 'จันทร์'],
@@ -154,7 +154,7 @@ test('SE-1 words of any language are found', async () => {
   });
 });
 
-test('SE-1 every word of a long query must match', async () => {
+test('every word of a long query must match', async () => {
   await withStore(async ({ put, keys }) => {
     const words = Array.from({ length: 100 }, (_, number) => String.fromCodePoint(0x1000 + number));
     await put('long', words.join(' '));
@@ -163,7 +163,7 @@ test('SE-1 every word of a long query must match', async () => {
   });
 });
 
-test('SE-5 title matches rank first, and results can be filtered by bucket and paged', async () => {
+test('title matches rank first, and results can be filtered by bucket and paged', async () => {
   await withStore(async ({ put, keys, search }) => {
     for (let at = 0; at < 5; at += 1) await put(`note ${at}`, 'about the lamp');
     await put('Lamp', 'in the hall');
@@ -182,7 +182,7 @@ test('SE-5 title matches rank first, and results can be filtered by bucket and p
   });
 });
 
-test('SE-6 a folder is searched by itself, however common a word is', async () => {
+test('a folder is searched by itself, however common a word is', async () => {
   await withStore(async ({ put, search }) => {
     const find = async (folder: string): Promise<readonly string[]> =>
       (await search.find({ q: 'boiler', bucket: 'notes', folder, limit: 20, from: 0 })).hits
@@ -199,7 +199,7 @@ test('SE-6 a folder is searched by itself, however common a word is', async () =
   });
 });
 
-test('SE-5 whole-word matches rank before prefix matches', async () => {
+test('whole-word matches rank before prefix matches', async () => {
   await withStore(async ({ put, keys }) => {
     for (const [key, text] of [
       ['a', 'Lamps'],

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { openIndex } from '../../../../../main/data/search/index-file.ts';
 import { removeDir, temporaryDir } from '../../../../cluster/member-harness.ts';
 
-test('SE-50 a hit shows only the text of a value that the key has now', async (t) => {
+test('a hit shows only the text of a value that the key has now', async (t) => {
   const dir = await temporaryDir();
   const index = openIndex(join(dir, 'team.sqlite'));
   t.after(() => {

@@ -8,7 +8,7 @@ const text = (value: string, contentType = 'text/markdown') => ({ bytes: Buffer.
 const hasWords = (text: string, sought: readonly QueryWord[]): boolean =>
   begunWords(text, sought).length === sought.length;
 
-test('SE-1 case, accents and width are ignored', () => {
+test('case, accents and width are ignored', () => {
   for (const [sought, name] of [
     ['mull', 'Müllabfuhr.md'],
     ['STRASSE', 'Straße 5'],
@@ -21,7 +21,7 @@ test('SE-1 case, accents and width are ignored', () => {
   assert.equal(hasWords('Müllabfuhr.md', wordsOf('abfuhr')), false, 'by its beginning');
 });
 
-test('SE-1 transliterated queries find umlauts', () => {
+test('transliterated queries find umlauts', () => {
   for (const [sought, name] of [
     ['Mueller', 'Herr Müller'],
     ['Müller', 'Herr Mu\u0308ller'],
@@ -35,7 +35,7 @@ test('SE-1 transliterated queries find umlauts', () => {
   assert.equal(hasWords('Poet', wordsOf('pot')), false);
 });
 
-test('SE-1 queries with umlauts find transliterations', () => {
+test('queries with umlauts find transliterations', () => {
   const alike = [
     ['Müller', 'Mueller'],
     ['ÄRGER', 'Aerger'],
@@ -60,7 +60,7 @@ test('SE-1 queries with umlauts find transliterations', () => {
   assert.deepEqual(termsOf('Mueller'), ['mueller'], 'the index grows by nothing');
 });
 
-test('SE-1 invisible characters and marks do not hide a word', () => {
+test('invisible characters and marks do not hide a word', () => {
   const seen = [
     ['Achtung', '\u26a0\ufe0fAchtung Strom'],
     ['Milch', '1\ufe0f\u20e3Milch'],
@@ -76,12 +76,12 @@ test('SE-1 invisible characters and marks do not hide a word', () => {
   assert.deepEqual(wordsOf('\u26a0\ufe0f 1\ufe0f\u20e3'), [['1']], 'a sign is no word');
 });
 
-test('SE-1 a number with signs is found whole and partly', () => {
+test('a number with signs is found whole and partly', () => {
   for (const sought of ['KD-5521', '5521', 'kd', 'kd 5521'])
     assert.ok(hasWords('Customer KD-5521', wordsOf(sought)), sought);
 });
 
-test('SE-1 a word is found anywhere in a text without spaces', () => {
+test('a word is found anywhere in a text without spaces', () => {
   const texts = {
     明日の会議は東京です: ['東京', '会議'],
     東京都庁舎: ['都庁', '庁舎'],
@@ -103,7 +103,7 @@ test('SE-1 a word is found anywhere in a text without spaces', () => {
   assert.equal(hasWords('東京都庁舎', wordsOf('京都府')), false);
 });
 
-test('SE-1 a number in a record is found as it is written', () => {
+test('a number in a record is found as it is written', () => {
   for (const number of ['340434161094027318', '12.50', '100.0', '0.0000001', '2e3']) {
     assert.deepEqual(findIn('parcel', [text(`{"Sent": [{"No": ${number}}]}`, 'application/json')], wordsOf(number)), {
       where: 'field',
@@ -113,7 +113,7 @@ test('SE-1 a number in a record is found as it is written', () => {
   }
 });
 
-test('SE-2 a hit shows the matching line and field', () => {
+test('a hit shows the matching line and field', () => {
   assert.deepEqual(findIn('a.md', [text('First\nThe yellow bin: 24 December\nLast')], wordsOf('yellow dec')), {
     where: 'text',
     snippet: 'The yellow bin: 24 December',

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { type LevelInit, TeamLevel } from '../../../../../main/team/level.ts';
 import { TRASH_CALLS, type TrashHost } from '../../../../../main/data/trash/calls.ts';
 
-test('TS-169 below the level, emptying is refused and names the devices to update', async () => {
+test('below the level, emptying is refused and names the devices to update', async () => {
   const members = ['nas', 'desk'].map((member) => ({ record: { member, name: member.toUpperCase(), status: 'up' } }));
   const engine = { members: () => members, bucketsWithSettings: () => [] } as unknown as LevelInit['engine'];
   const host = { session: { level: new TeamLevel({ engine, team: 't', self: 'me' }) } } as unknown as TrashHost;

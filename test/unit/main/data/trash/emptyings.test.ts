@@ -74,7 +74,7 @@ async function setUp(t: TestContext) {
 }
 
 for (const held of ['hints', 'unconfirmed'] as const)
-  test(`TS-164 a device confirms only after it has delivered its writes (${held})`, async (t) => {
+  test(`a device confirms only after it has delivered its writes (${held})`, async (t) => {
     const { emptyings, world, live } = await setUp(t);
     world[held] = 1;
     await emptyings.start(new Map([['e', MARKER]]));
@@ -84,7 +84,7 @@ for (const held of ['hints', 'unconfirmed'] as const)
     assert.deepEqual(world.freed, []);
   });
 
-test('TS-160 freeing is repeated when a device returns, and then the marker and confirmations go', async (t) => {
+test('freeing is repeated when a device returns, and then the marker and confirmations go', async (t) => {
   const { emptyings, world, write, live, membersChanged } = await setUp(t);
   world.isBenOnline = false;
   await emptyings.start(new Map([['e', MARKER]]));
@@ -96,7 +96,7 @@ test('TS-160 freeing is repeated when a device returns, and then the marker and 
   await soon(async () => assert.deepEqual([live(), emptyings.progress()], [['emptied/e'], null]));
 });
 
-test('TS-160 a marker that outlives its first deletion is deleted again', async (t) => {
+test('a marker that outlives its first deletion is deleted again', async (t) => {
   const { emptyings, world, write, live } = await setUp(t);
   world.siblingDeletions = 1;
   await emptyings.start(new Map([['e', MARKER]]));

@@ -98,7 +98,7 @@ class Laptop {
   }
 }
 
-test('BK-17 an offline import writes what it can and reports the rest', async () => {
+test('an offline import writes what it can and reports the rest', async () => {
   const laptop = new Laptop();
   const calls = transferCalls(() => laptop.engine);
   const { transferId } = await calls.startImport({ dryRun: false });
@@ -120,7 +120,7 @@ test('BK-17 an offline import writes what it can and reports the rest', async ()
   );
 });
 
-test('SH-12 an offline table export warns that it may be incomplete', async () => {
+test('an offline table export warns that it may be incomplete', async () => {
   const { engine } = new Laptop();
   await assert.rejects(exportTable(engine, 'b'), { code: 'QUORUM_UNREACHABLE' }, 'a program decides for itself');
   const calls = transferCalls(() => engine);
@@ -137,7 +137,7 @@ test('SH-12 an offline table export warns that it may be incomplete', async () =
   );
 });
 
-test('TS-123 an offline restore covers the locally stored keys', async () => {
+test('an offline restore covers the locally stored keys', async () => {
   const { engine } = new Laptop();
   assert.deepEqual(await restorePart(engine, { bucket: 'b', at: 10, dryRun: true }), {
     changed: [],

@@ -117,7 +117,7 @@ const outcomeOf = ({ written, present, failed }: ImportReport): unknown => ({ wr
 const WRITTEN = { written: 1, present: 0, failed: [] };
 const PRESENT = { written: 0, present: 1, failed: [] };
 
-test('BK-170 an import into the same team stores nothing new, and repairs a lost part', async () => {
+test('an import into the same team stores nothing new, and repairs a lost part', async () => {
   const { desk, backup } = await withFilm();
   const before = await desk.keys('chunk');
   await desk.member.dispatch.files().parts.remove(before.filter((key) => backup.includes(key)).slice(0, 1));
@@ -127,7 +127,7 @@ test('BK-170 an import into the same team stores nothing new, and repairs a lost
   await desk.assertHas(EDITED);
 });
 
-test('BK-170 a new team gets the file once, and its export matches the original', async () => {
+test('a new team gets the file once, and its export matches the original', async () => {
   const { desk, backup } = await withFilm();
   const other = await newDesk();
   assert.deepEqual(outcomeOf(await other.import(backup, '?dryRun=true')), WRITTEN);
@@ -142,7 +142,7 @@ test('BK-170 a new team gets the file once, and its export matches the original'
   await desk.assertHas(EDITED);
 });
 
-test('BK-170 siblings export and import each shared part once', async () => {
+test('siblings export and import each shared part once', async () => {
   const desk = await newDesk();
   for (const bytes of [FILM, EDITED]) await desk.http('PUT', KEY, bytes, { 'idempotency-key': `of-${bytes.length}` });
   const parts = await desk.keys('chunk/');
@@ -155,7 +155,7 @@ test('BK-170 siblings export and import each shared part once', async () => {
   assert.equal((await other.keys('chunk/')).length, parts.length);
 });
 
-test('BK-171 parts that a collector may be deleting come back under other keys', async () => {
+test('parts that a collector may be deleting come back under other keys', async () => {
   const { desk, backup } = await withFilm();
   const doomed = await desk.keys('chunk/');
   await desk.forgetFile();
@@ -168,7 +168,7 @@ test('BK-171 parts that a collector may be deleting come back under other keys',
   assert.deepEqual((await desk.import(backup, '?bringBack=true')).broughtBack, 0);
 });
 
-test('BK-171 a collected file comes back on request; otherwise its parts are freed again', async () => {
+test('a collected file comes back on request; otherwise its parts are freed again', async () => {
   const { desk, backup } = await withFilm();
   await desk.forgetFile();
   await desk.collect();
@@ -183,7 +183,7 @@ test('BK-171 a collected file comes back on request; otherwise its parts are fre
   await desk.assertHas(EDITED);
 });
 
-test('BK-170 a store that is read without its member has the whole file', async () => {
+test('a store that is read without its member has the whole file', async () => {
   const { desk } = await withFilm();
   await desk.stop();
   const records = (await openStoredRecords(desk.dir)) ?? assert.fail('no store');
@@ -195,14 +195,14 @@ test('BK-170 a store that is read without its member has the whole file', async 
   await other.assertHas(EDITED);
 });
 
-test('BK-172 a damaged part fails its line and its file', async () => {
+test('a damaged part fails its line and its file', async () => {
   const { backup } = await withFilm();
   const other = await newDesk();
   const { written, failed } = await other.import(backup.replace(/(chunk\/.*?"value":")..../, '$1AAAA'));
   assert.deepEqual([written, failed.map(({ error }) => error.code)], [0, ['BAD_REQUEST', 'NOT_FOUND']]);
 });
 
-test('BK-173 a team below the level refuses the file, names the devices and stores no part', async () => {
+test('a team below the level refuses the file, names the devices and stores no part', async () => {
   const { backup } = await withFilm();
   const other = await newDesk();
   const engine = { ...other.member.dispatch.engine(), nameOf: () => 'Old laptop' };
@@ -215,7 +215,7 @@ test('BK-173 a team below the level refuses the file, names the devices and stor
   assert.deepEqual(await other.keys('chunk'), []);
 });
 
-test('BK-174 an export of release 8983cfe2 is imported, and raises no level', async () => {
+test('an export of release 8983cfe2 is imported, and raises no level', async () => {
   const backup = gunzipSync(await readFile(new URL('../../../../fixtures/export-8983cfe2.jsonl.gz', import.meta.url)));
   const desk = await newDesk();
   assert.deepEqual(outcomeOf(await desk.import(backup)), { ...WRITTEN, written: 2 });

@@ -31,7 +31,7 @@ async function backupBetweenRenames(bucket: string): Promise<string[]> {
   return backup;
 }
 
-test('BK-240 a restore overwrites no internal bucket', async () => {
+test('a restore overwrites no internal bucket', async () => {
   const later = { bucket: '.ringleaf-later', key: 'k', contentType: 'text/plain' };
   const context = await access.write({ ...later, value: Buffer.from('old') });
   await team.put('stock/Saw', '{"n":1}');
@@ -56,7 +56,7 @@ test('BK-240 a restore overwrites no internal bucket', async () => {
   await team.move('stock/', 'stock-4/');
 });
 
-test('MV-41 a key whose log was overwritten by an earlier release can be counted and moved', async () => {
+test('a key whose log was overwritten by an earlier release can be counted and moved', async () => {
   const backup = await backupBetweenRenames('tools');
   await team.restore(backup, true);
   const log = logOf(nameOf('tools/Drill'));
@@ -79,7 +79,7 @@ test('MV-41 a key whose log was overwritten by an earlier release can be counted
   assert.equal(await take('tools/Drill'), 5);
 });
 
-test('MV-41 joining a log keeps a lost move whose departure this device has not seen', async () => {
+test('joining a log keeps a lost move whose departure this device has not seen', async () => {
   await team.put('nails/Box', '{"n":10}');
   await team.move('nails/', 'nails-2/');
   const [ports, log] = [movePortsOf(engine), logOf(nameOf('nails/Box'))];

@@ -72,7 +72,7 @@ async function* file(lives: Readonly<Record<string, readonly (string | undefined
 
 const HELD = { changed: ['old'], deleted: ['old'], same: ['old'], apart: ['one', 'two'], gone: [undefined] };
 
-test('BK-14 an import brings back changed or deleted records once', async () => {
+test('an import brings back changed or deleted records once', async () => {
   const team = new Team();
   const since = {
     changed: ['new'],
@@ -95,7 +95,7 @@ test('BK-14 an import brings back changed or deleted records once', async () => 
   assert.equal(team.writes, 4);
 });
 
-test('BK-14 an import leaves changed records alone unless asked', async () => {
+test('an import leaves changed records alone unless asked', async () => {
   const team = new Team();
   team.keys.set('changed', ['new']);
   const report = await importLines(team.engine, file({ changed: ['old'] }), { dryRun: false });

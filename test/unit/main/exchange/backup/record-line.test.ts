@@ -69,7 +69,7 @@ async function imported(
   });
 }
 
-test('BK-160 a line with a value alone is a new write', async () => {
+test('a line with a value alone is a new write', async () => {
   const team = holding([]);
   assert.deepEqual(told(await imported(team, LAMP)), [1, 0, 0, 0]);
   const [put] = team.puts;
@@ -81,7 +81,7 @@ test('BK-160 a line with a value alone is a new write', async () => {
   assert.deepEqual([told(await imported(looked, LAMP, { dryRun: true })), looked.puts.length], [[1, 0, 0, 0], 0]);
 });
 
-test('BK-161 a new value becomes a sibling, only once', async () => {
+test('a new value becomes a sibling, only once', async () => {
   assert.deepEqual(told(await imported(holding(['Lamp']), LAMP)), [0, 1, 0, 0]);
   assert.deepEqual(told(await imported(holding(['Desk'], ['Lamp']), LAMP)), [0, 0, 1, 0]);
   const other = holding(['Desk']);
@@ -94,7 +94,7 @@ test('BK-161 a new value becomes a sibling, only once', async () => {
   );
 });
 
-test('BK-162 a non-string value keeps its JSON spelling', async () => {
+test('a non-string value keeps its JSON spelling', async () => {
   const spelled = '{ "price": 1.50, "id": 12345678901234567890, "of": {"a":[[{}]], "value": "}\\"," } }';
   const line = `{"value": 1, "bucket":"b","key":"k.txt", "value" : ${spelled} }`;
   const team = holding([]);
@@ -113,7 +113,7 @@ test('BK-162 a non-string value keeps its JSON spelling', async () => {
   );
 });
 
-test('BK-163 an unusable line says what is wrong', async () => {
+test('an unusable line says what is wrong', async () => {
   const cases: readonly (readonly [string | Buffer, RegExp])[] = [
     ['Number;Name', /not JSON/],
     ['[1]', /no JSON object/],
@@ -129,7 +129,7 @@ test('BK-163 an unusable line says what is wrong', async () => {
   }
 });
 
-test('BK-164 a file is read in its marked or declared encoding', async () => {
+test('a file is read in its marked or declared encoding', async () => {
   const text = `\r\n${LAMP.replace('Lamp', 'Überspannung, 3 € 🔌')}\r\n`;
   const saved: readonly (readonly [Buffer, string?])[] = [
     [Buffer.from(text)],

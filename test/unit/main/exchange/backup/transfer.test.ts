@@ -98,7 +98,7 @@ const keyLineOf = (key: string, change: object = {}): string =>
     ...change,
   });
 
-test('BK-8 an export has all keys in order, and all settings', async () => {
+test('an export has all keys in order, and all settings', async () => {
   const lines = (await exported(holding(['a', 'b', 'c', 'gone', 'x']))).map((line) => JSON.parse(line));
   assert.deepEqual(
     lines.map(({ key, bucket }) => key ?? bucket),
@@ -108,7 +108,7 @@ test('BK-8 an export has all keys in order, and all settings', async () => {
   assert.deepEqual(lines[5].settings, SETTINGS);
 });
 
-test('BK-8 an export fails at an unreachable key', async () => {
+test('an export fails at an unreachable key', async () => {
   const refused: Outcome = { kind: 'unreachable', needed: 2, acks: 1, durable: 0 };
   const broken: ((command: Command) => Outcome | undefined)[] = [
     (command) => (command.kind === 'export' && command.key === 'c' ? refused : undefined),
@@ -120,7 +120,7 @@ test('BK-8 an export fails at an unreachable key', async () => {
     await assert.rejects(exported(holding(['a', 'b', 'c'], change)), { code: 'QUORUM_UNREACHABLE' });
 });
 
-test('BK-100 an export fails if a listing may be incomplete', async () => {
+test('an export fails if a listing may be incomplete', async () => {
   const short = (command: Command): Outcome | undefined =>
     command.kind === 'list'
       ? { kind: 'listed', entries: [], next: undefined, partial: [], isMaybeStale: true }
@@ -128,7 +128,7 @@ test('BK-100 an export fails if a listing may be incomplete', async () => {
   await assert.rejects(exported(holding(['a'], short)), { code: 'QUORUM_UNREACHABLE' });
 });
 
-test('BK-101 an offline device exports what it has, and says so', async () => {
+test('an offline device exports what it has, and says so', async () => {
   const told: string[] = [];
   const asked: Command[] = [];
   const cutOff = (command: Command): Outcome | undefined => {
@@ -145,7 +145,7 @@ test('BK-101 an offline device exports what it has, and says so', async () => {
   assert.ok(asked.every((command) => command.kind !== 'export' || command.acceptsStale === true));
 });
 
-test('BK-102 on request an export has what can be reached', async () => {
+test('on request an export has what can be reached', async () => {
   const short = (command: Command): Outcome | undefined => {
     if (command.kind !== 'list') return undefined;
     return {
@@ -170,7 +170,7 @@ test('BK-102 on request an export has what can be reached', async () => {
   assert.deepEqual(told, [{ away: ['m2', 'm3'] }, 'a']);
 });
 
-test('BK-102 a backup lists files whose parts are unreachable', async () => {
+test('a backup lists files whose parts are unreachable', async () => {
   const manifest = manifestFor([Buffer.alloc(10)], 't/x');
   const beyond = (command: Command): Outcome | undefined => {
     if (command.kind === 'list')
@@ -189,7 +189,7 @@ test('BK-102 a backup lists files whose parts are unreachable', async () => {
   assert.deepEqual(lines, [['key', true]]);
 });
 
-test('BK-103 an export fails if devices go offline after it started', async () => {
+test('an export fails if devices go offline after it started', async () => {
   let lists = 0;
   const leaving = (command: Command): Outcome | undefined => {
     if (command.kind !== 'list') return undefined;
@@ -209,7 +209,7 @@ test('BK-103 an export fails if devices go offline after it started', async () =
   assert.deepEqual(told, [{ away: ['m2', 'm3'] }, 'a']);
 });
 
-test('BK-2 a line keeps bytes, types, times and ids', () => {
+test('a line keeps bytes, types, times and ids', () => {
   const one = fc.record<BackupSibling>(
     {
       dot: fc.integer({ min: 1 }).map((count) => `a:${count}`),
@@ -263,7 +263,7 @@ test('BK-2 a line keeps bytes, types, times and ids', () => {
   });
 });
 
-test('LV-27 the merging setting is exported backward-compatibly', () => {
+test('the merging setting is exported backward-compatibly', () => {
   const line = settingsLine('b', { ...SETTINGS, merging: 'auto' });
   assert.deepEqual([JSON.parse(line).settings, JSON.parse(line).merging], [SETTINGS, 'auto']);
   const command = importCommand({ number: 1, bytes: Buffer.from(line) }, false);
@@ -271,7 +271,7 @@ test('LV-27 the merging setting is exported backward-compatibly', () => {
   assert.deepEqual(command.settings, { ...SETTINGS, merging: 'auto' });
 });
 
-test('BK-11 lines of another shape fail, each on its own', async () => {
+test('lines of another shape fail, each on its own', async () => {
   const good = JSON.parse(keyLineOf('k')).siblings[0];
   const bad = [
     'null',
@@ -373,7 +373,7 @@ test('commands are retried while the engine is overloaded', async () => {
   assert.deepEqual([report.written, report.failures], [2, 0]);
 });
 
-test('BK-15 lines wait for devices that do not answer', async (t) => {
+test('lines wait for devices that do not answer', async (t) => {
   let [nowMs, backMs] = [0, 4_000];
   t.mock.method(performance, 'now', () => nowMs);
   const engine = unlisted(() => {
@@ -389,7 +389,7 @@ test('BK-15 lines wait for devices that do not answer', async (t) => {
   assert.deepEqual([away.written, away.failures, nowMs <= 20_000], [0, 2, true]);
 });
 
-test('BK-15 lines of absent devices do not hold up the others', async (t) => {
+test('lines of absent devices do not hold up the others', async (t) => {
   let nowMs = 0;
   t.mock.method(performance, 'now', () => nowMs);
   const asked = new Map<string, number>();
@@ -410,7 +410,7 @@ test('BK-15 lines of absent devices do not hold up the others', async (t) => {
   assert.deepEqual([asked.get('k67'), asked.get('k97')], [1, 1]);
 });
 
-test('BK-10 refused lines are reported, at most 100', async () => {
+test('refused lines are reported, at most 100', async () => {
   const engine = unlisted(() => ({ kind: 'read-only', message: 'the disk is full' }));
   const report = await importLines(
     engine,
@@ -423,7 +423,7 @@ test('BK-10 refused lines are reported, at most 100', async () => {
   );
 });
 
-test('BK-16 concurrent imports leave capacity for interactive requests', async () => {
+test('concurrent imports leave capacity for interactive requests', async () => {
   const batches = new Set<unknown>();
   const engine = unlisted((command) => {
     batches.add('batch' in command ? command.batch : undefined);

@@ -22,7 +22,7 @@ async function* files(...steps: readonly (string | (() => void))[]): AsyncGenera
     else step();
 }
 
-test('EX-9 a directory receives the files with their times, and must be empty', async (t) => {
+test('a directory receives the files with their times, and must be empty', async (t) => {
   const dir = join(temporary(t), 'new', 'vault');
   await (await ExportDirectory.open(dir)).write(files('a/b/c.md', 'a/d.md'));
   assert.equal(readFileSync(join(dir, 'a/b/c.md'), 'utf8'), 'a/b/c.md');
@@ -33,7 +33,7 @@ test('EX-9 a directory receives the files with their times, and must be empty', 
   await assert.rejects(ExportDirectory.create(join(dir, 'unplugged'), 'a'), /There is no folder/);
 });
 
-test('EX-9 a file or a directory that appears meanwhile fails the export, and stays as it is', async (t) => {
+test('a file or a directory that appears meanwhile fails the export, and stays as it is', async (t) => {
   for (const path of ['theirs.md', 'theirs/a.md']) {
     const dir = temporary(t);
     const appear = (): void => {

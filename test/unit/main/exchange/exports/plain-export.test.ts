@@ -10,7 +10,7 @@ const value = (name: string, text: string, type = MARKDOWN): Stored => {
 const texts = (tree: Tree) =>
   Object.fromEntries([...tree].flatMap(([path, bytes]) => (path === MANIFEST ? [] : [[path, String(bytes)]])));
 
-test('EX-1 an ordinary vault comes out file for file, without a manifest', async () => {
+test('an ordinary vault comes out file for file, without a manifest', async () => {
   const vault = [
     value('Home.md', '\uFEFF[[plan]] [[Toolbox]] [[Nowhere]] ![[a b.png|80]] [x](Door/Plan.md#Top)\r\n'),
     value('Door/Plan.md', '![](../a%20b.png)'),
@@ -24,7 +24,7 @@ test('EX-1 an ordinary vault comes out file for file, without a manifest', async
   assert.equal(tree.size, vault.length);
 });
 
-test('EX-3 links follow the names that had to change, and keep their headings and words', async () => {
+test('links follow the names that had to change, and keep their headings and words', async () => {
   const links = '[[Plan]] [[Why?#Top|why]] [[C# notes]] [[/stock/Saw]] [a](/stock/R%26D%20%5B1%5D) `[[/stock/Saw]]`';
   const tree = await exported(
     [
@@ -40,7 +40,7 @@ test('EX-3 links follow the names that had to change, and keep their headings an
   );
 });
 
-test('EX-4 a checklist goes out as a task list too, and links lead there', async () => {
+test('a checklist goes out as a task list too, and links lead there', async () => {
   const list = '{"items":[{"id":1,"text":"Milk","done":true},{"id":2,"text":"Eggs\\nsix","done":false}]}';
   const values = [value('Shopping', list, JSON_TYPE), value('Home.md', '[[Shopping]]')];
   const tree = await exported(values, 'shed');
@@ -52,20 +52,20 @@ test('EX-4 a checklist goes out as a task list too, and links lead there', async
   assert.deepEqual((await imported(tree, 'shed')).values, sorted(values));
 });
 
-test('EX-5 every sibling goes out, and comes back as a sibling', async () => {
+test('every sibling goes out, and comes back as a sibling', async () => {
   const values = ['new', 'old', 'older'].map((text) => value('Plan.md', text));
   const tree = await exported(values, 'shed');
   assert.deepEqual(texts(tree), { 'Plan.md': 'new', 'Plan (conflict).md': 'old', 'Plan (conflict) (2).md': 'older' });
   assert.deepEqual((await imported(tree, 'shed')).values, sorted(values));
 });
 
-test('EX-6 a file on offline devices is listed in the export', async () => {
+test('a file on offline devices is listed in the export', async () => {
   const tree = await exported([{ ...value('film.mp4', '', 'video/mp4'), isOffline: true }, value('a.md', '')], 'shed');
   assert.deepEqual(texts(tree), { 'a.md': '', 'Not exported.txt': 'film.mp4: it is on devices that were offline\n' });
   assert.deepEqual((await imported(tree, 'shed')).values, [value('a.md', '')]);
 });
 
-test('EX-10 files that an import would unpack or convert get a manifest', async () => {
+test('files that an import would unpack or convert get a manifest', async () => {
   const word = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document';
   for (const only of [
     value('Letter.docx', '', word),
@@ -80,7 +80,7 @@ test('EX-10 files that an import would unpack or convert get a manifest', async 
   }
 });
 
-test('EX-11 an import takes the files as they are now: edited, added or removed', async () => {
+test('an import takes the files as they are now: edited, added or removed', async () => {
   const tree = await exported(
     [value('Home', '[[/stock/Saw]]'), value('Why?', ''), value('Gone', ''), value('stock:Saw', '{}', JSON_TYPE)],
     undefined,
@@ -106,7 +106,7 @@ test('EX-11 an import takes the files as they are now: edited, added or removed'
   assert.deepEqual(others, [{ kind: 'left-out', name: 'shed/Home', reason: 'name' }]);
 });
 
-test('EX-12 a damaged or later manifest is refused with its cause', async () => {
+test('a damaged or later manifest is refused with its cause', async () => {
   const manifest = (more: object) => JSON.stringify({ version: 1, scope: 'team', buckets: [], files: [], ...more });
   const read = (text: string) =>
     imported(new Map(Object.entries({ [MANIFEST]: Buffer.from(text), 'a.md': Buffer.from('[[b]]') })), 'in');

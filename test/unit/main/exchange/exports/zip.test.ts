@@ -21,7 +21,7 @@ async function contentsOf(zip: ZipFile): Promise<readonly ExportedFile[]> {
   return files;
 }
 
-test('EX-7 a zip has the names, times and bytes of whole and of streamed files', async () => {
+test('a zip has the names, times and bytes of whole and of streamed files', async () => {
   const large = randomBytes(700_000);
   const files = [Buffer.from('Grüße'), Buffer.alloc(0), large].flatMap((content, at) =>
     ['md', 'jpg'].map((ending) => ({ path: `Ordner/日本 ${at}.${ending}`, modifiedMs: AT, content })),
@@ -34,12 +34,12 @@ test('EX-7 a zip has the names, times and bytes of whole and of streamed files',
     assert.deepEqual(await contentsOf(await fromBufferPromise(await zipped(given))), given.length > 0 ? files : []);
 });
 
-test('EX-7 a file that breaks off fails the zip', async () => {
+test('a file that breaks off fails the zip', async () => {
   const content = Readable.from([1, 2]).map((at: number) => (at === 1 ? Buffer.from('a') : assert.fail('offline')));
   await assert.rejects(zipped([{ path: 'a.md', modifiedMs: AT, content }]), /offline/);
 });
 
-test('EX-8 entries beyond 4 GiB are found through zip64 records', async () => {
+test('entries beyond 4 GiB are found through zip64 records', async () => {
   const start = 2 ** 32 - 100;
   const files = ['a', 'b', 'c'].map((path) => ({ path, modifiedMs: AT, content: randomBytes(80) }));
   const tail = Buffer.concat([Buffer.alloc(70_000), await zipped(files, start)]);
@@ -52,7 +52,7 @@ test('EX-8 entries beyond 4 GiB are found through zip64 records', async () => {
   assert.deepEqual(await contentsOf(await fromRandomAccessReaderPromise(new Padded(), tailAt + tail.length)), files);
 });
 
-test('EX-8 a zip has more than 65,535 entries', async () => {
+test('a zip has more than 65,535 entries', async () => {
   const files = Array.from({ length: 65_540 }, (_, at) => ({ path: `${at}`, modifiedMs: AT, content: Buffer.of(1) }));
   assert.equal((await fromBufferPromise(await zipped(files))).entryCount, files.length);
 });

@@ -12,13 +12,13 @@ after(() => extractor.stop());
 const textOf = (kind: DocumentKind, bytes: Uint8Array, by = extractor): Promise<string> =>
   by.extract({ kind, bytes: Uint8Array.from(bytes) });
 
-test('SE-40 a document is recognized by its type, or else by its name', () => {
+test('a document is recognized by its type, or else by its name', () => {
   assert.equal(kindOf('manual', 'application/pdf'), 'pdf');
   assert.equal(kindOf('Manual.DOCX', 'application/octet-stream'), 'office');
   assert.equal(kindOf('about.pdf', 'text/markdown'), undefined);
 });
 
-test('SE-40 each page of a PDF is read, also with a Japanese font that is not embedded', async () => {
+test('each page of a PDF is read, also with a Japanese font that is not embedded', async () => {
   assert.equal(
     await textOf('pdf', pdfWith(['Check the counterweight', 'Größe 5'])),
     'Check the counterweight\nGröße 5\n',
@@ -26,13 +26,13 @@ test('SE-40 each page of a PDF is read, also with a Japanese font that is not em
   assert.equal(await textOf('pdf', Buffer.from(HOSTILE_PDF)), '日本\n');
 });
 
-test('SE-40 the runs of a Word paragraph are joined, and deleted text and field codes are omitted', async () => {
+test('the runs of a Word paragraph are joined, and deleted text and field codes are omitted', async () => {
   const runs = '<w:t>counter</w:t><w:delText>old</w:delText><w:instrText>PAGE</w:instrText><w:t>weight</w:t>';
   const word = wordWith(`<w:p>${runs}<w:tab/><w:t>A &amp; B</w:t></w:p><w:p><w:t>next</w:t></w:p>`, 'Footer');
   assert.equal(await textOf('office', word), 'counterweight A & B\nnext\nFooter\n');
 });
 
-test('SE-40 the paragraphs of an ODT file and the rows of a workbook become lines', async () => {
+test('the paragraphs of an ODT file and the rows of a workbook become lines', async () => {
   const odt = zipWith({ 'content.xml': '<a><text:p>one<text:s/><text:span>t</text:span>wo</text:p></a>' });
   assert.equal(await textOf('open-document', odt), 'one two\n');
   const workbook = await buffer(
@@ -44,13 +44,13 @@ test('SE-40 the paragraphs of an ODT file and the rows of a workbook become line
   assert.match(await textOf('workbook', workbook), /\nPart Stock\nBearing 6204\n$/);
 });
 
-test('SE-42 a damaged document has no text, and a long text is cut', async () => {
+test('a damaged document has no text, and a long text is cut', async () => {
   for (const kind of ['pdf', 'office', 'workbook'] as const) assert.equal(await textOf(kind, Buffer.from('junk')), '');
   const long = await textOf('office', wordWith('<w:p><w:t>äöü äöü</w:t></w:p>'.repeat(100_000)));
   assert.ok(Buffer.byteLength(long) <= TEXT_BYTES_MAX && Buffer.byteLength(long) > TEXT_BYTES_MAX - 4);
 });
 
-test('SE-42 a document beyond the bounds is given up, and the next one is read', async () => {
+test('a document beyond the bounds is given up, and the next one is read', async () => {
   const exploding = pdfWith([Buffer.alloc(400 * 1024 ** 2, ' ')]);
   const small = new Extractor({ timeMs: 120_000, memoryMib: 200 });
   await assert.rejects(textOf('pdf', exploding, small), /more than 200 MiB/);

@@ -26,7 +26,7 @@ async function exportOf(t: TestContext, team: Parameters<typeof plainExport>[0])
   return directory.path;
 }
 
-test('IM-120 the same import again keeps what was edited since', async (t) => {
+test('the same import again keeps what was edited since', async (t) => {
   const { office, start, texts } = await setUp(t);
   const [first, second] = [folderWith(t, { 'a.md': 'one' }), folderWith(t, { 'a.md': 'two' })];
   await start(first).ended();
@@ -48,7 +48,7 @@ test('IM-120 the same import again keeps what was edited since', async (t) => {
   }
 });
 
-test('EX-40 imported siblings keep their order', async (t) => {
+test('imported siblings keep their order', async (t) => {
   const { office, start, folder } = await withExportedConflict(t);
   await start(folder, { bucket: 'other' }).ended();
   const { siblings } = await office.ada.moves.keys.read({ bucket: 'other', key: 'a.md' });
@@ -59,7 +59,7 @@ test('EX-40 imported siblings keep their order', async (t) => {
   );
 });
 
-test('EX-40 a key that has one of the exported siblings gets the other too', async (t) => {
+test('a key that has one of the exported siblings gets the other too', async (t) => {
   const { start, texts, folder } = await withExportedConflict(t);
   for (const text of ['old', 'new']) {
     await start(folderWith(t, { 'a.md': text }), { prefix: text }).ended();
@@ -68,14 +68,14 @@ test('EX-40 a key that has one of the exported siblings gets the other too', asy
   assert.deepEqual(await texts('old/a.md', 'new/a.md'), ['new,old', 'new,old']);
 });
 
-test('IM-120 an earlier export does not reopen a resolved conflict', async (t) => {
+test('an earlier export does not reopen a resolved conflict', async (t) => {
   const { office, start, texts, folder } = await withExportedConflict(t);
   await office.benWrites('both', at('a.md'));
   assert.equal(numbers(await start(folder).ended()), 'done: 0 written, 0 changed, 2 unchanged, 0 failed');
   assert.deepEqual(await texts('a.md'), ['both']);
 });
 
-test('IM-121 after an undo, the next import gets the permanent ids', async (t) => {
+test('after an undo, the next import gets the permanent ids', async (t) => {
   const { team, start } = await setUp(t);
   await new Registry(team.engine).create();
   const settings = team.engine.bucketSettings('b');
@@ -91,7 +91,7 @@ test('IM-121 after an undo, the next import gets the permanent ids', async (t) =
   assert.deepEqual(await new Ids(team.engine).resolve(id), at('Saw.json'));
 });
 
-test('IM-122 no imported value gets the type of Ringleaf’s own file manifests', async (t) => {
+test('no imported value gets the type of Ringleaf’s own file manifests', async (t) => {
   const { office, start } = await setUp(t);
   const resource = '<resource><data encoding="base64">eA==</data><mime>application/vnd.ringleaf.file</mime></resource>';
   const enex = `<en-export><note><title>A</title><content></content>${resource}</note></en-export>`;
@@ -100,7 +100,7 @@ test('IM-122 no imported value gets the type of Ringleaf’s own file manifests'
   assert.equal(siblings[0]?.contentType, 'application/octet-stream');
 });
 
-test('IM-123 a preview names the other buckets that a team’s export writes into', async (t) => {
+test('a preview names the other buckets that a team’s export writes into', async (t) => {
   const { imports } = await setUp(t);
   const buckets = ['b', 'stock'].map((bucket) => ({ bucket, path: bucket }));
   const manifest = JSON.stringify({ version: 1, scope: 'team', buckets, files: [] });

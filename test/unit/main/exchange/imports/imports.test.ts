@@ -22,7 +22,7 @@ const LARGE = randomBytes(1_200_000).toString('hex');
 const notes = (count: number) =>
   Object.fromEntries(Array.from({ length: count }, (_, n) => [`${1_000 + n}.md`, `${n}`]));
 
-test('IM-8 a preview writes nothing, and the same import again writes nothing', async (t) => {
+test('a preview writes nothing, and the same import again writes nothing', async (t) => {
   const { office, imports, puts, start, texts } = await setUp(t);
   const folder = folderWith(t, { 'a.md': 'new', 'b.md': 'b', 'large.bin': LARGE, 'empty.md': '' });
   await office.benWrites('old', at('in/a.md'));
@@ -44,7 +44,7 @@ test('IM-8 a preview writes nothing, and the same import again writes nothing', 
   assert.equal(await again(), 'done: 1 written, 1 changed, 3 unchanged, 0 failed');
 });
 
-test('IM-9 an undo restores, deletes, and keeps what was edited since, also after a restart', async (t) => {
+test('an undo restores, deletes, and keeps what was edited since, also after a restart', async (t) => {
   const { office, imports, open, start, texts } = await setUp(t);
   await start(folderWith(t, { 'large.bin': LARGE })).ended();
   await office.benWrites('old', at('replaced.md'));
@@ -59,7 +59,7 @@ test('IM-9 an undo restores, deletes, and keeps what was edited since, also afte
   assert.deepEqual(await texts('new.md', 'replaced.md', 'edited.md', 'large.bin'), ['(deleted)', 'old', 'Ben', LARGE]);
 });
 
-test('IM-10 an import continues after a crash, writes nothing twice, and can be undone', async (t) => {
+test('an import continues after a crash, writes nothing twice, and can be undone', async (t) => {
   const { office, open, puts, start, texts } = await setUp(t);
   const image = folderWith(t);
   const record = office.around;
@@ -80,7 +80,7 @@ test('IM-10 an import continues after a crash, writes nothing twice, and can be 
   assert.deepEqual(await texts('1000.md', '1135.md', '1199.md'), Array(3).fill('(deleted)'));
 });
 
-test('IM-11 a stop keeps what was written, and the import can continue', async (t) => {
+test('a stop keeps what was written, and the import can continue', async (t) => {
   const { office, imports, puts, start } = await setUp(t);
   const record = office.around;
   office.around = (command, run) => {
@@ -96,7 +96,7 @@ test('IM-11 a stop keeps what was written, and the import can continue', async (
   assert.equal(puts.length, 150);
 });
 
-test('IM-12 a refused, discarded or abandoned import leaves no key and no file', async (t) => {
+test('a refused, discarded or abandoned import leaves no key and no file', async (t) => {
   const { office, imports, open, puts } = await setUp(t);
   const upload = async (bytes: Buffer) => {
     const job = imports.create({ bucket: 'b' });
@@ -113,7 +113,7 @@ test('IM-12 a refused, discarded or abandoned import leaves no key and no file',
   assert.deepEqual(readdirSync(join(office.dataDir, 'imports')), []);
 });
 
-test('IM-13 a key in conflict and a file that changed after the preview fail alone', async (t) => {
+test('a key in conflict and a file that changed after the preview fail alone', async (t) => {
   const { office, imports, texts } = await setUp(t);
   for (const text of ['x', 'y'])
     await office.ben.moves.keys.write({ ...at('a.md'), value: Buffer.from(text), contentType: 'text/markdown' });
@@ -128,7 +128,7 @@ test('IM-13 a key in conflict and a file that changed after the preview fail alo
   assert.deepEqual(await texts('a.md', 'b.md', 'large.bin'), ['x,y', 'b', '']);
 });
 
-test('IM-14 only an import from a window gives a new bucket the settings of a folder', async (t) => {
+test('only an import from a window gives a new bucket the settings of a folder', async (t) => {
   const { team, start } = await setUp(t);
   const folder = folderWith(t, { 'a.md': 'a' });
   await start(folder, { bucket: 'window', makesFolders: true }).ended();
@@ -141,7 +141,7 @@ test('IM-14 only an import from a window gives a new bucket the settings of a fo
   );
 });
 
-test('IM-15 columns, views and further versions are imported and undone', async (t) => {
+test('columns, views and further versions are imported and undone', async (t) => {
   const { team, texts } = await setUp(t);
   const column = (field: string) => ({ field, label: field, kind: 'text' }) as const;
   await changeSchema(team.engine, 'b', [{ column: 'own', set: { kind: 'number' } }]);
@@ -171,7 +171,7 @@ test('IM-15 columns, views and further versions are imported and undone', async 
   assert.deepEqual(await state(), [['own number', 'edited date'], 0, ['(deleted)']]);
 });
 
-test('IM-16 reading that exceeds its memory ends with that cause', async (t) => {
+test('reading that exceeds its memory ends with that cause', async (t) => {
   const source = folderWith(t, {
     'a.zip': zipOf(Array.from({ length: 60_000 }, (_, n) => ({ name: `${n}`, method: 0 }))),
   });

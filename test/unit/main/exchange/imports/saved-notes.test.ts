@@ -6,7 +6,7 @@ import { scanNote } from '../../../../../main/shared/links/scan.ts';
 
 const NOTE = '---\ntags: [work]\n---\n# Größe\n\nSee [[Tools]].\n';
 
-test('IM-19 a note has the same summary, tags and links however it was saved', () => {
+test('a note has the same summary, tags and links however it was saved', () => {
   for (const lineEnd of ['\n', '\r\n', '\r'])
     for (const encoding of ['utf8', 'utf16le'] as const) {
       const bytes = Buffer.from(`\uFEFF${NOTE.replaceAll('\n', lineEnd)}`, encoding);

@@ -22,7 +22,7 @@ async function read(t: TestContext, paths: readonly string[], dataDir = folderWi
 const readFile = (t: TestContext, bytes: Buffer, name = 'a.zip') =>
   read(t, [join(folderWith(t, { [name]: bytes }), name)]);
 
-test('IM-2 the paths below a folder are its files, without litter and links', async (t) => {
+test('the paths below a folder are its files, without litter and links', async (t) => {
   const files = { 'a/b.md': 'b', 'Cafe\u0301.md': 'c', 'x.zip': 'kept', '.DS_Store': '', '.obsidian/app.json': '{}' };
   const folder = folderWith(t, files);
   const dataDir = join(folder, 'data');
@@ -37,7 +37,7 @@ test('IM-2 the paths below a folder are its files, without litter and links', as
   await assert.rejects(read(t, [join(folder, 'absent')]), { code: 'BAD_REQUEST', message: /absent cannot be read/ });
 });
 
-test('IM-3 the names of a zip archive are decoded, normalized and made distinct', async (t) => {
+test('the names of a zip archive are decoded, normalized and made distinct', async (t) => {
   const entries = [
     { name: Buffer.from('Gr\x81n.md', 'latin1'), content: 'CP437' },
     { name: 'Bla\u0308u.md', content: 'unflagged' },
@@ -63,7 +63,7 @@ test('IM-3 the names of a zip archive are decoded, normalized and made distinct'
     });
 });
 
-test('IM-4 a single folder around the files of an archive is dropped, unless the top is a vault', async (t) => {
+test('a single folder around the files of an archive is dropped, unless the top is a vault', async (t) => {
   const paths = async (...names: string[]) =>
     Object.keys((await readFile(t, zipOf(names.map((name) => ({ name }))))).files);
   assert.deepEqual(await paths('V/a/b.md', 'V/a/c.md', '.DS_Store', '__MACOSX/V/._a'), ['a/b.md', 'a/c.md']);
@@ -71,7 +71,7 @@ test('IM-4 a single folder around the files of an archive is dropped, unless the
   assert.deepEqual(await paths('V/a.md', '.obsidian/app.json'), ['V/a.md']);
 });
 
-test('IM-5 tar, gzip and zips in a zip are opened by their content', async (t) => {
+test('tar, gzip and zips in a zip are opened by their content', async (t) => {
   const long = `${'long '.repeat(40)}.md`;
   const tar = await tarOf({ 'a.md': 'a', [long]: 'b' });
   for (const bytes of [tar, gzipSync(tar)])
@@ -84,7 +84,7 @@ test('IM-5 tar, gzip and zips in a zip are opened by their content', async (t) =
   assert.deepEqual(Object.keys((await readFile(t, zipOf([...parts, { name: 'c' }]))).files), ['a.zip', 'b.zip', 'c']);
 });
 
-test('IM-6 a damaged, encrypted or exploding archive is refused with its cause', async (t) => {
+test('a damaged, encrypted or exploding archive is refused with its cause', async (t) => {
   const note = { name: 'a.md', content: 'words '.repeat(100) };
   const zeros = { name: 'zeros', content: Buffer.alloc(65 * 1024 ** 2) };
   const inner = (content: Buffer): Buffer => zipOf([{ name: 'inner.zip', content }]);
@@ -109,7 +109,7 @@ test('IM-6 a damaged, encrypted or exploding archive is refused with its cause',
   for (const [bytes, message] of cases) await assert.rejects(readFile(t, bytes), { message });
 });
 
-test('IM-7 a spreadsheet or a backup is never taken for an archive', async () => {
+test('a spreadsheet or a backup is never taken for an archive', async () => {
   const zip = (...names: string[]): Buffer => zipOf(names.map((name) => ({ name })));
   const cases = [
     [zip('[Content_Types].xml', 'xl/workbook.xml'), 'other'],

@@ -23,7 +23,7 @@ async function benTakesOne({ team }: Mirrored): Promise<void> {
   await team.finish(ben.keys.write({ ...put, context: '' }));
 }
 
-test('MI-60 a saved number that equals the result of a concurrent addition still gets that addition', async () => {
+test('a saved number that equals the result of a concurrent addition still gets that addition', async () => {
   const mirrored = await withRecord();
   mirrored.disk.write(NAME.key, record('base', 9));
   await benTakesOne(mirrored);
@@ -31,7 +31,7 @@ test('MI-60 a saved number that equals the result of a concurrent addition still
   assert.deepEqual(mirrored.disk.texts, { [NAME.key]: record('base', 8) });
 });
 
-test('MI-61 each file of a conflict shows all additions, so deleting one loses none', async () => {
+test('each file of a conflict shows all additions, so deleting one loses none', async () => {
   const mirrored = await withRecord();
   const { disk } = mirrored;
   disk.write(NAME.key, record('mine', 10));

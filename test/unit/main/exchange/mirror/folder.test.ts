@@ -11,7 +11,7 @@ async function withKeys(keys: readonly string[]): Promise<Mirrored> {
   return mirrored;
 }
 
-test('MI-62 an older copy of the folder pauses the mirror, and reverts and deletes nothing', async () => {
+test('an older copy of the folder pauses the mirror, and reverts and deletes nothing', async () => {
   const mirrored = await withKeys(['a.md', 'b.md']);
   const { disk } = mirrored;
   const backup = [...disk.nodes].map(([path, inode]) => [path, { ...inode, id: -inode.id }] as const);
@@ -29,7 +29,7 @@ test('MI-62 an older copy of the folder pauses the mirror, and reverts and delet
   assert.equal(disk.texts['c.md'], 'added');
 });
 
-test('MI-63 a folder without its marker asks only about the files that are gone', async () => {
+test('a folder without its marker asks only about the files that are gone', async () => {
   const mirrored = await withKeys(['a.md', 'd/b.md', 'd/c.md']);
   const { disk } = mirrored;
   disk.remove('.ringleaf-mirror');
@@ -42,7 +42,7 @@ test('MI-63 a folder without its marker asks only about the files that are gone'
   assert.deepEqual(Object.keys(await mirrored.keys()), ['d/b.md', 'd/c.md']);
 });
 
-test('MI-64 renaming a folder also moves the keys that are named like temporary files or conflict copies', async () => {
+test('renaming a folder also moves the keys that are named like temporary files or conflict copies', async () => {
   const names = ['a (conflict Ben 123abc).md', 'gear.part'];
   const mirrored = await withKeys(names.map((name) => `d/${name}`));
   mirrored.disk.rename('d', 'e');
@@ -50,7 +50,7 @@ test('MI-64 renaming a folder also moves the keys that are named like temporary 
   assert.deepEqual(await mirrored.keys(), Object.fromEntries(names.map((name) => [`e/${name}`, [`d/${name}`]])));
 });
 
-test('MI-65 a key that is named like the marker of backups does not stop the mirror', async () => {
+test('a key that is named like the marker of backups does not stop the mirror', async () => {
   const mirrored = await withKeys([MARKER_FILE]);
   await mirrored.restart();
   mirrored.disk.write('a.md', 'a');
@@ -58,7 +58,7 @@ test('MI-65 a key that is named like the marker of backups does not stop the mir
   assert.deepEqual(await mirrored.keys(), { 'a.md': ['a'], [MARKER_FILE]: [MARKER_FILE] });
 });
 
-test('MI-66 a key is not written through another name of an ignored folder', async () => {
+test('a key is not written through another name of an ignored folder', async () => {
   const mirrored = await Mirrored.start();
   const { disk } = mirrored;
   disk.write('.git/HEAD', 'head');

@@ -32,7 +32,7 @@ for (const [from, to] of [
   ['logo.txt', 'Logo.txt'],
   ['art/logo.txt', 'Art/logo.txt'],
 ] as const)
-  test(`MI-68 replacing ${from} by ${to} leaves one key`, async () => {
+  test(`replacing ${from} by ${to} leaves one key`, async () => {
     const mirrored = await withFile(from);
     mirrored.disk.remove(from.split('/')[0] ?? '');
     mirrored.disk.write(to, 'new');
@@ -40,14 +40,14 @@ for (const [from, to] of [
     assert.deepEqual([await mirrored.keys(), mirrored.disk.texts], [{ [to]: ['new'] }, { [to]: 'new' }]);
   });
 
-test('MI-68 a rename that changes only the case moves the key', async () => {
+test('a rename that changes only the case moves the key', async () => {
   const mirrored = await withFile('logo.txt');
   mirrored.disk.rename('logo.txt', 'Logo.txt');
   await mirrored.run();
   assert.deepEqual([await mirrored.keys(), mirrored.disk.texts], [{ 'Logo.txt': ['old'] }, { 'Logo.txt': 'old' }]);
 });
 
-test('MI-68 a file that takes the name of an arriving key in another case keeps its own key', async () => {
+test('a file that takes the name of an arriving key in another case keeps its own key', async () => {
   const mirrored = await withFile('a.txt');
   mirrored.step = (operation) => {
     if (operation === 'fill' && !mirrored.disk.nodes.has('Logo.txt')) mirrored.disk.write('Logo.txt', 'mine');
@@ -62,7 +62,7 @@ for (const [deleted, kept] of [
   ['logo.txt', 'Logo.txt'],
   ['Logo.txt', 'logo.txt'],
 ] as const)
-  test(`MI-69 of two keys that share a file, ${kept} survives the deletion of the other`, async () => {
+  test(`of two keys that share a file, ${kept} survives the deletion of the other`, async () => {
     const mirrored = await Mirrored.start();
     const { disk } = mirrored;
     // A second name for the file gives the ledger the two entries that earlier releases made.

@@ -46,7 +46,7 @@ async function keyAfterMove({ ben, team }: Mirrored, key: string): Promise<strin
   return (await team.finish(movedTo(ben, name, await team.finish(ben.keys.read(name)))))?.key;
 }
 
-test('MI-2 the first pass joins both sides', async () => {
+test('the first pass joins both sides', async () => {
   const mirrored = await Mirrored.start();
   const theirs = { Plan: 'plan', 'same.md': 'same', 'both.md': 'theirs', 'team.md': 'team', 'gone.md': undefined };
   for (const [key, text] of Object.entries(theirs)) await mirrored.benWrites(key, text);
@@ -63,7 +63,7 @@ test('MI-2 the first pass joins both sides', async () => {
   assert.deepEqual(Object.values(mirrored.disk.texts).sort(), ['again', 'mine', 'plan', 'same', 'team', 'theirs']);
 });
 
-test('MI-3 edits that do not touch merge', async () => {
+test('edits that do not touch merge', async () => {
   const mirrored = await withFiles({ 'a.md': TEXT });
   mirrored.disk.write('a.md', TEXT.replace('one', 'ONE'));
   await mirrored.benWrites('a.md', TEXT.replace('three', 'THREE'));
@@ -71,7 +71,7 @@ test('MI-3 edits that do not touch merge', async () => {
   assert.deepEqual(mirrored.disk.texts, { 'a.md': 'ONE\n\ntwo\n\nTHREE\n' });
 });
 
-test('MI-3 a conflict is a copy, which never becomes a key', async () => {
+test('a conflict is a copy, which never becomes a key', async () => {
   const { mirrored, copy } = await inConflict();
   assert.match(copy, /^a \(conflict Ben \w{6}\)\.md$/);
   assert.deepEqual(mirrored.disk.texts, { 'a.md': 'mine', [copy]: 'theirs' });
@@ -95,7 +95,7 @@ const RESOLUTIONS: readonly (readonly [
 ];
 
 for (const [title, resolve, texts] of RESOLUTIONS) {
-  test(`MI-4 ${title} resolves the conflict in both places`, async () => {
+  test(`${title} resolves the conflict in both places`, async () => {
     const { mirrored, copy } = await inConflict();
     await resolve(mirrored, copy);
     await mirrored.run();
@@ -113,7 +113,7 @@ for (const [operation, save] of [
   ['place', 'replace'],
   ['syncFolder', 'open file'],
 ] as const) {
-  test(`MI-5 a save (${save}) before the step "${operation}" merges with the incoming version`, async () => {
+  test(`a save (${save}) before the step "${operation}" merges with the incoming version`, async () => {
     const mirrored = await withFiles({ 'a.md': TEXT });
     const { disk } = mirrored;
     const [inode = assert.fail(), text] = [disk.nodes.get('a.md'), TEXT.replace('one', 'ONE')];
@@ -125,7 +125,7 @@ for (const [operation, save] of [
 }
 
 for (const text of ['second', 'third', 'first']) {
-  test(`MI-6 after a crash behind a write, the file's ${text} text is the only version`, async () => {
+  test(`after a crash behind a write, the file's ${text} text is the only version`, async () => {
     const mirrored = await withFiles({ 'a.md': 'first' });
     once(mirrored, 'after write', () => {
       if (text !== 'second') mirrored.disk.write('a.md', text);
@@ -139,7 +139,7 @@ for (const text of ['second', 'third', 'first']) {
   });
 }
 
-test('MI-7 renames are moves, also of many files, with an edit, or as a copy and a deletion', async () => {
+test('renames are moves, also of many files, with an edit, or as a copy and a deletion', async () => {
   const mirrored = await withFiles({ ...numbered(25), 'a.md': 'a', 'c.md': 'copied' });
   const { disk } = mirrored;
   disk.rename('d', 'e');
@@ -154,7 +154,7 @@ test('MI-7 renames are moves, also of many files, with an edit, or as a copy and
   assert.deepEqual([Object.keys(keys).length, keys['b.md'], mirrored.report.question], [27, ['edited'], undefined]);
 });
 
-test('MI-7 a move in the team renames the file, and takes an edit of the old file along', async () => {
+test('a move in the team renames the file, and takes an edit of the old file along', async () => {
   const mirrored = await withFiles({ 'd/a.md': 'a', 'b.md': TEXT });
   const { disk, team, ben } = mirrored;
   const inode = disk.nodes.get('d/a.md');
@@ -166,7 +166,7 @@ test('MI-7 a move in the team renames the file, and takes an edit of the old fil
   assert.deepEqual([disk.nodes.get('e/a.md') === inode, disk.nodes.has('d')], [true, false]);
 });
 
-test('MI-7 an atomic save is an edit, and temporary files and backups stay out', async () => {
+test('an atomic save is an edit, and temporary files and backups stay out', async () => {
   const mirrored = await withFiles({ 'a.md': 'one' });
   const { disk } = mirrored;
   for (const path of ['.a.md.swp', '~$a.md', 'big.zip.crdownload', 'x.tmp', '.git/HEAD']) disk.write(path, 'x');
@@ -179,7 +179,7 @@ test('MI-7 an atomic save is an edit, and temporary files and backups stay out',
   assert.deepEqual(await mirrored.keys(), { 'a.md': ['two'] });
 });
 
-test('MI-8 a growing file and a file that was just emptied are not stored yet', async () => {
+test('a growing file and a file that was just emptied are not stored yet', async () => {
   const mirrored = await withFiles({ 'a.md': 'full' });
   mirrored.disk.write('a.md', '');
   for (let length = 1; length <= 8; length += 1) {
@@ -191,7 +191,7 @@ test('MI-8 a growing file and a file that was just emptied are not stored yet', 
   assert.deepEqual(await mirrored.keys(), { 'a.md': [''], 'b.md': ['xxxxxxxx'] });
 });
 
-test('MI-9 a mass deletion waits for the answer, also across a restart', async () => {
+test('a mass deletion waits for the answer, also across a restart', async () => {
   const mirrored = await withFiles({ ...numbered(6), 'kept.md': 'kept', 'single.md': 'single' });
   mirrored.disk.remove('single.md');
   await mirrored.run();
@@ -207,7 +207,7 @@ test('MI-9 a mass deletion waits for the answer, also across a restart', async (
 });
 
 for (const count of [3, 45]) {
-  test(`MI-9 a slow deletion of ${count} files pauses, and all of them come back`, async () => {
+  test(`a slow deletion of ${count} files pauses, and all of them come back`, async () => {
     const texts = numbered(count);
     const mirrored = await withFiles(texts);
     for (const [index, path] of Object.keys(texts).entries()) {
@@ -223,7 +223,7 @@ for (const count of [3, 45]) {
   });
 }
 
-test('MI-10 a missing disk pauses, and an outdated one overwrites nothing', async () => {
+test('a missing disk pauses, and an outdated one overwrites nothing', async () => {
   const mirrored = await withFiles({ 'a.md': 'one' });
   const { disk } = mirrored;
   const drive = new Map(disk.nodes);
@@ -249,7 +249,7 @@ test('MI-10 a missing disk pauses, and an outdated one overwrites nothing', asyn
   assert.deepEqual([mirrored.report.question?.reason, await mirrored.keys()], ['folder-missing', { 'a.md': ['two'] }]);
 });
 
-test('MI-11 names that a disk cannot have get distinct files, whose edits reach their keys', async () => {
+test('names that a disk cannot have get distinct files, whose edits reach their keys', async () => {
   const mirrored = await withFiles({ ['Büro/ä.md'.normalize('NFD')]: 'Büro/ä.md' });
   const keys = ['Büro/new.md', 'Plan.md', 'plan.md', 'Docs/a.md', 'docs/a.md', 'x.md', 'x.md/y.md', 'a:b?.md'];
   keys.push('../up.md', 'CON.md', '.git/config.md', '.ringleaf-mirror/z.md', 'a//b.md', `${'long'.repeat(70)}.md`);
@@ -268,7 +268,7 @@ test('MI-11 names that a disk cannot have get distinct files, whose edits reach 
   assert.deepEqual(await mirrored.keys(), Object.fromEntries(all.map((key) => [key, [`${key}!`]])));
 });
 
-test('MI-12 an unreadable folder and a full disk are reported, delete nothing, and end by themselves', async () => {
+test('an unreadable folder and a full disk are reported, delete nothing, and end by themselves', async () => {
   const mirrored = await withFiles({ 'd/a.md': 'a', 'b.md': 'b' });
   mirrored.step = (operation, path) => {
     if (operation === 'list' && path === 'd') throw Object.assign(new Error('denied'), { code: 'EACCES' });
@@ -287,7 +287,7 @@ test('MI-12 an unreadable folder and a full disk are reported, delete nothing, a
   assert.equal(mirrored.disk.texts['b.md'], 'new');
 });
 
-test('MI-12 keys that only an offline device has keep their files, and saves wait for it', async () => {
+test('keys that only an offline device has keep their files, and saves wait for it', async () => {
   const mirrored = await Mirrored.start({ settings: { ...FOLDER, n: 1, r: 1, w: 1 } });
   const texts = numbered(8);
   for (const [key, text] of Object.entries(texts)) await mirrored.benWrites(key, text);
@@ -304,7 +304,7 @@ test('MI-12 keys that only an offline device has keep their files, and saves wai
   assert.deepEqual(await mirrored.keys(), Object.fromEntries(Object.keys(texts).map((key) => [key, ['offline']])));
 });
 
-test('MI-13 a mirror at rest does nothing, and a save causes no scan', async () => {
+test('a mirror at rest does nothing, and a save causes no scan', async () => {
   const mirrored = await withFiles(numbered(5));
   const steps: string[] = [];
   mirrored.step = (operation, path) => void steps.push(`${operation} ${path}`);

@@ -46,7 +46,7 @@ function problems({ failures }: TeamCopy): readonly string[] {
   return failures.map(({ key, code }) => `${key}: ${code}`).sort();
 }
 
-test('TM-10 TM-11 TM-15 a note moves with its pictures, a shared one stays too, and one undo reverts both teams', async (t) => {
+test('a note moves with its pictures, a shared one stays too, and one undo reverts both teams', async (t) => {
   const plan = { 'Plan.md': '![](own.png) ![[shared.png]] [[Other]]', 'own.png': 'own' };
   const rest = { 'Other.md': '![](shared.png)', 'shared.png': 'shared' };
   const { office, mine, copy, ended } = await twoTeams(t, { ...plan, ...rest });
@@ -67,7 +67,7 @@ test('TM-10 TM-11 TM-15 a note moves with its pictures, a shared one stays too, 
   assert.deepEqual(await contents(mine), { 'own.png': 'retouched' });
 });
 
-test('TM-12 a folder takes its columns, ids, counts and large files along', async (t) => {
+test('a folder takes its columns, ids, counts and large files along', async (t) => {
   const { device, team, office, mine, copy } = await twoTeams(t, {});
   await office('beginBucket', { bucket: 'notes' });
   await write(office, 'Saw.json', '{"stock":5}');
@@ -92,7 +92,7 @@ test('TM-12 a folder takes its columns, ids, counts and large files along', asyn
   assert.ok(bytes.equals(await buffer(target.files().read(manifest))));
 });
 
-test('TM-13 TM-14 a move overwrites nothing, and deletes only what the other team has', async (t) => {
+test('a move overwrites nothing, and deletes only what the other team has', async (t) => {
   const notes = { 'Taken.md': 'ours ![](a.png)', 'a.png': 'a', 'Edited.md': 'one', 'Same.md': 'same', 'Two.md': 'x' };
   const { office, mine, copy, ended } = await twoTeams(t, notes);
   await office('put', { bucket: 'notes', key: 'Two.md', value: 'y', encoding: 'utf8', contentType: TYPES['md'] });
@@ -112,7 +112,7 @@ test('TM-13 TM-14 a move overwrites nothing, and deletes only what the other tea
   assert.deepEqual([again.written, again.removed, await contents(mine)], [0, 0, there]);
 });
 
-test('TM-16 a move goes on after a restart, and a stopped one can be undone', async (t) => {
+test('a move goes on after a restart, and a stopped one can be undone', async (t) => {
   const { device, office, mine, copy, ended } = await twoTeams(t, {});
   const keys = Array.from({ length: 600 }, (_, at) => `${at}.md`);
   await office('batch', { bucket: 'notes', puts: keys.map((key) => ({ key, value: key })) });
@@ -138,7 +138,7 @@ test('TM-16 a move goes on after a restart, and a stopped one can be undone', as
   assert.deepEqual([await count(office), await count(mine)], [600, 0]);
 });
 
-test('TM-17 a copy without a source or a target is refused with its cause', async (t) => {
+test('a copy without a source or a target is refused with its cause', async (t) => {
   const { office, copy } = await twoTeams(t, { 'a.md': 'a' });
   const keys = ['a.md'];
   await assert.rejects(copy({ keys, team: 'Office' }), /another team/);
@@ -148,7 +148,7 @@ test('TM-17 a copy without a source or a target is refused with its cause', asyn
   assert.equal((await copy({ keys: ['missing.md'] })).error?.code, 'NOT_FOUND');
 });
 
-test('TM-18 a reader’s move is refused and loses nothing, and a reader can copy out', async (t) => {
+test('a reader’s move is refused and loses nothing, and a reader can copy out', async (t) => {
   const { device, office, copy, ended } = await twoTeams(t, { 'Ours.md': 'ours' });
   const boss = (await Device.start(t, 'Owners')).window();
   await write(boss, 'Theirs.md', 'theirs');
@@ -172,7 +172,7 @@ test('TM-18 a reader’s move is refused and loses nothing, and a reader can cop
   assert.deepEqual(await contents(boss), { 'Theirs.md': 'theirs' });
 });
 
-test('TM-15 an undo leaves a key in the other team if this team does not get it back', async (t) => {
+test('an undo leaves a key in the other team if this team does not get it back', async (t) => {
   const notes = { 'One.md': '![](both.png)', 'Two.md': '![](both.png) two', 'both.png': 'both', 'Todo.md': 'old' };
   const { office, mine, copy, ended } = await twoTeams(t, notes);
   const first = await copy({ keys: ['One.md', 'Todo.md'], move: true });
@@ -185,7 +185,7 @@ test('TM-15 an undo leaves a key in the other team if this team does not get it 
   assert.deepEqual([undone.state, undone.kept], ['undone', 2]);
 });
 
-test('TM-11 TM-14 a folder’s picture stays for a note outside, and a renamed note is not counted as moved', async (t) => {
+test('a folder’s picture stays for a note outside, and a renamed note is not counted as moved', async (t) => {
   const notes = { 'Trip/a.png': 'a', 'Trip/b.png': 'b', 'Trip/Plan.md': 'plan', 'Other.md': '![](Trip/a.png)' };
   const { office, copy, ended } = await twoTeams(t, notes);
   const preview = await copy({ folders: ['Trip/'], move: true, dryRun: true });

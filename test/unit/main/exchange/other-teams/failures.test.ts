@@ -7,7 +7,7 @@ import { soon } from '../../../../cluster/member-harness.ts';
 import { run } from '../../cli/fake-member.ts';
 import { Device } from './device.ts';
 
-test('IM-124 unreadable and newer journals are kept, and the status names them until they are deleted', async (t) => {
+test('unreadable and newer journals are kept, and the status names them until they are deleted', async (t) => {
   const device = await Device.start(t);
   const files = {
     'imports/cut/import.json': '{"format":1,"te',
@@ -43,7 +43,7 @@ test('IM-124 unreadable and newer journals are kept, and the status names them u
   assert.deepEqual(await warnings(), []);
 });
 
-test('TM-27 the command line says that a copy failed, wholly or in part', async (t) => {
+test('the command line says that a copy failed, wholly or in part', async (t) => {
   const device = await Device.start(t);
   const { id } = await device.window()('addTeam', { name: 'Mine' });
   const note = { bucket: 'notes', encoding: 'utf8', contentType: 'text/plain' } as const;
@@ -56,7 +56,7 @@ test('TM-27 the command line says that a copy failed, wholly or in part', async 
   assert.match((await run(device.dataDir, 'copies')).out, / incomplete [^]* failed /);
 });
 
-test('MI-70 a reader’s mirror has failed until its refused changes are gone', async (t) => {
+test('a reader’s mirror has failed until its refused changes are gone', async (t) => {
   const [boss, reader] = [(await Device.start(t, 'Owners')).window(), await Device.start(t)];
   await boss('enableAccess', { enabled: true });
   const { invite } = await boss('invite', { access: 'reader' });

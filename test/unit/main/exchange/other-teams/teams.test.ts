@@ -13,7 +13,7 @@ async function states(device: Device): Promise<readonly string[]> {
   return (await device.window()('teams', {})).teams.map(({ name, state }) => `${name}: ${state}`);
 }
 
-test('TM-1 TM-2 a further team has its own member and folder, and returns after a restart', async (t) => {
+test('a further team has its own member and folder, and returns after a restart', async (t) => {
   const device = await Device.start(t);
   const office = device.window();
   await office('rename', { person: 'Anna' });
@@ -47,7 +47,7 @@ test('TM-1 TM-2 a further team has its own member and folder, and returns after 
   });
 });
 
-test('TM-3 further teams inherit the device’s interfaces, but no port, peer, invite or relay', () => {
+test('further teams inherit the device’s interfaces, but no port, peer, invite or relay', () => {
   const given = '--no-mdns --no-dht --listen /ip4/127.0.0.1/tcp/4001 --http 127.0.0.1:80 --phones 127.0.0.1:81';
   const own = '--join x --peer /ip4/127.0.0.1/tcp/1 --new-identity --relay --announce /ip4/127.0.0.1/tcp/2';
   assert.deepEqual(
@@ -56,7 +56,7 @@ test('TM-3 further teams inherit the device’s interfaces, but no port, peer, i
   );
 });
 
-test('TM-4 a locked or failing team leaves the others running, and can be opened later', async (t) => {
+test('a locked or failing team leaves the others running, and can be opened later', async (t) => {
   const device = await Device.start(t);
   const office = device.window();
   const owners = await office('addTeam', { name: 'Owners' });
@@ -75,7 +75,7 @@ test('TM-4 a locked or failing team leaves the others running, and can be opened
   assert.deepEqual(await states(device), ['Office: running', 'Owners: running', 'Only me: running']);
 });
 
-test('TM-5 an unreadable list is reported and never overwritten', async (t) => {
+test('an unreadable list is reported and never overwritten', async (t) => {
   const device = await Device.start(t);
   const [path, later] = [join(device.root, 'data-teams', 'teams.json'), '{"version":2}'];
   mkdirSync(join(device.root, 'data-teams'));
@@ -87,7 +87,7 @@ test('TM-5 an unreadable list is reported and never overwritten', async (t) => {
   assert.equal(readFileSync(path, 'utf8'), later);
 });
 
-test('TM-6 only a team that this device has left goes off the list, and its folder stays', async (t) => {
+test('only a team that this device has left goes off the list, and its folder stays', async (t) => {
   const device = await Device.start(t);
   const office = device.window();
   const { id, dataDir } = await office('addTeam', { name: 'Owners' });
@@ -109,7 +109,7 @@ test('TM-6 only a team that this device has left goes off the list, and its fold
   assert.deepEqual(await states(device), ['Office: running', 'null: running']);
 });
 
-test('TM-7 no import or mirror takes in another team’s data folder', async (t) => {
+test('no import or mirror takes in another team’s data folder', async (t) => {
   const device = await Device.start(t);
   const office = device.window();
   const { dataDir } = await office('addTeam', { name: 'Only me' });
@@ -120,7 +120,7 @@ test('TM-7 no import or mirror takes in another team’s data folder', async (t)
   assert.equal((await office('awaitFileImport', { id })).written, 1);
 });
 
-test('TM-7 the mirrors of two teams do not overlap', async (t) => {
+test('the mirrors of two teams do not overlap', async (t) => {
   const device = await Device.start(t);
   const office = device.window();
   const mine = device.window((await office('addTeam', { name: 'Only me' })).id);

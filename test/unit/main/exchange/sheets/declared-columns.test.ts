@@ -49,7 +49,7 @@ async function assertRoundTrips(bucket: string): Promise<void> {
   assert.equal(await schemaVersion(), before);
 }
 
-test('SH-21 12.50 is a number with two decimals, and a number cell in Excel', async () => {
+test('12.50 is a number with two decimals, and a number cell in Excel', async () => {
   const file = 'item,price\nsaw,12.50\nglue,3.20\ntape,1.99\n';
   assert.equal((await take('prices', file, { dryRun: true })).declared?.length, 2);
   assert.deepEqual(await columnsOf('prices'), []);
@@ -68,7 +68,7 @@ test('SH-21 12.50 is a number with two decimals, and a number cell in Excel', as
   await assertRoundTrips('prices');
 });
 
-test('SH-22 an import proposes money, choices, dates and booleans, and leaves codes and mixed units as text', async () => {
+test('an import proposes money, choices, dates and booleans, and leaves codes and mixed units as text', async () => {
   const rows = ['Shed', 'Van', 'Shed', 'Van', 'Shed'].map(
     (place, at) =>
       `T${at};1.24${at},50 €;${place};2${at}.03.2027;WAHR;1.${at * 5};00${at};${at} ${at < 2 ? 'EUR' : 'CHF'};${at} PCS;$1,25${at}`,
@@ -93,7 +93,7 @@ test('SH-22 an import proposes money, choices, dates and booleans, and leaves co
   assert.equal((await recordOf('tools of a program', 'T2'))['Price'], '1.242,50 €');
 });
 
-test('SH-22 the number format of a workbook gives the currency and the decimals', async () => {
+test('the number format of a workbook gives the currency and the decimals', async () => {
   const formats = ['#,##0.00\\ [$€-407]', '"£"#,##0', '[$CHF]\\ 0.000', '0.0', '0.0%', '[$R$-416]\\ 0.00', '0.0#'];
   const row = (name: string) => [{ value: name }, ...formats.map((format) => ({ value: 1.5, format }))];
   const head = ['Name', ...formats.map((_, at) => `F${at}`)].map((value) => ({ value }));
@@ -113,7 +113,7 @@ test('SH-22 the number format of a workbook gives the currency and the decimals'
   await assertRoundTrips('formats');
 });
 
-test('SH-23 the user can choose any stored kind, and the undo takes the columns back', async () => {
+test('the user can choose any stored kind, and the undo takes the columns back', async () => {
   const undo: SchemaChange[] = [];
   const kinds = { Stock: 'count', Tags: 'choices', Who: 'person', Cost: 'money' } as const;
   await take('chosen', 'Item;Stock;Tags;Who;Cost\nsaw;3;red, big;Ada;£4\nglue;7;;;on request\n', {
@@ -137,13 +137,13 @@ test('SH-23 the user can choose any stored kind, and the undo takes the columns 
   assert.deepEqual((await member.call('changeSchema', { bucket: 'chosen', changes: undo })).columns, []);
 });
 
-test('SH-24 a folder with records and no declared columns stays as it is', async () => {
+test('a folder with records and no declared columns stays as it is', async () => {
   await putRecord(member, 'plain', 'saw', { item: 'saw', price: '12.50' });
   assert.equal((await take('plain', 'item,price\nsaw,12.50\nglue,3.20\n')).written, 1);
   assert.deepEqual([await recordOf('plain', 'glue'), await columnsOf('plain')], [{ item: 'glue', price: '3.20' }, []]);
 });
 
-test('SH-25 headings match labels or fields, and cells are read by the declared kind', async () => {
+test('headings match labels or fields, and cells are read by the declared kind', async () => {
   await declare('declared', [
     { field: 'name', label: 'Item' },
     { field: 'zip', label: 'Postcode' },
@@ -169,7 +169,7 @@ test('SH-25 headings match labels or fields, and cells are read by the declared 
   );
 });
 
-test('SH-26 a title becomes the id of its record, also within one file, and an unknown title never replaces a link', async () => {
+test('a title becomes the id of its record, also within one file, and an unknown title never replaces a link', async () => {
   await putRecord(member, 'suppliers', 'Acme', {});
   await declare('parts', [
     { field: 'part' },
@@ -189,7 +189,7 @@ test('SH-26 a title becomes the id of its record, also within one file, and an u
   await assertRoundTrips('parts');
 });
 
-test('SH-27 an export has labels, order, formats and formulas, and importing it writes nothing', async () => {
+test('an export has labels, order, formats and formulas, and importing it writes nothing', async () => {
   await putRecord(member, 'rates', 'Full', { rate: 0.25 });
   await declare('rates', [{ field: 'factor', kind: 'formula', formula: '1 + rate' }]);
   await member.call('beginBucket', { bucket: 'stock' });
@@ -214,7 +214,7 @@ test('SH-27 an export has labels, order, formats and formulas, and importing it 
   assert.equal((await member.call('movements', { bucket: 'stock', key: 'saw' })).movements.length, 1);
 });
 
-test('SH-27 labels that repeat, swap, or equal another field or "key" survive the round trip', async () => {
+test('labels that repeat, swap, or equal another field or "key" survive the round trip', async () => {
   const labels = { a: 'b', b: 'a', c: 'Same', d: 'Same', e: 'other', f: 'key', g: '', h: ' spaced ', key: 'Serial' };
   const record = Object.fromEntries([...Object.keys(labels), 'other'].map((field) => [field, `value of ${field}`]));
   await putRecord(member, 'labels', 'one', record);
@@ -226,7 +226,7 @@ test('SH-27 labels that repeat, swap, or equal another field or "key" survive th
   await assertRoundTrips('labels');
 });
 
-test('SH-27 versions that differ only in a count are exported as their sum, and an import counts nothing twice', async () => {
+test('versions that differ only in a count are exported as their sum, and an import counts nothing twice', async () => {
   const name = { bucket: 'apart', key: 'bolt' };
   await member.call('beginBucket', { bucket: 'apart' });
   await take('apart', 'item,n,note\nbolt,10,\n', { choices: new Map([['n', { kind: 'count' }]]) });
@@ -247,7 +247,7 @@ test('SH-27 versions that differ only in a count are exported as their sum, and 
 
 const textOf = async (bucket: string, key: string) => (await member.call('get', { bucket, key })).siblings[0]?.value;
 
-test('SH-25 a declared number column keeps a unit, a sign or a zero as text, with a warning', async () => {
+test('a declared number column keeps a unit, a sign or a zero as text, with a warning', async () => {
   const codes = ['12 PCS', '1.10', '+4930123', '(030)', '10%', '12E3', '007', '192.168.100.200'];
   await declare('codes', [{ field: 'name' }, { field: 'part', kind: 'number' }]);
   await take('codes', 'name,part\na,123\n');
@@ -269,20 +269,20 @@ test('SH-25 a declared number column keeps a unit, a sign or a zero as text, wit
   assert.equal((await recordOf('codes', 'a'))['part'], '12 PCS');
 });
 
-test('SH-21 a number in a column with declared decimals is stored as it is spelled', async () => {
+test('a number in a column with declared decimals is stored as it is spelled', async () => {
   await take('firmware', 'name,fw\na,1.10\nb,1.11\nc,2.20\n');
   assert.equal((await take('firmware', 'name,fw\nb,1.20\nd,3.10\ne,3.1\nf,"1,250.50"\n')).warned, 0);
   for (const [key, json] of Object.entries({ a: '1.10', b: '1.20', d: '3.10', e: '3.1', f: '1250.50' }))
     assert.equal(/"fw": (\S+)/.exec((await textOf('firmware', key)) ?? '')?.[1], json);
 });
 
-test('SH-22 an empty column stays undeclared, so that the next file decides its kind', async () => {
+test('an empty column stays undeclared, so that the next file decides its kind', async () => {
   await take('blank', 'name,qty,ok,due\na,,,\n');
   await take('blank', 'name,qty,ok,due\nb,5,true,31/12/2026\n');
   assert.deepEqual(await recordOf('blank', 'b'), { name: 'b', qty: 5, ok: true, due: '2026-12-31' });
 });
 
-test('SH-13 a count that equals an earlier one is skipped with a warning that has both numbers', async () => {
+test('a count that equals an earlier one is skipped with a warning that has both numbers', async () => {
   await member.call('beginBucket', { bucket: 'shelf' });
   await take('shelf', 'item,n\nbolt,100\n', { choices: new Map([['n', { kind: 'count' }]]) });
   for (const amount of ['-2', '-3'])
@@ -293,7 +293,7 @@ test('SH-13 a count that equals an earlier one is skipped with a warning that ha
   assert.equal((await take('shelf', 'item,n\nbolt,98\n')).written, 1);
 });
 
-test('SH-33 a kind that an import inferred does not bind a later file', async () => {
+test('a kind that an import inferred does not bind a later file', async () => {
   await take('inferred', 'name,qty,share,zip,state\na,n/a,0.5,12345,new\nb,5,0.25,54321,new\n');
   const relabel = [{ column: 'qty', set: { label: 'Quantity' } }];
   const { columns } = await member.call('changeSchema', { bucket: 'inferred', changes: relabel });
@@ -305,7 +305,7 @@ test('SH-33 a kind that an import inferred does not bind a later file', async ()
   await assertRoundTrips('inferred');
 });
 
-test('SH-33 a kind binds once somebody chooses it, in a preview, in the table or in a list of columns', async () => {
+test('a kind binds once somebody chooses it, in a preview, in the table or in a list of columns', async () => {
   const change = (bucket: string, kind: string) =>
     member.call('changeSchema', { bucket, changes: [{ column: 'qty', set: { kind } }] });
   const ways: Record<string, (bucket: string) => Promise<unknown>> = {
@@ -323,7 +323,7 @@ test('SH-33 a kind binds once somebody chooses it, in a preview, in the table or
   }
 });
 
-test('SH-33 a percentage replaces a number as a number, also in a column that 0.3.0 declared, but not a count', async () => {
+test('a percentage replaces a number as a number, also in a column that 0.3.0 declared, but not a count', async () => {
   await declare('shares', [{ field: 'name' }, { field: 'share', kind: 'number' }, { field: 'n', kind: 'count' }]);
   await take('shares', 'name,share,n\na,0.5,3\n');
   await take('shares', 'name,share,n\na,40%,40%\n');

@@ -10,7 +10,7 @@ const ROWS = 2_500;
 /** The notes alone would take 76 MiB. A group of reads and its garbage take up to half of this. */
 const HEAP_MIB_MAX = 64;
 
-test('SH-20 a workbook is exported without its rows in the heap', TIMEOUT, async () => {
+test('a workbook is exported without its rows in the heap', TIMEOUT, async () => {
   const job: ExportJob = { rows: ROWS, note: 'ж'.repeat(16_000) };
   const worker = new Worker(new URL('./export-worker.ts', import.meta.url), {
     workerData: job,

@@ -17,7 +17,7 @@ function filesOf(rows: Rows): Promise<Buffer[]> {
   return Promise.all([buffer(writeTable(rows, 'csv')), buffer(writeTable(rows, 'xlsx'))]);
 }
 
-test('SH-6 a bucket is exported with the key as its first column', async () => {
+test('a bucket is exported with the key as its first column', async () => {
   const bucket = new OneBucket()
     .put('a', '{"Name":"Müller, \\"K\\"","Qty":5,"Due":"2026-03-02"}')
     .put('b', '{"Name":"x","Works":true}')
@@ -36,7 +36,7 @@ test('SH-6 a bucket is exported with the key as its first column', async () => {
   assert.deepEqual([leftOut, inConflict], [1, 1]);
 });
 
-test("TB-10 the window's export omits keys that a field duplicates", async () => {
+test("the window's export omits keys that a field duplicates", async () => {
   const bucket = new OneBucket()
     .put('00031', '{"Item":"Scales","No.":"00031"}')
     .put('00032', '{"Item":"Oven","No.":"00032","Room":"B12"}');
@@ -71,7 +71,7 @@ test("TB-10 the window's export omits keys that a field duplicates", async () =>
     assert.equal(await withoutKeys(other), other);
 });
 
-test('TB-10 a record named Total survives export and import', async () => {
+test('a record named Total survives export and import', async () => {
   const costs = { Rent: 100, Staff: 200, Total: 300 };
   const bucket = new OneBucket();
   for (const [Item, Cost] of Object.entries(costs)) bucket.put(Item, JSON.stringify({ Item, Cost }));
@@ -80,7 +80,7 @@ test('TB-10 a record named Total survives export and import', async () => {
   assert.equal((await importSheet(fresh.engine, file, OPTIONS)).written, 3);
 });
 
-test('SH-8 a large workbook survives export and import', async () => {
+test('a large workbook survives export and import', async () => {
   const rows = [
     ['key', 'Number', 'Due'],
     ...Array.from({ length: 9_000 }, (_, at) => [`k${at}`, at, new CalendarDate('2026-03-02')]),
@@ -92,7 +92,7 @@ test('SH-8 a large workbook survives export and import', async () => {
   assert.deepEqual(bucket.json('k8999'), { Number: 8_999, Due: '2026-03-02' });
 });
 
-test('SH-20 packed rows keep their types and get later columns', async () => {
+test('packed rows keep their types and get later columns', async () => {
   const note = 'n'.repeat(70_000);
   const bucket = new OneBucket().put('a', JSON.stringify({ Due: '2026-03-02', Note: note })).put('b', '{"Qty":2}');
   const { rows } = await exportTable(bucket.engine, 'b');
@@ -106,7 +106,7 @@ test('SH-20 packed rows keep their types and get later columns', async () => {
   );
 });
 
-test('SH-20 an overlong cell is refused before the first byte', async () => {
+test('an overlong cell is refused before the first byte', async () => {
   await assert.rejects(
     writeTable(
       [
@@ -119,11 +119,11 @@ test('SH-20 an overlong cell is refused before the first byte', async () => {
   );
 });
 
-test('SH-6 a number too long for a double is exported as written', async () => {
+test('a number too long for a double is exported as written', async () => {
   assert.match(await csvOf(new OneBucket().put('a', '{"id":12345678901234567890}')), /a,12345678901234567890/);
 });
 
-test('SH-7 text that looks like a formula stays text', async () => {
+test('text that looks like a formula stays text', async () => {
   const texts = ['=1+1', '+49 30 123', '-5', '@home', "'=1", '\tx', "it's"];
   const bucket = new OneBucket();
   for (const [at, text] of texts.entries()) bucket.put(`k${at}`, JSON.stringify({ text }));
@@ -165,7 +165,7 @@ const VALUE = fc.oneof(
   fc.constant(null),
 );
 
-test('SH-8 a field name with surrounding spaces is matched on import', async () => {
+test('a field name with surrounding spaces is matched on import', async () => {
   const record = '{" sp ":1,"a\\nb":2,"=f":3,"":4,"x":5,"x (2)":6,"sp":7}';
   const bucket = new OneBucket().put('k', record);
   const { rows } = await exportTable(bucket.engine, 'b');
@@ -175,7 +175,7 @@ test('SH-8 a field name with surrounding spaces is matched on import', async () 
   }
 });
 
-test('SH-8 an exported table has the same fields in another bucket', async () => {
+test('an exported table has the same fields in another bucket', async () => {
   const record = { ' x': 1, 'y  z': 't', 'a\nb': 2, x: 3, key: 'k' };
   const { rows } = await exportTable(new OneBucket().put('a', JSON.stringify(record)).engine, 'b');
   for (const file of await filesOf(rows)) {
@@ -186,7 +186,7 @@ test('SH-8 an exported table has the same fields in another bucket', async () =>
   }
 });
 
-test('SH-8 an exported table writes nothing when imported', async () => {
+test('an exported table writes nothing when imported', async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.array(fc.dictionary(NAME, VALUE, { maxKeys: 4 }), { minLength: 1, maxLength: 4 }),
@@ -204,7 +204,7 @@ test('SH-8 an exported table writes nothing when imported', async () => {
   );
 });
 
-test('SH-8 new rows get the field names of existing records', async () => {
+test('new rows get the field names of existing records', async () => {
   const bucket = new OneBucket().put('a', JSON.stringify({ Name: 'Lamp', 'Price (EUR)': 3 }));
   await importSheet(
     bucket.engine,

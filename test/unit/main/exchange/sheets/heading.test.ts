@@ -16,7 +16,7 @@ async function read(
   return { names: columns.map(({ name }) => name).join(' '), rows: records.length, above };
 }
 
-test('SH-1 remarks beside a table do not hide its headings', async () => {
+test('remarks beside a table do not hide its headings', async () => {
   assert.deepEqual(
     await read('Name Count Place', 'Lamp 3 A1', 'Chair 4 B2 new', 'Desk 2 B1 x sold', 'Saw 1 C1 - - gone'),
     { names: 'Name Count Place D E F', rows: 4, above: [] },
@@ -34,7 +34,7 @@ test('SH-1 remarks beside a table do not hide its headings', async () => {
   });
 });
 
-test('SH-1 a legend beside a table does not hide its headings', async () => {
+test('a legend beside a table does not hide its headings', async () => {
   assert.deepEqual(
     await read(
       'Name Count Place',
@@ -47,7 +47,7 @@ test('SH-1 a legend beside a table does not hide its headings', async () => {
   );
 });
 
-test('SH-1 a legend may be wider than its table, also in a sheet without its empty columns', async () => {
+test('a legend may be wider than its table, also in a sheet without its empty columns', async () => {
   const lines = ['Name Count', 'Lamp 3 - Sign Means Who', 'Saw 4 - x sold Ada', 'Axe 5 - y lent Bob'];
   assert.deepEqual(await read(...lines), { names: 'Name Count D E F', rows: 3, above: [] });
   const sparse = { ...sheetOf(lines.map((line) => line.replace(' -', '').split(' '))), columns: [0, 1, 3, 4, 5] };
@@ -57,7 +57,7 @@ test('SH-1 a legend may be wider than its table, also in a sheet without its emp
   );
 });
 
-test('SH-1 a remark does not replace headings that are years', async () => {
+test('a remark does not replace headings that are years', async () => {
   assert.deepEqual(await read('Owner Ada', 'Item 2024 2025 2026', 'Lamp 3 4 5', 'Saw 4 5 6'), {
     names: 'Item 2024 2025 2026',
     rows: 2,
@@ -65,7 +65,7 @@ test('SH-1 a remark does not replace headings that are years', async () => {
   });
 });
 
-test('SH-1 a list without headings loses no row', async () => {
+test('a list without headings loses no row', async () => {
   assert.deepEqual(await read('1 Lamp', '2 Saw', '3 Nail'), { names: 'A B', rows: 3, above: [] });
   assert.deepEqual(await read('Year 2025', '1 Saw', '2 Nail'), { names: 'Year 2025', rows: 2, above: [] });
   const sheet = sheetOf([
@@ -78,7 +78,7 @@ test('SH-1 a list without headings loses no row', async () => {
   );
 });
 
-test('SH-1 headings may begin with a number', async () => {
+test('headings may begin with a number', async () => {
   assert.deepEqual(await read('2025 Budget Spent', '101 500 20', '102 300 30'), {
     names: '2025 Budget Spent',
     rows: 2,
@@ -102,7 +102,7 @@ test('SH-1 headings may begin with a number', async () => {
   );
 });
 
-test('SH-1 rows above the headings are reported, except a title', async () => {
+test('rows above the headings are reported, except a title', async () => {
   assert.deepEqual(await read('Inventory', 'Owner Ada', 'Name Phone Mail Street City', 'Ada 1', 'Bob 2 b@x', 'Cy 3'), {
     names: 'Name Phone Mail Street City',
     rows: 3,
@@ -115,7 +115,7 @@ test('SH-1 rows above the headings are reported, except a title', async () => {
   });
 });
 
-test('SH-1 labels above a sparse table are not headings', async () => {
+test('labels above a sparse table are not headings', async () => {
   for (const above of [['Date 2026-03-02', 'Author Anna'], ['Team: Sales', 'Author: Anna'], ['Year 2026']]) {
     const found = await read(
       ...above,

@@ -25,7 +25,7 @@ function take(bucket: OneBucket, file: string | Uint8Array, options: Partial<She
 const kindsOf = ({ columns }: SheetReport): Record<string, string> =>
   Object.fromEntries(columns.map(({ name, kind }) => [name, kind]));
 
-test('SH-1 a German inventory becomes records, with its leading zeros', async () => {
+test('a German inventory becomes records, with its leading zeros', async () => {
   const bucket = new OneBucket();
   const report = await take(bucket, INVENTORY, { keyColumn: 'Number' });
   assert.deepEqual([report.rows, report.written, report.failures], [3, 3, []]);
@@ -46,7 +46,7 @@ test('SH-1 a German inventory becomes records, with its leading zeros', async ()
   });
 });
 
-test('SH-1 every common form of a spreadsheet is read', async () => {
+test('every common form of a spreadsheet is read', async () => {
   const expected = new OneBucket();
   await take(expected, INVENTORY);
   const forms: Record<string, string | Uint8Array> = {
@@ -68,7 +68,7 @@ test('SH-1 every common form of a spreadsheet is read', async () => {
   }
 });
 
-test('SH-4 a second import writes only what changed', async () => {
+test('a second import writes only what changed', async () => {
   const bucket = new OneBucket();
   await take(bucket, INVENTORY);
   const again = await take(bucket, INVENTORY);
@@ -78,7 +78,7 @@ test('SH-4 a second import writes only what changed', async () => {
   assert.equal((bucket.json('012') as { Room: string }).Room, 'A1');
 });
 
-test('SH-4 a row changes only its own fields', async () => {
+test('a row changes only its own fields', async () => {
   const text = '{ "lenses" : 4.0, "Room":"B12",\r\n  "Qty": "5" }';
   const bucket = new OneBucket().put('M1', text);
   assert.equal((await take(bucket, 'No,Room,Qty\nM1,B12,5\n', { keyColumn: 'No' })).written, 1);
@@ -87,7 +87,7 @@ test('SH-4 a row changes only its own fields', async () => {
   assert.equal(bucket.text('M1'), '{ "lenses" : 4.0, "Room":"C3",\r\n  "Qty": "5", "No": "M1" }');
 });
 
-test('SH-5 invalid rows are reported and the others imported', async () => {
+test('invalid rows are reported and the others imported', async () => {
   const bucket = new OneBucket().put('note', 'Just words').put('two', '{}', '{"a":1}');
   const report = await take(bucket, 'Id,a\nx,1\n,2\nx,3\nnote,4\ntwo,5\ny,6\n', { keyColumn: 'Id' });
   assert.deepEqual([report.written, report.failed], [2, 4]);
@@ -106,7 +106,7 @@ test('SH-5 invalid rows are reported and the others imported', async () => {
   });
 });
 
-test('SH-5 a file that is not a table is refused', async () => {
+test('a file that is not a table is refused', async () => {
   const files: [string | Uint8Array, RegExp][] = [
     ['', /empty/],
     [Buffer.from([0xd0, 0xcf, 0x11, 0xe0, 0, 0]), /XLSX or CSV/],
@@ -125,7 +125,7 @@ test('SH-5 a file that is not a table is refused', async () => {
     await assert.rejects(take(new OneBucket(), file, { contentType: '' }), { code: 'BAD_REQUEST', message });
 });
 
-test('SH-1 a text file is read regardless of its content type', async () => {
+test('a text file is read regardless of its content type', async () => {
   for (const contentType of [
     'application/vnd.ms-excel',
     'application/csv; charset=windows-1252',
@@ -143,7 +143,7 @@ test('SH-1 a text file is read regardless of its content type', async () => {
   assert.deepEqual(sales.json('North'), { '<DIVISION>': 'North', '<TABLE>': 4 });
 });
 
-test('SH-1 unnamed and equally named columns are told apart', async () => {
+test('unnamed and equally named columns are told apart', async () => {
   const report = await take(new OneBucket(), 'Name,Size,,Size,Size (2)\na,1,x,2,3\nb,1,y,2,3\n');
   assert.deepEqual(
     report.columns.map(({ name }) => name),
@@ -151,7 +151,7 @@ test('SH-1 unnamed and equally named columns are told apart', async () => {
   );
 });
 
-test('SH-4 rows with the same name never overwrite each other', async () => {
+test('rows with the same name never overwrite each other', async () => {
   const bucket = new OneBucket();
   await take(bucket, 'What,Kind\nTool,Saw\nTool,Drill\nLamp,Desk\n');
   assert.deepEqual([...bucket.keys.keys()], ['Tool', 'Tool (2)', 'Lamp']);
@@ -161,14 +161,14 @@ test('SH-4 rows with the same name never overwrite each other', async () => {
   assert.deepEqual(bucket.json('Tool'), { What: 'Tool', Kind: 'Saw', 'Lent to': 'Ada' });
 });
 
-test('SH-4 an array in a cell is imported whole or refused', async () => {
+test('an array in a cell is imported whole or refused', async () => {
   const bucket = new OneBucket().put('a', '{"tags": ["x", "y"]}');
   await take(bucket, 'key,tags\na,"[""x"", ""z""]"\n');
   assert.deepEqual(bucket.json('a'), { tags: ['x', 'z'] });
   assert.match((await take(bucket, 'key,tags\na,x and z\n')).failures[0]?.message ?? '', /no JSON/);
 });
 
-test('SH-1 a title page before the list is left out', async () => {
+test('a title page before the list is left out', async () => {
   const cover = [[{ value: 'Exported from the lab, 2 March' }]];
   const table = [
     ['Name', 'Room'],
@@ -187,7 +187,7 @@ test('SH-1 a title page before the list is left out', async () => {
   assert.deepEqual(bucket.json('Scales'), { Name: 'Scales', Room: 'B12' });
 });
 
-test('SH-1 a one-column list is preferred to later sheets', async () => {
+test('a one-column list is preferred to later sheets', async () => {
   const sheetOf = (sheet: string, ...rows: string[][]) => ({
     sheet,
     data: rows.map((row) => row.map((value) => ({ value }))),
@@ -204,12 +204,12 @@ test('SH-1 a one-column list is preferred to later sheets', async () => {
   assert.deepEqual([[...bucket.keys.keys()], leftOut], [['Ada', 'Grace'], { sheets: ['Legend', 'Remark'] }]);
 });
 
-test('SH-1 a preview writes nothing', async () => {
+test('a preview writes nothing', async () => {
   const bucket = new OneBucket();
   assert.deepEqual([(await take(bucket, INVENTORY, { dryRun: true })).written, bucket.writes], [3, 0]);
 });
 
-test('SH-10 a long import yields to other work', async () => {
+test('a long import yields to other work', async () => {
   const file = ['Name,Room', ...Array.from({ length: 20_000 }, (_, at) => `Item ${at},B12`)].join('\n');
   let [turns, isReading] = [0, false];
   const count = (): void => {
@@ -222,7 +222,7 @@ test('SH-10 a long import yields to other work', async () => {
   assert.ok(turns > 3, `${turns} turns`);
 });
 
-test('SH-2 the user decides the kind of ambiguous columns', async () => {
+test('the user decides the kind of ambiguous columns', async () => {
   const dates = 'Name,Due\na,03/04/2026\nb,05/06/2026\n';
   const report = await take(new OneBucket(), dates);
   assert.deepEqual(report.columns[1], { name: 'Due', kind: 'text', isEitherDate: true });
@@ -237,7 +237,7 @@ test('SH-2 the user decides the kind of ambiguous columns', async () => {
   assert.equal(kindsOf(await take(new OneBucket(), 'Name,Weight\na,1.249\nb,2.5\n')).Weight, 'number');
 });
 
-test('SH-2 amounts become numbers if the user chooses that kind', async () => {
+test('amounts become numbers if the user chooses that kind', async () => {
   const bucket = new OneBucket();
   const prices = 'Name;Price\na;1.516,17 €\nb;850,07 €\nc;on request\nd;(12,50)\ne;\u22123,00\n';
   assert.equal(kindsOf(await take(bucket, prices, { dryRun: true })).Price, 'text');
@@ -270,7 +270,7 @@ function bucketOf(...numbers: readonly unknown[]): OneBucket {
   return bucket;
 }
 
-test('SH-4 a number that was only reformatted is not written', async () => {
+test('a number that was only reformatted is not written', async () => {
   const shown: readonly (readonly [number | string, string])[] = [
     [118_000, '118.000'],
     [118_000, '118,000'],
@@ -299,7 +299,7 @@ test('SH-4 a number that was only reformatted is not written', async () => {
   assert.equal((await take(rounded, columnOf('3.14', '2.50'))).written, 0, 'the column has two decimals');
 });
 
-test('SH-4 a file in any language leaves its numbers alone', async () => {
+test('a file in any language leaves its numbers alone', async () => {
   const format = fc.record({
     language: fc.constantFrom('en', 'de', 'fr', 'de-CH'),
     decimals: fc.integer({ min: 0, max: 4 }),
@@ -327,7 +327,7 @@ test('SH-4 a file in any language leaves its numbers alone', async () => {
   );
 });
 
-test('SH-4 a changed number is written, or its row is reported', async () => {
+test('a changed number is written, or its row is reported', async () => {
   const bucket = bucketOf(117_000, 1_250_000);
   assert.equal((await take(bucket, columnOf('118.000', '1.250.000'))).written, 1);
   assert.deepEqual(numbersIn(bucket), [118_000, 1_250_000]);
@@ -348,7 +348,7 @@ test('SH-4 a changed number is written, or its row is reported', async () => {
   assert.equal(long.text('0'), '{"n":12345678901234569}');
 });
 
-test('SH-2 an amount with two readings stays text', async () => {
+test('an amount with two readings stays text', async () => {
   const choices = new Map([['n', { kind: 'number' }]] as const);
   for (const [cells, numbers] of [
     [
@@ -374,7 +374,7 @@ test('SH-2 an amount with two readings stays text', async () => {
   }
 });
 
-test('SH-5 a row that adds up the others is left out', async () => {
+test('a row that adds up the others is left out', async () => {
   for (const total of ['Total,3,20.00', 'Summe:,,20', ',Total,20.00']) {
     const bucket = new OneBucket();
     const { rows, written, failed, leftOut } = await take(bucket, `Name,Count,Price\na,1,12.50\nb,2,7.50\n${total}\n`);
@@ -385,7 +385,7 @@ test('SH-5 a row that adds up the others is left out', async () => {
   }
 });
 
-test('SH-5 with a key column, a row named Total is a record', async () => {
+test('with a key column, a row named Total is a record', async () => {
   const costs = 'Cost\nRent,100\nStaff,200\nTotal,300\n';
   for (const [file, options] of [
     [`key,${costs}`, {}],
@@ -397,7 +397,7 @@ test('SH-5 with a key column, a row named Total is a record', async () => {
   }
 });
 
-test('SH-5 a row with an invalid byte fails, and the others are written', async () => {
+test('a row with an invalid byte fails, and the others are written', async () => {
   const bucket = new OneBucket();
   const [before, after] = ['No,Name\n1,Müller\n2,Caf', '\n3,Löwe\n'].map((text) => Buffer.from(text));
   const { written, failures } = await take(
@@ -407,7 +407,7 @@ test('SH-5 a row with an invalid byte fails, and the others are written', async 
   assert.deepEqual([written, failures.map(({ row }) => row)], [2, [3]]);
 });
 
-test('SH-11 the window imports locally while other devices are offline', async () => {
+test('the window imports locally while other devices are offline', async () => {
   const bucket = new OneBucket();
   const asked: string[] = [];
   const { execute } = bucket.engine;
@@ -433,7 +433,7 @@ test('SH-11 the window imports locally while other devices are offline', async (
   assert.ok(asked.includes('put here'));
 });
 
-test('SH-13 changes made after the file was saved are kept', async () => {
+test('changes made after the file was saved are kept', async () => {
   const bucket = new OneBucket();
   const saved = 'Item,Place,Count\nLamp,A,3\nChair,A,4\nDesk,A,5\n';
   await take(bucket, saved, { keyColumn: 'Item' });
@@ -465,7 +465,7 @@ test('SH-13 changes made after the file was saved are kept', async () => {
   );
 });
 
-test('SH-10 importing a wide record takes time linear in its columns', TIMEOUT, async () => {
+test('importing a wide record takes time linear in its columns', TIMEOUT, async () => {
   const COLUMNS = 8_000;
   const lineOf = (cell: (at: number) => string): string =>
     Array.from({ length: COLUMNS }, (_, at) => cell(at)).join(',');
@@ -477,7 +477,7 @@ test('SH-10 importing a wide record takes time linear in its columns', TIMEOUT, 
   }
 });
 
-test("SH-4 new fields are appended in the record's own layout", async () => {
+test("new fields are appended in the record's own layout", async () => {
   for (const [before, after] of [
     ['{}', '{\n  "id": "k",\n  "a": 1,\n  "b": "x"\n}'],
     ['{"id":"k"}', '{"id":"k","a":1,"b":"x"}'],
@@ -490,7 +490,7 @@ test("SH-4 new fields are appended in the record's own layout", async () => {
   }
 });
 
-test('SH-4 a formula error never overwrites a value', async () => {
+test('a formula error never overwrites a value', async () => {
   const sheet = [
     ['id', 'price', 'sum'],
     ['a', 1.5, 3],

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { importSheet } from '../../../../../main/exchange/sheets/index.ts';
 import { OneBucket } from './one-bucket.ts';
 
-test('SH-13 a record deleted after the file was saved stays deleted', async () => {
+test('a record deleted after the file was saved stays deleted', async () => {
   const bucket = new OneBucket();
   const saved = 'Item,Count\nLamp,3\nChair,4\nDesk,5\n';
   const take = (file: string, keepsLater: boolean): ReturnType<typeof importSheet> =>

@@ -21,7 +21,7 @@ const lines = (cells: readonly string[]): readonly string[] => ['key;t', ...cell
 const textsIn = (bucket: OneBucket): readonly unknown[] =>
   [...bucket.keys.keys()].map((key) => (bucket.json(key) as { readonly t: unknown }).t);
 
-test('SH-4 reformatted values are not written, even in a mixed column', async () => {
+test('reformatted values are not written, even in a mixed column', async () => {
   for (const [text, cell] of [
     ['2026-03-02', '02.03.2026'],
     ['2026-03-31', '3/31/2026'],
@@ -43,7 +43,7 @@ test('SH-4 reformatted values are not written, even in a mixed column', async ()
   }
 });
 
-test('SH-3 existing records reveal the order of day and month', async () => {
+test('existing records reveal the order of day and month', async () => {
   const bucket = there(['2026-03-02', '2026-04-05', '2026-05-06']);
   const seen: unknown[] = [];
   const { written, columns } = await take(bucket, lines(['3/2/2026', '4/7/2026', '5/6/2026']), {
@@ -58,13 +58,13 @@ test('SH-3 existing records reveal the order of day and month', async () => {
   );
 });
 
-test('SH-4 a changed date stays a date in a mixed column', async () => {
+test('a changed date stays a date in a mixed column', async () => {
   const bucket = there(['2026-03-02', '2026-03-02 14:30', 'soon']);
   await take(bucket, lines(['03.03.2026', '03.03.2026 9:00', '04.04.2026']));
   assert.deepEqual(textsIn(bucket), ['2026-03-03', '2026-03-03 09:00', '04.04.2026']);
 });
 
-test('SH-4 added zeros count as an edit', async () => {
+test('added zeros count as an edit', async () => {
   const bucket = there(['1.1', '7', '1.5']);
   await take(bucket, lines(['1.10', '007', '1.50']));
   assert.deepEqual(textsIn(bucket), ['1.10', '007', '1.50']);
@@ -89,7 +89,7 @@ function stock(...names: readonly string[]): OneBucket {
   return bucket;
 }
 
-test('SH-15 a record is matched although its name was reformatted', async () => {
+test('a record is matched although its name was reformatted', async () => {
   const saved = SAVED.map((line, at) => `${at === 0 ? 'key' : (line.split(';')[0] ?? '')};${line}`);
   for (const file of [SAVED, saved]) {
     const bucket = stock(...STOCK);
@@ -109,7 +109,7 @@ test('SH-15 a record is matched although its name was reformatted', async () => 
   }
 });
 
-test('SH-15 by default, reformatted names are only reported', async () => {
+test('by default, reformatted names are only reported', async () => {
   const bucket = stock(...STOCK);
   const { written, respelled } = await take(bucket, SAVED, { dryRun: true });
   assert.deepEqual([written, respelled?.length], [7, 6]);
@@ -124,7 +124,7 @@ test('SH-15 by default, reformatted names are only reported', async () => {
   );
 });
 
-test('SH-15 reporting reformatted names neither delays nor fails an import', async () => {
+test('reporting reformatted names neither delays nor fails an import', async () => {
   const large = stock('007', ...Array.from({ length: 5_000 }, (_, at) => `B${at}`));
   const small = stock('007');
   const { execute } = small.engine;
@@ -138,7 +138,7 @@ test('SH-15 reporting reformatted names neither delays nor fails an import', asy
   }
 });
 
-test('SH-15 a row with its own record, or two candidates, is not rematched', async () => {
+test('a row with its own record, or two candidates, is not rematched', async () => {
   const options = { findsRespelled: true };
   const own = stock('7', '007', '1.1');
   assert.deepEqual((await take(own, ['No,Place', '7,C3', '007,A1', '1.10,A1'], options)).respelled, undefined);
@@ -150,7 +150,7 @@ test('SH-15 a row with its own record, or two candidates, is not rematched', asy
   assert.deepEqual([books.written, books.failed], [0, 2], 'two rows about one record');
 });
 
-test('SH-15 thousands of similar long numbers keep candidate lists short', async () => {
+test('thousands of similar long numbers keep candidate lists short', async () => {
   const numbers = Array.from({ length: 3_000 }, (_, at) => String(4_006_381_000_000 + at));
   const { failed, failures, respelled } = await take(
     stock(...numbers),
@@ -161,7 +161,7 @@ test('SH-15 thousands of similar long numbers keep candidate lists short', async
   assert.match(failures[0]?.message ?? '', /"4006381000000" or "4006381000001" or "4006381000002" or another one/);
 });
 
-test('SH-15 a refused row stays refused even if it matches a record', async () => {
+test('a refused row stays refused even if it matches a record', async () => {
   const bucket = stock('007', '012');
   const damaged = Buffer.from('No,Place\n7,K#che\n12,M\u00fcller\n012,K#che\n5,L\u00f6we\n6,B\u00e4r\n').map((byte) =>
     byte === 0x23 ? 0xfc : byte,

@@ -31,7 +31,7 @@ const textsOf = async (file: Uint8Array): Promise<string[][]> =>
 const LIST = row(text('a') + text('b'), 2);
 const CLOCK = '<number:hours/><number:text>:</number:text><number:minutes/>';
 
-test('SH-28 the rows of an ODS file become records with declared columns', async () => {
+test('the rows of an ODS file become records with declared columns', async () => {
   const money = style('m', 'currency', '<number:number number:decimal-places="2" number:min-integer-digits="1"/>');
   const columns = '<table:table-column/><table:table-column table:default-cell-style-name="m"/>';
   const line = (name: string, price: string): string =>
@@ -45,7 +45,7 @@ test('SH-28 the rows of an ODS file become records with declared columns', async
   assert.partialDeepStrictEqual(report.declared?.[1], { kind: 'money', currency: 'CAD' });
 });
 
-test('SH-28 each type of cell keeps its value, whatever text is shown', async () => {
+test('each type of cell keeps its value, whatever text is shown', async () => {
   const styles = [
     style('code', 'number', '<number:text>D-</number:text><number:number number:min-integer-digits="5"/>'),
     '<style:style style:name="child" style:family="table-cell" style:parent-style-name="code"/>',
@@ -76,14 +76,14 @@ test('SH-28 each type of cell keeps its value, whatever text is shown', async ()
   );
 });
 
-test('SH-28 a part may choose its own namespace prefixes', async () => {
+test('a part may choose its own namespace prefixes', async () => {
   const xml = content(table('One', row(typed('float', '7'))))
     .replaceAll('office:', 'o:')
     .replace('>', ' xmlns:o="urn:oasis:names:tc:opendocument:xmlns:office:1.0">');
   assert.deepEqual(await textsOf(zip({ 'content.xml': xml })), [['7']]);
 });
 
-test('SH-29 the default sheet is the first visible list, and a name selects another', async () => {
+test('the default sheet is the first visible list, and a name selects another', async () => {
   const file = ods(
     table('Title', row(text('Stock'))) +
       table('Empty', row(cell(''))) +
@@ -96,7 +96,7 @@ test('SH-29 the default sheet is the first visible list, and a name selects anot
   await assert.rejects(readWorkbook(file, 'Other'), /no sheet "Other"; there are "Title"/);
 });
 
-test('SH-30 repeated empty cells are skipped, and repeated values are bounded', async () => {
+test('repeated empty cells are skipped, and repeated values are bounded', async () => {
   const gap = cell('table:number-columns-repeated="16000"');
   const pair = text('x', 'table:number-columns-repeated="2"');
   const { rows, columns } = await readWorkbook(ods(table('One', row(gap, 1e9) + row(gap + pair, 2) + row(gap, 1e9))));
@@ -116,7 +116,7 @@ test('SH-30 repeated empty cells are skipped, and repeated values are bounded', 
   await assert.rejects(readWorkbook(ods(table('One', row(text('<text:s text:c="2000000000"/>'))))), /characters/);
 });
 
-test('SH-31 merged cells count for each row, and comments and link addresses are reported', async () => {
+test('merged cells count for each row, and comments and link addresses are reported', async () => {
   const aside =
     '<office:annotation><text:p>Ask Ben</text:p></office:annotation><draw:frame><text:p>Logo</text:p></draw:frame>';
   const link = (words: string): string => text(`<text:a xlink:href="https://example.org/">${words}</text:a>`);
@@ -135,7 +135,7 @@ test('SH-31 merged cells count for each row, and comments and link addresses are
   assert.deepEqual([comments, links], [['B1'], ['C1']]);
 });
 
-test('SH-32 an unreadable OpenDocument file is refused with its cause', async () => {
+test('an unreadable OpenDocument file is refused with its cause', async () => {
   const whole = content(table('One', LIST));
   const cases = [
     [{ 'content.xml': whole.slice(0, whole.indexOf('</table:table-row>')) }, /damaged: content.xml ends inside/],

@@ -7,7 +7,7 @@ import { changesBy } from './office-records.ts';
 
 const FILES = join(import.meta.dirname, '../../../../fixtures/sheets');
 
-test('SH-8 exported tables that LibreOffice saved write nothing', async () => {
+test('exported tables that LibreOffice saved write nothing', async () => {
   const names = readdirSync(FILES);
   assert.equal(names.length, 4);
   for (const name of names) assert.deepEqual(await changesBy(readFileSync(join(FILES, name))), [], name);

@@ -32,7 +32,7 @@ const plain = (): OneBucket =>
     .put('7', '{"Number":7,"Name":"Lamp","Postcode":123}')
     .put('8', '{"Number":8,"Name":"Chair","Postcode":4567}');
 
-test("SH-14 a new record's key has the displayed leading zeros", async () => {
+test("a new record's key has the displayed leading zeros", async () => {
   const bucket = new OneBucket();
   await take(bucket, ROWS);
   assert.deepEqual(
@@ -42,7 +42,7 @@ test("SH-14 a new record's key has the displayed leading zeros", async () => {
   assert.equal((await take(bucket, ROWS)).written, 0);
 });
 
-test('SH-4 a record with the unpadded key is matched', async () => {
+test('a record with the unpadded key is matched', async () => {
   for (const keyColumn of [undefined, 'Number']) {
     for (const options of [{}, { keepsLater: true, findsRespelled: true, isHereEnough: true }]) {
       const bucket = plain();
@@ -70,13 +70,13 @@ test('SH-4 a record with the unpadded key is matched', async () => {
   }
 });
 
-test('SH-14 an unpadded key is matched despite literal text in the format', async () => {
+test('an unpadded key is matched despite literal text in the format', async () => {
   const bucket = plain().put('7 (2)', '{"Number":7,"Name":"Torch"}');
   await take(bucket, [...ROWS, [7, 'Torch', 1], [9, 'Desk', 1]], {}, '"D-"0000');
   assert.deepEqual([...bucket.keys.keys()], ['7', '8', '7 (2)', 'D-0009']);
 });
 
-test('SH-4 a padded key is preferred, and a text cell keeps its zeros', async () => {
+test('a padded key is preferred, and a text cell keeps its zeros', async () => {
   const both = plain().put('0007', '{"Number":"0007","Name":"Lamp","Postcode":"0123"}');
   await take(both, [[7, 'Torch', 123]]);
   assert.deepEqual(
@@ -96,7 +96,7 @@ test('SH-4 a padded key is preferred, and a text cell keeps its zeros', async ()
   assert.deepEqual([...texts.keys.keys()], ['7', '8', '0007', '0008'], 'also where another row has the number');
 });
 
-test('SH-13 a record that was deleted under its number stays deleted', async () => {
+test('a record that was deleted under its number stays deleted', async () => {
   const bucket = plain();
   await bucket.engine.execute({
     kind: 'put',

@@ -17,7 +17,7 @@ async function cut(rows: readonly (readonly string[])[], mark: string): Promise<
   assert.deepEqual((await readCsv(Buffer.from(file), 'text/csv')).rows, rows, file.slice(0, 60));
 }
 
-test('SH-1 texts with other separators in them stay whole', async () => {
+test('texts with other separators in them stay whole', async () => {
   const addresses = PEOPLE.map((name, at) => [name, `Main Street ${at + 1}, 10115 Berlin, Germany`]);
   const hours = PEOPLE.map((name) => [name, '8;9;10;11']);
   const prices = PEOPLE.map((name, at) => [name, `${at},50`]);
@@ -30,7 +30,7 @@ test('SH-1 texts with other separators in them stay whole', async () => {
   await cut([['Name', 'Room, floor'], ...PEOPLE.map((name) => [name, 'B12, 2'])], ';');
 });
 
-test('SH-1 a list of one column keeps the commas of its texts', async () => {
+test('a list of one column keeps the commas of its texts', async () => {
   const names = [['Name'], ['Meier, Anna'], ['Schulz, Bernd'], ['Ada']];
   const file = names.join('\n');
   for (const type of ['text/csv', 'text/tab-separated-values'])
@@ -49,14 +49,14 @@ test('SH-1 a list of one column keeps the commas of its texts', async () => {
   ]);
 });
 
-test('SH-8 an exported table is split at commas, whatever its texts contain', async () => {
+test('an exported table is split at commas, whatever its texts contain', async () => {
   for (const text of ['red; blue; old', 'a;b;c;d', 'a | b | c | d', 'one\ttwo\tthree\tfour']) {
     const rows = [['key', text], ...PEOPLE.map((name) => [name, text])];
     assert.deepEqual((await readCsv(Buffer.from([...writeCsv(rows)].join('')), 'text/csv')).rows, rows);
   }
 });
 
-test('SH-1 rare letters survive in a file of any length', async () => {
+test('rare letters survive in a file of any length', async () => {
   for (const shift of ['', 'x', 'xx', 'xxx']) {
     const rows = [
       ['Name', `Remark${shift}`],
@@ -66,7 +66,7 @@ test('SH-1 rare letters survive in a file of any length', async () => {
   }
 });
 
-test('SH-9 the report names a guessed charset', async () => {
+test('the report names a guessed charset', async () => {
   const take = async (bytes: Uint8Array, contentType = 'text/csv'): Promise<readonly unknown[]> => {
     const { charset, isGuess } = await importSheet(new OneBucket().engine, bytes, {
       bucket: 'b',
@@ -81,7 +81,7 @@ test('SH-9 the report names a guessed charset', async () => {
   assert.deepEqual(await take(Buffer.from(table)), [undefined, undefined]);
 });
 
-test('SH-1 a quote that is never closed swallows no cells and no rows', async () => {
+test('a quote that is never closed swallows no cells and no rows', async () => {
   const rowsOf = async (...lines: readonly string[]): Promise<readonly unknown[]> => {
     const { rows, strayQuotes } = await readCsv(
       Buffer.from(['Item,Size,Room', 'Lamp,3,A1', ...lines].join('\r\n')),
@@ -106,7 +106,7 @@ test('SH-1 a quote that is never closed swallows no cells and no rows', async ()
   assert.deepEqual(await rowsOf('"Alpha" scope,5,"B2"'), [[['"Alpha" scope', '5', 'B2']], undefined]);
 });
 
-test('SH-1 the rules of an ASCII table are not records', async () => {
+test('the rules of an ASCII table are not records', async () => {
   const rows = [
     ['Name', 'Count', 'Size'],
     ['Lamp', '3', ''],
@@ -143,7 +143,7 @@ test('SH-1 the rules of an ASCII table are not records', async () => {
     await cut(rows, '|');
 });
 
-test('SH-1 an ASCII table inside a cell stays in that cell', async () => {
+test('an ASCII table inside a cell stays in that cell', async () => {
   const sizes = 'Sizes:\n| a | b |\n|---|---|\n| 1 | 2 |';
   const rows = [
     ['Name', 'Notes', 'Count'],
@@ -162,7 +162,7 @@ test('SH-1 an ASCII table inside a cell stays in that cell', async () => {
   }
 });
 
-test('SH-1 a code fence around the table is ignored', async () => {
+test('a code fence around the table is ignored', async () => {
   const fenced = [
     '```csv\nName,Count\nLamp,3\n```\n',
     '\r\n```\r\nName;Count\r\nLamp;3\r\n```',
@@ -187,21 +187,21 @@ test('SH-1 a code fence around the table is ignored', async () => {
   );
 });
 
-test('SH-1 an inch mark above an ASCII table does not start quoting', async () => {
+test('an inch mark above an ASCII table does not start quoting', async () => {
   assert.deepEqual(
     (await readCsv(Buffer.from('Monitors 27"\n| Name | Count |\n|---|---|\n| Lamp | 3 |'), 'text/csv')).rows,
     [['Monitors 27"'], ['Name', 'Count'], [], ['Lamp', '3']],
   );
 });
 
-test('SH-1 a declared separator is used', async () => {
+test('a declared separator is used', async () => {
   assert.deepEqual((await readCsv(Buffer.from('sep=|\nName|Room\n--|--\n'), 'text/csv')).rows, [
     ['Name', 'Room'],
     ['--', '--'],
   ]);
 });
 
-test('SH-1 HTML in cells does not make the file a web page', async () => {
+test('HTML in cells does not make the file a web page', async () => {
   await cut(
     [
       ['<id>', 'html'],
@@ -211,7 +211,7 @@ test('SH-1 HTML in cells does not make the file a web page', async () => {
   );
 });
 
-test('SH-18 a row with too many cells is named in a warning', async () => {
+test('a row with too many cells is named in a warning', async () => {
   const warned = async (file: string): Promise<readonly unknown[]> => {
     const { warnings } = await importSheet(new OneBucket().engine, Buffer.from(file), {
       bucket: 'b',
@@ -227,7 +227,7 @@ test('SH-18 a row with too many cells is named in a warning', async () => {
   assert.deepEqual(await warned('item,count\nsaw,3,\ntape,48,\n'), []);
 });
 
-test('SH-16 the caller chooses the heading row', async () => {
+test('the caller chooses the heading row', async () => {
   const bucket = new OneBucket();
   const file = Buffer.from('Stock list,,,\nmade by,office,on,Monday\n,,,\nitem,room,count,price\nsaw,shed,2,10.5\n');
   const take = (headerRow: number) =>

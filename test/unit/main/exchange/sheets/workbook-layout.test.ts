@@ -31,7 +31,7 @@ const merging =
       `</sheetData><mergeCells>${areas.map((ref) => `<mergeCell ref="${ref}"/>`).join('')}</mergeCells>`,
     );
 
-test('SH-14 a cell over several rows counts in each of them', async () => {
+test('a cell over several rows counts in each of them', async () => {
   const rooms: Rows = [
     ['Room', 'Item', 'Count'],
     ['B12', 'Lamp', 3],
@@ -44,7 +44,7 @@ test('SH-14 a cell over several rows counts in each of them', async () => {
   assert.deepEqual(bucket.json('Chair'), { Room: 'B12', Item: 'Chair', Count: 4 });
 });
 
-test('SH-1 a two-row heading is read from its lower row', async () => {
+test('a two-row heading is read from its lower row', async () => {
   const people: Rows = [
     ['Name', 'Address', null],
     [null, 'Street', 'City'],
@@ -58,7 +58,7 @@ test('SH-1 a two-row heading is read from its lower row', async () => {
   );
 });
 
-test('SH-1 a visible sheet is preferred to a hidden one', async () => {
+test('a visible sheet is preferred to a hidden one', async () => {
   const list: Rows = [
     ['Name', 'Code'],
     ['Lamp', 'x'],
@@ -78,7 +78,7 @@ test('SH-1 a visible sheet is preferred to a hidden one', async () => {
   assert.deepEqual([[...bucket.keys.keys()], leftOut], [['Lamp', 'Chair'], { sheets: ['Choices'] }]);
 });
 
-test('SH-1 a chart sheet is skipped', async () => {
+test('a chart sheet is skipped', async () => {
   const list: Rows = [
     ['Name', 'Code'],
     ['Lamp', 'x'],

@@ -44,13 +44,13 @@ const shown = (number: number, format: string, properties = ''): Promise<string>
 const take = (file: Uint8Array, options: Partial<SheetImport> = {}, bucket = new OneBucket()) =>
   importSheet(bucket.engine, file, { bucket: 'b', contentType: '', dryRun: false, ...options });
 
-test('SH-17 the 1904 date system is read in each spelling', async () => {
+test('the 1904 date system is read in each spelling', async () => {
   for (const flag of ['1', 'true']) assert.equal(await shown(44_621, 'yyyy-mm-dd', `date1904="${flag}"`), '2026-03-02');
   for (const flag of ['0', 'false'])
     assert.equal(await shown(46_083, 'yyyy-mm-dd', `date1904="${flag}"`), '2026-03-02');
 });
 
-test('SH-17 a number is a date under each date format', async () => {
+test('a number is a date under each date format', async () => {
   for (const format of [
     'yyyymmdd',
     'ddmmyyyy',
@@ -67,7 +67,7 @@ test('SH-17 a number is a date under each date format', async () => {
     assert.equal(await shown(7, format), '7', format);
 });
 
-test('SH-17 ISO dates, times and durations are read', async () => {
+test('ISO dates, times and durations are read', async () => {
   for (const [stored, format, text] of [
     ['06:30:00', 'h:mm', '06:30'],
     ['2026-03-02T14:00:00Z', 'General', '2026-03-02T14:00'],
@@ -78,7 +78,7 @@ test('SH-17 ISO dates, times and durations are read', async () => {
   }
 });
 
-test('SH-17 rich text is joined, without its phonetic guides', async () => {
+test('rich text is joined, without its phonetic guides', async () => {
   assert.equal(
     await valueOf(
       '<x:c t="inlineStr"><x:is><x:r><x:t>a&amp;</x:t></x:r><x:r><x:t><![CDATA[<b>]]>_x0009_</x:t></x:r><x:rPh><x:r><x:t>c</x:t></x:r></x:rPh></x:is></x:c>',
@@ -87,13 +87,13 @@ test('SH-17 rich text is joined, without its phonetic guides', async () => {
   );
 });
 
-test('SH-17 a literal CR LF is one line feed, and an escaped one is kept', async () => {
+test('a literal CR LF is one line feed, and an escaped one is kept', async () => {
   assert.equal(await valueOf('<c t="inlineStr"><is><t>a\r\nb&#13;&#10;c_x000D_\r\nd</t></is></c>'), 'a\nb\r\nc\r\nd');
   // Long enough that chunks end between CR and LF.
   assert.equal(await valueOf(`<c t="inlineStr"><is><t>${'a\r\n'.repeat(30_000)}</t></is></c>`), 'a\n'.repeat(30_000));
 });
 
-test('SH-14 durations keep their days, and codes their zeros', async () => {
+test('durations keep their days, and codes their zeros', async () => {
   const cases = [
     [1.2534722222222223, '[h]:mm', '30:05'],
     [-0.0625, '[h]:mm', '-01:30'],
@@ -107,12 +107,12 @@ test('SH-14 durations keep their days, and codes their zeros', async () => {
   for (const [number, format, text] of cases) assert.equal(await shown(number, format), text);
 });
 
-test('SH-14 a formula without a result is not an empty cell', async () => {
+test('a formula without a result is not an empty cell', async () => {
   for (const value of ['', '<v/>']) assert.equal(await valueOf(`<c><f>B1*2</f>${value}</c>`), '#CALC!');
   assert.equal(await valueOf('<c t="str"><f>""</f><v></v></c>'), '');
 });
 
-test('SH-19 a cell in the last corner costs one row and one column', async () => {
+test('a cell in the last corner costs one row and one column', async () => {
   const file = workbook({
     One: `${textRow('item', 'room')}${textRow('saw', 'shed')}<row r="1048576"><c r="XFD1048576"><v>1</v></c></row>`,
   });
@@ -130,7 +130,7 @@ test('SH-19 a cell in the last corner costs one row and one column', async () =>
   );
 });
 
-test('SH-19 damaged workbooks and zip bombs are refused with their cause', async () => {
+test('damaged workbooks and zip bombs are refused with their cause', async () => {
   const whole = workbook({ One: textRow('a') });
   const declaring = (bytes: number): Buffer => {
     const file = Buffer.from(whole);
@@ -153,7 +153,7 @@ test('SH-19 damaged workbooks and zip bombs are refused with their cause', async
   assert.equal((await readWorkbook(Buffer.concat([whole, Buffer.from('\r\n')]))).rows.length, 1);
 });
 
-test('SH-19 a wrong checksum is damage, an omitted checksum or an empty optional part is not', async () => {
+test('a wrong checksum is damage, an omitted checksum or an empty optional part is not', async () => {
   const withChecksum = (checksum: number): Buffer => {
     const file = workbook({ One: textRow('a') });
     // In the zip directory, the checksum precedes the name by 30 bytes.
@@ -169,7 +169,7 @@ test('SH-19 a wrong checksum is damage, an omitted checksum or an empty optional
     assert.deepEqual((await readWorkbook(file)).rows[0]?.cells, ['a']);
 });
 
-test('SH-19 a worker that runs out of memory fails only its import', async () => {
+test('a worker that runs out of memory fails only its import', async () => {
   const bytes = workbook({ One: '<row><c><v>1.5</v></c></row>'.repeat(400_000) });
   await assert.rejects(readWorkbookInWorker({ bytes, sheet: undefined }, 32), {
     code: 'VALUE_TOO_LARGE',
@@ -177,7 +177,7 @@ test('SH-19 a worker that runs out of memory fails only its import', async () =>
   });
 });
 
-test('SH-18 link addresses and comments are reported as skipped', async () => {
+test('link addresses and comments are reported as skipped', async () => {
   const parts = {
     [SHEET]: `<worksheet><sheetData>${textRow('item', 'shop')}${textRow('saw', 'order')}${textRow('drill', 'example.org')}</sheetData><hyperlinks><hyperlink ref="B2" r:id="link"/><hyperlink ref="B3" r:id="link"/></hyperlinks></worksheet>`,
     'xl/worksheets/_rels/sheet0.xml.rels': `<Relationships>${relationship('link', 'hyperlink', 'https://example.org/')}${relationship('notes', 'comments', '../comments1.xml')}</Relationships>`,
@@ -187,7 +187,7 @@ test('SH-18 link addresses and comments are reported as skipped', async () => {
   assert.deepEqual((await take(workbook({ One: '' }, { parts }))).leftOut, { links: ['B2'], comments: ['A2'] });
 });
 
-test('SH-16 the caller chooses the sheet, and the report lists all sheets', async () => {
+test('the caller chooses the sheet, and the report lists all sheets', async () => {
   const file = workbook({
     Tools: textRow('item', 'room') + textRow('saw', 'shed'),
     People: textRow('name', 'room') + textRow('Ada', 'B12'),

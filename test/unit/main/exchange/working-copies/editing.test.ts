@@ -40,7 +40,7 @@ async function opened(t: TestContext, merging?: 'people') {
   return { office, path, save, beside: (name: string) => join(dirname(path), name) };
 }
 
-test('FI-65 each settled save replaces the one before, at any size', async (t) => {
+test('each settled save replaces the one before, at any size', async (t) => {
   const { office, path, save } = await opened(t);
   assert.equal(readFileSync(path, 'utf8'), '0');
   for (const text of ['1', `${LARGE}2`, `${LARGE}3`, '1', '1']) {
@@ -50,7 +50,7 @@ test('FI-65 each settled save replaces the one before, at any size', async (t) =
   assert.deepEqual([office.states, office.editing.list()[0]?.saves], [['stored'], 4], 'unchanged bytes write nothing');
 });
 
-test('FI-65 a save of a large file writes only the parts that changed, also after a move', async (t) => {
+test('a save of a large file writes only the parts that changed, also after a move', async (t) => {
   const { office, save } = await opened(t);
   const text = randomBytes(4_000_000).toString('hex');
   await save(text);
@@ -65,7 +65,7 @@ test('FI-65 a save of a large file writes only the parts that changed, also afte
   assert.ok(bytes < 2 * 1024 * 1024, `${bytes} bytes were written`);
 });
 
-test('FI-66 a save never replaces a version that it has not seen', async (t) => {
+test('a save never replaces a version that it has not seen', async (t) => {
   const { office, save } = await opened(t);
   await office.benWrites('ben');
   await save('ada 1');
@@ -80,7 +80,7 @@ test('FI-66 a save never replaces a version that it has not seen', async (t) => 
   assert.deepEqual(await office.texts(), ['(deleted)', 'ada 4']);
 });
 
-test('FI-67 the steps of an office save write one version', async (t) => {
+test('the steps of an office save write one version', async (t) => {
   const { office, path, save, beside } = await opened(t);
   await save('lock', beside('~$Budget.xlsx'));
   await save('new', beside('A1B2C3D4'));
@@ -92,7 +92,7 @@ test('FI-67 the steps of an office save write one version', async (t) => {
   assert.deepEqual([await office.texts(), office.states], [['new'], ['stored']]);
 });
 
-test('FI-67 a half-written file is not published', async (t) => {
+test('a half-written file is not published', async (t) => {
   const { office, path, save } = await opened(t);
   await save('');
   await save('PK\x03\x04 the start of an archive');
@@ -110,7 +110,7 @@ test('FI-67 a half-written file is not published', async (t) => {
   assert.ok((await office.texts()).join() === `${LARGE}b`);
 });
 
-test('FI-68 a crash after a write, and a save while the member is down, cause no conflict', async (t) => {
+test('a crash after a write, and a save while the member is down, cause no conflict', async (t) => {
   const { office, path, save } = await opened(t);
   office.around = (command, run) => {
     const outcome = run();
@@ -126,7 +126,7 @@ test('FI-68 a crash after a write, and a save while the member is down, cause no
   assert.equal((await office.ben.moves.keys.history(NAME)).versions.length, 2);
 });
 
-test('FI-68 a save is stored while all other devices are offline', async (t) => {
+test('a save is stored while all other devices are offline', async (t) => {
   const { office, save } = await opened(t);
   for (const name of ['ben', 'cleo']) office.sim.member(name).crash();
   await save('1');
@@ -136,7 +136,7 @@ test('FI-68 a save is stored while all other devices are offline', async (t) => 
 });
 
 for (const merging of [undefined, 'people'] as const) {
-  test(`FI-69 saves follow moves where merging is ${merging ?? 'automatic'}`, async (t) => {
+  test(`saves follow moves where merging is ${merging ?? 'automatic'}`, async (t) => {
     const { office, save } = await opened(t, merging);
     await save('1');
     const between = { bucket: 'b', key: 'between' };
@@ -153,7 +153,7 @@ for (const merging of [undefined, 'people'] as const) {
   });
 }
 
-test('FI-69 saves made apart from a move end as one version at the new key', async (t) => {
+test('saves made apart from a move end as one version at the new key', async (t) => {
   const { office, save } = await opened(t);
   const others = ['ben', 'cleo'];
   const heal = office.sim.network.block(others.flatMap((one) => [['ada', one] as const, [one, 'ada'] as const]));
@@ -167,7 +167,7 @@ test('FI-69 saves made apart from a move end as one version at the new key', asy
   assert.deepEqual([await office.texts(), await office.texts(MOVED)], [['(deleted)'], ['3']]);
 });
 
-test('FI-70 opening again takes a newer version into a new copy, unless there are unstored changes', async (t) => {
+test('opening again takes a newer version into a new copy, unless there are unstored changes', async (t) => {
   const { office, path, save } = await opened(t);
   assert.equal((await office.open()).path, path);
   await office.benWrites('ben');
@@ -180,7 +180,7 @@ test('FI-70 opening again takes a newer version into a new copy, unless there ar
   assert.equal((await office.texts()).length, 3);
 });
 
-test('FI-71 a failed save is reported, counts against closing, and is retried', async (t) => {
+test('a failed save is reported, counts against closing, and is retried', async (t) => {
   const { office, path, save } = await opened(t);
   const failed: string[] = [];
   office.editing.onChange((names) => failed.push(...names.map(({ key }) => key)));
@@ -198,7 +198,7 @@ test('FI-71 a failed save is reported, counts against closing, and is retried', 
   assert.ok((await office.texts()).join() === LARGE);
 });
 
-test('FI-72 a copy with unstored changes survives leaving the team, and reaches no other team', async (t) => {
+test('a copy with unstored changes survives leaving the team, and reaches no other team', async (t) => {
   const { office, path, save } = await opened(t);
   office.team = undefined;
   await save('1');
@@ -208,7 +208,7 @@ test('FI-72 a copy with unstored changes survives leaving the team, and reaches 
   assert.deepEqual([office.states, readFileSync(path, 'utf8'), await office.texts()], [['failed'], '1', ['0']]);
 });
 
-test('FI-72 an unchanged copy is deleted when the user is done, or a week after its last use', async (t) => {
+test('an unchanged copy is deleted when the user is done, or a week after its last use', async (t) => {
   const { office, path, beside } = await opened(t);
   writeFileSync(beside('.~lock.Budget.xlsx#'), '');
   await office.settle(2 * KEPT_MS);
@@ -222,7 +222,7 @@ test('FI-72 an unchanged copy is deleted when the user is done, or a week after 
   assert.deepEqual(readdirSync(join(office.dataDir, 'editing')), []);
 });
 
-test('FI-72 a save into a folder that outlives its copy is still stored', async (t) => {
+test('a save into a folder that outlives its copy is still stored', async (t) => {
   const { office, path, save, beside } = await opened(t);
   writeFileSync(beside('Budget.xlsx~'), 'backup');
   await office.settle(2 * KEPT_MS);
@@ -232,7 +232,7 @@ test('FI-72 a save into a folder that outlives its copy is still stored', async 
   assert.deepEqual(await office.texts(), ['1']);
 });
 
-test('FI-73 a file saved under another name becomes a new file beside the first', async (t) => {
+test('a file saved under another name becomes a new file beside the first', async (t) => {
   const { office, save, beside } = await opened(t);
   const [taken, free] = [
     { ...NAME, key: 'plans/Draft.xlsx' },
@@ -251,7 +251,7 @@ test('FI-73 a file saved under another name becomes a new file beside the first'
   assert.deepEqual(office.states.toSorted(), ['failed', 'stored', 'stored']);
 });
 
-test('FI-74 a copy is open while its lock file exists, and possibly open for an hour without one', async (t) => {
+test('a copy is open while its lock file exists, and possibly open for an hour without one', async (t) => {
   const { office, save, beside } = await opened(t);
   const open = (): string | undefined => office.editing.list()[0]?.open;
   assert.equal(open(), 'maybe');
@@ -268,7 +268,7 @@ test('FI-74 a copy is open while its lock file exists, and possibly open for an 
   assert.equal(open(), 'no', 'Done overrides a stale lock file');
 });
 
-test('FI-75 any key maps to a file name that is safe on every system', () => {
+test('any key maps to a file name that is safe on every system', () => {
   const names = {
     '../..': '_',
     'a/..\\..\\x.txt': '.._.._x.txt',
@@ -284,7 +284,7 @@ test('FI-75 any key maps to a file name that is safe on every system', () => {
   assert.equal(fileNameOf('Scan', 'application/pdf'), 'Scan.pdf');
 });
 
-test('FI-76 keeping both versions sends no bytes, and can be repeated after an interruption', async (t) => {
+test('keeping both versions sends no bytes, and can be repeated after an interruption', async (t) => {
   const { office, save } = await opened(t);
   await office.benWrites('ben');
   await save(LARGE);
@@ -307,7 +307,7 @@ test('FI-76 keeping both versions sends no bytes, and can be repeated after an i
   );
 });
 
-test('FI-77 a document is not merged automatically, even if its bytes are text', () => {
+test('a document is not merged automatically, even if its bytes are text', () => {
   const merged = (contentType: string): string | undefined => {
     const [base, ...edits] = ['a\n\nb\n\nc\n', 'A\n\nb\n\nc\n', 'a\n\nb\n\nC\n'].map(
       (value, at) => ({ dot: `a:${at}`, deleted: false, value, encoding: 'utf8', contentType }) as const,
@@ -321,7 +321,7 @@ test('FI-77 a document is not merged automatically, even if its bytes are text',
   ]);
 });
 
-test('FI-81 a save under another letter case of the name stays with its key', async (t) => {
+test('a save under another letter case of the name stays with its key', async (t) => {
   const { office, path, save, beside } = await opened(t);
   // On a disk that ignores case, both spellings open the file, and a listing shows only the new one.
   linkSync(path, beside('budget.xlsx'));

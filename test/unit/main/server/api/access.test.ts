@@ -17,7 +17,7 @@ function memberWith(access: Access, status = 'up') {
 
 const needing = (access: Access) => CALL_NAMES.filter((name) => CALLS[name].needs === access);
 
-test('AX-30 every call and route declares the access that it needs', () => {
+test('every call and route declares the access that it needs', () => {
   for (const name of CALL_NAMES) {
     const { needs } = CALLS[name];
     assert.ok(typeof needs === 'function' || ['reader', 'editor', 'admin'].includes(needs), name);
@@ -38,7 +38,7 @@ test('AX-30 every call and route declares the access that it needs', () => {
   ]);
 });
 
-test('AX-31 a call or route that needs more access is refused before it does anything', async () => {
+test('a call or route that needs more access is refused before it does anything', async () => {
   const [reader, editor] = [memberWith('reader'), memberWith('editor')];
   const refused = { code: 'FORBIDDEN', message: /administrator.*: Ada\.$/ };
   for (const name of [...needing('editor'), ...needing('admin')])
@@ -51,6 +51,6 @@ test('AX-31 a call or route that needs more access is refused before it does any
     await assert.rejects(async () => route.handle({} as Exchange, {}), refused, route.path);
 });
 
-test('AX-31 a removed device is not told to ask an administrator', async () => {
+test('a removed device is not told to ask an administrator', async () => {
   await assert.rejects(memberWith('reader', 'removed').call('put', {}), { code: 'BAD_REQUEST' });
 });

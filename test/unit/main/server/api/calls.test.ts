@@ -71,12 +71,12 @@ test('RG-32 a new team has up to 4,096 partitions', () => {
   assert.deepEqual(decodeTeam(encodeTeam(larger)), larger);
 });
 
-test('CL-178 a message about a header names it', () => {
+test('a message about a header names it', () => {
   assert.throws(() => checkWriteId('a b'), { code: 'BAD_REQUEST', message: /^Idempotency-Key: 1 to 64 / });
   assert.throws(() => checkContext(''), { code: 'BAD_REQUEST', message: 'X-Causal-Context: not a context' });
 });
 
-test('CL-178 a validation error says what the parameter should be', () => {
+test('a validation error says what the parameter should be', () => {
   const wrong = [
     [CALLS.keys.params, { bucket: 'b', limit: 5_000 }, 'limit: at most 1,000'],
     [CALLS.keys.params, { bucket: 'b', limit: 0 }, 'limit: at least 1'],

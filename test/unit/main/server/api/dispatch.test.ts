@@ -254,7 +254,7 @@ test('CQ-7 names of writers are looked up one by one', async () => {
   );
 });
 
-test('LV-42 a client receives typing events only for its open keys', async () => {
+test('a client receives typing events only for its open keys', async () => {
   const { dispatch, asked, listeners } = fakeMember(() => ({ kind: 'typing', windows: [] }));
   const sent: ServerFrame[] = [];
   const session = openSession(
@@ -293,7 +293,7 @@ test('LV-42 a client receives typing events only for its open keys', async () =>
   );
 });
 
-test('LV-41 too large or disordered typing is refused', async () => {
+test('too large or disordered typing is refused', async () => {
   const { dispatch } = fakeMember(() => ({ kind: 'typing', windows: [] }));
   const say = (splices: readonly object[]): Promise<unknown> =>
     dispatch.call('sayTyping', {

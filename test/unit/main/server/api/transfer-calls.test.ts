@@ -66,7 +66,7 @@ async function feedAll(calls: TransferCalls, transferId: string, pieces: readonl
   return part;
 }
 
-test('WN-30 an export’s chunks concatenate to the whole file', async () => {
+test('an export’s chunks concatenate to the whole file', async () => {
   for (const before of ['', 'x']) {
     const values = new Map([
       ['a', before + '🍃'.repeat(300_000)],
@@ -89,14 +89,14 @@ test('WN-30 an export’s chunks concatenate to the whole file', async () => {
   }
 });
 
-test('WN-30 an export that fails says why and ends', async () => {
+test('an export that fails says why and ends', async () => {
   const calls = transferCalls(() => engineOf(() => ({ kind: 'buckets', buckets: [], configured: [], partial: [7] })));
   const { transferId } = await calls.startExport({});
   await assert.rejects(async () => calls.nextExport({ transferId }), { code: 'QUORUM_UNREACHABLE' });
   await assert.rejects(async () => calls.nextExport({ transferId }), { code: 'NOT_FOUND' });
 });
 
-test('WN-30 a chunked import reports the same as a streamed one', async () => {
+test('a chunked import reports the same as a streamed one', async () => {
   const file = Buffer.from(Array.from({ length: 200 }, (_, index) => lineOf(`k${index}`, '🍃')).join('') + 'no json\n');
   for (const size of [1_000, 101, file.length]) {
     const { engine, keys } = taking();
@@ -111,7 +111,7 @@ test('WN-30 a chunked import reports the same as a streamed one', async () => {
   }
 });
 
-test('WN-30 a page that sends too much is refused', async () => {
+test('a page that sends too much is refused', async () => {
   const calls = transferCalls(() => engineOf(() => new Promise<Outcome>(() => undefined)));
   const { transferId } = await calls.startImport({ dryRun: false });
   const bytes = Buffer.from(Array.from({ length: 40 }, (_, index) => lineOf(`k${index}`, 'x'.repeat(20_000))).join(''));
@@ -125,7 +125,7 @@ test('WN-30 a page that sends too much is refused', async () => {
   await assert.rejects(async () => calls.feedImport({ transferId, bytes }), { code: 'BAD_REQUEST' });
 });
 
-test('WN-31 a stopped import reports its writes and takes no more', async () => {
+test('a stopped import reports its writes and takes no more', async () => {
   const waiting: (() => void)[] = [];
   const imported: Outcome = { kind: 'imported', written: 1, present: 0, superseded: 0, changed: 0 };
   const engine = engineOf(({ kind }) =>
@@ -150,7 +150,7 @@ test('WN-31 a stopped import reports its writes and takes no more', async () => 
   await assert.rejects(async () => calls.feedImport({ transferId }), { code: 'NOT_FOUND' });
 });
 
-test('WN-30 concurrent transfers are limited, and idle ones expire', async (t) => {
+test('concurrent transfers are limited, and idle ones expire', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] });
   const calls = transferCalls(() => taking().engine);
   const start = async (): Promise<unknown> => calls.startImport({ dryRun: true });

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { parseStartOptions } from '../../../../../main/base/device/options.ts';
 import { startMember } from '../../../../../main/server/member/member.ts';
 
-test('AC-6 a restarted member lists the writes from before', async (t) => {
+test('a restarted member lists the writes from before', async (t) => {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-activity-'));
   t.after(() => rm(dir, { recursive: true }));
   const alone = ['--data-dir', dir, '--no-mdns', '--no-dht', '--listen', '/ip4/127.0.0.1/tcp/0'];

@@ -14,7 +14,7 @@ const live = Array.from({ length: (24 * 1024 * 1024) / 8 }, () => 0.5);
 
 tuneHeap(200);
 
-test('DM-151 short-lived buffers are freed in frequent minor collections', () => {
+test('short-lived buffers are freed in frequent minor collections', () => {
   const profiler = new GCProfiler();
   profiler.start();
   for (let part = 0; part < PARTS; part += 1) Buffer.allocUnsafeSlow(PART_BYTES);
@@ -24,7 +24,7 @@ test('DM-151 short-lived buffers are freed in frequent minor collections', () =>
   assert.ok(live.length > 0);
 });
 
-test('DM-152 an idle process collects the buffers that a transfer has left', async () => {
+test('an idle process collects the buffers that a transfer has left', async () => {
   let isRequested = false;
   const observer = new PerformanceObserver((list) => {
     const details = list

@@ -37,7 +37,7 @@ function start(startHost = realParts.startHost): Promise<Member> {
   );
 }
 
-test('DM-20 records are read before the network runs', async () => {
+test('records are read before the network runs', async () => {
   const gate = Promise.withResolvers<undefined>();
   const member = await start(async (init) => {
     await gate.promise;
@@ -58,7 +58,7 @@ test('DM-20 records are read before the network runs', async () => {
   await member.stop();
 });
 
-test('DM-20 a network that cannot start ends the member', async () => {
+test('a network that cannot start ends the member', async () => {
   const member = await start(() => Promise.reject(new Error('no such address')));
   await assert.rejects(member.online, /no such address/);
   await member.stop();

@@ -42,7 +42,7 @@ const put = (value: string, context?: string): Command => ({
   ...(context !== undefined && { context }),
 });
 
-test('LV-21 members that merge at once make one value', async () => {
+test('members that merge at once make one value', async () => {
   for (const seed of [1, 2, 3, 4]) {
     const { ask, run } = team(seed);
     const based = ask('ada', put(BASE));

@@ -103,7 +103,7 @@ function newcomerAt(end: PairingEnd, over: Partial<PairingGuestInit> = {}, invit
 const settled = (): Promise<unknown> => new Promise((resolve) => setImmediate(resolve));
 const INVITED = { kind: 'invited', invite: 'link' } as const;
 
-test('SC-166 an admitted device joins after showing the words long enough', async () => {
+test('an admitted device joins after showing the words long enough', async () => {
   const shown = Promise.withResolvers<void>();
   const { newcomer, joined } = newcomerAt(INVITED, { pause: () => shown.promise });
   const { asked } = await newcomer.ask('anna', undefined);
@@ -116,7 +116,7 @@ test('SC-166 an admitted device joins after showing the words long enough', asyn
   newcomer.stop();
 });
 
-test('SC-166 a device that compares the words joins once both users confirm', async () => {
+test('a device that compares the words joins once both users confirm', async () => {
   const letIn = Promise.withResolvers<PairingEnd>();
   const { newcomer, joined } = newcomerAt(INVITED, {
     pause: () => assert.fail('a person needs no time limit'),
@@ -139,7 +139,7 @@ test('SC-166 a device that compares the words joins once both users confirm', as
   newcomer.stop();
 });
 
-test('SC-166 words are confirmed no sooner than they are shown', async () => {
+test('words are confirmed no sooner than they are shown', async () => {
   const reached = Promise.withResolvers<undefined>();
   const { newcomer, joined } = newcomerAt(INVITED, {
     parts: {
@@ -164,7 +164,7 @@ test('SC-166 words are confirmed no sooner than they are shown', async () => {
   newcomer.stop();
 });
 
-test('SC-166 a cancelled request does not join', async () => {
+test('a cancelled request does not join', async () => {
   const pause: PairingGuestInit['pause'] = (_, signal) =>
     new Promise((_resolve, reject) => signal.addEventListener('abort', () => reject(new Error('over'))));
   const { newcomer, joined } = newcomerAt(INVITED, { pause });
@@ -175,7 +175,7 @@ test('SC-166 a cancelled request does not join', async () => {
   newcomer.stop();
 });
 
-test('SC-166 an invalid or foreign invite is reported and not used', async () => {
+test('an invalid or foreign invite is reported and not used', async () => {
   const cases = [
     [INVITED, 'eve', /not sound/],
     [{ kind: 'refused', why: 'no' }, 'anna', /does not let you in/],

@@ -104,7 +104,7 @@ async function exported(...args: readonly string[]): Promise<string> {
   return text(child.stderr);
 }
 
-test('BK-106 records are exported from a folder whose key is locked', async () => {
+test('records are exported from a folder whose key is locked', async () => {
   const [locked, backup] = [join(root, 'locked'), join(root, 'backup.jsonl')];
   const before = await started(locked, '--create-team', 'Alone', '--partitions', '8');
   await put(before, 'a week of work');
@@ -121,7 +121,7 @@ test('BK-106 records are exported from a folder whose key is locked', async () =
   await member.stop();
 });
 
-test('BK-106 records are exported from a read-only disk', async () => {
+test('records are exported from a read-only disk', async () => {
   const dataDir = join(root, 'read-only');
   const before = await started(dataDir, '--create-team', 'Alone', '--partitions', '8');
   await put(before, 'a week of work');
@@ -177,7 +177,7 @@ async function exportedWithout(
   return { notes, lacksSome, warnings: records.warnings.join() };
 }
 
-test('BK-106 an unreadable sector does not prevent exporting other records', async () => {
+test('an unreadable sector does not prevent exporting other records', async () => {
   const store = await storeOfNotes('failing');
   // Reopening moves the log's contents into tables.
   await (await openStore({ dir: store })).close();
@@ -187,7 +187,7 @@ test('BK-106 an unreadable sector does not prevent exporting other records', asy
   assert.match(warnings, /cannot be read/);
 });
 
-test('BK-110 an export reports records lost with a log sector', async () => {
+test('an export reports records lost with a log sector', async () => {
   const store = await storeOfNotes('failing-log');
   const log = readdirSync(store).findLast((name) => name.endsWith('.log')) ?? assert.fail();
   const { notes, lacksSome } = await exportedWithout(store, log, 32 * 1024);
@@ -218,7 +218,7 @@ test('ST-135 after losing the key, one call imports the records', async () => {
   await member.stop();
 });
 
-test('BK-110 an export of a folder says what it leaves out', async () => {
+test('an export of a folder says what it leaves out', async () => {
   const [dataDir, backup] = [join(root, 'spoilt'), join(root, 'spoilt.jsonl')];
   const member = await started(dataDir, '--create-team', 'Alone', '--partitions', '8');
   await put(member, 'lost');
@@ -238,7 +238,7 @@ test('BK-110 an export of a folder says what it leaves out', async () => {
   assert.match(readFileSync(backup, 'utf8'), /^[^\n]*"key":"other"[^\n]*\n$/);
 });
 
-test('BK-110 records lost with part of a file are reported every time', async () => {
+test('records lost with part of a file are reported every time', async () => {
   const [dataDir, from, backup] = [join(root, 'gaps'), 'store.removed-1', join(root, 'gaps.jsonl')];
   const before = await started(dataDir, '--create-team', 'Alone', '--partitions', '8');
   for (let index = 0; index < 30; index += 1)
@@ -418,7 +418,7 @@ test('MB-114 leaving with a full disk completes once there is space', async () =
   await later.stop();
 });
 
-test('BK-107 importing an archived store does not undo newer writes', async () => {
+test('importing an archived store does not undo newer writes', async () => {
   const dataDir = join(root, 'replaced');
   const before = await started(dataDir, '--create-team', 'Alone', '--partitions', '8');
   await put(before, 'older');
@@ -435,7 +435,7 @@ test('BK-107 importing an archived store does not undo newer writes', async () =
   await member.stop();
 });
 
-test('BK-106 an export includes hints for other devices', async () => {
+test('an export includes hints for other devices', async () => {
   const dir = join(root, 'hinted');
   const store = await openStore({ dir });
   const sibling = {

@@ -17,7 +17,7 @@ const WAITS = `
   process.exitCode = await start(['--data-dir', process.argv[1]], process.env, { ...realParts, openKey });
 `;
 
-test('CL-180 a start that waits on a timeout still reports its result', () => {
+test('a start that waits on a timeout still reports its result', () => {
   const dir = mkdtempSync(join(tmpdir(), 'ringleaf-start-'));
   try {
     const { status, stderr } = spawnSync(
@@ -31,7 +31,7 @@ test('CL-180 a start that waits on a timeout still reports its result', () => {
   }
 });
 
-test('DM-22 a failed start reports the disk error and a remedy', async () => {
+test('a failed start reports the disk error and a remedy', async () => {
   const dir = mkdtempSync(join(tmpdir(), 'ringleaf-start-'));
   const start = (folder: string) => {
     const full = new Error('Database failed to open', { cause: new Error('No space left on device') });

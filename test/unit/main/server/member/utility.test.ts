@@ -11,7 +11,7 @@ const UTILITY = join(import.meta.dirname, '../../../../../main/server/member/uti
 /** Rejects a promise once the member reports that it is ready. */
 const PARENT_PORT = `process.parentPort = { on() {}, postMessage() { Promise.reject(new Error('broken invariant')); } };`;
 
-test('DM-29 an unhandled rejection stops the member and is logged', TIMEOUT, async () => {
+test('an unhandled rejection stops the member and is logged', TIMEOUT, async () => {
   const dataDir = await temporaryDir();
   // Electron 37 and later run utility processes in this mode.
   const node = ['--unhandled-rejections=warn', '--import', `data:text/javascript,${encodeURIComponent(PARENT_PORT)}`];

@@ -23,7 +23,7 @@ async function setUp(t: TestContext) {
   return { path: join(dir, 'activity.json'), start };
 }
 
-test('AC-6 entries survive a restart, with their order and bounds', async (t) => {
+test('entries survive a restart, with their order and bounds', async (t) => {
   const { start } = await setUp(t);
   const first = await start();
   first.log.trace({ kind: 'liveness', member: 'ben', from: 'alive', to: 'down', reason: '' });
@@ -40,7 +40,7 @@ test('AC-6 entries survive a restart, with their order and bounds', async (t) =>
   assert.deepEqual((await start('another team')).entries(), []);
 });
 
-test('AC-6 entries are saved in the background, without a shutdown', async (t) => {
+test('entries are saved in the background, without a shutdown', async (t) => {
   const { path, start } = await setUp(t);
   (await start()).put('k');
   assert.equal(existsSync(path), false);
@@ -48,7 +48,7 @@ test('AC-6 entries are saved in the background, without a shutdown', async (t) =
   assert.deepEqual((await start()).keys(), ['k']);
 });
 
-test('AC-7 damaged files, damaged entries and unknown kinds are skipped', async (t) => {
+test('damaged files, damaged entries and unknown kinds are skipped', async (t) => {
   const { path, start } = await setUp(t);
   const first = await start();
   for (const key of ['a', 'b', 'c']) first.put(key);
@@ -64,7 +64,7 @@ test('AC-7 damaged files, damaged entries and unknown kinds are skipped', async 
   }
 });
 
-test('AC-7 a list that cannot be saved stays in memory', async (t) => {
+test('a list that cannot be saved stays in memory', async (t) => {
   const { path, start } = await setUp(t);
   await mkdir(path);
   const member = await start();

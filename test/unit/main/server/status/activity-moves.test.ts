@@ -27,7 +27,7 @@ function setUp(targetOf: (key: string) => string) {
   return { notice, lookups, finish };
 }
 
-test('MV-37 a rename is one line, even if a late edit followed it', async () => {
+test('a rename is one line, even if a late edit followed it', async () => {
   const { notice, finish } = setUp(() => 'new');
   notice('put', 'new');
   notice('delete', 'old');
@@ -38,7 +38,7 @@ test('MV-37 a rename is one line, even if a late edit followed it', async () => 
   assert.deepEqual(entries.map(({ kind }) => kind).sort(), ['conflict', 'delete', 'put', 'resolved']);
 });
 
-test('MV-37 a moved folder takes few entries and few reads', async () => {
+test('a moved folder takes few entries and few reads', async () => {
   const { notice, lookups, finish } = setUp((key) => key.replace('draft', 'final'));
   for (let index = 0; index < 1_000; index += 1) {
     notice('put', `final/${index % 3}/${index}.md`);

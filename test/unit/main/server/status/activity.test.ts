@@ -24,7 +24,7 @@ function setUp() {
   return { log, clock, put, goes, status, entries };
 }
 
-test('AC-2 similar events close in time are one entry', () => {
+test('similar events close in time are one entry', () => {
   const { clock, put, entries } = setUp();
   put('k');
   put('k');
@@ -43,7 +43,7 @@ test('AC-2 similar events close in time are one entry', () => {
   assert.equal(new Set(found.map(({ id }) => id)).size, 3);
 });
 
-test('AC-3 a page has the entries changed since a revision, newest first', () => {
+test('a page has the entries changed since a revision, newest first', () => {
   const { log, put, entries } = setUp();
   put('one');
   put('two');
@@ -61,7 +61,7 @@ test('AC-3 a page has the entries changed since a revision, newest first', () =>
   assert.equal(log.page({ after: 0, limit: 2 }).entries.length, 2);
 });
 
-test('AC-1 many writes do not evict other events', () => {
+test('many writes do not evict other events', () => {
   const { goes, put, entries } = setUp();
   goes('down');
   for (let index = 0; index < 5_000; index += 1) put(`k${index}`);
@@ -79,7 +79,7 @@ test('AC-1 many writes do not evict other events', () => {
   );
 });
 
-test('AC-1 a recently updated entry is not evicted first', () => {
+test('a recently updated entry is not evicted first', () => {
   const { put, entries } = setUp();
   put('kept');
   for (let index = 0; index < 200; index += 1) put(`early ${index}`);
@@ -94,7 +94,7 @@ test('AC-1 a recently updated entry is not evicted first', () => {
   assert.equal(entries().length, 300);
 });
 
-test('AC-4 going down and returning are logged, suspicion is not', () => {
+test('going down and returning are logged, suspicion is not', () => {
   const { goes, clock, entries } = setUp();
   goes('alive', 'suspect');
   goes('suspect');
@@ -124,7 +124,7 @@ test('AC-4 going down and returning are logged, suspicion is not', () => {
   );
 });
 
-test('AC-4 joins and leaves are logged, repeated records are not', () => {
+test('joins and leaves are logged, repeated records are not', () => {
   const { status, entries } = setUp();
   status('ada', 'up');
   assert.deepEqual(entries(), []);
@@ -174,7 +174,7 @@ test('hints, repairs and transfers are counted in keys', () => {
   );
 });
 
-test('AC-3 another team starts an empty list', () => {
+test('another team starts an empty list', () => {
   const { log, clock, put } = setUp();
   put('k');
   const before = log.page({ after: 0, limit: 10 });

@@ -18,7 +18,7 @@ const verdictOf = (...facts: Parameters<typeof about>): string =>
   `${about(...facts).verdict} ${about(...facts).isSafe}`;
 const HINTS = [{ name: 'Cleo', count: 2 }];
 
-test('TS-4 the worst applicable verdict wins', () => {
+test('the worst applicable verdict wins', () => {
   assert.equal(verdictOf({}), 'safe true');
   assert.equal(verdictOf({ hints: HINTS }), 'covered true');
   assert.equal(verdictOf({ hints: HINTS }, { unconfirmed: 1 }), 'waiting false');
@@ -30,7 +30,7 @@ test('TS-4 the worst applicable verdict wins', () => {
   assert.equal(verdictOf({ readOnly: 'The disk is full.', members: 1 }), 'read-only false');
 });
 
-test('TS-4 a removed device is safe to close at once', () => {
+test('a removed device is safe to close at once', () => {
   const removed = about({ isMember: false, hints: HINTS }, { hereOnly: 1, unconfirmed: 1 });
   assert.deepEqual(
     [removed.verdict, removed.isSafe, removed.detail],
@@ -38,7 +38,7 @@ test('TS-4 a removed device is safe to close at once', () => {
   );
 });
 
-test('TS-4 a joining member does not count as a copy', () => {
+test('a joining member does not count as a copy', () => {
   assert.equal(verdictOf({ members: 2, joining: ['Workshop'] }), 'waiting false');
   assert.equal(
     about({ members: 2, joining: ['Workshop'] }).detail,
@@ -47,7 +47,7 @@ test('TS-4 a joining member does not count as a copy', () => {
   assert.equal(verdictOf({ members: 3, joining: ['Workshop'] }), 'safe true');
 });
 
-test('TS-4 the texts match the counts', () => {
+test('the texts match the counts', () => {
   const { detail } = about({ hints: HINTS }, { hereOnly: 1, unconfirmed: 1 });
   assert.equal(
     detail,
@@ -76,7 +76,7 @@ test('TS-4 the texts match the counts', () => {
   assert.equal(about({ readOnly: 'The disk is full.' }).detail, 'The disk is full.');
 });
 
-test('AX-36 a reader is safe to close once it has handed over, and its copies count for nothing', () => {
+test('a reader is safe to close once it has handed over, and its copies count for nothing', () => {
   const access = { own: 'reader', handingOver: false, kept: 0 } as const;
   const stale = { ...QUIET.writes, hereOnly: 2, unconfirmed: 2 };
   const reader = { ...QUIET, members: 2, readers: 1, writes: stale };

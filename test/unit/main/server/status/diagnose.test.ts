@@ -360,7 +360,7 @@ const CASES: readonly Case[] = [
   },
 ];
 
-test('DR-1 each finding has facts, layer, evidence and advice', () => {
+test('each finding has facts, layer, evidence and advice', () => {
   for (const { facts, id, severity, layer, says } of CASES) {
     const finding = found(facts, id);
     assert.ok(
@@ -375,13 +375,13 @@ test('DR-1 each finding has facts, layer, evidence and advice', () => {
   }
 });
 
-test('DR-1 a member in another network is shown with each of its routable addresses once', () => {
+test('a member in another network is shown with each of its routable addresses once', () => {
   const addresses = ['/dns/a.test/tcp/1', '/ip4/10.8.0.1/tcp/1', '/ip4/127.0.0.1/tcp/1', '/ip4/10.8.0.1/tcp/2'];
   const members = nobody.members.map((one) => ({ ...one, addresses }));
   assert.match(text(found({ ...nobody, members }, 'other-network')), /last at 10\.8\.0\.1, which/);
 });
 
-test('DR-1 a healthy member has only the all-well finding', () => {
+test('a healthy member has only the all-well finding', () => {
   assert.deepEqual(
     diagnose(WELL).map(({ id }) => id),
     ['all-well'],
@@ -389,7 +389,7 @@ test('DR-1 a healthy member has only the all-well finding', () => {
   for (const { id } of CASES.filter((one) => one.id !== 'all-well')) assert.equal(found(WELL, id), undefined, id);
 });
 
-test('DR-2 the most severe finding gives the verdict', () => {
+test('the most severe finding gives the verdict', () => {
   const facts = { ...nobody, disk: { readOnly: null, corruptRecords: 1, refusedRecords: 1, freeBytes: null } };
   const findings = diagnose(facts);
   const gravity = findings.map(({ severity }) => ['problem', 'warning', 'ok', 'note'].indexOf(severity));
@@ -401,7 +401,7 @@ test('DR-2 the most severe finding gives the verdict', () => {
   assert.equal(reportOf(diagnose(WELL), WELL, '').verdict, 'ok');
 });
 
-test('DR-2 an absent member is no problem, a refusing one is', () => {
+test('an absent member is no problem, a refusing one is', () => {
   const away = diagnose(apart(['cleo'], 'timed-out'));
   assert.ok(away.every(({ severity }) => severity === 'note' || severity === 'ok'));
   assert.equal(found(apart(['cleo'], 'timed-out'), 'nobody-reached'), undefined);
@@ -412,21 +412,21 @@ test('DR-2 an absent member is no problem, a refusing one is', () => {
   );
 });
 
-test('DR-1 a contact time from startup is no sign of life', () => {
+test('a contact time from startup is no sign of life', () => {
   const seen = (lastHeardMs: number | null) => found(apart(ALL, 'refused', { lastHeardMs }), 'nobody-reached')?.seen[0];
   assert.match(seen(600_050) ?? '', /^BEN: not heard since the start; is not listening/);
   assert.match(seen(590_000) ?? '', /^BEN: last heard 10 min ago; /);
   assert.match(seen(null) ?? '', /^BEN: not heard of yet; /);
 });
 
-test('DR-2 all-well is not reported during discovery', () => {
+test('all-well is not reported during discovery', () => {
   assert.deepEqual(
     diagnose(apart(ALL, undefined, {}, { sinceMs: 100, dials: [] })).map(({ id }) => id),
     ['looking'],
   );
 });
 
-test('DR-1 a clock over a minute off is attributed correctly', () => {
+test('a clock over a minute off is attributed correctly', () => {
   const offs = (...all: (number | null)[]) =>
     changed({
       members: [
@@ -449,7 +449,7 @@ test('DR-1 a clock over a minute off is attributed correctly', () => {
   assert.equal(idOf(90_000, null), 'clock-off');
 });
 
-test('DR-1 lists, durations and dial outcomes are formatted', () => {
+test('lists, durations and dial outcomes are formatted', () => {
   assert.deepEqual(
     [[], ['a'], ['a', 'b'], ['a', 'b', 'c', 'd', 'e', 'f']].map((names) => english(nameList(names))),
     ['', 'a', 'a and b', 'a, b, c, d and 2 more'],
@@ -465,7 +465,7 @@ test('DR-1 lists, durations and dial outcomes are formatted', () => {
   assert.equal(new Set(outcomes.map((outcome) => dialAnswerText(outcome))).size, outcomes.length);
 });
 
-test('DR-12 one machine id on unrelated networks is reported', () => {
+test('one machine id on unrelated networks is reported', () => {
   const twins = (ben: readonly string[], cleo: readonly string[], machine = 'pc') =>
     changed({
       members: [
@@ -499,7 +499,7 @@ test('DR-12 one machine id on unrelated networks is reported', () => {
   );
 });
 
-test('DR-15 a blocked connection names the Local Network permission on macOS only', () => {
+test('a blocked connection names the Local Network permission on macOS only', () => {
   const adviceOn = (platform: string, outcome: DialOutcome): readonly boolean[] =>
     [
       text(found({ ...apart(ALL, outcome), platform }, `dial-${outcome}`)),

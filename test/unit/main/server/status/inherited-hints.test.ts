@@ -16,7 +16,7 @@ const NONE: StoreCounts = {
   readOnly: undefined,
 };
 
-test('TS-4, HH-23 unknown hints make closing unsafe', () => {
+test('HH-23 unknown hints make closing unsafe', () => {
   let counts: StoreCounts = { ...NONE, knowsHints: false };
   const inherited = inheritedHints({ counts: () => counts });
   const verdict = (): string => {
@@ -31,7 +31,7 @@ test('TS-4, HH-23 unknown hints make closing unsafe', () => {
   assert.deepEqual([inherited(), verdict()], [0, 'safe']);
 });
 
-test('TS-4 hints queued after startup are not inherited', () => {
+test('hints queued after startup are not inherited', () => {
   let counts: StoreCounts = { ...NONE, hints: new Map([['ben', 2]]) };
   const inherited = inheritedHints({ counts: () => counts });
   counts = {

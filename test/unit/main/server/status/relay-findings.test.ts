@@ -12,12 +12,12 @@ const relaying = (over: Partial<RelayFacts> = {}) => ({ relaying: { own: OFF, re
 const found = (facts: DoctorFacts, layer = 'relay'): readonly string[] =>
   diagnose(facts).flatMap((one) => (one.layer === layer ? `${one.severity} ${one.id}` : []));
 
-test('RL-7 a missing relay is named only if members may be elsewhere', () => {
+test('a missing relay is named only if members may be elsewhere', () => {
   assert.deepEqual(found(apart(['ben'], 'timed-out', { addresses: [IN_OFFICE] }, relaying())), ['note no-relay']);
   assert.deepEqual(found(apart(['ben'], 'timed-out', {}, relaying())), []);
 });
 
-test('RL-7 a relay that is not reached is named, with or without a public address', () => {
+test('a relay that is not reached is named, with or without a public address', () => {
   const network = relaying({ relays: [{ member: 'ben', reservation: 'unreached' }] });
   const atHome = (...addresses: string[]) => apart(['ben', 'cleo'], 'timed-out', { addresses }, network);
   assert.deepEqual(found(atHome(IN_OFFICE)), ['warning relay-no-address']);
@@ -28,7 +28,7 @@ test('RL-7 a relay that is not reached is named, with or without a public addres
   );
 });
 
-test('RL-7 a relay names its own missing address and its changed port', () => {
+test('a relay names its own missing address and its changed port', () => {
   const own = { ...OFF, enabled: true };
   const reachable = relaying({ own: { ...own, announced: [PUBLIC] } });
   assert.deepEqual(found(changed({}, relaying({ own }))), ['warning relay-no-address']);
@@ -37,7 +37,7 @@ test('RL-7 a relay names its own missing address and its changed port', () => {
   assert.deepEqual(found(changed({}, { ...reachable, portsLost: [4000] })), ['warning relay-port-changed']);
 });
 
-test('RL-7 with a working relay, a member that is off is only away', () => {
+test('with a working relay, a member that is off is only away', () => {
   const network = relaying({ relays: [{ member: 'ben', reservation: 'held' }] });
   const findings = diagnose(apart(['cleo'], 'timed-out', { addresses: [IN_OFFICE] }, network));
   assert.deepEqual(
@@ -46,7 +46,7 @@ test('RL-7 with a working relay, a member that is off is only away', () => {
   );
 });
 
-test('RL-7 mDNS answers from before leaving the office blame no firewall', () => {
+test('mDNS answers from before leaving the office blame no firewall', () => {
   const mdns = { on: true, heard: 2, lastAgoMs: 20_000, deafOn: [] };
   assert.deepEqual(found(apart(['ben', 'cleo'], 'refused', { lastHeardMs: 15_000 }, { mdns }), 'firewall'), []);
 });

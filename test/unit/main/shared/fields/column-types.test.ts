@@ -20,7 +20,7 @@ function assertParses(
   assert.deepEqual(Object.fromEntries(Object.keys(wanted).map((input) => [input, parse(input, notation)])), wanted);
 }
 
-test('TB-41 every kind accepts an empty value, and shows and exports a value that does not fit as it is', () => {
+test('every kind accepts an empty value, and shows and exports a value that does not fit as it is', () => {
   assert.equal(new Set(DECLARED_KINDS.map(({ name }) => name)).size, 12);
   for (const { name } of DECLARED_KINDS) {
     const { fits, format, toCell, parse, blank } = type(name);
@@ -34,7 +34,7 @@ test('TB-41 every kind accepts an empty value, and shows and exports a value tha
   assert.equal(type('date').toCell(12), 12);
 });
 
-test('TB-42 a number is read in the notation of the user, with its trailing zeros, and never rounded', () => {
+test('a number is read in the notation of the user, with its trailing zeros, and never rounded', () => {
   assertParses(type('number'), GERMAN, {
     '1,50': '1.50',
     '1.500': '1500',
@@ -54,7 +54,7 @@ test('TB-42 a number is read in the notation of the user, with its trailing zero
   assertParses(type('count'), BRITISH, { '1,500': '1500', '1.500': '1.500', '1,5': '1.5', '+3': '3' });
 });
 
-test('TB-42 an amount may have the sign of its column’s currency, but of no other', () => {
+test('an amount may have the sign of its column’s currency, but of no other', () => {
   assertParses(type('money', { currency: 'EUR' }), GERMAN, {
     '1.516,17 €': '1516.17',
     '-€5': '-5',
@@ -68,7 +68,7 @@ test('TB-42 an amount may have the sign of its column’s currency, but of no ot
   assertParses(type('money', { currency: 'INR' }), BRITISH, { '₹1,200.50': '1200.50' });
 });
 
-test('TB-42 the notation decides the order of day and month only where both are possible', () => {
+test('the notation decides the order of day and month only where both are possible', () => {
   assertParses(type('date'), BRITISH, {
     '3/4/2027': '"2027-04-03"',
     '3/4/27': '"2027-04-03"',
@@ -85,7 +85,7 @@ test('TB-42 the notation decides the order of day and month only where both are 
   });
 });
 
-test('TB-42 the input that a cell starts with is read as the same value', () => {
+test('the input that a cell starts with is read as the same value', () => {
   const values: readonly (readonly [DeclaredKind, unknown])[] = [
     ['number', 1.125],
     ['number', 1.5e-7],
@@ -104,14 +104,14 @@ test('TB-42 the input that a cell starts with is read as the same value', () => 
     }
 });
 
-test('TB-43 choices are matched in any case, and sort by their place', () => {
+test('choices are matched in any case, and sort by their place', () => {
   assertParses(type('choice'), BRITISH, { DONE: '"done"', later: undefined });
   assertParses(type('choices'), BRITISH, { 'Done;open, done': '["done","open"]', 'open, later': undefined });
   assert.ok(type('choice').sortKey('open') < type('choice').sortKey('done'));
   assert.deepEqual(type('choices').filterValues(['open', 'done']), ['open', 'done']);
 });
 
-test('TB-43 numbers show the decimals and the currency of their column, and a result follows its value', () => {
+test('numbers show the decimals and the currency of their column, and a result follows its value', () => {
   const local = (options: Intl.NumberFormatOptions): string => new Intl.NumberFormat(undefined, options).format(12.5);
   assert.equal(type('number', { decimals: 2 }).format(12.5), local({ minimumFractionDigits: 2 }));
   assert.equal(type('money', { currency: 'EUR' }).format(12.5), local({ style: 'currency', currency: 'EUR' }));

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { booleanOf, dateOf, orderOf } from '../../../../../main/shared/fields/spellings.ts';
 
-test('SH-3 dates are read in English, German and French', () => {
+test('dates are read in English, German and French', () => {
   const dates = [
     '2026-03-02',
     '2026/3/2',
@@ -22,7 +22,7 @@ test('SH-3 dates are read in English, German and French', () => {
     assert.equal(dateOf(text), undefined, text);
 });
 
-test('SH-3 an ambiguous order of day and month is not guessed', () => {
+test('an ambiguous order of day and month is not guessed', () => {
   assert.equal(dateOf('03/04/2026'), 'either');
   assert.deepEqual(
     [dateOf('03/04/2026', 'day-first'), dateOf('03/04/2026', 'month-first')],
@@ -38,7 +38,7 @@ test('SH-3 an ambiguous order of day and month is not guessed', () => {
   );
 });
 
-test('SH-2 only spreadsheet words are booleans', () => {
+test('only spreadsheet words are booleans', () => {
   assert.deepEqual(['TRUE', 'wahr', 'Vrai', 'FALSE', 'Falsch', 'faux', 'yes', '1'].map(booleanOf), [
     true,
     true,

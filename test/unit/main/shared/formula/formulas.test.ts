@@ -56,7 +56,7 @@ function errorOf(...args: Parameters<typeof evaluate>): FormulaError {
   return value;
 }
 
-test('FO-1 operators and functions give the results of a spreadsheet, with either separator', () => {
+test('operators and functions give the results of a spreadsheet, with either separator', () => {
   for (const [formula, expected] of SPREADSHEET_CASES)
     for (const written of [formula, ` = ${formula.replaceAll(';', ', ')}`]) {
       const value = evaluate(written);
@@ -71,14 +71,14 @@ test('FO-1 operators and functions give the results of a spreadsheet, with eithe
   assert.equal(evaluate(' = '), null);
 });
 
-test('FO-2 money is decimal', () => {
+test('money is decimal', () => {
   assert.equal(evaluate('price * stock', { price: 19.99, stock: 3 }), 59.97);
   assert.equal(evaluate('1000000.1 - 1000000'), 0.1);
   assert.equal(evaluate('MOD(0.3, 0.1)'), 0);
   assert.equal(evaluate('0 * -1'), 0);
 });
 
-test('FO-3 a name is a field, then a label, in any letter case', () => {
+test('a name is a field, then a label, in any letter case', () => {
   const values = { price: 2, stock: 5, note: 'M8', tags: ['a', 'b'], Extra: 7 };
   assert.equal(evaluate('[Unit price] * [IN STOCK] + PRICE + extra', values), 19);
   assert.equal(evaluate('[Size [mm]]] & Tags & TITLE() & Name', values), 'M8a, bBoltBolt');
@@ -86,14 +86,14 @@ test('FO-3 a name is a field, then a label, in any letter case', () => {
   assert.equal(evaluate('net * 2', values, [formulaColumn('net', 'price * stock')]), 20);
 });
 
-test('FO-4 a formula reads the columns of linked records', () => {
+test('a formula reads the columns of linked records', () => {
   const values = { supplier: 'acme' };
   assert.equal(evaluate('Supplier & [Supplier].[Phone] & supplier.Fax & Supplier.Parent.tel', values), 'Acme555556100');
   assert.equal(evaluate('Supplier.path', values), 'Group/Acme');
   assert.equal(evaluate('Supplier.Parent.Phone'), null);
 });
 
-test('FO-5 an empty cell counts as zero or no text, but an empty date stays empty', () => {
+test('an empty cell counts as zero or no text, but an empty date stays empty', () => {
   assert.equal(evaluate('price + 1 & note'), '1');
   assert.equal(evaluate('AND(price = 0, note = "", Due = "", ISBLANK(Due))'), true);
   assert.equal(evaluate('AVERAGE(price, stock)', { stock: 4 }), 4);
@@ -103,7 +103,7 @@ test('FO-5 an empty cell counts as zero or no text, but an empty date stays empt
   assert.equal(evaluate('AND(Due < TODAY(), Due - TODAY() = -2, Due = "2027-04-01")', { due: '2027-04-01' }), true);
 });
 
-test('FO-6 each failure is a named error with a message', () => {
+test('each failure is a named error with a message', () => {
   const cases: readonly (readonly [string, Values, string, string])[] = [
     ['Prise * 2', {}, '#NAME?', 'There is no column “Prise”.'],
     ['WENN(1, 2)', {}, '#NAME?', 'There is no function WENN.'],
@@ -126,14 +126,14 @@ test('FO-6 each failure is a named error with a message', () => {
   }
 });
 
-test('FO-6 a message follows the language', (context) => {
+test('a message follows the language', (context) => {
   const error = errorOf('1/0');
   context.after(() => useLanguage(() => ENGLISH));
   useLanguage(() => ({ tag: 'de', translations: german }));
   assert.equal(error.message(), 'Die Formel teilt durch null.');
 });
 
-test('FO-7 an error in the text has its place', () => {
+test('an error in the text has its place', () => {
   const cases = [
     ['1 +', 3, 'A value is missing here.'],
     ['SUM(1,,2)', 6, 'A value is missing here.'],
@@ -151,14 +151,14 @@ test('FO-7 an error in the text has its place', () => {
   }
 });
 
-test('FO-8 a cycle is named, also through links, and IFERROR does not hide it', () => {
+test('a cycle is named, also through links, and IFERROR does not hide it', () => {
   const others = [formulaColumn('a', 'IFERROR(b, 0)'), formulaColumn('b', 'result + 1')];
   assert.equal(errorOf('1 + a', {}, others).message(), 'The formula depends on itself: result → a → b → result.');
   assert.equal(errorOf('a', {}, [formulaColumn('a', 'a')]).code, 'cycle');
   assert.equal(errorOf('Supplier.path', { supplier: 'loop' }).code, 'cycle');
 });
 
-test('FO-9 names of JavaScript are names like any other', () => {
+test('names of JavaScript are names like any other', () => {
   for (const name of ['constructor', '__proto__', 'toString', 'globalThis', 'this', 'Supplier.constructor'])
     assert.equal(errorOf(name, { supplier: 'acme' }).code, 'unknown-column', name);
   assert.equal(errorOf('constructor("1")').code, 'unknown-function');
@@ -167,7 +167,7 @@ test('FO-9 names of JavaScript are names like any other', () => {
   assert.equal(evaluate('__proto__ + 1', JSON.parse('{"__proto__": 1}') as Values), 2);
 });
 
-test('FO-10 length, depth, chains, steps and text are bounded', () => {
+test('length, depth, chains, steps and text are bounded', () => {
   const nested = (depth: number, inner: string): string => `${'-ABS('.repeat(depth)}${inner}${')'.repeat(depth)}`;
   const chain = (length: number, formula: (next: string) => string): ColumnSpec[] =>
     Array.from({ length }, (_, at) => formulaColumn(`c${at}`, at === length - 1 ? '1' : formula(`c${at + 1}`)));
@@ -205,7 +205,7 @@ test('FO-10 length, depth, chains, steps and text are bounded', () => {
   assert.match(limitOf('note & note', { note: 'a'.repeat(6_000) }), /build a text/);
 });
 
-test('FO-12 the reference lists exactly the functions, with their parameters', async () => {
+test('the reference lists exactly the functions, with their parameters', async () => {
   const page = await readFile(new URL('../../../../../docs/reference/formulas.md', import.meta.url), 'utf8');
   const listed = Array.from(page.matchAll(/^\| `([A-Z]+\(.*?\))` \|/gm), ([, signature]) => signature);
   assert.deepEqual(listed, FUNCTION_NAMES.map(signatureOf));

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { htmlToMarkdown } from '../../../../../main/shared/html/to-markdown.ts';
 
-test('NT-9 the HTML of a web page is converted to Markdown', () => {
+test('the HTML of a web page is converted to Markdown', () => {
   assert.equal(
     htmlToMarkdown(
       '<meta charset=utf-8><h2><b>Rounds</b></h2><p>Call <b>Ben </b>at <a href="https://example.org/a(b)">the desk</a>,<br>or <i>Cleo</i>.</p><ul><li>one<ol start=3><li>two</li></ol></li><li><input type=checkbox checked> three</li></ul><blockquote><p>four</p><p>five</p></blockquote><pre><code>a *b*\n  c</code></pre><hr>',
@@ -11,13 +11,13 @@ test('NT-9 the HTML of a web page is converted to Markdown', () => {
   );
 });
 
-test('NT-9 cells of a spreadsheet are a table', () => {
+test('cells of a spreadsheet are a table', () => {
   const html =
     '<html><head><style>td {color: red}</style></head><body><!--StartFragment--><table><tr><td>Item</td><td>a|b</td></tr><tr><td colspan=2>Lamp<br>old</td></tr></table><!--EndFragment--></body></html>';
   assert.equal(htmlToMarkdown(html), '| Item | a\\|b |\n| --- | --- |\n| Lamp<br>old |  |');
 });
 
-test('NT-9 row spans do not shift the cells below them', () => {
+test('row spans do not shift the cells below them', () => {
   const html =
     '<table><caption>Without <b>tax</b></caption><tr><th>Region</th><th>Item</th><th>Price</th></tr><tr><td rowspan="2">North</td><td>Apple</td><td rowspan=0>3</td></tr><tr><td>Pear</td></tr><tr><td>South</td><td>Plum</td></tr></table>';
   assert.equal(
@@ -32,7 +32,7 @@ test('NT-9 row spans do not shift the cells below them', () => {
   assert.equal(htmlToMarkdown(wide).match(/a/g)?.length, 300);
 });
 
-test('NT-9 no word of a page is left out', () => {
+test('no word of a page is left out', () => {
   const cases: readonly (readonly [string, string])[] = [
     ['<h3><button>How do I sign in?</button></h3>', '### How do I sign in?'],
     [
@@ -51,7 +51,7 @@ test('NT-9 no word of a page is left out', () => {
   for (const [html, markdown] of cases) assert.equal(htmlToMarkdown(html), markdown);
 });
 
-test('NT-9 superscripts and formulas keep their meaning', () => {
+test('superscripts and formulas keep their meaning', () => {
   const cases: readonly (readonly [string, string])[] = [
     ['10<sup>6</sup> m<sup>2</sup>, H<sub>2</sub>O, x<sup>a/b</sup>', '10⁶ m², H₂O, x^(a/b)'],
     ['<b>1<sup>st</sup></b> word<sup>[1]</sup>', '**1st** word\\[1\\]'],
@@ -65,7 +65,7 @@ test('NT-9 superscripts and formulas keep their meaning', () => {
   for (const [html, markdown] of cases) assert.equal(htmlToMarkdown(html), markdown);
 });
 
-test('NT-9 lists, headings and emphasis of word processors are found', () => {
+test('lists, headings and emphasis of word processors are found', () => {
   const item = (level: number, mark: string, text: string): string =>
     `<p class=MsoListParagraph style='mso-list:l0 level${level} lfo1'><span style='mso-list:Ignore'>${mark}<span>&nbsp;&nbsp; </span></span>${text}<o:p></o:p></p>`;
   assert.equal(
@@ -94,7 +94,7 @@ test('NT-9 lists, headings and emphasis of word processors are found', () => {
   );
 });
 
-test('NT-9 task lists keep their checkboxes', () => {
+test('task lists keep their checkboxes', () => {
   const box = (ticked: boolean, text: string): string =>
     `<li role="checkbox" aria-checked="${ticked}"><img src="data:image/png;base64,AAAA" width="17.6px" height="17.6px" alt="${ticked ? '' : 'un'}checked"><p>${text}</p></li>`;
   assert.equal(
@@ -105,7 +105,7 @@ test('NT-9 task lists keep their checkboxes', () => {
   );
 });
 
-test('NT-9 links and emphasis around paragraphs apply to each paragraph', () => {
+test('links and emphasis around paragraphs apply to each paragraph', () => {
   const cases = [
     [
       '<a href="https://example.org/"><h3>Lamp</h3><div>12 €</div></a>',
@@ -126,7 +126,7 @@ test('NT-9 links and emphasis around paragraphs apply to each paragraph', () => 
   for (const [html, markdown] of cases) assert.equal(htmlToMarkdown(html), markdown);
 });
 
-test('NT-9 special characters are escaped, and unsafe content is dropped', () => {
+test('special characters are escaped, and unsafe content is dropped', () => {
   assert.equal(
     htmlToMarkdown('<p># 1 * 2 [a] snake_case _b_ `c` &lt;b&gt; 3.</p><p>1. x</p><b>d</b>'),
     '\\# 1 \\* 2 \\[a\\] snake_case \\_b\\_ \\`c\\` \\<b> 3.\n\n1\\. x\n\n**d**',
@@ -141,7 +141,7 @@ test('NT-9 special characters are escaped, and unsafe content is dropped', () =>
   assert.equal(typeof htmlToMarkdown('<b>'.repeat(50_000) + 'deep'), 'string');
 });
 
-test('NT-9 hooks write pictures and links, and leave the others to the default', () => {
+test('hooks write pictures and links, and leave the others to the default', () => {
   const markdown = htmlToMarkdown(
     '<p>See<a href="plan.html"> the <b>plan</b> </a>or <a href="https://example.org/">this</a><a href="x">.</a></p><img src="a.png" alt="A [lamp]"><img src="b.png" alt="b">',
     {

@@ -4,7 +4,7 @@ import { picturesIn } from '../../../../../main/shared/links/pictures-in.ts';
 
 const targets = (text: string): readonly string[] => picturesIn(text).map(({ kind, target }) => `${kind} ${target}`);
 
-test('WN-228 pictures are found by name and by address', () => {
+test('pictures are found by name and by address', () => {
   assert.deepEqual(targets('![A \\[dot\\]](dot%201.png) ![[photo.jpg|words]] ![](<with blanks.png> "title")'), [
     'address dot%201.png',
     'name photo.jpg',
@@ -13,14 +13,14 @@ test('WN-228 pictures are found by name and by address', () => {
   assert.deepEqual(targets('{"photo": "![Lamp](Lamp.png)"}'), ['address Lamp.png']);
 });
 
-test('WN-228 links, code and escaped markers are not pictures', () => {
+test('links, code and escaped markers are not pictures', () => {
   assert.deepEqual(
     targets('[plan](plan.png) [[plan]] `![x](x.png)` \\![y](y.png)\n```\n![z](z.png)\n```\n![w](w.png)'),
     ['address w.png'],
   );
 });
 
-test('WN-228 hostile input does not slow down the search for pictures', () => {
+test('hostile input does not slow down the search for pictures', () => {
   for (const piece of ['![', '![[', '![a](', '![a](<', '![a](b)', '```\n', '![\\', '`!['])
     assert.equal(targets(piece.repeat(20_000)).length <= 500, true);
 });

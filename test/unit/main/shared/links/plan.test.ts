@@ -4,14 +4,14 @@ import { planRelink } from '../../../../../main/shared/links/plan.ts';
 import { relinked } from '../../../../../main/shared/links/rewrites.ts';
 import { graphOf, moved, nameOf, SHED } from './vault.ts';
 
-test('NT-22 a link follows a note whose title contains a dot', () => {
+test('a link follows a note whose title contains a dot', () => {
   assert.deepEqual(
     moved(SHED, { 'Release 1.2.md': 'Old/Release 1.3.md' })['Links.md'],
     SHED['Links.md']?.replace('[[Release 1.2]]', '[[Release 1.3]]'),
   );
 });
 
-test('NT-22 a rewritten link keeps its style, heading and words', () => {
+test('a rewritten link keeps its style, heading and words', () => {
   const pairs = [
     ['[[plan]]', '[[next plan]]'],
     ['[[Plan.md#Costs|the *plan*]]', '[[next plan.md#Costs|the *plan*]]'],
@@ -32,14 +32,14 @@ test('NT-22 a rewritten link keeps its style, heading and words', () => {
   }
 });
 
-test('NT-22 a link that the move would capture or make ambiguous is lengthened', () => {
+test('a link that the move would capture or make ambiguous is lengthened', () => {
   const vault = { 'x/roof/Plan.md': '', Draft: '', note: '[[Plan]]' };
   for (const to of ['Plan', 'door/Plan', 'z/z/z/plan.md'])
     assert.equal(moved(vault, { Draft: to })['note'], '[[roof/Plan]]');
   assert.equal(moved({ ...vault, note: '[[Draft]]' }, { Draft: 'door/Plan' })['note'], '[[door/Plan]]');
 });
 
-test('NT-22 the links of a moved note keep their targets', () => {
+test('the links of a moved note keep their targets', () => {
   const text = '[a](b.md#c) [[b]] [c](/desk/g) [h](https://example.org) [me](me.md) [[#top]] [gone](gone.md)';
   const vault = { 'x/me.md': text, 'x/b.md': '', 'desk:g': '' };
   assert.equal(
@@ -53,7 +53,7 @@ test('NT-22 the links of a moved note keep their targets', () => {
   assert.equal(moved(vault, { 'x/me.md': 'desk:z/me.md', 'x/b.md': 'desk:z/b.md' })['desk:z/me.md'], text);
 });
 
-test('NT-22 names that a link cannot spell become addresses', () => {
+test('names that a link cannot spell become addresses', () => {
   assert.equal(
     moved({ plan: '', note: '[[plan#a b|our plan]] ![[plan]]' }, { plan: 'plan [old]' })['note'],
     '[our plan](plan%20%5Bold%5D#a%20b) ![plan \\[old\\]](plan%20%5Bold%5D)',
@@ -62,13 +62,13 @@ test('NT-22 names that a link cannot spell become addresses', () => {
   assert.equal(moved({ C: '', 'C# notes': '', note: '[[C]] [[C# notes]]' }, { C: 'D' })['note'], '[[D]] [[C# notes]]');
 });
 
-test('NT-22 a record’s fields follow a file, and text that only looks like a link stays', () => {
+test('a record’s fields follow a file, and text that only looks like a link stays', () => {
   const record = (link: string): string => `{"Screws": "M4 [steel](20mm)",  "Price": 1.50, "Photo": "See ${link}"}`;
   const vault = { 'old/saw.json': record('![saw](saw.png#top)'), 'old/saw.png': '' };
   assert.equal(moved(vault, { 'old/saw.json': 'new/saw.json' })['new/saw.json'], record('![saw](../old/saw.png#top)'));
 });
 
-test('NT-23 rewrites apply to a later version, and twice even after a swap', () => {
+test('rewrites apply to a later version, and twice even after a swap', () => {
   const vault = { 'A.md': '', 'B.md': '', note: '[[A]] [[B]]' };
   assert.equal(moved(vault, { 'A.md': 'B.md', 'B.md': 'A.md' }, 2)['note'], '[[/shed/B]] [[/shed/A]]');
   assert.equal(moved(vault, { 'A.md': 'A#1.md' }, 2)['note'], '[[A#1]] [[B]]');

@@ -16,7 +16,7 @@ function destinations(vault: Vault, note: string, text = vault[note] ?? ''): rea
   });
 }
 
-test('NT-20 every link and picture of a vault finds its target, also inside a folder', () => {
+test('every link and picture of a vault finds its target, also inside a folder', () => {
   for (const folder of ['', 'Import/Shed/']) {
     const vault = Object.fromEntries(Object.entries(SHED).map(([key, text]) => [folder + key, text]));
     const from = (note: string) => destinations(vault, folder + note).map((key) => key?.slice(folder.length));
@@ -30,7 +30,7 @@ test('NT-20 every link and picture of a vault finds its target, also inside a fo
   }
 });
 
-test('NT-20 the exact path comes first, then the folder, an ending and an alias', () => {
+test('the exact path comes first, then the folder, an ending and an alias', () => {
   const order = ['Plan.md', 'a/Plan.md', 'a/b/c/Plan.md', 'x/Plan.md', 'y/Plan.md', 'a2/b/Plan.md', 'alias.md'];
   for (const [at, key] of order.entries()) {
     const vault = { ...empty(...order.slice(at).toReversed()), 'alias.md': '---\nalias: plan\n---\n' };
@@ -39,14 +39,14 @@ test('NT-20 the exact path comes first, then the folder, an ending and an alias'
   assert.deepEqual(destinations(empty('Masterplan.md', 'desk:Plan.md'), 'note', '[[Plan]]'), [null]);
 });
 
-test('NT-20 an address prefers the note’s folder, and takes an ending only if it is unique', () => {
+test('an address prefers the note’s folder, and takes an ending only if it is unique', () => {
   const from = (...names: readonly string[]) => destinations(empty(...names), 'a/note', '![](p.png)');
   assert.deepEqual(from('p.png', 'a/p.png'), ['a/p.png']);
   assert.deepEqual(from('x/p.png'), ['x/p.png']);
   assert.deepEqual(from('x/p.png', 'y/p.png'), [null]);
 });
 
-test('NT-20 the closest spelling wins; # may be part of a title; other buckets are named', () => {
+test('the closest spelling wins; # may be part of a title; other buckets are named', () => {
   const vault = empty('plan', 'plan.md', 'Plan.md', 'C# notes.md', 'C.md', 'Müll.md', 'desk:a/b.md', 'x/y.md');
   assert.deepEqual(destinations(vault, 'x/note', '[[plan]] [[plan.md]] [[Plan]] [[C# notes#a#b]] [[c#^id]]'), [
     ...['plan', 'plan.md', 'Plan.md', 'C# notes.md › a#b', 'C.md › ^id'],
@@ -57,7 +57,7 @@ test('NT-20 the closest spelling wins; # may be part of a title; other buckets a
   );
 });
 
-test('NT-11 a missing note is created without the link’s heading', () => {
+test('a missing note is created without the link’s heading', () => {
   const targets = ['Budget#May', 'C# notes', 'Bill #12', './near', '/desk/far', '#here'];
   const names = targets.map((target) => newNameOf({ kind: 'name', target }, nameOf('a/note')));
   assert.deepEqual(
@@ -66,7 +66,7 @@ test('NT-11 a missing note is created without the link’s heading', () => {
   );
 });
 
-test('NT-21 links, aliases and tags come from text, front matter and fields, but not from code', () => {
+test('links, aliases and tags come from text, front matter and fields, but not from code', () => {
   const note = [
     '\uFEFF---\ntags: [Oak, "#ash elm", 2026]\naliases:\n  - "Saw, hand"\n  - It\'s\nsee: "[[Front]]"\n# comment\n---',
     '# Title #inline\n\n#oak #12 `#code [[code]]` [web](https://example.org) [plain] [Used] ![x][used]',
@@ -90,7 +90,7 @@ test('NT-21 links, aliases and tags come from text, front matter and fields, but
   assert.deepEqual(scanned('[[plain]] #text', 'text/plain'), { links: [], aliases: [], tags: [] });
 });
 
-test('NT-21 front matter is read as YAML', () => {
+test('front matter is read as YAML', () => {
   for (const [front, tags, aliases = []] of [
     ['tags: [oak, pine] # later', ['oak', 'pine']],
     ['tags:\nRäume:\n  - Halle\n  - Lager', []],
@@ -110,7 +110,7 @@ test('NT-21 front matter is read as YAML', () => {
     }
 });
 
-test('NT-21 a line of thousands of links is scanned whole, and unclosed ones take linear time', () => {
+test('a line of thousands of links is scanned whole, and unclosed ones take linear time', () => {
   const line = Array.from({ length: 3_000 }, (_, at) => `![[a ${at}]] [b](c${at})`).join(' ');
   assert.equal(scanned(line).links.length, 6_000);
   const before = process.cpuUsage();
@@ -119,7 +119,7 @@ test('NT-21 a line of thousands of links is scanned whole, and unclosed ones tak
   assert.ok(process.cpuUsage(before).user < 4e6);
 });
 
-test('NT-21 backlinks are the other keys whose links lead to a key', () => {
+test('backlinks are the other keys whose links lead to a key', () => {
   const graph = graphOf({ ...SHED, 'desk:far': '[[/shed/tools]]', 'desk:near': '[[Tools]]', alias: '[[toolbox]]' });
   const backlinks = (name: string) => backlinksOf(graph, nameOf(name)).map(shown);
   assert.deepEqual(backlinks('Tools.md'), ['desk:far', 'Links.md', 'Pictures.md', 'alias']);
@@ -127,7 +127,7 @@ test('NT-21 backlinks are the other keys whose links lead to a key', () => {
   assert.deepEqual(backlinks('Links.md'), []);
 });
 
-test('NT-24 attachments are the files below a note’s folder that nothing else links to', () => {
+test('attachments are the files below a note’s folder that nothing else links to', () => {
   const graph = graphOf({
     ...empty('a/own.png', 'a/b/deep.png', 'a/shared.png', 'a/both.png', 'far.png', 'a/other'),
     'a/one': '![](own.png) ![[own.png]] ![[deep.png]] ![[shared.png]] ![[both.png]] ![[far.png]] [[other]]',

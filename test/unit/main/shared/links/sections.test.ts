@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { excerptOf, sectionOf } from '../../../../../main/shared/links/sections.ts';
 
-test('NT-27 a heading names its section, however the link spells it', () => {
+test('a heading names its section, however the link spells it', () => {
   const note =
     '---\na: b\n---\n# C\n\n## Use\n\none\n\n# C++\n\n## Use\n\ntwo\n\n### Deep\n\n```\n# Code\n```\n\n## *Why?* [not](x)';
   assert.equal(sectionOf(note, '')?.from, note.indexOf('# C'));
@@ -12,7 +12,7 @@ test('NT-27 a heading names its section, however the link spells it', () => {
   for (const missing of ['Code', 'C#Deep', '?', '^none']) assert.equal(sectionOf(note, missing), undefined, missing);
 });
 
-test('NT-27 a block id names its paragraph, its list item or the block above it', () => {
+test('a block id names its paragraph, its list item or the block above it', () => {
   const note = 'One\nline ^p\n\n- a ^li\n- b\n\n> quote\n> [it][d]\n\n^q\n\n[d]: plan.md';
   assert.equal(excerptOf('![[a.png]]^pic', '^pic'), '![[a.png]]');
   assert.deepEqual(

@@ -7,14 +7,14 @@ const NOTE = { bucket: 'notes', key: 'meetings/monday.md' };
 const names = (target: string, kind: 'name' | 'address' = 'address'): readonly string[] =>
   exactNamesOf({ kind, target }, NOTE).map(({ bucket, key }) => `${bucket}:${key}`);
 
-test('NT-5 addresses are relative to the note, names to the bucket', () => {
+test('addresses are relative to the note, names to the bucket', () => {
   assert.equal(names('tuesday.md')[0], 'notes:meetings/tuesday.md');
   assert.deepEqual(names('../plan%20B.md'), ['notes:plan B.md']);
   assert.equal(names('/desk/a/b')[0], 'desk:a/b');
   assert.deepEqual(names('plan', 'name').slice(0, 2), ['notes:plan', 'notes:plan.md']);
 });
 
-test('NT-6 links lead to the web, mail and notes only', () => {
+test('links lead to the web, mail and notes only', () => {
   const url = (target: string): string | undefined => webUrlOf({ kind: 'address', target });
   assert.equal(url('https://example.org/a b'), 'https://example.org/a%20b');
   assert.equal(url('www.example.org'), 'https://www.example.org/');
@@ -33,7 +33,7 @@ test('NT-6 links lead to the web, mail and notes only', () => {
   }
 });
 
-test('NT-5 every key can be linked to', () => {
+test('every key can be linked to', () => {
   const odd = [
     'plan.md',
     'a/b',

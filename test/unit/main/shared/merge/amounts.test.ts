@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { amountOf, decimalMarkIn, numberOf, readAmount } from '../../../../../main/shared/merge/amounts.ts';
 import { amountOf as amountInWindow, decimalMarkOf } from '../../../../../main/shared/fields/amounts.ts';
 
-test('SH-2 a text is a number only if it survives a round trip', () => {
+test('a text is a number only if it survives a round trip', () => {
   const numbers = { '5': 5, '-3': -3, '0.5': 0.5, '12.25': 12.25, '123456789012345': 123_456_789_012_345 };
   for (const [text, number] of Object.entries(numbers)) assert.equal(numberOf(text, '.'), number, text);
   for (const text of [
@@ -27,7 +27,7 @@ test('SH-2 a text is a number only if it survives a round trip', () => {
   );
 });
 
-test('SH-2 amounts are parsed with a given decimal mark', () => {
+test('amounts are parsed with a given decimal mark', () => {
   const amounts = {
     '118.000': [118, 118_000],
     '1.250.000': [undefined, 1_250_000],
@@ -63,7 +63,7 @@ test('SH-2 amounts are parsed with a given decimal mark', () => {
     assert.deepEqual([amountOf(text, '.'), amountOf(text, ',')], [point, comma], text);
 });
 
-test('SH-2 an ambiguous amount is rejected if the mark is unknown', () => {
+test('an ambiguous amount is rejected if the mark is unknown', () => {
   assert.deepEqual(
     ['118.000', '118,000', '1.250.000', '12.5', '12'].map((text) => amountOf(text, undefined)),
     [undefined, undefined, 1_250_000, 12.5, 12],
@@ -79,7 +79,7 @@ test('SH-2 an ambiguous amount is rejected if the mark is unknown', () => {
   );
 });
 
-test('TB-3 the window sums the same values that an import would write', () => {
+test('the window sums the same values that an import would write', () => {
   for (const text of ['1.516,17 €', '(12,50)', '12,50-', '+7,00', '1.250.000'])
     assert.equal(amountInWindow(text, ','), readAmount(text, ',')?.value, text);
   assert.equal(amountInWindow('12.5 %', '.'), 12.5, 'as it stands there');

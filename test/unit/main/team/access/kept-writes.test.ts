@@ -7,7 +7,7 @@ import { KeptWrites, withoutKept } from '../../../../../main/team/access/kept-wr
 import { KEPT_SETTINGS_ROW, keyRef, MOVES_BUCKET, TEAM_NONCE_BYTES } from '../../../../../p2p/index.ts';
 import { openStore } from '../../../../../storage/index.ts';
 
-test('AX-34 discarding removes all kept rows, and no hint for another member', async (t) => {
+test('discarding removes all kept rows, and no hint for another member', async (t) => {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-test-'));
   const store = await openStore({ dir });
   const kept = new KeptWrites({ store, team: { nonce: new Uint8Array(TEAM_NONCE_BYTES) }, self: 'me', log() {} });

@@ -5,7 +5,7 @@ import { PhoneKeys, phonesForm } from '../../../../../main/server/api/phone/phon
 import { decodeCredentials } from '../../../../../main/base/device/team-credentials.ts';
 import { realParts } from '../../../../../main/server/member/parts.ts';
 
-test('AX-35 credentials carry the access log through a lost store, and have no field for an empty log', async () => {
+test('credentials carry the access log through a lost store, and have no field for an empty log', async () => {
   const identity = await realParts.newIdentity();
   const charter = realParts.foundTeam({ identity, name: 'Workshop', partitions: 8 });
   assert.deepEqual(realParts.introduce(charter, [], new Uint8Array()).bytes, charter.bytes);
@@ -14,7 +14,7 @@ test('AX-35 credentials carry the access log through a lost store, and have no f
   assert.deepEqual(decodeCredentials(bytes).statements, log);
 });
 
-test('AX-33 a phone stays read-only after a restart, and one from an earlier release may write', () => {
+test('a phone stays read-only after a restart, and one from an earlier release may write', () => {
   const keys = new PhoneKeys([], () => 1);
   const { phoneId, code } = keys.expect('Apprentice', true);
   keys.redeem(code);

@@ -44,7 +44,7 @@ function open(t: TestContext) {
   return { member, links, shows };
 }
 
-test('LB-12 linked records are loaded in batches', async (t) => {
+test('linked records are loaded in batches', async (t) => {
   const { member, links, shows } = open(t);
   const ids = Array.from({ length: 1_500 }, newId);
   for (const id of ids.slice(1)) member.keys.set(id, id);
@@ -59,7 +59,7 @@ test('LB-12 linked records are loaded in batches', async (t) => {
   await assert.rejects(links.idOf('people', 'Ada'), /Ada/);
 });
 
-test('LB-12 a linked record follows edits, renames, deletion, undeletion and its columns', async (t) => {
+test('a linked record follows edits, renames, deletion, undeletion and its columns', async (t) => {
   const { member, links, shows } = open(t);
   const id = newId();
   member.keys.set(id, 'Ada');

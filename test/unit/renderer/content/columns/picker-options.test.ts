@@ -9,14 +9,14 @@ import {
   withTicks,
 } from '../../../../../renderer/content/columns/controls/options.ts';
 
-test('FM-16 typing filters the choices, and offers a new one last', () => {
+test('typing filters the choices, and offers a new one last', () => {
   const choices = ['Unused', 'Used up', 'used', 'Geöffnet'];
   assert.deepEqual(optionsAmong(choices, 'Used'), [{ value: 'used' }, { value: 'Used up' }, { value: 'Unused' }]);
   assert.deepEqual(optionsAmong(choices, ' geoff\u0001 '), [{ value: 'Geöffnet' }, { value: 'geoff', isNew: true }]);
   assert.equal(optionsAmong([...choices, 'used'], ' ').length, 4);
 });
 
-test('FM-16 ticks keep what a teammate chose meanwhile, and entries that are no text', () => {
+test('ticks keep what a teammate chose meanwhile, and entries that are no text', () => {
   const ticks = new Map([
     ['a', false],
     ['b', true],
@@ -26,13 +26,13 @@ test('FM-16 ticks keep what a teammate chose meanwhile, and entries that are no 
   assert.deepEqual(withTicks('single', ticks), ['single', 'b', 'c']);
 });
 
-test('FM-16 the user is the first person, and is found as "me"', () => {
+test('the user is the first person, and is found as "me"', () => {
   const people = ['Amelie', 'Zoe'];
   assert.deepEqual(peopleAmong(people, { name: 'Zoe', me: 'me' }, ''), [{ value: 'Zoe' }, { value: 'Amelie' }]);
   assert.deepEqual(peopleAmong(people, { name: 'Zoe', me: 'me' }, 'Me'), [{ value: 'Zoe' }, { value: 'Amelie' }]);
 });
 
-test('FM-17 a link offers records only, also while the search fails', async () => {
+test('a link offers records only, also while the search fails', async () => {
   const row = (key: string, contentType = 'application/json') => ({ key, contentType }) as KeyRow & SearchHit;
   const keys = async () => ({ keys: [row('Acme'), row('Acme.pdf', 'application/pdf')] });
   const search = async () => ({ hits: [row('Old Acme'), row('Acme')], complete: true });

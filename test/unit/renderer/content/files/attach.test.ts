@@ -37,7 +37,7 @@ function member(refuse: (attempt: number) => Error | null) {
   };
 }
 
-test('FI-13 a photo waits for the connection and is written once', async () => {
+test('a photo waits for the connection and is written once', async () => {
   const { ports, puts, waiting } = member((attempt) =>
     attempt === 1 ? new CallError('ENGINE_UNREACHABLE', 'The computer with the notes is not reached.') : null,
   );
@@ -48,7 +48,7 @@ test('FI-13 a photo waits for the connection and is written once', async () => {
   assert.deepEqual([puts.length, new Set(puts.map(({ key, writeId }) => `${key} ${writeId}`)).size], [2, 1]);
 });
 
-test('FI-13 a refused file moves to the upload list', async () => {
+test('a refused file moves to the upload list', async () => {
   const { ports, added, told } = member(() => new Error('The disk is full.'));
   const file = photo('meter.jpg');
   assert.equal(await attachOrQueue(ports, NOTE, file), null);
@@ -56,7 +56,7 @@ test('FI-13 a refused file moves to the upload list', async () => {
   assert.match(told.join(), /^meter\.jpg is not in house\/Meter\. The disk is full\./);
 });
 
-test('FI-18 a field receives all dropped files in order', async () => {
+test('a field receives all dropped files in order', async () => {
   const { ports, added } = member((attempt) => (attempt === 2 ? new Error('The disk is full.') : null));
   const written: string[] = [];
   await attachAll(ports, NOTE, ['1.jpg', '2.jpg', '3.jpg'].map(photo), (markdown) => written.push(markdown) > 0);

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { FileParts } from '../../../../../renderer/content/files/file-parts.ts';
 import { soon } from '../../../../cluster/member-harness.ts';
 
-test('FI-23 a missing part of a PDF does not block other pages', async () => {
+test('a missing part of a PDF does not block other pages', async () => {
   const away = new Set([0, 1, 2, 3, 4, 5, 6]);
   const said: string[] = [];
   const read = (start: number): Promise<Uint8Array<ArrayBuffer>> =>

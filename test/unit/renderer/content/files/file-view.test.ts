@@ -57,7 +57,7 @@ const fileOf = (contentType: string, size: number): object => ({
   file: { contentType, size },
 });
 
-test('FI-14 a running save is never reported as an open', async () => {
+test('a running save is never reported as an open', async () => {
   const { file, given } = await look('Plan.zip', {
     dot: 'a:1',
     value: 'UEsDBA==',
@@ -77,7 +77,7 @@ test('FI-14 a running save is never reported as an open', async () => {
   assert.equal(file.status, 'Saved to /home/anna/Manual');
 });
 
-test('FI-22 a large file is saved by streaming, and only once', async () => {
+test('a large file is saved by streaming, and only once', async () => {
   const { file, read, given } = await look('Manual.pdf', fileOf('application/pdf', 40_000_000));
   assert.equal(file.pages?.size, 40_000_000);
   const saved = file.save();
@@ -94,13 +94,13 @@ test('FI-22 a large file is saved by streaming, and only once', async () => {
   assert.deepEqual([file.transfer, file.status, file.transferError, read], [null, '', '', []]);
 });
 
-test('FI-23 only the start of a large text file is read', async () => {
+test('only the start of a large text file is read', async () => {
   const { file, read } = await look('server.log', fileOf('text/plain', 900_000_000));
   await holds(() => assert.equal(file.text?.length, 256 * 1024));
   assert.deepEqual([file.isCut, read], [true, [0]]);
 });
 
-test('FI-23 a text preview uses the member’s decoding', async () => {
+test('a text preview uses the member’s decoding', async () => {
   const text = { value: 'Größe', charset: 'windows-1252', isGuess: true };
   const { file } = await look('Kunden.txt', fileOf('text/plain', 5), {
     client: { readFile: ({ asText }) => Promise.resolve({ bytes: 'R3L232U=', ...(asText === true && { text }) }) },
@@ -108,7 +108,7 @@ test('FI-23 a text preview uses the member’s decoding', async () => {
   await holds(() => assert.deepEqual([file.text, file.guessedCharset], ['Größe', 'windows-1252']));
 });
 
-test('FI-23 a video streams from its URL; a phone asks before downloading', async () => {
+test('a video streams from its URL; a phone asks before downloading', async () => {
   const { file, read } = await look('Tour.mp4', fileOf('video/mp4', 900_000_000));
   await holds(() => assert.equal(file.url, ADDRESS));
   const phone = await look('Tour.mp4', fileOf('video/mp4', 900_000_000), { addressOf: () => Promise.resolve(null) });
@@ -116,7 +116,7 @@ test('FI-23 a video streams from its URL; a phone asks before downloading', asyn
   assert.deepEqual([read, phone.read], [[], []]);
 });
 
-test('FI-22 the result of a save is reported after its view has closed', async () => {
+test('the result of a save is reported after its view has closed', async () => {
   const { file, given, notices } = await look('Manual.pdf', fileOf('application/pdf', 40_000_000));
   const saved = file.save();
   await holds(() => assert.equal(given.length, 1));
@@ -127,7 +127,7 @@ test('FI-22 the result of a save is reported after its view has closed', async (
   assert.deepEqual(notices, ['Manual.pdf: Saved to /home/anna/Manual']);
 });
 
-test('FI-23 an unavailable preview is retried automatically', async () => {
+test('an unavailable preview is retried automatically', async () => {
   let isThere = false;
   const readFile: FilePorts['client']['readFile'] = () =>
     isThere
@@ -142,7 +142,7 @@ test('FI-23 an unavailable preview is retried automatically', async () => {
   assert.deepEqual([file.text, file.previewError, file.isMissing], ['Bins', '', false]);
 });
 
-test('FI-23 an interrupted video resumes at the same position', async () => {
+test('an interrupted video resumes at the same position', async () => {
   let isThere = false;
   const readFile: FilePorts['client']['readFile'] = () =>
     isThere ? Promise.resolve({ bytes: 'eA==' }) : Promise.reject(new Error('It is on a device that is off.'));
@@ -163,7 +163,7 @@ test('FI-23 an interrupted video resumes at the same position', async () => {
   assert.deepEqual([file.url, file.isMissing], ['', false], 'it is damaged there, and not tried for ever');
 });
 
-test('FI-23 a video in an unknown format is not retried', async () => {
+test('a video in an unknown format is not retried', async () => {
   const { file } = await look('Tour.avi', fileOf('video/mp4', 900_000_000), {
     client: { readFile: () => Promise.resolve({ bytes: 'eA==' }) },
   });

@@ -22,14 +22,14 @@ function find(target: string, complete = true): ReturnType<typeof findTarget> {
   return findTarget(client, { kind: 'name', target }, NOTE);
 }
 
-test('NT-30 a link is called missing only if its note has not moved, is not offline and is not being indexed', async () => {
+test('a link is called missing only if its note has not moved, is not offline and is not being indexed', async () => {
   assert.deepEqual(await find('Old#Costs'), { bucket: 'desk', key: 'New', fragment: 'Costs' });
   assert.deepEqual(await find('Far'), { bucket: 'shed', key: 'Far', fragment: '' });
   assert.equal(await find('Budget', false), 'indexing');
   assert.equal(await find('Budget'), 'missing');
 });
 
-test('NT-28 a number after a bar is a size, and a picture named by a number keeps its description', () => {
+test('a number after a bar is a size, and a picture named by a number keeps its description', () => {
   assert.deepEqual(sizedWords('name', '100x145'), { words: '', width: 100, height: 145 });
   assert.deepEqual(sizedWords('address', 'a|b\\|300'), { words: 'a|b', width: 300 });
   assert.deepEqual(sizedWords('address', '2026'), { words: '2026' });

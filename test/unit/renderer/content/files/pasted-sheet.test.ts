@@ -4,7 +4,7 @@ import { pastedSheet } from '../../../../../renderer/content/files/pasted-sheet.
 
 const clipboard = (text: string, html = '') => ({ getData: (type: string) => (type === 'text/plain' ? text : html) });
 
-test('TB-9 copied cells become a spreadsheet, plain text does not', async () => {
+test('copied cells become a spreadsheet, plain text does not', async () => {
   const cells = 'Item\tPlace\r\n"Lamp\ttall"\tB12\r\n';
   assert.equal(await pastedSheet(clipboard(cells), [])?.text(), cells);
   assert.notEqual(
@@ -16,7 +16,7 @@ test('TB-9 copied cells become a spreadsheet, plain text does not', async () => 
     assert.equal(pastedSheet(clipboard(words), []), null, words);
 });
 
-test('TB-9 a pasted table goes into a folder of its own', () => {
+test('a pasted table goes into a folder of its own', () => {
   const nameBeside = (...folders: string[]): string | undefined =>
     pastedSheet(clipboard('Item\tPlace\nLamp\tB12\n'), folders)?.name;
   assert.equal(nameBeside('Notes'), 'Pasted table.tsv');

@@ -8,7 +8,7 @@ import { CallError, type Client } from '../../../../../renderer/client/client.ts
 
 const pictureOf = (name: string, bytes = name): File => new File([bytes], name, { type: 'image/png' });
 
-test('FI-13 unnamed pictures get different names on each device', async () => {
+test('unnamed pictures get different names on each device', async () => {
   const keys: string[] = [];
   const client = {
     keys: () => Promise.resolve({ keys: [] }),
@@ -21,7 +21,7 @@ test('FI-13 unnamed pictures get different names on each device', async () => {
   for (const key of keys) assert.match(key, /^Picture \d{4}-\d\d-\d\d \d\d\.\d\d\.\d\d [a-z]{4}\.png$/);
 });
 
-test('FI-27 all distinct pictures with the same name are shown', async () => {
+test('all distinct pictures with the same name are shown', async () => {
   const version = (at: number, value: string): Sibling =>
     ({
       dot: `a:${at}`,

@@ -67,7 +67,7 @@ class Member {
 const fileOf = (bytes: Uint8Array, name = 'manual.pdf', type = 'application/pdf'): File =>
   new File([Buffer.from(bytes)], name, { type, lastModified: 7 });
 
-test('FI-12 a window sends a file’s missing parts only', async () => {
+test('a window sends a file’s missing parts only', async () => {
   const member = new Member();
   const progress: number[] = [];
   await sendFile(
@@ -89,7 +89,7 @@ test('FI-12 a window sends a file’s missing parts only', async () => {
   assert.deepEqual(member.sent.toSorted(), [1, 2]);
 });
 
-test('FI-30 a window cuts by content if the member asks for it', async () => {
+test('a window cuts by content if the member asks for it', async () => {
   const member = new Member();
   member.generation = 'g';
   const bytes = randomBytes(3_000_000);
@@ -100,7 +100,7 @@ test('FI-30 a window cuts by content if the member asks for it', async () => {
   for (const [offset, part] of member.parts) assert.ok(part.equals(bytes.subarray(offset, offset + part.length)));
 });
 
-test('FI-12 a phone without crypto.subtle also sends only the missing parts', async (context) => {
+test('a phone without crypto.subtle also sends only the missing parts', async (context) => {
   Object.assign(globalThis, { isSecureContext: false });
   context.after(() => Object.assign(globalThis, { isSecureContext: true }));
   const member = new Member();
@@ -110,7 +110,7 @@ test('FI-12 a phone without crypto.subtle also sends only the missing parts', as
   assert.deepEqual(member.sent, [1]);
 });
 
-test('FI-12 a stopped upload keeps its parts and writes no key', async () => {
+test('a stopped upload keeps its parts and writes no key', async () => {
   const member = new Member();
   const stop = new AbortController();
   await assert.rejects(
@@ -125,14 +125,14 @@ test('FI-12 a stopped upload keeps its parts and writes no key', async () => {
   assert.equal(member.file, undefined);
 });
 
-test('FI-12 an isolated device stores a file locally', async () => {
+test('an isolated device stores a file locally', async () => {
   const member = new Member();
   member.isAlone = true;
   await sendFile(member.api, { name: NAME, file: fileOf(BYTES), contentType: 'a/b' });
   assert.equal(member.parts.size, 3);
 });
 
-test('FI-15 a file under the name of a deleted one replaces the deletion', async () => {
+test('a file under the name of a deleted one replaces the deletion', async () => {
   const member = new Member();
   for (const key of [NAME.key, 'meter.jpg']) member.deletions.set(key, `deletion of ${key}`);
   await sendFile(member.api, { name: NAME, file: fileOf(BYTES), contentType: 'a/b' });
@@ -145,7 +145,7 @@ test('FI-15 a file under the name of a deleted one replaces the deletion', async
   );
 });
 
-test('FI-12 a file is put together from its parts', async () => {
+test('a file is put together from its parts', async () => {
   const readFile = ({ offset }: Params<'readFile'>): Promise<{ bytes: string }> =>
     Promise.resolve({
       bytes: Buffer.from(BYTES.subarray(offset, (Math.floor(offset / PART_BYTES) + 1) * PART_BYTES)).toString('base64'),
@@ -160,7 +160,7 @@ test('FI-12 a file is put together from its parts', async () => {
   assert.ok(Buffer.from(await blob.arrayBuffer()).equals(BYTES));
 });
 
-test('FI-13 a file in a note gets a free name', async () => {
+test('a file in a note gets a free name', async () => {
   const member = new Member();
   const note = { bucket: 'b', key: 'plans/roof.md' };
   member.keysThere = ['plans/plan (1).png'];
@@ -176,7 +176,7 @@ test('FI-13 a file in a note gets a free name', async () => {
   ]);
 });
 
-test('FI-13 two files with the same name, added together, get different keys', async () => {
+test('two files with the same name, added together, get different keys', async () => {
   const member = new Member();
   await Promise.all(
     [1, 2].map(() =>

@@ -29,7 +29,7 @@ function uploadsWith(put: (key: string) => Promise<unknown>, isWithoutFolders = 
   return new Uploads({ client, beginBucket: () => Promise.resolve(), isWithoutFolders: () => isWithoutFolders });
 }
 
-test('FI-15 files are uploaded one at a time, under unused names', async () => {
+test('files are uploaded one at a time, under unused names', async () => {
   const keys: string[] = [];
   const uploads = uploadsWith((key) => Promise.resolve((keys.push(key), WRITTEN)));
   uploads.add(PLACE, [fileOf('a.png'), fileOf('b.png')]);
@@ -39,7 +39,7 @@ test('FI-15 files are uploaded one at a time, under unused names', async () => {
   assert.deepEqual(uploads.all, []);
 });
 
-test('FI-15 a team’s first file creates a folder', () => {
+test('a team’s first file creates a folder', () => {
   const put = () => Promise.resolve(WRITTEN);
   assert.deepEqual([uploadsWith(put, true).place, uploadsWith(put).place], [{ bucket: 'Notes', folder: '' }, null]);
   const uploads = uploadsWith(put, true);
@@ -49,7 +49,7 @@ test('FI-15 a team’s first file creates a folder', () => {
   assert.equal(uploads.place?.bucket, 'Notes');
 });
 
-test('FI-15 a failed upload shows its error and can be retried', async () => {
+test('a failed upload shows its error and can be retried', async () => {
   let isBroken = true;
   const uploads = uploadsWith((key) =>
     isBroken && key.endsWith('a 2.png') ? Promise.reject(new Error('the disk is full')) : Promise.resolve(WRITTEN),
@@ -75,7 +75,7 @@ test('FI-15 a failed upload shows its error and can be retried', async () => {
   );
 });
 
-test('FI-12 uploads resume when the member is reachable again', async () => {
+test('uploads resume when the member is reachable again', async () => {
   let isReached = false;
   const keys: string[] = [];
   const uploads = uploadsWith((key) =>
@@ -113,7 +113,7 @@ test('FI-12 uploads resume when the member is reachable again', async () => {
   assert.deepEqual(keys, ['scans/boiler.jpg', 'scans/roof.jpg']);
 });
 
-test('FI-26 a window lists the unfinished uploads of a closed window', async (context) => {
+test('a window lists the unfinished uploads of a closed window', async (context) => {
   context.mock.timers.enable({ apis: ['Date', 'setTimeout', 'setInterval'], now: 1_000_000 });
   const items = new Map<string, string>();
   const storage: Storage = {
@@ -175,7 +175,7 @@ test('FI-26 a window lists the unfinished uploads of a closed window', async (co
   assert.equal(items.size, 0, 'it is there');
 });
 
-test('FI-16 previews never run a file’s scripts', () => {
+test('previews never run a file’s scripts', () => {
   const shown = (type: string): unknown => previewOf(type, true);
   assert.deepEqual(['image/png', 'application/pdf', 'video/mp4', 'audio/ogg', 'text/plain; charset=utf-8'].map(shown), [
     'picture',
@@ -190,7 +190,7 @@ test('FI-16 previews never run a file’s scripts', () => {
     assert.equal(shown(type), null);
 });
 
-test('FI-8 a picked file gets its content type', () => {
+test('a picked file gets its content type', () => {
   const file = (contentType: string) => ({ encoding: 'base64', contentType }) as const;
   const model = mergeModel(
     reading([sibling('a:1', 'AAAA', file('image/png')), sibling('b:1', 'BBBB', file('application/pdf'))]),
@@ -208,7 +208,7 @@ test('FI-8 a picked file gets its content type', () => {
   });
 });
 
-test('FI-18 a field links to pictures and files in Markdown', () => {
+test('a field links to pictures and files in Markdown', () => {
   assert.deepEqual(linksIn('See ![plan \\[1\\]](plan%20%5B1%5D.png) and [b](b.pdf)'), [
     { isPicture: true, words: 'plan [1]', target: 'plan%20%5B1%5D.png' },
     { isPicture: false, words: 'b', target: 'b.pdf' },

@@ -47,7 +47,7 @@ function inputError(kind: 'number' | 'date', typed: string): string | null {
   return 'fault' in parsed ? parsed.fault : null;
 }
 
-test('LV-48 an array that loses its last item stays a checklist', () => {
+test('an array that loses its last item stays a checklist', () => {
   const source = '[{"id": "a", "text": "Milk", "done": false}]';
   const emptied = removeItem(source, '"a"');
   assert.equal(emptied, '[]');
@@ -59,7 +59,7 @@ test('LV-48 an array that loses its last item stays a checklist', () => {
   ]);
 });
 
-test('FM-1 a parse error gives its line and column', () => {
+test('a parse error gives its line and column', () => {
   const faults: readonly (readonly [string, RegExp])[] = [
     ['{\n  "a": 1,\n}', /^Line 2, column 9: this comma is one too many/],
     ['[1 2]', /column 4: a comma or \] is missing before this/],
@@ -83,7 +83,7 @@ test('FM-1 a parse error gives its line and column', () => {
   }
 });
 
-test('FM-5 the structure of the data decides its form', () => {
+test('the structure of the data decides its form', () => {
   const formOf = (source: string): string => {
     const shape = shapeOf(source);
     return shape.form === 'none' ? shape.is : shape.form;
@@ -129,7 +129,7 @@ test('FM-5 the structure of the data decides its form', () => {
   );
 });
 
-test('FM-2 an inserted item or field follows the existing layout', () => {
+test('an inserted item or field follows the existing layout', () => {
   const item = { id: 'n', text: 'new', done: false };
   assert.equal(
     appendItems('{\n  "items": []\n}', [item]),
@@ -155,14 +155,14 @@ test('FM-2 an inserted item or field follows the existing layout', () => {
   assert.equal(renameField(setField('{"a": 1.0}', 'a', '1.00'), 'a', 'é"'), '{"é\\"": 1.00}');
 });
 
-test('FM-2 editing a missing item or field changes nothing', () => {
+test('editing a missing item or field changes nothing', () => {
   for (const source of ['{"items":[]}', '{', '7']) {
     assert.equal(setItemDone(source, '"x"', true), source);
     assert.equal(setField(source, 'x', '1'), source);
   }
 });
 
-test('FM-7 each kind of field accepts its own values', () => {
+test('each kind of field accepts its own values', () => {
   const kinds = fieldsOf(
     '{"a":"x","b":"2026-02-28","c":"2026-02-30","d":-1.50e3,"e":true,"f":null,"g":{"h":[]},"i":"\\u0007"}',
   ).map(({ kind }) => kind);
@@ -178,7 +178,7 @@ test('FM-7 each kind of field accepts its own values', () => {
   assert.equal(fieldNameError('b', ['a']), null);
 });
 
-test('FM-6 a change of kind loses nothing', () => {
+test('a change of kind loses nothing', () => {
   const to = (written: string, kind: RecordField['kind']): string | undefined =>
     convert(fieldsOf(`{"x":${written}}`)[0]!, kind, '2026-11-20');
   assert.deepEqual([to('"12"', 'number'), to('"twelve"', 'number'), to('1.0', 'text')], ['12', undefined, '"1.0"']);
@@ -198,7 +198,7 @@ test('FM-6 a change of kind loses nothing', () => {
   assert.equal(initialValue('date', '2026-11-20'), '"2026-11-20"');
 });
 
-test('FM-6 a field keeps its place and kind while edited', () => {
+test('a field keeps its place and kind while edited', () => {
   const memory = new FieldMemory();
   const look = (source: string) => memory.show(fieldsOf(source)).map(({ key, shown }) => [key, shown] as const);
   const [first, second] = look('{"a":"2026","b":1}');
@@ -215,7 +215,7 @@ test('FM-6 a field keeps its place and kind while edited', () => {
 
 const LIST = '[{"id":1,"text":"one two"},{"id":2,"text":"","done":true},{"id":3,"text":"three"}]';
 
-test('FM-3 Enter splits an item at the caret', () => {
+test('Enter splits an item at the caret', () => {
   const texts = (source: string): readonly string[] => itemsOf(source).map(({ text }) => text);
   const split = enter(LIST, itemsOf(LIST), '1', { from: 3, to: 4 }, 'n');
   assert.deepEqual(texts(split.source), ['one', 'two', '', 'three']);
@@ -239,7 +239,7 @@ test('FM-3 Enter splits an item at the caret', () => {
   );
 });
 
-test('FM-3 removing an item focuses its neighbour', () => {
+test('removing an item focuses its neighbour', () => {
   const items = itemsOf(LIST);
   assert.deepEqual(remove(LIST, items, '2', 'before').focus, { key: '1', at: 7 });
   assert.deepEqual(remove(LIST, items, '2', 'behind').focus, { key: '3', at: 0 });
@@ -247,7 +247,7 @@ test('FM-3 removing an item focuses its neighbour', () => {
   assert.deepEqual(remove(LIST, items.slice(1, 2), '2', 'before').focus, { key: null, at: 0 });
 });
 
-test('FM-3 an item moves past visible ones, up to the ends', () => {
+test('an item moves past visible ones, up to the ends', () => {
   const items = itemsOf(LIST);
   const shown = items.filter(({ done }) => !done);
   const keys = (source: string | undefined): readonly string[] =>
@@ -258,7 +258,7 @@ test('FM-3 an item moves past visible ones, up to the ends', () => {
   assert.equal(positionText(items, '3'), 'Place 3 of 3');
 });
 
-test('FM-6 a checklist stays a checklist after a paste from an office program', () => {
+test('a checklist stays a checklist after a paste from an office program', () => {
   const typed = fromField('Budget\vQ3\u0007 non\u001estop', '');
   assert.equal(typed, 'Budget\nQ3 non-stop');
   assert.deepEqual(
@@ -272,7 +272,7 @@ test('FM-6 a checklist stays a checklist after a paste from an office program', 
   );
 });
 
-test('FM-3 pasted lines become items without list marks', () => {
+test('pasted lines become items without list marks', () => {
   assert.equal(pastedItems('one line\n\n'), undefined);
   const texts = (text: string): readonly string[] | undefined => pastedItems(text)?.map((item) => item.text);
   assert.deepEqual(pastedItems('- [x] a\r\n- [ ] b\n\n  - [X] c'), [
@@ -315,7 +315,7 @@ test('FM-3 pasted lines become items without list marks', () => {
   );
 });
 
-test('WN-133 pasted text that only resembles list markers is kept', () => {
+test('pasted text that only resembles list markers is kept', () => {
   for (const lines of [
     ['24. December: closed', '5) shelf five', '-10 °C: drain the hose'],
     ['1. January: closed', '2. January: closed'],
@@ -336,7 +336,7 @@ test('WN-133 pasted text that only resembles list markers is kept', () => {
   }
 });
 
-test('WN-133 every pasted line is added, and done items are removed in bulk', () => {
+test('every pasted line is added, and done items are removed in bulk', () => {
   const lines = Array.from({ length: 2_500 }, (_, index) => `Line ${index}`);
   const fresh = (pastedItems(lines.join('\n')) ?? []).map((item, index) => ({
     ...item,
@@ -360,13 +360,13 @@ test('WN-133 every pasted line is added, and done items are removed in bulk', ()
   );
 });
 
-test('WN-134 a date is typed as year, month and day', () => {
+test('a date is typed as year, month and day', () => {
   for (const day of ['2026-12-01', ' 2028-02-29 ', '']) assert.equal(inputError('date', day), null);
   for (const typed of ['12/01/2026', '2026-02-30', '61201-02-02', '2026-12'])
     assert.match(inputError('date', typed) ?? '', /2026-12-01/);
 });
 
-test('FM-9 each template opens in its own form', () => {
+test('each template opens in its own form', () => {
   const forms = TEMPLATES.map(({ kind, text }) => [kind, shapeOf(text).form]);
   assert.deepEqual(forms, [
     ['note', 'none'],
@@ -382,7 +382,7 @@ test('FM-9 each template opens in its own form', () => {
   assert.equal(templateOf('note').text, '');
 });
 
-test('FM-10 continuous typing is one undo step, and steps are bounded', () => {
+test('continuous typing is one undo step, and steps are bounded', () => {
   let edits = opened('');
   const write = (text: string, what: string, goesOn: boolean): void =>
     void (edits = edited(edits, replacement(edits.text, text), what, goesOn));
@@ -399,7 +399,7 @@ test('FM-10 continuous typing is one undo step, and steps are bounded', () => {
   assert.equal(edits.text, '', 'all the way back is still where it began');
 });
 
-test('FM-11 a keystroke reuses the objects of all other items', () => {
+test('a keystroke reuses the objects of all other items', () => {
   const items = Array.from({ length: 20 }, (_, at) => ({
     id: `i${at}`,
     text: `Item ${at}`,
@@ -423,7 +423,7 @@ test('FM-11 a keystroke reuses the objects of all other items', () => {
   );
 });
 
-test('FM-11 a keystroke reuses the objects of all other fields', () => {
+test('a keystroke reuses the objects of all other fields', () => {
   const memory = new FieldMemory();
   const show = (source: string) => memory.show(fieldsOf(source));
   const before = show('{"a":1,"b":"two","c":true}');

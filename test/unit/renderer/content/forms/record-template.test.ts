@@ -5,7 +5,7 @@ import { fieldsIn, isAmongRecords, recordTemplate } from '../../../../../rendere
 
 const rows = (...values: readonly unknown[]) => values.map((value) => ({ text: JSON.stringify(value) }));
 
-test('WN-162 a new record has its neighbours’ shared fields, empty', () => {
+test('a new record has its neighbours’ shared fields, empty', () => {
   const found = recordTemplate(
     rows(
       { room: 'Lab', legs: null, lit: true },
@@ -20,13 +20,13 @@ test('WN-162 a new record has its neighbours’ shared fields, empty', () => {
   assert.deepEqual([fieldsIn(found), fieldsIn('{}')], [['room', 'legs', 'lit'], []]);
 });
 
-test('WN-162 a new key is a record only if most others are', () => {
+test('a new key is a record only if most others are', () => {
   assert.equal(isAmongRecords(rows({ a: 1 }, { a: 2 }), 0), true);
   assert.equal(isAmongRecords(rows({ a: 1 }, { a: 2 }), 2), false);
   assert.equal(isAmongRecords(rows({ a: 1 }), 0), false);
 });
 
-test('FM-18 a new record stores no value for declared columns', () => {
+test('a new record stores no value for declared columns', () => {
   const found = recordTemplate(rows({ stock: 1, room: 'A' }, { stock: 2, room: 'B' }), [{ field: 'stock' }]);
   assert.deepEqual(fieldsIn(found), ['room']);
 });

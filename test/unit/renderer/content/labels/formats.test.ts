@@ -7,7 +7,7 @@ const corners = (id: string, count: number, skipped: number): string[][] =>
     page.map(({ left, top }) => `${left.toFixed(2)} ${top.toFixed(2)}`),
   );
 
-test('LB-15 labels fill a sheet row by row, from the chosen position', () => {
+test('labels fill a sheet row by row, from the chosen position', () => {
   assert.deepEqual(corners('a4-21', 4, 19), [
     ['73.25 243.75', '139.29 243.75'],
     ['7.21 15.15', '73.25 15.15'],

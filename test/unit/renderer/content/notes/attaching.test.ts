@@ -5,7 +5,7 @@ import type { EditorView } from '@codemirror/view';
 import { attaching, putFile, type Attach, type ClosedNote } from '../../../../../renderer/content/notes/attaching.ts';
 import { noteState } from './notes.ts';
 
-test('NT-13 a picture is not inserted into an editor made read-only by a conflict', async () => {
+test('a picture is not inserted into an editor made read-only by a conflict', async () => {
   let arrive = (_: string): void => undefined;
   const late: (ClosedNote & { readonly markdown: string })[] = [];
   const attach: Attach = {

@@ -20,7 +20,7 @@ function after(command: StateCommand, marked: string): string | null {
   return command({ state, dispatch: (transaction) => (state = transaction.state) }) ? state.doc.toString() : null;
 }
 
-test('NT-60 no command breaks a table', () => {
+test('no command breaks a table', () => {
   for (const command of [setLines('quote'), setLines('h1'), setLines('tick'), insertCode, insertTable])
     assert.equal(after(command, '| a | b |\n|---|---|\n| ‹c› | d |'), null);
   assert.equal(after(insertLink, '| a | b |\n|---|---|\n| ‹c | d› |'), null);

@@ -20,7 +20,7 @@ import {
 } from '../../../../../renderer/content/notes/page-keys.ts';
 import { after, noteState } from './notes.ts';
 
-test('NT-3 inline formats are toggled on and off', () => {
+test('inline formats are toggled on and off', () => {
   const strong = toggleSpan('strong');
   assert.equal(after(strong, 'call |Ben| now'), 'call **|Ben|** now');
   assert.equal(after(strong, 'call **B|en** now'), 'call B|en now');
@@ -34,7 +34,7 @@ test('NT-3 inline formats are toggled on and off', () => {
   assert.equal(after(toggleSpan('code'), 'a| b |c'), 'a `|b|` c', 'blanks at the ends stay outside');
 });
 
-test('NT-3 line formats are toggled on and off', () => {
+test('line formats are toggled on and off', () => {
   assert.equal(after(setLines('h2'), 'Ti|tle'), '## Ti|tle');
   assert.equal(after(setLines('h1'), '### Ti|tle'), '# Ti|tle');
   assert.equal(after(setLines('h1'), '# Ti|tle'), 'Ti|tle');
@@ -45,25 +45,25 @@ test('NT-3 line formats are toggled on and off', () => {
   assert.equal(after(setLines('text'), '> - o|ne'), '> o|ne');
 });
 
-test('NT-3 the toolbar shows the formats at the cursor', () => {
+test('the toolbar shows the formats at the cursor', () => {
   const { spans, line } = formatsAt(noteState('- [ ] call **Be|n** now'));
   assert.deepEqual([[...spans], line], [['strong'], 'tick']);
   assert.equal(formatsAt(noteState('Na|me\n====')).line, 'h1');
 });
 
-test('NT-3 toggling a checkbox changes one character', () => {
+test('toggling a checkbox changes one character', () => {
   assert.equal(after(toggleTick(), '  * [ ] o|ne'), '  * [x] o|ne');
   assert.equal(after(toggleTick(), '1. [X] o|ne'), '1. [ ] o|ne');
   assert.equal(after(toggleTick(), 'o|ne'), null);
 });
 
-test('NT-3 links and code begin at the cursor', () => {
+test('links and code begin at the cursor', () => {
   assert.equal(after(insertLink, 'see |the plan| now'), 'see [the plan](|) now');
   assert.equal(after(insertLink, 'see |'), 'see [[|');
   assert.equal(after(insertCode, '```|'), '````\n```|\n````');
 });
 
-test('NT-4 Backspace removes a marker, and Tab indents an item', () => {
+test('Backspace removes a marker, and Tab indents an item', () => {
   assert.equal(after(dropMark, '# |Title'), '|Title');
   assert.equal(after(dropMark, '- [ ] |one'), '|one');
   assert.equal(after(dropMark, '- a\n  - |b'), '- a\n- |b');
@@ -75,7 +75,7 @@ test('NT-4 Backspace removes a marker, and Tab indents an item', () => {
   assert.equal(after(indent, 'te|xt'), null);
 });
 
-test('NT-12 a blank line separates text from a preceding list or quote', () => {
+test('a blank line separates text from a preceding list or quote', () => {
   assert.equal(after(endBlock, '- a\n- |'), '- a\n\n|');
   assert.equal(after(endBlock, '- [x] a\n- [ ] |'), '- [x] a\n\n|');
   assert.equal(after(endBlock, '> a\n> |'), '> a\n\n|');
@@ -89,7 +89,7 @@ test('NT-12 a blank line separates text from a preceding list or quote', () => {
   assert.equal(after(setLines('text'), '|1. a\n2. b|'), '|a\nb|');
 });
 
-test('NT-12 three dashes make a rule, except in code', () => {
+test('three dashes make a rule, except in code', () => {
   const third: StateCommand = ({ state, dispatch }) => {
     const { head } = state.selection.main;
     const written = typedRule(state, head, head, '-');
@@ -103,13 +103,13 @@ test('NT-12 three dashes make a rule, except in code', () => {
   assert.equal(after(third, '<!--\nwords\n--|'), null);
 });
 
-test('NT-4 Backspace and Delete remove a whole picture', () => {
+test('Backspace and Delete remove a whole picture', () => {
   assert.equal(after(dropPicture(-1), 'a ![b](c.png)|'), 'a |');
   assert.equal(after(dropPicture(1), '|![[c.png]] d'), '| d');
   assert.equal(after(dropPicture(-1), '![b](c.pn|g)'), null);
 });
 
-test('NT-7 blank lines separate a new table from the surrounding text', () => {
+test('blank lines separate a new table from the surrounding text', () => {
   const table = '|  |  |  |\n| --- | --- | --- |\n|  |  |  |\n|  |  |  |';
   assert.equal(after(insertTable, 'a|b\nc'), `ab\n\n|${table}\n\nc`);
   assert.equal(after(insertTable, 'a\n\n|\n\nb'), `a\n\n|${table}\n\nb`);

@@ -32,7 +32,7 @@ function entered(marked: string, { typed = '', then }: Before = {}): string | nu
   return runSlashCommand(view as unknown as EditorView) ? view.state.doc.toString() : null;
 }
 
-test('NT-3 a slash command followed by Enter starts the block', () => {
+test('a slash command followed by Enter starts the block', () => {
   assert.equal(entered('|', { typed: '/heading 2' }), '## ');
   assert.equal(entered('Words\n\n/lis|', { typed: 't' }), 'Words\n\n- ');
   assert.match(entered('/|', { typed: 'table' }) ?? '', /^\|.*\|\n\| *---/);
@@ -45,7 +45,7 @@ test('NT-3 a slash command followed by Enter starts the block', () => {
   for (const text of ['and|', '```\n|\n```']) assert.equal(entered(text, { typed: '/table' }), null, text);
 });
 
-test('NT-3 a block is found by its translated name and by its English name', (t) => {
+test('a block is found by its translated name and by its English name', (t) => {
   const language = { tag: 'de', translations: german };
   useLanguage(() => language);
   t.after(() => useLanguage(() => ENGLISH));
@@ -53,7 +53,7 @@ test('NT-3 a block is found by its translated name and by its English name', (t)
   for (const typed of ['/zitat', '/quote']) assert.equal(entered('|', { typed }), '> ', typed);
 });
 
-test('NT-3 Enter keeps a path that looks like a slash command', () => {
+test('Enter keeps a path that looks like a slash command', () => {
   for (const text of ['|/code', '/code|', '/co|de']) assert.equal(entered(text), null, text);
   assert.equal(entered('|code', { typed: '/' }), null, 'the cursor is before the word');
   assert.equal(

@@ -6,7 +6,7 @@ import { skippedPicturesText, separateBlocks } from '../../../../../renderer/con
 
 const fromHtml = (html: string): string | null => readHtml(html)?.markdown ?? null;
 
-test('NT-9 a line that looks like Markdown is escaped', () => {
+test('a line that looks like Markdown is escaped', () => {
   const lines = ['>5 kg', '> 5 kg', 'Total', '-', 'Sum', '===', 'a | b', '--- | :-:', '#', '1.', '+'];
   const markdown = fromHtml(`<b>x</b><p>${lines.map((line) => line.replace('>', '&gt;')).join('<br>')}</p>`) ?? '';
   const [, text] = piecesOf(markdown);
@@ -14,7 +14,7 @@ test('NT-9 a line that looks like Markdown is escaped', () => {
   assert.equal(fromHtml('<h2>Learn C #</h2>'), '## Learn C \\#');
 });
 
-test('NT-9 pasted lists and tables do not absorb the adjacent text', () => {
+test('pasted lists and tables do not absorb the adjacent text', () => {
   const [table, empty] = ['| a |\n| --- |\n| 1 |', { before: '', behind: '', next: '' }];
   assert.deepEqual(separateBlocks(table, empty), [table, '']);
   assert.deepEqual(separateBlocks(table, { ...empty, next: 'Call Ben' }), [table, '\n']);
@@ -23,7 +23,7 @@ test('NT-9 pasted lists and tables do not absorb the adjacent text', () => {
   assert.deepEqual(separateBlocks('- a\n\n**b** ', { ...empty, behind: 'Ben', next: 'x' }), ['- a\n\n**b** ', '']);
 });
 
-test('NT-9 HTML without formatting is pasted as plain text', () => {
+test('HTML without formatting is pasted as plain text', () => {
   for (const html of [
     '',
     'a',
@@ -36,7 +36,7 @@ test('NT-9 HTML without formatting is pasted as plain text', () => {
     assert.equal(fromHtml(html), null, html);
 });
 
-test('NT-9 pictures are pasted, linked or counted as missing', () => {
+test('pictures are pasted, linked or counted as missing', () => {
   const bytes = Buffer.alloc(300, 7);
   const data = `<img src="data:image/png;base64,${bytes.toString('base64')}" alt="Lamp">`;
   const pasted = readHtml(
@@ -59,7 +59,7 @@ test('NT-9 pictures are pasted, linked or counted as missing', () => {
   assert.equal(skippedPicturesText({ linked: 0, missing: 0 }), '');
 });
 
-test('NT-9 a word processor’s pictures are taken from its RTF', () => {
+test('a word processor’s pictures are taken from its RTF', () => {
   const html = '<p>a<img src="file:///C:/clip_1.png">b<img src="file:///C:/clip_2.jpg"></p>';
   const picture = (kind: string, hex: string): string =>
     `{\\*\\shppict{\\pict{\\*\\picprop{\\sp{\\sn x}{\\sv 1}}}\\picw10\\pich10\\${kind}blip\\bliptag-12{\\*\\blipuid 00ff}\r\n${hex}}}{\\nonshppict{\\pict\\wmetafile8 0102}}`;

@@ -24,7 +24,7 @@ function note(...values: readonly (string | null)[]) {
   return { client, text: () => kept.read.siblings[0]?.value };
 }
 
-test('FI-13 a late picture is inserted at its original position', async () => {
+test('a late picture is inserted at its original position', async () => {
   const { client, text } = note('\uFEFFNew first line\r\nPhotos: \r\nEnd, and more\r\n');
   const left = { text: 'Photos: \nEnd\n', at: 8 };
   assert.deepEqual(
@@ -34,7 +34,7 @@ test('FI-13 a late picture is inserted at its original position', async () => {
   assert.match(text() ?? '', /^\uFEFFNew first line\r\nPhotos: !\[a\]\(a\.png\)!\[b\]\(b\.png\)\r\nEnd, and more\r\n$/);
 });
 
-test('FI-13 a late picture is not written to a deleted or conflicting note', async () => {
+test('a late picture is not written to a deleted or conflicting note', async () => {
   for (const values of [[], [null], ['1', '2']]) {
     const { client, text } = note(...values);
     const before = text();

@@ -35,7 +35,7 @@ function classes(marked: string): readonly string[] {
   return found;
 }
 
-test('NT-2 markers are hidden except at the cursor', () => {
+test('markers are hidden except at the cursor', () => {
   const note = '# One **two** [three](four.md) `five` \\*\n- [x] six\n> seven';
   assert.equal(read(note, false), 'One two three five *\n▢six\nseven');
   assert.equal(read(note.replace('two', 'tw|o')), 'One **two** three five *\n▢six\nseven');
@@ -47,17 +47,17 @@ test('NT-2 markers are hidden except at the cursor', () => {
   );
 });
 
-test('NT-2 a picture’s address stays hidden while the cursor is beside it', () => {
+test('a picture’s address stays hidden while the cursor is beside it', () => {
   assert.equal(read('![a](b.png)|'), '▢');
   assert.equal(read('![a](b|.png)'), '![a](b.png)');
 });
 
-test('NT-2 a dash just typed below text does not make a heading', () => {
+test('a dash just typed below text does not make a heading', () => {
   assert.deepEqual(classes('Present\n-|'), []);
   assert.deepEqual(classes('Present|\n---'), ['1: note-h note-h2', '2: note-underline']);
 });
 
-test('NT-2 text that looks like a mark stays text', () => {
+test('text that looks like a mark stays text', () => {
   for (const text of ['#', '#tag', 'a * b * c', '[sic]', '24. December', '2 < 3 > 1']) {
     if (text !== '24. December') assert.equal(read(text, false), text);
   }
@@ -65,7 +65,7 @@ test('NT-2 text that looks like a mark stays text', () => {
   assert.equal(read('24. December', false), '24. December', 'the number of a list is read too');
 });
 
-test('IM-106 front matter shows as properties, except at the cursor', () => {
+test('front matter shows as properties, except at the cursor', () => {
   const front = '---\ntags:\n  - a\n  - "b c"\nsize: **1**\nto: ["x, y", z]\nup: [[Home]]\n  deep: 1\n---\n';
   assert.equal(read(`${front}|**b**`), '\n▢\n▢▢\n▢▢\n▢**1**\n▢▢\n▢[[Home]]\n  deep: 1\n\n**b**');
   assert.equal(read(`${front.replace('size', 'si|ze')}**b**`), `${front}b`);
@@ -78,7 +78,7 @@ test('IM-106 front matter shows as properties, except at the cursor', () => {
   assert.match(propertiesOf('---\ncreated: 2024-03-15T12:00:00Z\n---')[1]?.text ?? '', /Mar.* 2024/);
 });
 
-test('IM-106 properties follow YAML across comments and line breaks', () => {
+test('properties follow YAML across comments and line breaks', () => {
   const lines = ['tags: [oak, # hard', '  pine] # later', 'tag:', 'Räume:', '  - Halle', 'note: |', '  tags: no'];
   assert.deepEqual(
     propertiesOf(`---\n${lines.join('\n')}\n---`)
@@ -88,7 +88,7 @@ test('IM-106 properties follow YAML across comments and line breaks', () => {
   );
 });
 
-test('NT-2 each kind of line gets its style', () => {
+test('each kind of line gets its style', () => {
   assert.deepEqual(classes('## A\n- b\n  - c\n    d\n> e\n\n```js\nf\n```\n\n***'), [
     '1: note-h note-h2',
     '2: note-item note-depth1',
@@ -111,7 +111,7 @@ function shown(note: string, style?: string): string {
     .trimEnd();
 }
 
-test('NT-42 the page shows highlights, footnotes, entities and line breaks', () => {
+test('the page shows highlights, footnotes, entities and line breaks', () => {
   const note = 'Oak.[^1] ==Wet== a<br>b &amp; &copy; &nope; `&amp;` c\\\nd\n\n[^1]: Spring.';
   assert.equal(shown(note), 'Oak.1 Wet a\nb & © &nope; &amp; c\nd\n\n1 Spring.');
   assert.equal(shown(note, 'highlight'), 'Wet');
@@ -119,7 +119,7 @@ test('NT-42 the page shows highlights, footnotes, entities and line breaks', () 
   assert.equal(read('a &am|p; ==b=='), 'a &amp; b');
 });
 
-test('NT-42 a callout has a title and a tone, and a tag carries its name', () => {
+test('a callout has a title and a tone, and a tag carries its name', () => {
   const note = '> [!warning] Wet paint\n> Do not touch.\n\n> [!TIP]-\n\n> [sic]';
   assert.equal(shown(note), 'Wet paint\nDo not touch.\n\nTip\n\n[sic]');
   assert.deepEqual(classes(note), [
@@ -138,14 +138,14 @@ test('NT-42 a callout has a title and a tone, and a tag carries its name', () =>
   assert.deepEqual(tags, [{ 'data-tag': 'shed/wood' }]);
 });
 
-test('NT-43 a reference link leads to its definition’s address, and the definition shows only at the cursor', () => {
+test('a reference link leads to its definition’s address, and the definition shows only at the cursor', () => {
   const note = 'See [the plan][p].\n\n[p]: plan.md\n  "Title"';
   assert.equal(shown(note), 'See the plan.');
   assert.equal(glyphsOf(note)[4]?.target, 'plan.md');
   assert.equal(read(`${note}|`), 'See the plan.\n\n[p]: plan.md\n  "Title"');
 });
 
-test('NT-44 code is shown without the indentation that makes it code, and a repeated number counts up', () => {
+test('code is shown without the indentation that makes it code, and a repeated number counts up', () => {
   assert.equal(shown('- a\n\n      b\n        c\n\n  ```\n   d\n  ```'), '• a\n\nb\n  c\n\n\n d');
   assert.equal(shown('1. a\n1. b\n1. c'), '1 a\n2 b\n3 c');
   assert.equal(shown('24. a\n31. b'), '24 a\n31 b');

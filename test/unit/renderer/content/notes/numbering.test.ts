@@ -24,14 +24,14 @@ function replace(text: string, userEvent?: string): StateCommand {
 
 const remove = replace('', 'delete.selection');
 
-test('NT-46 numbers follow when an item is indented or outdented', () => {
+test('numbers follow when an item is indented or outdented', () => {
   assert.equal(edited(indent, '1. a\n2. b|\n3. c\n4. d'), '1. a\n   1. b\n2. c\n3. d');
   assert.equal(edited(indent, '1. a\n   1. b\n2. c|\n3. d'), '1. a\n   1. b\n   2. c\n2. d');
   assert.equal(edited(outdent, '1. a\n   1. b|\n   2. c\n2. d'), '1. a\n2. b\n   1. c\n3. d');
   assert.equal(edited(indent, '> 1) a\n> 2) b|\n> 3) c'), '> 1) a\n>    1) b\n> 2) c');
 });
 
-test('NT-46 numbers follow when a line is deleted, moved or added', () => {
+test('numbers follow when a line is deleted, moved or added', () => {
   assert.equal(edited(remove, '1. a\n|2. b\n|3. c\n4. d'), '1. a\n2. c\n3. d');
   assert.equal(edited(remove, '1. a\n2. |b\n3. |c\n4. d'), '1. a\n2. c\n3. d');
   assert.equal(edited(remove, 'Text\n|1. a\n|2. b\n3. c'), 'Text\n1. b\n2. c');
@@ -44,7 +44,7 @@ test('NT-46 numbers follow when a line is deleted, moved or added', () => {
   assert.equal(edited(replace('5', 'input.type'), '|1|. a\n2. b'), '5. a\n6. b');
 });
 
-test('NT-46 chosen numbers stay, and only the user’s own edits renumber', () => {
+test('chosen numbers stay, and only the user’s own edits renumber', () => {
   assert.equal(edited(replace('x', 'input.type'), '1. a|\n1. b\n7. c\n\nd\n\n3. e'), '1. ax\n1. b\n7. c\n\nd\n\n3. e');
   assert.equal(edited(insertNewlineContinueMarkup, '1. a|\n1. b'), '1. a\n1. \n1. b');
   assert.equal(edited(remove, '|6. Dec\n|24. Dec\n31. Dec'), '24. Dec\n31. Dec');

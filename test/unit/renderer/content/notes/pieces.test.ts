@@ -14,7 +14,7 @@ function written(pieces: readonly (Piece | string)[]): string {
     .join('');
 }
 
-test('NT-8 a printed note has the formatted content without markers', () => {
+test('a printed note has the formatted content without markers', () => {
   const note =
     '---\na: b\n---\n## Rounds ##\nMon *and* `Tue`\nWed\n\n- [x] one\n  two\n  1. three\n\n> four\n> five\n\n```js\nsix\nseven\n```\n\n| a | b |\n| - | - |\n| **c** | d\\|e |\n';
   assert.equal(
@@ -27,7 +27,7 @@ test('NT-8 a printed note has the formatted content without markers', () => {
   );
 });
 
-test('NT-8 a printed note loses no words', () => {
+test('a printed note loses no words', () => {
   const root = new URL('../../../../../', import.meta.url);
   for (const name of ['README.md', 'CONTRIBUTING.md', 'docs/reference/http.md', 'docs/limits.md']) {
     const text = readFileSync(new URL(name, root), 'utf8');
@@ -42,7 +42,7 @@ test('NT-8 a printed note loses no words', () => {
   }
 });
 
-test('NT-42 print and table cells show callouts, footnotes, highlights, entities and reference links', () => {
+test('print and table cells show callouts, footnotes, highlights, entities and reference links', () => {
   const note = [
     '> [!warning] Wet *paint*\n> Do not touch.\n>\n> Really.',
     '> [!note]',

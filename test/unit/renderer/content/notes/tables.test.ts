@@ -4,7 +4,7 @@ import { EditorView } from '@codemirror/view';
 import { tables } from '../../../../../renderer/content/notes/tables.ts';
 import { noteState, parsed } from './notes.ts';
 
-test('NT-7 the widget of a table removed by undo disappears', () => {
+test('the widget of a table removed by undo disappears', () => {
   const parts = { link: () => undefined, picture: () => null };
   const drawn = (state: ReturnType<typeof noteState>): number =>
     state.facet(EditorView.decorations).reduce((sum, set) => sum + (typeof set === 'function' ? 0 : set.size), 0);

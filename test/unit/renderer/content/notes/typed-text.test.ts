@@ -34,7 +34,7 @@ function plain(note: string): string {
     .slice(0, -1);
 }
 
-test('NT-45 operators, backslashes and a lone dash are shown as typed', () => {
+test('operators, backslashes and a lone dash are shown as typed', () => {
   for (const text of [
     '2*4*8',
     '2*4*8*16 and (a+b)*2*c',
@@ -55,7 +55,7 @@ test('NT-45 operators, backslashes and a lone dash are shown as typed', () => {
   assert.equal(plain(typed('- a⌫', 'Present\n|')), 'Present\n- ');
 });
 
-test('NT-45 any path is shown as typed', () => {
+test('any path is shown as typed', () => {
   const path = fc.array(fc.constantFrom('\\', '\\', 'a', '1', '.', '$', '(', ' b'), { maxLength: 10 });
   fc.assert(
     fc.property(path, (parts) => {
@@ -66,7 +66,7 @@ test('NT-45 any path is shown as typed', () => {
   );
 });
 
-test('NT-45 deliberate Markdown, code and links get no escapes', () => {
+test('deliberate Markdown, code and links get no escapes', () => {
   for (const text of [
     '*a* **b** ***c*** (*d*) ~~e~~ ==f== **g *h* i**',
     '这是**重点**。',
@@ -82,7 +82,7 @@ test('NT-45 deliberate Markdown, code and links get no escapes', () => {
   assert.equal(typed('**2*4**'), String.raw`**2\*4**`);
 });
 
-test('NT-45 stored and pasted text keeps its meaning', () => {
+test('stored and pasted text keeps its meaning', () => {
   assert.equal(typed('x', 'un*believ|*able \\*\nTitle\n-'), 'un*believx*able \\*\nTitle\n-');
   assert.equal(typed('x', 'a \\*|\\_'), 'a \\*x\\_');
   assert.equal(typed(' ', 'Title\n-|'), 'Title\n- ');
@@ -90,7 +90,7 @@ test('NT-45 stored and pasted text keeps its meaning', () => {
   assert.equal(state.update(state.replaceSelection('2*4*8'), { userEvent: 'input.paste' }).newDoc.toString(), '2*4*8');
 });
 
-test('NT-45 text copied from one line has no escapes', () => {
+test('text copied from one line has no escapes', () => {
   const copied = (marked: string): string => {
     const state = noteState(marked);
     return copiedText(state, state.selection.main);

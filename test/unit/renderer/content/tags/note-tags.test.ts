@@ -18,12 +18,12 @@ async function offered(marked: string): Promise<readonly string[]> {
   return result?.options.map(({ label }) => label) ?? [];
 }
 
-test('WN-268 tags that continue the typed one are offered, most used first', async () => {
+test('tags that continue the typed one are offered, most used first', async () => {
   assert.deepEqual(await offered('Buy #o|'), ['#Oil/filter', '#oil']);
   assert.deepEqual(await offered('#oil/|'), ['#Oil/filter']);
 });
 
-test('WN-268 nothing is offered after a whole tag, or in headings, code and addresses', async () => {
+test('nothing is offered after a whole tag, or in headings, code and addresses', async () => {
   for (const marked of ['#oil|', '#|', '# o|', '`a #o|`', 'a.example/#o|', '#o|ther'])
     assert.deepEqual(await offered(marked), [], marked);
 });

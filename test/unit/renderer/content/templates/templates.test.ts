@@ -35,7 +35,7 @@ function apiWith(paths: readonly string[], text: string | null = ''): Pick<Api, 
 const fill = (text: string | null, note: string, paths: readonly string[] = []) =>
   fillTemplate(apiWith(paths, text), nameOf('Shed/Templates/Visit'), nameOf(note), new Date(2026, 2, 4, 0, 5));
 
-test('WN-264 templates are found in any letter case, also among many similar titles', async () => {
+test('templates are found in any letter case, also among many similar titles', async () => {
   const api = apiWith([
     ...Array.from({ length: 80 }, (_, at) => `Shed/Temp ${at}`),
     'Shed/TempLates/Visit.md',
@@ -51,7 +51,7 @@ test('WN-264 templates are found in any letter case, also among many similar tit
   assert.deepEqual(await labels(''), ['Minutes']);
 });
 
-test('WN-265 title, date and time are filled in once; other braces stay', async () => {
+test('title, date and time are filled in once; other braces stay', async () => {
   assert.equal(
     await fill('# {{title}}\r\n{{ Date }} {{time}} {{who}}', 'Shed/Visits/$& {{date}}.md'),
     '# $& {{date}}\r\n2026-03-04 00:05 {{who}}',
@@ -59,7 +59,7 @@ test('WN-265 title, date and time are filled in once; other braces stay', async 
   assert.equal(await fill(null, 'Shed/New'), null);
 });
 
-test("WN-265 a template's pictures and links lead to the same keys from the new note", async () => {
+test("a template's pictures and links lead to the same keys from the new note", async () => {
   const paths = ['Shed/Templates/a b.png', 'Shed/Tools'];
   const text = '![A](a%20b.png) ![[a b.png|80]] [[Tools#Saws]] [[#Own]] [[Missing]] [w](https://a.example)';
   assert.equal(await fill(text, 'Shed/Visits/May', paths), text);

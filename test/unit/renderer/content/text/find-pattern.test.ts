@@ -7,7 +7,7 @@ function found(words: string, text: string, isExact = false): string | undefined
   return new RegExp(findPattern(words, { isExact }), isExact ? 'u' : 'iu').exec(text)?.[0];
 }
 
-test('WN-142 a lenient search ignores case, accents and punctuation variants', () => {
+test('a lenient search ignores case, accents and punctuation variants', () => {
   const alike = [
     ['mull', 'die MÜLLabfuhr', 'MÜLL'],
     ['müll', 'Mu\u0308ll', 'Mu\u0308ll'],
@@ -29,13 +29,13 @@ test('WN-142 a lenient search ignores case, accents and punctuation variants', (
   assert.equal(found('कि', 'का'), undefined, 'another vowel');
 });
 
-test('WN-142 an exact search keeps case, accents and signs', () => {
+test('an exact search keeps case, accents and signs', () => {
   assert.equal(found('Müll', 'müll Mull Müll', true), 'Müll');
   assert.equal(found('a.b', 'axb a.b', true), 'a.b');
   assert.equal(found('mull', 'Müll', true), undefined);
 });
 
-test('WN-142 regular expression characters are matched literally', () => {
+test('regular expression characters are matched literally', () => {
   fc.assert(
     fc.property(fc.string({ unit: 'grapheme-ascii', minLength: 1 }), fc.boolean(), (words, isExact) => {
       assert.equal(found(words, `<${words}>`, isExact)?.length, words.length);

@@ -96,7 +96,7 @@ const recordEdit = (added: string): fc.Arbitrary<(text: string) => string> =>
 const all = (edits: readonly ((text: string) => string)[], text: string): string =>
   edits.reduce((now, edit) => edit(now), text);
 
-test('LV-44 both see a checklist as their merged saves will make it', () => {
+test('both see a checklist as their merged saves will make it', () => {
   let compared = 0;
   fc.assert(
     fc.property(
@@ -120,7 +120,7 @@ test('LV-44 both see a checklist as their merged saves will make it', () => {
   assert.ok(compared > 100, `${compared} pairs`);
 });
 
-test('LV-44 both see a record as their merged saves will make it', () => {
+test('both see a record as their merged saves will make it', () => {
   let compared = 0;
   fc.assert(
     fc.property(
@@ -143,7 +143,7 @@ test('LV-44 both see a record as their merged saves will make it', () => {
   assert.ok(compared > 100, `${compared} pairs`);
 });
 
-test('LV-45 a conflicting remote value is shown beside the local one', () => {
+test('a conflicting remote value is shown beside the local one', () => {
   const [mine, theirs] = [setItemText(LIST, '"a"', 'Milk, 2 l'), setItemText(LIST, '"a"', 'Oat milk')];
   const mark = marksFor(LIST, mine, theirs).items.get('"a"');
   assert.equal(mark?.text, undefined);
@@ -158,7 +158,7 @@ test('LV-45 a conflicting remote value is shown beside the local one', () => {
   );
 });
 
-test('LV-45 two windows of one member are shown as one line', () => {
+test('two windows of one member are shown as one line', () => {
   const [mine, ...theirs] = ['Milk, 2 l', 'Oat milk', 'Oat milk, 1 l'].map((text) => setItemText(LIST, '"a"', text));
   const others = theirs.map((text) => ({ member: 'ben', text, cursor: null }));
   const mark = formMarks(LIST, mine ?? LIST, others).items.get('"a"');
@@ -178,7 +178,7 @@ const wovenField = (before: string, mine: string, theirs: string): string | unde
   return text === undefined ? undefined : fieldsOf(text)[0]?.text;
 };
 
-test('LV-43 two people change a sentence in a form, and both stay', () => {
+test('two people change a sentence in a form, and both stay', () => {
   const before = 'Bring bread for all who come';
   assert.equal(
     wovenField(before, 'Bring rye bread for all who come', `${before} early`),
@@ -192,7 +192,7 @@ test('LV-43 two people change a sentence in a form, and both stay', () => {
   );
 });
 
-test('LV-43 two edits of one short value are a conflict', () => {
+test('two edits of one short value are a conflict', () => {
   const pairs = [
     ['Shelf 2', 'Shelf 21', 'Shelf 23'],
     ['KD-55', 'KD-551', 'KD-553'],
@@ -205,7 +205,7 @@ test('LV-43 two edits of one short value are a conflict', () => {
   for (const [before, mine, theirs] of pairs) assert.equal(wovenField(before, mine, theirs), undefined, before);
 });
 
-test('LV-43 an interleaved field contains no invented word', () => {
+test('an interleaved field contains no invented word', () => {
   const word = fc.constantFrom('Ann', 'five', '5', '55', 'kg', 'for', 'Monday', 'KD-5');
   const edit = fc.record({ at: fc.nat(60), cut: fc.nat(4), insert: fc.constantFrom('1', 'a', ' two', ' ', '') });
   const edited = (
@@ -234,7 +234,7 @@ test('LV-43 an interleaved field contains no invented word', () => {
   assert.ok(joined > 50, `${joined} pairs`);
 });
 
-test('LV-43 a short plain-text value is not interleaved like a note', () => {
+test('a short plain-text value is not interleaved like a note', () => {
   const join = (contentType: string, common: string): string | undefined =>
     interleave({ common, mine: `${common}1`, theirs: `${common}3`, contentType });
   assert.equal(join('text/plain', '4711'), undefined);
@@ -242,7 +242,7 @@ test('LV-43 a short plain-text value is not interleaved like a note', () => {
   assert.equal(join('text/markdown', '# Rounds\n\nMon: '), '# Rounds\n\nMon: 13');
 });
 
-test('LV-46 a cursor maps between a form and its source', () => {
+test('a cursor maps between a form and its source', () => {
   const quoted = setItemText(LIST, '"b"', 'The "best"\nbread');
   for (const [source, place] of [
     [quoted, { item: '"b"' }],

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { EditorState } from '@codemirror/state';
 import { shownSplices } from '../../../../../renderer/content/text/line-endings.ts';
 
-test('LV-2 the cursor stays in a last line that a merge terminates', () => {
+test('the cursor stays in a last line that a merge terminates', () => {
   const before = 'Agenda\nAnn';
   for (const after of ['Agenda\nBen\nAnn\n', 'Agenda\nAnn\nBen\n', 'Agenda\nAnn\n']) {
     const { newDoc, changes } = EditorState.create({ doc: before }).update({ changes: shownSplices(before, after) });

@@ -54,7 +54,7 @@ const edit = fc.record({
 const edited = (text: string, edits: readonly { at: number; length: number; insert: string }[]): string =>
   edits.reduce((now, { at, length, insert }) => now.slice(0, at) + insert + now.slice(at + length), text);
 
-test('LV-40 all windows see the same text, whatever each has typed', () => {
+test('all windows see the same text, whatever each has typed', () => {
   fc.assert(
     fc.property(letters, fc.array(fc.array(edit, { maxLength: 3 }), { minLength: 2, maxLength: 4 }), (text, all) => {
       const saved = savedAs(text);
@@ -79,7 +79,7 @@ test('LV-40 all windows see the same text, whatever each has typed', () => {
   );
 });
 
-test('LV-40 during a save nothing is seen twice or missed', () => {
+test('during a save nothing is seen twice or missed', () => {
   const [first, second, third] = ['one\n\ntwo\n', 'one ANNA\n\ntwo\n', 'one ANNA is\n\ntwo\n'];
   const begun = savedAs(first);
   const anna = withSaved(begun, second, 'anna');
@@ -109,7 +109,7 @@ test('LV-40 during a save nothing is seen twice or missed', () => {
   );
 });
 
-test('LV-40 a remote cursor is drawn where its owner sees it', () => {
+test('a remote cursor is drawn where its owner sees it', () => {
   const saved = savedAs('one two');
   const at = (theirs: string, cursor: number, mine = 'one two'): readonly unknown[] =>
     marksOf(mine, saved, [window('ben', theirs, saved, cursor)], typist('anna'))
@@ -130,13 +130,13 @@ test('LV-40 a remote cursor is drawn where its owner sees it', () => {
   );
 });
 
-test('LV-41 edits that are too large appear only once saved', () => {
+test('edits that are too large appear only once saved', () => {
   const saved = savedAs('a');
   assert.deepEqual(unsavedOf(`a${'b'.repeat(9_000)}`, saved, 'me', 1), NOTHING_TYPED);
   assert.deepEqual(unsavedOf('b'.repeat(200_001), saved, 'me', 1), NOTHING_TYPED);
 });
 
-test('LV-44 a table cell in a note shows remote typing', () => {
+test('a table cell in a note shows remote typing', () => {
   const table = '| van | Ben |\n| bus | Cleo |';
   const mark = (from: number, to: number, insert: string, cursor: number | null = null): DrawnMark => ({
     from,

@@ -41,7 +41,7 @@ const sidesOf = (mine: readonly Edit[], theirs: readonly Edit[]) => ({
 const together = (mine: readonly Edit[], theirs: readonly Edit[]): string | undefined =>
   mergeText(sidesOf(mine, theirs)) ?? interleave(sidesOf(mine, theirs));
 
-test('NT-62 a cell is found again after rows and columns change', () => {
+test('a cell is found again after rows and columns change', () => {
   const after = (...edits: readonly Edit[]): unknown =>
     placeAfter(tableOf(STOCK), tableOf(edited(STOCK, ...edits)), { row: 2, column: 1 });
   assert.deepEqual(
@@ -76,7 +76,7 @@ test('NT-62 a cell is found again after rows and columns change', () => {
   );
 });
 
-test('LV-62 typing stays under its heading when somebody changes the columns', () => {
+test('typing stays under its heading when somebody changes the columns', () => {
   const sides = sidesOf([set(1, 2, 'broken')], [(table) => addColumn(table, 1), set(0, 2, 'Shelf'), set(1, 2, 'B4')]);
   const merged = inNote(
     '| Item | Count | Shelf | Note |\n|---|--:| --- |---|\n| Lamp | 12 | B4 | broken |\n| Cable | 3 |  |  |',
@@ -94,19 +94,19 @@ test('LV-62 typing stays under its heading when somebody changes the columns', (
   );
 });
 
-test('LV-62 unseen edits of one row, or of a removed column, are a conflict', () => {
+test('unseen edits of one row, or of a removed column, are a conflict', () => {
   const wider: Edit = (table) => addColumn(table, 0);
   assert.equal(mergeText(sidesOf([set(1, 2, 'broken')], [set(1, 0, 'Torch'), wider])), undefined);
   assert.equal(mergeText(sidesOf([set(1, 1, '11')], [(table) => removeColumn(table, 1)])), undefined);
 });
 
-test('LV-62 a row or column that is removed while somebody types in it stays', () => {
+test('a row or column that is removed while somebody types in it stays', () => {
   const mine = [set(1, 2, 'broken')];
   for (const theirs of [(table: Table) => removeRow(table, 1), (table: Table) => removeColumn(table, 2)])
     assert.equal(together(mine, [theirs]), inNote(edited(STOCK, ...mine)));
 });
 
-test('LV-62 after any two edits the table is whole, and typed text is there once, in its row and column', () => {
+test('after any two edits the table is whole, and typed text is there once, in its row and column', () => {
   const index = fc.nat(2);
   const edit = fc.oneof(
     index.map(
@@ -146,7 +146,7 @@ test('LV-62 after any two edits the table is whole, and typed text is there once
   );
 });
 
-test('NT-60 a cursor maps between a cell and its Markdown', () => {
+test('a cursor maps between a cell and its Markdown', () => {
   const table = tableOf('| a\\|b<br/>c |  |\n|---|---|');
   const offsets = [0, 1, 2, 3, 4, 5, 6].map((offset) => writtenOffset(table, 0, 0, offset) ?? -1);
   assert.deepEqual(offsets, [2, 3, 5, 6, 11, 12, 13]);

@@ -26,7 +26,7 @@ const cells = (text: string): readonly (readonly string[])[] => {
   return table.rows.map((_, row) => table.aligns.map((__, column) => cellAt(table, row, column)));
 };
 
-test('NT-7 a cell is edited in place, bars stay aligned', () => {
+test('a cell is edited in place, bars stay aligned', () => {
   assert.equal(
     after(PLAIN, (table) => setCell(table, 1, 0, 'Lamps')),
     PLAIN.replace('Lamp', 'Lamps'),
@@ -49,7 +49,7 @@ test('NT-7 a cell is edited in place, bars stay aligned', () => {
   );
 });
 
-test('NT-7 rows and columns change, the rest stays', () => {
+test('rows and columns change, the rest stays', () => {
   assert.deepEqual(cells(after(PLAIN, (table) => addRow(table, 1))), [
     ['Item', 'Count'],
     ['Lamp', '12'],
@@ -90,12 +90,12 @@ test('NT-7 rows and columns change, the rest stays', () => {
   );
 });
 
-test('NT-7 text that a table cannot show is not parsed as a table', () => {
+test('text that a table cannot show is not parsed as a table', () => {
   for (const text of ['| a | b |\n| --- |', '| a |\n| --- |\n| b | lost |', 'a', '| a |\n| b |'])
     assert.equal(readTable(text), null, text);
 });
 
-test('NT-7 typed text in a cell is read back', () => {
+test('typed text in a cell is read back', () => {
   const typed = fc.string({ unit: fc.constantFrom('a', '|', '\\', ' ', '`', '-', ':', 'ü'), maxLength: 8 });
   const text = fc.constantFrom(PLAIN, EVEN, 'a|b\n-|-\nc|d\ne');
   fc.assert(
@@ -110,7 +110,7 @@ test('NT-7 typed text in a cell is read back', () => {
   );
 });
 
-test('NT-7 a new table has all its cells', () => {
+test('a new table has all its cells', () => {
   assert.deepEqual(cells(newTable([['a', 'b|c'], ['d'], ['two\nlines', '']])), [
     ['a', 'b|c'],
     ['d', ''],
@@ -118,7 +118,7 @@ test('NT-7 a new table has all its cells', () => {
   ]);
 });
 
-test('NT-7 pasted cells make the rows and columns that they need', () => {
+test('pasted cells make the rows and columns that they need', () => {
   assert.deepEqual(
     cells(
       withCells(tableOf(PLAIN), 2, 1, [
@@ -135,7 +135,7 @@ test('NT-7 pasted cells make the rows and columns that they need', () => {
   );
 });
 
-test('NT-7 a pasted row of any length comes in whole', () => {
+test('a pasted row of any length comes in whole', () => {
   const row = Array.from({ length: 260 }, (_, at) => `c${at}`);
   assert.deepEqual(cells(withCells(tableOf('a | b\n--- | ---\nc'), 1, 0, [row, row])).slice(1), [row, row]);
 });

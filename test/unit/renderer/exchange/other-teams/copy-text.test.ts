@@ -23,7 +23,7 @@ const COPY: TeamCopy = {
   failed: 1,
 };
 
-test('TM-27 the window says that a copy or its undo failed, wholly or in part', () => {
+test('the window says that a copy or its undo failed, wholly or in part', () => {
   const changes: readonly Partial<TeamCopy>[] = [{}, { written: 2 }, { state: 'failed', written: 2 }];
   assert.deepEqual(
     changes.map((change) => outcomeOf({ ...COPY, ...change })),

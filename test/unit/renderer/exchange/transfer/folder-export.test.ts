@@ -8,7 +8,7 @@ const { FolderExporting } = await import('../../../../../renderer/exchange/trans
 
 const COUNTS = { keys: 0, total: 9, files: 0, bytes: 0, inConflict: 0, relinked: 0, missing: 0 };
 
-test('EX-14 a window finds an export that is running, follows it and stops it', async () => {
+test('a window finds an export that is running, follows it and stops it', async () => {
   let run: FolderExport = { id: 'a', dir: '/out', state: 'running', ...COUNTS };
   const folder = new FolderExporting({
     startFolderExport: () => assert.fail('started twice'),

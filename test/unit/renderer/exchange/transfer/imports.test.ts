@@ -64,7 +64,7 @@ function member() {
   return { api, calls, uploads };
 }
 
-test('IM-100 folders and exports are imported; zips and documents ask', async () => {
+test('folders and exports are imported; zips and documents ask', async () => {
   const intents = [['a.ENEX'], ['a.jex', 'b.png'], ['a.zip'], ['a.docx', 'b.docx'], ['a.docx', 'b.pdf'], ['a.md']];
   assert.deepEqual(
     intents.map((names) => intentOf(named(...names))),
@@ -80,7 +80,7 @@ test('IM-100 folders and exports are imported; zips and documents ask', async ()
   assert.equal(await isBackup(new File(['{"color":"DEFAULT","title":"bucket"}'], 'Shopping.json')), false);
 });
 
-test('IM-101 the new folder is named after the export', () => {
+test('the new folder is named after the export', () => {
   const id = '0a1b2c3d-0a1b-0a1b-0a1b-0a1b2c3d4e5f';
   const sources = [
     ['Recipes 2.0.enex'],
@@ -98,7 +98,7 @@ test('IM-101 the new folder is named after the export', () => {
   assert.equal(long.name, 'ü'.repeat(64));
 });
 
-test('IM-102 uploads group small files and split large ones', async () => {
+test('uploads group small files and split large ones', async () => {
   const files: (readonly [string, string])[] = [
     ...Array.from({ length: 1_100 }, (_, index) => [`notes/${index}.md`, `Note ${index}`] as const),
     ['large.bin', '0123456'.repeat(MIB / 2)],
@@ -124,7 +124,7 @@ test('IM-102 uploads group small files and split large ones', async () => {
   );
 });
 
-test('IM-103 nothing is replaced that no preview has shown', async () => {
+test('nothing is replaced that no preview has shown', async () => {
   const { api, calls, uploads } = member();
   const draft = new ImportDraft(api, folderOf('Vault', [['a.md', 'A']]), OPEN_FOLDER);
   await draft.start(UPLOADED);
@@ -145,7 +145,7 @@ test('IM-103 nothing is replaced that no preview has shown', async () => {
   assert.equal(uploads.length, 1);
 });
 
-test('IM-104 a cancelled upload is discarded; an unreadable file is named', async () => {
+test('a cancelled upload is discarded; an unreadable file is named', async () => {
   const { api, calls, uploads } = member();
   const draft = new ImportDraft(
     { ...api, uploadFileImport: (params) => (void draft.discard(), api.uploadFileImport(params)) },
@@ -164,7 +164,7 @@ test('IM-104 a cancelled upload is discarded; an unreadable file is named', asyn
   assert.match(failing.error ?? '', /“gone\.enex” cannot be read/);
 });
 
-test('IM-105 a later window shows a result until it is seen', async () => {
+test('a later window shows a result until it is seen', async () => {
   const stored = new Map<string, string>();
   const storage = {
     getItem: (key: string) => stored.get(key) ?? null,

@@ -27,7 +27,7 @@ function apiOf(bucket: OneBucket): Api {
 
 const CSV = 'Item;Count;Bought\nLamp;12,5;03/04/2026\nChair;3;05/06/2026\n';
 
-test('TB-9 a preview shows column kinds and writes nothing', async () => {
+test('a preview shows column kinds and writes nothing', async () => {
   const bucket = new OneBucket();
   const sheet = new SheetImport(apiOf(bucket), '');
   await sheet.check(new File([CSV], 'Stock 2026.csv'));
@@ -45,7 +45,7 @@ test('TB-9 a preview shows column kinds and writes nothing', async () => {
   );
 });
 
-test('TB-9 a second file gets its own folder, unless the user named one', async () => {
+test('a second file gets its own folder, unless the user named one', async () => {
   const sheet = new SheetImport(apiOf(new OneBucket()), '');
   await sheet.check(new File([CSV], 'Stock.csv'));
   await sheet.check(new File([CSV], 'Guests.csv'));
@@ -58,7 +58,7 @@ test('TB-9 a second file gets its own folder, unless the user named one', async 
   assert.equal(sheet.folder, 'Staff');
 });
 
-test('TB-9 the user can choose column kinds and the key column', async () => {
+test('the user can choose column kinds and the key column', async () => {
   const bucket = new OneBucket();
   const sheet = new SheetImport(apiOf(bucket), 'stock');
   await sheet.check(new File([CSV], 'a.csv'));
@@ -79,12 +79,12 @@ test('TB-9 the user can choose column kinds and the key column', async () => {
   assert.deepEqual(
     [bucket.settings.n, bucket.settings.merging],
     ['all', 'auto'],
-    'WN-150 as every folder that a window makes',
+    'as every folder that a window makes',
   );
   assert.deepEqual(bucket.json('03/04/2026'), { Item: 'Lamp', Count: '12,5', Bought: '2026-04-03' });
 });
 
-test('TB-9 choosing a key column by letter does not turn data into headings', async () => {
+test('choosing a key column by letter does not turn data into headings', async () => {
   const sheet = new SheetImport(apiOf(new OneBucket()), 'rooms');
   await sheet.check(new File(['1,A\n2,B\n3,C\n'], 'a.csv'));
   sheet.key = 'A';
@@ -92,13 +92,13 @@ test('TB-9 choosing a key column by letter does not turn data into headings', as
   assert.deepEqual([sheet.hasHeadings, sheet.rows, sheet.columns.map(({ name }) => name)], [false, 3, ['A', 'B']]);
 });
 
-test('TB-9 a file name in NFD imports into the NFC folder', async () => {
+test('a file name in NFD imports into the NFC folder', async () => {
   const sheet = new SheetImport(apiOf(new OneBucket()), '');
   await sheet.check(new File([CSV], 'Bu\u0308ro.csv'));
   assert.equal((await sheet.importNow()).folder, 'B\u00fcro');
 });
 
-test('TB-9 each import can be undone separately', async () => {
+test('each import can be undone separately', async () => {
   const bucket = new OneBucket();
   const sheet = new SheetImport(apiOf(bucket), 'stock');
   await sheet.check(new File([CSV], 'a.csv'));
@@ -114,7 +114,7 @@ test('TB-9 each import can be undone separately', async () => {
   assert.deepEqual([(await sheet.importNow()).records.length, second.records.length], [1, 3]);
 });
 
-test('CL-175 a table is read again in the chosen charset', async () => {
+test('a table is read again in the chosen charset', async () => {
   const bucket = new OneBucket();
   const sheet = new SheetImport(apiOf(bucket), 'stock');
   // "Имя" and "Лампа" in Windows-1251, which is not the charset of this device's locale.
@@ -131,14 +131,14 @@ test('CL-175 a table is read again in the chosen charset', async () => {
   );
 });
 
-test('TB-9 a file that is not a table is refused', async () => {
+test('a file that is not a table is refused', async () => {
   const sheet = new SheetImport(apiOf(new OneBucket()), 'stock');
   await sheet.check(new File([new Uint8Array([0xd0, 0xcf, 0x11, 0xe0])], 'old.xls'));
   assert.equal(sheet.stage, 'failed');
   assert.match(sheet.trouble?.text ?? '', /Excel 2003/);
 });
 
-test('TB-10 a folder survives export and import as a spreadsheet', async () => {
+test('a folder survives export and import as a spreadsheet', async () => {
   const bucket = new OneBucket().put('Lamp', '{"Count":3,"Place":"=B12"}').put('Küche', '{"Count":null}');
   for (const format of ['csv', 'xlsx'] as const) {
     const saved: { name: string; file: Blob }[] = [];
@@ -155,7 +155,7 @@ test('TB-10 a folder survives export and import as a spreadsheet', async () => {
   }
 });
 
-test('SH-16 the window chooses the sheet and the heading row', async () => {
+test('the window chooses the sheet and the heading row', async () => {
   const sheetOf = (sheet: string, ...rows: string[][]) => ({
     sheet,
     data: rows.map((row) => row.map((value) => ({ value }))),

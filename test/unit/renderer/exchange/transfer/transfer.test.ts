@@ -37,7 +37,7 @@ const failing = (count: number, code: ErrorCode = 'BAD_REQUEST'): ImportReport =
   })),
 });
 
-test('WN-32 the import of an unusable file stops early', () => {
+test('the import of an unusable file stops early', () => {
   assert.equal(fatalImportError(failing(19), false), null, 'too early to say');
   assert.match(fatalImportError(failing(20), false)?.title ?? '', /no export/);
   assert.match(fatalImportError(failing(1), true)?.text ?? '', /only line/);
@@ -56,7 +56,7 @@ test('WN-32 the import of an unusable file stops early', () => {
   }
 });
 
-test('WN-32 every recoverable failure explains how to recover', () => {
+test('every recoverable failure explains how to recover', () => {
   for (const code of [
     'QUORUM_UNREACHABLE',
     'ENGINE_UNREACHABLE',
@@ -71,7 +71,7 @@ test('WN-32 every recoverable failure explains how to recover', () => {
   }
 });
 
-test('WN-31 a report lists its counts and omits zeros', () => {
+test('a report lists its counts and omits zeros', () => {
   const report = { ...NOTHING, written: 3, superseded: 2, settings: { written: 0, kept: 1 } };
   assert.deepEqual(
     figuresOf(report).map(({ id, count }) => [id, count]),
@@ -128,7 +128,7 @@ function importer(script: (bytes: number, calls: number) => Partial<ImportPart> 
 
 const fileOf = (bytes: Uint8Array<ArrayBuffer>): File => new File([bytes], 'f.jsonl');
 
-test('WN-30 a file is sent whole, in bounded pieces', async () => {
+test('a file is sent whole, in bounded pieces', async () => {
   for (const size of [0, 1, 256 * 1024, 700_001]) {
     const bytes = Uint8Array.from({ length: size }, (_, index) => index % 251);
     const { api, pieces, stopped } = importer();
@@ -144,7 +144,7 @@ test('WN-30 a file is sent whole, in bounded pieces', async () => {
   }
 });
 
-test('WN-36 an archived store gets a dry run like a file', async () => {
+test('an archived store gets a dry run like a file', async () => {
   const asked: object[] = [];
   let parts = 0;
   const api = {
@@ -171,7 +171,7 @@ test('WN-36 an archived store gets a dry run like a file', async () => {
   assert.equal(state.stage, 'done');
 });
 
-test('WN-31 a stop or failure says what was written', async () => {
+test('a stop or failure says what was written', async () => {
   const stopping = importer((_, calls) => (calls === 2 ? (queueMicrotask(() => state.stop()), {}) : {}));
   const state = new BackupImport(stopping.api);
   await state.check(fileOf(new Uint8Array(3_000_000)));
@@ -194,7 +194,7 @@ test('WN-31 a stop or failure says what was written', async () => {
   assert.equal(foreign.pieces.length, 1, 'nobody waits for the rest');
 });
 
-test('WN-32 a file that cannot be read says so', async () => {
+test('a file that cannot be read says so', async () => {
   const { api, stopped } = importer();
   const state = new BackupImport(api);
   const file = {
@@ -239,7 +239,7 @@ function exporter(): Exporter {
   return { state: new FileExport(ports), script, saved, outcomes };
 }
 
-test('WN-30 an export is saved whole or not at all', async () => {
+test('an export is saved whole or not at all', async () => {
   const { state, script, saved } = exporter();
   await state.run('notes');
   assert.deepEqual([state.stage, state.keys, state.bytes], ['done', 2, 5]);
@@ -252,7 +252,7 @@ test('WN-30 an export is saved whole or not at all', async () => {
   assert.match(state.trouble?.text ?? '', /everything or is none/);
 });
 
-test('WN-35 an unsaved file can be saved again', async () => {
+test('an unsaved file can be saved again', async () => {
   const { state, saved, outcomes } = exporter();
   outcomes.push(
     { outcome: 'cancelled', path: '' },
@@ -279,7 +279,7 @@ test('WN-35 an unsaved file can be saved again', async () => {
   );
 });
 
-test('WN-35 nothing else starts while the save dialog is open', async () => {
+test('nothing else starts while the save dialog is open', async () => {
   const { promise, resolve } = Promise.withResolvers<SaveOutcome>();
   const asking = new FileExport({
     api: {
@@ -300,7 +300,7 @@ test('WN-35 nothing else starts while the save dialog is open', async () => {
   assert.equal(asking.stage, 'unsaved');
 });
 
-test('WN-35 a menu does not replace a running transfer', () => {
+test('a menu does not replace a running transfer', () => {
   const overlays = new Overlays();
   overlays.show('import');
   const release = overlays.hold();

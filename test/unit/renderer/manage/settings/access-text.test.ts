@@ -8,7 +8,7 @@ const access = (mode: string | null, address?: string, protectedBy: 'passphrase'
   key: { file: '/data/identity.key', mode, isProtected: protectedBy !== null, protectedBy },
 });
 
-test('WN-24 HTTP is described by who can reach it', () => {
+test('HTTP is described by who can reach it', () => {
   assert.match(httpText(access('600')).hint, /start it with --http 127\.0\.0\.1:0/);
   assert.equal(httpText(access('600')).value, 'Off');
   for (const address of ['http://127.0.0.1:80', 'http://localhost:80', 'http://[::1]:80', 'http://127.1.2.3:9']) {
@@ -21,7 +21,7 @@ test('WN-24 HTTP is described by who can reach it', () => {
     assert.match(httpText(access('600', address)).hint, /Other computers reach it/);
 });
 
-test('WN-24 the key’s protection is described as it is', () => {
+test('the key’s protection is described as it is', () => {
   assert.match(keyText(access('600')).hint, /Only your account .*mode 0600.*not encrypted/);
   assert.match(keyText(access('400')).hint, /Only your account/);
   for (const mode of ['644', '640', '606', '660'])
@@ -38,7 +38,7 @@ test('WN-24 the key’s protection is described as it is', () => {
   assert.match(keyText(access(null)).hint, /permissions of its folder.*not encrypted/);
 });
 
-test('WN-24 an unavailable protection gives the reason', () => {
+test('an unavailable protection gives the reason', () => {
   const choosable = (keychain: Parameters<typeof protectionChoices>[0]) =>
     protectionChoices(keychain)
       .filter(({ canChoose }) => canChoose)

@@ -116,7 +116,7 @@ function setUp() {
   return { form, buckets, sent, saved, world };
 }
 
-test('WN-3 only changed settings are sent', async () => {
+test('only changed settings are sent', async () => {
   const { form, buckets, sent, saved } = setUp();
   await form.show('a');
   assert.equal(form.canSave, false);

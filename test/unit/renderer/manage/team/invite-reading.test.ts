@@ -12,7 +12,7 @@ const settle = () => new Promise((resolve) => setImmediate(resolve));
 
 beforeEach(() => mock.timers.reset());
 
-test('WN-22 the latest invitation wins, in any order of responses', async () => {
+test('the latest invitation wins, in any order of responses', async () => {
   mock.timers.enable({ apis: ['setTimeout'] });
   const waiting: { readonly invite: string; readonly answer: (facts: InviteFacts) => void }[] = [];
   const reading = new InviteReading({
@@ -38,7 +38,7 @@ test('WN-22 the latest invitation wins, in any order of responses', async () => 
   assert.deepEqual([reading.facts, reading.error, waiting.length], [null, null, 2]);
 });
 
-test('WN-22 invalid input shows an error message', async () => {
+test('invalid input shows an error message', async () => {
   mock.timers.enable({ apis: ['setTimeout'] });
   const reading = new InviteReading({
     readInvite: ({ invite }) =>
@@ -64,7 +64,7 @@ const infoOf = (inviteId: string, by?: string): InviteInfo => ({
 });
 type Client = ConstructorParameters<typeof Invitations>[0]['client'];
 
-test('WN-23 an invitation shows only the member that used it', async () => {
+test('an invitation shows only the member that used it', async () => {
   let all: readonly InviteInfo[] = [];
   let made = 0;
   const client = {
@@ -84,7 +84,7 @@ test('WN-23 an invitation shows only the member that used it', async () => {
   assert.deepEqual([invitation.made?.inviteId, invitation.used], ['i2', null]);
 });
 
-test('WN-23 a late withdrawal shows who used the invitation', async () => {
+test('a late withdrawal shows who used the invitation', async () => {
   const used = [infoOf('i1', 'ben')];
   const client = {
     invites: () => Promise.resolve(used),

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { personPlace } from '../../../../../renderer/manage/team/person-place.ts';
 
-test('WN-220 discovering a team does not move the field that the user is typing in', () => {
+test('discovering a team does not move the field that the user is typing in', () => {
   const empty = { value: '' };
   assert.deepEqual(personPlace(empty, false), { asksBelow: false, isNext: true });
   assert.deepEqual(personPlace(empty, true), { asksBelow: true, isNext: false }, 'somebody is about to write in it');

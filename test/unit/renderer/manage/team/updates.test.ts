@@ -5,7 +5,7 @@ import { newerRelease } from '../../../../../renderer/manage/team/updates.ts';
 
 const at = (release: string | null, status: 'up' | 'left' = 'up') => ({ release, status });
 
-test('WN-165 newer releases are counted, except on devices that left', () => {
+test('newer releases are counted, except on devices that left', () => {
   assert.deepEqual(newerRelease([at('0.2.0'), at('0.10.1'), at('0.2.0'), at(null), at('9.0.0', 'left')], '0.2.0'), {
     release: '0.10.1',
     words: '1 of 4 devices runs a newer Ringleaf',
@@ -14,7 +14,7 @@ test('WN-165 newer releases are counted, except on devices that left', () => {
   assert.equal(newerRelease([at('0.2.0-beta.1'), at('nonsense')], '0.2.0'), null);
 });
 
-test('WN-166 "last seen" names a time, yesterday, a day or date', () => {
+test('"last seen" names a time, yesterday, a day or date', () => {
   const now = new Date(2026, 10, 20, 15).getTime();
   const seen = (day: number): string => formatLastSeen(new Date(2026, 10, day, 14, 2).getTime(), now);
   assert.match(seen(20), /^at .*2.*02/);

@@ -19,14 +19,14 @@ function setUp(context: TestContext, tries: number) {
   return { watch, page, after };
 }
 
-test('WN-156 copies are polled until there are enough', async (context) => {
+test('copies are polled until there are enough', async (context) => {
   const { watch, after } = setUp(context, 4);
   watch.now();
   assert.deepEqual([await after(0), await after(1_200), await after(2_400), await after(4_800)], [1, 2, 3, 4]);
   assert.equal(await after(60_000), 4, 'there are enough');
 });
 
-test('WN-156 a closed or hidden window does not poll', async (context) => {
+test('a closed or hidden window does not poll', async (context) => {
   const { watch, page, after } = setUp(context, 9);
   watch.soon();
   page.hidden = true;

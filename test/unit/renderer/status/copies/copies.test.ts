@@ -54,7 +54,7 @@ const rowsOf = (
   }: { dots?: string[]; hints?: Record<string, number>; members?: MemberInfo[] } = {},
 ) => copyRows({ placement, dots, members, hints });
 
-test('TS-7 a copy is held, older, missing or unknown', () => {
+test('a copy is held, older, missing or unknown', () => {
   const rows = rowsOf(placed([holds('ada', 'x:2'), holds('ben', 'x:1')], ['cleo']));
   assert.deepEqual(
     rows.map(({ member, state, rank }) => [member, state, rank]),
@@ -79,7 +79,7 @@ test('TS-7 a copy is held, older, missing or unknown', () => {
   assert.deepEqual(rowsOf(placed([holds('ada', 'x:2')]), { dots: [] })[0]?.state, 'older');
 });
 
-test("TS-7 an offline device's row says how it gets its copy", () => {
+test("an offline device's row says how it gets its copy", () => {
   const words = (rows: ReturnType<typeof rowsOf>): Record<string, string> =>
     Object.fromEntries(rows.map((row) => [row.member, stateText(row, (id) => (id === 'ada' ? 'this device' : id))]));
   const standing = words(rowsOf(placed([holds('ada', 'x:2'), holds('ben', 'x:2'), holds('dan', 'x:2')], ['cleo'])));
@@ -93,7 +93,7 @@ test("TS-7 an offline device's row says how it gets its copy", () => {
   assert.match(words(rowsOf(placed([holds('ada', 'x:2')], ['ben'])))['ben'] ?? '', /^Did not answer: not known/);
 });
 
-test('TS-7 the summary counts copies on disk and zones', () => {
+test('the summary counts copies on disk and zones', () => {
   const sum = (...given: Parameters<typeof rowsOf>): string => summaryText(copySummary(rowsOf(...given)));
   assert.equal(
     sum(placed([holds('ada', 'x:2'), holds('ben', 'x:2')], ['cleo'])),
@@ -111,7 +111,7 @@ test('TS-7 the summary counts copies on disk and zones', () => {
   assert.equal(summaryText({ held: 1, wanted: 1, unknown: 0, zones: 1, isZoned: false }), '1 of 1 copy on disk.');
 });
 
-test('TS-7 copies are refetched after changes, and failures keep old results', async () => {
+test('copies are refetched after changes, and failures keep old results', async () => {
   const handlers = new Set<(event: ApiEvent) => void>();
   const world = { asked: 0, error: null as Error | null };
   const lookup = new CopiesLookup(

@@ -45,7 +45,7 @@ function list(t: TestContext, held: () => number = () => 3) {
   return { copies, asked, handlers, waiting, world, tick, tell };
 }
 
-test('TS-11 only rows that stay visible are queried', async (t) => {
+test('only rows that stay visible are queried', async (t) => {
   const { copies, asked, tick } = list(t);
   const stop = copies.watch(row('passed'));
   copies.watch(row('rests'));
@@ -59,7 +59,7 @@ test('TS-11 only rows that stay visible are queried', async (t) => {
   assert.equal(asked.length, 1, 'what is known is not asked again');
 });
 
-test('TS-11 under-replicated keys are polled', async (t) => {
+test('under-replicated keys are polled', async (t) => {
   let held = 2;
   const { copies, asked, tick, world } = list(t, () => held);
   copies.watch(row('k'));
@@ -76,7 +76,7 @@ test('TS-11 under-replicated keys are polled', async (t) => {
   assert.equal(asked.length, 2, 'it is whole');
 });
 
-test('TS-11 events refresh visible rows, and failures clear the count', async (t) => {
+test('events refresh visible rows, and failures clear the count', async (t) => {
   const { copies, asked, handlers, tick, tell, world } = list(t);
   const stop = copies.watch(row('gone'));
   copies.watch(row('k'));
@@ -92,7 +92,7 @@ test('TS-11 events refresh visible rows, and failures clear the count', async (t
   assert.equal(handlers.size, 0);
 });
 
-test('TS-11 all visible rows share one request', async (t) => {
+test('all visible rows share one request', async (t) => {
   const { copies, asked, waiting, world, tick } = list(t);
   world.holds = true;
   const stops = Array.from({ length: 100 }, (_, index) => copies.watch(row(`k${index}`)));

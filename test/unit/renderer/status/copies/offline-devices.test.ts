@@ -31,7 +31,7 @@ function setUp() {
   return { world, away, look };
 }
 
-test('WN-155 a device is named while it stays offline', async () => {
+test('a device is named while it stays offline', async () => {
   const { world, away, look } = setUp();
   away.open('notes');
   world.answer = { keys: [], maybeStale: true, away: ['ben', 'cleo'] };
@@ -42,14 +42,14 @@ test('WN-155 a device is named while it stays offline', async () => {
   assert.deepEqual(await look('', 11_000), []);
 });
 
-test('WN-155 no offline device is named while others have all saved changes', async () => {
+test('no offline device is named while others have all saved changes', async () => {
   const { away, look } = setUp();
   away.open('notes');
   await look('ann', 0);
   assert.deepEqual(await look('ann', 9_000), []);
 });
 
-test('WN-155 offline devices are looked up separately for each folder', async () => {
+test('offline devices are looked up separately for each folder', async () => {
   const { world, away, look } = setUp();
   world.answer = { keys: [], maybeStale: true };
   await look('ann', 0);
@@ -64,7 +64,7 @@ test('WN-155 offline devices are looked up separately for each folder', async ()
   assert.deepEqual([away.mayHaveNewer, world.asked], [[], ['notes', 'stock']]);
 });
 
-test('WN-155 a removed device is not listed as offline', async () => {
+test('a removed device is not listed as offline', async () => {
   const { world, away } = setUp();
   world.answer = { keys: [], maybeStale: true };
   away.open('notes');
@@ -74,7 +74,7 @@ test('WN-155 a removed device is not listed as offline', async () => {
   assert.deepEqual(away.mayHaveNewer, []);
 });
 
-test('WN-155 the line names up to three devices', () => {
+test('the line names up to three devices', () => {
   const words = (count: number) =>
     offlineNotice(['Attic', 'Barn', 'Cellar', 'Desk', 'Edge'].slice(0, count).toReversed());
   assert.deepEqual([0, 1, 2, 5].map(words), [

@@ -9,7 +9,7 @@ const wordsFor = (silent?: readonly string[]) =>
     (member) => NAMES[member] ?? '',
   );
 
-test('WN-141 the devices that keep a record are named', () => {
+test('the devices that keep a record are named', () => {
   assert.deepEqual(wordsFor(['b']), {
     title: 'This is on another device',
     text: 'It is kept on Workshop, which is off or out of reach. It opens by itself when that device is back.',

@@ -66,7 +66,7 @@ test('successive writes of one person are one line', () => {
   );
 });
 
-test('AC-5 automatic merges share one line without an author', () => {
+test('automatic merges share one line without an author', () => {
   const fact = (kind: 'put' | 'resolved' | 'conflict', key: string, by: string) => ({
     kind,
     bucket: 'b',
@@ -237,7 +237,7 @@ test('a refresh fetches only new entries and keeps the rest', async () => {
   assert.equal(handlers.size, 0);
 });
 
-test('AC-3 a restarted member begins a new list', async () => {
+test('a restarted member begins a new list', async () => {
   const { screen, world, tell } = setUp();
   await settle();
   world.page = { since: 's2', latest: 1, entries: [put('new', 'ada')] };

@@ -43,7 +43,7 @@ function statusOf({
   } as unknown as Status;
 }
 
-test('DR-9 a clock over a minute off is named', () => {
+test('a clock over a minute off is named', () => {
   assert.deepEqual([null, 0, 0.44, 9.96, 12.4, 1_340].map(formatRoundTrip), [
     '–',
     '0.0 ms',
@@ -67,7 +67,7 @@ test('DR-9 a clock over a minute off is named', () => {
   assert.equal(layerName('mdns'), 'Discovery (mDNS)');
 });
 
-test('DR-10 lasting isolation is shown if the team has other members', () => {
+test('lasting isolation is shown if the team has other members', () => {
   const shownAt = (over: Over, afterMs: number): boolean => {
     const lone = new Isolation();
     lone.update(statusOf(over), 1_000);
@@ -87,7 +87,7 @@ test('DR-10 lasting isolation is shown if the team has other members', () => {
   assert.equal(shownAt({ standing: 'joining' }, ISOLATED_AFTER_MS), true);
 });
 
-test('DR-10 a dismissed banner stays hidden until the next outage', () => {
+test('a dismissed banner stays hidden until the next outage', () => {
   const lone = new Isolation();
   const look = (alive: number, nowMs: number): boolean => {
     lone.update(statusOf({ alive }), nowMs);
@@ -104,7 +104,7 @@ test('DR-10 a dismissed banner stays hidden until the next outage', () => {
   assert.equal(lone.isShown, false);
 });
 
-test('DR-11 the first sync says what is here and how long it takes', () => {
+test('the first sync says what is here and how long it takes', () => {
   const sync = new FirstSync();
   const at = (over: Over, nowMs: number): string => (
     sync.update(statusOf({ standing: 'joining', ...over }), nowMs),
@@ -167,7 +167,7 @@ function opened(dial: (address: string) => Promise<DialResult>) {
   return { doctor, asked };
 }
 
-test('DR-9 an address is not dialled twice concurrently', async () => {
+test('an address is not dialled twice concurrently', async () => {
   const { doctor, asked } = opened(() => Promise.resolve(dialled('reached')));
   try {
     await new Promise((resolve) => setImmediate(resolve));
@@ -185,7 +185,7 @@ test('DR-9 an address is not dialled twice concurrently', async () => {
   }
 });
 
-test('DR-9 an invalid address is explained beside it', async () => {
+test('an invalid address is explained beside it', async () => {
   const { doctor } = opened((address) =>
     address === 'x' ? Promise.reject(new Error('no address')) : Promise.resolve(dialled('refused')),
   );

@@ -42,7 +42,7 @@ test("positions rise clockwise from twelve o'clock, and back", () => {
   assert.equal(turnOf('f'.repeat(32)), 1 - 2 ** -48);
 });
 
-test('WN-1 neighbouring partitions of one owner are one arc', () => {
+test('neighbouring partitions of one owner are one arc', () => {
   const paths = trackPaths(OWNERS);
   assert.deepEqual(
     paths.map(({ track, member: owner }) => `${track}${owner}`),
@@ -53,7 +53,7 @@ test('WN-1 neighbouring partitions of one owner are one arc', () => {
   assert.equal((paths.find(({ track, member: owner }) => track === 1 && owner === 'b')?.d.match(/M/g) ?? []).length, 2);
 });
 
-test('WN-1 a large ring stays a small drawing', () => {
+test('a large ring stays a small drawing', () => {
   assert.equal((trackPaths([['a'], ['a']])[0]?.d.match(/A/g) ?? []).length, 2);
   const large = Array.from({ length: 65_536 }, (_, index) => [index % 2 === 0 ? 'a' : 'b', 'c']);
   const length = trackPaths(large).reduce((sum, { d }) => sum + d.length, 0);
@@ -86,7 +86,7 @@ test('members have a stable order, and former members are omitted', () => {
   );
 });
 
-test('WN-2 coverage says how many partitions lack how many copies', () => {
+test('coverage says how many partitions lack how many copies', () => {
   const words = (here: string, wanted: number | 'all' = 2): string =>
     coverageText(coverageOf(groupsOf(OWNERS, (id) => here.includes(id))), wanted);
   assert.equal(words('abc'), 'Every partition has all 2 copies at hand.');
@@ -128,7 +128,7 @@ test('a key’s replicas are its primaries in order, then fallbacks', () => {
   );
 });
 
-test('WN-4 many overlapping refreshes cause only one repeat', async () => {
+test('many overlapping refreshes cause only one repeat', async () => {
   let asked = 0;
   const ask = oneAtATime(async () => {
     asked += 1;

@@ -22,7 +22,7 @@ function paint({ size, d }: QrPath): { data: Uint8ClampedArray; width: number; h
   return { data, width: side, height: side };
 }
 
-test("WN-20 a link's QR code decodes to the link", () => {
+test("a link's QR code decodes to the link", () => {
   const letter = fc.constantFrom(...'ABCXYZabcxyz0189-_');
   const link = fc
     .string({ unit: letter, minLength: 1, maxLength: 1_600, size: 'max' })
@@ -33,7 +33,7 @@ test("WN-20 a link's QR code decodes to the link", () => {
   );
 });
 
-test('WN-20 there are four light modules on each side', () => {
+test('there are four light modules on each side', () => {
   const { size, d } = qrPath('ringleaf://join/abc');
   const dark = [...d.matchAll(/M(\d+) (\d+)h(\d+)/g)].map(([, x, y, length]) => [
     Number(x),
@@ -65,7 +65,7 @@ const jpeg = (width: number, height: number, exif = 20): Uint8Array => {
   return new Uint8Array(Buffer.concat([Buffer.from([0xff, 0xd8]), app, frame]));
 };
 
-test('WN-21 an image is measured and rejected from its header', () => {
+test('an image is measured and rejected from its header', () => {
   assert.deepEqual(pictureSize(png(640, 480)), { width: 640, height: 480 });
   assert.deepEqual(pictureSize(jpeg(4_000, 3_000)), { width: 4_000, height: 3_000 });
   assert.deepEqual(pictureSize(jpeg(4_000, 3_000, 65_535)), { width: 4_000, height: 3_000 });
@@ -77,7 +77,7 @@ test('WN-21 an image is measured and rejected from its header', () => {
     assert.match(pictureProblem(10, Buffer.from(text)) ?? '', /no PNG or JPEG/);
 });
 
-test('WN-21 arbitrary bytes never make the header parser throw or hang', () => {
+test('arbitrary bytes never make the header parser throw or hang', () => {
   const starts = fc.constantFrom([], [0xff, 0xd8], [0xff, 0xd8, 0xff, 0xe1, 0, 0], [...png(1, 1)].slice(0, 16));
   fc.assert(
     fc.property(starts, fc.uint8Array({ maxLength: 400 }), (start, rest) => {

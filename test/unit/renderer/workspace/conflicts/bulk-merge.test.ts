@@ -52,7 +52,7 @@ function setUp(fakes: Readonly<Record<string, FakeApi>>) {
   return { inbox, bulk: new Bulk(inbox), handlers };
 }
 
-test('MG-9 a bulk merge saves only safe, selected keys from all pages', async () => {
+test('a bulk merge saves only safe, selected keys from all pages', async () => {
   const fakes = { a: safe(), b: clash(), c: safe(), d: clash(), e: safe() };
   const { inbox, bulk } = setUp(fakes);
   await bulk.scan();
@@ -86,7 +86,7 @@ test('undo brings all siblings back', async () => {
   for (const fake of Object.values(fakes)) assert.deepEqual(fake.values(), ['{"a":2,"b":1}', '{"a":1,"b":5}']);
 });
 
-test('MG-7 an interrupted undo resumes at the failed step', async () => {
+test('an interrupted undo resumes at the failed step', async () => {
   const fakes = { a: safe() };
   const { bulk } = setUp(fakes);
   await bulk.scan();

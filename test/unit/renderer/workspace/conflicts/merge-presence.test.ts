@@ -40,7 +40,7 @@ function member() {
 
 const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-test('MG-11 a window announces the start and end of a merge', async () => {
+test('a window announces the start and end of a merge', async () => {
   mock.timers.enable({ apis: ['setInterval'] });
   const { merging, said, told } = member();
   const stop = merging.announce(NAME);
@@ -55,7 +55,7 @@ test('MG-11 a window announces the start and end of a merge', async () => {
   assert.deepEqual(said, [true, true, true, false]);
 });
 
-test('MG-11 events track who is merging, and a reconnect reloads the list', async () => {
+test('events track who is merging, and a reconnect reloads the list', async () => {
   const { merging, told, event, link } = member();
   event({ type: 'merging', ...NAME, by: ['ben', 'cleo'] });
   assert.deepEqual(merging.membersMerging(NAME), ['ben', 'cleo']);

@@ -38,7 +38,7 @@ function setUp(storage = new Map<string, string>(), api = conflict(), self = 'ad
 const numbers = ({ model, names }: InstanceType<typeof Merge>) =>
   model?.columns.map(({ authors }, index) => [names[index + 1], authors[0].dot]);
 
-test('MG-15 this device’s version comes first, the others by name', async () => {
+test('this device’s version comes first, the others by name', async () => {
   const versions = [json('ada:1', { a: 2 }), json('bo:1', { a: 3 }), json('cy:1', { a: 4 })];
   for (const [self, others] of [
     ['ada', ['bo', 'cy']],
@@ -58,7 +58,7 @@ test('MG-15 this device’s version comes first, the others by name', async () =
   }
 });
 
-test('MG-15 a new version does not reorder those on screen', async () => {
+test('a new version does not reorder those on screen', async () => {
   const { merge, api, announce } = setUp(
     undefined,
     new FakeApi([json('di:1', { a: 2 }), json('zora:1', { a: 3 })], json('r:1', { a: 1 })),
@@ -74,7 +74,7 @@ test('MG-15 a new version does not reorder those on screen', async () => {
   );
 });
 
-test('MG-15 the same choices save the same value on every device', async () => {
+test('the same choices save the same value on every device', async () => {
   const texts = await Promise.all(
     ['id-ada', 'id-bo'].map(async (self) => {
       const { merge } = setUp(
@@ -109,7 +109,7 @@ test('save, then undo: the siblings are back', async () => {
   assert.deepEqual(api.values(), ['{"a":2,"b":1}', '{"a":3,"b":5}']);
 });
 
-test('MG-16 undoing a saved merge restores its choices', async () => {
+test('undoing a saved merge restores its choices', async () => {
   const { merge, api } = setUp();
   await merge.load();
   merge.choose(A, { take: 'sibling', dot: 'bo:1' });
@@ -132,7 +132,7 @@ test('MG-16 undoing a saved merge restores its choices', async () => {
   );
 });
 
-test('MG-16 the choices survive a window that closes during an undo', async () => {
+test('the choices survive a window that closes during an undo', async () => {
   const first = setUp();
   await first.merge.load();
   first.merge.choose(A, { take: 'edit', text: '7' });
@@ -200,7 +200,7 @@ test('a draft outlives the window until it is saved', async () => {
   assert.equal(other.merge.touched, false);
 });
 
-test('MG-8 a draft survives the arrival of newer versions', async () => {
+test('a draft survives the arrival of newer versions', async () => {
   const B = 'field["c"]';
   const api = new FakeApi([json('ada:1', { a: 2, c: 2 }), json('bo:1', { a: 3, c: 3 })], json('r:1', { a: 1, c: 1 }));
   api.columns = counts('c');
@@ -223,7 +223,7 @@ test('MG-8 a draft survives the arrival of newer versions', async () => {
   assert.equal(second.merge.touched, true);
 });
 
-test('MG-8 a choice follows its version to a new dot', async () => {
+test('a choice follows its version to a new dot', async () => {
   const before = json('r:1', { a: 1, c: 1 });
   const first = setUp(new Map(), new FakeApi([json('ada:1', { a: 2, c: 1 }), json('bo:1', { a: 3, c: 1 })], before));
   await first.merge.load();
@@ -255,7 +255,7 @@ test('more columns than fit are shown as variants', async () => {
   assert.equal(merge.layout, 'columns');
 });
 
-test('MG-21 columns that arrive during a merge change its offers, and the other choices stay', async () => {
+test('columns that arrive during a merge change its offers, and the other choices stay', async () => {
   const [GROUP, ROOM] = ['field["group"]', 'field["room"]'];
   const api = new FakeApi(
     [json('ada:1', { group: 'Tools', room: 'Lab', n: 9 }), json('bo:1', { group: 'Paint', room: 'Yard', n: 7 })],
@@ -270,7 +270,7 @@ test('MG-21 columns that arrive during a merge change its offers, and the other 
   assert.equal(merge.model?.decisions.find(({ label }) => label === 'n')?.sum, 6);
 });
 
-test('MG-21 a merge uses the columns that arrived while it read the versions', async () => {
+test('a merge uses the columns that arrived while it read the versions', async () => {
   const { merge, api } = setUp();
   const { promise, resolve } = Promise.withResolvers<typeof api.read>();
   api.get = () => promise;

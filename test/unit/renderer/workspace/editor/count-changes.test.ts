@@ -28,13 +28,13 @@ function setUp(text: string, failures = 0) {
   return { sent, counts: new CountChanges({ patch }, entry) };
 }
 
-test('FM-19 a movement is refused after an unsaved stocktaking, but not after other unsaved edits', async () => {
+test('a movement is refused after an unsaved stocktaking, but not after other unsaved edits', async () => {
   const typed = setUp('{"n": 20}');
   assert.deepEqual([await typed.counts.add('n', '-1'), typed.sent], [false, []]);
   assert.equal(await setUp('{"n": 10, "note": "x"}').counts.add('n', '-1'), true);
 });
 
-test('FM-19 a movement whose answer was lost is repeated with its write id, and the next one has its own', async () => {
+test('a movement whose answer was lost is repeated with its write id, and the next one has its own', async () => {
   const { sent, counts } = setUp('{"n": 10}', 1);
   await Promise.all([counts.add('n', '-1'), counts.add('n', '-1')]);
   const ids = sent.map(({ writeId }) => writeId);

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { DRAFT, open, TEXT } from './open-entry.ts';
 
-test('AX-73 a demotion keeps unsaved typing as a draft, and a promotion saves it', async (context) => {
+test('a demotion keeps unsaved typing as a draft, and a promotion saves it', async (context) => {
   const { app, entry, api, drafts, after } = await open(context);
   entry.edit(`${TEXT}four\n`, 'source', true);
   Object.assign(app, { isReader: true });

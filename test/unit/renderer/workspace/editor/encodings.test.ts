@@ -16,7 +16,7 @@ const cafe = sibling('a:1', 'Q2Fm6Q==', {
 });
 const bytes = sibling('b:1', '/wEC', { encoding: 'base64', contentType: 'application/octet-stream' });
 
-test('CL-160 a legacy encoding is decoded, and saved as UTF-8', () => {
+test('a legacy encoding is decoded, and saved as UTF-8', () => {
   const { value, encoding, contentType } = asText(cafe);
   assert.deepEqual([value, encoding, contentType], ['Café', 'utf8', 'text/plain']);
   assert.deepEqual(asText(bytes), bytes);
@@ -26,7 +26,7 @@ test('CL-160 a legacy encoding is decoded, and saved as UTF-8', () => {
   assert.deepEqual(types, ['text/plain; charset=utf-8', 'text/plain; format=flowed']);
 });
 
-test('CL-160 texts in two encodings merge and compare as texts', () => {
+test('texts in two encodings merge and compare as texts', () => {
   const plain = sibling('b:1', 'Café');
   const input = mergeInput(reading([cafe, plain]));
   assert.deepEqual([input.kind, input.columns.map(({ value }) => value)], ['text', ['Café']]);
@@ -35,7 +35,7 @@ test('CL-160 texts in two encodings merge and compare as texts', () => {
   assert.deepEqual([beside.kind, beside.columns.map(({ value }) => value)], ['binary', ['Q2Fm6Q==', '/wEC']]);
 });
 
-test('CL-175 each charset choice previews its decoded text', () => {
+test('each charset choice previews its decoded text', () => {
   const privet = Uint8Array.of(0x61, 0x0a, 0x31, 0x20, 0xcf, 0xf0, 0xe8, 0xe2, 0xe5, 0xf2, 0x0a, 0xff);
   const choices = new Map(charsetChoices(privet).map(({ charset, sample }) => [charset, sample]));
   assert.deepEqual(
@@ -57,7 +57,7 @@ test('CL-175 each charset choice previews its decoded text', () => {
   });
 });
 
-test('CL-162 a byte order mark before JSON is skipped and preserved', () => {
+test('a byte order mark before JSON is skipped and preserved', () => {
   const text = '\ufeff{"a": 1,\n b}';
   const parsed = parseSource(text);
   assert.ok('fault' in parsed);

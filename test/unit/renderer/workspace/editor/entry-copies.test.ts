@@ -38,11 +38,11 @@ async function holdersOf(
   return copies.all?.map(({ member }) => member);
 }
 
-test('WN-154 an offline writer counts as a copy', async () => {
+test('an offline writer counts as a copy', async () => {
   assert.deepEqual(await holdersOf('ben', ['ben']), ['self', 'ben']);
 });
 
-test('WN-154 a version that no other device has keeps its warning', async () => {
+test('a version that no other device has keeps its warning', async () => {
   assert.deepEqual(
     await holdersOf('self', ['ben'], { hereOnly: true }),
     ['self'],
@@ -51,7 +51,7 @@ test('WN-154 a version that no other device has keeps its warning', async () => 
   assert.deepEqual(await holdersOf('ben', []), ['self'], 'the writer answers without it');
 });
 
-test('WN-154 copies are unknown while a possible holder is offline', async () => {
+test('copies are unknown while a possible holder is offline', async () => {
   assert.equal(await holdersOf('self', ['ben']), undefined, 'an older note of this device');
   assert.equal(await holdersOf('cleo', ['ben', 'cleo']), undefined, 'the writer is not a primary');
 });

@@ -5,7 +5,7 @@ import { open, settle, TEXT } from './open-entry.ts';
 
 const FULL_DISK = { code: 'STORE_READ_ONLY', message: 'The disk is full.' };
 
-test('LV-11 undoing a discard never replaces unsaved edits', async (context) => {
+test('undoing a discard never replaces unsaved edits', async (context) => {
   const { entry, api, after, theirs } = await open(context);
   entry.edit(TEXT.replace('two', 'mine'), 'source', true);
   await theirs(TEXT.replace('two', 'theirs'));
@@ -20,7 +20,7 @@ test('LV-11 undoing a discard never replaces unsaved edits', async (context) => 
   assert.deepEqual([entry.text, api.values()], [TEXT.replace('two', 'mine'), [since]]);
 });
 
-test('FM-12 invalid input survives a remote save', async (context) => {
+test('invalid input survives a remote save', async (context) => {
   const held = [{ field: 'count', part: 'value', typed: '12 pieces', why: 'This is no number.' }];
   const { entry, drafts, after, theirs } = await open(context, {
     draft: { text: TEXT, contentType: 'text/plain', context: 'c0', held },
@@ -30,7 +30,7 @@ test('FM-12 invalid input survives a remote save', async (context) => {
   assert.deepEqual([entry.text, entry.invalidInputs, drafts.size], [`${TEXT}four\n`, held, 1]);
 });
 
-test('LV-5 a failed save of an empty note creates no sibling later', async (context) => {
+test('a failed save of an empty note creates no sibling later', async (context) => {
   const { app, entry, api, after, again } = await open(context, {
     there: [],
     begun: { kind: 'note', text: undefined, savesAtOnce: true },

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { open, settle } from './open-entry.ts';
 
-test('LV-2 what others save while a key is being read is shown', async (context) => {
+test('what others save while a key is being read is shown', async (context) => {
   const { again, theirs, answerLate, answerAtOnce } = await open(context);
   const answers = answerLate();
   const next = await again();

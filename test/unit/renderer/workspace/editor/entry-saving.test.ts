@@ -6,7 +6,7 @@ import { draftOf, open, TEXT } from './open-entry.ts';
 
 const FULL_DISK = { code: 'STORE_READ_ONLY', message: 'The disk is full.' };
 
-test('LV-5 a manually saved draft is retried too', async (context) => {
+test('a manually saved draft is retried too', async (context) => {
   const { entry, api, after } = await open(context, { draft: draftOf('ONE\n') });
   api.failures = [FULL_DISK];
   await entry.save();
@@ -15,7 +15,7 @@ test('LV-5 a manually saved draft is retried too', async (context) => {
   assert.deepEqual([api.values(), entry.saveError], [[TEXT.replace('one', 'ONE')], null]);
 });
 
-test('LV-11 discarding a text during its save leaves no error', async (context) => {
+test('discarding a text during its save leaves no error', async (context) => {
   const { entry, api, after, holdWrites } = await open(context);
   api.failures = [FULL_DISK];
   const goOn = holdWrites();
@@ -28,7 +28,7 @@ test('LV-11 discarding a text during its save leaves no error', async (context) 
   assert.equal(api.writes.length, 1);
 });
 
-test('LV-11 a discarded text is removed even if its save arrived', async (context) => {
+test('a discarded text is removed even if its save arrived', async (context) => {
   const { entry, api, after, tell } = await open(context);
   api.lost = 1;
   entry.edit(`${TEXT}a`, 'source', true);
@@ -40,7 +40,7 @@ test('LV-11 a discarded text is removed even if its save arrived', async (contex
   assert.deepEqual([entry.text, entry.dirty, api.values()], [TEXT, false, [TEXT]]);
 });
 
-test('LV-11 a save that arrives after a discard becomes a sibling', async (context) => {
+test('a save that arrives after a discard becomes a sibling', async (context) => {
   const { entry, api, after, theirs, tell } = await open(context);
   api.failures = [FULL_DISK];
   const mine = TEXT.replace('two', 'mine');
@@ -53,7 +53,7 @@ test('LV-11 a save that arrives after a discard becomes a sibling', async (conte
   assert.deepEqual([entry.inConflict, entry.remoteVersion, entry.dirty], [true, null, false]);
 });
 
-test('WN-163 an empty new note is saved before it is renamed', async (context) => {
+test('an empty new note is saved before it is renamed', async (context) => {
   const { entry, api } = await open(context, {
     there: [],
     begun: { kind: 'note', text: undefined, savesAtOnce: true },
@@ -62,7 +62,7 @@ test('WN-163 an empty new note is saved before it is renamed', async (context) =
   assert.deepEqual(api.values(), ['']);
 });
 
-test('LV-3 a new note that someone else also created needs no save', async (context) => {
+test('a new note that someone else also created needs no save', async (context) => {
   const { entry, api, after, theirs } = await open(context, {
     there: [],
     begun: { kind: 'note', text: undefined, savesAtOnce: true },
@@ -75,7 +75,7 @@ test('LV-3 a new note that someone else also created needs no save', async (cont
   assert.equal(api.writes.length, before);
 });
 
-test('CL-175 a failed charset change does not block other saves', async (context) => {
+test('a failed charset change does not block other saves', async (context) => {
   const there = sibling('ada:1', 'z/Do4uXy', {
     encoding: 'base64',
     text: { value: 'Ïðèâåò', charset: 'windows-1252', isGuess: true },
@@ -96,7 +96,7 @@ test('CL-175 a failed charset change does not block other saves', async (context
   }
 });
 
-test('LV-5 a manual save of an empty note is retried', async (context) => {
+test('a manual save of an empty note is retried', async (context) => {
   const { entry, api, after } = await open(context, { there: [] });
   api.failures = [FULL_DISK];
   await entry.save();

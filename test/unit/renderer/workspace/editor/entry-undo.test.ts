@@ -38,7 +38,7 @@ async function undoneAfter(context: TestContext, { before, contentType, mine, th
 const RECORD = '{\n  "article": "Lamp",\n  "price": 100,\n  "due": "2026-03-01"\n}';
 const NOTE = 'Rent\n\nThe rent is 100 euros, says Ann.\n';
 
-test('WN-131 undo leaves a value that others changed after it', async (context) => {
+test('undo leaves a value that others changed after it', async (context) => {
   const cases: readonly (readonly [string, string, string, string])[] = [
     [RECORD, '100', '200', '300'],
     [RECORD, '2026-03-01', '2026-05-01', '2026-06-01'],
@@ -71,7 +71,7 @@ function shown(text: string): string {
   return items?.map(({ text, done }) => `${done ? 'x' : '-'} ${text}`).join(', ') ?? 'broken';
 }
 
-test('WN-131 undoing a move keeps remote edits of the item', async (context) => {
+test('undoing a move keeps remote edits of the item', async (context) => {
   const mine = (text: string): string => moveItem(text, MILK, 1);
   const cases: readonly (readonly [(text: string) => string, string])[] = [
     [(text) => setItemText(text, MILK, 'Oat milk'), '- Oat milk, - Bread, - Eggs'],
@@ -85,7 +85,7 @@ test('WN-131 undoing a move keeps remote edits of the item', async (context) => 
   }
 });
 
-test('WN-131 undo of an added item leaves others’ items', async (context) => {
+test('undo of an added item leaves others’ items', async (context) => {
   const add =
     (id: string, text: string) =>
     (source: string): string =>
@@ -99,7 +99,7 @@ test('WN-131 undo of an added item leaves others’ items', async (context) => {
   assert.equal(shown(after), '- Milk, - Rice, - Bread, - Eggs');
 });
 
-test('WN-131 an edit that others also made is no undo step', async (context) => {
+test('an edit that others also made is no undo step', async (context) => {
   const { entry, after, theirs } = await open(context, {
     there: [sibling('ada:1', RECORD, { contentType: JSON_TYPE })],
   });
@@ -115,7 +115,7 @@ test('WN-131 an edit that others also made is no undo step', async (context) => 
   assert.equal(entry.text, RECORD.replace('100', '200').replace('Lamp', 'Light'));
 });
 
-test('WN-131 an older step can be undone after others changed the latest', async (context) => {
+test('an older step can be undone after others changed the latest', async (context) => {
   const { entry, after, theirs } = await open(context, {
     there: [sibling('ada:1', RECORD, { contentType: JSON_TYPE })],
   });
@@ -127,7 +127,7 @@ test('WN-131 an older step can be undone after others changed the latest', async
   assert.deepEqual([entry.text, entry.canUndo], [RECORD.replace('100', '300'), false]);
 });
 
-test('WN-131 typing after a save is undone although others edited the line', async (context) => {
+test('typing after a save is undone although others edited the line', async (context) => {
   const { entry, after, theirs } = await open(context, {
     there: [sibling('ada:1', NOTE, { contentType: 'text/markdown' })],
   });

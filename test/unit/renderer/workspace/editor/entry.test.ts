@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { sibling } from '../conflicts/support.ts';
 import { DRAFT, draftOf, LEFT_DRAFT, NAME, open, settle, TEXT } from './open-entry.ts';
 
-test('LV-1 typed text is saved after a second', async (context) => {
+test('typed text is saved after a second', async (context) => {
   const { entry, api, after } = await open(context);
   entry.edit(`${TEXT}a`, 'source', true);
   await after(900);
@@ -15,7 +15,7 @@ test('LV-1 typed text is saved after a second', async (context) => {
   assert.deepEqual([api.values(), entry.dirty], [[`${TEXT}ab`], false]);
 });
 
-test('LV-3 loading and merging remote changes start no save', async (context) => {
+test('loading and merging remote changes start no save', async (context) => {
   const { entry, api, after, theirs } = await open(context);
   await after(10_000);
   await theirs(`${TEXT}four\n`);
@@ -23,7 +23,7 @@ test('LV-3 loading and merging remote changes start no save', async (context) =>
   assert.deepEqual([entry.text, api.writes.length], [`${TEXT}four\n`, 0]);
 });
 
-test('LV-2 undo after a merge reverts only the local edit', async (context) => {
+test('undo after a merge reverts only the local edit', async (context) => {
   const { entry, api, after, theirs } = await open(context);
   entry.edit(TEXT.replace('three', 'three, mine'), 'source', true);
   await theirs(TEXT.replace('one', 'one, theirs'));
@@ -36,7 +36,7 @@ test('LV-2 undo after a merge reverts only the local edit', async (context) => {
   assert.deepEqual(api.values(), [TEXT.replace('one', 'one, theirs')]);
 });
 
-test('LV-4 two edits of one line wait for a decision', async (context) => {
+test('two edits of one line wait for a decision', async (context) => {
   const { entry, api, after, theirs } = await open(context);
   entry.edit(TEXT.replace('two', 'mine'), 'source', true);
   await theirs(TEXT.replace('two', 'theirs'));
@@ -47,7 +47,7 @@ test('LV-4 two edits of one line wait for a decision', async (context) => {
   assert.deepEqual(api.values(), [TEXT.replace('two', 'theirs'), TEXT.replace('two', 'mine')]);
 });
 
-test('LV-4 closing a key with an open conflict keeps both versions', async (context) => {
+test('closing a key with an open conflict keeps both versions', async (context) => {
   const { entry, api, after, theirs } = await open(context);
   entry.edit(TEXT.replace('two', 'mine'), 'source', true);
   await theirs(TEXT.replace('two', 'theirs'));
@@ -59,7 +59,7 @@ test('LV-4 closing a key with an open conflict keeps both versions', async (cont
   assert.deepEqual(api.values(), [TEXT.replace('two', 'theirs'), TEXT.replace('two', 'mine')]);
 });
 
-test('LV-4 a decision holds also after a failed save', async (context) => {
+test('a decision holds also after a failed save', async (context) => {
   for (const isLost of [true, false]) {
     for (const way of ['keepMine', 'save'] as const) {
       const { entry, api, after, theirs } = await open(context);
@@ -83,7 +83,7 @@ test('LV-4 a decision holds also after a failed save', async (context) => {
   }
 });
 
-test('LV-4 a deletion restored in this window needs no decision', async (context) => {
+test('a deletion restored in this window needs no decision', async (context) => {
   const { entry, api, tell } = await open(context);
   await api.delete({ ...NAME, context: api.read.context });
   await tell();
@@ -92,7 +92,7 @@ test('LV-4 a deletion restored in this window needs no decision', async (context
   assert.deepEqual([entry.remoteVersion, entry.tombstone !== null, entry.text], [null, true, '']);
 });
 
-test('LV-11 a discarded text can be brought back', async (context) => {
+test('a discarded text can be brought back', async (context) => {
   const { entry, api, drafts, after, theirs } = await open(context);
   entry.edit(TEXT.replace('two', 'mine'), 'source', true);
   await theirs(TEXT.replace('two', 'theirs'));
@@ -110,7 +110,7 @@ test('LV-11 a discarded text can be brought back', async (context) => {
   assert.equal(api.values().length, 2);
 });
 
-test('LV-11 undoing a discard restores invalid input too', async (context) => {
+test('undoing a discard restores invalid input too', async (context) => {
   const { entry, theirs } = await open(context);
   const held = [{ field: 'price', part: 'value', typed: '12 pieces', why: 'This is no number.' }];
   entry.edit(TEXT.replace('two', 'mine'), 'source', true);
@@ -122,7 +122,7 @@ test('LV-11 undoing a discard restores invalid input too', async (context) => {
   assert.deepEqual(entry.invalidInputs, held);
 });
 
-test('LV-11 a text discarded for two siblings returns after their merge', async (context) => {
+test('a text discarded for two siblings returns after their merge', async (context) => {
   const { entry, api, drafts, after, tell } = await open(context);
   const mine = TEXT.replace('two', 'mine');
   entry.edit(mine, 'source', true);
@@ -140,7 +140,7 @@ test('LV-11 a text discarded for two siblings returns after their merge', async 
   assert.deepEqual([entry.text, entry.remoteVersion !== null], [mine, true]);
 });
 
-test('LV-4 a conflicting edit that is reverted needs no decision', async (context) => {
+test('a conflicting edit that is reverted needs no decision', async (context) => {
   const { entry, api, after, theirs } = await open(context);
   entry.edit(TEXT.replace('two', 'mine'), 'source', true);
   await theirs(TEXT.replace('two', 'theirs'));
@@ -149,7 +149,7 @@ test('LV-4 a conflicting edit that is reverted needs no decision', async (contex
   assert.deepEqual([entry.text, entry.remoteVersion, api.writes.length], [TEXT.replace('two', 'theirs'), null, 0]);
 });
 
-test('LV-5 a failed save keeps the draft and is retried', async (context) => {
+test('a failed save keeps the draft and is retried', async (context) => {
   const { entry, api, drafts, after } = await open(context);
   api.failures = [{ code: 'STORE_READ_ONLY', message: 'The disk is full.' }];
   entry.edit(`${TEXT}a`, 'source', true);
@@ -160,7 +160,7 @@ test('LV-5 a failed save keeps the draft and is retried', async (context) => {
   assert.equal(api.writes[0]?.writeId, api.writes[1]?.writeId, 'it is one write');
 });
 
-test('LV-5 a save whose reply was lost is not a remote version', async (context) => {
+test('a save whose reply was lost is not a remote version', async (context) => {
   for (const isTold of [true, false]) {
     const { entry, api, drafts, after, tell } = await open(context);
     api.lost = 1;
@@ -179,7 +179,7 @@ test('LV-5 a save whose reply was lost is not a remote version', async (context)
   }
 });
 
-test('LV-5 edits after a lost reply are saved after closing', async (context) => {
+test('edits after a lost reply are saved after closing', async (context) => {
   const { entry, api, after } = await open(context);
   api.lost = 1;
   entry.edit(TEXT.replace('two', 'two a'), 'source', true);
@@ -190,7 +190,7 @@ test('LV-5 edits after a lost reply are saved after closing', async (context) =>
   assert.deepEqual(api.values(), [TEXT.replace('two', 'two ab')]);
 });
 
-test('LV-9 a draft is based on the save running when its window closed', async (context) => {
+test('a draft is based on the save running when its window closed', async (context) => {
   const left = { text: 'one abc', contentType: 'text/plain', context: 'old', saved: 'one', sent: 'one ab' };
   const { entry, api } = await open(context, { there: [sibling('me:1', 'one ab')], draft: left, earlier: ['one'] });
   assert.deepEqual([entry.text, entry.remoteVersion, entry.draftRestored], ['one abc', null, true]);
@@ -198,7 +198,7 @@ test('LV-9 a draft is based on the save running when its window closed', async (
   assert.deepEqual(api.values(), ['one abc']);
 });
 
-test('LV-9 a draft keeps the content type that others chose', async (context) => {
+test('a draft keeps the content type that others chose', async (context) => {
   const { entry, api, after, again, theirs } = await open(context);
   api.failures = [{ code: 'STORE_READ_ONLY', message: 'The disk is full.' }];
   entry.edit(`${TEXT}a`, 'source', true);
@@ -213,7 +213,7 @@ test('LV-9 a draft keeps the content type that others chose', async (context) =>
   );
 });
 
-test('LV-5 a draft stays if a longer one does not fit', async (context) => {
+test('a draft stays if a longer one does not fit', async (context) => {
   const { entry, api, drafts, after } = await open(context);
   const refusal = { code: 'STORE_READ_ONLY', message: 'The disk is full.' };
   api.failures = [refusal, refusal];
@@ -228,7 +228,7 @@ test('LV-5 a draft stays if a longer one does not fit', async (context) => {
   assert.deepEqual([api.values(), drafts.size], [[`${TEXT}a${'b'.repeat(100)}`], 0], 'and goes once all is saved');
 });
 
-test('LV-5 removing a saved draft does not drop later edits', async (context) => {
+test('removing a saved draft does not drop later edits', async (context) => {
   const { entry, api, drafts, after, theirs, again } = await open(context, { earlier: [`${TEXT}a`] });
   const refusal = { code: 'STORE_READ_ONLY', message: 'The disk is full.' };
   api.failures = [refusal, refusal, refusal];
@@ -244,7 +244,7 @@ test('LV-5 removing a saved draft does not drop later edits', async (context) =>
   assert.match((await again()).text, /ab{100}$/);
 });
 
-test('LV-9 an old draft is merged with later versions', async (context) => {
+test('an old draft is merged with later versions', async (context) => {
   const joined = await open(context, { draft: draftOf('one\n\n\n\nmine\n') });
   assert.deepEqual(
     [
@@ -263,12 +263,12 @@ test('LV-9 an old draft is merged with later versions', async (context) => {
   assert.deepEqual([other.entry.text, other.entry.draftRestored], [TEXT.replace('one', 'ONE'), true]);
 });
 
-test('LV-9 a draft that equals an older version is not treated as saved', async (context) => {
+test('a draft that equals an older version is not treated as saved', async (context) => {
   const { entry, drafts } = await open(context, { draft: draftOf('ONE\n'), earlier: ['one\n', 'ONE\n'] });
   assert.deepEqual([entry.draftRestored, drafts.size], [true, 1]);
 });
 
-test("LV-9 a draft is restored once its key's conflict is resolved", async (context) => {
+test("a draft is restored once its key's conflict is resolved", async (context) => {
   const { entry, api, drafts, theirs } = await open(context, {
     draft: draftOf('ONE\n'),
     there: [sibling('ada:1', TEXT), sibling('bo:1', 'two\n')],
@@ -281,7 +281,7 @@ test("LV-9 a draft is restored once its key's conflict is resolved", async (cont
   );
 });
 
-test('LV-2 undo never breaks a list that others emptied', async (context) => {
+test('undo never breaks a list that others emptied', async (context) => {
   const { entry, theirs } = await open(context);
   const list = '{"items": [{"id": "a", "text": "one", "done": false}]}';
   entry.setContentType('application/json');
@@ -294,7 +294,7 @@ test('LV-2 undo never breaks a list that others emptied', async (context) => {
   assert.equal(entry.text, '{"items": []}');
 });
 
-test('LV-8 a device without a copy polls for changes', async (context) => {
+test('a device without a copy polls for changes', async (context) => {
   const { entry, api, after } = await open(context, { primaries: ['ada', 'ben'] });
   for (const text of ['four\n', 'five\n']) {
     api.intrude(text);
@@ -304,7 +304,7 @@ test('LV-8 a device without a copy polls for changes', async (context) => {
   }
 });
 
-test('WN-152 the local copy is shown at once, then updated', async (context) => {
+test('the local copy is shown at once, then updated', async (context) => {
   let answer = (): void => undefined;
   const asked = new Promise<void>((resolve) => (answer = resolve));
   const { entry, api, after } = await open(context, { held: { text: 'one\n\ntwo\n', asked } });
@@ -317,7 +317,7 @@ test('WN-152 the local copy is shown at once, then updated', async (context) => 
   assert.deepEqual(api.values(), [TEXT.replace('one', 'one, mine')]);
 });
 
-test('WN-152 an unconfirmed copy is marked as possibly stale', async (context) => {
+test('an unconfirmed copy is marked as possibly stale', async (context) => {
   const { entry, api, after } = await open(context);
   api.read = { ...api.read, maybeStale: true };
   await entry.load();
@@ -325,7 +325,7 @@ test('WN-152 an unconfirmed copy is marked as possibly stale', async (context) =
   assert.equal(entry.mayBeStale, true);
 });
 
-test('WN-152 edits made during a refresh are kept', async (context) => {
+test('edits made during a refresh are kept', async (context) => {
   const { entry, api, after } = await open(context);
   const confirmed = api.read;
   api.read = { ...confirmed, maybeStale: true };
@@ -339,7 +339,7 @@ test('WN-152 edits made during a refresh are kept', async (context) => {
   assert.deepEqual(api.values(), [`${TEXT}a`]);
 });
 
-test('WN-163 a note is read-only while it is renamed', async (context) => {
+test('a note is read-only while it is renamed', async (context) => {
   const { entry, api, moves, after } = await open(context);
   entry.edit(`${TEXT}a`, 'source', true);
   void moves.move({ ...NAME, isFolder: false }, { ...NAME, key: 'later' });
@@ -348,7 +348,7 @@ test('WN-163 a note is read-only while it is renamed', async (context) => {
   assert.deepEqual(api.values(), [`${TEXT}a`], 'what was typed before is saved');
 });
 
-test('WN-163 edits are saved before a note is renamed', async (context) => {
+test('edits are saved before a note is renamed', async (context) => {
   const { entry, api, moves } = await open(context);
   entry.edit(`${TEXT}a`, 'source', true);
   void moves.move({ ...NAME, isFolder: false }, { ...NAME, key: 'later' });
@@ -357,7 +357,7 @@ test('WN-163 edits are saved before a note is renamed', async (context) => {
   assert.equal(await entry.settle(), true);
 });
 
-test('NT-11 following a link to a missing note writes nothing', async (context) => {
+test('following a link to a missing note writes nothing', async (context) => {
   const gone = sibling('ada:1', null, { deleted: true });
   const { entry, api, after } = await open(context, {
     there: [gone],
@@ -372,7 +372,7 @@ test('NT-11 following a link to a missing note writes nothing', async (context) 
   assert.deepEqual(api.values(), ['a']);
 });
 
-test('MV-33 a note that an old release renamed stays open with its edits', async (context) => {
+test('a note that an old release renamed stays open with its edits', async (context) => {
   for (const isDeletedFirst of [true, false]) {
     const { entry, api, drafts, router, told, after, tell } = await open(context);
     entry.edit(`${TEXT}four\n`, 'source', true);
@@ -399,7 +399,7 @@ test('MV-33 a note that an old release renamed stays open with its edits', async
   }
 });
 
-test('LV-6 a stale read reverts nothing', async (context) => {
+test('a stale read reverts nothing', async (context) => {
   const { entry, api, after, tell } = await open(context);
   const old = api.read;
   entry.edit(`${TEXT}a`, 'source', true);
@@ -409,7 +409,7 @@ test('LV-6 a stale read reverts nothing', async (context) => {
   assert.equal(entry.text, `${TEXT}a`);
 });
 
-test('LV-6 a second reply keeps the edits made after the first', async (context) => {
+test('a second reply keeps the edits made after the first', async (context) => {
   for (const pauseMs of [100, 1_500]) {
     const { api, after, again, answerLate, answerAtOnce } = await open(context);
     const answers = answerLate();
@@ -431,7 +431,7 @@ test('LV-6 a second reply keeps the edits made after the first', async (context)
   }
 });
 
-test('LV-1 closing a key saves the last text', async (context) => {
+test('closing a key saves the last text', async (context) => {
   const { entry, api } = await open(context);
   entry.edit(`${TEXT}a`, 'source', true);
   entry.close();
@@ -439,7 +439,7 @@ test('LV-1 closing a key saves the last text', async (context) => {
   assert.deepEqual(api.values(), [`${TEXT}a`]);
 });
 
-test('LV-5 a closed text is saved once saving works again', async (context) => {
+test('a closed text is saved once saving works again', async (context) => {
   const { entry, api, drafts, after } = await open(context);
   const refusal = { code: 'STORE_READ_ONLY', message: 'The disk is full.' };
   api.failures = [refusal, refusal];
@@ -452,7 +452,7 @@ test('LV-5 a closed text is saved once saving works again', async (context) => {
   assert.deepEqual([api.values(), drafts.size], [[`${TEXT}a`], 0]);
 });
 
-test('LV-5 a reopened text continues its pending save', async (context) => {
+test('a reopened text continues its pending save', async (context) => {
   const { entry, api, after, again } = await open(context);
   api.failures = [{ code: 'STORE_READ_ONLY', message: 'The disk is full.' }];
   entry.edit(`${TEXT}a`, 'source', true);
@@ -465,7 +465,7 @@ test('LV-5 a reopened text continues its pending save', async (context) => {
   assert.deepEqual([api.values(), next.dirty], [[`${TEXT}ab`], false]);
 });
 
-test('LV-5 a pending edit is saved even if reopening its key fails', async (context) => {
+test('a pending edit is saved even if reopening its key fails', async (context) => {
   const { entry, api, after, again } = await open(context);
   api.failures = [{ code: 'STORE_READ_ONLY', message: 'The disk is full.' }];
   entry.edit(`${TEXT}a`, 'source', true);
@@ -481,7 +481,7 @@ test('LV-5 a pending edit is saved even if reopening its key fails', async (cont
   assert.deepEqual(api.values(), [`${TEXT}a`]);
 });
 
-test('LV-5 a pending edit is saved even if its key reopens in conflict', async (context) => {
+test('a pending edit is saved even if its key reopens in conflict', async (context) => {
   const { entry, api, drafts, after, again } = await open(context);
   const refusal = { code: 'STORE_READ_ONLY', message: 'The disk is full.' };
   api.failures = [refusal, refusal];
@@ -497,7 +497,7 @@ test('LV-5 a pending edit is saved even if its key reopens in conflict', async (
   assert.ok(api.values().includes(`${TEXT}typed`), api.values().join());
 });
 
-test('FM-12 invalid input survives closing the record', async (context) => {
+test('invalid input survives closing the record', async (context) => {
   const { entry, api, after, again } = await open(context);
   const held = [{ field: 'count', part: 'value', typed: '12 pieces', why: 'This is no number.' }];
   entry.invalidReason = 'This is no number.';
@@ -515,7 +515,7 @@ test('FM-12 invalid input survives closing the record', async (context) => {
   assert.deepEqual((await again()).invalidInputs, []);
 });
 
-test('FM-12 invalid input waits until two siblings are merged', async (context) => {
+test('invalid input waits until two siblings are merged', async (context) => {
   const held = [{ field: 'price', part: 'value', typed: '12,', why: 'This is no number.' }];
   const { entry, api, drafts, after, theirs } = await open(context, {
     draft: { ...draftOf('ONE\n'), held },
@@ -528,7 +528,7 @@ test('FM-12 invalid input waits until two siblings are merged', async (context) 
   assert.deepEqual(entry.invalidInputs, held);
 });
 
-test('LV-9 two windows closed with unsaved edits leave two drafts', async (context) => {
+test('two windows closed with unsaved edits leave two drafts', async (context) => {
   const { entry, api, drafts, after, again } = await open(context);
   const other = await again('second');
   api.failures = Array.from({ length: 9 }, () => ({ code: 'STORE_READ_ONLY', message: 'The disk is full.' }));
@@ -549,7 +549,7 @@ test('LV-9 two windows closed with unsaved edits leave two drafts', async (conte
   );
 });
 
-test('LV-5 the entry reports a draft that did not fit', async (context) => {
+test('the entry reports a draft that did not fit', async (context) => {
   const { entry, api, drafts, after } = await open(context);
   drafts.charsMax = 300;
   api.failures = [{ code: 'STORE_READ_ONLY', message: 'The disk is full.' }];
@@ -561,7 +561,7 @@ test('LV-5 the entry reports a draft that did not fit', async (context) => {
   assert.deepEqual([entry.draft.isOutOfSpace, drafts.size], [false, 1]);
 });
 
-test('LV-9 a draft of another window stays', async (context) => {
+test('a draft of another window stays', async (context) => {
   const { drafts, after, theirs } = await open(context);
   drafts.setItem(LEFT_DRAFT, JSON.stringify({ text: 'typed elsewhere', contentType: 'text/plain', context: 'old' }));
   await theirs('four\n');
@@ -569,7 +569,7 @@ test('LV-9 a draft of another window stays', async (context) => {
   assert.equal(drafts.size, 1);
 });
 
-test('CL-175 choosing an encoding keeps the bytes', async (context) => {
+test('choosing an encoding keeps the bytes', async (context) => {
   const there = sibling('ada:1', 'z/Do4uXy', {
     encoding: 'base64',
     text: { value: 'Ïðèâåò', charset: 'windows-1252', isGuess: true },
@@ -594,12 +594,12 @@ test('CL-175 choosing an encoding keeps the bytes', async (context) => {
   );
 });
 
-test('FI-16 a PDF is binary even if it is valid UTF-8', async (context) => {
+test('a PDF is binary even if it is valid UTF-8', async (context) => {
   const pdf = await open(context, { there: [sibling('ada:1', '%PDF-1.4\n', { contentType: 'application/pdf' })] });
   assert.deepEqual([pdf.entry.binary, pdf.entry.readOnly], [true, true]);
 });
 
-test('FI-16 a text mislabelled as PDF is a text', async (context) => {
+test('a text mislabelled as PDF is a text', async (context) => {
   const { entry } = await open(context, { there: [sibling('ada:1', TEXT, { contentType: 'application/pdf' })] });
   assert.equal(entry.binary, false);
 });

@@ -38,7 +38,7 @@ function setUp(text: string, over: Given = {}) {
   return { entry, body, form: new Form(entry) };
 }
 
-test('LV-48 a remotely removed item stays while it has the focus', () => {
+test('a remotely removed item stays while it has the focus', () => {
   const [milk, bread, eggs] = ['Milk', 'Bread', 'Eggs'].map((text) => ({ key: text, text, done: false, more: [] }));
   assert.ok(milk && bread && eggs);
   const { form } = setUp('{"a":1}');
@@ -56,7 +56,7 @@ test('LV-48 a remotely removed item stays while it has the focus', () => {
   assert.equal(form.shownItems([{ ...eggs, done: true }]).length, 0, 'it is ticked here');
 });
 
-test('LV-48 a remotely removed field stays while it has the focus', () => {
+test('a remotely removed field stays while it has the focus', () => {
   const { form } = setUp('{"a":1}');
   const [room, seats] = ['room', 'seats'].map((name) => ({ name, kind: 'text' as const, text: '4', written: '"4"' }));
   assert.ok(room && seats);
@@ -71,7 +71,7 @@ test('LV-48 a remotely removed field stays while it has the focus', () => {
   assert.deepEqual(names(room), ['room']);
 });
 
-test('FM-7 an invalid value is kept, delays saving, keeps the form', () => {
+test('an invalid value is kept, delays saving, keeps the form', () => {
   const { entry, form } = setUp('{"a":1}');
   assert.equal(form.view, 'form');
   form.setInvalid('value of a', '1,', 'This is no number.');
@@ -86,7 +86,7 @@ test('FM-7 an invalid value is kept, delays saving, keeps the form', () => {
   assert.equal(form.show('source'), true);
 });
 
-test('FM-12 invalid input is restored to its field', () => {
+test('invalid input is restored to its field', () => {
   const before = setUp('{"a":1}');
   before.form.setInvalid('value of field-7', '12 pieces', 'This is no number.', 'a');
   const held = before.entry.invalidInputs;
@@ -104,7 +104,7 @@ test('FM-12 invalid input is restored to its field', () => {
   assert.deepEqual([entry.invalidInputs, entry.invalidReason], [[], null]);
 });
 
-test('FM-12 invalid text follows its field, and delays no save once that is gone', () => {
+test('invalid text follows its field, and delays no save once that is gone', () => {
   const { entry, form } = setUp('{"a":1,"b":2}');
   const fields = (...names: readonly string[]) =>
     form.shownFields(names.map((name) => ({ name, kind: 'number', text: '1', written: '1' })));
@@ -129,7 +129,7 @@ test('FM-12 invalid text follows its field, and delays no save once that is gone
   assert.deepEqual([form.restoreInvalid(fields('b')).length, entry.invalidInputs], [1, []]);
 });
 
-test('FM-7 opening another version clears invalid input', () => {
+test('opening another version clears invalid input', () => {
   const { entry, form } = setUp('{"a":1}');
   form.setInvalid('value of a', '1,', 'This is no number.');
   entry.invalidReason = null;
@@ -138,7 +138,7 @@ test('FM-7 opening another version clears invalid input', () => {
   assert.equal(form.invalidAt('value of a'), undefined, 'nor does it come back');
 });
 
-test('FM-10 undo first removes invalid text', () => {
+test('undo first removes invalid text', () => {
   const { entry, form } = setUp('{"a":1}');
   form.edit('a', () => '{"a":2}');
   form.setInvalid('value of a', '2,', 'This is no number.');
@@ -148,7 +148,7 @@ test('FM-10 undo first removes invalid text', () => {
   assert.equal(entry.text, '{"a":1}');
 });
 
-test('WN-131 undo in a form leaves what others wrote', () => {
+test('undo in a form leaves what others wrote', () => {
   const { entry, body, form } = setUp('{"a":1,\n"b":1}');
   form.edit('a', (source) => source.replace('"a":1', '"a":2'));
   form.edit('a', (source) => source.replace('"a":2', '"a":3'), true);
@@ -170,7 +170,7 @@ test('WN-131 undo in a form leaves what others wrote', () => {
   assert.equal(entry.text, '{"a":1,\n"b":"theirs"}');
 });
 
-test('FM-5 text without a form is shown as source', () => {
+test('text without a form is shown as source', () => {
   for (const text of ['{', '[1]']) {
     const { form } = setUp(text);
     assert.equal(form.view, 'source');
@@ -184,7 +184,7 @@ test('FM-5 text without a form is shown as source', () => {
   assert.equal(form.view, 'source');
 });
 
-test('FM-4 new items get unique ids', () => {
+test('new items get unique ids', () => {
   const { form } = setUp('{}');
   const ids = Array.from({ length: 1_000 }, () => form.newId());
   assert.equal(new Set(ids).size, 1_000);

@@ -74,7 +74,7 @@ function openNote(context: TestContext, windows: readonly TypingWindow[]) {
   return { entry, live, say, merge, joined, reconnect, save, told: () => last };
 }
 
-test('LV-43 edits made while disconnected are never interleaved', async (context) => {
+test('edits made while disconnected are never interleaved', async (context) => {
   const { entry, live, joined, reconnect, save } = openNote(context, [BEN]);
   await reconnect();
   entry.text = `${COMMON} morning`;
@@ -93,7 +93,7 @@ test('LV-43 edits made while disconnected are never interleaved', async (context
   assert.equal(joined(), undefined, 'a draft of an earlier day');
 });
 
-test('LV-43 edits made while disconnected are not published, nor is their save', async (context) => {
+test('edits made while disconnected are not published, nor is their save', async (context) => {
   const { entry, live, reconnect, save, told } = openNote(context, [BEN]);
   entry.text = `${COMMON} morning`;
   live.update();
@@ -104,7 +104,7 @@ test('LV-43 edits made while disconnected are not published, nor is their save',
   assert.deepEqual(JSON.parse(told()), { over: [{ saved: fingerprint(entry.text), splices: [] }], cursor: null });
 });
 
-test('LV-43 a save that no window published is not interleaved', (context) => {
+test('a save that no window published is not interleaved', (context) => {
   const { entry, live, say, merge, joined } = openNote(context, []);
   say('k', NOTHING);
   entry.text = `${COMMON} morning`;
@@ -113,7 +113,7 @@ test('LV-43 a save that no window published is not interleaved', (context) => {
   assert.notEqual(joined(), undefined);
 });
 
-test('LV-43 text that is being saved is published at once', (context) => {
+test('text that is being saved is published at once', (context) => {
   const { entry, live, say, told } = openNote(context, []);
   say('k', NOTHING);
   for (const letters of [' m', ' mo']) {
@@ -125,7 +125,7 @@ test('LV-43 text that is being saved is published at once', (context) => {
   assert.ok(told().includes(' mo'), told());
 });
 
-test('LV-47 a table that leaves a cell stays subscribed to the record', (context) => {
+test('a table that leaves a cell stays subscribed to the record', (context) => {
   const { live, say } = openNote(context, []);
   say(ALL_KEYS, NOTHING);
   say('k', NOTHING);

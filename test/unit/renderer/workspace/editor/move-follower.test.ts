@@ -28,7 +28,7 @@ async function setUp(context: TestContext) {
   return { ...opened, arrive, move, written };
 }
 
-test('MV-30 unsaved typing is merged with the note at its new key', async (context) => {
+test('unsaved typing is merged with the note at its new key', async (context) => {
   const { entry, router, told, after, move, written } = await setUp(context);
   entry.edit(`${TEXT}four\n`, 'source', true);
   await move(`zero\n\n${TEXT}`);
@@ -38,7 +38,7 @@ test('MV-30 unsaved typing is merged with the note at its new key', async (conte
   assert.deepEqual(written(), ['new']);
 });
 
-test('MV-31 typing is saved with the old context until the note has arrived', async (context) => {
+test('typing is saved with the old context until the note has arrived', async (context) => {
   const { entry, api, after, arrive, move, tell, written } = await setUp(context);
   await move(null);
   entry.edit(`${TEXT}four\n`, 'source', true);
@@ -50,7 +50,7 @@ test('MV-31 typing is saved with the old context until the note has arrived', as
   assert.deepEqual([entry.key, entry.text, api.writes.length], ['new', `${TEXT}four\n`, 1]);
 });
 
-test('MV-31 typing that clashes with the moved note is left to the member', async (context) => {
+test('typing that clashes with the moved note is left to the member', async (context) => {
   const { entry, after, move, written } = await setUp(context);
   entry.edit(TEXT.replace('one', 'mine'), 'source', true);
   await move(TEXT.replace('one', 'theirs'));
@@ -58,7 +58,7 @@ test('MV-31 typing that clashes with the moved note is left to the member', asyn
   assert.deepEqual([written(), entry.remoteVersion], [['c0'], null]);
 });
 
-test('MV-30 a stored draft follows when the old key is opened', async (context) => {
+test('a stored draft follows when the old key is opened', async (context) => {
   const { entry, drafts, again, move, router } = await setUp(context);
   entry.close();
   await move(TEXT);
@@ -69,7 +69,7 @@ test('MV-30 a stored draft follows when the old key is opened', async (context) 
   assert.deepEqual([drafts.size, drafts.key(0)?.includes('"new"'), next.remoteVersion], [1, true, null]);
 });
 
-test('MV-32 an old key opens the new one, once the note has arrived there', async (context) => {
+test('an old key opens the new one, once the note has arrived there', async (context) => {
   const { entry, again, arrive, move, router, tell } = await setUp(context);
   entry.close();
   await move(null);
@@ -80,7 +80,7 @@ test('MV-32 an old key opens the new one, once the note has arrived there', asyn
   assert.equal(router.route.key, 'new');
 });
 
-test('MV-33 an ordinary deletion is taken for a rename only if an old release wrote it', async (context) => {
+test('an ordinary deletion is taken for a rename only if an old release wrote it', async (context) => {
   for (const [release, key] of [
     ['0.1.0', 'new'],
     ['0.2.0', 'k'],

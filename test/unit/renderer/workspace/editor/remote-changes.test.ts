@@ -15,7 +15,7 @@ async function decide({ entry, theirs, holdWrites }: Awaited<ReturnType<typeof o
   await settle();
 }
 
-test('LV-4 "Keep mine" also covers text typed during the save', async (context) => {
+test('"Keep mine" also covers text typed during the save', async (context) => {
   const opened = await open(context);
   const { entry, api, after } = opened;
   await decide(opened);
@@ -27,7 +27,7 @@ test('LV-4 "Keep mine" also covers text typed during the save', async (context) 
   );
 });
 
-test('LV-4 a decision does not hold for what others write later', async (context) => {
+test('a decision does not hold for what others write later', async (context) => {
   const opened = await open(context);
   const { entry, api, after, tell } = opened;
   await decide(opened);
@@ -40,7 +40,7 @@ test('LV-4 a decision does not hold for what others write later', async (context
   );
 });
 
-test('LV-6 a stale copy with the saved text is not the next base', async (context) => {
+test('a stale copy with the saved text is not the next base', async (context) => {
   const { app, entry, api, after } = await open(context);
   const [first, { get }] = [api.read, app.client];
   entry.edit('other\n', 'source', true);
@@ -57,7 +57,7 @@ test('LV-6 a stale copy with the saved text is not the next base', async (contex
 });
 
 for (const isHeardFirst of [false, true]) {
-  test(`TS-128 a save whose reply was lost does not undo a deletion${isHeardFirst ? ' that arrives first' : ''}`, async (context) => {
+  test(`a save whose reply was lost does not undo a deletion${isHeardFirst ? ' that arrives first' : ''}`, async (context) => {
     const { app, entry, api, after, moves, tell } = await open(context, { earlier: [] });
     api.lost = 1;
     entry.edit('A\n', 'source', true);

@@ -8,7 +8,7 @@ import type { DraftStorage } from '../../../../../renderer/workspace/editor/draf
 const { DraftSlot } = await import('../../../../../renderer/workspace/editor/draft-slot.svelte.ts');
 const { IdempotentWriter } = await import('../../../../../renderer/workspace/editor/saving.svelte.ts');
 
-test('LV-5 a retry reuses its write id, also after a write to another key', async () => {
+test('a retry reuses its write id, also after a write to another key', async () => {
   const ids: (string | undefined)[] = [];
   const writer = new IdempotentWriter({
     patch: () => assert.fail(),
@@ -31,7 +31,7 @@ test('LV-5 a retry reuses its write id, also after a write to another key', asyn
   );
 });
 
-test('LV-5 in a full storage a draft replaces an adopted one only if it fits', async () => {
+test('in a full storage a draft replaces an adopted one only if it fits', async () => {
   const items = new Map([['p:closed', '"old text"']]);
   const storage: DraftStorage = {
     get length() {

@@ -8,7 +8,7 @@ import type { EditorView } from '@codemirror/view';
 import { targetsIn } from '../../../../../main/shared/links/target-places.ts';
 import { hiddenRanges } from '../../../../../renderer/content/notes/hidden-ranges.ts';
 
-test('SE-2 a hit opens at the whole word in every script', async () => {
+test('a hit opens at the whole word in every script', async () => {
   const { firstMatchOf } = await import('../../../../../renderer/workspace/editor/text-find.svelte.ts');
   const state = EditorState.create({ doc: 'हल्दी\nहिन्दी\nAchtung' });
   const found = ['हिन्दी', '⚠️Achtung'].map((words) => firstMatchOf(state, words));
@@ -18,7 +18,7 @@ test('SE-2 a hit opens at the whole word in every script', async () => {
   );
 });
 
-test('WN-142 replace all keeps the targets of links and pictures', async () => {
+test('replace all keeps the targets of links and pictures', async () => {
   const { matchesToReplace } = await import('../../../../../renderer/workspace/editor/text-find.svelte.ts');
   const doc =
     'A lamp, ![lamp](lamp%201.jpg), [the lamp](Stock/lamp), [[Lamp]] [[Lamp|a lamp]] https://lamp.org <https://lamp.org>\n\n| lamp |\n| --- |\n| ![[lamp.png]] |';
@@ -36,7 +36,7 @@ test('WN-142 replace all keeps the targets of links and pictures', async () => {
   assert.equal(matchesToReplace(EditorState.create({ doc }), sought).left, 0, 'in the source one sees them');
 });
 
-test("WN-142 replacing one by one keeps a picture's target", async () => {
+test("replacing one by one keeps a picture's target", async () => {
   const { replaceSelected } = await import('../../../../../renderer/workspace/editor/text-find.svelte.ts');
   let state = EditorState.create({
     doc: '![a lamp](lamp.jpg) lamp',
@@ -54,7 +54,7 @@ test("WN-142 replacing one by one keeps a picture's target", async () => {
   assert.equal(state.doc.toString(), '![a desk](lamp.jpg) desk');
 });
 
-test('WN-142 replace all skips loose matches if exact ones exist', async () => {
+test('replace all skips loose matches if exact ones exist', async () => {
   const { matchesToReplace } = await import('../../../../../renderer/workspace/editor/text-find.svelte.ts');
   const replaced = (doc: string, words: string) => {
     const state = EditorState.create({ doc });

@@ -33,14 +33,14 @@ function assertBoth(stored: string, text: string, at: number, [one, two]: readon
   assert.ok(expected.includes(stored), stored);
 }
 
-test('LV-60 two people extend a note of one short line', async (context) => {
+test('two people extend a note of one short line', async (context) => {
   const { note, anna, ben } = await openBoth(context, 'Shopping:', 9);
   anna.type(' milk');
   ben.type(' bread');
   assertBoth(await settled(note, [anna, ben]), 'Shopping:', 9, [' milk', ' bread']);
 });
 
-test('LV-60 somebody opens a note and joins in the line that is being typed', async (context) => {
+test('somebody opens a note and joins in the line that is being typed', async (context) => {
   const note = sharedNote(context, NOTE, 50);
   const anna = await note.open('anna');
   anna.moveTo(END_OF_LINE);
@@ -54,7 +54,7 @@ test('LV-60 somebody opens a note and joins in the line that is being typed', as
   assertBoth(await settled(note, [anna, ben]), NOTE, END_OF_LINE, [' valves', ' pipes']);
 });
 
-test('LV-60 somebody types in the same line and leaves the note at once', async (context) => {
+test('somebody types in the same line and leaves the note at once', async (context) => {
   const { note, anna, ben } = await openBoth(context, NOTE, END_OF_LINE);
   anna.type(' valves');
   ben.type(' pipes');
@@ -63,7 +63,7 @@ test('LV-60 somebody types in the same line and leaves the note at once', async 
   assertBoth(await settled(note, [anna]), NOTE, END_OF_LINE, [' valves', ' pipes']);
 });
 
-test('LV-61 saves of one line that cross are joined', async (context) => {
+test('saves of one line that cross are joined', async (context) => {
   for (const isLeft of [false, true]) {
     const { note, anna, ben } = await openBoth(context, NOTE, END_OF_LINE, 300);
     anna.type(' valves');
@@ -79,7 +79,7 @@ test('LV-61 saves of one line that cross are joined', async (context) => {
   }
 });
 
-test('LV-60 each text stays whole, at any pace and delay', async (context) => {
+test('each text stays whole, at any pace and delay', async (context) => {
   const WORDS = [' and then a tank and all the taps', ' as Ann asks at ten, the attic too'] as const;
   const step = fc.record({
     who: fc.constantFrom(0, 1),
@@ -114,7 +114,7 @@ test('LV-60 each text stays whole, at any pace and delay', async (context) => {
   );
 });
 
-test('LV-62 typing and its undo survive a column that a teammate adds', async (context) => {
+test('typing and its undo survive a column that a teammate adds', async (context) => {
   const table = '| Item | Note |\n|---|---|\n| Lamp |  |\n';
   const wider = '| Item |  | Note |\n|---| --- |---|\n| Lamp |  |  |\n';
   const { note, anna, ben } = await openBoth(context, table, table.length - ' |\n'.length);
@@ -125,7 +125,7 @@ test('LV-62 typing and its undo survive a column that a teammate adds', async (c
   assert.equal(await settled(note, [anna, ben]), wider);
 });
 
-test('LV-60 three people who type lines at one place lose and repeat nothing', async (context) => {
+test('three people who type lines at one place lose and repeat nothing', async (context) => {
   const ALPHABETS = ['abcdefghijklmnopqrstuvwxyz', 'ABCDEFGHIJKLMNOPQRSTUVWXYZ', 'абвгдежзиклмнопрстуфхцчшщэ'] as const;
   const step = fc.record({
     who: fc.nat(2),

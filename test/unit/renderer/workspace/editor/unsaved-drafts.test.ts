@@ -24,7 +24,7 @@ function keepIn(items: Map<string, string>): void {
   Object.defineProperty(globalThis, 'localStorage', { value: storage, configurable: true });
 }
 
-test('LV-10 unsaved drafts are listed until they are saved', async () => {
+test('unsaved drafts are listed until they are saved', async () => {
   const items = new Map(['lost', 'there', 'replaced', 'typed'].map((key) => [nameOf(key), draftOf(key)]));
   items.set(nameOf('lost', 'other team'), draftOf('x')).set('ringleaf.recent', '[]');
   keepIn(items);
@@ -49,7 +49,7 @@ test('LV-10 unsaved drafts are listed until they are saved', async () => {
   assert.deepEqual(left.all, []);
 });
 
-test('LV-10 drafts that were saved are removed and hide no others', async () => {
+test('drafts that were saved are removed and hide no others', async () => {
   const items = new Map(Array.from({ length: 30 }, (_, at) => [nameOf(`saved ${at}`), draftOf('now')] as const));
   items.set(`${nameOf('lost')}a1`, draftOf('now')).set(`${nameOf('lost')}b2`, draftOf('typed in the cellar'));
   keepIn(items);
@@ -63,7 +63,7 @@ test('LV-10 drafts that were saved are removed and hide no others', async () => 
   assert.deepEqual([left.all, [...items.keys()]], [[{ bucket: 'b', key: 'lost' }], [`${nameOf('lost')}b2`]]);
 });
 
-test('LV-10 a table with unsaved cells is listed', async () => {
+test('a table with unsaved cells is listed', async () => {
   const nameOfCells = (team: string, window: string): string =>
     `ringleaf.cells:${JSON.stringify([team, 'lamps [old]'])}${window}`;
   const items = new Map(

@@ -116,7 +116,7 @@ async function setUp(keys: readonly string[], firstPage = new FirstPage()) {
   return { world, api, open, tell, membersChange, release };
 }
 
-test('WN-33 a list begins with one page, then larger ones', async () => {
+test('a list begins with one page, then larger ones', async () => {
   const { world, open } = await setUp(many(5_000));
   const browser = await open();
   assert.deepEqual([world.asked.length, browser.entries.length], [1, 200]);
@@ -129,7 +129,7 @@ test('WN-33 a list begins with one page, then larger ones', async () => {
   assert.deepEqual([browser.entries.length, browser.entries.map(idOf).at(-1)], [1_400, `key:${name(1_399)}`]);
 });
 
-test('WN-33 a large folder is one row and two pages', async () => {
+test('a large folder is one row and two pages', async () => {
   const { world, open } = await setUp([...many(20_000, 'big/'), 'few/a', 'few/b', 'last.md']);
   const browser = await open();
   while (browser.next !== undefined) await browser.loadMore();
@@ -138,7 +138,7 @@ test('WN-33 a large folder is one row and two pages', async () => {
   assert.doesNotThrow(() => toKey(world.asked[1]?.after ?? ''), 'the door takes it as a key');
 });
 
-test('WN-33 keys that sort after a folder’s skip cursor do not stall the list', async () => {
+test('keys that sort after a folder’s skip cursor do not stall the list', async () => {
   const { open } = await setUp([...many(300, 'a/'), ...many(300, lastKeyIn('a/')), 'b']);
   const browser = await open();
   for (let pages = 0; browser.next !== undefined; pages += 1) {
@@ -148,7 +148,7 @@ test('WN-33 keys that sort after a folder’s skip cursor do not stall the list'
   assert.deepEqual(shown(browser.entries), ['a/ 500+', 'b']);
 });
 
-test('WN-33 small folders get an exact count', async () => {
+test('small folders get an exact count', async () => {
   const { world, open } = await setUp([...many(150, 'a/'), ...many(120, 'b/x/'), ...many(700, 'c/')]);
   const browser = await open();
   while (browser.next !== undefined) await browser.loadMore();
@@ -165,7 +165,7 @@ test('WN-33 small folders get an exact count', async () => {
   assert.equal(browser.selectedId, 'folder:c/');
 });
 
-test('WN-33 End selects the last row, unless another is chosen', async () => {
+test('End selects the last row, unless another is chosen', async () => {
   const { world, open, release } = await setUp(many(3_500));
   const browser = await open();
   await browser.selectLast();
@@ -181,7 +181,7 @@ test('WN-33 End selects the last row, unless another is chosen', async () => {
   assert.deepEqual([browser.selectedIndex, browser.entries.length], [3, 400]);
 });
 
-test('WN-33 End gives up when loading fails', async () => {
+test('End gives up when loading fails', async () => {
   const { world, open, release } = await setUp(many(1_000));
   const browser = await open();
   world.fails = true;
@@ -197,7 +197,7 @@ test('WN-33 End gives up when loading fails', async () => {
   assert.equal(browser.entries.length, 200);
 });
 
-test('WN-33 a change updates one row in place', async () => {
+test('a change updates one row in place', async () => {
   const { world, open, tell } = await setUp([...many(300, 'big/'), ...many(300, 'k')]);
   const browser = await open();
   await browser.loadMore();
@@ -212,7 +212,7 @@ test('WN-33 a change updates one row in place', async () => {
   assert.deepEqual(shown(browser.entries.slice(0, 2)), ['big/ 201+', 'k000000b']);
 });
 
-test('WN-33 a reload fetches as many rows as were loaded', async () => {
+test('a reload fetches as many rows as were loaded', async () => {
   const { world, open, tell } = await setUp([...many(300, '#big/'), ...many(5_000)]);
   const browser = await open();
   while (browser.entries.length < 2_000) await browser.loadMore();
@@ -233,7 +233,7 @@ test('WN-33 a reload fetches as many rows as were loaded', async () => {
   assert.equal(shown(browser.entries)[0], '#big/ 300');
 });
 
-test('WN-33 the prefetched first page is not requested again', async () => {
+test('the prefetched first page is not requested again', async () => {
   const firstPage = new FirstPage();
   const { world, api, open } = await setUp(['a', 'b'], firstPage);
   firstPage.prefetch(api, 'b');
@@ -248,7 +248,7 @@ test('WN-33 the prefetched first page is not requested again', async () => {
   assert.equal(firstPage.take('other'), undefined);
 });
 
-test('WN-161 a complete list is sorted for display', async () => {
+test('a complete list is sorted for display', async () => {
   const { open } = await setUp(['Shelf 10', 'Shelf 2', 'apple', 'Pear', 'b/10', 'b/2']);
   assert.deepEqual(shown((await open()).entries), ['b/ 2', 'apple', 'Pear', 'Shelf 2', 'Shelf 10']);
   const some = await (await setUp(Array.from({ length: 900 }, (_, at) => `Shelf ${at}`))).open();
@@ -260,7 +260,7 @@ test('WN-161 a complete list is sorted for display', async () => {
   assert.equal(shown(many.entries)[2], 'Shelf 10');
 });
 
-test('WN-33 appending pages loses no rows', () => {
+test('appending pages loses no rows', () => {
   const rows = [...many(30, 'a/'), ...many(5, 'b/'), 'c', ...many(4, 'd/e/'), 'd/f', 'g'].map((key, at) =>
     row(key, at % 7 === 0 ? 2 : 1),
   );
@@ -273,7 +273,7 @@ test('WN-33 appending pages loses no rows', () => {
   assert.deepEqual(appendEntries(rows.slice(0, 3), rows.slice(3)), entriesIn(rows, '', true));
 });
 
-test('WN-33 the skip cursor sorts after the keys of its folder', () => {
+test('the skip cursor sorts after the keys of its folder', () => {
   for (const folder of ['a/', `${'é'.repeat(300)}/`, `${'x'.repeat(1_021)}/`]) {
     const last = lastKeyIn(folder);
     assert.ok(Buffer.byteLength(last) <= 1_024 && last.startsWith(folder));
@@ -284,7 +284,7 @@ test('WN-33 the skip cursor sorts after the keys of its folder', () => {
   }
 });
 
-test('WN-153 a partial list reloads when devices return', async () => {
+test('a partial list reloads when devices return', async () => {
   const { world, open, membersChange } = await setUp(['a']);
   world.partial = [1, 2];
   const browser = await open();
@@ -297,7 +297,7 @@ test('WN-153 a partial list reloads when devices return', async () => {
   assert.equal(world.asked.length, asked, 'a whole list hears of each change by itself');
 });
 
-test('WN-222 a folder is searched by any word of its notes', async () => {
+test('a folder is searched by any word of its notes', async () => {
   const { world, open, tell } = await setUp(['Opening hours', 'Holidays', 'hours.md', 'old/Hours', 'Stock']);
   world.texts = new Map([
     ['Opening hours', 'open hours'],
@@ -321,7 +321,7 @@ test('WN-222 a folder is searched by any word of its notes', async () => {
   assert.deepEqual(shown(browser.entries), ['old/ 1', 'Holidays', 'hours.md', 'Opening hours', 'Stock']);
 });
 
-test('WN-228 pictures in notes are listed on demand, others always', async () => {
+test('pictures in notes are listed on demand, others always', async () => {
   const { world, open, tell } = await setUp([
     'Album.png',
     'Rounds',
@@ -355,7 +355,7 @@ test('WN-228 pictures in notes are listed on demand, others always', async () =>
   browser.close();
 });
 
-test('WN-228 a changed note’s pictures stay hidden while it is rechecked', async () => {
+test('a changed note’s pictures stay hidden while it is rechecked', async () => {
   const shows = new Map([['Rounds', '![](Valve.png)']]);
   let answer: (() => void) | undefined;
   const pictures = new NotePictures({
@@ -384,13 +384,13 @@ test('WN-228 a changed note’s pictures stay hidden while it is rechecked', asy
   pictures.close();
 });
 
-test('WN-228 a folder with only pictures is listed immediately', async () => {
+test('a folder with only pictures is listed immediately', async () => {
   const { world, open } = await setUp(['a.png', 'b.png']);
   assert.equal((await open()).entries.length, 2);
   assert.equal(world.summed, 0);
 });
 
-test('WN-244 the last changes lead a long list before their pages are loaded', async () => {
+test('the last changes lead a long list before their pages are loaded', async () => {
   const { world, open, tell } = await setUp([...many(3_000), 'z/note']);
   const at = (day: number): string => `2026-12-0${day}T00:00:00.000Z`;
   world.times = new Map([

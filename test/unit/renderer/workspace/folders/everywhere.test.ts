@@ -25,7 +25,7 @@ function setUp() {
   return { world, everywhere };
 }
 
-test('WN-151 the prompt is checked once, and again only with more devices', async () => {
+test('the prompt is checked once, and again only with more devices', async () => {
   const { world, everywhere } = setUp();
   await everywhere.check(members(1));
   assert.equal(world.asked, 0, 'one device has everything');
@@ -38,7 +38,7 @@ test('WN-151 the prompt is checked once, and again only with more devices', asyn
   assert.deepEqual([world.asked, everywhere.offer], [2, null]);
 });
 
-test('WN-151 the prompt stays if saving the answer fails', async () => {
+test('the prompt stays if saving the answer fails', async () => {
   const { world, everywhere } = setUp();
   world.fails = true;
   await everywhere.check(members(5));

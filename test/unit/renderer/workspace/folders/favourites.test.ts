@@ -36,7 +36,7 @@ async function setUp() {
   return { world, favourites, open, send };
 }
 
-test('WN-242 a favourite follows a move, also one made while the window was closed', async () => {
+test('a favourite follows a move, also one made while the window was closed', async () => {
   const { world, favourites, open, send } = await setUp();
   [world.keys, world.moves] = [['c', 'x'], new Map([['a', name('x')]])];
   await send('delete', 'a');
@@ -46,7 +46,7 @@ test('WN-242 a favourite follows a move, also one made while the window was clos
   assert.deepEqual((await open('another team')).all, []);
 });
 
-test('WN-242 a deleted favourite is hidden until it is restored, and an unreadable one stays', async () => {
+test('a deleted favourite is hidden until it is restored, and an unreadable one stays', async () => {
   const { world, favourites, open, send } = await setUp();
   world.keys = ['ab', 'c'];
   await send('delete', 'a');

@@ -42,7 +42,7 @@ async function setUp(keys: readonly string[]) {
   return { world, browser, selection, targets };
 }
 
-test('WN-240 a range replaces the previous range and keeps the entries chosen before it', async () => {
+test('a range replaces the previous range and keeps the entries chosen before it', async () => {
   const { browser, selection, targets } = await setUp([...'abcdef']);
   browser.select(0);
   assert.deepEqual([targets(), selection.isActive], ['a', false]);
@@ -56,7 +56,7 @@ test('WN-240 a range replaces the previous range and keeps the entries chosen be
   assert.equal(targets(), 'cd');
 });
 
-test('WN-240 an entry that leaves the list is not acted on', async () => {
+test('an entry that leaves the list is not acted on', async () => {
   const { world, browser, selection, targets } = await setUp([...'abc']);
   await selection.chooseAll();
   world.keys = [...'acd'];
@@ -64,7 +64,7 @@ test('WN-240 an entry that leaves the list is not acted on', async () => {
   assert.equal(targets(), 'ac');
 });
 
-test('WN-240 choosing all loads the whole list, or chooses nothing', async () => {
+test('choosing all loads the whole list, or chooses nothing', async () => {
   const { world, browser, selection } = await setUp(Array.from({ length: 2_500 }, (_, at) => String(10_000 + at)));
   world.fails = true;
   await selection.chooseAll();
@@ -75,7 +75,7 @@ test('WN-240 choosing all loads the whole list, or chooses nothing', async () =>
   assert.equal(selection.entries.length, 2_500);
 });
 
-test('WN-241 a folder accepts only items that can move into it', () => {
+test('a folder accepts only items that can move into it', () => {
   const folder = { bucket: 'b', key: 'f/g/', isFolder: true };
   const note = { bucket: 'b', key: 'f/n', isFolder: false };
   const accepts = (key: string, bucket = 'b'): boolean => canMoveInto([folder, note], { bucket, key });

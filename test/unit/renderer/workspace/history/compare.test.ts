@@ -17,7 +17,7 @@ const shown = (row: LineRow): string => {
 const rowsOf = (before: string, after: string): string[] => lineDiff(before, after).rows.map(shown);
 const numbered = (count: number): string => Array.from({ length: count }, (_, at) => `line ${at + 1}\n`).join('');
 
-test('TS-5 a line diff groups changes and folds long equal runs', () => {
+test('a line diff groups changes and folds long equal runs', () => {
   assert.deepEqual(rowsOf(`${numbered(9)}old word\n${numbered(9)}`, `${numbered(9)}new word\n${numbered(9)}`), [
     '… 6',
     ' 7 line 7',
@@ -46,7 +46,7 @@ test('TS-5 a line diff groups changes and folds long equal runs', () => {
   assert.deepEqual(rowsOf('same', 'same'), []);
 });
 
-test('TS-5 the rows of a line diff add up to both texts', () => {
+test('the rows of a line diff add up to both texts', () => {
   const text = fc
     .array(fc.constantFrom('a', 'b', 'c', 'dd dd', ''), { maxLength: 40 })
     .map((lines) => lines.join('\n'));
@@ -64,12 +64,12 @@ test('TS-5 the rows of a line diff add up to both texts', () => {
   );
 });
 
-test('TS-5 lines: the comparison is bounded and counts the rest', () => {
+test('lines: the comparison is bounded and counts the rest', () => {
   const { rows, cut } = lineDiff('', numbered(ROWS_MAX + 5));
   assert.deepEqual([rows.length, cut], [ROWS_MAX, 5]);
 });
 
-test('TS-5 fields: only those that differ, rows by their id', () => {
+test('fields: only those that differ, rows by their id', () => {
   const paths = (before: unknown, after: unknown): string[] =>
     fieldDiff(before as never, after as never).fields.map(({ path }) => path);
   assert.deepEqual(paths({ a: 1, b: { c: 2, d: 3 }, e: 1 }, { a: 1, b: { c: 4, d: 3 }, f: 1 }), ['b › c', 'e', 'f']);
@@ -106,7 +106,7 @@ test('TS-5 fields: only those that differ, rows by their id', () => {
   assert.deepEqual([fields.length, cut], [FIELDS_MAX, 3]);
 });
 
-test('TS-14 the history of a record says what each save changed', () => {
+test('the history of a record says what each save changed', () => {
   const versions = [
     json('d:1', { room: 'B14', owner: 'Ada' }),
     json('c:1', { room: 'B14' }),
@@ -128,7 +128,7 @@ test('TS-14 the history of a record says what each save changed', () => {
   assert.equal(formatValue('ab🎉c', 3), 'ab…', 'no half of a character');
 });
 
-test('TS-14 a concurrent save is not shown as reverting the other', () => {
+test('a concurrent save is not shown as reverting the other', () => {
   const merged = { ...json('d:1', { room: 'B14', count: 4 }), origin: 'merged' as const };
   const saves = recordSaves(
     [
@@ -148,7 +148,7 @@ test('TS-14 a concurrent save is not shown as reverting the other', () => {
   );
 });
 
-test('TS-5 the kind of a comparison follows from both sides', () => {
+test('the kind of a comparison follows from both sides', () => {
   const kind = (...sides: Parameters<typeof compare>): string => compare(...sides).difference.kind;
   const bytes = (dot: string, value: string) => sibling(dot, value, { encoding: 'base64', contentType: 'image/png' });
   assert.equal(kind(json('a:1', { x: 1 }), json('b:1', { x: 2 })), 'fields');
@@ -180,7 +180,7 @@ test('TS-5 the kind of a comparison follows from both sides', () => {
   }
 });
 
-test('TS-5 deletions and type changes are reported separately', () => {
+test('deletions and type changes are reported separately', () => {
   const gone = compare(sibling('a:1', 'x'), sibling('b:1', null));
   assert.deepEqual([gone.nowDeleted, gone.thenDeleted, gone.difference.kind], [true, false, 'text']);
   assert.equal(compare(sibling('a:1', null), sibling('b:1', null)).difference.kind, 'same');

@@ -36,7 +36,7 @@ test('QP-105 a deletion that would replace nothing fails', async () => {
   assert.match(deletion.error ?? '', /off or out of reach/);
 });
 
-test('TS-124 deleting a record on offline devices explains the failure', async () => {
+test('deleting a record on offline devices explains the failure', async () => {
   const client = { get: () => Promise.reject(new CallError('QUORUM_UNREACHABLE', '1 answers were needed, 0 came.')) };
   const deletion = new Deletion({ moves, client: withMemberCalls(client) } as unknown as App);
   deletion.ask({ bucket: 'b', key: 'k' });
@@ -44,7 +44,7 @@ test('TS-124 deleting a record on offline devices explains the failure', async (
   assert.match(deletion.error ?? '', /off or out of reach. Try again when one of them is back/);
 });
 
-test('TS-124 an isolated device deletes its local copy', async () => {
+test('an isolated device deletes its local copy', async () => {
   const read = { context: 'c', siblings: [], replies: [], needed: 1, acks: 1, maybeStale: true, away: ['m2'] };
   const orAlone = <T>(isHereEnough: boolean, answer: T): Promise<T> =>
     isHereEnough ? Promise.resolve(answer) : Promise.reject(new CallError('QUORUM_UNREACHABLE', 'alone'));
@@ -60,7 +60,7 @@ test('TS-124 an isolated device deletes its local copy', async () => {
   assert.deepEqual([gone, deletion.error], [['k'], null]);
 });
 
-test('TS-128 a write made after the confirmation opened survives', async () => {
+test('a write made after the confirmation opened survives', async () => {
   const at = (context: string, ...dots: readonly string[]) => ({
     context,
     siblings: dots.map((dot) => ({ dot, writtenBy: dot.split(':')[0], deleted: false })),
@@ -111,7 +111,7 @@ function threeRecords() {
   };
 }
 
-test('TB-16 chosen records are deleted together, and one undo brings all back', async () => {
+test('chosen records are deleted together, and one undo brings all back', async () => {
   const { of, values, names, deletion } = threeRecords();
   const before = values();
   of({ key: 'c' }).failures.push({ code: 'STORE_READ_ONLY', message: 'The disk is full.' });
@@ -129,7 +129,7 @@ test('TB-16 chosen records are deleted together, and one undo brings all back', 
   assert.deepEqual(values(), before);
 });
 
-test('TB-18 redo deletes again, but skips changed records', async () => {
+test('redo deletes again, but skips changed records', async () => {
   const { of, values, names, deletion } = threeRecords();
   const steps: DeletedRecords[] = [];
   const gone: string[][] = [];
@@ -176,7 +176,7 @@ test('TB-18 redo deletes again, but skips changed records', async () => {
   assert.deepEqual(values(), [['a'], ['b', 'b too'], ['c, by Ben']], 'and only what is gone comes back');
 });
 
-test('TB-18 a redo during a slow undo can itself be undone', async () => {
+test('a redo during a slow undo can itself be undone', async () => {
   const { of, values, names, deletion } = threeRecords();
   const steps: DeletedRecords[] = [];
   deletion.askAll(names, { onDeleted: (one) => (steps.push(one), () => undefined) });
@@ -198,7 +198,7 @@ test('TB-18 a redo during a slow undo can itself be undone', async () => {
   assert.deepEqual(values(), [['a'], ['b', 'b too'], ['c']]);
 });
 
-test('TB-18 undo does not revert a deletion by another user', async () => {
+test('undo does not revert a deletion by another user', async () => {
   const { of, values, names, deletion } = threeRecords();
   const steps: DeletedRecords[] = [];
   deletion.askAll(names.slice(0, 1), { onDeleted: (one) => (steps.push(one), () => undefined) });
@@ -212,7 +212,7 @@ test('TB-18 undo does not revert a deletion by another user', async () => {
   assert.deepEqual(values()[0], [null]);
 });
 
-test('TB-16 stopping before the first deletion keeps all records', async () => {
+test('stopping before the first deletion keeps all records', async () => {
   const read = { context: 'c', siblings: [], replies: [], needed: 1, acks: 1 };
   const looked = Promise.withResolvers<undefined>();
   let asked = 0;
@@ -229,7 +229,7 @@ test('TB-16 stopping before the first deletion keeps all records', async () => {
   assert.deepEqual([deletion.asked, deletion.busy, asked < 40], [null, false, true]);
 });
 
-test('TS-128 unsaved edits are saved before their note is deleted', async () => {
+test('unsaved edits are saved before their note is deleted', async () => {
   const api = withMemberCalls(new FakeApi([sibling('me:0', 'one')]));
   const old = api.read.context;
   const settle = () =>
@@ -251,7 +251,7 @@ test('TS-128 unsaved edits are saved before their note is deleted', async () => 
   assert.deepEqual([api.writes.length, api.values()], [2, [null]]);
 });
 
-test('TS-128 invalid unsaved input does not recreate a deleted record', async (context) => {
+test('invalid unsaved input does not recreate a deleted record', async (context) => {
   const { app, api, entry, after } = await open(context, {
     there: [sibling('ada:1', '{"price":1}', { contentType: 'application/json' })],
   });

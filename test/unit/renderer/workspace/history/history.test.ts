@@ -73,7 +73,7 @@ async function setUp(
 
 const OLD = [sibling('ada:2', 'two'), sibling('ada:1', 'one')];
 
-test('TS-6 a restore replaces the shown version and can be undone', async () => {
+test('a restore replaces the shown version and can be undone', async () => {
   const { history, fake, said, world } = await setUp([sibling('bo:1', 'now')], OLD);
   history.choose(1);
   assert.equal(await history.restore(), true);
@@ -95,7 +95,7 @@ test('AE-32 an earlier version comes back though the latest is damaged', async (
   assert.deepEqual(fake.values(), ['two']);
 });
 
-test('TS-6 the selected version stays listed while others write', async () => {
+test('the selected version stays listed while others write', async () => {
   const versions = [...OLD];
   const { history, handlers } = await setUp([sibling('bo:1', 'now')], versions);
   const changed = async (): Promise<void> => {
@@ -112,7 +112,7 @@ test('TS-6 the selected version stays listed while others write', async () => {
   assert.equal(await history.restore(), true);
 });
 
-test('LV-26 a merge is taken apart into its versions', async () => {
+test('a merge is taken apart into its versions', async () => {
   const merge = {
     versions: [sibling('ada:2', 'A\n\nb\n'), sibling('bo:1', 'a\n\nB\n')],
     base: sibling('ada:1', 'a\n\nb\n'),
@@ -139,7 +139,7 @@ test('LV-26 a merge is taken apart into its versions', async () => {
   assert.equal(world.written, 1);
 });
 
-test('LV-26 an interrupted undo of a merge loses nothing and resumes', async () => {
+test('an interrupted undo of a merge loses nothing and resumes', async () => {
   const merge = {
     versions: [sibling('ada:2', 'A\n\nb\n'), sibling('bo:1', 'a\n\nB\n')],
     base: sibling('ada:1', 'a\n\nb\n'),
@@ -179,7 +179,7 @@ test('LV-26 an interrupted undo of a merge loses nothing and resumes', async () 
   }
 });
 
-test('TS-6 a concurrent write survives a restore as a sibling', async () => {
+test('a concurrent write survives a restore as a sibling', async () => {
   const { history, fake, said } = await setUp([sibling('bo:1', 'now')], OLD);
   fake.intrude('meanwhile');
   await history.restore();
@@ -187,7 +187,7 @@ test('TS-6 a concurrent write survives a restore as a sibling', async () => {
   assert.match(said[0]?.words ?? '', /beside a newer version/);
 });
 
-test('TS-6 a deleted key is restored and deleted again', async () => {
+test('a deleted key is restored and deleted again', async () => {
   const { history, fake, said } = await setUp([sibling('bo:1', null)], OLD);
   assert.equal(history.isDeleted, true);
   await history.restore();
@@ -197,7 +197,7 @@ test('TS-6 a deleted key is restored and deleted again', async () => {
   assert.deepEqual(fake.values(), [null]);
 });
 
-test('TS-6 undoing a restore brings the conflict back', async () => {
+test('undoing a restore brings the conflict back', async () => {
   const { history, fake, said } = await setUp(
     [sibling('bo:1', 'mine'), sibling('cy:1', 'yours')],
     OLD,
@@ -218,7 +218,7 @@ test('TS-6 undoing a restore brings the conflict back', async () => {
   );
 });
 
-test('TS-6 a restore that fails says so and leaves everything', async () => {
+test('a restore that fails says so and leaves everything', async () => {
   const { history, fake, said, world } = await setUp([sibling('bo:1', 'now')], OLD);
   fake.failures = [{ code: 'STORE_READ_ONLY', message: 'The disk is full.' }];
   assert.equal(await history.restore(), false);
@@ -230,7 +230,7 @@ test('TS-6 a restore that fails says so and leaves everything', async () => {
   assert.equal(history.restoring, false);
 });
 
-test('TS-6 deletions and the current value cannot be restored', async () => {
+test('deletions and the current value cannot be restored', async () => {
   const { history, fake } = await setUp([sibling('bo:1', 'two')], [sibling('ada:3', null), ...OLD]);
   assert.equal(history.canRestore, false);
   assert.equal(await history.restore(), false);
@@ -241,7 +241,7 @@ test('TS-6 deletions and the current value cannot be restored', async () => {
   assert.deepEqual(fake.writes, []);
 });
 
-test('TS-5 a history follows its key and survives failures', async () => {
+test('a history follows its key and survives failures', async () => {
   const { history, world, handlers } = await setUp([sibling('bo:1', 'now')], OLD);
   const tell = (event: ApiEvent): void => handlers.forEach((handler) => handler(event));
   tell({ type: 'put', bucket: 'b', key: 'other', context: 'x' });
@@ -256,7 +256,7 @@ test('TS-5 a history follows its key and survives failures', async () => {
   assert.equal(handlers.size, 0);
 });
 
-test('TS-5 a history reports which versions may be missing', () => {
+test('a history reports which versions may be missing', () => {
   const nameOf = (id: string): string => id.toUpperCase();
   const words = (answer: Parameters<typeof historyNotes>[0]): string[] =>
     historyNotes(answer, KEPT, nameOf).map(({ kind, text: said }) => `${kind}: ${said}`);
@@ -277,7 +277,7 @@ test('TS-5 a history reports which versions may be missing', () => {
   );
 });
 
-test('TS-5 an empty history says why', () => {
+test('an empty history says why', () => {
   assert.match(
     emptyHistoryText({ versions: [] }, { historyVersions: 0, historyDays: 30 }, false).title,
     /keeps no earlier versions/,
@@ -300,7 +300,7 @@ test('TS-5 an empty history says why', () => {
   );
 });
 
-test('TS-9 undeleting picks the newest version with a value', () => {
+test('undeleting picks the newest version with a value', () => {
   assert.equal(lastValue([sibling('a:3', null), ...OLD])?.dot, 'ada:2');
   assert.equal(lastValue([sibling('a:3', null)]), null);
 });

@@ -61,7 +61,7 @@ function version(key: string, value: string | null, at: number): Sibling {
 
 const settle = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 5));
 
-test('TS-130 a note comes out of the trash with its pictures and files', async () => {
+test('a note comes out of the trash with its pictures and files', async () => {
   const { ports, there, undo } = folder({
     'roof.md': [null, NOTE],
     'roof 1.jpg': [null, 'picture'],
@@ -78,7 +78,7 @@ test('TS-130 a note comes out of the trash with its pictures and files', async (
   trash.close();
 });
 
-test('TS-130 an earlier version of a note comes back with the picture that it showed', async () => {
+test('an earlier version of a note comes back with the picture that it showed', async () => {
   const { ports, there, undo } = folder({
     'roof.md': ['# Roof', NOTE],
     'roof 1.jpg': [null, 'picture'],

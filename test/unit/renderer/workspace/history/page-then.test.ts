@@ -31,7 +31,7 @@ function written(part: Part): string {
 }
 const shown = (then: Sibling, now: Sibling | null): string | null => pageThen(then, now)?.map(written).join('') ?? null;
 
-test('TS-13 a page shows which of its words have changed', () => {
+test('a page shows which of its words have changed', () => {
   const then = '# Plan\n\nAsk **Ben** about the freezer on Monday.\n\nOrder oil.\n\n- lamps\n- cable';
   const now = '# Plan\n\nAsk **Cleo** about the freezer on Friday.\n\nWash the van twice.\n\n- lamps\n- plugs\n- cable';
   assert.equal(
@@ -45,7 +45,7 @@ test('TS-13 a page shows which of its words have changed', () => {
   );
 });
 
-test('TS-13 tables are compared by cells, checklists by items', () => {
+test('tables are compared by cells, checklists by items', () => {
   const table = (count: number): string => `| Item | Count |\n| --- | --- |\n| Lamp | ${count} |`;
   assert.equal(shown(version(table(12)), version(table(14))), 'Item\nCount\nLamp\n[-12-]{+14+}\n');
   const list = (done: boolean): Sibling =>
@@ -61,7 +61,7 @@ test('TS-13 tables are compared by cells, checklists by items', () => {
   assert.equal(shown(list(false), list(true)), '☐[-Milk-]\n☑{+Milk+}\n☐Tea\n');
 });
 
-test('TS-13 a link or picture that only shifts is unchanged', () => {
+test('a link or picture that only shifts is unchanged', () => {
   const rest = 'See [[plan]] and ![Valve](valve.png), or https://example.org.';
   assert.equal(
     shown(version(rest), version(`New above.\n\n${rest}`)),
@@ -69,7 +69,7 @@ test('TS-13 a link or picture that only shifts is unchanged', () => {
   );
 });
 
-test('TS-13 deletions, records and other texts have no marks', () => {
+test('deletions, records and other texts have no marks', () => {
   assert.equal(shown(version('Was here.'), version(null)), 'Was here.\n');
   assert.equal(shown(version(null), version('Is here.')), 'Is here.\n');
   assert.equal(shown(version('Was here.'), null), 'Was here.\n');
@@ -80,7 +80,7 @@ test('TS-13 deletions, records and other texts have no marks', () => {
   assert.equal(shown(version('x', 'text/plain'), version('y', 'text/plain')), null);
 });
 
-test('TS-13 dropping either kind of mark yields the other version', () => {
+test('dropping either kind of mark yields the other version', () => {
   const line = fc.constantFrom(
     '',
     '# Plan',

@@ -27,7 +27,7 @@ const TIMES = [
   new Date(2025, 11, 20, 0, 0),
 ];
 
-test('TS-122 a version is labelled with its day and time', () => {
+test('a version is labelled with its day and time', () => {
   const said = (formats = WHOLE_DAY): string[] =>
     TIMES.map((at) => formatTimestamp(at.toISOString(), NOW, formats).replaceAll('\u202f', ' '));
   assert.deepEqual(said(), [
@@ -47,7 +47,7 @@ test('TS-122 a version is labelled with its day and time', () => {
   assert.equal(formatTimestamp('?', NOW), 'Unknown time');
 });
 
-test('TS-122 a displayed time can be typed back in', () => {
+test('a displayed time can be typed back in', () => {
   for (const at of TIMES) {
     for (const formats of [undefined, WHOLE_DAY, HALF_DAYS])
       assert.equal(parsePastTime(formatTimestamp(at.toISOString(), NOW, formats), NOW), at.getTime());
@@ -96,14 +96,14 @@ const MEANT: readonly [
   ['2026-3-2 16:40', 2026, 3, 2, 16, 40],
 ];
 
-test('TS-122 a time is read as people type it', () => {
+test('a time is read as people type it', () => {
   for (const [typed, year, month, day, hour, minute] of MEANT) {
     assert.equal(parsePastTime(typed, NOW, false), new Date(year, month - 1, day, hour, minute).getTime(), typed);
   }
   assert.equal(parsePastTime('3/12 16:40', NOW, true), new Date(2026, 2, 12, 16, 40).getTime(), 'the month is first');
 });
 
-test('TS-122 a day without a time means the end of that day', () => {
+test('a day without a time means the end of that day', () => {
   for (const [typed, day] of [
     ['yesterday', 20],
     ['last Monday', 14],
@@ -125,7 +125,7 @@ test('TS-122 a day without a time means the end of that day', () => {
   );
 });
 
-test('TS-122 invalid and future times are refused with a reason', () => {
+test('invalid and future times are refused with a reason', () => {
   for (const wrong of ['', 'soon', 'someday 16:40', 'next monday', '10 apples ago'])
     assert.match(String(parsePastTime(wrong, NOW)), /Type it like/, wrong);
   for (const wrong of [
@@ -151,7 +151,7 @@ const work = (by: string, count: number, hour: number, first = 0, minute = 0) =>
   }));
 const clock = (hour: number, second = 0, minute = 0): number => new Date(2026, 11, 20, hour, minute, second).getTime();
 
-test('TS-121 a bulk edit is suggested as a restore point', () => {
+test('a bulk edit is suggested as a restore point', () => {
   assert.deepEqual(
     findBulkEdits([...work('ann', 6, 9), ...work('ben', 30, 17), ...work('ann', 2, 17), ...work('ann', 7, 14)]),
     [
@@ -162,7 +162,7 @@ test('TS-121 a bulk edit is suggested as a restore point', () => {
   );
 });
 
-test('TS-121 two passes over the same records are two bulk edits', () => {
+test('two passes over the same records are two bulk edits', () => {
   const [first, second] = [work('ann', 30, 14), work('ann', 20, 14, 5, 4)];
   assert.deepEqual(
     findBulkEdits([...first, ...second]).map(({ count, firstMs }) => [count, firstMs]),
@@ -179,7 +179,7 @@ test('TS-121 two passes over the same records are two bulk edits', () => {
   );
 });
 
-test('TS-121 with an incomplete history the restore point precedes the whole edit', () => {
+test('with an incomplete history the restore point precedes the whole edit', () => {
   const [anns = assert.fail()] = findBulkEdits(work('ann', 20, 14, 10));
   assert.equal(
     timeBefore(anns, work('ann', 20, 14, 10)),
@@ -193,7 +193,7 @@ test('TS-121 with an incomplete history the restore point precedes the whole edi
   );
 });
 
-test('TS-121 histories reveal the exact start of a hidden bulk edit', async () => {
+test('histories reveal the exact start of a hidden bulk edit', async () => {
   // Ann has changed all thirty, Ben repaired ten of them, and Ann changed the others again.
   const now = [...work('ann', 20, 14, 0, 5), ...work('ben', 10, 15)].map((write, at) => ({
     ...write,
@@ -231,7 +231,7 @@ test('TS-121 histories reveal the exact start of a hidden bulk edit', async () =
   assert.equal(back.at, beforeMs, 'what is typed for another look changes nothing of this one');
 });
 
-test('TS-121 a preview ignores responses for the previous time', async () => {
+test('a preview ignores responses for the previous time', async () => {
   const version = (value: string) => sibling('a:1', value, { contentType: 'application/json' });
   const slow = Promise.withResolvers<undefined>();
   const answers = [slow.promise.then(() => version('{"n":1}')), Promise.resolve(version('{"n":2}'))];
@@ -250,7 +250,7 @@ test('TS-121 a preview ignores responses for the previous time', async () => {
   assert.deepEqual([...back.descriptions], [['k000', 'n: 3 → 2']]);
 });
 
-test('TS-121 a preview says what becomes of each record', async () => {
+test('a preview says what becomes of each record', async () => {
   const was = (value: string, contentType = 'application/json') => sibling('a:1', value, { contentType });
   const now = (value: string, contentType = 'application/json') => sibling('b:2', value, { contentType });
   assert.equal(
@@ -303,7 +303,7 @@ function api() {
   };
 }
 
-test('TS-122 a folder restore can be previewed, run and undone', async () => {
+test('a folder restore can be previewed, run and undone', async () => {
   const calls = api();
   const back = new FolderRestore(calls, 'b', null);
   back.time = 'soon';
@@ -322,7 +322,7 @@ test('TS-122 a folder restore can be previewed, run and undone', async () => {
   assert.deepEqual([back.phase, calls.undone.length, back.left], ['undone', 60, ['k002']]);
 });
 
-test('TS-121 a restore is offered for undo until it is fully undone', async () => {
+test('a restore is offered for undo until it is fully undone', async () => {
   const wentBack = new Restores();
   const [first, second] = [new FolderRestore(api(), 'b', KEYS), new FolderRestore(api(), 'c', ['k000'])];
   for (const back of [first, second]) {
@@ -342,7 +342,7 @@ test('TS-121 a restore is offered for undo until it is fully undone', async () =
   assert.deepEqual(wentBack.undoable, [second]);
 });
 
-test('TS-122 a stopped restore can be undone', async () => {
+test('a stopped restore can be undone', async () => {
   const calls = api();
   const back = new FolderRestore(calls, 'b', KEYS);
   await back.preview();
@@ -354,7 +354,7 @@ test('TS-122 a stopped restore can be undone', async () => {
   assert.equal(calls.undone.length, 50);
 });
 
-test('TS-121 a failed restore can be undone', async () => {
+test('a failed restore can be undone', async () => {
   const full = { code: 'STORE_READ_ONLY', message: 'The disk is full.' } as const;
   const lost = new CallError('ENGINE_UNREACHABLE', 'Ringleaf does not answer.');
   for (const [answer, trouble, written] of [
@@ -374,7 +374,7 @@ test('TS-121 a failed restore can be undone', async () => {
   }
 });
 
-test('TS-122 a stopped undo can be resumed', async () => {
+test('a stopped undo can be resumed', async () => {
   const calls = api();
   const back = new FolderRestore(calls, 'b', KEYS);
   await back.preview();
@@ -387,7 +387,7 @@ test('TS-122 a stopped undo can be resumed', async () => {
   assert.deepEqual([back.phase, back.written, back.undone, calls.undone.length], ['undone', 0, 59, 60]);
 });
 
-test('TS-122 records changed after the preview are skipped', async () => {
+test('records changed after the preview are skipped', async () => {
   const calls = api();
   const back = new FolderRestore(calls, 'b', ['k000', 'k002']);
   await back.preview();

@@ -81,7 +81,7 @@ async function setUp(
 
 const listed = (trash: { rows: readonly KeyRow[] }): string[] => trash.rows.map(({ key }) => key);
 
-test('TS-8 only deleted keys are listed, page by page', async () => {
+test('only deleted keys are listed, page by page', async () => {
   const rows = Array.from({ length: 25_000 }, (_, at) => row(name(at), at % 10_000 === 5));
   const { trash, world } = await setUp(rows);
   assert.deepEqual([world.asked, trash.seen, listed(trash).length], [10, 10_000, 1]);
@@ -93,12 +93,12 @@ test('TS-8 only deleted keys are listed, page by page', async () => {
   assert.equal(world.asked, 25);
 });
 
-test('TS-8 a long trash is loaded on demand', async () => {
+test('a long trash is loaded on demand', async () => {
   const { trash, world } = await setUp(Array.from({ length: 5_000 }, (_, at) => row(name(at), true)));
   assert.deepEqual([world.asked, listed(trash).length], [1, 1_000]);
 });
 
-test('TS-8 the list follows what happens to keys', async () => {
+test('the list follows what happens to keys', async () => {
   const { trash, world, tell } = await setUp([row('a', false), row('b', true)]);
   world.rows = [row('a', true), row('b', false)];
   await tell('a');
@@ -110,7 +110,7 @@ test('TS-8 the list follows what happens to keys', async () => {
   assert.deepEqual(listed(trash), ['a'], 'who cannot be asked about takes nothing away');
 });
 
-test('TS-9 undelete restores the last value and can be undone', async () => {
+test('undelete restores the last value and can be undone', async () => {
   const { trash, fake, said } = await setUp([row('k', true)], [sibling('ada:2', null), sibling('ada:1', 'last')]);
   await trash.undelete('k');
   assert.deepEqual(fake.values(), ['last']);
@@ -121,7 +121,7 @@ test('TS-9 undelete restores the last value and can be undone', async () => {
   assert.deepEqual(fake.values(), [null]);
 });
 
-test('TS-126 undelete names devices that may have a newer version', async () => {
+test('undelete names devices that may have a newer version', async () => {
   const partial = { silent: ['ben', 'cleo'], cut: false };
   const { trash, said } = await setUp([row('k', true)], [sibling('ada:1', 'old')], 10, { partial, gap: true });
   await trash.undelete('k');
@@ -131,7 +131,7 @@ test('TS-126 undelete names devices that may have a newer version', async () => 
   assert.equal(last.said[0]?.words, 'Brought k back');
 });
 
-test('TS-9 undeleting a key without history explains why it fails', async () => {
+test('undeleting a key without history explains why it fails', async () => {
   const { trash, fake } = await setUp([row('k', true)], [sibling('ada:2', null)]);
   await trash.undelete('k');
   assert.match(trash.refusal?.words ?? '', /^No earlier version is left\. .*nowhere any more.*last 10 versions/);
@@ -141,7 +141,7 @@ test('TS-9 undeleting a key without history explains why it fails', async () => 
   assert.match(off.trash.refusal?.words ?? '', /keeps no earlier versions/);
 });
 
-test('TS-9 a key that somebody wrote again is left alone', async () => {
+test('a key that somebody wrote again is left alone', async () => {
   const { trash, fake, said } = await setUp([row('k', true)], [sibling('ada:1', 'last')]);
   fake.read = { ...fake.read, siblings: [sibling('cy:1', 'new')] };
   await trash.undelete('k');
@@ -149,7 +149,7 @@ test('TS-9 a key that somebody wrote again is left alone', async () => {
   assert.match(said[0]?.words ?? '', /there again/);
 });
 
-test('TS-8 a failed list says why and can be repeated', async () => {
+test('a failed list says why and can be repeated', async () => {
   const { trash, world } = await setUp([row('k', true)]);
   world.error = new Error('The engine is not answering.');
   await trash.reload();
@@ -159,7 +159,7 @@ test('TS-8 a failed list says why and can be repeated', async () => {
   assert.deepEqual([trash.error, listed(trash)], [null, ['k']]);
 });
 
-test('TS-10 an incomplete conflict count is shown with a plus sign', () => {
+test('an incomplete conflict count is shown with a plus sign', () => {
   const page = (count: number, rest = {}) => ({
     conflicts: Array.from({ length: count }, (_, at) => ({ bucket: 'b', ...row(`k${at}`, false) })),
     ...rest,
@@ -172,7 +172,7 @@ test('TS-10 an incomplete conflict count is shown with a plus sign', () => {
   assert.equal(formatConflictCount(page(3, { partial: [4] })), '3+');
 });
 
-test('TS-8 the trash of all folders is sorted by time', async () => {
+test('the trash of all folders is sorted by time', async () => {
   const deleted = (key: string, hour: number): KeyRow => ({
     ...row(key, true),
     writtenAt: `2026-11-20T${hour}:00:00.000Z`,

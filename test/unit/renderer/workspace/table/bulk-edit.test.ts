@@ -7,7 +7,7 @@ import { planChanges, sharedValue } from '../../../../../renderer/workspace/tabl
 import { rowOf, type TableRow } from '../../../../../renderer/workspace/table/rows.ts';
 import { openTable } from './saving/open-table.ts';
 
-test('TB-11 a block is read and written like spreadsheets', () => {
+test('a block is read and written like spreadsheets', () => {
   assert.deepEqual(readBlock('a\tb\r\n"two\nlines"\t"say ""hi"""\r\n'), [
     ['a', 'b'],
     ['two\nlines', 'say "hi"'],
@@ -23,7 +23,7 @@ test('TB-11 a block is read and written like spreadsheets', () => {
 const row = (key: string, record: object, siblings = 1): TableRow =>
   rowOf({ key, text: JSON.stringify(record), context: 'c', siblings }) ?? assert.fail();
 
-test('TB-11 a bulk edit is planned before anything is written', () => {
+test('a bulk edit is planned before anything is written', () => {
   const rows = [row('a', { n: 1 }), row('b', { n: 2 }), row('c', {}), row('d', { n: 1 }, 2), row('e', { n: [1] })];
   const { changes, leftOut, fault } = planChanges(
     rows.map((one) => ({ row: one, column: 'n', kind: 'number', typed: '2' })),
@@ -42,7 +42,7 @@ test('TB-11 a bulk edit is planned before anything is written', () => {
   assert.match(planChanges([{ row: rows[0], column: 'n', kind: 'number', typed: '1,5' }]).fault ?? '', /1,5.*point/);
 });
 
-test('TB-12 a bulk edit is applied and undone as a whole', async () => {
+test('a bulk edit is applied and undone as a whole', async () => {
   const { api, table, editing, values } = await openTable({
     a: { place: 'B12' },
     b: { place: 'B12' },
@@ -66,7 +66,7 @@ test('TB-12 a bulk edit is applied and undone as a whole', async () => {
   table.close();
 });
 
-test("TB-12 a bulk edit starts with the records' shared value", () => {
+test("a bulk edit starts with the records' shared value", () => {
   const rows = [row('a', { room: 'B12', n: 1, works: true }), row('b', { room: 'B12', n: 2, works: true })];
   assert.deepEqual(
     ['room', 'n', 'works', 'other'].map((name) => sharedValue(rows, name)),

@@ -37,7 +37,7 @@ function setUp(records: Map<string, object>, declarations?: Declarations) {
 
 const names = (table: InstanceType<typeof RecordTable>): string[] => table.shown.map(({ key }) => key);
 
-test('TB-1 a table loads in few pages and sorts in natural order', async () => {
+test('a table loads in few pages and sorts in natural order', async () => {
   const { table, asked } = setUp(new Map(Array.from({ length: 2_500 }, (_, at) => [`Item ${at + 1}`, { n: at }])));
   await soon(async () => assert.equal(table.loading, false));
   assert.equal(asked.length, 4);
@@ -47,7 +47,7 @@ test('TB-1 a table loads in few pages and sorts in natural order', async () => {
   table.close();
 });
 
-test('SE-20 a table shows loose matches only if no row matches exactly', async () => {
+test('a table shows loose matches only if no row matches exactly', async () => {
   const note = 'Heizungswartung XK4471B SN0098231 6204-2RS Maintenance e-mail Wi-Fi';
   const { table } = setUp(
     new Map([
@@ -66,7 +66,7 @@ test('SE-20 a table shows loose matches only if no row matches exactly', async (
   table.close();
 });
 
-test('TB-5 others’ changes stay in place, new rows are sorted', async () => {
+test('others’ changes stay in place, new rows are sorted', async () => {
   const records = new Map<string, object>([
     ['a', { n: 1 }],
     ['b', { n: 2 }],
@@ -87,7 +87,7 @@ test('TB-5 others’ changes stay in place, new rows are sorted', async () => {
   table.close();
 });
 
-test('TB-13 the edited record stays visible until the editor closes', async () => {
+test('the edited record stays visible until the editor closes', async () => {
   const records = new Map<string, object>([
     ['a', { room: 'B12' }],
     ['b', { room: 'B12' }],
@@ -111,7 +111,7 @@ test('TB-13 the edited record stays visible until the editor closes', async () =
   table.close();
 });
 
-test('TB-13 filters combine, and edited rows stay visible', async () => {
+test('filters combine, and edited rows stay visible', async () => {
   const { table } = setUp(
     new Map([
       ['a', { room: 'B12', n: 1 }],
@@ -160,7 +160,7 @@ async function openStock(records = new Map(STOCK), declarations: Declarations = 
   return { ...opened, texts };
 }
 
-test('TB-70 declared columns come first, without hidden and deleted ones', async () => {
+test('declared columns come first, without hidden and deleted ones', async () => {
   const { table } = await openStock();
   const labels = (): string[] => table.columns.map(({ label }) => label);
   assert.deepEqual(labels(), ['Name', 'Size', 'In stock', 'Value', 'Low', 'note']);
@@ -172,7 +172,7 @@ test('TB-70 declared columns come first, without hidden and deleted ones', async
   table.close();
 });
 
-test('TB-70 a declared column stays when its first value equals the name', async () => {
+test('a declared column stays when its first value equals the name', async () => {
   const records = new Map<string, object>([['Bolt', {}]]);
   const { table, tell, texts } = await openStock(records, {
     columns: [{ field: 'kind', label: 'Kind', kind: 'text' }],
@@ -183,7 +183,7 @@ test('TB-70 a declared column stays when its first value equals the name', async
   table.close();
 });
 
-test('TB-71 formulas are sorted, filtered and searched by their results', async () => {
+test('formulas are sorted, filtered and searched by their results', async () => {
   const { table, texts } = await openStock();
   table.sortBy('value');
   assert.deepEqual(texts('value'), ['1.2', '3.6', '9', '#VALUE!']);
@@ -198,7 +198,7 @@ test('TB-71 formulas are sorted, filtered and searched by their results', async 
   table.close();
 });
 
-test('TB-71 a link is sorted and searched by the linked title', async () => {
+test('a link is sorted and searched by the linked title', async () => {
   const [first = '', second = ''] = [1, 2].map((byte) => spellRecordId(new Uint8Array(RANDOM_LETTERS).fill(byte)));
   const ids = new Map([
     [first, { bucket: 'b', key: 'Tape' }],
@@ -213,7 +213,7 @@ test('TB-71 a link is sorted and searched by the linked title', async () => {
   table.close();
 });
 
-test('TB-72 groups follow the order of choices, and rows change groups', async () => {
+test('groups follow the order of choices, and rows change groups', async () => {
   const records = new Map(STOCK);
   const { table, tell } = await openStock(records);
   table.groupBy = 'size';
@@ -231,7 +231,7 @@ test('TB-72 groups follow the order of choices, and rows change groups', async (
   table.close();
 });
 
-test('TB-2 a table that closes before its columns arrive reads none of its derived state', async (t) => {
+test('a table that closes before its columns arrive reads none of its derived state', async (t) => {
   const ports = tablePorts(() => Promise.resolve({ rows: [], others: 0 }));
   const { promise, resolve } = Promise.withResolvers<TableSchema>();
   const table = new RecordTable({ ...ports, client: { ...ports.client, schema: () => promise } }, 'b');

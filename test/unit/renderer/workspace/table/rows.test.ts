@@ -29,7 +29,7 @@ const row = (key: string, record: object = {}): TableRow =>
 const plain = (name: string): Column => undeclaredColumn({ name, isNumeric: false, widthPx: 0 });
 const names = (rows: readonly TableRow[]): string[] => rows.map(({ key }) => key);
 
-test('TB-3 rows are sorted by value, empty ones last', () => {
+test('rows are sorted by value, empty ones last', () => {
   const rows = [
     row('Shelf 10', { n: 5, at: '2026-03-02' }),
     row('Shelf 2', { n: 12, at: '2025-12-01' }),
@@ -42,7 +42,7 @@ test('TB-3 rows are sorted by value, empty ones last', () => {
   assert.deepEqual(names(rows.toSorted(rowComparator(plain('at'), true))), ['Shelf 10', 'Shelf 2', 'Äpfel', 'shelf 1']);
 });
 
-test('TB-3 amounts that are texts are sorted by value', () => {
+test('amounts that are texts are sorted by value', () => {
   for (const prices of [
     ['80 €', '900 €', '1.500 €', '12.000 €'],
     ['$80', '$1,500'],
@@ -69,19 +69,19 @@ test('TB-3 amounts that are texts are sorted by value', () => {
     assert.equal(decimalMarkOf(texts), undefined, texts.join(' '));
 });
 
-test('TB-3 a new row is inserted in sort order', () => {
+test('a new row is inserted in sort order', () => {
   const rows = ['Item 1', 'Item 2', 'Item 10'].map((key) => row(key));
   assert.deepEqual(names(inserted(rows, row('Item 3'), rowComparator())), ['Item 1', 'Item 2', 'Item 3', 'Item 10']);
   assert.deepEqual(names(inserted([], row('Item 3'), rowComparator())), ['Item 3']);
 });
 
-test('TB-4 every word has to be in the row', () => {
+test('every word has to be in the row', () => {
   const one = row('KD-5521', { place: 'Große Küche', bought: '2026-03-02', lent: true });
   for (const words of ['kuche', 'KÜCHE 5521', '2026-03 yes', '  ']) assert.equal(matcherOf(words)(one), true, words);
   for (const words of ['kuche bad', '5522']) assert.equal(matcherOf(words)(one), false, words);
 });
 
-test('TB-4 a row is searched as it is written', () => {
+test('a row is searched as it is written', () => {
   const seek = (text: string, words: string): boolean =>
     matcherOf(words)(rowOf({ key: 'k', text, context: 'c', siblings: 1 }) ?? assert.fail(text));
   for (const [text, words] of [
@@ -99,7 +99,7 @@ test('TB-4 a row is searched as it is written', () => {
     assert.equal(rowOf({ key: 'k', text, context: 'c', siblings: 1 }), undefined, text);
 });
 
-test('TB-13 a column filter passes only the matching values', () => {
+test('a column filter passes only the matching values', () => {
   const rows = [
     row('a', { room: 'B12 ', due: '2026-03-02', price: 5, 2027: 1 }),
     row('b', { room: 'C3', due: '2026-12-24', price: '7' }),
@@ -131,7 +131,7 @@ test('TB-13 a column filter passes only the matching values', () => {
   );
 });
 
-test("TB-13 a range bound is parsed with the column's decimal mark", () => {
+test("a range bound is parsed with the column's decimal mark", () => {
   const read = (typed: string, decimalMark?: ',' | '.') =>
     parseBound(typed, decimalMark === undefined ? {} : { decimalMark });
   assert.deepEqual(
@@ -147,7 +147,7 @@ test("TB-13 a range bound is parsed with the column's decimal mark", () => {
       assert.equal(parseBound(formatBound(end, { decimalMark }), { decimalMark }), end);
 });
 
-test('TB-3 the sum includes amounts in every notation', () => {
+test('the sum includes amounts in every notation', () => {
   const rows = ['1,50 €', '2,50 €', '99.50 €', '1.500 €'].map((price) => row(price, { price }));
   const columns = withNewColumns([], rows.slice(0, 2));
   assert.equal(
@@ -159,7 +159,7 @@ test('TB-3 the sum includes amounts in every notation', () => {
   );
 });
 
-test('TB-1 columns are the fields of all records', () => {
+test('columns are the fields of all records', () => {
   const first = withNewColumns([], [row('a', { kind: 'Lamp', count: 3 })]);
   assert.deepEqual(
     first.map(({ name, isNumeric }) => [name, isNumeric]),
@@ -179,7 +179,7 @@ test('TB-1 columns are the fields of all records', () => {
   assert.equal(columnKind([row('a', { n: null }), row('b', { n: 1 })], 'n'), 'number');
 });
 
-test('TB-1 a field that only repeats the names gets no column', () => {
+test('a field that only repeats the names gets no column', () => {
   const rows = [row('Lamp 1', { Item: 'Lamp 1', n: 1 }), row('Lamp 2', { n: 1 })];
   assert.deepEqual(
     ['Item', 'n'].map((column) => repeatsNames(rows, column)),
@@ -194,7 +194,7 @@ test('TB-1 a field that only repeats the names gets no column', () => {
   );
 });
 
-test('TB-1 the view of a folder is remembered', () => {
+test('the view of a folder is remembered', () => {
   const kept = new Map<string, string>();
   const storage = {
     getItem: (name: string) => kept.get(name) ?? null,
@@ -214,7 +214,7 @@ test('TB-1 the view of a folder is remembered', () => {
   }
 });
 
-test('TB-14 a column is as wide as its widest cell', () => {
+test('a column is as wide as its widest cell', () => {
   const rows = [
     row('Bunsen burner with hose and stand', { place: 'B12', note: 'x'.repeat(400) }),
     row('Lamp', { place: '' }),
@@ -227,7 +227,7 @@ test('TB-14 a column is as wide as its widest cell', () => {
   assert.ok(fittingWidth(plain('note'), rows) > 700, 'who asks for all of it gets more');
 });
 
-test('TB-14 a moved column keeps its position, and new columns go last', () => {
+test('a moved column keeps its position, and new columns go last', () => {
   const columns = withNewColumns([], [row('a', { x: 1, y: 2, z: 3 })]);
   const shown = (places: readonly string[]): string =>
     inUserOrder(columns, places)

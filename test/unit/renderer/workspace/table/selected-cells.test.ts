@@ -23,7 +23,7 @@ async function choose(records: Parameters<typeof openTable>[0] = THREE) {
   return opened;
 }
 
-test('TB-15 typing goes into the cell where the selection began', async () => {
+test('typing goes into the cell where the selection began', async () => {
   const { table, mark, editing, values } = await choose();
   assert.deepEqual(
     [mark.row?.key, mark.area, editing.selectedCells],
@@ -40,7 +40,7 @@ test('TB-15 typing goes into the cell where the selection began', async () => {
   table.close();
 });
 
-test('TB-15 input fills all selected cells as one step', async () => {
+test('input fills all selected cells as one step', async () => {
   const { table, editing, values } = await choose();
   editing.begin('Attic');
   const told = await editing.commitToAll();
@@ -62,7 +62,7 @@ test('TB-15 input fills all selected cells as one step', async () => {
   table.close();
 });
 
-test('TB-15 input that is invalid for some cells stays in the editor', async () => {
+test('input that is invalid for some cells stays in the editor', async () => {
   const { table, mark, editing, values } = await choose();
   mark.set(2, 2, true);
   editing.begin('1,5');
@@ -71,7 +71,7 @@ test('TB-15 input that is invalid for some cells stays in the editor', async () 
   table.close();
 });
 
-test('TB-15 selected cells are cleared or filled down together', async () => {
+test('selected cells are cleared or filled down together', async () => {
   const { table, mark, editing, values } = await choose();
   await editing.fillDown();
   assert.deepEqual(values(), [THREE.a, { place: 'B12', n: 2 }, { place: 'B12', n: 3 }]);
@@ -87,7 +87,7 @@ test('TB-15 selected cells are cleared or filled down together', async () => {
   table.close();
 });
 
-test('TB-11 a pasted block fills the selection', async () => {
+test('a pasted block fills the selection', async () => {
   const { table, mark, editing } = await choose();
   const typed = (block: readonly (readonly string[])[]): string[] => editing.pasted(block).aims.map((aim) => aim.typed);
   assert.deepEqual(typed([['x']]), ['x', 'x', 'x']);
@@ -108,7 +108,7 @@ const PLAIN: Copied = { types: ['text/plain'], getData: () => '' };
 const GERMAN = { decimalMark: ',', isMonthFirst: false } as const;
 const AMERICAN = { decimalMark: '.', isMonthFirst: true } as const;
 
-test("TB-11 pasted numbers are read in the spreadsheet's notation", async () => {
+test("pasted numbers are read in the spreadsheet's notation", async () => {
   const { table, mark, editing } = await choose({
     a: { place: '1', n: 1 },
     b: { place: '2', n: 2 },
@@ -166,7 +166,7 @@ test("TB-11 pasted numbers are read in the spreadsheet's notation", async () => 
   table.close();
 });
 
-test("TB-11 pasted dates and booleans are read in the spreadsheet's notation", () => {
+test("pasted dates and booleans are read in the spreadsheet's notation", () => {
   const dates = ['02.03.2026', '2/3/2026', '2026/03/02', '31/12/2026', '12/31/2026', 'soon'];
   const read = (writing: typeof GERMAN | typeof AMERICAN): string[] =>
     dates.map((cell) => pasteConverter(SHEET, [], writing)(cell, 'date', 0));
@@ -183,7 +183,7 @@ test("TB-11 pasted dates and booleans are read in the spreadsheet's notation", (
   assert.equal(pasteConverter(SHEET, [], GERMAN)('02.03.2026', 'text', 0), '02.03.2026');
 });
 
-test('TB-11 copied numbers use the local notation and paste back unchanged', () => {
+test('copied numbers use the local notation and paste back unchanged', () => {
   assert.deepEqual(
     ['3.5', '-12.50', '7', '2e3'].map((written) =>
       clipboardText({ name: 'n', kind: 'number', text: '', written }, GERMAN),
@@ -224,7 +224,7 @@ test('TB-11 copied numbers use the local notation and paste back unchanged', () 
   assert.deepEqual([typed, isTaken], ['3.125', true]);
 });
 
-test('TB-11 pasting one value over whole records keeps their names', async () => {
+test('pasting one value over whole records keeps their names', async () => {
   const { table, mark, editing } = await choose();
   mark.selectAll();
   const { aims, beyond } = editing.pasted([['x']]);
@@ -237,7 +237,7 @@ test('TB-11 pasting one value over whole records keeps their names', async () =>
   table.close();
 });
 
-test('TB-6 invalid input is not discarded', async () => {
+test('invalid input is not discarded', async () => {
   const { table, mark, editing, values } = await choose();
   mark.set(0, 2);
   editing.begin('1,5');
@@ -250,7 +250,7 @@ test('TB-6 invalid input is not discarded', async () => {
   table.close();
 });
 
-test('TB-8 a step writes each record once', async () => {
+test('a step writes each record once', async () => {
   const { table, mark, editing, api, values } = await choose();
   mark.selectAll();
   assert.equal((await editing.clear())?.text, '6 cells changed.');
@@ -259,7 +259,7 @@ test('TB-8 a step writes each record once', async () => {
   table.close();
 });
 
-test('TB-12 a remotely changed field is skipped and the others are saved', async () => {
+test('a remotely changed field is skipped and the others are saved', async () => {
   const { table, mark, editing, changeElsewhere, values } = await choose();
   await changeElsewhere('b', { place: 'theirs' });
   mark.selectAll();
@@ -270,7 +270,7 @@ test('TB-12 a remotely changed field is skipped and the others are saved', async
   table.close();
 });
 
-test('TB-18 records and cells share one undo history', async () => {
+test('records and cells share one undo history', async () => {
   const { table, editing, values } = await choose();
   const turned: string[] = [];
   const slow = Promise.withResolvers<null>();
@@ -306,7 +306,7 @@ test('TB-18 records and cells share one undo history', async () => {
   table.close();
 });
 
-test('TB-8 successive local edits of one cell never conflict', async () => {
+test('successive local edits of one cell never conflict', async () => {
   const { table, mark, editing, api, values, shown } = await choose();
   const slow = Promise.withResolvers<undefined>();
   const { get } = api('c');
@@ -327,7 +327,7 @@ test('TB-8 successive local edits of one cell never conflict', async () => {
   table.close();
 });
 
-test('TB-6 cells that could not be saved stay, and are saved later', async () => {
+test('cells that could not be saved stay, and are saved later', async () => {
   const { table, editing, api, values, shown } = await choose();
   api('b').failures.push({ code: 'STORE_READ_ONLY', message: 'The disk is full.' });
   editing.begin('Attic');
@@ -343,7 +343,7 @@ test('TB-6 cells that could not be saved stay, and are saved later', async () =>
   table.close();
 });
 
-test('TB-15 a new record never joins the selection', async () => {
+test('a new record never joins the selection', async () => {
   const { table, mark, editing } = await openTable({ a: { n: 5 }, b: { n: 1 }, c: { n: 4 }, d: { n: 2 }, e: { n: 3 } });
   const choose = (): void => {
     mark.set(0, 1);
@@ -361,7 +361,7 @@ test('TB-15 a new record never joins the selection', async () => {
   table.close();
 });
 
-test('TB-15 only navigation changes the cell that is scrolled into view', async () => {
+test('only navigation changes the cell that is scrolled into view', async () => {
   const { table, mark } = await choose();
   const seen = { reaches: 0, rows: 0 };
   const ends = [watch(() => void (mark.head, (seen.reaches += 1))), watch(() => void (table.shown, (seen.rows += 1)))];
@@ -374,7 +374,7 @@ test('TB-15 only navigation changes the cell that is scrolled into view', async 
   table.close();
 });
 
-test('TB-15 the name cells of a selection are skipped', async () => {
+test('the name cells of a selection are skipped', async () => {
   const { table, mark } = await choose();
   mark.set(1, 2);
   mark.selectAll();
@@ -386,7 +386,7 @@ test('TB-15 the name cells of a selection are skipped', async () => {
   table.close();
 });
 
-test('TB-6 a bulk edit gives up early if the member has stopped', async () => {
+test('a bulk edit gives up early if the member has stopped', async () => {
   const records = Object.fromEntries(Array.from({ length: 200 }, (_, at) => [`r${at}`, { place: 'B12' }]));
   const { table, mark, ports } = await openTable(records);
   let asked = 0;
@@ -403,7 +403,7 @@ test('TB-6 a bulk edit gives up early if the member has stopped', async () => {
   table.close();
 });
 
-test('TB-74 a bulk edit and its undo send their records in batches', async () => {
+test('a bulk edit and its undo send their records in batches', async () => {
   const records = Object.fromEntries(Array.from({ length: 70 }, (_, at) => [`r${at}`, { place: 'B12' }]));
   const { table, mark, ports } = await openTable(records);
   const batches: number[] = [];

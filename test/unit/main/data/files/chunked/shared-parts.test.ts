@@ -134,7 +134,7 @@ class Office extends SmallTeam {
 const keysOf = (...manifests: readonly Manifest[]): readonly string[] =>
   [...new Set(manifests.flatMap(({ parts }) => parts.map(({ key }) => key)))].toSorted();
 
-test('FI-30 a small edit anywhere stores at most three parts', async () => {
+test('a small edit anywhere stores at most three parts', async () => {
   await fc.assert(
     fc.asyncProperty(fc.nat(FILM.length), fc.nat(1024), fc.nat(1024), async (at, removed, added) => {
       const office = new Office('a');
@@ -150,7 +150,7 @@ test('FI-30 a small edit anywhere stores at most three parts', async () => {
   );
 });
 
-test('FI-30 the cuts are fixed, and do not depend on how the bytes arrive', async () => {
+test('the cuts are fixed, and do not depend on how the bytes arrive', async () => {
   const pieces = Array.from({ length: Math.ceil(FILM.length / 70_001) }, (_, at) =>
     FILM.subarray(at * 70_001, (at + 1) * 70_001),
   );
@@ -165,13 +165,13 @@ test('FI-30 the cuts are fixed, and do not depend on how the bytes arrive', asyn
   );
 });
 
-test('FI-31 format 2 uses no key that an earlier release collects', async () => {
+test('format 2 uses no key that an earlier release collects', async () => {
   const office = new Office('a');
   await office.save(FILM);
   assert.deepEqual([office.keysAt('a', 'part/'), office.keysAt('a', 'file/')], [[], []]);
 });
 
-test('FI-32 a part goes with the last version that has it, under any key', async () => {
+test('a part goes with the last version that has it, under any key', async () => {
   const office = new Office('a', 'b');
   const first = await office.save(FILM);
   const second = await office.save(CHANGED);
@@ -190,7 +190,7 @@ test('FI-32 a part goes with the last version that has it, under any key', async
   assert.deepEqual(office.keysAt('b', 'chunk'), [], 'no note remains either');
 });
 
-test('FI-32 a copy that has no note keeps its parts', async () => {
+test('a copy that has no note keeps its parts', async () => {
   const office = new Office('a');
   const first = await office.save(FILM);
   await office.engine.execute({ kind: 'put', ...COPY, value: encodeManifest(first), contentType: storedTypeOf(first) });
@@ -199,7 +199,7 @@ test('FI-32 a copy that has no note keeps its parts', async () => {
   await office.mustRead(first, FILM);
 });
 
-test('FI-33 parts wait for a device that may share them in a new version', async () => {
+test('parts wait for a device that may share them in a new version', async () => {
   const office = new Office('a', 'b', 'c');
   await office.save(FILM);
   office.only('a', 'b');
@@ -213,7 +213,7 @@ test('FI-33 parts wait for a device that may share them in a new version', async
   await office.mustRead(apart, CHANGED);
 });
 
-test('FI-33 content that returns on a device apart gets new keys', async () => {
+test('content that returns on a device apart gets new keys', async () => {
   const office = new Office('a', 'b', 'c');
   const first = await office.save(FILM, { uploadId: 'always' });
   await office.save(CHANGED, { uploadId: 'always' });
@@ -228,7 +228,7 @@ test('FI-33 content that returns on a device apart gets new keys', async () => {
   await office.mustRead(reverted, FILM);
 });
 
-test('FI-34 a version restored during a deletion is whole or refused', async () => {
+test('a version restored during a deletion is whole or refused', async () => {
   const outcomes = [];
   for (const prefix of ['chunked/', 'chunk/']) {
     const office = new Office('a');
@@ -259,7 +259,7 @@ test('FI-34 a version restored during a deletion is whole or refused', async () 
   ]);
 });
 
-test('FI-35 emptied files are freed at once, but only with all devices online', async () => {
+test('emptied files are freed at once, but only with all devices online', async () => {
   const office = new Office('a', 'b', 'c');
   const { id } = await office.save(FILM);
   const old = new Files({ engine: office.engine, roomBytes: () => Promise.resolve(Infinity) });
@@ -279,7 +279,7 @@ test('FI-35 emptied files are freed at once, but only with all devices online', 
   assert.deepEqual(await free(), [true, false, false]);
 });
 
-test('FI-3 an upload resumes at any multiple, with the parts of an uninterrupted one', async () => {
+test('an upload resumes at any multiple, with the parts of an uninterrupted one', async () => {
   const office = new Office('a');
   const more = { uploadId: 'u', size: FILM.length };
   let from = 0;
@@ -299,14 +299,14 @@ test('FI-3 an upload resumes at any multiple, with the parts of an uninterrupted
   assert.deepEqual(await office.upload(FILM.subarray(from), { ...more, from }), whole, 'a retry is the same write');
 });
 
-test('FI-3 a repeated upload has the same manifest, also with equal parts', async () => {
+test('a repeated upload has the same manifest, also with equal parts', async () => {
   const office = new Office('a');
   await office.save(FILM);
   const padded = Buffer.concat([CHANGED, Buffer.alloc(4 * MIB)]);
   assert.deepEqual(await office.save(padded, { uploadId: 'u' }), await office.upload(padded, { uploadId: 'u' }));
 });
 
-test('FI-3 an abandoned upload keeps only its own parts, for a month', async () => {
+test('an abandoned upload keeps only its own parts, for a month', async () => {
   const office = new Office('a');
   const first = await office.save(FILM);
   await assert.rejects(office.upload(brokenAfter(CHANGED), { uploadId: 'u' }));
@@ -319,7 +319,7 @@ test('FI-3 an abandoned upload keeps only its own parts, for a month', async () 
   assert.deepEqual(office.keysAt('a', 'chunk'), []);
 });
 
-test('FI-2 a long upload fails if the version whose parts it shares is gone', async (t) => {
+test('a long upload fails if the version whose parts it shares is gone', async (t) => {
   t.mock.timers.enable({ apis: ['Date'] });
   const office = new Office('a');
   await office.save(FILM);
@@ -331,7 +331,7 @@ test('FI-2 a long upload fails if the version whose parts it shares is gone', as
   await assert.rejects(office.upload(slow()), { code: 'NOT_FOUND' });
 });
 
-test('FI-2 shared parts that were written apart get their copies first', async () => {
+test('shared parts that were written apart get their copies first', async () => {
   const office = new Office('a', 'b');
   office.only('a');
   await office.save(FILM, { w: 'any' });
@@ -340,7 +340,7 @@ test('FI-2 shared parts that were written apart get their copies first', async (
   assert.deepEqual(office.keysAt('b', 'chunk/'), keysOf(second));
 });
 
-test('FI-12 a window’s upload is cut by content, and a retry has the same manifest', async () => {
+test('a window’s upload is cut by content, and a retry has the same manifest', async () => {
   const office = new Office('a');
   const send = async (): Promise<Manifest> => {
     const { id, generation } = await office.files.uploads.begin(NAME, 'u', FILM.length, true);
@@ -367,7 +367,7 @@ test('FI-12 a window’s upload is cut by content, and a retry has the same mani
   assert.ok((await office.files.readRange(first, MIB - 5, 2 * MIB)).equals(FILM.subarray(MIB - 5, 2 * MIB)));
 });
 
-test('FI-3 attempts that are shorter than a part still finish', async () => {
+test('attempts that are shorter than a part still finish', async () => {
   const office = new Office('a');
   const more = { uploadId: 'u', size: FILM.length };
   for (let from = 0; from + 600_000 < FILM.length; from += PART_BYTES) {
@@ -376,7 +376,7 @@ test('FI-3 attempts that are shorter than a part still finish', async () => {
   }
 });
 
-test('FI-3 a new version resumes after the parts that it shares', async () => {
+test('a new version resumes after the parts that it shares', async () => {
   const office = new Office('a');
   await office.save(FILM);
   const more = { uploadId: 'u', size: CHANGED.length };
@@ -391,7 +391,7 @@ test('FI-3 a new version resumes after the parts that it shares', async () => {
   assert.deepEqual(await office.upload(CHANGED.subarray(5 * MIB), { ...more, from: 5 * MIB }), second);
 });
 
-test('FI-35 an interrupted upload does not hold back the other parts', async () => {
+test('an interrupted upload does not hold back the other parts', async () => {
   const office = new Office('a');
   const first = await office.save(FILM);
   await assert.rejects(office.upload(brokenAfter(CHANGED), { uploadId: 'u' }));
@@ -404,7 +404,7 @@ test('FI-35 an interrupted upload does not hold back the other parts', async () 
   assert.deepEqual(await office.files.uploads.received(NAME, 'u'), []);
 });
 
-test('FI-35 a deletion writes only notes that a full device accepts', async () => {
+test('a deletion writes only notes that a full device accepts', async () => {
   const office = new Office('a');
   const { id } = await office.save(FILM);
   for (let place = 1; place <= 400; place += 1)
@@ -418,7 +418,7 @@ test('FI-35 a deletion writes only notes that a full device accepts', async () =
   assert.deepEqual([await office.collecting((collector) => collector.free([id])), office.parts], [true, []]);
 });
 
-test('FI-2 parts that were written apart are verified until all have their copies', async () => {
+test('parts that were written apart are verified until all have their copies', async () => {
   const office = new Office('a', 'b');
   office.only('a');
   await office.save(FILM, { w: 'any' });

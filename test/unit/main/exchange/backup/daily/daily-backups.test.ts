@@ -74,7 +74,7 @@ async function filesIn(dir: string): Promise<readonly string[]> {
 const partsOf = ({ file }: LastBackup): Promise<readonly string[]> => filesIn(join(dirname(file), 'contents'));
 
 for (const passphrase of [undefined, PASSPHRASE])
-  test(`BK-180 a backup ${passphrase ? 'with' : 'without'} a passphrase restores into a new team`, async (context) => {
+  test(`a backup ${passphrase ? 'with' : 'without'} a passphrase restores into a new team`, async (context) => {
     const old = await backedUp(context, { passphrase });
     await old.http('PUT', FILM_KEY, FILM);
     await old.send('PUT', '/v1/buckets/stock/columns', { columns: [{ field: 'n', label: 'In stock', kind: 'count' }] });
@@ -97,7 +97,7 @@ for (const passphrase of [undefined, PASSPHRASE])
     assert.equal((await fresh.http('GET', LAMP_KEY)).json().n, 8);
   });
 
-test('BK-182 a backup is an ordinary export, unless it names stored contents', async (context) => {
+test('a backup is an ordinary export, unless it names stored contents', async (context) => {
   const team = await backedUp(context);
   assert.equal(await readFile((await team.backUp()).file, 'utf8'), (await team.http('GET', '/v1/export')).text);
   await team.http('PUT', FILM_KEY, FILM);
@@ -106,7 +106,7 @@ test('BK-182 a backup is an ordinary export, unless it names stored contents', a
   assert.match(report.json().failed[0].error.message, /in the backup folder/);
 });
 
-test('BK-183 contents are stored once, repaired, and removed with the last backup that names them', async (context) => {
+test('contents are stored once, repaired, and removed with the last backup that names them', async (context) => {
   const team = await backedUp(context, { keep: 2 });
   await team.http('PUT', FILM_KEY, FILM);
   const first = await team.backUp();
@@ -131,7 +131,7 @@ test('BK-183 contents are stored once, repaired, and removed with the last backu
   assert.deepEqual(await partsOf(await team.backUp()), []);
 });
 
-test('BK-184 a missing drive is reported everywhere, and no folder is created', async (context) => {
+test('a missing drive is reported everywhere, and no folder is created', async (context) => {
   const team = await backedUp(context);
   const last = await team.backUp();
   const unplugged = join(await folder(context), 'drive');
@@ -153,7 +153,7 @@ test('BK-184 a missing drive is reported everywhere, and no folder is created', 
   assert.deepEqual((await team.http('GET', '/v1/status')).json().warnings, []);
 });
 
-test('BK-184 a full disk leaves the folder as it was', async (context) => {
+test('a full disk leaves the folder as it was', async (context) => {
   const team = await backedUp(context, { keep: 1 });
   const last = await team.backUp();
   const before = await filesIn(team.dir);
@@ -172,7 +172,7 @@ test('BK-184 a full disk leaves the folder as it was', async (context) => {
   assert.deepEqual([state.last, await filesIn(team.dir)], [last, before]);
 });
 
-test('BK-185 thinning removes nothing of other people, devices or teams', async (context) => {
+test('thinning removes nothing of other people, devices or teams', async (context) => {
   const team = await backedUp(context, { keep: 1 });
   const other = await newTeam(context);
   await other.send('PUT', '/v1/backups', { dir: team.dir });
@@ -192,7 +192,7 @@ test('BK-185 thinning removes nothing of other people, devices or teams', async 
   );
 });
 
-test('BK-189 an encrypted set reveals nothing, and opens as age files with the passphrase', async (context) => {
+test('an encrypted set reveals nothing, and opens as age files with the passphrase', async (context) => {
   const team = await backedUp(context, { passphrase: 'the first one' });
   await team.http('PUT', FILM_KEY, FILM);
   const { file } = await team.backUp();
@@ -218,7 +218,7 @@ test('BK-189 an encrypted set reveals nothing, and opens as age files with the p
   assert.match(await ofBackup.decrypt(await readFile(file), 'text'), /quinces/);
 });
 
-test('BK-190 a backup that was changed is not restored, and bad settings are refused', async (context) => {
+test('a backup that was changed is not restored, and bad settings are refused', async (context) => {
   const team = await backedUp(context);
   const { file } = await team.backUp();
   await writeFile(file, (await readFile(file, 'utf8')).replace('quinces', 'quiches'));
@@ -229,7 +229,7 @@ test('BK-190 a backup that was changed is not restored, and bad settings are ref
   assert.equal((await team.http('POST', '/v1/backups/run')).status, 400);
 });
 
-test('BK-187 a restarted member catches up, and marks a backup without the other devices', async (context) => {
+test('a restarted member catches up, and marks a backup without the other devices', async (context) => {
   const { member } = await newTeam(context);
   const [dataDir, dir] = [await folder(context), await folder(context)];
   const real = member.dispatch.engine();
@@ -271,7 +271,7 @@ test('BK-187 a restarted member catches up, and marks a backup without the other
 });
 
 for (const passphrase of [undefined, PASSPHRASE])
-  test(`BK-230 a picture is stored once, ${passphrase ? 'with' : 'without'} a passphrase`, async (context) => {
+  test(`a picture is stored once, ${passphrase ? 'with' : 'without'} a passphrase`, async (context) => {
     const old = await backedUp(context, { passphrase });
     const key = '/v1/buckets/notes/keys/Gr%C3%BCn%22.png';
     const pictures = [randomBytes(1024 * 1024), randomBytes(100_000), randomBytes(100)];
@@ -291,7 +291,7 @@ for (const passphrase of [undefined, PASSPHRASE])
     assert.deepEqual(await valuesAt(fresh), await valuesAt(old));
   });
 
-test('BK-230 a stored picture is repaired, and stays while a backup names it; notes stay in the lines', async (context) => {
+test('a stored picture is repaired, and stays while a backup names it; notes stay in the lines', async (context) => {
   const team = await backedUp(context, { keep: 2 });
   const key = '/v1/buckets/notes/keys/quince.png';
   await team.http('PUT', '/v1/buckets/notes/keys/Long.md', 'Quince jelly. '.repeat(10_000));
@@ -318,7 +318,7 @@ test('BK-230 a stored picture is repaired, and stays while a backup names it; no
   assert.deepEqual(await partsOf(await team.backUp()), []);
 });
 
-test('BK-231 setup creates a new folder inside an existing one', async (context) => {
+test('setup creates a new folder inside an existing one', async (context) => {
   const [team, drive] = [await newTeam(context), await folder(context)];
   for (const dir of [join(drive, 'unplugged', 'Backups'), join(team.dataDir, 'Backups')]) {
     assert.equal((await team.send('PUT', '/v1/backups', { dir })).status, 400);
@@ -328,7 +328,7 @@ test('BK-231 setup creates a new folder inside an existing one', async (context)
   assert.equal(dirname(dirname((await team.backUp()).file)), join(drive, 'Backups'));
 });
 
-test('BK-232 the list of backups begins with the last one, also after a wrong clock', async (context) => {
+test('the list of backups begins with the last one, also after a wrong clock', async (context) => {
   const team = await backedUp(context);
   const other = await newTeam(context);
   await other.send('PUT', '/v1/backups', { dir: team.dir });

@@ -29,7 +29,7 @@ function after(backups: readonly Dated[], keep: number): readonly Dated[] {
 const daily = (count: number, from = 0, isComplete = true): Dated[] =>
   Array.from({ length: count }, (_, index) => dated(from + index, isComplete));
 
-test('BK-185 a year of backups is thinned to days, then weeks, then months', () => {
+test('a year of backups is thinned to days, then weeks, then months', () => {
   const kept = after(daily(365), 10).map(({ day }) => day.slice(5));
   assert.deepEqual(kept, ['12-31', '12-30', '12-29', '12-28', '12-27', '12-26', '12-21', '12-14', '12-01', '11-01']);
   for (const keep of [1, 2, 3, 30]) {
@@ -39,19 +39,19 @@ test('BK-185 a year of backups is thinned to days, then weeks, then months', () 
   }
 });
 
-test('BK-185 many backups on one day keep that of the morning, and those of earlier days', () => {
+test('many backups on one day keep that of the morning, and those of earlier days', () => {
   const earlier = daily(100);
   const kept = after([...earlier, ...Array.from({ length: 50 }, () => dated(99))], 30);
   assert.ok(earlier.slice(-15).every((one) => kept.includes(one)));
 });
 
-test('BK-185 a clock that jumps by years costs one place, and the newest backup stays', () => {
+test('a clock that jumps by years costs one place, and the newest backup stays', () => {
   const [earlier, next] = [daily(20), dated(20)];
   assert.equal(after([...earlier, dated(4_000), dated(-4_000), next], 30).length, 23);
   assert.deepEqual(after([dated(4_000), next], 1), [next]);
 });
 
-test('BK-186 incomplete backups displace no complete one, and are thinned among themselves', () => {
+test('incomplete backups displace no complete one, and are thinned among themselves', () => {
   const complete = daily(5);
   const kept = after([...complete, ...daily(100, 5, false)], 5);
   assert.equal(kept.length, 10);
@@ -59,7 +59,7 @@ test('BK-186 incomplete backups displace no complete one, and are thinned among 
   assert.deepEqual(after([dated(0, false), dated(1)], 1), [dated(1)]);
 });
 
-test('BK-187 a backup is due on each new date, however the clock moves, and a failure is retried', () => {
+test('a backup is due on each new date, however the clock moves, and a failure is retried', () => {
   const calm = { wallMs: NOON_MS, restedMs: Infinity, failures: 0, isFolderMissing: false, isEveryoneOnline: true };
   const due = (change: Partial<Circumstances>, last = {}): boolean =>
     isDue({ ...LAST, ...last }, { ...calm, ...change });
@@ -77,7 +77,7 @@ test('BK-187 a backup is due on each new date, however the clock moves, and a fa
   assert.equal(due({ isEveryoneOnline: false }, { away: ['m2'] }), false);
 });
 
-test('BK-188 old backups cause a warning, and so does a week without a complete one', () => {
+test('old backups cause a warning, and so does a week without a complete one', () => {
   const settings = { since: LAST.at, last: LAST, lastCompleteAt: LAST.at };
   assert.equal(warningOf(settings, undefined, NOON_MS + 3.5 * DAY_MS), undefined);
   assert.equal(warningOf(settings, undefined, NOON_MS + 4 * DAY_MS)?.problem, 'old');
@@ -86,7 +86,7 @@ test('BK-188 old backups cause a warning, and so does a week without a complete 
   assert.equal(warningOf({ ...settings, last }, undefined, NOON_MS + 7 * DAY_MS)?.problem, 'incomplete');
 });
 
-test('BK-181 a file that reads back differently never gets its name', async (context) => {
+test('a file that reads back differently never gets its name', async (context) => {
   const dir = await temporaryDir();
   context.after(() => removeDir(dir));
   const cipher = { ...(await cipherOf(undefined)), decrypt: () => [Buffer.from('other')] };

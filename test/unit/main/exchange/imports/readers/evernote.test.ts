@@ -9,7 +9,7 @@ const link = (id: string, text: string): string => `<a href="evernote:///view/1/
 const markdownOf = async (enml: string, more = ''): Promise<string | undefined> =>
   (await read({ 'a.enex': enex(note('A', enml, more)) })).text('A.md');
 
-test('IM-70 a note keeps its properties, lines and code', async () => {
+test('a note keeps its properties, lines and code', async () => {
   const more =
     '<created>20260302T091500Z</created><updated>10101T000000Z</updated><tag>Work log</tag><tag>R&amp;D</tag><note-attributes><author>Ada</author><source-url>https://example.org/?a&amp;b</source-url></note-attributes>';
   const code =
@@ -22,7 +22,7 @@ test('IM-70 a note keeps its properties, lines and code', async () => {
   assert.equal(await markdownOf('<![CDATA[a]]> <b>b</b>'), 'a **b**\n');
 });
 
-test('IM-71 every form of a checkbox becomes a task item', async () => {
+test('every form of a checkbox becomes a task item', async () => {
   const task = (title: string, status: string, weight: string, more = ''): string =>
     `<task><title>${title}</title><taskStatus>${status}</taskStatus><sortWeight>${weight}</sortWeight><taskGroupNoteLevelID>g</taskGroupNoteLevelID>${more}</task>`;
   const due = '<dueDate>20260301T230000Z</dueDate><timeZone>Europe/Berlin</timeZone>';
@@ -45,7 +45,7 @@ test('IM-71 every form of a checkbox becomes a task item', async () => {
   for (const [enml, more, markdown] of cases) assert.equal(await markdownOf(enml, more), markdown);
 });
 
-test('IM-72 attachments arrive byte for byte, whether the text names them or not', async () => {
+test('attachments arrive byte for byte, whether the text names them or not', async () => {
   const large = Buffer.alloc(700_001, 'abcdefg\u00ff');
   const resources = [
     resource('one', 'image/png', 'image.png'),
@@ -69,7 +69,7 @@ test('IM-72 attachments arrive byte for byte, whether the text names them or not
   assert.deepEqual(leftOut, ['missing A: empty.txt', `missing A: ${md5('lost')}`]);
 });
 
-test('IM-73 a link between notes is made only if its target is certain', async () => {
+test('a link between notes is made only if its target is certain', async () => {
   const links = [
     link('1', 'Plan'),
     link('2', 'Twin'),
@@ -87,7 +87,7 @@ test('IM-73 a link between notes is made only if its target is certain', async (
   assert.deepEqual(leftOut, ['missing Home/Index: Twin']);
 });
 
-test('IM-74 equal titles keep their keys in a later export', async () => {
+test('equal titles keep their keys in a later export', async () => {
   const untitled = (day: number): string =>
     note(day === 2 ? '' : 'Untitled', `${day}`, `<created>2026030${day}T000000Z</created>`);
   const before = await read({ 'a.enex': enex(untitled(2), untitled(1)) });
@@ -96,14 +96,14 @@ test('IM-74 equal titles keep their keys in a later export', async () => {
   for (const key of before.values.keys()) assert.equal(after.text(key), before.text(key));
 });
 
-test('IM-74 an export is recognized by its name or content, except inside a vault', async () => {
+test('an export is recognized by its name or content, except inside a vault', async () => {
   const file = enex(note('A'));
   assert.deepEqual([...(await read({ upload: file })).values.keys()], ['A.md']);
   assert.deepEqual([...(await read({ 'x/a.enex': file, 'b.txt': 'b' })).values.keys()], ['x/a/A.md', 'b.txt']);
   assert.equal((await read({ 'a.enex': file, 'b.md': 'b' })).app, 'files');
 });
 
-test('IM-75 encrypted text and a truncated file are reported', async () => {
+test('encrypted text and a truncated file are reported', async () => {
   const whole = enex(note('A', 'a<en-crypt hint="h">RU5D</en-crypt>'), note('B', 'b', resource('bytes', 'text/plain')));
   for (const end of ['<note><title>B', 'Ynl0', '</resource>']) {
     const { values, leftOut, text } = await read({ 'a.enex': whole.slice(0, whole.indexOf(end) + end.length) });
@@ -114,7 +114,7 @@ test('IM-75 encrypted text and a truncated file are reported', async () => {
   assert.deepEqual((await read({ 'a.enex': enex(note('A')), 'b.enex': '' })).leftOut, ['damaged b.enex']);
 });
 
-test('IM-76 chunks of any size and other encodings give the same items', async () => {
+test('chunks of any size and other encodings give the same items', async () => {
   const bytes = Buffer.alloc(100, 'ab\u00fe');
   const file = enex(
     '<!-- <note> -->',

@@ -10,13 +10,13 @@ function item(number: number, type: number, text: string, more: object = {}): Re
   return { [`${id(number)}.md`]: (text === '' ? '' : `${text}\n\n`) + lines.join('\n') };
 }
 
-test('IM-45 Joplin is recognized by its items, and not by their names', async () => {
+test('Joplin is recognized by its items, and not by their names', async () => {
   assert.equal(await appOf(item(1, 1, 'Plan')), 'joplin');
   assert.equal(await appOf({ ...item(1, 1, 'Plan'), 'Own.md': '' }), 'files');
   assert.equal(await appOf({ [`${id(1)}.md`]: 'Plan\n\nid: 7' }), 'files');
 });
 
-test('IM-46 notebooks become folders, and notes keep tags, dates and ticks', async () => {
+test('notebooks become folders, and notes keep tags, dates and ticks', async () => {
   const { keys, text } = await imported({
     ...item(1, 2, 'Work/Home', { parent_id: id(99) }),
     ...item(2, 2, 'Trips', { parent_id: id(1) }),
@@ -36,7 +36,7 @@ test('IM-46 notebooks become folders, and notes keep tags, dates and ticks', asy
   );
 });
 
-test('IM-47 links and pictures of Joplin resolve, in Markdown and HTML, and code is unchanged', async () => {
+test('links and pictures of Joplin resolve, in Markdown and HTML, and code is unchanged', async () => {
   const code = `\`[a](:/${id(2)})\`\n\`\`\`\n[a](:/${id(2)})\n\`\`\``;
   const body = `[a](:/${id(2)}#top) <img src=":/${id(3)}" width="90"> [b][r]\n\n[r]: :/${id(4)}\n\n${code}`;
   const { links, text, type } = await imported({
@@ -54,7 +54,7 @@ test('IM-47 links and pictures of Joplin resolve, in Markdown and HTML, and code
   assert.deepEqual([text('A/offer.pdf'), type('A/offer.pdf')], ['pdf', 'application/pdf']);
 });
 
-test('IM-48 deleted, encrypted, damaged and missing items of Joplin are reported', async () => {
+test('deleted, encrypted, damaged and missing items of Joplin are reported', async () => {
   const { keys, leftOut } = await imported({
     ...item(1, 1, `Kept\n\n[a](:/${id(99)})`, { deleted_time: 0 }),
     ...item(2, 2, 'Bin', { deleted_time: 5 }),

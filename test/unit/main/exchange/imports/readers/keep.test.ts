@@ -9,7 +9,7 @@ function note(fields: object, day = 1): string {
   return JSON.stringify({ color: 'DEFAULT', isTrashed: false, isArchived: false, title: '', ...times, ...fields });
 }
 
-test('IM-40 Keep is recognized under any folder name, but not inside a vault', async () => {
+test('Keep is recognized under any folder name, but not inside a vault', async () => {
   const shop = note({ title: 'Shop' });
   assert.equal(await appOf({ 'Takeout/Notizen/Shop.json': shop, 'Takeout/Drive/a.md': '' }), 'keep');
   assert.equal(await appOf({ 'Notizen/A.json': '{', 'Notizen/Shop.json': shop, 'Übersicht.html': '' }), 'keep');
@@ -18,7 +18,7 @@ test('IM-40 Keep is recognized under any folder name, but not inside a vault', a
   assert.equal(await appOf({ 'Keep/Shop.json': '{"title": "Shop"}' }), 'files');
 });
 
-test('IM-41 a Keep note keeps its text, ticks, labels and dates', async () => {
+test('a Keep note keeps its text, ticks, labels and dates', async () => {
   const { text, tags } = await imported({
     'Shop.json': note({
       title: 'Shop',
@@ -43,7 +43,7 @@ test('IM-41 a Keep note keeps its text, ticks, labels and dates', async () => {
   assert.ok(text('Bold.md').endsWith('---\n**a**\nb\n'));
 });
 
-test('IM-42 attachments of Keep arrive under either extension, and the rest is reported', async () => {
+test('attachments of Keep arrive under either extension, and the rest is reported', async () => {
   const attachments = (...names: string[]) => names.map((filePath) => ({ filePath, mimetype: 'audio/3gp' }));
   const { keys, links, leftOut } = await imported({
     'Keep/A.json': note({ title: 'A', isArchived: true, attachments: attachments('1.jpeg', '2.3gp', 'gone.png') }),
@@ -64,7 +64,7 @@ test('IM-42 attachments of Keep arrive under either extension, and the rest is r
   ]);
 });
 
-test('IM-43 Keep notes with equal or no titles keep their keys when newer notes are added', async () => {
+test('Keep notes with equal or no titles keep their keys when newer notes are added', async () => {
   const files = {
     'b.json': note({ title: 'A/B', textContent: 'old' }),
     'c.json': note({ textContent: 'Call Ada\nx' }),

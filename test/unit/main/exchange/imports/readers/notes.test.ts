@@ -6,7 +6,7 @@ import { scanNote } from '../../../../../../main/shared/links/scan.ts';
 
 const TITLES = ['Plan', 'plan', 'Plan (2)', 'Plan', '', '..', 'a/b [c]', 'C# 100%', 'Re: x', 'a@b', 'www.x', 'Grüße'];
 
-test('IM-1 titles become distinct keys', () => {
+test('titles become distinct keys', () => {
   const titles = new Titles();
   assert.deepEqual(
     TITLES.slice(0, 7).map((title) => titles.claim('A', title, '.md')),
@@ -14,7 +14,7 @@ test('IM-1 titles become distinct keys', () => {
   );
 });
 
-test('IM-1 a link between imported notes resolves below a prefix', () => {
+test('a link between imported notes resolves below a prefix', () => {
   const titles = new Titles();
   const keys = ['', 'A', 'A/B'].flatMap((folder) => TITLES.map((title) => titles.claim(folder, title, '.md')));
   const catalogue = catalogueOf([...keys, ...keys.map((key) => `in/${key}`)].map((key) => ({ bucket: 'b', key })));
@@ -25,7 +25,7 @@ test('IM-1 a link between imported notes resolves below a prefix', () => {
     }
 });
 
-test('IM-1 front matter quotes what YAML would misread', () => {
+test('front matter quotes what YAML would misread', () => {
   assert.equal(frontMatter({ tags: [], source: '' }), '');
   assert.equal(
     frontMatter({ tags: ['work', 'a, b', 'no'], created: new Date(0) }),

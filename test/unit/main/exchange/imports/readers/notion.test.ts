@@ -16,7 +16,7 @@ function html(title: string, body: string, properties: readonly (readonly string
   return `<html><body><article class="page sans"><header>${header}</header><div class="page-body">${body}</div></article>`;
 }
 
-test('IM-50 Notion is recognized, but not a vault that holds some of its pages', async () => {
+test('Notion is recognized, but not a vault that holds some of its pages', async () => {
   const page = { [`Plan ${id(1)}.md`]: '# Plan', 'Plan/notes.md': 'An attachment' };
   assert.equal(await appOf(page), 'notion');
   assert.equal(await appOf({ [`Plan ${id(1)}.html`]: html('Plan', ''), 'index.html': '' }), 'notion');
@@ -26,7 +26,7 @@ test('IM-50 Notion is recognized, but not a vault that holds some of its pages',
   assert.equal(await appOf({ [`Page ${id(1)}.html`]: '<html>' }), 'files');
 });
 
-test('IM-51 pages lose their ids, and their links and pictures resolve', async () => {
+test('pages lose their ids, and their links and pictures resolve', async () => {
   const folder = `Gru%CC%88%C3%9Fe%20${id(1)}`;
   const { keys, links, text, leftOut } = await imported({
     [`${EXPORT}-Part-1/${EXPORT}/Gru\u0308ße ${id(1)}.md`]: [
@@ -54,7 +54,7 @@ test('IM-51 pages lose their ids, and their links and pictures resolve', async (
   assert.deepEqual(leftOut, [`missing Grüße.md: Gru\u0308ße ${id(1)}/gone.pdf`]);
 });
 
-test('IM-52 a column gets a kind only if no value is lost', () => {
+test('a column gets a kind only if no value is lost', () => {
   const typed = (cells: string[], name = 'A', type?: string) => {
     const { proposal, valueOf } = typedColumn(name, type, cells);
     return [proposal.currency ?? proposal.kind, ...cells.slice(0, 2).map(valueOf)];
@@ -95,7 +95,7 @@ const TASKS = {
   [`Home ${id(5)}.md`]: `# Home\n\n[Tasks](Tasks%20${id(1)}.csv) [a](Tasks/Paint%20${id(2)}.md) [b](Tasks/Paint%20${id(3)}.md)`,
 };
 
-test("IM-53 a single database becomes the table of the import's bucket, and its rows keep their text", async () => {
+test("a single database becomes the table of the import's bucket, and its rows keep their text", async () => {
   const { tables, record, links, text, leftOut } = await imported(TASKS);
   assert.deepEqual(
     v.parse(columns, tables.get('b')).map(({ field, kind }) => `${field} ${kind}`),
@@ -117,7 +117,7 @@ test("IM-53 a single database becomes the table of the import's bucket, and its 
   assert.deepEqual(leftOut, [`system Tasks ${id(1)}.csv`]);
 });
 
-test('IM-54 each of several databases gets a bucket, and relations lead to their rows', async () => {
+test('each of several databases gets a bucket, and relations lead to their rows', async () => {
   const relations = `Paint (Tasks/Paint%20${id(3)}.md), Paint, (twice) (https://www.notion.so/Paint-${id(2)}?pvs=21)`;
   const { tables, links } = await imported({
     ...TASKS,
@@ -130,7 +130,7 @@ test('IM-54 each of several databases gets a bucket, and relations lead to their
   assert.deepEqual(links('Tasks/Paint.md'), ['b - Tasks:Paint (2)']);
 });
 
-test('IM-55 the HTML export keeps ticks, pictures and the stated types of columns', async () => {
+test('the HTML export keeps ticks, pictures and the stated types of columns', async () => {
   const task = (state: string, words: string): string =>
     `<div style="display:contents"><ul class="to-do-list"><li><div class="checkbox checkbox-${state}"></div> ${words}</li></ul></div>`;
   const table = `<table class="collection-content"><tr><th>Name</th><th>Code</th><th>Done</th></tr>
@@ -163,7 +163,7 @@ test('IM-55 the HTML export keeps ticks, pictures and the stated types of column
   assert.deepEqual(links('Home/Tools/Saw.md'), ['Saw', '!Home/a.png']);
 });
 
-test('IM-53 a database that a spreadsheet saved again has the same columns and rows', async () => {
+test('a database that a spreadsheet saved again has the same columns and rows', async () => {
   const { keys, tables } = await imported({ [`A ${id(1)}.csv`]: 'Name;Hours;\r\nSa\u0308ge;1;\r\n  \r\n' });
   assert.deepEqual(keys, ['A.md', 'Säge']);
   assert.deepEqual(tables.get('b'), [

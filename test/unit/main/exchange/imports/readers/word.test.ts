@@ -39,7 +39,7 @@ function docx(
   return zipSync(Object.fromEntries(Object.entries(files).map(([name, xml]) => [name, strToU8(xml)])), { level: 1 });
 }
 
-test('IM-80 a document becomes a note with its structure and pictures', async () => {
+test('a document becomes a note with its structure and pictures', async () => {
   const row = (...cells: readonly string[]): string =>
     `<w:tr>${cells.map((text) => `<w:tc>${line(text)}</w:tc>`).join('')}</w:tr>`;
   const body = [
@@ -76,14 +76,14 @@ test('IM-80 a document becomes a note with its structure and pictures', async ()
   assert.deepEqual([...(await read({ 'Plan.docx': file, 'a.png': 'a' })).values.keys()], ['Plan.docx', 'a.png']);
 });
 
-test('IM-80 a hyperlink field keeps its fragment and loses its other switches', async () => {
+test('a hyperlink field keeps its fragment and loses its other switches', async () => {
   const mark = (type: string): string => `<w:r><w:fldChar w:fldCharType="${type}"/></w:r>`;
   const code = String.raw`<w:r><w:instrText> HYPERLINK "https://example.org/" \l "top" \t "_blank"</w:instrText></w:r>`;
   const file = docx(paragraph(mark('begin') + code + mark('separate') + run('shop') + mark('end')));
   assert.equal((await read({ 'a.docx': file })).text('a.md'), '[shop](https://example.org/#top)\n');
 });
 
-test('IM-81 notes and comments become footnotes, and other content is reported', async () => {
+test('notes and comments become footnotes, and other content is reported', async () => {
   const references = '<w:r><w:footnoteReference w:id="5"/></w:r><w:r><w:commentReference w:id="0"/></w:r><m:oMath/>';
   const file = docx(
     paragraph(run('Text') + references),
@@ -103,7 +103,7 @@ test('IM-81 notes and comments become footnotes, and other content is reported',
   );
 });
 
-test('IM-82 a picture outside the document is reported, and not read', async () => {
+test('a picture outside the document is reported, and not read', async () => {
   const file = docx(paragraph(picture('r:link="out"') + picture('r:embed="lost"')), {
     out: ['image', import.meta.url],
     lost: ['image', 'media/lost.png'],
@@ -115,7 +115,7 @@ test('IM-82 a picture outside the document is reported, and not read', async () 
   );
 });
 
-test('IM-83 an unreadable document is refused with its cause, or left out among others', async () => {
+test('an unreadable document is refused with its cause, or left out among others', async () => {
   const whole = docx(line('a'));
   const cases = [
     [whole.subarray(0, 100), /a\.docx is damaged/, 'damaged'],

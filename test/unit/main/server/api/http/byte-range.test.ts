@@ -4,7 +4,7 @@ import { rangeOf } from '../../../../../../main/server/api/http/byte-range.ts';
 
 const TAG = '"a:1"';
 
-test('FI-5 ranges are read as RFC 9110 says', () => {
+test('ranges are read as RFC 9110 says', () => {
   const cases: readonly (readonly [range: string | undefined, size: number, expected: ReturnType<typeof rangeOf>])[] = [
     [undefined, 10, 'whole'],
     ['bytes=0-0', 10, { start: 0, end: 1 }],
@@ -28,7 +28,7 @@ test('FI-5 ranges are read as RFC 9110 says', () => {
     assert.deepEqual(rangeOf({ range, ifRange: undefined }, TAG, size), expected, range);
 });
 
-test('FI-5 If-Range matches only the version’s strong tag', () => {
+test('If-Range matches only the version’s strong tag', () => {
   const ifRange = (value: string): unknown => rangeOf({ range: 'bytes=0-1', ifRange: value }, TAG, 10);
   assert.deepEqual(ifRange(TAG), { start: 0, end: 2 });
   for (const other of ['"a:2"', `W/${TAG}`, 'Mon, 21 Dec 2026 08:00:00 GMT']) assert.equal(ifRange(other), 'whole');

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { refuseForm, refuseOneLine } from '../../../../../../main/server/api/http/form-body.ts';
 
-test('CL-178 a multipart upload is rejected with advice', () => {
+test('a multipart upload is rejected with advice', () => {
   assert.throws(() => refuseForm('multipart/form-data; boundary=x'), {
     code: 'BAD_REQUEST',
     message: /curl --data-binary/,
@@ -10,7 +10,7 @@ test('CL-178 a multipart upload is rejected with advice', () => {
   for (const type of [undefined, 'text/csv', 'application/x-www-form-urlencoded']) refuseForm(type);
 });
 
-test('CL-178 a table without line breaks is rejected with advice', () => {
+test('a table without line breaks is rejected with advice', () => {
   const form = 'application/x-www-form-urlencoded';
   assert.throws(() => refuseOneLine(form, Buffer.from('id,name7,Lamp')), {
     code: 'BAD_REQUEST',

@@ -44,7 +44,7 @@ test('AE-11 a repair may take longer than the idle timeout', () =>
     assert.deepEqual(await answer.json(), REPORT);
   }));
 
-test('CL-184 a client that reads only after uploading gets the error', TIMEOUT, () =>
+test('a client that reads only after uploading gets the error', TIMEOUT, () =>
   withServer(async (port) => {
     const body = Buffer.alloc(32 * 1024 * 1024);
     for (const target of [
@@ -60,7 +60,7 @@ test('CL-184 a client that reads only after uploading gets the error', TIMEOUT, 
   }, 60_000),
 );
 
-test('CL-183 a request that offers HTTP/2 is answered', TIMEOUT, () =>
+test('a request that offers HTTP/2 is answered', TIMEOUT, () =>
   withServer(
     async (port) => {
       const socket = connect(port, '127.0.0.1');
@@ -95,7 +95,7 @@ test('SC-4 a client that stops midway is cut off', TIMEOUT, () =>
   }),
 );
 
-test('SC-151 an unsendable response closes only its own connection', TIMEOUT, async () => {
+test('an unsendable response closes only its own connection', TIMEOUT, async () => {
   const unexpected: unknown[] = [];
   const listener = await openListener({
     listen: { host: '127.0.0.1', port: 0 },
@@ -121,7 +121,7 @@ test('SC-151 an unsendable response closes only its own connection', TIMEOUT, as
   }
 });
 
-test('SC-150 each of 1,500 connections at once is answered', TIMEOUT, async () => {
+test('each of 1,500 connections at once is answered', TIMEOUT, async () => {
   const crowd = 1_500;
   const everybody = Promise.withResolvers<void>();
   let come = 0;
@@ -155,7 +155,7 @@ test('SC-150 each of 1,500 connections at once is answered', TIMEOUT, async () =
   );
 });
 
-test('SC-150 connections leave file descriptors for the store and peers', () => {
+test('connections leave file descriptors for the store and peers', () => {
   assert.deepEqual(
     [1_024, 4_096, 20_000, Infinity].map((limit) => filesToSpare(limit)),
     [512, 2_048, 17_952, Infinity],

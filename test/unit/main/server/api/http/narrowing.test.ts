@@ -45,7 +45,7 @@ await send('PUT /buckets/b/keys/kept', 'x');
 const { context } = (await send('PUT /buckets/b/keys/deleted', 'x')).json();
 await send('POST /buckets/b/batch', JSON.stringify({ deletes: [{ key: 'deleted', context }] }));
 
-test('CL-181 a dry run that a route would ignore is refused', () =>
+test('a dry run that a route would ignore is refused', () =>
   assertRefused([
     ['PUT /buckets/b/keys/new?dryRun=true', 'x', /^dryRun: .* does not take it here; nothing was done/],
     ['POST /move?dryRun=true', MOVE, /^dryRun: /],
@@ -56,7 +56,7 @@ test('CL-181 a dry run that a route would ignore is refused', () =>
     ),
   ]));
 
-test('CL-196 a selection of keys that a route would ignore is refused', () =>
+test('a selection of keys that a route would ignore is refused', () =>
   assertRefused([
     ['DELETE /trash?bucket=b&prefix=other', '', /^prefix: /],
     ['DELETE /trash?Bucket=other', '', /^Bucket: it is written bucket/],
@@ -68,7 +68,7 @@ test('CL-196 a selection of keys that a route would ignore is refused', () =>
     ['DELETE /kept?bucket=other', '', /^bucket: /],
   ]));
 
-test('CL-196 harmless unknown parameters are ignored', async () => {
+test('harmless unknown parameters are ignored', async () => {
   for (const [request, body] of [
     ['PUT /buckets/b/keys/stray?bucket=other&prefix=p&dryRun=false&colour=red', 'x'],
     ['GET /buckets/b/keys?dryRun=true&key=k', ''],
@@ -84,7 +84,7 @@ test('CL-196 harmless unknown parameters are ignored', async () => {
   }
 });
 
-test('CL-196 a large unused body is refused only where it could select keys', async () => {
+test('a large unused body is refused only where it could select keys', async () => {
   const body = JSON.stringify({ keys: Array.from({ length: 20_000 }, (_, index) => String(index)) });
   const before = await state();
   assert.equal((await send('DELETE /trash', body)).status, 413);

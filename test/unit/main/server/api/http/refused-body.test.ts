@@ -35,6 +35,6 @@ async function closedAt(looks: number): Promise<number> {
   }
 }
 
-test('CL-184 a rejected body is drained for up to half a minute', async () => {
+test('a rejected body is drained for up to half a minute', async () => {
   assert.deepEqual([await closedAt(0), await closedAt(5), await closedAt(100)], [1, 6, 16]);
 });

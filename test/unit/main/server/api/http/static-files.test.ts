@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import { serveFiles } from '../../../../../../main/server/api/http/static-files.ts';
 import { removeDir, temporaryDir } from '../../../../../cluster/member-harness.ts';
 
-test('WN-232 only content-hashed files are cacheable', async () => {
+test('only content-hashed files are cacheable', async () => {
   const root = await temporaryDir();
   await mkdir(join(root, 'assets'));
   for (const name of ['index.html', 'assets/first-D_b3L2-B.js', 'assets/plain.js', 'other-D_b3L2-B.js'])

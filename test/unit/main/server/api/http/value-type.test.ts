@@ -4,7 +4,7 @@ import { valueType } from '../../../../../../main/server/api/http/value-type.ts'
 
 const FORM = 'application/x-www-form-urlencoded';
 
-test('CL-177 a value keeps its declared content type', () => {
+test('a value keeps its declared content type', () => {
   for (const said of ['text/x-own', 'application/json', 'image/png; a=b'])
     assert.equal(valueType(said, 'notes.md', Buffer.from('{}')), said);
   for (const form of ['a=b', 'name=Ada+Berg&shelf=A%203&empty=', '='])
@@ -12,7 +12,7 @@ test('CL-177 a value keeps its declared content type', () => {
   assert.throws(() => valueType('é', 'k', Buffer.from('x')), { code: 'BAD_REQUEST' });
 });
 
-test('CL-177 curl’s default form type is replaced by an inferred type', () => {
+test('curl’s default form type is replaced by an inferred type', () => {
   const sent: readonly (readonly [key: string, value: string | Uint8Array, type: string])[] = [
     ['shopping', 'milk', 'text/plain; charset=utf-8'],
     ['shopping', 'milk, bread & 1 = 1', 'text/plain; charset=utf-8'],
@@ -26,7 +26,7 @@ test('CL-177 curl’s default form type is replaced by an inferred type', () => 
     assert.equal(valueType(FORM, key, Buffer.from(value)), type, `${key}: ${String(value)}`);
 });
 
-test('CL-177 a value without a content type gets that of its key', () => {
+test('a value without a content type gets that of its key', () => {
   assert.equal(valueType(undefined, 'tree.png', new Uint8Array()), 'image/png');
   assert.equal(valueType(undefined, 'tree', Buffer.from('words')), 'application/octet-stream');
 });

@@ -16,14 +16,14 @@ const document: OpenApi = JSON.parse(text);
 const conformance = new Conformance(document);
 const { operations } = conformance;
 
-test('DM-157 the document is valid OpenAPI 3.1, and so is each schema in it', async () => {
+test('the document is valid OpenAPI 3.1, and so is each schema in it', async () => {
   const validator = new Validator();
   assert.deepEqual(await validator.validate(JSON.parse(text)), { valid: true });
   assert.equal(validator.version, '3.1');
   conformance.compileAll();
 });
 
-test('DM-158 the document has every route and no other, each with its own id and a summary', () => {
+test('the document has every route and no other, each with its own id and a summary', () => {
   assert.deepEqual(
     operations.map(({ method, path }) => `${method} ${path.replaceAll(/\{(\w+)\}/g, ':$1')}`).sort(),
     routes.map(({ method, path }) => `${method} ${path}`).sort(),
@@ -35,7 +35,7 @@ test('DM-158 the document has every route and no other, each with its own id and
   }
 });
 
-test('DM-158 a route takes every required parameter of its call, and names no unknown one', () => {
+test('a route takes every required parameter of its call, and names no unknown one', () => {
   for (const { path, operation } of routes) {
     const { id, call, query = {}, parameters = {}, body } = operation;
     const named = [...Object.keys(query), ...[...path.matchAll(/:(\w+)/g)].map(([, name = '']) => name)];
@@ -49,11 +49,11 @@ test('DM-158 a route takes every required parameter of its call, and names no un
   }
 });
 
-test('DM-159 the generated schemas match the contract’s types', () => {
+test('the generated schemas match the contract’s types', () => {
   assert.deepEqual(CONTRACT, contractSchemas(), 'contract.json is outdated: run "npm run openapi"');
 });
 
-test('DM-159 a schema has the fields, words and comments of its type, without those for the window', () => {
+test('a schema has the fields, words and comments of its type, without those for the window', () => {
   const { schemas } = JSON.parse(text).components;
   assert.deepEqual(schemas.CopyInfo, {
     type: 'object',
@@ -72,7 +72,7 @@ test('DM-159 a schema has the fields, words and comments of its type, without th
   assert.equal(schemas.Phrase, undefined, 'tag each field that holds a phrase with @internal');
 });
 
-test('DM-160 parameters and request bodies have the bounds that the member checks', () => {
+test('parameters and request bodies have the bounds that the member checks', () => {
   const limit = operations
     .find(({ operationId }) => operationId === 'keys')
     ?.parameters.find(({ name }) => name === 'limit');

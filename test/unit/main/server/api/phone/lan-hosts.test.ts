@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { lanHosts } from '../../../../../../main/server/api/phone/lan-hosts.ts';
 
-test('PH-1 phones get private addresses, physical interfaces first', () => {
+test('phones get private addresses, physical interfaces first', () => {
   const at = (name: string, address: string, internal = false) => ({ name, address, internal });
   assert.deepEqual(
     lanHosts([

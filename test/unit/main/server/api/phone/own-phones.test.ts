@@ -109,7 +109,7 @@ async function callOver(port: number, headers: Readonly<Record<string, string>>)
   }
 }
 
-test('PH-1 nothing listens before a phone is added and after the last one', TIMEOUT, () =>
+test('nothing listens before a phone is added and after the last one', TIMEOUT, () =>
   withDesk(async (desk, phones) => {
     assert.equal(desk.handlers.size, 0, 'nor is each write told to nobody');
     assert.deepEqual(phones.list(), { address: null, trouble: null, hosts: ['127.0.0.1'], phones: [] });
@@ -120,7 +120,7 @@ test('PH-1 nothing listens before a phone is added and after the last one', TIME
   }),
 );
 
-test('PH-3 a code lets one phone in, once, within ten minutes', TIMEOUT, () =>
+test('a code lets one phone in, once, within ten minutes', TIMEOUT, () =>
   withDesk(async (desk, phones) => {
     const first = wayOf((await phones.add({ name: 'One' })).url);
     assert.equal((await giveCode(first)).status, 200);
@@ -136,7 +136,7 @@ test('PH-3 a code lets one phone in, once, within ten minutes', TIMEOUT, () =>
   }),
 );
 
-test('PH-4 removing a phone closes its open page immediately', TIMEOUT, () =>
+test('removing a phone closes its open page immediately', TIMEOUT, () =>
   withDesk(async (desk, phones) => {
     const { port, cookie, phoneId } = await comeIn(phones);
     await comeIn(phones, 'Another');
@@ -164,7 +164,7 @@ test('PH-4 removing a phone closes its open page immediately', TIMEOUT, () =>
   }),
 );
 
-test('PH-4 a revocation that cannot be saved is reported', TIMEOUT, () =>
+test('a revocation that cannot be saved is reported', TIMEOUT, () =>
   withDesk(async (desk, phones) => {
     const { port, cookie, phoneId } = await comeIn(phones);
     desk.isDiskFull = true;
@@ -174,7 +174,7 @@ test('PH-4 a revocation that cannot be saved is reported', TIMEOUT, () =>
   }),
 );
 
-test('PH-5 a key survives restarts, but not 30 idle days or another team', TIMEOUT, () =>
+test('a key survives restarts, but not 30 idle days or another team', TIMEOUT, () =>
   withDesk(async (desk, phones) => {
     const { port, cookie } = await comeIn(phones);
     await phones.stop();
@@ -195,7 +195,7 @@ test('PH-5 a key survives restarts, but not 30 idle days or another team', TIMEO
   }),
 );
 
-test('PH-5 a page that stays open for months keeps its key', TIMEOUT, () =>
+test('a page that stays open for months keeps its key', TIMEOUT, () =>
   withDesk(async (desk, phones) => {
     const { port, cookie } = await comeIn(phones);
     const page = new WebSocket(`ws://${hostOf(port)}/v1/socket`, { headers: { cookie } });
@@ -221,7 +221,7 @@ test('PH-5 a page that stays open for months keeps its key', TIMEOUT, () =>
   }),
 );
 
-test('PH-6 only its own address is served, and no other route', TIMEOUT, () =>
+test('only its own address is served, and no other route', TIMEOUT, () =>
   withDesk(async (_desk, phones) => {
     const { port, cookie } = await comeIn(phones);
     const host = hostOf(port);
@@ -248,7 +248,7 @@ test('PH-6 only its own address is served, and no other route', TIMEOUT, () =>
   }),
 );
 
-test('PH-7 ten wrong codes block an address', TIMEOUT, () =>
+test('ten wrong codes block an address', TIMEOUT, () =>
   withDesk(async (_desk, phones) => {
     const way = wayOf((await phones.add({ name: 'One' })).url);
     const wrong = { ...way, code: 'guessed' };
@@ -257,7 +257,7 @@ test('PH-7 ten wrong codes block an address', TIMEOUT, () =>
   }),
 );
 
-test('PH-7 one address cannot take all connections', TIMEOUT, () =>
+test('one address cannot take all connections', TIMEOUT, () =>
   withDesk(async (_desk, phones) => {
     const { port } = wayOf((await phones.add({ name: 'One' })).url);
     const sockets = Array.from({ length: 30 }, () => connect(port, '127.0.0.1').on('error', () => undefined));
@@ -266,7 +266,7 @@ test('PH-7 one address cannot take all connections', TIMEOUT, () =>
   }),
 );
 
-test('PH-4 an unsaved revocation is saved at shutdown', TIMEOUT, async () => {
+test('an unsaved revocation is saved at shutdown', TIMEOUT, async () => {
   const desk = new Desk();
   const phones = await desk.start();
   const { phoneId } = await comeIn(phones);

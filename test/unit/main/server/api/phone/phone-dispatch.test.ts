@@ -36,7 +36,7 @@ function fakeDispatch(answers: Readonly<Partial<Record<CallName, unknown>>> = {}
   return { dispatch, asked, tell: (event: ApiEvent) => handlers.forEach((handler) => handler(event)) };
 }
 
-test('PH-2 a phone can make only the calls declared for phones', async () => {
+test('a phone can make only the calls declared for phones', async () => {
   const { dispatch, asked } = fakeDispatch({ status: STATUS, members: [] });
   const phone = phoneDispatch(
     dispatch,
@@ -110,7 +110,7 @@ test('PH-2 a phone can make only the calls declared for phones', async () => {
   ]);
 });
 
-test('PH-2 results do not reveal the computer’s setup', async () => {
+test('results do not reveal the computer’s setup', async () => {
   const member = {
     name: 'Front desk',
     machine: 'a1',
@@ -128,7 +128,7 @@ test('PH-2 results do not reveal the computer’s setup', async () => {
   assert.doesNotMatch(answers, /home|192\.168|127\.0|a1|cellar/);
 });
 
-test('PH-2 a disk error does not reveal the file’s path', async () => {
+test('a disk error does not reveal the file’s path', async () => {
   const failing = {
     call: () => Promise.reject(new ApiError('STORE_READ_ONLY', DISK_FULL)),
     onEvent: () => () => undefined,
@@ -144,7 +144,7 @@ test('PH-2 a disk error does not reveal the file’s path', async () => {
   );
 });
 
-test('PH-2 a job’s disk errors do not reveal the file’s path', async () => {
+test('a job’s disk errors do not reveal the file’s path', async () => {
   const job = { failures: [{ bucket: 'b', key: 'k', code: 'STORE_READ_ONLY', message: DISK_FULL }] } as unknown as Job;
   const calls = { startMove: job, startDeletion: job, stopJob: job, undoJob: job, jobs: { jobs: [job] } };
   const { dispatch, tell } = fakeDispatch(calls);
@@ -161,7 +161,7 @@ test('PH-2 a job’s disk errors do not reveal the file’s path', async () => {
   assert.equal(JSON.stringify(received).match(/"the disk refuses writes"/g)?.length, 6);
 });
 
-test('PH-4 a key revoked during a call gets no result', async () => {
+test('a key revoked during a call gets no result', async () => {
   let isLetIn = true;
   const { dispatch, asked, tell } = fakeDispatch();
   const phone = phoneDispatch(
@@ -182,7 +182,7 @@ test('PH-4 a key revoked during a call gets no result', async () => {
   assert.deepEqual([asked, heard], [['keys'], ['members']]);
 });
 
-test('AX-33 a read-only phone makes no call that writes, and learns when that changes', async () => {
+test('a read-only phone makes no call that writes, and learns when that changes', async () => {
   const status = { ...STATUS, teamAccess: { enabled: false, own: 'admin', kept: 2 } };
   const { dispatch, asked, tell } = fakeDispatch({ status, members: [] });
   let isReadOnly = true;

@@ -35,7 +35,7 @@ function session(untakenMax?: number) {
   };
 }
 
-test('WN-18 a hanging window gets few events and one notice', async () => {
+test('a hanging window gets few events and one notice', async () => {
   const { receive, happen, sent, missed } = session(UNTAKEN_MAX);
   happen(10_000);
   assert.equal(sent.length, UNTAKEN_MAX);
@@ -55,7 +55,7 @@ test('WN-18 a hanging window gets few events and one notice', async () => {
   assert.equal(sent.length, UNTAKEN_MAX + 1 + 1 + 10, 'and from then on it is told of everything');
 });
 
-test('WN-18 a client cannot acknowledge events that were never sent', () => {
+test('a client cannot acknowledge events that were never sent', () => {
   const { receive, happen, sent } = session(UNTAKEN_MAX);
   happen(10);
   for (const taken of [11, Number.MAX_SAFE_INTEGER, -1, 1.5, '3', null]) receive({ taken });
@@ -67,13 +67,13 @@ test('WN-18 a client cannot acknowledge events that were never sent', () => {
   assert.equal(sent.length, 500 + UNTAKEN_MAX, 'nor that it takes one back');
 });
 
-test('WN-18 a bounded connection needs no acknowledgements', () => {
+test('a bounded connection needs no acknowledgements', () => {
   const { happen, sent } = session();
   happen(10_000);
   assert.equal(sent.length, 10_000);
 });
 
-test('WN-18 the desktop shell acknowledges its events', () => {
+test('the desktop shell acknowledges its events', () => {
   const { receive, happen, sent, missed } = session(UNTAKEN_MAX);
   let handler: (data: unknown) => void = () => undefined;
   const port = {

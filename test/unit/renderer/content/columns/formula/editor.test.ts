@@ -24,7 +24,7 @@ const SCOPE = {
   today: () => '2027-04-03',
 };
 
-test('FO-13 the editor shows labels and stores fields', () => {
+test('the editor shows labels and stores fields', () => {
   const stored = 'ROUND(Price + [Price 2], n) & "n" & s.n & other';
   assert.equal(toShown(stored, SCOPE), 'ROUND(Cost + [Price], [In stock]) & "n" & Supplier.Phone & other');
   assert.equal(
@@ -33,7 +33,7 @@ test('FO-13 the editor shows labels and stores fields', () => {
   );
 });
 
-test('FO-13 showing and storing a formula keeps its columns, whatever their labels', () => {
+test('showing and storing a formula keeps its columns, whatever their labels', () => {
   const name = fc.constantFrom('a', 'A', 'b', 'TRUE', 'SUM', 'a b', 'a]', '"', '1', 'a.b');
   const column = fc.record({ field: name, label: name, kind: fc.constant('text' as const), deleted: fc.boolean() });
   fc.assert(
@@ -46,7 +46,7 @@ test('FO-13 showing and storing a formula keeps its columns, whatever their labe
   );
 });
 
-test('FO-14 a name is completed at the caret', () => {
+test('a name is completed at the caret', () => {
   /** The text after Enter, or `undefined` if Enter would complete nothing. `|` is the caret. */
   const entered = (marked: string): string | undefined => {
     const text = marked.replace('|', '');
@@ -68,7 +68,7 @@ test('FO-14 a name is completed at the caret', () => {
   assert.equal(enclosingFunction('if(ABS(1), (2', 13), 'IF');
 });
 
-test('FO-15 the preview has the result for the sample, or the error’s place in the typed text', () => {
+test('the preview has the result for the sample, or the error’s place in the typed text', () => {
   const preview = (text: string): unknown => {
     const { value, span } = previewOf(text, 'total', SCOPE, { key: 'Bolt', values: { Price: 19.99, n: 3 } });
     return value instanceof FormulaError ? [value.short, span && text.slice(span.from, span.to)] : value;

@@ -58,7 +58,7 @@ function offers(values: Values, kind?: DeclaredKind): readonly unknown[] {
   return [decision.sum, both?.is === 'value' ? both.value : undefined].filter((offer) => offer !== undefined);
 }
 
-test('MG-21 only text, several choices and a count can be combined, and never automatically', () => {
+test('only text, several choices and a count can be combined, and never automatically', () => {
   for (const { name } of DECLARED_KINDS) {
     const [values, ...offered] = CASES[name];
     assert.deepEqual(offers(values, name), offered, name);
@@ -68,7 +68,7 @@ test('MG-21 only text, several choices and a count can be combined, and never au
   }
 });
 
-test('MG-21 values that do not fit their column, or are empty, are not combined', () => {
+test('values that do not fit their column, or are empty, are not combined', () => {
   assert.deepEqual(offers(['ask', 'soon', 'later'], 'money'), []);
   assert.deepEqual(offers(['ask', 'soon', 'later'], 'count'), []);
   assert.deepEqual(offers(['oak', 'steel', 'brass'], 'choices'), []);
@@ -76,7 +76,7 @@ test('MG-21 values that do not fit their column, or are empty, are not combined'
   assert.deepEqual(offers(['Hall', '', 'Lab'], 'text'), []);
 });
 
-test('MG-21 an undeclared field is combined only if it holds words or a list without numbers', () => {
+test('an undeclared field is combined only if it holds words or a list without numbers', () => {
   assert.deepEqual(offers(CASES.text[0]), ['Lab Yard']);
   assert.deepEqual(offers(CASES.choices[0]), [['steel', 'brass']]);
   const single: readonly Values[] = [
@@ -97,7 +97,7 @@ test('MG-21 an undeclared field is combined only if it holds words or a list wit
   for (const values of single) assert.deepEqual(offers(values), [], JSON.stringify(values));
 });
 
-test('MG-21 two people who set the same price agree, but the same number or count is a question', () => {
+test('two people who set the same price agree, but the same number or count is a question', () => {
   const stateOf = (kind: DeclaredKind) => {
     const [[base, value]] = CASES[kind];
     const read = jsonReading({ f: base }, [{ f: value }, { f: value, other: 1 }]);
@@ -106,7 +106,7 @@ test('MG-21 two people who set the same price agree, but the same number or coun
   assert.deepEqual((['money', 'number', 'count'] as const).map(stateOf), ['auto', 'choose', 'choose']);
 });
 
-test('MG-21 a typed result is read as a cell of its column is', () => {
+test('a typed result is read as a cell of its column is', () => {
   const typed = (kind: DeclaredKind, text: string): unknown => {
     const cell = parseEdit(modelFor(CASES[kind][0], kind).decision, text);
     return cell?.is === 'value' ? cell.value : undefined;
@@ -124,7 +124,7 @@ test('MG-21 a typed result is read as a cell of its column is', () => {
   );
 });
 
-test('MG-21 two open forms interleave a sentence, but not a choice that reads like one', () => {
+test('two open forms interleave a sentence, but not a choice that reads like one', () => {
   const recordOf = (verb: string, source: string): string => JSON.stringify({ f: `${verb} parts from the ${source}` });
   const [common, mine, theirs] = [recordOf('Await', 'maker'), recordOf('Order', 'maker'), recordOf('Await', 'dealer')];
   const joined = (kind: DeclaredKind): string | undefined =>
@@ -139,7 +139,7 @@ test('MG-21 two open forms interleave a sentence, but not a choice that reads li
   assert.equal(joined('choice'), undefined);
 });
 
-test('MG-8 a draft loses a "keep both" that its column does not offer', () => {
+test('a draft loses a "keep both" that its column does not offer', () => {
   const [[values], choices] = [CASES.choice, { 'field["f"]': { take: 'both' } } as const];
   const draft = readDraft(writeDraft('c0', modelFor(values).model, { ...UNTOUCHED, choices })) ?? assert.fail();
   const { model } = modelFor(values, 'choice');

@@ -58,7 +58,7 @@ test('choices for unchanged decisions survive a change of versions', () => {
   });
 });
 
-test('MG-8 a choice stays with its decision when the base becomes available', () => {
+test('a choice stays with its decision when the base becomes available', () => {
   const base = 'Our office\nAlarm: 1\nopen at 8\nDoor: 2\nclose at 6\n';
   const sides = [`Hello all\n\n${base.replace('1', 'A').replace('2', 'A')}`, base.replace('1', 'B').replace('2', 'B')];
   const [first, later] = [mergeModel(textReading(undefined, sides)), mergeModel(textReading(base, sides))];

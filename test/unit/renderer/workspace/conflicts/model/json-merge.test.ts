@@ -146,7 +146,7 @@ test('keys such as __proto__ are treated as data', () => {
   assert.equal(({} as { a?: number }).a, undefined);
 });
 
-test('LV-52 "keep both" merges the lines of a text field', () => {
+test('"keep both" merges the lines of a text field', () => {
   const model = mergeModel(jsonReading({ log: 'a\nb' }, [{ log: 'a\nb\nc' }, { log: 'A\nb' }]));
   assert.equal(outcomeOf(model, {}).ready, false);
   assert.equal(outcomeOf(model, { [model.decisions[0]!.id]: { take: 'both' } }).preview, '{"log":"A\\nb\\nc"}');
@@ -174,7 +174,7 @@ test('JSON that would lose data in parsing is not merged as JSON', () => {
   }
 });
 
-test('MG-10 an escaped property name is parsed as written', () => {
+test('an escaped property name is parsed as written', () => {
   for (const [before, text] of [
     ['{"n":0,"\\\\":1}', '{"n":0,"\\u00e9":1}'],
     ['{"room":"B12","\\\\":1}', '{"room":"B14","\\"":1}'],

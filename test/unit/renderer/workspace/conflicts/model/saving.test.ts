@@ -22,7 +22,7 @@ async function undoAll(api: FakeApi, undo: Undo): Promise<void> {
   for (let left = undo; !isUndone(left);) left = await undoStep(api, left);
 }
 
-test('MG-6 a save replaces the versions shown and keeps later ones', async () => {
+test('a save replaces the versions shown and keeps later ones', async () => {
   const api = two();
   api.intrude('Z');
   const saved = await savePlan(api, NAME, 'c0', PUT);
@@ -39,7 +39,7 @@ test('undo makes the former values siblings again', async () => {
   assert.deepEqual(api.values(), ['Z', 'A', 'B', null]);
 });
 
-test('MG-7 undo restores the common version too', async () => {
+test('undo restores the common version too', async () => {
   for (const base of [sibling('r:1', 'BASE'), undefined]) {
     const api = new FakeApi([sibling('ada:1', 'A'), sibling('bo:1', 'B')], base);
     const shown = api.read;
@@ -49,7 +49,7 @@ test('MG-7 undo restores the common version too', async () => {
   }
 });
 
-test('MG-7 the merged value remains until all versions are restored', async () => {
+test('the merged value remains until all versions are restored', async () => {
   for (const base of [sibling('r:1', 'BASE'), undefined]) {
     const api = new FakeApi([sibling('ada:1', 'A'), sibling('bo:1', 'B'), sibling('cy:1', 'C')], base);
     let left = undoOf(NAME, api.read, await savePlan(api, NAME, 'c0', PUT));
@@ -61,7 +61,7 @@ test('MG-7 the merged value remains until all versions are restored', async () =
   }
 });
 
-test('MG-7 an undo never overwrites a concurrent write', async () => {
+test('an undo never overwrites a concurrent write', async () => {
   const api = new FakeApi([sibling('ada:1', 'A'), sibling('bo:1', 'B')], sibling('r:1', 'BASE'));
   let left = undoOf(NAME, api.read, await savePlan(api, NAME, 'c0', PUT));
   left = await undoStep(api, left);
@@ -107,7 +107,7 @@ test('"keep all" first saves the other versions under unused names', async () =>
   assert.deepEqual(api.values(), ['A']);
 });
 
-test('MG-7 undoing "keep all" removes the keys it made', async () => {
+test('undoing "keep all" removes the keys it made', async () => {
   const api = two();
   const shown = api.read;
   const saved = await savePlan(api, NAME, 'c0', { do: 'split', columns: mergeInput(api.read).columns });

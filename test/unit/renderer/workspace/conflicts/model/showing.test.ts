@@ -33,7 +33,7 @@ test('only impossible timestamps mark a clock as wrong', () => {
   assert.equal(clockEvidence(author('not a time'), author(NOON), nowMs), undefined);
 });
 
-test('MG-12 clock offsets are always described, and flagged if large', () => {
+test('clock offsets are always described, and flagged if large', () => {
   const words = (clockOffsetMs: number | null, self = false): string => clockOffsetText({ clockOffsetMs, self });
   assert.deepEqual(
     [words(null, true), words(null), words(900), words(-4_000)],
@@ -47,7 +47,7 @@ test('MG-12 clock offsets are always described, and flagged if large', () => {
   );
 });
 
-test('MG-13 the conflict list counts automatic merges separately', () => {
+test('the conflict list counts automatic merges separately', () => {
   const row = {
     bucket: 'b',
     key: 'k',
@@ -157,7 +157,7 @@ test('after a save, n goes on to the next record', () => {
   assert.deepEqual(asked, ['room', 'record 1']);
 });
 
-test('MG-14 versions are named after their authors, this device’s as "Yours"', () => {
+test('versions are named after their authors, this device’s as "Yours"', () => {
   const { columns } = mergeModel(jsonReading({ n: 1 }, [{ n: 2 }, { n: 3 }, { n: 4 }]));
   assert.deepEqual(columnNames(columns, 'id-bo'), ['ada', 'Yours', 'cy']);
   const twice = mergeModel(jsonReading({ n: 1 }, [{ n: 2 }, { n: 2 }, { n: 4 }]));
@@ -165,7 +165,7 @@ test('MG-14 versions are named after their authors, this device’s as "Yours"',
   assert.deepEqual(columnNames(twice.columns, ''), ['ada and 1 more', 'cy']);
 });
 
-test('MG-14 versions and deletions can be taken as a whole', () => {
+test('versions and deletions can be taken as a whole', () => {
   const model = mergeModel(jsonReading({ a: 1, b: 1 }, [{ a: 2, b: 2 }, undefined]));
   assert.deepEqual(
     new Set(Object.values(choicesForColumn(model, 0)).map((choice) => JSON.stringify(choice))),

@@ -29,7 +29,7 @@ for (const [what, base, siblings, result] of EXAMPLES) {
   });
 }
 
-test('WN-130 siblings with different line endings merge automatically', () => {
+test('siblings with different line endings merge automatically', () => {
   const merged = (base: string, ...siblings: readonly string[]): string | null => {
     const outcome = outcomeOf(mergeModel(textReading(base, siblings)), {});
     return outcome.ready && outcome.plan.do === 'put' ? outcome.plan.value : null;
@@ -41,7 +41,7 @@ test('WN-130 siblings with different line endings merge automatically', () => {
   assert.equal(merged('a\nb\nc\n', 'X\r\nb\r\nc\r\n', 'Y\nb\nc\n'), null, 'two edits of one line are still a question');
 });
 
-test('LV-54 only passages that cannot be merged safely need a decision', () => {
+test('only passages that cannot be merged safely need a decision', () => {
   const base = '# Mon\na\nb\n# Wed\nc\nd\n';
   const { decisions } = mergeModel(
     textReading(base, [base.replace('Mon', 'Tue'), base.replace('b\n', 'b\nnew\n').concat('last\n')]),

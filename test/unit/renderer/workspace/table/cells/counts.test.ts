@@ -20,7 +20,7 @@ async function stock(n: unknown = 10) {
   return { ...opened, counts, takeWithLostAnswer };
 }
 
-test('TB-50 quick presses show at once, and not twice if the record arrives before the answer', async () => {
+test('quick presses show at once, and not twice if the record arrives before the answer', async () => {
   const { editing, table, member, counts, settled } = await stock();
   const answer = Promise.withResolvers<void>();
   member.answer = () => answer.promise;
@@ -34,7 +34,7 @@ test('TB-50 quick presses show at once, and not twice if the record arrives befo
   assert.deepEqual(counts(), [8, 8]);
 });
 
-test('TB-52 an addition whose answer is lost is reported, and its retry counts once', async () => {
+test('an addition whose answer is lost is reported, and its retry counts once', async () => {
   const { editing, counts, settled, takeWithLostAnswer } = await stock();
   await takeWithLostAnswer();
   assert.equal(editing.unsaved[0]?.error, 'No answer.');
@@ -45,7 +45,7 @@ test('TB-52 an addition whose answer is lost is reported, and its retry counts o
   assert.deepEqual(counts(), [8, 8]);
 });
 
-test('TB-50 the next window completes the additions of a closed one, once each', async () => {
+test('the next window completes the additions of a closed one, once each', async () => {
   const { editing, newEditing, member, counts, settled, takeWithLostAnswer } = await stock();
   await takeWithLostAnswer();
   member.refusal = new Error('Stopped.');
@@ -59,7 +59,7 @@ test('TB-50 the next window completes the additions of a closed one, once each',
   assert.deepEqual(counts(), [8, 8]);
 });
 
-test('TB-51 undo and redo keep what a teammate has added, also after a lost answer', async () => {
+test('undo and redo keep what a teammate has added, also after a lost answer', async () => {
   const { editing, set, counts, takeWithLostAnswer } = await stock();
   await takeWithLostAnswer();
   set('bolt', 'n', '29');
@@ -69,7 +69,7 @@ test('TB-51 undo and redo keep what a teammate has added, also after a lost answ
   assert.deepEqual(counts(), [29, 29]);
 });
 
-test('TB-51 a typed number replaces an addition that was not saved', async () => {
+test('a typed number replaces an addition that was not saved', async () => {
   const { editing, member, counts, settled } = await stock();
   member.refusal = new Error('Stopped.');
   editing.addToCount(-1);
@@ -82,7 +82,7 @@ test('TB-51 a typed number replaces an addition that was not saved', async () =>
   assert.deepEqual(counts(), [20, 20]);
 });
 
-test('TB-51 a number typed during an addition is based on that addition', async () => {
+test('a number typed during an addition is based on that addition', async () => {
   const { editing, member, counts, settled } = await stock();
   editing.addToCount(-1);
   editing.begin('50');
@@ -92,7 +92,7 @@ test('TB-51 a number typed during an addition is based on that addition', async 
   assert.deepEqual(member.contexts, ['{"n":9}']);
 });
 
-test('TB-52 a refused addition is taken back with its reason, and leaves nothing to undo', async () => {
+test('a refused addition is taken back with its reason, and leaves nothing to undo', async () => {
   const { editing, member, notices, counts } = await stock();
   member.refusal = new CallError('NEEDS_UPDATE', 'Update Ringleaf on Workshop.');
   editing.addToCount(-1);
@@ -101,7 +101,7 @@ test('TB-52 a refused addition is taken back with its reason, and leaves nothing
   assert.equal((await editing.undo())?.text, 'There is nothing to undo.');
 });
 
-test('TB-50 an empty count is 0, and text cannot be added to', async () => {
+test('an empty count is 0, and text cannot be added to', async () => {
   const empty = await stock(null);
   empty.editing.addToCount(1);
   await empty.settled();
@@ -109,7 +109,7 @@ test('TB-50 an empty count is 0, and text cannot be added to', async () => {
   assert.equal((await stock('twelve')).editing.addToCount(1), false);
 });
 
-test('IM-124 cells in an unknown format are no draft, so that no window takes them over and removes them', () => {
+test('cells in an unknown format are no draft, so that no window takes them over and removes them', () => {
   assert.deepEqual(
     [null, { version: 2 }, [{ cell: 'A1' }]].map((json) => CELLS_FORMAT.decode(json)),
     [null, null, null],

@@ -13,7 +13,7 @@ const { addRecords } = await import('../../../../../../renderer/workspace/table/
 
 const [BRITISH, GERMAN] = [notationIn('en-GB'), notationIn('de')];
 
-test('TB-44 without declarations, a local date is read, and text among numbers is marked until it is corrected', async () => {
+test('without declarations, a local date is read, and text among numbers is marked until it is corrected', async () => {
   assert.deepEqual(parseCell('3/4/2027', undefined, 'date', BRITISH), { written: '"2027-04-03"' });
   const { table, editing, stored, settled } = await declaredTable([], { a: { n: 1 }, b: { n: 2 }, c: { n: 3 } });
   const typed = async (text: string) => {
@@ -27,7 +27,7 @@ test('TB-44 without declarations, a local date is read, and text among numbers i
   assert.deepEqual(await typed('12'), [12, { shape: 'text', text: '12' }]);
 });
 
-test('TB-46 a pasted number keeps its value, whichever notation its source has', () => {
+test('a pasted number keeps its value, whichever notation its source has', () => {
   const price = { field: 'p', label: 'P', kind: 'money', currency: 'EUR' } as const;
   const pasted = (cell: string, types: readonly string[], html = '') => {
     const convert = pasteConverter({ types, getData: () => html }, [[cell]], GERMAN);
@@ -41,7 +41,7 @@ test('TB-46 a pasted number keeps its value, whichever notation its source has',
   assert.equal(editorText({ name: 'p', kind: 'number', text: '', written: '12.50' }, price, GERMAN), '12,50');
 });
 
-test('TB-46 a pasted title becomes a link, and an unknown one stays text', async () => {
+test('a pasted title becomes a link, and an unknown one stays text', async () => {
   const kind = { field: 'm', label: 'M', kind: 'link', folder: 'machines' } as const;
   const cells = [...[' Lathe', 'Mill', ''].map((typed) => ({ kind, typed })), { kind: undefined, typed: 'Lathe' }];
   const inputOf = await resolveTitles(
@@ -59,7 +59,7 @@ const COLUMNS = [
   { field: 'old', kind: 'text', deleted: true },
 ] as const;
 
-test('TB-46 typing, filling and clearing store nothing for a formula', async () => {
+test('typing, filling and clearing store nothing for a formula', async () => {
   const { mark, editing, stored, settled } = await declaredTable(COLUMNS, { a: { n: 1, tags: ['red'] }, b: {} });
   mark.set(0, 2);
   assert.equal(editing.begin('5'), 'computed');
@@ -74,7 +74,7 @@ test('TB-46 typing, filling and clearing store nothing for a formula', async () 
   assert.equal(stored('b')['lent'], true);
 });
 
-test('TB-46 a new record has a blank for each declared column, except formulas and deleted ones', async () => {
+test('a new record has a blank for each declared column, except formulas and deleted ones', async () => {
   const { table } = await declaredTable(COLUMNS, { a: { n: 1, double: 2, old: 'x', note: 'y' } });
   const ports = {
     read: () => Promise.resolve({ siblings: [], context: '' } as unknown as ReadResult),

@@ -27,7 +27,7 @@ async function setUp(record: object = { a: 1, b: 'x', c: true }) {
   };
 }
 
-test('CO-32 undoing the only change leaves the folder undeclared, and redo repeats it', async () => {
+test('undoing the only change leaves the folder undeclared, and redo repeats it', async () => {
   const { table, editing, commands, labels } = await setUp();
   await commands.add({ field: 'n', label: 'New', kind: 'date' }, 'a');
   assert.deepEqual(labels(), ['a', 'New', 'b', 'c']);
@@ -37,7 +37,7 @@ test('CO-32 undoing the only change leaves the folder undeclared, and redo repea
   assert.deepEqual(labels(), ['a', 'New', 'b', 'c']);
 });
 
-test('CO-32 an undo keeps later changes, and does not overwrite one of the same setting', async () => {
+test('an undo keeps later changes, and does not overwrite one of the same setting', async () => {
   const { table, commands, labels, specOf, undoNotice } = await setUp();
   await commands.edit(specOf('a'), { ...specOf('a'), label: 'First' });
   await commands.edit(specOf('b'), { ...specOf('b'), label: 'Second' });
@@ -49,7 +49,7 @@ test('CO-32 an undo keeps later changes, and does not overwrite one of the same 
   assert.deepEqual(labels(), ['a', 'Theirs', 'c']);
 });
 
-test('CO-30 a move skips hidden columns and stops at the edges', async () => {
+test('a move skips hidden columns and stops at the edges', async () => {
   const { commands, labels, specOf } = await setUp({ a: 1, b: 2, c: 3, nested: { x: 1 } });
   await commands.hide('b');
   await commands.move('a', 2);
@@ -60,7 +60,7 @@ test('CO-30 a move skips hidden columns and stops at the edges', async () => {
   assert.deepEqual(labels(), ['nested', 'b', 'c', 'a']);
 });
 
-test('CO-35 while a view has chosen columns, hiding and moving change only its choice', async () => {
+test('while a view has chosen columns, hiding and moving change only its choice', async () => {
   const { table, editing, commands, labels, specOf } = await setUp();
   table.fields = ['a', 'b'];
   await commands.move('b', 1);
@@ -75,7 +75,7 @@ test('CO-35 while a view has chosen columns, hiding and moving change only its c
   assert.equal(table.fields, null, 'the user has left the view');
 });
 
-test('CO-31 CO-34 a deleted column frees its label, but not its field', async () => {
+test('a deleted column frees its label, but not its field', async () => {
   const { table, commands, labels, specOf } = await setUp();
   const draft = (): InstanceType<typeof ColumnDraft> =>
     Object.assign(new ColumnDraft(table, commands.specs), { label: ' b ' });

@@ -28,14 +28,14 @@ function converted(
   return values.map((value, at) => conversions.find(({ row }) => row.key === String(at))?.value ?? value);
 }
 
-test('CO-31 a new field avoids those of records and of deleted columns', () => {
+test('a new field avoids those of records and of deleted columns', () => {
   const deleted: ColumnSpec = { field: 'v 2', label: 'Old', kind: 'text', deleted: true };
   assert.equal(freeField('v', rowsOf([1]), [deleted]), 'v 3');
   assert.equal(freeField('constructor', rowsOf([1]), []), 'constructor');
   assert.equal(freeField('__proto__', [], []), '__proto__ 2');
 });
 
-test('CO-33 amounts are converted only if they have one value in the currency', () => {
+test('amounts are converted only if they have one value in the currency', () => {
   const euros = { kind: 'money', currency: 'EUR' } as const;
   assert.deepEqual(converted(['12,50 €', '1.516,17', '3 EUR', 4, '5 $', 'ask', '007', '50%'], euros), [
     12.5,
@@ -55,14 +55,14 @@ test('CO-33 amounts are converted only if they have one value in the currency', 
   assert.equal(currencyIn(['ask', '3 PCS', '£4']), 'GBP');
 });
 
-test('CO-33 a date is converted only if the column shows which number is the day', () => {
+test('a date is converted only if the column shows which number is the day', () => {
   const date = { kind: 'date' } as const;
   assert.deepEqual(converted(['03/04/2027', '3.4.2027', 'soon'], date), ['03/04/2027', '2027-04-03', 'soon']);
   assert.deepEqual(converted(['03/04/2027', '12/31/2027'], date), ['2027-03-04', '2027-12-31']);
   assert.equal(converted(['03/04/2027', '12/31/2027', '31/12/2027'], date)[0], '03/04/2027');
 });
 
-test('CO-33 words become ticks, lists become choices, and titles become links', () => {
+test('words become ticks, lists become choices, and titles become links', () => {
   assert.deepEqual(converted(['Yes', 0, 'WAHR', 'maybe'], { kind: 'boolean' }), [true, false, true, 'maybe']);
   assert.deepEqual(choicesIn(['b, a', ['c'], 10, { x: 1 }], true), ['10', 'a', 'b', 'c']);
   assert.deepEqual(converted(['b, a', 'a, z'], { kind: 'choices', choices: ['a', 'b'] }), [['b', 'a'], 'a, z']);
@@ -72,7 +72,7 @@ test('CO-33 words become ticks, lists become choices, and titles become links', 
   assert.deepEqual(converted(['id'], { kind: 'text' }, { titleOf: () => 'Bosch' }), ['Bosch']);
 });
 
-test('CO-33 CO-34 empty values fit, and records in conflict are counted but not changed', () => {
+test('empty values fit, and records in conflict are counted but not changed', () => {
   const rows = [...rowsOf(['', null]), ...rowsOf(['5'], 2)];
   assert.deepEqual(misfitsIn(rows, { field: 'v', label: 'v', kind: 'number' }), { count: 1, conversions: [] });
   const { changes, leftOut } = clearingPlan(rows, 'v');

@@ -7,7 +7,7 @@ import { openTable } from './open-table.ts';
 
 const { CellEditing } = await import('../../../../../../renderer/workspace/table/saving/cell-editing.svelte.ts');
 
-test('TB-7 editing another cell of a slowly saving record overwrites no remote change', async () => {
+test('editing another cell of a slowly saving record overwrites no remote change', async () => {
   const { table, mark, ports, changeElsewhere, values } = await openTable({ a: { place: 'B12', n: 'x' } });
   const slow = Promise.withResolvers<undefined>();
   const editing = new CellEditing(table, mark, {
@@ -30,7 +30,7 @@ test('TB-7 editing another cell of a slowly saving record overwrites no remote c
   table.close();
 });
 
-test('TB-8 the next cell of a record in conflict adds no version', async () => {
+test('the next cell of a record in conflict adds no version', async () => {
   const { table, mark, ports, changeElsewhere, values } = await openTable({ a: { place: 'B12', n: 'x' } });
   const slow = Promise.withResolvers<undefined>();
   const editing = new CellEditing(table, mark, {
@@ -53,7 +53,7 @@ test('TB-8 the next cell of a record in conflict adds no version', async () => {
   table.close();
 });
 
-test('TB-15 filling chosen cells keeps what others typed in the edited one', async () => {
+test('filling chosen cells keeps what others typed in the edited one', async () => {
   for (const last of [0, 1]) {
     const { table, mark, editing, changeElsewhere, values } = await openTable({
       a: { place: 'B12' },
@@ -72,7 +72,7 @@ test('TB-15 filling chosen cells keeps what others typed in the edited one', asy
   }
 });
 
-test('TB-6 an unsaved change survives any number of later changes', async () => {
+test('an unsaved change survives any number of later changes', async () => {
   const many = Array.from({ length: 205 }, (_, at) => `r${String(at).padStart(3, '0')}`);
   const { table, mark, ports, values } = await openTable(
     Object.fromEntries(many.map((key) => [key, { place: 'old' }])),
@@ -95,7 +95,7 @@ test('TB-6 an unsaved change survives any number of later changes', async () => 
   table.close();
 });
 
-test('TB-8 a newer edit supersedes a failed one', async () => {
+test('a newer edit supersedes a failed one', async () => {
   const { table, mark, editing, api, values } = await openTable({ a: { place: 'B12' } });
   mark.set(0, 1);
   api('a').failures.push({ code: 'STORE_READ_ONLY', message: 'The disk is full.' });
@@ -110,7 +110,7 @@ test('TB-8 a newer edit supersedes a failed one', async () => {
   table.close();
 });
 
-test('TB-8 a bulk edit supersedes an unsaved cell', async () => {
+test('a bulk edit supersedes an unsaved cell', async () => {
   const full = { code: 'STORE_READ_ONLY', message: 'The disk is full.' };
   for (const isStillFull of [false, true]) {
     const { table, mark, editing, api, values, shown } = await openTable({
@@ -153,7 +153,7 @@ test('TB-8 a bulk edit supersedes an unsaved cell', async () => {
   }
 });
 
-test('TB-8 a cell that fails after being changed again is superseded', async () => {
+test('a cell that fails after being changed again is superseded', async () => {
   const { table, mark, ports, values } = await openTable({ a: { place: 'A' }, b: { place: 'B' } });
   const first = Promise.withResolvers<never>();
   const reads = [first.promise];
@@ -171,7 +171,7 @@ test('TB-8 a cell that fails after being changed again is superseded', async () 
   table.close();
 });
 
-test('TB-6 an early retry loses no cell', async () => {
+test('an early retry loses no cell', async () => {
   const { table, mark, ports, values } = await openTable({ a: { place: 'B12' }, b: { place: 'C3' } });
   const slow = Promise.withResolvers<never>();
   let isGone = true;
@@ -195,7 +195,7 @@ test('TB-6 an early retry loses no cell', async () => {
   table.close();
 });
 
-test('TB-8 a step that is undone early is reported once', async () => {
+test('a step that is undone early is reported once', async () => {
   const { table, mark, editing, values } = await openTable({ a: { place: 'B12' }, b: { place: 'C3' } });
   mark.set(0, 1);
   mark.set(1, 1, true);

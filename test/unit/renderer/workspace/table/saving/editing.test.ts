@@ -22,7 +22,7 @@ const RECORD =
 
 const fields = rowOf({ key: 'k', text: RECORD, context: 'c0', siblings: 1 })?.fields ?? assert.fail();
 
-test('TB-6 typed text keeps the kind of its cell', () => {
+test('typed text keeps the kind of its cell', () => {
   const cases: readonly [
     typed: string,
     name: string,
@@ -59,7 +59,7 @@ function setUp(text = RECORD) {
   return { api, ports, seen };
 }
 
-test('TB-6 a cell changes one field of its record', async () => {
+test('a cell changes one field of its record', async () => {
   const { api, ports, seen } = setUp();
   const { row } = await saveField(ports, 'b', { seen, column: 'place', written: '"Attic"' });
   assert.deepEqual(api.values(), [RECORD.replace('B12', 'Attic')]);
@@ -68,14 +68,14 @@ test('TB-6 a cell changes one field of its record', async () => {
   assert.equal(api.writes.length, 1, 'what is there already is not written');
 });
 
-test('TB-7 a concurrent change of another field is merged', async () => {
+test('a concurrent change of another field is merged', async () => {
   const { api, ports, seen } = setUp();
   await saveField(ports, 'b', { seen, column: 'lent', written: 'true' });
   const { row } = await saveField(ports, 'b', { seen, column: 'place', written: '"Attic"' });
   assert.deepEqual([api.values(), row.inConflict], [[RECORD.replace('B12', 'Attic').replace('false', 'true')], false]);
 });
 
-test('TB-7 two changes of one field are a conflict', async () => {
+test('two changes of one field are a conflict', async () => {
   const { api, ports, seen } = setUp();
   await saveField(ports, 'b', { seen, column: 'place', written: '"Cellar"' });
   const { row } = await saveField(ports, 'b', { seen, column: 'place', written: '"Attic"' });
@@ -114,7 +114,7 @@ async function openTable(text = '{"place":"B12","count":1}') {
   return { api, table, mark, elsewhere, placeTo, editing };
 }
 
-test('TB-6 a new column moves neither the active cell nor its input', async () => {
+test('a new column moves neither the active cell nor its input', async () => {
   const repeating = '{"name":"k","place":"B12","count":1}';
   for (const isEditing of [true, false]) {
     const { api, table, mark, editing } = await openTable(repeating);
@@ -133,14 +133,14 @@ test('TB-6 a new column moves neither the active cell nor its input', async () =
   }
 });
 
-test('TB-6 a visible column stays when its values come to equal the record names', async () => {
+test('a visible column stays when its values come to equal the record names', async () => {
   const { table, mark } = await openTable('{"place":"B12","count":1}');
   table.showSaved([rowOf({ key: 'k', text: '{"place":"k","count":1}', context: 'x', siblings: 1 }) ?? assert.fail()]);
   assert.equal(table.columns[mark.column]?.name, 'place');
   table.close();
 });
 
-test('TB-6 a cell shows its change at once', async () => {
+test('a cell shows its change at once', async () => {
   const { api, table, mark, editing } = await openTable();
   assert.equal(editing.begin('Attic'), 'editing');
   assert.equal(editing.commit(), true);
@@ -152,7 +152,7 @@ test('TB-6 a cell shows its change at once', async () => {
   table.close();
 });
 
-test('TB-6 a cell is saved although its record was deleted meanwhile', async () => {
+test('a cell is saved although its record was deleted meanwhile', async () => {
   const { api, table, mark, editing, elsewhere } = await openTable();
   editing.begin('Attic');
   elsewhere.isDeleted = true;
@@ -164,7 +164,7 @@ test('TB-6 a cell is saved although its record was deleted meanwhile', async () 
   table.close();
 });
 
-test('TB-8 undo takes back one’s own change only', async () => {
+test('undo takes back one’s own change only', async () => {
   const { api, table, editing } = await openTable();
   editing.begin('Attic');
   editing.commit();
@@ -188,7 +188,7 @@ test('TB-8 undo takes back one’s own change only', async () => {
   table.close();
 });
 
-test('TB-8 many cells are one step, even if some are skipped', async () => {
+test('many cells are one step, even if some are skipped', async () => {
   const { api, table, editing, placeTo } = await openTable();
   editing.begin('Attic');
   editing.commit();
@@ -203,7 +203,7 @@ test('TB-8 many cells are one step, even if some are skipped', async () => {
   table.close();
 });
 
-test('TB-8 rapid undos run in order', async () => {
+test('rapid undos run in order', async () => {
   const { api, table, mark, editing, placeTo } = await openTable();
   editing.begin('Attic');
   editing.commit();
@@ -221,7 +221,7 @@ test('TB-8 rapid undos run in order', async () => {
   table.close();
 });
 
-test('TB-6 an unsaved change is reported and can be repeated', async () => {
+test('an unsaved change is reported and can be repeated', async () => {
   const { api, table, editing } = await openTable();
   api.failures.push({ code: 'STORE_READ_ONLY', message: 'The disk is full.' });
   editing.begin('Attic');

@@ -12,7 +12,7 @@ const { addRecords, CreatedRecords, cellsBeyond } =
   await import('../../../../../../renderer/workspace/table/saving/new-record.ts');
 const { NewRowState } = await import('../../../../../../renderer/workspace/table/saving/new-row.svelte.ts');
 
-test('TB-17 a new record gets the fields of its neighbours', async () => {
+test('a new record gets the fields of its neighbours', async () => {
   const { table, values, api } = await openTable({
     'Lamp 1': { Item: 'Lamp 1', place: 'B12', count: 3 },
     'Lamp 2': { Item: 'Lamp 2', place: 'B14', count: 4 },
@@ -44,7 +44,7 @@ test('TB-17 a new record gets the fields of its neighbours', async () => {
   table.close();
 });
 
-test('TB-17 pasted rows with the same name create no siblings', async () => {
+test('pasted rows with the same name create no siblings', async () => {
   const { table } = await openTable({ 'Lamp 1': { place: 'B12' } });
   const written: string[] = [];
   const ports = {
@@ -65,7 +65,7 @@ test('TB-17 pasted rows with the same name create no siblings', async () => {
   table.close();
 });
 
-test('TB-17 rows wider than the table need confirmation', async () => {
+test('rows wider than the table need confirmation', async () => {
   const { table } = await openTable({ a: { place: 'A', count: 1 } });
   const added: string[] = [];
   const row = new NewRowState({
@@ -84,7 +84,7 @@ test('TB-17 rows wider than the table need confirmation', async () => {
   table.close();
 });
 
-test('TB-17 rows that are pasted while others are added wait for them', async () => {
+test('rows that are pasted while others are added wait for them', async () => {
   const slow = Promise.withResolvers<null>();
   const answers: Promise<string | null>[] = [
     slow.promise,
@@ -135,7 +135,7 @@ async function begun(...later: readonly string[]) {
   return { api, taken, step: new CreatedRecords(ports, table as unknown as RecordTable, [row]) };
 }
 
-test('TB-17 undo deletes a new record unless it has changed', async () => {
+test('undo deletes a new record unless it has changed', async () => {
   for (const [last, values, words] of [
     [AS_BEGUN, [null], undefined],
     ['{"count":6}', ['{"count":6}'], 'k stays: it has been changed since.'],
@@ -147,7 +147,7 @@ test('TB-17 undo deletes a new record unless it has changed', async () => {
   }
 });
 
-test('TB-18 redo creates an undone record again', async () => {
+test('redo creates an undone record again', async () => {
   const { api, step, taken } = await begun();
   await step.undo();
   assert.deepEqual([await step.redo(), api.values(), taken], [null, [AS_BEGUN], ['k']]);

@@ -18,7 +18,7 @@ const PUT = {
   context: 'c0',
 } as const;
 
-test('TB-6 a table shows the copies of its last change', async (context) => {
+test('a table shows the copies of its last change', async (context) => {
   context.mock.timers.enable({ apis: ['setTimeout'] });
   Object.defineProperty(globalThis, 'document', { value: { hidden: false }, configurable: true });
   let tell: (event: ApiEvent) => void = () => undefined;

@@ -81,7 +81,7 @@ async function stopped(records: Parameters<typeof openTable>[0]) {
   return { app, device, backs, told, values, open, begin, kept, room, closeWindow, changeElsewhere };
 }
 
-test('AX-73 a demoted device keeps an edited cell unsaved until it is discarded', async () => {
+test('a demoted device keeps an edited cell unsaved until it is discarded', async () => {
   const { app, device, values, begin } = await stopped({ a: { place: 'B12' } });
   device.comeBack();
   const session = await begin();
@@ -103,7 +103,7 @@ test('AX-73 a demoted device keeps an edited cell unsaved until it is discarded'
   session.leave(app);
 });
 
-test('TB-6 unsaved cells are still there when the user returns', async () => {
+test('unsaved cells are still there when the user returns', async () => {
   const { app, device, backs, told, values, open, begin } = await stopped({ a: { place: 'B12' } });
   const first = await begin();
   first.selection.set(0, 1);
@@ -119,7 +119,7 @@ test('TB-6 unsaved cells are still there when the user returns', async () => {
   );
 });
 
-test('TB-6 a fully saved table closes with its screen', async () => {
+test('a fully saved table closes with its screen', async () => {
   const { app, backs, begin } = await stopped({ a: { place: 'B12' } });
   const first = await begin();
   first.leave(app);
@@ -129,7 +129,7 @@ test('TB-6 a fully saved table closes with its screen', async () => {
   second.leave(app);
 });
 
-test('TB-6 unsaved cells outlive their window', async () => {
+test('unsaved cells outlive their window', async () => {
   const { app, device, told, values, open, begin, kept, closeWindow } = await stopped({
     a: { place: 'B12', n: 1 },
     b: { place: 'C3', n: 2 },
@@ -180,7 +180,7 @@ test('TB-6 unsaved cells outlive their window', async () => {
   await soon(async () => assert.deepEqual([backgroundSessions(later).size, told], [0, []]));
 });
 
-test('TB-6 a stored draft stays if a larger one does not fit', async () => {
+test('a stored draft stays if a larger one does not fit', async () => {
   const { app, open, begin, kept, room, closeWindow } = await stopped({ a: { place: 'B12', n: 1 } });
   const first = await begin();
   first.selection.set(0, 1);
@@ -197,7 +197,7 @@ test('TB-6 a stored draft stays if a larger one does not fit', async () => {
   assert.match([...kept.values()].join(), /Attic/);
 });
 
-test("TB-6 a closed window's cells do not overwrite later remote changes", async () => {
+test("a closed window's cells do not overwrite later remote changes", async () => {
   const { app, device, told, values, open, begin, closeWindow, changeElsewhere } = await stopped({
     a: { place: 'B12', n: 1 },
     b: { place: 'C3', n: 2 },
@@ -227,7 +227,7 @@ test("TB-6 a closed window's cells do not overwrite later remote changes", async
   await soon(async () => assert.equal(backgroundSessions(later).size, 0));
 });
 
-test('TB-12 a late save reports the cells that others have changed', async () => {
+test('a late save reports the cells that others have changed', async () => {
   for (const isClosed of [false, true]) {
     const { app, device, told, values, open, begin, closeWindow, changeElsewhere } = await stopped({
       a: { place: 'B12' },
@@ -253,7 +253,7 @@ test('TB-12 a late save reports the cells that others have changed', async () =>
   }
 });
 
-test('TB-6 the next window restores invalid input to its cell', async () => {
+test('the next window restores invalid input to its cell', async () => {
   const { app, device, told, values, open, begin, kept, closeWindow } = await stopped({
     a: { bought: '2026-03-02' },
     b: { bought: '2026-03-03' },
@@ -277,7 +277,7 @@ test('TB-6 the next window restores invalid input to its cell', async () => {
   );
 });
 
-test('TB-6 invalid input is reported if its cell is gone', async () => {
+test('invalid input is reported if its cell is gone', async () => {
   const { app, told, open, begin, closeWindow } = await stopped({
     a: { bought: '2026-03-02' },
     b: { bought: '2026-03-03' },
@@ -301,7 +301,7 @@ test('TB-6 invalid input is reported if its cell is gone', async () => {
   again.leave(later);
 });
 
-test('WN-163 a cell is saved before its record moves or is deleted', async () => {
+test('a cell is saved before its record moves or is deleted', async () => {
   const { table, mark, ports, values } = await openTable({ a: { place: 'B12' } });
   const answer = Promise.withResolvers<undefined>();
   const texts = new Set<OpenText>();

@@ -52,7 +52,7 @@ async function setUp(context: TestContext) {
   return { anna, ben };
 }
 
-test('LV-47 a table shows a cell that somebody else types in', async (context) => {
+test('a table shows a cell that somebody else types in', async (context) => {
   const { anna, ben } = await setUp(context);
   const row = recordOf('{"name":"North","seats":4}');
   ben.update(typed(row, 'seats', '40'));
@@ -66,7 +66,7 @@ test('LV-47 a table shows a cell that somebody else types in', async (context) =
   ben.close();
 });
 
-test('LV-47 a committed cell shows its value until its save arrives', async (context) => {
+test('a committed cell shows its value until its save arrives', async (context) => {
   const { anna, ben } = await setUp(context);
   const row = recordOf('{"name":"North","seats":4}');
   const first = typed(row, 'seats', '40');

@@ -19,7 +19,7 @@ const rowsOf = (values: readonly unknown[]): readonly TableRow[] =>
 const valueOf = (row: TableRow): unknown => valueIn(row, 'v');
 const keys = (rows: readonly TableRow[]): string => rows.map(({ key }) => key).join('');
 
-test('VW-8 every record is in exactly one lane', () => {
+test('every record is in exactly one lane', () => {
   const spec = { field: 'v', label: 'v', kind: 'choice', choices: ['none', 'other', '1'] } as const;
   const lanes = lanesOf({ spec, valueOf }, rowsOf(['other', undefined, 'lost', 1, '', null, 'none', ['none']]));
   assert.deepEqual(
@@ -29,7 +29,7 @@ test('VW-8 every record is in exactly one lane', () => {
   assert.equal(new Set(lanes.map(({ id }) => id)).size, lanes.length);
 });
 
-test('VW-10 a month consists of whole weeks that begin on the locale’s first weekday', () => {
+test('a month consists of whole weeks that begin on the locale’s first weekday', () => {
   const corners = (month: string, locale: string): unknown[] => {
     const days = weeksOf(month, firstWeekday(locale)).flat();
     return [days[0], days.at(-1)];
@@ -41,7 +41,7 @@ test('VW-10 a month consists of whole weeks that begin on the locale’s first w
   assert.deepEqual([addMonths('2027-01', -1), addDays('2028-02-28', 2)], ['2026-12', '2028-03-01']);
 });
 
-test('VW-10 every record is on its day, or among those without a date', () => {
+test('every record is on its day, or among those without a date', () => {
   const days = rowsByDay({ valueOf }, rowsOf(['2027-04-03', '2027-04-03T14:30', '2027-02-30', 'soon', undefined, 7]));
   assert.deepEqual(
     [...days].map(([day, rows]) => [day, keys(rows)]),
@@ -56,7 +56,7 @@ test('VW-10 every record is on its day, or among those without a date', () => {
   ]);
 });
 
-test('VW-11 a moved timestamp keeps its time', () => {
+test('a moved timestamp keeps its time', () => {
   assert.equal(withDay('2027-04-03T14:30', '2027-05-01'), '2027-05-01T14:30');
   assert.equal(withDay('soon', '2027-05-01'), '2027-05-01');
 });

@@ -16,7 +16,7 @@ import { exactSum, sumText } from '../../../../../../renderer/workspace/table/vi
 const rowsOf = (values: readonly unknown[]): readonly TableRow[] =>
   values.flatMap((n, at) => rowOf({ key: `r${at}`, text: JSON.stringify({ n }), context: '', siblings: 1 }) ?? []);
 
-test('VW-6 each row has one line, below the heading of its group', () => {
+test('each row has one line, below the heading of its group', () => {
   fc.assert(
     fc.property(fc.array(fc.integer({ min: 1, max: 4 })), (counts) => {
       let end = 0;
@@ -32,7 +32,7 @@ test('VW-6 each row has one line, below the heading of its group', () => {
   );
 });
 
-test('VW-7 sums are exact in decimals', () => {
+test('sums are exact in decimals', () => {
   assert.equal(exactSum([0.1, 0.2]), 0.3);
   assert.equal(exactSum([1e21, 0.000_000_1, -1e21, 0.1]), 0.100_000_1);
   fc.assert(
@@ -43,7 +43,7 @@ test('VW-7 sums are exact in decimals', () => {
   );
 });
 
-test('VW-7 a sum has the format of its column, and skips values that are no numbers', () => {
+test('a sum has the format of its column, and skips values that are no numbers', () => {
   const plain = undeclaredColumn({ name: 'n', isNumeric: true, widthPx: 100 });
   const type = typeOf({ field: 'n', label: 'n', kind: 'money', currency: 'EUR' });
   assert.equal(sumText({ ...plain, type }, rowsOf([1.1, 'ask', 2.2, null])), type.format(3.3));

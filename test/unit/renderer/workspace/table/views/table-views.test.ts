@@ -80,7 +80,7 @@ async function setUp(context: TestContext, openView: string | null = 'low') {
   return { table, views, device, sent, notices, teammate, shown };
 }
 
-test('VW-1 a view stores the arrangement, and opening it restores the arrangement', async (context) => {
+test('a view stores the arrangement, and opening it restores the arrangement', async (context) => {
   const { table, views, shown } = await setUp(context, null);
   table.filterColumn('place', { kind: 'values', values: new Set(['B', 'A']) });
   [table.groupBy, table.fields, table.order] = ['place', ['n'], { column: 'n', isDown: true }];
@@ -92,7 +92,7 @@ test('VW-1 a view stores the arrangement, and opening it restores the arrangemen
   assert.deepEqual([shown(), table.columns.length, table.isFiltered, views.isChanged], ['cba', 2, true, false]);
 });
 
-test('VW-2 a changed view can be reset, and saving sends only what changed', async (context) => {
+test('a changed view can be reset, and saving sends only what changed', async (context) => {
   const { table, views, sent, shown } = await setUp(context);
   table.showAll();
   assert.deepEqual([shown(), views.isChanged], ['bac', true]);
@@ -103,7 +103,7 @@ test('VW-2 a changed view can be reset, and saving sends only what changed', asy
   assert.deepEqual([sent, views.isChanged], [[[{ view: 'low', set: { groupBy: 'place' } }]], false]);
 });
 
-test('VW-3 the device remembers the open view, and keeps the sort order of “All” apart', async (context) => {
+test('the device remembers the open view, and keeps the sort order of “All” apart', async (context) => {
   const { views, device, shown } = await setUp(context);
   assert.equal(shown(), 'ba');
   device.saveSortOrder({ column: 'n', isDown: true });
@@ -113,7 +113,7 @@ test('VW-3 the device remembers the open view, and keeps the sort order of “Al
   assert.deepEqual([gone.shown(), gone.notices], ['abc', []]);
 });
 
-test('VW-3 undo brings a deleted view back and opens it', async (context) => {
+test('undo brings a deleted view back and opens it', async (context) => {
   const { views, notices, shown } = await setUp(context);
   await views.duplicate();
   assert.equal(views.open?.name, 'Low 2');
@@ -123,7 +123,7 @@ test('VW-3 undo brings a deleted view back and opens it', async (context) => {
   await soon(async () => assert.deepEqual([views.open?.name, shown()], ['Low 2', 'ba']));
 });
 
-test('VW-4 a teammate’s change appears, and unsaved changes stay', async (context) => {
+test('a teammate’s change appears, and unsaved changes stay', async (context) => {
   const { table, views, notices, teammate, shown } = await setUp(context);
   table.order = { column: 'n', isDown: true };
   await teammate({ view: 'low', set: { filters: [{ field: 'n', kind: 'numbers', from: 2, to: null }] } });
@@ -132,7 +132,7 @@ test('VW-4 a teammate’s change appears, and unsaved changes stay', async (cont
   assert.deepEqual([shown(), views.open, notices[0]?.text], ['ca', undefined, 'The view “Low” no longer exists.']);
 });
 
-test('VW-5 a filter is suspended while its column is deleted or has another kind', async (context) => {
+test('a filter is suspended while its column is deleted or has another kind', async (context) => {
   const { views, teammate, shown } = await setUp(context);
   const state = (): unknown[] => [shown(), views.suspended.length, views.isChanged];
   await teammate({ column: 'n', set: { label: 'Left', kind: 'count' } });
