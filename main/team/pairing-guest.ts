@@ -4,7 +4,8 @@ import { ApiError } from '../contract/api-error.ts';
 import type { AskedNeighbour, NeighboursInfo, TeamInfo } from '../contract/index.ts';
 import { wordsOf } from '../base/formats/member-words.ts';
 import { joinAdvicePhrase } from '../base/formats/dial-messages.ts';
-import type { JoinerNames, Identity, Log, Neighbour, PairingEnd, Parts } from '../base/engine/engine.ts';
+import type { JoinerNames, Identity, Neighbour, PairingEnd, Parts } from '../base/engine/engine.ts';
+import type { Log } from '../base/runtime/scope.ts';
 import { t } from '../shared/messages/membership.ts';
 
 export interface PairingGuestInit {

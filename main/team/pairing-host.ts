@@ -8,7 +8,8 @@ import { toIso } from '../base/engine/outcomes.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { Access, DoorInfo } from '../contract/index.ts';
 import { wordsOf } from '../base/formats/member-words.ts';
-import type { PairingPrompt, Log, Offer, RunningHost } from '../base/engine/engine.ts';
+import type { PairingPrompt, Offer, RunningHost } from '../base/engine/engine.ts';
+import type { Log } from '../base/runtime/scope.ts';
 import { t } from '../shared/messages/membership.ts';
 
 export interface PairingHostInit {

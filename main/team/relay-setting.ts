@@ -11,7 +11,8 @@ import { ApiError } from '../contract/api-error.ts';
 import type { Params, RelayInfo } from '../contract/index.ts';
 import { readIfExists } from '../base/device/data-dir.ts';
 import type { StartOptions } from '../base/device/options.ts';
-import type { Log, RunningHost } from '../base/engine/engine.ts';
+import type { RunningHost } from '../base/engine/engine.ts';
+import type { Log } from '../base/runtime/scope.ts';
 import { publicMultiaddr } from '../base/formats/dial-address.ts';
 import { t } from '../shared/messages/relay.ts';
 

@@ -4,20 +4,28 @@ import { open, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { codeOf } from './local-file.ts';
 
+export interface WriteOptions {
+  /** The permissions of the file, such as `0o600` for a secret. */
+  readonly mode?: number;
+  /** `false` saves the wait for the disk. A power failure may then leave the earlier content, or none. */
+  readonly sync?: boolean;
+}
+
 /** Replaces a file at once or not at all. Its folder must exist. A crash can leave a file `.ringleaf-*.tmp` there. */
 export async function writeDurably(
   path: string,
   content: string | Uint8Array | Iterable<Uint8Array> | AsyncIterable<Uint8Array>,
+  { mode = 0o666, sync = true }: WriteOptions = {},
 ): Promise<void> {
   const temporary = temporaryIn(dirname(path));
   try {
-    await writeFile(temporary, content, { flush: true, flag: 'wx' });
+    await writeFile(temporary, content, { flush: sync, flag: 'wx', mode });
     await rename(temporary, path);
   } catch (error) {
     await rm(temporary, { force: true });
     throw error;
   }
-  await syncFolder(dirname(path));
+  if (sync) await syncFolder(dirname(path));
 }
 
 /** Makes the names in a folder durable. Windows and some network drives cannot sync a folder. */

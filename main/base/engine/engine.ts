@@ -4,6 +4,7 @@
  */
 import type { Access } from '../../contract/team.ts';
 import type { DialOutcome, NetworkObservations, RelayFacts } from '../../contract/doctor-facts.ts';
+import type { Log } from '../runtime/scope.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import type {
   JoinerNames,
@@ -166,8 +167,6 @@ export interface Membership {
 export interface Identity {
   readonly signer: Signer;
 }
-
-export type Log = (level: 'debug' | 'info' | 'warn' | 'error', message: string, facts?: object) => void;
 
 /**
  * The inviter's side of a join. `provesSecret` checks the joiner's proof of a secret, which is bound to the encrypted

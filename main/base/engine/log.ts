@@ -1,6 +1,6 @@
 /** The member's log: JSON lines on stderr, so that stdout is left to the ready line. */
 import pino from 'pino';
-import type { Log } from './engine.ts';
+import type { Log } from '../runtime/scope.ts';
 
 const STDERR_FD = 2;
 

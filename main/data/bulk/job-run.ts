@@ -4,7 +4,7 @@ import { carry, planCarry, type CarryPlan, type Moved } from '../columns/carry.t
 import type { SchemaEngine } from '../columns/schemas.ts';
 import { ApiError, errorBody, fromDiskError } from '../../contract/api-error.ts';
 import type { Job, JobFailure, MoveItem } from '../../contract/index.ts';
-import type { Log } from '../../base/engine/engine.ts';
+import type { Log } from '../../base/runtime/scope.ts';
 import type { IdEngine } from '../ids/registry.ts';
 import type { Links } from '../links/links.ts';
 import type { MovePorts } from '../moves/move-log.ts';

@@ -5,7 +5,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Store } from '../../../p2p/index.ts';
-import type { Log } from '../../base/engine/engine.ts';
+import type { Log } from '../../base/runtime/scope.ts';
 import type { Parts } from './parts.ts';
 
 const ROW = 'scarce-file/';

@@ -4,7 +4,8 @@ import type { KeyName } from '../../contract/index.ts';
 import type { MovePorts } from '../moves/move-log.ts';
 import { settle } from '../counts/settle.ts';
 import { MergeScheduler } from './merge-scheduler.ts';
-import type { Engine, Log } from '../../base/engine/engine.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import type { Log } from '../../base/runtime/scope.ts';
 
 export interface AutoMergeInit {
   readonly engine: Pick<Engine, 'execute' | 'onConflict' | 'bucketSettings' | 'ownersOf'>;

@@ -1,7 +1,8 @@
 /** Connects `Reminders` to a running member. */
 import { COLUMNS_BUCKET, type MemberId, type Store } from '../../../p2p/index.ts';
 import { listSchemas } from '../columns/schemas.ts';
-import type { Engine, Log, Ownership } from '../../base/engine/engine.ts';
+import type { Engine, Ownership } from '../../base/engine/engine.ts';
+import type { Log } from '../../base/runtime/scope.ts';
 import type { MovePorts } from '../moves/move-log.ts';
 import { movedTo } from '../moves/trail.ts';
 import type { Search } from '../search/search.ts';

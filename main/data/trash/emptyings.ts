@@ -12,7 +12,8 @@
 import { isActive, TRASH_BUCKET, type MemberId, type Store } from '../../../p2p/index.ts';
 import type { Emptying } from '../../contract/index.ts';
 import { isReader, mayHoldWrites } from '../../base/engine/access.ts';
-import type { Engine, Log } from '../../base/engine/engine.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import type { Log } from '../../base/runtime/scope.ts';
 import { EmptiedRows, type IsEmptied } from './emptied-rows.ts';
 import type { ReceivedMarkers } from './received-markers.ts';
 import { decodeMarker, EMPTIED, HEARD, MARKER, TrashRecords, type Marker } from './trash-records.ts';

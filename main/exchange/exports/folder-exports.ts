@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { isAbsolute, resolve } from 'node:path';
 import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
 import type { FolderExport, Params } from '../../contract/index.ts';
-import type { Log } from '../../base/engine/engine.ts';
+import type { Log } from '../../base/runtime/scope.ts';
 import { WINDOW_TRANSFERS_MAX, withinPart } from '../../base/engine/open-transfers.ts';
 import { t as errors } from '../../shared/messages/errors.ts';
 import { t } from '../../shared/messages/exports.ts';

@@ -5,7 +5,8 @@
 import type { StoredValue } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { isReader } from '../../base/engine/access.ts';
-import type { Engine, Log } from '../../base/engine/engine.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import type { Log } from '../../base/runtime/scope.ts';
 import type { Files } from '../../data/files/files.ts';
 import { readStoredText, storeText } from '../../data/files/stored-texts.ts';
 import { decodeManifest, fileFactsOf, type Manifest } from '../../base/formats/manifest.ts';

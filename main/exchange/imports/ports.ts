@@ -1,6 +1,7 @@
 /** The parts of the member that imports use. */
 import { inBatches } from '../../base/engine/batches.ts';
-import type { Engine, Log } from '../../base/engine/engine.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import type { Log } from '../../base/runtime/scope.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import type { Files } from '../../data/files/files.ts';
 import { keepingFiles } from '../../data/files/keeping-files.ts';

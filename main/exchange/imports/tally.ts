@@ -1,7 +1,7 @@
 /** Counts the results of a preview, a run or an undo. */
 import { ApiError, errorWithPhrase, fromDiskError } from '../../contract/api-error.ts';
 import type { ErrorCode, FileImport } from '../../contract/index.ts';
-import type { Log } from '../../base/engine/engine.ts';
+import type { Log } from '../../base/runtime/scope.ts';
 
 export type Tally = Pick<
   FileImport,

@@ -1,5 +1,6 @@
 /** The parts of two members that a copy uses. */
-import type { Engine, Log } from '../../base/engine/engine.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import type { Log } from '../../base/runtime/scope.ts';
 import type { Files } from '../../data/files/files.ts';
 import type { Imports } from '../imports/imports.ts';
 import type { Links } from '../../data/links/links.ts';

@@ -1,5 +1,6 @@
 /** The parts of the member that editing in place uses. */
-import type { Engine, Log } from '../../base/engine/engine.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import type { Log } from '../../base/runtime/scope.ts';
 import type { Files } from '../../data/files/files.ts';
 import type { MovePorts } from '../../data/moves/move-log.ts';
 

@@ -2,7 +2,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect } from '../../base/engine/outcomes.ts';
 import type { LeaveResult } from '../../contract/index.ts';
-import type { Engine, Log } from '../../base/engine/engine.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import type { Log } from '../../base/runtime/scope.ts';
 import type { LocalState } from './local-state.ts';
 import type { TeamSession } from './team-session.ts';
 

@@ -24,7 +24,8 @@ import {
   type ListedTeam,
 } from '../../base/device/team-list.ts';
 import { writeDurably } from '../../base/disk/durable.ts';
-import type { Log, Parts } from '../../base/engine/engine.ts';
+import type { Parts } from '../../base/engine/engine.ts';
+import type { Log } from '../../base/runtime/scope.ts';
 import { StartError } from '../../base/engine/start-error.ts';
 import { t } from '../../shared/messages/teams.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';

@@ -27,7 +27,8 @@ import {
   STORE_DIR,
 } from '../../base/device/data-dir.ts';
 import { socketPath } from '../../base/device/data-dir-name.ts';
-import type { Log, Parts } from '../../base/engine/engine.ts';
+import type { Parts } from '../../base/engine/engine.ts';
+import type { Log } from '../../base/runtime/scope.ts';
 import { type KeySources, openersOf } from '../../base/device/key-secrets.ts';
 import { stablePort } from '../../base/device/listen-ports.ts';
 import { machineId } from '../../base/device/machine-id.ts';

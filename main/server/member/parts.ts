@@ -23,15 +23,8 @@ import { withoutKept } from '../../team/access/kept-writes.ts';
 import { joinAdvicePhrase } from '../../base/formats/dial-messages.ts';
 import { admitJoiner, asReturning, decodeCredentials, encodeCredentials } from '../../base/device/team-credentials.ts';
 import type { StoredCredentials } from '../../base/device/team-credentials.ts';
-import type {
-  TeamCredentials,
-  Engine,
-  Identity,
-  Log,
-  Membership,
-  MembershipInit,
-  Parts,
-} from '../../base/engine/engine.ts';
+import type { TeamCredentials, Engine, Identity, Membership, MembershipInit, Parts } from '../../base/engine/engine.ts';
+import type { Log } from '../../base/runtime/scope.ts';
 import { inheritedHints, withInherited } from '../status/inherited-hints.ts';
 import { systemClock, systemRandom } from '../../base/engine/system-ports.ts';
 import { t } from '../../shared/messages/errors.ts';

@@ -34,12 +34,12 @@ import type {
   TeamCredentials,
   Engine,
   Identity,
-  Log,
   Membership,
   Parts,
   Profile,
   RunningHost,
 } from '../../base/engine/engine.ts';
+import type { Log } from '../../base/runtime/scope.ts';
 import { Emptyings } from '../../data/trash/emptyings.ts';
 import { ReceivedMarkers } from '../../data/trash/received-markers.ts';
 import { Invites } from '../../team/invites.ts';

@@ -6,7 +6,7 @@ import { readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import type { ActivityEntry, ActivityFact } from '../../contract/index.ts';
-import type { Log } from '../../base/engine/engine.ts';
+import type { Log } from '../../base/runtime/scope.ts';
 import type { ActivityLog } from './activity.ts';
 
 const ACTIVITY_FILE = 'activity.json';

@@ -19,7 +19,7 @@ import type {
   Team,
 } from '../../../p2p/index.ts';
 import type { KeptChange, KeptChanges, KeyName } from '../../contract/index.ts';
-import type { Log } from '../../base/engine/engine.ts';
+import type { Log } from '../../base/runtime/scope.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 
 export interface KeptInit {

@@ -2,7 +2,8 @@
 import { PARTS_BUCKET, type Store } from '../../../../p2p/index.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { KeptPlace, KeyName, LocalCopies as Report, LocalFile } from '../../../contract/index.ts';
-import type { Engine, Log, Ownership } from '../../../base/engine/engine.ts';
+import type { Engine, Ownership } from '../../../base/engine/engine.ts';
+import type { Log } from '../../../base/runtime/scope.ts';
 import { Parts } from '../parts.ts';
 import { Choices } from './choices.ts';
 import { CopyFolder } from './copy-folder.ts';

@@ -7,7 +7,7 @@ import type { Dispatch } from '../dispatch.ts';
 import type { PhoneRegistry } from '../../../contract/index.ts';
 import type { Dismissal } from '../socket/socket.ts';
 import type { ServeFile } from '../http/static-files.ts';
-import type { Log } from '../../../base/engine/engine.ts';
+import type { Log } from '../../../base/runtime/scope.ts';
 import { stablePort } from '../../../base/device/listen-ports.ts';
 import { type PhoneServer, type Entered, NO_KEY, startPhoneServer, type PhoneKey } from './phone-server.ts';
 import { lanHosts } from './lan-hosts.ts';
