@@ -1,10 +1,9 @@
 <script lang="ts">
   /** The sidebar's link to the Due screen. It appears once the team has a reminder. */
-  import { onDestroy } from 'svelte';
+  import { liveQuery } from '../client/live-query.svelte.ts';
   import { getApp } from '../context/app.svelte.ts';
   import { hrefOf } from '../context/router.svelte.ts';
   import { SCREENS } from '../context/screens.ts';
-  import { DueQuery } from '../content/due/due-query.svelte.ts';
   import { t } from '../content/due/messages.ts';
   import { watchReminders } from '../content/due/reminder-toasts.ts';
   import NavLink from './NavLink.svelte';
@@ -13,11 +12,12 @@
   const COUNT_MAX = 99;
 
   const app = getApp();
-  const query = new DueQuery(app, () => ({ days: 0, limit: 1 }));
-  onDestroy(() => query.close());
+  const query = liveQuery(app, () => app.client.due({ days: 0, limit: 1 }), {
+    when: ({ type }) => type === 'due' || type === 'team',
+  });
 
-  const hasReminders = $derived(query.list?.hasReminders === true);
-  const count = $derived(query.list?.reminding ?? 0);
+  const hasReminders = $derived(query.value?.hasReminders === true);
+  const count = $derived(query.value?.reminding ?? 0);
   const isOpen = $derived(app.router.route.screen === 'due');
   $effect(() => (hasReminders && !app.isPhone && !app.desktop.isAvailable ? watchReminders(app) : undefined));
 </script>

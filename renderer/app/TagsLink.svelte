@@ -1,8 +1,7 @@
 <script lang="ts">
   /** The sidebar's link to the Tags screen. It appears once a note has a tag. */
   import { Hash } from '@lucide/svelte';
-  import { untrack } from 'svelte';
-  import { IndexQuery } from '../client/index-query.svelte.ts';
+  import { indexQuery } from '../client/live-query.svelte.ts';
   import { getApp } from '../context/app.svelte.ts';
   import { hrefOf } from '../context/router.svelte.ts';
   import { SCREENS } from '../context/screens.ts';
@@ -15,16 +14,12 @@
   /** Counting many tags after every change would be slow, so watch only while there are none or they are shown. */
   const isWatching = $derived(!hasTags || isOpen);
   $effect(() => {
-    if (!isWatching) return undefined;
-    const query = untrack(
-      () =>
-        new IndexQuery(app, async () => {
-          const answer = await app.client.tags({});
-          hasTags = answer.tags.length > 0;
-          return answer;
-        }),
-    );
-    return () => query.close();
+    if (!isWatching) return;
+    indexQuery(app, async () => {
+      const answer = await app.client.tags({});
+      hasTags = answer.tags.length > 0;
+      return answer;
+    });
   });
 </script>
 

@@ -3,6 +3,7 @@ import type { t } from './messages.ts';
 
 export default {
   ui: {
+    cancel: 'Abbrechen',
     close: 'Schließen',
 
     opening: 'Wird geöffnet',

@@ -1,6 +1,7 @@
 import { translator } from '../../main/shared/i18n/translator.ts';
 
 export const t = translator('ui', {
+  cancel: 'Cancel',
   close: 'Close',
 
   opening: 'Opening',

@@ -1,7 +1,6 @@
 <script lang="ts">
   /** The Due screen: the reminders of all folders. */
   import { CalendarCheck } from '@lucide/svelte';
-  import { onDestroy } from 'svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import LoadingState from '../../context/LoadingState.svelte';
@@ -18,7 +17,6 @@
   const app = getApp();
   const screen = new DueScreen(app);
   const { query } = screen;
-  onDestroy(() => query.close());
 
   /** The index is the sign of a row's `inDays`, plus one. */
   const GROUPS = ['overdue', 'today', 'coming'] as const;
@@ -41,7 +39,7 @@
   <div class="page">
     <header>
       <h1>{SCREENS.due.label()}</h1>
-      {#if query.list?.hasReminders === true}
+      {#if query.value?.hasReminders === true}
         <select
           aria-label={t('whom')}
           bind:value={() => screen.whom, (whom) => screen.show({ whom })}
@@ -60,14 +58,14 @@
       {/if}
     </header>
 
-    {#each query.list?.partial ?? [] as bucket (bucket)}
+    {#each query.value?.partial ?? [] as bucket (bucket)}
       <Banner tone="warn" testid="due-partial">
         {t('partial', { folder: visible(bucket) })}
         {#if !app.isPhone}<a href={hrefOf({ screen: 'folder', bucket })}>{t('partialLink')}</a>{/if}
       </Banner>
     {/each}
 
-    {#if query.list === null || (groups.length === 0 && (!query.list.complete || query.error !== null))}
+    {#if query.value === null || (groups.length === 0 && (!query.value.complete || query.error !== null))}
       <LoadingState
         waiting={t('loading')}
         title={t('failed')}
@@ -76,15 +74,15 @@
       />
     {:else if groups.length === 0}
       <EmptyState
-        title={query.list.hasReminders ? t('nothing') : t('noReminders')}
-        text={query.list.hasReminders
+        title={query.value.hasReminders ? t('nothing') : t('noReminders')}
+        text={query.value.hasReminders
           ? t(screen.whom, { count: screen.days })
           : t(app.isReader ? 'noRemindersReader' : 'noRemindersHint')}
       >
         {#snippet icon()}<CalendarCheck />{/snippet}
       </EmptyState>
     {:else}
-      {@const { total, items, complete } = query.list}
+      {@const { total, items, complete } = query.value}
       {#each groups as { name, rows } (name)}
         <section aria-labelledby="due-{name}" data-testid="due-{name}">
           <h2 id="due-{name}">{t(name)}</h2>

@@ -1,9 +1,9 @@
 /** The state of the Due screen. A date that is marked as done stays in its place with an undo, until the screen closes. */
-import type { DueItem, Occurrence } from '../../../main/contract/index.ts';
+import type { DueItem, DueList, Occurrence } from '../../../main/contract/index.ts';
 import { messageOf } from '../../client/client.ts';
+import { liveQuery, type LiveQuery } from '../../client/live-query.svelte.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { notify } from '../../ui/notices.ts';
-import { DueQuery } from './due-query.svelte.ts';
 import { t } from './messages.ts';
 
 export interface Row {
@@ -21,7 +21,7 @@ const ROWS_FIRST = 200;
 export class DueScreen {
   readonly #app: App;
   readonly #busy = new Set<string>();
-  readonly query: DueQuery;
+  readonly query: LiveQuery<DueList>;
   whom = $state<'me' | 'all'>('me');
   days = $state<number>(DAYS_AHEAD[0]);
   limit = $state(ROWS_FIRST);
@@ -29,14 +29,17 @@ export class DueScreen {
   #done = $state.raw<readonly Row[]>([]);
 
   readonly rows = $derived.by((): readonly Row[] => {
-    const open = (this.query.list?.items ?? []).map((item): Row => ({ id: idOf(item), item }));
+    const open = (this.query.value?.items ?? []).map((item): Row => ({ id: idOf(item), item }));
     const byId = new Map([...open, ...this.#done].map((row) => [row.id, row]));
     return [...byId.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
   });
 
+  /** Call it while a component initializes. */
   constructor(app: App) {
     this.#app = app;
-    this.query = new DueQuery(app, () => ({ for: this.whom, days: this.days, limit: this.limit }));
+    this.query = liveQuery(app, () => app.client.due({ for: this.whom, days: this.days, limit: this.limit }), {
+      when: ({ type }) => type === 'due' || type === 'team',
+    });
   }
 
   show(choice: Partial<Pick<DueScreen, 'whom' | 'days' | 'limit'>>): void {

@@ -1,12 +1,11 @@
 <script lang="ts">
   /** The notes and records that link to a key, or show it as a picture. */
-  import { onDestroy } from 'svelte';
   import type { KeyName } from '../../../main/contract/index.ts';
   import { titleOf } from '../../../main/shared/links/targets.ts';
   import { hasCode } from '../../../main/shared/reads.ts';
   import { visible } from '../../../main/shared/visible.ts';
-  import { IndexQuery } from '../../client/index-query.svelte.ts';
   import { placeOf } from '../../client/key-place.ts';
+  import { indexQuery } from '../../client/live-query.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { t } from './messages.ts';
@@ -17,15 +16,14 @@
   let { name }: Props = $props();
   const app = getApp();
 
-  const query = new IndexQuery(app, () =>
+  const query = indexQuery(app, () =>
     app.client.links(name).catch((error: unknown) => {
       // A new note is not saved yet.
       if (hasCode(error, 'NOT_FOUND')) return { backlinks: [], complete: true };
       throw error;
     }),
   );
-  onDestroy(() => query.close());
-  const backlinks = $derived<readonly KeyName[]>(query.answer?.backlinks ?? []);
+  const backlinks = $derived<readonly KeyName[]>(query.value?.backlinks ?? []);
 </script>
 
 <nav aria-labelledby="links-here-title" data-testid="links-here">
@@ -43,7 +41,7 @@
   {/if}
   {#if query.error !== null}
     <p>{t('linksFailed', { reason: query.error })}</p>
-  {:else if query.answer?.complete !== true}
+  {:else if query.value?.complete !== true}
     <p>{t('linksLoading')}</p>
   {:else if backlinks.length === 0}
     <p>{t('noLinks')}</p>

@@ -1,11 +1,10 @@
 <script lang="ts">
   /** The notes with a tag or with one nested in it, most recently changed first. */
-  import { onDestroy } from 'svelte';
   import type { TitlePage } from '../../../main/contract/index.ts';
   import { titleOf } from '../../../main/shared/links/targets.ts';
   import { visible } from '../../../main/shared/visible.ts';
-  import { IndexQuery } from '../../client/index-query.svelte.ts';
   import { placeOf } from '../../client/key-place.ts';
+  import { indexQuery } from '../../client/live-query.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import RelativeTime from '../../context/RelativeTime.svelte';
   import { hrefOf } from '../../context/router.svelte.ts';
@@ -19,7 +18,7 @@
   const app = getApp();
 
   let pages = 1;
-  const query = new IndexQuery(app, async (): Promise<TitlePage> => {
+  const query = indexQuery(app, async (): Promise<TitlePage> => {
     let all = await app.client.tagged({ tag });
     for (let read = 1; read < pages && all.next !== undefined; read += 1) {
       const page = await app.client.tagged({ tag, after: all.next });
@@ -27,7 +26,6 @@
     }
     return all;
   });
-  onDestroy(() => query.close());
 
   function showMore(): void {
     pages += 1;
@@ -38,7 +36,7 @@
 <section aria-labelledby="tagged-title" data-testid="tagged">
   <h2 id="tagged-title">#{visible(tag)}</h2>
   <ul>
-    {#each query.answer?.keys ?? [] as { bucket, key, writtenAt }, index (index)}
+    {#each query.value?.keys ?? [] as { bucket, key, writtenAt }, index (index)}
       <li>
         <a href={hrefOf({ screen: 'keys', bucket, key })}>
           <strong>{visible(titleOf(key))}</strong>
@@ -50,12 +48,12 @@
   </ul>
   {#if query.error !== null}
     <p role="alert">{t('notesFailed', { reason: query.error })}</p>
-  {:else if query.answer?.complete !== true}
+  {:else if query.value?.complete !== true}
     <p role="status">{t('notesLoading')}</p>
-  {:else if query.answer.keys.length === 0}
+  {:else if query.value.keys.length === 0}
     <p>{t('noNotes')}</p>
   {/if}
-  {#if query.answer?.next !== undefined}<Button onclick={showMore}>{t('showMore')}</Button>{/if}
+  {#if query.value?.next !== undefined}<Button onclick={showMore}>{t('showMore')}</Button>{/if}
 </section>
 
 <style>

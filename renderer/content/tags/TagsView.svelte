@@ -1,9 +1,8 @@
 <script lang="ts">
   /** The Tags screen: all tags with their counts, and the notes of the chosen one. */
   import { Hash } from '@lucide/svelte';
-  import { onDestroy } from 'svelte';
   import { visible } from '../../../main/shared/visible.ts';
-  import { IndexQuery } from '../../client/index-query.svelte.ts';
+  import { indexQuery } from '../../client/live-query.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Unanswered from '../../context/LoadingState.svelte';
   import { hrefOf } from '../../context/router.svelte.ts';
@@ -17,21 +16,20 @@
   }
   let { tag }: Props = $props();
   const app = getApp();
-  const query = new IndexQuery(app, () => app.client.tags({}));
-  onDestroy(() => query.close());
+  const query = indexQuery(app, () => app.client.tags({}));
 </script>
 
 <div class="screen" data-testid="tags">
   <h1>{SCREENS.tags.label()}</h1>
-  {#if query.answer === null || (query.answer.tags.length === 0 && !query.answer.complete)}
+  {#if query.value === null || (query.value.tags.length === 0 && !query.value.complete)}
     <Unanswered waiting={t('loading')} title={t('failed')} trouble={query.error} onRetry={() => void query.refresh()} />
-  {:else if query.answer.tags.length === 0}
+  {:else if query.value.tags.length === 0}
     <EmptyState title={t('noTags')} text={t('noTagsHint')}>
       {#snippet icon()}<Hash />{/snippet}
     </EmptyState>
   {:else}
     <ul class={{ short: tag !== undefined }}>
-      {#each query.answer.tags as one (one.tag)}
+      {#each query.value.tags as one (one.tag)}
         {@const isChosen = one.tag.toLowerCase() === tag?.toLowerCase()}
         <li>
           <a

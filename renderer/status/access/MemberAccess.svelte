@@ -78,7 +78,7 @@
     change={{ memberId: member.memberId, access: steppingDown }}
     title={t('stepDownTitle')}
     description={t('stepDownText')}
-    action={t('stepDown')}
+    label={t('stepDown')}
     onClose={() => (steppingDown = null)}
   />
 {/if}

@@ -26,7 +26,7 @@
       change={{ memberId: member.memberId, access: 'reader', force: true }}
       title={t('forceTitle', { name: writerText(writerAt(member)) })}
       description={t('forceText')}
-      action={t('force')}
+      label={t('force')}
       onClose={() => (isForcing = false)}
     />
   {/if}

@@ -15,7 +15,6 @@ export default {
     enableUpdate: 'Aktualisieren Sie Ringleaf zuerst auf diesen Geräten: { $names }.',
     enable: 'Einschalten',
     enabled: 'Dieses Gerät ist jetzt Administrator.',
-    cancel: 'Abbrechen',
     admin: 'Administrator',
     editor: 'Bearbeiter',
     reader: 'Leser',

@@ -13,7 +13,6 @@ export const t = translator('access', {
   enableUpdate: 'Update Ringleaf on these devices first: { $names }.',
   enable: 'Switch on',
   enabled: 'This device is now the administrator.',
-  cancel: 'Cancel',
   admin: 'Administrator',
   editor: 'Editor',
   reader: 'Reader',

@@ -1,0 +1,21 @@
+<script lang="ts">
+  /** An error message that screen readers announce. It renders nothing without an error. */
+  interface Props {
+    error: string | null | undefined;
+    small?: boolean;
+    testid?: string;
+  }
+  let { error, small = false, testid }: Props = $props();
+</script>
+
+{#if error}<p class={{ small }} role="alert" data-testid={testid}>{error}</p>{/if}
+
+<style>
+  p {
+    color: var(--danger);
+    overflow-wrap: anywhere;
+  }
+  .small {
+    font-size: var(--size-s);
+  }
+</style>
