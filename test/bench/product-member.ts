@@ -6,12 +6,13 @@ import { signRecord } from '../../p2p/membership/admission.ts';
 import type { Identity } from '../../p2p/libp2p/keys/identity.ts';
 import { identityOf } from '../../p2p/libp2p/keys/identity.ts';
 import { startHost } from '../../p2p/libp2p/host.ts';
-import { systemClock, systemRandom } from '../../main/base/engine/system-ports.ts';
+import { engineClock, systemRandom } from '../../main/base/engine/system-ports.ts';
 import { openStore } from '../../storage/index.ts';
 import type { Outcome } from '../../p2p/index.ts';
 import type { BenchRequest, BenchResult, FloodRequest } from './bench-protocol.ts';
 import { serveBench } from './bench-protocol.ts';
 import { cpuMicros, drive, flood, type FloodResult } from './load.ts';
+import { systemClock } from '../../main/base/runtime/clock.ts';
 
 const MEMBERS = 3;
 const SEED_BYTES = 32;
@@ -46,7 +47,7 @@ const driver = await Driver.start({
     introduced: identities.map((identity, index) => recordOf(team, identity, index)),
   },
   store,
-  clock: systemClock(),
+  clock: engineClock(systemClock),
   random: systemRandom(),
   signer: own.signer,
   config: DEFAULT_CONFIG,

@@ -6,6 +6,7 @@ import type { Engine } from '../../main/base/engine/engine.ts';
 import { DEFAULT_SETTINGS, type BucketSettings, type Command } from '../../p2p/index.ts';
 import { Lab } from './lab.ts';
 import { everywhere, ReapingLab } from './reaping-lab.ts';
+import { systemClock } from '../../main/base/runtime/clock.ts';
 
 const MINUTE_MS = 60_000;
 const NAME = { bucket: 'notes', key: 'plan' };
@@ -22,6 +23,7 @@ class Life {
       assert.equal(this.lab.ask('ada', { kind: 'set-bucket', bucket: NAME.bucket, settings })?.kind, 'settings');
     this.lab.run(5_000);
     const engine = {
+      clock: systemClock,
       execute: (command: Command) => Promise.resolve(this.lab.ask('ada', command)),
       bucketSettings: () => ({ ...DEFAULT_SETTINGS, ...settings }),
       earliestMs: () => this.lab.core('ada').kernel.calendar.earliestMs,

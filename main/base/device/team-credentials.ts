@@ -67,12 +67,12 @@ export function admitJoiner(
   team: Team,
   signer: Signer,
   joiner: MemberId,
-  introduced: readonly MemberRecord[],
-  statements?: Uint8Array,
+  { introduced, statements }: Required<Pick<StoredCredentials, 'introduced' | 'statements'>>,
+  wallMs: number,
 ): Uint8Array {
   const known = introduced.find(({ member, status }) => member === joiner && status !== 'removed');
-  const admission = known?.admission ?? admitMember(team, signer, joiner, Date.now());
-  return encodeCredentials({ team, admission, firstStatus: 'joining', introduced, ...(statements && { statements }) });
+  const admission = known?.admission ?? admitMember(team, signer, joiner, wallMs);
+  return encodeCredentials({ team, admission, firstStatus: 'joining', introduced, statements });
 }
 
 function toText(bytes: Uint8Array): string {

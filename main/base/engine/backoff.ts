@@ -1,22 +1,20 @@
 /** Lets background work yield to interactive requests, by backing off while the engine is overloaded. */
-import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Command, Outcome } from '../../../p2p/index.ts';
 import type { Engine } from './engine.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { t } from '../../shared/messages/errors.ts';
+import { type Backoff, backoff } from '../runtime/clock.ts';
 
 const TRIES_MAX = 40;
-const FIRST_WAIT_MS = 20;
-const WAIT_MS_MAX = 1_000;
+const OVERLOAD_BACKOFF: Backoff = { firstMs: 20, maxMs: 1_000 };
 
 /** Like `engine.execute`, but retries an `overloaded` outcome for about half a minute. */
-export async function executeWithRetry(engine: Pick<Engine, 'execute'>, command: Command): Promise<Outcome> {
-  let waitMs = FIRST_WAIT_MS;
+export async function executeWithRetry(engine: Pick<Engine, 'execute' | 'clock'>, command: Command): Promise<Outcome> {
   for (let tries = 1; ; tries += 1) {
     const outcome = await engine.execute(command);
     if (outcome.kind !== 'overloaded' || tries === TRIES_MAX) return outcome;
-    await sleep(waitMs);
-    waitMs = Math.min(2 * waitMs, WAIT_MS_MAX);
+    await engine.clock.sleep(backoff(OVERLOAD_BACKOFF, tries));
   }
 }
 
@@ -33,7 +31,8 @@ export function createYielder(): () => Promise<void> | undefined {
   return () => {
     if (turn === undefined && performance.now() - beganMs >= SLICE_MS) {
       turn = nextTurn().then(() => {
-        [beganMs, turn] = [performance.now(), undefined];
+        beganMs = performance.now();
+        turn = undefined;
       });
     }
     return turn;
@@ -47,11 +46,14 @@ const OWNER_WAITS_MS: readonly number[] = [200, 500, 1_000, 2_000];
  * Like `executeWithRetry`, but fails if offline devices may hold writes that no reachable device has. @throws ApiError
  * `QUORUM_UNREACHABLE`.
  */
-export async function executeRequiringAllOwners(engine: Pick<Engine, 'execute'>, command: Command): Promise<Outcome> {
+export async function executeRequiringAllOwners(
+  engine: Pick<Engine, 'execute' | 'clock'>,
+  command: Command,
+): Promise<Outcome> {
   for (const waitMs of OWNER_WAITS_MS) {
     const outcome = await executeWithRetry(engine, command);
     if (awayIn(outcome).length === 0) return outcome;
-    await sleep(waitMs);
+    await engine.clock.sleep(waitMs);
   }
   const last = await executeWithRetry(engine, command);
   const silent = awayIn(last);

@@ -4,6 +4,7 @@
  */
 import type { Access } from '../../contract/team.ts';
 import type { DialOutcome, NetworkObservations, RelayFacts } from '../../contract/doctor-facts.ts';
+import type { Clock } from '../runtime/clock.ts';
 import type { Log } from '../runtime/scope.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import type {
@@ -66,6 +67,8 @@ export interface RingSnapshot {
 
 /** The running engine of a member that is in a team. */
 export interface Engine {
+  /** The member's clock, for code that waits between commands. */
+  readonly clock: Clock;
   /** Never rejects for an expected failure. */
   execute(command: Command): Promise<Outcome>;
   /** Omits the product's own buckets. */
@@ -277,6 +280,7 @@ export interface DeviceKey {
 
 /** Everything that the composition root needs from storage, libp2p and the engine. */
 export interface Parts {
+  readonly clock: Clock;
   openStore(dir: string): Promise<Store>;
   /**
    * Reads the device's key, or creates it on first start.

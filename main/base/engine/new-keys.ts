@@ -65,7 +65,7 @@ export class NewKeys {
 
   #newInPage(names: readonly KeyName[]): ReadonlySet<KeyName> {
     const page = this.#page;
-    if (page === undefined || performance.now() - page.lookedMs >= GOOD_FOR_MS) return new Set();
+    if (page === undefined || this.#engine.clock.nowMs() - page.lookedMs >= GOOD_FOR_MS) return new Set();
     const { bucket, after, to, there } = page;
     const isTold = ({ key }: KeyName): boolean =>
       compareBytes(key, after) > 0 && (to === undefined || compareBytes(key, to) < 0) && !there.has(key);
@@ -75,7 +75,7 @@ export class NewKeys {
   }
 
   async #fetchPage(names: readonly KeyName[]): Promise<Page | undefined> {
-    const lookedMs = performance.now();
+    const lookedMs = this.#engine.clock.nowMs();
     const [first] = names.toSorted((a, b) => compareBytes(a.key, b.key));
     if (first === undefined) return undefined;
     const { bucket } = first;

@@ -39,14 +39,12 @@ const SKIP_QUORUM_MS = 5_000;
 
 /** Reads and writes the many keys of one bulk operation, such as an import or a restore. */
 export class BulkAccess {
-  readonly #engine: Pick<Engine, 'execute'>;
+  readonly #engine: Pick<Engine, 'execute' | 'clock'>;
   readonly #fallback: boolean;
-  readonly #nowMs: () => number;
   #skipQuorumUntilMs = Number.NEGATIVE_INFINITY;
 
-  constructor(engine: Pick<Engine, 'execute'>, fallback: boolean, nowMs = () => performance.now()) {
+  constructor(engine: Pick<Engine, 'execute' | 'clock'>, fallback: boolean) {
     this.#engine = engine;
-    this.#nowMs = nowMs;
     this.#fallback = fallback;
   }
 
@@ -80,11 +78,12 @@ export class BulkAccess {
   ): Promise<Extract<Outcome, { readonly kind: Kind }>> {
     const run = async (command: Command) => expect(await executeWithRetry(this.#engine, command), kind);
     if (!this.#fallback) return run(withQuorum);
-    if (this.#nowMs() < this.#skipQuorumUntilMs) return run(withoutQuorum);
+    const { clock } = this.#engine;
+    if (clock.nowMs() < this.#skipQuorumUntilMs) return run(withoutQuorum);
     return orWithoutQuorum(
       () => run(withQuorum),
       () => {
-        this.#skipQuorumUntilMs = this.#nowMs() + SKIP_QUORUM_MS;
+        this.#skipQuorumUntilMs = clock.nowMs() + SKIP_QUORUM_MS;
         return run(withoutQuorum);
       },
     );

@@ -1,9 +1,9 @@
 /** Tracks the exports and imports that windows are running. */
 import { randomBytes } from 'node:crypto';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { ApiError } from '../../contract/api-error.ts';
 import type { ExportPart, ImportPart, ImportReport, SheetPart } from '../../contract/index.ts';
 import { t } from '../../shared/messages/errors.ts';
+import { type Cancel, type Clock, within } from '../runtime/clock.ts';
 
 /** A transfer without calls for this long is stopped, because its page has probably closed. */
 export const IDLE_TIMEOUT_MS = 60_000;
@@ -33,18 +33,26 @@ interface SheetImport extends Transfer {
 
 /** All kinds of transfer, under one shared limit. */
 export class WindowTransfers {
-  readonly #isFull = (): boolean => this.exports.size + this.imports.size + this.sheets.size >= WINDOW_TRANSFERS_MAX;
-  readonly exports: OpenTransfers<Export> = new OpenTransfers(this.#isFull);
-  readonly imports: OpenTransfers<BackupImport> = new OpenTransfers(this.#isFull);
-  readonly sheets: OpenTransfers<SheetImport> = new OpenTransfers(this.#isFull);
+  readonly exports: OpenTransfers<Export>;
+  readonly imports: OpenTransfers<BackupImport>;
+  readonly sheets: OpenTransfers<SheetImport>;
+
+  constructor(clock: Clock) {
+    const isFull = (): boolean => this.exports.size + this.imports.size + this.sheets.size >= WINDOW_TRANSFERS_MAX;
+    this.exports = new OpenTransfers(clock, isFull);
+    this.imports = new OpenTransfers(clock, isFull);
+    this.sheets = new OpenTransfers(clock, isFull);
+  }
 }
 
 /** The transfers of one kind, by id. Idle transfers expire. */
 class OpenTransfers<T extends Transfer> {
-  readonly #all = new Map<string, { readonly transfer: T; readonly timer: NodeJS.Timeout; isBusy: boolean }>();
+  readonly #all = new Map<string, { readonly transfer: T; cancelExpiry: Cancel; isBusy: boolean }>();
+  readonly #clock: Clock;
   readonly #isFull: () => boolean;
 
-  constructor(isFull: () => boolean) {
+  constructor(clock: Clock, isFull: () => boolean) {
+    this.#clock = clock;
     this.#isFull = isFull;
   }
 
@@ -56,12 +64,7 @@ class OpenTransfers<T extends Transfer> {
   add(transfer: T): { readonly transferId: string } {
     if (this.#isFull()) throw new ApiError('OVERLOADED', t.phrase('tooManyTransfers'));
     const id = randomBytes(ID_BYTES).toString('hex');
-    const timer = setTimeout(() => {
-      if (this.#all.get(id)?.isBusy === true) timer.refresh();
-      else void this.take(id).stop();
-    }, IDLE_TIMEOUT_MS);
-    timer.unref();
-    this.#all.set(id, { transfer, timer, isBusy: false });
+    this.#all.set(id, { transfer, cancelExpiry: this.#expire(id), isBusy: false });
     return { transferId: id };
   }
 
@@ -71,6 +74,7 @@ class OpenTransfers<T extends Transfer> {
     if (found === undefined) throw gone();
     if (found.isBusy) throw new ApiError('BAD_REQUEST', 'One piece at a time.');
     found.isBusy = true;
+    found.cancelExpiry();
     try {
       const part = await ask(found.transfer);
       if (part.isDone) this.#forget(id);
@@ -82,7 +86,7 @@ class OpenTransfers<T extends Transfer> {
       throw error;
     } finally {
       found.isBusy = false;
-      found.timer.refresh();
+      if (this.#all.has(id)) found.cancelExpiry = this.#expire(id);
     }
   }
 
@@ -94,8 +98,12 @@ class OpenTransfers<T extends Transfer> {
     return found.transfer;
   }
 
+  #expire(id: string): Cancel {
+    return this.#clock.after(IDLE_TIMEOUT_MS, () => void this.take(id).stop());
+  }
+
   #forget(id: string): void {
-    clearTimeout(this.#all.get(id)?.timer);
+    this.#all.get(id)?.cancelExpiry();
     this.#all.delete(id);
   }
 }
@@ -105,12 +113,6 @@ function gone(): ApiError {
 }
 
 /** Waits for `work`, but at most `PART_MS`. Rejects if `work` rejects in that time. */
-export async function withinPart(work: Promise<unknown> | undefined): Promise<void> {
-  if (work === undefined) return;
-  const late = new AbortController();
-  try {
-    await Promise.race([work, sleep(PART_MS, undefined, { signal: late.signal }).catch(() => undefined)]);
-  } finally {
-    late.abort();
-  }
+export async function withinPart(clock: Clock, work: Promise<unknown> | undefined): Promise<void> {
+  if (work !== undefined) await within(clock, PART_MS, work);
 }

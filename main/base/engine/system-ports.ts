@@ -1,21 +1,20 @@
-/** The engine's clock and randomness ports, backed by the system. */
+/** The engine's clock and randomness ports. */
 import { randomFillSync } from 'node:crypto';
-import type { Clock, Random } from '../../../p2p/index.ts';
+import type { Clock as EngineClock, Random } from '../../../p2p/index.ts';
+import type { Cancel, Clock } from '../runtime/clock.ts';
 
-/** The longest delay that `setTimeout` accepts. */
-const DELAY_MAX_MS = 2 ** 31 - 1;
-
-export function systemClock(): Clock & { stop(): void } {
-  let timer: NodeJS.Timeout | undefined;
+/** Adapts the member's clock to the engine, which has a single timer. */
+export function engineClock(clock: Clock): EngineClock & { stop(): void } {
+  let cancel: Cancel | undefined;
   return {
-    wallMs: () => Date.now(),
-    nowMs: () => performance.now(),
+    wallMs: () => clock.wallMs(),
+    nowMs: () => clock.nowMs(),
     wakeAt: (atMs, wake) => {
-      clearTimeout(timer);
-      timer = setTimeout(wake, Math.min(DELAY_MAX_MS, Math.max(0, Math.ceil(atMs - performance.now()))));
+      cancel?.();
+      cancel = clock.after(atMs - clock.nowMs(), wake);
     },
     afterTurn: (run) => void setImmediate(run),
-    stop: () => clearTimeout(timer),
+    stop: () => cancel?.(),
   };
 }
 

@@ -3,6 +3,7 @@ import { isUtf8 } from 'node:buffer';
 import { pipeline, Readable } from 'node:stream';
 import zlib from 'node:zlib';
 import { fromRandomAccessReaderPromise, getFileNameLowLevel, RandomAccessReader, type Entry } from 'yauzl';
+import { messageOf } from '../../shared/message-of.ts';
 
 /** Bytes that can be read at any position. */
 export interface ByteSource {
@@ -161,7 +162,3 @@ const crc32 =
   (zlib as Partial<typeof zlib>).crc32 ??
   ((bytes: Buffer, start: number): number =>
     ~bytes.reduce((crc, byte) => (CRC_TABLE[(crc ^ byte) & 0xff] ?? 0) ^ (crc >>> 8), ~start) >>> 0);
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
-}

@@ -25,7 +25,7 @@ import { decode, encode, join, withoutRemoved, type Registers } from './register
 import { SchemaDraft, schemaOf } from './schema-draft.ts';
 import { COLUMNS_MAX, VIEWS_MAX } from './validation.ts';
 
-export type SchemaEngine = Pick<Engine, 'execute'>;
+export type SchemaEngine = Pick<Engine, 'execute' | 'clock'>;
 
 export interface Access {
   /** Uses a quorum if one is reachable. By default, only this device is waited for. */

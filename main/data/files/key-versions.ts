@@ -7,7 +7,7 @@ import { expect } from '../../base/engine/outcomes.ts';
 import { type Manifest, manifestsIn } from '../../base/formats/manifest.ts';
 
 export interface SweeperInit {
-  readonly engine: Pick<Engine, 'execute' | 'members'>;
+  readonly engine: Pick<Engine, 'execute' | 'clock' | 'members'>;
   readonly self: string;
   /** The time by which notes age. It is unaffected by a clock that temporarily runs a month ahead. */
   readonly earliestMs: () => number;
@@ -35,7 +35,7 @@ const GONE: ReadonlySet<string> = new Set(['left', 'removed']);
  * @throws ApiError `QUORUM_UNREACHABLE`.
  */
 export async function versionsUnder(
-  engine: Pick<Engine, 'execute'>,
+  engine: Pick<Engine, 'execute' | 'clock'>,
   { bucket, key }: KeyName,
   r: 'one' | 'quorum',
 ): Promise<KeyVersions> {

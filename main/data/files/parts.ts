@@ -17,7 +17,7 @@ import { Semaphore } from './semaphore.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { t } from '../../shared/messages/errors.ts';
 
-export type PartsEngine = Pick<Engine, 'execute' | 'bucketSettings' | 'nameOf'>;
+export type PartsEngine = Pick<Engine, 'execute' | 'clock' | 'bucketSettings' | 'nameOf'>;
 
 export interface Writing {
   /** The required copies: a number, or `any` to accept a local-only write. Defaults to a majority of the owners. */

@@ -16,7 +16,7 @@ import { type MovePorts, storedContext, withContexts } from '../moves/move-log.t
 import { isRecordId } from '../../shared/record-id.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 
-export type IdEngine = Pick<Engine, 'execute' | 'bucketSettings'>;
+export type IdEngine = Pick<Engine, 'execute' | 'clock' | 'bucketSettings'>;
 
 /** A record at a key. */
 export interface Sighting extends KeyName {

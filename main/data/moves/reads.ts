@@ -15,7 +15,7 @@ import { isDeparture } from './writes.ts';
 type Merge = NonNullable<HistoryOutcome['merge']>;
 
 /** Moves always use the offline fallback. */
-export function movePortsOf(engine: Pick<Engine, 'execute' | 'bucketSettings'>): MovePorts {
+export function movePortsOf(engine: Pick<Engine, 'execute' | 'clock' | 'bucketSettings'>): MovePorts {
   return {
     keys: new BulkAccess(engine, true),
     settingsOf: (bucket) => engine.bucketSettings(bucket),

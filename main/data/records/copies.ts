@@ -11,7 +11,7 @@ const AT_ONCE = 8;
 
 /** Omits keys whose placement cannot be queried. */
 export async function readCopies(
-  engine: Pick<Engine, 'execute'>,
+  engine: Pick<Engine, 'execute' | 'clock'>,
   bucket: string,
   keys: readonly string[],
 ): Promise<readonly KeyCopies[]> {
@@ -21,7 +21,7 @@ export async function readCopies(
 }
 
 async function countCopies(
-  engine: Pick<Engine, 'execute'>,
+  engine: Pick<Engine, 'execute' | 'clock'>,
   bucket: string,
   key: string,
 ): Promise<KeyCopies | undefined> {

@@ -16,10 +16,10 @@ export const ASKED_BUCKET = 'Ringleaf: every device';
 /** Time limit for adding up the size of the folders. */
 const COUNT_MS = 3_000;
 
-type Commands = Pick<Engine, 'execute' | 'bucketSettings'>;
+type Commands = Pick<Engine, 'execute' | 'clock' | 'bucketSettings'>;
 
 /** Whether the bucket has neither keys nor settings. */
-export async function isNewBucket(engine: Pick<Engine, 'execute'>, bucket: string): Promise<boolean> {
+export async function isNewBucket(engine: Pick<Engine, 'execute' | 'clock'>, bucket: string): Promise<boolean> {
   const { buckets, configured } = expect(await engine.execute({ kind: 'buckets' }), 'buckets');
   return !buckets.includes(bucket) && !configured.some((one) => one.bucket === bucket);
 }

@@ -20,7 +20,7 @@ export function madeFolders(engine: Pick<Engine, 'bucketsWithSettings'>): readon
 
 /** @throws ApiError `BAD_REQUEST` if the name is too long for the marker's prefix, or `STORE_READ_ONLY`. */
 export async function keepFolder(
-  engine: Pick<Engine, 'execute' | 'bucketSettings'>,
+  engine: Pick<Engine, 'execute' | 'clock' | 'bucketSettings'>,
   bucket: string,
   isKept: boolean,
 ): Promise<void> {

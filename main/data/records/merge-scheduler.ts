@@ -27,6 +27,7 @@ import type {
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { MERGED } from '../../../p2p/write-id.ts';
+import { keyId } from '../../shared/same-key.ts';
 
 export interface MergePorts {
   readonly self: MemberId;
@@ -140,7 +141,7 @@ export class MergeScheduler {
   }
 
   #after(ms: number, name: KeyName): void {
-    const id = idOf(name);
+    const id = keyId(name);
     if (this.#isStopped || this.#waiting.has(id) || this.#waiting.size >= WAITING_MAX) return;
     this.#waiting.set(
       id,
@@ -168,7 +169,7 @@ export class MergeScheduler {
   #mergeIfLeft(name: KeyName, done: Done): void {
     this.#read({ kind: 'get', ...name, r: 'one', isHere: true }, (own) => {
       if (own?.siblings.length !== 1) return this.#merge(name, done);
-      this.#retries.delete(idOf(name));
+      this.#retries.delete(keyId(name));
       done(true);
     });
   }
@@ -185,7 +186,7 @@ export class MergeScheduler {
       settling.then(
         ({ state, read: settled, marks }) => {
           if (state === 'waiting') return retry();
-          this.#retries.delete(idOf(name));
+          this.#retries.delete(keyId(name));
           return state === 'one-note' ? this.#mergeRead(name, settled, done, marks) : done(false);
         },
         (error: unknown) => {
@@ -198,7 +199,7 @@ export class MergeScheduler {
 
   /** The writes of a move arrive in any order, and the last one causes no notice for this key. */
   #retry(name: KeyName): void {
-    const id = idOf(name);
+    const id = keyId(name);
     const tries = this.#retries.get(id) ?? 0;
     const waitMs = RETRY_MS[tries];
     if (waitMs === undefined || this.#retries.size >= WAITING_MAX) this.#retries.delete(id);
@@ -253,9 +254,9 @@ export class MergeScheduler {
   #mayAgain(name: KeyName): boolean {
     const nowMs = this.#ports.nowMs();
     for (const [id, times] of this.#merged) if ((times.at(-1) ?? 0) < nowMs - MINUTE_MS) this.#merged.delete(id);
-    const times = (this.#merged.get(idOf(name)) ?? []).filter((ms) => ms >= nowMs - MINUTE_MS);
+    const times = (this.#merged.get(keyId(name)) ?? []).filter((ms) => ms >= nowMs - MINUTE_MS);
     if (times.length >= MERGES_A_MINUTE) return false;
-    this.#merged.set(idOf(name), [...times, nowMs]);
+    this.#merged.set(keyId(name), [...times, nowMs]);
     return true;
   }
 
@@ -307,8 +308,4 @@ function idOfMerge(siblings: readonly ReadSibling[], { value, contentType }: Mer
       .update(JSON.stringify([dots, contentType, value]))
       .digest('base64url')
   );
-}
-
-function idOf({ bucket, key }: KeyName): string {
-  return `${bucket}\0${key}`;
 }

@@ -14,11 +14,11 @@ export type IsEmptied = (bucket: string, row: Pick<IndexEntry, 'key' | 'live' | 
 const CHECKED_AFTER_MS = 30 * 24 * 3_600_000;
 
 export class EmptiedRows {
-  readonly #engine: Pick<Engine, 'execute' | 'earliestMs'>;
+  readonly #engine: Pick<Engine, 'execute' | 'clock' | 'earliestMs'>;
   readonly #records: TrashRecords;
   #stored: Promise<ReadonlySet<string>> | undefined;
 
-  constructor(engine: Pick<Engine, 'execute' | 'earliestMs'>, records: TrashRecords) {
+  constructor(engine: Pick<Engine, 'execute' | 'clock' | 'earliestMs'>, records: TrashRecords) {
     this.#engine = engine;
     this.#records = records;
   }

@@ -14,20 +14,20 @@ const GRACE_MS = 24 * 3_600_000;
 const BATCH = 256;
 
 export class ReceivedMarkers {
-  readonly #engine: Pick<Engine, 'execute' | 'earliestMs'>;
+  readonly #engine: Pick<Engine, 'execute' | 'clock' | 'earliestMs'>;
   readonly #store: Pick<Store, 'meta' | 'commit'>;
   readonly #markers = new Map<string, Marker>();
   /** By marker, the keys that this device may still have forgotten versions of. */
   readonly #unswept = new Map<string, readonly RowName[]>();
 
-  private constructor(engine: Pick<Engine, 'execute' | 'earliestMs'>, store: Pick<Store, 'meta' | 'commit'>) {
+  private constructor(engine: Pick<Engine, 'execute' | 'clock' | 'earliestMs'>, store: Pick<Store, 'meta' | 'commit'>) {
     this.#engine = engine;
     this.#store = store;
   }
 
   /** Call this before the network starts, so that no peer can give forgotten versions back. */
   static async open(
-    engine: Pick<Engine, 'execute' | 'earliestMs'>,
+    engine: Pick<Engine, 'execute' | 'clock' | 'earliestMs'>,
     store: Pick<Store, 'meta' | 'commit'>,
   ): Promise<ReceivedMarkers> {
     const received = new ReceivedMarkers(engine, store);

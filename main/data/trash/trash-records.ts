@@ -69,10 +69,10 @@ function decode<Schema extends v.GenericSchema>(
 
 /** Reads this device's copy of the bucket, and writes without waiting for other devices. */
 export class TrashRecords {
-  readonly #engine: Pick<Engine, 'execute'>;
+  readonly #engine: Pick<Engine, 'execute' | 'clock'>;
   readonly #store: Pick<Store, 'list'>;
 
-  constructor(engine: Pick<Engine, 'execute'>, store: Pick<Store, 'list'>) {
+  constructor(engine: Pick<Engine, 'execute' | 'clock'>, store: Pick<Store, 'list'>) {
     this.#engine = engine;
     this.#store = store;
   }

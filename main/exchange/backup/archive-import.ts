@@ -5,8 +5,10 @@ import { ApiError, errorBody } from '../../contract/api-error.ts';
 import type { ImportPart, ImportReport } from '../../contract/index.ts';
 import { withinPart, type Transfer } from '../../base/engine/open-transfers.ts';
 import { startImport, type ImportChoice, type Importing } from './transfer-import.ts';
+import type { Clock } from '../../base/runtime/clock.ts';
 
 export class ArchiveImport implements Transfer {
+  readonly #clock: Clock;
   readonly #importing: Importing;
   readonly #records: StoredRecords;
   readonly #stopped = new AbortController();
@@ -17,6 +19,7 @@ export class ArchiveImport implements Transfer {
   /** @param onWhole Called if the team has every record at the end. Its failure is ignored. */
   constructor(engine: Engine, records: StoredRecords, options: ImportChoice, onWhole?: () => Promise<void>) {
     this.#records = records;
+    this.#clock = engine.clock;
     this.#importing = startImport(engine, bytesOf(records, this.#stopped.signal), options);
     this.#done = this.#importing.done.then(async (report) => {
       if (isWhole(this.#withDamaged(report))) await onWhole?.().catch(() => undefined);
@@ -33,7 +36,7 @@ export class ArchiveImport implements Transfer {
 
   /** @throws if reading the store fails. */
   async feed(): Promise<ImportPart> {
-    await withinPart(this.#done);
+    await withinPart(this.#clock, this.#done);
     return { report: this.#withDamaged(this.#importing.soFar()), hasRoom: false, isDone: this.#isOver };
   }
 

@@ -8,6 +8,7 @@ import { WINDOW_TRANSFERS_MAX, withinPart } from '../../base/engine/open-transfe
 import { t as errors } from '../../shared/messages/errors.ts';
 import { t } from '../../shared/messages/exports.ts';
 import type { Team } from './source.ts';
+import { systemClock } from '../../base/runtime/clock.ts';
 
 const FINISHED_MAX = 20;
 
@@ -57,7 +58,7 @@ export class FolderExports {
 
   async progress(id: string): Promise<FolderExport> {
     const { ended, info } = this.#run(id);
-    await withinPart(ended);
+    await withinPart(systemClock, ended);
     return info();
   }
 

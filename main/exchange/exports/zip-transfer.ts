@@ -4,10 +4,12 @@ import { withinPart, type Export } from '../../base/engine/open-transfers.ts';
 import type { Selection } from './index.ts';
 import type { PlainExport } from './plain-export.ts';
 import type { Team } from './source.ts';
+import type { Clock } from '../../base/runtime/clock.ts';
 
 const PART_BYTES = 768 * 1024;
 
 export class ZipTransfer implements Export {
+  readonly #clock: Clock;
   readonly #stopping = new AbortController();
   readonly #opened: Promise<{ readonly exported: PlainExport; readonly zip: AsyncGenerator<Uint8Array, void> }>;
   readonly #chunks: Uint8Array[] = [];
@@ -16,6 +18,7 @@ export class ZipTransfer implements Export {
   #isDone = false;
 
   constructor(team: Team, selection: Selection) {
+    this.#clock = team.engine.clock;
     this.#opened = import('./index.ts').then(({ plainExport, zipOf }) => {
       const exported = plainExport(team, selection, this.#stopping.signal);
       return { exported, zip: zipOf(exported.files('zip')) };
@@ -27,7 +30,7 @@ export class ZipTransfer implements Export {
   async next(): Promise<ExportPart> {
     const { exported, zip } = await this.#opened;
     this.#reading ??= this.#read(zip).then(() => (this.#reading = undefined));
-    await withinPart(this.#reading);
+    await withinPart(this.#clock, this.#reading);
     const { keys, total, missing, maybeStale, away } = exported.report;
     return {
       text: Buffer.concat(this.#chunks.splice(0)).toString('base64'),

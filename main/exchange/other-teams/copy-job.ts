@@ -18,6 +18,7 @@ import { t } from '../../shared/messages/teams.ts';
 import type { CopyPorts, CopyTeam } from './ports.ts';
 import { onlyInTarget, removeCopied, restoreRemoved, type Removal } from './removal.ts';
 import { Selection, targetOf, type CopiedKey, type Selected } from './selection.ts';
+import { systemClock } from '../../base/runtime/clock.ts';
 
 export interface CopyRecord {
   readonly version: 1;
@@ -125,7 +126,7 @@ export class CopyJob {
   }
 
   async progress(): Promise<TeamCopy> {
-    await withinPart(this.#work);
+    await withinPart(systemClock, this.#work);
     return this.info;
   }
 

@@ -15,6 +15,7 @@ import { beginBucket } from '../../data/records/everywhere.ts';
 import { PART_MS, withinPart, type Transfer } from '../../base/engine/open-transfers.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { t } from '../../shared/messages/sheets.ts';
+import type { Clock } from '../../base/runtime/clock.ts';
 
 const PART_BYTES = 768 * 1024;
 /** The number of example values per column. */
@@ -50,7 +51,7 @@ export class SheetImportTransfer implements Transfer {
       throw new ApiError('VALUE_TOO_LARGE', t.phrase('fileTooLarge', { bytes: String(SHEET_BYTES_MAX) }));
     if (bytes !== undefined) this.#pieces.push(bytes);
     if (isLast) this.#running ??= this.#run();
-    await withinPart(this.#running);
+    await withinPart(this.#engine.clock, this.#running);
     return {
       ...this.#seen,
       done: this.#done,
@@ -145,6 +146,7 @@ export interface SheetExportOptions {
 }
 
 export class SheetExport implements Transfer {
+  readonly #clock: Clock;
   readonly #reading: Promise<void>;
   /** `undefined` until all records are read. */
   #chunks: AsyncIterator<Uint8Array, void> | undefined;
@@ -153,13 +155,14 @@ export class SheetExport implements Transfer {
   #isStopped = false;
 
   constructor(engine: Engine, options: SheetExportOptions) {
+    this.#clock = engine.clock;
     this.#reading = this.#read(engine, options);
     // The next call of `next()` throws the error.
     this.#reading.catch(() => undefined);
   }
 
   async next(): Promise<ExportPart> {
-    await withinPart(this.#reading);
+    await withinPart(this.#clock, this.#reading);
     const chunks: Uint8Array[] = [];
     let isDone = false;
     const dueMs = performance.now() + PART_MS;

@@ -27,8 +27,8 @@ import { CALLS, type CallHost } from './calls.ts';
 /** The member as the API sees it, with or without a team. `member/` implements it. */
 export type Backend = CallHost & {
   readonly metrics: Metrics;
-  /** Subscribes to changes of the pairing state. Returns a function that unsubscribes. */
-  onDoor(handler: () => void): () => void;
+  /** Subscribes to the events that features emit. Returns a function that unsubscribes. */
+  onEvent(handler: (event: ApiEvent) => void): () => void;
   /** Subscribes to this device entering or leaving a team. Returns a function that unsubscribes. */
   onTeam(handler: () => void): () => void;
 };
@@ -118,29 +118,16 @@ function subscribe(backend: Backend, handler: (event: ApiEvent) => void): () => 
   const listen = (): (() => void) | undefined => {
     const stopEngine = backend.engine()?.onNotice((notice) => handler(toApiEvent(notice)));
     if (stopEngine === undefined) return undefined;
-    const stopJobs = backend.session.jobs.onChange((job) => handler({ type: 'job', job }));
-    const stopLocal = backend.session.local.onChange(() => handler({ type: 'local' }));
-    const stopMirrors = backend.session.mirrors.onChange(() => handler({ type: 'mirrors' }));
-    const stopDue = backend.session.reminders.onChange(() => handler({ type: 'due' }));
-    const stopTrash = backend.session.emptyings.onChange(() => handler({ type: 'trash' }));
-    const stopKept = backend.session.kept.onChange(() => handler({ type: 'members' }));
     const stopSchemas = backend.engine()?.onKeyChange(COLUMNS_BUCKET, (bucket) => handler({ type: 'schema', bucket }));
     return () => {
       stopSchemas?.();
-      stopLocal();
-      stopMirrors();
       stopEngine();
-      stopDue();
-      stopTrash();
-      stopKept();
-      stopJobs();
     };
   };
   let stopNotices = listen();
   const stopActivity = backend.activity.onChange(() => handler({ type: 'activity' }));
-  const stopDoor = backend.onDoor(() => handler({ type: 'door' }));
+  const stopFeatures = backend.onEvent(handler);
   const stopPhones = backend.phones.onChange(() => handler({ type: 'phones' }));
-  const stopEdits = backend.editing.onChange((failed) => handler({ type: 'edits', failed }));
   const stopTeam = backend.onTeam(() => {
     // Each team has its own engine.
     stopNotices?.();
@@ -149,10 +136,9 @@ function subscribe(backend: Backend, handler: (event: ApiEvent) => void): () => 
   });
   return () => {
     stopTeam();
-    stopDoor();
+    stopFeatures();
     stopActivity();
     stopPhones();
-    stopEdits();
     stopNotices?.();
   };
 }

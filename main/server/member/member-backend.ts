@@ -9,6 +9,7 @@ import type { NetworkFacts } from '../../contract/doctor-facts.ts';
 import type {
   Access,
   AccessInfo,
+  ApiEvent,
   InviteFacts,
   KeyChoice,
   LeaveResult,
@@ -31,7 +32,7 @@ import { SheetExport } from '../../exchange/sheets/sheet-transfers.ts';
 import { ActivityLog } from '../status/activity.ts';
 import { fileMode, httpTokenFile } from '../../base/device/data-dir.ts';
 import type { TeamCredentials, Engine, Parts, Profile } from '../../base/engine/engine.ts';
-import type { Log } from '../../base/runtime/scope.ts';
+import { type Log, Scope } from '../../base/runtime/scope.ts';
 import { Entering } from './entering.ts';
 import { type Keychain, protectionOf } from '../../base/device/key-secrets.ts';
 import { createMetrics, type Metrics } from '../status/metrics.ts';
@@ -81,24 +82,25 @@ export interface MemberBackend extends Backend {
 /** Creates the backend, and resumes the stored team if there is one. */
 export async function openBackend(init: BackendInit): Promise<MemberBackend> {
   const desk = new LocalBackend(init);
-  await desk.resume();
+  await desk.scope.start(() => desk.resume());
   return desk;
 }
 
 class LocalBackend implements MemberBackend {
+  readonly scope: Scope;
   readonly metrics: Metrics;
   readonly editing: Editing;
   readonly backups: DailyBackups;
   readonly activity = new ActivityLog(Date.now);
   readonly links = new FileLinks();
   readonly manifests = new Map<string, Manifest>();
-  readonly transfers = new WindowTransfers();
+  readonly transfers: WindowTransfers;
   readonly exportSheet: Backend['exportSheet'] = (engine, selection) => new SheetExport(engine, selection);
   readonly exportZip: Backend['exportZip'] = (engine, selection) =>
     new ZipTransfer({ engine, files: this.session.files }, selection);
   readonly folderExports = new FolderExports((...line) => this.#init.log(...line));
   readonly #init: BackendInit;
-  readonly #doorHandlers = new Set<() => void>();
+  readonly #handlers = new Set<(event: ApiEvent) => void>();
   readonly #newcomer: PairingGuest;
   readonly #stay: TeamLifecycle;
   readonly #entering: Entering;
@@ -108,6 +110,13 @@ class LocalBackend implements MemberBackend {
   constructor(init: BackendInit) {
     this.#init = init;
     const { parts, options, seat, names, log } = init;
+    const scope = new Scope({
+      clock: parts.clock,
+      log,
+      emit: (event) => this.#handlers.forEach((handler) => handler(event)),
+    });
+    this.scope = scope;
+    this.transfers = new WindowTransfers(scope.clock);
     this.#newcomer = new PairingGuest({
       parts,
       log,
@@ -121,14 +130,11 @@ class LocalBackend implements MemberBackend {
       engine: () => this.engine(),
       backup: () => this.backups.summary(),
     });
-    this.#stay = new TeamLifecycle({
+    this.#stay = new TeamLifecycle(scope, {
       ...init,
       activity: this.activity,
       trace: (event) => this.metrics.observeTrace(event),
       onStarted: () => this.#newcomer.stopDiscovery(),
-      onDoor: () => {
-        for (const handler of this.#doorHandlers) handler();
-      },
     });
     this.editing = new Editing({
       dataDir: options.dataDir,
@@ -142,6 +148,11 @@ class LocalBackend implements MemberBackend {
         return { id: session.charter.team.id, engine: session.engine, moves: session.moves, files: session.files };
       },
     });
+    scope.onStop(() => this.editing.stop());
+    scope.onStop(this.editing.onChange((failed) => scope.emit({ type: 'edits', failed })));
+
+    scope.onStop(() => this.folderExports.stopAll());
+
     this.backups = new DailyBackups({
       dataDir: options.dataDir,
       log,
@@ -154,6 +165,9 @@ class LocalBackend implements MemberBackend {
         return { id, name, memberId: this.memberId, deviceName: this.name, engine: session.engine };
       },
     });
+    scope.onStop(() => this.backups.stop());
+
+    scope.onStop(() => this.#newcomer.stop());
     this.#entering = new Entering({
       parts,
       options,
@@ -301,9 +315,9 @@ class LocalBackend implements MemberBackend {
     return this.#newcomer;
   }
 
-  onDoor(handler: () => void): () => void {
-    this.#doorHandlers.add(handler);
-    return () => void this.#doorHandlers.delete(handler);
+  onEvent(handler: (event: ApiEvent) => void): () => void {
+    this.#handlers.add(handler);
+    return () => void this.#handlers.delete(handler);
   }
 
   readInvite(invite: string): InviteFacts {
@@ -332,12 +346,8 @@ class LocalBackend implements MemberBackend {
     return this.#stay.onTeam(handler);
   }
 
-  async stop(): Promise<void> {
-    this.#newcomer.stop();
-    await this.backups.stop();
-    await this.folderExports.stopAll();
-    await this.editing.stop();
-    await this.#stay.stop();
+  stop(): Promise<void> {
+    return this.scope.stop();
   }
 
   async #rename(change: NameChange): Promise<void> {

@@ -33,6 +33,7 @@ import type { Teams } from '../../exchange/other-teams/calls.ts';
 import { startMember, type Member } from './member.ts';
 import { realParts } from './parts.ts';
 import { offer, TeamSlot } from './team-slot.ts';
+import { messageOf } from '../../shared/message-of.ts';
 
 export interface GroupInit {
   readonly options: StartOptions;
@@ -264,8 +265,4 @@ export class MemberGroup implements TeamDispatches {
       this.#saved = text;
     });
   }
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

@@ -40,6 +40,7 @@ import { realParts } from './parts.ts';
 import { peerWarnings } from '../../base/device/peer-address.ts';
 import { StartError } from '../../base/engine/start-error.ts';
 import { openBackend, type MemberBackend } from './member-backend.ts';
+import { messageOf } from '../../shared/message-of.ts';
 
 export interface ReadyLine {
   readonly event: 'ready';
@@ -269,8 +270,4 @@ function packageVersion(): string {
   const manifest: unknown = JSON.parse(readFileSync(PACKAGE_FILE, 'utf8'));
   const found = typeof manifest === 'object' && manifest !== null && 'version' in manifest ? manifest.version : '';
   return typeof found === 'string' ? found : '';
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

@@ -26,13 +26,14 @@ import type { StoredCredentials } from '../../base/device/team-credentials.ts';
 import type { TeamCredentials, Engine, Identity, Membership, MembershipInit, Parts } from '../../base/engine/engine.ts';
 import type { Log } from '../../base/runtime/scope.ts';
 import { inheritedHints, withInherited } from '../status/inherited-hints.ts';
-import { systemClock, systemRandom } from '../../base/engine/system-ports.ts';
+import { engineClock, systemRandom } from '../../base/engine/system-ports.ts';
 import { t } from '../../shared/messages/errors.ts';
+import { type Clock, systemClock } from '../../base/runtime/clock.ts';
 
 /** Maps each signer to its key pair, which only the network needs. */
 const netIdentities = new WeakMap<Signer, NetIdentity>();
 
-const fixedParts: Omit<Parts, 'openMembership'> = {
+const fixedParts: Omit<Parts, 'clock' | 'foundTeam' | 'openMembership'> = {
   openStore: (dir) => openStore({ dir }),
 
   openKey: async (dataDir, openers) => {
@@ -50,14 +51,6 @@ const fixedParts: Omit<Parts, 'openMembership'> = {
   },
 
   newIdentity: async () => known(await newIdentity()),
-
-  foundTeam: ({ identity, name, partitions }) => {
-    const { signer } = identity;
-    const nonce = new Uint8Array(randomBytes(TEAM_NONCE_BYTES));
-    const team = foundTeam({ name, partitions, founder: signer.member, nonce });
-    const admission = admitMember(team, signer, signer.member, Date.now());
-    return charterOf({ team, admission, firstStatus: 'up', introduced: [] });
-  },
 
   readCharter: (bytes, { signer }) => {
     const facts = decodeCredentials(bytes);
@@ -156,22 +149,33 @@ const fixedParts: Omit<Parts, 'openMembership'> = {
 export const realParts = partsWith(DEFAULT_CONFIG);
 
 /** @param config The engine's configuration. Tests override it to shorten month-long timeouts. */
-export function partsWith(config: NodeConfig): Parts {
-  return { ...fixedParts, openMembership: (init) => openMembership(init, config) };
+export function partsWith(config: NodeConfig, clock: Clock = systemClock): Parts {
+  return {
+    ...fixedParts,
+    clock,
+    foundTeam: ({ identity: { signer }, name, partitions }) => {
+      const nonce = new Uint8Array(randomBytes(TEAM_NONCE_BYTES));
+      const team = foundTeam({ name, partitions, founder: signer.member, nonce });
+      const admission = admitMember(team, signer, signer.member, clock.wallMs());
+      return charterOf({ team, admission, firstStatus: 'up', introduced: [] });
+    },
+    openMembership: (init) => openMembership(init, config, clock),
+  };
 }
 
 async function openMembership(
   { charter, identity, profile, version, store, trace, setAside }: MembershipInit,
   config: NodeConfig,
+  clock: Clock,
 ): Promise<Membership> {
   const { team, ...admitted } = decodeCredentials(charter.bytes);
-  const clock = systemClock();
+  const timer = engineClock(clock);
   const { signer } = identity;
   const driver = await Driver.start({
     team,
     profile: { ...profile, ...admitted },
     store,
-    clock,
+    clock: timer,
     random: systemRandom(),
     signer,
     config,
@@ -185,6 +189,7 @@ async function openMembership(
   const members: Engine['members'] = () =>
     driver.members().map((snapshot) => ({ ...snapshot, hintsFor: hintsFor(snapshot.record.member) }));
   const engine: Engine = {
+    clock,
     execute: (command) => driver.execute(command),
     onNotice: (handler) =>
       driver.onNotice((notice) => {
@@ -231,7 +236,7 @@ async function openMembership(
     },
     stop: () => {
       driver.stop();
-      clock.stop();
+      timer.stop();
       return Promise.resolve();
     },
   };
@@ -248,7 +253,14 @@ async function openMembership(
       if (isRemoved || !isActive(status) || access !== 'admin') return 'never';
       return record === undefined ? 'first' : 'again';
     },
-    admit: (joiner) => admitJoiner(team, signer, joiner, driver.records(), driver.statements()),
+    admit: (joiner) =>
+      admitJoiner(
+        team,
+        signer,
+        joiner,
+        { introduced: driver.records(), statements: driver.statements() },
+        clock.wallMs(),
+      ),
     attach: (transport, addresses) => driver.attach(transport, addresses),
     moved: (addresses) => driver.moved(addresses),
   };

@@ -8,7 +8,7 @@ import { moveBehind } from '../../data/moves/departures.ts';
 import { ActivityMoves } from '../status/activity-moves.ts';
 import { ActivityFile } from '../status/activity-file.ts';
 import type { TeamCredentials, Parts, Profile } from '../../base/engine/engine.ts';
-import type { Log } from '../../base/runtime/scope.ts';
+import type { Log, Scope } from '../../base/runtime/scope.ts';
 import { Leaving } from './leaving.ts';
 import type { StartOptions } from '../../base/device/options.ts';
 import type { OwnNames } from '../../base/device/own-names.ts';
@@ -27,14 +27,14 @@ export interface LifecycleInit {
   readonly log: Log;
   readonly activity: ActivityLog;
   readonly trace: (event: TraceEvent) => void;
-  /** Called when the pairing state changes. */
-  readonly onDoor: () => void;
   /** Called when the team's engine is ready. */
   readonly onStarted: () => void;
 }
 
 export class TeamLifecycle {
   readonly #init: LifecycleInit;
+  /** The parent of each session's scope. */
+  readonly #sessions: Scope;
   readonly #leaving: Leaving;
   readonly #activityFile: ActivityFile;
   readonly #handlers = new Set<() => void>();
@@ -45,9 +45,12 @@ export class TeamLifecycle {
   #renewing: Promise<void> | undefined;
   #isStopped = false;
 
-  constructor(init: LifecycleInit) {
+  constructor(scope: Scope, init: LifecycleInit) {
     this.#init = init;
     this.#activityFile = new ActivityFile(init.options.dataDir, init.activity, init.log);
+    scope.onStop(() => this.#activityFile.close());
+    this.#sessions = scope.child();
+    scope.onStop(() => this.#settle());
     this.#leaving = new Leaving({
       seat: init.seat,
       log: init.log,
@@ -95,7 +98,7 @@ export class TeamLifecycle {
   async start(charter: TeamCredentials): Promise<void> {
     const { seat, names, place, activity, onStarted, trace, ...rest } = this.#init;
     await this.#activityFile.open(charter.team.id);
-    const session = await startSession({
+    const session = await startSession(this.#sessions, {
       ...rest,
       charter,
       profile: { ...place, ...names.current },
@@ -144,14 +147,12 @@ export class TeamLifecycle {
     for (const handler of this.#handlers) handler();
   }
 
-  async stop(): Promise<void> {
+  async #settle(): Promise<void> {
     this.#isStopped = true;
     this.#init.seat.stopTrying();
     await this.#leaving.settled();
     await this.#renewing;
     this.#activityMoves?.stop();
-    await this.#session?.stop();
-    await this.#activityFile.close();
   }
 
   /**

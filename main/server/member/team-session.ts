@@ -39,7 +39,7 @@ import type {
   Profile,
   RunningHost,
 } from '../../base/engine/engine.ts';
-import type { Log } from '../../base/runtime/scope.ts';
+import type { Log, Scope } from '../../base/runtime/scope.ts';
 import { Emptyings } from '../../data/trash/emptyings.ts';
 import { ReceivedMarkers } from '../../data/trash/received-markers.ts';
 import { Invites } from '../../team/invites.ts';
@@ -95,8 +95,6 @@ export interface SessionInit {
   readonly trace: (event: TraceEvent) => void;
   /** Called if the store predates tombstones that the team has collected, and must be archived. */
   readonly setAside: (writes: readonly WritesOfActor[]) => void;
-  /** Called when the pairing state changes. */
-  readonly onDoor: () => void;
   /** Saves changed member records and the access log outside the store. */
   readonly remember: (records: readonly MemberRecord[], statements: Uint8Array) => Promise<void>;
 }
@@ -114,9 +112,13 @@ const REMEMBER_MS = 2_000;
 const DIALS_MAX = 4;
 
 /** Resolves when the engine is ready. The network starts in the background. */
-export async function startSession(init: SessionInit): Promise<TeamSession> {
+export function startSession(parent: Scope, init: SessionInit): Promise<TeamSession> {
+  return parent.child().start((scope) => startParts(scope, init));
+}
+
+async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession> {
   const { parts, charter, identity, store } = init;
-  const invites = new Invites(store, Date.now);
+  const invites = new Invites(store, () => scope.clock.wallMs());
   const kept = await SavedAddresses.open(store);
   const membership = await parts.openMembership({
     charter,
@@ -128,7 +130,23 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     setAside: init.setAside,
   });
   const { engine } = membership;
+  scope.onStop(async () => {
+    // A full disk must not prevent the caller from starting the next session.
+    if (engine.standing().status !== 'left')
+      await init
+        .remember(membership.records(), membership.statements())
+        .catch((error: unknown) => unwritten(init, error));
+  });
+  let network: LateNetwork | undefined;
+  const stopNetwork = async (): Promise<void> => {
+    const running = network;
+    network = undefined;
+    await running?.stop();
+  };
+  scope.onStop(stopNetwork);
+  scope.onStop(() => engine.stop());
   const level = new TeamLevel({ engine, team: charter.team.id, self: identity.signer.member });
+  scope.onStop(() => level.stop());
   if (isActive(engine.standing().status)) void level.announce();
   const received = await ReceivedMarkers.open(engine, store);
   const relay = await RelaySetting.open({ ...init, self: identity.signer.member, host: () => network?.host });
@@ -144,26 +162,20 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
       init.log('warn', 'Something else listens on the port of this device: it takes another one.', { lost });
     return joinNetwork(init, membership, { invites, level, kept, listen: plan.listen });
   };
-  let network: LateNetwork | undefined;
-  const closers = [
+  scope.onStop(
     watchAddresses(
       () => network?.host?.addresses() ?? [],
       (addresses) => membership.moved(relay.recorded(addresses)),
     ),
-    keepRecords(init, membership),
-    engine.onNotice(({ kind }) => kind === 'members' && leaveNetworkIfRemoved()),
-  ];
+  );
+  scope.onStop(keepRecords(init, membership));
+  scope.onStop(engine.onNotice(({ kind }) => kind === 'members' && leaveNetworkIfRemoved()));
   const began = (host: RunningHost): void => {
     host.setRelay(relay.isOn);
     membership.attach(host.transport, relay.recorded(host.addresses()));
   };
   // Peers reject a removed member, so it needs no network.
   if (engine.standing().status !== 'removed') network = new LateNetwork(start, began);
-  const stopNetwork = async (): Promise<void> => {
-    const running = network;
-    network = undefined;
-    await running?.stop();
-  };
   const leaveNetworkIfRemoved = (): void => {
     if (network === undefined || engine.standing().status !== 'removed') return;
     init.log('warn', 'This device was removed from its team.', { by: engine.standing().removal?.by });
@@ -182,8 +194,13 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     roomBytes,
     log: init.log,
   });
-  closers.push(keepJoined(local.engine, init.log));
+  scope.onStop(() => local.stop());
+  scope.onStop(local.onChange(() => scope.emit({ type: 'local' })));
+
+  scope.onStop(keepJoined(local.engine, init.log));
   const scarce = await UnreplicatedFiles.open({ store, parts: new FileParts(engine), log: init.log });
+  scope.onStop(() => scarce.stop());
+
   const files = new Files({ engine, roomBytes, local: local.copies, scarce, level });
   const search = openSearch({
     dataDir,
@@ -194,6 +211,8 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     documents: new FileTexts({ engine, files, self: identity.signer.member, log: init.log }),
     log: init.log,
   });
+  scope.onStop(() => search.stop());
+
   const portsOf = (one: Engine) => ({ ...movePortsOf(keepingFiles(one, files)), self: identity.signer.member });
   const moves = portsOf(engine);
   const merging = new AutoMerge({
@@ -203,8 +222,13 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     self: identity.signer.member,
     log: init.log,
   });
+  scope.onStop(() => merging.stop());
+
   const links = new Links({ engine, search });
   const jobs = new Jobs({ engine, portsOf, store, links, log: init.log });
+  // Jobs close first, because mirrors wait for theirs.
+  scope.signal.addEventListener('abort', () => jobs.close());
+  scope.onStop(jobs.onChange((job) => scope.emit({ type: 'job', job })));
   const writable = whenWritable(engine);
   if (!isReader(engine)) await jobs.resume();
   else
@@ -213,6 +237,8 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
       .catch((error: unknown) => init.log('warn', 'Interrupted jobs could not be resumed.', { err: error }));
   const importTeam = { id: charter.team.id, engine: local.engine, files, log: init.log };
   const imports = await Imports.open(importTeam, dataDir, Promise.allSettled([network?.online, writable]));
+  scope.onStop(() => imports.close(engine.standing().status === 'left'));
+
   const mirrors = new Mirrors({
     engine,
     ownership: newFollower(),
@@ -225,6 +251,9 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     dataDir,
     log: init.log,
   });
+  scope.onStop(() => mirrors.stop());
+  scope.onStop(mirrors.onChange(() => scope.emit({ type: 'mirrors' })));
+
   const collector = new Collector({
     engine,
     parts: files.parts,
@@ -233,6 +262,8 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     wallMs: Date.now,
     earliestMs: () => engine.earliestMs(),
   });
+  scope.onStop(() => collector.stop());
+
   const counts = new Counts({
     engine,
     store,
@@ -240,6 +271,8 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     requireLevel: () => level.require('counts'),
     log: init.log,
   });
+  scope.onStop(() => counts.stop());
+
   const ids = new IdUpdater({
     engine,
     isPaused: () => isReader(engine),
@@ -250,6 +283,8 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     },
     failed: (error) => init.log('debug', 'A permanent id could not be updated.', { err: error }),
   });
+  scope.onStop(() => ids.stop());
+
   const reminders = startReminders({
     engine,
     ownership: membership.ownership,
@@ -259,6 +294,9 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     self: identity.signer.member,
     log: init.log,
   });
+  scope.onStop(() => reminders.stop());
+  scope.onStop(reminders.onChange(() => scope.emit({ type: 'due' })));
+
   const emptyings = new Emptyings({
     engine,
     store,
@@ -267,6 +305,8 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     free: (ids) => collector.free(ids),
     log: init.log,
   });
+  scope.onStop(() => emptyings.stop());
+  scope.onStop(emptyings.onChange(() => scope.emit({ type: 'trash' })));
 
   const invite = async (expiresInMs: number, access: Access | undefined, madeFor?: MemberId): Promise<NewInvite> => {
     await network?.online;
@@ -299,15 +339,18 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     offer: () => ({ team: charter.team.name, person: engine.personOf(identity.signer.member) ?? '' }),
     inviteFor: async (joiner, access) => (await invite(PAIRING_INVITE_MS, access, joiner)).invite,
     log: init.log,
-    onChange: init.onDoor,
+    onChange: () => scope.emit({ type: 'door' }),
   });
-  closers.push(
+  scope.onStop(async () => void (await lettingIn.close()));
+  scope.onStop(
     engine.onNotice(({ kind }) => {
       if (kind === 'members' && engine.standing().access !== 'admin')
         lettingIn.close().catch((error: unknown) => init.log('warn', 'Pairing could not be closed.', { err: error }));
     }),
   );
   const keptWrites = new KeptWrites({ store, team: charter.team, self: identity.signer.member, log: init.log });
+  scope.onStop(() => keptWrites.stop());
+  scope.onStop(keptWrites.onChange(() => scope.emit({ type: 'members' })));
 
   return {
     charter,
@@ -338,31 +381,7 @@ export async function startSession(init: SessionInit): Promise<TeamSession> {
     routes: () => network?.host?.routes() ?? new Map(),
     keptAddresses: () => kept.all,
     ...dialling(init, kept, () => network),
-    async stop() {
-      for (const close of closers) close();
-      await lettingIn.close();
-      level.stop();
-      keptWrites.stop();
-      jobs.close();
-      await imports.close(engine.standing().status === 'left');
-      await mirrors.stop();
-      counts.stop();
-      reminders.stop();
-      ids.stop();
-      merging.stop();
-      emptyings.stop();
-      collector.stop();
-      scarce.stop();
-      await local.stop();
-      await search.stop();
-      await engine.stop();
-      await stopNetwork();
-      // A full disk must not prevent the caller from starting the next session.
-      if (engine.standing().status !== 'left')
-        await init
-          .remember(membership.records(), membership.statements())
-          .catch((error: unknown) => unwritten(init, error));
-    },
+    stop: () => scope.stop(),
   };
 }
 

@@ -9,6 +9,7 @@ import { isLive } from '../../../main/data/moves/writes.ts';
 import { MOVES_BUCKET, type Notice } from '../../../p2p/index.ts';
 import { MoveTeam, textOf, type TeamOptions } from '../moves/team.ts';
 import { nameOf, TITLES } from '../moves/users.ts';
+import { systemClock } from '../../../main/base/runtime/clock.ts';
 
 export class Device {
   readonly handlers = new Set<(notice: Notice) => void>();
@@ -24,6 +25,7 @@ export class Device {
       return () => void this.handlers.delete(handler);
     };
     this.#engine = {
+      clock: systemClock,
       execute: (command) => team.execute(name, command),
       bucketSettings: (bucket) => team.portsOf(name).settingsOf(bucket),
       ownersOf: () => ['ada', 'ben'],

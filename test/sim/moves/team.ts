@@ -13,6 +13,7 @@ import { COUNTS_BUCKET, DEFAULT_SETTINGS, IDS_BUCKET, MOVES_BUCKET } from '../..
 import type { BucketSettings, Command, Notice, Outcome, ReadOutcome } from '../../../p2p/index.ts';
 import { QUIET, type SimOptions } from '../options.ts';
 import { Simulator, UNWATCHED } from '../simulator.ts';
+import { systemClock } from '../../../main/base/runtime/clock.ts';
 
 export const BUCKET = 'notes';
 export const FOLDER: BucketSettings = { ...DEFAULT_SETTINGS, n: 'all', w: 2, merging: 'auto' };
@@ -156,7 +157,7 @@ export class MoveTeam {
       options.buckets.find((one) => one.name === bucket)?.settings ?? DEFAULT_SETTINGS;
     const nowMs = (): number => queue.nowMs;
     const ports: CountPorts = {
-      keys: new BulkAccess({ execute }, true, nowMs),
+      keys: new BulkAccess({ execute, clock: { ...systemClock, nowMs } }, true),
       settingsOf,
       wallMs: () => member.now().wallMs,
       self: name,

@@ -19,7 +19,7 @@ import type { Renames } from './renames.ts';
 import { idOf, type Progress, type QueueEvents, WorkQueue } from './work-queue.ts';
 
 export interface FollowerInit extends QueueEvents {
-  readonly engine: Pick<Engine, 'execute' | 'bucketSettings'>;
+  readonly engine: Pick<Engine, 'execute' | 'clock' | 'bucketSettings'>;
   readonly ownership: Ownership;
   readonly copies: LocalCopies;
   readonly choices: Choices;

@@ -11,7 +11,7 @@ export interface Folder {
 
 /** Lists a folder with its deleted keys, as far as the reachable devices know it. */
 export async function* pagesOf(
-  engine: Pick<Engine, 'execute'>,
+  engine: Pick<Engine, 'execute' | 'clock'>,
   { bucket, prefix }: Folder,
 ): AsyncGenerator<{ readonly entries: readonly IndexEntry[]; readonly isWhole: boolean }, void> {
   const range = { kind: 'list', bucket, prefix, limit: KEYS_LIMIT_MAX, withDeleted: true, isHere: true } as const;

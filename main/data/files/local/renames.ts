@@ -13,7 +13,7 @@ import { idOf } from './work-queue.ts';
 const QUIET_MS = 60_000;
 
 export class Renames {
-  readonly #engine: Pick<Engine, 'execute'>;
+  readonly #engine: Pick<Engine, 'execute' | 'clock'>;
   readonly #choices: Choices;
   readonly #wallMs: () => number;
   readonly #candidates = new Map<string, { readonly from: Folder; readonly to: Folder }>();
@@ -21,7 +21,7 @@ export class Renames {
   readonly #held = new Set<string>();
   #movedMs = 0;
 
-  constructor(engine: Pick<Engine, 'execute'>, choices: Choices, wallMs: () => number) {
+  constructor(engine: Pick<Engine, 'execute' | 'clock'>, choices: Choices, wallMs: () => number) {
     this.#engine = engine;
     this.#choices = choices;
     this.#wallMs = wallMs;

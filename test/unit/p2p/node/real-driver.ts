@@ -1,11 +1,12 @@
 /** Ada's driver on a real store and clock, without a network. */
-import { systemClock, systemRandom } from '../../../../main/base/engine/system-ports.ts';
+import { engineClock, systemRandom } from '../../../../main/base/engine/system-ports.ts';
 import { DEFAULT_CONFIG, type NodeConfig } from '../../../../p2p/config.ts';
 import { admitMember, signRecord } from '../../../../p2p/membership/admission.ts';
 import { foundTeam } from '../../../../p2p/membership/team.ts';
 import { Driver } from '../../../../p2p/node/driver.ts';
 import { fakeSigner } from '../../../sim/fake-signer.ts';
 import type { Store } from '../../../../p2p/ports.ts';
+import { systemClock } from '../../../../main/base/runtime/clock.ts';
 
 export const PARTITIONS = 32;
 
@@ -26,7 +27,7 @@ export async function startDriver(store: Store, others: readonly string[], confi
       },
       fakeSigner(member),
     );
-  const clock = systemClock();
+  const clock = engineClock(systemClock);
   const driver = await Driver.start({
     team,
     store,

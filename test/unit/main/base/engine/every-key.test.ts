@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import { everyKey } from '../../../../../main/base/engine/every-key.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import type { Outcome } from '../../../../../p2p/index.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 test('a key scan continues without devices that it does not require', async () => {
   const entry = {
@@ -16,7 +17,7 @@ test('a key scan continues without devices that it does not require', async () =
     hash: new Uint8Array(8),
   };
   const page: Outcome = { kind: 'listed', entries: [entry], next: undefined, partial: [], away: ['m2', 'm3'] };
-  const engine = { execute: () => Promise.resolve(page) } as unknown as Engine;
+  const engine = { clock: systemClock, execute: () => Promise.resolve(page) } as unknown as Engine;
   const keys: string[] = [];
   const walk = {
     bucket: 'b',

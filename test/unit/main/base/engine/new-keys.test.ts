@@ -3,6 +3,7 @@ import { test, type TestContext } from 'node:test';
 import { NewKeys } from '../../../../../main/base/engine/new-keys.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import type { Command, IndexEntry, ListOutcome } from '../../../../../p2p/index.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 /** A team with these keys that counts its listings. */
 function holding(
@@ -35,7 +36,7 @@ function holding(
       ...change,
     });
   };
-  return { newKeys: new NewKeys({ execute } as unknown as Engine, () => undefined), clock };
+  return { newKeys: new NewKeys({ clock: systemClock, execute } as unknown as Engine, () => undefined), clock };
 }
 
 const wave = (from: number, count = 16): { readonly bucket: string; readonly key: string }[] =>

@@ -16,6 +16,7 @@ import { UnreplicatedFiles, type ScarceInit } from '../../../../../main/data/fil
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { PARTS_BUCKET, type Command } from '../../../../../p2p/index.ts';
 import { SmallTeam } from './small-team.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 const HOUR_MS = 3_600_000;
 const NAME = { bucket: 'films', key: 'lift.mkv' };
@@ -295,6 +296,7 @@ test('a file that gains a reference during a sweep is kept', async () => {
   // The scan of all buckets has already passed this one.
   const { execute } = engine;
   Object.assign(engine, {
+    clock: systemClock,
     execute: (command: Parameters<typeof execute>[0]) =>
       command.kind === 'list' && command.bucket === NAME.bucket
         ? Promise.resolve({ kind: 'listed', entries: [], next: undefined, partial: [] })

@@ -5,6 +5,7 @@ import { Choices } from '../../../../../main/data/files/local/choices.ts';
 import { Renames } from '../../../../../main/data/files/local/renames.ts';
 import { MOVED_TYPE } from '../../../../../main/base/formats/values.ts';
 import type { Command, Outcome } from '../../../../../p2p/index.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 /** Keeps `old/`, moves `old/a` to `new/a` at time 5, and returns the kept prefixes. @param others Other live keys, with their times. */
 async function keptAfterMove(others: Readonly<Record<string, number>>): Promise<readonly unknown[]> {
@@ -21,7 +22,7 @@ async function keptAfterMove(others: Readonly<Record<string, number>>): Promise<
   const choices = await Choices.open({ meta: () => Promise.resolve([]), commit: () => Promise.resolve() });
   await choices.set({ bucket: 'b', prefix: 'old/' }, true);
   let nowMs = 0;
-  const renames = new Renames({ execute }, choices, () => nowMs);
+  const renames = new Renames({ clock: systemClock, execute }, choices, () => nowMs);
   const to = { bucket: 'b', key: 'new/a' };
   renames.moved({ bucket: 'b', key: 'old/a' }, to);
   await renames.settle();

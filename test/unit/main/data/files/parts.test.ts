@@ -9,6 +9,7 @@ import { manifestFor } from './manifests.ts';
 import { SmallTeam } from './small-team.ts';
 import { DEFAULT_SETTINGS, type Command, type Outcome } from '../../../../../p2p/index.ts';
 import { EMPTY_CONTEXT } from '../../../../../p2p/causality/causal-context.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 const PARTS = [Buffer.alloc(PART_BYTES, 1), Buffer.alloc(PART_BYTES, 2), Buffer.alloc(10, 3)];
 const MANIFEST = manifestFor(PARTS, 'a/b');
@@ -36,6 +37,7 @@ function filesWith(answer: (index: number) => Buffer | undefined): { readonly fi
     });
   };
   const engine: PartsEngine = {
+    clock: systemClock,
     execute,
     bucketSettings: () => DEFAULT_SETTINGS,
     nameOf: (member) => ({ m1: 'Front desk', m2: 'NAS' })[member] ?? '',

@@ -9,6 +9,7 @@ import {
   type ReadSibling,
 } from '../../../../../p2p/index.ts';
 import { EMPTY_CONTEXT } from '../../../../../p2p/causality/causal-context.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 type Row = ReadSibling & { readonly at: number };
 type CommandOf<K extends Command['kind']> = Extract<Command, { readonly kind: K }>;
@@ -34,8 +35,9 @@ export class SmallTeam {
     this.devices = names.map((name) => ({ name, isOn: true, rows: new Map() }));
   }
 
-  get engine(): Pick<Engine, 'execute' | 'bucketSettings' | 'nameOf' | 'members'> {
+  get engine(): Pick<Engine, 'execute' | 'clock' | 'bucketSettings' | 'nameOf' | 'members'> {
     return {
+      clock: systemClock,
       execute: async (command) => (await this.before(command)) ?? this.#carryOut(command),
       bucketSettings: (bucket) =>
         bucket === PARTS_BUCKET ? { ...DEFAULT_SETTINGS, resolution: 'lww', historyVersions: 0 } : DEFAULT_SETTINGS,

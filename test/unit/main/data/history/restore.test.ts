@@ -4,6 +4,7 @@ import { restoreBucket, restorePart, undoRestore } from '../../../../../main/dat
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import type { Command, EarlierVersion, Outcome, ReadSibling } from '../../../../../p2p/index.ts';
 import { EMPTY_CONTEXT } from '../../../../../p2p/causality/causal-context.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 /**
  * Versions of a key as `[timestamp, text]`, oldest first. `null` is a deletion, and the last entry is the current
@@ -121,6 +122,7 @@ function engineWith(
   return {
     written,
     engine: {
+      clock: systemClock,
       execute: (command: Command) => Promise.resolve(execute(command)),
       bucketSettings: () => ({
         historyVersions: VERSIONS_MAX,

@@ -7,6 +7,7 @@ import { DEFAULT_SETTINGS } from '../../../../../p2p/index.ts';
 import { EMPTY_CONTEXT } from '../../../../../p2p/causality/causal-context.ts';
 import { movePortsOf } from '../../../../../main/data/moves/reads.ts';
 import type { KeyName } from '../../../../../main/contract/index.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 type Put = Extract<Command, { kind: 'put' }>;
 
@@ -38,6 +39,7 @@ class Key {
     },
     bucketSettings: () => ({ ...DEFAULT_SETTINGS, merging: this.merging }),
     ownersOf: () => ['ben', 'ada', 'cleo'],
+    clock: systemClock,
     execute: (command: Command): Promise<Outcome> => Promise.resolve(this.#answer(command)),
   };
 

@@ -10,6 +10,7 @@ import { runBatch } from '../../../../../main/data/records/batch.ts';
 import type { Command, Outcome } from '../../../../../p2p/index.ts';
 import { ask, type Answer, type AskOptions } from '../../../../cluster/member-harness.ts';
 import { loneMember } from '../columns/lone-member.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 const MIB = 1024 * 1024;
 const dispatch = await loneMember();
@@ -158,7 +159,7 @@ function scripted(answer: (command: Command) => Outcome) {
     commands.push(command);
     return Promise.resolve(answer(command));
   };
-  const engine = { execute, nameOf: () => '', personOf: () => undefined } as unknown as Engine;
+  const engine = { clock: systemClock, execute, nameOf: () => '', personOf: () => undefined } as unknown as Engine;
   return { host: { engine: () => engine, session: {} } as WriteHost, commands };
 }
 

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readCopies } from '../../../../../main/data/records/copies.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 type Execute = Engine['execute'];
 
@@ -31,7 +32,7 @@ test('durable copies and offline devices are counted separately', async () => {
     } as unknown as Awaited<ReturnType<Execute>>;
   };
   const copies = await readCopies(
-    { execute },
+    { clock: systemClock, execute },
     'b',
     Array.from({ length: 30 }, (_, at) => `k${at}`),
   );

@@ -15,6 +15,7 @@ import {
   type Command,
   type Outcome,
 } from '../../../../../p2p/index.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 /** A team that keeps three keys of 1 MB in each of its buckets. */
 class FakeTeam {
@@ -26,6 +27,7 @@ class FakeTeam {
     members: () =>
       Array.from({ length: this.machines }, (_, at) => ({ record: { status: 'up', machine: `pc-${at}` } })),
     bucketSettings: (bucket: string) => this.settings.get(bucket) ?? DEFAULT_SETTINGS,
+    clock: systemClock,
     execute: (command: Command) => Promise.resolve(this.#answer(command)),
   } as unknown as Engine;
 

@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import { keepFolder, madeFolders } from '../../../../../main/data/records/made-folders.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { DEFAULT_SETTINGS, type BucketSettings, type Command, type Outcome } from '../../../../../p2p/index.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 function fakeEngine(): Engine {
   const all = new Map<string, BucketSettings>();
@@ -20,7 +21,7 @@ function fakeEngine(): Engine {
     all.set(command.bucket, settings);
     return { kind: 'settings', settings };
   };
-  return { execute, bucketSettings, bucketsWithSettings: configured } as unknown as Engine;
+  return { clock: systemClock, execute, bucketSettings, bucketsWithSettings: configured } as unknown as Engine;
 }
 
 test('an empty folder exists until it is removed', async () => {

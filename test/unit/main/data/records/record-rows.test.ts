@@ -5,6 +5,7 @@ import { readRows, recordPage } from '../../../../../main/data/records/record-ro
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { DEFAULT_SETTINGS, type Command, type Outcome } from '../../../../../p2p/index.ts';
 import { OneBucket } from '../../exchange/sheets/one-bucket.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 const listed = (keys: readonly string[], size = 1, contentType = 'application/json') => ({
   entries: keys.map((key) => ({ key, size, contentType })),
@@ -42,6 +43,7 @@ test('an unreachable record is a row without a value', async () => {
   const asked: Command[] = [];
   const engine = {
     bucketSettings: () => DEFAULT_SETTINGS,
+    clock: systemClock,
     execute(command: Command): Promise<Outcome> {
       asked.push(command);
       return Promise.resolve({ kind: 'unreachable', needed: 2, acks: 1, durable: 0 });

@@ -7,6 +7,7 @@ import { Emptyings } from '../../../../../main/data/trash/emptyings.ts';
 import { ReceivedMarkers } from '../../../../../main/data/trash/received-markers.ts';
 import type { Command, Notice, Store } from '../../../../../p2p/index.ts';
 import { soon } from '../../../../cluster/member-harness.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 const MARKER = { version: 1 as const, items: [], versions: [], files: ['film'], bytes: 9 };
 
@@ -33,6 +34,7 @@ async function setUp(t: TestContext) {
     return { kind: kinds[command.kind] ?? 'bucket-imported' };
   };
   const engine = {
+    clock: systemClock,
     execute: (command: Command) => setImmediate(outcomeOf(command)),
     onKeyChange: (_: string, handler: typeof changed) => ((changed = handler), () => undefined),
     onNotice: (handler: typeof noticed) => ((noticed = handler), () => undefined),

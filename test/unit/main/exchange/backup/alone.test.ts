@@ -9,6 +9,7 @@ import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { exportTable } from '../../../../../main/exchange/sheets/index.ts';
 import { DEFAULT_SETTINGS, type BackupSibling, type Command, type Outcome } from '../../../../../p2p/index.ts';
 import { EMPTY_CONTEXT } from '../../../../../p2p/causality/causal-context.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 const AWAY = ['ben', 'cleo'];
 const REFUSED: Outcome = { kind: 'unreachable', needed: 2, acks: 1, durable: 0, silent: AWAY };
@@ -28,6 +29,7 @@ const sibling = (value: string): BackupSibling => ({
 class Laptop {
   readonly records = new Map<string, string>([['lamp', '{"Room":"B12"}']]);
   readonly engine = {
+    clock: systemClock,
     execute: (command: Command) => Promise.resolve(this.#answer(command)),
     bucketSettings: () => DEFAULT_SETTINGS,
     members: () =>

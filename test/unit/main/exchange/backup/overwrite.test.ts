@@ -5,13 +5,17 @@ import { keyLine } from '../../../../../main/exchange/backup/backup-line.ts';
 import { importLines } from '../../../../../main/exchange/backup/transfer-import.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import type { BackupSibling, Command, Outcome } from '../../../../../p2p/index.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 /** A fake team in which every write of the backup has been replaced. A context lists the values that it covers. */
 class Team {
   readonly keys = new Map<string, readonly (string | undefined)[]>();
   writes = 0;
 
-  readonly engine = { execute: (command: Command) => Promise.resolve(this.#answer(command)) } as unknown as Engine;
+  readonly engine = {
+    clock: systemClock,
+    execute: (command: Command) => Promise.resolve(this.#answer(command)),
+  } as unknown as Engine;
 
   #answer(command: Command): Outcome {
     assert.ok(command.kind === 'import' || command.kind === 'export' || command.kind === 'put');

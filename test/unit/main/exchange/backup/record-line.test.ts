@@ -6,6 +6,7 @@ import { importLines } from '../../../../../main/exchange/backup/transfer-import
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import type { Command, ExportOutcome, Outcome } from '../../../../../p2p/index.ts';
 import { EMPTY_CONTEXT } from '../../../../../p2p/causality/causal-context.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 type Put = Extract<Command, { readonly kind: 'put' }>;
 
@@ -43,7 +44,13 @@ function holding(
     puts.push(command);
     return { kind: 'written', context: 'c', copies: [], needed: 1, acks: 1, siblings: 1, hereOnly: false };
   };
-  return { engine: { execute: (command: Command) => Promise.resolve(answer(command)) } as unknown as Engine, puts };
+  return {
+    engine: {
+      clock: systemClock,
+      execute: (command: Command) => Promise.resolve(answer(command)),
+    } as unknown as Engine,
+    puts,
+  };
 }
 
 async function* chunks(bytes: Buffer, size: number): AsyncGenerator<Buffer, void> {

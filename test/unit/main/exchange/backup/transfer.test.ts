@@ -9,6 +9,7 @@ import { manifestFor } from '../../data/files/manifests.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import type { BackupSibling, Command, IndexEntry, Outcome } from '../../../../../p2p/index.ts';
 import { PARTS_BUCKET, STAMP_MAX } from '../../../../../p2p/index.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 const SETTINGS = {
   n: 1,
@@ -21,7 +22,7 @@ const SETTINGS = {
 } as const;
 
 function engineOf(answer: (command: Command) => Outcome | Promise<Outcome>): Engine {
-  return { execute: (command: Command) => Promise.resolve(answer(command)) } as unknown as Engine;
+  return { clock: systemClock, execute: (command: Command) => Promise.resolve(answer(command)) } as unknown as Engine;
 }
 
 /** An engine whose listings fail, so that the import cannot tell which keys are new. */

@@ -10,6 +10,7 @@ import type { MovePorts } from '../../../../../main/data/moves/move-log.ts';
 import { isLive } from '../../../../../main/data/moves/writes.ts';
 import { BUCKET, MoveTeam, textOf, type TeamOptions } from '../../../../sim/moves/team.ts';
 import { MemoryDisk } from './memory-disk.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 export class Crash extends Error {}
 
@@ -127,7 +128,7 @@ export class Mirrored {
   async keys(): Promise<Record<string, readonly string[]>> {
     const read = async (): Promise<Record<string, readonly string[]>> => {
       const keys: Record<string, readonly string[]> = {};
-      const engine = { execute: this.team.execute.bind(this.team, 'ben') };
+      const engine = { clock: systemClock, execute: this.team.execute.bind(this.team, 'ben') };
       for await (const { entries } of pagesOf(engine, { bucket: BUCKET, prefix: '' })) {
         for (const { key } of entries.filter(({ live }) => live > 0)) {
           const { siblings } = await this.ben.keys.read({ bucket: BUCKET, key });
@@ -179,7 +180,8 @@ export class Mirrored {
     return {
       moves,
       files: { read: large, uploads: { store: large } },
-      list: (bucket) => pagesOf({ execute: this.team.execute.bind(this.team, 'ada') }, { bucket, prefix: '' }),
+      list: (bucket) =>
+        pagesOf({ clock: systemClock, execute: this.team.execute.bind(this.team, 'ada') }, { bucket, prefix: '' }),
       // The members' schedulers merge a little later, so passes also meet the conflicts that do not last.
       merge: () => Promise.resolve(),
       writerOf: () => 'Ben',

@@ -7,6 +7,7 @@ import { SheetExport } from '../../../../../main/exchange/sheets/sheet-transfers
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import type { Command, Outcome } from '../../../../../p2p/index.ts';
 import { entryOf, siblingOf } from './one-bucket.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 export interface ExportJob {
   readonly rows: number;
@@ -45,7 +46,10 @@ function execute(command: Command): Outcome {
   };
 }
 
-const engine = { execute: (command: Command) => Promise.resolve(execute(command)) } as unknown as Engine;
+const engine = {
+  clock: systemClock,
+  execute: (command: Command) => Promise.resolve(execute(command)),
+} as unknown as Engine;
 const transfer = new SheetExport(engine, { bucket: 'b', format: 'xlsx', keys: undefined });
 const pieces: Buffer[] = [];
 for (let isDone = false; !isDone;) {

@@ -10,6 +10,7 @@ import {
   type ReadOutcome,
 } from '../../../../../p2p/index.ts';
 import { EMPTY_CONTEXT } from '../../../../../p2p/causality/causal-context.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 type Sibling = ReadOutcome['siblings'][number];
 
@@ -20,6 +21,7 @@ export class OneBucket {
   writes = 0;
   settings: BucketSettings = DEFAULT_SETTINGS;
   readonly engine = {
+    clock: systemClock,
     execute: (command: Command) => Promise.resolve(this.#holderOf(command).#execute(command)),
     bucketSettings: () => this.settings,
   } as unknown as Engine;

@@ -17,6 +17,7 @@ import { movePortsOf } from '../../../../../main/data/moves/reads.ts';
 import { DEFAULT_SETTINGS, type BucketSettings, type Command, type Outcome } from '../../../../../p2p/index.ts';
 import { QUIET } from '../../../../sim/options.ts';
 import { Simulator, UNWATCHED } from '../../../../sim/simulator.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 export const NAME = { bucket: 'b', key: 'plans/Budget.xlsx' };
 const COMMAND_MS_MAX = 120_000;
@@ -108,6 +109,7 @@ export class Office {
       return outcomes[0] ?? assert.fail(`no answer to ${command.kind}`);
     };
     const engine = {
+      clock: systemClock,
       execute: async (command: Command) => {
         await Promise.resolve();
         return name === 'ada' ? this.around(command, () => run(command)) : run(command);

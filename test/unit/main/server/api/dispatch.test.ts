@@ -7,6 +7,7 @@ import { openSession } from '../../../../../main/server/api/socket/frames.ts';
 import { ActivityLog } from '../../../../../main/server/status/activity.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { StoreReadOnlyError, type Command, type Notice, type Outcome } from '../../../../../p2p/index.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 /** A member whose engine returns the given outcomes and records its commands. */
 function fakeMember(answer: (command: Command) => Outcome) {
@@ -15,6 +16,7 @@ function fakeMember(answer: (command: Command) => Outcome) {
   const listeners = new Set<(notice: Notice) => void>();
   const state = { inTeam: true };
   const engine = {
+    clock: systemClock,
     execute: (command: Command) => {
       asked.push(command);
       return Promise.resolve(answer(command));
@@ -34,20 +36,11 @@ function fakeMember(answer: (command: Command) => Outcome) {
     engine: () => (state.inTeam ? engine : undefined),
     metrics: { observeCall: () => undefined },
     activity,
-    onDoor: () => () => undefined,
+    onEvent: () => () => undefined,
     phones: { onChange: () => () => undefined },
-    editing: { onChange: () => () => undefined },
     onTeam: (handler: () => void) => {
       handlers.add(handler);
       return () => handlers.delete(handler);
-    },
-    session: {
-      local: { onChange: () => () => undefined },
-      reminders: { onChange: () => () => undefined },
-      emptyings: { onChange: () => () => undefined },
-      kept: { onChange: () => () => undefined },
-      jobs: { onChange: () => () => undefined },
-      mirrors: { onChange: () => () => undefined },
     },
   } as unknown as Backend;
   return { dispatch: createDispatch(backend), asked, state, handlers, listeners, activity };

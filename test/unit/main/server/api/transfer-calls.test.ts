@@ -8,6 +8,7 @@ import { transferCalls, type TransferCalls } from './transfer-calls.ts';
 import { keyLine } from '../../../../../main/exchange/backup/backup-line.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import type { BackupSibling, Command, IndexEntry, Outcome } from '../../../../../p2p/index.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 const sibling = (text: string): BackupSibling => ({
   dot: 'a:1',
@@ -32,7 +33,7 @@ const entryOf = (key: string): IndexEntry => ({
 });
 
 function engineOf(answer: (command: Command) => Outcome | Promise<Outcome>): Engine {
-  return { execute: (command: Command) => Promise.resolve(answer(command)) } as unknown as Engine;
+  return { clock: systemClock, execute: (command: Command) => Promise.resolve(answer(command)) } as unknown as Engine;
 }
 
 /** One bucket with these values, by key. */

@@ -6,6 +6,7 @@ import type { CallName, Result } from '../../../../../main/contract/index.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { WindowTransfers } from '../../../../../main/base/engine/open-transfers.ts';
 import { SheetExport } from '../../../../../main/exchange/sheets/sheet-transfers.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 type TransferCall = Extract<CallName, `${string}${'Export' | 'Import' | 'Sheet'}`>;
 export type TransferCalls = {
@@ -16,7 +17,7 @@ export type TransferCalls = {
 export function transferCalls(engine: () => Engine): TransferCalls {
   const host: BackupHost = {
     engine: () => ({ ...engine(), standing: () => ({ access: 'admin' }) }) as Engine,
-    transfers: new WindowTransfers(),
+    transfers: new WindowTransfers(systemClock),
     setAside: {} as never,
     backups: {} as never,
     session: {

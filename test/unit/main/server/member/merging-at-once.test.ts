@@ -6,6 +6,7 @@ import { DEFAULT_SETTINGS, type BucketSettings, type Command, type Outcome } fro
 import { QUIET, type SimOptions } from '../../../../sim/options.ts';
 import { Simulator, UNWATCHED } from '../../../../sim/simulator.ts';
 import { movePortsOf } from '../../../../../main/data/moves/reads.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 const MEMBERS = ['ada', 'ben', 'cleo'] as const;
 const NAME = { bucket: 'b', key: 'k' };
@@ -57,7 +58,11 @@ test('members that merge at once make one value', async () => {
       (self) =>
         new AutoMerge({
           self,
-          moves: movePortsOf({ execute: (command) => ask(self, command), bucketSettings: () => SETTINGS }),
+          moves: movePortsOf({
+            clock: systemClock,
+            execute: (command) => ask(self, command),
+            bucketSettings: () => SETTINGS,
+          }),
           engine: {
             execute: (command) => ask(self, command),
             onConflict: () => () => undefined,
