@@ -1,4 +1,4 @@
-/** The messages between the member and the index thread. */
+/** The calls of the index thread. */
 import type { ResolvedLink, TagCount, WrittenTarget } from '../../contract/index.ts';
 import type { KnownKey } from '../../shared/links/graph.ts';
 import type { Move, RelinkSource } from '../../shared/links/plan.ts';
@@ -130,13 +130,3 @@ export interface IndexCalls extends LinkIndexCalls {
   ) => readonly (Found | undefined)[];
   readonly close: () => void;
 }
-
-export type Op = keyof IndexCalls;
-
-export interface Request {
-  readonly id: number;
-  readonly op: Op;
-  readonly args: readonly unknown[];
-}
-
-export type Reply = { readonly id: number; readonly result: unknown } | { readonly id: number; readonly error: string };

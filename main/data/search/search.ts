@@ -93,7 +93,7 @@ function openIndexOf({ dataDir, store, team, partitions, engine, documents, log 
   const failed = (error: unknown): void => {
     if (!isStopping) log('warn', 'The search index could not go on; it is tried again.', { err: error });
   };
-  const index = startIndex(join(dataDir, INDEX_DIR, `${team}.sqlite`), failed);
+  const index = startIndex(join(dataDir, INDEX_DIR, `${team}.sqlite`));
   const follower = new Follower({
     store,
     index,

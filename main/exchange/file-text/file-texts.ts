@@ -11,7 +11,7 @@ import type { Files } from '../../data/files/files.ts';
 import { readStoredText, storeText } from '../../data/files/stored-texts.ts';
 import { decodeManifest, fileFactsOf, type Manifest } from '../../base/formats/manifest.ts';
 import type { TextSource } from '../../data/search/text-queue.ts';
-import { Extractor, type Job } from './extractor.ts';
+import { type Job, openExtractor } from './extractor.ts';
 import { kindOf, TEXT_BYTES_MAX, type DocumentKind } from './kinds.ts';
 
 export interface FileTextsInit {
@@ -28,7 +28,7 @@ const TURN_MS = 5 * 60_000;
 
 export class FileTexts implements TextSource {
   readonly #init: FileTextsInit;
-  readonly #extractor = new Extractor();
+  readonly #extractor = openExtractor();
   #isStopped = false;
 
   constructor(init: FileTextsInit) {
@@ -55,7 +55,7 @@ export class FileTexts implements TextSource {
 
   stop(): Promise<void> {
     this.#isStopped = true;
-    return this.#extractor.stop();
+    return this.#extractor.close();
   }
 
   /** The writer has the parts, so it goes first. The key's other owners follow, in case it is an older release. */
@@ -81,7 +81,7 @@ export class FileTexts implements TextSource {
   async #extract({ bucket }: KeyName, job: Job): Promise<string | undefined> {
     if (this.#isStopped) return undefined;
     try {
-      return await this.#extractor.extract(job);
+      return await this.#extractor.call('textOf', [job], { transfer: [job.bytes.buffer] });
     } catch (error) {
       if (!this.#isStopped) this.#init.log('warn', 'The text of a file could not be read.', { bucket, err: error });
       return undefined;

@@ -1,9 +1,9 @@
 /** The thread that parses documents. It answers each job with the document's text. */
-import { parentPort } from 'node:worker_threads';
 import { ApiError } from '../../contract/api-error.ts';
 import { startOf } from '../../base/disk/paths.ts';
 import { readBeginning } from '../../base/formats/charset.ts';
-import type { Job } from './extractor.ts';
+import { serveThread } from '../../base/runtime/thread.ts';
+import type { Job, TextCalls } from './extractor.ts';
 import { TEXT_BYTES_MAX, type DocumentKind } from './kinds.ts';
 import { officeText, openDocumentText, workbookText } from './office-text.ts';
 import { pdfText } from './pdf-text.ts';
@@ -32,5 +32,4 @@ async function textOf({ kind, bytes }: Job): Promise<string> {
   return startOf(text.replaceAll(/[^\P{Cc}\n]/gu, ' ').toWellFormed(), TEXT_BYTES_MAX);
 }
 
-// Any other error ends the thread, which the member notices.
-parentPort?.on('message', (job: Job) => void textOf(job).then((text) => parentPort?.postMessage(text)));
+serveThread<TextCalls>({ textOf });

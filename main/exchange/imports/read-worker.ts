@@ -1,10 +1,12 @@
 /** The worker thread that reads the source of one import and writes its plan. */
-import { parentPort, workerData } from 'node:worker_threads';
-import { ApiError, errorWithPhrase, fromDiskError } from '../../contract/api-error.ts';
+import { ApiError, fromDiskError } from '../../contract/api-error.ts';
 import { t } from '../../shared/messages/imports.ts';
+import { systemClock } from '../../base/runtime/clock.ts';
+import { type Caller, serveThread } from '../../base/runtime/thread.ts';
+import { messageOf } from '../../shared/message-of.ts';
 import type { PlanSummary } from './plan.ts';
 import { PlanWriter } from './plan-writer.ts';
-import type { ReadJob, ReadMessage } from './read-thread.ts';
+import type { ReadCalls, ReadJob } from './read-thread.ts';
 import type { ReadContext } from './reader.ts';
 import { readerOf } from './readers/index.ts';
 import { Scratch } from './scratch.ts';
@@ -14,15 +16,13 @@ import { listSource } from './sources/source.ts';
 
 const PROGRESS_MS = 200;
 
-const post = (message: ReadMessage): void => parentPort?.postMessage(message);
-
-async function read({ given, folder, bucket, prefix }: ReadJob): Promise<PlanSummary> {
+async function read({ given, folder, bucket, prefix }: ReadJob, caller: Caller): Promise<PlanSummary> {
   let postedMs = 0;
   let damage: ArchiveError | undefined;
   const onProgress = (): void => {
-    if (performance.now() - postedMs < PROGRESS_MS) return;
-    postedMs = performance.now();
-    post({ steps: writer.steps });
+    if (systemClock.nowMs() - postedMs < PROGRESS_MS) return;
+    postedMs = systemClock.nowMs();
+    caller.progress(writer.steps);
   };
   async function* watched(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void> {
     try {
@@ -51,14 +51,13 @@ async function read({ given, folder, bucket, prefix }: ReadJob): Promise<PlanSum
   return writer.finish(reader.app);
 }
 
-try {
-  post({ summary: await read(workerData as ReadJob) });
-} catch (thrown) {
-  const error = fromDiskError(thrown);
-  const reason = error instanceof Error ? error.message : String(error);
-  post({
-    error: errorWithPhrase(
-      error instanceof ApiError ? error : new ApiError('BAD_REQUEST', t.phrase('notRead', { reason })),
-    ),
-  });
-}
+serveThread<ReadCalls>({
+  read(this: Caller, job) {
+    return read(job, this).catch((thrown: unknown) => {
+      const error = fromDiskError(thrown);
+      throw error instanceof ApiError
+        ? error
+        : new ApiError('BAD_REQUEST', t.phrase('notRead', { reason: messageOf(error) }));
+    });
+  },
+});

@@ -23,6 +23,8 @@ export default {
     protected: 'Diese Arbeitsmappe ist mit einem Passwort geschützt. Speichern Sie sie ohne Passwort.',
     outOfMemory:
       'Diese Arbeitsmappe braucht mehr als { $mib } MiB Arbeitsspeicher. Teilen Sie sie in kleinere Dateien auf.',
+    outOfTime:
+      'Das Lesen dieser Arbeitsmappe dauert länger als { $seconds } Sekunden. Teilen Sie sie in kleinere Dateien auf.',
     compressionBomb:
       '{ $part } in dieser Arbeitsmappe ist entpackt { $mib } MiB groß, mehr als { $ratio }-mal so groß wie in der Datei.',
     unpackedTooLarge: 'Entpackt ist diese Arbeitsmappe größer als { $mib } MiB.',

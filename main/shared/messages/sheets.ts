@@ -14,6 +14,7 @@ export const t = translator('sheets', {
   oldOrProtected: 'This workbook is protected by a password, or of Excel 2003 or older: save it as XLSX or CSV.',
   protected: 'This workbook is protected by a password: save it without one.',
   outOfMemory: 'Reading this workbook takes more than { $mib } MiB of memory: split it into smaller files.',
+  outOfTime: 'Reading this workbook takes more than { $seconds } seconds: split it into smaller files.',
   compressionBomb:
     '{ $part } of this workbook unpacks to { $mib } MiB, more than { $ratio } times its size in the file.',
   unpackedTooLarge: 'Unpacked, this workbook is larger than { $mib } MiB.',

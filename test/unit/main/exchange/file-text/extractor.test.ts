@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { buffer } from 'node:stream/consumers';
 import { after, test } from 'node:test';
-import { Extractor } from '../../../../../main/exchange/file-text/extractor.ts';
+import { openExtractor } from '../../../../../main/exchange/file-text/extractor.ts';
 import { kindOf, TEXT_BYTES_MAX, type DocumentKind } from '../../../../../main/exchange/file-text/kinds.ts';
 import { writeWorkbook } from '../../../../../main/exchange/sheets/xlsx/write-workbook.ts';
 import { HOSTILE_PDF } from '../../../../e2e/hostile-pdf.ts';
 import { pdfWith, wordWith, zipWith } from './documents.ts';
 
-const extractor = new Extractor();
-after(() => extractor.stop());
+const extractor = openExtractor();
+after(() => extractor.close());
 const textOf = (kind: DocumentKind, bytes: Uint8Array, by = extractor): Promise<string> =>
-  by.extract({ kind, bytes: Uint8Array.from(bytes) });
+  by.call('textOf', [{ kind, bytes: Uint8Array.from(bytes) }]);
 
 test('a document is recognized by its type, or else by its name', () => {
   assert.equal(kindOf('manual', 'application/pdf'), 'pdf');
@@ -52,9 +52,9 @@ test('a damaged document has no text, and a long text is cut', async () => {
 
 test('a document beyond the bounds is given up, and the next one is read', async () => {
   const exploding = pdfWith([Buffer.alloc(400 * 1024 ** 2, ' ')]);
-  const small = new Extractor({ timeMs: 120_000, memoryMib: 200 });
+  const small = openExtractor({ heapMib: 200, rssMib: 200 });
   await assert.rejects(textOf('pdf', exploding, small), /more than 200 MiB/);
   assert.equal(await textOf('text', Buffer.from('a;b'), small), 'a;b');
-  await small.stop();
-  await assert.rejects(textOf('pdf', exploding, new Extractor({ timeMs: 0, memoryMib: 768 })), /more than 0 s/);
+  await small.close();
+  await assert.rejects(textOf('pdf', exploding, openExtractor({ totalMs: 0 })), /more than 0 s/);
 });

@@ -169,11 +169,15 @@ test('a wrong checksum is damage, an omitted checksum or an empty optional part 
     assert.deepEqual((await readWorkbook(file)).rows[0]?.cells, ['a']);
 });
 
-test('a worker that runs out of memory fails only its import', async () => {
+test('a worker that runs out of memory or time fails only its import', async () => {
   const bytes = workbook({ One: '<row><c><v>1.5</v></c></row>'.repeat(400_000) });
-  await assert.rejects(readWorkbookInWorker({ bytes, sheet: undefined }, 32), {
+  await assert.rejects(readWorkbookInWorker({ bytes, sheet: undefined }, { heapMib: 32 }), {
     code: 'VALUE_TOO_LARGE',
     message: /32 MiB of memory/,
+  });
+  await assert.rejects(readWorkbookInWorker({ bytes, sheet: undefined }, { totalMs: 0 }), {
+    code: 'VALUE_TOO_LARGE',
+    message: /more than 0 seconds: split it/,
   });
 });
 
