@@ -56,14 +56,14 @@ export interface TeamHost extends MembersHost {
   /** @throws ApiError `INVITE_INVALID`. */
   readInvite(invite: string): InviteFacts;
   /** @throws ApiError `ALREADY_IN_TEAM`. */
-  newcomer(): Pick<PairingGuest, 'poll' | 'ask' | 'confirm' | 'stopAsking'>;
+  pairingGuest(): Pick<PairingGuest, 'poll' | 'ask' | 'confirm' | 'stopAsking'>;
 }
 
 export type NewTeam = Params<'createTeam'> & { readonly partitions: number };
 
 export interface TeamServices {
   readonly invites: Pick<Invites, 'list' | 'withdraw'>;
-  readonly lettingIn: Pick<PairingHost, 'info' | 'open' | 'close' | 'answer'>;
+  readonly pairingHost: Pick<PairingHost, 'info' | 'open' | 'close' | 'answer'>;
   readonly relay: Pick<RelaySetting, 'info' | 'set'>;
   /** The relay that carries each connected member's link, or `null` for a direct link. */
   routes(): ReadonlyMap<MemberId, MemberId | null>;
@@ -223,7 +223,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
       errors: ['ALREADY_IN_TEAM'],
       body: withoutPhrase,
     },
-    handle: (host) => host.newcomer().poll(),
+    handle: (host) => host.pairingGuest().poll(),
   },
   askNeighbour: {
     needs: 'reader',
@@ -235,7 +235,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
       errors: ['NOT_FOUND', 'ALREADY_IN_TEAM'],
       body: withoutPhrase,
     },
-    handle: (host, { id, person, confirms }) => host.newcomer().ask(id, person, confirms),
+    handle: (host, { id, person, confirms }) => host.pairingGuest().ask(id, person, confirms),
   },
   confirmWords: {
     needs: 'reader',
@@ -247,7 +247,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
       errors: ['ALREADY_IN_TEAM'],
       body: withoutPhrase,
     },
-    handle: (host) => host.newcomer().confirm(),
+    handle: (host) => host.pairingGuest().confirm(),
   },
   stopAsking: {
     needs: 'reader',
@@ -259,26 +259,26 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
       errors: ['ALREADY_IN_TEAM'],
       body: withoutPhrase,
     },
-    handle: (host) => host.newcomer().stopAsking(),
+    handle: (host) => host.pairingGuest().stopAsking(),
   },
 
   door: {
     needs: 'reader',
     params: noParams,
     http: { method: 'GET', path: '/v1/door', summary: 'Read the state of pairing' },
-    handle: (host) => host.session.lettingIn.info,
+    handle: (host) => host.session.pairingHost.info,
   },
   openDoor: {
     needs: 'admin',
     params: v.strictObject({ forS: optional(integer(1, PAIRING_S_MAX)) }),
     http: { method: 'PUT', path: '/v1/door', summary: 'Open pairing for nearby devices', errors: ['MDNS_OFF'] },
-    handle: (host, { forS = PAIRING_S_MAX }) => host.session.lettingIn.open(forS * 1_000),
+    handle: (host, { forS = PAIRING_S_MAX }) => host.session.pairingHost.open(forS * 1_000),
   },
   closeDoor: {
     needs: 'reader',
     params: noParams,
     http: { method: 'DELETE', path: '/v1/door', summary: 'Close pairing' },
-    handle: (host) => host.session.lettingIn.close(),
+    handle: (host) => host.session.pairingHost.close(),
   },
   answerDoor: {
     needs: 'admin',
@@ -290,7 +290,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
       errors: ['NOT_FOUND'],
     },
     handle: (host, { member, isWelcome, access: chosen }) =>
-      host.session.lettingIn.answer(member, isWelcome, isWelcome ? granted(host, chosen) : undefined),
+      host.session.pairingHost.answer(member, isWelcome, isWelcome ? granted(host, chosen) : undefined),
   },
 
   relay: {

@@ -254,7 +254,7 @@ export interface TeamCredentials {
 }
 
 export interface MembershipInit {
-  readonly charter: TeamCredentials;
+  readonly credentials: TeamCredentials;
   readonly identity: Identity;
   readonly profile: Profile;
   /** The release number reported to peers. */
@@ -291,13 +291,13 @@ export interface Parts {
   newIdentity(): Promise<Identity>;
   foundTeam(init: { readonly identity: Identity; readonly name: string; readonly partitions: number }): TeamCredentials;
   /** Returns `undefined` if the credentials admit a different key. @throws if the bytes are malformed. */
-  readCharter(bytes: Uint8Array, identity: Identity): TeamCredentials | undefined;
+  readCredentials(bytes: Uint8Array, identity: Identity): TeamCredentials | undefined;
   /** Decodes the team without checking whom the credentials admit. */
-  teamOf(charter: Uint8Array): Team;
+  teamOf(credentials: Uint8Array): Team;
   /** Returns the credentials with updated member records and access log. */
-  introduce(charter: TeamCredentials, records: readonly MemberRecord[], statements: Uint8Array): TeamCredentials;
+  introduce(credentials: TeamCredentials, records: readonly MemberRecord[], statements: Uint8Array): TeamCredentials;
   /** Returns the credentials for rejoining with an empty store. */
-  reenter(charter: TeamCredentials, identity: Identity): TeamCredentials;
+  reenter(credentials: TeamCredentials, identity: Identity): TeamCredentials;
   /** Verifies the inviter's answer. @throws if it does not match the invite. */
   acceptAdmission(invite: string, answer: Uint8Array, identity: Identity): TeamCredentials;
   openMembership(init: MembershipInit): Promise<Membership>;

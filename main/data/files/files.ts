@@ -20,7 +20,7 @@ import { Parts, type PartsEngine } from './parts.ts';
 import { RecentParts } from './recent-parts.ts';
 import { Uploads, type UploadsInit } from './uploads.ts';
 
-export interface FilesInit extends Pick<UploadsInit, 'roomBytes' | 'local' | 'scarce' | 'level'> {
+export interface FilesInit extends Pick<UploadsInit, 'roomBytes' | 'local' | 'unreplicated' | 'level'> {
   readonly engine: PartsEngine;
 }
 
@@ -29,7 +29,7 @@ const READ_AHEAD = 4;
 export class Files {
   readonly parts: Parts;
   readonly uploads: Uploads;
-  readonly scarce: FilesInit['scarce'];
+  readonly unreplicated: FilesInit['unreplicated'];
   readonly folders: FolderQuota;
   readonly #equal: EqualLayout;
   readonly #chunked: ChunkedLayout;
@@ -38,7 +38,7 @@ export class Files {
   readonly #local: LocalParts | undefined;
 
   constructor({ engine, ...init }: FilesInit) {
-    this.scarce = init.scarce;
+    this.unreplicated = init.unreplicated;
     this.parts = new Parts(engine, init.local);
     this.folders = new FolderQuota(engine, this.parts);
     this.#equal = new EqualLayout(this.parts);

@@ -11,14 +11,14 @@ import type { Parts } from './parts.ts';
 const ROW = 'scarce-file/';
 const LOOK_MS = 30_000;
 
-export interface ScarceInit {
+export interface UnreplicatedInit {
   readonly store: Pick<Store, 'meta' | 'commit'>;
   readonly parts: Pick<Parts, 'known' | 'haveCopies'>;
   readonly log: Log;
 }
 
 export class UnreplicatedFiles {
-  readonly #init: ScarceInit;
+  readonly #init: UnreplicatedInit;
   readonly #noted: Map<string, Promise<void>>;
   /** Files that received parts since the last check, and may receive more. */
   readonly #growing = new Set<string>();
@@ -26,14 +26,14 @@ export class UnreplicatedFiles {
   readonly #inherited: Set<string>;
   readonly #stopped = new AbortController();
 
-  private constructor(init: ScarceInit, ids: readonly string[]) {
+  private constructor(init: UnreplicatedInit, ids: readonly string[]) {
     this.#init = init;
     this.#noted = new Map(ids.map((id) => [id, Promise.resolve()]));
     this.#inherited = new Set(ids);
     void this.#goOn();
   }
 
-  static async open(init: ScarceInit): Promise<UnreplicatedFiles> {
+  static async open(init: UnreplicatedInit): Promise<UnreplicatedFiles> {
     const rows = await init.store.meta(ROW);
     return new UnreplicatedFiles(
       init,

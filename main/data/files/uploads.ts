@@ -82,7 +82,7 @@ export interface UploadsInit {
   /** The local copies of parts that this device does not own. */
   readonly local?: LocalParts;
   /** Tracks files whose parts may exist only on this device. */
-  readonly scarce?: Pick<UnreplicatedFiles, 'note' | 'inherited'>;
+  readonly unreplicated?: Pick<UnreplicatedFiles, 'note' | 'inherited'>;
   /** Tells whether all members understand format 2. Without it, files are written in format 1. */
   readonly level?: { readonly reach: (feature: 'chunkedFiles') => Promise<boolean> };
 }
@@ -230,7 +230,7 @@ export class Uploads {
   }
 
   async #writePart(id: string, part: StoredPart, bytes: Uint8Array, writing: Writing): Promise<void> {
-    if (writing.w === 'any') await this.#init.scarce?.note(id);
+    if (writing.w === 'any') await this.#init.unreplicated?.note(id);
     await Promise.all([
       this.#init.parts.write(part.key, bytes, writing),
       this.#init.local?.keepPart(id, part, bytes, 'upload'),

@@ -26,7 +26,7 @@ export interface BackupHost extends EngineHost {
   readonly setAside: Pick<ArchivedStores, 'open' | 'settle'>;
   readonly backups: DailyBackups;
   readonly session: {
-    readonly files: { readonly scarce: Pick<UnreplicatedFiles, 'note'> | undefined };
+    readonly files: { readonly unreplicated: Pick<UnreplicatedFiles, 'note'> | undefined };
     readonly level: ImportLevel;
     readonly kept: KeptSource;
   };
@@ -107,7 +107,7 @@ export const BACKUP_CALLS = defineCalls<BackupHost>()({
       const { imports } = host.transfers;
       const engine = engineOf(host);
       const { files, level } = host.session;
-      const options = { ...choice, level, alone: files.scarce ?? { note: () => Promise.resolve() } };
+      const options = { ...choice, level, alone: files.unreplicated ?? { note: () => Promise.resolve() } };
       let transfer: ArchiveImport;
       if (backup !== undefined)
         transfer = new ArchiveImport(engine, await host.backups.open(backup.file, backup.passphrase), options);

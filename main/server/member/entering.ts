@@ -15,8 +15,8 @@ import { t } from '../../shared/messages/errors.ts';
 export interface EnteringInit {
   readonly parts: Parts;
   readonly options: Pick<StartOptions, 'listen' | 'mdns'>;
-  readonly seat: LocalState;
-  readonly stay: TeamLifecycle;
+  readonly localState: LocalState;
+  readonly lifecycle: TeamLifecycle;
   readonly log: Log;
   /** Stores the name of the device's user; `null` clears it. */
   readonly namePerson: (person: string | null) => Promise<void>;
@@ -53,34 +53,35 @@ export class Entering {
   /** @param person The user's name. It is stored only if entering succeeds. */
   async #enter(
     person: string | null | undefined,
-    makeCharter: (identity: Identity) => Promise<TeamCredentials> | TeamCredentials,
+    makeCredentials: (identity: Identity) => Promise<TeamCredentials> | TeamCredentials,
   ): Promise<TeamCredentials> {
-    const { parts, options, seat, stay, log, namePerson } = this.#init;
-    const wasRemoved = stay.membership()?.status === 'removed';
-    const isIn = stay.session !== undefined && !wasRemoved;
-    if (isIn || this.#isUnderWay || stay.isLeaving) throw new ApiError('ALREADY_IN_TEAM', t.phrase('alreadyInTeam'));
+    const { parts, options, localState, lifecycle, log, namePerson } = this.#init;
+    const wasRemoved = lifecycle.membership()?.status === 'removed';
+    const isIn = lifecycle.session !== undefined && !wasRemoved;
+    if (isIn || this.#isUnderWay || lifecycle.isLeaving)
+      throw new ApiError('ALREADY_IN_TEAM', t.phrase('alreadyInTeam'));
     this.#isUnderWay = true;
     try {
       // Check the ports before the invite is consumed: joining is useless if peers cannot connect.
       await assertCanListen(options.listen);
-      const identity = wasRemoved ? await parts.newIdentity() : seat.identity;
-      const charter = await makeCharter(identity);
+      const identity = wasRemoved ? await parts.newIdentity() : localState.identity;
+      const credentials = await makeCredentials(identity);
       // Verify before storing: with unreadable credentials the device could not start again.
-      if (parts.readCharter(charter.bytes, identity) === undefined)
+      if (parts.readCredentials(credentials.bytes, identity) === undefined)
         throw new Error('the charter does not let this device in');
       // Replace the identity only after admission, so that a refusal loses nothing.
       if (wasRemoved) {
-        await stay.end();
-        await seat.replaceIdentity(identity);
+        await lifecycle.end();
+        await localState.replaceIdentity(identity);
       }
-      await seat.take(charter);
+      await localState.take(credentials);
       // The device has already entered the team, so a failure to store the name is only logged.
       if (person !== undefined)
         await namePerson(person).catch((error: unknown) => log('warn', 'The person was not kept.', { err: error }));
-      await stay.start(charter);
-      stay.notify();
-      await stay.session?.online;
-      return charter;
+      await lifecycle.start(credentials);
+      lifecycle.notify();
+      await lifecycle.session?.online;
+      return credentials;
     } finally {
       this.#isUnderWay = false;
     }
@@ -91,7 +92,7 @@ export class Entering {
    * rejoining.
    */
   get #former(): LocalState['former'] {
-    return this.#init.stay.session === undefined ? this.#init.seat.former : undefined;
+    return this.#init.lifecycle.session === undefined ? this.#init.localState.former : undefined;
   }
 
   /** @throws ApiError `INVITE_INVALID`, `INVITE_REFUSED`, `INVITER_UNREACHABLE`. */

@@ -8,7 +8,7 @@ import type { LocalState } from './local-state.ts';
 import type { TeamSession } from './team-session.ts';
 
 export interface LeavingInit {
-  readonly seat: Pick<LocalState, 'identity' | 'archiveAfterLeaving'>;
+  readonly localState: Pick<LocalState, 'identity' | 'archiveAfterLeaving'>;
   readonly log: Log;
   /** Called when the session has ended, before the store is archived. */
   readonly onEnded: () => void;
@@ -73,14 +73,14 @@ export class Leaving {
   }
 
   async #vacate(session: TeamSession): Promise<string> {
-    const { seat, log, onEnded } = this.#init;
-    const { engine, charter } = session;
+    const { localState, log, onEnded } = this.#init;
+    const { engine, credentials } = session;
     let waitedMs = 0;
     do {
       await delay(FAREWELL_POLL_MS);
       waitedMs += FAREWELL_POLL_MS;
     } while (waitedMs < FAREWELL_MS && engine.standing().connected > 0);
-    const self = seat.identity.signer.member;
+    const self = localState.identity.signer.member;
     const wasLast = !engine
       .members()
       .some(
@@ -91,9 +91,9 @@ export class Leaving {
     const hasKept = !engine.standing().hasCopy || !(await session.kept.isEmpty().catch(() => false));
     await session.stop();
     onEnded();
-    const setAside = await seat.archiveAfterLeaving(wasLast || hasKept || this.#isForced);
+    const setAside = await localState.archiveAfterLeaving(wasLast || hasKept || this.#isForced);
     this.#isForced = false;
-    log('info', 'This device has left its team.', { team: charter.team.name, setAside });
+    log('info', 'This device has left its team.', { team: credentials.team.name, setAside });
     return setAside;
   }
 }

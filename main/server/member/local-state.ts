@@ -40,7 +40,7 @@ export class LocalState {
   readonly setAside: ArchivedStores;
   readonly #init: LocalStateInit;
   #store: Store;
-  #charter: TeamCredentials | undefined;
+  #credentials: TeamCredentials | undefined;
   #former: Team | undefined;
   #warnings: readonly string[] = [];
   /** The team that was left last, and the warning to show until this device rejoins it. */
@@ -59,11 +59,11 @@ export class LocalState {
   }
 
   static async open(init: LocalStateInit): Promise<LocalState> {
-    const seat = new LocalState(init);
-    await seat.#find();
-    await seat.setAside.refresh();
-    seat.#isOpen = true;
-    return seat;
+    const localState = new LocalState(init);
+    await localState.#find();
+    await localState.setAside.refresh();
+    localState.#isOpen = true;
+    return localState;
   }
 
   get store(): Store {
@@ -79,8 +79,8 @@ export class LocalState {
   }
 
   /** `undefined` without a team. */
-  get charter(): TeamCredentials | undefined {
-    return this.#charter;
+  get credentials(): TeamCredentials | undefined {
+    return this.#credentials;
   }
 
   /** The team whose records an earlier identity has left in the store. */
@@ -91,26 +91,31 @@ export class LocalState {
   /** Warnings about the store, for the user. */
   get warnings(): readonly string[] {
     const departures =
-      this.#departure === undefined || this.#departure.team === this.#charter?.team.id ? [] : [this.#departure.warning];
+      this.#departure === undefined || this.#departure.team === this.#credentials?.team.id
+        ? []
+        : [this.#departure.warning];
     const obstacles = this.#obstacle === undefined ? [] : [this.#obstacle];
     return [...obstacles, ...this.#store.identity.warnings, ...this.#warnings, ...departures];
   }
 
   /** Stores the credentials of a team. @throws if the store rejects the write; the membership is then unchanged. */
-  async take(charter: TeamCredentials): Promise<void> {
-    await this.#store.commit([{ kind: 'meta', name: CREDENTIALS_ROW, bytes: charter.bytes }]);
-    this.#charter = charter;
+  async take(credentials: TeamCredentials): Promise<void> {
+    await this.#store.commit([{ kind: 'meta', name: CREDENTIALS_ROW, bytes: credentials.bytes }]);
+    this.#credentials = credentials;
     // The store is authoritative. If this copy fails, `remember` writes it again later.
     await this.#writes
-      .run(() => writeDurably(this.#charterPath, charter.bytes))
+      .run(() => writeDurably(this.#credentialsPath, credentials.bytes))
       .catch((error: unknown) => this.#init.log('warn', 'The charter file could not be written.', { err: error }));
   }
 
   /** Saves the member records and the access log in the credentials file, which outlives a lost store. */
   async remember(records: readonly MemberRecord[], statements: Uint8Array): Promise<void> {
     await this.#writes.run(async () => {
-      if (this.#charter === undefined) return;
-      await writeDurably(this.#charterPath, this.#init.parts.introduce(this.#charter, records, statements).bytes);
+      if (this.#credentials === undefined) return;
+      await writeDurably(
+        this.#credentialsPath,
+        this.#init.parts.introduce(this.#credentials, records, statements).bytes,
+      );
     });
   }
 
@@ -120,10 +125,10 @@ export class LocalState {
    * @returns the path of the archived store.
    */
   async archiveAfterLeaving(isOnlyHere: boolean): Promise<string> {
-    const { team } = this.#charter ?? {};
-    this.#charter = undefined;
+    const { team } = this.#credentials ?? {};
+    this.#credentials = undefined;
     // Remove the file first. With the file and an empty store, the device would rejoin the team.
-    await this.#writes.run(() => removeFile(this.#charterPath));
+    await this.#writes.run(() => removeFile(this.#credentialsPath));
     const aside = isOnlyHere ? await this.#offerStore('left', team?.name ?? null) : await this.#freshStore('left');
     this.#warnings = [];
     this.#departure = {
@@ -135,10 +140,10 @@ export class LocalState {
 
   /** Archives the store and key of a removed member, after a team has admitted the new `identity`. */
   async replaceIdentity(identity: Identity): Promise<void> {
-    const { team } = this.#charter ?? {};
+    const { team } = this.#credentials ?? {};
     const aside = await this.#offerStore('removed', team?.name ?? null);
     const keyAside = await this.#init.key.replace(identity, 'removed');
-    this.#charter = undefined;
+    this.#credentials = undefined;
     this.#warnings = [
       `This device was removed from the team "${team?.name ?? ''}" and is another member now. What it kept is in ${aside}, its former key in ${keyAside}. ${HOW_TO_READ}`,
     ];
@@ -149,8 +154,8 @@ export class LocalState {
    * @param writes Writes that may exist only in the old store.
    */
   async replaceStaleStore(writes: readonly WritesOfActor[]): Promise<void> {
-    const { team } = this.#charter ?? {};
-    this.#charter = undefined;
+    const { team } = this.#credentials ?? {};
+    this.#credentials = undefined;
     const aside = await this.#offerStore('behind', team?.name ?? null, writes);
     await this.#find();
     this.#warnings = [
@@ -178,15 +183,15 @@ export class LocalState {
     this.#former = left && parts.teamOf(left);
     const row = (await this.#store.meta(CREDENTIALS_ROW)).find(({ name }) => name === CREDENTIALS_ROW);
     if (row !== undefined) {
-      this.#charter = parts.readCharter(row.bytes, this.identity);
-      if (this.#charter !== undefined) return;
+      this.#credentials = parts.readCredentials(row.bytes, this.identity);
+      if (this.#credentials !== undefined) return;
       const aside = await this.#offerStore('foreign', parts.teamOf(row.bytes).name);
       this.#warnings = [
         `The store belonged to another key than this device's. It was set aside: ${aside}. ${HOW_TO_READ}`,
       ];
     }
-    const bytes = await readIfExists(this.#charterPath);
-    const kept = bytes && parts.readCharter(bytes, this.identity);
+    const bytes = await readIfExists(this.#credentialsPath);
+    const kept = bytes && parts.readCredentials(bytes, this.identity);
     if (kept === undefined) return;
     await this.take(parts.reenter(kept, this.identity));
     this.#warnings = [...this.#warnings, 'The store is new: this device fetches what it keeps from the others.'];
@@ -236,7 +241,7 @@ export class LocalState {
     }
   }
 
-  get #charterPath(): string {
+  get #credentialsPath(): string {
     return join(this.#init.dataDir, CREDENTIALS_FILE);
   }
 }

@@ -56,7 +56,7 @@ import { SerialQueue } from '../../shared/serial-queue.ts';
 export interface BackendInit {
   readonly parts: Parts;
   readonly options: StartOptions;
-  readonly seat: LocalState;
+  readonly localState: LocalState;
   readonly names: OwnNames;
   readonly phones: PhoneRegistry;
   /** The placement attributes in this device's member record. */
@@ -81,9 +81,9 @@ export interface MemberBackend extends Backend {
 
 /** Creates the backend, and resumes the stored team if there is one. */
 export async function openBackend(init: BackendInit): Promise<MemberBackend> {
-  const desk = new LocalBackend(init);
-  await desk.scope.start(() => desk.resume());
-  return desk;
+  const backend = new LocalBackend(init);
+  await backend.scope.start(() => backend.resume());
+  return backend;
 }
 
 class LocalBackend implements MemberBackend {
@@ -101,15 +101,15 @@ class LocalBackend implements MemberBackend {
   readonly folderExports = new FolderExports((...line) => this.#init.log(...line));
   readonly #init: BackendInit;
   readonly #handlers = new Set<(event: ApiEvent) => void>();
-  readonly #newcomer: PairingGuest;
-  readonly #stay: TeamLifecycle;
+  readonly #pairingGuest: PairingGuest;
+  readonly #lifecycle: TeamLifecycle;
   readonly #entering: Entering;
   readonly #renames = new SerialQueue();
   #http: string | undefined;
 
   constructor(init: BackendInit) {
     this.#init = init;
-    const { parts, options, seat, names, log } = init;
+    const { parts, options, localState, names, log } = init;
     const scope = new Scope({
       clock: parts.clock,
       log,
@@ -117,11 +117,11 @@ class LocalBackend implements MemberBackend {
     });
     this.scope = scope;
     this.transfers = new WindowTransfers(scope.clock);
-    this.#newcomer = new PairingGuest({
+    this.#pairingGuest = new PairingGuest({
       parts,
       log,
       mdns: options.mdns,
-      identity: () => seat.identity,
+      identity: () => localState.identity,
       asker: () => ({ name: names.current.name, person: names.current.person ?? '' }),
       join: (invitation) => this.join(invitation),
     });
@@ -130,11 +130,11 @@ class LocalBackend implements MemberBackend {
       engine: () => this.engine(),
       backup: () => this.backups.summary(),
     });
-    this.#stay = new TeamLifecycle(scope, {
+    this.#lifecycle = new TeamLifecycle(scope, {
       ...init,
       activity: this.activity,
       trace: (event) => this.metrics.observeTrace(event),
-      onStarted: () => this.#newcomer.stopDiscovery(),
+      onStarted: () => this.#pairingGuest.stopDiscovery(),
     });
     this.editing = new Editing({
       dataDir: options.dataDir,
@@ -143,9 +143,9 @@ class LocalBackend implements MemberBackend {
       wallMs: Date.now,
       nowMs: () => performance.now(),
       team: () => {
-        const { session } = this.#stay;
+        const { session } = this.#lifecycle;
         if (session === undefined || this.membership()?.status === 'removed') return undefined;
-        return { id: session.charter.team.id, engine: session.engine, moves: session.moves, files: session.files };
+        return { id: session.credentials.team.id, engine: session.engine, moves: session.moves, files: session.files };
       },
     });
     scope.onStop(() => this.editing.stop());
@@ -159,32 +159,32 @@ class LocalBackend implements MemberBackend {
       wallMs: Date.now,
       nowMs: () => performance.now(),
       team: () => {
-        const { session } = this.#stay;
+        const { session } = this.#lifecycle;
         if (session === undefined || this.membership()?.status === 'removed') return undefined;
-        const { id, name } = session.charter.team;
+        const { id, name } = session.credentials.team;
         return { id, name, memberId: this.memberId, deviceName: this.name, engine: session.engine };
       },
     });
     scope.onStop(() => this.backups.stop());
 
-    scope.onStop(() => this.#newcomer.stop());
+    scope.onStop(() => this.#pairingGuest.stop());
     this.#entering = new Entering({
       parts,
       options,
-      seat,
+      localState,
       log,
-      stay: this.#stay,
+      lifecycle: this.#lifecycle,
       namePerson: (person) => this.rename({ person }),
     });
   }
 
   /** @throws ApiError `NO_TEAM`. */
   get session(): TeamSession {
-    return this.#stay.present;
+    return this.#lifecycle.present;
   }
 
   get activeSession(): TeamSession {
-    return this.#stay.activeSession;
+    return this.#lifecycle.activeSession;
   }
 
   get teams(): Teams {
@@ -194,7 +194,7 @@ class LocalBackend implements MemberBackend {
   }
 
   get memberId(): string {
-    return this.#init.seat.identity.signer.member;
+    return this.#init.localState.identity.signer.member;
   }
 
   get name(): string {
@@ -218,7 +218,7 @@ class LocalBackend implements MemberBackend {
   }
 
   get setAside(): ArchivedStores {
-    return this.#init.seat.setAside;
+    return this.#init.localState.setAside;
   }
 
   servesAt(http: string): void {
@@ -227,7 +227,7 @@ class LocalBackend implements MemberBackend {
 
   access(): AccessInfo {
     const keyFile = join(this.dataDir, KEY_FILE);
-    const { protectedBy } = this.#init.seat.key;
+    const { protectedBy } = this.#init.localState.key;
     return {
       http: this.#http === undefined ? null : { address: this.#http, tokenFile: httpTokenFile(this.dataDir) },
       key: { file: keyFile, mode: fileMode(keyFile), isProtected: protectedBy !== null, protectedBy },
@@ -235,54 +235,54 @@ class LocalBackend implements MemberBackend {
   }
 
   async protectKey(choice: KeyChoice): Promise<AccessInfo> {
-    await this.#init.seat.key.protect(await protectionOf(choice, this.#init.keychain));
+    await this.#init.localState.key.protect(await protectionOf(choice, this.#init.keychain));
     return this.access();
   }
 
   async resume(): Promise<void> {
-    await this.#stay.resume();
+    await this.#lifecycle.resume();
     await this.editing.resume();
     await this.backups.resume();
   }
 
   async online(): Promise<void> {
-    await this.#stay.session?.online;
+    await this.#lifecycle.session?.online;
   }
 
   listen(): readonly string[] {
-    return this.#stay.session?.addresses() ?? [];
+    return this.#lifecycle.session?.addresses() ?? [];
   }
 
   team(): TeamInfo | undefined {
-    const { session } = this.#stay;
-    return session && infoOf(session.charter);
+    const { session } = this.#lifecycle;
+    return session && infoOf(session.credentials);
   }
 
   founder(): MemberId | undefined {
-    return this.#stay.session?.charter.team.founder;
+    return this.#lifecycle.session?.credentials.team.founder;
   }
 
   engine(): Engine | undefined {
-    return this.#stay.session?.engine;
+    return this.#lifecycle.session?.engine;
   }
 
   membership(): MembershipInfo | undefined {
-    return this.#stay.membership();
+    return this.#lifecycle.membership();
   }
 
   counts(): StoreCounts {
-    return withoutKept(this.#init.seat.store.counts(), this.memberId);
+    return withoutKept(this.#init.localState.store.counts(), this.memberId);
   }
 
   warnings(): readonly Text[] {
-    const { seat, options, teams } = this.#init;
+    const { localState, options, teams } = this.#init;
     const standing = this.membership();
     return [
       ...(standing?.status === 'removed' ? [removedPhrase(standing)] : []),
-      ...seat.warnings,
+      ...localState.warnings,
       ...peerWarnings(options.peers),
       ...unreadableWarnings({
-        imports: this.#stay.session?.imports.unreadable ?? [],
+        imports: this.#lifecycle.session?.imports.unreadable ?? [],
         copies: teams?.unreadableCopies() ?? [],
         workingCopies: this.editing.unreadable,
       }),
@@ -290,11 +290,11 @@ class LocalBackend implements MemberBackend {
   }
 
   network(): NetworkFacts | null {
-    return this.#stay.session?.network() ?? null;
+    return this.#lifecycle.session?.network() ?? null;
   }
 
   keptAddresses(): readonly string[] {
-    return this.#stay.session?.keptAddresses() ?? [];
+    return this.#lifecycle.session?.keptAddresses() ?? [];
   }
 
   /** Changes are serialized, because each builds on the previous names. */
@@ -310,9 +310,9 @@ class LocalBackend implements MemberBackend {
     return infoOf(await this.#entering.join(invitation));
   }
 
-  newcomer(): PairingGuest {
-    if (this.#stay.session !== undefined) throw new ApiError('ALREADY_IN_TEAM', t.phrase('alreadyInTeam'));
-    return this.#newcomer;
+  pairingGuest(): PairingGuest {
+    if (this.#lifecycle.session !== undefined) throw new ApiError('ALREADY_IN_TEAM', t.phrase('alreadyInTeam'));
+    return this.#pairingGuest;
   }
 
   onEvent(handler: (event: ApiEvent) => void): () => void {
@@ -335,15 +335,15 @@ class LocalBackend implements MemberBackend {
   }
 
   async invite(expiresInMs: number, access: Access | undefined): Promise<NewInvite> {
-    return this.#stay.activeSession.invite(expiresInMs, access);
+    return this.#lifecycle.activeSession.invite(expiresInMs, access);
   }
 
   leave(choice: Required<Params<'leave'>>): Promise<LeaveResult> {
-    return this.#stay.leave(choice);
+    return this.#lifecycle.leave(choice);
   }
 
   onTeam(handler: () => void): () => void {
-    return this.#stay.onTeam(handler);
+    return this.#lifecycle.onTeam(handler);
   }
 
   stop(): Promise<void> {

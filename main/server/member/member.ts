@@ -97,18 +97,18 @@ export async function startMember(
     const machine = options.machine ?? (await machineId(dataDir));
     const { zone, weight } = options;
     const names = await OwnNames.open(dataDir, options);
-    const seat = await LocalState.open({ dataDir, parts, log, store, key });
-    closeStore = () => seat.close();
+    const localState = await LocalState.open({ dataDir, parts, log, store, key });
+    closeStore = () => localState.close();
     const phones = new OwnPhones({
       kept: await readPhones(dataDir),
       keep: (bytes) => savePhones(dataDir, bytes),
       at: options.phones,
       log,
     });
-    const desk = await openBackend({
+    const backend = await openBackend({
       parts,
       options,
-      seat,
+      localState,
       names,
       phones,
       place: { machine, zone, weight },
@@ -117,39 +117,39 @@ export async function startMember(
       version: packageVersion(),
       teams: teams?.all.teamsFor(teams.id),
     });
-    opened.push(() => desk.stop());
+    opened.push(() => backend.stop());
     for (const warning of peerWarnings(options.peers)) log('warn', warning);
-    await enterTeam(desk, options, log, parts);
-    const dispatch = createDispatch(desk);
+    await enterTeam(backend, options, log, parts);
+    const dispatch = createDispatch(backend);
     const token = await httpToken(dataDir);
     const serveFile = serveFiles(INTERFACE_DIR);
-    const http = await openEndpoints({ options, dispatch, backend: desk, serveFile, token, log, opened, teams });
+    const http = await openEndpoints({ options, dispatch, backend, serveFile, token, log, opened, teams });
     opened.push(() => phones.stop());
-    await phones.begin({ dispatch, serveFile, teamId: () => desk.team()?.teamId });
+    await phones.begin({ dispatch, serveFile, teamId: () => backend.team()?.teamId });
     const url = http?.address ?? null;
-    if (url !== null) desk.servesAt(url);
+    if (url !== null) backend.servesAt(url);
     const ready = (): ReadyLine => ({
       event: 'ready',
       pid: process.pid,
-      memberId: desk.memberId,
-      teamId: desk.team()?.teamId ?? null,
+      memberId: backend.memberId,
+      teamId: backend.team()?.teamId ?? null,
       http: url,
       ui:
         url === null
           ? null
           : `${url}/?token=${token}${teams === undefined || teams.id === FIRST_TEAM ? '' : `&team=${teams.id}`}`,
-      listen: desk.listen(),
+      listen: backend.listen(),
       dataDir,
     });
     let stopping: Promise<void> | undefined;
-    const online = desk.online();
+    const online = backend.online();
     online.catch(() => undefined);
     return {
       get ready() {
         return ready();
       },
       dispatch,
-      backend: desk,
+      backend,
       online,
       stop: () => (stopping ??= closeAll()),
     };
@@ -172,15 +172,15 @@ async function openOwnStore(dataDir: string, parts: Parts): Promise<Store> {
 
 /** Applies `--create-team` or `--join`. Both are ignored if this device is in a team, but apply if it was removed. */
 async function enterTeam(
-  desk: MemberBackend,
+  backend: MemberBackend,
   options: StartOptions,
   log: Log,
   { readInvite }: Pick<Parts, 'readInvite'>,
 ): Promise<void> {
   const wanted = options.createTeam ?? options.join;
   if (wanted === undefined) return;
-  const present = desk.team();
-  const isOut = desk.membership()?.status === 'removed';
+  const present = backend.team();
+  const isOut = backend.membership()?.status === 'removed';
   if (present !== undefined && !isOut) {
     if (options.createTeam !== undefined && options.createTeam !== present.name) {
       throw new StartError(1, `This device is in the team "${present.name}" already.`);
@@ -196,8 +196,8 @@ async function enterTeam(
     return;
   }
   try {
-    if (options.createTeam !== undefined) await desk.createTeam({ name: wanted, partitions: options.partitions });
-    else await desk.join({ invite: wanted });
+    if (options.createTeam !== undefined) await backend.createTeam({ name: wanted, partitions: options.partitions });
+    else await backend.join({ invite: wanted });
   } catch (error) {
     if (isOut) {
       // A service may still be configured with an old invite. Start anyway, so that the owner can reach the data.

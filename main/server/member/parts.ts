@@ -52,17 +52,17 @@ const fixedParts: Omit<Parts, 'clock' | 'foundTeam' | 'openMembership'> = {
 
   newIdentity: async () => known(await newIdentity()),
 
-  readCharter: (bytes, { signer }) => {
+  readCredentials: (bytes, { signer }) => {
     const facts = decodeCredentials(bytes);
-    return isSignedIn(facts.team, signer.member, facts.admission, signer) ? charterOf(facts) : undefined;
+    return isSignedIn(facts.team, signer.member, facts.admission, signer) ? credentialsOf(facts) : undefined;
   },
 
-  teamOf: (charter) => decodeCredentials(charter).team,
+  teamOf: (credentials) => decodeCredentials(credentials).team,
 
-  introduce: (charter, introduced, statements) =>
-    charterOf({ ...decodeCredentials(charter.bytes), introduced, statements }),
+  introduce: (credentials, introduced, statements) =>
+    credentialsOf({ ...decodeCredentials(credentials.bytes), introduced, statements }),
 
-  reenter: (charter, { signer }) => charterOf(asReturning(decodeCredentials(charter.bytes), signer.member)),
+  reenter: (credentials, { signer }) => credentialsOf(asReturning(decodeCredentials(credentials.bytes), signer.member)),
 
   acceptAdmission: (invite, answer, { signer }) => {
     const { teamId } = decodeInvite(invite);
@@ -71,7 +71,7 @@ const fixedParts: Omit<Parts, 'clock' | 'foundTeam' | 'openMembership'> = {
     if (facts.team.id !== teamId || !isForUs) throw new Error('the answer is not to this invite');
     const isKnown = facts.introduced.some(({ member }) => member === facts.admission.by);
     if (!isKnown) throw new Error('the answer does not introduce who admitted this device');
-    return charterOf(facts);
+    return credentialsOf(facts);
   },
 
   // libp2p is most of the member's code. Loading it lazily lets the engine start first.
@@ -157,18 +157,18 @@ export function partsWith(config: NodeConfig, clock: Clock = systemClock): Parts
       const nonce = new Uint8Array(randomBytes(TEAM_NONCE_BYTES));
       const team = foundTeam({ name, partitions, founder: signer.member, nonce });
       const admission = admitMember(team, signer, signer.member, clock.wallMs());
-      return charterOf({ team, admission, firstStatus: 'up', introduced: [] });
+      return credentialsOf({ team, admission, firstStatus: 'up', introduced: [] });
     },
     openMembership: (init) => openMembership(init, config, clock),
   };
 }
 
 async function openMembership(
-  { charter, identity, profile, version, store, trace, setAside }: MembershipInit,
+  { credentials, identity, profile, version, store, trace, setAside }: MembershipInit,
   config: NodeConfig,
   clock: Clock,
 ): Promise<Membership> {
-  const { team, ...admitted } = decodeCredentials(charter.bytes);
+  const { team, ...admitted } = decodeCredentials(credentials.bytes);
   const timer = engineClock(clock);
   const { signer } = identity;
   const driver = await Driver.start({
@@ -271,7 +271,7 @@ function known(identity: NetIdentity): Identity {
   return { signer: identity.signer };
 }
 
-function charterOf(facts: StoredCredentials): TeamCredentials {
+function credentialsOf(facts: StoredCredentials): TeamCredentials {
   return { team: facts.team, bytes: encodeCredentials(facts) };
 }
 

@@ -19,7 +19,7 @@ import { startSession, type TeamSession } from './team-session.ts';
 export interface LifecycleInit {
   readonly parts: Parts;
   readonly options: StartOptions;
-  readonly seat: LocalState;
+  readonly localState: LocalState;
   readonly names: OwnNames;
   /** The placement attributes in this device's member record. */
   readonly place: Pick<Profile, 'machine' | 'zone' | 'weight'>;
@@ -52,7 +52,7 @@ export class TeamLifecycle {
     this.#sessions = scope.child();
     scope.onStop(() => this.#settle());
     this.#leaving = new Leaving({
-      seat: init.seat,
+      localState: init.localState,
       log: init.log,
       onEnded: () => {
         this.#session = undefined;
@@ -91,20 +91,20 @@ export class TeamLifecycle {
 
   /** Starts a session for the stored team, if there is one. */
   async resume(): Promise<void> {
-    const { charter } = this.#init.seat;
-    if (charter !== undefined) await this.start(charter);
+    const { credentials } = this.#init.localState;
+    if (credentials !== undefined) await this.start(credentials);
   }
 
-  async start(charter: TeamCredentials): Promise<void> {
-    const { seat, names, place, activity, onStarted, trace, ...rest } = this.#init;
-    await this.#activityFile.open(charter.team.id);
+  async start(credentials: TeamCredentials): Promise<void> {
+    const { localState, names, place, activity, onStarted, trace, ...rest } = this.#init;
+    await this.#activityFile.open(credentials.team.id);
     const session = await startSession(this.#sessions, {
       ...rest,
-      charter,
+      credentials,
       profile: { ...place, ...names.current },
-      store: seat.store,
-      identity: seat.identity,
-      remember: (records, statements) => seat.remember(records, statements),
+      store: localState.store,
+      identity: localState.identity,
+      remember: (records, statements) => localState.remember(records, statements),
       setAside: (writes) => setImmediate(() => this.#beginAnew(writes)),
       trace: (event) => {
         trace(event);
@@ -149,7 +149,7 @@ export class TeamLifecycle {
 
   async #settle(): Promise<void> {
     this.#isStopped = true;
-    this.#init.seat.stopTrying();
+    this.#init.localState.stopTrying();
     await this.#leaving.settled();
     await this.#renewing;
     this.#activityMoves?.stop();
@@ -162,11 +162,11 @@ export class TeamLifecycle {
   #beginAnew(writes: readonly WritesOfActor[]): void {
     const session = this.#session;
     if (session === undefined || this.#isStopped || this.isLeaving) return;
-    const { seat, log } = this.#init;
+    const { localState, log } = this.#init;
     this.#session = undefined;
     this.#renewing = session
       .stop()
-      .then(() => seat.replaceStaleStore(writes))
+      .then(() => localState.replaceStaleStore(writes))
       .then(() => this.resume())
       .catch((error: unknown) => log('error', 'The old store could not be set aside.', { err: error }))
       .finally(() => this.notify());

@@ -55,7 +55,7 @@ import type { StartOptions } from '../../base/device/options.ts';
 import { t } from '../../shared/messages/errors.ts';
 
 export interface TeamSession extends TeamServices {
-  readonly charter: TeamCredentials;
+  readonly credentials: TeamCredentials;
   readonly engine: Engine;
   /** Resolves when the network has started. Rejects if an address cannot be bound. */
   readonly online: Promise<void>;
@@ -85,7 +85,7 @@ export interface TeamSession extends TeamServices {
 
 export interface SessionInit {
   readonly parts: Parts;
-  readonly charter: TeamCredentials;
+  readonly credentials: TeamCredentials;
   readonly identity: Identity;
   readonly profile: Profile;
   readonly version: string;
@@ -117,11 +117,11 @@ export function startSession(parent: Scope, init: SessionInit): Promise<TeamSess
 }
 
 async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession> {
-  const { parts, charter, identity, store } = init;
+  const { parts, credentials, identity, store } = init;
   const invites = new Invites(store, () => scope.clock.wallMs());
   const kept = await SavedAddresses.open(store);
   const membership = await parts.openMembership({
-    charter,
+    credentials,
     identity,
     store,
     profile: init.profile,
@@ -145,7 +145,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   };
   scope.onStop(stopNetwork);
   scope.onStop(() => engine.stop());
-  const level = new TeamLevel({ engine, team: charter.team.id, self: identity.signer.member });
+  const level = new TeamLevel({ engine, team: credentials.team.id, self: identity.signer.member });
   scope.onStop(() => level.stop());
   if (isActive(engine.standing().status)) void level.announce();
   const received = await ReceivedMarkers.open(engine, store);
@@ -189,7 +189,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     ownership: newFollower(),
     store,
     dataDir,
-    team: charter.team,
+    team: credentials.team,
     self: identity.signer.member,
     roomBytes,
     log: init.log,
@@ -198,15 +198,15 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   scope.onStop(local.onChange(() => scope.emit({ type: 'local' })));
 
   scope.onStop(keepJoined(local.engine, init.log));
-  const scarce = await UnreplicatedFiles.open({ store, parts: new FileParts(engine), log: init.log });
-  scope.onStop(() => scarce.stop());
+  const unreplicated = await UnreplicatedFiles.open({ store, parts: new FileParts(engine), log: init.log });
+  scope.onStop(() => unreplicated.stop());
 
-  const files = new Files({ engine, roomBytes, local: local.copies, scarce, level });
+  const files = new Files({ engine, roomBytes, local: local.copies, unreplicated, level });
   const search = openSearch({
     dataDir,
     store,
-    team: charter.team.id,
-    partitions: charter.team.partitions,
+    team: credentials.team.id,
+    partitions: credentials.team.partitions,
     engine,
     documents: new FileTexts({ engine, files, self: identity.signer.member, log: init.log }),
     log: init.log,
@@ -235,7 +235,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     writable
       .then(() => jobs.resume())
       .catch((error: unknown) => init.log('warn', 'Interrupted jobs could not be resumed.', { err: error }));
-  const importTeam = { id: charter.team.id, engine: local.engine, files, log: init.log };
+  const importTeam = { id: credentials.team.id, engine: local.engine, files, log: init.log };
   const imports = await Imports.open(importTeam, dataDir, Promise.allSettled([network?.online, writable]));
   scope.onStop(() => imports.close(engine.standing().status === 'left'));
 
@@ -247,7 +247,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     jobs,
     merge: (name) => merging.merge(name),
     store,
-    team: charter.team.id,
+    team: credentials.team.id,
     dataDir,
     log: init.log,
   });
@@ -317,7 +317,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
       ...neighbours(engine, identity),
       ...relaysForInvite(engine, identity.signer.member),
     ];
-    const { team } = charter;
+    const { team } = credentials;
     // An older device that pairs must get as far as joining, so that this side can show why it was refused.
     const needed = madeFor === undefined ? level.current() : 0;
     const text = parts.encodeInvite({
@@ -331,33 +331,33 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     });
     return { invite: text, inviteId: issued.inviteId, expiresAt: toIso(issued.expiresAt), access: access ?? 'admin' };
   };
-  const lettingIn = new PairingHost({
+  const pairingHost = new PairingHost({
     host: async () => {
       await network?.online;
       return hostForPairing(init, engine, network?.host);
     },
-    offer: () => ({ team: charter.team.name, person: engine.personOf(identity.signer.member) ?? '' }),
+    offer: () => ({ team: credentials.team.name, person: engine.personOf(identity.signer.member) ?? '' }),
     inviteFor: async (joiner, access) => (await invite(PAIRING_INVITE_MS, access, joiner)).invite,
     log: init.log,
     onChange: () => scope.emit({ type: 'door' }),
   });
-  scope.onStop(async () => void (await lettingIn.close()));
+  scope.onStop(async () => void (await pairingHost.close()));
   scope.onStop(
     engine.onNotice(({ kind }) => {
       if (kind === 'members' && engine.standing().access !== 'admin')
-        lettingIn.close().catch((error: unknown) => init.log('warn', 'Pairing could not be closed.', { err: error }));
+        pairingHost.close().catch((error: unknown) => init.log('warn', 'Pairing could not be closed.', { err: error }));
     }),
   );
-  const keptWrites = new KeptWrites({ store, team: charter.team, self: identity.signer.member, log: init.log });
+  const keptWrites = new KeptWrites({ store, team: credentials.team, self: identity.signer.member, log: init.log });
   scope.onStop(() => keptWrites.stop());
   scope.onStop(keptWrites.onChange(() => scope.emit({ type: 'members' })));
 
   return {
-    charter,
+    credentials,
     engine: local.engine,
     local,
     invite,
-    lettingIn,
+    pairingHost,
     invites,
     search,
     links,
@@ -410,7 +410,7 @@ interface NetworkInit {
 }
 
 async function joinNetwork(
-  { parts, identity, charter, options, store, log }: SessionInit,
+  { parts, identity, credentials, options, store, log }: SessionInit,
   membership: Membership,
   { invites, level, kept, listen }: NetworkInit,
 ): Promise<RunningHost> {
@@ -418,7 +418,7 @@ async function joinNetwork(
     parts.startHost({
       identity,
       log,
-      team: charter.team,
+      team: credentials.team,
       listen: addresses,
       peers: [...new Set([...options.peers, ...kept.all])],
       mdns: options.mdns,

@@ -135,7 +135,7 @@ function closingFrom(source: StatusSource): Closing {
   const counts = source.counts();
   const standing = source.membership()?.status;
   const writes = engine?.writes() ?? { underWay: 0, unconfirmed: 0, hereOnly: 0, isWhole: true, inherited: 0 };
-  const files = engine === undefined ? 0 : (source.session.files.scarce?.inherited ?? 0);
+  const files = engine === undefined ? 0 : (source.session.files.unreplicated?.inherited ?? 0);
   return closingOf({
     readOnly: counts.readOnly ?? null,
     isMember: standing !== undefined && standing !== 'left' && standing !== 'removed',

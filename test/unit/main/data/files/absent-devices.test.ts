@@ -12,7 +12,7 @@ import { Claims } from '../../../../../main/data/files/equal/claims.ts';
 import { Files } from '../../../../../main/data/files/files.ts';
 import type { EncodedManifest, Incoming } from '../../../../../main/data/files/uploads.ts';
 import { decodeManifest, PART_BYTES, type Manifest } from '../../../../../main/base/formats/manifest.ts';
-import { UnreplicatedFiles, type ScarceInit } from '../../../../../main/data/files/unreplicated-files.ts';
+import { UnreplicatedFiles, type UnreplicatedInit } from '../../../../../main/data/files/unreplicated-files.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { PARTS_BUCKET, type Command } from '../../../../../p2p/index.ts';
 import { SmallTeam } from './small-team.ts';
@@ -50,11 +50,11 @@ function manifestOf({ value, contentType }: EncodedManifest): Manifest {
   return manifest;
 }
 
-async function storeHere(team: SmallTeam, scarce: UnreplicatedFiles | undefined): Promise<void> {
+async function storeHere(team: SmallTeam, unreplicated: UnreplicatedFiles | undefined): Promise<void> {
   const files = new Files({
     engine: team.engine,
     roomBytes: () => Promise.resolve(Infinity),
-    ...(scarce && { scarce }),
+    ...(unreplicated && { unreplicated }),
   });
   const body = bodyOf('ab');
   await files.uploads.begin(NAME, 'lift', body.length);
@@ -163,7 +163,7 @@ test('each part is replicated before the manifest is written', async () => {
 test('local-only files are remembered across a restart', async () => {
   const team = new SmallTeam('a', 'b');
   const rows = new Map<string, Uint8Array>();
-  const store: ScarceInit['store'] = {
+  const store: UnreplicatedInit['store'] = {
     meta: (prefix) =>
       Promise.resolve([...rows].filter(([name]) => name.startsWith(prefix)).map(([name, bytes]) => ({ name, bytes }))),
     commit: (operations) => {

@@ -31,7 +31,7 @@ test('WR-10 a team with unreadable credentials is not created', async () => {
   );
   const log = (): void => undefined;
   // Simulates credentials that their own decoder rejects, as an encoder without limits could write them.
-  const careless = { ...realParts, readCharter: () => undefined };
+  const careless = { ...realParts, readCredentials: () => undefined };
   const asking = { passphrase: () => Promise.reject(new Error('asked')), keychain: undefined };
   const member = await startMember(options, log, asking, careless);
   try {

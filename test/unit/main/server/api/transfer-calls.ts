@@ -21,7 +21,7 @@ export function transferCalls(engine: () => Engine): TransferCalls {
     setAside: {} as never,
     backups: {} as never,
     session: {
-      files: { scarce: undefined },
+      files: { unreplicated: undefined },
       kept: { keys: async function* () {}, settings: () => Promise.resolve([]) },
       level: { reach: () => Promise.resolve(true), isWithinReach: () => true, behind: () => [] },
     },

@@ -12,7 +12,7 @@ const BEN = { member: 'ben', name: 'Workshop', person: '', digest: new Uint8Arra
 async function openedDoor() {
   let desk: PairingApprover | undefined;
   let isServed = false;
-  const lettingIn = new PairingHost({
+  const pairingHost = new PairingHost({
     host: async () => ({
       acceptPairing: async (_, served) => {
         [desk, isServed] = [served, true];
@@ -24,32 +24,32 @@ async function openedDoor() {
     log: () => undefined,
     onChange: () => undefined,
   });
-  const { openUntil } = await lettingIn.open(60_000);
+  const { openUntil } = await pairingHost.open(60_000);
   assert.notEqual(openUntil, null);
-  return { lettingIn, desk: desk ?? assert.fail('nobody can ask'), isServed: () => isServed };
+  return { pairingHost, desk: desk ?? assert.fail('nobody can ask'), isServed: () => isServed };
 }
 
 test('SC-163 the user sees the requester and answers only that device', async () => {
-  const { lettingIn, desk, isServed } = await openedDoor();
+  const { pairingHost, desk, isServed } = await openedDoor();
   assert.equal(desk.begin('ben'), undefined);
   const decided = desk.decide(BEN, new AbortController().signal);
-  const { asking } = lettingIn.info;
+  const { asking } = pairingHost.info;
   assert.deepEqual(
     [asking?.memberId, asking?.name, asking?.person, asking?.words.length],
     ['ben', 'Workshop', null, 6],
   );
-  assert.throws(() => lettingIn.answer('eve', true), { code: 'NOT_FOUND' });
-  lettingIn.answer('ben', true);
+  assert.throws(() => pairingHost.answer('eve', true), { code: 'NOT_FOUND' });
+  pairingHost.answer('ben', true);
   assert.equal(await decided, 'for ben');
   desk.end('ben', 'let-in');
-  assert.equal(lettingIn.info.asking, null);
-  assert.equal((await lettingIn.close()).openUntil, null);
+  assert.equal(pairingHost.info.asking, null);
+  assert.equal((await pairingHost.close()).openUntil, null);
   assert.equal(isServed(), false);
   assert.equal(desk.begin('ben'), 'no');
 });
 
 test('SC-163 stopping pairing or disconnecting clears the request', async () => {
-  const { lettingIn, desk } = await openedDoor();
+  const { pairingHost, desk } = await openedDoor();
   const gone = new AbortController();
   desk.begin('ben');
   const first = desk.decide(BEN, gone.signal);
@@ -58,25 +58,25 @@ test('SC-163 stopping pairing or disconnecting clears the request', async () => 
   desk.end('ben', 'gone');
   desk.begin('ben');
   const second = desk.decide(BEN, new AbortController().signal);
-  const closed = lettingIn.close();
+  const closed = pairingHost.close();
   await assert.rejects(second, /nobody has decided/);
   assert.deepEqual(await closed, { openUntil: null, asking: null });
-  assert.throws(() => lettingIn.answer('ben', true), { code: 'NOT_FOUND' });
+  assert.throws(() => pairingHost.answer('ben', true), { code: 'NOT_FOUND' });
 });
 
 test('SC-163 a request begun before pairing stopped is not shown', async () => {
-  const { lettingIn, desk } = await openedDoor();
+  const { pairingHost, desk } = await openedDoor();
   assert.equal(desk.begin('ben'), undefined);
-  await lettingIn.close();
-  await lettingIn.open(60_000);
+  await pairingHost.close();
+  await pairingHost.open(60_000);
   const decided = desk.decide(BEN, new AbortController().signal);
-  assert.equal(lettingIn.info.asking, null);
+  assert.equal(pairingHost.info.asking, null);
   await assert.rejects(decided, /the door was closed/);
 });
 
-function newcomerAt(end: PairingEnd, over: Partial<PairingGuestInit> = {}, inviter = 'anna') {
+function guestAt(end: PairingEnd, over: Partial<PairingGuestInit> = {}, inviter = 'anna') {
   const joined: unknown[] = [];
-  const newcomer = new PairingGuest({
+  const pairingGuest = new PairingGuest({
     parts: {
       searchNeighbours: () => ({ all: [ANNA], stop: () => undefined }),
       askToBeLetIn: async ({ onCompare }) => {
@@ -96,8 +96,8 @@ function newcomerAt(end: PairingEnd, over: Partial<PairingGuestInit> = {}, invit
     pause: async () => undefined,
     ...over,
   });
-  newcomer.poll();
-  return { newcomer, joined };
+  pairingGuest.poll();
+  return { pairingGuest, joined };
 }
 
 const settled = (): Promise<unknown> => new Promise((resolve) => setImmediate(resolve));
@@ -105,20 +105,20 @@ const INVITED = { kind: 'invited', invite: 'link' } as const;
 
 test('an admitted device joins after showing the words long enough', async () => {
   const shown = Promise.withResolvers<void>();
-  const { newcomer, joined } = newcomerAt(INVITED, { pause: () => shown.promise });
-  const { asked } = await newcomer.ask('anna', undefined);
+  const { pairingGuest, joined } = guestAt(INVITED, { pause: () => shown.promise });
+  const { asked } = await pairingGuest.ask('anna', undefined);
   assert.deepEqual([asked?.state, asked?.words.length], ['comparing', 6]);
   await settled();
   assert.deepEqual(joined, [], 'somebody may still be reading');
   shown.resolve();
   await settled();
   assert.deepEqual(joined, [{ invite: 'link' }]);
-  newcomer.stop();
+  pairingGuest.stop();
 });
 
 test('a device that compares the words joins once both users confirm', async () => {
   const letIn = Promise.withResolvers<PairingEnd>();
-  const { newcomer, joined } = newcomerAt(INVITED, {
+  const { pairingGuest, joined } = guestAt(INVITED, {
     pause: () => assert.fail('a person needs no time limit'),
     parts: {
       searchNeighbours: () => ({ all: [ANNA], stop: () => undefined }),
@@ -129,19 +129,23 @@ test('a device that compares the words joins once both users confirm', async () 
       readInvite: () => ({ ok: true, teamId: 't', teamName: 'Orchard', inviter: 'anna', expiresAt: 0 }),
     },
   });
-  assert.equal((await newcomer.ask('anna', undefined, true)).asked?.toConfirm, true);
+  assert.equal((await pairingGuest.ask('anna', undefined, true)).asked?.toConfirm, true);
   letIn.resolve(INVITED);
   await settled();
-  assert.deepEqual([joined, newcomer.poll().asked?.state], [[], 'comparing'], 'whoever answered may be somebody else');
-  assert.equal(newcomer.confirm().asked?.toConfirm, false);
+  assert.deepEqual(
+    [joined, pairingGuest.poll().asked?.state],
+    [[], 'comparing'],
+    'whoever answered may be somebody else',
+  );
+  assert.equal(pairingGuest.confirm().asked?.toConfirm, false);
   await settled();
   assert.deepEqual(joined, [{ invite: 'link' }]);
-  newcomer.stop();
+  pairingGuest.stop();
 });
 
 test('words are confirmed no sooner than they are shown', async () => {
   const reached = Promise.withResolvers<undefined>();
-  const { newcomer, joined } = newcomerAt(INVITED, {
+  const { pairingGuest, joined } = guestAt(INVITED, {
     parts: {
       searchNeighbours: () => ({ all: [ANNA], stop: () => undefined }),
       askToBeLetIn: async ({ onCompare }) => {
@@ -152,27 +156,27 @@ test('words are confirmed no sooner than they are shown', async () => {
       readInvite: () => ({ ok: true, teamId: 't', teamName: 'Orchard', inviter: 'anna', expiresAt: 0 }),
     },
   });
-  const asking = newcomer.ask('anna', undefined, true);
-  newcomer.confirm();
+  const asking = pairingGuest.ask('anna', undefined, true);
+  pairingGuest.confirm();
   reached.resolve(undefined);
   await asking;
   await settled();
-  assert.deepEqual([joined, newcomer.poll().asked?.toConfirm], [[], true]);
-  newcomer.confirm();
+  assert.deepEqual([joined, pairingGuest.poll().asked?.toConfirm], [[], true]);
+  pairingGuest.confirm();
   await settled();
   assert.deepEqual(joined, [{ invite: 'link' }]);
-  newcomer.stop();
+  pairingGuest.stop();
 });
 
 test('a cancelled request does not join', async () => {
   const pause: PairingGuestInit['pause'] = (_, signal) =>
     new Promise((_resolve, reject) => signal.addEventListener('abort', () => reject(new Error('over'))));
-  const { newcomer, joined } = newcomerAt(INVITED, { pause });
-  await newcomer.ask('anna', undefined);
-  assert.equal(newcomer.stopAsking().asked, null);
+  const { pairingGuest, joined } = guestAt(INVITED, { pause });
+  await pairingGuest.ask('anna', undefined);
+  assert.equal(pairingGuest.stopAsking().asked, null);
   await settled();
-  assert.deepEqual([joined, newcomer.poll().asked], [[], null]);
-  newcomer.stop();
+  assert.deepEqual([joined, pairingGuest.poll().asked], [[], null]);
+  pairingGuest.stop();
 });
 
 test('an invalid or foreign invite is reported and not used', async () => {
@@ -182,15 +186,15 @@ test('an invalid or foreign invite is reported and not used', async () => {
     [{ kind: 'unanswered' }, 'anna', /Nobody has answered/],
   ] as const;
   for (const [end, inviter, words] of cases) {
-    const { newcomer, joined } = newcomerAt(end, {}, inviter);
-    await newcomer.ask('anna', undefined);
+    const { pairingGuest, joined } = guestAt(end, {}, inviter);
+    await pairingGuest.ask('anna', undefined);
     await settled();
-    const { asked } = newcomer.poll();
+    const { asked } = pairingGuest.poll();
     assert.deepEqual([asked?.state, joined], ['failed', []]);
     assert.match(asked?.message ?? '', words);
-    newcomer.stop();
+    pairingGuest.stop();
   }
-  const { newcomer } = newcomerAt(INVITED);
-  await assert.rejects(newcomer.ask('eve', undefined), { code: 'NOT_FOUND' });
-  newcomer.stop();
+  const { pairingGuest } = guestAt(INVITED);
+  await assert.rejects(pairingGuest.ask('eve', undefined), { code: 'NOT_FOUND' });
+  pairingGuest.stop();
 });

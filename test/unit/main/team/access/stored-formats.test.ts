@@ -7,10 +7,10 @@ import { realParts } from '../../../../../main/server/member/parts.ts';
 
 test('credentials carry the access log through a lost store, and have no field for an empty log', async () => {
   const identity = await realParts.newIdentity();
-  const charter = realParts.foundTeam({ identity, name: 'Workshop', partitions: 8 });
-  assert.deepEqual(realParts.introduce(charter, [], new Uint8Array()).bytes, charter.bytes);
+  const credentials = realParts.foundTeam({ identity, name: 'Workshop', partitions: 8 });
+  assert.deepEqual(realParts.introduce(credentials, [], new Uint8Array()).bytes, credentials.bytes);
   const log = Uint8Array.of(1, 2, 3);
-  const { bytes } = realParts.reenter(realParts.introduce(charter, [], log), identity);
+  const { bytes } = realParts.reenter(realParts.introduce(credentials, [], log), identity);
   assert.deepEqual(decodeCredentials(bytes).statements, log);
 });
 
