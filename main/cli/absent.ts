@@ -1,18 +1,14 @@
 /** Names the offline devices that a result may be missing data from. */
-import type { ApiErrorBody, MemberInfo } from '../contract/index.ts';
+import type { ApiErrorBody } from '../contract/index.ts';
 import { CliError } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
-import { at } from './member-client.ts';
 import { showName } from './table.ts';
 
 const NAMED_MAX = 5;
 
 /** Returns a function from member id to name. Unknown members are shown by id. */
 export async function memberNames(call: Invocation): Promise<(id: string) => string> {
-  const known = (await call.client.json({ path: at('members') }).catch(() => [])) as readonly Pick<
-    MemberInfo,
-    'memberId' | 'name'
-  >[];
+  const known = await call.api.members({}).catch(() => []);
   return (id) => showName(known.find(({ memberId }) => memberId === id)?.name ?? id);
 }
 

@@ -2,16 +2,14 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { AGE_EXTENSION, backupNameOf, MARKER_FILE } from '../exchange/backup/daily/layout.ts';
-import type { BackupState, Params, Result } from '../contract/index.ts';
+import type { BackupState, Params } from '../contract/index.ts';
 import { hiddenLine } from '../base/device/passphrase.ts';
 import { warnOfAbsent } from './absent.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
-import { at, type MemberRequest } from './member-client.ts';
 import { show as printable, table } from './table.ts';
 
 const VARIABLE = 'RINGLEAF_BACKUP_PASSPHRASE';
-const JSON_HEADERS = { 'content-type': 'application/json' };
 
 export async function backups(call: Invocation): Promise<ExitCode> {
   const [action, path] = call.words;
@@ -19,18 +17,15 @@ export async function backups(call: Invocation): Promise<ExitCode> {
     throw new CliError(1, `"${path}" is one word too many`);
   switch (action) {
     case undefined:
-      return showState(call, { path: at('backups') });
+      return showState(call, await call.api.backups({}));
     case 'set':
-      return showState(call, {
-        method: 'PUT',
-        path: at('backups'),
-        headers: JSON_HEADERS,
-        body: JSON.stringify(await choiceOf(call, path)),
-      });
+      await showState(call, await call.api.setBackups(await choiceOf(call, path)));
+      // The choice is saved, even if the last run failed.
+      return 0;
     case 'run':
-      return showState(call, { method: 'POST', path: at('backups', 'run') });
+      return showState(call, await call.api.runBackup({}));
     case 'off':
-      return showState(call, { method: 'DELETE', path: at('backups') });
+      return showState(call, await call.api.stopBackups({}));
     case 'list':
       return list(call, path);
     default:
@@ -44,14 +39,13 @@ export function isDailyBackup(file: string): boolean {
   return file.endsWith('.jsonl') && existsSync(join(dirname(file), MARKER_FILE));
 }
 
-export async function restoreRequest(call: Invocation, file: string): Promise<MemberRequest> {
-  const params: Params<'restoreBackup'> = {
+export async function restoreParams(call: Invocation, file: string): Promise<Params<'restoreBackup'>> {
+  return {
     file: resolve(file),
     dryRun: call.dryRun,
-    bringBack: call.bringsBack,
+    bringBack: call.has('bring-back'),
     ...(file.endsWith(AGE_EXTENSION) && { passphrase: await passphraseOf('Passphrase of the backup: ') }),
   };
-  return { method: 'POST', path: at('backups', 'restore'), headers: JSON_HEADERS, body: JSON.stringify(params) };
 }
 
 async function choiceOf(call: Invocation, dir: string | undefined): Promise<Params<'setBackups'>> {
@@ -84,10 +78,9 @@ async function passphraseOf(prompt: string): Promise<string> {
 }
 
 /** Exits with 4 if the last run failed. */
-async function showState(call: Invocation, request: MemberRequest): Promise<ExitCode> {
-  const state = (await call.client.json(request)) as BackupState;
+async function showState(call: Invocation, state: BackupState): Promise<ExitCode> {
   const { last, error } = state;
-  call.out(call.json ? `${JSON.stringify(state)}\n` : described(state));
+  call.print(state, described);
   await warnOfAbsent(call, 'the last backup may be old', last?.away);
   if (last?.withoutContents !== undefined)
     call.warn(
@@ -95,7 +88,7 @@ async function showState(call: Invocation, request: MemberRequest): Promise<Exit
     );
   if (error === undefined) return 0;
   call.warn(`the backup failed: ${error.message}`);
-  return request.method === 'PUT' ? 0 : 4;
+  return 4;
 }
 
 function described({ dir, keep, encrypted, last, running }: BackupState): string {
@@ -112,8 +105,7 @@ function described({ dir, keep, encrypted, last, running }: BackupState): string
 }
 
 async function list(call: Invocation, dir: string | undefined): Promise<ExitCode> {
-  const query = { dir: dir === undefined ? undefined : resolve(dir) };
-  const result = (await call.client.json({ path: at('backups', 'list'), query })) as Result<'listBackups'>;
+  const result = await call.api.listBackups({ dir: dir === undefined ? undefined : resolve(dir) });
   const rows = result.backups.map((one) => [
     one.at,
     one.encrypted ? '(encrypted)' : printable(one.team ?? ''),
@@ -121,6 +113,5 @@ async function list(call: Invocation, dir: string | undefined): Promise<ExitCode
     one.complete ? 'yes' : 'no',
     one.file,
   ]);
-  call.out(call.json ? `${JSON.stringify(result)}\n` : table(['time', 'team', 'bytes', 'complete', 'file'], rows));
-  return 0;
+  return call.print(result, () => table(['time', 'team', 'bytes', 'complete', 'file'], rows));
 }

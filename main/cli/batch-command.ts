@@ -17,18 +17,18 @@ const VALUE_CHARS_MAX = 60;
 export async function batch(call: Invocation): Promise<ExitCode> {
   const path = at('buckets', call.word(0, 'the bucket'), 'batch');
   const lists = await readJson(call.either(call.option('file'), call.words[1]) ?? '-');
-  const result = (await call.client.json({
+  const result = await call.client.json<BatchResult>({
     method: 'POST',
     path,
     query: { ...readQuery(call), ...writeQuery(call) },
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify(lists),
-  })) as BatchResult;
+  });
   const { puts, deletes, gets } = result;
   const rows = Object.entries({ put: puts, delete: deletes, get: gets }).flatMap(([request, items]) =>
     items.map((item: Item) => [request, showName(item.key), item.status, summaryOf(item)]),
   );
-  call.out(call.json ? `${JSON.stringify(result)}\n` : table(['request', 'key', 'status', 'result'], rows));
+  call.print(result, () => table(['request', 'key', 'status', 'result'], rows));
   const codes = new Set([...puts, ...deletes, ...gets].map(exitCodeOfItem));
   return WORST_FIRST.find((code) => codes.has(code)) ?? 0;
 }

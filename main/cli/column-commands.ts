@@ -9,21 +9,13 @@ import { showName, table } from './table.ts';
 export async function columns(call: Invocation): Promise<ExitCode> {
   const answer = await request(call, 'columns');
   const rowOf = ({ field, label, kind, ...others }: ColumnSpec) => [showName(field), label, kind, settings(others)];
-  call.out(
-    call.json
-      ? `${JSON.stringify(answer)}\n`
-      : table(['field', 'label', 'kind', 'settings'], answer.columns.map(rowOf)),
-  );
-  return 0;
+  return call.print(answer, () => table(['field', 'label', 'kind', 'settings'], answer.columns.map(rowOf)));
 }
 
 export async function views(call: Invocation): Promise<ExitCode> {
   const answer = await request(call, 'views');
   const rowOf = ({ id, name, layout, ...others }: SavedView) => [showName(id), name, layout, settings(others)];
-  call.out(
-    call.json ? `${JSON.stringify(answer)}\n` : table(['id', 'name', 'layout', 'settings'], answer.views.map(rowOf)),
-  );
-  return 0;
+  return call.print(answer, () => table(['id', 'name', 'layout', 'settings'], answer.views.map(rowOf)));
 }
 
 /** Replaces the list if a file is named, and returns the list. */
@@ -31,12 +23,10 @@ async function request<List extends keyof TableSchema>(call: Invocation, list: L
   const path = at('buckets', call.word(0, 'BUCKET'), list);
   const file = call.either(call.option('file'), call.words[1]);
   const given = file === undefined ? undefined : await readJson(file);
-  const put = given !== undefined && {
-    method: 'PUT' as const,
-    headers: { 'content-type': 'application/json' },
-    body: JSON.stringify(Array.isArray(given) ? { [list]: given } : given),
-  };
-  return (await call.client.json({ path, ...put })) as Pick<TableSchema, List>;
+  if (given === undefined) return call.client.json({ path });
+  // The file is sent as it is, for the member to validate.
+  const body = JSON.stringify(Array.isArray(given) ? { [list]: given } : given);
+  return call.client.json({ method: 'PUT', path, headers: { 'content-type': 'application/json' }, body });
 }
 
 function settings(properties: object): string {

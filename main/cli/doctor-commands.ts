@@ -1,11 +1,10 @@
 /** The `doctor` and `dial` commands, which diagnose sync problems. */
-import type { DialResult, DoctorFacts, DoctorReport, Finding } from '../contract/index.ts';
+import type { DoctorFacts, DoctorReport, Finding } from '../contract/index.ts';
 import { folderReport } from '../server/status/folder.ts';
 import { isFine } from '../contract/doctor-report.ts';
 import { span } from '../base/formats/dial-messages.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
-import { at } from './member-client.ts';
 import { show, table } from './table.ts';
 
 /** A hung member would keep the socket open forever. */
@@ -19,54 +18,43 @@ const INDENT = ' '.repeat(9);
 export async function doctor(call: Invocation): Promise<ExitCode> {
   const report = await asked(call);
   if (report !== undefined) {
-    print(call, report);
+    call.print(report, reportText);
     return isFine(report.verdict) ? 0 : 4;
   }
-  print(call, await folderReport(call.dataDir));
+  call.print(await folderReport(call.dataDir), reportText);
   return 5;
 }
 
 /** Exits with 0 if the address was reached, otherwise 4. `--forget` stops dialling it. */
 export async function dial(call: Invocation): Promise<ExitCode> {
-  const body = JSON.stringify({ address: call.word(0, 'ADDRESS (such as 192.168.1.20:4001)') });
-  if (call.forget) {
-    const left = (await call.client.json({ method: 'POST', path: at('dial', 'forget'), body })) as {
-      readonly keptAddresses: readonly string[];
-    };
-    call.out(
-      call.json
-        ? `${JSON.stringify(left)}\n`
-        : table(
-            ['still dialled'],
-            left.keptAddresses.map((address) => [address]),
-          ),
-    );
-    return 0;
+  const address = call.word(0, 'ADDRESS (such as 192.168.1.20:4001)');
+  if (call.has('forget')) {
+    const left = await call.api.forgetAddress({ address });
+    const rows = left.keptAddresses.map((one) => [one]);
+    return call.print(left, () => table(['still dialled'], rows));
   }
-  const result = (await call.client.json({ method: 'POST', path: at('dial'), body })) as DialResult;
+  const result = await call.api.dial({ address });
   const who = result.member === null ? '' : `${show(result.memberName ?? result.member)}\n`;
   const kept =
     result.kept && result.outcome !== 'reached'
       ? 'It is tried again by itself; "ringleaf dial ADDRESS --forget" ends that.\n'
       : '';
-  call.out(call.json ? `${JSON.stringify(result)}\n` : `${show(result.address)}  ${result.words}\n${who}${kept}`);
+  call.print(result, () => `${show(result.address)}  ${result.words}\n${who}${kept}`);
   return result.outcome === 'reached' ? 0 : 4;
 }
 
 /** Returns `undefined` if no member responds. */
 async function asked(call: Invocation): Promise<DoctorReport | undefined> {
   try {
-    return (await call.client.json({ path: at('doctor'), timeoutMs: ANSWER_WITHIN_MS })) as DoctorReport;
+    return await call.api.doctor({}, { timeoutMs: ANSWER_WITHIN_MS });
   } catch (error) {
     if (error instanceof CliError && error.exitCode === 5 && error.api === undefined) return undefined;
     throw error;
   }
 }
 
-function print(call: Invocation, report: DoctorReport): void {
-  if (call.json) call.out(`${JSON.stringify(report)}\n`);
-  else
-    call.out(`${report.findings.map(paragraph).join('\n')}${'members' in report.facts ? membersOf(report.facts) : ''}`);
+function reportText({ findings, facts }: DoctorReport): string {
+  return `${findings.map(paragraph).join('\n')}${'members' in facts ? membersOf(facts) : ''}`;
 }
 
 function paragraph({ severity, title, seen, todo }: Finding): string {

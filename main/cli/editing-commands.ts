@@ -1,28 +1,28 @@
 /** The commands for editing files in place. */
-import type { Result, WorkingCopy } from '../contract/index.ts';
-import { exitCodeOf, type ExitCode } from './exit-codes.ts';
-import type { Invocation } from './invocation.ts';
-import { at } from './member-client.ts';
+import type { WorkingCopy } from '../contract/index.ts';
+import { CliError, exitCodeOf, type ExitCode } from './exit-codes.ts';
+import { keyNamed, type Invocation } from './invocation.ts';
 import { showName, table } from './table.ts';
 
 export async function edit(call: Invocation): Promise<ExitCode> {
-  const copy = (await call.client.json({ method: 'POST', path: pathOf(call, 'edit') })) as WorkingCopy;
-  call.out(`${call.json ? JSON.stringify(copy) : copy.path}\n`);
+  const copy = await call.api.edit(keyNamed(call));
+  if (copy.state === 'fetching') throw new CliError(4, 'the file is still being fetched');
+  call.print(copy, () => `${copy.path}\n`);
   warnOfFailures(call, [copy]);
   return 0;
 }
 
 export async function edits(call: Invocation): Promise<ExitCode> {
-  const result = (await call.client.json({ path: at('edits') })) as Result<'edits'>;
+  const result = await call.api.edits({});
   const rows = result.copies.map((one) => [showName(one.bucket), showName(one.key), one.state, one.open, one.path]);
-  call.out(call.json ? `${JSON.stringify(result)}\n` : table(['bucket', 'key', 'state', 'open', 'path'], rows));
+  call.print(result, () => table(['bucket', 'key', 'state', 'open', 'path'], rows));
   warnOfFailures(call, result.copies);
   return 0;
 }
 
 export async function editDone(call: Invocation): Promise<ExitCode> {
-  const result = (await call.client.json({ method: 'DELETE', path: pathOf(call, 'edit') })) as Result<'endEdit'>;
-  if (call.json) call.out(`${JSON.stringify(result)}\n`);
+  const result = await call.api.endEdit(keyNamed(call));
+  call.print(result, () => '');
   warnOfFailures(call, result.copies);
   const unstored = result.copies.find(({ state }) => state !== 'stored');
   if (unstored === undefined) return 0;
@@ -32,18 +32,8 @@ export async function editDone(call: Invocation): Promise<ExitCode> {
 }
 
 export async function keepBoth(call: Invocation): Promise<ExitCode> {
-  const result = (await call.client.json({
-    method: 'POST',
-    path: pathOf(call, 'keep-both'),
-    body: JSON.stringify({ dot: call.word(2, 'DOT') }),
-    headers: { 'content-type': 'application/json' },
-  })) as Result<'keepBoth'>;
-  call.out(call.json ? `${JSON.stringify(result)}\n` : result.keys.map((key) => `${showName(key)}\n`).join(''));
-  return 0;
-}
-
-function pathOf(call: Invocation, action: string): string {
-  return at('buckets', call.word(0, 'BUCKET'), 'keys', call.word(1, 'KEY'), action);
+  const result = await call.api.keepBoth({ ...keyNamed(call), dot: call.word(2, 'DOT') });
+  return call.print(result, () => result.keys.map((key) => `${showName(key)}\n`).join(''));
 }
 
 function warnOfFailures(call: Invocation, copies: readonly WorkingCopy[]): void {

@@ -1,10 +1,8 @@
 /** `ringleaf export --format files`: the member writes the files, and the command follows its progress. */
 import { resolve } from 'node:path';
-import type { FolderExport } from '../contract/index.ts';
 import { warnOfAbsent } from './absent.ts';
 import { CliError, exitCodeOf, type ExitCode } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
-import { at } from './member-client.ts';
 import { warnOfNoBucket } from './no-bucket.ts';
 
 export const USE_REACHABLE = '--reachable exports what can be read now, and lists the rest';
@@ -13,15 +11,12 @@ export async function exportFolder(call: Invocation, bucket: string | undefined)
   const dir = call.option('dir');
   if (dir === undefined || dir === '' || call.option('file') !== undefined)
     throw new CliError(1, '--format files writes into --dir DIR, and --format zip into --file F');
-  const body = JSON.stringify({ bucket, dir: resolve(dir), reachable: call.isReachable });
-  const headers = { 'content-type': 'application/json' };
-  let run = (await call.client.json({ method: 'POST', path: at('exports'), headers, body })) as FolderExport;
+  let run = await call.api.startFolderExport({ bucket, dir: resolve(dir), reachable: call.has('reachable') });
   const { id } = run;
-  const stop = (): void =>
-    void call.client.json({ method: 'POST', path: at('exports', id, 'stop') }).catch(() => undefined);
+  const stop = (): void => void call.api.stopFolderExport({ id }).catch(() => undefined);
   process.once('SIGINT', stop);
   try {
-    while (run.state === 'running') run = (await call.client.json({ path: at('exports', id) })) as FolderExport;
+    while (run.state === 'running') run = await call.api.awaitFolderExport({ id });
   } finally {
     process.off('SIGINT', stop);
   }
@@ -33,9 +28,7 @@ export async function exportFolder(call: Invocation, bucket: string | undefined)
   }
   if (state === 'stopped') throw new CliError(4, 'the export was stopped, and its files were removed');
   const [ofKeys, ofFiles, ofBytes] = [keys, files, bytes].map((count) => count.toLocaleString('en'));
-  call.out(
-    `${call.json ? JSON.stringify(run) : `exported to ${dir}: ${ofKeys} keys as ${ofFiles} files, ${ofBytes} bytes`}\n`,
-  );
+  call.print(run, () => `exported to ${dir}: ${ofKeys} keys as ${ofFiles} files, ${ofBytes} bytes\n`);
   if (bucket !== undefined && run.total === 0) await warnOfNoBucket(call, bucket);
   if (inConflict > 0)
     call.warn(`${inConflict} keys have several versions: the older ones have "(conflict)" in their names`);

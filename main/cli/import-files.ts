@@ -5,7 +5,7 @@ import type { FileImport, FileImportReport, LeftOutReason } from '../contract/in
 import { isRunning, reportOf } from '../exchange/imports/report.ts';
 import { CliError, exitCodeOf, failureCode, type ExitCode } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
-import { at, ConnectionLost } from './member-client.ts';
+import { ConnectionLost } from './member-client.ts';
 import { show, table } from './table.ts';
 
 const REASONS: Readonly<Record<LeftOutReason, string>> = {
@@ -30,13 +30,18 @@ export async function holdsFiles(path: string): Promise<boolean> {
 }
 
 export async function importFiles(call: Invocation, path: string, bucket: string): Promise<ExitCode> {
-  const { dryRun, fallback } = call;
-  for (const option of ['key', 'sheet', 'header-row'])
-    if (call.given.includes(option)) call.warn(`--${option} is for spreadsheets, and these are files`);
-  const body = JSON.stringify({ bucket, prefix: call.option('prefix'), paths: [resolve(path)], dryRun, fallback });
-  const started = (await call.client.json({ method: 'POST', path: at('imports'), body })) as FileImport;
+  const { dryRun } = call;
+  for (const option of ['key', 'sheet', 'header-row'] as const)
+    if (call.has(option)) call.warn(`--${option} is for spreadsheets, and these are files`);
+  const started = await call.api.startFileImport({
+    bucket,
+    prefix: call.option('prefix'),
+    paths: [resolve(path)],
+    dryRun,
+    fallback: call.has('fallback'),
+  });
   const ended = await follow(call, started);
-  if (dryRun && ended.state !== 'stopped') await act(call, ended.id, 'stop');
+  if (dryRun && ended.state !== 'stopped') await call.api.stopFileImport({ id: ended.id });
   if (ended.error !== undefined) {
     const { code, message } = ended.error;
     if (ended.written > 0 && !dryRun) call.warn(`${ended.written} keys were written: ${undoHint(ended.id)}`);
@@ -72,7 +77,7 @@ export function printReport(call: Invocation, report: FileImportReport): ExitCod
 
 export async function undoImport(call: Invocation, id: string): Promise<ExitCode> {
   if (call.dryRun) throw new CliError(1, '--undo has no --dry-run');
-  const ended = await follow(call, await act(call, id, 'undo'));
+  const ended = await follow(call, await call.api.undoFileImport({ id }));
   const { error, done, kept = 0, failed, failures } = ended;
   if (error !== undefined)
     throw new CliError(exitCodeOf(error.code), error.message, { code: error.code, body: JSON.stringify(error) });
@@ -95,8 +100,8 @@ async function follow(call: Invocation, started: FileImport): Promise<FileImport
     while (isRunning(now)) {
       showProgress(`${now.state}: ${now.done}${now.total > 0 ? ` of ${now.total}` : ''}`);
       now = interrupted.signal.aborted
-        ? await act(call, now.id, 'stop')
-        : ((await call.client.json({ path: at('imports', now.id) })) as FileImport);
+        ? await call.api.stopFileImport({ id: now.id })
+        : await call.api.awaitFileImport({ id: now.id });
     }
     return now;
   } catch (error) {
@@ -107,10 +112,6 @@ async function follow(call: Invocation, started: FileImport): Promise<FileImport
     process.off('SIGINT', interrupt);
     showProgress('');
   }
-}
-
-async function act(call: Invocation, id: string, action: 'stop' | 'undo'): Promise<FileImport> {
-  return (await call.client.json({ method: 'POST', path: at('imports', id, action) })) as FileImport;
 }
 
 function failureLines({ failures }: Pick<FileImport, 'failures'>): readonly string[] {

@@ -1,43 +1,35 @@
 /** Parses a command's arguments and options. */
-import { parseArgs } from 'node:util';
+import { parseArgs, type ParseArgsOptionsConfig } from 'node:util';
 import { memberDataDir } from '../base/device/data-dir-name.ts';
+import type { KeyName } from '../contract/index.ts';
+import { apiOf, type MemberApi } from './api.ts';
+import type { Command } from './command.ts';
 import { CliError } from './exit-codes.ts';
-import { closestOption, type CommandName } from './help.ts';
+import { closestOption } from './help.ts';
 import { memberClient, type MemberClient } from './member-client.ts';
-import { OPTIONS, type OptionName } from './options.ts';
+import { OPTIONS, type ListOption, type Option, type OptionName, type ValueOption } from './options.ts';
 
 export interface Invocation {
   /** All options that were given, including those that the command ignores. */
-  readonly given: readonly string[];
+  readonly given: readonly OptionName[];
   readonly dataDir: string;
+  readonly api: MemberApi;
+  /** Sends the requests that `api` lacks: those with headers, bytes or a stream. */
   readonly client: MemberClient;
   readonly words: readonly string[];
-  /** `--words` */
-  readonly memberWords: boolean;
-  readonly list: boolean;
   readonly json: boolean;
   readonly dryRun: boolean;
-  /** `--bring-back` */
-  readonly bringsBack: boolean;
-  /** `--respelled` */
-  readonly findsRespelled: boolean;
-  /** `--reachable` */
-  readonly isReachable: boolean;
-  readonly deleted: boolean;
-  readonly loose: boolean;
-  readonly force: boolean;
-  readonly forget: boolean;
-  readonly fallback: boolean;
-  /** Each `--set FIELD=VALUE`. */
-  readonly set: readonly string[];
-  readonly add: readonly string[];
-  readonly unset: readonly string[];
-  option(name: OptionName): string | undefined;
+  has(name: OptionName): boolean;
+  option(name: ValueOption): string | undefined;
+  /** Returns each value of a repeatable option. */
+  all(name: ListOption): readonly string[];
   /** Returns a required positional argument. @throws CliError (exit 1) if it is missing. */
   word(index: number, what: string): string;
   /** Picks the first given form of a value that may be positional or an option, and warns if the two differ. */
   either(first: string | undefined, second: string | undefined): string | undefined;
   out(text: string | Uint8Array): void;
+  /** Prints the result as JSON with `--json`, otherwise as text. Returns the exit code of success. */
+  print<Result>(result: Result, toText: (result: Result) => string): 0;
   /** Prints a warning on stderr. */
   warn(text: string): void;
 }
@@ -47,36 +39,27 @@ const VALUE_MARK = '\0';
 const LIKE_OPTION = /^--?[a-z][\w-]*(?:=|$)/i;
 
 /** @throws CliError (exit 1). */
-export function invocationOf(command: CommandName, argv: readonly string[], env: NodeJS.ProcessEnv): Invocation {
+export function invocationOf(command: Command, argv: readonly string[], env: NodeJS.ProcessEnv): Invocation {
   const { values, positionals } = parse(command, argv);
-  const dataDir = memberDataDir(values['data-dir'], env);
-  const option = (name: OptionName): string | undefined => {
+  const has = (name: OptionName): boolean => values[name] !== undefined;
+  const all = (name: OptionName): readonly string[] => [values[name] ?? []].flat().map(String).map(unmarked);
+  const option = (name: ValueOption): string | undefined => {
+    const [value] = all(name);
     // An empty value usually comes from an unset shell variable.
-    if (values[name] === '' && (name === 'file' || name === 'from')) throw new CliError(1, `--${name} is empty`);
-    return values[name];
+    if (value === '' && (name === 'file' || name === 'from')) throw new CliError(1, `--${name} is empty`);
+    return value;
   };
+  const out = (text: string | Uint8Array): void => void process.stdout.write(text);
   const warn = (text: string): void => void process.stderr.write(`ringleaf: ${text}\n`);
   return {
-    given: Object.keys(values),
-    dataDir,
-    client: memberClient(dataDir),
+    ...memberAt(memberDataDir(option('data-dir'), env)),
+    given: Object.keys(values) as OptionName[],
     words: positionals,
-    memberWords: values.words ?? false,
-    list: values.list ?? false,
-    json: values.json ?? false,
-    dryRun: values['dry-run'] ?? false,
-    bringsBack: values['bring-back'] ?? false,
-    findsRespelled: values.respelled ?? false,
-    isReachable: values.reachable ?? false,
-    deleted: values.deleted ?? false,
-    loose: values.loose ?? false,
-    force: values.force ?? false,
-    forget: values.forget ?? false,
-    fallback: values.fallback ?? false,
-    set: values.set?.map(unmarked) ?? [],
-    add: values.add?.map(unmarked) ?? [],
-    unset: values.unset?.map(unmarked) ?? [],
+    json: has('json'),
+    dryRun: has('dry-run'),
+    has,
     option,
+    all,
     word(index, what) {
       const word = positionals[index];
       if (word === undefined) throw new CliError(1, `${what} is missing`);
@@ -84,30 +67,44 @@ export function invocationOf(command: CommandName, argv: readonly string[], env:
     },
     either(first, second) {
       if (first !== undefined && second !== undefined && first !== second)
-        warn(`"${first}" and "${second}" are both given: "${command}" goes on with "${first}" alone`);
+        warn(`"${first}" and "${second}" are both given: "${command.name}" goes on with "${first}" alone`);
       return first ?? second;
     },
-    out: (text) => void process.stdout.write(text),
+    out,
+    print(result, toText) {
+      out(has('json') ? `${JSON.stringify(result)}\n` : toText(result));
+      return 0;
+    },
     warn,
   };
 }
 
+/** The first two arguments of a command about one key. @throws CliError (exit 1) if one is missing. */
+export function keyNamed(call: Invocation): KeyName {
+  return { bucket: call.word(0, 'BUCKET'), key: call.word(1, 'KEY') };
+}
+
+export function pageOf(call: Invocation): Readonly<Record<'after' | 'limit', string | undefined>> {
+  return { after: call.option('after'), limit: call.option('limit') };
+}
+
+/** The fields of an invocation that address the member on a data folder. */
+export function memberAt(dataDir: string): Pick<Invocation, 'dataDir' | 'client' | 'api'> {
+  const client = memberClient(dataDir);
+  return { dataDir, client, api: apiOf(client) };
+}
+
+/** Accepts the options of all commands. `checkStrayOptions` deals with those that this command lacks. */
 function parse(
-  command: CommandName,
+  command: Command,
   argv: readonly string[],
-): ReturnType<typeof parseArgs<{ options: typeof OPTIONS; allowPositionals: true }>> {
+): Pick<ReturnType<typeof parseArgs>, 'values' | 'positionals'> {
+  const options: ParseArgsOptionsConfig = {};
+  for (const [name, { value, multiple = false }] of Object.entries<Option>(OPTIONS))
+    options[name] = { type: value === undefined ? 'boolean' : 'string', multiple };
   try {
-    const { values, positionals } = parseArgs({
-      args: marked(argv),
-      options: OPTIONS,
-      allowPositionals: true,
-      strict: true,
-    });
-    const plain = Object.entries(values).map(([name, value]) => [
-      name,
-      typeof value === 'string' ? unmarked(value) : value,
-    ]);
-    return { values: Object.fromEntries(plain) as typeof values, positionals: positionals.map(unmarked) };
+    const { values, positionals } = parseArgs({ args: marked(argv), options, allowPositionals: true, strict: true });
+    return { values, positionals: positionals.map(unmarked) };
   } catch (error) {
     const message = error instanceof Error ? (error.message.split('. ')[0] ?? '') : String(error);
     if (!message.startsWith('Unknown option')) throw new CliError(1, message);
@@ -118,7 +115,7 @@ function parse(
 }
 
 /** Returns a "did you mean" suffix, or an empty string. */
-export function hintOf(command: CommandName, typed: string): string {
+export function hintOf(command: Command, typed: string): string {
   const close = closestOption(command, typed);
   return close === undefined ? '' : `; did you mean --${close}?`;
 }

@@ -5,12 +5,10 @@ import { pipeline } from 'node:stream/promises';
 import type {
   ApiErrorBody,
   HistoryResult,
-  Placement,
   ReadResult,
   RestoreReport,
   Sibling,
   WriteResult,
-  Result,
 } from '../contract/index.ts';
 import { typeOfName } from '../base/formats/name-type.ts';
 import { formatAuthor } from '../base/formats/author.ts';
@@ -18,9 +16,9 @@ import { memberNames, refusedWithNames, warnOfAbsent } from './absent.ts';
 import { decodeManifest, encodeManifest, storedTypeOf } from '../base/formats/manifest.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
 import { saveTo } from './files.ts';
-import type { Invocation } from './invocation.ts';
+import { keyNamed, type Invocation } from './invocation.ts';
 import { givenBody, receiveLarge, sendLarge, type LargeBody } from './large-files.ts';
-import { at, ConnectionLost, type MemberRequest, type MemberClient } from './member-client.ts';
+import { at, ConnectionLost, type MemberRequest } from './member-client.ts';
 import { warnOfNoBucket } from './no-bucket.ts';
 import { shellWord } from '../base/formats/shell-word.ts';
 import { type ReadChoice, readForWrite } from '../shared/reads.ts';
@@ -68,31 +66,30 @@ export async function put(call: Invocation): Promise<ExitCode> {
 
 export function patch(call: Invocation): Promise<ExitCode> {
   const path = keyPath(call);
-  if (call.set.length + call.unset.length + call.add.length === 0)
+  if (!call.has('set') && !call.has('unset') && !call.has('add'))
     throw new CliError(1, '--set, --unset or --add is missing');
   const members = (option: 'set' | 'add'): readonly string[] =>
-    call[option].map((pair) => {
+    call.all(option).map((pair) => {
       const at = pair.indexOf('=');
       if (at < 1) throw new CliError(1, `--${option}: "${pair}" is not FIELD=VALUE`);
       const value = pair.slice(at + 1);
       return `${JSON.stringify(pair.slice(0, at))}:${jsonOrText(option === 'add' ? value.replace(/^\+/, '') : value)}`;
     });
   // A running member of an earlier release refuses "add", even if it is empty.
-  const add = call.add.length === 0 ? '' : `,"add":{${members('add').join(',')}}`;
-  const body = `{"set":{${members('set').join(',')}},"unset":${JSON.stringify(call.unset)}${add}}`;
+  const add = call.has('add') ? `,"add":{${members('add').join(',')}}` : '';
+  const body = `{"set":{${members('set').join(',')}},"unset":${JSON.stringify(call.all('unset'))}${add}}`;
   return sendWrite(call, { method: 'PATCH', path, query: writeQuery(call), body });
 }
 
 export async function movements(call: Invocation): Promise<ExitCode> {
-  const result = (await call.client.json({ path: `${keyPath(call)}/movements` })) as Result<'movements'>;
+  const result = await call.api.movements(keyNamed(call));
   const rows = result.movements.map(({ at, field, amount, byName, byPerson }) => [
     at,
     field,
     `${amount > 0 ? '+' : ''}${amount}`,
     byPerson ?? byName,
   ]);
-  call.out(call.json ? `${JSON.stringify(result)}\n` : table(['when', 'field', 'amount', 'by'], rows));
-  return 0;
+  return call.print(result, () => table(['when', 'field', 'amount', 'by'], rows));
 }
 
 function jsonOrText(value: string): string {
@@ -105,7 +102,7 @@ function jsonOrText(value: string): string {
 }
 
 export async function undelete(call: Invocation): Promise<ExitCode> {
-  const result = (await call.client.json({ method: 'POST', path: `${keyPath(call)}/undelete` })) as Result<'undelete'>;
+  const result = await call.api.undelete(keyNamed(call));
   if (call.json) call.out(`${JSON.stringify(result)}\n`);
   else for (const { bucket, key } of result.undeleted) call.out(`undeleted ${show(bucket)} ${show(key)}\n`);
   if (result.undeleted.length === 0) call.warn('the key is not deleted');
@@ -222,12 +219,8 @@ async function restoreBucket(call: Invocation, time: string): Promise<ExitCode> 
     );
   for (const option of call.given.filter((name) => OF_ONE_KEY.includes(name)))
     call.warn(`--${option} is for one key: --at goes on without it`);
-  const query = { at: time, prefix: call.option('prefix'), dryRun: call.dryRun ? 'true' : undefined };
-  const report = (await call.client.json({
-    method: 'POST',
-    path: at('buckets', bucket, 'restore'),
-    query,
-  })) as RestoreReport;
+  const query = { at: time, prefix: call.option('prefix'), dryRun: call.dryRun };
+  const report = await call.api.restoreBucket({ bucket, ...query });
   if (report.restored + report.unchanged + report.unknowns === 0) await warnOfNoBucket(call, bucket);
   if (call.json) call.out(`${JSON.stringify(report)}\n`);
   else {
@@ -263,7 +256,7 @@ function printUndo(
 }
 
 export async function where(call: Invocation): Promise<ExitCode> {
-  const placed = (await call.client.json({ path: `${keyPath(call)}/placement` })) as Placement;
+  const placed = await call.api.placement(keyNamed(call));
   if (call.json) call.out(`${JSON.stringify(placed)}\n`);
   else {
     call.out(`partition ${placed.partition}, position ${placed.position}\n`);
@@ -288,15 +281,12 @@ export async function where(call: Invocation): Promise<ExitCode> {
 
 /** Runs the read that a write is based on. `--w any` and `--fallback` apply to that read too. */
 function beforeWrite<T>(call: Invocation, run: (call: Invocation, choice: ReadChoice) => Promise<T>): Promise<T> {
-  const options = { r: call.option('r'), w: call.option('w'), fallback: call.fallback };
+  const options = { r: call.option('r'), w: call.option('w'), fallback: call.has('fallback') };
   return readForWrite(options, (choice) => run(call, choice));
 }
 
 async function earlier(call: Invocation, { r }: ReadChoice = {}): Promise<HistoryResult> {
-  return (await call.client.json({
-    path: `${keyPath(call)}/history`,
-    query: { r: r ?? call.option('r'), timeoutMs: call.option('timeout-ms') },
-  })) as HistoryResult;
+  return call.api.history({ ...keyNamed(call), r: r ?? call.option('r'), timeoutMs: call.option('timeout-ms') });
 }
 
 /** The first line of a text, truncated for a table. */
@@ -311,9 +301,9 @@ function preview(sibling: Sibling): string {
 
 async function read(call: Invocation, { r }: ReadChoice = {}): Promise<ReadResult> {
   const query = { ...readQuery(call), ...(r && { r }) };
-  const result = (await call.client
-    .json({ path: keyPath(call), query, headers: { accept: 'application/json' } })
-    .catch((error: unknown) => refusedWithNames(call, error))) as ReadResult;
+  const result = await call.client
+    .json<ReadResult>({ path: keyPath(call), query, headers: { accept: 'application/json' } })
+    .catch((error: unknown) => refusedWithNames(call, error));
   if (result.away !== undefined) await warnOfAbsent(call, 'this may be old', result.away);
   else if (result.maybeStale === true) call.warn('this may be old: too few of the devices that keep it could be asked');
   return result;
@@ -356,7 +346,7 @@ async function remove(call: Invocation, context: string): Promise<ExitCode> {
 async function sendWrite(
   call: Invocation,
   ask: MemberRequest,
-  send: MemberClient['json'] = call.client.json,
+  send: (ask: MemberRequest) => Promise<WriteResult> = call.client.json,
 ): Promise<ExitCode> {
   const id = call.option('write-id') ?? randomUUID();
   try {
@@ -383,16 +373,11 @@ function headOf(value: Uint8Array | LargeBody): Uint8Array {
   return value.head.subarray(0, end < value.head.length - LETTER_BYTES_MAX ? undefined : end + 1);
 }
 
-function printWritten(call: Invocation, answer: unknown): ExitCode {
-  const { acks, needed, copies, siblings, context } = answer as WriteResult;
-  if (call.json) call.out(`${JSON.stringify(answer)}\n`);
-  else {
+function printWritten(call: Invocation, answer: WriteResult): ExitCode {
+  return call.print(answer, ({ acks, needed, copies, siblings, context }) => {
     const more = siblings > 1 ? `; the key has ${siblings} siblings: ringleaf resolve` : '';
-    call.out(
-      `kept by ${acks} (${needed} needed), ${copies.filter(({ durable }) => durable).length} durable${more}\ncontext ${context}\n`,
-    );
-  }
-  return 0;
+    return `kept by ${acks} (${needed} needed), ${copies.filter(({ durable }) => durable).length} durable${more}\ncontext ${context}\n`;
+  });
 }
 
 function writerOf({ writtenBy, writtenByName, writtenByPerson }: Sibling): string {
@@ -416,14 +401,14 @@ function keyPath(call: Invocation): string {
   return at('buckets', call.word(0, 'BUCKET'), 'keys', call.word(1, 'KEY'));
 }
 
-export function readQuery(call: Invocation): Readonly<Record<string, string | undefined>> {
+export function readQuery(call: Invocation): NonNullable<MemberRequest['query']> {
   return { r: call.option('r'), sloppy: call.option('sloppy'), timeoutMs: call.option('timeout-ms') };
 }
 
-export function writeQuery(call: Invocation): Readonly<Record<string, string | undefined>> {
+export function writeQuery(call: Invocation): NonNullable<MemberRequest['query']> {
   return {
     w: call.option('w'),
-    fallback: call.fallback ? 'true' : undefined,
+    fallback: call.has('fallback'),
     sloppy: call.option('sloppy'),
     timeoutMs: call.option('timeout-ms'),
   };

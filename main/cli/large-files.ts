@@ -4,8 +4,8 @@ import { createReadStream } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
 import { open, realpath, stat } from 'node:fs/promises';
 import { Readable } from 'node:stream';
-import { setTimeout as sleep } from 'node:timers/promises';
-import type { Sibling } from '../contract/index.ts';
+import { systemClock } from '../base/runtime/clock.ts';
+import type { HttpBodies, Sibling, WriteResult } from '../contract/index.ts';
 import { CliError } from './exit-codes.ts';
 import { bytesOfFile, openFile } from './files.ts';
 import type { Invocation } from './invocation.ts';
@@ -45,7 +45,7 @@ export async function givenBody(file: string | undefined): Promise<Uint8Array | 
 }
 
 /** Uploads a large body, and returns the member's response. */
-export async function sendLarge(call: Invocation, { rest, file }: LargeBody, ask: MemberRequest): Promise<unknown> {
+export async function sendLarge(call: Invocation, { rest, file }: LargeBody, ask: MemberRequest): Promise<WriteResult> {
   if (file === undefined) return call.client.json({ ...ask, body: rest });
   rest.destroy();
   const { size } = file;
@@ -105,7 +105,7 @@ export async function* receiveLarge(
         if (received === 0) throw error;
       }
       if (received >= size) return;
-      await sleep(BREAK_MS);
+      await systemClock.sleep(BREAK_MS);
     }
     throw new CliError(4, `the file broke off after ${received} of ${size} bytes`);
   } finally {
@@ -115,10 +115,10 @@ export async function* receiveLarge(
 
 /** Returns how many bytes the member already has, up to the first part that differs from the local file. */
 async function receivedOf(call: Invocation, path: string, { path: key, query }: MemberRequest): Promise<number> {
-  const { partBytes, hashes } = (await call.client.json({ path: `${key}/upload`, query: query ?? {} })) as {
-    readonly partBytes: number;
-    readonly hashes: readonly string[];
-  };
+  const { partBytes, hashes } = await call.client.json<HttpBodies['upload']>({
+    path: `${key}/upload`,
+    query: query ?? {},
+  });
   if (hashes.length === 0) return 0;
   let same = 0;
   for await (const part of createReadStream(path, {
@@ -203,7 +203,7 @@ function progressOf(call: Invocation, size: number): Progress {
   if (!process.stderr.isTTY || call.json) return { show: () => undefined, end: () => undefined };
   let shownMs = 0;
   const show = (bytes: number): void => {
-    const nowMs = performance.now();
+    const nowMs = systemClock.nowMs();
     if (nowMs - shownMs < SHOWN_EVERY_MS) return;
     shownMs = nowMs;
     process.stderr.write(

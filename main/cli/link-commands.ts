@@ -1,15 +1,14 @@
 /** Commands that list links, tags and recently changed keys. */
-import type { Indexed, KeyLinks, KeyName, Result, TitlePage } from '../contract/index.ts';
+import type { Indexed, KeyName, TitlePage } from '../contract/index.ts';
 import type { ExitCode } from './exit-codes.ts';
-import type { Invocation } from './invocation.ts';
-import { at, type MemberRequest } from './member-client.ts';
+import { pageOf, type Invocation } from './invocation.ts';
 import { showName, table } from './table.ts';
 
-export function links(call: Invocation): Promise<ExitCode> {
-  const path = at('buckets', call.word(0, 'the bucket'), 'keys', call.word(1, 'the key'), 'links');
-  const cells = (name: KeyName | null): readonly string[] =>
-    name === null ? ['', '(missing)'] : [showName(name.bucket), showName(name.key)];
-  return show<KeyLinks>(call, { path }, (found) =>
+export async function links(call: Invocation): Promise<ExitCode> {
+  const name = { bucket: call.word(0, 'the bucket'), key: call.word(1, 'the key') };
+  const cells = (to: KeyName | null): readonly string[] =>
+    to === null ? ['', '(missing)'] : [showName(to.bucket), showName(to.key)];
+  return show(call, await call.api.links(name), (found) =>
     table(
       ['kind', 'written', 'bucket', 'key'],
       [
@@ -21,11 +20,12 @@ export function links(call: Invocation): Promise<ExitCode> {
   );
 }
 
-export function tags(call: Invocation): Promise<ExitCode> {
+export async function tags(call: Invocation): Promise<ExitCode> {
   const [tag] = call.words;
   const bucket = call.option('bucket');
-  if (tag !== undefined) return showTitles(call, at('tags', tag), { bucket, prefix: call.option('prefix') });
-  return show<Result<'tags'>>(call, { path: at('tags'), query: { bucket } }, (found) =>
+  if (tag !== undefined)
+    return showTitles(call, await call.api.tagged({ tag, bucket, prefix: call.option('prefix'), ...pageOf(call) }));
+  return show(call, await call.api.tags({ bucket }), (found) =>
     table(
       ['tag', 'notes'],
       found.tags.map((one) => [showName(one.tag), one.count]),
@@ -33,28 +33,21 @@ export function tags(call: Invocation): Promise<ExitCode> {
   );
 }
 
-export function titles(call: Invocation): Promise<ExitCode> {
-  return showTitles(call, at('titles'), {
-    bucket: call.either(call.option('bucket'), call.words[0]),
-    prefix: call.either(call.option('prefix'), call.words[1]),
-  });
+export async function titles(call: Invocation): Promise<ExitCode> {
+  const bucket = call.either(call.option('bucket'), call.words[0]);
+  const prefix = call.either(call.option('prefix'), call.words[1]);
+  return showTitles(call, await call.api.titles({ bucket, prefix, ...pageOf(call) }));
 }
 
-function showTitles(call: Invocation, path: string, scope: MemberRequest['query']): Promise<ExitCode> {
-  const query = { ...scope, after: call.option('after'), limit: call.option('limit') };
-  return show<TitlePage>(call, { path, query }, ({ keys, next }) => {
+function showTitles(call: Invocation, page: TitlePage): ExitCode {
+  return show(call, page, ({ keys, next }) => {
     const rows = keys.map(({ bucket, key, writtenAt }) => [showName(bucket), showName(key), writtenAt]);
     return table(['bucket', 'key', 'written'], rows) + (next === undefined ? '' : `more: --after ${next}\n`);
   });
 }
 
-async function show<T extends Indexed>(
-  call: Invocation,
-  request: MemberRequest,
-  format: (found: T) => string,
-): Promise<ExitCode> {
-  const found = (await call.client.json(request)) as T;
-  call.out(call.json ? `${JSON.stringify(found)}\n` : format(found));
+function show<T extends Indexed>(call: Invocation, found: T, format: (found: T) => string): ExitCode {
+  call.print(found, format);
   if (!found.complete) call.warn('the index is being made: there may be more');
   if (found.partial === true) call.warn('this device keeps only a part of this bucket: there may be more');
   return 0;

@@ -5,9 +5,10 @@ import { socketPath } from '../base/device/data-dir-name.ts';
 import { CliError, exitCodeOf } from './exit-codes.ts';
 
 export interface MemberRequest {
-  readonly method?: 'GET' | 'PUT' | 'POST' | 'PATCH' | 'DELETE';
+  readonly method?: string;
   readonly path: string;
-  readonly query?: Readonly<Record<string, string | undefined>>;
+  /** Omits `undefined`, and `false` as a flag that is off. */
+  readonly query?: Readonly<Record<string, unknown>>;
   readonly headers?: Readonly<Record<string, string | undefined>>;
   /** No timeout by default. */
   readonly timeoutMs?: number;
@@ -18,7 +19,7 @@ export interface MemberClient {
   /** Returns the response stream. @throws CliError if the member is unreachable or responds with an error. */
   stream(ask: MemberRequest): Promise<IncomingMessage>;
   /** Like `stream`, but parses the response as JSON. */
-  json(ask: MemberRequest): Promise<unknown>;
+  json<Body>(ask: MemberRequest): Promise<Body>;
 }
 
 /** The connection closed before the response was complete, so the request may or may not have taken effect. */
@@ -33,7 +34,10 @@ export function memberClient(dataDir: string): MemberClient {
     if ((answer.statusCode ?? 500) >= 400) throw await failureOf(answer);
     return answer;
   };
-  return { stream, json: async (ask) => JSON.parse(await whole(await stream(ask), dataDir)) as unknown };
+  return {
+    stream,
+    json: async <Body>(ask: MemberRequest) => JSON.parse(await whole(await stream(ask), dataDir)) as Body,
+  };
 }
 
 /** Matches the member's limit, which fits a causal context. */
@@ -46,7 +50,7 @@ export function at(...parts: readonly string[]): string {
 
 function send(socket: string, dataDir: string, ask: MemberRequest): Promise<IncomingMessage> {
   const given = Object.entries(ask.query ?? {}).flatMap(([name, value]) =>
-    value === undefined ? [] : [[name, value]],
+    value === undefined || value === false ? [] : [[name, typeof value === 'string' ? value : JSON.stringify(value)]],
   );
   const query = given.length === 0 ? '' : `?${String(new URLSearchParams(given))}`;
   const headers = Object.fromEntries(Object.entries(ask.headers ?? {}).filter(([, value]) => value !== undefined));

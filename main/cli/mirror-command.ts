@@ -1,45 +1,36 @@
 /** The command that keeps a folder on disk in step with a bucket. The member does the work. */
 import { resolve } from 'node:path';
-import type { Mirror, Result } from '../contract/index.ts';
+import type { Mirror } from '../contract/index.ts';
 import { CliError, exitCodeOf, type ExitCode } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
-import { at } from './member-client.ts';
 import { showName, table } from './table.ts';
 
 export async function mirror(call: Invocation): Promise<ExitCode> {
   const [bucket, dir] = call.words;
-  const [isStop, answer] = [call.given.includes('stop'), call.option('answer')];
+  const isStop = call.has('stop');
+  const answer = call.option('answer');
   if ([dir !== undefined, isStop, answer !== undefined].filter(Boolean).length > 1)
     throw new CliError(1, 'give only one of DIR, --stop and --answer');
   if (dir === '') throw new CliError(1, 'DIR is empty');
   if (dir === undefined && !isStop && answer === undefined) return list(call, bucket);
-  const path = at('buckets', call.word(0, 'BUCKET'), 'mirror');
-  if (isStop) {
-    await call.client.json({ method: 'DELETE', path });
-    if (call.json) call.out('{}\n');
-    return 0;
-  }
-  const headers = { 'content-type': 'application/json' };
-  const found = (await call.client.json(
-    dir === undefined
-      ? { method: 'POST', path: `${path}/answer`, headers, body: JSON.stringify({ answer }) }
-      : { method: 'PUT', path, headers, body: JSON.stringify({ dir: resolve(dir) }) },
-  )) as Mirror;
-  call.out(`${call.json ? JSON.stringify(found) : `${found.state}: ${found.files} files in ${found.dir}`}\n`);
+  const name = { bucket: call.word(0, 'BUCKET') };
+  if (isStop) return call.print(await call.api.stopMirror(name), () => '');
+  const found = await (dir === undefined
+    ? call.api.answerMirror({ ...name, answer: answer ?? '' })
+    : call.api.startMirror({ ...name, dir: resolve(dir) }));
+  call.print(found, () => `${found.state}: ${found.files} files in ${found.dir}\n`);
   warn(call, found);
   if (found.error !== undefined) return exitCodeOf(found.error.code);
   return found.question === undefined ? 0 : 4;
 }
 
 async function list(call: Invocation, bucket: string | undefined): Promise<ExitCode> {
-  const all = (await call.client.json({ path: at('mirrors') })) as Result<'mirrors'>;
+  const all = await call.api.mirrors({});
   const mirrors = all.mirrors.filter((one) => bucket === undefined || one.bucket === bucket.normalize());
   if (bucket !== undefined && mirrors.length === 0)
     throw new CliError(exitCodeOf('NOT_FOUND'), `${showName(bucket)} has no mirror`);
   const rows = mirrors.map((one) => [showName(one.bucket), one.state, `${one.files}`, `${one.conflicts}`, one.dir]);
-  call.out(
-    call.json ? `${JSON.stringify({ mirrors })}\n` : table(['BUCKET', 'STATE', 'FILES', 'CONFLICTS', 'DIR'], rows),
-  );
+  call.print({ mirrors }, () => table(['BUCKET', 'STATE', 'FILES', 'CONFLICTS', 'DIR'], rows));
   for (const one of mirrors) warn(call, one);
   return 0;
 }

@@ -1,11 +1,11 @@
 /** The two sides of pairing: `near` joins a nearby team, and `admit` accepts a nearby device. */
 import { createInterface } from 'node:readline/promises';
-import { setTimeout as delay } from 'node:timers/promises';
-import type { DoorInfo, NeighbourInfo, NeighboursInfo, Status } from '../contract/index.ts';
+import { systemClock } from '../base/runtime/clock.ts';
+import type { NeighbourInfo, NeighboursInfo } from '../contract/index.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
-import { at, type MemberRequest } from './member-client.ts';
 import { show, table } from './table.ts';
+import { personGiven } from './team-commands.ts';
 
 /** How long to search for nearby teams. Discovery usually takes less than 3 s. */
 const SEARCH_MS = 7_000;
@@ -17,15 +17,13 @@ export async function near(call: Invocation): Promise<ExitCode> {
   const found = await search(call, wanted);
   if (wanted !== undefined) return ask(call, found, wanted);
   const rows = found.neighbours.map(({ team, person, id }) => [team, person, id]);
-  call.out(call.json ? `${JSON.stringify(found)}\n` : table(['team', 'person', 'id'], rows));
+  call.print(found, () => table(['team', 'person', 'id'], rows));
   return rows.length === 0 ? 2 : 0;
 }
 
 /** Accepts pairing requests until one device is admitted. Exits with 4 if pairing ends first. */
 export async function admit(call: Invocation): Promise<ExitCode> {
-  const door = async (ask: Omit<MemberRequest, 'path'> = {}): Promise<DoorInfo> =>
-    (await call.client.json({ ...ask, path: at('door') })) as DoorInfo;
-  let info = await door({ method: 'PUT' });
+  let info = await call.api.openDoor({});
   call.warn(
     'this team is listed now on devices nearby that are in none: "ringleaf near", or "Teams near you" in the window',
   );
@@ -48,37 +46,37 @@ export async function admit(call: Invocation): Promise<ExitCode> {
         ]);
         const isWelcome = isYes(said);
         if (await answer(call, asking.memberId, isWelcome)) {
-          call.out(call.json ? `${JSON.stringify(asking)}\n` : `let in ${show(who)}\n`);
+          call.print(asking, () => `let in ${show(who)}\n`);
           await warnOfLevel(call);
           return 0;
         }
       }
-      await delay(LOOK_EVERY_MS);
-      info = await door();
+      await systemClock.sleep(LOOK_EVERY_MS);
+      info = await call.api.door({});
     }
     return 4;
   } finally {
     terminal.close();
-    await door({ method: 'DELETE' });
+    await call.api.closeDoor({});
   }
 }
 
 /** A device reveals its release only when it joins, which is after pairing. */
 async function warnOfLevel(call: Invocation): Promise<void> {
-  const { level } = (await call.client.json({ path: at('status') })) as Status;
+  const { level } = await call.api.status({});
   if (level !== undefined && level.current > 0)
     call.warn('a release that is too old for this team is still refused: "ringleaf status" then says so');
 }
 
 async function search(call: Invocation, wanted: string | undefined): Promise<NeighboursInfo> {
-  const untilMs = performance.now() + SEARCH_MS;
+  const untilMs = systemClock.nowMs() + SEARCH_MS;
   for (;;) {
-    const info = (await call.client.json({ path: at('neighbours') })) as NeighboursInfo;
+    const info = await call.api.neighbours({});
     if (!info.isLooking)
       throw new CliError(4, 'this member was started with --no-mdns, so it finds nobody nearby: join with an invite');
     const isThere = info.neighbours.some((one) => wanted === undefined || isCalled(one, wanted));
-    if (isThere || performance.now() > untilMs) return info;
-    await delay(LOOK_EVERY_MS);
+    if (isThere || systemClock.nowMs() > untilMs) return info;
+    await systemClock.sleep(LOOK_EVERY_MS);
   }
 }
 
@@ -94,37 +92,27 @@ async function ask(call: Invocation, { neighbours }: NeighboursInfo, wanted: str
       1,
       `${others.length + 1} devices nearby say that they are ${wanted}: give the id, and compare the words well`,
     );
-  const person = call.option('person')?.trim();
   const confirms = process.stdin.isTTY && process.stderr.isTTY && !call.json;
-  const body = JSON.stringify({
-    ...(person !== undefined && { person: person || null }),
+  const { asked } = await call.api.askNeighbour({
+    id: neighbour.id,
+    ...personGiven(call),
     ...(confirms && { confirms }),
   });
-  const { asked } = (await call.client.json({
-    method: 'POST',
-    path: at('neighbours', neighbour.id, 'ask'),
-    body,
-  })) as NeighboursInfo;
   const words = `\n\n  ${asked?.words.join(' ') ?? ''}\n`;
-  const stopAsking = (): Promise<unknown> =>
-    call.client.json({ method: 'DELETE', path: at('neighbours', 'asked') }).catch(() => undefined);
+  const stopAsking = (): Promise<unknown> => call.api.stopAsking({}).catch(() => undefined);
   process.once('SIGINT', () => void stopAsking().finally(() => process.exit(4)));
   if (!confirms) call.warn(`if the other screen shows other words than these, press Ctrl-C:${words}`);
-  else if (await saysYes(`Does the other screen show these words?${words}\n[y/N] `))
-    await call.client.json({ method: 'POST', path: at('neighbours', 'asked', 'confirm') });
+  else if (await saysYes(`Does the other screen show these words?${words}\n[y/N] `)) await call.api.confirmWords({});
   else {
     await stopAsking();
     throw new CliError(4, 'not joined: only the same words mean that nobody is in between');
   }
   for (;;) {
-    const { team } = (await call.client.json({ path: at('status') })) as Status;
-    if (team !== null) {
-      call.out(call.json ? `${JSON.stringify(team)}\n` : `joined ${show(team.name)}\n`);
-      return 0;
-    }
+    const { team } = await call.api.status({});
+    if (team !== null) return call.print(team, () => `joined ${show(team.name)}\n`);
     const failure = await failureOf(call);
     if (failure !== undefined) throw new CliError(4, failure);
-    await delay(LOOK_EVERY_MS);
+    await systemClock.sleep(LOOK_EVERY_MS);
   }
 }
 
@@ -142,7 +130,7 @@ const isYes = (said: string): boolean => /^y(es)?$/i.test(said.trim());
 /** Returns `undefined` while pairing is in progress or has just succeeded. */
 async function failureOf(call: Invocation): Promise<string | undefined> {
   try {
-    const { asked } = (await call.client.json({ path: at('neighbours') })) as NeighboursInfo;
+    const { asked } = await call.api.neighbours({});
     return asked?.message ?? undefined;
   } catch (error) {
     if (error instanceof CliError && error.api?.code === 'ALREADY_IN_TEAM') return undefined;
@@ -153,11 +141,7 @@ async function failureOf(call: Invocation): Promise<string | undefined> {
 /** Returns whether the device was admitted. It may have disconnected in the meantime. */
 async function answer(call: Invocation, member: string, isWelcome: boolean): Promise<boolean> {
   try {
-    await call.client.json({
-      method: 'POST',
-      path: at('door', 'answer'),
-      body: JSON.stringify({ member, isWelcome, access: call.option('access') }),
-    });
+    await call.api.answerDoor({ member, isWelcome, access: call.option('access') });
     return isWelcome;
   } catch (error) {
     if (!(error instanceof CliError) || error.exitCode !== 2) throw error;

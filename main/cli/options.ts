@@ -1,81 +1,72 @@
-/** The options of all commands, as `parseArgs` reads them. `help.ts` says which command has which. */
-export const OPTIONS = {
-  'data-dir': { type: 'string' },
-  team: { type: 'string' },
-  json: { type: 'boolean' },
-  file: { type: 'string' },
-  type: { type: 'string' },
-  context: { type: 'string' },
-  'write-id': { type: 'string' },
-  w: { type: 'string' },
-  r: { type: 'string' },
-  sloppy: { type: 'string' },
-  'timeout-ms': { type: 'string' },
-  fallback: { type: 'boolean' },
-  set: { type: 'string', multiple: true },
-  add: { type: 'string', multiple: true },
-  unset: { type: 'string', multiple: true },
-  take: { type: 'string' },
-  prefix: { type: 'string' },
-  after: { type: 'string' },
-  limit: { type: 'string' },
-  for: { type: 'string' },
-  days: { type: 'string' },
-  'bytes-max': { type: 'string' },
-  bucket: { type: 'string' },
-  key: { type: 'string' },
-  sheet: { type: 'string' },
-  'header-row': { type: 'string' },
-  dir: { type: 'string' },
-  format: { type: 'string' },
-  from: { type: 'string' },
-  at: { type: 'string' },
-  keep: { type: 'string' },
-  encrypt: { type: 'string' },
-  'expires-in-s': { type: 'string' },
-  'dry-run': { type: 'boolean' },
-  'bring-back': { type: 'boolean' },
-  amounts: { type: 'boolean' },
-  respelled: { type: 'boolean' },
-  reachable: { type: 'boolean' },
-  deleted: { type: 'boolean' },
-  loose: { type: 'boolean' },
-  folder: { type: 'boolean' },
-  yes: { type: 'boolean' },
-  force: { type: 'boolean' },
-  forget: { type: 'boolean' },
-  words: { type: 'boolean' },
-  list: { type: 'boolean' },
-  undo: { type: 'string' },
-  stop: { type: 'boolean' },
-  answer: { type: 'string' },
-  access: { type: 'string' },
-  discard: { type: 'boolean' },
-  withdraw: { type: 'string' },
-  name: { type: 'string' },
-  person: { type: 'string' },
-} as const;
+/** The options of all commands. `commands.ts` says which command has which. */
 
-export type OptionName = Exclude<
-  keyof typeof OPTIONS,
-  | 'json'
-  | 'fallback'
-  | 'set'
-  | 'add'
-  | 'unset'
-  | 'dry-run'
-  | 'bring-back'
-  | 'amounts'
-  | 'respelled'
-  | 'reachable'
-  | 'deleted'
-  | 'loose'
-  | 'folder'
-  | 'yes'
-  | 'force'
-  | 'forget'
-  | 'discard'
-  | 'stop'
-  | 'words'
-  | 'list'
->;
+export interface Option {
+  /** The placeholder for the value in `--help`. An option without it is a flag. */
+  readonly value?: string;
+  readonly help: string;
+  readonly multiple?: true;
+}
+
+export const OPTIONS = {
+  'data-dir': { value: 'DIR', help: 'the data folder of the member that is asked' },
+  team: { value: 'NAME', help: 'ask this team of the device, by name or id' },
+  json: { help: 'print what the HTTP API answers' },
+  file: { value: 'F', help: 'read from this file, or write to it' },
+  type: { value: 'T', help: 'content type, such as text/markdown' },
+  key: { value: 'K', help: 'the key; in an import, the column that names the records' },
+  undo: { value: 'ID', help: 'take back an import of files; the import prints its ID' },
+  sheet: { value: 'NAME', help: 'the sheet of the workbook; --dry-run lists them' },
+  'header-row': { value: 'N', help: 'the row with the headings, or 0 for none' },
+  at: { value: 'TIME', help: 'as it was then' },
+  format: { value: 'FORMAT', help: 'instead of a backup: files, zip, or a table as csv or xlsx' },
+  dir: { value: 'DIR', help: 'a new or empty folder for the files' },
+  from: { value: 'FOLDER', help: 'a backup of a data folder, or of a store in one, on which no member runs' },
+  context: { value: 'C', help: 'replace exactly what was read with this context' },
+  'write-id': { value: 'ID', help: 'tries a write again that failed with exit code 4: the same ID makes it one write' },
+  w: { value: 'W', help: 'copies to wait for: a number, one, quorum, all, any' },
+  r: { value: 'R', help: 'copies to ask: a number, one, quorum, all' },
+  sloppy: { value: 'true|false', help: 'whether other members may stand in for the owners' },
+  'timeout-ms': { value: 'N', help: 'how long to wait for the other members' },
+  fallback: { help: 'store the write on this device if no quorum answers' },
+  set: { value: 'F=V', help: 'set a field; V is JSON if it parses, else text. Repeatable', multiple: true },
+  add: { value: 'F=N', help: 'add N to a number; concurrent additions all count. Repeatable', multiple: true },
+  unset: { value: 'F', help: 'remove a field. Repeatable', multiple: true },
+  take: { value: 'DOT', help: 'the sibling that stays, as "ringleaf get" names it' },
+  prefix: { value: 'P', help: 'only keys that begin with it' },
+  after: { value: 'K', help: 'go on after this key' },
+  limit: { value: 'N', help: 'as many rows at most, up to 1,000' },
+  for: { value: 'me|all', help: 'whose reminders; me includes those for everybody' },
+  days: { value: 'N', help: 'how far to look ahead; 30 by default' },
+  'bytes-max': { value: 'N', help: 'the limit for local copies that are not kept' },
+  bucket: { value: 'B', help: 'the bucket that it is about' },
+  keep: { value: 'N', help: 'how many backups to keep; 30 at first' },
+  encrypt: { value: 'true|false', help: 'encrypt backups with a passphrase' },
+  'expires-in-s': { value: 'N', help: 'how long the invite is good' },
+  'dry-run': { help: 'say what would be written, and write nothing' },
+  'bring-back': { help: 'also write back what was changed or deleted since the backup' },
+  amounts: { help: 'read a new column of amounts such as 1.249,50 € as money, not as text' },
+  respelled: { help: 'a row called 7 is about the record 007, as spreadsheets write such names' },
+  reachable: { help: 'export what can be read now, also while few devices are there' },
+  deleted: { help: 'deleted keys too' },
+  loose: { help: 'also find the middle and end of a word, other spellings and one slip' },
+  folder: { help: 'the keys are prefixes' },
+  yes: { help: 'do not ask for confirmation' },
+  force: { help: 'do not wait until others have everything' },
+  forget: { help: 'stop dialling this address, or stop keeping this' },
+  words: { help: 'the six words by which people compare their devices' },
+  list: { help: 'list the invites of this device' },
+  stop: { help: 'stop; the files and the keys stay' },
+  answer: { value: 'WORD', help: 'restore brings missing files back; delete deletes them in the team too' },
+  access: { value: 'ACCESS', help: 'what the new device may do: admin, editor (default) or reader' },
+  discard: { help: 'delete the kept changes for good, after saving them if --file is given' },
+  withdraw: { value: 'ID', help: 'take an invite back' },
+  name: { value: 'N', help: 'what this device is called' },
+  person: { value: 'P', help: 'who works at it; "" for nobody' },
+} as const satisfies Readonly<Record<string, Option>>;
+
+export const GLOBAL_OPTIONS = ['data-dir', 'team', 'json'] as const;
+
+export type OptionName = keyof typeof OPTIONS;
+type NamesWith<Shape> = { [Name in OptionName]: (typeof OPTIONS)[Name] extends Shape ? Name : never }[OptionName];
+export type ListOption = NamesWith<{ readonly multiple: true }>;
+export type ValueOption = Exclude<NamesWith<{ readonly value: string }>, ListOption>;

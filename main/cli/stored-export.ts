@@ -10,7 +10,7 @@ import type { Invocation } from './invocation.ts';
 
 export async function exportStored(call: Invocation, folder: string): Promise<ExitCode> {
   const isPart = call.words.length > 0 || call.option('bucket') !== undefined || call.option('format') !== undefined;
-  if (isPart || call.isReachable)
+  if (isPart || call.has('reachable'))
     throw new CliError(1, '--from is for a backup of all records in a folder: only --file goes with it');
   const records = await opened(folder);
   try {
@@ -21,11 +21,7 @@ export async function exportStored(call: Invocation, folder: string): Promise<Ex
       await pipeline(process.platform === 'win32' ? inAscii(lines) : lines, process.stdout, { end: false });
     else {
       const bytes = await saveTo(file, lines);
-      call.out(
-        call.json
-          ? `${JSON.stringify({ file, bytes })}\n`
-          : `exported to ${file}: ${bytes.toLocaleString('en')} bytes\n`,
-      );
+      call.print({ file, bytes }, () => `exported to ${file}: ${bytes.toLocaleString('en')} bytes\n`);
     }
     if (records.lacksSome()) call.warn('some records are damaged on this disk, and not in the backup');
     return 0;

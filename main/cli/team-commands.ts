@@ -1,23 +1,12 @@
 /** Commands about the team and whole buckets. */
 import { pipeline } from 'node:stream/promises';
-import type {
-  BucketPage,
-  ConflictPage,
-  InviteInfo,
-  KeyPage,
-  LeaveResult,
-  MemberInfo,
-  NewInvite,
-  RepairReport,
-  RingInfo,
-  SearchPage,
-  Status,
-} from '../contract/index.ts';
+import type { InviteInfo, KeyPage, MemberInfo, Status } from '../contract/index.ts';
 import { formatAuthor } from '../base/formats/author.ts';
 import { namesOf } from './absent.ts';
+import type { MemberApi } from './api.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
-import type { Invocation } from './invocation.ts';
-import { at, type MemberRequest } from './member-client.ts';
+import { pageOf, type Invocation } from './invocation.ts';
+import { at } from './member-client.ts';
 import { warnOfNoBucket } from './no-bucket.ts';
 import { shellWord } from '../base/formats/shell-word.ts';
 import { show as printable, showName, table } from './table.ts';
@@ -28,9 +17,8 @@ const ROWS = 100;
 export async function ls(call: Invocation): Promise<ExitCode> {
   const bucket = call.words[0];
   if (bucket === undefined) {
-    return show<BucketPage>(
-      call,
-      { path: at('buckets') },
+    return call.print(
+      await call.api.buckets({}),
       ({ buckets, partial }) =>
         table(
           ['bucket'],
@@ -38,45 +26,29 @@ export async function ls(call: Invocation): Promise<ExitCode> {
         ) + missing(partial),
     );
   }
-  const query = {
-    prefix: call.either(call.option('prefix'), call.words[1]),
-    after: call.option('after'),
-    limit: call.option('limit'),
-    deleted: call.deleted ? 'true' : undefined,
-  };
-  let isEmpty = false;
-  const code = await showPage(
-    call,
-    { path: at('buckets', bucket, 'keys'), query },
-    ({ keys, next, partial, maybeStale }) => {
-      isEmpty = keys.length === 0;
-      if (maybeStale === true)
-        call.warn('this list may be old: too few of the devices that keep these records could be asked');
-      const rows = keys.map(({ key, siblings, contentType, size, writtenAt, deleted }) => [
-        showName(key),
-        siblings,
-        deleted ? '(deleted)' : contentType,
-        size,
-        writtenAt,
-      ]);
-      const more = next === undefined ? '' : `more: --after=${shellWord(next)}\n`;
-      return table(['key', 'siblings', 'type', 'bytes', 'written'], rows) + more + missing(partial);
-    },
-  );
-  if (isEmpty) await warnOfNoBucket(call, bucket);
-  return code;
+  const prefix = call.either(call.option('prefix'), call.words[1]);
+  const page = await filledPage(call, { bucket, prefix, ...pageOf(call), deleted: call.has('deleted') });
+  call.print(page, ({ keys, next, partial, maybeStale }) => {
+    if (maybeStale === true)
+      call.warn('this list may be old: too few of the devices that keep these records could be asked');
+    const rows = keys.map(({ key, siblings, contentType, size, writtenAt, deleted }) => [
+      showName(key),
+      siblings,
+      deleted ? '(deleted)' : contentType,
+      size,
+      writtenAt,
+    ]);
+    const more = next === undefined ? '' : `more: --after=${shellWord(next)}\n`;
+    return table(['key', 'siblings', 'type', 'bytes', 'written'], rows) + more + missing(partial);
+  });
+  if (!call.json && page.keys.length === 0) await warnOfNoBucket(call, bucket);
+  return 0;
 }
 
 export async function search(call: Invocation): Promise<ExitCode> {
   call.word(0, 'a word to look for');
-  const query = {
-    q: call.words.join(' '),
-    loose: call.loose ? 'true' : undefined,
-    bucket: call.option('bucket'),
-    after: call.option('after'),
-    limit: call.option('limit'),
-  };
-  const page = (await call.client.json({ path: at('search'), query })) as SearchPage;
+  const query = { q: call.words.join(' '), loose: call.has('loose'), bucket: call.option('bucket') };
+  const page = await call.api.search({ ...query, ...pageOf(call) });
   if (call.json) call.out(`${JSON.stringify(page)}\n`);
   else {
     const rows = page.hits.map(({ bucket, key, where, field, snippet }) => [
@@ -94,13 +66,9 @@ export async function search(call: Invocation): Promise<ExitCode> {
   return page.hits.length === 0 ? 2 : 0;
 }
 
-export function conflicts(call: Invocation): Promise<ExitCode> {
-  const query = {
-    bucket: call.either(call.words[0], call.option('bucket')),
-    after: call.option('after'),
-    limit: call.option('limit'),
-  };
-  return show<ConflictPage>(call, { path: at('conflicts'), query }, (page) => {
+export async function conflicts(call: Invocation): Promise<ExitCode> {
+  const bucket = call.either(call.words[0], call.option('bucket'));
+  return call.print(await call.api.conflicts({ bucket, ...pageOf(call) }), (page) => {
     const rows = page.conflicts.map((row) => [showName(row.bucket), showName(row.key), row.siblings, row.writtenAt]);
     return (
       table(['bucket', 'key', 'siblings', 'written'], rows) +
@@ -115,8 +83,8 @@ function missing(partial: readonly number[] | undefined): string {
   return partial === undefined ? '' : `${partial.length} partitions could not be reached\n`;
 }
 
-export function status(call: Invocation): Promise<ExitCode> {
-  return show<Status>(call, { path: at('status') }, (now) =>
+export async function status(call: Invocation): Promise<ExitCode> {
+  return call.print(await call.api.status({}), (now) =>
     table(
       ['what', 'now'],
       [
@@ -168,10 +136,10 @@ function levelRows({ level, version }: Status): readonly (readonly [string, stri
   ];
 }
 
-export function members(call: Invocation): Promise<ExitCode> {
+export async function members(call: Invocation): Promise<ExitCode> {
   const nameOf = ({ name, self }: MemberInfo): string => (self ? `${name} (this device)` : name);
-  return show<readonly MemberInfo[]>(call, { path: at('members') }, (all) =>
-    call.memberWords
+  return call.print(await call.api.members({}), (all) =>
+    call.has('words')
       ? table(
           ['name', 'person', 'words', 'member'],
           all.map((one) => [nameOf(one), one.person, one.words.join(' '), one.memberId]),
@@ -198,10 +166,9 @@ function connectionOf({ connection }: MemberInfo, all: readonly MemberInfo[]): s
   return `through ${all.find(({ memberId }) => memberId === connection.via)?.name ?? connection.via}`;
 }
 
-export function ring(call: Invocation): Promise<ExitCode> {
-  return show<RingInfo>(
-    call,
-    { path: at('ring') },
+export async function ring(call: Invocation): Promise<ExitCode> {
+  return call.print(
+    await call.api.ring({}),
     (now) =>
       `${now.partitions} partitions, ring ${now.version}\n${table(
         ['partition', 'owners'],
@@ -216,33 +183,22 @@ function deletionsText({ waiting, reaped, blockedBy }: Status['reaping']): strin
 }
 
 export async function repair(call: Invocation): Promise<ExitCode> {
-  const query = { bucket: call.either(call.words[0], call.option('bucket')) };
-  const report = (await call.client.json({ method: 'POST', path: at('repair'), query })) as RepairReport;
+  const report = await call.api.repair({ bucket: call.either(call.words[0], call.option('bucket')) });
   const { partitions, exchanged, differing, repaired, leftOut = [] } = report;
-  if (call.json) call.out(`${JSON.stringify(report)}\n`);
-  else
-    call.out(
-      table(
-        ['partitions', 'comparisons', 'keys that differed', 'repaired'],
-        [[partitions, exchanged, differing, repaired]],
-      ),
-    );
+  const row = [partitions, exchanged, differing, repaired];
+  call.print(report, () => table(['partitions', 'comparisons', 'keys that differed', 'repaired'], [row]));
   if (leftOut.length > 0)
     call.warn(`busy, and not wholly compared with: ${await namesOf(call, leftOut)}. Repair again later`);
   return 0;
 }
 
-export function invite(call: Invocation): Promise<ExitCode> {
+export async function invite(call: Invocation): Promise<ExitCode> {
   const withdrawn = call.option('withdraw');
-  if (withdrawn !== undefined)
-    return show<readonly InviteInfo[]>(call, { method: 'DELETE', path: at('invites', withdrawn) }, invitesTable);
-  if (call.list) return show<readonly InviteInfo[]>(call, { path: at('invites') }, invitesTable);
+  if (withdrawn !== undefined) return call.print(await call.api.withdrawInvite({ inviteId: withdrawn }), invitesTable);
+  if (call.has('list')) return call.print(await call.api.invites({}), invitesTable);
   const expires = call.option('expires-in-s');
-  const body = JSON.stringify({
-    ...(expires !== undefined && { expiresInS: Number(expires) }),
-    access: call.option('access'),
-  });
-  return show<NewInvite>(call, { method: 'POST', path: at('invites'), body }, (made) => `${made.invite}\n`);
+  const wanted = { ...(expires !== undefined && { expiresInS: Number(expires) }), access: call.option('access') };
+  return call.print(await call.api.invite(wanted), (made) => `${made.invite}\n`);
 }
 
 function invitesTable(all: readonly InviteInfo[]): string {
@@ -259,16 +215,14 @@ function invitesTable(all: readonly InviteInfo[]): string {
   return table(['invite', 'state', 'made', 'expires', 'used', 'access'], rows);
 }
 
-export function join(call: Invocation): Promise<ExitCode> {
-  const body = JSON.stringify({ invite: call.word(0, 'INVITE'), ...personGiven(call) });
-  return show<{ name: string }>(call, { method: 'POST', path: at('join'), body }, ({ name }) => `joined ${name}\n`);
+export async function join(call: Invocation): Promise<ExitCode> {
+  const team = await call.api.join({ invite: call.word(0, 'INVITE'), ...personGiven(call) });
+  return call.print(team, ({ name }) => `joined ${name}\n`);
 }
 
 /** Shows the names, and sets those given as options. An empty `--person` clears the user's name. */
-export function names(call: Invocation): Promise<ExitCode> {
-  const name = call.option('name');
-  const body = JSON.stringify({ ...(name !== undefined && { name }), ...personGiven(call) });
-  return show<{ name: string; person: string | null }>(call, { method: 'PUT', path: at('names'), body }, (now) =>
+export async function names(call: Invocation): Promise<ExitCode> {
+  return call.print(await call.api.rename({ name: call.option('name'), ...personGiven(call) }), (now) =>
     table(
       ['what', 'now'],
       [
@@ -279,29 +233,28 @@ export function names(call: Invocation): Promise<ExitCode> {
   );
 }
 
-function personGiven(call: Invocation): { readonly person?: string | null } {
+export function personGiven(call: Invocation): { readonly person?: string | null } {
   const person = call.option('person')?.trim();
   return person === undefined ? {} : { person: person || null };
 }
 
 /** Exits with 0 once the device has left, or with 4 while the handoff continues in the background. */
 export async function leave(call: Invocation): Promise<ExitCode> {
-  const body = JSON.stringify({ force: call.force });
-  const answer = (await call.client.json({ method: 'POST', path: at('leave'), body })) as LeaveResult;
+  const answer = await call.api.leave({ force: call.has('force') });
   const waits = `leaving: not everything is handed over yet, ${answer.waitingFor.length} members that are to take it are away, busy, or without room on their disks; it goes on by itself\n`;
   const text = answer.status === 'left' ? `left; what this device kept is in ${answer.setAside ?? ''}\n` : waits;
-  call.out(call.json ? `${JSON.stringify(answer)}\n` : text);
+  call.print(answer, () => text);
   return answer.status === 'left' ? 0 : 4;
 }
 
 export async function remove(call: Invocation): Promise<ExitCode> {
-  const path = at('members', await memberIdOf(call, call.word(0, 'MEMBER (its id or name)')), 'remove');
-  return show<MemberInfo>(call, { method: 'POST', path }, ({ name, memberId }) => `removed ${name} ${memberId}\n`);
+  const member = await memberIdOf(call, call.word(0, 'MEMBER (its id or name)'));
+  return call.print(await call.api.removeMember({ member }), ({ name, memberId }) => `removed ${name} ${memberId}\n`);
 }
 
 /** Finds a member by id or by unique name. */
 export async function memberIdOf(call: Invocation, wanted: string): Promise<string> {
-  const all = (await call.client.json({ path: at('members') })) as readonly MemberInfo[];
+  const all = await call.api.members({});
   const named = all.filter(
     ({ memberId, name, status: now }) =>
       memberId === wanted || (name === wanted && now !== 'removed' && now !== 'left'),
@@ -317,22 +270,14 @@ export async function watch(call: Invocation): Promise<ExitCode> {
 }
 
 /** Without `--json`, fills a page that deleted keys have shortened from the following pages. */
-async function showPage(call: Invocation, ask: MemberRequest, toText: (page: KeyPage) => string): Promise<ExitCode> {
-  let page = (await call.client.json(ask)) as KeyPage;
+async function filledPage(call: Invocation, query: Parameters<MemberApi['keys']>[0]): Promise<KeyPage> {
+  let page = await call.api.keys(query);
   const limit = Number(call.option('limit') ?? ROWS);
   while (!call.json && page.next !== undefined && page.keys.length < limit) {
     const { next, keys, partial = [], ...rest } = page;
-    const query = { ...ask.query, after: next, limit: String(limit - keys.length) };
-    const more = (await call.client.json({ ...ask, query })) as KeyPage;
+    const more = await call.api.keys({ ...query, after: next, limit: limit - keys.length });
     const missing = [...new Set([...partial, ...(more.partial ?? [])])];
     page = { ...rest, ...more, keys: [...keys, ...more.keys], ...(missing.length > 0 && { partial: missing }) };
   }
-  call.out(call.json ? `${JSON.stringify(page)}\n` : toText(page));
-  return 0;
-}
-
-export async function show<T>(call: Invocation, ask: MemberRequest, toText: (answer: T) => string): Promise<ExitCode> {
-  const answer = await call.client.json(ask);
-  call.out(call.json ? `${JSON.stringify(answer)}\n` : toText(answer as T));
-  return 0;
+  return page;
 }

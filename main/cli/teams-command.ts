@@ -1,9 +1,8 @@
 /** `ringleaf teams`: lists, adds, opens and removes the teams of this device, and copies or moves keys between them. */
-import type { LocalTeam, Result, TeamCopy, TeamList } from '../contract/index.ts';
+import type { LocalTeam, TeamCopy } from '../contract/index.ts';
 import { askAtTerminal, askGiven, takePassphrase } from '../base/device/passphrase.ts';
 import { CliError, exitCodeOf, failureCode, type ExitCode } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
-import { at } from './member-client.ts';
 import { showName, showState, table } from './table.ts';
 
 const RUNNING: readonly TeamCopy['state'][] = ['reading', 'copying', 'removing', 'undoing'];
@@ -11,15 +10,13 @@ const RUNNING: readonly TeamCopy['state'][] = ['reading', 'copying', 'removing',
 export async function teams(call: Invocation): Promise<ExitCode> {
   const [action] = call.words;
   if (action === undefined) return list(call);
-  if (action === 'create') return show(call, await post(call, at('teams'), { name: call.word(1, 'NAME') }));
-  if (action === 'join') return show(call, await post(call, at('teams'), { invite: call.word(1, 'INVITE') }));
-  if (action === 'open') return open(call, at('teams', call.word(1, 'TEAM'), 'open'));
+  if (action === 'create') return show(call, await call.api.addTeam({ name: call.word(1, 'NAME') }));
+  if (action === 'join') return show(call, await call.api.addTeam({ invite: call.word(1, 'INVITE') }));
+  if (action === 'open') return open(call, call.word(1, 'TEAM'));
   if (action !== 'remove') throw new CliError(1, `"${action}" is none of create, join, open and remove`);
-  const path = at('teams', call.word(1, 'TEAM'));
-  const result = (await call.client.json({ method: 'DELETE', path })) as Result<'removeTeam'>;
+  const result = await call.api.removeTeam({ team: call.word(1, 'TEAM') });
   const words = result.keptAt === null ? 'removed' : `removed; its data stays in ${result.keptAt}`;
-  call.out(`${call.json ? JSON.stringify(result) : words}\n`);
-  return 0;
+  return call.print(result, () => `${words}\n`);
 }
 
 export function copyTo(call: Invocation): Promise<ExitCode> {
@@ -33,9 +30,9 @@ export function moveTo(call: Invocation): Promise<ExitCode> {
 export async function copies(call: Invocation): Promise<ExitCode> {
   const [action] = call.words;
   if (action === 'stop' || action === 'undo')
-    return report(call, await ended(call, await post(call, at('team-copies', call.word(1, 'ID'), action))));
+    return report(call, await ended(call, await call.api[`${action}TeamCopy`]({ id: call.word(1, 'ID') })));
   if (action !== undefined) throw new CliError(1, `"${action}" is neither "stop" nor "undo"`);
-  const result = (await call.client.json({ path: at('team-copies') })) as Result<'teamCopies'>;
+  const result = await call.api.teamCopies({});
   const rows = result.copies.map(({ id, move, bucket, teamName, state, done, total, written, unchanged, failed }) => [
     id,
     move ? 'move' : 'copy',
@@ -44,28 +41,28 @@ export async function copies(call: Invocation): Promise<ExitCode> {
     showState(state, written + unchanged, failed),
     `${done}/${total}`,
   ]);
-  call.out(call.json ? `${JSON.stringify(result)}\n` : table(['ID', 'KIND', 'BUCKET', 'TO', 'STATE', 'KEYS'], rows));
-  return 0;
+  return call.print(result, () => table(['ID', 'KIND', 'BUCKET', 'TO', 'STATE', 'KEYS'], rows));
 }
 
 async function list(call: Invocation): Promise<ExitCode> {
-  const result = (await call.client.json({ path: at('teams') })) as TeamList;
-  call.out(call.json ? `${JSON.stringify(result)}\n` : tableOf(result.teams));
+  const result = await call.api.teams({});
+  call.print(result, () => tableOf(result.teams));
   for (const { id, name, error } of result.teams)
     if (error !== undefined) call.warn(`${showName(name ?? id)}: ${error}`);
   if (result.error !== undefined) call.warn(result.error.message);
   return 0;
 }
 
-async function open(call: Invocation, path: string): Promise<ExitCode> {
-  const team = await post<LocalTeam>(call, path, {});
-  if (team.state !== 'locked') return show(call, team);
+async function open(call: Invocation, team: string): Promise<ExitCode> {
+  const opened = await call.api.openTeam({ team });
+  if (opened.state !== 'locked') return show(call, opened);
   const prompt = askAtTerminal(process.stdin, (text) => process.stderr.write(text));
-  return show(call, await post(call, path, { passphrase: await askGiven(takePassphrase(process.env), prompt)(false) }));
+  const passphrase = await askGiven(takePassphrase(process.env), prompt)(false);
+  return show(call, await call.api.openTeam({ team, passphrase }));
 }
 
 function show(call: Invocation, team: LocalTeam): ExitCode {
-  call.out(call.json ? `${JSON.stringify(team)}\n` : tableOf([team]));
+  call.print(team, () => tableOf([team]));
   if (team.error !== undefined) call.warn(team.error);
   return team.state === 'running' ? 0 : 4;
 }
@@ -82,25 +79,26 @@ function tableOf(all: readonly LocalTeam[]): string {
 }
 
 async function start(call: Invocation, move: boolean): Promise<ExitCode> {
-  const [team, bucket, key] = [call.word(0, 'TEAM'), call.word(1, 'BUCKET'), call.words[2]];
-  const isFolder = call.given.includes('folder');
+  const team = call.word(0, 'TEAM');
+  const bucket = call.word(1, 'BUCKET');
+  const key = call.words[2];
+  const isFolder = call.has('folder');
   if (key === undefined && !isFolder) throw new CliError(1, 'KEY is missing; --folder alone takes the whole bucket');
-  const selected = isFolder ? { folders: [key ?? ''] } : { keys: [key] };
+  const selected = isFolder ? { folders: [key ?? ''] } : { keys: [key ?? ''] };
   const body = { team, bucket, ...selected, toBucket: call.option('bucket'), move, dryRun: call.dryRun };
-  const copy = await ended(call, await post(call, at('team-copies'), body));
-  if (call.dryRun) await post(call, at('team-copies', copy.id, 'stop'));
+  const copy = await ended(call, await call.api.startTeamCopy(body));
+  if (call.dryRun) await call.api.stopTeamCopy({ id: copy.id });
   return report(call, copy);
 }
 
 async function ended(call: Invocation, started: TeamCopy): Promise<TeamCopy> {
   let copy = started;
-  while (RUNNING.includes(copy.state))
-    copy = (await call.client.json({ path: at('team-copies', copy.id) })) as TeamCopy;
+  while (RUNNING.includes(copy.state)) copy = await call.api.awaitTeamCopy({ id: copy.id });
   return copy;
 }
 
 function report(call: Invocation, copy: TeamCopy): ExitCode {
-  call.out(`${call.json ? JSON.stringify(copy) : summaryOf(copy)}\n`);
+  call.print(copy, () => `${summaryOf(copy)}\n`);
   for (const { key, message } of copy.failures) call.warn(`${showName(key)}: ${message}`);
   if (copy.failed > copy.failures.length) call.warn(`and ${copy.failed - copy.failures.length} more`);
   if (copy.maybeStale === true) call.warn('devices are offline that may have further keys, or newer versions');
@@ -118,9 +116,4 @@ function summaryOf({ id, state, move, written, unchanged, removed, shared, kept,
   const failures = failed > 0 ? `, failed ${failed}` : '';
   const outcome = showState(state, written + unchanged, failed);
   return `${outcome}: copied ${written}, there already ${unchanged}${here}${failures}; copy ${id}`;
-}
-
-async function post<T>(call: Invocation, path: string, body?: object): Promise<T> {
-  const json = body && { body: JSON.stringify(body), headers: { 'content-type': 'application/json' } };
-  return (await call.client.json({ method: 'POST', path, ...json })) as T;
 }

@@ -6,7 +6,7 @@ import type { FileImportReport, ImportReport, SheetReport } from '../contract/in
 import { REPORTED_ROWS_MAX } from '../exchange/sheets/sheet.ts';
 import { inAscii } from './ascii-json.ts';
 import { warnOfAbsent } from './absent.ts';
-import { isDailyBackup, restoreRequest } from './backup-commands.ts';
+import { isDailyBackup, restoreParams } from './backup-commands.ts';
 import { backupOf } from './backup-of.ts';
 import { CliError, failureCode, type ExitCode } from './exit-codes.ts';
 import { openFile, saveTo } from './files.ts';
@@ -37,7 +37,7 @@ export async function exportAll(call: Invocation): Promise<ExitCode> {
   const file = call.option('file') ?? '-';
   if (format === 'zip' && file === '-' && process.stdout.isTTY) throw new CliError(1, 'a zip goes into --file F');
   const answer = await call.client.stream(exportRequest(call, bucket, format));
-  const advice = format === 'zip' && !call.isReachable ? `. If devices are offline, ${USE_REACHABLE}` : '';
+  const advice = format === 'zip' && !call.has('reachable') ? `. If devices are offline, ${USE_REACHABLE}` : '';
   const brokeOff = (error: unknown): never => {
     throw error instanceof CliError
       ? error
@@ -58,9 +58,7 @@ export async function exportAll(call: Invocation): Promise<ExitCode> {
     await pipeline(isRewritten ? inAscii(answer) : answer, counted, process.stdout, { end: false }).catch(brokeOff);
   } else {
     bytes = await saveTo(file, answer).catch(brokeOff);
-    call.out(
-      call.json ? `${JSON.stringify({ file, bytes })}\n` : `exported to ${file}: ${bytes.toLocaleString('en')} bytes\n`,
-    );
+    call.print({ file, bytes }, () => `exported to ${file}: ${bytes.toLocaleString('en')} bytes\n`);
   }
   await warnOfOther(call, { bucket, format, file, bytes });
   await warnOfGaps(call, answer);
@@ -71,9 +69,9 @@ export async function exportAll(call: Invocation): Promise<ExitCode> {
 function exportRequest(call: Invocation, bucket: string | undefined, format: string | undefined): MemberRequest {
   if (call.option('dir') !== undefined) throw new CliError(1, '--dir goes with --format files');
   if (format === undefined || format === 'zip')
-    return { path: at('export'), query: { bucket, format, reachable: call.isReachable ? 'true' : undefined } };
+    return { path: at('export'), query: { bucket, format, reachable: call.has('reachable') } };
   if (bucket === undefined) throw new CliError(1, `a table is of one bucket: export BUCKET --format ${format}`);
-  if (call.isReachable)
+  if (call.has('reachable'))
     throw new CliError(1, '--reachable is for backups and plain files: a table has the records that a majority knows');
   return { path: at('buckets', bucket, 'export'), query: { format } };
 }
@@ -132,7 +130,7 @@ export async function importAll(call: Invocation): Promise<ExitCode> {
   const bucket = call.option('bucket');
   if (bucket === undefined && isDailyBackup(file)) {
     requireWholeBackup(call);
-    return showImport(call, await restoreRequest(call, file));
+    return showImport(call, call.api.restoreBackup(await restoreParams(call, file)));
   }
   if (file !== '-' && (await holdsFiles(file))) {
     if (bucket !== undefined) return importFiles(call, file, bucket);
@@ -182,16 +180,16 @@ async function importBackup(call: Invocation, body: Readable): Promise<ExitCode>
     body.destroy();
     throw error;
   }
-  if (call.findsRespelled) call.warn('--respelled is for spreadsheets: a backup has the names as they are');
+  if (call.has('respelled')) call.warn('--respelled is for spreadsheets: a backup has the names as they are');
   if ((call.option('sheet') ?? call.option('header-row')) !== undefined)
     call.warn('--sheet and --header-row are for spreadsheets, and this is a backup');
-  const query = { ...(call.dryRun && { dryRun: 'true' }), ...(call.bringsBack && { bringBack: 'true' }) };
+  const query = { dryRun: call.dryRun, bringBack: call.has('bring-back') };
   const headers = { 'content-type': call.option('type') };
-  return showImport(call, { method: 'POST', path: at('import'), query, headers, body });
+  return showImport(call, call.client.json({ method: 'POST', path: at('import'), query, headers, body }));
 }
 
-async function showImport(call: Invocation, ask: MemberRequest): Promise<ExitCode> {
-  const report = (await finished(call, ask)) as ImportReport;
+async function showImport(call: Invocation, request: Promise<ImportReport>): Promise<ExitCode> {
+  const report = await finished(call, request);
   if (call.json) call.out(`${JSON.stringify(report)}\n`);
   else {
     const { lines, written, present, superseded, broughtBack, settings, failures, changed } = report;
@@ -226,16 +224,16 @@ async function showImport(call: Invocation, ask: MemberRequest): Promise<ExitCod
 }
 
 async function importSheet(call: Invocation, body: Readable, bucket: string): Promise<ExitCode> {
-  if (call.bringsBack) call.warn('--bring-back is for backups: a spreadsheet always writes what it says');
+  if (call.has('bring-back')) call.warn('--bring-back is for backups: a spreadsheet always writes what it says');
   const query = {
     key: call.option('key'),
     sheet: call.option('sheet'),
     headerRow: call.option('header-row'),
-    dryRun: call.dryRun ? 'true' : undefined,
-    respelled: call.findsRespelled ? 'true' : undefined,
-    amounts: call.given.includes('amounts') ? 'true' : undefined,
+    dryRun: call.dryRun,
+    respelled: call.has('respelled'),
+    amounts: call.has('amounts'),
     prefix: call.option('prefix'),
-    fallback: call.fallback ? 'true' : undefined,
+    fallback: call.has('fallback'),
   };
   const ask: MemberRequest = {
     method: 'POST',
@@ -245,7 +243,7 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
     body,
   };
   const before = new Date().toISOString();
-  const report = (await finished(call, ask)) as SheetReport | FileImportReport;
+  const report = await finished(call, call.client.json<SheetReport | FileImportReport>(ask));
   // Standard input may have been an archive.
   if ('app' in report) return printReport(call, report);
   if (call.json) call.out(`${JSON.stringify(report)}\n`);
@@ -268,7 +266,7 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
     for (const line of remarksOn(report)) call.out(`${line}\n`);
     for (const { row, code, message } of report.failures) call.out(`row ${row}: ${code} ${printable(message)}\n`);
   }
-  if (!call.findsRespelled) warnOfRespelled(call, report, `ringleaf restore ${shellWord(bucket)} --at ${before}`);
+  if (!call.has('respelled')) warnOfRespelled(call, report, `ringleaf restore ${shellWord(bucket)} --at ${before}`);
   if (report.isGuess === true)
     call.warn(
       `the letters were read as ${report.charset ?? ''}, which is a guess. If they are wrong, name the encoding, as with --type "text/csv; charset=macintosh"`,
@@ -325,8 +323,8 @@ function warnOfRespelled(call: Invocation, { dryRun, respelled = [] }: SheetRepo
 }
 
 /** @throws CliError with advice on resuming if the member stopped during the import. */
-function finished(call: Invocation, ask: MemberRequest): Promise<unknown> {
-  return call.client.json(ask).catch((error: unknown) => {
+function finished<Report>(call: Invocation, request: Promise<Report>): Promise<Report> {
+  return request.catch((error: unknown) => {
     throw error instanceof ConnectionLost && !call.dryRun ? new CliError(5, HALF_IMPORTED) : error;
   });
 }

@@ -1,35 +1,29 @@
 /** The commands that show and empty the Trash, and show what takes the space. */
-import type { Emptying, Result, SpaceReport, TrashAmount, TrashContents } from '../contract/index.ts';
+import type { Emptying, SpaceReport, TrashAmount } from '../contract/index.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
-import { at } from './member-client.ts';
 import { saysYes } from './neighbour-commands.ts';
 import { show, showName, table } from './table.ts';
 
 export async function trash(call: Invocation): Promise<ExitCode> {
-  const contents = await contentsOf(call);
-  const { emptying } = (await call.client.json({ path: at('trash', 'emptying') })) as Result<'emptying'>;
-  call.out(call.json ? `${JSON.stringify({ ...contents, emptying })}\n` : `${amount(contents)}\n${progress(emptying)}`);
-  return 0;
+  const contents = await call.api.trashContents(scopeOf(call));
+  const { emptying } = await call.api.emptying({});
+  return call.print({ ...contents, emptying }, () => `${amount(contents)}\n${progress(emptying)}`);
 }
 
 export async function emptyTrash(call: Invocation): Promise<ExitCode> {
-  const ifUnchanged = call.given.includes('yes') ? undefined : await confirmed(call);
-  const query = { ...scopeOf(call), ifUnchanged };
-  const result = (await call.client.json({ method: 'DELETE', path: at('trash'), query })) as Result<'emptyTrash'>;
-  call.out(
-    call.json ? `${JSON.stringify(result)}\n` : `emptied ${amount(result.emptied)}\n${progress(result.emptying)}`,
-  );
-  return 0;
+  const ifUnchanged = call.has('yes') ? undefined : await confirmed(call);
+  const result = await call.api.emptyTrash({ ...scopeOf(call), ifUnchanged });
+  return call.print(result, () => `emptied ${amount(result.emptied)}\n${progress(result.emptying)}`);
 }
 
 export async function space(call: Invocation): Promise<ExitCode> {
-  const report = (await call.client.json({ path: at('space') })) as SpaceReport;
+  const report = await call.api.space({});
   if (report.maybeStale === true) call.warn('offline devices may hold files that are not counted');
-  if (call.json) {
-    call.out(`${JSON.stringify(report)}\n`);
-    return 0;
-  }
+  return call.print(report, spaceTables);
+}
+
+function spaceTables(report: SpaceReport): string {
   const { records, fileParts, localCopies, searchIndex, archives, free } = report.device;
   const device = [
     ['records', size(records)],
@@ -44,18 +38,16 @@ export async function space(call: Invocation): Promise<ExitCode> {
     ...[one.current, one.earlier, one.trash].map(size),
   ]);
   const largest = report.largest.map(({ bucket, key, bytes }) => [showName(bucket), showName(key), size(bytes)]);
-  const tables = [
+  return [
     table(['THIS DEVICE', 'SIZE'], device),
     table(['BUCKET', 'CURRENT', 'EARLIER', 'TRASH'], folders),
     table(['BUCKET', 'LARGEST FILES', 'SIZE'], largest),
-  ];
-  call.out(tables.join('\n'));
-  return 0;
+  ].join('\n');
 }
 
 /** @returns The token of the contents that the user agreed to. @throws CliError (exit 1) without that agreement. */
 async function confirmed(call: Invocation): Promise<string> {
-  const contents = await contentsOf(call);
+  const contents = await call.api.trashContents(scopeOf(call));
   if (contents.items === 0) return contents.token;
   const warning = `this deletes ${amount(contents)} on every device, and cannot be undone`;
   if (!process.stdin.isTTY || !process.stderr.isTTY) throw new CliError(1, `${warning}; add --yes to do it`);
@@ -64,12 +56,8 @@ async function confirmed(call: Invocation): Promise<string> {
   return contents.token;
 }
 
-async function contentsOf(call: Invocation): Promise<TrashContents> {
-  return (await call.client.json({ path: at('trash'), query: scopeOf(call) })) as TrashContents;
-}
-
 /** @throws CliError (exit 1) if an argument and an option name different things. */
-function scopeOf(call: Invocation): Readonly<Record<string, string | undefined>> {
+function scopeOf(call: Invocation): Readonly<Record<'bucket' | 'key', string | undefined>> {
   const [bucket, key] = (['bucket', 'key'] as const).map((name, index) => {
     const word = call.words[index];
     const option = call.option(name);

@@ -1,16 +1,38 @@
-/** `npm run openapi`: generates the response schemas of the OpenAPI document from the types in `main/contract/`. */
+/** `npm run openapi`: generates files from the types in `main/contract/` and the declarations of the routes. */
 import { writeFileSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import ts from 'typescript';
 import { CALLS, isCallName } from '../server/api/calls.ts';
+import { allRoutes } from '../server/api/http/routes/index.ts';
+import type { Route } from '../server/api/http/router.ts';
 import type { CallSchemas, ContractSchemas } from '../server/api/openapi/contract.ts';
 import { TypeSchemas } from './type-schemas.ts';
 
-const CONTRACT_INDEX = resolve(import.meta.dirname, '../contract/index.ts');
-const OUTPUT = resolve(import.meta.dirname, '../server/api/openapi/contract.json');
+const ROOT = resolve(import.meta.dirname, '../..');
+const CONTRACT_INDEX = resolve(ROOT, 'main/contract/index.ts');
+
+/** The content of each generated file, by its path in the project. */
+export function generatedFiles(): Readonly<Record<string, string>> {
+  // No handler runs, so the routes need no member.
+  const routes = allRoutes({} as never, {} as never, {} as never);
+  return {
+    'main/server/api/openapi/contract.json': `${JSON.stringify(contractSchemas(), undefined, 2)}\n`,
+    'main/cli/routes.json': routeTable(routes),
+  };
+}
+
+/** The method, the path and the place of the other parameters, for each call that needs no headers, bytes or stream. */
+function routeTable(routes: readonly Route[]): string {
+  const lines = routes.flatMap(({ method, path, operation: { id, query, headers, body } }) =>
+    isCallName(id) && (CALLS[id].http !== undefined || (body ?? headers) === undefined)
+      ? `  "${id}": ["${method}", "${path}", "${query === undefined ? 'body' : 'query'}"]`
+      : [],
+  );
+  return `{\n${lines.toSorted().join(',\n')}\n}\n`;
+}
 
 /** @throws if a type has no form in JSON, or if two types have the same name. */
-export function contractSchemas(): ContractSchemas {
+function contractSchemas(): ContractSchemas {
   const program = ts.createProgram([CONTRACT_INDEX], {
     strict: true,
     module: ts.ModuleKind.NodeNext,
@@ -55,4 +77,5 @@ function sorted<Value>(entries: readonly (readonly [string, Value])[]): Record<s
   return Object.fromEntries(entries.toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-if (import.meta.main) writeFileSync(OUTPUT, `${JSON.stringify(contractSchemas(), undefined, 2)}\n`);
+if (import.meta.main)
+  for (const [path, text] of Object.entries(generatedFiles())) writeFileSync(resolve(ROOT, path), text);

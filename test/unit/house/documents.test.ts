@@ -4,6 +4,7 @@ import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 import { test } from 'node:test';
 import { CALLS } from '../../../main/server/api/calls.ts';
+import { COMMANDS } from '../../../main/cli/commands.ts';
 import { helpOf } from '../../../main/cli/help.ts';
 import { blocksOf, pageAt, pages, proseOf, ROOT, type Page } from './documents.ts';
 
@@ -145,8 +146,7 @@ test('the reference has every start option, command and finding', () => {
     options.filter((option) => helpOf('start')?.includes(option) !== true),
     [],
   );
-  const commands = /const COMMANDS[^{]+\{([^}]+)\}/.exec(read('main/cli/index.ts'))?.[1] ?? '';
-  const names = [...commands.matchAll(/([\w-]+)'?:/g)].map(([, name = '']) => name);
+  const names = COMMANDS.map(({ name }) => name);
   assert.ok(names.length > 15);
   assert.deepEqual(
     names.filter((name) => !new RegExp(`^\\|.*\`${name}\\b`, 'm').test(page.text)),

@@ -10,7 +10,8 @@ import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { test } from 'node:test';
 import { inAscii } from '../../../../main/cli/ascii-json.ts';
-import { COMMAND_HELP, helpOf } from '../../../../main/cli/help.ts';
+import { COMMANDS } from '../../../../main/cli/commands.ts';
+import { helpOf } from '../../../../main/cli/help.ts';
 import { OPTIONS } from '../../../../main/cli/options.ts';
 import { show, showName, table } from '../../../../main/cli/table.ts';
 import { visible } from '../../../../main/shared/visible.ts';
@@ -801,11 +802,9 @@ test('each command has help, and starts nothing', async () => {
     assert.deepEqual(await run(dir, ...words), { code: 0, out: helpOf('export'), err: '' });
   assert.match((await run(dir, 'start', '--help')).out, /--data-dir DIR/);
   assert.equal((await run(dir, 'help', 'fly')).code, 1);
-  const told = Object.values(COMMAND_HELP).flatMap((command) => ('options' in command ? command.options : []));
+  const told = COMMANDS.flatMap(({ options }) => options);
   assert.deepEqual(
-    Object.keys(OPTIONS).filter(
-      (name) => !['data-dir', 'team', 'json'].includes(name) && !told.some((one) => one === name),
-    ),
+    Object.keys(OPTIONS).filter((name) => !told.some((one) => one === name)),
     [],
   );
 });

@@ -1,10 +1,13 @@
 import assert from 'node:assert/strict';
 import { relative } from 'node:path';
 import { test } from 'node:test';
+import { commandNamed } from '../../../../main/cli/commands.ts';
 import { exitCodeOf } from '../../../../main/cli/exit-codes.ts';
 import { invocationOf } from '../../../../main/cli/invocation.ts';
 import { pipePath } from '../../../../main/base/device/data-dir-name.ts';
 import { parseStartOptions } from '../../../../main/base/device/options.ts';
+
+const status = commandNamed('status') ?? assert.fail();
 
 test('refusals exit with 4, missing members 5, bad use 1', () => {
   const codes = [
@@ -28,8 +31,8 @@ test('command line and member agree on a data folder', () => {
   const given = '/tmp/ringleaf here/data';
   const { dataDir } = parseStartOptions(['--data-dir', given], {});
   for (const one of [given, `${given}/`, relative('.', given), '/tmp/x/../ringleaf here//data']) {
-    assert.equal(invocationOf('status', ['--data-dir', one], {}).dataDir, dataDir, one);
-    assert.equal(invocationOf('status', [], { RINGLEAF_DATA_DIR: one }).dataDir, dataDir, one);
+    assert.equal(invocationOf(status, ['--data-dir', one], {}).dataDir, dataDir, one);
+    assert.equal(invocationOf(status, [], { RINGLEAF_DATA_DIR: one }).dataDir, dataDir, one);
   }
 });
 
