@@ -17,6 +17,7 @@ import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { isBucketInUse } from '../../base/formats/names.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { homeAfter, HOPS_MAX, Lineage } from './lineage.ts';
@@ -24,6 +25,7 @@ import { arrivalMark, arrivalsIn, contextOf, departureMark, departuresIn, dotOf,
 import type { Arrival } from './marks.ts';
 import { EMPTY_LOG, logIn, readLog, type Move, type MoveLog, type MovePorts } from './move-log.ts';
 import { movePortsOf } from './reads.ts';
+import { ReturnedKeys } from './returned-keys.ts';
 import { isDeparture, isLive } from './writes.ts';
 
 type Found = ReadOutcome | ExportOutcome;
@@ -45,14 +47,6 @@ export interface CaughtUp<T> {
   readonly found: T;
   /** The key that the note had in the listing, if that key was empty when it was read. */
   readonly listedAs: KeyName | undefined;
-}
-
-/** The state in which a key was returned. */
-interface Returned {
-  readonly dots: readonly string[];
-  /** The number of arrivals and departures. */
-  readonly marks: number;
-  readonly earlier: Returned | undefined;
 }
 
 /** A departure to follow: the last one in `context`. */
@@ -82,8 +76,8 @@ export class NoteWalk<T extends Found> {
   readonly #ports: MovePorts;
   /** Reads the move log from every reachable device, because this one may not have the latest entries yet. */
   readonly #thorough: MovePorts;
-  /** By `logOf` the key. Only keys with a value. */
-  readonly #returned = new Map<string, Returned>();
+  /** Only keys with a value. */
+  readonly #returned = new ReturnedKeys();
   /** The ids of the arrivals in all returned keys. */
   readonly #arrived = new Set<string>();
   /** The versions whose unchanged copies were returned, each as `logOf` its key and its dot. */
@@ -118,6 +112,8 @@ export class NoteWalk<T extends Found> {
    */
   async read(name: KeyName, isListedLive: boolean): Promise<T | undefined> {
     const found = await this.#init.read(name);
+    // Moves refuse these buckets.
+    if (isBucketInUse(name.bucket)) return found;
     const context = contextOfToken(name.bucket, name.key, found.context);
     if (isListedLive && found.siblings.some(isDeparture) && !found.siblings.some(isLive))
       this.#leads.push({ from: name, context, isListed: true });
@@ -201,16 +197,16 @@ export class NoteWalk<T extends Found> {
     for (const { id } of arrivalsIn(context)) this.#arrived.add(id);
     if (live.length === 0) return true;
     const dots = siblings.map(({ dot }) => dot);
-    this.#returned.set(log, { dots, marks: marksIn(context), earlier: this.#returned.get(log) });
+    this.#returned.add(log, { dots, marks: marksIn(context) });
     if (copyOf !== undefined) for (const dot of copyOf.versions) this.#copied.add(logOf(copyOf.from) + dot);
     return true;
   }
 
   /** A move's context also covers the notes that had left the key before, but it has more marks than theirs. */
   #hasTakenReturned({ from, context }: Move): boolean {
-    for (let one = this.#returned.get(logOf(from)); one !== undefined; one = one.earlier)
-      if (marksIn(context) <= one.marks && one.dots.every((dot) => covers(context, dotOf(dot)))) return true;
-    return false;
+    return this.#returned
+      .of(logOf(from))
+      .some(({ marks, dots }) => marksIn(context) <= marks && dots.every((dot) => covers(context, dotOf(dot))));
   }
 
   /** Follows a note back through the move log. A key with several notes has no source. */
