@@ -8,7 +8,10 @@ import type { Mutation, Store } from '../../../p2p/index.ts';
 import { writeDurably, type WriteOptions } from '../disk/durable.ts';
 import { isMissing } from '../disk/local-file.ts';
 
-export type Read<T> = { readonly value: T } | { readonly problem: 'missing' | 'unreadable' | 'newer' };
+/** `cause` is the error of the file system, if the bytes could not be read. */
+export type Read<T> =
+  | { readonly value: T }
+  | { readonly problem: 'missing' | 'unreadable' | 'newer'; readonly cause?: unknown };
 
 export interface Format<T> {
   readonly schema: v.GenericSchema<unknown, T>;
@@ -41,7 +44,7 @@ export function savedFile<T>(path: string, format: Format<T>, options?: WriteOpt
     read: () =>
       readFile(path).then(
         (bytes) => decode(bytes, format),
-        (error: unknown) => ({ problem: isMissing(error) ? 'missing' : 'unreadable' }),
+        (error: unknown) => (isMissing(error) ? { problem: 'missing' } : { problem: 'unreadable', cause: error }),
       ),
     write: (value) => writeDurably(path, `${JSON.stringify(value)}\n`, options),
     remove: () => rm(path, { force: true }),

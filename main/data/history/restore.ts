@@ -30,7 +30,7 @@ export async function restoreBucket(
 ): Promise<RestoreReport> {
   const counts = { restored: 0, unchanged: 0 };
   const unknown: string[] = [];
-  const beganAt = Date.now();
+  const beganAt = engine.clock.wallMs();
   let undoAt = at;
   /**
    * Keys with a timestamp after the start of the restore, for example from a fast clock. No single `undoAt` time can

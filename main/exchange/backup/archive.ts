@@ -14,9 +14,8 @@ import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import type { SetAsideStore } from '../../contract/index.ts';
 import type { WritesOfActor } from '../../../p2p/index.ts';
-import { writeDurably } from '../../../p2p/libp2p/keys/durable-file.ts';
 import { NOTE_FILE } from '../../../storage/index.ts';
-import { readIfExists } from '../../base/device/data-dir.ts';
+import { savedFile, type SavedFile } from '../../base/runtime/saved.ts';
 import { openStoredRecords, type StoredRecords } from './stored-records.ts';
 import { t } from '../../shared/messages/errors.ts';
 
@@ -70,7 +69,7 @@ export class ArchivedStores {
    * the file.
    */
   async note(folder: string, note: Note): Promise<void> {
-    await writeDurably(join(this.#dataDir, folder, NOTE_FILE), Buffer.from(JSON.stringify(note)));
+    await this.#noteFile(folder).write(note);
   }
 
   /**
@@ -95,15 +94,13 @@ export class ArchivedStores {
   }
 
   async #noteIn(folder: string): Promise<Note> {
-    // Treat an unreadable note as malformed, not as missing.
-    const bytes = await readIfExists(join(this.#dataDir, folder, NOTE_FILE)).catch(() => new Uint8Array());
+    const read = await this.#noteFile(folder).read();
+    if ('value' in read) return read.value;
     const none = TOO_OLD.test(folder) ? NO_WRITES : NO_NOTE;
-    try {
-      return bytes === undefined
-        ? { ...none, isDone: none.isDone || HANDED_OVER.test(folder) }
-        : v.parse(NOTE, JSON.parse(Buffer.from(bytes).toString()));
-    } catch {
-      return none;
-    }
+    return read.problem === 'missing' && HANDED_OVER.test(folder) ? { ...none, isDone: true } : none;
+  }
+
+  #noteFile(folder: string): SavedFile<Note> {
+    return savedFile<Note>(join(this.#dataDir, folder, NOTE_FILE), { schema: NOTE }, { mode: 0o600 });
   }
 }

@@ -65,14 +65,16 @@ export const BACKUP_CALLS = defineCalls<BackupHost>()({
     handle(host, { kept: isKeptOnly, ...selection }) {
       const { bucket, format, keys } = selection;
       const reachable = exportsReachable(engineOf(host), selection.reachable);
-      const [{ exports }, { kept }] = [host.transfers, host.session];
+      const { clock } = engineOf(host);
+      const { exports } = host.transfers;
+      const { kept } = host.session;
       if (isKeptOnly === true) {
         if (Object.keys(selection).length > 0) throw new ApiError('BAD_REQUEST', 'kept: takes no other parameter');
-        return exports.add(new ExportTransfer(() => keptLines(kept)));
+        return exports.add(new ExportTransfer(clock, () => keptLines(kept)));
       }
       if (format === undefined)
         return exports.add(
-          new ExportTransfer((onStale) =>
+          new ExportTransfer(clock, (onStale) =>
             exportLines(engineOf(host), bucket, { isReachable: reachable, kept, onStale }),
           ),
         );

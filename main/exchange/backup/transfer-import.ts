@@ -6,7 +6,7 @@
  *     lines ──► next batch ─┐ when the previous one is done
  *                           └─► find the new keys, read the others, then write all
  */
-import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { isInternalBucket, PARTS_BUCKET, type Outcome } from '../../../p2p/index.ts';
 import { type Manifest, manifestsIn } from '../../base/formats/manifest.ts';
 import { ImportedFiles, type ImportedFilesInit } from '../../data/files/returning-files.ts';
@@ -260,10 +260,11 @@ class ImportRun {
 
   /** After a quorum failure, waits briefly and returns whether to retry. */
   async #mayBeBack(hasWaited: boolean): Promise<boolean> {
-    const nowMs = performance.now();
+    const { clock } = this.#engine;
+    const nowMs = clock.nowMs();
     if (this.#silentMs === undefined || (!hasWaited && nowMs - this.#silentMs >= WAIT_AGAIN_MS)) this.#silentMs = nowMs;
     if (nowMs - this.#silentMs >= DEVICES_MS) return false;
-    await sleep(ASK_AGAIN_MS);
+    await clock.sleep(ASK_AGAIN_MS);
     return true;
   }
 

@@ -4,6 +4,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { ExportPart, ImportPart, ImportReport } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { PART_MS, type Transfer } from '../../base/engine/open-transfers.ts';
+import type { Clock } from '../../base/runtime/clock.ts';
 import { ByteFeed } from '../../base/formats/byte-feed.ts';
 import type { ExportLine } from './backup-line.ts';
 import type { ExportChoice } from './transfer-export.ts';
@@ -13,6 +14,7 @@ const PART_CHARS = 256 * 1024;
 const FEED_BYTES = 1024 * 1024;
 
 export class ExportTransfer implements Transfer {
+  readonly #clock: Clock;
   readonly #lines: AsyncGenerator<ExportLine, void>;
   /** Text that was read but not yet returned. */
   #text = '';
@@ -21,13 +23,17 @@ export class ExportTransfer implements Transfer {
   #missed: Pick<ExportPart, 'maybeStale' | 'away'> = {};
   #withoutContents = 0;
 
-  constructor(lines: (onStale: NonNullable<ExportChoice['onStale']>) => AsyncGenerator<ExportLine, void>) {
+  constructor(
+    clock: Clock,
+    lines: (onStale: NonNullable<ExportChoice['onStale']>) => AsyncGenerator<ExportLine, void>,
+  ) {
+    this.#clock = clock;
     this.#lines = lines((missed) => (this.#missed = { maybeStale: true, ...missed }));
   }
 
   async next(): Promise<ExportPart> {
-    const untilMs = performance.now() + PART_MS;
-    while (!this.#isRead && this.#text.length < PART_CHARS && performance.now() < untilMs) {
+    const untilMs = this.#clock.nowMs() + PART_MS;
+    while (!this.#isRead && this.#text.length < PART_CHARS && this.#clock.nowMs() < untilMs) {
       const line = await this.#lines.next();
       if (line.done === true) this.#isRead = true;
       else {

@@ -153,11 +153,8 @@ class LocalBackend implements MemberBackend {
 
     scope.onStop(() => this.folderExports.stopAll());
 
-    this.backups = new DailyBackups({
+    this.backups = new DailyBackups(scope, {
       dataDir: options.dataDir,
-      log,
-      wallMs: Date.now,
-      nowMs: () => performance.now(),
       team: () => {
         const { session } = this.#lifecycle;
         if (session === undefined || this.membership()?.status === 'removed') return undefined;
@@ -165,7 +162,6 @@ class LocalBackend implements MemberBackend {
         return { id, name, memberId: this.memberId, deviceName: this.name, engine: session.engine };
       },
     });
-    scope.onStop(() => this.backups.stop());
 
     scope.onStop(() => this.#pairingGuest.stop());
     this.#entering = new Entering({

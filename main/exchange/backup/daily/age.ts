@@ -21,7 +21,8 @@ const NO_DATA = new Uint8Array(0);
 export const newIdentity = generateX25519Identity;
 
 export async function ageCipher(identity: string): Promise<Cipher> {
-  const [encrypter, decrypter] = [new Encrypter(), new Decrypter()];
+  const encrypter = new Encrypter();
+  const decrypter = new Decrypter();
   encrypter.addRecipient(await identityToRecipient(identity));
   decrypter.addIdentity(identity);
   return {

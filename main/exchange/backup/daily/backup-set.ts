@@ -1,10 +1,11 @@
 /** Reads the markers and receipts of backup sets. `layout.ts` shows the files. */
-import { mkdir, readdir, readFile, stat } from 'node:fs/promises';
+import { mkdir, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { ListedBackup } from '../../../contract/index.ts';
-import { codeOf, isMissing } from '../../../base/disk/local-file.ts';
+import { codeOf } from '../../../base/disk/local-file.ts';
+import { type Read, savedFile, type SavedFile, valueOf } from '../../../base/runtime/saved.ts';
 import { t } from '../../../shared/messages/backups.ts';
 import {
   AGE_EXTENSION,
@@ -43,16 +44,24 @@ export interface StoredBackup extends BackupName {
   readonly receipt: Receipt | undefined;
 }
 
-/** Returns `undefined` if the marker is missing or damaged. @throws ApiError for a later format. */
-export async function markerOf(set: string): Promise<Marker | undefined> {
-  const marker = await readJson(join(set, MARKER_FILE), MARKER);
-  if (marker !== undefined && marker.format > SET_FORMAT)
-    throw new ApiError('BAD_REQUEST', t.phrase('laterFormat', { dir: set }));
-  return marker;
+export function markerFile(set: string): SavedFile<Marker> {
+  return savedFile(join(set, MARKER_FILE), { schema: MARKER, version: ['format', SET_FORMAT] });
 }
 
-export function receiptOf(set: string, stem: string): Promise<Receipt | undefined> {
-  return readJson(receiptPath(set, stem), RECEIPT);
+export function receiptFile(set: string, stem: string): SavedFile<Receipt> {
+  return savedFile(receiptPath(set, stem), { schema: RECEIPT });
+}
+
+/** Returns `undefined` if the marker is missing or damaged. @throws ApiError for a later format. */
+export async function markerOf(set: string): Promise<Marker | undefined> {
+  const read = await markerFile(set).read();
+  if ('problem' in read && read.problem === 'newer')
+    throw new ApiError('BAD_REQUEST', t.phrase('laterFormat', { dir: set }));
+  return unlessDriveFailed(read);
+}
+
+export async function receiptOf(set: string, stem: string): Promise<Receipt | undefined> {
+  return unlessDriveFailed(await receiptFile(set, stem).read());
 }
 
 /** Newest first. */
@@ -118,12 +127,8 @@ export async function makeFolder(path: string): Promise<void> {
   });
 }
 
-async function readJson<S extends v.GenericSchema>(path: string, schema: S): Promise<v.InferOutput<S> | undefined> {
-  try {
-    return v.parse(schema, JSON.parse(await readFile(path, 'utf8')));
-  } catch (error) {
-    if (isMissing(error) || codeOf(error) === 'ENOTDIR' || error instanceof SyntaxError || v.isValiError(error))
-      return undefined;
-    throw error;
-  }
+/** @throws the error of the file system, because a failing drive does not show that the file is missing. */
+function unlessDriveFailed<T>(read: Read<T>): T | undefined {
+  if ('cause' in read && codeOf(read.cause) !== 'ENOTDIR') throw read.cause;
+  return valueOf(read);
 }

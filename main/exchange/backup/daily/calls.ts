@@ -1,5 +1,4 @@
 /** Calls for daily backups. They name paths on this device, so phones have none of them. */
-import { setTimeout as sleep } from 'node:timers/promises';
 import * as v from 'valibot';
 import { PASSPHRASE_CHARS_MAX, PASSPHRASE_CHARS_MIN } from '../../../../p2p/bounds.ts';
 import { ApiError } from '../../../contract/api-error.ts';
@@ -57,8 +56,7 @@ export const DAILY_BACKUP_CALLS = defineCalls<BackupHost>()({
       body: withoutPhrase,
     },
     async handle({ backups }, { waitMs }) {
-      const done = backups.run();
-      await (waitMs === undefined ? done : Promise.race([done, sleep(waitMs, undefined, { ref: false })]));
+      await backups.run(waitMs);
       return backups.state();
     },
   },

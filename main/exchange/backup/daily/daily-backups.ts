@@ -6,12 +6,14 @@ import { ApiError, errorWithPhrase } from '../../../contract/api-error.ts';
 import type { BackupState, BackupSummary, LastBackup, Params } from '../../../contract/index.ts';
 import { noTeam } from '../../../base/engine/call.ts';
 import type { Engine } from '../../../base/engine/engine.ts';
-import type { Log } from '../../../base/runtime/scope.ts';
+import { type Cancel, within } from '../../../base/runtime/clock.ts';
+import { type SavedFile, valueOf } from '../../../base/runtime/saved.ts';
+import type { Scope } from '../../../base/runtime/scope.ts';
 import { t } from '../../../shared/messages/backups.ts';
 import { SerialQueue } from '../../../shared/serial-queue.ts';
 import type { StoredRecords } from '../stored-records.ts';
 import { isDue, warningOf, type BackupWarning } from './schedule.ts';
-import { readSettings, saveSettings, type BackupSettings } from './settings.ts';
+import { FORMAT, settingsFile, type BackupSettings } from './settings.ts';
 
 const KEEP_DEFAULT = 30;
 /** The interval between checks. The first one waits as long, so that the other devices can connect. */
@@ -29,40 +31,43 @@ interface BackupTeam {
 
 export interface DailyBackupsInit {
   readonly dataDir: string;
-  readonly log: Log;
-  readonly wallMs: () => number;
-  readonly nowMs: () => number;
   /** Returns `undefined` unless this device is a member. */
   readonly team: () => BackupTeam | undefined;
 }
 
 export class DailyBackups {
+  readonly #scope: Scope;
   readonly #init: DailyBackupsInit;
+  readonly #file: SavedFile<BackupSettings>;
   #settings: BackupSettings | undefined;
   #error: ApiError | undefined;
   #failures = 0;
   #endedMs = -Infinity;
   #checkedWallMs: number;
-  #timer: NodeJS.Timeout | undefined;
+  #cancelChecks: Cancel | undefined;
   readonly #queue = new SerialQueue();
   /** The run that has not begun. Further requests share it. */
   #waiting: Promise<void> | undefined;
   #running: { readonly abort: AbortController; keys: number } | undefined;
   #restores = 0;
-  #isStopped = false;
 
-  constructor(init: DailyBackupsInit) {
+  constructor(scope: Scope, init: DailyBackupsInit) {
+    this.#scope = scope;
     this.#init = init;
-    this.#checkedWallMs = init.wallMs();
+    this.#file = settingsFile(init.dataDir);
+    this.#checkedWallMs = scope.clock.wallMs();
+    scope.onStop(async () => {
+      this.#running?.abort.abort();
+      await within(scope.clock, STOP_MS, this.#queue.settled());
+    });
   }
 
   async resume(): Promise<void> {
-    try {
-      this.#use(await readSettings(this.#init.dataDir));
-    } catch (error) {
-      this.#init.log('warn', 'The backup settings cannot be read.', { err: error });
-      this.#error = new ApiError('INTERNAL', t.phrase('settingsUnreadable'));
-    }
+    const read = await this.#file.read();
+    this.#use(valueOf(read));
+    if ('value' in read || read.problem === 'missing') return;
+    this.#scope.log('warn', 'The backup settings cannot be read.', { problem: read.problem, err: read.cause });
+    this.#error = new ApiError('INTERNAL', t.phrase('settingsUnreadable'));
   }
 
   state(): BackupState {
@@ -90,7 +95,7 @@ export class DailyBackups {
   }
 
   warning(): BackupWarning | undefined {
-    return this.#init.team() && warningOf(this.#settings, this.#problem(), this.#init.wallMs());
+    return this.#init.team() && warningOf(this.#settings, this.#problem(), this.#scope.clock.wallMs());
   }
 
   /** @throws ApiError `BAD_REQUEST`, `NO_TEAM`. */
@@ -115,28 +120,30 @@ export class DailyBackups {
         present,
       });
       const isSame = present?.dir === dir && present.set === set && !isNew;
-      const history = isSame ? present : { since: new Date(this.#init.wallMs()).toISOString() };
-      if (!isSame) [this.#error, this.#failures] = [undefined, 0];
-      return { ...history, owner, dir, set, key, keep: keep ?? present?.keep ?? KEEP_DEFAULT };
+      const history = isSame ? present : { since: new Date(this.#scope.clock.wallMs()).toISOString() };
+      if (!isSame) this.#forgetFailures();
+      return { format: FORMAT, ...history, owner, dir, set, key, keep: keep ?? present?.keep ?? KEEP_DEFAULT };
     });
   }
 
   /** Leaves the backups in their folder. */
   async switchOff(): Promise<void> {
     await this.#change(() => Promise.resolve(undefined));
-    [this.#error, this.#failures] = [undefined, 0];
+    this.#forgetFailures();
   }
 
-  /** Resolves when a run that began after this call has ended. `state()` has its failure. */
-  run(): Promise<void> {
+  /** Resolves when a run that began after this call has ended, or after `waitMs`. `state()` has its failure. */
+  run(waitMs?: number): Promise<void> {
     this.#team();
     if (this.#settings === undefined) throw new ApiError('BAD_REQUEST', t.phrase('notSetUp'));
-    return this.#enqueueRun();
+    const done = this.#enqueueRun();
+    return waitMs === undefined ? done : within(this.#scope.clock, waitMs, done);
   }
 
   /** Runs a backup if one is due. A timer calls this. */
   async check(): Promise<void> {
-    const wallMs = this.#init.wallMs();
+    const { clock } = this.#scope;
+    const wallMs = clock.wallMs();
     // After sleep, the other devices need as long to connect as after a start.
     const hasSlept = wallMs - this.#checkedWallMs > 4 * CHECK_MS;
     this.#checkedWallMs = wallMs;
@@ -145,7 +152,7 @@ export class DailyBackups {
     const holders = team.engine.members().filter((one) => isActive(one.record.status) && mayHoldWrites(one));
     const now = {
       wallMs,
-      restedMs: this.#init.nowMs() - this.#endedMs,
+      restedMs: clock.nowMs() - this.#endedMs,
       failures: this.#failures,
       isFolderMissing: this.#error?.code === 'NOT_FOUND',
       isEveryoneOnline: holders.every(({ liveness }) => liveness === 'alive'),
@@ -158,16 +165,6 @@ export class DailyBackups {
     const records = await (await import('./restore.ts')).openBackup(file, passphrase);
     this.#restores += 1;
     return { ...records, close: () => records.close().finally(() => (this.#restores -= 1)) };
-  }
-
-  async stop(): Promise<void> {
-    this.#isStopped = true;
-    clearInterval(this.#timer);
-    this.#running?.abort.abort();
-    const late = Promise.withResolvers<void>();
-    const timer = setTimeout(late.resolve, STOP_MS);
-    await Promise.race([this.#queue.settled(), late.promise]);
-    clearTimeout(timer);
   }
 
   #team(): BackupTeam {
@@ -192,9 +189,8 @@ export class DailyBackups {
 
   #use(settings: BackupSettings | undefined): void {
     this.#settings = settings;
-    clearInterval(this.#timer);
-    if (settings !== undefined && !this.#isStopped)
-      this.#timer = setInterval(() => void this.check(), CHECK_MS).unref();
+    this.#cancelChecks?.();
+    if (settings !== undefined) this.#cancelChecks = this.#scope.every(CHECK_MS, () => void this.check());
   }
 
   /** Cancels the current run, which has the old settings. */
@@ -202,7 +198,7 @@ export class DailyBackups {
     this.#running?.abort.abort();
     return this.#queue.run(async () => {
       const settings = await next();
-      await saveSettings(this.#init.dataDir, settings);
+      await (settings === undefined ? this.#file.remove() : this.#file.write(settings));
       this.#use(settings);
     });
   }
@@ -210,15 +206,16 @@ export class DailyBackups {
   #enqueueRun(): Promise<void> {
     return (this.#waiting ??= this.#queue.run(async () => {
       this.#waiting = undefined;
-      const [settings, team] = [this.#settings, this.#init.team()];
-      if (settings !== undefined && team !== undefined && !this.#isStopped && !this.#isForeign())
+      const settings = this.#settings;
+      const team = this.#init.team();
+      if (settings !== undefined && team !== undefined && !this.#scope.signal.aborted && !this.#isForeign())
         await this.#run(settings, team.engine);
     }));
   }
 
   /** Never rejects. */
   async #run(settings: BackupSettings, engine: Engine): Promise<void> {
-    const { dataDir, log, wallMs, nowMs } = this.#init;
+    const { clock, log } = this.#scope;
     const running = (this.#running = { abort: new AbortController(), keys: 0 });
     const { signal } = running.abort;
     try {
@@ -226,10 +223,10 @@ export class DailyBackups {
       await runBackup({
         settings,
         engine,
-        dataDir,
+        dataDir: this.#init.dataDir,
         log,
         signal,
-        wallMs: wallMs(),
+        wallMs: clock.wallMs(),
         onKey: () => (running.keys += 1),
         onVerified: (last) => this.#record(settings, last),
         isRestoring: () => this.#restores > 0,
@@ -238,25 +235,30 @@ export class DailyBackups {
       if (!signal.aborted) this.#fail(error);
     } finally {
       this.#running = undefined;
-      if (!signal.aborted) this.#endedMs = nowMs();
+      if (!signal.aborted) this.#endedMs = clock.nowMs();
     }
   }
 
   async #record(settings: BackupSettings, last: LastBackup): Promise<void> {
-    const { dataDir, log } = this.#init;
+    const { log } = this.#scope;
     this.#settings = { ...settings, last, ...(last.complete && { lastCompleteAt: last.at }) };
-    [this.#error, this.#failures] = [undefined, 0];
+    this.#forgetFailures();
     log('info', 'A backup was written and verified.', { file: last.file, complete: last.complete });
     // The backup is good even if the data folder's disk is full.
-    await saveSettings(dataDir, this.#settings).catch((error: unknown) =>
-      log('warn', 'The time of the last backup could not be saved.', { err: error }),
-    );
+    await this.#file
+      .write(this.#settings)
+      .catch((error: unknown) => log('warn', 'The time of the last backup could not be saved.', { err: error }));
+  }
+
+  #forgetFailures(): void {
+    this.#error = undefined;
+    this.#failures = 0;
   }
 
   #fail(thrown: unknown): void {
     const error = thrown instanceof ApiError ? thrown : new ApiError('INTERNAL', t.phrase('unexpected'));
     // A missing drive fails at every check.
-    if (error.message !== this.#error?.message) this.#init.log('warn', 'A backup failed.', { err: thrown });
+    if (error.message !== this.#error?.message) this.#scope.log('warn', 'A backup failed.', { err: thrown });
     this.#error = error;
     this.#failures += 1;
   }

@@ -2,14 +2,14 @@
 import type { ApiError } from '../../../contract/api-error.ts';
 import type { BackupProblem, Phrase } from '../../../contract/index.ts';
 import { localDay } from '../../../base/formats/timestamp.ts';
+import { type Backoff, backoff } from '../../../base/runtime/clock.ts';
 import { t } from '../../../shared/messages/backups.ts';
 import type { BackupSettings } from './settings.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 const DAY_MS = 24 * HOUR_MS;
-const FIRST_RETRY_MS = 5 * MINUTE_MS;
-const RETRY_MS_MAX = 2 * HOUR_MS;
+const RETRY: Backoff = { firstMs: 5 * MINUTE_MS, maxMs: 2 * HOUR_MS };
 /** A long weekend causes no warning. */
 const OLD_DAYS = 4;
 const INCOMPLETE_DAYS = 7;
@@ -31,7 +31,7 @@ export interface Circumstances {
  */
 export function isDue(last: BackupSettings['last'], now: Circumstances): boolean {
   const { wallMs, restedMs, failures, isFolderMissing, isEveryoneOnline } = now;
-  if (failures > 0) return isFolderMissing || restedMs >= Math.min(FIRST_RETRY_MS * 2 ** (failures - 1), RETRY_MS_MAX);
+  if (failures > 0) return isFolderMissing || restedMs >= backoff(RETRY, failures);
   if (last === undefined) return true;
   if (restedMs < HOUR_MS) return false;
   const isNewDay = localDay(wallMs) !== localDay(Date.parse(last.at));
@@ -54,7 +54,8 @@ export function warningOf(
   if (settings === undefined) return undefined;
   const { since, last, lastCompleteAt = since } = settings;
   const daysSince = (at: string): number => Math.floor((wallMs - Date.parse(at)) / DAY_MS);
-  const [age, ageOfComplete] = [daysSince(last?.at ?? since), daysSince(lastCompleteAt)];
+  const age = daysSince(last?.at ?? since);
+  const ageOfComplete = daysSince(lastCompleteAt);
   if (age >= OLD_DAYS) return { problem: 'old', text: t.phrase('old', { days: age }) };
   if (ageOfComplete < INCOMPLETE_DAYS) return undefined;
   return { problem: 'incomplete', text: t.phrase('incomplete', { days: ageOfComplete }) };

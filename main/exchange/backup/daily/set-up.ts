@@ -6,8 +6,8 @@ import { ApiError } from '../../../contract/api-error.ts';
 import { syncFolder, writeDurably } from '../../../base/disk/durable.ts';
 import { contains } from '../../../base/disk/paths.ts';
 import { t } from '../../../shared/messages/backups.ts';
-import { makeFolder, markerOf, requireFolder, setsIn, type Marker } from './backup-set.ts';
-import { KEY_FILE, MARKER_FILE, SET_FORMAT, SET_PREFIX } from './layout.ts';
+import { makeFolder, markerFile, markerOf, requireFolder, setsIn, type Marker } from './backup-set.ts';
+import { KEY_FILE, SET_FORMAT, SET_PREFIX } from './layout.ts';
 import { explained } from './run.ts';
 import type { BackupSettings } from './settings.ts';
 
@@ -42,8 +42,7 @@ export async function prepareSet(
     await makeFolder(set);
     const isNew = (await markerOf(set)) === undefined;
     if (key !== undefined) await writeDurably(join(set, KEY_FILE), Buffer.from(key.file, 'base64'));
-    const marker: Marker = { format: SET_FORMAT, owner, ...(key === undefined && names) };
-    await writeDurably(join(set, MARKER_FILE), `${JSON.stringify(marker)}\n`);
+    await markerFile(set).write({ format: SET_FORMAT, owner, ...(key === undefined && names) });
     await syncFolder(dir);
     return { set: name, key, isNew };
   } catch (thrown) {

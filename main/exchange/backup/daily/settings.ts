@@ -1,13 +1,13 @@
 /** This device's backup settings and its last backup, in `backups.json` of the data folder. */
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { writeDurably } from '../../../../p2p/libp2p/keys/durable-file.ts';
-import { readIfExists, removeFile } from '../../../base/device/data-dir.ts';
+import { savedFile, type SavedFile } from '../../../base/runtime/saved.ts';
 
 const FILE = 'backups.json';
-const FORMAT = 1;
+export const FORMAT = 1;
 
 const SETTINGS = v.object({
+  format: v.literal(FORMAT),
   /** The `owner` in the set's marker. */
   owner: v.string(),
   dir: v.string(),
@@ -31,19 +31,10 @@ const SETTINGS = v.object({
   ),
   lastCompleteAt: v.optional(v.string()),
 });
-const STORED = v.object({ format: v.literal(FORMAT), ...SETTINGS.entries });
 
 export type BackupSettings = Readonly<v.InferOutput<typeof SETTINGS>>;
 
-/** Returns `undefined` if backups are off. @throws if the file is damaged or has a later format. */
-export async function readSettings(dataDir: string): Promise<BackupSettings | undefined> {
-  const bytes = await readIfExists(join(dataDir, FILE));
-  return bytes && v.parse(STORED, JSON.parse(Buffer.from(bytes).toString()));
-}
-
-/** The file is readable only by its owner. @param settings `undefined` switches backups off. */
-export function saveSettings(dataDir: string, settings: BackupSettings | undefined): Promise<void> {
-  const path = join(dataDir, FILE);
-  if (settings === undefined) return removeFile(path);
-  return writeDurably(path, Buffer.from(`${JSON.stringify({ format: FORMAT, ...settings })}\n`));
+/** The file is missing while backups are off. It holds the age identity, so only its owner can read it. */
+export function settingsFile(dataDir: string): SavedFile<BackupSettings> {
+  return savedFile(join(dataDir, FILE), { schema: SETTINGS, version: ['format', FORMAT] }, { mode: 0o600 });
 }

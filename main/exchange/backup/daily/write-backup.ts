@@ -9,8 +9,8 @@ import type { Engine } from '../../../base/engine/engine.ts';
 import { sha256 } from '../../../data/files/parts.ts';
 import { partNameOf } from '../../../base/formats/manifest.ts';
 import { exportLines } from '../transfer-export.ts';
-import { backupsIn, makeFolder, type Receipt } from './backup-set.ts';
-import { CONTENTS_DIR, INDEX_DIR, KEY_FILE, partListPath, partPath, receiptPath, stemOf } from './layout.ts';
+import { backupsIn, makeFolder, receiptFile } from './backup-set.ts';
+import { CONTENTS_DIR, INDEX_DIR, KEY_FILE, partListPath, partPath, stemOf } from './layout.ts';
 import { readPart, storedKeyLine, storedPartLine } from './stored-parts.ts';
 import { writeVerified, type Writing } from './verified-file.ts';
 
@@ -44,8 +44,12 @@ export async function writeBackup(order: BackupOrder): Promise<LastBackup> {
       await list.close();
       const contentsSha256 = await hashOfFile(listPath, signal);
       await rename(listPath, partListPath(set, stem));
-      const receipt: Receipt = { at, complete: lines.gaps.complete, sha256: verified.sha256, contentsSha256 };
-      await writeDurably(receiptPath(set, stem), `${JSON.stringify(receipt)}\n`);
+      await receiptFile(set, stem).write({
+        at,
+        complete: lines.gaps.complete,
+        sha256: verified.sha256,
+        contentsSha256,
+      });
     });
     await syncFolder(set);
     return { at, file, bytes, verified: true, ...lines.gaps };

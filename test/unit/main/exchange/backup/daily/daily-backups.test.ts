@@ -13,8 +13,10 @@ import { DailyBackups } from '../../../../../../main/exchange/backup/daily/daily
 import type { BackupState, ImportReport, LastBackup } from '../../../../../../main/contract/index.ts';
 import { parseStartOptions } from '../../../../../../main/base/device/options.ts';
 import type { Engine } from '../../../../../../main/base/engine/engine.ts';
+import { systemClock } from '../../../../../../main/base/runtime/clock.ts';
 import { startMember } from '../../../../../../main/server/member/member.ts';
 import { ask, removeDir, temporaryDir } from '../../../../../cluster/member-harness.ts';
+import { testScope } from '../../../../../virtual-time.ts';
 
 const DAY_MS = 86_400_000;
 const CLI = join(import.meta.dirname, '../../../../../../main/cli/index.ts');
@@ -239,14 +241,12 @@ test('a restarted member catches up, and marks a backup without the other device
     return world.isAlone && outcome.kind === 'buckets' ? { ...outcome, isMaybeStale: true } : outcome;
   };
   const start = async (): Promise<DailyBackups> => {
-    const backups = new DailyBackups({
+    const scope = testScope({ ...systemClock, wallMs: () => world.wallMs, nowMs: () => 0 });
+    const backups = new DailyBackups(scope, {
       dataDir,
-      log: () => undefined,
-      wallMs: () => world.wallMs,
-      nowMs: () => 0,
       team: () => ({ id: world.teamId, name: 'T', memberId: 'm', deviceName: 'Desk', engine: { ...real, execute } }),
     });
-    context.after(() => backups.stop());
+    context.after(() => scope.stop());
     await backups.resume();
     return backups;
   };
