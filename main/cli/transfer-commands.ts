@@ -183,7 +183,7 @@ async function importBackup(call: Invocation, body: Readable): Promise<ExitCode>
   if (call.has('respelled')) call.warn('--respelled is for spreadsheets: a backup has the names as they are');
   if ((call.option('sheet') ?? call.option('header-row')) !== undefined)
     call.warn('--sheet and --header-row are for spreadsheets, and this is a backup');
-  const query = { dryRun: call.dryRun, bringBack: call.has('bring-back') };
+  const query = { dryRun: call.dryRun, bringBack: call.has('bring-back'), fallback: call.has('fallback') };
   const headers = { 'content-type': call.option('type') };
   return showImport(call, call.client.json({ method: 'POST', path: at('import'), query, headers, body }));
 }

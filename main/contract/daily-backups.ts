@@ -28,6 +28,8 @@ export interface DailyBackupCalls {
     readonly passphrase?: string;
     readonly dryRun?: boolean;
     readonly bringBack?: boolean;
+    /** Stores the writes on the reachable devices if no quorum answers. */
+    readonly fallback?: boolean;
   }) => ImportReport;
 }
 

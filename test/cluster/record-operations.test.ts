@@ -1,6 +1,8 @@
 /** Tests patch, undelete and the offline fallback on real members, over HTTP and from the command line. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import type { HistoryResult } from '../../main/contract/index.ts';
 import { TIMEOUT } from '../patience.ts';
@@ -99,4 +101,16 @@ test('QP-120 with fallback, an isolated member stores values and files once', TI
   const headers = { 'x-causal-context': String((await read('alone-4', 'one')).headers['x-causal-context']) };
   assert.equal((await ada().ask('DELETE', `${KEYS}/alone-4?fallback=true`, { headers })).status, 202);
   assert.equal((await ada().ask('POST', `${KEYS}/alone-4/undelete`)).status, 202);
+});
+
+test('an isolated member imports a backup with --fallback', TIMEOUT, async () => {
+  await members[1]?.kill();
+  // The second name is that of a daily backup, which the member reads itself.
+  for (const key of ['export', 'ringleaf-2026-01-05-0001']) {
+    const file = join(dir, `${key}.jsonl`);
+    await writeFile(file, JSON.stringify({ bucket: 'lab', key, value: 'restored' }));
+    const run = cli('import', file, '--fallback');
+    assert.equal(run.status, 0, run.stdout + run.stderr);
+    assert.equal((await read(key, 'one')).text, 'restored');
+  }
 });

@@ -19,6 +19,7 @@ import type { ArchivedStores } from './archive.ts';
 import type { DailyBackups } from './daily/daily-backups.ts';
 import { keptLines, type KeptSource } from './kept-lines.ts';
 import { exportLines } from './transfer-export.ts';
+import { filesChoice } from './transfer-import.ts';
 import { ExportTransfer, ImportTransfer } from './window-transfers.ts';
 
 export interface BackupHost extends EngineHost {
@@ -108,8 +109,7 @@ export const BACKUP_CALLS = defineCalls<BackupHost>()({
     async handle(host, { from, backup, ...choice }) {
       const { imports } = host.transfers;
       const engine = engineOf(host);
-      const { files, level } = host.session;
-      const options = { ...choice, level, alone: files.unreplicated ?? { note: () => Promise.resolve() } };
+      const options = { ...choice, ...filesChoice(host.session.files, host.session.level, true) };
       let transfer: ArchiveImport;
       if (backup !== undefined)
         transfer = new ArchiveImport(engine, await host.backups.open(backup.file, backup.passphrase), options);

@@ -9,7 +9,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { isInternalBucket, PARTS_BUCKET, type Outcome } from '../../../p2p/index.ts';
 import { type Manifest, manifestsIn } from '../../base/formats/manifest.ts';
-import { ImportedFiles, type ImportedFilesInit } from '../../data/files/returning-files.ts';
+import { ImportedFiles, type ImportedFilesInit, type ImportLevel } from '../../data/files/returning-files.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { expect } from '../../base/engine/outcomes.ts';
 import { ApiError, errorBody } from '../../contract/api-error.ts';
@@ -62,6 +62,15 @@ export interface ImportChoice extends ImportedFilesInit {
   readonly bringBack?: boolean;
   /** The sender's content type. Its charset applies if the body has no byte order mark. */
   readonly contentType?: string | undefined;
+}
+
+/** @param fallback Uses the offline fallback if no quorum answers. */
+export function filesChoice(
+  { unreplicated }: { readonly unreplicated: ImportChoice['alone'] },
+  level: ImportLevel,
+  fallback: boolean,
+): Pick<ImportChoice, 'level' | 'alone'> {
+  return { level, ...(fallback && { alone: unreplicated ?? { note: () => Promise.resolve() } }) };
 }
 
 export function importLines(engine: Engine, body: AsyncIterable<Buffer>, choice: ImportChoice): Promise<ImportReport> {

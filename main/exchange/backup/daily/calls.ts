@@ -8,6 +8,7 @@ import { flag, integer, noParams, optional, text, timeoutMs } from '../../../bas
 import { t } from '../../../shared/messages/backups.ts';
 import { ArchiveImport } from '../archive-import.ts';
 import { absolutePath, backupSource, type BackupHost } from '../calls.ts';
+import { filesChoice } from '../transfer-import.ts';
 
 const KEEP_MAX = 1_000;
 
@@ -71,16 +72,17 @@ export const DAILY_BACKUP_CALLS = defineCalls<BackupHost>()({
   },
   restoreBackup: {
     needs: 'editor',
-    params: v.strictObject({ ...backupSource.entries, dryRun: flag, bringBack: flag }),
+    params: v.strictObject({ ...backupSource.entries, dryRun: flag, bringBack: flag, fallback: flag }),
     http: {
       method: 'POST',
       path: '/v1/backups/restore',
       summary: 'Merge a daily backup into the team’s data',
       errors: ['NOT_FOUND'],
     },
-    async handle(host, { file, passphrase: typed, dryRun = false, bringBack = false }) {
-      const [engine, { level }] = [engineOf(host), host.session];
-      return new ArchiveImport(engine, await host.backups.open(file, typed), { dryRun, bringBack, level }).report();
+    async handle(host, { file, passphrase: typed, dryRun = false, bringBack = false, fallback = false }) {
+      const engine = engineOf(host);
+      const choice = { dryRun, bringBack, ...filesChoice(host.session.files, host.session.level, fallback) };
+      return new ArchiveImport(engine, await host.backups.open(file, typed), choice).report();
     },
   },
 });

@@ -12,7 +12,7 @@ import type { Route } from '../router.ts';
 import { keptLines } from '../../../../exchange/backup/kept-lines.ts';
 import type { ExportLine } from '../../../../exchange/backup/backup-line.ts';
 import { exportLines } from '../../../../exchange/backup/transfer-export.ts';
-import { importLines } from '../../../../exchange/backup/transfer-import.ts';
+import { filesChoice, importLines } from '../../../../exchange/backup/transfer-import.ts';
 import type { Watchers } from '../watch.ts';
 import { MISSING_TRAILER, sendZip, ZIP_TYPE } from './zip-export.ts';
 
@@ -23,7 +23,7 @@ const WITHOUT_CONTENTS = 'X-Without-Contents';
 
 const WATCH_QUERY = { bucket: 'text', prefix: 'text' } as const;
 const EXPORT_QUERY = { bucket: 'text', format: 'text', reachable: 'boolean' } as const;
-const IMPORT_QUERY = { dryRun: 'boolean', bringBack: 'boolean' } as const;
+const IMPORT_QUERY = { dryRun: 'boolean', bringBack: 'boolean', fallback: 'boolean' } as const;
 const BACKUP: Content = { 'application/x-ndjson': 'text' };
 
 /** Runs a transfer. @throws ApiError `OVERLOADED`. */
@@ -129,13 +129,16 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: T
         tag: 'backup',
         summary: 'Merge a backup into the team’s data',
         query: IMPORT_QUERY,
-        parameters: { bringBack: { description: 'Overwrites values that were changed or deleted since the export.' } },
+        parameters: {
+          bringBack: { description: 'Overwrites values that were changed or deleted since the export.' },
+          fallback: { description: 'Stores the writes on the reachable devices if no quorum answers.' },
+        },
         body: BACKUP,
         responses: { 200: { description: 'The report, also if some lines failed.', content: json('importReport') } },
       },
       handle: ({ request, query, response }) =>
         inTurn(async () => {
-          const { dryRun, bringBack } = pick(query, IMPORT_QUERY);
+          const { dryRun, bringBack, fallback } = pick(query, IMPORT_QUERY);
           const choice = {
             dryRun: dryRun === true,
             bringBack: bringBack === true,
@@ -145,7 +148,10 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: T
           sendJson(
             response,
             200,
-            await importLines(dispatch.engine(), request, { ...choice, level: dispatch.level() }),
+            await importLines(dispatch.engine(), request, {
+              ...choice,
+              ...filesChoice(dispatch.files(), dispatch.level(), fallback === true),
+            }),
           );
         }),
     },
