@@ -22,7 +22,7 @@ export interface TeamCalls {
   /** Lists the invites created on this device, newest first. */
   invites: (params: Record<string, never>) => readonly InviteInfo[];
   /** `access` defaults to `editor`. While access is off, it can only be `admin`. */
-  invite: (params: { readonly expiresInS?: number; readonly role?: string; readonly access?: Access }) => NewInvite;
+  invite: (params: { readonly expiresInS?: number; readonly role?: 'member'; readonly access?: Access }) => NewInvite;
   /** Revokes an invite durably. */
   withdrawInvite: (params: { readonly inviteId: string }) => readonly InviteInfo[];
   /** Decodes an invite link or code without using the network. Also works without a team. */

@@ -41,6 +41,10 @@ export interface JsonRoute<Name extends CallName> {
   readonly errors?: readonly ErrorCode[];
   /** Parameters in the query string. Without this field, every method but GET reads them from a JSON body. */
   readonly query?: Readonly<Partial<Record<keyof Params<Name>, QueryType>>>;
+  /** The route changes many keys without listing them, so it refuses a selection of keys that it would ignore. */
+  readonly isBulk?: true;
+  /** The route uses POST only because it has a body, so it ignores `dryRun`. */
+  readonly isReading?: true;
   /** Responds with 202 instead of 200 if the work is not complete. */
   readonly accepted?: { readonly when: (result: Result<Name>) => boolean; readonly description: string };
   /** Removes the fields that the contract tags `@internal`. Defaults to the whole result. */
@@ -53,9 +57,33 @@ export interface JsonRoute<Name extends CallName> {
  */
 export function defineCalls<Host>() {
   return <Schemas extends Readonly<Record<string, v.GenericSchema>>>(calls: {
-    readonly [Name in keyof Schemas]: Call<Name & CallName, Host, Schemas[Name]>;
-  }) => calls;
+    readonly [Name in keyof Schemas]: Call<Name & CallName, Host, Schemas[Name]> & {
+      readonly params: NoInfer<Checked<Params<Name & CallName>, v.InferInput<Schemas[Name]>>>;
+    };
+  }): { readonly [Name in keyof Schemas]: Call<Name & CallName, Host, Schemas[Name]> } => calls;
 }
+
+/** `unknown` if a schema's input agrees with the contract. Otherwise a type that no schema has, naming the difference. */
+type Checked<Contract, Input> = [Missing<Contract, Input>, Missing<Input, Contract>] extends [never, never]
+  ? [Contract] extends [DeepReadonly<Input>]
+    ? unknown
+    : { readonly mustAccept: Contract }
+  : { readonly onlyInContract: Missing<Contract, Input>; readonly onlyInSchema: Missing<Input, Contract> };
+
+/** The keys of `Fields`, at any depth, that `Other` lacks. */
+type Missing<Fields, Other> = unknown extends Other
+  ? never
+  : Fields extends readonly (infer Item)[]
+    ? Missing<Item, At<Other, number>>
+    : Fields extends object
+      ? {
+          [Key in KeysOf<Fields>]: Key extends KeysOf<Other> ? Missing<At<Fields, Key>, At<Other, Key>> : Key;
+        }[KeysOf<Fields>]
+      : never;
+/** These two cover each member of a union. An index signature, as in `Record<string, never>`, names no key. */
+type KeysOf<Fields> = Fields extends object ? (string extends keyof Fields ? never : keyof Fields) : never;
+type At<Fields, Key> = Fields extends object ? Fields[Key & keyof Fields] : never;
+type DeepReadonly<Value> = Value extends object ? { readonly [Key in keyof Value]: DeepReadonly<Value[Key]> } : Value;
 
 export interface EngineHost {
   /** `undefined` without a team. */

@@ -89,6 +89,7 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost>()({
       method: 'POST',
       path: '/v1/buckets/:bucket/restore',
       summary: 'Restore a bucket to an earlier time',
+      isBulk: true,
       query: { at: 'text', prefix: 'text', dryRun: 'boolean' },
     },
     handle: (host, params) => restoreBucket(restoring(host), { prefix: '', dryRun: false, ...params }),

@@ -17,7 +17,7 @@ export const ID_CALLS = defineCalls<EngineHost>()({
   resolveIds: {
     needs: 'reader',
     params: v.strictObject({ ids: list(id, KEYS_LIMIT_MAX) }),
-    http: { method: 'POST', path: '/v1/ids', summary: 'Find the keys of permanent ids' },
+    http: { method: 'POST', path: '/v1/ids', summary: 'Find the keys of permanent ids', isReading: true },
     phone: true,
     handle: async (host, { ids }) => ({ records: await resolveIds(engineOf(host), ids) }),
   },

@@ -49,6 +49,7 @@ export const TRASH_CALLS = defineCalls<TrashHost>()({
       method: 'DELETE',
       path: '/v1/trash',
       summary: 'Empty the Trash for good',
+      isBulk: true,
       errors: ['NOT_FOUND', 'CHANGED_MEANWHILE', 'NEEDS_UPDATE'],
       query: { bucket: 'text', key: 'text', ifUnchanged: 'text' },
     },

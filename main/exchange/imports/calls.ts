@@ -58,6 +58,7 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
       method: 'POST',
       path: '/v1/imports',
       summary: 'Start importing files or folders of this device',
+      isBulk: true,
       body: withoutPhrases,
     },
     handle: (host, { dryRun, ...params }) =>
@@ -80,7 +81,7 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
   runFileImport: {
     needs: 'editor',
     params: byId,
-    http: action('run', 'Write a previewed import, or continue a stopped one'),
+    http: { ...action('run', 'Write a previewed import, or continue a stopped one'), isBulk: true },
     handle: (host, { id }) => start(host, id, (job) => job.run()),
   },
   awaitFileImport: {
@@ -119,7 +120,7 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
   undoFileImport: {
     needs: 'editor',
     params: byId,
-    http: action('undo', 'Start undoing an import'),
+    http: { ...action('undo', 'Start undoing an import'), isBulk: true },
     handle: (host, { id }) => start(host, id, (job) => job.undo()),
   },
 });

@@ -138,6 +138,7 @@ export const TEAM_COPY_CALLS = defineCalls<TeamsHost>()({
       method: 'POST',
       path: '/v1/team-copies',
       summary: 'Start copying or moving keys to another team of this device',
+      isBulk: true,
       errors: ['NOT_FOUND', 'FORBIDDEN', 'TEAM_UNAVAILABLE'],
       body: plainCopy,
     },
@@ -169,7 +170,7 @@ export const TEAM_COPY_CALLS = defineCalls<TeamsHost>()({
   runTeamCopy: {
     needs: 'reader',
     params: byId,
-    http: action('run', 'Write a previewed copy'),
+    http: { ...action('run', 'Write a previewed copy'), isBulk: true },
     handle: async (host, { id }) => (await host.teams.copies()).get(id).run(),
   },
   stopTeamCopy: {
@@ -181,7 +182,7 @@ export const TEAM_COPY_CALLS = defineCalls<TeamsHost>()({
   undoTeamCopy: {
     needs: 'reader',
     params: byId,
-    http: action('undo', 'Start undoing a copy or a move'),
+    http: { ...action('undo', 'Start undoing a copy or a move'), isBulk: true },
     handle: async (host, { id }) => (await host.teams.copies()).get(id).undo(),
   },
 });

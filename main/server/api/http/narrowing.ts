@@ -4,31 +4,9 @@
  */
 import type { IncomingMessage } from 'node:http';
 import { ApiError } from '../../../contract/api-error.ts';
-import type { CallName } from '../../../contract/index.ts';
 import { discard, readBody, readStart } from './exchange.ts';
 import type { Route } from './router.ts';
 
-/** Operations that change many keys without a list of those keys in the request. */
-const BULK: ReadonlySet<string> = new Set<CallName | 'importBackup' | 'importSheet'>([
-  'answerMirror',
-  'discardKept',
-  'emptyTrash',
-  'importBackup',
-  'importSheet',
-  'keepLocal',
-  'restoreBackup',
-  'restoreBucket',
-  'runFileImport',
-  'runTeamCopy',
-  'startFileImport',
-  'startMirror',
-  'startTeamCopy',
-  'undoFileImport',
-  'undoJob',
-  'undoTeamCopy',
-]);
-/** Operations that use POST only because they have a body. */
-const READING: ReadonlySet<string> = new Set<CallName>(['readInvite', 'resolveIds']);
 /** Parameters that select a part of a bulk operation's keys, in the form that `folded` returns. */
 const SELECTING = /^(?:buckets?|keys?|folders?|prefix|only|after|limit|ifunchanged)$/;
 
@@ -38,17 +16,17 @@ const SELECTING = /^(?:buckets?|keys?|folders?|prefix|only|after|limit|ifunchang
  * @throws ApiError `BAD_REQUEST` if a dry run or a selection of keys would be ignored.
  */
 export function refuseIgnored(
-  { method, operation: { id, query = {} } }: Pick<Route, 'method' | 'operation'>,
+  { method, operation: { query = {}, isBulk, isReading } }: Pick<Route, 'method' | 'operation'>,
   given: Iterable<readonly [string, unknown]>,
   obeyed: Readonly<Record<string, unknown>>,
 ): void {
-  if (method === 'GET' || READING.has(id)) return;
+  if (method === 'GET' || isReading === true) return;
   for (const [name, value] of given) {
     const text = textOf(value);
     const narrows =
       folded(name) === 'dryrun'
         ? !['false', '0', 'null'].includes(text.toLowerCase())
-        : BULK.has(id) && SELECTING.test(folded(name)) && text !== '' && value !== null;
+        : isBulk === true && SELECTING.test(folded(name)) && text !== '' && value !== null;
     if (!narrows || (Object.hasOwn(obeyed, name) && textOf(obeyed[name]) === text)) continue;
     const known = Object.keys(query).find((other) => folded(other) === folded(name));
     const reason =
@@ -78,7 +56,7 @@ export async function unusedFields(
   request: IncomingMessage,
   bytesMax: number,
 ): Promise<Iterable<readonly [string, unknown]>> {
-  if (BULK.has(operation.id)) return fieldsOf(await readBody(request, bytesMax, 'body'));
+  if (operation.isBulk === true) return fieldsOf(await readBody(request, bytesMax, 'body'));
   const body = await readStart(request, bytesMax);
   if (Buffer.isBuffer(body)) return fieldsOf(body);
   discard(request);

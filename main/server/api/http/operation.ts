@@ -1,12 +1,10 @@
 /** The description that every route gives of itself. `api/openapi/` turns these into the OpenAPI document. */
-import type { CallName, ErrorCode, HttpBodies } from '../../../contract/index.ts';
-import type { QueryType } from '../../../base/engine/call.ts';
+import type { CallName, HttpBodies } from '../../../contract/index.ts';
+import type { JsonRoute, QueryType } from '../../../base/engine/call.ts';
 
-export interface Operation {
+export interface Operation extends Pick<JsonRoute<CallName>, 'summary' | 'errors' | 'isBulk' | 'isReading'> {
   /** The `operationId`. Generated clients name their functions after it, so it must not change. */
   readonly id: string;
-  /** One line, without a full stop. */
-  readonly summary: string;
   readonly description?: string;
   /** Groups operations. Default: the name of the contract's file that has `call`. */
   readonly tag?: string;
@@ -20,8 +18,6 @@ export interface Operation {
   /** `params` stands for the parameters of `call` that are in neither the path nor the query. */
   readonly body?: Readonly<Record<string, Body | 'params'>>;
   readonly responses: Readonly<Record<number, Answer>>;
-  /** The errors of this route, apart from those that any route can return. */
-  readonly errors?: readonly ErrorCode[];
   /** The route needs no token. */
   readonly isPublic?: true;
 }

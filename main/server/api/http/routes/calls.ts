@@ -18,7 +18,7 @@ export function callRoutes(dispatch: Dispatch): readonly Route[] {
 function routeOf<Name extends CallName>(dispatch: Dispatch, name: Name): Route | undefined {
   const http: JsonRoute<Name> | undefined = CALLS[name].http;
   if (http === undefined) return undefined;
-  const { method, path, summary, errors = [], query: queryTypes, accepted, body } = http;
+  const { method, path, query: queryTypes, accepted, body, ...described } = http;
   const hasBody = method !== 'GET' && queryTypes === undefined;
   const route: Route = {
     method,
@@ -26,9 +26,8 @@ function routeOf<Name extends CallName>(dispatch: Dispatch, name: Name): Route |
     needs: 'call',
     operation: {
       id: name,
-      summary,
+      ...described,
       call: name,
-      errors,
       ...(hasBody ? { body: json('params') } : { query: queryTypes ?? {} }),
       responses: {
         200: { description: 'The result.', content: json('result') },

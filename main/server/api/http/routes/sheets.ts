@@ -40,6 +40,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: TransferLimit): readonly
       needs: 'editor',
       operation: {
         id: 'importSheet',
+        isBulk: true,
         tag: 'sheets',
         summary: 'Import a spreadsheet, an archive or a document',
         description: 'The content decides how the body is read. Its `Content-Type` only names the charset of a text.',

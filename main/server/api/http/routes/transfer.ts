@@ -126,6 +126,7 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: T
       needs: 'editor',
       operation: {
         id: 'importBackup',
+        isBulk: true,
         tag: 'backup',
         summary: 'Merge a backup into the team’s data',
         query: IMPORT_QUERY,
