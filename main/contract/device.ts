@@ -85,6 +85,4 @@ export interface PhoneRegistry {
   setReadOnly(phoneId: string, readOnly: boolean): Promise<Phones>;
   /** Revokes the key and closes the phone's open pages. @throws ApiError `NOT_FOUND`, `STORE_READ_ONLY`. */
   remove(phoneId: string): Promise<Phones>;
-  /** Subscribes to phones being added, removed, connected or disconnected. Returns a function that unsubscribes. */
-  onChange(handler: () => void): () => void;
 }

@@ -6,11 +6,9 @@ import {
   PARTITIONS_FOUNDED_MAX,
   TEAM_NAME_BYTES_MAX,
 } from '../../p2p/bounds.ts';
-import type { MemberId } from '../../p2p/index.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type {
   Access,
-  DialResult,
   InviteFacts,
   InviteInfo,
   LeaveResult,
@@ -42,6 +40,7 @@ import type { PairingGuest } from './pairing-guest.ts';
 import type { PairingHost } from './pairing-host.ts';
 import type { RelaySetting } from './relay-setting.ts';
 import { t } from '../shared/messages/access.ts';
+import type { TeamNetwork } from './network.ts';
 
 export interface TeamHost extends MembersHost {
   readonly session: TeamServices;
@@ -65,14 +64,7 @@ export interface TeamServices {
   readonly invites: Pick<Invites, 'list' | 'withdraw'>;
   readonly pairingHost: Pick<PairingHost, 'info' | 'open' | 'close' | 'answer'>;
   readonly relay: Pick<RelaySetting, 'info' | 'set'>;
-  /** The relay that carries each connected member's link, or `null` for a direct link. */
-  routes(): ReadonlyMap<MemberId, MemberId | null>;
-  /** The peer addresses that the user entered. */
-  keptAddresses(): readonly string[];
-  /** @throws ApiError `NO_TEAM`, `OVERLOADED`. */
-  dial(address: string): Promise<Pick<DialResult, 'outcome' | 'member' | 'kept'>>;
-  /** @throws ApiError `STORE_READ_ONLY`. */
-  forgetAddress(address: string): Promise<void>;
+  readonly network: Pick<TeamNetwork, 'routes' | 'savedAddresses' | 'dial' | 'forget'>;
 }
 
 const PARTITIONS_DEFAULT = 1024;
@@ -315,7 +307,7 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
     params: v.strictObject({ address }),
     http: { method: 'POST', path: '/v1/dial', summary: 'Connect to an address' },
     async handle(host, { address }) {
-      const dialled = await host.session.dial(address);
+      const dialled = await host.session.network.dial(address);
       const memberName = dialled.member === null ? null : host.engine()?.nameOf(dialled.member) || null;
       return { address, ...dialled, memberName, words: dialAnswerText(dialled.outcome) };
     },
@@ -325,8 +317,8 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
     params: v.strictObject({ address }),
     http: { method: 'POST', path: '/v1/dial/forget', summary: 'Forget an address that was dialled' },
     async handle({ session }, { address }) {
-      await session.forgetAddress(address);
-      return { keptAddresses: session.keptAddresses() };
+      await session.network.forget(address);
+      return { keptAddresses: session.network.savedAddresses };
     },
   },
 });

@@ -14,6 +14,9 @@ import { INVITE_ID_BYTES, INVITE_SECRET_BYTES } from '../../p2p/libp2p/joining/i
 import type { InviteRecord } from '../base/engine/outcomes.ts';
 import { access as accessSchema } from '../base/formats/schemas.ts';
 import { t } from '../shared/messages/membership.ts';
+import type { Clock } from '../base/runtime/clock.ts';
+import { type SavedRows, savedRows, valueOf } from '../base/runtime/saved.ts';
+import { SerialQueue } from '../shared/serial-queue.ts';
 
 export interface NewInvite {
   /** Hex. */
@@ -40,20 +43,20 @@ type Row = v.InferOutput<typeof ROW>;
 /** Also applies to an invite that was issued before access was switched on. */
 export const DEFAULT_ACCESS: Access = 'editor';
 
-const ROWS = 'invite/';
-
 /** Keeps forgotten invites from filling the store. */
 const INVITES_MAX = 1_000;
 
 export class Invites {
   readonly #store: Store;
-  readonly #wallMs: () => number;
+  readonly #rows: SavedRows<Row>;
+  readonly #clock: Pick<Clock, 'wallMs'>;
   /** Serializes changes, so that each one reads the result of the previous one. */
-  #changing: Promise<unknown> = Promise.resolve();
+  readonly #changes = new SerialQueue();
 
-  constructor(store: Store, wallMs: () => number) {
+  constructor(store: Store, clock: Pick<Clock, 'wallMs'>) {
     this.#store = store;
-    this.#wallMs = wallMs;
+    this.#rows = savedRows(store, 'invite/', { schema: ROW });
+    this.#clock = clock;
   }
 
   /**
@@ -62,13 +65,13 @@ export class Invites {
    * @throws ApiError `OVERLOADED` if too many invites are open.
    */
   issue(expiresInMs: number, madeFor: MemberId | null = null, access?: Access): Promise<NewInvite> {
-    return this.#inTurn(async () => {
+    return this.#changes.run(async () => {
       await this.#dropExpired();
       const inviteId = toHex(randomBytes(INVITE_ID_BYTES));
       const secret = new Uint8Array(randomBytes(INVITE_SECRET_BYTES));
-      const madeAt = this.#wallMs();
+      const madeAt = this.#clock.wallMs();
       const expiresAt = madeAt + expiresInMs;
-      await this.#keep(nameOf(inviteId), {
+      await this.#rows.put(inviteId, {
         secret: toHex(secret),
         madeAt,
         expiresAt,
@@ -96,15 +99,14 @@ export class Invites {
     isKnown = false,
     isRecent: () => boolean = () => true,
   ): Promise<boolean> {
-    return this.#inTurn(async () => {
-      const name = nameOf(inviteId);
-      const row = await this.#find(name);
+    return this.#changes.run(async () => {
+      const row = await this.#find(inviteId);
       if (row === undefined || !isHeldBy(row, joiner, proofCheck)) return false;
       if (row.usedBy === joiner) return !isKnown && isRecent();
-      const usedAt = this.#wallMs();
+      const usedAt = this.#clock.wallMs();
       if (row.usedBy !== null || row.expiresAt <= usedAt) return false;
       const isAdmitted = isRecent();
-      await this.#keep(name, isAdmitted ? { ...row, usedBy: joiner, usedAt } : { ...row, tooOldAt: usedAt });
+      await this.#rows.put(inviteId, isAdmitted ? { ...row, usedBy: joiner, usedAt } : { ...row, tooOldAt: usedAt });
       return isAdmitted;
     });
   }
@@ -116,27 +118,27 @@ export class Invites {
     joiner: MemberId,
     isKnown: boolean,
   ): Promise<boolean> {
-    const row = await this.#find(nameOf(inviteId));
+    const row = await this.#find(inviteId);
     if (row === undefined || !isHeldBy(row, joiner, proofCheck)) return false;
-    return row.usedBy === null ? row.expiresAt > this.#wallMs() : row.usedBy === joiner && !isKnown;
+    return row.usedBy === null ? row.expiresAt > this.#clock.wallMs() : row.usedBy === joiner && !isKnown;
   }
 
   /** The access that an invite grants if access is on. `undefined` if the invite no longer exists. */
   async accessOf(inviteId: string): Promise<Access | undefined> {
-    const row = await this.#find(nameOf(inviteId));
+    const row = await this.#find(inviteId);
     return row && (row.access ?? DEFAULT_ACCESS);
   }
 
   /** Lists open and used invites, newest first. */
   async list(): Promise<readonly InviteRecord[]> {
-    const now = this.#wallMs();
-    const records = (await this.#store.meta(ROWS)).flatMap(({ name, bytes }): readonly InviteRecord[] => {
-      const row = decodeRow(bytes);
+    const now = this.#clock.wallMs();
+    const records = [...(await this.#rows.all())].flatMap(([inviteId, read]): readonly InviteRecord[] => {
+      const row = valueOf(read);
       if (row === undefined || (row.usedBy === null && row.expiresAt <= now)) return [];
       const { madeAt, expiresAt, usedBy, usedAt, tooOldAt, access } = row;
       return [
         {
-          inviteId: name.slice(ROWS.length),
+          inviteId,
           madeAt,
           expiresAt,
           usedBy,
@@ -151,52 +153,30 @@ export class Invites {
 
   /** Resolves when the invite is gone from the disk. @throws ApiError `NOT_FOUND`, `INVITE_USED`. */
   withdraw(inviteId: string): Promise<void> {
-    return this.#inTurn(async () => {
-      const name = nameOf(inviteId);
-      const row = await this.#find(name);
+    return this.#changes.run(async () => {
+      const row = await this.#find(inviteId);
       if (row === undefined) throw new ApiError('NOT_FOUND', t.phrase('inviteNotFound'));
       if (row.usedBy !== null) throw new ApiError('INVITE_USED', t.phrase('inviteUsed'));
-      await this.#store.commit([{ kind: 'meta', name, bytes: undefined }]);
+      await this.#rows.remove(inviteId);
     });
   }
 
-  #inTurn<T>(change: () => Promise<T>): Promise<T> {
-    const done = this.#changing.then(change);
-    this.#changing = done.catch(() => undefined);
-    return done;
+  async #find(inviteId: string): Promise<Row | undefined> {
+    return valueOf(await this.#rows.read(inviteId));
   }
 
-  async #find(name: string): Promise<Row | undefined> {
-    const rows = await this.#store.meta(name);
-    const found = rows.find((row) => row.name === name);
-    return found === undefined ? undefined : decodeRow(found.bytes);
-  }
-
-  async #keep(name: string, row: Row): Promise<void> {
-    await this.#store.commit([{ kind: 'meta', name, bytes: Buffer.from(JSON.stringify(row)) }]);
-  }
-
+  /** Also drops unreadable invites, which can admit nobody. */
   async #dropExpired(): Promise<void> {
-    const rows = await this.#store.meta(ROWS);
-    const expired = rows.filter(({ bytes }) => (decodeRow(bytes)?.expiresAt ?? 0) <= this.#wallMs());
-    if (rows.length - expired.length >= INVITES_MAX)
+    const rows = await this.#rows.all();
+    const expired = [...rows].filter(([, read]) => (valueOf(read)?.expiresAt ?? 0) <= this.#clock.wallMs());
+    if (rows.size - expired.length >= INVITES_MAX)
       throw new ApiError('OVERLOADED', t.phrase('tooManyInvites', { max: String(INVITES_MAX) }));
-    if (expired.length === 0) return;
-    await this.#store.commit(expired.map(({ name }) => ({ kind: 'meta', name, bytes: undefined })));
+    if (expired.length > 0) await this.#store.commit(expired.map(([id]) => this.#rows.mutation(id, undefined)));
   }
 }
 
 function isHeldBy(row: Row, joiner: MemberId, proofCheck: (secret: Uint8Array) => boolean): boolean {
   return (row.madeFor ?? joiner) === joiner && proofCheck(new Uint8Array(Buffer.from(row.secret, 'hex')));
-}
-
-function decodeRow(bytes: Uint8Array): Row | undefined {
-  const row = v.safeParse(ROW, JSON.parse(Buffer.from(bytes).toString('utf8')));
-  return row.success ? row.output : undefined;
-}
-
-function nameOf(inviteId: string): string {
-  return ROWS + inviteId;
 }
 
 function toHex(bytes: Uint8Array): string {

@@ -16,6 +16,7 @@ import type { Engine } from '../base/engine/engine.ts';
 import { toIso } from '../base/engine/outcomes.ts';
 import { t } from '../shared/messages/errors.ts';
 import { nameList } from '../shared/phrases.ts';
+import type { Scope } from '../base/runtime/scope.ts';
 
 export interface LevelInit {
   readonly engine: Pick<Engine, 'execute' | 'bucketsWithSettings' | 'members'>;
@@ -34,6 +35,7 @@ const REFUSAL_SHOWN_MS = 15 * 60_000;
 const REFUSALS = { access: 'accessNeedsUpdate', counts: 'countsNeedUpdate', trash: 'trashNeedsUpdate' } as const;
 
 export class TeamLevel {
+  readonly #scope: Scope;
   readonly #init: LevelInit;
   readonly #own: number;
   /** Older devices that this member has admitted. */
@@ -43,10 +45,9 @@ export class TeamLevel {
   readonly #raising = new Map<number, Promise<boolean>>();
   /** Caches `current`, which reads the settings of all buckets. */
   #reached = 0;
-  #retry: NodeJS.Timeout | undefined;
-  #isStopped = false;
 
-  constructor(init: LevelInit) {
+  constructor(scope: Scope, init: LevelInit) {
+    this.#scope = scope;
     this.#init = init;
     this.#own = init.own ?? LEVEL;
   }
@@ -54,8 +55,8 @@ export class TeamLevel {
   /** Records the level that this member understands. Retries while the member refuses writes. */
   async announce(): Promise<void> {
     const { self } = this.#init;
-    if ((this.#levels().get(self) ?? 0) >= this.#own || (await this.#mark(self)) || this.#isStopped) return;
-    this.#retry = setTimeout(() => void this.announce(), RETRY_MS).unref();
+    if ((this.#levels().get(self) ?? 0) >= this.#own || (await this.#mark(self))) return;
+    this.#scope.after(RETRY_MS, () => void this.announce());
   }
 
   /**
@@ -64,11 +65,6 @@ export class TeamLevel {
    */
   async announceFor(joiner: MemberId, level: number): Promise<void> {
     if (level > 0) await this.#mark(joiner, level);
-  }
-
-  stop(): void {
-    this.#isStopped = true;
-    clearTimeout(this.#retry);
   }
 
   /** The team's level, as far as this device knows. */
@@ -130,11 +126,11 @@ export class TeamLevel {
    */
   admits(joiner: MemberId, level: number): boolean {
     if (level < this.#committed()) {
-      this.#refused = { joiner, wallMs: Date.now() };
+      this.#refused = { joiner, wallMs: this.#scope.clock.wallMs() };
       return false;
     }
     if (this.#refused?.joiner === joiner) this.#refused = undefined;
-    if (level < this.#own) this.#admitted.set(joiner, { level, atMs: performance.now() });
+    if (level < this.#own) this.#admitted.set(joiner, { level, atMs: this.#scope.clock.nowMs() });
     return true;
   }
 
@@ -151,7 +147,7 @@ export class TeamLevel {
           ({ record, liveness }) => behind.has(record.member) && (record.status !== 'joining' || liveness !== 'alive'),
         )
         .map(({ record }) => ({ memberId: record.member, name: record.name })),
-      refusedAt: Date.now() - refusedMs < REFUSAL_SHOWN_MS ? toIso(refusedMs) : null,
+      refusedAt: this.#scope.clock.wallMs() - refusedMs < REFUSAL_SHOWN_MS ? toIso(refusedMs) : null,
     };
   }
 
@@ -163,7 +159,7 @@ export class TeamLevel {
   #awaitsDeviceBelow(level: number): boolean {
     for (const { record } of this.#init.engine.members()) this.#admitted.delete(record.member);
     for (const [member, { atMs }] of this.#admitted)
-      if (performance.now() - atMs > ARRIVAL_MS) this.#admitted.delete(member);
+      if (this.#scope.clock.nowMs() - atMs > ARRIVAL_MS) this.#admitted.delete(member);
     return [...this.#admitted.values()].some((device) => device.level < level);
   }
 

@@ -1,12 +1,12 @@
 /** The joining side of pairing. A device without a team discovers nearby hosts and asks one to admit it. */
-import { setTimeout as delay } from 'node:timers/promises';
 import { ApiError } from '../contract/api-error.ts';
 import type { AskedNeighbour, NeighboursInfo, TeamInfo } from '../contract/index.ts';
 import { wordsOf } from '../base/formats/member-words.ts';
 import { joinAdvicePhrase } from '../base/formats/dial-messages.ts';
 import type { JoinerNames, Identity, Neighbour, PairingEnd, Parts } from '../base/engine/engine.ts';
-import type { Log } from '../base/runtime/scope.ts';
+import type { Scope } from '../base/runtime/scope.ts';
 import { t } from '../shared/messages/membership.ts';
+import type { Cancel } from '../base/runtime/clock.ts';
 
 export interface PairingGuestInit {
   readonly parts: Pick<Parts, 'searchNeighbours' | 'askToBeLetIn' | 'readInvite'>;
@@ -16,9 +16,6 @@ export interface PairingGuestInit {
   readonly join: (init: { readonly invite: string; readonly person?: string | null }) => Promise<TeamInfo>;
   /** Whether mDNS is enabled. */
   readonly mdns: boolean;
-  readonly log: Log;
-  /** Sleeps, and rejects on abort. Tests replace it to avoid waiting. */
-  readonly pause?: (ms: number, signal: AbortSignal) => Promise<unknown>;
 }
 
 /** Discovery stops if its results are not polled for this long. */
@@ -30,24 +27,30 @@ const DISCOVERY_IDLE_MS = 15_000;
 const WORDS_SHOWN_MS = 5_000;
 
 export class PairingGuest {
+  readonly #scope: Scope;
   readonly #init: PairingGuestInit;
   #search: ReturnType<Parts['searchNeighbours']> | undefined;
-  #idleTimer: NodeJS.Timeout | undefined;
+  #cancelIdle: Cancel | undefined;
   #asked: AskedNeighbour | null = null;
   #stopping = new AbortController();
   #confirmed: () => void = () => undefined;
 
-  constructor(init: PairingGuestInit) {
+  constructor(scope: Scope, init: PairingGuestInit) {
+    this.#scope = scope;
     this.#init = init;
+    scope.onStop(() => {
+      this.#stopping.abort();
+      this.stopDiscovery();
+    });
   }
 
   /** Returns the hosts found so far, and starts or extends discovery. */
   poll(): NeighboursInfo {
     const { mdns } = this.#init;
     if (mdns) {
-      this.#search ??= this.#init.parts.searchNeighbours(this.#init.log);
-      clearTimeout(this.#idleTimer);
-      this.#idleTimer = setTimeout(() => this.stopDiscovery(), DISCOVERY_IDLE_MS).unref();
+      this.#search ??= this.#init.parts.searchNeighbours(this.#scope.log);
+      this.#cancelIdle?.();
+      this.#cancelIdle = this.#scope.after(DISCOVERY_IDLE_MS, () => this.stopDiscovery());
     }
     const neighbours = (this.#search?.all ?? []).map(toInfo);
     return { isLooking: mdns, neighbours, asked: this.#asked };
@@ -97,7 +100,7 @@ export class PairingGuest {
       },
       (error: unknown) => {
         if (!(error instanceof ApiError) && !signal.aborted)
-          this.#init.log('warn', 'A neighbour was asked in vain.', { err: error });
+          this.#scope.log('warn', 'A neighbour was asked in vain.', { err: error });
         const phrase = error instanceof ApiError ? error.phrase : t.phrase('pairingFailed');
         say('failed', {
           message: error instanceof ApiError ? error.message : t.phrase('pairingFailed').text,
@@ -129,14 +132,9 @@ export class PairingGuest {
 
   /** Stops discovery. */
   stopDiscovery(): void {
-    clearTimeout(this.#idleTimer);
+    this.#cancelIdle?.();
     this.#search?.stop();
     this.#search = undefined;
-  }
-
-  stop(): void {
-    this.#stopping.abort();
-    this.stopDiscovery();
   }
 
   async #pairAndJoin(
@@ -144,7 +142,8 @@ export class PairingGuest {
     person: string | null | undefined,
     { signal, onCompare, onJoining, confirmed }: Asking,
   ): Promise<void> {
-    const { parts, identity, asker, join, log, pause = untilOver } = this.#init;
+    const { parts, identity, asker, join } = this.#init;
+    const { clock, log } = this.#scope;
     const { name, person: known } = asker();
     let shown: Promise<unknown> = Promise.resolve();
     const end = await parts.askToBeLetIn({
@@ -154,7 +153,7 @@ export class PairingGuest {
       log,
       asker: { name, person: person === undefined ? known : (person ?? '') },
       onCompare: (digest) => {
-        shown = confirmed ?? pause(WORDS_SHOWN_MS, signal);
+        shown = confirmed ?? clock.sleep(WORDS_SHOWN_MS, signal).then(() => signal.throwIfAborted());
         shown.catch(() => undefined);
         onCompare(digest);
       },
@@ -168,10 +167,6 @@ export class PairingGuest {
     onJoining();
     await join({ invite: end.invite, ...(person !== undefined && { person }) });
   }
-}
-
-function untilOver(ms: number, signal: AbortSignal): Promise<unknown> {
-  return delay(ms, undefined, { signal, ref: false });
 }
 
 interface Asking {

@@ -9,8 +9,10 @@ import { ApiError } from '../contract/api-error.ts';
 import type { Access, DoorInfo } from '../contract/index.ts';
 import { wordsOf } from '../base/formats/member-words.ts';
 import type { PairingPrompt, Offer, RunningHost } from '../base/engine/engine.ts';
-import type { Log } from '../base/runtime/scope.ts';
+import type { Scope } from '../base/runtime/scope.ts';
 import { t } from '../shared/messages/membership.ts';
+import type { Cancel } from '../base/runtime/clock.ts';
+import { SerialQueue } from '../shared/serial-queue.ts';
 
 export interface PairingHostInit {
   /** @throws ApiError if this device cannot admit members. */
@@ -18,9 +20,6 @@ export interface PairingHostInit {
   readonly offer: () => Offer;
   /** Issues an invite that only `joiner` can use. */
   readonly inviteFor: (joiner: MemberId, access: Access | undefined) => Promise<string>;
-  readonly log: Log;
-  /** Called when a request arrives or ends, and when pairing opens or closes. */
-  readonly onChange: () => void;
 }
 
 interface Decision {
@@ -37,18 +36,20 @@ interface Pending {
 /** How often to check whether the pairing period has expired. */
 const EXPIRY_CHECK_MS = 1_000;
 
+/** Emits `door` when a request arrives or ends, and when pairing opens or closes. */
 export class PairingHost {
+  readonly #scope: Scope;
   readonly #init: PairingHostInit;
-  readonly #door = new PairingGate();
-  #open:
-    | { readonly untilWallMs: number; readonly timer: NodeJS.Timeout; readonly close: () => Promise<void> }
-    | undefined;
+  readonly #gate = new PairingGate();
+  #open: { readonly untilWallMs: number; readonly stopChecks: Cancel; readonly close: () => Promise<void> } | undefined;
   #pending: Pending | undefined;
   /** Serializes opening and closing. */
-  #changing: Promise<unknown> = Promise.resolve();
+  readonly #changes = new SerialQueue();
 
-  constructor(init: PairingHostInit) {
+  constructor(scope: Scope, init: PairingHostInit) {
+    this.#scope = scope;
     this.#init = init;
+    scope.onStop(async () => void (await this.close()));
   }
 
   get info(): DoorInfo {
@@ -67,24 +68,25 @@ export class PairingHost {
    * @throws ApiError if this device cannot admit members.
    */
   open(forMs: number): Promise<DoorInfo> {
-    return this.#inTurn(async () => {
+    const { clock } = this.#scope;
+    return this.#changes.run(async () => {
       const host = await this.#init.host();
       await this.#shut();
-      this.#door.open(performance.now(), forMs);
+      this.#gate.open(clock.nowMs(), forMs);
       const close = await host.acceptPairing(this.#init.offer(), {
-        begin: (joiner) => this.#door.begin(joiner, performance.now()),
+        begin: (joiner) => this.#gate.begin(joiner, clock.nowMs()),
         decide: (asked, signal) => this.#decide(asked, signal),
         end: (joiner, outcome) => {
-          this.#door.end(joiner, outcome, performance.now());
+          this.#gate.end(joiner, outcome, clock.nowMs());
           this.#closeIfExpired();
         },
       });
       this.#open = {
-        untilWallMs: Date.now() + forMs,
+        untilWallMs: clock.wallMs() + forMs,
         close,
-        timer: setInterval(() => this.#closeIfExpired(), EXPIRY_CHECK_MS).unref(),
+        stopChecks: this.#scope.every(EXPIRY_CHECK_MS, () => this.#closeIfExpired()),
       };
-      this.#init.onChange();
+      this.#scope.emit({ type: 'door' });
       return this.info;
     });
   }
@@ -92,7 +94,7 @@ export class PairingHost {
   /** Closes pairing and drops any request in progress. */
   close(): Promise<DoorInfo> {
     this.#turnAway();
-    return this.#inTurn(async () => {
+    return this.#changes.run(async () => {
       // A concurrent `open` may have accepted another request in the meantime.
       this.#turnAway();
       await this.#shut();
@@ -108,24 +110,24 @@ export class PairingHost {
   }
 
   #turnAway(): void {
-    this.#door.turnAway();
+    this.#gate.turnAway();
     this.#pending?.dismiss();
   }
 
   async #decide(asked: PairingPrompt, signal: AbortSignal): Promise<string | undefined> {
-    if (!this.#door.show(asked.member)) throw new Error('the door was closed before its words were there');
+    if (!this.#gate.show(asked.member)) throw new Error('the door was closed before its words were there');
     const { promise, resolve, reject } = Promise.withResolvers<Decision>();
     const dismiss = (): void => reject(new Error('nobody has decided'));
     signal.addEventListener('abort', dismiss);
     if (signal.aborted) dismiss();
     this.#pending = { asked, decide: resolve, dismiss };
-    this.#init.onChange();
+    this.#scope.emit({ type: 'door' });
     try {
       const { isWelcome, access } = await promise;
       return isWelcome ? await this.#init.inviteFor(asked.member, access) : undefined;
     } finally {
       this.#pending = undefined;
-      this.#init.onChange();
+      this.#scope.emit({ type: 'door' });
     }
   }
 
@@ -134,26 +136,21 @@ export class PairingHost {
    * pending request can still be answered.
    */
   #closeIfExpired(): void {
-    if (this.#open === undefined || (this.#door.isOpen(performance.now()) && Date.now() < this.#open.untilWallMs))
+    const { clock } = this.#scope;
+    if (this.#open === undefined || (this.#gate.isOpen(clock.nowMs()) && clock.wallMs() < this.#open.untilWallMs))
       return;
-    this.#inTurn(() => this.#shut()).catch((error: unknown) =>
-      this.#init.log('warn', 'The door did not close.', { err: error }),
-    );
+    this.#changes
+      .run(() => this.#shut())
+      .catch((error: unknown) => this.#scope.log('warn', 'The door did not close.', { err: error }));
   }
 
   async #shut(): Promise<void> {
     const open = this.#open;
     if (open === undefined) return;
     this.#open = undefined;
-    this.#door.close();
-    clearInterval(open.timer);
+    this.#gate.close();
+    open.stopChecks();
     await open.close();
-    this.#init.onChange();
-  }
-
-  #inTurn<T>(change: () => Promise<T>): Promise<T> {
-    const done = this.#changing.then(change);
-    this.#changing = done.catch(() => undefined);
-    return done;
+    this.#scope.emit({ type: 'door' });
   }
 }

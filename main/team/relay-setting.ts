@@ -2,21 +2,19 @@
  * Whether this device relays, and the addresses that it announces. The setting is kept in a file beside the store.
  * `--relay` and `--announce` apply to one run only.
  */
-import { join } from 'node:path';
 import * as v from 'valibot';
 import { relayMark } from '../../p2p/index.ts';
 import type { MemberId } from '../../p2p/index.ts';
-import { writeDurably } from '../../p2p/libp2p/keys/durable-file.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { Params, RelayInfo } from '../contract/index.ts';
-import { readIfExists } from '../base/device/data-dir.ts';
 import type { StartOptions } from '../base/device/options.ts';
 import type { RunningHost } from '../base/engine/engine.ts';
 import type { Log } from '../base/runtime/scope.ts';
 import { publicMultiaddr } from '../base/formats/dial-address.ts';
 import { t } from '../shared/messages/relay.ts';
+import { openSettings, type SettingsFile } from '../base/device/settings-file.ts';
+import { SerialQueue } from '../shared/serial-queue.ts';
 
-const FILE = 'relay.json';
 const FORM = v.object({
   version: v.literal(1),
   enabled: v.boolean(),
@@ -39,16 +37,22 @@ export class RelaySetting {
   readonly #init: RelaySettingInit;
   #saved: Saved;
   #isOn: boolean;
-  #saving: Promise<unknown> = Promise.resolve();
+  readonly #file: SettingsFile<Saved>;
+  readonly #changes = new SerialQueue();
 
-  private constructor(init: RelaySettingInit, saved: Saved) {
+  private constructor(init: RelaySettingInit, file: SettingsFile<Saved>) {
     this.#init = init;
-    this.#saved = saved;
-    this.#isOn = saved.enabled || init.options.relay;
+    this.#file = file;
+    this.#saved = file.value ?? UNSET;
+    this.#isOn = this.#saved.enabled || init.options.relay;
   }
 
   static async open(init: RelaySettingInit): Promise<RelaySetting> {
-    return new RelaySetting(init, savedIn(await readIfExists(join(init.options.dataDir, FILE))));
+    return new RelaySetting(init, await openSettings(init.options.dataDir, 'relay.json', FORM));
+  }
+
+  get unreadable(): readonly string[] {
+    return this.#file.unreadable();
   }
 
   get isOn(): boolean {
@@ -91,20 +95,18 @@ export class RelaySetting {
 
   /** Changes nothing unless the setting reaches the disk. @throws ApiError `BAD_REQUEST`, `STORE_READ_ONLY`. */
   set(change: Params<'setRelay'>): Promise<RelayInfo> {
-    const done = this.#saving.then(() => this.#set(change));
-    this.#saving = done.catch(() => undefined);
-    return done;
+    return this.#changes.run(() => this.#set(change));
   }
 
   async #set({ enabled, address: entered = this.#saved.address }: Params<'setRelay'>): Promise<RelayInfo> {
-    const { options, host, log } = this.#init;
+    const { host, log } = this.#init;
     const address = entered?.trim() || null;
     const port = portOf(host()?.addresses() ?? []) ?? this.#saved.port;
     if (address !== null && publicMultiaddr(address, port ?? 1) === undefined)
       throw new ApiError('BAD_REQUEST', t.phrase('invalidAddress'));
     const saved: Saved = { version: 1, enabled, address, port };
     try {
-      await writeDurably(join(options.dataDir, FILE), Buffer.from(`${JSON.stringify(saved)}\n`));
+      await this.#file.write(saved);
     } catch (error) {
       log('warn', 'The relay setting could not be saved.', { err: error });
       throw new ApiError('STORE_READ_ONLY', t.phrase('notSaved'));
@@ -121,13 +123,4 @@ function portOf(listening: readonly string[]): number | null {
   const address = listening.find((one) => one.startsWith('/ip4/')) ?? listening[0] ?? '';
   const port = /\/tcp\/(\d+)/.exec(address)?.[1];
   return port === undefined ? null : Number(port);
-}
-
-/** An unreadable file is ignored, so that the member can still start. */
-function savedIn(bytes: Uint8Array | undefined): Saved {
-  try {
-    return bytes === undefined ? UNSET : v.parse(FORM, JSON.parse(Buffer.from(bytes).toString('utf8')));
-  } catch {
-    return UNSET;
-  }
 }

@@ -51,7 +51,6 @@ export const SERIAL: readonly string[] = ['test/cluster/flooding-peer.test.ts', 
 export const OWN_PROCESS: readonly string[] = [
   // Their harness has an `after` hook, which only the first file of a group would get.
   'test/unit/p2p/libp2p/',
-  'test/unit/main/server/status/activity-file.test.ts',
 ];
 
 export const FULL_ONLY: readonly { readonly reason: string; readonly files: readonly string[] }[] = [

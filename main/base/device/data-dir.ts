@@ -4,14 +4,13 @@ import { existsSync, statSync } from 'node:fs';
 import { chmod, lstat, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { join } from 'node:path';
-import { writeDurably } from '../../../p2p/libp2p/keys/durable-file.ts';
 import { StartError } from '../engine/start-error.ts';
 import { socketPath } from './data-dir-name.ts';
+import { writeDurably } from '../disk/durable.ts';
 
 /** The active store. Archived stores have a suffix. */
 export const STORE_DIR = 'store';
 const HTTP_PORT_FILE = 'http-port';
-const PHONES_FILE = 'phones.json';
 const PORT_MAX = 65_535;
 const TOKEN = /^[0-9a-f]{64}$/;
 
@@ -51,16 +50,7 @@ export async function httpPort(dataDir: string): Promise<number | undefined> {
 }
 
 export async function saveHttpPort(dataDir: string, port: number): Promise<void> {
-  await writeDurably(join(dataDir, HTTP_PORT_FILE), Buffer.from(`${port}\n`));
-}
-
-/** Reads the list of authorized phones and their key hashes. */
-export function readPhones(dataDir: string): Promise<Uint8Array | undefined> {
-  return readIfExists(join(dataDir, PHONES_FILE));
-}
-
-export async function savePhones(dataDir: string, bytes: Uint8Array): Promise<void> {
-  await writeDurably(join(dataDir, PHONES_FILE), bytes);
+  await writeDurably(join(dataDir, HTTP_PORT_FILE), `${port}\n`, { mode: 0o600 });
 }
 
 /**

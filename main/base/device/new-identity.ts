@@ -2,11 +2,13 @@
  * `--new-identity` turns a copied data folder into a separate member. The records stay; the old member's key and state
  * are removed, and the device needs an invite to rejoin. It may only rejoin the team that owns the records.
  */
-import { access, rename, rm } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Mutation, Store } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { t } from '../../shared/messages/membership.ts';
+import { archivePath } from './data-dir.ts';
 
 /** The team credentials are kept both in the store and in a file beside it. */
 export const CREDENTIALS_ROW = 'team';
@@ -33,7 +35,7 @@ export async function takeNewIdentity(dataDir: string, store: Store): Promise<vo
   // Move the key last. After a crash, an old key without a team can rejoin, but a team with a new key would be a member
   // that was never admitted.
   const key = join(dataDir, KEY_FILE);
-  if (await exists(key)) await rename(key, await freeName(key));
+  if (existsSync(key)) await archivePath(key, 'former');
   for (const file of OWN_FILES) await rm(join(dataDir, file), { force: true });
 }
 
@@ -53,17 +55,4 @@ export function assertFormerTeam(
 
 async function rowsOf(store: Store, row: string): Promise<readonly Uint8Array[]> {
   return (await store.meta(row)).filter(({ name }) => name === row).map(({ bytes }) => bytes);
-}
-
-async function freeName(path: string): Promise<string> {
-  let n = 1;
-  while (await exists(`${path}.former-${n}`)) n += 1;
-  return `${path}.former-${n}`;
-}
-
-async function exists(path: string): Promise<boolean> {
-  return access(path).then(
-    () => true,
-    () => false,
-  );
 }

@@ -5,16 +5,13 @@
  *     device   --name, else the saved name, else the host name
  *     person   --person ("" clears it), else the saved name, else none
  */
-import { join } from 'node:path';
 import * as v from 'valibot';
 import { MEMBER_NAME_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { isPersonName } from '../../../p2p/index.ts';
-import { writeDurably } from '../../../p2p/libp2p/keys/durable-file.ts';
 import { isTitle } from '../formats/names.ts';
-import { readIfExists } from './data-dir.ts';
 import type { StartOptions } from './options.ts';
+import { openSettings, type SettingsFile } from './settings-file.ts';
 
-const NAMES_FILE = 'names.json';
 const form = v.object({
   name: v.exactOptional(
     v.pipe(
@@ -40,23 +37,26 @@ export interface NameChange {
 }
 
 export class OwnNames {
-  readonly #path: string;
+  readonly #file: SettingsFile<Kept>;
   #kept: Kept;
   #now: Names;
 
-  private constructor(path: string, kept: Kept, now: Names) {
-    this.#path = path;
-    this.#kept = kept;
+  private constructor(file: SettingsFile<Kept>, now: Names) {
+    this.#file = file;
+    this.#kept = file.value ?? {};
     this.#now = now;
   }
 
   static async open(dataDir: string, start: Pick<StartOptions, 'name' | 'isNamed' | 'person'>): Promise<OwnNames> {
-    const path = join(dataDir, NAMES_FILE);
-    const kept = keptIn(await readIfExists(path));
-    const name = start.isNamed ? start.name : (kept.name ?? start.name);
-    const names = new OwnNames(path, kept, { name, person: kept.person });
+    const file = await openSettings(dataDir, 'names.json', form);
+    const name = start.isNamed ? start.name : (file.value?.name ?? start.name);
+    const names = new OwnNames(file, { name, person: file.value?.person });
     if (start.person !== undefined) await names.save({ person: start.person });
     return names;
+  }
+
+  get unreadable(): readonly string[] {
+    return this.#file.unreadable();
   }
 
   get current(): Names {
@@ -75,17 +75,7 @@ export class OwnNames {
     const name = change.name ?? this.#kept.name;
     const kept = { ...(name !== undefined && { name }), ...(person !== undefined && { person }) };
     if (kept.name === this.#kept.name && kept.person === this.#kept.person) return;
-    await writeDurably(this.#path, Buffer.from(`${JSON.stringify(kept)}\n`));
+    await this.#file.write(kept);
     this.#kept = kept;
-  }
-}
-
-/** An unreadable file is ignored, so that the member can still start. */
-function keptIn(bytes: Uint8Array | undefined): Kept {
-  if (bytes === undefined) return {};
-  try {
-    return v.parse(form, JSON.parse(Buffer.from(bytes).toString('utf8')));
-  } catch {
-    return {};
   }
 }

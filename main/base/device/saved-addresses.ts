@@ -5,23 +5,25 @@
 import * as v from 'valibot';
 import { ADDRESS_BYTES_MAX } from '../../../p2p/bounds.ts';
 import type { Store } from '../../../p2p/index.ts';
+import { type SavedRows, savedRows, valueOf } from '../runtime/saved.ts';
 
 const ROW = 'kept-addresses';
 const ADDRESSES_MAX = 16;
 const form = v.pipe(v.array(v.pipe(v.string(), v.maxLength(ADDRESS_BYTES_MAX))), v.maxLength(ADDRESSES_MAX));
 
 export class SavedAddresses {
-  readonly #store: Store;
+  readonly #rows: SavedRows<string[]>;
   #addresses: readonly string[];
 
-  private constructor(store: Store, addresses: readonly string[]) {
-    this.#store = store;
+  private constructor(rows: SavedRows<string[]>, addresses: readonly string[]) {
+    this.#rows = rows;
     this.#addresses = addresses;
   }
 
   static async open(store: Store): Promise<SavedAddresses> {
-    const row = (await store.meta(ROW)).find(({ name }) => name === ROW);
-    return new SavedAddresses(store, row === undefined ? [] : addressesIn(row.bytes));
+    const rows = savedRows(store, '', { schema: form });
+    // An unreadable row is ignored, so that the member can still start.
+    return new SavedAddresses(rows, valueOf(await rows.read(ROW)) ?? []);
   }
 
   get all(): readonly string[] {
@@ -40,17 +42,8 @@ export class SavedAddresses {
     if (this.#addresses.includes(address)) await this.#set(this.#addresses.filter((one) => one !== address));
   }
 
-  async #set(addresses: readonly string[]): Promise<void> {
-    await this.#store.commit([{ kind: 'meta', name: ROW, bytes: Buffer.from(JSON.stringify(addresses)) }]);
+  async #set(addresses: string[]): Promise<void> {
+    await this.#rows.put(ROW, addresses);
     this.#addresses = addresses;
-  }
-}
-
-/** An unreadable row is ignored, so that the member can still start. */
-function addressesIn(bytes: Uint8Array): readonly string[] {
-  try {
-    return v.parse(form, JSON.parse(Buffer.from(bytes).toString('utf8')));
-  } catch {
-    return [];
   }
 }

@@ -8,13 +8,18 @@ import { toMemberInfo, type Viewer, whoIn } from './outcomes.ts';
 
 export interface MembersHost extends EngineHost {
   readonly memberId: MemberId;
-  readonly session: { routes(): Viewer['routes'] };
+  readonly session: { readonly network: { routes(): Viewer['routes'] } };
   founder(): MemberId | undefined;
 }
 
 export function listMembers(host: MembersHost): readonly MemberInfo[] {
   const engine = engineOf(host);
-  const viewer = { self: host.memberId, founder: host.founder(), whoIs: whoIn(engine), routes: host.session.routes() };
+  const viewer = {
+    self: host.memberId,
+    founder: host.founder(),
+    whoIs: whoIn(engine),
+    routes: host.session.network.routes(),
+  };
   return engine.members().map((member) => toMemberInfo(member, viewer));
 }
 

@@ -1,5 +1,4 @@
 /** Runs the calls of all clients: validates the parameters, invokes the handler and records metrics. */
-import { COLUMNS_BUCKET } from '../../../p2p/index.ts';
 import type { ReadOutcome } from '../../../p2p/index.ts';
 import { errorBody, fromDiskError } from '../../contract/api-error.ts';
 import type {
@@ -29,8 +28,6 @@ export type Backend = CallHost & {
   readonly metrics: Metrics;
   /** Subscribes to the events that features emit. Returns a function that unsubscribes. */
   onEvent(handler: (event: ApiEvent) => void): () => void;
-  /** Subscribes to this device entering or leaving a team. Returns a function that unsubscribes. */
-  onTeam(handler: () => void): () => void;
 };
 
 export interface Dispatch {
@@ -56,7 +53,8 @@ export interface Dispatch {
   readonly links: Pick<FileLinks, 'find'>;
   /** Subscribes to all events, and returns a function that unsubscribes. While subscribed, each write encodes a context. */
   onEvent(handler: (event: ApiEvent) => void): () => void;
-  onTeam: Backend['onTeam'];
+  /** Subscribes to this device entering or leaving a team. Returns a function that unsubscribes. */
+  onTeam(handler: () => void): () => void;
   /** `undefined` without a team. */
   membership(): MembershipInfo | undefined;
 }
@@ -70,8 +68,9 @@ export interface BytesRead {
 }
 
 export function createDispatch(backend: Backend): Dispatch {
+  const { clock } = backend.scope;
   const measured = async <T>(name: CallName, run: () => T | Promise<T>): Promise<T> => {
-    const startMs = performance.now();
+    const startMs = clock.nowMs();
     let code = 'OK';
     try {
       return await run();
@@ -80,7 +79,7 @@ export function createDispatch(backend: Backend): Dispatch {
       ({ code } = errorBody(error));
       throw error;
     } finally {
-      backend.metrics.observeCall(name, code, (performance.now() - startMs) / 1_000);
+      backend.metrics.observeCall(name, code, (clock.nowMs() - startMs) / 1_000);
     }
   };
   return {
@@ -109,36 +108,25 @@ export function createDispatch(backend: Backend): Dispatch {
     imports: () => backend.session.imports,
     links: backend.links,
     onEvent: (handler) => subscribe(backend, handler),
-    onTeam: (handler) => backend.onTeam(handler),
+    onTeam: (handler) => backend.onEvent(({ type }) => type === 'team' && handler()),
     membership: () => backend.membership(),
   };
 }
 
+/** Features emit their events. The engine's notices are converted here, so that they cost nothing without a client. */
 function subscribe(backend: Backend, handler: (event: ApiEvent) => void): () => void {
-  const listen = (): (() => void) | undefined => {
-    const stopEngine = backend.engine()?.onNotice((notice) => handler(toApiEvent(notice)));
-    if (stopEngine === undefined) return undefined;
-    const stopSchemas = backend.engine()?.onKeyChange(COLUMNS_BUCKET, (bucket) => handler({ type: 'schema', bucket }));
-    return () => {
-      stopSchemas?.();
-      stopEngine();
-    };
-  };
+  const listen = () => backend.engine()?.onNotice((notice) => handler(toApiEvent(notice)));
   let stopNotices = listen();
-  const stopActivity = backend.activity.onChange(() => handler({ type: 'activity' }));
-  const stopFeatures = backend.onEvent(handler);
-  const stopPhones = backend.phones.onChange(() => handler({ type: 'phones' }));
-  const stopTeam = backend.onTeam(() => {
-    // Each team has its own engine.
-    stopNotices?.();
-    stopNotices = listen();
-    handler({ type: 'team' });
+  const stopEvents = backend.onEvent((event) => {
+    if (event.type === 'team') {
+      // Each team has its own engine.
+      stopNotices?.();
+      stopNotices = listen();
+    }
+    handler(event);
   });
   return () => {
-    stopTeam();
-    stopFeatures();
-    stopActivity();
-    stopPhones();
+    stopEvents();
     stopNotices?.();
   };
 }

@@ -79,8 +79,8 @@ export class Entering {
       if (person !== undefined)
         await namePerson(person).catch((error: unknown) => log('warn', 'The person was not kept.', { err: error }));
       await lifecycle.start(credentials);
-      lifecycle.notify();
-      await lifecycle.session?.online;
+      lifecycle.emitTeam();
+      await lifecycle.session?.network.online;
       return credentials;
     } finally {
       this.#isUnderWay = false;

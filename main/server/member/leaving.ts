@@ -1,5 +1,4 @@
 /** Leaves a team: once the handoff is complete, ends the session and archives the store. */
-import { setTimeout as delay } from 'node:timers/promises';
 import { expect } from '../../base/engine/outcomes.ts';
 import type { LeaveResult } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -46,7 +45,10 @@ export class Leaving {
     expect(await engine.execute({ kind: 'leave', force }), 'departing');
     // Once set, `force` stays in effect for later calls.
     this.#isForced ||= force;
-    const setAside = await Promise.race([gone, delay(timeoutMs, undefined, { ref: false })]);
+    // Unlike `within`, this timer does not keep a stopped member's process alive.
+    const timeout = Promise.withResolvers<undefined>();
+    const cancel = engine.clock.after(timeoutMs, () => timeout.resolve(undefined));
+    const setAside = await Promise.race([gone, timeout.promise]).finally(cancel);
     if (setAside !== undefined) return { status: 'left', setAside, waitingFor: [] };
     return { status: 'leaving', setAside: null, waitingFor: engine.leaveWaitsFor() };
   }
@@ -77,7 +79,7 @@ export class Leaving {
     const { engine, credentials } = session;
     let waitedMs = 0;
     do {
-      await delay(FAREWELL_POLL_MS);
+      await engine.clock.sleep(FAREWELL_POLL_MS);
       waitedMs += FAREWELL_POLL_MS;
     } while (waitedMs < FAREWELL_MS && engine.standing().connected > 0);
     const self = localState.identity.signer.member;
@@ -89,7 +91,7 @@ export class Leaving {
       );
     // A demoted device knows which of its writes the team lacks only once its copy is complete.
     const hasKept = !engine.standing().hasCopy || !(await session.kept.isEmpty().catch(() => false));
-    await session.stop();
+    await session.scope.stop();
     onEnded();
     const setAside = await localState.archiveAfterLeaving(wasLast || hasKept || this.#isForced);
     this.#isForced = false;

@@ -10,15 +10,15 @@
  * the same member.
  */
 import { join } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
 import type { MemberRecord, Store, Team, WritesOfActor } from '../../../p2p/index.ts';
-import { writeDurably } from '../../../p2p/libp2p/keys/durable-file.ts';
 import { readIfExists, removeFile, archivePath, STORE_DIR } from '../../base/device/data-dir.ts';
 import type { TeamCredentials, DeviceKey, Identity, Parts } from '../../base/engine/engine.ts';
 import type { Log } from '../../base/runtime/scope.ts';
 import { CREDENTIALS_FILE, CREDENTIALS_ROW, formerTeam } from '../../base/device/new-identity.ts';
 import { ArchivedStores } from '../../exchange/backup/archive.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
+import { writeDurably } from '../../base/disk/durable.ts';
+import { messageOf } from '../../shared/message-of.ts';
 
 export interface LocalStateInit {
   readonly dataDir: string;
@@ -104,7 +104,7 @@ export class LocalState {
     this.#credentials = credentials;
     // The store is authoritative. If this copy fails, `remember` writes it again later.
     await this.#writes
-      .run(() => writeDurably(this.#credentialsPath, credentials.bytes))
+      .run(() => writeDurably(this.#credentialsPath, credentials.bytes, { mode: 0o600 }))
       .catch((error: unknown) => this.#init.log('warn', 'The charter file could not be written.', { err: error }));
   }
 
@@ -115,6 +115,7 @@ export class LocalState {
       await writeDurably(
         this.#credentialsPath,
         this.#init.parts.introduce(this.#credentials, records, statements).bytes,
+        { mode: 0o600 },
       );
     });
   }
@@ -234,9 +235,9 @@ export class LocalState {
         return result;
       } catch (error) {
         if (!this.#isOpen || this.#stopped.signal.aborted) throw error;
-        this.#obstacle = `This device has no store for now, and tries to begin a new one: ${error instanceof Error ? error.message : String(error)}`;
+        this.#obstacle = `This device has no store for now, and tries to begin a new one: ${messageOf(error)}`;
         this.#init.log('warn', 'A new store could not be begun yet.', { err: error });
-        await delay(RETRY_MS, undefined, { signal: this.#stopped.signal }).catch(() => undefined);
+        await this.#init.parts.clock.sleep(RETRY_MS, this.#stopped.signal);
       }
     }
   }

@@ -9,7 +9,6 @@ import type { NetworkFacts } from '../../contract/doctor-facts.ts';
 import type {
   Access,
   AccessInfo,
-  ApiEvent,
   InviteFacts,
   KeyChoice,
   LeaveResult,
@@ -29,10 +28,10 @@ import { FileLinks } from '../../data/files/file-links.ts';
 import type { Manifest } from '../../base/formats/manifest.ts';
 import type { Text } from '../../shared/phrases.ts';
 import { SheetExport } from '../../exchange/sheets/sheet-transfers.ts';
-import { ActivityLog } from '../status/activity.ts';
+import type { ActivityLog } from '../status/activity.ts';
 import { fileMode, httpTokenFile } from '../../base/device/data-dir.ts';
 import type { TeamCredentials, Engine, Parts, Profile } from '../../base/engine/engine.ts';
-import { type Log, Scope } from '../../base/runtime/scope.ts';
+import type { Log, Scope } from '../../base/runtime/scope.ts';
 import { Entering } from './entering.ts';
 import { type Keychain, protectionOf } from '../../base/device/key-secrets.ts';
 import { createMetrics, type Metrics } from '../status/metrics.ts';
@@ -52,6 +51,7 @@ import { TeamLifecycle } from './team-lifecycle.ts';
 import type { TeamSession } from './team-session.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
+import type { SettingsFile } from '../../base/device/settings-file.ts';
 
 export interface BackendInit {
   readonly parts: Parts;
@@ -59,6 +59,8 @@ export interface BackendInit {
   readonly localState: LocalState;
   readonly names: OwnNames;
   readonly phones: PhoneRegistry;
+  readonly phonesFile: Pick<SettingsFile<unknown>, 'unreadable'>;
+  readonly onEvent: Backend['onEvent'];
   /** The placement attributes in this device's member record. */
   readonly place: Pick<Profile, 'machine' | 'zone' | 'weight'>;
   /** `undefined` if no keychain is available. */
@@ -70,19 +72,19 @@ export interface BackendInit {
 }
 
 export interface MemberBackend extends Backend {
+  readonly scope: Scope;
   /** @throws ApiError `NO_TEAM`, also after this device was removed. */
   readonly activeSession: TeamSession;
   /** Records the address of the HTTP server. */
   servesAt(http: string): void;
   /** Resolves when the network has started, or at once without a team. Rejects if an address cannot be bound. */
   online(): Promise<void>;
-  stop(): Promise<void>;
 }
 
 /** Creates the backend, and resumes the stored team if there is one. */
-export async function openBackend(init: BackendInit): Promise<MemberBackend> {
-  const backend = new LocalBackend(init);
-  await backend.scope.start(() => backend.resume());
+export async function openBackend(scope: Scope, init: BackendInit): Promise<MemberBackend> {
+  const backend = new LocalBackend(scope, init);
+  await backend.resume();
   return backend;
 }
 
@@ -91,7 +93,8 @@ class LocalBackend implements MemberBackend {
   readonly metrics: Metrics;
   readonly editing: Editing;
   readonly backups: DailyBackups;
-  readonly activity = new ActivityLog(Date.now);
+  readonly activity: ActivityLog;
+  readonly onEvent: Backend['onEvent'];
   readonly links = new FileLinks();
   readonly manifests = new Map<string, Manifest>();
   readonly transfers: WindowTransfers;
@@ -100,31 +103,18 @@ class LocalBackend implements MemberBackend {
     new ZipTransfer({ engine, files: this.session.files }, selection);
   readonly folderExports = new FolderExports((...line) => this.#init.log(...line));
   readonly #init: BackendInit;
-  readonly #handlers = new Set<(event: ApiEvent) => void>();
   readonly #pairingGuest: PairingGuest;
   readonly #lifecycle: TeamLifecycle;
   readonly #entering: Entering;
   readonly #renames = new SerialQueue();
   #http: string | undefined;
 
-  constructor(init: BackendInit) {
+  constructor(scope: Scope, init: BackendInit) {
+    this.onEvent = init.onEvent;
     this.#init = init;
     const { parts, options, localState, names, log } = init;
-    const scope = new Scope({
-      clock: parts.clock,
-      log,
-      emit: (event) => this.#handlers.forEach((handler) => handler(event)),
-    });
     this.scope = scope;
     this.transfers = new WindowTransfers(scope.clock);
-    this.#pairingGuest = new PairingGuest({
-      parts,
-      log,
-      mdns: options.mdns,
-      identity: () => localState.identity,
-      asker: () => ({ name: names.current.name, person: names.current.person ?? '' }),
-      join: (invitation) => this.join(invitation),
-    });
     this.metrics = createMetrics({
       counts: () => this.counts(),
       engine: () => this.engine(),
@@ -132,10 +122,10 @@ class LocalBackend implements MemberBackend {
     });
     this.#lifecycle = new TeamLifecycle(scope, {
       ...init,
-      activity: this.activity,
       trace: (event) => this.metrics.observeTrace(event),
       onStarted: () => this.#pairingGuest.stopDiscovery(),
     });
+    this.activity = this.#lifecycle.activity;
     this.editing = new Editing({
       dataDir: options.dataDir,
       log,
@@ -163,7 +153,13 @@ class LocalBackend implements MemberBackend {
       },
     });
 
-    scope.onStop(() => this.#pairingGuest.stop());
+    this.#pairingGuest = new PairingGuest(scope, {
+      parts,
+      mdns: options.mdns,
+      identity: () => localState.identity,
+      asker: () => ({ name: names.current.name, person: names.current.person ?? '' }),
+      join: (invitation) => this.join(invitation),
+    });
     this.#entering = new Entering({
       parts,
       options,
@@ -242,11 +238,11 @@ class LocalBackend implements MemberBackend {
   }
 
   async online(): Promise<void> {
-    await this.#lifecycle.session?.online;
+    await this.#lifecycle.session?.network.online;
   }
 
   listen(): readonly string[] {
-    return this.#lifecycle.session?.addresses() ?? [];
+    return this.#lifecycle.session?.network.addresses() ?? [];
   }
 
   team(): TeamInfo | undefined {
@@ -271,7 +267,7 @@ class LocalBackend implements MemberBackend {
   }
 
   warnings(): readonly Text[] {
-    const { localState, options, teams } = this.#init;
+    const { localState, options, teams, names, phonesFile } = this.#init;
     const standing = this.membership();
     return [
       ...(standing?.status === 'removed' ? [removedPhrase(standing)] : []),
@@ -280,17 +276,22 @@ class LocalBackend implements MemberBackend {
       ...unreadableWarnings({
         imports: this.#lifecycle.session?.imports.unreadable ?? [],
         copies: teams?.unreadableCopies() ?? [],
+        settings: [
+          ...names.unreadable,
+          ...phonesFile.unreadable(),
+          ...(this.#lifecycle.session?.relay.unreadable ?? []),
+        ],
         workingCopies: this.editing.unreadable,
       }),
     ];
   }
 
   network(): NetworkFacts | null {
-    return this.#lifecycle.session?.network() ?? null;
+    return this.#lifecycle.session?.network.facts() ?? null;
   }
 
   keptAddresses(): readonly string[] {
-    return this.#lifecycle.session?.keptAddresses() ?? [];
+    return this.#lifecycle.session?.network.savedAddresses ?? [];
   }
 
   /** Changes are serialized, because each builds on the previous names. */
@@ -309,11 +310,6 @@ class LocalBackend implements MemberBackend {
   pairingGuest(): PairingGuest {
     if (this.#lifecycle.session !== undefined) throw new ApiError('ALREADY_IN_TEAM', t.phrase('alreadyInTeam'));
     return this.#pairingGuest;
-  }
-
-  onEvent(handler: (event: ApiEvent) => void): () => void {
-    this.#handlers.add(handler);
-    return () => void this.#handlers.delete(handler);
   }
 
   readInvite(invite: string): InviteFacts {
@@ -336,14 +332,6 @@ class LocalBackend implements MemberBackend {
 
   leave(choice: Required<Params<'leave'>>): Promise<LeaveResult> {
     return this.#lifecycle.leave(choice);
-  }
-
-  onTeam(handler: () => void): () => void {
-    return this.#lifecycle.onTeam(handler);
-  }
-
-  stop(): Promise<void> {
-    return this.scope.stop();
   }
 
   async #rename(change: NameChange): Promise<void> {

@@ -14,21 +14,19 @@ import { serveFiles, type ServeFile } from '../api/http/static-files.ts';
 import type { WindowTeams } from '../api/team-dispatch.ts';
 import { FIRST_TEAM } from '../../base/device/team-list.ts';
 import { explainFolderError } from '../status/folder.ts';
-import { OwnPhones } from '../api/phone/own-phones.ts';
+import { openPhonesFile, OwnPhones } from '../api/phone/own-phones.ts';
 import {
   httpPort,
   httpToken,
   isServed,
   saveHttpPort,
-  savePhones,
   makeDataDir,
-  readPhones,
   removeStaleSocket,
   STORE_DIR,
 } from '../../base/device/data-dir.ts';
 import { socketPath } from '../../base/device/data-dir-name.ts';
 import type { Parts } from '../../base/engine/engine.ts';
-import type { Log } from '../../base/runtime/scope.ts';
+import { type Log, Scope } from '../../base/runtime/scope.ts';
 import { type KeySources, openersOf } from '../../base/device/key-secrets.ts';
 import { stablePort } from '../../base/device/listen-ports.ts';
 import { machineId } from '../../base/device/machine-id.ts';
@@ -41,6 +39,7 @@ import { peerWarnings } from '../../base/device/peer-address.ts';
 import { StartError } from '../../base/engine/start-error.ts';
 import { openBackend, type MemberBackend } from './member-backend.ts';
 import { messageOf } from '../../shared/message-of.ts';
+import type { ApiEvent } from '../../contract/index.ts';
 
 export interface ReadyLine {
   readonly event: 'ready';
@@ -79,93 +78,98 @@ export async function startMember(
   teams?: WindowTeams,
 ): Promise<Member> {
   const { dataDir } = options;
-  await makeDataDir(dataDir).catch(async (error: unknown) => {
-    throw new StartError(5, `The data folder ${dataDir} cannot be used: ${await explainFolderError(dataDir, error)}`);
+  if (await isServed(dataDir)) throw inUse(dataDir);
+  const { backend, dispatch, phones } = await openMember(options, log, asking, parts, teams);
+  return backend.scope.start(async (scope) => {
+    const token = await httpToken(dataDir);
+    const serveFile = serveFiles(INTERFACE_DIR);
+    const http = await openEndpoints(scope, { options, dispatch, backend, serveFile, token, teams });
+    await phones.begin({ dispatch, serveFile, teamId: () => backend.team()?.teamId });
+    const url = http?.address ?? null;
+    if (url !== null) backend.servesAt(url);
+    const teamQuery = teams === undefined || teams.id === FIRST_TEAM ? '' : `&team=${teams.id}`;
+    const online = backend.online();
+    online.catch(() => undefined);
+    return {
+      get ready(): ReadyLine {
+        return {
+          event: 'ready',
+          pid: process.pid,
+          memberId: backend.memberId,
+          teamId: backend.team()?.teamId ?? null,
+          http: url,
+          ui: url === null ? null : `${url}/?token=${token}${teamQuery}`,
+          listen: backend.listen(),
+          dataDir,
+        };
+      },
+      dispatch,
+      backend,
+      online,
+      stop: () => scope.stop(),
+    };
   });
-  const store = await openOwnStore(dataDir, parts);
-  const opened: (() => Promise<void>)[] = [];
-  let closeStore = (): Promise<void> => store.close();
-  const closeAll = async (): Promise<void> => {
-    for (const close of opened.splice(0).reverse()) {
-      await close().catch((error: unknown) => log('error', 'Closing failed.', { err: error }));
-    }
-    await closeStore().catch((error: unknown) => log('error', 'The store did not close.', { err: error }));
-  };
-  try {
+}
+
+/** Like `startMember`, but opens no endpoint for clients. `backend.scope` stops the member. */
+export function openMember(
+  options: StartOptions,
+  log: Log,
+  asking: KeySources,
+  parts: Parts,
+  teams?: WindowTeams,
+): Promise<Pick<Member, 'backend' | 'dispatch'> & { readonly phones: OwnPhones }> {
+  const { dataDir, zone, weight } = options;
+  const handlers = new Set<(event: ApiEvent) => void>();
+  const emit = (event: ApiEvent): void => handlers.forEach((handler) => handler(event));
+  return new Scope({ clock: parts.clock, log, emit }).start(async (scope) => {
+    await makeDataDir(dataDir).catch(async (error: unknown) => {
+      throw new StartError(5, `The data folder ${dataDir} cannot be used: ${await explainFolderError(dataDir, error)}`);
+    });
+    const store = await openOwnStore(dataDir, parts);
+    // `LocalState` may replace the store.
+    let storeOwner: Pick<Store, 'close'> = store;
+    scope.onStop(() => storeOwner.close());
     if (options.newIdentity) await takeNewIdentity(dataDir, store);
     const key = await parts.openKey(dataDir, openersOf(asking, dataDir));
     const machine = options.machine ?? (await machineId(dataDir));
-    const { zone, weight } = options;
     const names = await OwnNames.open(dataDir, options);
     const localState = await LocalState.open({ dataDir, parts, log, store, key });
-    closeStore = () => localState.close();
-    const phones = new OwnPhones({
-      kept: await readPhones(dataDir),
-      keep: (bytes) => savePhones(dataDir, bytes),
-      at: options.phones,
-      log,
-    });
-    const backend = await openBackend({
+    storeOwner = localState;
+    const phonesFile = await openPhonesFile(dataDir);
+    const phones = new OwnPhones(scope, { file: phonesFile, at: options.phones });
+    const backend = await openBackend(scope, {
       parts,
       options,
       localState,
       names,
       phones,
+      phonesFile,
       place: { machine, zone, weight },
       keychain: asking.keychain,
       log,
       version: packageVersion(),
       teams: teams?.all.teamsFor(teams.id),
+      onEvent(handler) {
+        handlers.add(handler);
+        return () => void handlers.delete(handler);
+      },
     });
-    opened.push(() => backend.stop());
     for (const warning of peerWarnings(options.peers)) log('warn', warning);
     await enterTeam(backend, options, log, parts);
-    const dispatch = createDispatch(backend);
-    const token = await httpToken(dataDir);
-    const serveFile = serveFiles(INTERFACE_DIR);
-    const http = await openEndpoints({ options, dispatch, backend, serveFile, token, log, opened, teams });
-    opened.push(() => phones.stop());
-    await phones.begin({ dispatch, serveFile, teamId: () => backend.team()?.teamId });
-    const url = http?.address ?? null;
-    if (url !== null) backend.servesAt(url);
-    const ready = (): ReadyLine => ({
-      event: 'ready',
-      pid: process.pid,
-      memberId: backend.memberId,
-      teamId: backend.team()?.teamId ?? null,
-      http: url,
-      ui:
-        url === null
-          ? null
-          : `${url}/?token=${token}${teams === undefined || teams.id === FIRST_TEAM ? '' : `&team=${teams.id}`}`,
-      listen: backend.listen(),
-      dataDir,
-    });
-    let stopping: Promise<void> | undefined;
-    const online = backend.online();
-    online.catch(() => undefined);
-    return {
-      get ready() {
-        return ready();
-      },
-      dispatch,
-      backend,
-      online,
-      stop: () => (stopping ??= closeAll()),
-    };
-  } catch (error) {
-    await closeAll();
-    throw error;
-  }
+    return { backend, dispatch: createDispatch(backend), phones };
+  });
+}
+
+function inUse(dataDir: string): StartError {
+  return new StartError(5, `Another Ringleaf runs on ${dataDir} already. Stop it first, or use another --data-dir.`);
 }
 
 async function openOwnStore(dataDir: string, parts: Parts): Promise<Store> {
-  const inUse = `Another Ringleaf runs on ${dataDir} already. Stop it first, or use another --data-dir.`;
-  if (await isServed(dataDir)) throw new StartError(5, inUse);
   try {
     return await parts.openStore(join(dataDir, STORE_DIR));
   } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'STORE_LOCKED') throw new StartError(5, inUse);
+    if (error instanceof Error && 'code' in error && error.code === 'STORE_LOCKED') throw inUse(dataDir);
     throw new StartError(5, `The store in ${dataDir} cannot be opened: ${await explainFolderError(dataDir, error)}`);
   }
 }
@@ -215,22 +219,15 @@ interface EndpointsInit {
   readonly backend: MemberBackend;
   readonly serveFile: ServeFile;
   readonly token: string;
-  readonly log: Log;
-  readonly opened: (() => Promise<void>)[];
   readonly teams: WindowTeams | undefined;
 }
 
 /** Opens the socket for the command line, and HTTP over TCP if configured. */
-async function openEndpoints({
-  options,
-  dispatch,
-  backend,
-  serveFile,
-  token,
-  log,
-  opened,
-  teams,
-}: EndpointsInit): Promise<HttpServer | undefined> {
+async function openEndpoints(
+  scope: Scope,
+  { options, dispatch, backend, serveFile, token, teams }: EndpointsInit,
+): Promise<HttpServer | undefined> {
+  const { log } = scope;
   const shared = {
     dispatch,
     backend,
@@ -243,7 +240,7 @@ async function openEndpoints({
   else {
     await removeStaleSocket(path);
     const local = await startHttp({ ...shared, listen: { path }, guard: socketGuard });
-    opened.push(() => local.stop());
+    scope.onStop(() => local.stop());
     if (process.platform !== 'win32') await chmod(path, 0o600);
   }
   if (options.http === undefined) return undefined;
@@ -255,7 +252,7 @@ async function openEndpoints({
     // Another process may take the port between the check and the bind.
     const http =
       port === 0 ? await listenAt(await stablePort(host, known)).catch(() => listenAt(0)) : await listenAt(port);
-    opened.push(() => http.stop());
+    scope.onStop(() => http.stop());
     if (port === 0 && http.port !== known)
       await saveHttpPort(options.dataDir, http.port).catch((error: unknown) =>
         log('warn', 'The port of HTTP could not be kept.', { err: error }),

@@ -3,9 +3,9 @@ import type { TraceEvent, WritesOfActor } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { noTeam } from '../../base/engine/call.ts';
 import type { LeaveResult, MembershipInfo } from '../../contract/index.ts';
-import type { ActivityLog } from '../status/activity.ts';
+import { ActivityLog } from '../status/activity.ts';
 import { moveBehind } from '../../data/moves/departures.ts';
-import { ActivityMoves } from '../status/activity-moves.ts';
+import { lookUpMoves } from '../status/activity-moves.ts';
 import { ActivityFile } from '../status/activity-file.ts';
 import type { TeamCredentials, Parts, Profile } from '../../base/engine/engine.ts';
 import type { Log, Scope } from '../../base/runtime/scope.ts';
@@ -25,21 +25,20 @@ export interface LifecycleInit {
   readonly place: Pick<Profile, 'machine' | 'zone' | 'weight'>;
   readonly version: string;
   readonly log: Log;
-  readonly activity: ActivityLog;
   readonly trace: (event: TraceEvent) => void;
   /** Called when the team's engine is ready. */
   readonly onStarted: () => void;
 }
 
 export class TeamLifecycle {
+  readonly activity: ActivityLog;
   readonly #init: LifecycleInit;
   /** The parent of each session's scope. */
   readonly #sessions: Scope;
   readonly #leaving: Leaving;
   readonly #activityFile: ActivityFile;
-  readonly #handlers = new Set<() => void>();
   #session: TeamSession | undefined;
-  #activityMoves: ActivityMoves | undefined;
+  #lookUpMoves: (() => void) | undefined;
   #status: string | undefined;
   /** Pending while a stale store is being replaced. */
   #renewing: Promise<void> | undefined;
@@ -47,8 +46,12 @@ export class TeamLifecycle {
 
   constructor(scope: Scope, init: LifecycleInit) {
     this.#init = init;
-    this.#activityFile = new ActivityFile(init.options.dataDir, init.activity, init.log);
-    scope.onStop(() => this.#activityFile.close());
+    this.activity = new ActivityLog(scope.clock, () => {
+      scope.emit({ type: 'activity' });
+      this.#activityFile.saveSoon();
+      this.#lookUpMoves?.();
+    });
+    this.#activityFile = new ActivityFile(scope, init.options.dataDir, this.activity);
     this.#sessions = scope.child();
     scope.onStop(() => this.#settle());
     this.#leaving = new Leaving({
@@ -58,7 +61,7 @@ export class TeamLifecycle {
         this.#session = undefined;
         this.#status = undefined;
       },
-      onOver: () => this.notify(),
+      onOver: () => this.emitTeam(),
     });
   }
 
@@ -96,7 +99,8 @@ export class TeamLifecycle {
   }
 
   async start(credentials: TeamCredentials): Promise<void> {
-    const { localState, names, place, activity, onStarted, trace, ...rest } = this.#init;
+    const { localState, names, place, onStarted, trace, ...rest } = this.#init;
+    const { activity } = this;
     await this.#activityFile.open(credentials.team.id);
     const session = await startSession(this.#sessions, {
       ...rest,
@@ -116,8 +120,7 @@ export class TeamLifecycle {
     onStarted();
     this.#status = session.engine.standing().status;
     activity.begin(session.engine.members().map(({ record }) => record));
-    this.#activityMoves?.stop();
-    this.#activityMoves = new ActivityMoves(activity, (entry) => moveBehind(session.moves, entry));
+    this.#lookUpMoves = lookUpMoves(session.scope, activity, (entry) => moveBehind(session.moves, entry));
     session.engine.onNotice((notice) => {
       activity.notice(notice);
       if (notice.kind === 'members') this.#onMembersChanged();
@@ -130,21 +133,16 @@ export class TeamLifecycle {
   async end(): Promise<void> {
     const former = this.#session;
     this.#session = undefined;
-    await former?.stop();
+    await former?.scope.stop();
   }
 
   async leave(choice: { readonly force: boolean; readonly timeoutMs: number }): Promise<LeaveResult> {
     return this.#leaving.ask(this.activeSession.engine, choice);
   }
 
-  /** Subscribes to this device entering or leaving a team. */
-  onTeam(handler: () => void): () => void {
-    this.#handlers.add(handler);
-    return () => void this.#handlers.delete(handler);
-  }
-
-  notify(): void {
-    for (const handler of this.#handlers) handler();
+  /** Announces that this device has entered or left a team. */
+  emitTeam(): void {
+    this.#sessions.emit({ type: 'team' });
   }
 
   async #settle(): Promise<void> {
@@ -152,7 +150,6 @@ export class TeamLifecycle {
     this.#init.localState.stopTrying();
     await this.#leaving.settled();
     await this.#renewing;
-    this.#activityMoves?.stop();
   }
 
   /**
@@ -164,12 +161,12 @@ export class TeamLifecycle {
     if (session === undefined || this.#isStopped || this.isLeaving) return;
     const { localState, log } = this.#init;
     this.#session = undefined;
-    this.#renewing = session
+    this.#renewing = session.scope
       .stop()
       .then(() => localState.replaceStaleStore(writes))
       .then(() => this.resume())
       .catch((error: unknown) => log('error', 'The old store could not be set aside.', { err: error }))
-      .finally(() => this.notify());
+      .finally(() => this.emitTeam());
   }
 
   /** Reacts to a change of this device's membership status. */
@@ -178,7 +175,7 @@ export class TeamLifecycle {
     const status = session?.engine.standing().status;
     if (session === undefined || status === this.#status) return;
     this.#status = status;
-    if (status === 'removed') this.notify();
+    if (status === 'removed') this.emitTeam();
     if (status === 'left') this.#closeDown(session);
   }
 

@@ -40,7 +40,10 @@ export class TeamSlot implements ListedTeam {
   #copies: Promise<Copies> | undefined;
 
   constructor(init: SlotInit) {
-    [this.#init, this.id, this.name, this.dataDir] = [init, init.id, init.name, init.ports.dataDir];
+    this.#init = init;
+    this.id = init.id;
+    this.name = init.name;
+    this.dataDir = init.ports.dataDir;
   }
 
   get member(): Member | undefined {
@@ -65,7 +68,8 @@ export class TeamSlot implements ListedTeam {
         isLocked = true;
         throw error;
       });
-    [this.state, this.#error] = ['starting', undefined];
+    this.state = 'starting';
+    this.#error = undefined;
     const started = after
       .then(() => this.#init.start(ask))
       .then(
@@ -134,7 +138,8 @@ export class TeamSlot implements ListedTeam {
   }
 
   #onStarted(member: Member): Member {
-    [this.#member, this.state] = [member, 'running'];
+    this.#member = member;
+    this.state = 'running';
     const rename = (): void => {
       this.name = member.backend.team()?.name ?? this.name;
       this.#init.onChange();

@@ -2,12 +2,14 @@
  * Keeps the activity log in the data folder, so that it survives a restart. The whole log is rewritten in the
  * background, without a sync: a crash loses its last seconds, and a file that cannot be read is ignored.
  */
-import { readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import type { ActivityEntry, ActivityFact } from '../../contract/index.ts';
-import type { Log } from '../../base/runtime/scope.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
 import type { ActivityLog } from './activity.ts';
+import type { Cancel } from '../../base/runtime/clock.ts';
+import { type SavedFile, savedFile, valueOf } from '../../base/runtime/saved.ts';
+import { SerialQueue } from '../../shared/serial-queue.ts';
 
 const ACTIVITY_FILE = 'activity.json';
 const SAVE_EVERY_MS = 5_000;
@@ -65,67 +67,56 @@ const entrySchema = v.variant(
 const fileSchema = v.object({ team: v.string(), entries: v.array(v.unknown()) });
 
 export class ActivityFile {
-  readonly #path: string;
+  readonly #scope: Scope;
+  readonly #file: SavedFile<v.InferOutput<typeof fileSchema>>;
   readonly #activity: ActivityLog;
-  readonly #log: Log;
+  readonly #writes = new SerialQueue();
   /** The team whose entries the log holds, or `undefined` while the file is closed. */
   #team: string | undefined;
   #savedRevision = 0;
-  #timer: NodeJS.Timeout | undefined;
-  #saving: Promise<void> = Promise.resolve();
+  #cancelSave: Cancel | undefined;
 
-  constructor(dataDir: string, activity: ActivityLog, log: Log, saveEveryMs = SAVE_EVERY_MS) {
-    this.#path = join(dataDir, ACTIVITY_FILE);
+  constructor(scope: Scope, dataDir: string, activity: ActivityLog) {
+    this.#scope = scope;
+    this.#file = savedFile(join(dataDir, ACTIVITY_FILE), { schema: fileSchema }, { mode: 0o600, sync: false });
     this.#activity = activity;
-    this.#log = log;
-    activity.onChange(() => {
-      this.#timer ??= setTimeout(() => void this.#save(), saveEveryMs).unref();
-    });
+    scope.onStop(() => this.#close());
   }
 
-  /** Replaces the log's entries with those saved for this team. */
+  /** Replaces the log's entries with those saved for this team. Skips damaged entries and kinds of a later release. */
   async open(team: string): Promise<void> {
-    await this.close();
-    this.#activity.reset(await readEntries(this.#path, team));
+    await this.#close();
+    const saved = valueOf(await this.#file.read());
+    this.#activity.reset(saved?.team === team ? saved.entries.filter(isEntry) : []);
     this.#savedRevision = this.#activity.revision;
     this.#team = team;
   }
 
+  saveSoon(): void {
+    this.#cancelSave ??= this.#scope.after(SAVE_EVERY_MS, () => void this.#save());
+  }
+
   /** Saves any new entries, and stops saving. */
-  async close(): Promise<void> {
+  #close(): Promise<void> {
     const saved = this.#save();
     this.#team = undefined;
-    await saved;
+    return saved;
   }
 
   #save(): Promise<void> {
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
+    this.#cancelSave?.();
+    this.#cancelSave = undefined;
     const team = this.#team;
-    if (team !== undefined) this.#saving = this.#saving.then(() => this.#write(team));
-    return this.#saving;
-  }
-
-  async #write(team: string): Promise<void> {
-    if (this.#activity.revision === this.#savedRevision) return;
-    const { latest, entries } = this.#activity.page({ after: 0, limit: Infinity });
-    try {
-      await writeFile(`${this.#path}.new`, JSON.stringify({ team, entries }), { mode: 0o600 });
-      await rename(`${this.#path}.new`, this.#path);
-      this.#savedRevision = latest;
-    } catch (error) {
-      this.#log('debug', 'The list of changes could not be saved.', { err: error });
-    }
-  }
-}
-
-/** Skips entries that are damaged or whose kind comes from a later release. */
-async function readEntries(path: string, team: string): Promise<readonly ActivityEntry[]> {
-  try {
-    const saved = v.parse(fileSchema, JSON.parse(await readFile(path, 'utf8')));
-    return saved.team === team ? saved.entries.filter(isEntry) : [];
-  } catch {
-    return [];
+    return this.#writes.run(async () => {
+      if (team === undefined || this.#activity.revision === this.#savedRevision) return;
+      const { latest, entries } = this.#activity.page({ after: 0, limit: Infinity });
+      try {
+        await this.#file.write({ team, entries: [...entries] });
+        this.#savedRevision = latest;
+      } catch (error) {
+        this.#scope.log('debug', 'The list of changes could not be saved.', { err: error });
+      }
+    });
   }
 }
 

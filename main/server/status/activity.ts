@@ -8,12 +8,13 @@
 import type { MemberId, MemberStatus, Notice, TraceEvent } from '../../../p2p/index.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import type { ActivityEntry, ActivityFact, ActivityPage, KeyMove } from '../../contract/index.ts';
+import type { Clock } from '../../base/runtime/clock.ts';
 
 const WRITES_MAX = 300;
 const EVENTS_MAX = 300;
 /** Similar events within this time share an entry. */
 const JOIN_MS = 5 * 60_000;
-/** Listeners are notified at most this often. */
+/** `onChange` is called at most this often. */
 const NOTIFY_EVERY_MS = 500;
 const MESSAGE_CHARS_MAX = 500;
 /** In a burst of moves, only this many keys get their own entry. The others share one. */
@@ -106,7 +107,8 @@ function isTrouble(event: TraceEvent): event is Extract<TraceEvent, { readonly k
 }
 
 export class ActivityLog {
-  readonly #wallMs: () => number;
+  readonly #clock: Pick<Clock, 'wallMs' | 'after'>;
+  readonly #onChange: () => void;
   readonly #writes = new Recent(WRITES_MAX);
   readonly #events = new Recent(EVENTS_MAX);
   readonly #statuses = new Map<MemberId, MemberStatus>();
@@ -115,15 +117,16 @@ export class ActivityLog {
   #burstId = 0;
   #lastMoveMs = -Infinity;
   readonly #offline = new Set<MemberId>();
-  readonly #handlers = new Set<() => void>();
-  #timer: NodeJS.Timeout | undefined;
+  #isChangePending = false;
   #sinceMs: number;
   #hasBegun = false;
   #revision = 0;
 
-  constructor(wallMs: () => number) {
-    this.#wallMs = wallMs;
-    this.#sinceMs = wallMs();
+  /** @param onChange Called shortly after new events. */
+  constructor(clock: Pick<Clock, 'wallMs' | 'after'>, onChange: () => void) {
+    this.#clock = clock;
+    this.#onChange = onChange;
+    this.#sinceMs = clock.wallMs();
   }
 
   /** Increases whenever an entry is added or updated. */
@@ -141,7 +144,7 @@ export class ActivityLog {
     this.#statuses.clear();
     this.#offline.clear();
     this.#hasBegun = false;
-    this.#sinceMs = this.#wallMs();
+    this.#sinceMs = this.#clock.wallMs();
     for (const { id, revision, since, at, count, ...fact } of saved.toReversed()) {
       const recent = 'bucket' in fact ? this.#writes : this.#events;
       recent.keep({ id, name: '', sinceMs: Date.parse(since), fact, revision, atMs: Date.parse(at), count });
@@ -161,12 +164,6 @@ export class ActivityLog {
       (a, b) => b.revision - a.revision,
     );
     return { since: toIso(this.#sinceMs), latest: this.#revision, entries: entries.slice(0, limit).map(toEntry) };
-  }
-
-  /** Calls `handler` shortly after new events. Returns a function that unsubscribes. */
-  onChange(handler: () => void): () => void {
-    this.#handlers.add(handler);
-    return () => void this.#handlers.delete(handler);
   }
 
   notice(notice: Notice): void {
@@ -235,7 +232,7 @@ export class ActivityLog {
 
   #move(fact: Extract<ActivityFact, { readonly by: string }>): void {
     const { kind, bucket, key, by, writtenAt } = fact;
-    const nowMs = this.#wallMs();
+    const nowMs = this.#clock.wallMs();
     if (Math.abs(nowMs - this.#lastMoveMs) > BURST_PAUSE_MS) {
       this.#burst.clear();
       this.#burstId = this.#revision;
@@ -281,7 +278,7 @@ export class ActivityLog {
   }
 
   #add(recent: Recent, name: string, factAfter: (before: ActivityFact | undefined) => ActivityFact): void {
-    const atMs = this.#wallMs();
+    const atMs = this.#clock.wallMs();
     this.#revision += 1;
     const entry: Entry = recent.recent(name, atMs) ?? {
       id: this.#revision,
@@ -301,12 +298,12 @@ export class ActivityLog {
   #publish(recent: Recent, entry: Entry): void {
     entry.revision = this.#revision;
     recent.keep(entry);
-    if (this.#handlers.size > 0) this.#timer ??= setTimeout(() => this.#notify(), NOTIFY_EVERY_MS).unref();
-  }
-
-  #notify(): void {
-    this.#timer = undefined;
-    for (const handler of this.#handlers) handler();
+    if (this.#isChangePending) return;
+    this.#isChangePending = true;
+    this.#clock.after(NOTIFY_EVERY_MS, () => {
+      this.#isChangePending = false;
+      this.#onChange();
+    });
   }
 }
 

@@ -9,7 +9,7 @@ import type { ActivityLog } from './activity.ts';
 import { memberReport, type ReportSource } from './member-report.ts';
 import { statusFrom, type StatusSource } from './status.ts';
 
-export type StatusHost = StatusSource & ReportSource & { readonly activity: Pick<ActivityLog, 'page' | 'onChange'> };
+export type StatusHost = StatusSource & ReportSource & { readonly activity: Pick<ActivityLog, 'page'> };
 
 // The HTTP bodies leave out phrases, which are for the window only. `JSON.stringify` omits undefined fields.
 export const STATUS_CALLS = defineCalls<StatusHost>()({

@@ -7,8 +7,11 @@ import { t } from '../../shared/messages/backups.ts';
 import { finding } from './finding.ts';
 import { freeBytesOf } from './folder.ts';
 import { backupWarning, levelFrom, type StatusSource } from './status.ts';
+import { toIso } from '../../base/engine/outcomes.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
 
 export interface ReportSource extends StatusSource {
+  readonly scope: Pick<Scope, 'clock'>;
   /** `null` without a team, and after this device was removed. */
   network(): NetworkFacts | null;
   /** The peer addresses that the user entered. */
@@ -26,7 +29,7 @@ export async function memberReport(source: ReportSource): Promise<DoctorReport> 
       todo: [t.phrase('findingTodo')],
     }),
   );
-  return reportOf(diagnose(facts, backups), facts, new Date().toISOString());
+  return reportOf(diagnose(facts, backups), facts, toIso(source.scope.clock.wallMs()));
 }
 
 async function memberFacts(source: ReportSource): Promise<DoctorFacts> {

@@ -133,6 +133,8 @@ export default {
       'Eine Kopie in ein anderes Team lässt sich weder fortsetzen noch rückgängig machen, weil ihr Protokoll unlesbar ist oder von einem neueren Ringleaf stammt. Es bleibt in { $path }. Aktualisieren Sie Ringleaf, oder löschen Sie diesen Ordner, wenn Sie ihn nicht brauchen.',
     workingCopyUnreadable:
       'Änderungen an den Dateien in { $path } erreichen das Team nicht, weil ihr Protokoll unlesbar ist oder von einem neueren Ringleaf stammt. Aktualisieren Sie Ringleaf, oder fügen Sie die Dateien erneut hinzu und löschen Sie diesen Ordner.',
+    settingsUnreadable:
+      'Die Einstellungen in { $path } gelten nicht, weil die Datei unlesbar ist oder von einem neueren Ringleaf stammt. Sie bleibt erhalten. Aktualisieren Sie Ringleaf, oder nehmen Sie die Einstellungen erneut vor und löschen Sie diese Datei.',
     hintsFull:
       'Dieses Gerät bewahrt { $size } MiB für nicht erreichbare Geräte auf und nimmt für sie keine weiteren Änderungen anderer an. Was hier geschrieben wird, bleibt trotzdem erhalten. Es hat wieder Platz, sobald eines der Geräte zurück ist oder aus dem Team entfernt wurde.',
     writeTooLarge: 'Das ist zu groß zum Speichern ({ $reason })',

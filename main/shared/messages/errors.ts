@@ -113,6 +113,8 @@ export const t = translator('memberErrors', {
     'A copy to another team cannot be continued or undone, because its record is unreadable or from a newer Ringleaf. It is kept in { $path }. Update Ringleaf, or delete that folder if you do not need it.',
   workingCopyUnreadable:
     'Changes to the files in { $path } do not reach the team, because their record is unreadable or from a newer Ringleaf. Update Ringleaf, or add those files again and delete that folder.',
+  settingsUnreadable:
+    'The settings in { $path } do not apply, because the file is unreadable or from a newer Ringleaf. It is kept. Update Ringleaf, or make those settings again and delete that file.',
   hintsFull:
     "This device keeps { $size } MiB for devices that are away, as much as it may, and takes no more of others' changes for them. What is written here is kept all the same. It has room again once one of them is back, or was removed from the team.",
 

@@ -19,14 +19,13 @@ import type {
   Team,
 } from '../../../p2p/index.ts';
 import type { KeptChange, KeptChanges, KeyName } from '../../contract/index.ts';
-import type { Log } from '../../base/runtime/scope.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 
 export interface KeptInit {
   readonly store: Pick<Store, 'hints' | 'meta' | 'commit' | 'counts'>;
   readonly team: Pick<Team, 'nonce'>;
   readonly self: MemberId;
-  readonly log: Log;
 }
 
 const LISTED_MAX = 1_000;
@@ -36,34 +35,25 @@ const PAGE_BYTES = 8 * 1024 * 1024;
 const POLL_MS = 1_000;
 
 export class KeptWrites {
+  readonly #scope: Scope;
   readonly #init: KeptInit;
   readonly #backupOf: ReturnType<typeof storedBackups>;
-  readonly #handlers = new Set<() => void>();
-  readonly #timer = setInterval(() => void this.#poll(), POLL_MS).unref();
   #count = 0;
   /** The number and size of the rows when they were last counted. */
   #counted = '0 0';
   #isPolling = false;
 
-  constructor(init: KeptInit) {
+  constructor(scope: Scope, init: KeptInit) {
+    this.#scope = scope;
     this.#init = init;
     this.#backupOf = storedBackups(init.team);
     void this.#poll();
+    scope.every(POLL_MS, () => void this.#poll());
   }
 
   /** The number of users' keys with kept changes. It may be a second old. */
   get count(): number {
     return this.#count;
-  }
-
-  /** Subscribes to changes of `count`. Returns a function that unsubscribes. */
-  onChange(handler: () => void): () => void {
-    this.#handlers.add(handler);
-    return () => void this.#handlers.delete(handler);
-  }
-
-  stop(): void {
-    clearInterval(this.#timer);
   }
 
   async list(): Promise<KeptChanges> {
@@ -118,19 +108,22 @@ export class KeptWrites {
   }
 
   async #poll(): Promise<void> {
-    const { store, self, log } = this.#init;
+    const { store, self } = this.#init;
     const { hints, hintBytes } = store.counts();
     const rows = `${hints.get(self) ?? 0} ${hintBytes.get(self) ?? 0}`;
     if (rows === this.#counted || this.#isPolling) return;
-    [this.#counted, this.#isPolling] = [rows, true];
-    await this.list().catch((error: unknown) => log('warn', 'The kept changes could not be counted.', { err: error }));
+    this.#counted = rows;
+    this.#isPolling = true;
+    await this.list().catch((error: unknown) =>
+      this.#scope.log('warn', 'The kept changes could not be counted.', { err: error }),
+    );
     this.#isPolling = false;
   }
 
   #publish(count: number): void {
     if (count === this.#count) return;
     this.#count = count;
-    for (const handler of this.#handlers) handler();
+    this.#scope.emit({ type: 'members' });
   }
 }
 

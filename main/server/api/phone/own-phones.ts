@@ -7,7 +7,7 @@ import type { Dispatch } from '../dispatch.ts';
 import type { PhoneRegistry } from '../../../contract/index.ts';
 import type { Dismissal } from '../socket/socket.ts';
 import type { ServeFile } from '../http/static-files.ts';
-import type { Log } from '../../../base/runtime/scope.ts';
+import type { Scope } from '../../../base/runtime/scope.ts';
 import { stablePort } from '../../../base/device/listen-ports.ts';
 import { type PhoneServer, type Entered, NO_KEY, startPhoneServer, type PhoneKey } from './phone-server.ts';
 import { lanHosts } from './lan-hosts.ts';
@@ -15,15 +15,14 @@ import { phoneDispatch } from './phone-dispatch.ts';
 import { CODE_LIVES_MS, KEY_IDLE_MS, PhoneKeys, phonesForm } from './phone-keys.ts';
 import { t } from '../../../shared/messages/errors.ts';
 import { SerialQueue } from '../../../shared/serial-queue.ts';
+import type { Cancel } from '../../../base/runtime/clock.ts';
+import { openSettings, type SettingsFile } from '../../../base/device/settings-file.ts';
+import { messageOf } from '../../../shared/message-of.ts';
 
 export interface OwnPhonesInit {
-  /** The saved file's contents. */
-  readonly kept: Uint8Array | undefined;
-  readonly keep: (bytes: Uint8Array) => Promise<void>;
+  readonly file: SettingsFile<SavedPhones>;
   /** The address to listen on. Defaults to this computer's LAN address. */
   readonly at: Place | undefined;
-  readonly log: Log;
-  readonly now?: () => number;
 }
 
 export interface Served {
@@ -56,15 +55,21 @@ const form = v.object({
   phones: phonesForm,
 });
 
+export type SavedPhones = v.InferOutput<typeof form>;
+
+/** Opens the list of authorized phones and their key hashes. */
+export function openPhonesFile(dataDir: string): Promise<SettingsFile<SavedPhones>> {
+  return openSettings(dataDir, 'phones.json', form);
+}
+
+/** Emits `phones` when a phone is added, removed, connected or disconnected. */
 export class OwnPhones implements PhoneRegistry {
+  readonly #scope: Scope;
   readonly #init: OwnPhonesInit;
-  readonly #now: () => number;
   readonly #keys: PhoneKeys;
-  readonly #handlers = new Set<() => void>();
   /** The open pages, by phone id. */
   readonly #open = new Map<string, ReadonlySet<End>>();
   #served: Served | undefined;
-  #stopEvents: () => void = () => undefined;
   /** The team that the keys are valid for. */
   #teamId: string | null;
   #place: Place | null;
@@ -74,16 +79,15 @@ export class OwnPhones implements PhoneRegistry {
   #keptAt = 0;
   /** False while there are unsaved changes. */
   #isKept = true;
-  #isStopped = false;
   /** Serializes changes to the server and the file. */
   readonly #queue = new SerialQueue();
-  #timer: NodeJS.Timeout | undefined;
+  #cancelRetry: Cancel | undefined;
 
-  constructor(init: OwnPhonesInit) {
-    const { teamId, place, phones } = keptIn(init.kept);
+  constructor(scope: Scope, init: OwnPhonesInit) {
+    const { teamId = null, place = null, phones = [] } = init.file.value ?? {};
+    this.#scope = scope;
     this.#init = init;
-    this.#now = init.now ?? Date.now;
-    this.#keys = new PhoneKeys(phones, this.#now);
+    this.#keys = new PhoneKeys(phones, () => scope.clock.wallMs());
     this.#teamId = teamId;
     this.#place = place;
   }
@@ -91,7 +95,8 @@ export class OwnPhones implements PhoneRegistry {
   /** Starts the server if there are phones. */
   async begin(served: Served): Promise<void> {
     this.#served = served;
-    this.#stopEvents = served.dispatch.onTeam(() => this.#onTeamChanged());
+    this.#scope.onStop(() => this.#stop());
+    this.#scope.onStop(served.dispatch.onTeam(() => this.#onTeamChanged()));
     this.#onTeamChanged();
     await this.#settle();
   }
@@ -100,7 +105,7 @@ export class OwnPhones implements PhoneRegistry {
     const iso = (ms: number): string => new Date(ms).toISOString();
     const phones = this.#keys.phones.map(({ phoneId, name, madeAt, seenAt, readOnly }): PhoneInfo => {
       const isHere = this.#open.has(phoneId);
-      const seen = isHere ? this.#now() : seenAt;
+      const seen = isHere ? this.#scope.clock.wallMs() : seenAt;
       return {
         phoneId,
         name,
@@ -121,16 +126,17 @@ export class OwnPhones implements PhoneRegistry {
       expiresAt: iso(expiresAt),
     }));
     const hosts = this.#hosts();
-    const door = this.#server;
+    const server = this.#server;
     // A listening socket stays open after its address disappears.
-    const trouble = door !== undefined && !hosts.includes(door.host) ? elsewhereWords(door.host) : this.#listenError;
-    return { address: door?.address ?? null, trouble, hosts, phones: [...expected, ...phones] };
+    const trouble =
+      server !== undefined && !hosts.includes(server.host) ? elsewhereWords(server.host) : this.#listenError;
+    return { address: server?.address ?? null, trouble, hosts, phones: [...expected, ...phones] };
   }
 
   async add({ name, host, readOnly }: PhoneChoice): Promise<NewPhone> {
     if (this.#served?.teamId() === undefined) throw noTeam();
     if (this.#keys.isFull) throw new ApiError('OVERLOADED', t.phrase('tooManyPhones'));
-    const door = await this.#queue
+    const server = await this.#queue
       .run(() => this.#openAt(this.#choose(host)))
       .catch((error: unknown) => {
         // Return to the previous address for the existing phones.
@@ -138,9 +144,9 @@ export class OwnPhones implements PhoneRegistry {
         throw error;
       });
     const { phoneId, code, expiresAt } = this.#keys.expect(name, readOnly);
-    setTimeout(() => void this.#settle().then(() => this.#notify()), CODE_LIVES_MS + 1).unref();
+    this.#scope.after(CODE_LIVES_MS + 1, () => void this.#settle().then(() => this.#notify()));
     this.#notify();
-    return { phoneId, url: `${door.address}/#phone=${code}`, expiresAt: new Date(expiresAt).toISOString() };
+    return { phoneId, url: `${server.address}/#phone=${code}`, expiresAt: new Date(expiresAt).toISOString() };
   }
 
   async setReadOnly(phoneId: string, readOnly: boolean): Promise<Phones> {
@@ -149,7 +155,7 @@ export class OwnPhones implements PhoneRegistry {
     try {
       await this.#keep();
     } catch (error) {
-      this.#init.log('error', 'The setting of a phone could not be saved.', { err: error });
+      this.#scope.log('error', 'The setting of a phone could not be saved.', { err: error });
       throw new ApiError('STORE_READ_ONLY', t.phrase('phoneChangeNotSaved'));
     }
     return this.list();
@@ -163,26 +169,18 @@ export class OwnPhones implements PhoneRegistry {
     try {
       await this.#keep();
     } catch (error) {
-      this.#init.log('error', 'The key of a phone could not be taken off the disk.', { err: error });
+      this.#scope.log('error', 'The key of a phone could not be taken off the disk.', { err: error });
       throw new ApiError('STORE_READ_ONLY', t.phrase('phoneRemovalNotSaved'));
     }
     await this.#settle();
     return this.list();
   }
 
-  onChange(handler: () => void): () => void {
-    this.#handlers.add(handler);
-    return () => void this.#handlers.delete(handler);
-  }
-
-  async stop(): Promise<void> {
-    this.#isStopped = true;
-    this.#stopEvents();
-    clearTimeout(this.#timer);
+  async #stop(): Promise<void> {
     for (const phoneId of this.#open.keys()) this.#keys.see(phoneId);
     if (this.#keys.phones.length > 0 || !this.#isKept)
       await this.#keep().catch((error: unknown) =>
-        this.#init.log('warn', 'The phones could not be kept.', { err: error }),
+        this.#scope.log('warn', 'The phones could not be kept.', { err: error }),
       );
     await this.#queue.run(() => this.#close());
   }
@@ -197,7 +195,7 @@ export class OwnPhones implements PhoneRegistry {
     this.#keys.clear();
     if (hadPhones)
       void this.#keep().catch((error: unknown) =>
-        this.#init.log('error', 'The keys of phones could not be taken off the disk.', { err: error }),
+        this.#scope.log('error', 'The keys of phones could not be taken off the disk.', { err: error }),
       );
     void this.#settle();
     this.#notify();
@@ -205,14 +203,14 @@ export class OwnPhones implements PhoneRegistry {
 
   #settle(): Promise<void> {
     return this.#queue.run(async () => {
-      const isWanted = !this.#isStopped && this.#keys.phones.length + this.#keys.expected.length > 0;
+      const isWanted = !this.#scope.signal.aborted && this.#keys.phones.length + this.#keys.expected.length > 0;
       if (!isWanted) return this.#close();
       if (this.#server !== undefined) return;
-      clearTimeout(this.#timer);
+      this.#cancelRetry?.();
       try {
         await this.#openAt(this.#init.at?.host ?? this.#place?.host ?? this.#choose(undefined));
       } catch {
-        this.#timer = setTimeout(() => void this.#settle(), RETRY_MS).unref();
+        this.#cancelRetry = this.#scope.after(RETRY_MS, () => void this.#settle());
       }
     });
   }
@@ -240,13 +238,15 @@ export class OwnPhones implements PhoneRegistry {
   async #openAt(host: string): Promise<PhoneServer> {
     if (this.#server?.host === host) return this.#server;
     if (this.#server !== undefined) await this.#close();
-    const { at, log } = this.#init;
+    const { at } = this.#init;
+    const { clock, log } = this.#scope;
     const served = this.#served;
-    if (served === undefined || this.#isStopped) throw noTeam();
+    if (served === undefined || this.#scope.signal.aborted) throw noTeam();
     const listenAt = (port: number): Promise<PhoneServer> =>
       startPhoneServer({
         host,
         port,
+        clock,
         serveFile: served.serveFile,
         redeem: (code) => this.#redeem(code),
         enter: (key) => this.#enter(key, served.dispatch),
@@ -254,16 +254,17 @@ export class OwnPhones implements PhoneRegistry {
       });
     try {
       // Reuse the previous port, which is part of the URL that phones have saved.
-      const door =
+      const server =
         at !== undefined && at.port !== 0
           ? await listenAt(at.port)
           : await listenAt(await stablePort(host, this.#place?.port));
-      [this.#server, this.#listenError] = [door, null];
-      this.#place = { host, port: door.port };
+      this.#server = server;
+      this.#listenError = null;
+      this.#place = { host, port: server.port };
       this.#notify();
-      return door;
+      return server;
     } catch (error) {
-      const why = error instanceof Error ? error.message : String(error);
+      const why = messageOf(error);
       const isElsewhere = error instanceof Error && 'code' in error && error.code === 'EADDRNOTAVAIL';
       const trouble = isElsewhere ? elsewhereWords(host) : `Phones cannot come in at ${host}: ${why}`;
       if (trouble !== this.#listenError) {
@@ -276,16 +277,17 @@ export class OwnPhones implements PhoneRegistry {
   }
 
   async #close(): Promise<void> {
-    const door = this.#server;
-    [this.#server, this.#listenError] = [undefined, null];
-    await door?.stop();
+    const server = this.#server;
+    this.#server = undefined;
+    this.#listenError = null;
+    await server?.stop();
   }
 
   #redeem(code: string): PhoneKey | undefined {
     const key = this.#keys.redeem(code);
     if (key === undefined) return undefined;
     this.#keep().catch((error: unknown) =>
-      this.#init.log('warn', 'The key of a phone lasts until the next start: the disk did not keep it.', {
+      this.#scope.log('warn', 'The key of a phone lasts until the next start: the disk did not keep it.', {
         err: error,
       }),
     );
@@ -339,39 +341,24 @@ export class OwnPhones implements PhoneRegistry {
   }
 
   #keepAfter(ms: number): void {
-    if (this.#now() - this.#keptAt < ms || this.#isStopped) return;
-    this.#keep().catch((error: unknown) => this.#init.log('warn', 'The phones could not be kept.', { err: error }));
+    if (this.#scope.clock.wallMs() - this.#keptAt < ms || this.#scope.signal.aborted) return;
+    this.#keep().catch((error: unknown) => this.#scope.log('warn', 'The phones could not be kept.', { err: error }));
   }
 
   #keep(): Promise<void> {
     return this.#queue.run(async () => {
-      [this.#keptAt, this.#isKept] = [this.#now(), false];
-      const kept: v.InferOutput<typeof form> = {
-        teamId: this.#teamId,
-        place: this.#place,
-        phones: [...this.#keys.phones],
-      };
-      await this.#init.keep(Buffer.from(`${JSON.stringify(kept)}\n`));
+      this.#keptAt = this.#scope.clock.wallMs();
+      this.#isKept = false;
+      await this.#init.file.write({ teamId: this.#teamId, place: this.#place, phones: [...this.#keys.phones] });
       this.#isKept = true;
     });
   }
 
   #notify(): void {
-    for (const handler of this.#handlers) handler();
+    this.#scope.emit({ type: 'phones' });
   }
 }
 
 function elsewhereWords(host: string): string {
   return `Phones come in at ${host}, which is not an address of this computer now. They find it again once it is back in that network.`;
-}
-
-/** An unreadable file loses the keys, but does not prevent startup. */
-function keptIn(bytes: Uint8Array | undefined): v.InferOutput<typeof form> {
-  const none = { teamId: null, place: null, phones: [] };
-  if (bytes === undefined) return none;
-  try {
-    return v.parse(form, JSON.parse(Buffer.from(bytes).toString('utf8')));
-  } catch {
-    return none;
-  }
 }

@@ -127,7 +127,8 @@ export class PhoneKeys {
   }
 
   clear(): void {
-    [this.#phones, this.#expected] = [[], []];
+    this.#phones = [];
+    this.#expected = [];
   }
 
   #isListed(phoneId: string): boolean {

@@ -12,6 +12,7 @@ import { bracketed, openListener } from '../http/listener.ts';
 import { createSocketEndpoint, type Admission, type Dismissal } from '../socket/socket.ts';
 import type { ServeFile } from '../http/static-files.ts';
 import { KEY_IDLE_MS } from './phone-keys.ts';
+import type { Clock } from '../../../base/runtime/clock.ts';
 
 export interface PhoneServer {
   readonly host: string;
@@ -27,6 +28,7 @@ export interface PhoneKey {
 }
 
 export interface PhoneServerInit {
+  readonly clock: Clock;
   readonly host: string;
   /** Pass 0 to let the system choose a port. */
   readonly port: number;
@@ -58,12 +60,13 @@ const codeBody = v.strictObject({ code: v.pipe(v.string(), v.maxLength(64)) });
 export async function startPhoneServer({
   host,
   port: wanted,
+  clock,
   serveFile,
   redeem,
   enter,
   onUnexpected,
 }: PhoneServerInit): Promise<PhoneServer> {
-  const tries = new WrongTries(() => performance.now());
+  const tries = new WrongTries(() => clock.nowMs());
   /** @throws ApiError `OVERLOADED`. */
   const inTries = <T>(
     { socket: { remoteAddress = '' } }: IncomingMessage,

@@ -17,7 +17,7 @@ function fixture() {
         if (one.kind === 'meta') one.bytes === undefined ? rows.delete(one.name) : rows.set(one.name, one.bytes);
     },
   } as unknown as Store;
-  const open = (): Invites => new Invites(store, () => wallMs);
+  const open = (): Invites => new Invites(store, { wallMs: () => wallMs });
   return {
     invites: open(),
     reopen: open,

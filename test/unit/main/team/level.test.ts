@@ -4,6 +4,7 @@ import type { MemberSnapshot } from '../../../../main/base/engine/engine.ts';
 import { toBucket } from '../../../../main/base/formats/names.ts';
 import { TeamLevel, type LevelInit } from '../../../../main/team/level.ts';
 import { DEFAULT_SETTINGS, type MemberStatus } from '../../../../p2p/index.ts';
+import { testScope } from '../../../virtual-time.ts';
 
 /** Members that share their bucket settings at once. */
 function teamOf(statuses: Record<string, MemberStatus>) {
@@ -20,7 +21,8 @@ function teamOf(statuses: Record<string, MemberStatus>) {
     members: () =>
       Object.entries(statuses).map(([member, status]) => ({ record: { member, status } }) as MemberSnapshot),
   };
-  const at = (self: string, own = 1, team = 'ab12'): TeamLevel => new TeamLevel({ engine, team, self, own });
+  const at = (self: string, own = 1, team = 'ab12'): TeamLevel =>
+    new TeamLevel(testScope(), { engine, team, self, own });
   return { markers, disk, at };
 }
 

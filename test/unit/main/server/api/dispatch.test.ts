@@ -8,11 +8,12 @@ import { ActivityLog } from '../../../../../main/server/status/activity.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { StoreReadOnlyError, type Command, type Notice, type Outcome } from '../../../../../p2p/index.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
+import { VirtualClock } from '../../../../virtual-time.ts';
 
 /** A member whose engine returns the given outcomes and records its commands. */
 function fakeMember(answer: (command: Command) => Outcome) {
   const asked: Command[] = [];
-  const handlers = new Set<() => void>();
+  const handlers = new Set<(event: ApiEvent) => void>();
   const listeners = new Set<(notice: Notice) => void>();
   const state = { inTeam: true };
   const engine = {
@@ -30,20 +31,20 @@ function fakeMember(answer: (command: Command) => Outcome) {
     nameOf: (member: string) => (member === 'm1' ? 'Front desk' : ''),
     personOf: (member: string) => (member === 'm1' ? 'Ada' : undefined),
   } as unknown as Engine;
-  const activity = new ActivityLog(() => 0);
+  const clock = new VirtualClock();
+  const activity = new ActivityLog(clock, () => handlers.forEach((handler) => handler({ type: 'activity' })));
   const backend = {
     memberId: 'm1',
     engine: () => (state.inTeam ? engine : undefined),
     metrics: { observeCall: () => undefined },
     activity,
-    onEvent: () => () => undefined,
-    phones: { onChange: () => () => undefined },
-    onTeam: (handler: () => void) => {
+    scope: { clock },
+    onEvent: (handler: (event: ApiEvent) => void) => {
       handlers.add(handler);
       return () => handlers.delete(handler);
     },
   } as unknown as Backend;
-  return { dispatch: createDispatch(backend), asked, state, handlers, listeners, activity };
+  return { dispatch: createDispatch(backend), asked, state, handlers, listeners, activity, clock };
 }
 
 const written: Outcome = {
@@ -167,7 +168,7 @@ test('a subscriber from before joining receives later events', () => {
   const events: ApiEvent[] = [];
   const stop = member.dispatch.onEvent((event) => events.push(event));
   member.state.inTeam = true;
-  for (const handler of member.handlers) handler();
+  for (const handler of member.handlers) handler({ type: 'team' });
   for (const listener of member.listeners)
     listener({ kind: 'put', bucket: 'b', key: 'k', context: () => 'c', by: 'm1', writtenAt: 0 });
   assert.deepEqual(
@@ -179,7 +180,7 @@ test('a subscriber from before joining receives later events', () => {
 });
 
 test('activity is paged by revision, and subscribers are notified', async () => {
-  const { dispatch, activity, state } = fakeMember(() => written);
+  const { dispatch, activity, state, clock } = fakeMember(() => written);
   const events: ApiEvent[] = [];
   const stop = dispatch.onEvent((event) => events.push(event));
   for (const key of ['a', 'b'])
@@ -188,11 +189,11 @@ test('activity is paged by revision, and subscribers are notified', async () => 
   assert.deepEqual([entries.map((entry) => 'key' in entry && entry.key), latest], [['b'], 2]);
   for (const params of [{ after: -1 }, { limit: 0 }, { limit: 1_001 }, { since: 1 }])
     await assert.rejects(dispatch.call('activity', params), { code: 'BAD_REQUEST' });
-  await new Promise((resolve) => setTimeout(resolve, 700));
+  await clock.advance(700);
   assert.deepEqual(events, [{ type: 'activity' }]);
   stop();
   activity.notice({ kind: 'put', bucket: 'b', key: 'c', context: () => '', by: 'm1', writtenAt: 0 });
-  await new Promise((resolve) => setTimeout(resolve, 700));
+  await clock.advance(700);
   assert.equal(events.length, 1);
   state.inTeam = false;
   await assert.rejects(dispatch.call('activity', {}), { code: 'NO_TEAM' });

@@ -5,6 +5,7 @@ import type { Identity } from '../../../../../main/base/engine/engine.ts';
 import { PairingHost } from '../../../../../main/team/pairing-host.ts';
 import { PairingGuest, type PairingGuestInit } from '../../../../../main/team/pairing-guest.ts';
 import type { PairingApprover, PairingEnd } from '../../../../../p2p/libp2p/joining/pairing.ts';
+import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 
 const ANNA = { member: 'anna', team: 'Orchard', person: 'Anna Berg', addresses: [] };
 const BEN = { member: 'ben', name: 'Workshop', person: '', digest: new Uint8Array(32) };
@@ -12,7 +13,7 @@ const BEN = { member: 'ben', name: 'Workshop', person: '', digest: new Uint8Arra
 async function openedDoor() {
   let desk: PairingApprover | undefined;
   let isServed = false;
-  const pairingHost = new PairingHost({
+  const pairingHost = new PairingHost(testScope(), {
     host: async () => ({
       acceptPairing: async (_, served) => {
         [desk, isServed] = [served, true];
@@ -21,8 +22,6 @@ async function openedDoor() {
     }),
     offer: () => ANNA,
     inviteFor: async (joiner) => `for ${joiner}`,
-    log: () => undefined,
-    onChange: () => undefined,
   });
   const { openUntil } = await pairingHost.open(60_000);
   assert.notEqual(openUntil, null);
@@ -76,7 +75,8 @@ test('SC-163 a request begun before pairing stopped is not shown', async () => {
 
 function guestAt(end: PairingEnd, over: Partial<PairingGuestInit> = {}, inviter = 'anna') {
   const joined: unknown[] = [];
-  const pairingGuest = new PairingGuest({
+  const clock = new VirtualClock();
+  const pairingGuest = new PairingGuest(testScope(clock), {
     parts: {
       searchNeighbours: () => ({ all: [ANNA], stop: () => undefined }),
       askToBeLetIn: async ({ onCompare }) => {
@@ -92,34 +92,28 @@ function guestAt(end: PairingEnd, over: Partial<PairingGuestInit> = {}, inviter 
       return { teamId: 't', name: 'Orchard', partitions: 8 };
     },
     mdns: true,
-    log: () => undefined,
-    pause: async () => undefined,
     ...over,
   });
   pairingGuest.poll();
-  return { pairingGuest, joined };
+  return { pairingGuest, joined, clock };
 }
 
 const settled = (): Promise<unknown> => new Promise((resolve) => setImmediate(resolve));
 const INVITED = { kind: 'invited', invite: 'link' } as const;
 
 test('an admitted device joins after showing the words long enough', async () => {
-  const shown = Promise.withResolvers<void>();
-  const { pairingGuest, joined } = guestAt(INVITED, { pause: () => shown.promise });
+  const { pairingGuest, joined, clock } = guestAt(INVITED);
   const { asked } = await pairingGuest.ask('anna', undefined);
   assert.deepEqual([asked?.state, asked?.words.length], ['comparing', 6]);
-  await settled();
+  await clock.advance(4_999);
   assert.deepEqual(joined, [], 'somebody may still be reading');
-  shown.resolve();
-  await settled();
+  await clock.advance(1);
   assert.deepEqual(joined, [{ invite: 'link' }]);
-  pairingGuest.stop();
 });
 
 test('a device that compares the words joins once both users confirm', async () => {
   const letIn = Promise.withResolvers<PairingEnd>();
   const { pairingGuest, joined } = guestAt(INVITED, {
-    pause: () => assert.fail('a person needs no time limit'),
     parts: {
       searchNeighbours: () => ({ all: [ANNA], stop: () => undefined }),
       askToBeLetIn: ({ onCompare }) => {
@@ -140,7 +134,6 @@ test('a device that compares the words joins once both users confirm', async () 
   assert.equal(pairingGuest.confirm().asked?.toConfirm, false);
   await settled();
   assert.deepEqual(joined, [{ invite: 'link' }]);
-  pairingGuest.stop();
 });
 
 test('words are confirmed no sooner than they are shown', async () => {
@@ -165,18 +158,14 @@ test('words are confirmed no sooner than they are shown', async () => {
   pairingGuest.confirm();
   await settled();
   assert.deepEqual(joined, [{ invite: 'link' }]);
-  pairingGuest.stop();
 });
 
 test('a cancelled request does not join', async () => {
-  const pause: PairingGuestInit['pause'] = (_, signal) =>
-    new Promise((_resolve, reject) => signal.addEventListener('abort', () => reject(new Error('over'))));
-  const { pairingGuest, joined } = guestAt(INVITED, { pause });
+  const { pairingGuest, joined, clock } = guestAt(INVITED);
   await pairingGuest.ask('anna', undefined);
   assert.equal(pairingGuest.stopAsking().asked, null);
-  await settled();
+  await clock.advance(6_000);
   assert.deepEqual([joined, pairingGuest.poll().asked], [[], null]);
-  pairingGuest.stop();
 });
 
 test('an invalid or foreign invite is reported and not used', async () => {
@@ -192,9 +181,7 @@ test('an invalid or foreign invite is reported and not used', async () => {
     const { asked } = pairingGuest.poll();
     assert.deepEqual([asked?.state, joined], ['failed', []]);
     assert.match(asked?.message ?? '', words);
-    pairingGuest.stop();
   }
   const { pairingGuest } = guestAt(INVITED);
   await assert.rejects(pairingGuest.ask('eve', undefined), { code: 'NOT_FOUND' });
-  pairingGuest.stop();
 });

@@ -6,21 +6,30 @@ import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { ActivityFile } from '../../../../../main/server/status/activity-file.ts';
 import { ActivityLog } from '../../../../../main/server/status/activity.ts';
-import { until } from '../../../p2p/libp2p/harness.ts';
+import { testScope, VirtualClock } from '../../../../virtual-time.ts';
+import { soon } from '../../../../cluster/member-harness.ts';
 
 async function setUp(t: TestContext) {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-activity-'));
   t.after(() => rm(dir, { recursive: true, force: true }));
+  const clock = new VirtualClock();
   const start = async (team = 'shed') => {
-    const log = new ActivityLog(Date.now);
-    const file = new ActivityFile(dir, log, () => undefined, 10);
+    const scope = testScope(clock);
+    const log = new ActivityLog(clock, () => file.saveSoon());
+    const file = new ActivityFile(scope, dir, log);
     await file.open(team);
     const put = (key: string): void =>
       log.notice({ kind: 'put', bucket: 'b', key, context: () => '', by: 'ada', writtenAt: 0 });
     const entries = (after = 0) => log.page({ after, limit: 1_000 }).entries;
-    return { log, file, put, entries, keys: () => entries().map((entry) => ('key' in entry ? entry.key : entry.kind)) };
+    return {
+      log,
+      scope,
+      put,
+      entries,
+      keys: () => entries().map((entry) => ('key' in entry ? entry.key : entry.kind)),
+    };
   };
-  return { path: join(dir, 'activity.json'), start };
+  return { path: join(dir, 'activity.json'), start, clock };
 }
 
 test('entries survive a restart, with their order and bounds', async (t) => {
@@ -28,7 +37,7 @@ test('entries survive a restart, with their order and bounds', async (t) => {
   const first = await start();
   first.log.trace({ kind: 'liveness', member: 'ben', from: 'alive', to: 'down', reason: '' });
   for (let index = 0; index < 400; index += 1) first.put(`k${index}`);
-  await first.file.close();
+  await first.scope.stop();
 
   const second = await start();
   assert.deepEqual(second.entries(), first.entries());
@@ -36,15 +45,16 @@ test('entries survive a restart, with their order and bounds', async (t) => {
   assert.equal(second.entries(first.log.revision).length, 1);
   const keys = second.keys();
   assert.deepEqual([keys.length, keys[0], ...keys.slice(-2)], [301, 'new', 'k101', 'away']);
-  await second.file.close();
+  await second.scope.stop();
   assert.deepEqual((await start('another team')).entries(), []);
 });
 
 test('entries are saved in the background, without a shutdown', async (t) => {
-  const { path, start } = await setUp(t);
+  const { path, start, clock } = await setUp(t);
   (await start()).put('k');
   assert.equal(existsSync(path), false);
-  await until(() => existsSync(path), 'the list is saved');
+  await clock.advance(6_000);
+  await soon(async () => assert.ok(existsSync(path), 'the list is saved'));
   assert.deepEqual((await start()).keys(), ['k']);
 });
 
@@ -52,7 +62,7 @@ test('damaged files, damaged entries and unknown kinds are skipped', async (t) =
   const { path, start } = await setUp(t);
   const first = await start();
   for (const key of ['a', 'b', 'c']) first.put(key);
-  await first.file.close();
+  await first.scope.stop();
   const text = await readFile(path, 'utf8');
   await writeFile(path, text.replace('"put"', '"later"').replace('"key":"a"', '"key":7'));
   assert.deepEqual((await start()).keys(), ['b']);
@@ -69,6 +79,6 @@ test('a list that cannot be saved stays in memory', async (t) => {
   await mkdir(path);
   const member = await start();
   member.put('k');
-  await member.file.close();
+  await member.scope.stop();
   assert.deepEqual(member.keys(), ['k']);
 });

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { setTimeout as delay } from 'node:timers/promises';
 import type { ActivityEntry } from '../../../../../main/contract/index.ts';
 import { ActivityLog } from '../../../../../main/server/status/activity.ts';
 import type { Liveness, MemberStatus } from '../../../../../p2p/index.ts';
+import { VirtualClock } from '../../../../virtual-time.ts';
 
 const MINUTE = 60_000;
 
 function setUp() {
   const clock = { ms: Date.UTC(2026, 0, 1) };
-  const log = new ActivityLog(() => clock.ms);
+  const log = new ActivityLog({ wallMs: () => clock.ms, after: () => () => undefined }, () => undefined);
   log.begin([
     { member: 'ada', status: 'up' },
     { member: 'ben', status: 'up' },
@@ -137,7 +137,7 @@ test('joins and leaves are logged, repeated records are not', () => {
 });
 
 test('members known at startup are not logged', () => {
-  const log = new ActivityLog(() => 0);
+  const log = new ActivityLog(new VirtualClock(), () => undefined);
   log.trace({ kind: 'member', member: 'ada', status: 'up', incarnation: 1 });
   log.begin([{ member: 'ada', status: 'up' }]);
   log.trace({ kind: 'member', member: 'ada', status: 'up', incarnation: 2 });
@@ -185,16 +185,14 @@ test('another team starts an empty list', () => {
   assert.notEqual(after.since, before.since);
 });
 
-test('listeners are notified once for many entries', async () => {
-  const { log, put } = setUp();
-  let told = 0;
-  const stop = log.onChange(() => (told += 1));
-  for (let index = 0; index < 100; index += 1) put(`k${index}`);
-  // The log's timer is unreferenced, so this one keeps the process alive.
-  await delay(700);
-  assert.equal(told, 1);
-  stop();
-  put('one more');
-  await delay(700);
-  assert.equal(told, 1);
+test('many entries are announced once', async () => {
+  const clock = new VirtualClock();
+  let calls = 0;
+  const log = new ActivityLog(clock, () => (calls += 1));
+  for (let index = 0; index < 100; index += 1)
+    log.notice({ kind: 'put', bucket: 'b', key: `k${index}`, context: () => '', by: 'ada', writtenAt: 0 });
+  await clock.advance(700);
+  assert.equal(calls, 1);
+  await clock.advance(700);
+  assert.equal(calls, 1);
 });

@@ -6,13 +6,15 @@ import { test } from 'node:test';
 import { KeptWrites, withoutKept } from '../../../../../main/team/access/kept-writes.ts';
 import { KEPT_SETTINGS_ROW, keyRef, MOVES_BUCKET, TEAM_NONCE_BYTES } from '../../../../../p2p/index.ts';
 import { openStore } from '../../../../../storage/index.ts';
+import { testScope } from '../../../../virtual-time.ts';
 
 test('discarding removes all kept rows, and no hint for another member', async (t) => {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-test-'));
   const store = await openStore({ dir });
-  const kept = new KeptWrites({ store, team: { nonce: new Uint8Array(TEAM_NONCE_BYTES) }, self: 'me', log() {} });
+  const scope = testScope();
+  const kept = new KeptWrites(scope, { store, team: { nonce: new Uint8Array(TEAM_NONCE_BYTES) }, self: 'me' });
   t.after(async () => {
-    kept.stop();
+    await scope.stop();
     await store.close();
     await rm(dir, { recursive: true });
   });

@@ -7,30 +7,34 @@ import { WebSocket } from 'ws';
 import type { ApiEvent, CallName } from '../../../../../../main/contract/index.ts';
 import type { Dispatch } from '../../../../../../main/server/api/dispatch.ts';
 import { CODE_LIVES_MS, KEY_IDLE_MS } from '../../../../../../main/server/api/phone/phone-keys.ts';
-import { OwnPhones } from '../../../../../../main/server/api/phone/own-phones.ts';
+import { OwnPhones, type SavedPhones } from '../../../../../../main/server/api/phone/own-phones.ts';
 import { ask, soon } from '../../../../../cluster/member-harness.ts';
 import { TIMEOUT } from '../../../../../patience.ts';
+import { testScope } from '../../../../../virtual-time.ts';
+import { systemClock } from '../../../../../../main/base/runtime/clock.ts';
+import type { Scope } from '../../../../../../main/base/runtime/scope.ts';
 
 class Desk {
   readonly handlers = new Set<(event: ApiEvent) => void>();
   readonly #teamHandlers = new Set<() => void>();
   teamId: string | undefined = 'team-1';
   wallMs = Date.parse('2026-05-04T09:00Z');
-  kept: Uint8Array | undefined;
+  kept: string | undefined;
   isDiskFull = false;
-  readonly #running: OwnPhones[] = [];
+  readonly #running: Scope[] = [];
 
   async start(): Promise<OwnPhones> {
-    const phones = new OwnPhones({
-      kept: this.kept,
-      keep: (bytes) => {
-        if (this.isDiskFull) return Promise.reject(new Error('ENOSPC'));
-        this.kept = bytes;
-        return Promise.resolve();
+    const scope = testScope({ ...systemClock, wallMs: () => this.wallMs });
+    const phones = new OwnPhones(scope, {
+      file: {
+        value: this.kept === undefined ? undefined : (JSON.parse(this.kept) as SavedPhones),
+        unreadable: () => [],
+        write: async (value) => {
+          if (this.isDiskFull) throw new Error('ENOSPC');
+          this.kept = JSON.stringify(value);
+        },
       },
       at: { host: '127.0.0.1', port: 0 },
-      log: () => undefined,
-      now: () => this.wallMs,
     });
     const dispatch = {
       call: (name: CallName) => Promise.resolve({ called: name }),
@@ -46,7 +50,7 @@ class Desk {
     const serveFile = (_segments: readonly string[], response: { end(text: string): void }): Promise<void> =>
       Promise.resolve(response.end('page'));
     await phones.begin({ dispatch, serveFile, teamId: () => this.teamId });
-    this.#running.push(phones);
+    this.#running.push(scope);
     return phones;
   }
 
@@ -56,7 +60,7 @@ class Desk {
   }
 
   async stop(): Promise<void> {
-    await Promise.all(this.#running.map((phones) => phones.stop()));
+    await Promise.all(this.#running.map((scope) => scope.stop()));
   }
 }
 
@@ -177,7 +181,7 @@ test('a revocation that cannot be saved is reported', TIMEOUT, () =>
 test('a key survives restarts, but not 30 idle days or another team', TIMEOUT, () =>
   withDesk(async (desk, phones) => {
     const { port, cookie } = await comeIn(phones);
-    await phones.stop();
+    await desk.stop();
     desk.wallMs += KEY_IDLE_MS - 1;
     const second = await desk.start();
     assert.equal(second.list().address, `http://${hostOf(port)}`, 'where the phone looks for it');
