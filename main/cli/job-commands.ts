@@ -4,7 +4,7 @@ import { CliError, exitCodeOf, type ExitCode } from './exit-codes.ts';
 import { keyNamed, type Invocation } from './invocation.ts';
 import { showName, showState, table } from './table.ts';
 
-const DONE = { move: 'moved', deletion: 'deleted', undeletion: 'undeleted' } as const;
+const DONE: Partial<Record<Job['kind'], string>> = { move: 'moved', deletion: 'deleted', undeletion: 'undeleted' };
 
 export async function mv(call: Invocation): Promise<ExitCode> {
   const from = keyNamed(call);
@@ -27,20 +27,25 @@ export async function jobs(call: Invocation): Promise<ExitCode> {
   const [action] = call.words;
   if (action === 'stop' || action === 'undo')
     return awaitJob(call, await call.api[`${action}Job`]({ id: call.word(1, 'JOB') }));
+  if (action === 'wait') return awaitJob(call, { id: call.word(1, 'JOB') });
   if (action !== undefined) throw new CliError(1, `"${action}" is neither "stop" nor "undo"`);
-  const result = await call.api.jobs({});
-  const rows = result.jobs.map(({ id, kind, state, done, total, failed }) => [
+  const result = await call.api.jobs(call.has('all') ? { all: true } : {});
+  const rows = result.jobs.map(({ id, kind, state, done, total, failed, canUndo }) => [
     id,
     kind,
     showState(state, done, failed),
     `${done}/${total}`,
+    canUndo ? 'yes' : 'no',
   ]);
-  return call.print(result, () => table(['JOB', 'KIND', 'STATE', 'KEYS'], rows));
+  return call.print(result, () => table(['JOB', 'KIND', 'STATE', 'KEYS', 'UNDO'], rows));
 }
 
-async function awaitJob(call: Invocation, { id }: Job): Promise<ExitCode> {
+async function awaitJob(call: Invocation, { id }: Pick<Job, 'id'>): Promise<ExitCode> {
   const job = await call.api.awaitJob({ id });
-  return finish(call, job, `${DONE[job.kind]} ${job.done} of ${job.total}; job ${id}`);
+  const kept = (job.kept ?? 0) > 0 ? `, kept ${job.kept}` : '';
+  const code = finish(call, job, `${DONE[job.kind] ?? job.state} ${job.done} of ${job.total}${kept}; job ${id}`);
+  if (job.error !== undefined) throw new CliError(exitCodeOf(job.error.code), job.error.message);
+  return code;
 }
 
 function finish(call: Invocation, result: Job | MoveReport, summary: string): ExitCode {

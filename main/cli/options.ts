@@ -47,6 +47,7 @@ export const OPTIONS = {
   amounts: { help: 'read a new column of amounts such as 1.249,50 € as money, not as text' },
   respelled: { help: 'a row called 7 is about the record 007, as spreadsheets write such names' },
   reachable: { help: 'export what can be read now, also while few devices are there' },
+  all: { help: 'jobs of every kind' },
   deleted: { help: 'deleted keys too' },
   loose: { help: 'also find the middle and end of a word, other spellings and one slip' },
   folder: { help: 'the keys are prefixes' },

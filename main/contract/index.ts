@@ -14,10 +14,11 @@ import type { FileCalls } from './files.ts';
 import type { HistoryCalls } from './history.ts';
 import type { IdCalls } from './ids.ts';
 import type { FileImportCalls } from './imports.ts';
+import type { Job, JobCalls } from './jobs.ts';
 import type { LinkCalls } from './links.ts';
 import type { LocalCalls } from './local.ts';
 import type { MirrorCalls } from './mirrors.ts';
-import type { Job, MoveCalls } from './moves.ts';
+import type { MoveCalls } from './moves.ts';
 import type { CopyInfo, KeyName, MergingKey, RecordCalls } from './records.ts';
 import type { RelayCalls } from './relay.ts';
 import type { ReminderCalls } from './reminders.ts';
@@ -45,6 +46,7 @@ export type * from './history.ts';
 export type * from './http.ts';
 export type * from './ids.ts';
 export type * from './imports.ts';
+export type * from './jobs.ts';
 export type * from './level.ts';
 export type * from './links.ts';
 export type * from './local.ts';
@@ -73,6 +75,7 @@ export type Calls = RecordCalls &
   ReminderCalls &
   HistoryCalls &
   TrashCalls &
+  JobCalls &
   MoveCalls &
   FileCalls &
   EditingCalls &

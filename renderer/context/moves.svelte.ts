@@ -2,7 +2,7 @@
  * Starts the member's moves and deletions, and does the window's part in them: it saves unsaved typing first, keeps the
  * open note open, and offers an undo.
  */
-import type { ApiEvent, Job, JobRequest, KeyName, MoveItem } from '../../main/contract/index.ts';
+import type { ApiEvent, Job, JobSubject, KeyName, MoveItem } from '../../main/contract/index.ts';
 import { hasCode, readKey } from '../../main/shared/reads.ts';
 import { isSameKey } from '../../main/shared/same-key.ts';
 import { visible } from '../../main/shared/visible.ts';
@@ -72,7 +72,7 @@ export class Moves {
   }
 
   onEvent(event: ApiEvent): void {
-    if (event.type === 'job') this.jobs.update(event.job);
+    if (event.type === 'job' && !('details' in event.job)) this.jobs.update(event.job);
     else if (event.type === 'delete' && this.#isOpen(event) && this.isMoving(event)) void this.#stayOpen(event);
   }
 
@@ -360,8 +360,8 @@ function itemOf({ bucket, key, isFolder }: Movable, to: KeyName): MoveItem {
   };
 }
 
-function sourcesOf(request: JobRequest): readonly Movable[] {
-  if (request.kind === 'undeletion') return [];
+function sourcesOf(request: JobSubject): readonly Movable[] {
+  if (request.kind !== 'move' && request.kind !== 'deletion') return [];
   return request.items.map((item) => {
     const { bucket, key } = 'from' in item ? item.from : item;
     return { bucket, key, isFolder: item.folder === true };

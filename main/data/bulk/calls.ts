@@ -1,19 +1,20 @@
 /** Calls that move, duplicate and delete keys and folders. */
 import * as v from 'valibot';
-import { ApiError, DISK_REFUSES_WRITES } from '../../contract/api-error.ts';
-import type { Job, KeyName } from '../../contract/index.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { KeyName } from '../../contract/index.ts';
 import { defineCalls } from '../../base/engine/call.ts';
 import { isBucketInUse } from '../../base/formats/names.ts';
-import { bucket, flag, hexId, keyName, list, noParams, prefix } from '../../base/formats/schemas.ts';
+import { bucket, flag, keyName, list, prefix } from '../../base/formats/schemas.ts';
 import type { MovePorts } from '../moves/move-log.ts';
 import { keepTitle } from '../moves/trail.ts';
 import { isLive } from '../moves/writes.ts';
 import { t } from '../../shared/messages/errors.ts';
-import type { Jobs } from './jobs.ts';
+import { withoutPaths, withoutPhrases } from '../jobs/calls.ts';
+import type { Bulk } from './bulk.ts';
 import { unusedKey } from './unused-key.ts';
 
-export interface JobsHost {
-  readonly session: { readonly jobs: Jobs; readonly moves: MovePorts };
+export interface BulkHost {
+  readonly session: { readonly bulk: Bulk; readonly moves: MovePorts };
 }
 
 const ITEMS_MAX = 100_000;
@@ -34,9 +35,8 @@ const deletionItem = v.pipe(
   v.strictObject({ ...place.entries, folder: flag }),
   v.check(({ key, folder }) => folder === true || key !== '', EMPTY_KEY),
 );
-const job = v.strictObject({ id: hexId(16) });
 
-export const JOB_CALLS = defineCalls<JobsHost>()({
+export const BULK_CALLS = defineCalls<BulkHost>()({
   move: {
     needs: 'editor',
     params: moveItem,
@@ -46,9 +46,9 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
       summary: 'Move a key or a folder, and wait for the result',
       errors: ['NOT_FOUND', 'KEY_EXISTS', 'HAS_SIBLINGS'],
     },
-    async handle({ session: { jobs } }, item) {
-      const started = await jobs.startMove([item]);
-      const { id, done, relinked, linksIncomplete, failures } = await jobs.resultOf(started.id);
+    async handle({ session: { bulk } }, item) {
+      const started = await bulk.startMove([item]);
+      const { id, done, relinked, linksIncomplete, failures } = await bulk.resultOf(started.id);
       return {
         moved: done,
         relinked,
@@ -69,7 +69,7 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
       body: withoutPhrases,
     },
     phone: withoutPaths,
-    handle: (host, { items }) => host.session.jobs.startMove(items),
+    handle: (host, { items }) => host.session.bulk.startMove(items),
   },
   startDeletion: {
     needs: 'editor',
@@ -82,60 +82,7 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
       body: withoutPhrases,
     },
     phone: withoutPaths,
-    handle: (host, { items }) => host.session.jobs.startDeletion(items),
-  },
-  jobs: {
-    needs: 'reader',
-    params: noParams,
-    http: {
-      method: 'GET',
-      path: '/v1/jobs',
-      summary: 'List the jobs',
-      body: ({ jobs }) => ({ jobs: jobs.map(withoutPhrases) }),
-    },
-    phone: ({ jobs }) => ({ jobs: jobs.map(withoutPaths) }),
-    handle: (host) => ({ jobs: host.session.jobs.all() }),
-  },
-  awaitJob: {
-    needs: 'reader',
-    params: job,
-    http: {
-      method: 'GET',
-      path: '/v1/jobs/:id/result',
-      summary: 'Wait for a job to end',
-      errors: ['NOT_FOUND'],
-      body: withoutPhrases,
-    },
-    handle: (host, { id }) => host.session.jobs.ended(id),
-  },
-  stopJob: {
-    needs: 'editor',
-    params: job,
-    http: {
-      method: 'POST',
-      path: '/v1/jobs/:id/stop',
-      summary: 'Stop a job',
-      errors: ['NOT_FOUND'],
-      query: {},
-      body: withoutPhrases,
-    },
-    phone: withoutPaths,
-    handle: (host, { id }) => host.session.jobs.stop(id),
-  },
-  undoJob: {
-    needs: 'editor',
-    params: job,
-    http: {
-      method: 'POST',
-      path: '/v1/jobs/:id/undo',
-      summary: 'Revert a job',
-      isBulk: true,
-      errors: ['NOT_FOUND', 'KEY_EXISTS', 'CHANGED_MEANWHILE'],
-      query: {},
-      body: withoutPhrases,
-    },
-    phone: withoutPaths,
-    handle: (host, { id }) => host.session.jobs.undo(id),
+    handle: (host, { items }) => host.session.bulk.startDeletion(items),
   },
   duplicate: {
     needs: 'editor',
@@ -166,20 +113,6 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
     },
   },
 });
-
-/** Phrases are for the window only. */
-function withoutPhrases(whole: Job): Job {
-  return { ...whole, failures: whole.failures.map(({ phrase: _, ...failure }) => failure) };
-}
-
-/** Removes the file paths from a job's disk errors, for a phone. */
-export function withoutPaths(whole: Job): Job {
-  const failures = whole.failures.map((failure) => {
-    const { bucket, key, code } = failure;
-    return code === 'STORE_READ_ONLY' ? { bucket, key, code, message: DISK_REFUSES_WRITES } : failure;
-  });
-  return { ...whole, failures };
-}
 
 async function duplicate(ports: MovePorts, name: KeyName): Promise<KeyName> {
   const [original, ...others] = (await ports.keys.read(name)).siblings.filter(isLive);

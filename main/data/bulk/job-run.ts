@@ -1,29 +1,27 @@
-/** Runs one job: its steps, several at a time, and then the rewriting of links. */
-import { setTimeout as sleep } from 'node:timers/promises';
-import { carry, planCarry, type CarryPlan, type Moved } from '../columns/carry.ts';
+/** Runs one move or deletion: its steps, several at a time, and then the rewriting of links. */
+import { dirname, join } from 'node:path';
+import { carry, planCarry, type Moved } from '../columns/carry.ts';
 import type { SchemaEngine } from '../columns/schemas.ts';
 import { ApiError, errorBody, fromDiskError } from '../../contract/api-error.ts';
-import type { Job, JobFailure, MoveItem } from '../../contract/index.ts';
-import type { Log } from '../../base/runtime/scope.ts';
+import type { JobFailure, MoveItem } from '../../contract/index.ts';
+import { HISTORY_KEYS, UNSIZED_KEYS } from '../../base/engine/groups.ts';
+import { type Job, STOPPED } from '../../base/runtime/job.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
 import type { IdEngine } from '../ids/registry.ts';
 import type { Links } from '../links/links.ts';
 import type { MovePorts } from '../moves/move-log.ts';
+import { UndoJournal } from '../undo/journal.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
-import { idOf } from '../../shared/links/resolve.ts';
 import { hasCode } from '../../shared/reads.ts';
-import type { JobRecord, JobStep, Journal } from './journal.ts';
-import { relink, runStep } from './key-steps.ts';
-import { HISTORY_KEYS, UNSIZED_KEYS } from '../../base/engine/groups.ts';
+import { keyId } from '../../shared/same-key.ts';
+import { findStep, relink, runStep, type StepContext } from './key-steps.ts';
+import { type BulkPlan, type BulkState, type JobStep, planFile } from './plan.ts';
 
 export interface RunInit {
+  readonly scope: Scope;
   readonly engine: IdEngine & SchemaEngine;
   readonly ports: MovePorts;
   readonly links: Pick<Links, 'planRelink'>;
-  readonly journal: Pick<Journal, 'save' | 'remove'>;
-  readonly log: Log;
-  /** Aborted when the member stops. The job then stays in the journal. */
-  readonly closing: AbortSignal;
-  readonly onChange: (run: JobRun) => void;
 }
 
 const FAILURES_MAX = 1_000;
@@ -31,48 +29,27 @@ const FAILURES_MAX = 1_000;
 const RETRY_MS: readonly number[] = [2_000, 5_000, 15_000, 30_000];
 
 export class JobRun {
-  readonly record: JobRecord;
-  /** The steps that succeeded, in the order in which they did, each with the step that reverts it. */
-  readonly done = new Map<JobStep, JobStep>();
-  /** Never rejects. */
-  readonly ended: Promise<void>;
-  undoneBy: string | undefined;
-  schemas: CarryPlan | undefined;
   readonly #init: RunInit;
-  readonly #isResumed: boolean;
+  readonly #job: Job<BulkState>;
+  readonly #context: StepContext;
+  /** The steps that succeeded, in the order in which they did, each with the step that reverts it. */
+  readonly #done = new Map<JobStep, JobStep>();
   readonly #errors = new Map<JobStep, unknown>();
-  readonly #stopping = new AbortController();
-  #state: Job['state'] = 'running';
-  #relinked = 0;
-  #areLinksIncomplete = false;
+  #plan: BulkPlan;
 
-  constructor(init: RunInit, record: JobRecord, isResumed: boolean) {
+  constructor(init: RunInit, job: Job<BulkState>, plan: BulkPlan) {
+    const { request, undoes } = job.state;
     this.#init = init;
-    this.record = record;
-    this.schemas = record.schemas;
-    this.#isResumed = isResumed;
-    this.ended = this.#run();
-  }
-
-  get job(): Job {
-    const { startedAt: _, steps, relink: __, schemas: ___, emptyTargets: ____, ...request } = this.record;
-    // An attachment that cannot move stays where it is, and the note's links lead there.
-    const errors = [...this.#errors].filter(([{ note }]) => note === undefined);
-    return {
-      ...request,
-      state: this.#state,
-      done: this.done.size,
-      total: steps.length - (this.#errors.size - errors.length),
-      relinked: this.#relinked,
-      ...(this.#areLinksIncomplete && { linksIncomplete: true }),
-      failures: errors.slice(0, FAILURES_MAX).map(([step, error]) => failureOf(step, error)),
-      failed: errors.length,
-      ...(this.undoneBy !== undefined && { undoneBy: this.undoneBy }),
+    this.#job = job;
+    this.#plan = plan;
+    this.#context = {
+      ...init,
+      kind: request.kind,
+      isUndo: undoes !== undefined,
+      isResumed: job.isResumed,
+      startedAt: plan.startedAt,
+      journal: new UndoJournal(request.kind === 'undeletion' ? join(dirname(job.folder), undoes ?? '') : job.folder),
     };
-  }
-
-  get isRunning(): boolean {
-    return this.#state === 'running';
   }
 
   /** The error of the first step that failed. */
@@ -80,111 +57,125 @@ export class JobRun {
     return this.#errors.values().next().value;
   }
 
-  stop(): void {
-    this.#stopping.abort();
-  }
-
-  async #run(): Promise<void> {
-    const { journal, closing, log, onChange } = this.#init;
-    const { record } = this;
+  async all(): Promise<void> {
+    const { signal: closing, log } = this.#init.scope;
+    const { request } = this.#job.state;
+    const { steps, relink: planned } = this.#plan;
+    this.#job.report({ isUnfinished: false });
+    if (planned === undefined) await this.#runSteps();
+    else for (const step of steps) this.#done.set(step, { from: step.to ?? step.from, to: step.from });
+    if (planned !== undefined) this.#job.report({ done: steps.length });
     try {
-      if (record.relink === undefined) await this.#runSteps();
-      else for (const step of record.steps) this.done.set(step, { from: step.to ?? step.from, to: step.from });
       closing.throwIfAborted();
-      if (record.kind === 'move' && this.done.size > 0) {
-        if (record.relink === undefined) await this.#carrySchemas(record.items);
+      if (request.kind === 'move' && this.#done.size > 0) {
+        if (planned === undefined) await this.#carrySchemas(request.items);
         await this.#relink();
       }
-      closing.throwIfAborted();
-      await journal.remove(record.id);
     } catch (error) {
-      this.#areLinksIncomplete = record.kind === 'move';
       if (!closing.aborted) log('warn', 'A job did not end. It continues at the next start.', { err: error });
+      this.#job.report({ areLinksIncomplete: true, isUnfinished: true });
     }
-    this.#state = this.done.size + this.#errors.size < record.steps.length ? 'stopped' : 'done';
-    onChange(this);
+    closing.throwIfAborted();
+    if (this.#done.size > 0) await this.#save({ reverts: [...this.#done.values()] });
+    if (this.#done.size + this.#errors.size < steps.length) throw STOPPED;
+  }
+
+  #save(change: Partial<BulkPlan>): Promise<void> {
+    this.#plan = { ...this.#plan, ...change };
+    return planFile(this.#job).write(this.#plan);
   }
 
   async #runSteps(): Promise<void> {
-    const { steps } = this.record;
+    const { steps } = this.#plan;
     await this.#attempt(steps.filter(({ note }) => note === undefined));
-    for (const ms of this.#isResumed ? RETRY_MS : []) {
+    for (const ms of this.#job.isResumed ? RETRY_MS : []) {
       const unreachable = this.#failedWith('QUORUM_UNREACHABLE');
       if (unreachable.length === 0) break;
-      const signal = AbortSignal.any([this.#stopping.signal, this.#init.closing]);
-      await sleep(ms, undefined, { signal }).catch(() => undefined);
+      await this.#init.scope.clock.sleep(ms, this.#job.signal);
       await this.#attempt(unreachable);
     }
     // A key may be taken by another key that this job has moved away since.
-    for (let count = 0; count < this.done.size;) {
-      count = this.done.size;
-      const vacated = new Set([...this.done.keys()].map(({ from }) => idOf(from)));
-      await this.#attempt(this.#failedWith('KEY_EXISTS').filter(({ to }) => to !== undefined && vacated.has(idOf(to))));
+    for (let count = 0; count < this.#done.size;) {
+      count = this.#done.size;
+      const vacated = new Set([...this.#done.keys()].map(({ from }) => keyId(from)));
+      await this.#attempt(
+        this.#failedWith('KEY_EXISTS').filter(({ to }) => to !== undefined && vacated.has(keyId(to))),
+      );
     }
     const attachments: JobStep[] = [];
     for (const step of steps) {
       const note = step.note === undefined ? undefined : steps[step.note];
-      if (note !== undefined && this.done.has(note)) attachments.push(step);
+      if (note !== undefined && this.#done.has(note)) attachments.push(step);
       else if (note !== undefined && this.#errors.has(note)) this.#errors.set(step, this.#errors.get(note));
     }
     // Attachments follow their notes even after a stop.
-    await this.#attempt(attachments, this.#init.closing);
+    await this.#attempt(attachments, this.#init.scope.signal);
   }
 
   #failedWith(code: 'KEY_EXISTS' | 'QUORUM_UNREACHABLE'): readonly JobStep[] {
     return [...this.#errors].flatMap(([step, error]) => (hasCode(error, code) ? [step] : []));
   }
 
-  #attempt(steps: readonly JobStep[], stop = this.#stopping.signal): Promise<void> {
-    const { engine, ports, closing, log, onChange } = this.#init;
-    return eachLimit(steps, this.record.kind === 'undeletion' ? HISTORY_KEYS : UNSIZED_KEYS, async (step) => {
-      if (stop.aborted || closing.aborted) return;
+  async #attempt(steps: readonly JobStep[], stop = this.#job.signal): Promise<void> {
+    const { signal: closing, log } = this.#init.scope;
+    await eachLimit(steps, this.#context.kind === 'undeletion' ? HISTORY_KEYS : UNSIZED_KEYS, async (step) => {
+      if (closing.aborted || (stop.aborted && !this.#job.isResumed)) return;
       try {
-        this.done.set(step, await runStep({ engine, ports, job: this.record, isResumed: this.#isResumed }, step));
+        const revert = await (stop.aborted ? findStep : runStep)(this.#context, step);
+        if (revert === undefined) return;
+        this.#done.set(step, revert);
         this.#errors.delete(step);
       } catch (thrown) {
         const error = fromDiskError(thrown);
         if (!(error instanceof ApiError)) log('error', 'A step of a job failed.', { err: error });
         this.#errors.set(step, error);
       }
-      onChange(this);
+      this.#job.report({ done: this.#done.size });
+    });
+    // An attachment that cannot move stays where it is, and the note's links lead there.
+    const errors = [...this.#errors].filter(([{ note }]) => note === undefined);
+    this.#job.report({
+      done: this.#done.size,
+      total: this.#plan.steps.length - (this.#errors.size - errors.length),
+      failures: errors.slice(0, FAILURES_MAX).map(([step, error]) => failureOf(step, error)),
+      failed: errors.length,
     });
   }
 
   /** A refusal leaves the schema with the source, and does not keep the job's links from being rewritten. */
   async #carrySchemas(items: readonly MoveItem[]): Promise<void> {
-    const { engine, journal, log } = this.#init;
-    const { emptyTargets = [] } = this.record;
-    const schemas = (this.schemas ??= await planCarry(engine, { items, keys: this.#moves(), emptyTargets }));
+    const { engine, scope } = this.#init;
+    const { emptyTargets = [] } = this.#plan;
+    const schemas = this.#plan.schemas ?? (await planCarry(engine, { items, keys: this.#moves(), emptyTargets }));
+    this.#plan = { ...this.#plan, schemas };
     if (schemas.steps.length === 0) return;
-    await journal.save({ ...this.record, schemas });
+    await this.#save({});
     await carry(engine, schemas.steps).catch((error: unknown) => {
       if (!hasCode(error, 'BAD_REQUEST') && !hasCode(error, 'NEEDS_UPDATE')) throw error;
-      log('warn', 'The columns of a bucket could not follow its keys.', { err: error });
+      scope.log('warn', 'The columns of a bucket could not follow its keys.', { err: error });
     });
   }
 
   #moves(): Moved['keys'] {
-    return [...this.done.keys()].flatMap(({ from, to }) => (to === undefined ? [] : [{ from, to }]));
+    return [...this.#done.keys()].flatMap(({ from, to }) => (to === undefined ? [] : [{ from, to }]));
   }
 
   async #relink(): Promise<void> {
-    const { ports, links, journal, closing, onChange } = this.#init;
-    const { schemas } = this;
+    const { ports, links, scope } = this.#init;
+    const job = this.#job;
     const moves = this.#moves();
-    const plan = this.record.relink ?? (await links.planRelink(moves));
+    const plan = this.#plan.relink ?? (await links.planRelink(moves));
+    scope.signal.throwIfAborted();
     // A plan made after some links were rewritten could rewrite them again.
-    if (plan.sources.length > 0)
-      await journal.save({ ...this.record, ...(schemas && { schemas }), steps: moves, relink: plan });
-    this.#areLinksIncomplete = !plan.complete;
-    const names = new Map(moves.map(({ from, to }) => [idOf(from), to]));
+    if (plan.sources.length > 0) await this.#save({ steps: moves, relink: plan });
+    job.report({ areLinksIncomplete: !plan.complete });
+    const names = new Map(moves.map(({ from, to }) => [keyId(from), to]));
     await eachLimit(plan.sources, UNSIZED_KEYS, async ({ bucket, key, rewrites }) => {
-      if (closing.aborted) return;
-      const name = names.get(idOf({ bucket, key })) ?? { bucket, key };
+      if (scope.signal.aborted) return;
+      const name = names.get(keyId({ bucket, key })) ?? { bucket, key };
       const result = await relink(ports, name, rewrites).catch(() => 'skipped');
-      if (result === 'changed') this.#relinked += 1;
-      this.#areLinksIncomplete ||= result === 'skipped';
-      onChange(this);
+      if (result === 'changed') job.report({ relinked: job.state.relinked + 1 });
+      if (result === 'skipped') job.report({ areLinksIncomplete: true });
     });
   }
 }

@@ -1,7 +1,7 @@
 /** The work of a job on one key. Each function can be repeated after a restart. */
 import { isAscii, isUtf8 } from 'node:buffer';
 import { ApiError } from '../../contract/api-error.ts';
-import type { KeyName } from '../../contract/index.ts';
+import type { JobRequest, KeyName } from '../../contract/index.ts';
 import { updateIdsAt } from '../ids/ids.ts';
 import type { IdEngine } from '../ids/registry.ts';
 import { alignedDeleted } from '../moves/counted.ts';
@@ -10,18 +10,24 @@ import { hasArrived, moveKey } from '../moves/move-key.ts';
 import type { MovePorts } from '../moves/move-log.ts';
 import { isDeparture, isLive, RELINKED, writeStep } from '../moves/writes.ts';
 import { inKeyOrder } from '../../base/engine/key-order.ts';
-import { idOf } from '../../shared/links/resolve.ts';
+import { keyId } from '../../shared/same-key.ts';
 import { relinked, type Rewrite } from '../../shared/links/rewrites.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { hasCode } from '../../shared/reads.ts';
-import type { JobRecord, JobStep } from './journal.ts';
+import { DELETION, entryOf, hashOfVersion, type UndoJournal } from '../undo/journal.ts';
+import type { JobStep } from './plan.ts';
 
 const OTHER_CHARSET = /;\s*charset=(?!"?utf-?8\b)/i;
 
 export interface StepContext {
   readonly engine: IdEngine;
   readonly ports: MovePorts;
-  readonly job: JobRecord;
+  readonly kind: JobRequest['kind'];
+  readonly isUndo: boolean;
+  /** Wall time in ms. */
+  readonly startedAt: number;
+  /** A deletion's journal, which its undeletion reads. */
+  readonly journal: UndoJournal;
   /** The job began before the member started, so the step may be done already. */
   readonly isResumed: boolean;
 }
@@ -30,25 +36,35 @@ export interface StepContext {
  * @returns The step that reverts this one.
  * @throws ApiError if the key is left as it was.
  */
-export async function runStep(context: StepContext, { from, to, versions = [] }: JobStep): Promise<JobStep> {
+export async function runStep(context: StepContext, { from, to, versions = [], restored }: JobStep): Promise<JobStep> {
   if (to !== undefined) {
     // Two moves onto one key would both find it free. A fixed order of the locks rules out a deadlock.
-    const [first, second] = idOf(from) < idOf(to) ? [from, to] : [to, from];
+    const [first, second] = keyId(from) < keyId(to) ? [from, to] : [to, from];
     await inKeyOrder(context.ports, first, () => inKeyOrder(context.ports, second, () => move(context, from, to)));
     return { from: to, to: from };
   }
-  if (context.job.kind === 'deletion') return { from, versions: await remove(context, from) };
-  await undelete(context, from, versions);
-  return { from };
+  if (context.kind === 'deletion') return { from, versions: await remove(context, from, restored) };
+  return { from, restored: await undelete(context, from, versions) };
 }
 
-async function move({ engine, ports, job, isResumed }: StepContext, from: KeyName, to: KeyName): Promise<void> {
+/** Returns the step that reverts this one, if this one was made before a restart. */
+export async function findStep(
+  { ports, kind, journal }: StepContext,
+  { from, to }: JobStep,
+): Promise<JobStep | undefined> {
+  if (to !== undefined) return (await hasArrived(ports, from, to)) ? { from: to, to: from } : undefined;
+  const live = (await ports.keys.read(from)).siblings.filter(isLive);
+  if (kind === 'undeletion') return live.length > 0 ? { from, restored: live.map(hashOfVersion) } : undefined;
+  return live.length === 0 && (await journal.replaced(from)).length > 0 ? { from } : undefined;
+}
+
+async function move({ engine, ports, isUndo, isResumed }: StepContext, from: KeyName, to: KeyName): Promise<void> {
   // After a failure, `IdUpdater` makes the update.
   const updateIds = (...names: KeyName[]): Promise<void> => updateIdsAt(engine, names).catch(() => undefined);
   await updateIds(from);
   try {
     // An undo must not take along another note that has the title now.
-    if (job.undoes !== undefined && !(await hasArrived(ports, to, from))) throw changed();
+    if (isUndo && !(await hasArrived(ports, to, from))) throw changed();
     await moveKey(ports, from, to);
   } catch (error) {
     const mayBeDone = (['NOT_FOUND', 'KEY_EXISTS', 'CHANGED_MEANWHILE'] as const).some((code) => hasCode(error, code));
@@ -58,31 +74,43 @@ async function move({ engine, ports, job, isResumed }: StepContext, from: KeyNam
 }
 
 /** Returns the dots of the deleted versions; none if the key was deleted before a restart. */
-async function remove({ ports: { keys }, job, isResumed }: StepContext, name: KeyName): Promise<readonly string[]> {
+async function remove(
+  { ports: { keys }, journal, startedAt, isResumed }: StepContext,
+  name: KeyName,
+  restored: readonly string[] | undefined,
+): Promise<readonly string[]> {
   const { siblings, context } = await keys.read(name);
   const live = siblings.filter(isLive);
-  if (isResumed && live.some(({ writtenAt }) => writtenAt > job.startedAt)) throw changed();
-  if (live.length > 0) await keys.write({ ...name, value: undefined, contentType: '', context });
+  if (isResumed && live.some(({ writtenAt }) => writtenAt > startedAt)) throw changed();
+  if (restored !== undefined && live.some((one) => !restored.includes(hashOfVersion(one)))) throw changed();
+  if (live.length > 0) await journal.append([entryOf(name, siblings, DELETION)]);
+  if (live.length > 0) await keys.write({ ...name, ...DELETION, context });
   else if (!isResumed) throw new ApiError('NOT_FOUND', t.phrase('moveSourceMissing'));
   return live.map(({ dot }) => dot);
 }
 
-/** Restores the given versions, so that an open conflict returns whole. Without them, it restores the last one. */
+/**
+ * Restores the given versions, so that an open conflict returns whole. It prefers the history, which has the presses of
+ * counts, to the journal. Without either, it restores the last version.
+ * @returns The hashes of the restored versions.
+ */
 export async function undelete(
-  { ports, isResumed }: Pick<StepContext, 'ports' | 'isResumed'>,
+  { ports, isResumed, journal }: Pick<StepContext, 'ports' | 'isResumed'> & Partial<Pick<StepContext, 'journal'>>,
   name: KeyName,
   dots: readonly string[],
-): Promise<void> {
+): Promise<readonly string[]> {
   const { keys } = ports;
   const history = await keys.history(name);
   const { siblings, context } = history;
-  if (siblings.some(isLive) && isResumed) return;
-  if (siblings.some(isLive) || siblings.every(isDeparture)) throw changed();
+  if (siblings.some(isLive) && isResumed) return siblings.filter(isLive).map(hashOfVersion);
+  if (siblings.some(isLive) || (siblings.length > 0 && siblings.every(isDeparture))) throw changed();
   const versions = await alignedDeleted(ports, name, history);
   const deleted = versions.filter(({ dot }) => dots.includes(dot));
-  const restored = deleted.length > 0 ? deleted : versions.slice(0, 1);
+  const saved = deleted.length > 0 && deleted.length === dots.length ? deleted : await journal?.replaced(name);
+  const restored = [saved ?? [], deleted, versions.slice(0, 1)].find(({ length }) => length > 0) ?? [];
   if (restored.length === 0) throw new ApiError('NOT_FOUND', t.phrase('noEarlierVersion'));
   for (const { value, contentType } of restored) await keys.write({ ...name, value, contentType, context });
+  return restored.map(hashOfVersion);
 }
 
 /** Rewrites the links in each sibling of a key. `skipped` means that this would have changed a text's charset. */

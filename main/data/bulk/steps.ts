@@ -12,7 +12,7 @@ import { LOG_SETTINGS } from '../moves/move-log.ts';
 import { folderOf, idOf } from '../../shared/links/resolve.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import type { JobStep } from './journal.ts';
+import type { JobStep } from './plan.ts';
 
 type MoveStep = JobStep & { readonly to: KeyName };
 

@@ -6,6 +6,7 @@ import type { RowName, Store } from '../../../p2p/index.ts';
 import { executeWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { expect } from '../../base/engine/outcomes.ts';
+import { eraseFromJournals } from '../undo/journal.ts';
 import { decodeMarker, encodeRecord, type Marker } from './trash-records.ts';
 
 const ROW = 'trash-marker/';
@@ -16,11 +17,19 @@ const BATCH = 256;
 export class ReceivedMarkers {
   readonly #engine: Pick<Engine, 'execute' | 'clock' | 'earliestMs'>;
   readonly #store: Pick<Store, 'meta' | 'commit'>;
+  readonly #dataDir: string;
+  /** The markers whose versions are gone from the undo journals. */
+  readonly #erased = new WeakSet<Marker>();
   readonly #markers = new Map<string, Marker>();
   /** By marker, the keys that this device may still have forgotten versions of. */
   readonly #unswept = new Map<string, readonly RowName[]>();
 
-  private constructor(engine: Pick<Engine, 'execute' | 'clock' | 'earliestMs'>, store: Pick<Store, 'meta' | 'commit'>) {
+  private constructor(
+    engine: Pick<Engine, 'execute' | 'clock' | 'earliestMs'>,
+    store: Pick<Store, 'meta' | 'commit'>,
+    dataDir: string,
+  ) {
+    this.#dataDir = dataDir;
     this.#engine = engine;
     this.#store = store;
   }
@@ -29,8 +38,9 @@ export class ReceivedMarkers {
   static async open(
     engine: Pick<Engine, 'execute' | 'clock' | 'earliestMs'>,
     store: Pick<Store, 'meta' | 'commit'>,
+    dataDir: string,
   ): Promise<ReceivedMarkers> {
-    const received = new ReceivedMarkers(engine, store);
+    const received = new ReceivedMarkers(engine, store, dataDir);
     for (const { name, bytes } of await store.meta(ROW)) {
       const marker = decodeMarker(bytes);
       if (marker !== undefined) await received.#apply(name.slice(ROW.length), marker);
@@ -48,10 +58,15 @@ export class ReceivedMarkers {
   }
 
   /**
-   * Removes a marker's versions from this device's histories.
+   * Removes a marker's versions from this device's histories and undo journals.
    * @returns `behind` if a key still lacks its deletion, and `failed` if the disk refused. Call again in both cases.
    */
   async sweep(id: string): Promise<'done' | 'behind' | 'failed'> {
+    const marker = this.#markers.get(id);
+    if (marker !== undefined && !this.#erased.has(marker)) {
+      await eraseFromJournals(this.#dataDir, marker.versions);
+      this.#erased.add(marker);
+    }
     const keys = this.#unswept.get(id) ?? [];
     const [behind, failed]: [RowName[], RowName[]] = [[], []];
     for (let from = 0; from < keys.length; from += BATCH) {

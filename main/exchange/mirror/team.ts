@@ -6,7 +6,7 @@ import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Log } from '../../base/runtime/scope.ts';
 import { pagesOf } from '../../data/files/local/pages.ts';
-import type { Jobs } from '../../data/bulk/jobs.ts';
+import type { Bulk } from '../../data/bulk/bulk.ts';
 import type { MovePorts } from '../../data/moves/move-log.ts';
 import type { Team } from './ports.ts';
 
@@ -14,7 +14,7 @@ export interface MirrorServices {
   readonly engine: Engine;
   readonly portsOf: (engine: Engine) => MovePorts;
   readonly files: Team['files'];
-  readonly jobs: Pick<Jobs, 'startMove' | 'ended'>;
+  readonly jobs: Pick<Bulk, 'startMove' | 'ended'>;
   readonly merge: (name: KeyName) => Promise<unknown>;
   readonly store: Pick<Store, 'meta' | 'commit'>;
   readonly log: Log;

@@ -15,7 +15,8 @@ import { HISTORY_CALLS } from '../../data/history/calls.ts';
 import { ID_CALLS } from '../../data/ids/calls.ts';
 import { IMPORT_CALLS, type ImportsHost } from '../../exchange/imports/calls.ts';
 import { LINK_CALLS, type LinksHost } from '../../data/links/calls.ts';
-import { JOB_CALLS, type JobsHost } from '../../data/bulk/calls.ts';
+import { BULK_CALLS, type BulkHost } from '../../data/bulk/calls.ts';
+import { JOB_CALLS, type JobsHost } from '../../data/jobs/calls.ts';
 import { MIRROR_CALLS, type MirrorHost } from '../../exchange/mirror/calls.ts';
 import { RECORD_CALLS, type RecordsHost } from '../../data/records/calls.ts';
 import { REMINDER_CALLS, type RemindersHost } from '../../data/reminders/calls.ts';
@@ -39,6 +40,7 @@ export type CallHost = AccessHost &
   LocalHost &
   MirrorHost &
   JobsHost &
+  BulkHost &
   RecordsHost &
   RemindersHost &
   SearchHost &
@@ -55,6 +57,7 @@ const DECLARED = {
   ...REMINDER_CALLS,
   ...HISTORY_CALLS,
   ...TRASH_CALLS,
+  ...BULK_CALLS,
   ...JOB_CALLS,
   ...FILE_CALLS,
   ...EDITING_CALLS,

@@ -11,7 +11,8 @@ import { Files } from '../../data/files/files.ts';
 import { keepingFiles } from '../../data/files/keeping-files.ts';
 import { IdUpdater } from '../../data/ids/updater.ts';
 import { Imports } from '../../exchange/imports/imports.ts';
-import { Jobs } from '../../data/bulk/jobs.ts';
+import { Jobs } from '../../base/runtime/jobs.ts';
+import { type Bulk, startBulk } from '../../data/bulk/bulk.ts';
 import { Mirrors } from '../../exchange/mirror/mirrors.ts';
 import { sharedFollowing } from '../../base/engine/shared-following.ts';
 import type { MovePorts } from '../../data/moves/move-log.ts';
@@ -41,6 +42,7 @@ export interface TeamSession extends OpenTeam {
   readonly merging: Pick<AutoMerge, 'merge'>;
   readonly moves: MovePorts;
   readonly jobs: Jobs;
+  readonly bulk: Bulk;
   readonly imports: Imports;
   readonly mirrors: Mirrors;
   readonly counts: Counts;
@@ -65,7 +67,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   const team = await openTeam(scope, init);
   const { membership, network, level } = team;
   const { engine } = membership;
-  const received = await ReceivedMarkers.open(engine, store);
+  const received = await ReceivedMarkers.open(engine, store, init.options.dataDir);
   network.start();
 
   const { dataDir } = init.options;
@@ -112,16 +114,15 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   scope.onStop(() => merging.stop());
 
   const links = new Links({ engine, search });
-  const jobs = new Jobs({ engine, portsOf, store, links, log: init.log });
-  // Jobs close first, because mirrors wait for theirs.
-  scope.signal.addEventListener('abort', () => jobs.close());
-  scope.onStop(jobs.onChange((job) => scope.emit({ type: 'job', job })));
   const writable = whenWritable(engine);
-  if (!isReader(engine)) await jobs.resume();
-  else
-    writable
-      .then(() => jobs.resume())
-      .catch((error: unknown) => init.log('warn', 'Interrupted jobs could not be resumed.', { err: error }));
+  const jobs = new Jobs(scope, {
+    dataDir,
+    team: credentials.team.id,
+    online: network.online,
+    writable,
+    hasLeft: () => engine.standing().status === 'left',
+  });
+  const bulk = await startBulk(scope, { engine, portsOf, store, links, jobs });
   const importTeam = { id: credentials.team.id, engine: local.engine, files, log: init.log };
   const imports = await Imports.open(importTeam, dataDir, Promise.allSettled([network.online, writable]));
   scope.onStop(() => imports.close(engine.standing().status === 'left'));
@@ -131,7 +132,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     ownership: newFollower(),
     portsOf,
     files,
-    jobs,
+    jobs: bulk,
     merge: (name) => merging.merge(name),
     store,
     team: credentials.team.id,
@@ -208,6 +209,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     merging,
     moves,
     jobs,
+    bulk,
     imports,
     mirrors,
     collector,

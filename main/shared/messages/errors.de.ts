@@ -88,6 +88,7 @@ export default {
     changedMeanwhile: 'Es wurde inzwischen geändert oder verschoben.',
     noEarlierVersion: 'Von diesem Eintrag wird keine frühere Version aufbewahrt.',
     noSuchJob: 'Dieser Auftrag ist unbekannt. Beendete Aufträge werden bei einem Neustart vergessen.',
+    jobHasNoUndo: 'Dieser Auftrag hat nichts geändert, was sich rückgängig machen ließe.',
     mergeBeforeDuplicate: 'Dieser Eintrag hat mehrere Versionen. Führen Sie sie zuerst zusammen.',
     keyWasMoved: 'Dieser Eintrag wurde verschoben, nicht gelöscht.',
     alreadyInTeam: 'Dieses Gerät ist bereits in einem Team.',
@@ -129,6 +130,8 @@ export default {
     invalidAdmission: 'Die Antwort des einladenden Geräts ist ungültig.',
     importUnreadable:
       'Ein Import lässt sich weder fortsetzen noch rückgängig machen, weil sein Protokoll unlesbar ist oder von einem neueren Ringleaf stammt. Es bleibt in { $path }. Aktualisieren Sie Ringleaf, oder löschen Sie diesen Ordner, wenn Sie ihn nicht brauchen.',
+    jobUnreadable:
+      'Ein Auftrag lässt sich weder fortsetzen noch rückgängig machen, weil sein Protokoll unlesbar ist oder von einem neueren Ringleaf stammt. Es bleibt in { $path }. Aktualisieren Sie Ringleaf, oder löschen Sie diesen Ordner, wenn Sie ihn nicht brauchen.',
     teamCopyUnreadable:
       'Eine Kopie in ein anderes Team lässt sich weder fortsetzen noch rückgängig machen, weil ihr Protokoll unlesbar ist oder von einem neueren Ringleaf stammt. Es bleibt in { $path }. Aktualisieren Sie Ringleaf, oder löschen Sie diesen Ordner, wenn Sie ihn nicht brauchen.',
     workingCopyUnreadable:

@@ -86,6 +86,7 @@ export const t = translator('memberErrors', {
   changedMeanwhile: 'It has been changed or moved since.',
   noEarlierVersion: 'No earlier version of this key is kept.',
   noSuchJob: 'This job is unknown. Jobs that have ended are forgotten at a restart.',
+  jobHasNoUndo: 'This job has changed nothing that could be undone.',
   mergeBeforeDuplicate: 'This record has several versions. Merge them first.',
   keyWasMoved: 'This key was moved, not deleted.',
   alreadyInTeam: 'This device is in a team already.',
@@ -109,6 +110,8 @@ export const t = translator('memberErrors', {
   invalidAdmission: 'The answer of the inviter is not sound.',
   importUnreadable:
     'An import cannot be continued or undone, because its record is unreadable or from a newer Ringleaf. It is kept in { $path }. Update Ringleaf, or delete that folder if you do not need it.',
+  jobUnreadable:
+    'A job cannot be continued or undone, because its record is unreadable or from a newer Ringleaf. It is kept in { $path }. Update Ringleaf, or delete that folder if you do not need it.',
   teamCopyUnreadable:
     'A copy to another team cannot be continued or undone, because its record is unreadable or from a newer Ringleaf. It is kept in { $path }. Update Ringleaf, or delete that folder if you do not need it.',
   workingCopyUnreadable:

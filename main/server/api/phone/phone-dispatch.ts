@@ -1,7 +1,7 @@
 /** Restricts a phone to the calls that are declared with `phone`, and to the events that its screens need. */
 import { ApiError, DISK_REFUSES_WRITES } from '../../../contract/api-error.ts';
 import type { ApiEvent, CallName, Result } from '../../../contract/index.ts';
-import { withoutPaths } from '../../../data/bulk/calls.ts';
+import { isForPhones, withoutPaths } from '../../../data/jobs/calls.ts';
 import { checkParams } from '../../../base/formats/schemas.ts';
 import { CALLS, isCallName } from '../calls.ts';
 import type { SessionDispatch } from '../socket/frames.ts';
@@ -57,7 +57,7 @@ export function phoneDispatch(
           wasReadOnly = !wasReadOnly;
           handler({ type: 'members' });
         }
-        if (PHONE_EVENTS.has(event.type) && isLetIn())
+        if (PHONE_EVENTS.has(event.type) && isLetIn() && (event.type !== 'job' || isForPhones(event.job)))
           handler(event.type === 'job' ? { ...event, job: withoutPaths(event.job) } : event);
       });
     },

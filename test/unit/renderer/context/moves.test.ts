@@ -22,6 +22,8 @@ function setUp(route: Route = { screen: 'keys', bucket: 'b' }) {
     const job: Job = {
       ...request,
       ...counts,
+      startedAt: '2026-01-05T09:00:00.000Z',
+      canUndo: true,
       id: `j${member.jobs.length}`,
       state: 'running',
       ...(undoes && { undoes }),

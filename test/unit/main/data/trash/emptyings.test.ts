@@ -1,5 +1,6 @@
 /** Runs one member's emptyings on an in-memory bucket. */
 import assert from 'node:assert/strict';
+import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
@@ -65,7 +66,7 @@ async function setUp(t: TestContext) {
   const emptyings = new Emptyings({
     engine,
     store,
-    received: await ReceivedMarkers.open(engine, store),
+    received: await ReceivedMarkers.open(engine, store, join(import.meta.dirname, 'no-data')),
     self: 'ada',
     free: (files) => (world.freed.push(files), Promise.resolve(world.isBenOnline)),
     log: () => undefined,

@@ -1,0 +1,210 @@
+/** The jobs of a member in one team. Each has a folder `jobs/KIND/ID` in the data folder. */
+import { randomBytes } from 'node:crypto';
+import { readdir, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import * as v from 'valibot';
+import { ApiError } from '../../contract/api-error.ts';
+import type { Job as JobInfo } from '../../contract/index.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { type JobProgress, savedError } from './job-progress.ts';
+import { Job, type JobKind, type JobRecord } from './job.ts';
+import { savedFile, type SavedFile } from './saved.ts';
+import type { Scope } from './scope.ts';
+
+export interface JobsInit {
+  readonly dataDir: string;
+  readonly team: string;
+  /** Interrupted jobs continue when this has settled. */
+  readonly online: Promise<unknown>;
+  /** Those that change data also wait for this, because a reader cannot write. */
+  readonly writable: Promise<unknown>;
+  /** Whether this device has left the team, whose values the jobs' files contain. */
+  readonly hasLeft: () => boolean;
+}
+
+export const JOBS_DIR = 'jobs';
+export const UNDO_MS = 7 * 24 * 3_600_000;
+/** For each kind, the jobs that can be undone. The oldest give way. A start reads one small file for each. */
+const UNDOABLE_MAX = 1_000;
+/** For each kind, the jobs that wait for their client, and those that have ended without anything to undo. */
+const OTHERS_MAX = 20;
+/** Previews and scratch files are deleted after this long without use. */
+const IDLE_MS = 3_600_000;
+const SWEEP_MS = 10 * 60_000;
+const RUNNING_MAX = 4;
+const RECORD_FILE = 'job.json';
+
+export class Jobs {
+  readonly #scope: Scope;
+  readonly #init: JobsInit;
+  readonly #runners = new Map<string, Pick<JobRunner<JobProgress>, 'unreadable' | 'find' | 'list'>>();
+
+  constructor(scope: Scope, init: JobsInit) {
+    this.#scope = scope;
+    this.#init = init;
+  }
+
+  get kinds(): readonly string[] {
+    return [...this.#runners.keys()];
+  }
+
+  /** The folders whose record is damaged or has a later format. They are left as they are. */
+  get unreadable(): readonly { readonly kind: string; readonly folder: string }[] {
+    return [...this.#runners].flatMap(([kind, { unreadable }]) => unreadable.map((folder) => ({ kind, folder })));
+  }
+
+  /** Loads the jobs of a kind, and continues the interrupted ones. A shutdown interrupts them first of all. */
+  async open<State extends JobProgress>(kind: JobKind<State>): Promise<JobRunner<State>> {
+    const runner = new JobRunner(this.#scope.child(), this.#init, kind);
+    this.#scope.signal.addEventListener('abort', () => void runner.close());
+    await runner.load();
+    this.#runners.set(kind.name, runner);
+    return runner;
+  }
+
+  /** The jobs that clients see, without previews. Newest first. */
+  list(): readonly JobInfo[] {
+    const all = [...this.#runners.values()].flatMap((runner) => runner.list());
+    const listed = all.filter(({ isSaved, status }) => isSaved || status === 'running');
+    return listed.sort((a, b) => b.startedAt - a.startedAt).flatMap(({ info }) => info ?? []);
+  }
+
+  /** Runs `use` on a job of any kind, and returns the resulting job as clients see it. @throws ApiError `NOT_FOUND`. */
+  async use(id: string, use: (job: Job) => Job | Promise<Job> = (job) => job): Promise<JobInfo> {
+    const [job] = [...this.#runners.values()].flatMap((runner) => runner.find(id) ?? []);
+    const info = job?.info && (await use(job)).info;
+    if (info === undefined) throw new ApiError('NOT_FOUND', t.phrase('noSuchJob'));
+    return info;
+  }
+}
+
+/** The jobs of one kind. */
+export class JobRunner<State extends JobProgress> {
+  readonly unreadable: string[] = [];
+  readonly #scope: Scope;
+  readonly #init: JobsInit;
+  readonly #kind: JobKind<State>;
+  readonly #root: string;
+  readonly #fileName: string;
+  readonly #schema: v.GenericSchema<unknown, JobRecord<State>>;
+  readonly #jobs = new Map<string, Job<State>>();
+
+  constructor(scope: Scope, init: JobsInit, kind: JobKind<State>) {
+    this.#scope = scope;
+    this.#init = init;
+    this.#kind = kind;
+    this.#root = join(init.dataDir, kind.earlier?.folder ?? join(JOBS_DIR, kind.name));
+    this.#fileName = kind.earlier?.file ?? RECORD_FILE;
+    const current = v.object({
+      format: v.number(),
+      team: v.string(),
+      startedAt: v.number(),
+      endedAt: v.optional(v.number()),
+      status: v.picklist(['running', 'done', 'stopped', 'failed', 'undoing', 'undone']),
+      error: v.optional(savedError),
+      state: kind.schema,
+    }) as v.GenericSchema<unknown, JobRecord<State>>;
+    this.#schema = kind.earlier === undefined ? current : v.union([current, kind.earlier.schema]);
+    scope.every(SWEEP_MS, () => this.#sweep());
+    scope.onStop(async () => {
+      await Promise.all(this.list().map((job) => job.close()));
+      for (const job of this.list()) if (!job.isSaved || init.hasLeft()) await job.forget();
+    });
+  }
+
+  /** Settles when an interrupted job of this kind may continue. */
+  get ready(): Promise<unknown> {
+    const { online, writable } = this.#init;
+    return Promise.allSettled(this.#kind.hasChanged === undefined ? [online] : [online, writable]);
+  }
+
+  async load(): Promise<void> {
+    const entries = await readdir(this.#root, { withFileTypes: true }).catch(() => []);
+    for (const entry of entries) {
+      const folder = join(this.#root, entry.name);
+      const read = entry.isDirectory() ? await this.#fileOf(entry.name).read() : { problem: 'missing' };
+      if ('value' in read && read.value.team === this.#init.team) this.#add(entry.name, read.value);
+      // Without its record, a job has changed nothing.
+      else if ('value' in read || read.problem === 'missing')
+        await rm(folder, { recursive: true, force: true }).catch(() => undefined);
+      else {
+        this.#scope.log('warn', 'The record of a job cannot be read.', { folder, problem: read.problem });
+        this.unreadable.push(folder);
+      }
+    }
+    for (const job of this.list().toReversed())
+      if (job.isRunning) job.resume(this.ready);
+      else void job.dropScratch();
+    this.#sweep();
+  }
+
+  /** Returns an `open` job. @throws ApiError `OVERLOADED`. */
+  create(state: State, id = randomBytes(8).toString('hex')): Job<State> {
+    this.checkRoom();
+    this.#sweep();
+    const { team } = this.#init;
+    const startedAt = this.#scope.clock.wallMs();
+    return this.#add(id, { format: this.#kind.version, team, startedAt, status: 'open', state });
+  }
+
+  /** @throws ApiError `OVERLOADED` if no further job may run. */
+  checkRoom(): void {
+    const { running = RUNNING_MAX, refusal } = this.#kind.limits ?? {};
+    if (this.list().filter(({ isRunning }) => isRunning).length >= running)
+      throw new ApiError('OVERLOADED', refusal?.() ?? t.phrase('tooManyTransfers'));
+  }
+
+  find(id: string): Job<State> | undefined {
+    return this.#jobs.get(id);
+  }
+
+  /** @throws ApiError `NOT_FOUND`. */
+  get(id: string): Job<State> {
+    const job = this.#jobs.get(id);
+    if (job === undefined) throw new ApiError('NOT_FOUND', this.#kind.unknown?.() ?? t.phrase('noSuchJob'));
+    return job;
+  }
+
+  /** Newest first. */
+  list(): readonly Job<State>[] {
+    return [...this.#jobs.values()].reverse().sort((a, b) => b.startedAt - a.startedAt);
+  }
+
+  /** Interrupts the jobs of this kind before the member stops. */
+  close(): Promise<void> {
+    return this.#scope.stop();
+  }
+
+  #fileOf(id: string): SavedFile<JobRecord<State>> {
+    const format = { schema: this.#schema, version: ['format', this.#kind.version] } as const;
+    return savedFile(join(this.#root, id, this.#fileName), format);
+  }
+
+  #add(id: string, record: JobRecord<State>): Job<State> {
+    const init = {
+      scope: this.#scope,
+      kind: this.#kind,
+      id,
+      folder: join(this.#root, id),
+      fileName: this.#fileName,
+      file: this.#fileOf(id),
+      checkRoom: () => this.checkRoom(),
+      onForget: () => void this.#jobs.delete(id),
+    };
+    const job = new Job(init, record);
+    this.#jobs.set(id, job);
+    return job;
+  }
+
+  #sweep(): void {
+    const { clock } = this.#scope;
+    const places = { unsaved: OTHERS_MAX, undoable: UNDOABLE_MAX, other: OTHERS_MAX };
+    for (const job of this.list().filter(({ isRunning }) => !isRunning)) {
+      const hasPlace = (places[job.isSaved ? (job.canUndo ? 'undoable' : 'other') : 'unsaved'] -= 1) >= 0;
+      const isIdle = clock.nowMs() - job.usedMs > IDLE_MS;
+      if (!job.isSaved && (!hasPlace || isIdle)) void job.stop();
+      else if (!hasPlace || clock.wallMs() - job.endedAt > UNDO_MS) void job.forget();
+      else if (isIdle && job.hasScratch) void job.dropScratch();
+    }
+  }
+}

@@ -1,0 +1,82 @@
+/** Long operations. A job runs in the member, continues after a restart, and can be undone for seven days. */
+import type { ApiErrorBody, ErrorCode } from './error-code.ts';
+import type { FolderExport } from './exports.ts';
+import type { FileImport } from './imports.ts';
+import type { DeletionItem, MoveItem } from './moves.ts';
+import type { Phrase } from './phrase.ts';
+import type { KeyName } from './records.ts';
+import type { TeamCopy } from './teams.ts';
+
+export interface JobCalls {
+  /** Lists the running and the latest moves and deletions, newest first. With `all`, lists every job of every kind. */
+  jobs: (params: { readonly all?: boolean }) => { readonly jobs: readonly Job[] };
+  /** Returns a job as it is now. */
+  job: (params: { readonly id: string }) => Job;
+  /** Returns when the job has ended. */
+  awaitJob: (params: { readonly id: string }) => Job;
+  /** Starts no further key. Links to the keys that have moved are still rewritten. Returns when the job has ended. */
+  stopJob: (params: { readonly id: string }) => Job;
+  /**
+   * Stops a job, and starts reverting it. For a move or a deletion, it returns a new job. Any other job becomes
+   * `undoing`, then `undone`.
+   */
+  undoJob: (params: { readonly id: string }) => Job;
+}
+
+export type JobRequest =
+  | { readonly kind: 'move'; readonly items: readonly MoveItem[] }
+  | { readonly kind: 'deletion' | 'undeletion'; readonly items: readonly DeletionItem[] };
+
+/** What a job does. `items` are the keys and folders that it works on. */
+export type JobSubject =
+  | JobRequest
+  | { readonly kind: 'import'; readonly items: readonly DeletionItem[]; readonly details: FileImport }
+  | { readonly kind: 'copy'; readonly items: readonly DeletionItem[]; readonly details: TeamCopy }
+  | { readonly kind: 'export'; readonly items: readonly DeletionItem[]; readonly details: FolderExport };
+
+/** An `open` job waits for its client. Moves and deletions are only ever `running`, `done` or `stopped`. */
+export type JobState =
+  | 'open'
+  | 'previewing'
+  | 'preview'
+  | 'running'
+  | 'done'
+  | 'stopped'
+  | 'failed'
+  | 'undoing'
+  | 'undone';
+
+export type Job = JobSubject & {
+  readonly id: string;
+  readonly state: JobState;
+  /** ISO 8601. */
+  readonly startedAt: string;
+  /** The keys that the job or its undo has processed. For a move: those that were moved, including attachments. */
+  readonly done: number;
+  /** 0 while the number is unknown. */
+  readonly total: number;
+  /** The notes and records whose links a move has rewritten. */
+  readonly relinked: number;
+  /** Some links may still name the old keys, because this device could not read or write every note. */
+  readonly linksIncomplete?: true;
+  /** The first keys that were left as they were: 1,000 of a move or deletion, otherwise 100. `failed` counts all. */
+  readonly failures: readonly JobFailure[];
+  readonly failed: number;
+  /** Whether `undoJob` has anything to revert. */
+  readonly canUndo: boolean;
+  /** After an undo: the keys that were not reverted, because later work has changed them or needs them. */
+  readonly kept?: number;
+  /** The cause of the state `failed`. */
+  readonly error?: ApiErrorBody;
+  /** The id of the job that this one reverts. */
+  readonly undoes?: string;
+  /** The id of the job that reverts this one. */
+  readonly undoneBy?: string;
+};
+
+export interface JobFailure extends KeyName {
+  readonly code: ErrorCode;
+  readonly message: string;
+  /** @internal The message in translatable form. */
+  readonly phrase?: Phrase;
+}

@@ -1,0 +1,144 @@
+/** Moves and deletions, as jobs. Each is reverted by a new job. */
+import type { Store } from '../../../p2p/index.ts';
+import { findEmptyTargets } from '../columns/carry.ts';
+import type { DeletionItem, Job as JobInfo, JobRequest, MoveItem } from '../../contract/index.ts';
+import { requireAccess } from '../../base/engine/access.ts';
+import { inBatches } from '../../base/engine/batches.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { NO_PROGRESS } from '../../base/runtime/job-progress.ts';
+import type { Job, JobKind } from '../../base/runtime/job.ts';
+import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
+import { savedRows } from '../../base/runtime/saved.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
+import { SerialQueue } from '../../shared/serial-queue.ts';
+import type { Links } from '../links/links.ts';
+import type { MovePorts } from '../moves/move-log.ts';
+import { isLive } from '../moves/writes.ts';
+import { JobRun, type RunInit } from './job-run.ts';
+import { BULK_STATE, type BulkPlan, type BulkState, EARLIER_ROW, EARLIER_ROWS, planFile, readPlan } from './plan.ts';
+import { deletionSteps, moveSteps, prepareBuckets } from './steps.ts';
+
+export interface BulkInit {
+  readonly engine: Engine;
+  readonly portsOf: (engine: Engine) => MovePorts;
+  readonly store: Pick<Store, 'meta' | 'commit'>;
+  readonly links: Pick<Links, 'planRelink' | 'attachmentsOf'>;
+  readonly jobs: Jobs;
+}
+
+export interface Bulk {
+  startMove(items: readonly MoveItem[]): Promise<JobInfo>;
+  startDeletion(items: readonly DeletionItem[]): Promise<JobInfo>;
+  /** Waits for the end of a job. */
+  ended(id: string): Promise<JobInfo>;
+  /** Like `ended` for a move, but one that changed nothing is forgotten, and its first error is thrown. */
+  resultOf(id: string): Promise<JobInfo>;
+}
+
+type BulkJob = Job<BulkState>;
+
+export async function startBulk(scope: Scope, { engine, portsOf, store, links, jobs }: BulkInit): Promise<Bulk> {
+  const batched = inBatches(engine);
+  const runInit: RunInit = { scope, engine: batched, ports: portsOf(batched), links };
+  const firstErrors = new WeakMap<BulkJob, unknown>();
+  const undos = new SerialQueue();
+
+  const kindOf = (name: 'move' | 'deletion'): JobKind<BulkState> => ({
+    name,
+    version: 1,
+    schema: BULK_STATE,
+    limits: { running: Infinity },
+    describe: ({ state: { request, relinked, areLinksIncomplete, undoes, undoneBy } }) => ({
+      ...request,
+      relinked,
+      ...(areLinksIncomplete === true && { linksIncomplete: true }),
+      ...(undoes !== undefined && { undoes }),
+      ...(undoneBy !== undefined && { undoneBy }),
+    }),
+    hasChanged: ({ done, undoneBy }) => done > 0 && undoneBy === undefined,
+    async run(job) {
+      const run = new JobRun(runInit, job, await readPlan(job));
+      await run.all().finally(() => firstErrors.set(job, run.firstError));
+    },
+    startUndo: (job) => undos.run(() => startUndo(job)),
+  });
+  const moves = await jobs.open(kindOf('move'));
+  const deletions = await jobs.open(kindOf('deletion'));
+  const runnerOf = ({ kind }: JobRequest): JobRunner<BulkState> => (kind === 'move' ? moves : deletions);
+
+  function create(request: JobRequest, { steps }: Pick<BulkPlan, 'steps'>, undoes?: string, id?: string): BulkJob {
+    const state = { ...NO_PROGRESS, total: steps.length, request, relinked: 0 };
+    return runnerOf(request).create({ ...state, ...(undoes !== undefined && { undoes }) }, id);
+  }
+
+  function start(request: JobRequest, plan: Omit<BulkPlan, 'startedAt'>, undoes?: string): Promise<BulkJob> {
+    return create(request, plan, undoes).begin((job) => planFile(job).write({ ...plan, startedAt: job.startedAt }));
+  }
+
+  /** A second undo of a job returns the first. */
+  async function startUndo(job: BulkJob): Promise<BulkJob> {
+    const { request } = job.state;
+    const earlier = runnerOf(request)
+      .list()
+      .find(({ state }) => state.undoes === job.id);
+    if (earlier !== undefined) return earlier;
+    if (job.state.undoneBy !== undefined) return runnerOf(request).get(job.state.undoneBy);
+    const reverse: JobRequest =
+      request.kind === 'move'
+        ? { kind: 'move', items: request.items.map((item) => ({ ...item, from: item.to, to: item.from })) }
+        : { kind: request.kind === 'deletion' ? 'undeletion' : 'deletion', items: request.items };
+    const { reverts = [], schemas } = await readPlan(job);
+    const carried = schemas?.undo && { schemas: { steps: schemas.undo, undo: schemas.steps } };
+    const undo = await start(reverse, { steps: reverts.toReversed(), ...carried }, job.id);
+    await job.checkpoint({ undoneBy: undo.id, isUnfinished: false });
+    return undo;
+  }
+
+  const rows = savedRows(store, EARLIER_ROWS, { schema: EARLIER_ROW });
+  for (const [id, row] of await rows.all()) {
+    if (!('value' in row)) {
+      scope.log('warn', 'The record of a job cannot be read.', { id, problem: row.problem });
+      continue;
+    }
+    const { request, plan, undoes } = row.value;
+    if (runnerOf(request).find(id) === undefined) {
+      const job = create(request, plan, undoes, id);
+      await job.begin(() => planFile(job).write(plan), runnerOf(request).ready);
+    }
+    await rows.remove(id);
+  }
+  for (const job of moves.list()) if (job.state.isUnfinished === true && !job.isRunning) job.resume(moves.ready);
+
+  const ended = (id: string): Promise<JobInfo> => jobs.use(id, (job) => job.ended());
+  const resultOf = async (id: string): Promise<JobInfo> => {
+    const job = moves.get(id);
+    const info = await ended(id);
+    const error = firstErrors.get(job);
+    if (info.done > 0 || !(error instanceof Error)) return info;
+    await job.forget();
+    throw error;
+  };
+  return {
+    ended,
+    resultOf,
+    async startMove(items) {
+      // A mirror starts moves without a call.
+      requireAccess(engine, 'editor');
+      const steps = await moveSteps(engine, links, items);
+      const [only] = steps;
+      // A move that finds nothing must not create its target bucket.
+      const isMissing =
+        steps.length === 1 && only !== undefined && !(await runInit.ports.keys.read(only.from)).siblings.some(isLive);
+      if (!isMissing) await prepareBuckets(engine, items);
+      const { id } = await start(
+        { kind: 'move', items },
+        { steps, emptyTargets: await findEmptyTargets(engine, items) },
+      );
+      return items.length === 1 && items[0]?.folder !== true ? resultOf(id) : jobs.use(id);
+    },
+    async startDeletion(items) {
+      const { id } = await start({ kind: 'deletion', items }, { steps: await deletionSteps(engine, items) });
+      return jobs.use(id);
+    },
+  };
+}

@@ -1,0 +1,97 @@
+/** The saved state of a move or a deletion. The plan grows with the keys, so only a run or an undo reads it. */
+import { join } from 'node:path';
+import * as v from 'valibot';
+import type { JobRequest, KeyName } from '../../contract/index.ts';
+import { type JobProgress, PROGRESS, reported } from '../../base/runtime/job-progress.ts';
+import { savedFile, type SavedFile } from '../../base/runtime/saved.ts';
+import type { CarryPlan } from '../columns/carry.ts';
+import type { RelinkPlan } from '../links/links.ts';
+
+export interface JobStep {
+  readonly from: KeyName;
+  /** Absent unless the job is a move. */
+  readonly to?: KeyName;
+  /** For an attachment, the index of its note's step. The file moves only if the note does. */
+  readonly note?: number;
+  /** For an undeletion, the dots of the versions to restore. */
+  readonly versions?: readonly string[];
+  /** For a deletion that reverts an undeletion, the hashes of the versions that it may delete. */
+  readonly restored?: readonly string[];
+}
+
+export interface BulkState extends JobProgress {
+  readonly request: JobRequest;
+  readonly undoes?: string;
+  readonly undoneBy?: string;
+  readonly relinked: number;
+  readonly areLinksIncomplete?: boolean;
+  /** An error came after the keys had moved. The job continues at the next start. */
+  readonly isUnfinished?: boolean;
+}
+
+export interface BulkPlan {
+  /** Wall time in ms. */
+  readonly startedAt: number;
+  readonly steps: readonly JobStep[];
+  /** The target buckets that had no keys when the job started. */
+  readonly emptyTargets?: readonly string[];
+  /** The changes of columns and views. They are planned once the keys have moved, or by the job that this one undoes. */
+  readonly schemas?: CarryPlan;
+  /** Present once the keys have moved. `steps` then lists only those that did. */
+  readonly relink?: RelinkPlan;
+  /** Present once the job has ended: the steps that revert it, in the order of the steps that they revert. */
+  readonly reverts?: readonly JobStep[];
+}
+
+const name = v.object({ bucket: v.string(), key: v.string() });
+const folder = v.exactOptional(v.boolean());
+const texts = v.exactOptional(v.array(v.string()));
+const steps = v.array(
+  v.object({
+    from: name,
+    to: v.exactOptional(name),
+    note: v.exactOptional(v.number()),
+    versions: texts,
+    restored: texts,
+  }),
+);
+const request = v.variant('kind', [
+  v.object({ kind: v.literal('move'), items: v.array(v.object({ from: name, to: name, folder })) }),
+  v.object({ kind: v.picklist(['deletion', 'undeletion']), items: v.array(v.object({ ...name.entries, folder })) }),
+]);
+const plan = v.object({
+  startedAt: v.number(),
+  steps,
+  emptyTargets: texts,
+  schemas: v.exactOptional(reported<CarryPlan>({ steps: v.array(v.unknown()) })),
+  relink: v.exactOptional(reported<RelinkPlan>({ sources: v.array(name), complete: v.boolean() })),
+  reverts: v.exactOptional(steps),
+});
+
+export const BULK_STATE = v.object({
+  ...PROGRESS,
+  request,
+  undoes: v.exactOptional(v.string()),
+  undoneBy: v.exactOptional(v.string()),
+  relinked: v.number(),
+  areLinksIncomplete: v.exactOptional(v.boolean()),
+  isUnfinished: v.exactOptional(v.boolean()),
+});
+
+/** Release 0.3.0 saved each running job as one row of the store. */
+export const EARLIER_ROWS = 'move-job/1/';
+export const EARLIER_ROW = v.pipe(
+  v.looseObject({}),
+  v.transform((row): unknown => ({ request: row, plan: row, undoes: row['undoes'] })),
+  v.object({ request, plan, undoes: v.optional(v.string()) }),
+);
+
+export function planFile(job: { readonly folder: string }): SavedFile<BulkPlan> {
+  return savedFile<BulkPlan>(join(job.folder, 'plan.json'), { schema: plan });
+}
+
+export async function readPlan(job: { readonly folder: string }): Promise<BulkPlan> {
+  const read = await planFile(job).read();
+  if ('value' in read) return read.value;
+  throw new Error(`The plan in ${job.folder} is ${read.problem}.`);
+}

@@ -1,0 +1,114 @@
+/** Calls that list, await, stop and undo jobs of any kind. */
+import * as v from 'valibot';
+import { ApiError, DISK_REFUSES_WRITES } from '../../contract/api-error.ts';
+import type { Job } from '../../contract/index.ts';
+import { defineCalls } from '../../base/engine/call.ts';
+import { flag, hexId } from '../../base/formats/schemas.ts';
+import type { Jobs } from '../../base/runtime/jobs.ts';
+import { t } from '../../shared/messages/errors.ts';
+
+export interface JobsHost {
+  readonly session: { readonly jobs: Jobs };
+}
+
+const MOVES: readonly Job['kind'][] = ['move', 'deletion', 'undeletion'];
+/** The details of the other kinds may name paths on this device. */
+const ON_PHONES: readonly Job['kind'][] = [...MOVES];
+/** The ended jobs in a list without `all`. */
+const ENDED_MAX = 21;
+
+/** An export's id is twice as long as the others. */
+const job = v.strictObject({ id: v.lazy((id) => hexId(typeof id === 'string' && id.length === 32 ? 32 : 16)) });
+
+export const JOB_CALLS = defineCalls<JobsHost>()({
+  jobs: {
+    needs: 'reader',
+    params: v.strictObject({ all: flag }),
+    http: {
+      method: 'GET',
+      path: '/v1/jobs',
+      summary: 'List the jobs',
+      query: { all: 'boolean' },
+      body: ({ jobs }) => ({ jobs: jobs.map(withoutPhrases) }),
+    },
+    phone: ({ jobs }) => ({ jobs: jobs.filter(isForPhones).map(withoutPaths) }),
+    handle: ({ session: { jobs } }, { all = false }) => ({ jobs: all ? jobs.list() : latestMoves(jobs.list()) }),
+  },
+  job: {
+    needs: 'reader',
+    params: job,
+    http: { method: 'GET', path: '/v1/jobs/:id', summary: 'Read a job', errors: ['NOT_FOUND'], body: withoutPhrases },
+    phone: forPhone,
+    handle: (host, { id }) => host.session.jobs.use(id),
+  },
+  awaitJob: {
+    needs: 'reader',
+    params: job,
+    http: {
+      method: 'GET',
+      path: '/v1/jobs/:id/result',
+      summary: 'Wait for a job to end',
+      errors: ['NOT_FOUND'],
+      body: withoutPhrases,
+    },
+    handle: (host, { id }) => host.session.jobs.use(id, (found) => found.ended()),
+  },
+  stopJob: {
+    needs: 'editor',
+    params: job,
+    http: {
+      method: 'POST',
+      path: '/v1/jobs/:id/stop',
+      summary: 'Stop a job',
+      errors: ['NOT_FOUND'],
+      query: {},
+      body: withoutPhrases,
+    },
+    phone: forPhone,
+    handle: (host, { id }) => host.session.jobs.use(id, (found) => found.stop().then(() => found)),
+  },
+  undoJob: {
+    needs: 'editor',
+    params: job,
+    http: {
+      method: 'POST',
+      path: '/v1/jobs/:id/undo',
+      summary: 'Revert a job',
+      isBulk: true,
+      errors: ['NOT_FOUND', 'KEY_EXISTS', 'CHANGED_MEANWHILE'],
+      query: {},
+      body: withoutPhrases,
+    },
+    phone: forPhone,
+    handle: (host, { id }) => host.session.jobs.use(id, (found) => found.undo()),
+  },
+});
+
+function latestMoves(jobs: readonly Job[]): readonly Job[] {
+  let places = ENDED_MAX;
+  return jobs.filter(({ kind, state }) => MOVES.includes(kind) && (state === 'running' || (places -= 1) >= 0));
+}
+
+/** Phrases are for the window only. */
+export function withoutPhrases(whole: object): unknown {
+  return JSON.parse(JSON.stringify(whole, (name, value: unknown) => (name === 'phrase' ? undefined : value)));
+}
+
+export function isForPhones({ kind }: Job): boolean {
+  return ON_PHONES.includes(kind);
+}
+
+function forPhone(whole: Job): Job {
+  if (!isForPhones(whole)) throw new ApiError('FORBIDDEN', t.phrase('notOnPhones'));
+  return withoutPaths(whole);
+}
+
+/** Removes the file paths from a job's disk errors, for a phone. */
+export function withoutPaths(whole: Job): Job {
+  const disk = { code: 'STORE_READ_ONLY', message: DISK_REFUSES_WRITES } as const;
+  const failures = whole.failures.map((failure) => {
+    const { bucket, key, code } = failure;
+    return code === disk.code ? { bucket, key, ...disk } : failure;
+  });
+  return { ...whole, failures, ...(whole.error?.code === disk.code && { error: disk }) };
+}

@@ -1,0 +1,214 @@
+/**
+ * The undo journal of a job, in JSON Lines. A change is synced here before it is made, so that an undo knows what was
+ * replaced even after a crash. An undo does not depend on the bucket's history.
+ */
+import { createHash } from 'node:crypto';
+import { createReadStream } from 'node:fs';
+import { appendFile, open, readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import * as v from 'valibot';
+import { type CausalContext, covers, parseDot, type ReadSibling } from '../../../p2p/index.ts';
+import type { KeyName, TableSchema } from '../../contract/index.ts';
+import { syncFolder } from '../../base/disk/durable.ts';
+import { isMissing } from '../../base/disk/local-file.ts';
+import { reported } from '../../base/runtime/job-progress.ts';
+import { JOBS_DIR } from '../../base/runtime/jobs.ts';
+import { keyId } from '../../shared/same-key.ts';
+import { SerialQueue } from '../../shared/serial-queue.ts';
+
+/** A `value` of `undefined` is a deletion. */
+export type Version = Pick<ReadSibling, 'value' | 'contentType'>;
+
+const name = { bucket: v.string(), key: v.string() };
+const stored = v.object({ value: v.string(), contentType: v.string() });
+const writeEntry = v.object({
+  kind: v.literal('write'),
+  ...name,
+  /** The `hashOfVersion` of the version that the job writes. */
+  hash: v.string(),
+  /** The `dotsOf` the key before the write. */
+  dots: v.string(),
+  /** The key's values before the write, in base64. Release 0.3.0 saved one value instead of a list. */
+  before: v.pipe(
+    v.optional(v.union([v.array(stored), stored]), []),
+    v.transform((before) => [before].flat()),
+  ),
+  /** The step's position in the job's plan, if the job needs it to continue. */
+  at: v.exactOptional(v.number()),
+  /** The version is written beside the key's others. */
+  isSibling: v.exactOptional(v.literal(true)),
+});
+/** Columns and views that the bucket did not have. */
+const schemaEntry = v.object({
+  kind: v.literal('schema'),
+  bucket: v.string(),
+  columns: v.pipe(v.array(reported<TableSchema['columns'][number]>({ field: v.string() })), v.readonly()),
+  views: v.pipe(v.array(reported<TableSchema['views'][number]>({ id: v.string() })), v.readonly()),
+  /** The fields among `columns` that records had already. */
+  used: v.optional(v.array(v.string()), []),
+});
+/** The job's own note of how far it has come. It costs no further sync. */
+const progressEntry = v.object({ kind: v.literal('progress'), tally: v.unknown() });
+const journalLine = v.pipe(v.string(), v.parseJson(), v.variant('kind', [writeEntry, schemaEntry, progressEntry]));
+
+export type WriteEntry = v.InferOutput<typeof writeEntry>;
+export type SchemaEntry = v.InferOutput<typeof schemaEntry>;
+export type JournalEntry = v.InferOutput<typeof journalLine>;
+
+interface Line {
+  readonly start: number;
+  readonly bytes: Buffer;
+}
+
+const JOURNAL_FILE = 'journal.jsonl';
+/** Imports keep the folder that they had in release 0.3.0. */
+export const IMPORTS_DIR = 'imports';
+
+export function hashOfVersion({ value, contentType }: Version): string {
+  return createHash('sha256')
+    .update(`${contentType}\n`)
+    .update(value ?? '')
+    .digest('base64url');
+}
+
+export const DELETION: Version = { value: undefined, contentType: '' };
+
+export function dotsOf(siblings: readonly Pick<ReadSibling, 'dot'>[]): string {
+  return siblings
+    .map(({ dot }) => dot)
+    .sort()
+    .join();
+}
+
+/** The entry for writing `version` to a key that has `siblings`. */
+export function entryOf({ bucket, key }: KeyName, siblings: readonly ReadSibling[], version: Version): WriteEntry {
+  const before = siblings.flatMap(({ value, contentType }) =>
+    value === undefined ? [] : { value: Buffer.from(value).toString('base64'), contentType },
+  );
+  const hash = hashOfVersion(version.value === undefined ? DELETION : version);
+  return { kind: 'write', bucket, key, hash, dots: dotsOf(siblings), before };
+}
+
+export function versionsBefore({ before }: WriteEntry): readonly Version[] {
+  return before.map(({ value, contentType }) => ({ value: Buffer.from(value, 'base64'), contentType }));
+}
+
+export class UndoJournal {
+  readonly #folder: string;
+  readonly #path: string;
+  readonly #queue = new SerialQueue();
+  #next: { readonly lines: string[]; readonly synced: Promise<void> } | undefined;
+  #isNameSynced = false;
+  #places: Promise<ReadonlyMap<string, { readonly start: number; readonly end: number }>> | undefined;
+
+  /** @param folder The job's folder. */
+  constructor(folder: string) {
+    this.#folder = folder;
+    this.#path = join(folder, JOURNAL_FILE);
+  }
+
+  /** Resolves when the entries are on disk. Concurrent calls share one sync. */
+  append(entries: readonly JournalEntry[]): Promise<void> {
+    const next = (this.#next ??= { lines: [], synced: this.#queue.run(() => this.#flush()) });
+    // The leading line break ends a line that a crash has torn.
+    for (const entry of entries) next.lines.push(`\n${JSON.stringify(entry)}`);
+    return next.synced;
+  }
+
+  async *entries(): AsyncGenerator<JournalEntry, void> {
+    for await (const { bytes } of linesOf(this.#path)) yield* parsed(bytes);
+  }
+
+  /** The values that the job's last write to a key has replaced. Entries after the first call are not seen. */
+  async replaced(key: KeyName): Promise<readonly Version[]> {
+    const place = (await (this.#places ??= this.#findPlaces())).get(keyId(key));
+    const [entry] = place === undefined ? [] : parsed(await buffer(createReadStream(this.#path, place)));
+    return entry?.kind === 'write' ? versionsBefore(entry) : [];
+  }
+
+  async #flush(): Promise<void> {
+    await nextTurn();
+    const lines = this.#next?.lines ?? [];
+    this.#next = undefined;
+    await appendFile(this.#path, lines.join(''), { flush: true });
+    if (!this.#isNameSynced) await syncFolder(this.#folder);
+    this.#isNameSynced = true;
+  }
+
+  async #findPlaces(): Promise<ReadonlyMap<string, { readonly start: number; readonly end: number }>> {
+    const places = new Map<string, { start: number; end: number }>();
+    for await (const { start, bytes } of linesOf(this.#path))
+      for (const entry of parsed(bytes))
+        if (entry.kind === 'write') places.set(keyId(entry), { start, end: start + bytes.length - 1 });
+    return places;
+  }
+}
+
+/**
+ * Erases the versions that the Trash has forgotten from all journals in a data folder. Their lines are overwritten in
+ * place, so a job may append meanwhile.
+ */
+export async function eraseFromJournals(
+  dataDir: string,
+  versions: readonly (KeyName & { readonly context: CausalContext })[],
+): Promise<void> {
+  const contexts = new Map(versions.map((version) => [keyId(version), version.context]));
+  const isForgotten = (entry: JournalEntry): boolean => {
+    if (entry.kind !== 'write' || entry.before.length === 0) return false;
+    const context = contexts.get(keyId(entry));
+    const dots = entry.dots.split(',').flatMap((dot) => parseDot(dot) ?? []);
+    return context !== undefined && dots.some((dot) => covers(context, dot));
+  };
+  for (const root of [join(dataDir, IMPORTS_DIR), ...(await pathsIn(join(dataDir, JOBS_DIR)))])
+    for (const path of (await pathsIn(root)).map((folder) => join(folder, JOURNAL_FILE))) {
+      const places: { start: number; length: number }[] = [];
+      for await (const { start, bytes } of linesOf(path))
+        if (parsed(bytes).some(isForgotten)) places.push({ start, length: bytes.length });
+      if (places.length === 0) continue;
+      const file = await open(path, 'r+');
+      try {
+        for (const { start, length } of places) await file.write(Buffer.alloc(length, ' '), 0, length, start);
+        await file.sync();
+      } finally {
+        await file.close();
+      }
+    }
+}
+
+async function pathsIn(folder: string): Promise<readonly string[]> {
+  const entries = await readdir(folder, { withFileTypes: true }).catch((error: unknown) => {
+    if (!isMissing(error)) throw error;
+    return [];
+  });
+  return entries.filter((entry) => entry.isDirectory()).map((entry) => join(folder, entry.name));
+}
+
+/** A missing file has no lines. */
+export async function* linesOf(path: string): AsyncGenerator<Line, void> {
+  let start = 0;
+  let pieces: Buffer[] = [];
+  try {
+    for await (const chunk of createReadStream(path) as AsyncIterable<Buffer>) {
+      let from = 0;
+      for (let end = chunk.indexOf('\n'); end >= 0; end = chunk.indexOf('\n', from)) {
+        const bytes = Buffer.concat([...pieces, chunk.subarray(from, end)]);
+        yield { start, bytes };
+        start += bytes.length + 1;
+        pieces = [];
+        from = end + 1;
+      }
+      pieces.push(chunk.subarray(from));
+    }
+  } catch (error) {
+    if (!isMissing(error)) throw error;
+  }
+  yield { start, bytes: Buffer.concat(pieces) };
+}
+
+/** A line without an entry was erased, or torn by a crash before its change was made. */
+function parsed(line: Buffer): readonly JournalEntry[] {
+  const result = v.safeParse(journalLine, line.toString());
+  return result.success ? [result.output] : [];
+}

@@ -1,0 +1,76 @@
+/** Enters the changes of a job in its undo journal. */
+import { isDeepStrictEqual } from 'node:util';
+import { type Command, isInternalBucket, type Outcome, type ReadOutcome } from '../../../p2p/index.ts';
+import type { KeyName, TableSchema } from '../../contract/index.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { GROUP_KEYS } from '../../base/engine/groups.ts';
+import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { keyId } from '../../shared/same-key.ts';
+import { storedFields } from '../columns/contents.ts';
+import { readSchema, type SchemaEngine, updateSchema } from '../columns/schemas.ts';
+import { withCounts } from '../moves/reads.ts';
+import { entryOf, type UndoJournal, type Version } from './journal.ts';
+
+/**
+ * Returns an engine that journals each `put` and `import` before it is made, except in the product's own buckets. It
+ * remembers the latest reads, and reads a key itself if a write does not follow such a read.
+ */
+export function journaling(engine: Engine, journal: UndoJournal): Engine {
+  const keys = new BulkAccess(engine, true);
+  const reads = new Map<string, ReadOutcome>();
+
+  const record = async ({ bucket, key }: KeyName, versions: readonly Version[], context?: string): Promise<void> => {
+    const name = { bucket, key };
+    const known = reads.get(keyId(name));
+    reads.delete(keyId(name));
+    const read = known !== undefined && known.context === (context ?? '') ? known : await keys.read(name);
+    // Concurrent presses of a count are one value, and must not return as a conflict.
+    const { siblings } = await withCounts(engine, name, read);
+    await journal.append(versions.map((version, at) => entryOf(name, at === 0 ? siblings : [], version)));
+  };
+  const execute = async (command: Command): Promise<Outcome> => {
+    if (!('bucket' in command) || command.bucket === undefined || isInternalBucket(command.bucket))
+      return engine.execute(command);
+    if (command.kind === 'put') await record(command, [command], command.context);
+    else if (command.kind === 'import' && !command.dryRun) await record(command, command.siblings);
+    const outcome = await engine.execute(command);
+    if (command.kind === 'get' && outcome.kind === 'read') {
+      reads.set(keyId(command), outcome);
+      const [oldest = ''] = reads.keys();
+      if (reads.size > GROUP_KEYS) reads.delete(oldest);
+    }
+    return outcome;
+  };
+  return { ...engine, execute };
+}
+
+/** Adds the columns and views that the bucket lacks. @throws ApiError `BAD_REQUEST`, `NEEDS_UPDATE`. */
+export async function declareColumns(
+  engine: SchemaEngine,
+  journal: UndoJournal,
+  bucket: string,
+  wanted: TableSchema,
+): Promise<void> {
+  const added = without(wanted, await readSchema(engine, bucket));
+  if (added.columns.length + added.views.length === 0) return;
+  const fields = added.columns.map(({ field }) => field);
+  const used = [...(await storedFields(engine, bucket, fields))];
+  await journal.append([{ kind: 'schema', bucket, ...added, used }]);
+  const schema = await updateSchema(engine, bucket, (draft) => {
+    const missing = without(added, draft.schema);
+    draft.replace({
+      columns: [...draft.schema.columns, ...missing.columns],
+      views: [...draft.schema.views, ...missing.views],
+    });
+  });
+  // The stored form may differ from the given one, and an undo compares with it.
+  const stored = without(schema, without(schema, added));
+  if (!isDeepStrictEqual(stored, added)) await journal.append([{ kind: 'schema', bucket, ...stored, used }]);
+}
+
+function without({ columns, views }: TableSchema, others: TableSchema): TableSchema {
+  return {
+    columns: columns.filter(({ field }) => !others.columns.some((other) => other.field === field)),
+    views: views.filter(({ id }) => !others.views.some((other) => other.id === id)),
+  };
+}
