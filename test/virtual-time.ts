@@ -58,13 +58,23 @@ export class VirtualClock implements Clock {
   async advance(ms: number, settle: () => Promise<unknown> = nextTurn): Promise<void> {
     const endMs = this.#nowMs + ms;
     await settle();
-    for (let timer = this.#first(); timer !== undefined && timer.atMs <= endMs; timer = this.#first()) {
-      this.#timers.delete(timer);
-      this.#nowMs = Math.max(this.#nowMs, timer.atMs);
-      timer.run();
-      await settle();
-    }
+    while (this.fireNext(endMs)) await settle();
     this.#nowMs = Math.max(this.#nowMs, endMs);
+  }
+
+  /** Moves to the next timer and fires it. Returns false if none is due by `endMs`. */
+  fireNext(endMs = Infinity): boolean {
+    const timer = this.#first();
+    if (timer === undefined || timer.atMs > endMs) return false;
+    this.#timers.delete(timer);
+    this.#nowMs = Math.max(this.#nowMs, timer.atMs);
+    timer.run();
+    return true;
+  }
+
+  /** Moves the time without firing timers, as in a process that stands still. They fire late. */
+  jump(ms: number): void {
+    this.#nowMs += ms;
   }
 
   #first(): Timer | undefined {

@@ -19,6 +19,7 @@ export const TIERS: readonly Tier[] = [
   { name: 'contract', concurrency: 2, typicalSeconds: 1 },
   { name: 'scenarios', concurrency: 2, typicalSeconds: 3, lowPriority: true },
   { name: 'sim', concurrency: 2, typicalSeconds: 5, lowPriority: true },
+  { name: 'members', concurrency: 2, typicalSeconds: 5, lowPriority: true },
   { name: 'cluster', concurrency: 3, typicalSeconds: 20, usesProcesses: true },
   { name: 'e2e', concurrency: 3, typicalSeconds: 40, usesProcesses: true },
 ];

@@ -1,0 +1,105 @@
+/** The Store port on the simulator's disk. It has no files, so it needs no sync and can crash at any moment. */
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { compareText } from '../../p2p/bytes/text-order.ts';
+import type { StoreAnswer, StoreQuery } from '../../p2p/kernel/events.ts';
+import {
+  CorruptRecordError,
+  isInternalBucket,
+  type Store,
+  type StoreCounts,
+  StoreReadOnlyError,
+} from '../../p2p/ports.ts';
+import { hintBytesOf } from '../sim/disk-answers.ts';
+import { Disk, type Written } from '../sim/disk.ts';
+import { EventQueue } from '../sim/queue.ts';
+import { SeededRandom } from '../sim/random.ts';
+
+/** Enough simulated time for a disk without latency to answer. */
+const ANSWER_MS = 1;
+
+/** The disks of a team. A store's folder holds only its disk's name, so the content follows when it is archived. */
+export class MemoryDisks {
+  readonly #queue = new EventQueue();
+  readonly #disks = new Map<string, Disk>();
+
+  open(dir: string): Store {
+    const file = join(dir, 'disk');
+    if (!existsSync(file)) {
+      mkdirSync(dir, { recursive: true });
+      writeFileSync(file, `d${this.#disks.size}-`);
+    }
+    const name = readFileSync(file, 'utf8');
+    const disk =
+      this.#disks.get(name) ?? new Disk(name, this.#queue, new SeededRandom(1, name), { readMs: 0, syncMs: 0 }, {});
+    this.#disks.set(name, disk);
+    return storeOn(disk, this.#queue);
+  }
+}
+
+function storeOn(disk: Disk, queue: EventQueue): Store {
+  let isClosed = false;
+  const request = <T>(start: (answer: (value: T) => void) => void): Promise<T> =>
+    new Promise((resolve) => {
+      if (isClosed) throw new Error('the store is closed');
+      start(resolve);
+      queue.runUntil(queue.nowMs + ANSWER_MS);
+    });
+  const write = async (start: (answer: Written) => void): Promise<void> => {
+    if ((await request(start)) !== undefined) throw new StoreReadOnlyError('the disk refuses');
+    // As with a real sync, other work runs before the writer continues.
+    await nextTurn();
+  };
+  const query = <Query extends StoreQuery>(asked: Query) =>
+    request<unknown>((answer) => disk.query(asked, answer)) as Promise<Extract<StoreAnswer, Pick<Query, 'kind'>>>;
+  return {
+    identity: disk.open(),
+    async read(ref) {
+      const object = await request<Uint8Array | string | undefined>((answer) => disk.read(ref, answer));
+      if (typeof object === 'string') throw new CorruptRecordError(object);
+      return object;
+    },
+    commit: (batch) => write((answer) => disk.commit(batch, answer)),
+    leaseDots: (through) => write((answer) => disk.lease(through, answer)),
+    list: async (range) => (await query({ ...range, kind: 'list' })).entries,
+    buckets: async () => (await query({ kind: 'buckets' })).buckets,
+    conflicts: async (page) => (await query({ ...page, kind: 'conflicts' })).entries,
+    leaves: async (partition) => (await query({ kind: 'leaves', partition })).leaves,
+    leafEntries: async (partition, leaves) => (await query({ kind: 'leaf-entries', partition, leaves })).entries,
+    scanPartition: () => Promise.reject(new Error('the member does not scan partitions')),
+    scan: (from, recordsMax) => query({ kind: 'scan', from, recordsMax }),
+    hints: async (page) => (await query({ ...page, kind: 'hints' })).hints,
+    history: (ref, bytesMax, except) => query({ kind: 'history', ref, bytesMax, ...(except && { except }) }),
+    versionDots: async (refs) => (await query({ kind: 'version-dots', refs })).dots,
+    histories: async (afterId, limit) => (await query({ kind: 'histories', afterId, limit })).rows,
+    deletions: async (afterId, limit) => (await query({ kind: 'deletions', afterId, limit })).notes,
+    hintTargets: async () => (await query({ kind: 'hint-targets' })).members,
+    isHinted: async (ref) => (await query({ kind: 'is-hinted', ref })).isHinted,
+    purge: async () => void (await query({ kind: 'purge' })),
+    meta: (prefix) => request((answer) => answer(disk.meta(prefix).toSorted((a, b) => compareText(a.name, b.name)))),
+    counts: () => countsOf(disk),
+    freeBytes: () => Infinity,
+    onLoss: () => undefined,
+    close: async () => void (isClosed = true),
+  };
+}
+
+function countsOf({ objects, hints }: Disk): StoreCounts {
+  const visible = [...objects.values()].filter(({ ref }) => !isInternalBucket(ref.bucket));
+  const conflicts = new Map<string, number>();
+  for (const { ref, summary } of visible)
+    if (summary.siblings > 1) conflicts.set(ref.bucket, (conflicts.get(ref.bucket) ?? 0) + 1);
+  const targets = [...hints].filter(([, kept]) => kept.size > 0);
+  return {
+    keys: visible.filter(({ summary }) => summary.live > 0).length,
+    conflicts,
+    hints: new Map(targets.map(([target, kept]) => [target, kept.size])),
+    hintBytes: new Map(targets.map((entry) => [entry[0], hintBytesOf(new Map([entry]))])),
+    fileBytes: 0,
+    knowsHints: true,
+    isCounted: true,
+    corrupt: 0,
+    readOnly: undefined,
+  };
+}

@@ -1,0 +1,256 @@
+/**
+ * Whole members in one process, on one virtual clock, with the network and the stores in memory. Other files of a data
+ * folder are real, in a temporary folder.
+ *
+ * Time moves only while a test waits for the team, and only when no member has anything left to do but wait for a
+ * timer. Await anything that may need time through `call`, `run`, `pass`, `skip` or `until`.
+ */
+import assert from 'node:assert/strict';
+import { cpSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { TestContext } from 'node:test';
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
+import { parseStartOptions } from '../../main/base/device/options.ts';
+import type { Parts } from '../../main/base/engine/engine.ts';
+import type { Log } from '../../main/base/runtime/scope.ts';
+import type { ApiEvent, CallName, Params, Result } from '../../main/contract/index.ts';
+import { openMember } from '../../main/server/member/member.ts';
+import { partsWith } from '../../main/server/member/parts.ts';
+import { DEFAULT_CONFIG, type NodeConfig, type Store } from '../../p2p/index.ts';
+import { PATIENCE_MS } from '../patience.ts';
+import { VirtualClock } from '../virtual-time.ts';
+import { MemoryNetwork } from './memory-network.ts';
+import { MemoryDisks } from './memory-store.ts';
+
+export interface TeamOptions {
+  readonly partitions?: number;
+  readonly config?: Partial<NodeConfig>;
+}
+
+const MINUTE_MS = 60_000;
+const HOUR_MS = 60 * MINUTE_MS;
+/** The virtual time that one wait may take. */
+const WAIT_MS_MAX = 10 * MINUTE_MS;
+const POLL_MS = 250;
+/** The time for which members run after each hour of `skip`. They need it to hear from each other again. */
+const AWAKE_MS = 3_000;
+/** Node's names for a pending turn, a file operation and a call to a worker thread. */
+const WORK = /^(Immediate|FSReq|CloseReq|MessagePort)/;
+
+export class VirtualTeam {
+  readonly clock = new VirtualClock();
+  readonly network = new MemoryNetwork(this.clock);
+  readonly dir = mkdtempSync(join(tmpdir(), 'ringleaf-team-'));
+  readonly devices: Device[] = [];
+  readonly #disks = new MemoryDisks();
+  readonly #parts: Parts;
+  /** The calls of `run` whose work has not settled. */
+  #waits = 0;
+  /** Work in the thread pool that Node does not list. */
+  #unlisted = 0;
+  #step: Promise<void> | undefined;
+
+  /** The team ends with the test. */
+  constructor(t: Pick<TestContext, 'after'>, config: TeamOptions['config'] = {}) {
+    this.#parts = partsWith({ ...DEFAULT_CONFIG, ...config }, this.clock);
+    t.after(async () => {
+      for (const device of this.devices) if (device.isRunning) await device.stop();
+      rmSync(this.dir, { recursive: true });
+    });
+  }
+
+  /** Starts a device that is in no team. */
+  async add(name: string): Promise<Device> {
+    const { openKey, newIdentity } = this.#parts;
+    const device = new Device(this, name, {
+      ...this.#parts,
+      ...this.network.partsFor(name),
+      openStore: async (dir) => this.#disks.open(dir),
+      openKey: (...args) => this.#track(openKey(...args)),
+      newIdentity: () => this.#track(newIdentity()),
+    });
+    this.devices.push(device);
+    await device.start();
+    return device;
+  }
+
+  /** Starts a device, joins it by invite, and waits until it is `up`. */
+  async join(name: string, inviter: Device, params: Params<'invite'> = {}): Promise<Device> {
+    const device = await this.add(name);
+    await device.call('join', { invite: (await inviter.call('invite', params)).invite });
+    await this.until(async () => assert.equal((await device.call('status', {})).membership?.status, 'up'));
+    return device;
+  }
+
+  /** Devices reach only those of their own group. Those that are not listed form one more group. */
+  separate(...groups: readonly (readonly Device[])[]): Promise<void> {
+    this.network.separate(groups.map((group) => group.map(({ name }) => name)));
+    return this.idle();
+  }
+
+  heal(): Promise<void> {
+    return this.separate();
+  }
+
+  /** Resolves when the members only wait for timers. No time passes. */
+  async idle(): Promise<void> {
+    const deadlineMs = performance.now() + PATIENCE_MS;
+    for (;;) {
+      await nextTurn();
+      const work = process.getActiveResourcesInfo().filter((name) => WORK.test(name));
+      if (work.length + this.#unlisted === 0) return;
+      if (performance.now() > deadlineMs) assert.fail(`still busy: ${work.join()}`);
+      // A thread that starts needs the processor more than this loop does.
+      if (work.every((name) => name === 'MessagePort')) await sleep(1);
+    }
+  }
+
+  /** Lets time pass until `work` has settled and the members are idle. */
+  async run<T>(work: Promise<T>, limitMs = WAIT_MS_MAX): Promise<T> {
+    const endMs = this.clock.nowMs() + limitMs;
+    let isWaiting = true;
+    const end = (): void => {
+      if (isWaiting) this.#waits -= 1;
+      isWaiting = false;
+    };
+    this.#waits += 1;
+    work.then(end, end);
+    try {
+      while (isWaiting) {
+        assert.ok(this.clock.nowMs() <= endMs, `no result after ${limitMs} ms of virtual time`);
+        await (this.#step ??= this.#takeStep().finally(() => (this.#step = undefined)));
+      }
+    } finally {
+      end();
+    }
+    return work;
+  }
+
+  /** Lets time pass, and runs every timer on time. */
+  pass(ms: number): Promise<void> {
+    return this.run(this.clock.sleep(ms), ms);
+  }
+
+  /** Lets a long time pass quickly. The members run for a few seconds of each hour, and stand still otherwise. */
+  async skip(ms: number): Promise<void> {
+    const endMs = this.clock.nowMs() + ms;
+    for (let leftMs = ms; leftMs > 0; leftMs = endMs - this.clock.nowMs()) {
+      this.clock.jump(Math.max(0, Math.min(leftMs, HOUR_MS) - AWAKE_MS));
+      await this.pass(Math.min(leftMs, AWAKE_MS));
+    }
+  }
+
+  /** Lets time pass until `check` no longer throws. */
+  async until<T>(check: () => T | Promise<T>, limitMs = WAIT_MS_MAX): Promise<T> {
+    const endMs = this.clock.nowMs() + limitMs;
+    for (;;) {
+      try {
+        return await check();
+      } catch (error) {
+        if (this.clock.nowMs() >= endMs) throw error;
+      }
+      await this.pass(POLL_MS);
+    }
+  }
+
+  /** Concurrent waits share a step, so that none moves the clock while another's work is running. */
+  async #takeStep(): Promise<void> {
+    const waits = this.#waits;
+    await this.idle();
+    if (this.#waits >= waits && this.#waits > 0)
+      assert.ok(this.clock.fireNext(), 'the work waits, but no timer is set');
+  }
+
+  #track<T>(work: Promise<T>): Promise<T> {
+    this.#unlisted += 1;
+    return work.finally(() => (this.#unlisted -= 1));
+  }
+}
+
+/** A data folder, and the member that runs on it. */
+export class Device {
+  readonly name: string;
+  readonly dataDir: string;
+  /** What a window would have received, in all runs. */
+  readonly events: ApiEvent[] = [];
+  /** The messages that were logged as errors. */
+  readonly errors: string[] = [];
+  readonly #team: VirtualTeam;
+  readonly #parts: Parts;
+  #member: Awaited<ReturnType<typeof openMember>> | undefined;
+  #store: Store | undefined;
+  #isCrashing = false;
+
+  constructor(team: VirtualTeam, name: string, parts: Parts) {
+    this.name = name;
+    this.dataDir = join(team.dir, name);
+    this.#team = team;
+    this.#parts = { ...parts, openStore: async (dir) => (this.#store = await parts.openStore(dir)) };
+  }
+
+  get isRunning(): boolean {
+    return this.#member !== undefined;
+  }
+
+  get member(): Awaited<ReturnType<typeof openMember>> {
+    return this.#member ?? assert.fail(`${this.name} is not running`);
+  }
+
+  call<Name extends CallName>(name: Name, params: Params<Name>): Promise<Result<Name>> {
+    return this.#team.run(this.member.dispatch.call(name, params));
+  }
+
+  async start(): Promise<void> {
+    assert.ok(!this.isRunning, `${this.name} is running already`);
+    const argv = ['--data-dir', this.dataDir, '--name', this.name, '--machine', this.name, '--no-mdns', '--no-dht'];
+    const options = { ...parseStartOptions(argv, {}), listen: [] };
+    const log: Log = (level, message) => void (level === 'error' && !this.#isCrashing && this.errors.push(message));
+    const keys = { passphrase: () => assert.fail('the key has no passphrase'), keychain: undefined };
+    this.#member = await this.#team.run(openMember(options, log, keys, this.#parts));
+    this.#member.dispatch.onEvent((event) => this.#isCrashing || this.events.push(event));
+  }
+
+  async stop(): Promise<void> {
+    const { scope } = this.member.backend;
+    this.#member = undefined;
+    await this.#team.run(scope.stop());
+  }
+
+  /**
+   * Ends the member as a kill would: its store, its data folder and its peers see nothing of a shutdown. The shutdown
+   * still runs, to release threads and files, and may write to folders outside the data folder.
+   */
+  async crash(): Promise<void> {
+    const copy = `${this.dataDir}.crashed`;
+    this.#isCrashing = true;
+    void this.#store?.close();
+    this.#team.network.unplug(this.name);
+    // A rename that is under way may take a file away during the copy.
+    cpSync(this.dataDir, copy, { recursive: true, preserveTimestamps: true, filter: (path) => !path.endsWith('.tmp') });
+    await this.stop();
+    rmSync(this.dataDir, { recursive: true });
+    renameSync(copy, this.dataDir);
+    this.#isCrashing = false;
+  }
+}
+
+/** Starts a team whose members all see each other as `up`. The first name founds it. */
+export async function formTeam<const Names extends readonly [string, ...string[]]>(
+  t: Pick<TestContext, 'after'>,
+  names: Names,
+  { partitions = 16, config }: TeamOptions = {},
+): Promise<{ readonly team: VirtualTeam } & Readonly<Record<Names[number], Device>>> {
+  const team = new VirtualTeam(t, config);
+  const founder = await team.add(names[0]);
+  await founder.call('createTeam', { name: 'Test', partitions });
+  for (const name of names.slice(1)) await team.join(name, founder);
+  await team.until(async () => {
+    for (const device of team.devices) {
+      const states = (await device.call('members', {})).map(({ status, liveness }) => `${status} ${liveness}`);
+      assert.deepEqual(states, Array<string>(names.length).fill('up alive'));
+    }
+  });
+  const devices = Object.fromEntries(team.devices.map((device) => [device.name, device]));
+  return { ...(devices as Record<Names[number], Device>), team };
+}
