@@ -152,8 +152,7 @@ test('a three-sibling merge does not revive deleted text', () => {
     execute: (command, done) => lab.member('ada').execute(command, done),
     bucketSettings: () => ({ ...DEFAULT_SETTINGS, merging: 'auto' }),
     ownersOf: () => names,
-    after: () => () => undefined,
-    nowMs: () => lab.queue.nowMs,
+    clock: { after: () => () => undefined, nowMs: () => lab.queue.nowMs },
     failed: (error) => assert.fail(String(error)),
   });
   type(lab, 'ada', ['Mon\n\nTue\n\nWed\n']);
@@ -187,8 +186,7 @@ test('a merge made by two members at once is the next merge’s base', () => {
         execute: (command, done) => lab.member(self).execute(command, done),
         bucketSettings: () => ({ ...DEFAULT_SETTINGS, merging: 'auto' }),
         ownersOf: () => names,
-        after: () => () => undefined,
-        nowMs: () => lab.queue.nowMs,
+        clock: { after: () => () => undefined, nowMs: () => lab.queue.nowMs },
         failed: (error) => assert.fail(String(error)),
       }),
   );
@@ -238,8 +236,7 @@ test('two releases that merge differently at the same time converge', () => {
               );
           },
           ownersOf: () => names,
-          after: () => () => undefined,
-          nowMs: () => lab.queue.nowMs,
+          clock: { after: () => () => undefined, nowMs: () => lab.queue.nowMs },
           failed: (error) => assert.fail(String(error)),
         }),
     );

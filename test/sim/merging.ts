@@ -88,15 +88,17 @@ export class Merging {
         );
         return primaries.filter((owner) => team.liveness(owner) === 'alive');
       },
-      after: (ms, run) => {
-        let isOn = true;
-        // Timers do not fire while the member is stopped.
-        queue.after(ms, () => {
-          if (isOn && member.isRunning) run();
-        });
-        return () => (isOn = false);
+      clock: {
+        after: (ms, run) => {
+          let isOn = true;
+          // Timers do not fire while the member is stopped.
+          queue.after(ms, () => {
+            if (isOn && member.isRunning) run();
+          });
+          return () => (isOn = false);
+        },
+        nowMs: () => queue.nowMs,
       },
-      nowMs: () => queue.nowMs,
       failed: (error) => {
         throw error;
       },

@@ -17,6 +17,8 @@ export interface Format<T> {
   readonly schema: v.GenericSchema<unknown, T>;
   /** The field that holds the format's version, and the highest version that `schema` reads. */
   readonly version?: readonly [field: string, latest: number];
+  /** Passed to `JSON.stringify`, for values that `schema` transforms. */
+  readonly replacer?: (key: string, value: unknown) => unknown;
 }
 
 export interface SavedFile<T> {
@@ -46,7 +48,7 @@ export function savedFile<T>(path: string, format: Format<T>, options?: WriteOpt
         (bytes) => decode(bytes, format),
         (error: unknown) => (isMissing(error) ? { problem: 'missing' } : { problem: 'unreadable', cause: error }),
       ),
-    write: (value) => writeDurably(path, `${JSON.stringify(value)}\n`, options),
+    write: (value) => writeDurably(path, `${JSON.stringify(value, format.replacer)}\n`, options),
     remove: () => rm(path, { force: true }),
   };
 }
@@ -56,7 +58,7 @@ export function savedRows<T>(store: Pick<Store, 'meta' | 'commit'>, prefix: stri
   const mutation: SavedRows<T>['mutation'] = (id, value) => ({
     kind: 'meta',
     name: prefix + id,
-    bytes: value === undefined ? undefined : Buffer.from(JSON.stringify(value)),
+    bytes: value === undefined ? undefined : Buffer.from(JSON.stringify(value, format.replacer)),
   });
   return {
     mutation,

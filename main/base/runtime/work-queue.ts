@@ -20,6 +20,8 @@ export interface WorkQueueInit<Task> {
   readonly backoff?: Backoff;
   /** New tasks are dropped while this many wait. */
   readonly waitingMax?: number;
+  /** The scope stops without waiting for the running task, which may wait for other devices until the engine stops. */
+  readonly isDetached?: boolean;
   /** The warning that is logged for the first of a task's consecutive exceptions. */
   readonly failure: string;
   /** Called after each run, when `size` and `has` are up to date. */
@@ -49,7 +51,7 @@ export class WorkQueue<Task = void> {
     scope.onStop(() => {
       for (const { timer } of this.#waiting.values()) timer?.cancel();
       this.#waiting.clear();
-      return this.idle();
+      return init.isDetached === true ? undefined : this.idle();
     });
   }
 
@@ -137,4 +139,17 @@ export class WorkQueue<Task = void> {
     }
     if (!signal.aborted) this.#init.onRun?.();
   }
+}
+
+/** Runs `pass` after `firstMs`, and again `restMs` after each run has ended or failed. Stopping does not wait for it. */
+export function repeat(
+  scope: Scope,
+  { firstMs, restMs, failure }: { readonly firstMs: number; readonly restMs: number; readonly failure: string },
+  pass: () => Promise<unknown>,
+): void {
+  const run = (): Promise<Progress> => pass().then(() => ({ retryMs: restMs }));
+  new WorkQueue(scope, { run, failure, backoff: { firstMs: restMs, maxMs: restMs }, isDetached: true }).add(
+    undefined,
+    firstMs,
+  );
 }

@@ -15,7 +15,7 @@ import type { SchemaChange, TableSchema } from '../../contract/index.ts';
 import { executeWithRetry } from '../../base/engine/backoff.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import type { Log } from '../../base/runtime/scope.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
 import { KEYS_LIMIT_MAX } from '../../base/formats/schemas.ts';
 import { inKeyOrder } from '../../base/engine/key-order.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
@@ -99,7 +99,7 @@ export function updateSchema(
     const stored = await read(engine, bucket, access);
     if (stored.hasLaterFormat)
       throw new ApiError('NEEDS_UPDATE', 'A later release of Ringleaf wrote these columns. Update this device.');
-    const draft = new SchemaDraft(stored.registers, Date.now());
+    const draft = new SchemaDraft(stored.registers, engine.clock.wallMs());
     update(draft);
     if (draft.isChanged) {
       const text = withinBounds(draft, stored.registers);
@@ -120,11 +120,14 @@ export function updateSchema(
  * Joins siblings as soon as they meet, because older releases would ask their users to choose one.
  * @returns A function that stops it.
  */
-export function keepJoined(engine: SchemaEngine & Pick<Engine, 'onConflict' | 'standing'>, log: Log): () => void {
-  return engine.onConflict(({ bucket, key }) => {
+export function keepJoined(scope: Scope, engine: SchemaEngine & Pick<Engine, 'onConflict' | 'standing'>): void {
+  const unsubscribe = engine.onConflict(({ bucket, key }) => {
     if (bucket !== COLUMNS_BUCKET || isReader(engine)) return;
-    joinSiblings(engine, key).catch((error: unknown) => log('warn', 'Columns could not be merged.', { err: error }));
+    joinSiblings(engine, key).catch((error: unknown) =>
+      scope.log('warn', 'Columns could not be merged.', { err: error }),
+    );
   });
+  scope.onStop(unsubscribe);
 }
 
 /** Members that do this simultaneously make the same write. */

@@ -90,7 +90,7 @@ export async function prepareAddition(
     const movement = await reserve(ports, name, addition, target.movements);
     changes.push({ field: addition.field, amount: decimalText(addition.amount), ...movement });
   }
-  const attempt = { name, stay: target.stay, changes, by: ports.self, at: ports.wallMs() };
+  const attempt = { name, stay: target.stay, changes, by: ports.self, at: ports.clock.wallMs() };
   await writeEntry(ports, key, [attempt], entry.context);
   return putOf(name, target, [attempt]);
 }

@@ -4,7 +4,7 @@ import { COUNTS_BUCKET, difference, type IndexEntry, type Store, unionOf } from 
 import { ApiError } from '../../contract/api-error.ts';
 import type { FieldAddition, KeyName, MovementInfo, PatchResult, WriteOptions } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import type { Log } from '../../base/runtime/scope.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
 import { withFallback } from '../../base/engine/offline-fallback.ts';
 import { execute, toIso, toWriteResult } from '../../base/engine/outcomes.ts';
 import { withTimeLimit } from '../../base/engine/time-limit.ts';
@@ -15,6 +15,7 @@ import { movePortsOf } from '../moves/reads.ts';
 import { isLive } from '../moves/writes.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { readForWrite, readOptionsOf } from '../../shared/reads.ts';
+import { repeat } from '../../base/runtime/work-queue.ts';
 import { type Addition, type CountPorts, prepareAddition } from './add.ts';
 import { attemptsIn, LEDGER_SETTINGS } from './ledger.ts';
 
@@ -24,7 +25,6 @@ export interface CountsInit {
   readonly self: string;
   /** @throws ApiError `NEEDS_UPDATE` if a member's release would merge counts wrongly. */
   readonly requireLevel: () => Promise<void>;
-  readonly log: Log;
 }
 
 const DAY_MS = 24 * 3_600_000;
@@ -38,16 +38,14 @@ const PAGE = 1_000;
 
 export class Counts {
   readonly #init: CountsInit;
-  #timer: NodeJS.Timeout | undefined;
 
-  constructor(init: CountsInit) {
+  constructor(scope: Scope, init: CountsInit) {
     this.#init = init;
-    this.#expireAfter(FIRST_EXPIRY_MS);
-  }
-
-  stop(): void {
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
+    const failure = 'Old movements of counts could not be deleted.';
+    repeat(scope, { firstMs: FIRST_EXPIRY_MS, restMs: DAY_MS, failure }, async () => {
+      // Only the first of the members that are online does the work.
+      if (init.engine.ownersOf(COUNTS_BUCKET, '-')[0] === init.self) await this.expire();
+    });
   }
 
   /** Calls for one key must not overlap. @throws ApiError. */
@@ -56,11 +54,9 @@ export class Counts {
     add: readonly FieldAddition[],
   ): Promise<PatchResult> {
     const { engine } = this.#init;
-    const [name, ports, additions] = [
-      { bucket, key },
-      this.#ports(withTimeLimit(engine, options)),
-      add.map(toAddition),
-    ];
+    const name = { bucket, key };
+    const ports = this.#ports(withTimeLimit(engine, options));
+    const additions = add.map(toAddition);
     const get = { kind: 'get', ...name, ...readOptionsOf(options) } as const;
     const read = await readForWrite(options, (choice) => execute(engine, { ...get, ...choice }, 'read'));
     if (read.siblings.some(isLive)) await this.#prepare(bucket);
@@ -117,18 +113,6 @@ export class Counts {
       const name = { bucket: COUNTS_BUCKET, key };
       await keys.write({ ...name, value: undefined, contentType: '', context: (await keys.read(name)).context });
     }
-  }
-
-  /** Only the first of the members that are online does the work. */
-  #expireAfter(ms: number): void {
-    const { engine, self, log } = this.#init;
-    this.#timer = setTimeout(() => {
-      this.#expireAfter(DAY_MS);
-      if (engine.ownersOf(COUNTS_BUCKET, '-')[0] === self)
-        this.expire().catch((error: unknown) =>
-          log('warn', 'Old movements of counts could not be deleted.', { err: error }),
-        );
-    }, ms).unref();
   }
 
   async *#entries(prefix: string): AsyncGenerator<IndexEntry, void> {

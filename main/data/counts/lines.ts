@@ -7,6 +7,7 @@ import type { Store } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { type Decimal, kindOfLine, lineOf, type Movement, type Movements } from '../../base/formats/movements.ts';
 import { logOf } from '../moves/marks.ts';
+import { savedRows, valueOf } from '../../base/runtime/saved.ts';
 
 export interface LinePorts {
   readonly store: Pick<Store, 'meta' | 'commit'> & { readonly identity: Pick<Store['identity'], 'restoredAt'> };
@@ -14,7 +15,7 @@ export interface LinePorts {
   readonly random: () => string;
 }
 
-const ROW = v.pipe(v.string(), v.parseJson(), v.object({ line: v.string(), end: v.number(), restoredAt: v.number() }));
+const schema = v.object({ line: v.string(), end: v.number(), restoredAt: v.number() });
 
 /**
  * Calls for one key must not overlap.
@@ -28,18 +29,17 @@ export async function reserve(
   seen: Movements,
 ): Promise<Movement> {
   const kind = kindOfLine(field, amount);
-  const rowName = `count-line/${logOf(name)}/${kind}`;
+  const rows = savedRows(store, `count-line/${logOf(name)}/`, { schema });
   const size = Math.abs(Number(amount.units));
   const { restoredAt } = store.identity;
-  const row = v.safeParse(ROW, Buffer.from((await store.meta(rowName))[0]?.bytes ?? []).toString());
+  const row = valueOf(await rows.read(kind));
   // A store that was restored from a copy may have used more of the line than it remembers.
-  const known = row.success && row.output.restoredAt === restoredAt ? row.output : undefined;
+  const known = row?.restoredAt === restoredAt ? row : undefined;
   const end = known && Math.max(known.end, seen.upper.get(known.line) ?? 0);
   const movement =
     known !== undefined && end !== undefined && Number.isSafeInteger(end + size)
       ? { line: known.line, from: end, size }
       : { line: lineOf(kind, random()), from: 0, size };
-  const bytes = Buffer.from(JSON.stringify({ line: movement.line, end: movement.from + size, restoredAt }));
-  await store.commit([{ kind: 'meta', name: rowName, bytes }]);
+  await rows.put(kind, { line: movement.line, end: movement.from + size, restoredAt });
   return movement;
 }

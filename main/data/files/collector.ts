@@ -9,15 +9,15 @@
  * Each hour, each file is assigned to one member. If that member's release has no files, a later one does the work.
  */
 import { createHash } from 'node:crypto';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { PARTS_BUCKET } from '../../../p2p/index.ts';
 import { expect } from '../../base/engine/outcomes.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { everyKey } from '../../base/engine/every-key.ts';
 import { executeWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import type { Log } from '../../base/runtime/scope.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
 import { fileFactsOf, isFileType, manifestsIn } from '../../base/formats/manifest.ts';
+import { repeat } from '../../base/runtime/work-queue.ts';
 import { ChunkedSweeper } from './chunked/chunked-sweeper.ts';
 import { EqualSweeper } from './equal/equal-sweeper.ts';
 import { HOUR_MS, type SweeperInit } from './key-versions.ts';
@@ -28,8 +28,6 @@ import { removeTexts, TextSweeper } from './stored-texts.ts';
 export interface CollectorInit extends SweeperInit {
   readonly engine: Engine;
   readonly parts: Parts;
-  readonly log: Log;
-  readonly wallMs: () => number;
 }
 
 interface File {
@@ -44,20 +42,18 @@ const REST_MS = 50;
 export class Collector {
   readonly #init: CollectorInit;
   readonly #sweepers: readonly Sweeper[];
-  readonly #stopped = new AbortController();
+  readonly #scope: Scope;
 
-  constructor(init: CollectorInit) {
+  constructor(scope: Scope, init: CollectorInit) {
+    this.#scope = scope;
     this.#init = init;
     this.#sweepers = [
       new EqualSweeper(init.parts, init),
       new ChunkedSweeper(init.parts, init),
       new TextSweeper(init.parts),
     ];
-    void this.#goOn();
-  }
-
-  stop(): void {
-    this.#stopped.abort();
+    const failure = 'Files could not be looked through; it is tried again.';
+    repeat(scope, { firstMs: FIRST_MS, restMs: HOUR_MS, failure }, () => this.sweep());
   }
 
   /** Checks each file that is assigned to this member. */
@@ -79,22 +75,12 @@ export class Collector {
     );
   }
 
-  async #goOn(): Promise<void> {
-    for (let waitMs = FIRST_MS; !this.#stopped.signal.aborted; waitMs = HOUR_MS) {
-      await this.#rest(waitMs);
-      if (this.#stopped.signal.aborted) return;
-      await this.sweep().catch((error: unknown) =>
-        this.#init.log('warn', 'Files could not be looked through; it is tried again.', { err: error }),
-      );
-    }
-  }
-
   async *#assigned(): AsyncGenerator<File, void> {
     for (const sweeper of this.#sweepers) {
       for await (const id of sweeper.files()) {
         if (!this.#isMine(id)) continue;
         yield { sweeper, id };
-        await this.#rest(REST_MS);
+        await this.#scope.clock.sleep(REST_MS, this.#scope.signal);
       }
     }
   }
@@ -107,21 +93,21 @@ export class Collector {
     // One failing file must not block the rest.
     const fail = (error: unknown): undefined => void failures.push(error);
     for await (const file of files) {
-      if (this.#stopped.signal.aborted) return false;
+      if (this.#scope.signal.aborted) return false;
       const verdict = await file.sweeper.check(file.id, isUrgent).catch(fail);
       if (verdict === 'due') due.push(file);
       isDone &&= verdict !== 'waiting';
     }
     const users = await this.#underAnyKey(new Set(due.map(({ id }) => id)));
     for (const { sweeper, id } of due) {
-      if (this.#stopped.signal.aborted) return false;
+      if (this.#scope.signal.aborted) return false;
       // A text must not outlive its version's parts. The texts of other versions are extracted again on demand.
       await removeTexts(this.#init.parts, id).catch(fail);
       await sweeper.collect(id, users.get(id) ?? [], isUrgent).catch(fail);
       if (isUrgent) isDone &&= (await sweeper.check(id, true).catch(fail)) === 'used';
     }
     if (failures.length > 0)
-      this.#init.log('warn', 'Some files could not be looked at; it is tried again.', {
+      this.#scope.log('warn', 'Some files could not be looked at; it is tried again.', {
         files: failures.length,
         err: failures[0],
       });
@@ -161,8 +147,8 @@ export class Collector {
   }
 
   #isMine(id: string): boolean {
-    const { engine, self, wallMs } = this.#init;
-    const turn = Math.floor(wallMs() / HOUR_MS);
+    const { engine, self } = this.#init;
+    const turn = Math.floor(this.#scope.clock.wallMs() / HOUR_MS);
     const alive = engine
       .members()
       .filter(({ record, liveness, access }) => record.status === 'up' && liveness === 'alive' && access !== 'reader');
@@ -171,9 +157,5 @@ export class Collector {
       rank: createHash('sha256').update(`${id} ${turn} ${member}`).digest('hex'),
     }));
     return ranked.toSorted((a, b) => (a.rank < b.rank ? -1 : 1))[0]?.member === self;
-  }
-
-  async #rest(ms: number): Promise<void> {
-    await sleep(ms, undefined, { signal: this.#stopped.signal, ref: false }).catch(() => undefined);
   }
 }

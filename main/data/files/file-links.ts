@@ -5,6 +5,7 @@
  */
 import { randomBytes } from 'node:crypto';
 import type { KeyName } from '../../contract/index.ts';
+import type { Clock } from '../../base/runtime/clock.ts';
 
 export interface FileLink {
   readonly name: KeyName;
@@ -21,12 +22,12 @@ const LINKS_MAX = 1_024;
 const UNUSED_MS = 12 * 3_600_000;
 
 export class FileLinks {
-  readonly #now: () => number;
+  readonly #clock: Clock;
   /** Least recently used first. */
   readonly #links = new Map<string, FileLink & { readonly usedMs: number }>();
 
-  constructor(now: () => number = () => performance.now()) {
-    this.#now = now;
+  constructor(clock: Clock) {
+    this.#clock = clock;
   }
 
   make(name: KeyName, dot: string): string {
@@ -39,13 +40,13 @@ export class FileLinks {
 
   find(id: string): FileLink | undefined {
     const link = this.#links.get(id);
-    if (link === undefined || this.#now() - link.usedMs > UNUSED_MS) return undefined;
+    if (link === undefined || this.#clock.nowMs() - link.usedMs > UNUSED_MS) return undefined;
     this.#use(id, link);
     return link;
   }
 
   #use(id: string, { name, dot }: FileLink): void {
     this.#links.delete(id);
-    this.#links.set(id, { name, dot, usedMs: this.#now() });
+    this.#links.set(id, { name, dot, usedMs: this.#clock.nowMs() });
   }
 }

@@ -34,7 +34,7 @@ export class Files {
   readonly #equal: EqualLayout;
   readonly #chunked: ChunkedLayout;
   readonly #copies: PartCopies;
-  readonly #recent = new RecentParts();
+  readonly #recent: RecentParts;
   readonly #local: LocalParts | undefined;
 
   constructor({ engine, ...init }: FilesInit) {
@@ -44,6 +44,7 @@ export class Files {
     this.#equal = new EqualLayout(this.parts);
     this.#chunked = new ChunkedLayout(engine, this.parts);
     this.#copies = new PartCopies(this.parts);
+    this.#recent = new RecentParts(engine.clock);
     this.#local = init.local;
     this.uploads = new Uploads({
       ...init,

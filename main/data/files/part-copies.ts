@@ -54,14 +54,14 @@ export class PartCopies {
     isUnverified: (part: Part) => boolean,
   ): Promise<ScarcePart | undefined> {
     const { id, parts } = manifest;
-    const untilMs = performance.now() + COPYING_MS;
+    const untilMs = this.#parts.clock.nowMs() + COPYING_MS;
     const least = w === 'all' ? Infinity : typeof w === 'number' ? w : 0;
     const completeOne = async (index: number, part: Part): Promise<ScarcePart | undefined> => {
       if (least <= 1 && (!isUnverified(part) || this.#enough.get(id)?.has(part.key) === true)) return undefined;
       const { holders, owners, needed: usual } = await this.#parts.copiesOf(part.key);
       const needed = Math.max(usual, Math.min(least, owners));
       if (holders.length < needed) {
-        if (w === 'any' || performance.now() > untilMs) return { index, needed, holders };
+        if (w === 'any' || this.#parts.clock.nowMs() > untilMs) return { index, needed, holders };
         const bytes = await this.#parts.read(manifest, index, false);
         await this.#parts.write(part.key, bytes, { isAwaited: false, w: needed });
       }

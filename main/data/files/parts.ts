@@ -4,7 +4,6 @@
  * The bucket is last-write-wins, so parts are written and deleted without being read first.
  */
 import { createHash } from 'node:crypto';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { PARTS_BUCKET, type Command, type IndexEntry, type Outcome } from '../../../p2p/index.ts';
 import { expect } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
@@ -12,6 +11,7 @@ import type { KeyName, Phrase } from '../../contract/index.ts';
 import { executeWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { type Manifest, partNameOf, type StoredPart, manifestsIn } from '../../base/formats/manifest.ts';
+import type { Clock } from '../../base/runtime/clock.ts';
 import type { LocalParts } from './local/local-copies.ts';
 import { Semaphore } from './semaphore.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
@@ -56,6 +56,7 @@ const WAITS_MS: readonly number[] = [500, 1_000, 2_000, 4_000, 8_000];
 const SETTINGS = { resolution: 'lww', historyVersions: 0 } as const;
 
 export class Parts {
+  readonly clock: Clock;
   readonly #engine: PartsEngine;
   readonly #local: LocalParts | undefined;
   readonly #writes = new Semaphore(WRITES_AT_ONCE);
@@ -63,6 +64,7 @@ export class Parts {
 
   /** @param local The local copies of parts that this device does not own. */
   constructor(engine: PartsEngine, local?: LocalParts) {
+    this.clock = engine.clock;
     this.#engine = engine;
     this.#local = local;
   }
@@ -267,7 +269,7 @@ export class Parts {
     let outcome = await attempt();
     for (const waitMs of waitsMs) {
       if (outcome.kind !== 'unreachable') return outcome;
-      await sleep(waitMs, undefined, { ref: false });
+      await this.clock.sleep(waitMs);
       outcome = await attempt();
     }
     return outcome;

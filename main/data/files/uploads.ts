@@ -176,7 +176,7 @@ export class Uploads {
   /** @throws ApiError `VALUE_TOO_LARGE`, `QUORUM_UNREACHABLE`, `STORE_READ_ONLY`, `BAD_REQUEST`, `NOT_FOUND`. */
   async store(incoming: Incoming, body: AsyncIterable<Buffer>): Promise<EncodedManifest> {
     const { uploadId, from = 0, size: told } = incoming;
-    const beganMs = Date.now();
+    const beganMs = this.#init.parts.clock.wallMs();
     const bytesMax = await this.#init.folders.mustFit(incoming, told ?? 0);
     const upload = await this.#open(incoming, { uploadId, mayCutByContent: () => this.#reachLevel(), shares: true });
     if (told !== undefined) await this.#mustFit(told - Math.max(bytesOf(upload.stored), bytesOf(upload.shared)));
@@ -199,7 +199,7 @@ export class Uploads {
       throw error;
     }
     const manifest = manifestOfUpload(upload, incoming.contentType, progress.parts);
-    return this.#finish(incoming, upload, manifest, Date.now() - beganMs);
+    return this.#finish(incoming, upload, manifest, this.#init.parts.clock.wallMs() - beganMs);
   }
 
   async #open(name: KeyName, { uploadId, mayCutByContent, shares }: Opening): Promise<Upload> {
@@ -253,7 +253,9 @@ export class Uploads {
     const { parts } = progress;
     const underWay = new Set<Promise<void>>();
     const w = incoming.w === undefined ? {} : { w: incoming.w };
-    let [end, room, added] = [bytesOf(parts), bytesMax, 0];
+    let end = bytesOf(parts);
+    let room = bytesMax;
+    let added = 0;
     const keepRest = (bytes: Buffer): void => {
       if (upload.generation === undefined || incoming.uploadId === undefined) return;
       progress.rest = restKeyIn(upload, end, sha256(bytes));

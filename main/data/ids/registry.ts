@@ -78,7 +78,7 @@ export class Registry {
         write: (put) => access.write(put),
       },
       settingsOf: (bucket) => engine.bucketSettings(bucket),
-      wallMs: Date.now,
+      clock: engine.clock,
     };
   }
 

@@ -5,6 +5,9 @@
 import { IDS_BUCKET, MOVES_BUCKET } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { readMoves } from '../moves/move-log.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
+import { repeat, WorkQueue } from '../../base/runtime/work-queue.ts';
+import { keyId } from '../../shared/same-key.ts';
 import { updateId } from './ids.ts';
 import { type IdEngine, idOfEntry, Registry } from './registry.ts';
 import { inBatches } from '../../base/engine/batches.ts';
@@ -16,9 +19,6 @@ export interface UpdaterInit {
   readonly self: string;
   /** Changes are ignored while this returns true. */
   readonly isPaused?: () => boolean;
-  /** Starts a timer and returns a function that cancels it. */
-  readonly after: (ms: number, run: () => void) => () => void;
-  readonly failed: (error: unknown) => void;
 }
 
 /** Members take turns, so that usually only the first one writes. */
@@ -29,26 +29,32 @@ const TURNS_MAX = 8;
 const FIRST_SCAN_MS = 20 * 60_000;
 const SCAN_MS = 24 * 3_600_000;
 const WAITING_MAX = 50_000;
+const FAILURE = 'A permanent id could not be updated.';
 
 type Lookup = (registry: Registry) => Promise<readonly string[]> | readonly string[];
 
-export class IdUpdater {
+/** Keeps the entries up to date until the scope stops. */
+export function updateIds(scope: Scope, init: UpdaterInit): void {
+  void new IdUpdater(scope, init);
+}
+
+class IdUpdater {
   readonly #init: UpdaterInit;
   readonly #registry: Registry;
-  readonly #unsubscribes: readonly (() => void)[];
+  readonly #scope: Scope;
+  readonly #rounds: WorkQueue;
   /** Each lookup returns the ids that one change may concern. */
   readonly #waiting = new Map<string, Lookup>();
   /** The ids whose moves have arrived only in part. The next change may complete them. */
   readonly #arriving = new Set<string>();
-  #cancelRound: (() => void) | undefined;
-  #cancelScan: () => void;
-  #isStopped = false;
 
-  constructor(init: UpdaterInit) {
+  constructor(scope: Scope, init: UpdaterInit) {
+    this.#scope = scope;
     this.#init = init;
     const { engine } = init;
     this.#registry = new Registry(inBatches(engine));
-    this.#unsubscribes = [
+    this.#rounds = new WorkQueue(scope, { run: () => this.#round(), failure: FAILURE, isDetached: true });
+    const unsubscribes = [
       engine.onKeyChange(IDS_BUCKET, (key) => {
         const id = idOfEntry(key);
         if (id !== undefined) this.#add(key, () => [id]);
@@ -58,40 +64,31 @@ export class IdUpdater {
         if (!('by' in notice && 'context' in notice)) return;
         const { bucket, key, kind, isMove = false } = notice;
         if (isMove || kind === 'conflict' || kind === 'resolved')
-          this.#add(`key ${bucket}\0${key}`, (registry) => registry.idsAt({ bucket, key }));
+          this.#add(`key ${keyId(notice)}`, (registry) => registry.idsAt({ bucket, key }));
       }),
     ];
-    this.#cancelScan = this.#scanAfter(FIRST_SCAN_MS);
-  }
-
-  stop(): void {
-    this.#isStopped = true;
-    for (const unsubscribe of this.#unsubscribes) unsubscribe();
-    this.#cancelRound?.();
-    this.#cancelScan();
+    for (const unsubscribe of unsubscribes) scope.onStop(unsubscribe);
+    repeat(scope, { firstMs: FIRST_SCAN_MS, restMs: SCAN_MS, failure: FAILURE }, () =>
+      this.#attempt(async () => {
+        for await (const id of this.#registry.all()) await this.#update(id);
+      }),
+    );
   }
 
   #add(change: string, lookup: Lookup): void {
+    const { engine, self } = this.#init;
+    if (this.#waiting.size === 0) {
+      const turn = Math.min(TURNS_MAX, Math.max(0, engine.ownersOf(IDS_BUCKET, '-').indexOf(self)));
+      this.#rounds.add(undefined, FIRST_MS + turn * TURN_MS);
+    }
     if (this.#waiting.size < WAITING_MAX) this.#waiting.set(change, lookup);
-    this.#schedule();
   }
 
-  #schedule(): void {
-    if (this.#cancelRound !== undefined || this.#isStopped || this.#waiting.size === 0) return;
-    const { engine, self, after } = this.#init;
-    const turn = Math.min(TURNS_MAX, Math.max(0, engine.ownersOf(IDS_BUCKET, '-').indexOf(self)));
-    this.#cancelRound = after(FIRST_MS + turn * TURN_MS, () => {
-      void this.#round().then(() => {
-        this.#cancelRound = undefined;
-        this.#schedule();
-      });
-    });
-  }
-
-  async #round(): Promise<void> {
-    const [lookups, ids] = [[...this.#waiting.values()], new Set(this.#arriving)];
+  async #round(): Promise<'done'> {
+    const lookups = [...this.#waiting.values()];
+    const ids = new Set(this.#arriving);
     this.#waiting.clear();
-    if (!this.#registry.exists) return;
+    if (!this.#registry.exists) return 'done';
     await eachLimit(lookups, UNSIZED_KEYS, (lookup) =>
       this.#attempt(async () => {
         for (const id of await lookup(this.#registry)) ids.add(id);
@@ -99,15 +96,7 @@ export class IdUpdater {
     );
     // Two ids may share a key's list, which concurrent updates would overwrite.
     for (const id of ids) await this.#update(id);
-  }
-
-  #scanAfter(ms: number): () => void {
-    return this.#init.after(ms, () => {
-      this.#cancelScan = this.#scanAfter(SCAN_MS);
-      void this.#attempt(async () => {
-        for await (const id of this.#registry.all()) await this.#update(id);
-      });
-    });
+    return 'done';
   }
 
   #update(id: string): Promise<void> {
@@ -119,9 +108,10 @@ export class IdUpdater {
   }
 
   async #attempt(work: () => Promise<void>): Promise<void> {
-    if (this.#isStopped || this.#init.isPaused?.() === true) return;
+    const { signal, log } = this.#scope;
+    if (signal.aborted || this.#init.isPaused?.() === true) return;
     await work().catch((error: unknown) => {
-      if (!this.#isStopped) this.#init.failed(error);
+      if (!signal.aborted) log('debug', FAILURE, { err: error });
     });
   }
 }

@@ -45,7 +45,17 @@ export async function moveKey(ports: MovePorts, from: KeyName, to: KeyName): Pro
   const versions = live.map(({ dot }) => dot);
   const parts = live.length > 1 && { parts: live.map((version) => covering([version])) };
   const by = ports.self !== undefined && { by: ports.self };
-  const move = { id, from, to, arrival: { log, id, depth }, context, versions, ...parts, ...by, at: ports.wallMs() };
+  const move = {
+    id,
+    from,
+    to,
+    arrival: { log, id, depth },
+    context,
+    versions,
+    ...parts,
+    ...by,
+    at: ports.clock.wallMs(),
+  };
   await addMove(ports, move);
   await arrive(ports, move, live, { base: source.isBaseOld === true ? undefined : source.base, target });
   await depart(ports, move, source.context);

@@ -8,13 +8,14 @@ import { DEFAULT_SETTINGS, MOVES_BUCKET, parseDot } from '../../../p2p/index.ts'
 import type { BucketSettings, CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import type { Clock } from '../../base/runtime/clock.ts';
 import { hashOf, logOf, type Arrival } from './marks.ts';
 
 /** Everything that moves need from the member. The simulator provides it on virtual time. */
 export interface MovePorts {
   readonly keys: Pick<BulkAccess, 'read' | 'history' | 'write'>;
   readonly settingsOf: (bucket: string) => BucketSettings;
-  readonly wallMs: () => number;
+  readonly clock: Clock;
   /** The member that a move's log entry names. Ports that only read have none. */
   readonly self?: string;
 }

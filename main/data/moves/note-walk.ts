@@ -7,7 +7,6 @@
  *
  * docs/design/moves.md explains the design.
  */
-import { setTimeout as sleep } from 'node:timers/promises';
 import { contextOfToken, covers, EMPTY_CONTEXT, MOVES_BUCKET, union } from '../../../p2p/index.ts';
 import type { CausalContext, ExportOutcome, ReadOutcome } from '../../../p2p/index.ts';
 import { MOVED } from '../../../p2p/write-id.ts';
@@ -131,7 +130,7 @@ export class NoteWalk<T extends Found> {
       const leads = [this.#leads.splice(0), this.#takeDepartures()];
       for (const group of leads.flatMap((some) => [...groupsOf(some, () => UNSIZED_BYTES)]))
         for (const caught of await Promise.all(group.map((lead) => this.#follow(lead)))) if (caught) yield caught;
-      if (this.#leads.length > 0) await sleep(RETRY_MS);
+      if (this.#leads.length > 0) await this.#ports.clock.sleep(RETRY_MS);
     }
     const missing = [...this.#leads.splice(0), ...this.#takeDepartures()].map(({ from }) => from);
     const { onMissing } = this.#init;

@@ -19,7 +19,7 @@ export function movePortsOf(engine: Pick<Engine, 'execute' | 'clock' | 'bucketSe
   return {
     keys: new BulkAccess(engine, true),
     settingsOf: (bucket) => engine.bucketSettings(bucket),
-    wallMs: Date.now,
+    clock: engine.clock,
   };
 }
 
@@ -44,7 +44,8 @@ export async function withCounts(engine: Engine, { bucket, key }: KeyName, read:
 export async function withMoves(engine: Engine, params: Params<'get'>, read: ReadOutcome): Promise<ReadResult> {
   if (!read.siblings.some((one) => isDeparture(one) || hasQuestions(one.past)))
     return toReadResult(read, whoIn(engine));
-  const [ports, name] = [movePortsOf(withTimeLimit(engine, params)), { bucket: params.bucket, key: params.key }];
+  const ports = movePortsOf(withTimeLimit(engine, params));
+  const name = { bucket: params.bucket, key: params.key };
   const [to, otherTitle] = await Promise.all(
     [movedTo, otherTitleOf].map((find) => find(ports, name, read).catch(() => undefined)),
   );
@@ -53,7 +54,8 @@ export async function withMoves(engine: Engine, params: Params<'get'>, read: Rea
 
 export async function readHistory(engine: Engine, params: Params<'history'>): Promise<HistoryResult> {
   const history = await execute(engine, { kind: 'history', ...params }, 'history');
-  const [ports, name] = [movePortsOf(withTimeLimit(engine, params)), { bucket: params.bucket, key: params.key }];
+  const ports = movePortsOf(withTimeLimit(engine, params));
+  const name = { bucket: params.bucket, key: params.key };
   const trail = await trailOf(ports, name, { ...history, versions: await alignedDeleted(ports, name, history) });
   const merge = trail.merge && (await withAlignedInputs(ports, name, trail.merge));
   return toHistoryResult({ ...trail, ...(merge && { merge }) }, whoIn(engine));

@@ -23,7 +23,7 @@ export async function resolveLog(ports: MovePorts, log: string, read: ReadOutcom
   if (!lineage.isComplete) return false;
   const open = moves.filter((move) => !lineage.moves.includes(move));
   for (const move of open) await finishIfArrived(ports, move);
-  let isDone = open.every((move) => ports.wallMs() - move.at > ABANDONED_MS);
+  let isDone = open.every((move) => ports.clock.wallMs() - move.at > ABANDONED_MS);
   for (const [index, a] of lineage.moves.entries())
     for (const b of lineage.moves.slice(index + 1))
       if (partsOf(b).some((part) => lineage.hasTaken(a, part)) && !(await join(ports, a, b))) isDone = false;
@@ -36,7 +36,8 @@ export async function resolveLog(ports: MovePorts, log: string, read: ReadOutcom
 
 /** Returns false if one of the copies cannot be found yet. */
 async function join(ports: MovePorts, a: Move, b: Move): Promise<boolean> {
-  const [one, other] = [await homeAfter(ports, a), await homeAfter(ports, b)];
+  const one = await homeAfter(ports, a);
+  const other = await homeAfter(ports, b);
   if (one === undefined || other === undefined) return false;
   if (one.arrival.id === other.arrival.id) return true;
   if (![one, other].every(({ name }) => isFollowedIn(ports, name.bucket))) return true;
@@ -48,7 +49,7 @@ async function join(ports: MovePorts, a: Move, b: Move): Promise<boolean> {
     arrival: winner.arrival,
     context: arrivalMark(loser.arrival),
     versions: [],
-    at: ports.wallMs(),
+    at: ports.clock.wallMs(),
     fork: { at: a.from, context: loser.isDirect ? intersection(a.context, b.context) : EMPTY_CONTEXT },
   };
   await addMove(ports, move);

@@ -33,6 +33,7 @@ import { encodeUnsaved, toTypingWindow, unsaved, windowName } from '../../base/f
 import { decodeValue } from '../../base/formats/values.ts';
 import { withoutLateEdits } from '../moves/late-edits.ts';
 import { movePortsOf, readCounted, readHistory, withMoves } from '../moves/reads.ts';
+import type { Clock } from '../../base/runtime/clock.ts';
 import type { AutoMerge } from './auto-merge.ts';
 import { batchParams, checkBatchSize } from './batch-params.ts';
 import { runBatch } from './batch.ts';
@@ -210,7 +211,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     phone: true,
     async handle(host, { limit = KEYS_LIMIT_MAX, after, ...filter }) {
       const engine = engineOf(host);
-      const page = await skipEmptyPages(after, async (cursor) => {
+      const page = await skipEmptyPages(engine.clock, after, async (cursor) => {
         const { entries, ...rest } = await execute(
           engine,
           { kind: 'conflicts', limit, ...filter, ...cursor },
@@ -367,7 +368,7 @@ interface KeyRange {
 async function listKeys(host: RecordsHost, range: KeyRange, after: string | undefined) {
   const engine = engineOf(host);
   const isEmptied = range.withDeleted ? await host.session.emptyings.isEmptied() : () => false;
-  return skipEmptyPages(after, async (cursor) => {
+  return skipEmptyPages(engine.clock, after, async (cursor) => {
     const { entries, ...rest } = await execute(
       engine,
       { kind: 'list', prefix: '', limit: KEYS_LIMIT_DEFAULT, ...range, ...cursor },
@@ -391,12 +392,13 @@ interface Page<Cursor> {
 
 /** The engine scans a fixed number of keys per page, and all of them may be deleted. Reads on until a page has rows. */
 async function skipEmptyPages<Cursor, P extends Page<Cursor>>(
+  clock: Clock,
   after: Cursor | undefined,
   readPage: (cursor: { readonly after?: Cursor }) => Promise<P>,
 ): Promise<P> {
-  const untilMs = performance.now() + EMPTY_PAGES_MS;
+  const untilMs = clock.nowMs() + EMPTY_PAGES_MS;
   let page = await readPage(after === undefined ? {} : { after });
-  while (page.entries.length === 0 && page.next !== undefined && performance.now() < untilMs) {
+  while (page.entries.length === 0 && page.next !== undefined && clock.nowMs() < untilMs) {
     const next = await readPage({ after: page.next });
     const away = page.away ?? next.away;
     page = {

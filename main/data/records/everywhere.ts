@@ -78,7 +78,7 @@ async function sizeOf(
   engine: Commands,
   buckets: readonly string[],
 ): Promise<Pick<EverywhereOffer, 'bytes' | 'isWhole'>> {
-  const untilMs = performance.now() + COUNT_MS;
+  const untilMs = engine.clock.nowMs() + COUNT_MS;
   let bytes = 0;
   for (const bucket of buckets) {
     let after: string | undefined;
@@ -95,7 +95,7 @@ async function sizeOf(
       );
       bytes += page.entries.reduce((sum, { size }) => sum + size, 0);
       after = page.next;
-      if (performance.now() > untilMs) return { bytes, isWhole: false };
+      if (engine.clock.nowMs() > untilMs) return { bytes, isWhole: false };
     } while (after !== undefined);
   }
   return { bytes, isWhole: true };

@@ -28,6 +28,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { MERGED } from '../../../p2p/write-id.ts';
 import { keyId } from '../../shared/same-key.ts';
+import type { Clock } from '../../base/runtime/clock.ts';
 
 export interface MergePorts {
   readonly self: MemberId;
@@ -37,9 +38,7 @@ export interface MergePorts {
   readonly bucketSettings: (bucket: string) => BucketSettings;
   /** The key's owners that appear to be online, in preference-list order. */
   readonly ownersOf: (bucket: string, key: string) => readonly MemberId[];
-  /** Starts a timer and returns a function that cancels it. */
-  readonly after: (ms: number, run: () => void) => () => void;
-  readonly nowMs: () => number;
+  readonly clock: Pick<Clock, 'after' | 'nowMs'>;
   /** Resolves the part of a conflict that moves or counts have caused. Returns `undefined` if there is none. */
   readonly settleMoves?: (name: KeyName, read: ReadOutcome) => Promise<Followed> | undefined;
   /** Reports an exception in the merge code. That key stays in conflict; other keys are still merged. */
@@ -85,7 +84,7 @@ export class MergeScheduler {
 
   constructor(ports: MergePorts) {
     this.#ports = ports;
-    this.#stopLooking = ports.after(LOOK_AFTER_MS, () => this.#look());
+    this.#stopLooking = ports.clock.after(LOOK_AFTER_MS, () => this.#look());
   }
 
   stop(): void {
@@ -145,7 +144,7 @@ export class MergeScheduler {
     if (this.#isStopped || this.#waiting.has(id) || this.#waiting.size >= WAITING_MAX) return;
     this.#waiting.set(
       id,
-      this.#ports.after(ms, () => {
+      this.#ports.clock.after(ms, () => {
         this.#waiting.delete(id);
         this.#inTurn(
           this.#queue,
@@ -252,7 +251,7 @@ export class MergeScheduler {
   }
 
   #mayAgain(name: KeyName): boolean {
-    const nowMs = this.#ports.nowMs();
+    const nowMs = this.#ports.clock.nowMs();
     for (const [id, times] of this.#merged) if ((times.at(-1) ?? 0) < nowMs - MINUTE_MS) this.#merged.delete(id);
     const times = (this.#merged.get(keyId(name)) ?? []).filter((ms) => ms >= nowMs - MINUTE_MS);
     if (times.length >= MERGES_A_MINUTE) return false;
@@ -273,7 +272,7 @@ export class MergeScheduler {
   #lookIn([bucket, ...others]: readonly string[], after: KeyName | undefined): void {
     if (this.#isStopped) return;
     if (bucket === undefined) {
-      this.#stopLooking = this.#ports.after(LOOK_AGAIN_MS, () => this.#look());
+      this.#stopLooking = this.#ports.clock.after(LOOK_AGAIN_MS, () => this.#look());
       return;
     }
     this.#ports.execute({ kind: 'conflicts', bucket, limit: PAGE, isHere: true, ...(after && { after }) }, (page) => {

@@ -11,9 +11,7 @@ import { isDay } from './days.ts';
 import { applyToOccurrence, MARK_DONE, UNDO_DONE, type DonePorts, type Transition } from './done.ts';
 import type { Reminders } from './reminders.ts';
 
-export type RemindersHost = WriteHost & {
-  readonly session: { readonly reminders: Pick<Reminders, 'due' | 'take' | 'onChange'> };
-};
+export type RemindersHost = WriteHost & { readonly session: { readonly reminders: Pick<Reminders, 'due' | 'take'> } };
 
 const DAYS_MAX = 3_660;
 

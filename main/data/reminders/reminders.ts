@@ -10,6 +10,7 @@ import type { DueList, DueQuery, NewReminders, TableSchema } from '../../contrac
 import type { Engine } from '../../base/engine/engine.ts';
 import { localDay } from '../../base/formats/timestamp.ts';
 import type { LinkIndex } from '../search/search.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
 import { dueItems, remindersIn, type Derived, type ReminderColumn } from './due-items.ts';
 import { Shown, type ShownPorts } from './shown.ts';
 
@@ -22,15 +23,6 @@ export interface RemindersInit extends ShownPorts {
   readonly onSchemaChange: (handler: () => void) => () => void;
   /** Whether this device stores every key of the bucket. */
   readonly holdsAll: (bucket: string) => boolean;
-  readonly clock: ReminderClock;
-}
-
-export interface ReminderClock {
-  readonly wallMs: () => number;
-  /** Monotonic. */
-  readonly nowMs: () => number;
-  /** Calls `run` repeatedly. Returns a function that stops it. */
-  readonly every: (ms: number, run: () => void) => () => void;
 }
 
 const TICK_MS = 1_000;
@@ -51,8 +43,7 @@ const NOTHING: NewReminders = { count: 0, items: [] };
 export class Reminders {
   readonly #init: RemindersInit;
   readonly #shown: Shown;
-  readonly #handlers = new Set<() => void>();
-  readonly #closers: readonly (() => void)[];
+  readonly #scope: Scope;
   /** Read on first use, and again after a schema or the team has changed. */
   #columns: Promise<readonly ReminderColumn[]> | undefined;
   #buckets: ReadonlySet<string> = new Set();
@@ -71,31 +62,29 @@ export class Reminders {
   #needsPrompt = false;
   #isTaking = false;
 
-  constructor(init: RemindersInit) {
-    const { engine, clock } = init;
+  /** Emits `due` when the result of `due` or `take` may have changed, at most once a second. */
+  constructor(scope: Scope, init: RemindersInit) {
+    const { clock } = scope;
+    this.#scope = scope;
     this.#init = init;
     this.#shown = new Shown(init);
     this.#tickWallMs = clock.wallMs();
     this.#today = localDay(this.#tickWallMs);
     this.#wokeMs = clock.nowMs();
-    this.#closers = [
-      clock.every(TICK_MS, () => this.#tick()),
+    scope.every(TICK_MS, () => this.#tick());
+    scope.onStop(
       init.onSchemaChange(() => {
         this.#forgetColumns();
         this.#changedMs = clock.nowMs();
       }),
-      engine.onNotice((notice) => {
+    );
+    scope.onStop(
+      init.engine.onNotice((notice) => {
         // The people may have changed, and a device that has finished joining lists more schemas.
         if (notice.kind === 'members') this.#forgetColumns();
         else if ('context' in notice && 'by' in notice && this.#buckets.has(notice.bucket)) this.#noteWrite();
       }),
-    ];
-  }
-
-  /** Calls `handler` when the result of `due` or `take` may have changed, at most once a second. */
-  onChange(handler: () => void): () => void {
-    this.#handlers.add(handler);
-    return () => void this.#handlers.delete(handler);
+    );
   }
 
   async due({ for: whom = 'me', days = DAYS_DEFAULT, limit = LIMIT_DEFAULT }: DueQuery): Promise<DueList> {
@@ -112,9 +101,9 @@ export class Reminders {
     };
   }
 
-  /** Returns nothing while it is too early to notify. `onChange` fires when the time has come. */
+  /** Returns nothing while it is too early to notify. The event `due` follows when the time has come. */
   async take(): Promise<NewReminders> {
-    const { clock } = this.#init;
+    const { clock } = this.#scope;
     this.#noteGap();
     if (!this.#mayNotify()) return this.#defer();
     this.#isTaking = true;
@@ -136,10 +125,6 @@ export class Reminders {
     }
   }
 
-  stop(): void {
-    for (const close of this.#closers) close();
-  }
-
   async #derive(
     days: number,
   ): Promise<{
@@ -148,9 +133,9 @@ export class Reminders {
     readonly found: readonly Derived[];
     readonly complete: boolean;
   }> {
-    const { engine, self, clock } = this.#init;
+    const { engine, self } = this.#init;
     const columns = await this.#readColumns();
-    const today = localDay(clock.wallMs());
+    const today = localDay(this.#scope.clock.wallMs());
     if (columns.length === 0) return { today, columns, found: [], complete: true };
     const { catchUp, dated } = this.#init.index();
     const complete = await catchUp(INDEX_WAIT_MS);
@@ -188,7 +173,7 @@ export class Reminders {
 
   #noteWrite(): void {
     this.#isWritten = true;
-    this.#changedMs = this.#init.clock.nowMs();
+    this.#changedMs = this.#scope.clock.nowMs();
   }
 
   #tick(): void {
@@ -217,28 +202,29 @@ export class Reminders {
     if (this.#needsPrompt && this.#mayNotify()) this.#needsPrompt = false;
     else if (!this.#isChanged) return;
     this.#isChanged = false;
-    for (const handler of this.#handlers) handler();
+    this.#scope.emit({ type: 'due' });
   }
 
   #noteGap(): void {
-    const { wallMs, nowMs } = this.#init.clock;
-    const [before, now] = [this.#tickWallMs, wallMs()];
+    const { clock } = this.#scope;
+    const before = this.#tickWallMs;
+    const now = clock.wallMs();
     this.#tickWallMs = now;
-    if (Math.abs(now - before) > GAP_MS) this.#wokeMs = nowMs();
+    if (Math.abs(now - before) > GAP_MS) this.#wokeMs = clock.nowMs();
     const today = localDay(now);
     this.#isChanged ||= today !== this.#today;
     this.#today = today;
   }
 
   #mayNotify(): boolean {
-    const now = this.#init.clock.nowMs();
+    const now = this.#scope.clock.nowMs();
     const isSynced = now - this.#wokeMs >= SYNC_MS || this.#team().length <= 1;
     const isSettled = now - this.#changedMs >= SETTLE_MS || now - (this.#deferredMs ?? now) >= QUIET_MS;
     return !this.#isTaking && isSynced && isSettled && now - this.#notifiedMs >= QUIET_MS;
   }
 
   #defer(): NewReminders {
-    this.#deferredMs ??= this.#init.clock.nowMs();
+    this.#deferredMs ??= this.#scope.clock.nowMs();
     this.#needsPrompt = true;
     return NOTHING;
   }

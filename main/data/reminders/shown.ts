@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import type { Store } from '../../../p2p/index.ts';
 import type { KeyName, Occurrence } from '../../contract/index.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
+import { savedRows, type SavedRows, valueOf } from '../../base/runtime/saved.ts';
 import { daysBetween } from './days.ts';
 
 export interface ShownPorts {
@@ -25,18 +26,22 @@ const KEPT_DAYS = 30;
 const BACK_DAYS = 1;
 const READS_AT_ONCE = 16;
 
-const stored = v.pipe(
-  v.string(),
-  v.parseJson(),
-  v.object({ bucket: v.string(), key: v.string(), field: v.string(), date: v.string(), shownOn: v.string() }),
-);
+const schema = v.object({
+  bucket: v.string(),
+  key: v.string(),
+  field: v.string(),
+  date: v.string(),
+  shownOn: v.string(),
+});
 
 export class Shown {
   readonly #ports: ShownPorts;
+  readonly #rows: SavedRows<Entry>;
   #entries: Map<string, Entry> | undefined;
 
   constructor(ports: ShownPorts) {
     this.#ports = ports;
+    this.#rows = savedRows(ports.store, ROWS, { schema });
   }
 
   /**
@@ -70,23 +75,17 @@ export class Shown {
   }
 
   async #load(): Promise<Map<string, Entry>> {
-    const rows = await this.#ports.store.meta(ROWS);
-    const parsed = rows.map(({ bytes }) => v.safeParse(stored, Buffer.from(bytes).toString()));
-    return new Map(parsed.flatMap(({ success, output }) => (success ? [[idOf(output), output]] : [])));
+    const entries = [...(await this.#rows.all()).values()].flatMap((read) => valueOf(read) ?? []);
+    return new Map(entries.map((entry) => [idOf(entry), entry]));
   }
 
   async #save(changes: readonly (readonly [string, Entry | undefined])[]): Promise<void> {
     if (changes.length === 0) return;
     const { store, onError } = this.#ports;
-    await store
-      .commit(
-        changes.map(([id, entry]) => ({
-          kind: 'meta',
-          name: ROWS + createHash('sha256').update(id).digest('base64url'),
-          bytes: entry && Buffer.from(JSON.stringify(entry)),
-        })),
-      )
-      .catch(onError);
+    const rows = changes.map(([id, entry]) =>
+      this.#rows.mutation(createHash('sha256').update(id).digest('base64url'), entry),
+    );
+    await store.commit(rows).catch(onError);
   }
 }
 

@@ -2,11 +2,11 @@
 import { COLUMNS_BUCKET, type MemberId, type Store } from '../../../p2p/index.ts';
 import { listSchemas } from '../columns/schemas.ts';
 import type { Engine, Ownership } from '../../base/engine/engine.ts';
-import type { Log } from '../../base/runtime/scope.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
 import type { MovePorts } from '../moves/move-log.ts';
 import { movedTo } from '../moves/trail.ts';
 import type { Search } from '../search/search.ts';
-import { Reminders, type ReminderClock } from './reminders.ts';
+import { Reminders } from './reminders.ts';
 
 export interface ReminderParts {
   readonly engine: Engine;
@@ -15,24 +15,16 @@ export interface ReminderParts {
   readonly search: Pick<Search, 'linkIndex'>;
   readonly moves: MovePorts;
   readonly self: MemberId;
-  readonly log: Log;
 }
 
-const SYSTEM_CLOCK: ReminderClock = {
-  wallMs: () => Date.now(),
-  nowMs: () => performance.now(),
-  every(ms, run) {
-    const timer = setInterval(run, ms).unref();
-    return () => clearInterval(timer);
-  },
-};
-
-export function startReminders({ engine, ownership, store, search, moves, self, log }: ReminderParts): Reminders {
-  return new Reminders({
+export function startReminders(
+  scope: Scope,
+  { engine, ownership, store, search, moves, self }: ReminderParts,
+): Reminders {
+  return new Reminders(scope, {
     engine,
     store,
     self,
-    clock: SYSTEM_CLOCK,
     index: () => search.linkIndex(),
     listSchemas: () => listSchemas(engine),
     onSchemaChange: (handler) => engine.onKeyChange(COLUMNS_BUCKET, handler),
@@ -43,6 +35,6 @@ export function startReminders({ engine, ownership, store, search, moves, self, 
         .read({ bucket, key })
         .then((read) => movedTo(moves, { bucket, key }, read))
         .catch(() => undefined),
-    onError: (error) => log('warn', 'The reminders that were shown could not be saved.', { err: error }),
+    onError: (error) => scope.log('warn', 'The reminders that were shown could not be saved.', { err: error }),
   });
 }

@@ -2,7 +2,6 @@
  * Keeps the search index in sync with the store. At startup, comparing Merkle leaves finds the changed keys without
  * reading the others. After that, change notices name each key.
  */
-import { setTimeout as sleep } from 'node:timers/promises';
 import {
   CorruptRecordError,
   keyRef,
@@ -12,6 +11,8 @@ import {
   type KeyRef,
   type Store,
 } from '../../../p2p/index.ts';
+import { within } from '../../base/runtime/clock.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
 import type { Index } from './index-thread.ts';
 import type { Document, Leaves } from './protocol.ts';
 import { TextQueue, type StoredKey, type TextSource } from './text-queue.ts';
@@ -25,8 +26,6 @@ export interface FollowerInit {
   readonly documents?: TextSource | undefined;
   /** Whether the member has been busy since the previous call. */
   readonly isBusy: () => boolean;
-  /** Indexing is retried a minute after an error. */
-  readonly onError: (error: unknown) => void;
 }
 
 /** Changes within this time are indexed together. */
@@ -61,7 +60,7 @@ interface Changed {
 export class Follower {
   readonly #init: FollowerInit;
   readonly #changed = new Map<KeyRef['id'], KeyRef>();
-  readonly #stopped = new AbortController();
+  readonly #scope: Scope;
   /** True once the initial comparison has finished. */
   #isWhole = false;
   /** True if there were more than `CHANGED_MAX` pending keys. */
@@ -77,13 +76,19 @@ export class Follower {
   /** Time worked since the last pause. */
   #workedMs = 0;
   readonly #texts: TextQueue | undefined;
-  readonly #running: Promise<void>;
 
-  constructor(init: FollowerInit) {
+  constructor(scope: Scope, init: FollowerInit) {
+    this.#scope = scope;
     this.#init = init;
     const onReady = ({ bucket, key }: KeyRef): void => this.changed(bucket, key);
-    this.#texts = init.documents && new TextQueue({ source: init.documents, read: (ref) => this.#read(ref), onReady });
-    this.#running = this.#goOn();
+    this.#texts =
+      init.documents && new TextQueue(scope, { source: init.documents, read: (ref) => this.#read(ref), onReady });
+    const running = this.#goOn();
+    // The store is closed afterwards.
+    scope.onStop(() => {
+      this.#endPause();
+      return running;
+    });
   }
 
   get isReadingDocuments(): boolean {
@@ -108,54 +113,43 @@ export class Follower {
     const { promise, resolve } = Promise.withResolvers<boolean>();
     this.#waitingQueries.push(() => resolve(true));
     this.#endPause();
-    const timer = setTimeout(() => resolve(false), SOUGHT_MS_MAX);
-    const isDone = await promise;
-    clearTimeout(timer);
-    return isDone && !this.#isBehind;
-  }
-
-  /** Waits for running work, so that the store can be closed afterwards. */
-  async stop(): Promise<void> {
-    this.#stopped.abort();
-    this.#endPause();
-    await this.#texts?.stop();
-    await this.#running;
+    return (await within(this.#scope.clock, SOUGHT_MS_MAX, promise)) === true && !this.#isBehind;
   }
 
   /** Retries after errors, since a full disk or a damaged row may be temporary. */
   async #goOn(): Promise<void> {
-    const { signal } = this.#stopped;
+    const { signal, clock, log } = this.#scope;
     while (!signal.aborted) {
       await this.#run().catch((error: unknown) => {
         this.#isWhole = false;
-        if (!signal.aborted) this.#init.onError(error);
+        if (!signal.aborted) log('warn', 'The search index could not go on; it is tried again.', { err: error });
       });
-      await sleep(TRY_AGAIN_MS, undefined, { signal, ref: false }).catch(() => undefined);
+      await clock.sleep(TRY_AGAIN_MS, signal);
     }
   }
 
   async #run(): Promise<void> {
-    const { signal } = this.#stopped;
+    const { signal } = this.#scope;
     while (!signal.aborted) {
       await this.#compareAll();
       this.#isWhole = true;
-      const untilMs = performance.now() + COMPARE_AGAIN_MS;
+      const untilMs = this.#scope.clock.nowMs() + COMPARE_AGAIN_MS;
       do {
         await this.#takeChanged();
         await this.#settle();
-      } while (!signal.aborted && !this.#isBehind && performance.now() < untilMs);
+      } while (!signal.aborted && !this.#isBehind && this.#scope.clock.nowMs() < untilMs);
       this.#isWhole = !this.#isBehind;
     }
   }
 
   async #settle(): Promise<void> {
-    const untilMs = performance.now() + LATE_MS_MAX;
+    const untilMs = this.#scope.clock.nowMs() + LATE_MS_MAX;
     let isBusy = true;
     while (
       isBusy &&
       this.#waitingQueries.length === 0 &&
-      !this.#stopped.signal.aborted &&
-      performance.now() < untilMs
+      !this.#scope.signal.aborted &&
+      this.#scope.clock.nowMs() < untilMs
     ) {
       this.#changes = 0;
       await this.#pause();
@@ -168,22 +162,22 @@ export class Follower {
   async #pause(): Promise<void> {
     const { promise, resolve } = Promise.withResolvers<void>();
     this.#endPause = resolve;
-    const timer = setTimeout(resolve, SETTLE_MS).unref();
+    const cancel = this.#scope.clock.after(SETTLE_MS, resolve);
     await promise;
-    clearTimeout(timer);
+    cancel();
   }
 
   async #compareAll(): Promise<void> {
     this.#isBehind = false;
     const sums = await this.#init.index.sums();
-    for (let partition = 0; partition < this.#init.partitions && !this.#stopped.signal.aborted; partition += 1) {
+    for (let partition = 0; partition < this.#init.partitions && !this.#scope.signal.aborted; partition += 1) {
       const stored = await this.#init.store.leaves(partition);
       const differing = differingLeaves(
         sums.get(partition),
         stored.map(({ leaves }) => leaves),
       );
       if (differing !== undefined) await this.#take({ partition, ...differing });
-      if (performance.now() - this.#tookMs >= SETTLE_MS) await this.#takeChanged();
+      if (this.#scope.clock.nowMs() - this.#tookMs >= SETTLE_MS) await this.#takeChanged();
     }
     await this.#init.index.save();
   }
@@ -197,25 +191,25 @@ export class Follower {
     this.#isTaking = true;
     await this.#add(refs.map((ref) => ({ ref })));
     this.#isTaking = false;
-    this.#tookMs = performance.now();
+    this.#tookMs = this.#scope.clock.nowMs();
     for (const tell of sought) tell();
     if (this.#isWhole && refs.length > 0) await this.#init.index.save();
   }
 
   async #take({ partition, first, last }: Leaves): Promise<void> {
     const { store, index } = this.#init;
-    const beganMs = performance.now();
+    const beganMs = this.#scope.clock.nowMs();
     const found = await store.leafEntries(partition, { first, last });
     const entries = found.map(({ ref, hash }) => ({ bucket: ref.bucket, key: ref.key, leaf: ref.leaf, hash }));
     const differing = await index.compare({ partition, first, last }, entries);
-    this.#workedMs += performance.now() - beganMs;
+    this.#workedMs += this.#scope.clock.nowMs() - beganMs;
     await this.#add(differing.flatMap((at) => found[at] ?? []));
   }
 
   async #add(changed: readonly Changed[]): Promise<void> {
     let from = 0;
-    while (from < changed.length && !this.#stopped.signal.aborted) {
-      const beganMs = performance.now();
+    while (from < changed.length && !this.#scope.signal.aborted) {
+      const beganMs = this.#scope.clock.nowMs();
       const batch: Document[] = [];
       for (let bytes = 0; from < changed.length && batch.length < BATCH_KEYS && bytes < BATCH_BYTES; from += 1) {
         const document = await this.#documentOf(changed[from]);
@@ -223,7 +217,7 @@ export class Follower {
         bytes += document?.values.reduce((sum, value) => sum + (value.text ?? value.bytes).length, 0) ?? 0;
       }
       if (batch.length > 0) await this.#init.index.add(batch);
-      this.#workedMs += performance.now() - beganMs;
+      this.#workedMs += this.#scope.clock.nowMs() - beganMs;
       if (this.#workedMs >= WORK_MS) await this.#rest();
     }
   }
@@ -231,7 +225,7 @@ export class Follower {
   async #rest(): Promise<void> {
     const restMs = Math.min(REST_MS_MAX, this.#workedMs);
     this.#workedMs = 0;
-    await sleep(restMs, undefined, { signal: this.#stopped.signal, ref: false }).catch(() => undefined);
+    await this.#scope.clock.sleep(restMs, this.#scope.signal);
   }
 
   /** Returns `undefined` for a corrupt record. Its repair triggers a new change notice. */

@@ -18,6 +18,7 @@ import { basename, dirname, join } from 'node:path';
 import sqlite, { type Database, type Statement } from 'node-sqlite3-wasm';
 import { joinedTermsOf } from '../../shared/search/loose.ts';
 import { termsOf } from '../../shared/search/words.ts';
+import { keyId } from '../../shared/same-key.ts';
 import { DATE_TABLES, DateTables } from './date-tables.ts';
 import { LeafSums, unpacked } from './leaf-sums.ts';
 import { LINK_TABLES, LinkTables } from './link-tables.ts';
@@ -127,7 +128,7 @@ export function openIndex(file: string): IndexCalls {
         partition,
         first,
         last,
-      ).map((row) => [idOf(row), row]),
+      ).map((row) => [keyId(row), row]),
     );
   const replace = (document: Document): void => {
     const { partition, leaf, bucket, key, hash } = document;
@@ -210,11 +211,11 @@ export function openIndex(file: string): IndexCalls {
     },
     compare({ partition, first, last }, entries) {
       const known = under(partition, first, last);
-      const there = new Set(entries.map(idOf));
+      const there = new Set(entries.map(keyId));
       const gone = [...known].flatMap(([id, row]) => (there.has(id) ? [] : [row]));
       for (const { bucket, id } of gone) dates.noteChange(bucket, id, []);
       if (gone.length > 0) inTransaction(() => gone.forEach((row) => forget(partition, row)));
-      return entries.flatMap((entry, at) => (sameBytes(known.get(idOf(entry))?.hash, entry.hash) ? [] : [at]));
+      return entries.flatMap((entry, at) => (sameBytes(known.get(keyId(entry))?.hash, entry.hash) ? [] : [at]));
     },
     add(documents) {
       inTransaction(() => documents.forEach(replace));
@@ -234,7 +235,7 @@ export function openIndex(file: string): IndexCalls {
       const found = new Map<string, FoundRow>();
       const add = (some: readonly FoundRow[], lengthOf: (row: FoundRow) => number): void => {
         const ranked = some.length > RANKED_MAX ? some : some.toSorted((a, b) => lengthOf(a) - lengthOf(b));
-        for (const row of ranked) if (!found.has(idOf(row))) found.set(idOf(row), row);
+        for (const row of ranked) if (!found.has(keyId(row))) found.set(keyId(row), row);
       };
       if (query.loose !== undefined && database.inTransaction) inTransaction(() => vocabulary.flush());
       const matches = query.loose === undefined || mayMatchExactly(query.words, vocabulary) ? matchesOf(query) : [];
@@ -248,7 +249,7 @@ export function openIndex(file: string): IndexCalls {
           if (loose.match === undefined) continue;
           const matching = rows('words', loose.match, most + found.size);
           // `words` includes the names, and an expansion is costly to open in a second table.
-          if (matching.every((row) => found.has(idOf(row)))) continue;
+          if (matching.every((row) => found.has(keyId(row)))) continue;
           add(rows('names', loose.match, NAMED_MAX), ({ key }) => key.length);
           add(matching, ({ length }) => length);
           if (found.size >= from + limit) break;
@@ -357,10 +358,6 @@ function placeOf(bucket: string, folder = ''): string {
   const place = `\u{e000}${createHash('sha256').update(path).digest('hex').slice(0, PLACE_DIGITS)}`;
   places.set(path, place);
   return place;
-}
-
-function idOf({ bucket, key }: KeyName): string {
-  return `${bucket}\0${key}`;
 }
 
 function sameBytes(one: Uint8Array | undefined, other: Uint8Array): boolean {

@@ -1,14 +1,13 @@
 /** Full-text search over the records on this device. */
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { CorruptRecordError, keyRef, storedValues, type StoredValue } from '../../../p2p/index.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { SearchHit, SearchPage } from '../../contract/index.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import type { Log } from '../../base/runtime/scope.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
 import { looseQueryOf } from '../../shared/search/loose.ts';
 import { wordsOf } from '../../shared/search/words.ts';
 import { Follower, type FollowerInit } from './follower.ts';
@@ -20,7 +19,6 @@ export interface Search {
   /** @throws ApiError `BAD_REQUEST` for a query without words, or with a folder but no bucket. */
   find(question: SearchRequest): Promise<SearchPage>;
   linkIndex(): LinkIndex;
-  stop(): Promise<void>;
 }
 
 export interface LinkIndex extends Pick<Index, keyof LinkIndexCalls | 'dated' | 'takeDatedChange'> {
@@ -49,7 +47,6 @@ export interface SearchInit {
   readonly partitions: number;
   readonly engine: Pick<Engine, 'onNotice' | 'bucketSettings'>;
   readonly documents?: FollowerInit['documents'];
-  readonly log: Log;
 }
 
 /** The index is outside the store's folder, so that archiving or copying the store leaves the index out. */
@@ -61,10 +58,12 @@ const BUSY_SHARE = 0.2;
 const CATCH_UP_POLL_MS = 20;
 const CHANGES: ReadonlySet<string> = new Set(['put', 'delete', 'conflict', 'resolved']);
 
-export function openSearch(init: SearchInit): Search {
+export function openSearch(parent: Scope, init: SearchInit): Search {
+  // The index opens late, but must stop after the features that use it.
+  const scope = parent.child();
   let opened: Opened | undefined;
-  const open = (): Opened => (opened ??= openIndexOf(init));
-  const later = setTimeout(open, OPENS_AFTER_MS).unref();
+  const open = (): Opened => (opened ??= openIndexOf(scope, init));
+  scope.after(OPENS_AFTER_MS, open);
   return {
     async find({ q, loose, ...page }) {
       const words = [...new Map(wordsOf(q).map((word) => [word.join(' '), word])).values()];
@@ -74,38 +73,24 @@ export function openSearch(init: SearchInit): Search {
       return open().find({ ...page, words, ...(loose === true && { loose: looseQueryOf(q) }) });
     },
     linkIndex: () => open().linkIndex,
-    async stop() {
-      clearTimeout(later);
-      await opened?.stop();
-    },
   };
 }
 
 interface Opened {
   readonly linkIndex: LinkIndex;
   find(query: Query): Promise<SearchPage>;
-  stop(): Promise<void>;
 }
 
-function openIndexOf({ dataDir, store, team, partitions, engine, documents, log }: SearchInit): Opened {
+function openIndexOf(scope: Scope, { dataDir, store, team, partitions, engine, documents }: SearchInit): Opened {
   const showsLatest = (bucket: string): boolean => engine.bucketSettings(bucket).resolution === 'lww';
-  let isStopping = false;
-  const failed = (error: unknown): void => {
-    if (!isStopping) log('warn', 'The search index could not go on; it is tried again.', { err: error });
-  };
   const index = startIndex(join(dataDir, INDEX_DIR, `${team}.sqlite`));
-  const follower = new Follower({
-    store,
-    index,
-    partitions,
-    showsLatest,
-    documents,
-    isBusy: loopWatch(),
-    onError: failed,
-  });
-  const stopNotices = engine.onNotice((notice) => {
-    if (CHANGES.has(notice.kind) && 'key' in notice) follower.changed(notice.bucket, notice.key);
-  });
+  scope.onStop(() => index.close().catch(() => undefined));
+  const follower = new Follower(scope, { store, index, partitions, showsLatest, documents, isBusy: loopWatch() });
+  scope.onStop(
+    engine.onNotice((notice) => {
+      if (CHANGES.has(notice.kind) && 'key' in notice) follower.changed(notice.bucket, notice.key);
+    }),
+  );
 
   const read = async (name: KeyName): Promise<Stored> => {
     const object = await store.read(keyRef(name.bucket, name.key, partitions)).catch((error: unknown) => {
@@ -116,10 +101,10 @@ function openIndexOf({ dataDir, store, team, partitions, engine, documents, log 
   };
 
   const catchUp = async (waitMs: number): Promise<boolean> => {
-    const untilMs = performance.now() + waitMs;
+    const untilMs = scope.clock.nowMs() + waitMs;
     while (!(await follower.catchUp())) {
-      if (isStopping || performance.now() >= untilMs) return false;
-      await sleep(CATCH_UP_POLL_MS);
+      if (scope.signal.aborted || scope.clock.nowMs() >= untilMs) return false;
+      await scope.clock.sleep(CATCH_UP_POLL_MS);
     }
     return true;
   };
@@ -146,12 +131,6 @@ function openIndexOf({ dataDir, store, team, partitions, engine, documents, log 
         complete: isCurrent && !isCut,
         ...(isCurrent && isCut && { cut: true }),
       };
-    },
-    async stop() {
-      isStopping = true;
-      stopNotices();
-      await follower.stop();
-      await index.close().catch(() => undefined);
     },
   };
 }

@@ -2,16 +2,15 @@
  * Obtains the text of documents such as PDFs, one key at a time, so that indexing need not wait for it. The queue is
  * not stored. A key without its text is indexed under a wrong hash, so each comparison of leaves finds it again.
  */
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { KeyRef, StoredValue } from '../../../p2p/index.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
+import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
 import type { KeyName } from './protocol.ts';
 
 export interface TextSource {
   isDocument(key: string, value: StoredValue): boolean;
   /** Returns `undefined` while another device is expected to provide the text. */
-  textOf(name: KeyName, value: StoredValue, waitedMs: number): Promise<string | undefined>;
-  /** Interrupts `textOf`. */
-  stop(): Promise<void>;
+  textOf(name: KeyName, value: StoredValue, waitedMs: number, signal: AbortSignal): Promise<string | undefined>;
 }
 
 export interface StoredKey {
@@ -35,7 +34,6 @@ export interface TextQueueInit {
 interface Wanted {
   readonly ref: KeyRef;
   readonly sinceMs: number;
-  retry?: NodeJS.Timeout;
 }
 
 const WANTED_MAX = 20_000;
@@ -46,20 +44,26 @@ const RETRY_MS = { first: 1_000, last: 5 * 60_000 };
 
 export class TextQueue {
   readonly #init: TextQueueInit;
-  readonly #wanted = new Map<KeyRef['id'], Wanted>();
-  readonly #due = new Set<Wanted>();
+  readonly #scope: Scope;
+  readonly #queue: WorkQueue<Wanted>;
   readonly #ready = new Map<KeyRef['id'], Texts>();
   #readyChars = 0;
-  #running: Promise<void> | undefined;
-  #isStopped = false;
 
-  constructor(init: TextQueueInit) {
+  constructor(scope: Scope, init: TextQueueInit) {
+    this.#scope = scope;
     this.#init = init;
+    this.#queue = new WorkQueue<Wanted>(scope, {
+      idOf: ({ ref }) => ref.id,
+      merge: (earlier) => earlier,
+      waitingMax: WANTED_MAX,
+      run: (wanted) => this.#run(wanted),
+      failure: 'The text of a file could not be obtained.',
+    });
   }
 
   /** Whether texts are being read, or wait to be indexed. Those that wait for another device do not count. */
   get isBusy(): boolean {
-    return this.#running !== undefined || this.#ready.size > 0;
+    return this.#queue.isBusy || this.#ready.size > 0;
   }
 
   /** Returns the texts of a key's current values, or starts to obtain them. Call it for a key that is gone, too. */
@@ -69,16 +73,8 @@ export class TextQueue {
     if (ready !== undefined && Buffer.compare(ready.hash, stored.hash) === 0) return ready;
     if (!stored.values.some((value) => this.#init.source.isDocument(ref.key, value)))
       return { hash: stored.hash, texts: [] };
-    const wanted = this.#wanted.get(ref.id) ?? { ref, sinceMs: performance.now() };
-    if (this.#wanted.size < WANTED_MAX) this.#enqueue(wanted);
+    this.#queue.add({ ref, sinceMs: this.#scope.clock.nowMs() });
     return { hash: stored.hash.map((byte) => ~byte), texts: [] };
-  }
-
-  async stop(): Promise<void> {
-    this.#isStopped = true;
-    for (const { retry } of this.#wanted.values()) clearTimeout(retry);
-    await this.#init.source.stop();
-    await this.#running;
   }
 
   #takeReady({ id }: KeyRef): Texts | undefined {
@@ -88,43 +84,27 @@ export class TextQueue {
     return ready;
   }
 
-  #enqueue(wanted: Wanted): void {
-    if (this.#isStopped) return;
-    clearTimeout(wanted.retry);
-    this.#wanted.set(wanted.ref.id, wanted);
-    this.#due.add(wanted);
-    this.#running ??= this.#run();
-  }
-
-  async #run(): Promise<void> {
-    for (const wanted of this.#due) {
-      while (this.#readyChars > READY_CHARS_MAX && !this.#isStopped) await sleep(PAUSE_MS);
-      if (this.#isStopped) break;
-      this.#due.delete(wanted);
-      // A file whose parts are on offline devices is tried again.
-      const isDone = await this.#obtain(wanted).catch(() => false);
-      if (this.#due.has(wanted)) continue;
-      if (isDone) this.#wanted.delete(wanted.ref.id);
-      else {
-        const afterMs = Math.min(RETRY_MS.last, Math.max(RETRY_MS.first, (performance.now() - wanted.sinceMs) / 2));
-        wanted.retry = setTimeout(() => this.#enqueue(wanted), afterMs).unref();
-      }
-    }
-    this.#running = undefined;
+  async #run(wanted: Wanted): Promise<Progress> {
+    const { clock, signal } = this.#scope;
+    while (this.#readyChars > READY_CHARS_MAX && !signal.aborted) await clock.sleep(PAUSE_MS, signal);
+    // A file whose parts are on offline devices is tried again.
+    if (signal.aborted || (await this.#obtain(wanted).catch(() => false))) return 'done';
+    return { retryMs: Math.min(RETRY_MS.last, Math.max(RETRY_MS.first, (clock.nowMs() - wanted.sinceMs) / 2)) };
   }
 
   async #obtain({ ref, sinceMs }: Wanted): Promise<boolean> {
     const { source, read, onReady } = this.#init;
+    const { clock, signal } = this.#scope;
     const stored = await read(ref);
     if (stored === undefined) return true;
     const texts: (string | undefined)[] = [];
     for (const value of stored.values) {
       const isDocument = source.isDocument(ref.key, value);
-      const text = isDocument ? await source.textOf(ref, value, performance.now() - sinceMs) : undefined;
+      const text = isDocument ? await source.textOf(ref, value, clock.nowMs() - sinceMs, signal) : undefined;
       if (isDocument && text === undefined) return false;
       texts.push(text);
     }
-    if (this.#isStopped) return true;
+    if (signal.aborted) return true;
     const ready = { hash: stored.hash, texts };
     this.#takeReady(ref);
     this.#ready.set(ref.id, ready);

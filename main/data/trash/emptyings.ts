@@ -13,7 +13,8 @@ import { isActive, TRASH_BUCKET, type MemberId, type Store } from '../../../p2p/
 import type { Emptying } from '../../contract/index.ts';
 import { isReader, mayHoldWrites } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import type { Log } from '../../base/runtime/scope.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
+import { WorkQueue } from '../../base/runtime/work-queue.ts';
 import { EmptiedRows, type IsEmptied } from './emptied-rows.ts';
 import type { ReceivedMarkers } from './received-markers.ts';
 import { decodeMarker, EMPTIED, HEARD, MARKER, TrashRecords, type Marker } from './trash-records.ts';
@@ -25,7 +26,6 @@ export interface EmptyingsInit {
   readonly self: MemberId;
   /** Deletes the files' unused parts. Resolves with false if that has to wait for an offline device. */
   readonly free: (files: readonly string[]) => Promise<boolean>;
-  readonly log: Log;
 }
 
 /** A marker that has not been deleted, and the members that have confirmed it. */
@@ -35,64 +35,51 @@ interface Open {
   readonly heard: ReadonlySet<MemberId>;
 }
 
-const RETRY_FIRST_MS = 250;
-const RETRY_FACTOR = 1.5;
-const RETRY_MAX_MS = 60_000;
+const RETRIES = {
+  backoff: { firstMs: 250, maxMs: 60_000 },
+  failure: 'Emptying the Trash was interrupted; it is tried again.',
+  isDetached: true,
+};
 
 export class Emptyings {
   readonly #init: EmptyingsInit;
   readonly #records: TrashRecords;
   readonly #emptied: EmptiedRows;
-  readonly #closers: readonly (() => void)[];
-  readonly #handlers = new Set<() => void>();
+  readonly #scope: Scope;
+  readonly #passes: WorkQueue;
+  /** Deleting many parts takes long, and must not delay the markers that arrive meanwhile. */
+  readonly #finishing: WorkQueue;
   #open: readonly Open[] = [];
   #published = JSON.stringify([[], null]);
-  /** The latest pass, running or queued. */
-  #pass: Promise<void> = Promise.resolve();
-  #isQueued = false;
-  #isFinishing = false;
-  /** A pass found markers ready while others were being finished. */
-  #isFinishDue = false;
-  #retry: NodeJS.Timeout | undefined;
-  #retryMs = RETRY_FIRST_MS;
-  #isStopped = false;
 
-  constructor(init: EmptyingsInit) {
+  /** Emits `trash` when a marker arrives or `progress` changes. */
+  constructor(scope: Scope, init: EmptyingsInit) {
     const { engine, store } = init;
+    this.#scope = scope;
     this.#init = init;
     this.#records = new TrashRecords(engine, store);
     this.#emptied = new EmptiedRows(engine, this.#records);
-    const wake = (): void => {
-      this.#retryMs = RETRY_FIRST_MS;
-      void this.#run();
-    };
-    this.#closers = [
+    this.#passes = new WorkQueue(scope, { ...RETRIES, run: async () => ((await this.#advance()) ? 'done' : 'retry') });
+    this.#finishing = new WorkQueue(scope, {
+      ...RETRIES,
+      run: async () => ((await this.#finish()) ? 'done' : 'retry'),
+    });
+    scope.onStop(
       engine.onKeyChange(TRASH_BUCKET, (key) => {
         if (!key.startsWith(HEARD)) this.#emptied.invalidate();
-        wake();
+        this.#passes.add();
       }),
-      engine.onNotice(({ kind }) => kind === 'members' && this.#open.length > 0 && wake()),
-    ];
-    wake();
-  }
-
-  stop(): void {
-    this.#isStopped = true;
-    clearTimeout(this.#retry);
-    for (const close of this.#closers) close();
-  }
-
-  /** Calls the handler when a marker arrives or `progress` changes. */
-  onChange(handler: () => void): () => void {
-    this.#handlers.add(handler);
-    return () => void this.#handlers.delete(handler);
+    );
+    scope.onStop(engine.onNotice(({ kind }) => kind === 'members' && this.#open.length > 0 && this.#passes.add()));
+    this.#passes.add();
   }
 
   /** Resolves once the markers are on this device's disk and have taken effect here. */
   async start(markers: ReadonlyMap<string, Marker>): Promise<void> {
     await this.#records.setUp();
     for (const [id, marker] of markers) await this.#records.write(MARKER + id, marker);
-    await this.#run();
+    this.#passes.add();
+    await this.#passes.idle();
   }
 
   isEmptied(): Promise<IsEmptied> {
@@ -114,30 +101,7 @@ export class Emptyings {
     };
   }
 
-  /** Queues a pass, unless one is queued already. Never rejects. */
-  #run(): Promise<void> {
-    if (this.#isQueued) return this.#pass;
-    this.#isQueued = true;
-    this.#pass = this.#pass.then(async () => {
-      this.#isQueued = false;
-      if (!this.#isStopped) await this.#attempt(() => this.#advance());
-    });
-    return this.#pass;
-  }
-
-  /** @param step Resolves with false if it has to be retried. */
-  async #attempt(step: () => Promise<boolean>): Promise<void> {
-    const isDone = await step().catch((error: unknown) => {
-      if (!this.#isStopped && this.#retryMs === RETRY_FIRST_MS)
-        this.#init.log('warn', 'Emptying the Trash was interrupted; it is tried again.', { err: error });
-      return false;
-    });
-    if (isDone || this.#isStopped) return;
-    clearTimeout(this.#retry);
-    this.#retry = setTimeout(() => void this.#run(), this.#retryMs).unref();
-    this.#retryMs = Math.min(RETRY_FACTOR * this.#retryMs, RETRY_MAX_MS);
-  }
-
+  /** @returns false if the pass has to be retried. */
   async #advance(): Promise<boolean> {
     const { received, self, engine } = this.#init;
     const markers = await this.#records.list(MARKER);
@@ -165,10 +129,7 @@ export class Emptyings {
     const isConfirmed = await this.#confirm(open.filter(({ heard }) => !heard.has(self)));
     if (!this.#isFinisher()) return isConfirmed;
     for (const { key, id } of confirmations) if (ended.has(id)) await this.#records.write(key, undefined);
-    const ready = this.#ready();
-    // Deleting many parts takes long, and must not delay the markers that arrive meanwhile.
-    this.#isFinishDue = ready.length > 0 && this.#isFinishing;
-    if (ready.length > 0 && !this.#isFinishing) void this.#finishInBackground(ready);
+    if (this.#ready().length > 0) this.#finishing.add();
     return isConfirmed;
   }
 
@@ -228,14 +189,12 @@ export class Emptyings {
     return this.#open.filter(({ heard }) => members.every(({ member }) => heard.has(member)));
   }
 
-  async #finishInBackground(ready: readonly Open[]): Promise<void> {
-    this.#isFinishing = true;
-    await this.#attempt(() => this.#finish(ready));
-    this.#isFinishing = false;
-    if (this.#isFinishDue) await this.#run();
-  }
-
-  async #finish(ready: readonly Open[]): Promise<boolean> {
+  /** @returns false if finishing has to be retried. */
+  async #finish(): Promise<boolean> {
+    // A pending pass drops the markers that the previous run has finished.
+    await this.#passes.idle();
+    const ready = this.#isFinisher() ? this.#ready() : [];
+    if (ready.length === 0) return true;
     const files = [...new Set(ready.flatMap(({ marker }) => marker.files))];
     // The return of an offline device starts a pass, so only other causes need the timer.
     if (files.length > 0 && !(await this.#init.free(files))) return this.#members().some(({ isOnline }) => !isOnline);
@@ -273,6 +232,6 @@ export class Emptyings {
     const state = JSON.stringify([this.#open.map(({ id }) => id), this.progress()]);
     if (state === this.#published) return;
     this.#published = state;
-    for (const handler of this.#handlers) handler();
+    this.#scope.emit({ type: 'trash' });
   }
 }

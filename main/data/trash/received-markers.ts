@@ -6,8 +6,9 @@ import type { RowName, Store } from '../../../p2p/index.ts';
 import { executeWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { expect } from '../../base/engine/outcomes.ts';
+import { savedRows, type SavedSet } from '../../base/runtime/saved.ts';
 import { eraseFromJournals } from '../undo/journal.ts';
-import { decodeMarker, encodeRecord, type Marker } from './trash-records.ts';
+import { type Marker, MARKER_FORMAT } from './trash-records.ts';
 
 const ROW = 'trash-marker/';
 const GRACE_MS = 24 * 3_600_000;
@@ -16,7 +17,7 @@ const BATCH = 256;
 
 export class ReceivedMarkers {
   readonly #engine: Pick<Engine, 'execute' | 'clock' | 'earliestMs'>;
-  readonly #store: Pick<Store, 'meta' | 'commit'>;
+  readonly #rows: SavedSet<Marker>;
   readonly #dataDir: string;
   /** The markers whose versions are gone from the undo journals. */
   readonly #erased = new WeakSet<Marker>();
@@ -31,7 +32,7 @@ export class ReceivedMarkers {
   ) {
     this.#dataDir = dataDir;
     this.#engine = engine;
-    this.#store = store;
+    this.#rows = savedRows(store, ROW, MARKER_FORMAT);
   }
 
   /** Call this before the network starts, so that no peer can give forgotten versions back. */
@@ -41,10 +42,7 @@ export class ReceivedMarkers {
     dataDir: string,
   ): Promise<ReceivedMarkers> {
     const received = new ReceivedMarkers(engine, store, dataDir);
-    for (const { name, bytes } of await store.meta(ROW)) {
-      const marker = decodeMarker(bytes);
-      if (marker !== undefined) await received.#apply(name.slice(ROW.length), marker);
-    }
+    for (const [id, read] of await received.#rows.all()) if ('value' in read) await received.#apply(id, read.value);
     return received;
   }
 
@@ -53,7 +51,7 @@ export class ReceivedMarkers {
   }
 
   async add(id: string, marker: Marker): Promise<void> {
-    await this.#store.commit([{ kind: 'meta', name: ROW + id, bytes: encodeRecord(marker) }]);
+    await this.#rows.put(id, marker);
     await this.#apply(id, marker);
   }
 
@@ -68,7 +66,8 @@ export class ReceivedMarkers {
       this.#erased.add(marker);
     }
     const keys = this.#unswept.get(id) ?? [];
-    const [behind, failed]: [RowName[], RowName[]] = [[], []];
+    const behind: RowName[] = [];
+    const failed: RowName[] = [];
     for (let from = 0; from < keys.length; from += BATCH) {
       const command = { kind: 'forget', keys: keys.slice(from, from + BATCH) } as const;
       const outcome = expect(await executeWithRetry(this.#engine, command), 'forgotten');
@@ -86,7 +85,7 @@ export class ReceivedMarkers {
   async expire(id: string, endedAt: number | undefined): Promise<void> {
     if (endedAt !== undefined && this.#engine.earliestMs() - endedAt < GRACE_MS) return;
     if ((await this.sweep(id)) !== 'done') return;
-    await this.#store.commit([{ kind: 'meta', name: ROW + id, bytes: undefined }]);
+    await this.#rows.remove(id);
     await this.#setForgotten(id, []);
     this.#markers.delete(id);
     this.#unswept.delete(id);

@@ -51,6 +51,8 @@ const marker = v.object({
 export type Emptied = v.InferOutput<typeof emptied>;
 export type Marker = v.InferOutput<typeof marker>;
 
+export const MARKER_FORMAT = { schema: marker, replacer: withContexts };
+
 /** Both return `undefined` for a record of a later format. */
 export const decodeMarker = (bytes: Uint8Array | undefined): Marker | undefined => decode(marker, bytes);
 export const decodeEmptied = (bytes: Uint8Array | undefined): Emptied | undefined => decode(emptied, bytes);

@@ -6,7 +6,7 @@ import type { StoredValue } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import type { Log } from '../../base/runtime/scope.ts';
+import type { Log, Scope } from '../../base/runtime/scope.ts';
 import type { Files } from '../../data/files/files.ts';
 import { readStoredText, storeText } from '../../data/files/stored-texts.ts';
 import { decodeManifest, fileFactsOf, type Manifest } from '../../base/formats/manifest.ts';
@@ -18,7 +18,6 @@ export interface FileTextsInit {
   readonly engine: Pick<Engine, 'members' | 'ownersOf' | 'standing'>;
   readonly files: Pick<Files, 'parts' | 'read'>;
   readonly self: string;
-  readonly log: Log;
 }
 
 /** A document is parsed in memory. */
@@ -29,33 +28,31 @@ const TURN_MS = 5 * 60_000;
 export class FileTexts implements TextSource {
   readonly #init: FileTextsInit;
   readonly #extractor = openExtractor();
-  #isStopped = false;
+  readonly #log: Log;
 
-  constructor(init: FileTextsInit) {
+  constructor(scope: Scope, init: FileTextsInit) {
     this.#init = init;
+    this.#log = scope.log;
+    scope.onStop(() => this.#extractor.close());
   }
 
   isDocument(key: string, value: StoredValue): boolean {
     return documentKind(key, value) !== undefined;
   }
 
-  async textOf(name: KeyName, value: StoredValue, waitedMs: number): Promise<string | undefined> {
+  async textOf(name: KeyName, value: StoredValue, waitedMs: number, signal: AbortSignal): Promise<string | undefined> {
     const kind = documentKind(name.key, value);
     if (kind === undefined) return '';
     const manifest = decodeManifest(value.value, value.contentType);
-    if (manifest === undefined) return (await this.#extract(name, { kind, bytes: Uint8Array.from(value.value) })) ?? '';
+    if (manifest === undefined)
+      return (await this.#extract(name, { kind, bytes: Uint8Array.from(value.value) }, signal)) ?? '';
     const { parts } = this.#init.files;
     const stored = await readStoredText(parts, manifest);
     if (stored !== undefined || waitedMs < this.#turnOf(name, value.writtenBy) * TURN_MS) return stored;
-    const text = await this.#extract(name, { kind, bytes: await this.#bytesOf(manifest, kind) });
+    const text = await this.#extract(name, { kind, bytes: await this.#bytesOf(manifest, kind, signal) }, signal);
     // Another device may have the time or the memory that this one lacked.
     if (text !== undefined && !isReader(this.#init.engine)) await storeText(parts, manifest, text);
     return text ?? '';
-  }
-
-  stop(): Promise<void> {
-    this.#isStopped = true;
-    return this.#extractor.close();
   }
 
   /** The writer has the parts, so it goes first. The key's other owners follow, in case it is an older release. */
@@ -67,23 +64,22 @@ export class FileTexts implements TextSource {
     return turn === -1 ? owners.length : turn;
   }
 
-  async #bytesOf(manifest: Manifest, kind: DocumentKind): Promise<Uint8Array<ArrayBuffer>> {
+  async #bytesOf(manifest: Manifest, kind: DocumentKind, signal: AbortSignal): Promise<Uint8Array<ArrayBuffer>> {
     const bytes = new Uint8Array(kind === 'text' ? Math.min(manifest.size, TEXT_BYTES_MAX) : manifest.size);
     let at = 0;
     for await (const chunk of this.#init.files.read(manifest, 0, bytes.length)) {
-      if (this.#isStopped) throw new Error('The member is stopping.');
+      signal.throwIfAborted();
       bytes.set(chunk, at);
       at += chunk.length;
     }
     return bytes;
   }
 
-  async #extract({ bucket }: KeyName, job: Job): Promise<string | undefined> {
-    if (this.#isStopped) return undefined;
+  async #extract({ bucket }: KeyName, job: Job, signal: AbortSignal): Promise<string | undefined> {
     try {
-      return await this.#extractor.call('textOf', [job], { transfer: [job.bytes.buffer] });
+      return await this.#extractor.call('textOf', [job], { signal, transfer: [job.bytes.buffer] });
     } catch (error) {
-      if (!this.#isStopped) this.#init.log('warn', 'The text of a file could not be read.', { bucket, err: error });
+      if (!signal.aborted) this.#log('warn', 'The text of a file could not be read.', { bucket, err: error });
       return undefined;
     }
   }

@@ -7,7 +7,7 @@ import { bucket, noParams, optional, timeoutMs } from '../../base/formats/schema
 import type { Mirrors } from './mirrors.ts';
 
 export interface MirrorHost {
-  readonly session: { readonly mirrors: Pick<Mirrors, 'start' | 'end' | 'answer' | 'list' | 'onChange'> };
+  readonly session: { readonly mirrors: Pick<Mirrors, 'start' | 'end' | 'answer' | 'list'> };
 }
 
 const PATH_LENGTH_MAX = 4_096;

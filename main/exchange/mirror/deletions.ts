@@ -59,7 +59,8 @@ export async function deleteMissing(
 ): Promise<void> {
   const { bucket, ledger, team, unstored, signal } = space;
   const gone = new Set(missing);
-  const [changes, deleted]: [Change[], Entry[]] = [[], []];
+  const changes: Change[] = [];
+  const deleted: Entry[] = [];
   for (const key of new Set(missing.map((entry) => entry.key))) {
     const entries = ledger.of(key).toSorted((a, b) => Number(a.role !== 'main') - Number(b.role !== 'main'));
     const survivor = entries.find((entry) => !gone.has(entry));
@@ -73,7 +74,7 @@ export async function deleteMissing(
   }
   const unasked = deleted
     .filter(({ path }) => !approved.has(path))
-    .map(({ key }) => ({ key, at: team.moves.wallMs() }));
+    .map(({ key }) => ({ key, at: team.moves.clock.wallMs() }));
   const earlier = recentDeletions(space).filter(({ key }) => !unasked.some((one) => one.key === key));
   if (unasked.length > 0) changes.push({ settings: { ...ledger.settings, deleted: [...earlier, ...unasked] } });
   await ledger.commit(...changes);
@@ -100,5 +101,5 @@ export async function undeleteRecent(space: Workspace): Promise<void> {
 }
 
 function recentDeletions({ ledger, team }: Workspace): MirrorSettings['deleted'] {
-  return ledger.settings.deleted.filter(({ at }) => team.moves.wallMs() - at < WINDOW_MS);
+  return ledger.settings.deleted.filter(({ at }) => team.moves.clock.wallMs() - at < WINDOW_MS);
 }

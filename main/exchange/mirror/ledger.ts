@@ -1,46 +1,53 @@
 /** The durable state of a mirror: for each file, the version that it continues. Memory changes only after a commit. */
-import type { Store } from '../../../p2p/index.ts';
+import * as v from 'valibot';
+import type { Mutation, Store } from '../../../p2p/index.ts';
 import { hashOf } from '../../data/moves/marks.ts';
-import { settingsRow, type MirrorSettings, type Row } from './settings.ts';
+import { savedRows, type SavedRows } from '../../base/runtime/saved.ts';
+import { savedSettings, type MirrorSettings } from './settings.ts';
 
 /** The version of a key that a file was last in step with. */
-export interface Origin {
+const ORIGIN = v.object({
   /** The token of the read or write. Empty if `past` says it all. */
-  readonly context: string;
+  context: v.string(),
   /** A causal context in JSON that extends `context`. */
-  readonly past?: string | undefined;
+  past: v.optional(v.string()),
   /** The hash of the version's value, which for a large file is its manifest. Empty before the first write. */
-  readonly base: string;
+  base: v.string(),
   /** The hash of the file's content. Empty if the file must be written whatever it contains. */
-  readonly hash: string;
-}
+  hash: v.string(),
+});
 
-export interface Entry extends Origin {
-  readonly path: string;
-  readonly key: string;
+const ENTRY = v.object({
+  ...ORIGIN.entries,
+  path: v.string(),
+  key: v.string(),
   /** `copy` shows another sibling of a conflict. `aside` was replaced, and is watched for late writes. */
-  readonly role: 'main' | 'copy' | 'aside';
-  readonly contentType: string;
+  role: v.picklist(['main', 'copy', 'aside']),
+  contentType: v.string(),
   /** The file's `Stat` when it had the content `hash`. An empty stamp makes the next pass compare the content. */
-  readonly stamp: string;
-  readonly id: string;
-  readonly size: number;
+  stamp: v.string(),
+  id: v.string(),
+  size: v.number(),
   /** The key's hash in a listing, if that listing showed this state. */
-  readonly listed?: string | undefined;
+  listed: v.optional(v.string()),
   /** A write that may have happened. `hash` is empty for a deletion. */
-  readonly pending?: { readonly writeId: string; readonly hash: string } | undefined;
+  pending: v.optional(v.object({ writeId: v.string(), hash: v.string() })),
   /** The file was renamed, and its key has yet to follow. */
-  readonly movesTo?: string | undefined;
-}
+  movesTo: v.optional(v.string()),
+});
 
 /** A change on disk that may have begun. `swaps.ts` describes it. */
-export interface Swap {
-  readonly name: string;
+const SWAP = v.object({
+  name: v.string(),
   /** The file that leaves its path. */
-  readonly old?: Entry | undefined;
+  old: v.optional(ENTRY),
   /** The file that takes a path. */
-  readonly next?: Entry | undefined;
-}
+  next: v.optional(ENTRY),
+});
+
+export type Origin = Readonly<v.InferOutput<typeof ORIGIN>>;
+export type Entry = Readonly<v.InferOutput<typeof ENTRY>>;
+export type Swap = Readonly<v.InferOutput<typeof SWAP>>;
 
 export interface Change {
   /** Paths. They are dropped before `set` is applied. */
@@ -51,14 +58,12 @@ export interface Change {
   readonly settings?: MirrorSettings;
 }
 
-/** The numbers are the formats of the rows. */
-const ENTRY_ROW = 'mirror-file/1/';
-const SWAP_ROW = 'mirror-swap/1/';
-
 export class Ledger {
   /** Set when a file gets, changes or loses its content. `advanceMarker` clears it. */
   isAheadOfMarker = false;
   readonly #store: Pick<Store, 'meta' | 'commit'>;
+  readonly #entryRows: SavedRows<Entry>;
+  readonly #swapRows: SavedRows<Swap>;
   readonly #byPath = new Map<string, Entry>();
   readonly #byKey = new Map<string, readonly Entry[]>();
   readonly #swaps = new Map<string, Swap>();
@@ -67,12 +72,14 @@ export class Ledger {
   constructor(store: Pick<Store, 'meta' | 'commit'>, settings: MirrorSettings) {
     this.#store = store;
     this.#settings = settings;
+    // The numbers are the formats of the rows.
+    this.#entryRows = savedRows(store, `mirror-file/1/${settings.id}/`, { schema: ENTRY });
+    this.#swapRows = savedRows(store, `mirror-swap/1/${settings.id}/`, { schema: SWAP });
   }
 
   async load(): Promise<void> {
-    const { id } = this.#settings;
-    for (const entry of await this.#read<Entry>(`${ENTRY_ROW}${id}/`)) this.#set(entry);
-    for (const swap of await this.#read<Swap>(`${SWAP_ROW}${id}/`)) this.#swaps.set(swap.name, swap);
+    for (const entry of await readAll(this.#entryRows)) this.#set(entry);
+    for (const swap of await readAll(this.#swapRows)) this.#swaps.set(swap.name, swap);
   }
 
   get settings(): MirrorSettings {
@@ -98,16 +105,14 @@ export class Ledger {
 
   /** Applies the changes atomically and in order. */
   async commit(...changes: readonly Change[]): Promise<void> {
-    const rows = new Map<string, Row>();
-    const { id } = this.#settings;
-    const put = (name: string, value?: object): void =>
-      void rows.set(name, { kind: 'meta', name, bytes: value && Buffer.from(JSON.stringify(value)) });
+    const rows = new Map<string, Mutation>();
+    const put = (row: ReturnType<SavedRows<unknown>['mutation']>): void => void rows.set(row.name, row);
     for (const { drop = [], set = [], begun = [], ended = [], settings } of changes) {
-      for (const path of drop) put(`${ENTRY_ROW}${id}/${hashOf(path)}`);
-      for (const entry of set) put(`${ENTRY_ROW}${id}/${hashOf(entry.path)}`, entry);
-      for (const swap of begun) put(`${SWAP_ROW}${id}/${swap.name}`, swap);
-      for (const swap of ended) put(`${SWAP_ROW}${id}/${swap.name}`);
-      if (settings !== undefined) rows.set('', settingsRow(id, settings));
+      for (const path of drop) put(this.#entryRows.mutation(hashOf(path), undefined));
+      for (const entry of set) put(this.#entryRows.mutation(hashOf(entry.path), entry));
+      for (const swap of begun) put(this.#swapRows.mutation(swap.name, swap));
+      for (const swap of ended) put(this.#swapRows.mutation(swap.name, undefined));
+      if (settings !== undefined) put(savedSettings(this.#store).mutation(settings.id, settings));
     }
     if (rows.size > 0) await this.#store.commit([...rows.values()]);
     for (const change of changes) this.#apply(change);
@@ -115,14 +120,10 @@ export class Ledger {
 
   /** Deletes all rows of the mirror. */
   async erase(): Promise<void> {
-    const { id } = this.#settings;
-    const rows = await Promise.all([ENTRY_ROW, SWAP_ROW].map((row) => this.#store.meta(`${row}${id}/`)));
-    const gone = rows.flat().map(({ name }): Row => ({ kind: 'meta', name, bytes: undefined }));
-    await this.#store.commit([...gone, settingsRow(id, undefined)]);
-  }
-
-  async #read<T>(prefix: string): Promise<readonly T[]> {
-    return (await this.#store.meta(prefix)).map(({ bytes }) => JSON.parse(Buffer.from(bytes).toString()) as T);
+    const gone = [savedSettings(this.#store).mutation(this.#settings.id, undefined)];
+    for (const rows of [this.#entryRows, this.#swapRows])
+      for (const id of (await rows.all()).keys()) gone.push(rows.mutation(id, undefined));
+    await this.#store.commit(gone);
   }
 
   #apply({ drop = [], set = [], begun = [], ended = [], settings }: Change): void {
@@ -150,4 +151,12 @@ export class Ledger {
     if (others.length > 0) this.#byKey.set(entry.key, others);
     else this.#byKey.delete(entry.key);
   }
+}
+
+/** A pass that missed a row could overwrite or delete its file, so an unreadable row stops the mirror. */
+async function readAll<T>(rows: SavedRows<T>): Promise<readonly T[]> {
+  return [...(await rows.all())].map(([id, read]) => {
+    if ('problem' in read) throw new Error(`The mirror's row ${id} is ${read.problem}.`);
+    return read.value;
+  });
 }

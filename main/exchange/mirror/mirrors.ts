@@ -6,9 +6,11 @@ import type { Ownership } from '../../base/engine/engine.ts';
 import { beginBucket } from '../../data/records/everywhere.ts';
 import { t } from '../../shared/messages/mirror.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
+import { within } from '../../base/runtime/clock.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
 import { requireApart, resolveRoot } from './roots.ts';
 import type { Runner } from './runner.ts';
-import { readSettings, settingsRow, type MirrorSettings } from './settings.ts';
+import { savedSettings, type MirrorSettings } from './settings.ts';
 import type { MirrorServices } from './team.ts';
 
 export interface MirrorsInit extends MirrorServices {
@@ -23,29 +25,29 @@ const ofAllTeams = new Set<Mirrors>();
 export class Mirrors {
   readonly #init: MirrorsInit;
   readonly #runners = new Map<string, Runner>();
-  readonly #handlers = new Set<() => void>();
-  readonly #stopNotices: () => void;
+  readonly #scope: Scope;
   readonly #resumed: Promise<void>;
   /** Starting and stopping take turns. */
   readonly #queue = new SerialQueue();
 
-  /** Resumes the stored mirrors in the background. */
-  constructor(init: MirrorsInit) {
+  /** Resumes the stored mirrors in the background. Emits `mirrors` when `list` changes. */
+  constructor(scope: Scope, init: MirrorsInit) {
+    this.#scope = scope;
     this.#init = init;
     ofAllTeams.add(this);
-    this.#stopNotices = init.engine.onNotice(({ kind }) => {
-      if (kind === 'members') for (const runner of this.#runners.values()) runner.retryNow();
+    scope.onStop(async () => {
+      ofAllTeams.delete(this);
+      await this.#queue.settled();
     });
+    scope.onStop(
+      init.engine.onNotice(({ kind }) => {
+        if (kind === 'members') for (const runner of this.#runners.values()) runner.retryNow();
+      }),
+    );
     this.#resumed = this.#resume().catch((error: unknown) =>
-      init.log('error', 'The mirrors could not be resumed.', { err: error }),
+      scope.log('error', 'The mirrors could not be resumed.', { err: error }),
     );
     void this.#queue.run(() => this.#resumed);
-  }
-
-  /** Subscribes to changes of `list`. Returns a function that unsubscribes. */
-  onChange(handler: () => void): () => void {
-    this.#handlers.add(handler);
-    return () => void this.#handlers.delete(handler);
   }
 
   async list(): Promise<readonly Mirror[]> {
@@ -56,12 +58,7 @@ export class Mirrors {
   /** @throws ApiError `BAD_REQUEST`. */
   async start(bucket: string, dir: string, waitMs: number | undefined): Promise<Mirror> {
     const runner = await this.#queue.run(() => this.#start(bucket, dir));
-    let timer: NodeJS.Timeout | undefined;
-    await new Promise<void>((resolve, reject) => {
-      if (waitMs !== undefined) timer = setTimeout(resolve, waitMs);
-      runner.syncNow().then(resolve, reject);
-    });
-    clearTimeout(timer);
+    await (waitMs === undefined ? runner.syncNow() : within(this.#scope.clock, waitMs, runner.syncNow()));
     return runner.info;
   }
 
@@ -82,17 +79,11 @@ export class Mirrors {
     });
   }
 
-  /** Interrupts the mirrors, which resume at the next start. */
-  async stop(): Promise<void> {
-    ofAllTeams.delete(this);
-    this.#stopNotices();
-    await this.#queue.settled();
-    await Promise.all([...this.#runners.values()].map((runner) => runner.stop()));
-  }
-
   async #resume(): Promise<void> {
-    for (const settings of await readSettings(this.#init.store))
-      if (settings.team === this.#init.team) await this.#run(settings);
+    for (const [id, read] of await savedSettings(this.#init.store).all())
+      if ('problem' in read)
+        this.#scope.log('error', 'A mirror was not resumed, because its settings are unreadable.', { id });
+      else if (read.value.team === this.#init.team) await this.#run(read.value);
   }
 
   async #start(bucket: string, given: string): Promise<Runner> {
@@ -106,15 +97,15 @@ export class Mirrors {
     await requireApart(dir, dataDir, roots);
     if (engine.bucketSettings(bucket).resolution === 'lww')
       throw new ApiError('BAD_REQUEST', t.phrase('lastWriterWins', { bucket }));
-    const settings = await (await import('./runner.ts')).prepare({ bucket, dir, team });
+    const settings = await (await import('./runner.ts')).prepare(this.#scope.clock, { bucket, dir, team });
     if (!isReader(engine)) await beginBucket(engine, bucket);
-    await store.commit([settingsRow(settings.id, settings)]);
+    await savedSettings(store).put(settings.id, settings);
     return this.#run(settings);
   }
 
   async #run(settings: MirrorSettings): Promise<Runner> {
     const { Runner } = await import('./runner.ts');
-    const runner = new Runner(this.#init, settings, () => this.#changed());
+    const runner = new Runner(this.#scope, this.#init, settings);
     this.#runners.set(settings.bucket, runner);
     this.#follow();
     return runner;
@@ -127,11 +118,7 @@ export class Mirrors {
       if (name !== undefined) this.#runners.get(name.bucket)?.teamChanged(name.key);
       else for (const [bucket, runner] of this.#runners) if (!ownership.ownsAll(bucket)) runner.teamChanged();
     });
-    this.#changed();
-  }
-
-  #changed(): void {
-    for (const handler of this.#handlers) handler();
+    this.#scope.emit({ type: 'mirrors' });
   }
 
   #find(bucket: string): Runner {

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { syncFolder } from '../../base/disk/durable.ts';
 import { codeOf, isTruncatedZip, stampOf } from '../../base/disk/local-file.ts';
 import { roomForFiles } from '../../data/files/disk-room.ts';
+import type { Clock } from '../../base/runtime/clock.ts';
 import type { Disk } from './ports.ts';
 
 const CHUNK_BYTES = 1024 * 1024;
@@ -14,7 +15,7 @@ const BACKDATE_MS = 50;
 const NO_LINKS = ['EPERM', 'ENOTSUP', 'ENOSYS', 'EISDIR', 'EINVAL'];
 const PERMISSIONS = 0o777;
 
-export function nodeDisk(root: string, signal: AbortSignal): Disk {
+export function nodeDisk(root: string, clock: Clock, signal?: AbortSignal): Disk {
   const at = (path: string): string => join(root, path);
   return {
     async stat(path) {
@@ -35,7 +36,7 @@ export function nodeDisk(root: string, signal: AbortSignal): Disk {
       const file = await open(at(path), constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK);
       try {
         for (let position = start; position < end;) {
-          signal.throwIfAborted();
+          signal?.throwIfAborted();
           const chunk = Buffer.allocUnsafe(Math.min(CHUNK_BYTES, end - position));
           const { bytesRead } = await file.read(chunk, 0, chunk.length, position);
           if (bytesRead === 0) return;
@@ -53,7 +54,7 @@ export function nodeDisk(root: string, signal: AbortSignal): Disk {
       try {
         await writeFile(file, content, { signal });
         if (mode !== undefined) await file.chmod(mode & PERMISSIONS).catch(unless('EPERM', 'ENOTSUP'));
-        await file.utimes(new Date(), new Date(Date.now() - BACKDATE_MS));
+        await file.utimes(new Date(clock.wallMs()), new Date(clock.wallMs() - BACKDATE_MS));
         await file.sync();
       } finally {
         await file.close();

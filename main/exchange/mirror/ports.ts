@@ -3,6 +3,7 @@ import type { IndexEntry, Store } from '../../../p2p/index.ts';
 import type { KeyName, MoveItem } from '../../contract/index.ts';
 import type { Files } from '../../data/files/files.ts';
 import type { MovePorts } from '../../data/moves/move-log.ts';
+import type { Clock } from '../../base/runtime/clock.ts';
 
 export interface Stat {
   readonly kind: 'file' | 'folder' | 'other';
@@ -59,8 +60,7 @@ export interface SyncPorts {
   readonly disk: Disk;
   readonly team: Team;
   readonly store: Pick<Store, 'meta' | 'commit'>;
-  /** Monotonic time. */
-  readonly nowMs: () => number;
+  readonly clock: Clock;
   /** Returns a hexadecimal name that was never used. */
   readonly newId: () => string;
   readonly signal: AbortSignal;

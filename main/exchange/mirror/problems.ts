@@ -2,22 +2,24 @@
 import { ApiError, fromDiskError } from '../../contract/api-error.ts';
 import type { MirrorError } from '../../contract/index.ts';
 import { t } from '../../shared/messages/mirror.ts';
+import { type Backoff, backoff, type Clock } from '../../base/runtime/clock.ts';
+import { messageOf } from '../../shared/message-of.ts';
 
-const RETRY_MS = 2_000;
-const RETRY_MAX_MS = 5 * 60_000;
+const BACKOFF: Backoff = { firstMs: 2_000, maxMs: 5 * 60_000 };
 
 interface Failure {
   readonly error: MirrorError;
+  readonly count: number;
   readonly waitMs: number;
   readonly retryMs: number;
 }
 
 export class Failures {
-  readonly #nowMs: () => number;
+  readonly #clock: Clock;
   readonly #byName = new Map<string, Failure>();
 
-  constructor(nowMs: () => number) {
-    this.#nowMs = nowMs;
+  constructor(clock: Clock) {
+    this.#clock = clock;
   }
 
   get all(): ReadonlyMap<string, Failure> {
@@ -25,8 +27,9 @@ export class Failures {
   }
 
   add(name: string, error: unknown): void {
-    const waitMs = Math.min(RETRY_MAX_MS, Math.max(RETRY_MS, 2 * (this.#byName.get(name)?.waitMs ?? 0)));
-    this.#byName.set(name, { error: describe(error), waitMs, retryMs: this.#nowMs() + waitMs });
+    const count = (this.#byName.get(name)?.count ?? 0) + 1;
+    const waitMs = backoff(BACKOFF, count);
+    this.#byName.set(name, { error: describe(error), count, waitMs, retryMs: this.#clock.nowMs() + waitMs });
   }
 
   delete(name: string): void {
@@ -34,7 +37,7 @@ export class Failures {
   }
 
   isWaiting(name: string): boolean {
-    return this.#nowMs() < (this.#byName.get(name)?.retryMs ?? -Infinity);
+    return this.#clock.nowMs() < (this.#byName.get(name)?.retryMs ?? -Infinity);
   }
 
   /** Ends the waiting of one name, or of all. */
@@ -56,8 +59,7 @@ export class Failures {
 export function toApiError(thrown: unknown): ApiError {
   const error = fromDiskError(thrown);
   if (error instanceof ApiError) return error;
-  const reason = error instanceof Error ? error.message : String(error);
-  return new ApiError('INTERNAL', t.phrase('diskError', { reason }));
+  return new ApiError('INTERNAL', t.phrase('diskError', { reason: messageOf(error) }));
 }
 
 export function describe(thrown: unknown): MirrorError {

@@ -1,9 +1,11 @@
 /** Runs the passes of one mirror, when an event, a notice or a timer asks for one. */
 import { randomBytes } from 'node:crypto';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Mirror, MirrorAnswer, MirrorError } from '../../contract/index.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
+import type { Clock } from '../../base/runtime/clock.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
+import { WorkQueue } from '../../base/runtime/work-queue.ts';
 import { nodeDisk } from './node-disk.ts';
 import { describe, toApiError } from './problems.ts';
 import type { MirrorSettings } from './settings.ts';
@@ -22,11 +24,15 @@ const UNWATCHED_SCAN_MS = 30_000;
 const LIST_MS = 60 * 60_000;
 /** `syncNow` gives files that keep changing this many chances to settle. */
 const SETTLE_ROUNDS = 3;
+const FAILURE = 'A pass of a mirror failed.';
 
 /** Creates the folder and its marker. */
-export async function prepare(place: Pick<MirrorSettings, 'bucket' | 'dir' | 'team'>): Promise<MirrorSettings> {
+export async function prepare(
+  clock: Clock,
+  place: Pick<MirrorSettings, 'bucket' | 'dir' | 'team'>,
+): Promise<MirrorSettings> {
   const settings = { ...place, id: newId(), marker: newId(), deleted: [] };
-  await makeMarker(nodeDisk(place.dir, new AbortController().signal), settings.marker).catch((error: unknown) => {
+  await makeMarker(nodeDisk(place.dir, clock), settings.marker).catch((error: unknown) => {
     throw new ApiError('BAD_REQUEST', toApiError(error).phrase ?? toApiError(error).message);
   });
   return settings;
@@ -35,29 +41,40 @@ export async function prepare(place: Pick<MirrorSettings, 'bucket' | 'dir' | 'te
 export class Runner {
   readonly settings: MirrorSettings;
   readonly #services: MirrorServices;
-  readonly #onChange: () => void;
-  readonly #stopping = new AbortController();
+  readonly #scope: Scope;
+  /** Aborts as soon as the session stops, which interrupts the jobs that a pass waits for. */
+  readonly #signal: AbortSignal;
   readonly #sync: Sync;
   readonly #watcher: Watcher;
-  readonly #stopNotices: () => void;
+  readonly #passes: WorkQueue;
+  /** Passes and answers take turns. */
   readonly #queue = new SerialQueue();
-  #timer: { readonly atMs: number; readonly handle: NodeJS.Timeout } | undefined;
-  #isQueued = false;
   #isBusy = true;
   #error: MirrorError | undefined;
-  #scannedMs = performance.now();
-  #listedMs = performance.now();
+  #scannedMs: number;
+  #listedMs: number;
   #reported = '';
 
-  constructor(services: MirrorServices, settings: MirrorSettings, onChange: () => void) {
-    [this.settings, this.#services, this.#onChange] = [settings, services, onChange];
+  constructor(parent: Scope, services: MirrorServices, settings: MirrorSettings) {
+    const scope = parent.child();
+    this.settings = settings;
+    this.#services = services;
+    this.#scope = scope;
+    this.#signal = AbortSignal.any([parent.signal, scope.signal]);
+    this.#scannedMs = this.#listedMs = scope.clock.nowMs();
     this.#watcher = new Watcher(settings.dir, (path) => {
       this.#sync.diskChanged(path);
-      this.#schedule(DELAY_MS);
+      this.#passes.add();
     });
-    this.#sync = this.#newSync(settings, this.#stopping.signal);
-    this.#stopNotices = services.engine.onKeyChange(settings.bucket, (key) => this.teamChanged(key));
-    this.#schedule(DELAY_MS);
+    this.#sync = this.#newSync(settings, this.#signal);
+    scope.onStop(() => this.#queue.settled().then(() => this.#watcher.keep(() => false)));
+    this.#passes = new WorkQueue(scope, {
+      run: () => this.#queue.run(() => this.#pass()).then(() => 'done'),
+      delayMs: DELAY_MS,
+      failure: FAILURE,
+    });
+    scope.onStop(services.engine.onKeyChange(settings.bucket, (key) => this.teamChanged(key)));
+    this.#passes.add();
   }
 
   get info(): Mirror {
@@ -71,12 +88,12 @@ export class Runner {
   /** Without a key, the bucket is listed. */
   teamChanged(key?: string): void {
     this.#sync.teamChanged(key);
-    this.#schedule(DELAY_MS);
+    this.#passes.add();
   }
 
   retryNow(): void {
     this.#sync.retryNow();
-    this.#schedule(DELAY_MS);
+    this.#passes.add();
   }
 
   /** Compares everything, and waits for the files that have not settled. */
@@ -84,8 +101,8 @@ export class Runner {
     this.#sync.diskChanged();
     this.#sync.teamChanged();
     this.#sync.retryNow();
-    for (let round = 0; round <= SETTLE_ROUNDS && !this.#stopping.signal.aborted; round += 1) {
-      if (round > 0) await sleep(SETTLE_MS);
+    for (let round = 0; round <= SETTLE_ROUNDS && !this.#signal.aborted; round += 1) {
+      if (round > 0) await this.#scope.clock.sleep(SETTLE_MS, this.#signal);
       await this.#queue.run(() => this.#pass());
       if (!this.#sync.isSettling) return;
     }
@@ -96,78 +113,56 @@ export class Runner {
     await this.syncNow();
   }
 
-  async stop(): Promise<void> {
-    this.#stopping.abort();
-    this.#stopNotices();
-    clearTimeout(this.#timer?.handle);
-    await this.#queue.settled();
-    this.#watcher.keep(() => false);
-  }
-
   /** Stops the mirror for good. */
   async erase(): Promise<void> {
-    await this.stop();
+    await this.#scope.stop();
     await this.#newSync(this.#sync.settings, new AbortController().signal).erase();
   }
 
   #newSync(settings: MirrorSettings, signal: AbortSignal): Sync {
     const { store } = this.#services;
-    const [disk, team] = [nodeDisk(settings.dir, signal), teamOf(this.#services, signal)];
-    const ports = { disk, team, store, signal, newId, nowMs: () => performance.now() };
+    const { clock } = this.#scope;
+    const disk = nodeDisk(settings.dir, clock, signal);
+    const ports = { disk, team: teamOf(this.#services, signal), store, signal, newId, clock };
     return new Sync(ports, settings, (folder, id) => this.#watcher.add(folder, id));
-  }
-
-  #schedule(ms: number): void {
-    const atMs = performance.now() + ms;
-    if (this.#stopping.signal.aborted || (this.#timer !== undefined && this.#timer.atMs <= atMs)) return;
-    clearTimeout(this.#timer?.handle);
-    const handle = setTimeout(() => {
-      this.#timer = undefined;
-      if (this.#isQueued) return;
-      this.#isQueued = true;
-      void this.#queue.run(() => {
-        this.#isQueued = false;
-        return this.#pass();
-      });
-    }, ms).unref();
-    this.#timer = { atMs, handle };
   }
 
   /** Never rejects. */
   async #pass(): Promise<void> {
-    const { signal } = this.#stopping;
+    const { clock, log } = this.#scope;
+    const signal = this.#signal;
     if (signal.aborted) return;
     const scanMs = (): number => this.#scannedMs + (this.#watcher.isComplete ? SCAN_MS : UNWATCHED_SCAN_MS);
-    if (performance.now() >= scanMs()) {
-      this.#scannedMs = performance.now();
+    if (clock.nowMs() >= scanMs()) {
+      this.#scannedMs = clock.nowMs();
       this.#sync.diskChanged();
     }
-    if (performance.now() >= this.#listedMs + LIST_MS) {
-      this.#listedMs = performance.now();
+    if (clock.nowMs() >= this.#listedMs + LIST_MS) {
+      this.#listedMs = clock.nowMs();
       this.#sync.teamChanged();
     }
-    const progress = setInterval(() => this.#report(true), SETTLE_MS).unref();
+    const endProgress = this.#scope.every(SETTLE_MS, () => this.#report(true));
     let dueMs: number;
     try {
       dueMs = await this.#sync.pass();
       this.#error = undefined;
     } catch (error) {
       if (error === signal.reason) return;
-      if (this.#error === undefined) this.#services.log('warn', 'A pass of a mirror failed.', { err: error });
+      if (this.#error === undefined) log('warn', FAILURE, { err: error });
       this.#error = describe(error);
-      dueMs = performance.now() + RETRY_MS;
+      dueMs = clock.nowMs() + RETRY_MS;
     } finally {
-      clearInterval(progress);
+      endProgress();
     }
     this.#watcher.keep((folder) => this.#sync.hasFolder(folder));
-    this.#schedule(Math.max(DELAY_MS, Math.min(dueMs, scanMs()) - performance.now() + 1));
+    this.#passes.add(undefined, Math.max(DELAY_MS, Math.min(dueMs, scanMs()) - clock.nowMs() + 1));
     this.#report(this.#sync.isSettling);
   }
 
   #report(isBusy: boolean): void {
     this.#isBusy = isBusy;
     const now = JSON.stringify(this.info);
-    if (now !== this.#reported) this.#onChange();
+    if (now !== this.#reported) this.#scope.emit({ type: 'mirrors' });
     this.#reported = now;
   }
 }

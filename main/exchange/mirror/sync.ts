@@ -65,9 +65,9 @@ export class Sync {
       ...ports,
       bucket: settings.bucket,
       ledger: new Ledger(ports.store, settings),
-      tree: new Tree(ports.disk, ports.nowMs, onFolder),
-      unstored: new Failures(ports.nowMs),
-      unfetched: new Failures(ports.nowMs),
+      tree: new Tree(ports.disk, ports.clock, onFolder),
+      unstored: new Failures(ports.clock),
+      unfetched: new Failures(ports.clock),
       downloads: new Semaphore(1),
       changed: new Set(),
     };
@@ -133,10 +133,12 @@ export class Sync {
   /** Returns the monotonic time at which the next pass is due if nothing changes. Passes must not overlap. */
   async pass(): Promise<number> {
     const space = this.#space;
-    const { bucket, ledger, tree, unstored, unfetched, nowMs } = space;
-    const beganMs = nowMs();
+    const { bucket, ledger, tree, unstored, unfetched, clock } = space;
+    const beganMs = clock.nowMs();
     await this.#load();
-    [this.#dueMs, this.#isSettling, this.#names] = [Infinity, false, undefined];
+    this.#dueMs = Infinity;
+    this.#isSettling = false;
+    this.#names = undefined;
     if (space.team.moves.settingsOf(bucket).resolution === 'lww')
       throw new ApiError('BAD_REQUEST', t.phrase('lastWriterWins', { bucket }));
     if (!(await hasMarker(space))) return this.#pauseWithoutMarker();
@@ -151,7 +153,8 @@ export class Sync {
     }
     if (!(await hasMarker(space))) return this.#pauseWithoutMarker();
     if (this.#needsListing) await this.#list();
-    [this.#busy, this.#skipped] = [new Set(), new Map()];
+    this.#busy = new Set();
+    this.#skipped = new Map();
     const reserved = await this.#handleMissing();
     if (this.#question !== undefined) return this.#dueMs;
     await this.#storeSaves(reserved);
@@ -183,7 +186,8 @@ export class Sync {
     if (answer === 'restore') await undeleteRecent(space);
     // With the old marker, the old disk could return and pass its outdated files off as saves.
     if (isOtherFolder) {
-      [marker, generation] = [space.newId(), undefined];
+      marker = space.newId();
+      generation = undefined;
       await makeMarker(disk, marker);
     }
     const statOf = exactStat(disk);
@@ -195,7 +199,8 @@ export class Sync {
     }
     const ended = isOtherFolder ? ledger.swaps : [];
     await ledger.commit({ drop, ended, settings: { ...ledger.settings, marker, generation, deleted: [] } });
-    [this.#question, this.#approved] = [undefined, answer === 'delete' ? named : new Set()];
+    this.#question = undefined;
+    this.#approved = answer === 'delete' ? named : new Set();
     this.diskChanged();
     this.teamChanged();
   }
@@ -235,30 +240,33 @@ export class Sync {
   }
 
   async #pauseWithoutMarker(): Promise<number> {
-    const { disk, ledger, tree, nowMs } = this.#space;
+    const { disk, ledger, tree, clock } = this.#space;
     const root = await disk.stat('');
     if (this.#question?.reason !== 'folder-missing' || root?.stamp !== this.#rootStamp) {
       const paths: string[] = [];
       const statOf = exactStat(disk);
       for (const { path, role } of ledger.entries)
         if (role !== 'aside' && (root === undefined || (await statOf(path))?.kind !== 'file')) paths.push(path);
-      [this.#question, this.#rootStamp] = [{ reason: 'folder-missing', paths }, root?.stamp];
+      this.#question = { reason: 'folder-missing', paths };
+      this.#rootStamp = root?.stamp;
     }
     this.#missedMs.clear();
     tree.touch();
-    return nowMs() + MARKER_POLL_MS;
+    return clock.nowMs() + MARKER_POLL_MS;
   }
 
   /** Handles renames and deletions. Returns the new files that are about to be recognized as renamed. */
   async #handleMissing(): Promise<ReadonlySet<string>> {
     const space = this.#space;
-    const { ledger, nowMs } = space;
+    const { ledger, clock } = space;
     await unlinkAliases(space, this.#missing());
     let missing = this.#missing();
-    this.#missedMs = new Map(missing.map(({ path }) => [path, this.#missedMs.get(path) ?? nowMs()]));
+    this.#missedMs = new Map(missing.map(({ path }) => [path, this.#missedMs.get(path) ?? clock.nowMs()]));
     this.#approved = new Set([...this.#approved].filter((path) => this.#missedMs.has(path)));
-    const missedMs = ({ path }: Entry): number => this.#missedMs.get(path) ?? nowMs();
-    const [reserved, waiting, changes] = [new Set<string>(), new Set<Entry>(), [] as Change[]];
+    const missedMs = ({ path }: Entry): number => this.#missedMs.get(path) ?? clock.nowMs();
+    const reserved = new Set<string>();
+    const waiting = new Set<Entry>();
+    const changes: Change[] = [];
     for (const [entry, path] of await findRenames(space, missing, this.#added(missing))) {
       const change = entry.pending === undefined ? renamed(space, this.#currentNames(), entry, path) : {};
       if (change === undefined) continue;
@@ -373,14 +381,16 @@ export class Sync {
     this.#mayHaveStaged = false;
     // A swap that met a save, and a rename, leave their keys for the next pass.
     if (keys.length > 0 && [...changed].some((key) => isDue(key) || (this.#busy.has(key) && ledger.of(key).length > 0)))
-      this.#dueMs = Math.min(this.#dueMs, space.nowMs() + SETTLE_MS);
+      this.#dueMs = Math.min(this.#dueMs, space.clock.nowMs() + SETTLE_MS);
   }
 
   /** Stores the saves that reached a file after it was replaced, and deletes the files that stayed unchanged. */
   async #watchAsides(): Promise<void> {
     const space = this.#space;
-    const { disk, ledger, nowMs } = space;
-    const [saves, drop, asides]: [Save[], string[], Map<string, Found>] = [[], [], new Map()];
+    const { disk, ledger, clock } = space;
+    const saves: Save[] = [];
+    const drop: string[] = [];
+    const asides = new Map<string, Found>();
     for (const entry of ledger.entries.filter(({ role }) => role === 'aside')) {
       const { path } = entry;
       const stat = await disk.stat(path);
@@ -389,16 +399,16 @@ export class Sync {
         continue;
       }
       const known = this.#asides.get(path);
-      const found = known?.stamp === stat.stamp ? known : { ...stat, sinceMs: nowMs() };
+      const found = known?.stamp === stat.stamp ? known : { ...stat, sinceMs: clock.nowMs() };
       asides.set(path, found);
       if (stat.stamp !== entry.stamp || entry.pending !== undefined) {
         if (await this.#isReady(entry, found)) saves.push({ entry, stat });
-      } else if (nowMs() >= found.sinceMs + ASIDE_MS) {
+      } else if (clock.nowMs() >= found.sinceMs + ASIDE_MS) {
         await disk.remove(path);
         drop.push(path);
         continue;
       }
-      if (nowMs() < found.sinceMs + ASIDE_MS) this.#dueMs = Math.min(this.#dueMs, found.sinceMs + ASIDE_MS);
+      if (clock.nowMs() < found.sinceMs + ASIDE_MS) this.#dueMs = Math.min(this.#dueMs, found.sinceMs + ASIDE_MS);
     }
     this.#asides = asides;
     await ledger.commit({ drop });
@@ -432,7 +442,7 @@ export class Sync {
 
   /** If the time has not passed yet, a pass becomes due when it has. */
   #hasLasted(sinceMs: number, ms: number): boolean {
-    if (this.#space.nowMs() >= sinceMs + ms) return true;
+    if (this.#space.clock.nowMs() >= sinceMs + ms) return true;
     this.#dueMs = Math.min(this.#dueMs, sinceMs + ms);
     this.#isSettling = true;
     return false;

@@ -4,7 +4,6 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName, MoveItem } from '../../contract/index.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import type { Log } from '../../base/runtime/scope.ts';
 import { pagesOf } from '../../data/files/local/pages.ts';
 import type { Bulk } from '../../data/bulk/bulk.ts';
 import type { MovePorts } from '../../data/moves/move-log.ts';
@@ -17,7 +16,6 @@ export interface MirrorServices {
   readonly jobs: Pick<Bulk, 'startMove' | 'ended'>;
   readonly merge: (name: KeyName) => Promise<unknown>;
   readonly store: Pick<Store, 'meta' | 'commit'>;
-  readonly log: Log;
 }
 
 /** A job reports this many failures. */

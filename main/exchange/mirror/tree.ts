@@ -3,6 +3,7 @@ import { MARKER_FILE as BACKUP_MARKER } from '../backup/daily/layout.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { t } from '../../shared/messages/mirror.ts';
+import type { Clock } from '../../base/runtime/clock.ts';
 import { isIgnored, nameOf, parentOf } from './names.ts';
 import type { Disk, Stat } from './ports.ts';
 
@@ -36,16 +37,16 @@ export function exactStat(disk: Disk): Disk['stat'] {
 
 export class Tree {
   readonly #disk: Disk;
-  readonly #nowMs: () => number;
+  readonly #clock: Clock;
   readonly #onFolder: (path: string, id: string) => void;
   #found = new Map<string, Found>();
   #unreadable = new Map<string, unknown>();
   #touched: Set<string> | 'all' = 'all';
 
   /** @param onFolder Called before a folder is listed, so that a watcher misses no later change. */
-  constructor(disk: Disk, nowMs: () => number, onFolder: (path: string, id: string) => void) {
+  constructor(disk: Disk, clock: Clock, onFolder: (path: string, id: string) => void) {
     this.#disk = disk;
-    this.#nowMs = nowMs;
+    this.#clock = clock;
     this.#onFolder = onFolder;
   }
 
@@ -85,9 +86,11 @@ export class Tree {
     this.#touched = new Set();
     try {
       if (touched !== 'all' && (await this.#scanFiles(touched))) return false;
-      const [found, unreadable] = [new Map<string, Found>(), new Map<string, unknown>()];
+      const found = new Map<string, Found>();
+      const unreadable = new Map<string, unknown>();
       await this.#walk('', (await this.#disk.stat(''))?.id ?? '', found, unreadable);
-      [this.#found, this.#unreadable] = [found, unreadable];
+      this.#found = found;
+      this.#unreadable = unreadable;
       return true;
     } catch (error) {
       this.#touched = 'all';
@@ -143,6 +146,6 @@ export class Tree {
 
   #withTime(path: string, stat: Stat): Found {
     const known = this.#found.get(path);
-    return known?.stamp === stat.stamp ? known : { ...stat, sinceMs: this.#nowMs() };
+    return known?.stamp === stat.stamp ? known : { ...stat, sinceMs: this.#clock.nowMs() };
   }
 }

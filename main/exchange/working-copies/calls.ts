@@ -9,7 +9,7 @@ import type { Editing } from './editing.ts';
 import { keepBoth } from './keep-both.ts';
 
 export interface EditingHost extends EngineHost {
-  readonly editing: Pick<Editing, 'open' | 'end' | 'list' | 'onChange'>;
+  readonly editing: Pick<Editing, 'open' | 'end' | 'list'>;
   readonly session: { readonly moves: MovePorts };
 }
 

@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import { EMPTY_CONTEXT } from '../../../p2p/index.ts';
 import { typeOfName } from '../../base/formats/name-type.ts';
 import { DEFAULT_CONTENT_TYPE } from '../../base/formats/values.ts';
+import type { Cancel } from '../../base/runtime/clock.ts';
 import { Copy, SETTLE_MS, type CopyPorts } from './copy.ts';
 import { isDisposable, isDocument } from './file-names.ts';
 import { journalOf, writeJournal, type Journal } from './journal.ts';
@@ -29,7 +30,7 @@ export class CopyFolder {
   readonly #onChange: () => void;
   #copies: readonly Copy[];
   readonly #watcher: FSWatcher | undefined;
-  #timer: NodeJS.Timeout | undefined;
+  #cancelScan: Cancel | undefined;
   #running: Promise<void> = Promise.resolve();
   #queued: Promise<void> | undefined;
   readonly #journalWrites = new SerialQueue();
@@ -88,7 +89,9 @@ export class CopyFolder {
         if (copy.info.open !== 'no') await copy.follow();
       }
       if (this.#copies.some(({ info }) => info.state === 'saving')) this.#scanIn(SETTLE_MS / 4);
-      await this.#deleteIf(({ info, record }) => info.open === 'no' && this.#ports.wallMs() - record.usedAt >= KEPT_MS);
+      await this.#deleteIf(
+        ({ info, record }) => info.open === 'no' && this.#ports.clock.wallMs() - record.usedAt >= KEPT_MS,
+      );
     });
     return this.#queued;
   }
@@ -149,7 +152,7 @@ export class CopyFolder {
         base: '',
         stored: { hash: '', size: -1, stamp: '' },
         saves: 0,
-        usedAt: this.#ports.wallMs(),
+        usedAt: this.#ports.clock.wallMs(),
         lock: 'none',
         isDone: false,
       }),
@@ -181,15 +184,15 @@ export class CopyFolder {
 
   #scanIn(delayMs: number): void {
     if (this.#isClosed) return;
-    this.#timer ??= setTimeout(() => {
-      this.#timer = undefined;
+    this.#cancelScan ??= this.#ports.clock.after(delayMs, () => {
+      this.#cancelScan = undefined;
       void this.scan();
-    }, delayMs).unref();
+    });
   }
 
   #stopWatching(): void {
     this.#isClosed = true;
     this.#watcher?.close();
-    clearTimeout(this.#timer);
+    this.#cancelScan?.();
   }
 }

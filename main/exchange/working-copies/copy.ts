@@ -16,6 +16,8 @@ import { hashOf } from '../../data/moves/marks.ts';
 import { t } from '../../shared/messages/editing.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { isSameKey } from '../../shared/same-key.ts';
+import { type Backoff, backoff } from '../../base/runtime/clock.ts';
+import { messageOf } from '../../shared/message-of.ts';
 import { lockNamesOf } from './file-names.ts';
 import type { CopyRecord } from './journal.ts';
 import {
@@ -35,8 +37,7 @@ export const SETTLE_MS = 1_000;
 export const SLOW_SETTLE_MS = 30_000;
 /** A copy without a lock file counts as possibly open for this long after its last use. */
 export const MAYBE_OPEN_MS = 60 * 60_000;
-const RETRY_MS = 5_000;
-const RETRY_MAX_MS = 5 * 60_000;
+const BACKOFF: Backoff = { firstMs: 5_000, maxMs: 5 * 60_000 };
 /** A write that fails with one of these codes was not stored, and repeating it would not help. */
 const REFUSED: readonly ErrorCode[] = ['BAD_REQUEST', 'NOT_FOUND', 'VALUE_TOO_LARGE'];
 
@@ -52,7 +53,7 @@ export class Copy {
   #record: CopyRecord;
   /** The file's state while it differs from the stored one, and since when it has been so. */
   #change: (FileState & { readonly sinceMs: number }) | undefined;
-  #failure: { readonly error: ApiError; readonly atMs: number; readonly waitMs: number } | undefined;
+  #failure: { readonly error: ApiError; readonly count: number; readonly retryMs: number } | undefined;
   #exists = true;
 
   constructor(ports: CopyPorts, record: CopyRecord) {
@@ -85,13 +86,13 @@ export class Copy {
     const { isDone, lock, usedAt } = this.#record;
     if (isDone || lock === 'released') return 'no';
     if (lock === 'held') return 'yes';
-    return this.#ports.wallMs() - usedAt < MAYBE_OPEN_MS ? 'maybe' : 'no';
+    return this.#ports.clock.wallMs() - usedAt < MAYBE_OPEN_MS ? 'maybe' : 'no';
   }
 
   /** Records that the user opens the copy again. */
   reopen(): Promise<void> {
     const lock = this.#record.lock === 'held' ? 'held' : 'none';
-    return this.#note({ lock, isDone: false, usedAt: this.#ports.wallMs() });
+    return this.#note({ lock, isDone: false, usedAt: this.#ports.clock.wallMs() });
   }
 
   markDone(): Promise<void> {
@@ -100,7 +101,7 @@ export class Copy {
 
   /** Lets the next `store` repeat a failed save without waiting. */
   resetBackoff(): void {
-    this.#failure &&= { ...this.#failure, waitMs: 0 };
+    this.#failure &&= { ...this.#failure, count: 0, retryMs: -Infinity };
   }
 
   /** Checks for a change without reading the file. A missing file is no change, because many saves begin that way. */
@@ -109,7 +110,7 @@ export class Copy {
     this.#exists = state !== undefined;
     if (state === undefined || state.stamp === this.#record.stored.stamp) this.#change = undefined;
     else if (state.stamp !== this.#change?.stamp) {
-      this.#change = { ...state, sinceMs: this.#ports.nowMs() };
+      this.#change = { ...state, sinceMs: this.#ports.clock.nowMs() };
       this.#failure = undefined;
     }
   }
@@ -119,7 +120,7 @@ export class Copy {
     const isHeld = lockNamesOf(this.#record.file).some((lock) => names.includes(lock));
     if (isHeld === (this.#record.lock === 'held')) return;
     await this.#note({
-      usedAt: this.#ports.wallMs(),
+      usedAt: this.#ports.clock.wallMs(),
       ...(isHeld ? { lock: 'held', isDone: false } : { lock: 'released' }),
     });
   }
@@ -144,7 +145,7 @@ export class Copy {
   /** Stores the change that `refresh` found, if it has settled. A failure is reported in `info`. */
   async store(): Promise<void> {
     const failure = this.#failure;
-    if (this.isStored || (failure !== undefined && this.#ports.nowMs() - failure.atMs < failure.waitMs)) return;
+    if (this.isStored || (failure !== undefined && this.#ports.clock.nowMs() < failure.retryMs)) return;
     try {
       await this.#commit();
       await this.#storeChange();
@@ -156,8 +157,8 @@ export class Copy {
       // A read fails if the program replaces the file meanwhile.
       if (this.#change?.stamp !== stamp) return;
       if (failure === undefined) this.#ports.log('warn', 'A saved file could not be stored.', { err: error });
-      const waitMs = Math.min(RETRY_MAX_MS, Math.max(RETRY_MS, 2 * (failure?.waitMs ?? 0)));
-      this.#failure = { error: toApiError(error), atMs: this.#ports.nowMs(), waitMs };
+      const count = (failure?.count ?? 0) + 1;
+      this.#failure = { error: toApiError(error), count, retryMs: this.#ports.clock.nowMs() + backoff(BACKOFF, count) };
     }
   }
 
@@ -185,7 +186,7 @@ export class Copy {
   }
 
   async #hasSettled({ sinceMs, size, isFile }: FileState & { readonly sinceMs: number }): Promise<boolean> {
-    const quietMs = this.#ports.nowMs() - sinceMs;
+    const quietMs = this.#ports.clock.nowMs() - sinceMs;
     if (quietMs < SETTLE_MS) return false;
     const isTruncated = isFile && (await isTruncatedZip(this.path, size));
     if (isFile && size > 0 && !isTruncated) return true;
@@ -234,7 +235,7 @@ export class Copy {
       base: hashOfValue(value),
       stored: content,
       saves: saves + 1,
-      usedAt: this.#ports.wallMs(),
+      usedAt: this.#ports.clock.wallMs(),
       isDone: false,
     });
     await this.refresh();
@@ -260,6 +261,8 @@ export class Copy {
 function toApiError(thrown: unknown): ApiError {
   const error = fromDiskError(thrown);
   if (error instanceof ApiError) return error;
-  const reason = error instanceof Error ? error.message : String(error);
-  return new ApiError(isMissing(error) ? 'NOT_FOUND' : 'INTERNAL', t.phrase('unreadable', { reason }));
+  return new ApiError(
+    isMissing(error) ? 'NOT_FOUND' : 'INTERNAL',
+    t.phrase('unreadable', { reason: messageOf(error) }),
+  );
 }

@@ -1,7 +1,6 @@
 /** Keeps this device's working copies, from opening a file until its copy is deleted. See docs/design/editing.md. */
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
 import type { ReadOutcome } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Fetching, KeyName, WorkingCopy } from '../../contract/index.ts';
@@ -10,7 +9,9 @@ import { execute } from '../../base/engine/outcomes.ts';
 import { EDITING_DIR } from '../../shared/editing.ts';
 import { t } from '../../shared/messages/editing.ts';
 import { t as errors } from '../../shared/messages/errors.ts';
-import { isSameKey } from '../../shared/same-key.ts';
+import { isSameKey, keyId } from '../../shared/same-key.ts';
+import { type Cancel, within } from '../../base/runtime/clock.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
 import { checkOut, INCOMPLETE, type Checkout } from './checkout.ts';
 import { CopyFolder } from './copy-folder.ts';
 import { SETTLE_MS, type Copy } from './copy.ts';
@@ -23,7 +24,7 @@ import { hashOfValue, unlessUnreachable } from './target.ts';
 const TICK_MS = 10_000;
 const JOURNAL = /^([\da-f]+)\.json$/;
 
-export interface EditingInit extends Omit<EditingPorts, 'signal'> {
+export interface EditingInit extends Pick<EditingPorts, 'team'> {
   readonly dataDir: string;
   /** Returns the disk space available for files. */
   readonly roomBytes: () => Promise<number>;
@@ -41,19 +42,24 @@ export class Editing {
   readonly #root: string;
   readonly #roomBytes: EditingInit['roomBytes'];
   readonly #ports: EditingPorts;
-  readonly #stopping = new AbortController();
+  readonly #scope: Scope;
   readonly #folders = new Set<CopyFolder>();
   readonly #openings = new Map<string, Opening>();
-  readonly #handlers = new Set<(failed: readonly KeyName[]) => void>();
   readonly #presence = new Presence();
   #reported: readonly WorkingCopy[] = [];
-  #timer: NodeJS.Timeout | undefined;
+  #ticks: Cancel | undefined;
   #notices: { readonly engine: EditingTeam['engine']; readonly stop: () => void } | undefined;
 
-  constructor({ dataDir, roomBytes, ...ports }: EditingInit) {
+  /** Emits `edits` when `list` changes, with the keys whose save has just failed. */
+  constructor(scope: Scope, { dataDir, roomBytes, team }: EditingInit) {
+    this.#scope = scope;
     this.#root = join(dataDir, EDITING_DIR);
     this.#roomBytes = roomBytes;
-    this.#ports = { ...ports, signal: this.#stopping.signal };
+    this.#ports = { team, clock: scope.clock, log: scope.log, signal: scope.signal };
+    scope.onStop(async () => {
+      this.#notices?.stop();
+      await Promise.all([...this.#folders].map((folder) => folder.close()));
+    });
   }
 
   /** Loads the journals. Saves made while the member was not running count as unstored once this resolves. */
@@ -83,19 +89,20 @@ export class Editing {
 
   /** @throws ApiError `NO_TEAM`, `NOT_FOUND`, `HAS_SIBLINGS`, `QUORUM_UNREACHABLE`, `VALUE_TOO_LARGE`. */
   async open(name: KeyName, waitMs?: number): Promise<WorkingCopy | Fetching> {
-    const { copy, progress } = this.#openings.get(idOf(name)) ?? this.#beginOpening(name);
-    const ready = await (waitMs === undefined ? copy : Promise.race([copy, delay(waitMs, undefined, { ref: false })]));
+    const { copy, progress } = this.#openings.get(keyId(name)) ?? this.#beginOpening(name);
+    const ready = await (waitMs === undefined ? copy : within(this.#scope.clock, waitMs, copy));
     return ready?.info ?? { state: 'fetching', bytes: progress.bytes };
   }
 
   /** Returns the key's copies that were not deleted. */
   async end(name: KeyName): Promise<readonly WorkingCopy[]> {
-    this.#openings.get(idOf(name))?.cancel.abort();
+    this.#openings.get(keyId(name))?.cancel.abort();
     for (const folder of this.#foldersOf(name)) {
       const copies = folder.copies.filter(({ record }) => isSameKey(record.name, name));
       for (const copy of copies) copy.resetBackoff();
       await folder.scan();
-      if (copies.some(({ info }) => info.state === 'saving')) await delay(SETTLE_MS).then(() => folder.scan());
+      if (copies.some(({ info }) => info.state === 'saving'))
+        await this.#scope.clock.sleep(SETTLE_MS).then(() => folder.scan());
       for (const copy of copies) await copy.markDone();
       await folder.deleteIfDone();
     }
@@ -108,31 +115,19 @@ export class Editing {
     await Promise.all([...this.#folders].map((folder) => folder.scan()));
   }
 
-  /** Subscribes to changes of `list`. The handler receives the keys whose save has just failed. */
-  onChange(handler: (failed: readonly KeyName[]) => void): () => void {
-    this.#handlers.add(handler);
-    return () => void this.#handlers.delete(handler);
-  }
-
-  async stop(): Promise<void> {
-    this.#stopping.abort();
-    clearInterval(this.#timer);
-    this.#notices?.stop();
-    await Promise.all([...this.#folders].map((folder) => folder.close()));
-  }
-
   #beginOpening(name: KeyName): Opening {
-    const [cancel, progress] = [new AbortController(), { bytes: 0 }];
-    const signal = AbortSignal.any([cancel.signal, this.#stopping.signal]);
+    const cancel = new AbortController();
+    const progress = { bytes: 0 };
+    const signal = AbortSignal.any([cancel.signal, this.#scope.signal]);
     const copy = this.#copyToOpen(name, { signal, onBytes: (count) => (progress.bytes += count) }).finally(() => {
-      this.#openings.delete(idOf(name));
+      this.#openings.delete(keyId(name));
       this.#onChange();
       for (const folder of this.#foldersOf(name)) void folder.scan();
     });
     // A caller with `waitMs` may have stopped waiting.
     copy.catch(() => undefined);
     const opening = { cancel, copy, progress };
-    this.#openings.set(idOf(name), opening);
+    this.#openings.set(keyId(name), opening);
     return opening;
   }
 
@@ -150,7 +145,8 @@ export class Editing {
     const version = onlyVersionOf(read);
     const current = existing().find(({ record }) => record.base === hashOfValue(version.value));
     if (current !== undefined) return reopened(current);
-    const [roomBytes, wallMs] = [await this.#roomBytes(), this.#ports.wallMs()];
+    const roomBytes = await this.#roomBytes();
+    const wallMs = this.#scope.clock.wallMs();
     const made = await checkOut({ root: this.#root, team, name, read, version, roomBytes, wallMs, ...fetching });
     for (const outdated of existing()) if (outdated.info.open === 'maybe') await outdated.markDone();
     const [copy] = this.#add(made.folder, made.journal).copies;
@@ -161,25 +157,26 @@ export class Editing {
   #add(path: string, journal: Journal): CopyFolder {
     const folder = new CopyFolder(this.#ports, path, journal, () => this.#onChange());
     this.#folders.add(folder);
-    this.#timer ??= setInterval(() => void this.scan(), TICK_MS).unref();
+    this.#ticks ??= this.#scope.every(TICK_MS, () => void this.scan());
     return folder;
   }
 
   #onChange(): void {
     for (const folder of this.#folders) if (folder.copies.length === 0) this.#folders.delete(folder);
-    const [before, now] = [this.#reported, this.list()];
+    const before = this.#reported;
+    const now = this.list();
     if (JSON.stringify(before) === JSON.stringify(now)) return;
     this.#reported = now;
     this.#publish();
     const hadFailed = new Set(before.filter(({ state }) => state === 'failed').map(({ path }) => path));
     const failed = now.filter(({ state, path }) => state === 'failed' && !hadFailed.has(path));
-    for (const handler of this.#handlers) handler(failed.map(({ bucket, key }) => ({ bucket, key })));
+    this.#scope.emit({ type: 'edits', failed: failed.map(({ bucket, key }) => ({ bucket, key })) });
   }
 
   /** Announces the open copies, and subscribes to the deletions that moves leave. */
   #publish(): void {
     const team = this.#ports.team();
-    if (team === undefined || this.#stopping.signal.aborted) return;
+    if (team === undefined || this.#scope.signal.aborted) return;
     const copies = this.#copiesIn(this.#ownFolders()).map(({ info }) => info);
     this.#presence.publish(team, copies);
     if (this.#folders.size === 0 || this.#notices?.engine === team.engine) return;
@@ -225,10 +222,6 @@ function onlyVersionOf({ siblings, away }: ReadOutcome): Checkout['version'] {
   if (siblings.some((one) => one.value === undefined || Buffer.compare(one.value, value) !== 0))
     throw new ApiError('HAS_SIBLINGS', t.phrase('severalVersions'));
   return { value, contentType };
-}
-
-function idOf({ bucket, key }: KeyName): string {
-  return JSON.stringify([bucket, key]);
 }
 
 /** While the owners of a key are offline, this device's local copy of the key answers. */

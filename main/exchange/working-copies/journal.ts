@@ -1,8 +1,7 @@
 /** The durable record of one folder of working copies. It is stored beside the folder, where programs do not see it. */
-import { readFile } from 'node:fs/promises';
 import * as v from 'valibot';
-import { writeDurably } from '../../../p2p/libp2p/keys/durable-file.ts';
 import { storedContext, withContexts } from '../../data/moves/move-log.ts';
+import { savedFile, type SavedFile } from '../../base/runtime/saved.ts';
 
 const FORMAT = 1;
 
@@ -37,11 +36,18 @@ export type Journal = Omit<v.InferOutput<typeof journal>, 'version'>;
 
 /** @throws if the journal is damaged or has a later format. */
 export async function readJournal(folder: string): Promise<Journal> {
-  return v.parse(journal, JSON.parse(await readFile(journalOf(folder), 'utf8')));
+  const read = await fileOf(folder).read();
+  if ('problem' in read) throw new Error(`The journal is ${read.problem}.`);
+  return read.value;
 }
 
 export function writeJournal(folder: string, { team, copies }: Journal): Promise<void> {
-  return writeDurably(journalOf(folder), Buffer.from(JSON.stringify({ version: FORMAT, team, copies }, withContexts)));
+  return fileOf(folder).write({ version: FORMAT, team, copies });
+}
+
+function fileOf(folder: string): SavedFile<v.InferOutput<typeof journal>> {
+  const format = { schema: journal, version: ['version', FORMAT], replacer: withContexts } as const;
+  return savedFile(journalOf(folder), format, { mode: 0o600 });
 }
 
 export function journalOf(folder: string): string {

@@ -1,6 +1,6 @@
 /** The parts of the member that editing in place uses. */
 import type { Engine } from '../../base/engine/engine.ts';
-import type { Log } from '../../base/runtime/scope.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
 import type { Files } from '../../data/files/files.ts';
 import type { MovePorts } from '../../data/moves/move-log.ts';
 
@@ -12,13 +12,7 @@ export interface EditingTeam {
   readonly files: Pick<Files, 'read' | 'uploads'>;
 }
 
-export interface EditingPorts {
+export interface EditingPorts extends Pick<Scope, 'clock' | 'log' | 'signal'> {
   /** `undefined` without a team. Working copies outlive a team. */
   readonly team: () => EditingTeam | undefined;
-  readonly wallMs: () => number;
-  /** Monotonic time. */
-  readonly nowMs: () => number;
-  readonly log: Log;
-  /** Aborts when the member stops. */
-  readonly signal: AbortSignal;
 }

@@ -95,7 +95,7 @@ class LocalBackend implements MemberBackend {
   readonly backups: DailyBackups;
   readonly activity: ActivityLog;
   readonly onEvent: Backend['onEvent'];
-  readonly links = new FileLinks();
+  readonly links: FileLinks;
   readonly manifests = new Map<string, Manifest>();
   readonly transfers: WindowTransfers;
   readonly exportSheet: Backend['exportSheet'] = (engine, selection) => new SheetExport(engine, selection);
@@ -126,20 +126,16 @@ class LocalBackend implements MemberBackend {
       onStarted: () => this.#pairingGuest.stopDiscovery(),
     });
     this.activity = this.#lifecycle.activity;
-    this.editing = new Editing({
+    this.links = new FileLinks(scope.clock);
+    this.editing = new Editing(scope, {
       dataDir: options.dataDir,
-      log,
       roomBytes: () => roomForFiles(options.dataDir),
-      wallMs: Date.now,
-      nowMs: () => performance.now(),
       team: () => {
         const { session } = this.#lifecycle;
         if (session === undefined || this.membership()?.status === 'removed') return undefined;
         return { id: session.credentials.team.id, engine: session.engine, moves: session.moves, files: session.files };
       },
     });
-    scope.onStop(() => this.editing.stop());
-    scope.onStop(this.editing.onChange((failed) => scope.emit({ type: 'edits', failed })));
 
     scope.onStop(() => this.folderExports.stopAll());
 

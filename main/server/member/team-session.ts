@@ -9,7 +9,7 @@ import { Collector } from '../../data/files/collector.ts';
 import { roomForFiles } from '../../data/files/disk-room.ts';
 import { Files } from '../../data/files/files.ts';
 import { keepingFiles } from '../../data/files/keeping-files.ts';
-import { IdUpdater } from '../../data/ids/updater.ts';
+import { updateIds } from '../../data/ids/updater.ts';
 import { Imports } from '../../exchange/imports/imports.ts';
 import { Jobs } from '../../base/runtime/jobs.ts';
 import { type Bulk, startBulk } from '../../data/bulk/bulk.ts';
@@ -73,7 +73,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   const { dataDir } = init.options;
   const roomBytes = (): Promise<number> => roomForFiles(dataDir);
   const newFollower = sharedFollowing(membership.ownership);
-  const local = await LocalFiles.open({
+  const local = await LocalFiles.open(scope, {
     engine,
     ownership: newFollower(),
     store,
@@ -81,38 +81,26 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     team: credentials.team,
     self: identity.signer.member,
     roomBytes,
-    log: init.log,
   });
-  scope.onStop(() => local.stop());
-  scope.onStop(local.onChange(() => scope.emit({ type: 'local' })));
-
-  scope.onStop(keepJoined(local.engine, init.log));
-  const unreplicated = await UnreplicatedFiles.open({ store, parts: new FileParts(engine), log: init.log });
-  scope.onStop(() => unreplicated.stop());
-
+  keepJoined(scope, local.engine);
+  const unreplicated = await UnreplicatedFiles.open(scope, { store, parts: new FileParts(engine) });
   const files = new Files({ engine, roomBytes, local: local.copies, unreplicated, level });
-  const search = openSearch({
+  const search = openSearch(scope, {
     dataDir,
     store,
     team: credentials.team.id,
     partitions: credentials.team.partitions,
     engine,
-    documents: new FileTexts({ engine, files, self: identity.signer.member, log: init.log }),
-    log: init.log,
+    documents: new FileTexts(scope, { engine, files, self: identity.signer.member }),
   });
-  scope.onStop(() => search.stop());
-
   const portsOf = (one: Engine) => ({ ...movePortsOf(keepingFiles(one, files)), self: identity.signer.member });
   const moves = portsOf(engine);
-  const merging = new AutoMerge({
+  const merging = new AutoMerge(scope, {
     engine,
     moves,
     isPaused: () => isReader(engine),
     self: identity.signer.member,
-    log: init.log,
   });
-  scope.onStop(() => merging.stop());
-
   const links = new Links({ engine, search });
   const writable = whenWritable(engine);
   const jobs = new Jobs(scope, {
@@ -127,7 +115,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   const imports = await Imports.open(importTeam, dataDir, Promise.allSettled([network.online, writable]));
   scope.onStop(() => imports.close(engine.standing().status === 'left'));
 
-  const mirrors = new Mirrors({
+  const mirrors = new Mirrors(scope, {
     engine,
     ownership: newFollower(),
     portsOf,
@@ -137,64 +125,35 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     store,
     team: credentials.team.id,
     dataDir,
-    log: init.log,
   });
-  scope.onStop(() => mirrors.stop());
-  scope.onStop(mirrors.onChange(() => scope.emit({ type: 'mirrors' })));
-
-  const collector = new Collector({
+  const collector = new Collector(scope, {
     engine,
     parts: files.parts,
     self: identity.signer.member,
-    log: init.log,
-    wallMs: Date.now,
     earliestMs: () => engine.earliestMs(),
   });
-  scope.onStop(() => collector.stop());
-
-  const counts = new Counts({
+  const counts = new Counts(scope, {
     engine,
     store,
     self: identity.signer.member,
     requireLevel: () => level.require('counts'),
-    log: init.log,
   });
-  scope.onStop(() => counts.stop());
-
-  const ids = new IdUpdater({
-    engine,
-    isPaused: () => isReader(engine),
-    self: identity.signer.member,
-    after(ms, run) {
-      const timer = setTimeout(run, ms).unref();
-      return () => clearTimeout(timer);
-    },
-    failed: (error) => init.log('debug', 'A permanent id could not be updated.', { err: error }),
-  });
-  scope.onStop(() => ids.stop());
-
-  const reminders = startReminders({
+  updateIds(scope, { engine, isPaused: () => isReader(engine), self: identity.signer.member });
+  const reminders = startReminders(scope, {
     engine,
     ownership: membership.ownership,
     store,
     search,
     moves,
     self: identity.signer.member,
-    log: init.log,
   });
-  scope.onStop(() => reminders.stop());
-  scope.onStop(reminders.onChange(() => scope.emit({ type: 'due' })));
-
-  const emptyings = new Emptyings({
+  const emptyings = new Emptyings(scope, {
     engine,
     store,
     received,
     self: identity.signer.member,
     free: (ids) => collector.free(ids),
-    log: init.log,
   });
-  scope.onStop(() => emptyings.stop());
-  scope.onStop(emptyings.onChange(() => scope.emit({ type: 'trash' })));
 
   scope.onStop(local.engine.onKeyChange(COLUMNS_BUCKET, (bucket) => scope.emit({ type: 'schema', bucket })));
 

@@ -10,6 +10,8 @@ import { openSearch, type Search } from '../../../main/data/search/search.ts';
 import { DEFAULT_SETTINGS, keyRef, LEAVES_PER_PARTITION, type Notice } from '../../../p2p/index.ts';
 import { openStore } from '../../../storage/index.ts';
 import { median, quantile } from '../ratios.ts';
+import { systemClock } from '../../../main/base/runtime/clock.ts';
+import { Scope } from '../../../main/base/runtime/scope.ts';
 import { BUCKET, EXACT, LOOSE, mutation, nameOf, PARTITIONS } from './corpus.ts';
 
 setFlagsFromString('--expose-gc');
@@ -42,6 +44,7 @@ for (let partition = 0; partition < PARTITIONS; partition += 1) {
 for (let record = 0; record < keys; record += 1) await store.read(keyRef(BUCKET, nameOf(record), PARTITIONS));
 const beforeBytes = residentBytes();
 const [beganMs, beganCpuMs] = [performance.now(), cpuMs()];
+let scope!: Scope;
 let search = open();
 await untilWhole();
 const [builtMs, builtCpuMs] = [performance.now() - beganMs, cpuMs() - beganCpuMs];
@@ -73,7 +76,7 @@ for (let change = 0; change < CHANGES; change += 1) {
   while ((await search.find({ q: word, limit: 1, from: 0 })).hits.length === 0) await sleep(POLL_MS);
   foundMs.push(performance.now() - committedMs);
 }
-await search.stop();
+await scope.stop();
 const indexBytes = await sizeOf(join(dir, 'search'));
 const againMs = performance.now();
 search = open();
@@ -81,7 +84,7 @@ await search.find({ q: 'a', limit: 1, from: 0 });
 const openedMs = performance.now() - againMs;
 await untilWhole();
 const comparedMs = performance.now() - againMs;
-await search.stop();
+await scope.stop();
 await store.close();
 
 console.log(`  on disk ${mb(indexBytes)}, ${((100 * indexBytes) / dataBytes).toFixed(0)} % of the data`);
@@ -102,14 +105,12 @@ interface Round {
 }
 
 function open(): Search {
-  return openSearch({
-    dataDir: dir,
-    store,
-    team: 'team',
-    partitions: PARTITIONS,
-    engine,
+  scope = new Scope({
+    clock: systemClock,
+    emit: () => undefined,
     log: (_, text, fields) => console.error(text, fields),
   });
+  return openSearch(scope, { dataDir: dir, store, team: 'team', partitions: PARTITIONS, engine });
 }
 
 async function ask(question: (record: number) => string, loose: boolean): Promise<Round> {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { KeyName } from '../../../main/contract/index.ts';
 import { findRecord, recordIds, updateIdsAt } from '../../../main/data/ids/ids.ts';
-import { IdUpdater, type UpdaterInit } from '../../../main/data/ids/updater.ts';
+import { updateIds, type UpdaterInit } from '../../../main/data/ids/updater.ts';
 import { logOf } from '../../../main/data/moves/marks.ts';
 import { moveKey } from '../../../main/data/moves/move-key.ts';
 import { isLive } from '../../../main/data/moves/writes.ts';
@@ -10,10 +10,10 @@ import { MOVES_BUCKET, type Notice } from '../../../p2p/index.ts';
 import { MoveTeam, textOf, type TeamOptions } from '../moves/team.ts';
 import { nameOf, TITLES } from '../moves/users.ts';
 import { systemClock } from '../../../main/base/runtime/clock.ts';
+import { Scope } from '../../../main/base/runtime/scope.ts';
 
 export class Device {
   readonly handlers = new Set<(notice: Notice) => void>();
-  readonly updater: IdUpdater;
   readonly #team: MoveTeam;
   readonly #name: string;
   readonly #engine: UpdaterInit['engine'];
@@ -33,16 +33,20 @@ export class Device {
       onKeyChange: (bucket, handler) =>
         onNotice((notice) => 'by' in notice && 'context' in notice && notice.bucket === bucket && handler(notice.key)),
     };
-    this.updater = new IdUpdater({
-      engine: this.#engine,
-      self: name,
-      after(ms, run) {
-        let isOn = true;
-        team.spawn(team.sleep(ms).then(() => isOn && run()));
-        return () => void (isOn = false);
+    const scope = new Scope({
+      clock: {
+        ...systemClock,
+        nowMs: () => team.sim.queue.nowMs,
+        after(ms, run) {
+          let isOn = true;
+          team.spawn(team.sleep(ms).then(() => isOn && run()));
+          return () => void (isOn = false);
+        },
       },
-      failed: (error) => team.spawn(Promise.reject(new Error('an update failed', { cause: error }))),
+      emit: () => undefined,
+      log: (_level, message, cause) => team.spawn(Promise.reject(new Error(message, { cause }))),
     });
+    updateIds(scope, { engine: this.#engine, self: name });
   }
 
   /** `undefined` deletes. */

@@ -159,7 +159,7 @@ export class MoveTeam {
     const ports: CountPorts = {
       keys: new BulkAccess({ execute, clock: { ...systemClock, nowMs } }, true),
       settingsOf,
-      wallMs: () => member.now().wallMs,
+      clock: { ...systemClock, wallMs: () => member.now().wallMs },
       self: name,
       store: {
         identity: { restoredAt: 0 },
@@ -188,14 +188,16 @@ export class MoveTeam {
           team?.preferenceList(team.keyRef(bucket, key)).primaries.filter((one) => team.liveness(one) === 'alive') ?? []
         );
       },
-      after: (ms, run) => {
-        let isOn = true;
-        queue.after(ms, () => {
-          if (isOn && member.isRunning) run();
-        });
-        return () => (isOn = false);
+      clock: {
+        after: (ms, run) => {
+          let isOn = true;
+          queue.after(ms, () => {
+            if (isOn && member.isRunning) run();
+          });
+          return () => (isOn = false);
+        },
+        nowMs,
       },
-      nowMs,
       settleMoves: (key, read) =>
         this.#options.defect?.ignores?.(key) === true ? undefined : settle(ports, key, read),
       failed: (error) => void (this.#failure ??= { error }),

@@ -8,7 +8,6 @@
  * under the writer's own generation. Content that returns after its versions are gone thus gets a new key, out of reach
  * of any pending deletion.
  */
-import { setTimeout as sleep } from 'node:timers/promises';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { type Manifest, type Part, partNameOf, type StoredPart } from '../../../base/formats/manifest.ts';
@@ -189,12 +188,12 @@ export class ChunkedLayout implements Layout {
 
   /** Returns the file's notes once no deletion affects the manifest. @throws ApiError `NOT_FOUND`. */
   async #awaitDeletions(manifest: Manifest): Promise<readonly ListedNote[]> {
-    for (const untilMs = performance.now() + GOING_MS; ; await sleep(GOING_AGAIN_MS, undefined, { ref: false })) {
+    for (const untilMs = this.#parts.clock.nowMs() + GOING_MS; ; await this.#parts.clock.sleep(GOING_AGAIN_MS)) {
       const { notes } = await listNotes(this.#parts, `${manifest.id}/`);
       const going = await notedParts(this.#parts, notes, ['going']);
       const index = going.size === 0 ? -1 : manifest.parts.findIndex(({ key }) => going.has(fingerprint(key)));
       if (index < 0) return notes;
-      if (performance.now() > untilMs) throw partGone(manifest, index);
+      if (this.#parts.clock.nowMs() > untilMs) throw partGone(manifest, index);
     }
   }
 

@@ -152,13 +152,13 @@ export class ChunkedSweeper implements Sweeper {
   async #delete(id: string, keys: readonly string[]): Promise<void> {
     const going = noteKey(id, 'going', newId());
     // Wall time, because the monotonic clock may stop while a laptop sleeps.
-    const untilMs = Date.now() + DELETING_MS_MAX;
+    const untilMs = this.#parts.clock.wallMs() + DELETING_MS_MAX;
     await this.#parts.note(going, { parts: keys.map(fingerprint) }, 'quorum');
     try {
       const unused = new Set((await this.#usage(id))?.unused);
       const doomed = keys.filter((key) => unused.has(key));
       await eachLimit(doomed, DELETED_AT_ONCE, async (key) => {
-        if (Date.now() < untilMs) await this.#parts.remove([key]);
+        if (this.#parts.clock.wallMs() < untilMs) await this.#parts.remove([key]);
       });
     } finally {
       await this.#parts.note(going, undefined);

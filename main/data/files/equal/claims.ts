@@ -4,7 +4,6 @@
  *     file/ID/hash of a key   {"bucket", "key", "state"}, written before the first part
  *     file/ID/going           present while the parts are being deleted
  */
-import { setTimeout as sleep } from 'node:timers/promises';
 import * as v from 'valibot';
 import type { KeyName } from '../../../contract/index.ts';
 import { hashOfName, type Note, type Parts } from '../parts.ts';
@@ -96,10 +95,10 @@ export class Claims {
    * next sweep finds an interrupted deletion.
    */
   async drop(id: string): Promise<void> {
-    const beganMs = performance.now();
+    const beganMs = this.#parts.clock.nowMs();
     await this.#parts.note(goingKey(id), { isGoing: true });
     const isUsed = (await this.owners(id)).some(({ state }) => state !== 'unused');
-    if (isUsed || performance.now() - beganMs > LOOK_MS_MAX) return this.#parts.remove([goingKey(id)]);
+    if (isUsed || this.#parts.clock.nowMs() - beganMs > LOOK_MS_MAX) return this.#parts.remove([goingKey(id)]);
     const { entries, isWhole } = await this.#parts.list(`part/${id}/`);
     await this.#parts.remove(entries.map(({ key }) => key));
     if (!isWhole) return;
@@ -116,9 +115,9 @@ export class Claims {
    * Call this after claiming a file. It waits until any deletion that missed the claim has removed a part or given up.
    */
   async awaitPendingDeletion(id: string): Promise<void> {
-    const untilMs = performance.now() + GOING_MS;
-    while ((await this.#parts.reachableNote(goingKey(id))) !== undefined && performance.now() < untilMs)
-      await sleep(GOING_AGAIN_MS, undefined, { ref: false });
+    const untilMs = this.#parts.clock.nowMs() + GOING_MS;
+    while ((await this.#parts.reachableNote(goingKey(id))) !== undefined && this.#parts.clock.nowMs() < untilMs)
+      await this.#parts.clock.sleep(GOING_AGAIN_MS);
   }
 }
 

@@ -18,7 +18,7 @@ import { mapLimit } from '../../../shared/each-limit.ts';
 import type { LocalFiles } from './local-files.ts';
 
 export interface LocalHost extends EngineHost {
-  readonly session: { readonly local: Pick<LocalFiles, 'presence' | 'keep' | 'report' | 'limit' | 'onChange'> };
+  readonly session: { readonly local: Pick<LocalFiles, 'presence' | 'keep' | 'report' | 'limit'> };
 }
 
 const LIMIT_DEFAULT = 100;

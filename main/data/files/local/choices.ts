@@ -4,40 +4,36 @@ import { StoreReadOnlyError, type Store } from '../../../../p2p/index.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { KeptPlace, KeyName, LocalFile } from '../../../contract/index.ts';
 import { t } from '../../../shared/messages/errors.ts';
+import { savedRows, type SavedRows, valueOf } from '../../../base/runtime/saved.ts';
 
 const ROWS = 'local-copies/';
-const LIMIT_ROW = `${ROWS}limit`;
+const LIMIT_ROW = 'limit';
 const BYTES_MAX_DEFAULT = 4 * 1024 ** 3;
 const PLACES_MAX = 1_000;
 
-const ROW = v.pipe(
-  v.string(),
-  v.parseJson(),
-  v.union([
-    v.number(),
-    v.object({ bucket: v.string(), key: v.string() }),
-    v.object({ bucket: v.string(), prefix: v.string() }),
-  ]),
-);
+const schema = v.union([
+  v.number(),
+  v.object({ bucket: v.string(), key: v.string() }),
+  v.object({ bucket: v.string(), prefix: v.string() }),
+]);
 
 export class Choices {
-  readonly #store: Pick<Store, 'commit'>;
-  /** By row name. */
+  readonly #rows: SavedRows<KeptPlace | number>;
+  /** By row id. */
   readonly #places = new Map<string, KeptPlace>();
   readonly #prefixes = new Map<string, readonly string[]>();
   #bytesMax = BYTES_MAX_DEFAULT;
 
-  private constructor(store: Pick<Store, 'commit'>) {
-    this.#store = store;
+  private constructor(store: Pick<Store, 'meta' | 'commit'>) {
+    this.#rows = savedRows(store, ROWS, { schema });
   }
 
   static async open(store: Pick<Store, 'meta' | 'commit'>): Promise<Choices> {
     const choices = new Choices(store);
-    for (const { name, bytes } of await store.meta(ROWS)) {
-      const row = v.safeParse(ROW, Buffer.from(bytes).toString());
-      if (!row.success) continue;
-      if (typeof row.output === 'number') choices.#bytesMax = row.output;
-      else choices.#places.set(name, row.output);
+    for (const [id, read] of await choices.#rows.all()) {
+      const row = valueOf(read);
+      if (typeof row === 'number') choices.#bytesMax = row;
+      else if (row !== undefined) choices.#places.set(id, row);
     }
     choices.#indexPrefixes();
     return choices;
@@ -88,8 +84,7 @@ export class Choices {
   }
 
   async #save(name: string, value: KeptPlace | number | undefined): Promise<void> {
-    const bytes = value === undefined ? undefined : Buffer.from(JSON.stringify(value));
-    await this.#store.commit([{ kind: 'meta', name, bytes }]).catch((error: unknown) => {
+    await (value === undefined ? this.#rows.remove(name) : this.#rows.put(name, value)).catch((error: unknown) => {
       if (!(error instanceof StoreReadOnlyError)) throw error;
       throw new ApiError('STORE_READ_ONLY', t.phrase('diskReadOnly', { reason: error.message }));
     });
@@ -97,7 +92,5 @@ export class Choices {
 }
 
 function rowOf(place: KeptPlace): string {
-  return (
-    ROWS + JSON.stringify('key' in place ? ['key', place.bucket, place.key] : ['prefix', place.bucket, place.prefix])
-  );
+  return JSON.stringify('key' in place ? ['key', place.bucket, place.key] : ['prefix', place.bucket, place.prefix]);
 }

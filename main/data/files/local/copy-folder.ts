@@ -134,8 +134,8 @@ export class CopyFolder {
     return stat(join(this.#dir, ...path)).catch(() => undefined);
   }
 
-  async touch(item: string): Promise<void> {
-    const now = new Date();
+  async touch(item: string, wallMs: number): Promise<void> {
+    const now = new Date(wallMs);
     await utimes(join(this.#dir, item), now, now).catch(() => undefined);
   }
 }

@@ -6,12 +6,13 @@ import { type Manifest, manifestsIn } from '../../../base/formats/manifest.ts';
 import { eachLimit } from '../../../shared/each-limit.ts';
 import { hasCode } from '../../../shared/reads.ts';
 import type { Parts } from '../parts.ts';
+import type { Scope } from '../../../base/runtime/scope.ts';
 import { partName } from './copy-folder.ts';
 import type { LocalCopies } from './local-copies.ts';
 import type { OwnStore } from './own-store.ts';
-import { type Obstacle, OBSTACLES, type Progress, type QueueEvents, WorkQueue } from './work-queue.ts';
+import { type Obstacle, OBSTACLES, type Progress, KeyQueue } from './key-queue.ts';
 
-export interface FetcherInit extends QueueEvents {
+export interface FetcherInit {
   readonly copies: LocalCopies;
   readonly own: Pick<OwnStore, 'partsOf'>;
   readonly ownership: Pick<Ownership, 'owns'>;
@@ -20,23 +21,23 @@ export interface FetcherInit extends QueueEvents {
   readonly isKept: (name: KeyName) => boolean;
   /** Called if the key's copy is missing or damaged. */
   readonly onLost: (name: KeyName) => void;
-  readonly signal: AbortSignal;
+  readonly onChange: () => void;
 }
 
 /** Leaves most of the member's read slots to people. */
 const PARTS_AT_ONCE = 2;
 
 export class Fetcher {
-  readonly queue: WorkQueue<KeyName>;
+  readonly queue: KeyQueue<KeyName>;
   readonly #init: FetcherInit;
 
-  constructor(init: FetcherInit) {
+  constructor(scope: Scope, init: FetcherInit) {
     this.#init = init;
-    this.queue = new WorkQueue((name) => this.#fetch(name), init);
+    this.queue = new KeyQueue(scope, (name) => this.#fetch(name, scope.signal), init.onChange);
   }
 
-  async #fetch(name: KeyName): Promise<Progress> {
-    const { copies, isKept, onLost, signal } = this.#init;
+  async #fetch(name: KeyName, signal: AbortSignal): Promise<Progress> {
+    const { copies, isKept, onLost } = this.#init;
     const record = copies.ledger.recordOf(name);
     if (record === undefined || record.files.length === 0 || !isKept(name)) return 'done';
     const copy = await copies.readKey(name);

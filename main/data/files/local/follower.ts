@@ -11,14 +11,16 @@ import { contextOf, dotOf } from '../../moves/marks.ts';
 import { movePortsOf } from '../../moves/reads.ts';
 import { movedTo } from '../../moves/trail.ts';
 import { isLive } from '../../moves/writes.ts';
+import type { Scope } from '../../../base/runtime/scope.ts';
+import { keyId } from '../../../shared/same-key.ts';
+import { KeyQueue, type Progress } from './key-queue.ts';
 import type { Choices } from './choices.ts';
 import { headOf, rowOf } from './key-copy.ts';
 import type { LocalCopies } from './local-copies.ts';
 import { type Folder, pagesOf } from './pages.ts';
 import type { Renames } from './renames.ts';
-import { idOf, type Progress, type QueueEvents, WorkQueue } from './work-queue.ts';
 
-export interface FollowerInit extends QueueEvents {
+export interface FollowerInit {
   readonly engine: Pick<Engine, 'execute' | 'clock' | 'bucketSettings'>;
   readonly ownership: Ownership;
   readonly copies: LocalCopies;
@@ -28,7 +30,7 @@ export interface FollowerInit extends QueueEvents {
   readonly onKept: (name: KeyName) => void;
   /** Called when changes may have been missed. */
   readonly onGap: () => void;
-  readonly signal: AbortSignal;
+  readonly onChange: () => void;
 }
 
 interface Refresh extends KeyName {
@@ -45,13 +47,15 @@ const QUEUED_MAX = 10_000;
 const MOVES_MAX = 8;
 
 export class Follower {
-  readonly queue: WorkQueue<Refresh>;
+  readonly queue: KeyQueue<Refresh>;
+  readonly #signal: AbortSignal;
   readonly #init: FollowerInit;
   #followed: ReadonlySet<string> = new Set();
 
-  constructor(init: FollowerInit) {
+  constructor(scope: Scope, init: FollowerInit) {
+    this.#signal = scope.signal;
     this.#init = init;
-    this.queue = new WorkQueue((task) => this.#refresh(task, MOVES_MAX), init);
+    this.queue = new KeyQueue(scope, (task) => this.#refresh(task, MOVES_MAX), init.onChange);
   }
 
   /** Whether a key with values of these types needs a copy to be opened without other devices. */
@@ -71,7 +75,7 @@ export class Follower {
     const { copies, choices, onGap } = this.#init;
     const name = { bucket, key };
     const isCopied = copies.ledger.recordOf(name) !== undefined;
-    if (!isCopied && choices.keptAs(name) === null && (this.queue.size === 0 || !this.queue.has(name))) return;
+    if (!isCopied && choices.keptAs(name) === null && (this.queue.size === 0 || !this.queue.has(keyId(name)))) return;
     if (this.queue.size < QUEUED_MAX) this.queue.add(name);
     else onGap();
   }
@@ -81,7 +85,7 @@ export class Follower {
    * @param isOwnIncluded Includes buckets that this device stores entirely, whose changes it sees while it runs.
    */
   async compare(isOwnIncluded: boolean): Promise<void> {
-    const { copies, choices, ownership, signal } = this.#init;
+    const { copies, choices, ownership } = this.#init;
     const buckets = new Set([...copies.ledger.buckets, ...choices.places.map(({ bucket }) => bucket)]);
     this.#follow(buckets);
     const current = new Set<string>();
@@ -92,8 +96,8 @@ export class Follower {
       if (!isOwn || !ownership.ownsAll(PARTS_BUCKET))
         for (const place of places) if ('prefix' in place) await this.#compareFolder(place, current);
       for (const name of [...places.filter((place) => 'key' in place), ...copies.ledger.recordsIn(bucket)]) {
-        if (signal.aborted) return;
-        if (current.has(idOf(name))) continue;
+        if (this.#signal.aborted) return;
+        if (current.has(keyId(name))) continue;
         this.queue.add({ bucket, key: name.key });
         await this.queue.idle();
       }
@@ -102,14 +106,14 @@ export class Follower {
 
   /** @param current Receives the keys that need no further check. */
   async #compareFolder(folder: Folder, current: Set<string>): Promise<void> {
-    const { engine, copies, signal } = this.#init;
+    const { engine, copies } = this.#init;
     for await (const { entries } of pagesOf(engine, folder)) {
       for (const row of entries.filter(({ live }) => live > 0)) {
-        if (signal.aborted) return;
+        if (this.#signal.aborted) return;
         const name = { bucket: folder.bucket, key: row.key };
         const record = copies.ledger.recordOf(name);
         if (record === undefined && row.siblings === 1 && !this.needsCopy(name, [row])) continue;
-        current.add(idOf(name));
+        current.add(keyId(name));
         if (record?.listed === hashOf(row)) continue;
         this.queue.add({ ...name, row });
         await this.queue.idle();

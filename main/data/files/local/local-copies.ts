@@ -9,6 +9,7 @@ import type { Ownership } from '../../../base/engine/engine.ts';
 import { type StoredPart, manifestsIn } from '../../../base/formats/manifest.ts';
 import { eachLimit } from '../../../shared/each-limit.ts';
 import { Semaphore } from '../semaphore.ts';
+import type { Clock } from '../../../base/runtime/clock.ts';
 import { type CopyFolder, fileItem, isKeyItem, keyItem, partName, sizeOfPart, UPLOAD_MARK } from './copy-folder.ts';
 import { encodeKeyCopy, headOf, type KeyCopy } from './key-copy.ts';
 import { Ledger } from './ledger.ts';
@@ -23,7 +24,7 @@ export interface CopiesInit {
   readonly bytesMax: () => number;
   /** Returns the disk space above the store's reserve. */
   readonly roomBytes: () => Promise<number>;
-  readonly wallMs: () => number;
+  readonly clock: Pick<Clock, 'wallMs'>;
   readonly onChange: () => void;
 }
 
@@ -64,7 +65,8 @@ export class LocalCopies {
   /** Returns `undefined` unless there is an intact copy. A damaged copy is deleted. */
   async readPart(id: string, part: StoredPart): Promise<Buffer | undefined> {
     const { folder, ownership } = this.#init;
-    const [item, name] = [fileItem(id), partName(part)];
+    const item = fileItem(id);
+    const name = partName(part);
     if (this.ledger.sizeOf(item) === undefined && ownership.owns(PARTS_BUCKET, part.key)) return undefined;
     const bytes = await folder.read(item, name);
     if (bytes === undefined || part.hash.equals(createHash('sha256').update(bytes).digest())) return bytes;
@@ -74,10 +76,11 @@ export class LocalCopies {
 
   /** Copies a part unless this device owns it or has no room. Never fails, since the part can be fetched again. */
   async keepPart(id: string, part: StoredPart, bytes: Uint8Array, source: 'upload' | 'read'): Promise<void> {
-    const { folder, ownership, wallMs } = this.#init;
+    const { folder, ownership, clock } = this.#init;
     if (ownership.owns(PARTS_BUCKET, part.key)) return;
-    const [item, name] = [fileItem(id), partName(part)];
-    if (source === 'upload') this.#uploadingUntil.set(item, wallMs() + UPLOAD_MS);
+    const item = fileItem(id);
+    const name = partName(part);
+    if (source === 'upload') this.#uploadingUntil.set(item, clock.wallMs() + UPLOAD_MS);
     this.#pruneIn(item, READ_MS);
     if ((await folder.stat(item, name)) !== undefined) return;
     await this.#write(item, bytes, {
@@ -100,7 +103,7 @@ export class LocalCopies {
 
   async use(item: string): Promise<void> {
     if (this.ledger.sizeOf(item) === undefined) return;
-    await Promise.all(this.ledger.use(item).map((one) => this.#init.folder.touch(one)));
+    await Promise.all(this.ledger.use(item).map((one) => this.#init.folder.touch(one, this.#init.clock.wallMs())));
   }
 
   readKey(name: KeyName): Promise<KeyCopy | undefined> {
@@ -158,18 +161,18 @@ export class LocalCopies {
 
   /** Prunes the folders of parts that are due. */
   async prune(): Promise<void> {
-    const { wallMs } = this.#init;
-    if (wallMs() < this.#nextPruneMs) return;
+    const { clock } = this.#init;
+    if (clock.wallMs() < this.#nextPruneMs) return;
     this.#nextPruneMs = Infinity;
     for (const item of [...this.#pruneAt.keys()]) {
-      if (this.#dueMs(item) <= wallMs()) await this.#lock.take(() => this.#pruneIfDue(item));
+      if (this.#dueMs(item) <= clock.wallMs()) await this.#lock.take(() => this.#pruneIfDue(item));
       this.#nextPruneMs = Math.min(this.#nextPruneMs, this.#dueMs(item));
     }
   }
 
   /** A failure leaves the folder to be pruned again later. */
   async #pruneIfDue(item: string): Promise<void> {
-    if (this.#dueMs(item) > this.#init.wallMs()) return;
+    if (this.#dueMs(item) > this.#init.clock.wallMs()) return;
     this.#pruneAt.delete(item);
     this.#uploadingUntil.delete(item);
     try {
@@ -185,7 +188,7 @@ export class LocalCopies {
   }
 
   #pruneIn(item: string, delayMs: number): void {
-    const atMs = this.#init.wallMs() + delayMs;
+    const atMs = this.#init.clock.wallMs() + delayMs;
     this.#pruneAt.set(item, atMs);
     this.#nextPruneMs = Math.min(this.#nextPruneMs, atMs);
   }
@@ -267,7 +270,7 @@ export class LocalCopies {
   }
 
   async #load(): Promise<void> {
-    const { folder, wallMs } = this.#init;
+    const { folder, clock } = this.#init;
     await folder.removeObsolete();
     const found: { readonly item: string; readonly bytes: number; readonly usedMs: number }[] = [];
     await eachLimit(await folder.list(), LOADED_AT_ONCE, async (item) => {
@@ -282,7 +285,7 @@ export class LocalCopies {
       const bytes = bytesOf(names);
       if (bytes === 0) return folder.remove(item).catch(() => undefined);
       found.push({ item, bytes, usedMs });
-      if (names.includes(UPLOAD_MARK)) this.#uploadingUntil.set(item, Math.min(usedMs, wallMs()) + UPLOAD_MS);
+      if (names.includes(UPLOAD_MARK)) this.#uploadingUntil.set(item, Math.min(usedMs, clock.wallMs()) + UPLOAD_MS);
     });
     for (const { item, bytes } of found.toSorted((a, b) => a.usedMs - b.usedMs)) this.ledger.setSize(item, bytes);
     // The previous run may have stopped before pruning. Files in use can wait, so that the start stays cheap.

@@ -3,8 +3,10 @@ import { PARTS_BUCKET, type Store } from '../../../../p2p/index.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { KeptPlace, KeyName, LocalCopies as Report, LocalFile } from '../../../contract/index.ts';
 import type { Engine, Ownership } from '../../../base/engine/engine.ts';
-import type { Log } from '../../../base/runtime/scope.ts';
+import type { Scope } from '../../../base/runtime/scope.ts';
 import { Parts } from '../parts.ts';
+import { keyId } from '../../../shared/same-key.ts';
+import { OBSTACLES, UPDATE_FAILED } from './key-queue.ts';
 import { Choices } from './choices.ts';
 import { CopyFolder } from './copy-folder.ts';
 import { Fetcher } from './fetcher.ts';
@@ -14,7 +16,6 @@ import { withLocalCopies } from './offline-engine.ts';
 import { OwnStore } from './own-store.ts';
 import { presenceOf } from './presence.ts';
 import { Renames } from './renames.ts';
-import { OBSTACLES } from './work-queue.ts';
 
 export interface LocalFilesInit {
   readonly engine: Engine;
@@ -25,7 +26,6 @@ export interface LocalFilesInit {
   readonly self: string;
   /** Returns the disk space above the store's reserve. */
   readonly roomBytes: () => Promise<number>;
-  readonly log: Log;
 }
 
 const TICK_MS = 1_000;
@@ -39,6 +39,7 @@ export class LocalFiles {
   readonly copies: LocalCopies;
   /** The engine for clients: see offline-engine.ts. */
   readonly engine: Engine;
+  readonly #scope: Scope;
   readonly #init: LocalFilesInit;
   readonly #choices: Choices;
   readonly #folder: CopyFolder;
@@ -46,11 +47,7 @@ export class LocalFiles {
   readonly #renames: Renames;
   readonly #follower: Follower;
   readonly #fetcher: Fetcher;
-  readonly #stopped = new AbortController();
-  readonly #handlers = new Set<() => void>();
-  readonly #stopNotices: () => void;
-  readonly #timer: NodeJS.Timeout;
-  #event: NodeJS.Timeout | undefined;
+  #isEventDue = false;
   #maintaining: Promise<void> | undefined;
   #comparing: Promise<void> | undefined;
   /** The next comparison: of everything, of the buckets that other devices store, or none. */
@@ -59,13 +56,14 @@ export class LocalFiles {
   #restedMs = 0;
   #placement: string | undefined;
 
-  private constructor(init: LocalFilesInit, choices: Choices) {
+  private constructor(scope: Scope, init: LocalFilesInit, choices: Choices) {
     const { engine, ownership, store, team, self, roomBytes } = init;
+    this.#scope = scope;
     this.#init = init;
     this.#choices = choices;
     this.#folder = new CopyFolder(init.dataDir, team.id);
     const own = new OwnStore({ store, partitions: team.partitions, engine });
-    const renames = new Renames(engine, choices, Date.now);
+    const renames = new Renames(engine, choices);
     const onChange = (): void => this.#changed();
     const copies = new LocalCopies({
       folder: this.#folder,
@@ -76,23 +74,22 @@ export class LocalFiles {
       onChange,
       isKept: (name) => choices.keptAs(name) !== null || renames.holds(name),
       bytesMax: () => choices.bytesMax,
-      wallMs: Date.now,
+      clock: scope.clock,
     });
-    const shared = {
-      copies,
-      ownership,
-      signal: this.#stopped.signal,
-      onError: (error: unknown) => this.#failed(error),
-      onChange,
-    };
-    this.#fetcher = new Fetcher({
+    // A device that has left its team deletes its copies.
+    scope.onStop(async () => {
+      await copies.loaded;
+      if (engine.standing().status === 'left') await this.#folder.remove().catch(() => undefined);
+    });
+    const shared = { copies, ownership, onChange };
+    this.#fetcher = new Fetcher(scope, {
       ...shared,
       own,
       parts: new Parts(engine, copies),
       isKept: (name) => choices.keptAs(name) !== null,
       onLost: (name) => this.#follower.queue.add({ ...name, isLost: true }),
     });
-    this.#follower = new Follower({
+    this.#follower = new Follower(scope, {
       ...shared,
       engine,
       choices,
@@ -100,18 +97,22 @@ export class LocalFiles {
       onKept: (name) => this.#fetcher.queue.add(name),
       onGap: () => void (this.#due ??= 'elsewhere'),
     });
-    [this.copies, this.#own, this.#renames] = [copies, own, renames];
+    this.copies = copies;
+    this.#own = own;
+    this.#renames = renames;
     this.engine = withLocalCopies({ engine, copies, follower: this.#follower, partitions: team.partitions });
-    this.#stopNotices = engine.onNotice((notice) => {
-      if (notice.kind === 'members') this.#retry();
-      else if ('writtenAt' in notice) this.#follower.changed(notice);
-    });
-    this.#timer = setInterval(() => this.#tick(), TICK_MS).unref();
+    scope.onStop(
+      engine.onNotice((notice) => {
+        if (notice.kind === 'members') this.#retry();
+        else if ('writtenAt' in notice) this.#follower.changed(notice);
+      }),
+    );
+    scope.every(TICK_MS, () => this.#tick());
   }
 
   /** The folder of copies is read in the background. */
-  static async open(init: LocalFilesInit): Promise<LocalFiles> {
-    return new LocalFiles(init, await Choices.open(init.store));
+  static async open(scope: Scope, init: LocalFilesInit): Promise<LocalFiles> {
+    return new LocalFiles(scope, init, await Choices.open(init.store));
   }
 
   /** Takes constant time, apart from listing the kept places. */
@@ -134,7 +135,7 @@ export class LocalFiles {
     const file = await presenceOf({ copies: this.copies, own: this.#own }, name, this.#choices.keptAs(name));
     // A copy that was complete has been damaged or deleted on disk.
     const isLost = file.state === 'fetching' && this.copies.ledger.recordOf(name) !== undefined;
-    if (isLost && !this.#fetcher.queue.has(name) && !this.#follower.queue.has(name))
+    if (isLost && !this.#fetcher.queue.has(keyId(name)) && !this.#follower.queue.has(keyId(name)))
       this.#follower.queue.add({ ...name, isLost: true });
     return file;
   }
@@ -156,30 +157,15 @@ export class LocalFiles {
     this.#changed();
   }
 
-  /** Subscribes to changes of `report` and `presence`. Returns a function that unsubscribes. */
-  onChange(handler: () => void): () => void {
-    this.#handlers.add(handler);
-    return () => void this.#handlers.delete(handler);
-  }
-
-  /** A device that has left its team deletes its copies. */
-  async stop(): Promise<void> {
-    this.#stopped.abort();
-    this.#stopNotices();
-    clearInterval(this.#timer);
-    clearTimeout(this.#event);
-    void Promise.all([this.#follower.queue.stop(), this.#fetcher.queue.stop()]);
-    await this.copies.loaded;
-    if (this.#init.engine.standing().status === 'left') await this.#folder.remove().catch(() => undefined);
-  }
-
   #tick(): void {
     const placement = this.#init.ownership.placementId();
     if (placement !== this.#placement) {
-      [this.#placement, this.#due, this.#restedMs] = [placement, 'all', 0];
+      this.#placement = placement;
+      this.#due = 'all';
+      this.#restedMs = 0;
       this.copies.ringChanged();
     }
-    const nowMs = performance.now();
+    const nowMs = this.#scope.clock.nowMs();
     if (nowMs - this.#comparedMs > COMPARE_EVERY_MS) this.#due ??= 'elsewhere';
     if (this.#due !== undefined && nowMs >= this.#restedMs)
       this.#comparing ??= this.#compare().finally(() => (this.#comparing = undefined));
@@ -198,7 +184,8 @@ export class LocalFiles {
 
   async #compare(): Promise<void> {
     const due = this.#due;
-    [this.#due, this.#comparedMs] = [undefined, performance.now()];
+    this.#due = undefined;
+    this.#comparedMs = this.#scope.clock.nowMs();
     try {
       await this.copies.loaded;
       if (due === 'all') this.#checkKeptFiles();
@@ -207,12 +194,13 @@ export class LocalFiles {
       this.#due = due === 'all' ? due : (this.#due ?? due);
       this.#failed(error);
     }
-    const nowMs = performance.now();
+    const nowMs = this.#scope.clock.nowMs();
     if (this.#due !== 'all') this.#restedMs = nowMs + REST_FACTOR * (nowMs - this.#comparedMs);
   }
 
   #compareNow(): void {
-    [this.#due, this.#restedMs] = ['all', 0];
+    this.#due = 'all';
+    this.#restedMs = 0;
     this.#tick();
   }
 
@@ -234,16 +222,17 @@ export class LocalFiles {
   }
 
   #changed(): void {
-    if (this.#stopped.signal.aborted) return;
-    this.#event ??= setTimeout(() => {
-      this.#event = undefined;
-      for (const handler of this.#handlers) handler();
-    }, EVENT_MS).unref();
+    if (this.#isEventDue) return;
+    this.#isEventDue = true;
+    this.#scope.after(EVENT_MS, () => {
+      this.#isEventDue = false;
+      this.#scope.emit({ type: 'local' });
+    });
   }
 
   /** Refusals of the engine are expected, and are retried. */
   #failed(error: unknown): void {
-    if (!this.#stopped.signal.aborted && !(error instanceof ApiError))
-      this.#init.log('warn', 'Local copies of files could not be updated; it is tried again.', { err: error });
+    if (!this.#scope.signal.aborted && !(error instanceof ApiError))
+      this.#scope.log('warn', UPDATE_FAILED, { err: error });
   }
 }

@@ -5,9 +5,9 @@
 import type { KeyName } from '../../../contract/index.ts';
 import type { Engine } from '../../../base/engine/engine.ts';
 import { MOVED_TYPE } from '../../../base/formats/values.ts';
+import { keyId } from '../../../shared/same-key.ts';
 import type { Choices } from './choices.ts';
 import { type Folder, pagesOf } from './pages.ts';
-import { idOf } from './work-queue.ts';
 
 /** A rename that has moved no key for this long is over. */
 const QUIET_MS = 60_000;
@@ -15,20 +15,18 @@ const QUIET_MS = 60_000;
 export class Renames {
   readonly #engine: Pick<Engine, 'execute' | 'clock'>;
   readonly #choices: Choices;
-  readonly #wallMs: () => number;
   readonly #candidates = new Map<string, { readonly from: Folder; readonly to: Folder }>();
   /** Keys that have left a kept folder. They are not evicted while the folder may still follow them. */
   readonly #held = new Set<string>();
   #movedMs = 0;
 
-  constructor(engine: Pick<Engine, 'execute' | 'clock'>, choices: Choices, wallMs: () => number) {
+  constructor(engine: Pick<Engine, 'execute' | 'clock'>, choices: Choices) {
     this.#engine = engine;
     this.#choices = choices;
-    this.#wallMs = wallMs;
   }
 
   holds(name: KeyName): boolean {
-    return this.#held.size > 0 && this.#held.has(idOf(name));
+    return this.#held.size > 0 && this.#held.has(keyId(name));
   }
 
   /** Call when a key has moved. */
@@ -39,10 +37,10 @@ export class Renames {
       const isFolder = folder.prefix === '' || folder.prefix.endsWith('/');
       const isInside = to.bucket === from.bucket && to.key.startsWith(prefix);
       if (!to.key.endsWith(rest) || !isFolder || isInside) continue;
-      const id = idOf({ bucket: from.bucket, key: prefix });
+      const id = keyId({ bucket: from.bucket, key: prefix });
       this.#candidates.set(id, { from: { bucket: from.bucket, prefix }, to: folder });
-      this.#held.add(idOf(to));
-      this.#movedMs = this.#wallMs();
+      this.#held.add(keyId(to));
+      this.#movedMs = this.#engine.clock.wallMs();
     }
   }
 
@@ -59,7 +57,7 @@ export class Renames {
       if (from.prefix !== '') await this.#choices.set(from, false);
       hasChanged = true;
     }
-    if (this.#candidates.size > 0 && this.#wallMs() - this.#movedMs < QUIET_MS) return hasChanged;
+    if (this.#candidates.size > 0 && this.#engine.clock.wallMs() - this.#movedMs < QUIET_MS) return hasChanged;
     this.#candidates.clear();
     this.#held.clear();
     return true;

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Counts } from '../../../../../main/data/counts/counts.ts';
 import { openedMember, putRecord } from '../columns/lone-member.ts';
+import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 
 const DAY_MS = 24 * 3_600_000;
 
@@ -16,14 +17,12 @@ test('old movements expire, and the number stays', async () => {
 
   const listedAfter = async (days: number): Promise<number[]> => {
     const earliestMs = (): number => Date.now() + days * DAY_MS;
-    const counts = new Counts({
+    const counts = new Counts(testScope(new VirtualClock()), {
       engine: { ...engine, earliestMs },
       store,
       self: '',
       requireLevel: () => Promise.resolve(),
-      log: () => undefined,
     });
-    counts.stop();
     await counts.expire();
     const lists = ['Bolt', 'Nail'].map((key) => member.call('movements', { bucket: 'stock', key, limit: 1_000 }));
     return (await Promise.all(lists)).map(({ movements }) => movements.length);

@@ -7,7 +7,6 @@ import { setImmediate } from 'node:timers/promises';
 import type { ApiError } from '../../../../../main/contract/api-error.ts';
 import type { WriteResult } from '../../../../../main/contract/index.ts';
 import { importLines } from '../../../../../main/exchange/backup/transfer-import.ts';
-import { Collector } from '../../../../../main/data/files/collector.ts';
 import { Claims } from '../../../../../main/data/files/equal/claims.ts';
 import { Files } from '../../../../../main/data/files/files.ts';
 import type { EncodedManifest, Incoming } from '../../../../../main/data/files/uploads.ts';
@@ -15,6 +14,8 @@ import { decodeManifest, PART_BYTES, type Manifest } from '../../../../../main/b
 import { UnreplicatedFiles, type UnreplicatedInit } from '../../../../../main/data/files/unreplicated-files.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { PARTS_BUCKET, type Command } from '../../../../../p2p/index.ts';
+import { testScope, VirtualClock } from '../../../../virtual-time.ts';
+import { collectorAt } from './collector-at.ts';
 import { SmallTeam } from './small-team.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
@@ -104,16 +105,11 @@ async function sweep(
   warned: (line: string) => void = (line) => assert.fail(line),
   dateMs = team.wallMs + 2 * HOUR_MS,
 ): Promise<void> {
-  const collector = new Collector({
-    engine,
-    parts: files.parts,
-    self: 'a',
-    log: (_level, line) => warned(line),
-    wallMs: () => team.wallMs,
-    earliestMs: () => dateMs,
-  });
-  await collector.sweep();
-  collector.stop();
+  await collectorAt(
+    () => team.wallMs,
+    { engine, parts: files.parts, self: 'a', earliestMs: () => dateMs },
+    warned,
+  ).sweep();
 }
 
 test('another file under a used upload id replaces nothing', async () => {
@@ -173,7 +169,7 @@ test('local-only files are remembered across a restart', async () => {
     },
   };
   const open = (): Promise<UnreplicatedFiles> =>
-    UnreplicatedFiles.open({ store, parts: filesOf(team).parts, log: (_level, line) => assert.fail(line) });
+    UnreplicatedFiles.open(testScope(new VirtualClock()), { store, parts: filesOf(team).parts });
   const before = await open();
   team.switch('b', false);
   await storeHere(team, before);
@@ -185,7 +181,6 @@ test('local-only files are remembered across a restart', async () => {
   await storeHere(team, undefined);
   await after.refresh();
   assert.deepEqual([after.inherited, (await open()).inherited], [0, 0]);
-  for (const one of [before, after]) one.stop();
 });
 
 test('a file written with w=all has each part on all its owners', async () => {

@@ -6,20 +6,21 @@ import type { Dispatch } from '../../../../../main/server/api/dispatch.ts';
 import { FileLinks } from '../../../../../main/data/files/file-links.ts';
 import { startHttp } from '../../../../../main/server/api/http/http-server.ts';
 import { tcpGuard } from '../../../../../main/server/api/http/guard.ts';
+import { VirtualClock } from '../../../../virtual-time.ts';
 
 const NAME = { bucket: 'b', key: 'plan.txt' };
 const HOURS_MS = 3_600_000;
 const idOf = (path: string): string => path.split('/')[1] ?? '';
 
-test('an unused download link expires', () => {
-  let now = 0;
-  const links = new FileLinks(() => now);
+test('an unused download link expires', async () => {
+  const clock = new VirtualClock();
+  const links = new FileLinks(clock);
   const id = idOf(links.make(NAME, 'a:1'));
   for (const at of [10, 20, 30]) {
-    now = at * HOURS_MS;
+    await clock.advance(at * HOURS_MS - clock.nowMs());
     assert.equal(links.find(id)?.dot, 'a:1');
   }
-  now = 43 * HOURS_MS;
+  await clock.advance(13 * HOURS_MS);
   assert.equal(links.find(id), undefined);
   const first = idOf(links.make(NAME, 'a:2'));
   const second = idOf(links.make(NAME, 'a:3'));
@@ -61,7 +62,7 @@ async function served(dispatch: Partial<Dispatch>, use: (get: Get) => Promise<vo
 }
 
 test('a download link serves one version', async () => {
-  const links = new FileLinks();
+  const links = new FileLinks(new VirtualClock());
   const call = (() => Promise.resolve({ siblings: [VERSION], versions: [] })) as unknown as Dispatch['call'];
   await served({ links, call }, async (get) => {
     const path = links.make(NAME, 'a:1');
@@ -76,7 +77,7 @@ test('a download link serves one version', async () => {
 });
 
 test('a replaced version can be read while other devices are offline', async () => {
-  const links = new FileLinks();
+  const links = new FileLinks(new VirtualClock());
   const call = ((_call: string, { r }: { readonly r?: string }) =>
     r === 'one'
       ? Promise.resolve({ siblings: [{ ...VERSION, dot: 'a:2' }], versions: [VERSION] })
@@ -88,7 +89,7 @@ test('a replaced version can be read while other devices are offline', async () 
 });
 
 test('a version stored only on other devices is fetched', async () => {
-  const links = new FileLinks();
+  const links = new FileLinks(new VirtualClock());
   // Simulates a local replica with a full disk, which still has an older version.
   const older = { ...VERSION, dot: 'a:0' };
   const call = ((_call: string, { r }: { readonly r?: string }) =>

@@ -12,11 +12,11 @@ import { buffer, text } from 'node:stream/consumers';
 import { after, before, test } from 'node:test';
 import { exportLines } from '../../../../../main/exchange/backup/transfer-export.ts';
 import { importLines } from '../../../../../main/exchange/backup/transfer-import.ts';
-import { Collector } from '../../../../../main/data/files/collector.ts';
 import { PART_BYTES } from '../../../../../main/base/formats/manifest.ts';
 import { startMember, type Member } from '../../../../../main/server/member/member.ts';
 import { parseStartOptions } from '../../../../../main/base/device/options.ts';
 import { PARTS_BUCKET } from '../../../../../p2p/index.ts';
+import { collectorAt } from './collector-at.ts';
 import { partsOf } from './manifests.ts';
 import { ask, LAUNCHER, until, type Answer } from '../../../../cluster/member-harness.ts';
 
@@ -84,16 +84,8 @@ async function collect(laterMs = 0): Promise<void> {
   for (const passedMs of [0, 2 * HOUR_MS]) {
     const { memberId } = member.ready;
     const wallMs = (): number => Date.now() + laterMs + passedMs;
-    const collector = new Collector({
-      engine: engine(),
-      parts: member.dispatch.files().parts,
-      self: memberId,
-      log: (_level, line) => assert.fail(line),
-      wallMs,
-      earliestMs: wallMs,
-    });
+    const collector = collectorAt(wallMs, { engine: engine(), parts: member.dispatch.files().parts, self: memberId });
     await collector.sweep();
-    collector.stop();
   }
 }
 

@@ -5,7 +5,7 @@ import { Choices } from '../../../../../main/data/files/local/choices.ts';
 import { Renames } from '../../../../../main/data/files/local/renames.ts';
 import { MOVED_TYPE } from '../../../../../main/base/formats/values.ts';
 import type { Command, Outcome } from '../../../../../p2p/index.ts';
-import { systemClock } from '../../../../../main/base/runtime/clock.ts';
+import { VirtualClock } from '../../../../virtual-time.ts';
 
 /** Keeps `old/`, moves `old/a` to `new/a` at time 5, and returns the kept prefixes. @param others Other live keys, with their times. */
 async function keptAfterMove(others: Readonly<Record<string, number>>): Promise<readonly unknown[]> {
@@ -21,13 +21,13 @@ async function keptAfterMove(others: Readonly<Record<string, number>>): Promise<
   };
   const choices = await Choices.open({ meta: () => Promise.resolve([]), commit: () => Promise.resolve() });
   await choices.set({ bucket: 'b', prefix: 'old/' }, true);
-  let nowMs = 0;
-  const renames = new Renames({ clock: systemClock, execute }, choices, () => nowMs);
+  const clock = new VirtualClock();
+  const renames = new Renames({ clock, execute }, choices);
   const to = { bucket: 'b', key: 'new/a' };
   renames.moved({ bucket: 'b', key: 'old/a' }, to);
   await renames.settle();
   assert.ok(renames.holds(to) || choices.keptAs(to) !== null, 'the file is not evicted while the rename may go on');
-  nowMs += 120_000;
+  await clock.advance(120_000);
   await renames.settle();
   assert.equal(renames.holds(to), false);
   return choices.places.map((place) => 'prefix' in place && place.prefix);

@@ -11,10 +11,11 @@ import { CopyFolder, fileItem, keyItem, partName } from '../../../../../main/dat
 import { Fetcher } from '../../../../../main/data/files/local/fetcher.ts';
 import { LocalCopies, MARGIN_BYTES } from '../../../../../main/data/files/local/local-copies.ts';
 import { presenceOf } from '../../../../../main/data/files/local/presence.ts';
-import { OBSTACLES } from '../../../../../main/data/files/local/work-queue.ts';
+import { OBSTACLES } from '../../../../../main/data/files/local/key-queue.ts';
 import { sha256 } from '../../../../../main/data/files/parts.ts';
 import { encodeManifest, manifestWith, partKey, storedTypeOf } from '../../../../../main/base/formats/manifest.ts';
 import { EMPTY_CONTEXT } from '../../../../../p2p/index.ts';
+import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 
 const PART = 100_000;
 const newId = (): string => randomBytes(16).toString('base64url');
@@ -50,7 +51,7 @@ async function device(t: TestContext) {
       self: 'me',
       bytesMax: () => state.bytesMax,
       roomBytes: () => Promise.resolve(MARGIN_BYTES + state.diskBytes - self.copies.ledger.bytes),
-      wallMs: () => state.nowMs,
+      clock: { wallMs: () => state.nowMs },
     });
   const self = {
     dir,
@@ -165,7 +166,8 @@ test('fetching reports offline holders and a full disk, and then fetches only wh
   const [file, other] = [fileOf('kept', newParts(4)), fileOf('other', newParts(1))];
   const fetched: number[] = [];
   let isOffline = true;
-  const fetcher = new Fetcher({
+  const scope = testScope(new VirtualClock());
+  const fetcher = new Fetcher(scope, {
     ...ada.ports,
     copies: ada.copies,
     parts: {
@@ -178,13 +180,11 @@ test('fetching reports offline holders and a full disk, and then fetches only wh
       },
     },
     onLost: () => assert.fail(),
-    onError: (error) => assert.fail(String(error)),
-    signal: t.signal,
   });
-  t.after(() => fetcher.queue.stop());
   const attempt = async (): Promise<readonly unknown[]> => {
     fetcher.queue.retryNow();
     await fetcher.queue.idle();
+    assert.deepEqual(scope.warnings, []);
     return [OBSTACLES.filter((one) => fetcher.queue.isBlockedBy(one)), await ada.partCount(file), fetcher.queue.size];
   };
   ada.kept.add('kept');

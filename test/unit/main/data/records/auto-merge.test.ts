@@ -8,6 +8,7 @@ import { EMPTY_CONTEXT } from '../../../../../p2p/causality/causal-context.ts';
 import { movePortsOf } from '../../../../../main/data/moves/reads.ts';
 import type { KeyName } from '../../../../../main/contract/index.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
+import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 
 type Put = Extract<Command, { kind: 'put' }>;
 
@@ -70,20 +71,12 @@ function start(
   context: TestContext,
   self: string,
 ): { readonly key: Key; readonly merging: AutoMerge; readonly after: (ms: number) => Promise<void> } {
-  context.mock.timers.enable({ apis: ['setTimeout'] });
+  const clock = new VirtualClock();
+  const scope = testScope(clock);
   const key = new Key();
-  const merging = new AutoMerge({
-    engine: key.engine,
-    moves: movePortsOf(key.engine),
-    self,
-    log: (_level, message, facts) => assert.fail(`${message} ${JSON.stringify(facts)}`),
-  });
-  context.after(() => merging.stop());
-  const after = async (ms: number): Promise<void> => {
-    context.mock.timers.tick(ms);
-    await new Promise((resolve) => setImmediate(resolve));
-  };
-  return { key, merging, after };
+  const merging = new AutoMerge(scope, { engine: key.engine, moves: movePortsOf(key.engine), self });
+  context.after(() => assert.deepEqual(scope.warnings, []));
+  return { key, merging, after: (ms) => clock.advance(ms) };
 }
 
 test('the first owner merges first, the next one later', async (context) => {

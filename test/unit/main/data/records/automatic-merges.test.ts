@@ -21,11 +21,13 @@ class Held {
     },
     bucketSettings: () => ({ ...DEFAULT_SETTINGS, merging: this.merging }),
     ownersOf: () => ['ada'],
-    after: (_ms, run) => {
-      this.#timers.push(run);
-      return () => undefined;
+    clock: {
+      after: (_ms, run) => {
+        this.#timers.push(run);
+        return () => undefined;
+      },
+      nowMs: () => 0,
     },
-    nowMs: () => 0,
     failed: (error) => assert.fail(String(error)),
   });
 

@@ -4,12 +4,13 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
-import { setImmediate } from 'node:timers/promises';
 import type { ColumnSpec, DueQuery, Reminder } from '../../../../../main/contract/index.ts';
 import type { MemberSnapshot } from '../../../../../main/base/engine/engine.ts';
 import { Reminders } from '../../../../../main/data/reminders/reminders.ts';
 import { openIndex } from '../../../../../main/data/search/index-file.ts';
 import type { Notice } from '../../../../../p2p/index.ts';
+import { Scope } from '../../../../../main/base/runtime/scope.ts';
+import { VirtualClock } from '../../../../virtual-time.ts';
 
 const BUCKET = 'Machines';
 const PERSON: ColumnSpec = { field: 'who', label: 'Who', kind: 'person' };
@@ -32,20 +33,28 @@ function device(t: TestContext, firstColumns: readonly ColumnSpec[]) {
     events: 0,
     moved: new Map<string, string>(),
   };
-  let [wallMs, nowMs] = [new Date('2027-04-03T09:00').getTime(), 0];
-  let [tick, onSchema] = [(): void => undefined, (): void => undefined];
+  let wallMs = new Date('2027-04-03T09:00').getTime();
+  const clock = Object.assign(new VirtualClock(), { wallMs: () => wallMs });
+  let scope: Scope | undefined;
+  let onSchema = (): void => undefined;
   let onNotice: (notice: Notice) => void = () => undefined;
   let isPrompted = true;
   const stop = (): void => undefined;
   const start = (): Reminders => {
-    const started = new Reminders({
+    void scope?.stop();
+    const emit = (): void => {
+      state.events += 1;
+      isPrompted = true;
+    };
+    scope = new Scope({ clock, emit, log: (_level, line) => assert.fail(line) });
+    isPrompted = true;
+    return new Reminders(scope, {
       self: 'Ada',
       engine: {
         onNotice: (handler) => ((onNotice = handler), stop),
         members: () => ['Ada', 'Ben'].map((member) => ({ record: { member, status: 'up' } }) as MemberSnapshot),
         personOf: (member) => member,
       },
-      clock: { wallMs: () => wallMs, nowMs: () => nowMs, every: (_, run) => ((tick = run), stop) },
       index: () => {
         state.queries += 1;
         return {
@@ -76,12 +85,6 @@ function device(t: TestContext, firstColumns: readonly ColumnSpec[]) {
       },
       onError: (error) => assert.fail(String(error)),
     });
-    started.onChange(() => {
-      state.events += 1;
-      isPrompted = true;
-    });
-    isPrompted = true;
-    return started;
   };
   let reminders = start();
   return {
@@ -111,9 +114,7 @@ function device(t: TestContext, firstColumns: readonly ColumnSpec[]) {
       const shown: string[] = [];
       for (let second = 0; second < seconds; second += 1) {
         wallMs += 1_000;
-        nowMs += 1_000;
-        tick();
-        await setImmediate();
+        await clock.advance(1_000);
         if (!isPrompted) continue;
         isPrompted = false;
         const { count, items } = await reminders.take();

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Follower, type FollowerInit } from '../../../../../main/data/search/follower.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
+import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 
 /** The number of checks during which a pending change must stay unindexed. */
 const LOOKS = 3;
@@ -16,7 +16,9 @@ test('a busy member indexes pending changes at a query', async () => {
     add: (documents) => Promise.resolve(void taken.push(...documents.map(({ key }) => key))),
     save: () => Promise.resolve(),
   };
-  const follower = new Follower({
+  const clock = new VirtualClock();
+  const scope = testScope(clock);
+  const follower = new Follower(scope, {
     store: {
       leaves: () => Promise.resolve([]),
       leafEntries: () => Promise.resolve([]),
@@ -26,17 +28,14 @@ test('a busy member indexes pending changes at a query', async () => {
     partitions: 1,
     showsLatest: () => false,
     isBusy: () => (looks += 1) > 0,
-    onError: (error) => assert.ifError(error),
   });
-  try {
-    await soon(async () => assert.ok(await follower.catchUp()));
-    follower.changed('notes', 'plan');
-    const before = looks;
-    await soon(() => Promise.resolve(assert.ok(looks >= before + LOOKS)));
-    assert.deepEqual(taken, []);
-    assert.ok(await follower.catchUp());
-    assert.deepEqual(taken, ['plan']);
-  } finally {
-    await follower.stop();
-  }
+  await clock.advance(0);
+  assert.ok(await follower.catchUp());
+  follower.changed('notes', 'plan');
+  await clock.advance(5_000);
+  assert.ok(looks >= LOOKS);
+  assert.deepEqual(taken, []);
+  assert.ok(await follower.catchUp());
+  assert.deepEqual([taken, scope.warnings], [['plan'], []]);
+  await scope.stop();
 });

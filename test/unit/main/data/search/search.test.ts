@@ -9,6 +9,7 @@ import { openSearch, type Search } from '../../../../../main/data/search/search.
 import { DEFAULT_SETTINGS, PARTS_BUCKET, type Notice } from '../../../../../p2p/index.ts';
 import { openStore } from '../../../../../storage/index.ts';
 import { soon } from '../../../../cluster/member-harness.ts';
+import { testScope } from '../../../../virtual-time.ts';
 import { commitText, dropKey } from './stored-texts.ts';
 
 const PARTITIONS = 8;
@@ -39,8 +40,9 @@ async function withStore(run: (desk: Desk, dir: string) => Promise<void>): Promi
   const read: typeof store.read = (ref) =>
     ref.bucket === PARTS_BUCKET ? Promise.reject(new Error('a part of a file was read')) : store.read(ref);
   const readings = { leaves: store.leaves.bind(store), leafEntries: store.leafEntries.bind(store), read };
+  let scope = testScope();
   const open = (): Search =>
-    openSearch({ dataDir: dir, store: readings, team: 'team', partitions: PARTITIONS, engine, log: () => undefined });
+    openSearch(scope, { dataDir: dir, store: readings, team: 'team', partitions: PARTITIONS, engine });
   let search = open();
   const desk: Desk = {
     get search() {
@@ -55,8 +57,9 @@ async function withStore(run: (desk: Desk, dir: string) => Promise<void>): Promi
       tell('notes', key);
     },
     async again(meanwhile = () => Promise.resolve()) {
-      await search.stop();
+      await scope.stop();
       await meanwhile();
+      scope = testScope();
       search = open();
     },
     async keys(q, bucket) {
@@ -67,7 +70,7 @@ async function withStore(run: (desk: Desk, dir: string) => Promise<void>): Promi
   try {
     await run(desk, dir);
   } finally {
-    await search.stop();
+    await scope.stop();
     await store.close();
     await rm(dir, { recursive: true, force: true });
   }

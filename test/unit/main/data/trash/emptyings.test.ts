@@ -2,17 +2,17 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
-import { setImmediate } from 'node:timers/promises';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { Emptyings } from '../../../../../main/data/trash/emptyings.ts';
 import { ReceivedMarkers } from '../../../../../main/data/trash/received-markers.ts';
 import type { Command, Notice, Store } from '../../../../../p2p/index.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
-import { systemClock } from '../../../../../main/base/runtime/clock.ts';
+import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 
 const MARKER = { version: 1 as const, items: [], versions: [], files: ['film'], bytes: 9 };
 
 async function setUp(t: TestContext) {
+  const clock = new VirtualClock();
+  const scope = testScope(clock);
   const records = new Map<string, Uint8Array | undefined>();
   const world = {
     hints: 0,
@@ -35,8 +35,8 @@ async function setUp(t: TestContext) {
     return { kind: kinds[command.kind] ?? 'bucket-imported' };
   };
   const engine = {
-    clock: systemClock,
-    execute: (command: Command) => setImmediate(outcomeOf(command)),
+    clock,
+    execute: (command: Command) => Promise.resolve(outcomeOf(command)),
     onKeyChange: (_: string, handler: typeof changed) => ((changed = handler), () => undefined),
     onNotice: (handler: typeof noticed) => ((noticed = handler), () => undefined),
     members: () => [
@@ -63,46 +63,49 @@ async function setUp(t: TestContext) {
     meta: () => Promise.resolve([]),
     commit: () => Promise.resolve(),
   } as unknown as Store;
-  const emptyings = new Emptyings({
+  const emptyings = new Emptyings(scope, {
     engine,
     store,
     received: await ReceivedMarkers.open(engine, store, join(import.meta.dirname, 'no-data')),
     self: 'ada',
     free: (files) => (world.freed.push(files), Promise.resolve(world.isBenOnline)),
-    log: () => undefined,
   });
-  t.after(() => emptyings.stop());
+  t.after(() => scope.stop());
   const live = (): readonly string[] => rowsWith('').flatMap(({ key, live: count }) => (count > 0 ? [key] : []));
-  return { emptyings, world, write, live, membersChanged: () => noticed({ kind: 'members' }) };
+  return { clock, emptyings, world, write, live, membersChanged: () => noticed({ kind: 'members' }) };
 }
 
 for (const held of ['hints', 'unconfirmed'] as const)
   test(`a device confirms only after it has delivered its writes (${held})`, async (t) => {
-    const { emptyings, world, live } = await setUp(t);
+    const { clock, emptyings, world, live } = await setUp(t);
     world[held] = 1;
     await emptyings.start(new Map([['e', MARKER]]));
     assert.deepEqual(live(), ['marker/e']);
     world[held] = 0;
-    await soon(async () => assert.deepEqual(live(), ['marker/e', 'heard/e/ada']));
+    await clock.advance(1_000);
+    assert.deepEqual(live(), ['marker/e', 'heard/e/ada']);
     assert.deepEqual(world.freed, []);
   });
 
 test('freeing is repeated when a device returns, and then the marker and confirmations go', async (t) => {
-  const { emptyings, world, write, live, membersChanged } = await setUp(t);
+  const { clock, emptyings, world, write, live, membersChanged } = await setUp(t);
   world.isBenOnline = false;
   await emptyings.start(new Map([['e', MARKER]]));
   write('heard/e/ben', Buffer.from('{}'));
-  await soon(async () => assert.deepEqual(world.freed[0], ['film']));
+  await clock.advance(1_000);
+  assert.deepEqual(world.freed[0], ['film']);
   assert.deepEqual(emptyings.progress()?.waitingFor, [{ member: 'ben', name: 'ben' }]);
   world.isBenOnline = true;
   membersChanged();
-  await soon(async () => assert.deepEqual([live(), emptyings.progress()], [['emptied/e'], null]));
+  await clock.advance(1_000);
+  assert.deepEqual([live(), emptyings.progress()], [['emptied/e'], null]);
 });
 
 test('a marker that outlives its first deletion is deleted again', async (t) => {
-  const { emptyings, world, write, live } = await setUp(t);
+  const { clock, emptyings, world, write, live } = await setUp(t);
   world.siblingDeletions = 1;
   await emptyings.start(new Map([['e', MARKER]]));
   write('heard/e/ben', Buffer.from('{}'));
-  await soon(async () => assert.deepEqual([live(), emptyings.progress()], [['emptied/e'], null]));
+  await clock.advance(1_000);
+  assert.deepEqual([live(), emptyings.progress()], [['emptied/e'], null]);
 });

@@ -11,9 +11,9 @@ import { openStoredRecords } from '../../../../../main/exchange/backup/stored-re
 import { importLines } from '../../../../../main/exchange/backup/transfer-import.ts';
 import type { ImportReport } from '../../../../../main/contract/index.ts';
 import { parseStartOptions } from '../../../../../main/base/device/options.ts';
-import { Collector } from '../../../../../main/data/files/collector.ts';
 import { startMember, type Member } from '../../../../../main/server/member/member.ts';
 import { ask, removeDir, temporaryDir, type Answer } from '../../../../cluster/member-harness.ts';
+import { collectorAt } from '../../data/files/collector-at.ts';
 
 const HOUR_MS = 3_600_000;
 const KEY = '/v1/buckets/films/keys/lift.mkv';
@@ -66,15 +66,12 @@ class Desk {
   async sweep(laterMs: number): Promise<void> {
     const { dispatch, ready } = this.member;
     const wallMs = (): number => Date.now() + laterMs;
-    const collector = new Collector({
+    const collector = collectorAt(wallMs, {
       engine: dispatch.engine(),
       parts: dispatch.files().parts,
       self: ready.memberId,
-      log: (_level, line) => assert.fail(line),
-      wallMs,
-      earliestMs: wallMs,
     });
-    await collector.sweep().finally(() => collector.stop());
+    await collector.sweep();
   }
 
   async collect(): Promise<void> {

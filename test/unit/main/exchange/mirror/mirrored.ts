@@ -1,14 +1,16 @@
 /** Ada's mirror on a disk in memory, in a simulated team with Ben. The members run the real engine, merges and moves. */
+import assert from 'node:assert/strict';
 import type { Mirror, MirrorAnswer } from '../../../../../main/contract/index.ts';
 import { pagesOf } from '../../../../../main/data/files/local/pages.ts';
 import type { SyncPorts, Team } from '../../../../../main/exchange/mirror/ports.ts';
-import { readSettings, settingsRow } from '../../../../../main/exchange/mirror/settings.ts';
+import { savedSettings } from '../../../../../main/exchange/mirror/settings.ts';
 import { Sync } from '../../../../../main/exchange/mirror/sync.ts';
 import { makeMarker } from '../../../../../main/exchange/mirror/workspace.ts';
 import { moveKey } from '../../../../../main/data/moves/move-key.ts';
 import type { MovePorts } from '../../../../../main/data/moves/move-log.ts';
 import { isLive } from '../../../../../main/data/moves/writes.ts';
 import { BUCKET, MoveTeam, textOf, type TeamOptions } from '../../../../sim/moves/team.ts';
+import { valueOf } from '../../../../../main/base/runtime/saved.ts';
 import { MemoryDisk } from './memory-disk.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
@@ -55,7 +57,7 @@ export class Mirrored {
       mirrored.disk.port(() => undefined),
       settings.marker,
     );
-    await mirrored.#store(() => undefined).commit([settingsRow(settings.id, settings)]);
+    await savedSettings(mirrored.#store(() => undefined)).put(settings.id, settings);
     return mirrored;
   }
 
@@ -106,12 +108,12 @@ export class Mirrored {
       disk: this.disk.port(step),
       team: this.#team(step),
       store: this.#store(step),
-      nowMs: () => this.team.sim.queue.nowMs,
+      clock: { ...systemClock, nowMs: () => this.team.sim.queue.nowMs },
       newId: () => `${(this.#ids += 1)}`,
       signal: new AbortController().signal,
     };
-    for (const settings of await readSettings(ports.store))
-      this.#process = { sync: new Sync(ports, settings, () => undefined), life };
+    for (const read of (await savedSettings(ports.store).all()).values())
+      this.#process = { sync: new Sync(ports, valueOf(read) ?? assert.fail(), () => undefined), life };
     this.#dueMs = 0;
   }
 

@@ -182,8 +182,6 @@ test('opening again takes a newer version into a new copy, unless there are unst
 
 test('a failed save is reported, counts against closing, and is retried', async (t) => {
   const { office, path, save } = await opened(t);
-  const failed: string[] = [];
-  office.editing.onChange((names) => failed.push(...names.map(({ key }) => key)));
   await office.ada.files.folders.limit('b', 1_000);
   await save(LARGE);
   const writes = { underWay: 0, unconfirmed: 0, hereOnly: 0, isWhole: true, inherited: 0 };
@@ -192,6 +190,9 @@ test('a failed save is reported, counts against closing, and is retried', async 
   assert.deepEqual([closing.verdict, closing.isSafe, closing.detail.includes(path)], ['unstored', false, true]);
   assert.equal((await office.editing.end(NAME))[0]?.error?.code, 'VALUE_TOO_LARGE');
   await office.settle(KEPT_MS);
+  const failed = office.scope.events.flatMap((event) =>
+    event.type === 'edits' ? event.failed.map(({ key }) => key) : [],
+  );
   assert.deepEqual([failed, existsSync(path)], [[NAME.key], true]);
   await office.ada.files.folders.limit('b', null);
   await office.settle(SLOW_SETTLE_MS);

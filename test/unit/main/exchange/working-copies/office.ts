@@ -18,6 +18,7 @@ import { DEFAULT_SETTINGS, type BucketSettings, type Command, type Outcome } fro
 import { QUIET } from '../../../../sim/options.ts';
 import { Simulator, UNWATCHED } from '../../../../sim/simulator.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
+import { testScope, type TestScope } from '../../../../virtual-time.ts';
 
 export const NAME = { bucket: 'b', key: 'plans/Budget.xlsx' };
 const COMMAND_MS_MAX = 120_000;
@@ -31,6 +32,7 @@ export class Office {
   around: (command: Command, run: () => Outcome) => Outcome = (_, run) => run();
   team: EditingTeam | undefined;
   nowMs = 1_800_000_000_000;
+  scope!: TestScope;
   editing: Editing;
   readonly #settings: BucketSettings;
 
@@ -43,7 +45,7 @@ export class Office {
     this.team = this.ada;
     this.editing = this.#newEditing();
     t.after(async () => {
-      await this.editing.stop();
+      await this.scope.stop();
       rmSync(this.dataDir, { recursive: true, force: true });
     });
   }
@@ -69,7 +71,7 @@ export class Office {
   }
 
   async restart(meanwhile: () => void = () => undefined): Promise<void> {
-    await this.editing.stop();
+    await this.scope.stop();
     meanwhile();
     this.editing = this.#newEditing();
     await this.editing.resume();
@@ -91,13 +93,12 @@ export class Office {
   }
 
   #newEditing(): Editing {
-    return new Editing({
+    const nowMs = (): number => this.nowMs;
+    this.scope = testScope({ ...systemClock, wallMs: nowMs, nowMs, sleep: () => Promise.resolve() });
+    return new Editing(this.scope, {
       dataDir: this.dataDir,
       team: () => this.team,
       roomBytes: () => Promise.resolve(Infinity),
-      wallMs: () => this.nowMs,
-      nowMs: () => this.nowMs,
-      log: () => undefined,
     });
   }
 

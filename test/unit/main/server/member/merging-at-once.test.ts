@@ -7,6 +7,7 @@ import { QUIET, type SimOptions } from '../../../../sim/options.ts';
 import { Simulator, UNWATCHED } from '../../../../sim/simulator.ts';
 import { movePortsOf } from '../../../../../main/data/moves/reads.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
+import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 
 const MEMBERS = ['ada', 'ben', 'cleo'] as const;
 const NAME = { bucket: 'b', key: 'k' };
@@ -54,9 +55,10 @@ test('members that merge at once make one value', async () => {
       void ask(member, put(BASE.replace('abc'.charAt(at), 'ABC'.charAt(at)), base.context));
     await run(200);
 
+    const scope = testScope(new VirtualClock());
     const mergers = MEMBERS.map(
       (self) =>
-        new AutoMerge({
+        new AutoMerge(scope, {
           self,
           moves: movePortsOf({
             clock: systemClock,
@@ -69,13 +71,13 @@ test('members that merge at once make one value', async () => {
             bucketSettings: () => SETTINGS,
             ownersOf: () => MEMBERS,
           },
-          log: (_level, message) => assert.fail(message),
         }),
     );
     const merging = Promise.all(mergers.map((merger) => merger.merge(NAME)));
     await run(400);
     assert.deepEqual(await merging, [true, true, true]);
-    for (const merger of mergers) merger.stop();
+    await scope.stop();
+    assert.deepEqual(scope.warnings, []);
 
     for (const member of MEMBERS) {
       const reading = ask(member, { kind: 'get', ...NAME });

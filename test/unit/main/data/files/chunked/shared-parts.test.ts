@@ -10,7 +10,7 @@ import type { ApiError } from '../../../../../../main/contract/api-error.ts';
 import type { KeyName, WriteResult } from '../../../../../../main/contract/index.ts';
 import type { Engine } from '../../../../../../main/base/engine/engine.ts';
 import { expect, toWriteResult } from '../../../../../../main/base/engine/outcomes.ts';
-import { Collector } from '../../../../../../main/data/files/collector.ts';
+import type { Collector } from '../../../../../../main/data/files/collector.ts';
 import { Files } from '../../../../../../main/data/files/files.ts';
 import type { Incoming } from '../../../../../../main/data/files/uploads.ts';
 import { sha256 } from '../../../../../../main/data/files/parts.ts';
@@ -25,6 +25,7 @@ import {
 import { PARTS_BUCKET } from '../../../../../../p2p/index.ts';
 import { partsOf } from '../manifests.ts';
 import { SmallTeam } from '../small-team.ts';
+import { collectorAt } from '../collector-at.ts';
 
 const HOUR_MS = 3_600_000;
 const MIB = 1024 * 1024;
@@ -94,15 +95,12 @@ class Office extends SmallTeam {
         liveness: isOn ? 'alive' : 'down',
       }));
     const self = this.devices.find(({ isOn }) => isOn)?.name ?? '';
-    const collector = new Collector({
+    const collector = collectorAt(() => this.wallMs, {
       engine: { ...this.engine, members } as unknown as Engine,
       parts: this.files.parts,
       self,
-      log: (_level, line, facts) => assert.fail(`${line} ${JSON.stringify(facts)}`),
-      wallMs: () => this.wallMs,
-      earliestMs: () => this.wallMs,
     });
-    return work(collector).finally(() => collector.stop());
+    return work(collector);
   }
 
   /** Sweeps `count` times, each an hour after the last event. */

@@ -1,0 +1,15 @@
+import assert from 'node:assert/strict';
+import { Scope } from '../../../../../main/base/runtime/scope.ts';
+import { Collector, type CollectorInit } from '../../../../../main/data/files/collector.ts';
+import { VirtualClock } from '../../../../virtual-time.ts';
+
+/** A collector that sweeps only when it is asked to, and does not rest between files. */
+export function collectorAt(
+  wallMs: () => number,
+  init: Omit<CollectorInit, 'earliestMs'> & Partial<CollectorInit>,
+  warned: (line: string) => void = (line) => assert.fail(line),
+): Collector {
+  const clock = Object.assign(new VirtualClock(), { wallMs, sleep: () => Promise.resolve() });
+  const scope = new Scope({ clock, emit: () => undefined, log: (_level, line) => warned(line) });
+  return new Collector(scope, { earliestMs: wallMs, ...init });
+}
