@@ -1,5 +1,6 @@
 /** Turns work that a person starts into state: whether it runs, and why it failed. */
 import { messageOf } from './client.ts';
+import type { LiveQuery } from './live-query.svelte.ts';
 
 class AsyncAction<Args extends readonly unknown[]> {
   readonly #work: (...args: Args) => Promise<unknown>;
@@ -43,4 +44,19 @@ class AsyncAction<Args extends readonly unknown[]> {
 
 export function action<Args extends readonly unknown[]>(work: (...args: Args) => Promise<unknown>): AsyncAction<Args> {
   return new AsyncAction(work);
+}
+
+/**
+ * Changes one item of a list with a call that returns the new list. A failure reloads the list, because the item may
+ * have changed or expired meanwhile.
+ */
+export function itemAction<List>(list: LiveQuery<List>): AsyncAction<[id: string, call: () => Promise<List>]> {
+  return action(async (_id, call) => {
+    try {
+      list.set(await call());
+    } catch (error) {
+      await list.refresh();
+      throw error;
+    }
+  });
 }

@@ -17,6 +17,8 @@ interface Options<Value> {
   readonly throttleMs?: number;
   /** An incomplete answer is shown, and fetched again after `throttleMs`. */
   readonly isIncomplete?: (value: Value) => boolean;
+  /** Called after a new value has replaced `before`. */
+  readonly onValue?: (value: Value, before: Value | null) => void;
 }
 
 const INDEX_THROTTLE_MS = 1_000;
@@ -51,9 +53,11 @@ export class LiveQuery<Value> {
 
   /** Shows the value that a change returned, and discards the answer of a query that began before it. */
   set(value: Value): void {
+    const before = this.value;
     this.#version += 1;
     this.value = value;
     this.error = null;
+    this.#options.onValue?.(value, before);
   }
 
   /** No query starts afterwards, because `ask` may read the props or derived state of a destroyed component. */

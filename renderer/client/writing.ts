@@ -1,6 +1,7 @@
 /** The window's writes. They use the member's offline fallback, so a user can always save. */
 import type { KeyName, Params, WriteResult } from '../../main/contract/index.ts';
 import { newWriteId } from '../../main/shared/write-id.ts';
+import { keyId } from '../../main/shared/same-key.ts';
 import type { Client } from './client.ts';
 
 /** To retry a failed write, pass its write id again. */
@@ -20,18 +21,14 @@ const LAST_WRITES_MAX = 1_000;
 
 /** Identifies this window's own last write. Its author would not, since phones and other windows share the device. */
 export function lastWriteContext(client: object, name: KeyName): string | undefined {
-  return lastWrites.get(client)?.get(idOf(name));
+  return lastWrites.get(client)?.get(keyId(name));
 }
 
 export function rememberWrite(client: object, name: KeyName, { context }: WriteResult): void {
   const known = lastWrites.get(client) ?? new Map<string, string>();
   lastWrites.set(client, known);
-  known.delete(idOf(name));
-  known.set(idOf(name), context);
+  known.delete(keyId(name));
+  known.set(keyId(name), context);
   const [oldest] = known.keys();
   if (known.size > LAST_WRITES_MAX && oldest !== undefined) known.delete(oldest);
-}
-
-function idOf({ bucket, key }: KeyName): string {
-  return JSON.stringify([bucket, key]);
 }

@@ -1,6 +1,7 @@
 /** A folder's declared columns and saved views. It follows teammates' changes, and shows local ones before they are saved. */
 import type { Api, ColumnSpec, SchemaChange, TableSchema } from '../../../main/contract/index.ts';
 import { applyChanges } from '../../../main/shared/columns/changes.ts';
+import { SerialQueue } from '../../../main/shared/serial-queue.ts';
 import type { Unsubscribe } from '../../client/client.ts';
 import type { App } from '../../context/app.svelte.ts';
 
@@ -20,7 +21,7 @@ export class FolderSchema {
   /** Local changes that the member has not answered yet, oldest first. */
   #pending = $state.raw<readonly { readonly changes: readonly SchemaChange[] }[]>([]);
   /** Requests run in sequence, so that an older answer never replaces a newer one. */
-  #queue: Promise<unknown> = Promise.resolve();
+  readonly #requests = new SerialQueue();
 
   readonly #shown = $derived(
     this.#pending.reduce((schema, { changes }) => applyChanges(schema, changes).schema, this.#stored),
@@ -54,7 +55,7 @@ export class FolderSchema {
     });
     const entry = { changes };
     this.#pending = [...this.#pending, entry];
-    return this.#inTurn(async () => {
+    return this.#requests.run(async () => {
       try {
         const { undo, ...schema } = await this.#client.changeSchema({ bucket: this.bucket, changes });
         this.#store(schema);
@@ -70,7 +71,7 @@ export class FolderSchema {
   }
 
   #read(): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#requests.run(async () => {
       // Records are readable without their columns, and the next event or connection reads them again.
       const schema = await this.#client.schema({ bucket: this.bucket }).catch(() => undefined);
       if (schema !== undefined) this.#store(schema);
@@ -82,11 +83,5 @@ export class FolderSchema {
   #store({ columns, views }: TableSchema): void {
     const keep = <T>(now: T, next: T): T => (JSON.stringify(now) === JSON.stringify(next) ? now : next);
     this.#stored = { columns: keep(this.#stored.columns, columns), views: keep(this.#stored.views, views) };
-  }
-
-  #inTurn<T>(request: () => Promise<T>): Promise<T> {
-    const result = this.#queue.then(request);
-    this.#queue = result.catch(() => undefined);
-    return result;
   }
 }

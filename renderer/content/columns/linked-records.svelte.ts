@@ -1,6 +1,7 @@
 /** The records that link columns point to, by permanent id. It follows their changes and moves, and their folders' columns. */
 import type { Api, ApiEvent, ColumnSpec, KeyName } from '../../../main/contract/index.ts';
 import { isRecordId } from '../../../main/shared/record-id.ts';
+import { keyId } from '../../../main/shared/same-key.ts';
 import type { Unsubscribe } from '../../client/client.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { t } from './messages.ts';
@@ -83,8 +84,8 @@ export class LinkedRecords {
     if (event.type === 'missed') return this.#reloadAll();
     if (event.type === 'schema' && this.#columns.has(event.bucket)) this.#staleBuckets.add(event.bucket);
     else if (['put', 'delete', 'conflict', 'resolved'].includes(event.type) && 'key' in event) {
-      this.#changedKeys?.add(slotOf(event));
-      for (const id of this.#idsByKey.get(slotOf(event)) ?? []) this.#staleIds.add(id);
+      this.#changedKeys?.add(keyId(event));
+      for (const id of this.#idsByKey.get(keyId(event)) ?? []) this.#staleIds.add(id);
       // Any write may be the undeletion or the arrival of a missing record.
       if (this.#retries > 0) this.#retryFromStart();
     }
@@ -161,12 +162,12 @@ export class LinkedRecords {
       const record = records?.[index];
       if (record) this.#missing.delete(id);
       else this.#missing.add(id);
-      if (record && changedKeys.has(slotOf(record))) this.#staleIds.add(id);
+      if (record && changedKeys.has(keyId(record))) this.#staleIds.add(id);
       if (record === undefined || isEqual(record, this.#records.get(id))) continue;
       hasChanged = true;
       this.#records.set(id, record);
       // Earlier keys stay in the map, so that an undeletion is shown at once.
-      if (record) this.#idsByKey.set(slotOf(record), (this.#idsByKey.get(slotOf(record)) ?? new Set<string>()).add(id));
+      if (record) this.#idsByKey.set(keyId(record), (this.#idsByKey.get(keyId(record)) ?? new Set<string>()).add(id));
     }
     return hasChanged;
   }
@@ -181,8 +182,8 @@ export class LinkedRecords {
     for (const [bucket, keys] of keysByBucket)
       for (const only of chunks([...keys], ROWS_PER_CALL))
         for (const { key, text } of (await this.#client.rows({ bucket, only })).rows)
-          texts.set(slotOf({ bucket, key }), text);
-    return records.map((name) => name && { ...name, values: valuesIn(texts.get(slotOf(name))) });
+          texts.set(keyId({ bucket, key }), text);
+    return records.map((name) => name && { ...name, values: valuesIn(texts.get(keyId(name))) });
   }
 }
 
@@ -197,10 +198,6 @@ function valuesIn(text = '{}'): LinkedRecord['values'] {
 
 function chunks<T>(items: readonly T[], size: number): readonly (readonly T[])[] {
   return Array.from({ length: Math.ceil(items.length / size) }, (_, at) => items.slice(at * size, (at + 1) * size));
-}
-
-function slotOf({ bucket, key }: KeyName): string {
-  return `${bucket}\0${key}`;
 }
 
 function isEqual(a: unknown, b: unknown): boolean {

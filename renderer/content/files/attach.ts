@@ -4,6 +4,7 @@
  */
 import type { KeyName } from '../../../main/contract/index.ts';
 import { titleOf } from './file-title.ts';
+import { keyId } from '../../../main/shared/same-key.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { messageOf, type Client } from '../../client/client.ts';
@@ -69,7 +70,7 @@ const pendingByKey = new Map<string, Promise<unknown>>();
  */
 export function attachFile(client: Client, note: KeyName, file: File): Promise<string> {
   const wanted = { bucket: note.bucket, key: note.key.slice(0, note.key.lastIndexOf('/') + 1) + titleOf(file) };
-  const id = JSON.stringify([wanted.bucket, wanted.key]);
+  const id = keyId(wanted);
   const added = (pendingByKey.get(id) ?? Promise.resolve()).then(() => addFile(client, wanted, file));
   pendingByKey.set(
     id,

@@ -3,26 +3,26 @@ import type { KeyName } from '../../../main/contract/index.ts';
 import { apply, changesOf, transform } from '../../../main/shared/merge/changes.ts';
 import { changesBetween, splicesBetween } from '../../../main/shared/merge/difference.ts';
 import { BYTE_ORDER_MARK } from '../../../main/shared/merge/json-source.ts';
+import { SerialQueue } from '../../../main/shared/serial-queue.ts';
 import type { ClosedNote } from './attaching.ts';
 import { toStored, toShown } from '../text/line-endings.ts';
 import type { Client } from '../../client/client.ts';
 import { readKey } from '../../../main/shared/reads.ts';
+import { keyId } from '../../../main/shared/same-key.ts';
 import { asText } from '../../client/sibling.ts';
 import { putWithFallback } from '../../client/writing.ts';
 
 type NoteClient = Pick<Client, 'get' | 'put'>;
 
 /** Insertions are serialized, so that files added together keep their order. */
-let queue: Promise<unknown> = Promise.resolve();
+const insertions = new SerialQueue();
 let before:
   | { readonly note: string; readonly left: string; readonly now: string; readonly put: readonly ClosedNote[] }
   | undefined;
 
 /** Returns false if the note is deleted, binary or in conflict. */
 export function putLate(client: NoteClient, note: KeyName, left: ClosedNote, markdown: string): Promise<boolean> {
-  const put = queue.then(() => putNext(client, note, left, markdown));
-  queue = put.catch(() => undefined);
-  return put;
+  return insertions.run(() => putNext(client, note, left, markdown));
 }
 
 async function putNext(
@@ -31,7 +31,7 @@ async function putNext(
   { text, at }: ClosedNote,
   markdown: string,
 ): Promise<boolean> {
-  const note = JSON.stringify([bucket, key]);
+  const note = keyId({ bucket, key });
   const known = before?.note === note && before.left === text ? before : { now: text, put: [] };
   const place = known.put.reduce((sum, one) => (one.at <= at ? sum + one.text.length : sum), at);
   if (!(await putNow(client, { bucket, key }, { text: known.now, at: place }, markdown))) return false;

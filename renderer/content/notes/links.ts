@@ -6,6 +6,7 @@ import { isExternal, webUrlOf, type WrittenTarget } from '../../../main/shared/l
 import type { App } from '../../context/app.svelte.ts';
 import { notify } from '../../ui/notices.ts';
 import { toSearchQuery } from '../../../main/shared/search-query.ts';
+import { keyId } from '../../../main/shared/same-key.ts';
 import { findTarget } from '../files/find-target.ts';
 import { Pictures } from '../files/picture-store.ts';
 import type { EmbedParts } from './embedded-note.ts';
@@ -74,9 +75,7 @@ export async function notesFor(
     ...names.map((row) => ({ bucket, key: row.key })),
     ...hits,
   ];
-  const found = new Map(
-    all.map((name) => [JSON.stringify([name.bucket, name.key]), { bucket: name.bucket, key: name.key }]),
-  );
-  found.delete(JSON.stringify([bucket, key]));
+  const found = new Map(all.map((name) => [keyId(name), { bucket: name.bucket, key: name.key }]));
+  found.delete(keyId({ bucket, key }));
   return [...found.values()].slice(0, OFFERED_MAX);
 }

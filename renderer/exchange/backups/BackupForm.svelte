@@ -3,8 +3,7 @@
   import { untrack } from 'svelte';
   import type { BackupState } from '../../../main/contract/index.ts';
   import DiskFolderField from '../../context/DiskFolderField.svelte';
-  import Button from '../../ui/Button.svelte';
-  import Dialog from '../../ui/Dialog.svelte';
+  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
   import Field from '../../ui/Field.svelte';
   import type { BackupSettings } from './backup-settings.svelte.ts';
   import { isFullPath } from './backup-text.ts';
@@ -56,9 +55,22 @@
   }
 </script>
 
-<Dialog open title={t('backups')} description={t('offHint')} testid="backup-form" {onClose}>
+<ConfirmDialog
+  title={t('backups')}
+  description={t('offHint')}
+  testid="backup-form"
+  label={t('save')}
+  confirmTestid="backup-save"
+  form={id}
+  busy={settings.request.isBusy}
+  {onClose}
+>
   <form {id} onsubmit={(event) => void submit(event)}>
-    <DiskFolderField label={t('folder')} bind:value={dir} error={isSubmitted ? (errors.dir ?? settings.error) : null} />
+    <DiskFolderField
+      label={t('folder')}
+      bind:value={dir}
+      error={isSubmitted ? (errors.dir ?? settings.request.error) : null}
+    />
     <Field
       label={t('keep')}
       hint={t('keepHint')}
@@ -89,13 +101,7 @@
       <p>{t('earlierStay')}</p>
     {/if}
   </form>
-  {#snippet footer()}
-    <Button onclick={onClose}>{t('cancel')}</Button>
-    <Button type="submit" form={id} variant="primary" busy={settings.isBusy} data-testid="backup-save">
-      {t('save')}
-    </Button>
-  {/snippet}
-</Dialog>
+</ConfirmDialog>
 
 <style>
   form {

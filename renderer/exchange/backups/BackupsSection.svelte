@@ -23,8 +23,8 @@
   let isEditing = $state(false);
   const current = $derived(settings.state);
   const isOn = $derived(typeof current?.dir === 'string');
-  const isRunning = $derived(settings.isBusy || current?.running !== undefined);
-  const error = $derived((isEditing ? null : settings.error) ?? (current?.error && errorText(current.error)));
+  const isRunning = $derived(settings.request.isBusy || current?.running !== undefined);
+  const error = $derived((isEditing ? null : settings.request.error) ?? (current?.error && errorText(current.error)));
   const headline = $derived.by(() => {
     if (!isOn) return t('off');
     if (!current?.last) return t('none');
@@ -41,7 +41,7 @@
 
   function closeForm(): void {
     isEditing = false;
-    settings.error = null;
+    settings.request.clearError();
   }
 
   async function switchOff(): Promise<void> {

@@ -1,6 +1,6 @@
 /** The state of daily backups, and the backups in their folder. */
 import type { Api, BackupState, ListedBackup, Params } from '../../../main/contract/index.ts';
-import { messageOf } from '../../client/client.ts';
+import { action } from '../../client/action.svelte.ts';
 
 /** A long run continues in the member, and `refresh()` follows it. */
 const WAIT_MS = 1_000;
@@ -14,9 +14,10 @@ export class BackupSettings {
   #listedFor = '';
   state = $state.raw<BackupState | null>(null);
   listed = $state.raw<readonly ListedBackup[]>([]);
-  isBusy = $state(false);
-  /** The failure of the last request. */
-  error = $state<string | null>(null);
+  readonly request = action(async (call: () => Promise<BackupState>) => {
+    this.#take(await call());
+    this.#onChange();
+  });
 
   constructor(api: BackupsApi, onChange: () => void) {
     this.#api = api;
@@ -26,38 +27,23 @@ export class BackupSettings {
   /** Keeps the previous state if the member does not answer, which a banner reports. */
   async refresh(): Promise<void> {
     const state = await this.#api.backups({}).catch(() => null);
-    if (state !== null && !this.isBusy) this.#take(state);
+    if (state !== null && !this.request.isBusy) this.#take(state);
   }
 
   /** Resolves with false if the member refused the settings. */
   save(choice: Params<'setBackups'>): Promise<boolean> {
-    return this.#request(async () => {
+    return this.request.run(async () => {
       await this.#api.setBackups(choice);
       return this.#api.runBackup({ waitMs: WAIT_MS });
     });
   }
 
   run(): Promise<boolean> {
-    return this.#request(() => this.#api.runBackup({ waitMs: WAIT_MS }));
+    return this.request.run(() => this.#api.runBackup({ waitMs: WAIT_MS }));
   }
 
   switchOff(): Promise<boolean> {
-    return this.#request(() => this.#api.stopBackups({}));
-  }
-
-  async #request(call: () => Promise<BackupState>): Promise<boolean> {
-    if (this.isBusy) return false;
-    [this.isBusy, this.error] = [true, null];
-    try {
-      this.#take(await call());
-      this.#onChange();
-      return true;
-    } catch (error) {
-      this.error = messageOf(error);
-      return false;
-    } finally {
-      this.isBusy = false;
-    }
+    return this.request.run(() => this.#api.stopBackups({}));
   }
 
   /** Lists the folder only after a change, so that an open page lets the drive sleep. */

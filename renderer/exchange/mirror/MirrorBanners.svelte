@@ -6,13 +6,13 @@
   import Button from '../../ui/Button.svelte';
   import { t } from './messages.ts';
   import { errorText, questionText } from './mirror-text.ts';
-  import { Mirrors } from './mirrors.svelte.ts';
+  import { liveMirrors } from './mirrors.ts';
 
   const app = getApp();
-  const mirrors = new Mirrors(app);
+  const mirrors = liveMirrors(app);
 </script>
 
-{#each mirrors.all ?? [] as mirror (mirror.bucket)}
+{#each mirrors.value ?? [] as mirror (mirror.bucket)}
   {@const { bucket, dir, question, error } = mirror}
   {#if question !== undefined || error !== undefined}
     <Banner tone="warn" testid="mirror-banner">

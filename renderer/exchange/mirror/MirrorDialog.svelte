@@ -2,16 +2,17 @@
   /** Starts a folder's mirror, shows its state, takes the answer to its question, and stops it. */
   import type { MirrorAnswer } from '../../../main/contract/index.ts';
   import { visible } from '../../../main/shared/visible.ts';
-  import { messageOf } from '../../client/client.ts';
+  import { action } from '../../client/action.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import DiskFolderField from '../../context/DiskFolderField.svelte';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import { notify } from '../../ui/notices.ts';
   import { t } from './messages.ts';
   import { errorText, examplesText, questionText } from './mirror-text.ts';
   import MirrorLine from './MirrorLine.svelte';
-  import { Mirrors } from './mirrors.svelte.ts';
+  import { liveMirrors } from './mirrors.ts';
 
   /** The first pass goes on in the member, and the dialog shows its progress. */
   const START_WAIT_MS = 300;
@@ -20,27 +21,21 @@
   const app = getApp();
   const bucket = app.overlays.mirrorBucket;
   const folder = visible(bucket);
-  const mirrors = new Mirrors(app);
-  const mirror = $derived(mirrors.of(bucket));
+  const mirrors = liveMirrors(app);
+  const mirror = $derived(mirrors.value?.find((one) => one.bucket === bucket));
   let dir = $state('');
-  let busy = $state<'start' | 'stop' | MirrorAnswer | null>(null);
-  let error = $state<string | null>(null);
-
-  async function run(action: NonNullable<typeof busy>, call: () => Promise<unknown>): Promise<void> {
-    if (busy !== null) return;
-    [busy, error] = [action, null];
-    await call().catch((thrown: unknown) => (error = messageOf(thrown)));
-    await mirrors.refresh();
-    busy = null;
-  }
+  const change = action((_button: 'start' | 'stop' | MirrorAnswer, call: () => Promise<unknown>) =>
+    call().finally(mirrors.refresh),
+  );
+  const busy = $derived(change.running?.[0]);
 
   function start(event: SubmitEvent): void {
     event.preventDefault();
-    void run('start', () => app.client.startMirror({ bucket, dir: dir.trim(), waitMs: START_WAIT_MS }));
+    void change.run('start', () => app.client.startMirror({ bucket, dir: dir.trim(), waitMs: START_WAIT_MS }));
   }
 
   function answer(given: MirrorAnswer): void {
-    void run(given, () => app.client.answerMirror({ bucket, answer: given }));
+    void change.run(given, () => app.client.answerMirror({ bucket, answer: given }));
   }
 
   async function stop(): Promise<void> {
@@ -50,7 +45,7 @@
   }
 </script>
 
-{#if mirrors.all !== undefined}
+{#if mirrors.value !== null || mirrors.error !== null}
   <Dialog
     open
     title={t('title', { folder })}
@@ -61,7 +56,7 @@
     {#if mirror === undefined}
       <form id="mirror-start" class="rows" onsubmit={start}>
         <p>{t(app.isReader ? 'introReader' : 'intro')}</p>
-        <DiskFolderField label={t('diskFolder')} bind:value={dir} {error} />
+        <DiskFolderField label={t('diskFolder')} bind:value={dir} error={change.error} />
         {#if !app.isReader}
           <p class="quiet">{t('joinHint', { folder })}</p>
         {/if}
@@ -94,7 +89,7 @@
           </ul>
         {/if}
         <p class="quiet">{t('stopHint')}</p>
-        {#if error !== null}<p class="error" role="alert">{error}</p>{/if}
+        <ErrorText error={change.error} />
       </div>
     {/if}
     {#snippet footer()}
@@ -102,7 +97,7 @@
         <Button onclick={() => app.overlays.close()}>{t('cancel')}</Button>
         <Button variant="primary" type="submit" form="mirror-start" busy={busy === 'start'}>{t('start')}</Button>
       {:else}
-        <Button busy={busy === 'stop'} onclick={() => void run('stop', stop)}>{t('stop')}</Button>
+        <Button busy={busy === 'stop'} onclick={() => void change.run('stop', stop)}>{t('stop')}</Button>
         <Button onclick={() => app.overlays.close()}>{t('done')}</Button>
       {/if}
     {/snippet}

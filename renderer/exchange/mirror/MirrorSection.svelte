@@ -4,12 +4,12 @@
   import Button from '../../ui/Button.svelte';
   import { t } from './messages.ts';
   import MirrorLine from './MirrorLine.svelte';
-  import { Mirrors } from './mirrors.svelte.ts';
+  import { liveMirrors } from './mirrors.ts';
 
   let { bucket }: { bucket: string } = $props();
   const app = getApp();
-  const mirrors = new Mirrors(app);
-  const mirror = $derived(mirrors.of(bucket));
+  const mirrors = liveMirrors(app);
+  const mirror = $derived(mirrors.value?.find((one) => one.bucket === bucket));
 </script>
 
 <section aria-labelledby="settings-mirror" data-testid="settings-mirror">

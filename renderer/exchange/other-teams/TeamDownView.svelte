@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The page of a team that is locked or has failed to start. */
   import { visible } from '../../../main/shared/visible.ts';
-  import { messageOf } from '../../client/client.ts';
+  import { action } from '../../client/action.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
@@ -14,19 +14,13 @@
   const team = $derived(teams.current);
   const isLocked = $derived(team?.state === 'locked');
   let passphrase = $state('');
-  let isBusy = $state(false);
-  let error = $state<string | null>(null);
+  const opening = action((id: string) => app.client.openTeam({ team: id, ...(isLocked && { passphrase }) }));
 
   async function open(event: SubmitEvent): Promise<void> {
     event.preventDefault();
-    if (team === undefined || isBusy) return;
-    [isBusy, error] = [true, null];
-    try {
-      await app.client.openTeam({ team: team.id, ...(isLocked && { passphrase }) });
-    } catch (thrown) {
-      error = messageOf(thrown);
-    }
-    [isBusy, passphrase] = [false, ''];
+    if (team === undefined || opening.isBusy) return;
+    await opening.run(team.id);
+    passphrase = '';
   }
 </script>
 
@@ -43,14 +37,14 @@
             type="password"
             required
             bind:value={passphrase}
-            {error}
+            error={opening.error}
             data-testid="team-passphrase"
           />
         {:else}
-          <p role="alert">{error ?? visible(team.error ?? '')}</p>
+          <p role="alert">{opening.error ?? visible(team.error ?? '')}</p>
         {/if}
         <div>
-          <Button variant="primary" type="submit" busy={isBusy} data-testid="open-team">
+          <Button variant="primary" type="submit" busy={opening.isBusy} data-testid="open-team">
             {isLocked ? t('unlock') : t('tryAgain')}
           </Button>
         </div>

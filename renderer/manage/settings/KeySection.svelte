@@ -3,6 +3,7 @@
   import { KeyRound, LockKeyhole, LockOpen } from '@lucide/svelte';
   import Button from '../../ui/Button.svelte';
   import ChoiceCard from '../../ui/ChoiceCard.svelte';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import Field from '../../ui/Field.svelte';
   import { protectionChoices } from './access-text.ts';
   import { getApp } from '../../context/app.svelte.ts';
@@ -32,8 +33,8 @@
     <h2 id="settings-key">{t('keyProtection')}</h2>
     <div class="card">
       <p data-testid="key-state">{t('keyState', { protection: protection.current })}</p>
-      <form {onsubmit} aria-busy={protection.isChanging}>
-        <fieldset disabled={protection.isChanging}>
+      <form {onsubmit} aria-busy={protection.changing.isBusy}>
+        <fieldset disabled={protection.changing.isBusy}>
           <legend class="visually-hidden">{t('protectKeyWith')}</legend>
           {#each choices as { value, label: words, detail, canChoose } (value)}
             {@const Icon = ICONS[value]}
@@ -58,8 +59,8 @@
               type="password"
               label={protection.current === 'passphrase' ? t('newPassphrase') : t('passphrase')}
               bind:value={protection.passphrase}
-              error={protection.error}
-              disabled={protection.isChanging}
+              error={protection.changing.error}
+              disabled={protection.changing.isBusy}
               data-testid="key-passphrase"
             />
             <Field
@@ -67,18 +68,18 @@
               label={t('repeatPassphrase')}
               bind:value={protection.again}
               error={protection.differs ? t('passphrasesDiffer') : null}
-              disabled={protection.isChanging}
+              disabled={protection.changing.isBusy}
               data-testid="key-again"
             />
           </div>
-        {:else if protection.error !== null}
-          <p class="error" role="alert" data-testid="key-error">{protection.error}</p>
+        {:else}
+          <ErrorText error={protection.changing.error} small testid="key-error" />
         {/if}
         {#if hasButton}
           <div class="actions">
             <Button
               type="submit"
-              busy={protection.isChanging}
+              busy={protection.changing.isBusy}
               disabled={!protection.canChange || app.connection !== 'open'}
               data-testid="key-protect"
             >
@@ -148,9 +149,6 @@
   p {
     color: var(--text-muted);
     font-size: var(--size-s);
-  }
-  .error {
-    color: var(--danger);
   }
   section > p {
     padding-top: var(--space-2);

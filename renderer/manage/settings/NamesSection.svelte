@@ -2,6 +2,7 @@
   /** Edits the names of this device and its user. */
   import { untrack } from 'svelte';
   import Button from '../../ui/Button.svelte';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import Field from '../../ui/Field.svelte';
   import { writerAt, writerText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
@@ -34,7 +35,7 @@
 
 <section aria-labelledby="settings-names" data-testid="settings-names">
   <h2 id="settings-names">{t('names')}</h2>
-  <form {onsubmit} aria-busy={names.busy}>
+  <form {onsubmit} aria-busy={names.request.isBusy}>
     <div class="fields">
       <Field
         label={t('personName')}
@@ -55,13 +56,11 @@
         data-testid="own-name"
       />
     </div>
-    {#if names.error !== null && names.personError === null && names.nameError === null}<p
-        class="error"
-        role="alert"
-        data-testid="own-names-error"
-      >
-        {names.error}
-      </p>{/if}
+    {#if names.personError === null && names.nameError === null}<ErrorText
+        error={names.request.error}
+        small
+        testid="own-names-error"
+      />{/if}
     <div class="foot">
       <p data-testid="own-names-shown">
         {#if shown !== ''}<Message parts={t.rich('shownAs', { name: shown })} />{/if}
@@ -69,7 +68,7 @@
       <Button
         type="submit"
         variant="primary"
-        busy={names.busy && names.isChanged}
+        busy={names.request.isBusy && names.isChanged}
         disabled={!names.isChanged}
         data-testid="save-own-names"
       >
@@ -112,9 +111,5 @@
   .foot :global(strong) {
     color: var(--text);
     font-weight: var(--weight-medium);
-  }
-  .error {
-    color: var(--danger);
-    font-size: var(--size-s);
   }
 </style>

@@ -3,6 +3,7 @@
   import { untrack } from 'svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import Field from '../../ui/Field.svelte';
   import Message from '../../ui/Message.svelte';
   import { notify } from '../../ui/notices.ts';
@@ -50,7 +51,7 @@
       <p class="hint" id="relay-hint">
         {others[0] === undefined || form.info?.enabled ? t('relayHint') : t('relayElsewhere', { name: others[0].name })}
       </p>
-      {#if form.switchError !== null}<p class="error" role="alert">{form.switchError}</p>{/if}
+      <ErrorText error={form.switchError} small />
     </div>
     {#if form.info?.enabled}
       {@const { port, localHosts, announced, circuits } = form.info}
@@ -121,10 +122,6 @@
   }
   .state {
     color: var(--text-muted);
-    font-size: var(--size-s);
-  }
-  .error {
-    color: var(--danger);
     font-size: var(--size-s);
   }
 </style>

@@ -1,8 +1,8 @@
 /** The form that sets the protection of this device's key: none, the keychain, or a passphrase entered twice. */
 import type { KeyChoice } from '../../../main/contract/index.ts';
+import { action } from '../../client/action.svelte.ts';
 import type { Protection } from './access-text.ts';
 import type { App } from '../../context/app.svelte.ts';
-import { messageOf } from '../../client/client.ts';
 import { t } from './messages.ts';
 
 export type KeyProtectionPorts = Pick<App, 'status' | 'refreshTeam'> & {
@@ -15,8 +15,15 @@ export class KeyProtection {
   #chosen = $state<Protection | null>(null);
   passphrase = $state('');
   again = $state('');
-  isChanging = $state(false);
-  error = $state<string | null>(null);
+  readonly changing = action(async (choice: Protection) => {
+    this.confirmation = '';
+    await this.#ports.client.protectKey(this.#call(choice));
+    this.passphrase = '';
+    this.again = '';
+    await this.#ports.refreshTeam();
+    this.#chosen = null;
+    this.confirmation = t('protectionChanged', { protection: choice });
+  });
   /** The confirmation of the last change. */
   confirmation = $state('');
 
@@ -25,7 +32,7 @@ export class KeyProtection {
   readonly differs = $derived(this.again !== '' && this.again !== this.passphrase);
   readonly canChange = $derived.by(
     () =>
-      !this.isChanging &&
+      !this.changing.isBusy &&
       (this.choice === 'passphrase'
         ? this.passphrase !== '' && this.again === this.passphrase
         : this.choice !== this.current),
@@ -37,29 +44,13 @@ export class KeyProtection {
 
   choose(protection: Protection): void {
     this.#chosen = protection;
-    this.error = null;
+    this.changing.clearError();
     this.confirmation = '';
   }
 
   /** Applies the choice. The passphrase fields are cleared on success and kept on failure. */
   async change(): Promise<void> {
-    const { choice } = this;
-    if (!this.canChange) return;
-    this.isChanging = true;
-    this.error = null;
-    this.confirmation = '';
-    try {
-      await this.#ports.client.protectKey(this.#call(choice));
-      this.passphrase = '';
-      this.again = '';
-      await this.#ports.refreshTeam();
-      this.#chosen = null;
-      this.confirmation = t('protectionChanged', { protection: choice });
-    } catch (error) {
-      this.error = messageOf(error);
-    } finally {
-      this.isChanging = false;
-    }
+    if (this.canChange) await this.changing.run(this.choice);
   }
 
   #call(choice: Protection): KeyChoice {

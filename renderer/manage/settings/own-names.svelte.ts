@@ -1,6 +1,7 @@
 /** The form for the names of this device and its user. */
 import type { Params } from '../../../main/contract/index.ts';
-import { messageOf, type Client } from '../../client/client.ts';
+import { action } from '../../client/action.svelte.ts';
+import type { Client } from '../../client/client.ts';
 import { errorOfField } from '../../client/field-error.ts';
 
 export interface OwnNamesInit {
@@ -12,11 +13,16 @@ export class OwnNames {
   readonly #init: OwnNamesInit;
   name = $state('');
   person = $state('');
-  busy = $state(false);
-  #failure = $state.raw<unknown>(null);
-  readonly error = $derived(this.#failure === null ? null : messageOf(this.#failure));
-  readonly personError = $derived(errorOfField(this.#failure, 'person'));
-  readonly nameError = $derived(errorOfField(this.#failure, 'name'));
+  readonly request = action(async (change: Params<'rename'>) => {
+    const { name, person } = await this.#init.client.rename(change);
+    const isTyping = Object.keys(change).length === 0 && this.isChanged;
+    this.#known = { name, person: person ?? '' };
+    if (isTyping) return;
+    this.name = name;
+    this.person = person ?? '';
+  });
+  readonly personError = $derived(errorOfField(this.request.failure, 'person'));
+  readonly nameError = $derived(errorOfField(this.request.failure, 'name'));
   /** The saved names, without `visible()` applied. `null` until loaded. */
   #known = $state.raw<{ readonly name: string; readonly person: string } | null>(null);
 
@@ -37,28 +43,10 @@ export class OwnNames {
 
   /** Loads the saved names without overwriting what the user is typing. */
   async read(): Promise<void> {
-    await this.#attempt({});
+    await this.request.run({});
   }
 
   async save(): Promise<void> {
-    if (!this.isChanged || this.busy) return;
-    if (await this.#attempt(this.#change)) this.#init.onSaved();
-  }
-
-  async #attempt(change: Params<'rename'>): Promise<boolean> {
-    this.busy = true;
-    try {
-      const { name, person } = await this.#init.client.rename(change);
-      const isTyping = Object.keys(change).length === 0 && this.isChanged;
-      this.#known = { name, person: person ?? '' };
-      if (!isTyping) [this.name, this.person] = [name, person ?? ''];
-      this.#failure = null;
-      return true;
-    } catch (error) {
-      this.#failure = error;
-      return false;
-    } finally {
-      this.busy = false;
-    }
+    if (this.isChanged && (await this.request.run(this.#change))) this.#init.onSaved();
   }
 }

@@ -1,7 +1,6 @@
 <script lang="ts">
-  import Button from '../../ui/Button.svelte';
-  import Dialog from '../../ui/Dialog.svelte';
   import { writerAt, writerText } from '../../client/writer.ts';
+  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
   import type { Departure } from './departure.svelte.ts';
   import { t } from './messages.ts';
 
@@ -27,33 +26,20 @@
 </script>
 
 {#if departure.asked !== null}
-  <Dialog
-    open
+  <ConfirmDialog
     title={words.title}
     description={words.text}
     testid="departure-dialog"
+    label={words.action}
+    variant="danger"
+    confirmTestid="confirm-departure"
+    busy={departure.confirmation.isBusy}
+    error={departure.confirmation.error}
+    onConfirm={() => departure.confirmation.run()}
     onClose={() => departure.cancel()}
   >
     {#if hasKept && departure.asked.kind === 'leave'}<p data-testid="leave-kept">
         <strong>{t('leaveKept')}</strong>
       </p>{/if}
-    {#if departure.error !== null}<p class="error" role="alert">{departure.error}</p>{/if}
-    {#snippet footer()}
-      <Button onclick={() => departure.cancel()}>{t('cancel')}</Button>
-      <Button
-        variant="danger"
-        busy={departure.busy}
-        data-testid="confirm-departure"
-        onclick={() => void departure.confirm()}
-      >
-        {words.action}
-      </Button>
-    {/snippet}
-  </Dialog>
+  </ConfirmDialog>
 {/if}
-
-<style>
-  .error {
-    color: var(--danger);
-  }
-</style>

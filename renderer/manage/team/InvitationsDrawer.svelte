@@ -1,22 +1,26 @@
 <script lang="ts">
   /** Lists this device's open and used invitations. */
   import { MailX } from '@lucide/svelte';
-  import { onDestroy } from 'svelte';
+  import { itemAction } from '../../client/action.svelte.ts';
+  import { liveQuery } from '../../client/live-query.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Drawer from '../../ui/Drawer.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import Spinner from '../../ui/Spinner.svelte';
   import { getApp } from '../../context/app.svelte.ts';
-  import { Invitations } from './invitation.svelte.ts';
   import { notify } from '../../ui/notices.ts';
   import InvitationItem from './InvitationItem.svelte';
   import { t } from './messages.ts';
 
   const app = getApp();
-  const invitations = new Invitations({ client: app.client, onWithdrawn: () => notify('success', t('withdrawn')) });
-  void invitations.refresh();
-  onDestroy(app.onEvent(({ type }) => void (type === 'members' && invitations.refresh())));
-  onDestroy(app.onReconnect(() => void invitations.refresh()));
+  const invitations = liveQuery(app, () => app.client.invites({}), { when: ({ type }) => type === 'members' });
+  const withdrawal = itemAction(invitations);
+
+  async function withdraw(inviteId: string): Promise<void> {
+    if (await withdrawal.run(inviteId, () => app.client.withdrawInvite({ inviteId })))
+      notify('success', t('withdrawn'));
+  }
 </script>
 
 <Drawer
@@ -26,10 +30,10 @@
   onClose={() => app.overlays.close()}
 >
   <div class="body">
-    {#if invitations.error !== null}<p class="error" role="alert">{invitations.error}</p>{/if}
-    {#if invitations.all === null}
+    <ErrorText error={withdrawal.error ?? invitations.error} />
+    {#if invitations.value === null}
       {#if invitations.error === null}<p class="quiet"><Spinner /> {t('invitationsLoading')}</p>{/if}
-    {:else if invitations.all.length === 0}
+    {:else if invitations.value.length === 0}
       <EmptyState title={t('noInvitations')} text={t('noInvitationsText')}>
         {#snippet icon()}<MailX />{/snippet}
         {#snippet action()}<Button
@@ -42,12 +46,12 @@
       </EmptyState>
     {:else}
       <ul aria-label={t('invitations')}>
-        {#each invitations.all as invite (invite.inviteId)}
+        {#each invitations.value as invite (invite.inviteId)}
           <InvitationItem
             {invite}
             member={app.members.find(({ memberId }) => memberId === invite.used?.by) ?? null}
-            busy={invitations.busy === invite.inviteId}
-            onWithdraw={() => void invitations.withdraw(invite.inviteId)}
+            busy={withdrawal.running?.[0] === invite.inviteId}
+            onWithdraw={() => void withdraw(invite.inviteId)}
           />
         {/each}
       </ul>
@@ -71,8 +75,7 @@
     align-items: center;
     color: var(--text-muted);
   }
-  .error {
+  .body > :global([role='alert']) {
     padding-bottom: var(--space-3);
-    color: var(--danger);
   }
 </style>

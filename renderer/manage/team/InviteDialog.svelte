@@ -3,6 +3,7 @@
   import { onDestroy } from 'svelte';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import MemberWords from '../../ui/MemberWords.svelte';
   import Spinner from '../../ui/Spinner.svelte';
   import { getApp } from '../../context/app.svelte.ts';
@@ -85,7 +86,7 @@
   {:else if invitation.error === null && grant.isPossible}
     <p class="fine"><Spinner /> {t('creatingInvite')}</p>
   {/if}
-  {#if invitation.error !== null}<p class="error" role="alert">{invitation.error}</p>{/if}
+  <ErrorText error={invitation.error} />
   {#if invitation.used !== null}
     <div class="again">
       <Button data-testid="invite-another" onclick={() => void invitation.replace(access)}>{t('inviteAnother')}</Button>
@@ -140,9 +141,6 @@
   .again {
     display: flex;
     justify-content: flex-end;
-  }
-  .error {
-    color: var(--danger);
   }
   @media (max-width: 37.4375rem) {
     .picture {

@@ -1,7 +1,9 @@
 <script lang="ts">
   /** Reads an invitation from an image of its QR code, chosen as a file or pasted anywhere on the page. */
   import { QrCode } from '@lucide/svelte';
+  import { action } from '../../client/action.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -10,33 +12,25 @@
   }
   let { onText, disabled }: Props = $props();
 
-  let busy = $state(false);
-  let error = $state<string | null>(null);
   let input = $state<HTMLInputElement>();
+  const reading = action(async (file: File) => {
+    const { readPicture } = await import('../../ui/qr/read-picture.ts');
+    onText(await readPicture(file));
+  });
 
-  async function read(file: File | undefined): Promise<void> {
-    if (file === undefined || disabled || busy) return;
-    busy = true;
-    error = null;
-    try {
-      const { readPicture } = await import('../../ui/qr/read-picture.ts');
-      onText(await readPicture(file));
-    } catch (thrown) {
-      error = thrown instanceof Error ? thrown.message : String(thrown);
-    } finally {
-      busy = false;
-    }
+  function read(file: File | undefined): void {
+    if (file !== undefined && !disabled) void reading.run(file);
   }
 
   function onpaste(event: ClipboardEvent): void {
     const file = [...(event.clipboardData?.files ?? [])].find(({ type }) => type.startsWith('image/'));
     if (file === undefined) return;
     event.preventDefault();
-    void read(file);
+    read(file);
   }
 
   function onchange({ currentTarget }: Event & { readonly currentTarget: HTMLInputElement }): void {
-    void read(currentTarget.files?.[0]);
+    read(currentTarget.files?.[0]);
     // Reset the input, so that choosing the same file again fires `change`.
     currentTarget.value = '';
   }
@@ -54,12 +48,12 @@
     data-testid="invite-picture-file"
     {onchange}
   />
-  <Button variant="ghost" {disabled} {busy} data-testid="invite-picture" onclick={() => input?.click()}>
+  <Button variant="ghost" {disabled} busy={reading.isBusy} data-testid="invite-picture" onclick={() => input?.click()}>
     <QrCode aria-hidden="true" />{t('fromPicture')}
   </Button>
   <span class="hint">{t('orPaste')}</span>
 </div>
-{#if error !== null}<p class="error" role="alert" data-testid="invite-picture-error">{error}</p>{/if}
+<ErrorText error={reading.error} small testid="invite-picture-error" />
 
 <style>
   .picture {
@@ -73,10 +67,6 @@
   }
   .hint {
     color: var(--text-muted);
-    font-size: var(--size-s);
-  }
-  .error {
-    color: var(--danger);
     font-size: var(--size-s);
   }
 </style>

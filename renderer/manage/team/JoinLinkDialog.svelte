@@ -1,11 +1,12 @@
 <script lang="ts">
   /** Asks before using a `ringleaf://join/…` link, since any web page can contain one. */
   import { untrack } from 'svelte';
+  import { action } from '../../client/action.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import { getApp } from '../../context/app.svelte.ts';
-  import { messageOf } from '../../client/client.ts';
   import { teamsOf } from '../../exchange/other-teams/teams.svelte.ts';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import { Welcome } from './welcome.svelte.ts';
   import InviteSaying from './InvitePreview.svelte';
   import PersonField from './PersonField.svelte';
@@ -23,20 +24,13 @@
   /** Another team of this device that the link leads to. */
   const other = $derived(app.copyTargets.find(({ teamId }) => teamId === welcome.reading.facts?.teamId));
   const isOwn = $derived(other !== undefined || (team !== null && welcome.reading.facts?.teamId === team.teamId));
-  let isAdding = $state(false);
-  let addError = $state<string | null>(null);
+  const joinFurther = action(() => teams.add({ invite: welcome.invite }));
   const close = (): void => app.router.dropInvite();
   welcome.choose('join');
   welcome.onDone = close;
 
   welcome.invite = `ringleaf://join/${untrack(() => invite)}`;
   welcome.readInvite();
-
-  async function joinFurther(): Promise<void> {
-    [isAdding, addError] = [true, null];
-    await teams.add({ invite: welcome.invite }).catch((error: unknown) => (addError = messageOf(error)));
-    isAdding = false;
-  }
 </script>
 
 <Dialog
@@ -56,14 +50,14 @@
     <p class="code">{invite.length > 48 ? `${invite.slice(0, 47)}…` : invite}</p>
   {/if}
   {#if team === null && welcome.reading.error === null}<PersonField {welcome} />{/if}
-  {#if welcome.reading.error !== null}<p class="error" role="alert">{welcome.reading.error}</p>{/if}
-  {#if welcome.error !== null}<p class="error" role="alert">{welcome.error}</p>{/if}
-  {#if addError !== null}<p class="error" role="alert">{addError}</p>{/if}
-  <p role="status">{welcome.busy || isAdding ? t('reachingInviter') : ''}</p>
+  <ErrorText error={welcome.reading.error} small />
+  <ErrorText error={welcome.error} small />
+  <ErrorText error={joinFurther.error} small />
+  <p role="status">{welcome.submission.isBusy || joinFurther.isBusy ? t('reachingInviter') : ''}</p>
   {#snippet footer()}
     {#if team === null}<Button
         variant="primary"
-        busy={welcome.busy}
+        busy={welcome.submission.isBusy}
         data-testid="join-link-submit"
         disabled={welcome.reading.error !== null}
         onclick={() => void welcome.submit()}
@@ -75,10 +69,10 @@
     {:else if !isOwn}
       <Button
         variant="primary"
-        busy={isAdding}
+        busy={joinFurther.isBusy}
         disabled={welcome.reading.facts === null}
         data-testid="join-link-further"
-        onclick={() => void joinFurther()}
+        onclick={() => void joinFurther.run()}
       >
         {t('joinFurther')}
       </Button>
@@ -93,9 +87,5 @@
     font-family: var(--font-mono);
     font-size: var(--size-xs);
     overflow-wrap: anywhere;
-  }
-  .error {
-    color: var(--danger);
-    font-size: var(--size-s);
   }
 </style>

@@ -2,6 +2,7 @@
   /** Lists nearby teams that currently accept join requests. */
   import { Radar, TriangleAlert } from '@lucide/svelte';
   import Button from '../../ui/Button.svelte';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import type { Neighbours } from './neighbours.svelte.ts';
   import type { Welcome } from './welcome.svelte.ts';
   import PersonField from './PersonField.svelte';
@@ -43,7 +44,7 @@
           </span>
           <Button
             variant="primary"
-            disabled={welcome.busy}
+            disabled={welcome.submission.isBusy}
             data-testid="ask-neighbour"
             onclick={() => void neighbours.ask(neighbour, welcome.who)}
           >
@@ -53,7 +54,7 @@
       {/each}
     </ul>
   {/if}
-  {#if neighbours.error !== null}<p class="error" role="alert">{neighbours.error}</p>{/if}
+  <ErrorText error={neighbours.error} small />
 </section>
 
 <style>
@@ -99,10 +100,6 @@
     gap: var(--space-1);
     align-items: center;
     color: var(--warn);
-    font-size: var(--size-s);
-  }
-  .error {
-    color: var(--danger);
     font-size: var(--size-s);
   }
 </style>

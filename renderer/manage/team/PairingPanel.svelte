@@ -2,6 +2,7 @@
   /** Lets a nearby computer ask to join, and shows the verification words. */
   import { DoorOpen } from '@lucide/svelte';
   import Button from '../../ui/Button.svelte';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import MemberWords from '../../ui/MemberWords.svelte';
   import { writerAt, writerParts } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
@@ -44,9 +45,7 @@
       <h2>{t('pairingClosed')}</h2>
       <p>{t('pairingClosedText')}</p>
     {/if}
-    {#if pairingHost.error !== null}<p class="error" role="alert" data-testid="let-in-error">
-        {pairingHost.error}
-      </p>{/if}
+    <ErrorText error={pairingHost.change.error} small testid="let-in-error" />
   </div>
   {#if asking !== null}
     <div class="words"><MemberWords words={asking.words} large testid="let-in-words" /></div>
@@ -55,21 +54,23 @@
   {/if}
   <div class="actions">
     {#if asking !== null}
-      <Button data-testid="let-in-no" disabled={pairingHost.busy} onclick={() => void answer(false)}>{t('no')}</Button>
+      <Button data-testid="let-in-no" disabled={pairingHost.change.isBusy} onclick={() => void answer(false)}>
+        {t('no')}
+      </Button>
       <Button
         variant="primary"
         data-testid="let-in-yes"
-        disabled={pairingHost.busy || !grant.isPossible}
+        disabled={pairingHost.change.isBusy || !grant.isPossible}
         onclick={() => void answer(true)}
       >
         {t('sameWordsAdmit')}
       </Button>
     {:else if pairingHost.info.openUntil !== null}
-      <Button data-testid="let-in-stop" disabled={pairingHost.busy} onclick={() => void pairingHost.close()}>
+      <Button data-testid="let-in-stop" disabled={pairingHost.change.isBusy} onclick={() => void pairingHost.close()}>
         {t('stop')}
       </Button>
     {:else}
-      <Button data-testid="let-in-open" busy={pairingHost.busy} onclick={() => void pairingHost.open()}>
+      <Button data-testid="let-in-open" busy={pairingHost.change.isBusy} onclick={() => void pairingHost.open()}>
         {t('letSomebodyIn')}
       </Button>
     {/if}
@@ -108,9 +109,6 @@
     color: var(--text-muted);
     font-size: var(--size-s);
     text-wrap: pretty;
-  }
-  .error {
-    color: var(--danger);
   }
   .words {
     grid-column: 1 / -1;

@@ -18,7 +18,7 @@
   placeholder={t('personNameExample')}
   hint={t('personNameHint')}
   error={welcome.personError}
-  disabled={welcome.busy}
+  disabled={welcome.submission.isBusy}
   data-testid="welcome-person"
   {@attach (field: HTMLInputElement) => {
     if (isNext) field.focus();

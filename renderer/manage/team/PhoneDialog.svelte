@@ -1,41 +1,55 @@
 <script lang="ts">
   import { Check, TriangleAlert } from '@lucide/svelte';
+  import type { NewPhone, Phones } from '../../../main/contract/index.ts';
+  import { action } from '../../client/action.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import Field from '../../ui/Field.svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { PhoneAdding, type PhoneList } from './phones.svelte.ts';
   import Later from '../../ui/Lazy.svelte';
   import Message from '../../ui/Message.svelte';
   import TimeMessage from './TimeMessage.svelte';
   import { t } from './messages.ts';
 
   interface Props {
-    list: PhoneList;
+    list: Phones | null;
     onClose: () => void;
   }
   let { list, onClose }: Props = $props();
 
   const app = getApp();
   const person = app.status?.person ?? null;
-  const adding = new PhoneAdding(app.client, person === null ? t('phone') : t('personsPhone', { person }));
-  const hosts = $derived(list.all?.hosts ?? []);
-  const came = $derived(adding.connectedPhone(list.all));
-  const step = $derived(adding.made === null ? 'name' : came === undefined ? 'code' : 'done');
+  let name = $state(person === null ? t('phone') : t('personsPhone', { person }));
+  /** The address that the phone will connect to. An empty string selects the most likely one. */
+  let host = $state('');
+  let readOnly = $state(false);
+  let made = $state.raw<NewPhone | null>(null);
+  const adding = action(async () => {
+    made = await app.client.addPhone({
+      name: name.trim(),
+      ...(host !== '' && { host }),
+      ...(readOnly && { readOnly }),
+    });
+  });
+  const hosts = $derived(list?.hosts ?? []);
+  /** The phone that scanned the displayed code. */
+  const came = $derived(list?.phones.find(({ phoneId, seenAt }) => phoneId === made?.phoneId && seenAt !== null));
+  const step = $derived(made === null ? 'name' : came === undefined ? 'code' : 'done');
   const qrCode = () => import('../../ui/qr/QrCode.svelte');
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
-    void adding.open();
+    if (name.trim() !== '') void adding.run();
   }
 </script>
 
 <Dialog open title={t('phoneTitle')} {step} testid="phone-dialog" {onClose}>
-  {#if adding.made === null}
+  {#if made === null}
     <form onsubmit={submit}>
       <p>
-        {t(app.isReader || adding.readOnly ? 'phoneTextReadOnly' : 'phoneText')}
+        {t(app.isReader || readOnly ? 'phoneTextReadOnly' : 'phoneText')}
       </p>
       <p class="open-air" data-testid="phone-warning">
         <TriangleAlert size={16} aria-hidden="true" />
@@ -43,27 +57,27 @@
           <Message parts={t.rich('phoneWarning')} />
         </span>
       </p>
-      <Field label={t('phoneName')} bind:value={adding.name} data-testid="phone-name" />
+      <Field label={t('phoneName')} bind:value={name} data-testid="phone-name" />
       {#if !app.isReader}<label class="check">
-          <input type="checkbox" bind:checked={adding.readOnly} data-testid="phone-read-only" />{t('phoneReadOnly')}
+          <input type="checkbox" bind:checked={readOnly} data-testid="phone-read-only" />{t('phoneReadOnly')}
         </label>{/if}
       {#if hosts.length > 1}
         <label>
           {t('phoneHost')}
-          <select bind:value={adding.host} data-testid="phone-host">
+          <select bind:value={host} data-testid="phone-host">
             {#each hosts as host, index (host)}<option value={index === 0 ? '' : host}>
                 {index === 0 ? t('likelyHost', { host }) : host}
               </option>{/each}
           </select>
         </label>
       {/if}
-      {#if adding.error !== null}<p class="error" role="alert">{adding.error}</p>{/if}
+      <ErrorText error={adding.error} />
       <div class="end">
         <Button
           type="submit"
           variant="primary"
-          busy={adding.busy}
-          disabled={adding.name.trim() === ''}
+          busy={adding.isBusy}
+          disabled={name.trim() === ''}
           data-testid="show-phone-code"
         >
           {t('showCode')}
@@ -76,18 +90,18 @@
     </p>
     <div class="code">
       <Later load={qrCode}>
-        {#snippet children(QrCode)}<QrCode text={adding.made?.url ?? ''} label={t('phoneQrCode')} />{/snippet}
+        {#snippet children(QrCode)}<QrCode text={made?.url ?? ''} label={t('phoneQrCode')} />{/snippet}
       </Later>
     </div>
     <input
       readonly
-      value={adding.made.url}
+      value={made.url}
       aria-label={t('phoneAddress')}
       data-testid="phone-address"
       onfocus={(event) => event.currentTarget.select()}
     />
     <p class="fine" role="status">
-      <TimeMessage parts={t.rich('phoneCodeExpiry')} at={adding.made.expiresAt} />
+      <TimeMessage parts={t.rich('phoneCodeExpiry')} at={made.expiresAt} />
     </p>
   {:else}
     <p class="came" role="status" data-testid="phone-came">
@@ -156,9 +170,6 @@
   .end {
     display: flex;
     justify-content: flex-end;
-  }
-  .error {
-    color: var(--danger);
   }
 
   .check {

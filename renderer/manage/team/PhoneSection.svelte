@@ -1,23 +1,22 @@
 <script lang="ts">
   /** Lists the connected phones. Each has its own key, which can be revoked. */
   import { Smartphone } from '@lucide/svelte';
-  import { onDestroy } from 'svelte';
+  import { itemAction } from '../../client/action.svelte.ts';
+  import { liveQuery } from '../../client/live-query.svelte.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { PhoneList } from './phones.svelte.ts';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import PhoneDialog from './PhoneDialog.svelte';
   import TimeMessage from './TimeMessage.svelte';
   import { t } from './messages.ts';
 
   const app = getApp();
-  const list = new PhoneList(app.client);
-  void list.refresh();
-  onDestroy(app.onEvent(({ type }) => void (type === 'phones' && list.refresh())));
-  onDestroy(app.onReconnect(() => void list.refresh()));
+  const list = liveQuery(app, () => app.client.phones({}), { when: ({ type }) => type === 'phones' });
+  const change = itemAction(list);
   let isAdding = $state(false);
-  const phones = $derived(list.all?.phones ?? []);
+  const phones = $derived(list.value?.phones ?? []);
 
   $effect(() =>
     app.actions.offer([{ id: 'use-phone', label: t('usePhone'), detail: t('team'), run: () => (isAdding = true) }]),
@@ -36,11 +35,12 @@
       <Smartphone aria-hidden="true" />{t('usePhone')}
     </Button>
   </header>
-  {#if list.all?.trouble}<p class="trouble" role="status">{list.all.trouble}</p>{/if}
-  {#if list.error !== null}<p class="error" role="alert">{list.error}</p>{/if}
+  {#if list.value?.trouble}<p class="trouble" role="status">{list.value.trouble}</p>{/if}
+  <ErrorText error={change.error ?? list.error} />
   {#if phones.length > 0}
     <ul aria-label={t('phones')}>
       {#each phones as phone (phone.phoneId)}
+        {@const { phoneId } = phone}
         <li data-testid="phone">
           <strong>{visible(phone.name)}</strong>
           <span class="seen">
@@ -51,17 +51,20 @@
           {#if !app.isReader}<label>
               <input
                 type="checkbox"
-                bind:checked={() => phone.readOnly, (readOnly) => void list.setReadOnly(phone, readOnly)}
+                bind:checked={
+                  () => phone.readOnly,
+                  (readOnly) => void change.run(phoneId, () => app.client.changePhone({ phoneId, readOnly }))
+                }
                 aria-label={t('phoneReadOnlyOf', { name: visible(phone.name) })}
                 data-testid="set-phone-read-only"
               />{t('phoneReadOnly')}
             </label>{/if}
           <Button
             variant="ghost"
-            busy={list.busy === phone.phoneId}
+            busy={change.running?.[0] === phoneId}
             data-testid="take-phone-back"
             aria-label={t('revokePhone', { name: visible(phone.name) })}
-            onclick={() => void list.revoke(phone)}
+            onclick={() => void change.run(phoneId, () => app.client.removePhone({ phoneId }))}
           >
             {t('revokePhoneButton')}
           </Button>
@@ -70,7 +73,7 @@
     </ul>
   {/if}
 </section>
-{#if isAdding}<PhoneDialog {list} onClose={() => (isAdding = false)} />{/if}
+{#if isAdding}<PhoneDialog list={list.value} onClose={() => (isAdding = false)} />{/if}
 
 <style>
   section {
@@ -94,9 +97,6 @@
   }
   .trouble {
     color: var(--warn);
-  }
-  .error {
-    color: var(--danger);
   }
   ul {
     margin-top: var(--space-3);

@@ -1,14 +1,13 @@
 <script lang="ts">
   import type { MemberInfo } from '../../../main/contract/index.ts';
   import { Fingerprint, LogOut, MailOpen, Stethoscope, UserPlus } from '@lucide/svelte';
-  import { onDestroy, untrack } from 'svelte';
+  import { liveQuery } from '../../client/live-query.svelte.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import AccessSection from '../../status/access/AccessSection.svelte';
   import { Departure } from './departure.svelte.ts';
-  import { Invitations } from './invitation.svelte.ts';
   import { notify } from '../../ui/notices.ts';
   import { isForScreen } from '../../context/shortcuts.ts';
   import DepartureDialog from './DepartureDialog.svelte';
@@ -31,12 +30,12 @@
   const alive = $derived(members.filter((member) => member.liveness === 'alive').length);
 
   /** Used for the count of open invitations. */
-  const invitations = new Invitations({ client: app.client, onWithdrawn: () => undefined });
-  onDestroy(app.onEvent(({ type }) => void (type === 'members' && canAdmit && invitations.refresh())));
-  onDestroy(app.onReconnect(() => void (canAdmit && invitations.refresh())));
+  const invitations = liveQuery(app, async () => (canAdmit ? await app.client.invites({}) : []), {
+    when: ({ type }) => type === 'members',
+  });
   /** Refresh when an overlay closes, because it may have created or withdrawn an invitation. */
-  $effect(() => void (app.overlays.open === null && canAdmit && untrack(() => void invitations.refresh())));
-  const open = $derived(invitations.all?.filter(({ used }) => used === null).length ?? 0);
+  $effect(() => void (app.overlays.open === null && canAdmit && invitations.refresh()));
+  const open = $derived(invitations.value?.filter(({ used }) => used === null).length ?? 0);
 
   function onkeydown(event: KeyboardEvent): void {
     if (!isForScreen(app, event)) return;

@@ -36,7 +36,7 @@
   }
 </script>
 
-<form {onsubmit} aria-busy={welcome.busy}>
+<form {onsubmit} aria-busy={welcome.submission.isBusy}>
   {#if joining}
     <Field
       label={t('inviteField')}
@@ -44,10 +44,10 @@
       placeholder={LINK_EXAMPLE}
       hint={t('inviteFieldHint')}
       error={welcome.error ?? welcome.reading.error}
-      disabled={welcome.busy}
+      disabled={welcome.submission.isBusy}
       data-testid="invite-input"
     />
-    <InvitePictureField onText={(text) => (welcome.invite = text)} disabled={welcome.busy} />
+    <InvitePictureField onText={(text) => (welcome.invite = text)} disabled={welcome.submission.isBusy} />
     {#if asksBelow}<PersonField {welcome} />{/if}
     {#if welcome.reading.facts !== null}<InviteSaying facts={welcome.reading.facts} />{/if}
   {:else}
@@ -56,17 +56,23 @@
       bind:value={welcome.name}
       placeholder={t('teamNameExample')}
       error={welcome.error}
-      disabled={welcome.busy}
+      disabled={welcome.submission.isBusy}
       data-testid="team-name"
       {@attach begin}
     />
     {#if asksBelow}<PersonField {welcome} />{/if}
   {/if}
-  <Button variant="primary" type="submit" busy={welcome.busy} disabled={!welcome.ready} data-testid="welcome-submit">
+  <Button
+    variant="primary"
+    type="submit"
+    busy={welcome.submission.isBusy}
+    disabled={!welcome.ready}
+    data-testid="welcome-submit"
+  >
     {joining ? t('submitJoin') : t('submitCreate')}
   </Button>
   <p class="progress" role="status" data-testid="welcome-progress">
-    {#if welcome.busy}
+    {#if welcome.submission.isBusy}
       {joining ? t('reachingInviter') : t('creating')}
     {/if}
   </p>

@@ -69,7 +69,7 @@
             value={way.mode}
             checked={welcome.mode === way.mode}
             onchange={() => welcome.choose(way.mode)}
-            disabled={welcome.busy}
+            disabled={welcome.submission.isBusy}
             data-testid={`welcome-${way.mode}`}
           />
           <way.icon size={18} aria-hidden="true" />

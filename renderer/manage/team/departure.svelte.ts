@@ -1,7 +1,8 @@
 /** Confirms and performs leaving the team or removing a member. */
 import type { MemberInfo } from '../../../main/contract/index.ts';
+import { action } from '../../client/action.svelte.ts';
 import type { App } from '../../context/app.svelte.ts';
-import { isCode, messageOf } from '../../client/client.ts';
+import { isCode } from '../../client/client.ts';
 import { t } from './messages.ts';
 
 /** How long the dialog waits. Leaving then continues in the background. */
@@ -20,8 +21,12 @@ export class Departure {
   readonly #app: DeparturePorts;
   readonly #announce: Announce;
   asked = $state.raw<Departing | null>(null);
-  busy = $state(false);
-  error = $state<string | null>(null);
+  readonly confirmation = action(async () => {
+    if (this.asked === null) return;
+    await (this.asked.kind === 'leave' ? this.#leave() : this.#remove(this.asked.member));
+    this.asked = null;
+    await this.#app.refresh();
+  });
   /** True if no other member would remain. False until the member list has loaded. */
   readonly alone = $derived.by(
     () =>
@@ -35,29 +40,12 @@ export class Departure {
   }
 
   ask(departing: Departing): void {
-    this.error = null;
+    this.confirmation.clearError();
     this.asked = departing;
   }
 
   cancel(): void {
-    if (!this.busy) this.asked = null;
-  }
-
-  async confirm(): Promise<void> {
-    const { asked } = this;
-    if (asked === null || this.busy) return;
-    this.busy = true;
-    this.error = null;
-    try {
-      if (asked.kind === 'leave') await this.#leave();
-      else await this.#remove(asked.member);
-      this.asked = null;
-      await this.#app.refresh();
-    } catch (error) {
-      this.error = messageOf(error);
-    } finally {
-      this.busy = false;
-    }
+    if (!this.confirmation.isBusy) this.asked = null;
   }
 
   async #leave(): Promise<void> {

@@ -1,5 +1,6 @@
-/** Creates invitations, and lists those issued by this device. */
+/** Creates an invitation, and learns who used it. */
 import type { Access, InviteInfo, NewInvite } from '../../../main/contract/index.ts';
+import { SerialQueue } from '../../../main/shared/serial-queue.ts';
 import { isCode, messageOf, type Client } from '../../client/client.ts';
 import { t } from './messages.ts';
 
@@ -7,13 +8,12 @@ const INVITE_EXPIRES_IN_S = 24 * 3_600;
 
 export class Invitation {
   readonly #client: Client;
+  readonly #replacements = new SerialQueue();
   made = $state.raw<NewInvite | null>(null);
   /** Who used the invitation, or `null` while it is open. */
   used = $state.raw<InviteInfo['used']>(null);
   error = $state<string | null>(null);
   copied = $state(false);
-  /** The running creation and withdrawal. */
-  #pending: Promise<void> = Promise.resolve();
 
   constructor(client: Client) {
     this.#client = client;
@@ -21,9 +21,11 @@ export class Invitation {
 
   /** Withdraws the link if it is unused, and creates one with this access. `null` creates none. */
   replace(access: Access | null): Promise<void> {
-    return (this.#pending = this.#pending.then(async () => {
+    return this.#replacements.run(async () => {
       const { made, used } = this;
-      [this.made, this.used, this.error] = [null, null, null];
+      this.made = null;
+      this.used = null;
+      this.error = null;
       try {
         if (made !== null && used === null) await this.#client.withdrawInvite({ inviteId: made.inviteId });
       } catch (error) {
@@ -31,7 +33,7 @@ export class Invitation {
         if (!isCode(error, 'NOT_FOUND')) return void (this.error = messageOf(error));
       }
       if (access !== null) await this.create(access);
-    }));
+    });
   }
 
   async create(access?: Access): Promise<void> {
@@ -64,49 +66,6 @@ export class Invitation {
       this.copied = true;
     } catch {
       this.error = t('noClipboard');
-    }
-  }
-}
-
-export interface InvitationsInit {
-  readonly client: Client;
-  readonly onWithdrawn: () => void;
-}
-
-export class Invitations {
-  readonly #init: InvitationsInit;
-  /** `null` until the first response. */
-  all = $state.raw<readonly InviteInfo[] | null>(null);
-  error = $state<string | null>(null);
-  /** The id of the invitation being withdrawn. */
-  busy = $state<string | null>(null);
-
-  constructor(init: InvitationsInit) {
-    this.#init = init;
-  }
-
-  async refresh(): Promise<void> {
-    try {
-      this.all = await this.#init.client.invites({});
-      this.error = null;
-    } catch (error) {
-      this.error = messageOf(error);
-    }
-  }
-
-  /** Reloads the list on failure, because the invitation may have been used or may have expired. */
-  async withdraw(inviteId: string): Promise<void> {
-    if (this.busy !== null) return;
-    this.busy = inviteId;
-    try {
-      this.all = await this.#init.client.withdrawInvite({ inviteId });
-      this.error = null;
-      this.#init.onWithdrawn();
-    } catch (error) {
-      await this.refresh();
-      this.error = messageOf(error);
-    } finally {
-      this.busy = null;
     }
   }
 }

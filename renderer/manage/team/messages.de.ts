@@ -8,7 +8,6 @@ export default {
     back: 'Zurück',
     no: 'Nein',
     stop: 'Beenden',
-    cancel: 'Abbrechen',
     close: 'Schließen',
     done: 'Fertig',
     connectionHelp: 'Verbindungshilfe',

@@ -6,7 +6,6 @@ export const t = translator('team', {
   back: 'Back',
   no: 'No',
   stop: 'Stop',
-  cancel: 'Cancel',
   close: 'Close',
   done: 'Done',
   connectionHelp: 'Connection help',

@@ -1,7 +1,8 @@
 /** The admitting side of pairing: whether it is open, and which device is asking. All screens share this state. */
 import type { Access, DoorInfo } from '../../../main/contract/index.ts';
+import { action } from '../../client/action.svelte.ts';
 import { writerAt, writerShort } from '../../client/writer.ts';
-import { isCode, messageOf, type Client } from '../../client/client.ts';
+import { isCode, type Client } from '../../client/client.ts';
 import { createContext } from 'svelte';
 
 type DoorClient = Pick<Client, 'door' | 'openDoor' | 'closeDoor' | 'answerDoor'>;
@@ -11,9 +12,7 @@ const CLOSED: DoorInfo = { openUntil: null, asking: null };
 export class PairingHost {
   readonly #client: DoorClient;
   info = $state.raw<DoorInfo>(CLOSED);
-  /** The error from the last action, or `null`. */
-  error = $state<string | null>(null);
-  busy = $state(false);
+  readonly change = action(async (call: () => Promise<DoorInfo>) => (this.info = await call()));
 
   constructor(client: DoorClient) {
     this.#client = client;
@@ -28,39 +27,30 @@ export class PairingHost {
     }
   }
 
-  open(): Promise<void> {
-    return this.#do(() => this.#client.openDoor({}));
+  async open(): Promise<void> {
+    await this.#do(() => this.#client.openDoor({}));
   }
 
-  close(): Promise<void> {
-    return this.#do(() => this.#client.closeDoor({}));
+  async close(): Promise<void> {
+    await this.#do(() => this.#client.closeDoor({}));
   }
 
   /** Returns the short name of the admitted user, or `null` if nobody was admitted. */
   async answer(isWelcome: boolean, access?: Access): Promise<string | null> {
     const { asking } = this.info;
     if (asking === null) return null;
-    await this.#do(() =>
+    const isAnswered = await this.#do(() =>
       this.#client.answerDoor({
         member: asking.memberId,
         isWelcome,
         ...(isWelcome && access !== undefined && { access }),
       }),
     );
-    return isWelcome && this.error === null ? writerShort(writerAt(asking)) : null;
+    return isWelcome && isAnswered ? writerShort(writerAt(asking)) : null;
   }
 
-  async #do(change: () => Promise<DoorInfo>): Promise<void> {
-    this.busy = true;
-    this.error = null;
-    try {
-      this.info = await change();
-    } catch (error) {
-      this.error = messageOf(error);
-    } finally {
-      this.busy = false;
-      await this.refresh();
-    }
+  #do(call: () => Promise<DoorInfo>): Promise<boolean> {
+    return this.change.run(call).finally(() => this.refresh());
   }
 }
 

@@ -1,6 +1,6 @@
 /** State of the form that creates or joins a team. */
+import { action } from '../../client/action.svelte.ts';
 import type { App } from '../../context/app.svelte.ts';
-import { messageOf } from '../../client/client.ts';
 import { errorOfField } from '../../client/field-error.ts';
 import { InviteReading } from './invite-reading.svelte.ts';
 
@@ -14,11 +14,10 @@ export class Welcome {
   #remembered = '';
   invite = $state('');
   readonly reading: InviteReading;
-  busy = $state(false);
-  #failure = $state.raw<unknown>(null);
-  readonly personError = $derived(this.#failure === null ? null : errorOfField(this.#failure, 'person'));
+  readonly submission = action(() => this.#submit());
+  readonly personError = $derived(errorOfField(this.submission.failure, 'person'));
   /** Any error except one about the user's name. */
-  readonly error = $derived(this.#failure !== null && this.personError === null ? messageOf(this.#failure) : null);
+  readonly error = $derived(this.personError === null ? this.submission.error : null);
   /** Called once this device is in a team. */
   onDone: () => void = () => undefined;
 
@@ -38,33 +37,28 @@ export class Welcome {
 
   choose(mode: 'create' | 'join'): void {
     this.mode = mode;
-    this.#failure = null;
+    this.submission.clearError();
   }
 
   /** Call when `invite` changes. Clears the previous error. */
   readInvite(): void {
-    this.#failure = null;
+    this.submission.clearError();
     this.reading.read(this.invite);
   }
 
   async submit(): Promise<void> {
-    if (!this.ready || this.busy) return;
-    this.busy = true;
-    this.#failure = null;
+    if (this.ready) await this.submission.run();
+  }
+
+  async #submit(): Promise<void> {
     const { hash } = window.location;
     const { who } = this;
-    try {
-      if (this.mode === 'create') await this.#app.client.createTeam({ name: this.name.trim(), ...who });
-      else await this.#app.client.join({ invite: this.invite.trim(), ...who });
-      await this.#app.refresh();
-      // Do not redirect if the user navigated in the meantime. The router learns of a click only after the URL does.
-      if (window.location.hash === hash) this.#app.router.replace({ screen: 'keys' });
-      this.onDone();
-    } catch (error) {
-      this.#failure = error;
-    } finally {
-      this.busy = false;
-    }
+    if (this.mode === 'create') await this.#app.client.createTeam({ name: this.name.trim(), ...who });
+    else await this.#app.client.join({ invite: this.invite.trim(), ...who });
+    await this.#app.refresh();
+    // Do not redirect if the user navigated in the meantime. The router learns of a click only after the URL does.
+    if (window.location.hash === hash) this.#app.router.replace({ screen: 'keys' });
+    this.onDone();
   }
 
   /** Loads the saved name, keeping anything typed in the meantime. `rename({})` changes nothing. */

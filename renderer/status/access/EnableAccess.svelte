@@ -1,9 +1,10 @@
 <script lang="ts">
   /** Says what switching access on changes, and switches it on. */
-  import { messageOf } from '../../client/client.ts';
+  import { action } from '../../client/action.svelte.ts';
   import { formatNames } from '../../client/history-text.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -13,21 +14,12 @@
 
   const app = getApp();
   const behind = $derived(app.status?.level?.behind.map(({ memberId }) => app.nameOf(memberId)) ?? []);
-  let busy = $state(false);
-  let error = $state<string | null>(null);
-
-  async function enable(): Promise<void> {
+  const enable = action(async () => {
     const done = onEnabled;
-    [busy, error] = [true, null];
-    try {
-      await app.client.enableAccess({ enabled: true });
-      await app.refreshTeam();
-      done?.();
-    } catch (failure) {
-      error = messageOf(failure);
-    }
-    busy = false;
-  }
+    await app.client.enableAccess({ enabled: true });
+    await app.refreshTeam();
+    done?.();
+  });
 </script>
 
 <div class="enable" data-testid="enable-access">
@@ -36,12 +28,13 @@
     <li>{t('enableOthers')}</li>
     <li><strong>{t('enableFinal')}</strong></li>
   </ul>
-  {#if error !== null}
-    <p class="error" role="alert">{error}</p>
-  {:else if behind.length > 0}
+  <ErrorText error={enable.error} />
+  {#if enable.error === null && behind.length > 0}
     <p class="warning" data-testid="access-needs-update">{t('enableUpdate', { names: formatNames(behind, 10) })}</p>
   {/if}
-  <Button variant="primary" {busy} data-testid="confirm-access" onclick={() => void enable()}>{t('enable')}</Button>
+  <Button variant="primary" busy={enable.isBusy} data-testid="confirm-access" onclick={() => void enable.run()}>
+    {t('enable')}
+  </Button>
 </div>
 
 <style>
@@ -58,16 +51,11 @@
     list-style: disc;
   }
 
-  ul,
-  p {
+  .enable > :global(:is(ul, p)) {
     justify-self: stretch;
   }
 
   .warning {
     color: var(--warn);
-  }
-
-  .error {
-    color: var(--danger);
   }
 </style>

@@ -9,7 +9,7 @@
   import { formatDuration } from '../../ui/time.ts';
   import { copyRows, copySummary, stateText, summaryText, type CopyRow } from './copy-rows.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { CopiesLookup } from './copies-lookup.svelte.ts';
+  import { lookUpCopies } from './copies-lookup.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { readKey } from '../../../main/shared/reads.ts';
   import { t } from './messages.ts';
@@ -21,16 +21,20 @@
   let { bucket, entryKey }: Props = $props();
 
   const app = getApp();
-  const lookup = untrack(
-    () =>
-      new CopiesLookup(
-        { api: app.client, read: (name) => readKey(app.client, name), onEvent: (handler) => app.onEvent(handler) },
-        { bucket, key: entryKey },
-      ),
+  const lookup = untrack(() =>
+    lookUpCopies(
+      {
+        api: app.client,
+        read: (name) => readKey(app.client, name),
+        onEvent: (handler) => app.onEvent(handler),
+        onReconnect: (handler) => app.onReconnect(handler),
+      },
+      { bucket, key: entryKey },
+    ),
   );
   onDestroy(() => lookup.close());
   const rows = $derived(
-    lookup.found === null ? [] : copyRows({ ...lookup.found, members: app.members, hints: app.status?.hints ?? {} }),
+    lookup.value === null ? [] : copyRows({ ...lookup.value, members: app.members, hints: app.status?.hints ?? {} }),
   );
   const nameOf = (member: string): string => (member === app.status?.memberId ? t('thisDevice') : app.nameOf(member));
   const icons = { held: HardDrive, older: HardDriveDownload, missing: Hourglass, unknown: CircleHelp };
@@ -52,16 +56,16 @@
   <h2>{t('copiesTitle')}</h2>
   <IconButton
     label={t('refresh')}
-    disabled={lookup.asking}
+    disabled={lookup.isLoading}
     data-testid="copies-refresh"
     onclick={() => void lookup.refresh()}
   >
     <RefreshCw />
   </IconButton>
 </header>
-{#if lookup.found === null && lookup.error === null}
+{#if lookup.value === null && lookup.error === null}
   <p class="quiet"><Spinner /> {t('lookingUp')}</p>
-{:else if lookup.found === null}
+{:else if lookup.value === null}
   <p class="quiet" role="alert" data-testid="copies-error">{t('lookupFailed', { error: lookup.error ?? '' })}</p>
   <Button onclick={() => void lookup.refresh()}>{t('retry')}</Button>
 {:else}

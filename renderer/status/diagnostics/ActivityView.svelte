@@ -22,12 +22,8 @@
   import { t } from './messages.ts';
 
   const app = getApp();
-  const screen = new ActivityScreen({
-    api: app.client,
-    onEvent: (handler) => app.onEvent(handler),
-    onReconnect: (handler) => app.onReconnect(handler),
-  });
-  onDestroy(() => screen.close());
+  const screen = new ActivityScreen(app);
+  onDestroy(() => screen.updates.close());
 
   const names = $derived({
     nameOf: (member: string) => app.nameOf(member),
@@ -121,10 +117,10 @@
       {/each}
     </div>
   </div>
-  {#if screen.error !== null && screen.entries !== null && app.connection === 'open'}
+  {#if screen.updates.error !== null && screen.entries !== null && app.connection === 'open'}
     <Banner tone="warn" testid="activity-stale">
-      {t('activityStale', { error: screen.error })}
-      {#snippet actions()}<Button onclick={() => void screen.refresh()}>{t('refresh')}</Button>{/snippet}
+      {t('activityStale', { error: screen.updates.error })}
+      {#snippet actions()}<Button onclick={() => void screen.updates.refresh()}>{t('refresh')}</Button>{/snippet}
     </Banner>
   {/if}
   {#each app.restores.undoable as back (back)}
@@ -145,8 +141,8 @@
       <Unanswered
         waiting={t('activityLoading')}
         title={t('activityUnknown')}
-        trouble={screen.error}
-        onRetry={() => void screen.refresh()}
+        trouble={screen.updates.error}
+        onRetry={() => void screen.updates.refresh()}
         testid="activity-retry"
       />
     {:else if lines.length === 0 && screen.isFiltered}

@@ -25,11 +25,7 @@
   let { bucket, entryKey }: Props = $props();
 
   const app = getApp();
-  const screen = new RingScreen({
-    api: app.client,
-    onEvent: (handler) => app.onEvent(handler),
-    onReconnect: (handler) => app.onReconnect(handler),
-  });
+  const screen = new RingScreen(app);
   onDestroy(() => screen.close());
   // Only the route triggers a lookup. Without `untrack`, each response would trigger another.
   $effect(() => {
@@ -37,11 +33,12 @@
     untrack(() => void screen.lookUp(name));
   });
 
+  const ring = $derived(screen.ring.value);
   const members = $derived(ringMembers(app.members));
   const here = $derived(
     new Set(members.filter(({ liveness }) => liveness === 'alive').map(({ memberId }) => memberId)),
   );
-  const groups = $derived(groupsOf(screen.ring?.owners ?? [], (member) => here.has(member)));
+  const groups = $derived(groupsOf(ring?.owners ?? [], (member) => here.has(member)));
   const coverage = $derived(coverageOf(groups));
   const isWhole = $derived(coverage.lacking.every((count) => count === 0));
 
@@ -69,7 +66,7 @@
   <header>
     <div class="words">
       <h1>{t('ring')}</h1>
-      {#if screen.ring !== null}
+      {#if ring !== null}
         <p class={{ lacking: !isWhole }} data-testid="ring-coverage">
           {coverageText(coverage, app.status?.quorum.n ?? 'all')}
         </p>
@@ -88,32 +85,32 @@
       <Kbd keys={['t']} />
     </Button>
   </header>
-  {#if screen.error !== null && screen.ring !== null && app.connection === 'open'}
+  {#if screen.ring.error !== null && ring !== null && app.connection === 'open'}
     <Banner tone="warn" testid="ring-stale">
-      {t('ringStale', { error: screen.error })}
-      {#snippet actions()}<Button onclick={() => void screen.refresh()}>{t('refresh')}</Button>{/snippet}
+      {t('ringStale', { error: screen.ring.error })}
+      {#snippet actions()}<Button onclick={() => void screen.ring.refresh()}>{t('refresh')}</Button>{/snippet}
     </Banner>
   {/if}
-  {#if screen.ring === null || members.length === 0}
+  {#if ring === null || members.length === 0}
     <Unanswered
       waiting={t('ringLoading')}
       title={t('ringUnknown')}
-      trouble={screen.error}
-      onRetry={() => void screen.refresh()}
+      trouble={screen.ring.error}
+      onRetry={() => void screen.ring.refresh()}
       testid="ring-retry"
     />
   {:else}
     <div class="body">
       <div class="shown">
         {#if screen.showsTable}
-          <RingTables ring={screen.ring} {members} {groups} />
+          <RingTables {ring} {members} {groups} />
         {:else}
-          <RingDrawing {screen} ring={screen.ring} {members} />
+          <RingDrawing {screen} {ring} {members} />
         {/if}
       </div>
       <aside aria-label={t('aboutRing')}>
         <LookupAnswer {screen} {members} />
-        <MemberLegend {screen} ring={screen.ring} {members} />
+        <MemberLegend {screen} {ring} {members} />
         <Traffic {members} />
       </aside>
     </div>

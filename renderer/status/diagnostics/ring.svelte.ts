@@ -1,13 +1,10 @@
 /** State of the Ring screen: current partition ownership and the placement of one key. */
 import type { Api, ApiEvent, KeyName, Placement, RingInfo } from '../../../main/contract/index.ts';
 import { messageOf } from '../../client/client.ts';
-import { oneAtATime } from '../../ui/one-at-a-time.ts';
+import { LiveQuery, type QueryEvents } from '../../client/live-query.svelte.ts';
 
-export interface RingPorts {
-  readonly api: Pick<Api, 'ring' | 'placement'>;
-  readonly onEvent: (handler: (event: ApiEvent) => void) => () => void;
-  /** Fires when the connection to the member returns. Events may have been missed. */
-  readonly onReconnect: (handler: () => void) => () => void;
+export interface RingPorts extends QueryEvents {
+  readonly client: Pick<Api, 'ring' | 'placement'>;
 }
 
 export type Lookup =
@@ -15,11 +12,8 @@ export type Lookup =
   | { readonly state: 'failed'; readonly name: KeyName; readonly placement: null; readonly message: string };
 
 export class RingScreen {
-  readonly #ports: RingPorts;
-  readonly #closers: readonly (() => void)[];
-  ring = $state.raw<RingInfo | null>(null);
-  /** The error from the last refresh, or `null`. */
-  error = $state<string | null>(null);
+  readonly #placement: LiveQuery<void>;
+  readonly ring: LiveQuery<RingInfo>;
   lookup = $state.raw<Lookup | null>(null);
   /** The member whose partitions are highlighted. */
   selected = $state<string | null>(null);
@@ -27,36 +21,25 @@ export class RingScreen {
   probed = $state<number | null>(null);
   showsTable = $state(false);
 
-  /** Keeps the previous ring if the request fails. */
-  readonly refresh = oneAtATime(async () => {
-    try {
-      const ring = await this.#ports.api.ring({});
-      if (ring.version !== this.ring?.version) this.ring = ring;
-      this.error = null;
-    } catch (error) {
-      this.error = messageOf(error);
-    }
-  });
-
-  readonly #ask = oneAtATime(async () => {
-    const asked = this.lookup?.name;
-    if (asked === undefined) return;
-    const answer = await this.#ports.api.placement(asked).then(
-      (placement): Lookup => ({ state: 'found', name: asked, placement }),
-      (error: unknown): Lookup => ({ state: 'failed', name: asked, placement: null, message: messageOf(error) }),
-    );
-    // Ignore the response if another key was requested in the meantime.
-    if (this.lookup?.name === asked) this.lookup = answer;
-  });
-
   constructor(ports: RingPorts) {
-    this.#ports = ports;
-    this.#closers = [ports.onEvent((event) => this.#onEvent(event)), ports.onReconnect(() => this.#renew())];
-    void this.refresh();
+    let known: RingInfo | undefined;
+    const readRing = async (): Promise<RingInfo> => {
+      const ring = await ports.client.ring({});
+      // The same object spares drawing an unchanged ring again.
+      if (known === undefined || ring.version !== known.version) known = ring;
+      return known;
+    };
+    this.ring = new LiveQuery(ports, readRing, { when: changesRing });
+    this.#placement = new LiveQuery(ports, () => this.#place(ports.client), {
+      when: (event) =>
+        changesRing(event) ||
+        ('key' in event && event.bucket === this.lookup?.name.bucket && event.key === this.lookup.name.key),
+    });
   }
 
   close(): void {
-    for (const close of this.#closers) close();
+    this.ring.close();
+    this.#placement.close();
   }
 
   /** Shows a key's placement. `null` clears it. */
@@ -65,7 +48,7 @@ export class RingScreen {
     if (name === null) this.lookup = null;
     else if (known?.bucket !== name.bucket || known.key !== name.key)
       this.lookup = { state: 'looking', name, placement: null };
-    return this.#ask();
+    return this.#placement.refresh();
   }
 
   select(member: string): void {
@@ -74,18 +57,22 @@ export class RingScreen {
 
   /** Selects a partition, wrapping around the ring. */
   probe(partition: number): void {
-    const count = this.ring?.partitions ?? 0;
+    const count = this.ring.value?.partitions ?? 0;
     if (count > 0) this.probed = ((Math.floor(partition) % count) + count) % count;
   }
 
-  #renew(): void {
-    void this.refresh();
-    void this.#ask();
+  async #place(api: RingPorts['client']): Promise<void> {
+    const asked = this.lookup?.name;
+    if (asked === undefined) return;
+    const answer = await api.placement(asked).then(
+      (placement): Lookup => ({ state: 'found', name: asked, placement }),
+      (error: unknown): Lookup => ({ state: 'failed', name: asked, placement: null, message: messageOf(error) }),
+    );
+    // Ignore the response if another key was requested in the meantime.
+    if (this.lookup?.name === asked) this.lookup = answer;
   }
+}
 
-  #onEvent(event: ApiEvent): void {
-    if (event.type === 'members' || event.type === 'team') this.#renew();
-    else if ('key' in event && event.bucket === this.lookup?.name.bucket && event.key === this.lookup.name.key)
-      void this.#ask();
-  }
+function changesRing({ type }: ApiEvent): boolean {
+  return type === 'members' || type === 'team';
 }

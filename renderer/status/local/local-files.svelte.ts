@@ -1,6 +1,7 @@
 /** Which files are on this device, and which ones it keeps. Only the files that are shown are queried. */
 import { SvelteMap } from 'svelte/reactivity';
 import type { ApiEvent, KeptPlace, KeyName, LocalCopies, LocalFile } from '../../../main/contract/index.ts';
+import { keyId } from '../../../main/shared/same-key.ts';
 import { isChange, messageOf } from '../../client/client.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { contains, type Movable } from '../../context/movable.ts';
@@ -55,12 +56,12 @@ export class LocalFiles {
 
   /** Returns `undefined` until the member has answered. */
   of(name: KeyName): LocalFile | undefined {
-    return this.#files.get(idOf(name));
+    return this.#files.get(keyId(name));
   }
 
   /** Keeps a file's state current until the returned function is called. */
   watch(name: KeyName): () => void {
-    const id = idOf(name);
+    const id = keyId(name);
     this.#shown.set(id, { name, views: (this.#shown.get(id)?.views ?? 0) + 1 });
     this.#refreshSoon();
     return () => {
@@ -110,7 +111,7 @@ export class LocalFiles {
   }
 
   #concerns(event: ApiEvent): boolean {
-    return isChange(event) ? this.#shown.has(idOf(event)) : ['local', 'members', 'team'].includes(event.type);
+    return isChange(event) ? this.#shown.has(keyId(event)) : ['local', 'members', 'team'].includes(event.type);
   }
 
   #refreshSoon(): void {
@@ -144,12 +145,8 @@ export class LocalFiles {
       const keys = names.filter((name) => name.bucket === bucket).map(({ key }) => key);
       for (let from = 0; from < keys.length; from += AT_ONCE_MAX) {
         const { files } = await this.#app.client.localFiles({ bucket, only: keys.slice(from, from + AT_ONCE_MAX) });
-        for (const file of files) this.#files.set(idOf({ bucket, key: file.key }), file);
+        for (const file of files) this.#files.set(keyId({ bucket, key: file.key }), file);
       }
     }
   }
-}
-
-function idOf({ bucket, key }: KeyName): string {
-  return `${bucket}\0${key}`;
 }

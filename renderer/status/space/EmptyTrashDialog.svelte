@@ -3,10 +3,11 @@
   import type { TrashContents, TrashScope } from '../../../main/contract/index.ts';
   import { hasCode } from '../../../main/shared/reads.ts';
   import { visible } from '../../../main/shared/visible.ts';
-  import { messageOf } from '../../client/client.ts';
+  import { action } from '../../client/action.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import { notify } from '../../ui/notices.ts';
   import { formatSize } from '../../ui/size.ts';
   import { t } from './messages.ts';
@@ -18,36 +19,29 @@
   let { scope, onClose }: Props = $props();
 
   const app = getApp();
-  let contents = $state.raw<TrashContents | null>(null);
-  let error = $state<string | null>(null);
-  let isEmptying = $state(false);
   const title = $derived.by(() => {
     if (scope.key !== undefined) return t('deleteItemTitle', { name: visible(scope.key) });
     return scope.bucket === undefined ? t('emptyAllTitle') : t('emptyFolderTitle', { folder: visible(scope.bucket) });
   });
 
-  async function count(): Promise<void> {
+  let contents = $state.raw<TrashContents | null>(null);
+  const count = action(async () => {
     contents = null;
-    try {
-      contents = await app.client.trashContents(scope);
-    } catch (failure) {
-      error = messageOf(failure);
-    }
-  }
-  void count();
+    contents = await app.client.trashContents(scope);
+  });
+  void count.run();
 
-  async function empty({ token }: TrashContents): Promise<void> {
-    [isEmptying, error] = [true, null];
-    try {
-      const { emptied } = await app.client.emptyTrash({ ...scope, ifUnchanged: token });
-      notify('success', t('emptied', { count: emptied.items }));
-      onClose();
-    } catch (failure) {
-      error = messageOf(failure);
-      if (hasCode(failure, 'CHANGED_MEANWHILE')) await count();
-    } finally {
-      isEmptying = false;
-    }
+  const empty = action(async ({ token }: TrashContents) => {
+    const { emptied } = await app.client.emptyTrash({ ...scope, ifUnchanged: token });
+    notify('success', t('emptied', { count: emptied.items }));
+    onClose();
+  });
+  const error = $derived(count.error ?? empty.error);
+
+  async function confirm(): Promise<void> {
+    if (contents === null) return;
+    await empty.run(contents);
+    if (hasCode(empty.failure, 'CHANGED_MEANWHILE')) await count.run();
   }
 </script>
 
@@ -63,15 +57,15 @@
     {/if}
   </p>
   <p class="hint">{t('emptyHint')}</p>
-  {#if error !== null}<p class="error" role="alert" data-testid="empty-trash-error">{error}</p>{/if}
+  <ErrorText {error} small testid="empty-trash-error" />
   <!-- Cancel comes last, so that it has the focus. -->
   {#snippet footer()}
     <Button
       variant="danger"
-      busy={isEmptying}
+      busy={empty.isBusy}
       disabled={contents === null || contents.items === 0}
       data-testid="empty-trash-confirm"
-      onclick={() => contents !== null && void empty(contents)}
+      onclick={() => void confirm()}
     >
       {t('deleteForGood')}
     </Button>
@@ -82,10 +76,6 @@
 <style>
   .hint {
     color: var(--text-muted);
-    font-size: var(--size-s);
-  }
-  .error {
-    color: var(--danger);
     font-size: var(--size-s);
   }
 </style>

@@ -1,7 +1,6 @@
 <script lang="ts">
   /** Measures what takes the space when it is shown, and again when an emptying of the Trash starts or ends. */
-  import type { SpaceReport } from '../../../main/contract/index.ts';
-  import { messageOf } from '../../client/client.ts';
+  import { liveQuery } from '../../client/live-query.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import LoadingState from '../../context/LoadingState.svelte';
   import KeptFiles from '../local/KeptFiles.svelte';
@@ -12,37 +11,19 @@
   import { t } from './messages.ts';
 
   const app = getApp();
-  let report = $state.raw<SpaceReport | null>(null);
-  let error = $state<string | null>(null);
+  const space = liveQuery(app, () => app.client.space({}));
+  const report = $derived(space.error === null ? space.value : null);
   let isAsking = $state(false);
-  let isMeasuring = $state(false);
-  let isOutdated = false;
-
-  async function measure(): Promise<void> {
-    isOutdated = true;
-    if (isMeasuring) return;
-    isMeasuring = true;
-    while (isOutdated) {
-      isOutdated = false;
-      try {
-        [report, error] = [await app.client.space({}), null];
-      } catch (failure) {
-        [report, error] = [null, messageOf(failure)];
-      }
-    }
-    isMeasuring = false;
-  }
-  void measure();
 </script>
 
-<EmptyingBanner onChange={() => void measure()} />
+<EmptyingBanner onChange={() => void space.refresh()} />
 {#if report === null}
   <LoadingState
     waiting={t('measuring')}
     title={t('notMeasured')}
-    trouble={error}
-    busy={isMeasuring}
-    onRetry={() => void measure()}
+    trouble={space.error}
+    busy={space.isLoading}
+    onRetry={() => void space.refresh()}
   />
 {:else}
   <DeviceSpace device={report.device} />

@@ -2,6 +2,7 @@
   /** The team's files by folder, and the largest ones. */
   import type { SpaceReport } from '../../../main/contract/index.ts';
   import { visible } from '../../../main/shared/visible.ts';
+  import { keyId } from '../../../main/shared/same-key.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import Button from '../../ui/Button.svelte';
@@ -69,7 +70,7 @@
         <tr><th scope="col">{t('file')}</th><th scope="col">{t('size')}</th></tr>
       </thead>
       <tbody>
-        {#each report.largest as { bucket, key, bytes: size } (`${bucket}\0${key}`)}
+        {#each report.largest as { bucket, key, bytes: size } (keyId({ bucket, key }))}
           <tr data-testid="space-file">
             <th scope="row">
               <a href={hrefOf({ screen: 'keys', bucket, key })}>{visible(key)}</a>

@@ -7,13 +7,8 @@
   import { hrefOf } from '../../context/router.svelte.ts';
   import { t } from './messages.ts';
 
-  const app = getApp();
-  const lately = new ActivityScreen({
-    api: app.client,
-    onEvent: (handler) => app.onEvent(handler),
-    onReconnect: (handler) => app.onReconnect(handler),
-  });
-  onDestroy(() => lately.close());
+  const lately = new ActivityScreen(getApp());
+  onDestroy(() => lately.updates.close());
   const count = $derived(countAutoMerged((lately.entries ?? []).filter(({ at }) => at >= (lately.since ?? ''))));
 </script>
 

@@ -1,18 +1,18 @@
 <script lang="ts">
   /** Shows a reader all versions of a key, side by side. */
-  import { onDestroy, untrack } from 'svelte';
-  import type { ReadResult } from '../../../main/contract/index.ts';
+  import { untrack } from 'svelte';
   import { languageOf } from '../../../main/shared/content-type.ts';
   import { readKey } from '../../../main/shared/reads.ts';
   import { visible, visibleText } from '../../../main/shared/visible.ts';
-  import { isChange, messageOf } from '../../client/client.ts';
+  import { isSameKey } from '../../../main/shared/same-key.ts';
+  import { isChange } from '../../client/client.ts';
+  import { liveQuery } from '../../client/live-query.svelte.ts';
   import { asText } from '../../client/sibling.ts';
   import { formatTimestamp } from '../../client/timestamps.ts';
   import { writerOf, writerText } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import LoadingState from '../../context/LoadingState.svelte';
   import { hrefOf } from '../../context/router.svelte.ts';
-  import { oneAtATime } from '../../ui/one-at-a-time.ts';
   import { provideFieldLabels } from '../../content/columns/field-labels.ts';
   import OpenVersion from '../../content/files/editing/OpenVersion.svelte';
   import { fieldLines } from './labels.ts';
@@ -30,24 +30,21 @@
   const app = getApp();
   const name = untrack(() => ({ bucket, key }));
   const labels = provideFieldLabels(app, name.bucket);
-  let read = $state.raw<ReadResult | null>(null);
-  let error = $state<string | null>(null);
-
-  const load = oneAtATime(async () => {
-    try {
-      read = await readKey(app.client, name, { here: true });
-    } catch (failure) {
-      error = messageOf(failure);
-    }
+  const query = liveQuery(app, () => readKey(app.client, name, { here: true }), {
+    when: (event) => isChange(event) && isSameKey(event, name),
   });
-  void load();
-  onDestroy(app.onEvent((event) => void (isChange(event) && event.bucket === bucket && event.key === key && load())));
+  const read = $derived(query.value);
 </script>
 
 <div class="versions" data-testid="versions-view">
   <h1><a href={hrefOf({ screen: 'keys', ...name })}>{visible(key)}</a></h1>
   {#if read === null}
-    <LoadingState waiting={t('mergeLoading')} title={t('mergeFailed')} trouble={error} onRetry={() => void load()} />
+    <LoadingState
+      waiting={t('mergeLoading')}
+      title={t('mergeFailed')}
+      trouble={query.error}
+      onRetry={() => void query.refresh()}
+    />
   {:else}
     <p>{t(read.siblings.length > 1 ? 'readerVersions' : 'noConflict')}</p>
     <ul>

@@ -1,6 +1,7 @@
 /** The paged list of keys in conflict. Summaries are fetched on demand, a few at a time, and cached. */
 import { SvelteMap } from 'svelte/reactivity';
 import type { Api, ApiEvent, ConflictPage, ConflictRow } from '../../../main/contract/index.ts';
+import { keyId } from '../../../main/shared/same-key.ts';
 import { summarizeConflict, rowId, type ConflictSummary } from './model/conflict-summary.ts';
 import { withColumns } from './model/merge-model.ts';
 import type { WriteApi } from './model/saving.ts';
@@ -31,8 +32,8 @@ export class Inbox {
 
   readonly rows: readonly ConflictRow[] = $derived.by(() => {
     const first = this.#ports.first()?.conflicts ?? [];
-    const known = new Set(first.map(nameOf));
-    return [...first, ...(this.#more?.rows ?? []).filter((row) => !known.has(nameOf(row)))];
+    const known = new Set(first.map(keyId));
+    return [...first, ...(this.#more?.rows ?? []).filter((row) => !known.has(keyId(row)))];
   });
   readonly next = $derived.by(() => (this.#more === null ? this.#ports.first()?.next : this.#more.next));
   /** The number of summarized rows that can be merged without a decision. */
@@ -127,8 +128,4 @@ export class Inbox {
 
 export function isAutoMergeable(look: ConflictSummary | 'unknown' | undefined): look is ConflictSummary {
   return typeof look === 'object' && look.plan !== null && look.read.siblings.length > 1;
-}
-
-function nameOf({ bucket, key }: ConflictRow): string {
-  return JSON.stringify([bucket, key]);
 }

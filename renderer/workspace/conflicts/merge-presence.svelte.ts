@@ -4,6 +4,7 @@
  */
 import { SvelteMap } from 'svelte/reactivity';
 import type { KeyName, MergingKey } from '../../../main/contract/index.ts';
+import { keyId } from '../../../main/shared/same-key.ts';
 import type { Client } from '../../client/client.ts';
 import { createContext } from 'svelte';
 
@@ -30,7 +31,7 @@ export class MergePresence {
 
   /** The other members that are merging this key. */
   membersMerging(name: KeyName): readonly string[] {
-    return this.#byKey.get(idOf(name)) ?? [];
+    return this.#byKey.get(keyId(name)) ?? [];
   }
 
   /** Announces the merge periodically, until the returned function is called. */
@@ -59,13 +60,9 @@ export class MergePresence {
   }
 
   #update(key: MergingKey): void {
-    if (key.by.length === 0) this.#byKey.delete(idOf(key));
-    else this.#byKey.set(idOf(key), key.by);
+    if (key.by.length === 0) this.#byKey.delete(keyId(key));
+    else this.#byKey.set(keyId(key), key.by);
   }
-}
-
-function idOf({ bucket, key }: KeyName): string {
-  return JSON.stringify([bucket, key]);
 }
 
 export const [getMergePresence, setMergePresence] = createContext<MergePresence>();

@@ -3,6 +3,7 @@
  * reopened and the new entry takes over.
  */
 import type { KeyName } from '../../../main/contract/index.ts';
+import { keyId } from '../../../main/shared/same-key.ts';
 import type { Draft } from './drafts.ts';
 import type { EntrySaving } from './entry-saving.svelte.ts';
 import type { Moves, OpenText } from '../../context/moves.svelte.ts';
@@ -33,20 +34,20 @@ export class ClosedEntries {
   }
 
   add(closed: ClosedEntry): void {
-    this.#all.set(idOf(closed.entry), { closed, release: this.#moves.hold(closed.entry) });
+    this.#all.set(keyId(closed.entry), { closed, release: this.#moves.hold(closed.entry) });
   }
 
   /** Call when the entry's edits are saved or discarded. */
   remove(entry: OpenText): void {
-    const held = this.#all.get(idOf(entry));
+    const held = this.#all.get(keyId(entry));
     if (held?.closed.entry !== entry) return;
     held.release();
-    this.#all.delete(idOf(entry));
+    this.#all.delete(keyId(entry));
   }
 
   /** Suspends the closed entry of a key and hands it to the entry that reopens the key. */
   take(name: KeyName): ClosedEntry | undefined {
-    const closed = this.#all.get(idOf(name))?.closed;
+    const closed = this.#all.get(keyId(name))?.closed;
     if (closed === undefined) return undefined;
     closed.saving.suspend();
     this.remove(closed.entry);
@@ -58,10 +59,6 @@ export class ClosedEntries {
     this.add(closed);
     closed.saving.resume();
   }
-}
-
-function idOf({ bucket, key }: KeyName): string {
-  return JSON.stringify([bucket, key]);
 }
 
 export const [getClosedEntries, setClosedEntries] = createContext<ClosedEntries>();

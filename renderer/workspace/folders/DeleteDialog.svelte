@@ -2,6 +2,7 @@
   import type { KeyName } from '../../../main/contract/index.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import Progress from '../../ui/Progress.svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import type { Deletion } from '../history/deletion.svelte.ts';
@@ -37,7 +38,7 @@
       </p>
       {#if deletion.busy}<Progress label={t('deleting')} done={deletion.done} of={names.length} />{/if}
     {/if}
-    {#if deletion.error !== null}<p class="error" role="alert">{deletion.error}</p>{/if}
+    <ErrorText error={deletion.error} />
     {#snippet footer()}
       {#if deletion.instead !== undefined && !deletion.busy}
         <Button variant="ghost" data-testid="delete-instead" onclick={() => deletion.doInstead()}>
@@ -61,8 +62,5 @@
   .names {
     padding-bottom: var(--space-3);
     overflow-wrap: anywhere;
-  }
-  .error {
-    color: var(--danger);
   }
 </style>

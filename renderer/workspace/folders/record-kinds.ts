@@ -3,6 +3,7 @@
  */
 import type { Api, KeyName } from '../../../main/contract/index.ts';
 import { recordKindOf, type RecordKind } from '../../../main/shared/content-type.ts';
+import { keyId } from '../../../main/shared/same-key.ts';
 
 export interface Typed extends KeyName {
   readonly contentType: string;
@@ -19,13 +20,9 @@ export async function recordKindsOf(
     buckets.map(async (bucket) => {
       const keys = unsure.filter((page) => page.bucket === bucket).map(({ key }) => key);
       const { summaries } = await client.summaries({ bucket, keys }).catch(() => ({ summaries: [] }));
-      return summaries
-        .filter(({ isChecklist }) => isChecklist === true)
-        .map(({ key }) => JSON.stringify([bucket, key]));
+      return summaries.filter(({ isChecklist }) => isChecklist === true).map(({ key }) => keyId({ bucket, key }));
     }),
   );
   const checklists = new Set(lists.flat());
-  return pages.map(({ bucket, key, contentType }) =>
-    recordKindOf(contentType, checklists.has(JSON.stringify([bucket, key]))),
-  );
+  return pages.map(({ bucket, key, contentType }) => recordKindOf(contentType, checklists.has(keyId({ bucket, key }))));
 }

@@ -79,8 +79,8 @@
 </script>
 
 <Drawer title={t('historyTitle', { name: visible(entryKey) })} {description} {onkeydown} testid="history" {onClose}>
-  {#if history.error !== null && loaded !== null}
-    <Banner tone="warn" testid="history-stale"><strong>{t('maybeOld')}</strong> {history.error}</Banner>
+  {#if history.query.error !== null && loaded !== null}
+    <Banner tone="warn" testid="history-stale"><strong>{t('maybeOld')}</strong> {history.query.error}</Banner>
   {/if}
   {#each notes as note (note.kind)}
     <Banner tone={note.kind === 'silent' ? 'warn' : 'info'} testid={`history-${note.kind}`}>{note.text}</Banner>
@@ -112,13 +112,13 @@
       {t('siblingsNow', { count: history.currentCount })}
     </Banner>
   {/if}
-  {#if loaded === null && history.error !== null}
-    <EmptyState title={t('historyUnreadable')} text={history.error}>
+  {#if loaded === null && history.query.error !== null}
+    <EmptyState title={t('historyUnreadable')} text={history.query.error}>
       {#snippet icon()}<TriangleAlert />{/snippet}
       {#snippet action()}<Button
-          busy={history.loading}
+          busy={history.query.isLoading}
           data-testid="history-retry"
-          onclick={() => void history.refresh()}
+          onclick={() => void history.query.refresh()}
         >
           {t('tryAgain')}
         </Button>{/snippet}

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** A virtualized list of the rows in the trash. */
   import { Virtualizer } from 'virtua/svelte';
+  import { keyId } from '../../../main/shared/same-key.ts';
   import Button from '../../ui/Button.svelte';
   import type { DeletedRow, TeamTrash } from './team-trash.svelte.ts';
   import TrashItem from './TrashItem.svelte';
@@ -31,14 +32,7 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
 <div class="frame" tabindex="0" role="region" aria-label={t('trash')} data-testid="trash-rows">
-  <Virtualizer
-    bind:this={list}
-    data={trash.rows}
-    getKey={({ bucket, key }: DeletedRow) => JSON.stringify([bucket, key])}
-    as="ul"
-    item="li"
-    onscroll={loadNearEnd}
-  >
+  <Virtualizer bind:this={list} data={trash.rows} getKey={keyId} as="ul" item="li" onscroll={loadNearEnd}>
     {#snippet children(row: DeletedRow, index: number)}
       <TrashItem
         {row}

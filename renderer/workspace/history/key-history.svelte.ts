@@ -1,7 +1,6 @@
 /** State of the history drawer: the current and earlier versions of one key, and restoring one of them. */
 import type {
   Api,
-  ApiEvent,
   BucketInfo,
   HistoryResult,
   KeyName,
@@ -9,6 +8,7 @@ import type {
   Sibling,
   UndeletedKey,
 } from '../../../main/contract/index.ts';
+import { LiveQuery, type QueryEvents } from '../../client/live-query.svelte.ts';
 import { compare } from './compare.ts';
 import { moveLabels } from './earlier-names.ts';
 import { recordSaves } from './record-saves.ts';
@@ -16,17 +16,14 @@ import { formatTimestampInline } from '../../client/timestamps.ts';
 import { runUndo, type UndoApi, deleteAgain, undoOfWrite } from './undo.ts';
 import { undoOf, type Undo } from '../conflicts/model/saving.ts';
 import { isChange, isCode, messageOf } from '../../client/client.ts';
-import { oneAtATime } from '../../ui/one-at-a-time.ts';
 import { newest } from '../../client/sibling.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import { t } from './messages.ts';
 import { NOTHING_READ, readHistory, readKey } from '../../../main/shared/reads.ts';
+import { keyId, isSameKey } from '../../../main/shared/same-key.ts';
 
-export interface HistoryPorts {
+export interface HistoryPorts extends QueryEvents {
   readonly api: UndoApi & Pick<Api, 'history' | 'getBucket' | 'restoreVersion'>;
-
-  readonly onEvent: (handler: (event: ApiEvent) => void) => () => void;
-  readonly onReconnect: (handler: () => void) => () => void;
   /** Called after a restore or its undo has written the key. */
   readonly onWritten: () => void;
   readonly announce: (kind: 'success' | 'error', words: string, undo?: () => void) => void;
@@ -45,12 +42,7 @@ const brokenOff = new WeakMap<UndoApi, Map<string, Undo>>();
 export class KeyHistory {
   readonly name: KeyName;
   readonly #ports: HistoryPorts;
-  readonly #closers: readonly (() => void)[];
-  /** `null` until the first load finishes. */
-  loaded = $state.raw<Loaded | null>(null);
-  loading = $state(true);
-  /** The error of the last refresh. `loaded` keeps its previous value. */
-  error = $state<string | null>(null);
+  readonly query: LiveQuery<Loaded>;
   restoring = $state(false);
   /** The remaining writes of an interrupted undo that recreates siblings. */
   unfinished = $state.raw<Undo | null>(null);
@@ -103,42 +95,34 @@ export class KeyHistory {
         this.isDeleted),
   );
 
-  readonly refresh = oneAtATime(async () => {
-    this.loading = true;
-    const { api } = this.#ports;
-    try {
-      const [history, found, kept] = await Promise.all([
-        readHistory(api, this.name),
-        // If the only copy of the current version is damaged, an earlier version can still be restored.
-        readKey(api, this.name).catch((error: unknown) =>
-          isCode(error, 'QUORUM_UNREACHABLE') ? null : Promise.reject(error),
-        ),
-        api.getBucket({ bucket: this.name.bucket }).catch(() => null),
-      ]);
-      this.loaded = { history, current: found ?? NOTHING_READ, kept };
-      // The siblings were merged in the meantime, so the interrupted undo is obsolete.
-      if (found !== null && found.siblings.length < 2 && !this.restoring) this.#keep(null);
-      this.#chosen ??= history.versions[0] ?? null;
-      this.error = null;
-    } catch (error) {
-      this.error = messageOf(error);
-    } finally {
-      this.loading = false;
-    }
-  });
-
   constructor(ports: HistoryPorts, name: KeyName) {
     this.#ports = ports;
     this.name = name;
-    this.unfinished = this.#brokenOff.get(JSON.stringify(name)) ?? null;
-    this.#closers = [
-      ports.onEvent((event) => {
-        if (!isChange(event)) return;
-        if (event.bucket === name.bucket && event.key === name.key) void this.refresh();
-      }),
-      ports.onReconnect(() => void this.refresh()),
-    ];
-    void this.refresh();
+    this.unfinished = this.#brokenOff.get(keyId(name)) ?? null;
+    this.query = new LiveQuery(ports, () => this.#load(), {
+      when: (event) => isChange(event) && isSameKey(event, name),
+      onValue: ({ history }) => (this.#chosen ??= history.versions[0] ?? null),
+    });
+  }
+
+  /** `null` until the first load finishes. */
+  get loaded(): Loaded | null {
+    return this.query.value;
+  }
+
+  async #load(): Promise<Loaded> {
+    const { api } = this.#ports;
+    const [history, found, kept] = await Promise.all([
+      readHistory(api, this.name),
+      // If the only copy of the current version is damaged, an earlier version can still be restored.
+      readKey(api, this.name).catch((error: unknown) =>
+        isCode(error, 'QUORUM_UNREACHABLE') ? null : Promise.reject(error),
+      ),
+      api.getBucket({ bucket: this.name.bucket }).catch(() => null),
+    ]);
+    // The siblings were merged in the meantime, so the interrupted undo is obsolete.
+    if (found !== null && found.siblings.length < 2 && !this.restoring) this.#keep(null);
+    return { history, current: found ?? NOTHING_READ, kept };
   }
 
   get #brokenOff(): Map<string, Undo> {
@@ -149,12 +133,12 @@ export class KeyHistory {
 
   #keep(left: Undo | null): void {
     this.unfinished = left;
-    if (left === null) this.#brokenOff.delete(JSON.stringify(this.name));
-    else this.#brokenOff.set(JSON.stringify(this.name), left);
+    if (left === null) this.#brokenOff.delete(keyId(this.name));
+    else this.#brokenOff.set(keyId(this.name), left);
   }
 
   close(): void {
-    for (const close of this.#closers) close();
+    this.query.close();
   }
 
   choose(index: number): void {

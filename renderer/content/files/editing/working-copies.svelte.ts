@@ -2,7 +2,8 @@
 import type { KeyName, WorkingCopy } from '../../../../main/contract/index.ts';
 import { OPEN_WINDOWS } from '../../../../main/shared/editing.ts';
 import { isSameKey } from '../../../../main/shared/same-key.ts';
-import type { Client, Unsubscribe } from '../../../client/client.ts';
+import type { Client } from '../../../client/client.ts';
+import { LiveQuery } from '../../../client/live-query.svelte.ts';
 import type { App } from '../../../context/app.svelte.ts';
 import { launchCopy, type SaveOptions } from '../../../ui/save-file.ts';
 import { TypingChannel, type TypingPorts } from '../../text/typing-channel.svelte.ts';
@@ -27,34 +28,29 @@ export async function openWorkingCopy(
 type Ports = TypingPorts & Pick<App, 'isPhone'> & { readonly client: Pick<Client, 'edits'> };
 
 export class WorkingCopies {
-  readonly #ports: Ports;
   readonly #name: KeyName;
   readonly #channel: TypingChannel;
-  readonly #unsubscribe: Unsubscribe;
-  #own = $state.raw<readonly WorkingCopy[]>([]);
+  readonly #edits: LiveQuery<readonly WorkingCopy[]>;
 
   constructor(ports: Ports, name: KeyName) {
-    this.#ports = ports;
     this.#name = name;
     const keepAlive = (): void => this.#channel.publish(name.key, { over: [], cursor: null });
     this.#channel = new TypingChannel(ports, {
       bucket: () => name.bucket,
       isSubscribed: (key) => key === name.key,
       keepAlive,
-      onReconnect: () => void this.#refresh(),
     });
-    this.#unsubscribe = ports.onEvent(({ type }) => {
-      if (type === 'edits' || type === 'missed') void this.#refresh();
+    this.#edits = new LiveQuery(ports, async () => (ports.isPhone ? [] : (await ports.client.edits({})).copies), {
+      when: ({ type }) => type === 'edits',
     });
     keepAlive();
-    void this.#refresh();
   }
 
   /** The copy on this device that the user should know about. */
   get own(): WorkingCopy | undefined {
+    const own = this.#edits.value?.filter((copy) => isSameKey(copy, this.#name)) ?? [];
     return (
-      this.#own.find(({ state }) => state === 'failed') ??
-      this.#own.find(({ state, open }) => state === 'saving' || open !== 'no')
+      own.find(({ state }) => state === 'failed') ?? own.find(({ state, open }) => state === 'saving' || open !== 'no')
     );
   }
 
@@ -66,13 +62,8 @@ export class WorkingCopies {
   }
 
   close(): void {
-    this.#unsubscribe();
+    this.#edits.close();
     this.#channel.publish(this.#name.key, null);
     this.#channel.close();
-  }
-
-  async #refresh(): Promise<void> {
-    const result = this.#ports.isPhone ? null : await this.#ports.client.edits({}).catch(() => null);
-    if (result !== null) this.#own = result.copies.filter((copy) => isSameKey(copy, this.#name));
   }
 }

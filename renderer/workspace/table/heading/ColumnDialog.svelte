@@ -4,10 +4,11 @@
   import { untrack } from 'svelte';
   import type { ColumnSpec } from '../../../../main/contract/index.ts';
   import { visible } from '../../../../main/shared/visible.ts';
+  import { action } from '../../../client/action.svelte.ts';
   import { messageOf } from '../../../client/client.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import Button from '../../../ui/Button.svelte';
-  import Dialog from '../../../ui/Dialog.svelte';
+  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
+  import ErrorText from '../../../ui/ErrorText.svelte';
   import Field from '../../../ui/Field.svelte';
   import AbsentColumns from './AbsentColumns.svelte';
   import { getColumnCommands } from './column-commands.svelte.ts';
@@ -40,9 +41,9 @@
     before === undefined ? t('add') : t(isRenaming ? 'renameTitle' : 'editTitle', { column: visible(before.label) }),
   );
   let isSubmitted = $state(false);
-  let isSaving = $state(false);
+  const saving = action(save);
   let isConverting = $state(true);
-  let error = $state<string | null>(null);
+  let folderError = $state<string | null>(null);
   let form = $state<HTMLFormElement>();
 
   /** `undefined` while the linked folder is read. */
@@ -54,7 +55,11 @@
     let isCurrent = true;
     loadKeyFinder(client, linkedFolder).then(
       (finder) => isCurrent && (keyOf = finder),
-      (failure: unknown) => isCurrent && ([error, keyOf] = [messageOf(failure), () => undefined]),
+      (failure: unknown) => {
+        if (!isCurrent) return;
+        folderError = messageOf(failure);
+        keyOf = () => undefined;
+      },
     );
     return () => (isCurrent = false);
   });
@@ -79,15 +84,8 @@
     event.preventDefault();
     isSubmitted = true;
     if (draft.labelError !== null) return form?.querySelector('input')?.focus();
-    if (isSaving) return;
-    [isSaving, error] = [true, null];
-    try {
-      await save(isRenaming && before !== undefined ? { ...before, label: draft.spec.label } : draft.spec);
-    } catch (failure) {
-      error = messageOf(failure);
-    } finally {
-      isSaving = false;
-    }
+    folderError = null;
+    await saving.run(isRenaming && before !== undefined ? { ...before, label: draft.spec.label } : draft.spec);
   }
 
   async function save(spec: ColumnSpec): Promise<void> {
@@ -108,13 +106,22 @@
   }
 </script>
 
-<Dialog open {title} testid="column-dialog" returnsFocus={false} {onClose}>
+<ConfirmDialog
+  {title}
+  testid="column-dialog"
+  label={t(before === undefined ? 'addColumn' : 'save')}
+  confirmTestid="column-save"
+  form={id}
+  busy={saving.isBusy}
+  returnsFocus={false}
+  {onClose}
+>
   <form {id} bind:this={form} onsubmit={submit}>
     <Field
       label={t('label')}
       bind:value={draft.label}
       maxlength={LABEL_CHARS_MAX}
-      error={isSubmitted && !isSaving ? draft.labelError : null}
+      error={isSubmitted && !saving.isBusy ? draft.labelError : null}
       hint={before === undefined || before.field === draft.label
         ? undefined
         : t('fieldName', { field: visible(before.field) })}
@@ -140,7 +147,7 @@
         <p><TriangleAlert size={14} aria-hidden="true" />{t('valuesCovered', { count: draft.values.length })}</p>
       {/if}
     </div>
-    {#if error !== null}<p class="error" role="alert">{error}</p>{/if}
+    <ErrorText error={folderError ?? saving.error} />
   </form>
   {#if before === undefined && commands.absent.length > 0}
     <section aria-labelledby="{id}-absent">
@@ -148,13 +155,7 @@
       <AbsentColumns onRestored={onClose} />
     </section>
   {/if}
-  {#snippet footer()}
-    <Button onclick={onClose}>{t('cancel')}</Button>
-    <Button variant="primary" type="submit" form={id} busy={isSaving} data-testid="column-save">
-      {t(before === undefined ? 'addColumn' : 'save')}
-    </Button>
-  {/snippet}
-</Dialog>
+</ConfirmDialog>
 
 <style>
   form {
@@ -187,9 +188,6 @@
   input {
     flex: none;
     margin: 0;
-  }
-  .error {
-    color: var(--danger);
   }
   section {
     padding-top: var(--space-3);

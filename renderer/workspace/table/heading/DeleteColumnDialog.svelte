@@ -2,8 +2,7 @@
   /** Confirms the deletion of a column that has values, and offers to remove them from the records. */
   import type { ColumnSpec } from '../../../../main/contract/index.ts';
   import { visible } from '../../../../main/shared/visible.ts';
-  import Button from '../../../ui/Button.svelte';
-  import Dialog from '../../../ui/Dialog.svelte';
+  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
   import { getColumnCommands } from './column-commands.svelte.ts';
   import { clearingPlan, filledRows } from './column-values.ts';
   import { t } from './messages.ts';
@@ -21,18 +20,23 @@
   let isClearing = $state(false);
 
   async function confirm(): Promise<void> {
-    const [deleted, title, clears] = [spec, t('clearTitle', { column }), isClearing];
+    const deleted = spec;
+    const title = t('clearTitle', { column });
+    const clears = isClearing;
     onClose();
     if ((await commands.delete(deleted)) && clears)
       commands.open({ name: 'values', title, plan: clearingPlan(table.rows, deleted.field) });
   }
 </script>
 
-<Dialog
-  open
+<ConfirmDialog
   title={t('deleteTitle', { column })}
   description={t('deleteText')}
   testid="delete-column"
+  label={t('deleteColumn')}
+  variant="danger"
+  confirmTestid="column-confirm"
+  onConfirm={confirm}
   returnsFocus={false}
   {onClose}
 >
@@ -40,11 +44,7 @@
     <input type="checkbox" bind:checked={isClearing} disabled={table.loading} data-testid="column-clear" />
     {table.loading ? t('stillLoading') : t('clearValues', { count })}
   </label>
-  {#snippet footer()}
-    <Button onclick={onClose}>{t('cancel')}</Button>
-    <Button variant="danger" data-testid="column-confirm" onclick={() => void confirm()}>{t('deleteColumn')}</Button>
-  {/snippet}
-</Dialog>
+</ConfirmDialog>
 
 <style>
   label {

@@ -33,7 +33,6 @@ export default {
     changedSince: 'Die Spalte wurde inzwischen geändert und bleibt deshalb so.',
     changeFailed: 'Die Spalte konnte nicht geändert werden: { $reason }',
 
-    cancel: 'Abbrechen',
     close: 'Schließen',
     save: 'Speichern',
     addColumn: 'Spalte hinzufügen',

@@ -31,7 +31,6 @@ export const t = translator('tableHeading', {
   changedSince: 'The column has been changed since, so it stays as it is.',
   changeFailed: 'The column could not be changed: { $reason }',
 
-  cancel: 'Cancel',
   close: 'Close',
   save: 'Save',
   addColumn: 'Add the column',

@@ -1,4 +1,5 @@
 /** The state of the row below the last record. Names typed there and pasted rows become records, in order. */
+import { SerialQueue } from '../../../../main/shared/serial-queue.ts';
 import { messageOf } from '../../../client/client.ts';
 
 type Block = readonly (readonly string[])[];
@@ -12,7 +13,7 @@ interface NewRowPorts {
 
 export class NewRowState {
   readonly #ports: NewRowPorts;
-  #last: Promise<void> = Promise.resolve();
+  readonly #additions = new SerialQueue();
   #waiting = 0;
   #isNaming = false;
 
@@ -54,16 +55,16 @@ export class NewRowState {
   }
 
   cancel(): void {
-    [this.name, this.error, this.toConfirm] = ['', null, null];
+    this.name = '';
+    this.error = null;
+    this.toConfirm = null;
   }
 
   /** Queues a block behind those that are still being added. */
   async #add(block: Block): Promise<string | null> {
     if (this.#waiting === 0) this.error = null;
     this.#waiting += 1;
-    const added = this.#last.then(() => this.#ports.add(block)).catch(messageOf);
-    this.#last = added.then(() => undefined);
-    const fault = await added;
+    const fault = await this.#additions.run(() => this.#ports.add(block)).catch(messageOf);
     this.#waiting -= 1;
     if (fault !== null) this.error = this.error === null ? fault : `${this.error} ${fault}`;
     return fault;

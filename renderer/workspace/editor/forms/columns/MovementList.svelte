@@ -1,12 +1,11 @@
 <script lang="ts">
   /** Lists who took from or added to the record's counts, newest first. */
-  import type { MovementInfo } from '../../../../../main/contract/index.ts';
   import { numberFormat } from '../../../../../main/shared/fields/kinds/number.ts';
   import { visible } from '../../../../../main/shared/visible.ts';
+  import { liveQuery } from '../../../../client/live-query.svelte.ts';
   import { getApp } from '../../../../context/app.svelte.ts';
   import RelativeTime from '../../../../context/RelativeTime.svelte';
   import Button from '../../../../ui/Button.svelte';
-  import { oneAtATime } from '../../../../ui/one-at-a-time.ts';
   import type { FolderSchema } from '../../../../content/columns/folder-schema.svelte.ts';
   import type { Entry } from '../../entry.svelte.ts';
   import { t } from '../messages.ts';
@@ -23,21 +22,17 @@
   const id = $props.id();
   const format = numberFormat({});
   let step = $state(0);
-  let movements = $state.raw<readonly MovementInfo[]>([]);
   const limit = $derived(LIMITS[step] ?? LIMITS[0]);
   const context = $derived(entry.read?.context);
 
-  const refresh = oneAtATime(async () => {
-    const query = { bucket: entry.bucket, key: entry.key, limit: limit + 1 };
-    // After a failure the list stays as it is until the next refresh.
-    const answer = await app.client.movements(query).catch(() => null);
-    if (answer !== null) movements = answer.movements;
-  });
+  // After a failure the list stays as it is until the next refresh.
+  const query = liveQuery(app, () => app.client.movements({ bucket: entry.bucket, key: entry.key, limit: limit + 1 }));
+  const movements = $derived(query.value?.movements ?? []);
 
   /** The clock repeats the call, because a ledger entry can arrive after its record and causes no event. */
   $effect(() => {
     void [context, limit, app.clock.nowMs];
-    void refresh();
+    void query.refresh();
   });
 </script>
 

@@ -34,7 +34,7 @@ async function leave(known: readonly MemberInfo[], staying: number): Promise<rea
     () => undefined,
   );
   departure.ask({ kind: 'leave' });
-  await departure.confirm();
+  await departure.confirmation.run();
   return calls;
 }
 

@@ -4,7 +4,9 @@ import { beforeEach, mock, test } from 'node:test';
 import type { InviteFacts, InviteInfo } from '../../../../../main/contract/index.ts';
 
 const { InviteReading } = await import('../../../../../renderer/manage/team/invite-reading.svelte.ts');
-const { Invitation, Invitations } = await import('../../../../../renderer/manage/team/invitation.svelte.ts');
+const { Invitation } = await import('../../../../../renderer/manage/team/invitation.svelte.ts');
+const { itemAction } = await import('../../../../../renderer/client/action.svelte.ts');
+const { LiveQuery } = await import('../../../../../renderer/client/live-query.svelte.ts');
 const { CallError } = await import('../../../../../renderer/client/client.ts');
 
 const factsOf = (teamName: string): InviteFacts => ({ teamId: 't', teamName, inviter: 'm', words: [], expiresAt: '' });
@@ -62,7 +64,7 @@ const infoOf = (inviteId: string, by?: string): InviteInfo => ({
   expiresAt: '',
   used: by === undefined ? null : { by, byName: by, byPerson: null, at: '' },
 });
-type Client = ConstructorParameters<typeof Invitations>[0]['client'];
+type Client = ConstructorParameters<typeof Invitation>[0];
 
 test('an invitation shows only the member that used it', async () => {
   let all: readonly InviteInfo[] = [];
@@ -86,11 +88,10 @@ test('an invitation shows only the member that used it', async () => {
 
 test('a late withdrawal shows who used the invitation', async () => {
   const used = [infoOf('i1', 'ben')];
-  const client = {
-    invites: () => Promise.resolve(used),
-    withdrawInvite: () => Promise.reject(new CallError('INVITE_USED', 'It was used already.')),
-  } as unknown as Client;
-  const invitations = new Invitations({ client, onWithdrawn: () => assert.fail() });
-  await invitations.withdraw('i1');
-  assert.deepEqual([invitations.all, invitations.error, invitations.busy], [used, 'It was used already.', null]);
+  const subscribe = () => () => undefined;
+  const answers = [[], used];
+  const invitations = new LiveQuery({ onEvent: subscribe, onReconnect: subscribe }, async () => answers.shift());
+  const withdrawal = itemAction(invitations);
+  await withdrawal.run('i1', () => Promise.reject(new CallError('INVITE_USED', 'It was used already.')));
+  assert.deepEqual([invitations.value, withdrawal.error, withdrawal.running], [used, 'It was used already.', null]);
 });

@@ -5,7 +5,7 @@ import type { ApiEvent, MemberInfo, Placement } from '../../../../../main/contra
 import { copyRows, copySummary, stateText, summaryText } from '../../../../../renderer/status/copies/copy-rows.ts';
 import { reading, sibling } from '../../workspace/conflicts/support.ts';
 
-const { CopiesLookup } = await import('../../../../../renderer/status/copies/copies-lookup.svelte.ts');
+const { lookUpCopies } = await import('../../../../../renderer/status/copies/copies-lookup.ts');
 
 const info = (memberId: string, over: Partial<MemberInfo> = {}): MemberInfo => ({
   memberId,
@@ -114,7 +114,7 @@ test('the summary counts copies on disk and zones', () => {
 test('copies are refetched after changes, and failures keep old results', async () => {
   const handlers = new Set<(event: ApiEvent) => void>();
   const world = { asked: 0, error: null as Error | null };
-  const lookup = new CopiesLookup(
+  const lookup = lookUpCopies(
     {
       api: {
         placement: () => {
@@ -124,6 +124,7 @@ test('copies are refetched after changes, and failures keep old results', async 
       },
       read: () => Promise.resolve(reading([sibling('x:2', 'v')])),
       onEvent: (handler) => (handlers.add(handler), () => handlers.delete(handler)),
+      onReconnect: () => () => undefined,
     },
     { bucket: 'b', key: 'k' },
   );
@@ -132,13 +133,13 @@ test('copies are refetched after changes, and failures keep old results', async 
     await new Promise((resolve) => setTimeout(resolve, 5));
   };
   await tell({ type: 'put', bucket: 'b', key: 'other', context: '' });
-  assert.deepEqual([world.asked, lookup.found?.dots], [1, ['x:2']]);
+  assert.deepEqual([world.asked, lookup.value?.dots], [1, ['x:2']]);
   await tell({ type: 'copies', bucket: 'b', key: 'k', dot: 'a:1', context: '', copies: [], needed: 2 });
   await tell({ type: 'members' });
   assert.equal(world.asked, 3);
   world.error = new Error('gone');
   await tell({ type: 'put', bucket: 'b', key: 'k', context: '' });
-  assert.deepEqual([lookup.error, lookup.found === null, lookup.asking], ['gone', false, false]);
+  assert.deepEqual([lookup.error, lookup.value === null, lookup.isLoading], ['gone', false, false]);
   lookup.close();
   assert.equal(handlers.size, 0);
 });

@@ -207,7 +207,7 @@ function setUp() {
     asked: [] as (number | undefined)[],
   };
   const screen = new ActivityScreen({
-    api: {
+    client: {
       activity: ({ after }) => {
         world.asked.push(after);
         return world.error ? Promise.reject(world.error) : Promise.resolve(world.page);
@@ -233,7 +233,7 @@ test('a refresh fetches only new entries and keeps the rest', async () => {
   await tell();
   assert.deepEqual(world.asked, [0, 2]);
   assert.equal(screen.entries?.length, 2);
-  screen.close();
+  screen.updates.close();
   assert.equal(handlers.size, 0);
 });
 
@@ -255,8 +255,8 @@ test('a failed refresh keeps the known entries', async () => {
   await settle();
   await tell();
   assert.equal(screen.entries?.length, 1);
-  assert.equal(screen.error, 'not now');
+  assert.equal(screen.updates.error, 'not now');
   world.error = null;
   await tell();
-  assert.equal(screen.error, null);
+  assert.equal(screen.updates.error, null);
 });

@@ -147,7 +147,7 @@ function setUp() {
   const ring: RingInfo = { partitions: 4, tokensPerMember: 1, version: 'v1', owners: OWNERS };
   const world = { ring, error: null as Error | null, asked: [] as string[] };
   const screen = new RingScreen({
-    api: {
+    client: {
       ring: () => (world.error === null ? Promise.resolve(world.ring) : Promise.reject(world.error)),
       placement: ({ bucket, key }) => {
         world.asked.push(`${bucket}/${key}`);
@@ -176,17 +176,18 @@ function setUp() {
 test('the ring follows the members and survives failed answers', async () => {
   const { screen, world, tell } = setUp();
   await settle();
-  assert.equal(screen.ring?.version, 'v1');
+  assert.equal(screen.ring.value?.version, 'v1');
   world.ring = { ...world.ring, version: 'v2' };
   await tell({ type: 'members' });
-  assert.equal(screen.ring?.version, 'v2');
+  assert.equal(screen.ring.value?.version, 'v2');
   world.error = new Error('not now');
   await tell({ type: 'members' });
-  assert.deepEqual([screen.ring?.version, screen.error], ['v2', 'not now']);
+  assert.deepEqual([screen.ring.value?.version, screen.ring.error], ['v2', 'not now']);
 });
 
 test('the last key that is looked up wins', async () => {
   const { screen, world, tell, handlers, reconnects } = setUp();
+  await settle();
   const first = screen.lookUp({ bucket: 'b', key: 'k' });
   const second = screen.lookUp({ bucket: 'b', key: 'kk' });
   await Promise.all([first, second]);

@@ -90,7 +90,7 @@ test('AE-32 an earlier version comes back though the latest is damaged', async (
   const { open, fake, world } = await setUp([], OLD);
   world.unread = new CallError('QUORUM_UNREACHABLE', '1 answers were needed, 0 came.');
   const history = await open();
-  assert.deepEqual([history.error, history.versions.length, history.canRestore], [null, 2, true]);
+  assert.deepEqual([history.query.error, history.versions.length, history.canRestore], [null, 2, true]);
   await history.restore();
   assert.deepEqual(fake.values(), ['two']);
 });
@@ -251,7 +251,10 @@ test('a history follows its key and survives failures', async () => {
   world.error = new Error('2 answers were needed, 1 came.');
   tell({ type: 'put', ...NAME, context: 'x' });
   await settle();
-  assert.deepEqual([world.asked, history.error, history.versions.length], [2, '2 answers were needed, 1 came.', 2]);
+  assert.deepEqual(
+    [world.asked, history.query.error, history.versions.length],
+    [2, '2 answers were needed, 1 came.', 2],
+  );
   history.close();
   assert.equal(handlers.size, 0);
 });
