@@ -267,3 +267,35 @@ test('a short name is readable beside its conflict, and the merge view shows lab
   await page.getByTestId('merge-row').getByText('Thread', { exact: true }).waitFor();
   await close(opened);
 });
+
+test('a slow lookup of a link changes neither a field that was cleared nor a closed form', TIMEOUT, async () => {
+  await write('Gasket', '{"note":"x"}');
+  await soon(async () =>
+    assert.equal((await stage.member().ask('GET', '/v1/search?q=acme&bucket=suppliers')).json().hits.length, 1),
+  );
+  const opened = await stage.open();
+  const { page } = opened;
+  const gate = await LinkGate.before(page);
+  await page.reload();
+  await goTo(page, '#/keys/parts/Gasket');
+  const pickSlowly = async (): Promise<void> => {
+    gate.hold('recordIds');
+    await input(page, 'from').click();
+    await page.getByTestId('value-picker').getByRole('option', { name: 'Acme Tools' }).click();
+    await page.getByTestId('value-picker').waitFor({ state: 'detached' });
+  };
+
+  await pickSlowly();
+  await input(page, 'from').press('Delete');
+  gate.release();
+  await input(page, 'note').fill('y');
+  await soon(async () => assert.equal(await stored('Gasket'), '{"note":"y"}'));
+
+  await pickSlowly();
+  await goTo(page, '#/keys/suppliers');
+  await input(page, 'from').waitFor({ state: 'detached' });
+  gate.release();
+  await page.getByText('The link in Supplier was not set').waitFor();
+  assert.equal(await stored('Gasket'), '{"note":"y"}');
+  await close(opened);
+});

@@ -60,6 +60,8 @@ export default {
     choose: 'Wählen …',
     openLinked: '{ $name } öffnen',
     linkGone: 'Der verknüpfte Eintrag wurde gelöscht oder ist noch nicht auf diesem Gerät.',
+    linkNotSet:
+      'Die Verknüpfung in { $column } wurde nicht gesetzt, weil der Eintrag inzwischen geschlossen oder geändert wurde.',
     linkUnknown: 'Unbekannter Eintrag',
     fileGone: '{ $name } wurde gelöscht oder ist noch nicht auf diesem Gerät.',
     takeOne: '1 von { $name } entnehmen',

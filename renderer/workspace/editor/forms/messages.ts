@@ -59,6 +59,7 @@ export const t = translator('formViews', {
   choose: 'Choose…',
   openLinked: 'Open { $name }',
   linkGone: 'The linked record was deleted, or has not reached this device.',
+  linkNotSet: 'The link in { $column } was not set, because the record was closed or changed in the meantime.',
   linkUnknown: 'Unknown record',
   fileGone: '{ $name } was deleted, or has not reached this device.',
   takeOne: 'Take 1 from { $name }',

@@ -30,6 +30,13 @@ export interface Pasted {
   readonly beyond: number;
 }
 
+/** An edited cell as it was when editing began. */
+interface OpenCell {
+  readonly seen: TableRow;
+  readonly column: string;
+  readonly kind: CellKind;
+}
+
 export type BeginResult = 'editing' | 'elsewhere' | 'in-conflict' | 'computed';
 
 interface EditingPorts extends CellPorts {
@@ -46,8 +53,10 @@ export class CellEditing {
   readonly #selection: CellSelection;
   readonly #writes: CellWrites;
   readonly #onNotice: EditingPorts['onNotice'];
-  /** The edited cell as it was when editing began. The selection may have moved by the time it is saved. */
-  #cell: { readonly seen: TableRow; readonly column: string; readonly kind: CellKind } | undefined;
+  /** The selection may have moved by the time the edited cell is saved. */
+  #cell: OpenCell | undefined;
+  /** Resumes the late pick that waits for the open cell's editor to close. */
+  #onEditorClosed: (() => void) | undefined;
   #done = $state.raw<readonly Step[]>([]);
   /** The redo stack. */
   #undone = $state.raw<readonly Step[]>([]);
@@ -57,8 +66,8 @@ export class CellEditing {
   #recordUndo: Promise<void> | null = null;
   /** Running and failed steps. They are tracked separately because the undo stack is bounded. */
   #pending = $state.raw<readonly (CellStep | CountStep)[]>([]);
-  /** The number of closed pickers whose value is not known yet. */
-  #latePicks = $state(0);
+  /** The cells of closed pickers whose value is not known yet. A newer edit of a cell removes its entry. */
+  #latePicks = $state.raw<readonly OpenCell[]>([]);
 
   /** The text in the cell editor, or `null` if it is closed. */
   typed = $state<string | null>(null);
@@ -73,7 +82,7 @@ export class CellEditing {
   readonly failed = $derived(this.unsaved.reduce((sum, step) => sum + step.failed, 0));
   readonly isSettled = $derived(
     this.typed === null &&
-      this.#latePicks === 0 &&
+      this.#latePicks.length === 0 &&
       this.#pending.every(({ isRunning, failed }) => !isRunning && failed === 0),
   );
   /** The bulk change that is being written. */
@@ -137,7 +146,11 @@ export class CellEditing {
   }
 
   cancel(): void {
-    [this.typed, this.validationError, this.#cell, this.isComposed] = [null, null, undefined, false];
+    this.typed = null;
+    this.validationError = null;
+    this.#cell = undefined;
+    this.isComposed = false;
+    this.#onEditorClosed?.();
     this.#table.release();
   }
 
@@ -164,14 +177,25 @@ export class CellEditing {
     this.#change({ seen: cell.seen, column: cell.column, written: written ?? typeOf(cell.kind).blank });
   }
 
-  /** Closes the picker at once, and saves its value when that is known. `undefined` leaves the cell unchanged. */
+  /**
+   * Closes the picker at once, and saves its value when that is known, unless the cell has been edited again.
+   * `undefined` leaves the cell unchanged.
+   */
   async pickLater(finding: Promise<string | undefined>): Promise<void> {
     const cell = this.#cell;
     if (cell === undefined) return;
     this.cancel();
-    this.#latePicks += 1;
-    const written = await finding.finally(() => (this.#latePicks -= 1));
-    if (written !== undefined) this.#change({ seen: cell.seen, column: cell.column, written });
+    this.#latePicks = [...this.#latePicks.filter((other) => !isSameCell(other, cell)), cell];
+    try {
+      const written = await finding;
+      // If the cell is open again, an edit that it saves must replace this value and not conflict with it.
+      while (this.#latePicks.includes(cell) && isSameCell(cell, this.#cell))
+        await new Promise<void>((resolve) => (this.#onEditorClosed = resolve));
+      if (written !== undefined && this.#latePicks.includes(cell))
+        this.#change({ seen: cell.seen, column: cell.column, written });
+    } finally {
+      this.#dropLatePicks((other) => other === cell);
+    }
   }
 
   /**
@@ -233,7 +257,12 @@ export class CellEditing {
   }
 
   clear(): Promise<StepNotice | null> {
-    return this.changeMany(planChanges(this.#targetsWith('')));
+    const targets = this.#targetsWith('');
+    // A cell that waits for its link may still be empty, and then no step changes it.
+    this.#dropLatePicks(({ seen, column }) =>
+      targets.some((aim) => aim.row?.key === seen.key && aim.column === column),
+    );
+    return this.changeMany(planChanges(targets));
   }
 
   /** Copies the first selected row into the rows below. A single row copies the row above it. */
@@ -482,9 +511,18 @@ export class CellEditing {
     this.#track(step);
   }
 
+  #dropLatePicks(isDropped: (cell: OpenCell) => boolean): void {
+    if (this.#latePicks.some(isDropped)) this.#latePicks = this.#latePicks.filter((cell) => !isDropped(cell));
+  }
+
   #track(step: CellStep | CountStep): void {
+    if (step instanceof CellStep) this.#dropLatePicks(({ seen, column }) => step.changes(seen.key, column));
     this.#pending = [...this.#pending.filter((one) => one !== step && (one.isRunning || one.failed > 0)), step];
   }
+}
+
+function isSameCell(one: OpenCell, other: OpenCell | undefined): boolean {
+  return one.seen.key === other?.seen.key && one.column === other.column;
 }
 
 /** An empty cell of a declared yes-or-no column can be flipped too. */

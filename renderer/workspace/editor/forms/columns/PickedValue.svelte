@@ -43,6 +43,8 @@
   let typed = $state<string>();
   /** Pressing the button closes the picker, and the click that follows must not open it again. */
   let wasOpen = false;
+  /** The lookup of the link that was picked last. A newer edit of the field discards it. */
+  let lookup: Promise<string | undefined> | undefined;
 
   const text = $derived(fits && typeof value === 'string' ? value : '');
   const isLink = $derived(spec.kind === 'link' && text !== '');
@@ -50,9 +52,23 @@
   const files = $derived(spec.kind === 'file' ? linksIn(text) : []);
 
   function write(written: string | undefined): void {
+    lookup = undefined;
     if (written === undefined && isEmptyValue(value)) return;
     const { field } = spec;
     form.editAndSave(place, (source) => withField(source, field, written ?? typeOf(spec).blank));
+  }
+
+  async function writeLater(finding: Promise<string | undefined>): Promise<void> {
+    // Props must not be read after the form has closed.
+    const target = button;
+    const before = value;
+    const column = visible(spec.label);
+    lookup = finding;
+    const written = await finding;
+    if (lookup !== finding || written === undefined) return;
+    // An undo or a teammate can change the value too.
+    if (target?.isConnected === true && !entry.readOnly && value === before) write(written);
+    else notify('info', t('linkNotSet', { column }));
   }
 
   function onkeydown(event: KeyboardEvent): void {
@@ -161,7 +177,7 @@
     {schema}
     {links}
     onPick={write}
-    onPickLater={(finding) => void finding.then((written) => written !== undefined && write(written))}
+    onPickLater={(finding) => void writeLater(finding)}
     onClose={close}
   />
 {/if}

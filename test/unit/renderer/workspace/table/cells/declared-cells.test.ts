@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { setImmediate } from 'node:timers/promises';
 import type { ReadResult, WriteResult } from '../../../../../../main/contract/index.ts';
 import { notationIn } from '../../../../../../main/shared/fields/notation.ts';
 import { OWN_CELLS } from '../../../../../../renderer/ui/clipboard-cells.ts';
@@ -83,4 +84,53 @@ test('a new record has a blank for each declared column, except formulas and del
   const values = async (cells: readonly string[]) => (await addRecords(ports, table, [cells])).rows[0]?.values;
   assert.deepEqual(await values(['b']), { n: 0, note: '', tags: [], lent: false });
   assert.deepEqual(await values(['c', '4', '8', 'Blue, red']), { n: 4, note: '', tags: ['blue', 'red'], lent: false });
+});
+
+/** A table with one link cell. `pickSlowly` returns a function that ends the lookup. */
+async function linkCell() {
+  const opened = await declaredTable([{ field: 'm', kind: 'link', folder: 'machines' }], { a: {}, b: {} });
+  const pickSlowly = (id: string) => {
+    const { promise, resolve } = Promise.withResolvers<string>();
+    opened.editing.begin();
+    void opened.editing.pickLater(promise);
+    return () => (resolve(JSON.stringify(id)), setImmediate());
+  };
+  return { ...opened, pickSlowly };
+}
+
+test('a slow lookup of a link does not replace a newer edit of its cell', async () => {
+  const { mark, editing, stored, settled, pickSlowly } = await linkCell();
+  const [first, second] = [pickSlowly('first'), pickSlowly('second')];
+  await second();
+  await first();
+  await settled();
+  assert.equal(stored('a')['m'], 'second');
+
+  const beforeClearing = pickSlowly('third');
+  editing.begin();
+  editing.pick(undefined);
+  await beforeClearing();
+  await settled();
+  assert.ok(!stored('a')['m']);
+
+  const inEmptyCell = pickSlowly('fourth');
+  await editing.clear();
+  mark.set(1, 1);
+  const inOtherCell = pickSlowly('fifth');
+  mark.set(0, 1);
+  await editing.clear();
+  await Promise.all([inEmptyCell(), inOtherCell()]);
+  await settled();
+  assert.deepEqual([Boolean(stored('a')['m']), stored('b')['m']], [false, 'fifth']);
+});
+
+test('a slow lookup of a link waits while its cell is open again', async () => {
+  const { editing, stored, settled, pickSlowly } = await linkCell();
+  const found = pickSlowly('first');
+  editing.begin();
+  await found();
+  assert.deepEqual(stored('a'), {});
+  editing.cancel();
+  await settled();
+  assert.deepEqual(stored('a'), { m: 'first' });
 });
