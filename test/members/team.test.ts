@@ -92,6 +92,7 @@ test('unreadable and newer settings are kept and reported until the user deletes
   const pathOf = (name: string): string => join(ada.dataDir, name);
   const reported = async () =>
     (await ada.call('status', {})).warnings.flatMap((warning) => /\w+\.json\S*/.exec(warning)?.[0] ?? []);
+  await write(ada, 'logged');
   await ada.stop();
   for (const [name, text] of Object.entries(contents)) writeFileSync(pathOf(name), text);
   await ada.start();
