@@ -115,8 +115,10 @@ export async function status(call: Invocation): Promise<ExitCode> {
   );
 }
 
-function accessRows({ teamAccess: { enabled, own, hasCopy, kept } }: Status): readonly (readonly [string, string])[] {
-  if (!enabled) return [];
+function accessRows({ teamAccess }: Partial<Status>): readonly (readonly [string, string])[] {
+  // A running member of an earlier release has no `teamAccess`.
+  if (teamAccess?.enabled !== true) return [];
+  const { own, hasCopy, kept } = teamAccess;
   return [
     ['access', hasCopy ? own : `${own}, still fetching its copy`],
     ...(kept === 0 ? [] : [['kept changes', `${kept}: see "ringleaf kept"`] as const]),

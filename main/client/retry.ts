@@ -1,16 +1,15 @@
 /** Repeats attempts that fail transiently. */
-import { setTimeout as sleep } from 'node:timers/promises';
+import { backoff, systemClock } from '../base/runtime/clock.ts';
 import { isTransient } from './error-kinds.ts';
 
-const PAUSE_MS_MIN = 50;
-const PAUSE_MS_MAX = 2_000;
+const PAUSES = { firstMs: 50, maxMs: 2_000 };
 
 /** Exponential backoff with jitter for one operation. */
 export class Backoff {
   readonly #forMs: number;
   readonly #signal: AbortSignal;
   #untilMs: number | undefined;
-  #pauseMs = PAUSE_MS_MIN;
+  #failures = 0;
 
   constructor(forMs: number, signal: AbortSignal) {
     this.#forMs = forMs;
@@ -19,11 +18,12 @@ export class Backoff {
 
   /** Waits for the next attempt. Returns false at once if that would start too late. */
   async pause(minimumMs: number): Promise<boolean> {
-    this.#untilMs ??= performance.now() + this.#forMs;
-    const pauseMs = minimumMs + (this.#pauseMs * (1 + Math.random())) / 2;
-    if (!(performance.now() + pauseMs <= this.#untilMs)) return false;
-    this.#pauseMs = Math.min(2 * this.#pauseMs, PAUSE_MS_MAX);
-    await sleep(pauseMs, undefined, { signal: this.#signal }).catch(() => this.#signal.throwIfAborted());
+    this.#untilMs ??= systemClock.nowMs() + this.#forMs;
+    const pauseMs = minimumMs + (backoff(PAUSES, this.#failures + 1) * (1 + Math.random())) / 2;
+    if (!(systemClock.nowMs() + pauseMs <= this.#untilMs)) return false;
+    this.#failures += 1;
+    await systemClock.sleep(pauseMs, this.#signal);
+    this.#signal.throwIfAborted();
     return true;
   }
 

@@ -1,6 +1,6 @@
 /** Reads a bucket's server-sent events, and reconnects. */
 import type { IncomingMessage } from 'node:http';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { systemClock } from '../base/runtime/clock.ts';
 import type { Connection } from './connection.ts';
 import type { WatchEvent, WatchOptions } from './types.ts';
 
@@ -29,7 +29,8 @@ export async function* watch(
       } finally {
         response.destroy();
       }
-      await sleep(RECONNECT_MS, undefined, { signal });
+      await systemClock.sleep(RECONNECT_MS, signal);
+      signal.throwIfAborted();
     }
   } catch (error) {
     given?.throwIfAborted();

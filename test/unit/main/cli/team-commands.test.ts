@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { run, withMember } from './fake-member.ts';
 
@@ -28,5 +29,17 @@ test('the list of jobs says which ones failed, wholly or in part', async () => {
   await withMember(
     (_, response) => response.end(JSON.stringify({ jobs })),
     async (dir) => assert.match((await run(dir, 'jobs')).out, / failed +0\/2\n.* incomplete +1\/2\n.* done +2\/2\n/),
+  );
+});
+
+test('status works against a running member of a release without access levels', async () => {
+  const answers = await readFile(new URL('../../../fixtures/answers-8983cfe2/team.json', import.meta.url), 'utf8');
+  await withMember(
+    (_, response) => response.end(JSON.stringify(JSON.parse(answers)['GET /v1/status'].body)),
+    async (dir) => {
+      const { code, out, err } = await run(dir, 'status');
+      assert.deepEqual({ code, err }, { code: 0, err: '' });
+      assert.match(out, /^team +Office$/m);
+    },
   );
 });
