@@ -13,7 +13,7 @@ export type ActivityFact =
       readonly byItself?: true;
       /**
        * A move wrote this: `put` at the new key, `delete` or `resolved` at the old one. With a `count` above 1, the entry
-       * stands for that many keys, and `key` is the first.
+       * stands for that many keys, and `key` is the first. In a burst of moves, 8 keys have entries of their own.
        */
       readonly moved?: true;
       /** Added to the entry of the old key shortly after it appears. */

@@ -1,7 +1,7 @@
 /** This device's names, key and phones. */
 
 export interface DeviceCalls {
-  /** Sets the name of this device or of its user; `null` clears the user. Peers learn the change by gossip. */
+  /** Names this device or its user; `null` clears the user. Fails with `OVERLOADED` after 500 changes since the start. */
   rename: (params: { readonly name?: string; readonly person?: string | null }) => {
     readonly name: string;
     readonly person: string | null;

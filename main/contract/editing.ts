@@ -20,7 +20,7 @@ export interface EditingCalls {
   endEdit: (params: KeyName) => { readonly copies: readonly WorkingCopy[] };
   /**
    * Resolves a conflict by keeping the sibling `dot` under the key, and each of `others` under a new key. `others`
-   * defaults to all other siblings. Returns the new keys.
+   * defaults to all other siblings. Returns the new keys, such as `Plan (Ben).md`. No file is sent again.
    */
   keepBoth: (params: KeyName & { readonly dot: string; readonly others?: readonly string[] }) => {
     readonly keys: readonly string[];

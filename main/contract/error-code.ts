@@ -38,7 +38,10 @@ export interface ApiErrorBody {
   readonly message: string;
   /** @internal The message in translatable form. Sent only over the window's socket. */
   readonly phrase?: Phrase;
-  /** With `QUORUM_UNREACHABLE`: the replies required, the replies received, and the copies on disk. */
+  /**
+   * With `QUORUM_UNREACHABLE`: the replies required, the replies received, and the copies on disk. `needed` exceeds `r`
+   * if no value was found, because ruling a key out takes more replies.
+   */
   readonly needed?: number;
   readonly acks?: number;
   readonly durable?: number;

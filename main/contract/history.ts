@@ -40,7 +40,10 @@ export interface HistoryCalls {
       readonly ownContext?: string;
     },
   ) => { readonly write: WriteResult; readonly replaced?: ReadResult };
-  /** Restores the last value of a deleted key and its attachments. `undeleted` is empty if the key is not deleted. */
+  /**
+   * Restores the last value of a deleted key and its attachments, with the offline fallback. `undeleted` is empty if
+   * the key is not deleted. Fails with `NOT_FOUND` if no value is kept.
+   */
   undelete: (params: KeyName) => {
     readonly undeleted: readonly UndeletedKey[];
     /** Offline members that may have a newer value than the restored one. */
@@ -84,8 +87,8 @@ export interface RestoreReport {
   readonly restored: number;
   readonly unchanged: number;
   /**
-   * The first 1,000 keys that were skipped because their history does not reach back far enough, or because they moved
-   * meanwhile. `unknowns` counts all.
+   * The first 1,000 keys that were skipped because they are in conflict, because they moved meanwhile, or because no
+   * reachable device keeps their state at that time. `unknowns` counts all.
    */
   readonly unknown: readonly string[];
   readonly unknowns: number;

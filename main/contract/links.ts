@@ -37,7 +37,7 @@ export interface ResolvedLink extends KeyName {
 
 /** Backlinks may be missing unless the index is complete and covers the whole bucket. */
 export interface KeyLinks extends Indexed {
-  /** In the order of the text, each once. Web and mail addresses are left out. */
+  /** In the order of the text, each once. Web and mail addresses are left out. `to` is `null` for a missing key. */
   readonly links: readonly { readonly target: string; readonly embed: boolean; readonly to: KeyName | null }[];
   /** The other notes and records that link to the key. */
   readonly backlinks: readonly KeyName[];
@@ -48,7 +48,7 @@ export interface KeyLinks extends Indexed {
 export interface Indexed {
   /** False while the index is catching up. */
   readonly complete: boolean;
-  /** This device holds only a part of the bucket that was asked for. */
+  /** This device holds only a part of the bucket, because the team has more members than the bucket has copies. */
   readonly partial?: true;
 }
 

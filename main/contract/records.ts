@@ -24,9 +24,9 @@ export interface RecordCalls {
     readonly prefix?: string;
     readonly after?: string;
     readonly limit?: number;
-    /** Includes deleted keys. */
+    /** Includes deleted keys, unless they were emptied from the Trash. */
     readonly deleted?: boolean;
-    /** Lists from the local store if it holds the whole bucket. */
+    /** Lists from the local store if the bucket has `n: 'all'`. */
     readonly here?: boolean;
   }) => KeyPage;
   /** Like `keys`, but includes the values of JSON records. `only` reads just the given keys. */
@@ -45,6 +45,7 @@ export interface RecordCalls {
   copies: (params: { readonly bucket: string; readonly keys: readonly string[] }) => {
     readonly copies: readonly KeyCopies[];
   };
+  /** Asks each holder now. */
   placement: (params: KeyName) => Placement;
   conflicts: (params: { readonly bucket?: string; readonly after?: string; readonly limit?: number }) => ConflictPage;
   /**
@@ -61,8 +62,8 @@ export interface RecordCalls {
   sayMerging: (params: KeyName & { readonly isOn: boolean }) => MergingKey;
   /**
    * Publishes the unsaved text of a key that is open in `window`; `null` closes the key. Returns the other windows that
-   * have it open, and subscribes to their `typing` events. Expires after 25 s unless repeated. The key `''` means all
-   * keys of the bucket.
+   * have it open, and subscribes to their `typing` events. Expires after 25 s unless repeated, so repeat it every
+   * 10 s. The key `''` means all keys of the bucket. Nothing is stored.
    */
   sayTyping: (
     params: KeyName & { readonly window: string; readonly unsaved: Unsaved | null },

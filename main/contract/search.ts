@@ -10,6 +10,7 @@ export interface SearchCalls {
     readonly bucket?: string;
     /** A key prefix that ends with a slash. */
     readonly folder?: string;
+    /** 20 by default, at most 100. */
     readonly limit?: number;
     readonly after?: string;
   }) => SearchPage;
@@ -31,12 +32,12 @@ export interface SearchHit {
 }
 
 export interface SearchPage {
-  /** Name matches come first. */
+  /** Name matches come first, and whole words before prefixes. */
   readonly hits: readonly SearchHit[];
   /** Pass as `after` to get the next page. Absent on the last page. */
   readonly next?: string;
   /** False if hits may be missing, because the index is being built or the answer is `cut`. */
   readonly complete: boolean;
-  /** True if the index is up to date, but a loose word occurs in too many different words to look up all of them. */
+  /** True if the index is up to date, but a loose word occurs in too many different words to look up all of them. A longer word helps. */
   readonly cut?: boolean;
 }

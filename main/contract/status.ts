@@ -14,7 +14,7 @@ export interface StatusCalls {
   status: (params: Record<string, never>) => Status;
   /** Diagnoses sync problems. Also works without a team. */
   doctor: (params: Record<string, never>) => DoctorReport;
-  /** Lists a limited number of recent events. */
+  /** Lists the last 300 writes and 300 other events. They survive a restart. */
   activity: (params: {
     /** The `latest` of an earlier page. Selects the entries added or updated since. */
     readonly after?: number;
@@ -133,7 +133,7 @@ export interface RepairReport {
   /** Keys that differed between replicas; `repaired` counts those that now match. */
   readonly differing: number;
   readonly repaired: number;
-  /** Ids of live members that were not fully compared, because they were busy or did not reply. */
+  /** Ids of live members that were not fully compared, because they were busy, delivering hints or silent. */
   readonly leftOut?: readonly string[];
 }
 

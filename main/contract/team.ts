@@ -12,6 +12,7 @@ export interface TeamCalls {
     readonly partitions?: number;
     readonly person?: string | null;
   }) => TeamInfo;
+  /** `invite` is a link or its code. Spaces and line breaks in it are ignored. */
   join: (params: { readonly invite: string; readonly person?: string | null }) => TeamInfo;
   /** Hands off this device's data and leaves, waiting at most `timeoutMs`. `force` leaves without the handoff. */
   leave: (params: { readonly force?: boolean; readonly timeoutMs?: number }) => LeaveResult;
@@ -21,7 +22,10 @@ export interface TeamCalls {
   ring: (params: Record<string, never>) => RingInfo;
   /** Lists the invites created on this device, newest first. */
   invites: (params: Record<string, never>) => readonly InviteInfo[];
-  /** `access` defaults to `editor`. While access is off, it can only be `admin`. */
+  /**
+   * The invite expires after a day by default, and after 30 days at most. `access` defaults to `editor`. While access
+   * is off, it can only be `admin`.
+   */
   invite: (params: { readonly expiresInS?: number; readonly role?: 'member'; readonly access?: Access }) => NewInvite;
   /** Revokes an invite durably. */
   withdrawInvite: (params: { readonly inviteId: string }) => readonly InviteInfo[];
@@ -33,8 +37,8 @@ export interface TeamCalls {
    */
   neighbours: (params: Record<string, never>) => NeighboursInfo;
   /**
-   * Requests pairing with a nearby member, and joins once its user accepts. Returns when the verification words are
-   * ready. With `confirms`, this device also waits for `confirmWords`.
+   * Requests pairing with a nearby member, and joins once its user accepts, but not within 5 s. Returns when the
+   * verification words are ready. With `confirms`, this device also waits for `confirmWords`.
    */
   askNeighbour: (params: {
     readonly id: string;

@@ -23,6 +23,7 @@ export interface TrashCalls {
 /** The whole Trash, one bucket's, or with `key` one item. */
 export interface TrashScope {
   readonly bucket?: string;
+  /** Needs `bucket`. */
   readonly key?: string;
 }
 

@@ -10,8 +10,8 @@ export interface TypedSplice {
 export interface Unsaved {
   /**
    * The window's unsaved edits, rebased onto several saved texts (newest first), so that a window showing any of those
-   * texts can apply the edits. `saved` is the text's fingerprint in 16 hex digits. Splices are sorted, with offsets
-   * into the saved text.
+   * texts can apply the edits. `saved` is the text's fingerprint in 16 hex digits, as
+   * `renderer/client/fingerprint.ts` computes it. Splices are sorted, with offsets into the saved text.
    */
   readonly over: readonly { readonly saved: string; readonly splices: readonly TypedSplice[] }[];
   /** The cursor's offset in the edited text; `null` if the cursor is elsewhere. */

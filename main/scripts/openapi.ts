@@ -1,23 +1,32 @@
-/** `npm run openapi`: generates files from the types in `main/contract/` and the declarations of the routes. */
-import { writeFileSync } from 'node:fs';
+/** `npm run openapi`: generates files from the types in `main/contract/` and the declarations of routes and commands. */
+import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import ts from 'typescript';
 import { CALLS, isCallName } from '../server/api/calls.ts';
 import { allRoutes } from '../server/api/http/routes/index.ts';
 import type { Route } from '../server/api/http/router.ts';
 import type { CallSchemas, ContractSchemas } from '../server/api/openapi/contract.ts';
+import { withCommands, withRoutes } from './reference.ts';
 import { TypeSchemas } from './type-schemas.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 const CONTRACT_INDEX = resolve(ROOT, 'main/contract/index.ts');
+const HTTP_PAGE = 'docs/reference/http.md';
+const COMMANDS_PAGE = 'docs/reference/command-line.md';
+
+/** Git may check a file out with CRLF. */
+export const read = (path: string): string => readFileSync(resolve(ROOT, path), 'utf8').replaceAll('\r\n', '\n');
 
 /** The content of each generated file, by its path in the project. */
 export function generatedFiles(): Readonly<Record<string, string>> {
   // No handler runs, so the routes need no member.
   const routes = allRoutes({} as never, {} as never, {} as never);
+  const contract = contractSchemas();
   return {
-    'main/server/api/openapi/contract.json': `${JSON.stringify(contractSchemas(), undefined, 2)}\n`,
+    'main/server/api/openapi/contract.json': `${JSON.stringify(contract, undefined, 2)}\n`,
     'main/cli/routes.json': routeTable(routes),
+    [HTTP_PAGE]: withRoutes(read(HTTP_PAGE), routes, contract.calls),
+    [COMMANDS_PAGE]: withCommands(read(COMMANDS_PAGE)),
   };
 }
 

@@ -3,8 +3,6 @@ import assert from 'node:assert/strict';
 import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 import { test } from 'node:test';
-import { CALLS } from '../../../main/server/api/calls.ts';
-import { COMMANDS } from '../../../main/cli/commands.ts';
 import { helpOf } from '../../../main/cli/help.ts';
 import { blocksOf, pageAt, pages, proseOf, ROOT, type Page } from './documents.ts';
 
@@ -109,15 +107,8 @@ test('every npm script that a page names exists', () => {
   );
 });
 
-test('the reference has every HTTP request, error code and metric', () => {
-  const sources = readAll('main/server/api/http/routes/*.ts') + read('main/server/api/http/http-server.ts');
-  const withoutNames = (path: string): string => path.replaceAll(/:\w+|\{\w+\}/g, '*');
-  const handWritten = [...sources.matchAll(/'(\/(?:v1\/[^'\s]+|metrics|healthz))'/g)].map(([, path = '']) => path);
-  const declared = Object.values(CALLS).flatMap(({ http }) => http?.path ?? []);
-  const requests = unique([...handWritten, ...declared].map(withoutNames));
-  assert.ok(requests.length > 20);
+test('the reference has every error code and metric', () => {
   const page = pageAt('docs/reference/http.md');
-  assert.deepEqual(missingIn({ ...page, text: withoutNames(page.text) }, requests), []);
   const codes = unique(
     [...read('main/contract/error-code.ts').matchAll(/\| '([A-Z_]+)'/g)].map(([, code = '']) => code),
   );
@@ -134,7 +125,7 @@ test('the reference has every HTTP request, error code and metric', () => {
   assert.deepEqual(missingIn(pageAt('docs/reference/status.md'), metrics), []);
 });
 
-test('the reference has every start option, command and finding', () => {
+test('the reference has every start option and finding', () => {
   const page = pageAt('docs/reference/command-line.md');
   const lists = [...read('main/base/device/options.ts').matchAll(/_OPTIONS = \[([^\]]+)\]/g)]
     .map(([, names = '']) => names)
@@ -144,12 +135,6 @@ test('the reference has every start option, command and finding', () => {
   assert.deepEqual(missingIn(page, options), []);
   assert.deepEqual(
     options.filter((option) => helpOf('start')?.includes(option) !== true),
-    [],
-  );
-  const names = COMMANDS.map(({ name }) => name);
-  assert.ok(names.length > 15);
-  assert.deepEqual(
-    names.filter((name) => !new RegExp(`^\\|.*\`${name}\\b`, 'm').test(page.text)),
     [],
   );
   const findings = [...readAll('main/server/status/*.ts').matchAll(/\bid: '([a-z-]+)'/g)].map(

@@ -151,7 +151,7 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
       operation: {
         id: 'patch',
         summary: 'Change fields of a JSON record',
-        description: 'Needs no context, and replaces only the version that it has read.',
+        description: 'Needs no context, and replaces only the version that it has read. Other text stays as it is.',
         call: 'patch',
         query: WRITE_QUERY,
         headers: { 'Idempotency-Key': 'optional' },

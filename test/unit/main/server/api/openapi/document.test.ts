@@ -1,13 +1,12 @@
 /** The OpenAPI document: its validity, its routes, and the schemas that come from the contract. */
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { Validator } from '@seriousme/openapi-schema-validator';
 import { CALLS } from '../../../../../../main/server/api/calls.ts';
 import type { Dispatch } from '../../../../../../main/server/api/dispatch.ts';
 import { allRoutes } from '../../../../../../main/server/api/http/routes/index.ts';
 import { openApiDocument } from '../../../../../../main/server/api/openapi/document.ts';
-import { generatedFiles } from '../../../../../../main/scripts/openapi.ts';
+import { generatedFiles, read } from '../../../../../../main/scripts/openapi.ts';
 import { Conformance, type OpenApi } from '../../../../../cluster/openapi-conformance.ts';
 
 const routes = allRoutes({} as Dispatch, {} as never, {} as never);
@@ -50,10 +49,8 @@ test('a route takes every required parameter of its call, and names no unknown o
 });
 
 test('the generated files match the declarations', () => {
-  for (const [path, text] of Object.entries(generatedFiles())) {
-    const saved = readFileSync(new URL(`../../../../../../${path}`, import.meta.url), 'utf8');
-    assert.ok(saved.replaceAll('\r\n', '\n') === text, `${path} is outdated: run "npm run openapi"`);
-  }
+  for (const [path, text] of Object.entries(generatedFiles()))
+    assert.ok(read(path) === text, `${path} is outdated: run "npm run openapi"`);
 });
 
 test('a schema has the fields, words and comments of its type, without those for the window', () => {
