@@ -11,7 +11,8 @@ export async function* backupOf(
 ): AsyncGenerator<Uint8Array> {
   const own = toBucket(bucket);
   const decoder = new TextDecoder();
-  let [rest, number] = ['', 0];
+  let rest = '';
+  let number = 0;
   const check = (line: string): void => {
     number += 1;
     const named = bucketIn(line);

@@ -1,5 +1,6 @@
 /** Resolves `--team` to the data folder of that team. */
 import { chosenTeamDir, placeOf, readTeamList } from '../base/device/team-list.ts';
+import { messageOf } from '../shared/message-of.ts';
 import { CliError } from './exit-codes.ts';
 import { memberAt, type Invocation } from './invocation.ts';
 
@@ -16,6 +17,6 @@ async function dataDirOfTeam({ dataDir, api }: Invocation, team: string): Promis
     const { teams } = await api.teams({});
     return chosenTeamDir(dataDir, team, teams);
   } catch (error) {
-    throw error instanceof CliError ? error : new CliError(1, error instanceof Error ? error.message : String(error));
+    throw error instanceof CliError ? error : new CliError(1, messageOf(error));
   }
 }

@@ -5,6 +5,7 @@ import { readFile, realpath, rename, rm, stat } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { codeOf } from '../base/disk/local-file.ts';
+import { messageOf } from '../shared/message-of.ts';
 import { CliError } from './exit-codes.ts';
 
 const CAUSES: Readonly<Record<string, string>> = {
@@ -73,5 +74,5 @@ function unread(file: string, error: unknown): CliError {
 }
 
 function causeOf(error: unknown): string {
-  return CAUSES[codeOf(error)] ?? (error instanceof Error ? error.message : String(error));
+  return CAUSES[codeOf(error)] ?? messageOf(error);
 }

@@ -78,7 +78,8 @@ export function closestCommand(name: string): string | undefined {
 function isOneTypo(typed: string, meant: string): boolean {
   const at = [...typed].findIndex((letter, index) => letter !== meant[index]);
   if (at < 0) return false;
-  const [rest, wanted] = [typed.slice(at), meant.slice(at)];
+  const rest = typed.slice(at);
+  const wanted = meant.slice(at);
   return [
     rest.slice(1),
     (wanted[0] ?? '') + rest.slice(1),

@@ -1,5 +1,6 @@
 /** `ringleaf COMMAND …`: runs one command and ends with its exit code. */
 import { readFileSync } from 'node:fs';
+import { messageOf } from '../shared/message-of.ts';
 import type { Command } from './command.ts';
 import { commandNamed } from './commands.ts';
 import { CliError } from './exit-codes.ts';
@@ -91,7 +92,7 @@ function report(error: unknown, command: Command, given: readonly string[]): num
   const isCommandLine = error instanceof CliError && error.exitCode === 1 && error.api === undefined;
   const api = error instanceof CliError ? error.api : undefined;
   if (given.includes('--json') && api !== undefined) process.stdout.write(`${api.body}\n`);
-  process.stderr.write(`ringleaf: ${withOption(error instanceof Error ? error.message : String(error), given)}\n`);
+  process.stderr.write(`ringleaf: ${withOption(messageOf(error), given)}\n`);
   if (api?.code === 'NO_TEAM')
     process.stderr.write(
       '"ringleaf join INVITE" joins a team. To create one, stop this member and start it with --create-team NAME\n',

@@ -2,6 +2,7 @@
 import { parseArgs, type ParseArgsOptionsConfig } from 'node:util';
 import { memberDataDir } from '../base/device/data-dir-name.ts';
 import type { KeyName } from '../contract/index.ts';
+import { messageOf } from '../shared/message-of.ts';
 import { apiOf, type MemberApi } from './api.ts';
 import type { Command } from './command.ts';
 import { CliError } from './exit-codes.ts';
@@ -106,7 +107,7 @@ function parse(
     const { values, positionals } = parseArgs({ args: marked(argv), options, allowPositionals: true, strict: true });
     return { values, positionals: positionals.map(unmarked) };
   } catch (error) {
-    const message = error instanceof Error ? (error.message.split('. ')[0] ?? '') : String(error);
+    const [message = ''] = messageOf(error).split('. ');
     if (!message.startsWith('Unknown option')) throw new CliError(1, message);
     const typed = /'--([^']+)'/.exec(message)?.[1];
     const hint = typed === undefined ? '' : hintOf(command, typed);

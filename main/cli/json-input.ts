@@ -1,6 +1,7 @@
 /** Reads the JSON input of a command. */
 import { buffer } from 'node:stream/consumers';
 import { toUtf8 } from '../base/formats/utf8-body.ts';
+import { messageOf } from '../shared/message-of.ts';
 import { CliError } from './exit-codes.ts';
 import { openFile } from './files.ts';
 
@@ -10,7 +11,6 @@ export async function readJson(file: string): Promise<unknown> {
   try {
     return JSON.parse(new TextDecoder().decode(bytes));
   } catch (error) {
-    const cause = error instanceof Error ? error.message : '';
-    throw new CliError(1, `${file === '-' ? 'the standard input' : file} is not JSON: ${cause}`);
+    throw new CliError(1, `${file === '-' ? 'the standard input' : file} is not JSON: ${messageOf(error)}`);
   }
 }

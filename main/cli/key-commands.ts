@@ -328,7 +328,8 @@ async function writeAgain(call: Invocation, version: Sibling, context: string, t
   const file = type === undefined ? undefined : decodeManifest(value, version.contentType);
   if (type === undefined || file === undefined) return write(call, value, context, type ?? version.contentType);
   const retyped = { ...file, contentType: type };
-  const [record, storedType] = [encodeManifest(retyped), storedTypeOf(retyped)];
+  const record = encodeManifest(retyped);
+  const storedType = storedTypeOf(retyped);
   if (decodeManifest(record, storedType) === undefined) throw new CliError(1, `--type: "${type}" is no content type`);
   return write(call, record, context, storedType);
 }

@@ -59,7 +59,8 @@ function* chunksOf(items: readonly Item[]): Generator<readonly Encoded[]> {
     const size = Buffer.byteLength(json) + 1;
     if (chunk.length === BATCH_KEYS_MAX || (chunk.length > 0 && bytes + size > BODY_BYTES_MAX)) {
       yield chunk;
-      [chunk, bytes] = [[], 0];
+      chunk = [];
+      bytes = 0;
     }
     chunk.push({ item, json });
     bytes += size;

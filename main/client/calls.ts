@@ -1,5 +1,6 @@
 /** Starts a read or a write for the caller: checks its arguments, and takes its context from the memory. */
 import { randomUUID } from 'node:crypto';
+import { keyId } from '../shared/same-key.ts';
 import { checkText } from './codecs.ts';
 import type { Contexts, Use } from './contexts.ts';
 import { RingleafError } from './error.ts';
@@ -8,7 +9,7 @@ import type { WriteIdentity } from './types.ts';
 
 /** Identifies a key as the member does, which normalizes names. @throws TypeError */
 export function idOf(bucket: string, key: string): string {
-  return `${bucket}\0${checkText(key, 'key')}`.normalize('NFC');
+  return keyId({ bucket, key: checkText(key, 'key') }).normalize('NFC');
 }
 
 /**
