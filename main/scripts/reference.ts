@@ -13,8 +13,8 @@ const COMMON: readonly string[] = [...GLOBAL_OPTIONS, 'r', 'w', 'sloppy', 'timeo
 /** A block names OpenAPI tags. The block `others` gets the routes of all tags that no block names. */
 export function withRoutes(page: string, routes: readonly Route[], calls: ContractSchemas['calls']): string {
   const named = [...page.matchAll(BLOCK)].flatMap(([, , names = '']) => names.split(' '));
-  const tagOf = ({ operation: { tag, call = '' } }: Route): string =>
-    named.find((name) => name === (tag ?? calls[call]?.tag)) ?? 'others';
+  const tagOf = ({ operation: { tag, call } }: Route): string =>
+    named.find((name) => name === (tag ?? calls[call ?? '']?.tag)) ?? 'others';
   return filled(page, (tags) => [
     ['request', 'action'],
     ...tags
