@@ -26,7 +26,7 @@ async function main([name = '', ...rest]: readonly string[]): Promise<number> {
   try {
     const [run, { invocationOf }, { checkStrayOptions }] = await Promise.all([
       command.load(),
-      import('./invocation.ts'),
+      import('./arguments.ts'),
       import('./stray-options.ts'),
     ]);
     const call = await inChosenTeam(invocationOf(command, rest, process.env));

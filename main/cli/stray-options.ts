@@ -2,9 +2,10 @@
  * Decides what happens to an option that a command does not have. It is ignored with a warning, unless the command
  * would then do more than the user asked for.
  */
+import { hintOf } from './arguments.ts';
 import type { Command } from './command.ts';
 import { CliError } from './exit-codes.ts';
-import { hintOf, type Invocation } from './invocation.ts';
+import type { Invocation } from './invocation.ts';
 import type { OptionName, ValueOption } from './options.ts';
 
 /** These say how a command works. Any other option may have been meant to limit what it works on. */
