@@ -50,6 +50,7 @@ import { bringToFront, forgetUnlock, openWindow, showHome, showSafeMode, showUnl
 import { applyLanguage } from './desktop/language.ts';
 import { t } from './desktop/messages.ts';
 import { translate } from './shared/i18n/translator.ts';
+import { messageOf } from './shared/message-of.ts';
 
 const built = import.meta.dirname;
 const CHANGED_COPIES_LISTED = 10;
@@ -197,7 +198,7 @@ class Desktop {
     try {
       return name === undefined ? undefined : placeOf(chosenTeamDir(this.#launch.dataDir, name)).id;
     } catch (error) {
-      console.error(`ringleaf: ${error instanceof Error ? error.message : String(error)}`);
+      console.error(`ringleaf: ${messageOf(error)}`);
       return undefined;
     }
   }

@@ -19,6 +19,7 @@ import { translate } from '../shared/i18n/translator.ts';
 import { reminderText } from '../shared/due-text.ts';
 import { applyLanguage } from './language.ts';
 import { t } from './messages.ts';
+import { messageOf } from '../shared/message-of.ts';
 
 const NOTIFICATIONS_KEPT = 8;
 
@@ -208,7 +209,7 @@ export class Companion {
 
   #failed(summary: Phrase, error: unknown): void {
     this.#parts.log.write('error', summary.text, errorFacts(error));
-    this.#publishState(`${translate(summary)} ${error instanceof Error ? error.message : String(error)}`);
+    this.#publishState(`${translate(summary)} ${messageOf(error)}`);
   }
 
   #publishState(said = this.#lastMessage): void {

@@ -88,7 +88,8 @@ export class Quitting {
       const wasUnsaved = this.#parts.hasUnsavedTyping();
       const waiting = await this.#ask();
       if (this.#run === null) return;
-      const [now, hasFiles] = [performance.now(), this.#parts.hasFiles()];
+      const now = performance.now();
+      const hasFiles = this.#parts.hasFiles();
       this.#run = afterFiles(this.#run, now, hasFiles);
       const move = quitAction(this.#run, waiting, now, hasFiles, wasUnsaved || this.#parts.hasUnsavedTyping());
       if (move.kind === 'quit') {

@@ -1,11 +1,11 @@
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { replaceFileSync } from '../base/disk/durable.ts';
 
-/** Writes a small file atomically. */
+/** Writes a small file atomically, and creates its folder. */
 export function writeAtomically(file: string, text: string, mode = 0o600): void {
   mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(`${file}.new`, text, { mode });
-  renameSync(`${file}.new`, file);
+  replaceFileSync(file, text, mode);
 }
 
 /** Returns an empty string if the file cannot be read. */

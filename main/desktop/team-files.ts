@@ -5,6 +5,7 @@
 import type { FileLinkParts } from '../contract/desktop.ts';
 import { isAppUrl, teamIn } from './app-files.ts';
 import { t } from './messages.ts';
+import { messageOf } from '../shared/message-of.ts';
 
 /** Reads from `offset` to the end of that part of the file. */
 export type ReadPart = (
@@ -89,7 +90,7 @@ export class TeamFiles {
   }
 
   #remember(url: string, error: unknown): void {
-    this.#errors.set(url, error instanceof Error ? error.message : String(error));
+    this.#errors.set(url, messageOf(error));
     const [oldest] = this.#errors.keys();
     if (this.#errors.size > ERRORS_MAX && oldest !== undefined) this.#errors.delete(oldest);
   }

@@ -11,6 +11,7 @@ import { createServer as createViteServer, type ViteDevServer } from 'vite';
 import { PROJECT_ROOT } from './build.ts';
 import { LOOPBACK, startProxy } from './dev-proxy.ts';
 import { runUntilStopped, SampleTeam } from './sample-team.ts';
+import { messageOf } from '../shared/message-of.ts';
 
 const DATA_DIR = '.cache/dev';
 const VITE_CACHE = '.cache/vite';
@@ -82,6 +83,6 @@ async function restart(changedPath: string): Promise<void> {
     await team.restart();
     console.log('The members are running.');
   } catch (error) {
-    console.log(`${error instanceof Error ? error.message : error}. Waiting for the next change.`);
+    console.log(`${messageOf(error)}. Waiting for the next change.`);
   }
 }

@@ -15,6 +15,7 @@ import { build as runBuilder, DIR_TARGET, Platform } from 'electron-builder';
 import { build, PROJECT_ROOT } from './build.ts';
 import { makeDeb } from './deb.ts';
 import { findElectron } from './electron-binary.ts';
+import { messageOf } from '../shared/message-of.ts';
 
 export interface PackOptions {
   /** The folder of an unpacked Electron to use instead of the one in `node_modules`. */
@@ -101,7 +102,7 @@ async function main(): Promise<void> {
 
 if (import.meta.main) {
   await main().catch((error: unknown) => {
-    console.error(error instanceof Error ? error.message : String(error));
+    console.error(messageOf(error));
     process.exitCode = 1;
   });
 }

@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { countryRecords } from './demo-countries.ts';
 import { writeWorkshop } from './demo-workshop.ts';
 import { SampleMember } from './sample-member.ts';
+import { messageOf } from '../shared/message-of.ts';
 
 const SETTLE_TIMEOUT_MS = 60_000;
 const POLL_MS = 200;
@@ -154,7 +155,7 @@ export async function runUntilStopped(main: () => Promise<void>, cleanUp: () => 
     await Promise.race([main(), stopped]);
     await stopped;
   } catch (error) {
-    console.error(error instanceof Error ? error.message : error);
+    console.error(messageOf(error));
     process.exitCode = 1;
   }
   await cleanUp();

@@ -17,6 +17,7 @@ import { isTitle, PERSON_ERROR, normalizeName, titleError } from '../formats/nam
 import { dataDirOf } from './data-dir-name.ts';
 import { chosenTeamDir } from './team-list.ts';
 import { StartError } from '../engine/start-error.ts';
+import { messageOf } from '../../shared/message-of.ts';
 
 export interface StartOptions {
   readonly dataDir: string;
@@ -139,7 +140,7 @@ function toTeamDir(dataDir: string, team: string | undefined): string {
   try {
     return team === undefined ? dataDir : chosenTeamDir(dataDir, team);
   } catch (error) {
-    throw new StartError(1, error instanceof Error ? error.message : String(error));
+    throw new StartError(1, messageOf(error));
   }
 }
 
@@ -185,7 +186,7 @@ function parseStrictly(
   try {
     return parseArgs({ args: [...argv], options, strict: true, allowPositionals: false }).values;
   } catch (error) {
-    const message = error instanceof Error ? (error.message.split('. ')[0] ?? '') : String(error);
+    const message = messageOf(error).split('. ')[0] ?? '';
     throw new StartError(1, `${message}; "ringleaf start --help" lists the options`);
   }
 }

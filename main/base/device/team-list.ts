@@ -26,7 +26,8 @@ export function isTeamId(id: unknown): id is string {
 
 /** Finds the first data folder and the team's id from the absolute path of any team's data folder. */
 export function placeOf(dataDir: string): { readonly firstDir: string; readonly id: string } {
-  const [parent, id] = [dirname(dataDir), basename(dataDir)];
+  const parent = dirname(dataDir);
+  const id = basename(dataDir);
   return FURTHER_ID.test(id) && parent.endsWith(SUFFIX) && basename(parent) !== SUFFIX
     ? { firstDir: parent.slice(0, -SUFFIX.length), id }
     : { firstDir: dataDir, id: FIRST_TEAM };

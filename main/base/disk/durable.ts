@@ -1,5 +1,6 @@
 /** Writes that survive a power failure. */
 import { randomBytes } from 'node:crypto';
+import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { open, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { codeOf } from './local-file.ts';
@@ -26,6 +27,18 @@ export async function writeDurably(
     throw error;
   }
   if (sync) await syncFolder(dirname(path));
+}
+
+/** Like `writeDurably` with `sync: false`, for a caller that cannot wait, such as a window that closes. */
+export function replaceFileSync(path: string, content: string, mode: number): void {
+  const temporary = temporaryIn(dirname(path));
+  try {
+    writeFileSync(temporary, content, { flag: 'wx', mode });
+    renameSync(temporary, path);
+  } catch (error) {
+    rmSync(temporary, { force: true });
+    throw error;
+  }
 }
 
 /** Makes the names in a folder durable. Windows and some network drives cannot sync a folder. */

@@ -23,7 +23,8 @@ export function* groupsOf<T>(items: Iterable<T>, bytesOf: (item: T) => number): 
     const bytes = bytesOf(item);
     if (group.length === GROUP_KEYS || (group.length > 0 && total + bytes > GROUP_BYTES)) {
       yield group;
-      [group, total] = [[], 0];
+      group = [];
+      total = 0;
     }
     group.push(item);
     total += bytes;

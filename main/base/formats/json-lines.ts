@@ -3,6 +3,7 @@
  * because a megabyte of brackets parses into a gigabyte of arrays.
  */
 import { ApiError } from '../../contract/api-error.ts';
+import { messageOf } from '../../shared/message-of.ts';
 
 export interface FileLine {
   /** Starts at 1, and counts empty lines. */
@@ -34,7 +35,8 @@ export async function* splitLines(body: AsyncIterable<Buffer>, bytesMax: number)
   let number = 1;
   const take = (): FileLine => {
     const line = { number, bytes: size > bytesMax ? undefined : Buffer.concat(pieces) };
-    [pieces, size] = [[], 0];
+    pieces = [];
+    size = 0;
     return line;
   };
   const keep = (piece: Buffer): void => {
@@ -65,7 +67,7 @@ export function parseLine({ bytes }: FileLine, structure: Structure): unknown {
     return JSON.parse(textOf(bytes));
   } catch (error) {
     if (error instanceof ApiError) throw error;
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = messageOf(error);
     throw new ApiError('BAD_REQUEST', `The line is not JSON: ${reason}. Each line holds one whole object.`);
   }
 }

@@ -98,7 +98,8 @@ export function marksOf(movements: Movements, stay: string): CausalContext {
 export function withMovements(text: string, added: Movements, names: readonly string[], had = EMPTY_CONTEXT): string {
   const fields = fieldsOf(text);
   if (fields === undefined) return text;
-  const [sums, earlier] = [sumsOf(added), sumsOf(had)];
+  const sums = sumsOf(added);
+  const earlier = sumsOf(had);
   return [...new Set([...fields.map(({ name }) => name), ...names])].reduce((source, name) => {
     const id = digest(name, FIELD_CHARS);
     const sum = sums.get(id);

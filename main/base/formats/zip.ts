@@ -79,7 +79,8 @@ export function overlap(entries: readonly ZipEntry[]): boolean {
 /** Streams an entry, and fails as soon as it exceeds its declared size. @throws ZipError */
 export async function* unpack(source: ByteSource, entry: ZipEntry): AsyncGenerator<Buffer, void> {
   const wrongSize = (amount: 'many' | 'few'): ZipError => new ZipError('size', `it has too ${amount} bytes`);
-  let [size, checksum] = [0, 0];
+  let size = 0;
+  let checksum = 0;
   try {
     for await (const chunk of decompressed(source, entry)) {
       size += chunk.length;

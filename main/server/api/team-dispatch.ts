@@ -32,11 +32,9 @@ export function teamSession(teams: TeamDispatches, id: string): SessionDispatch 
       return call.handle({ teams: teams.teamsFor(id) } as CallHost, checkParams(call.params, params));
     },
     onEvent(handler) {
-      let [isOpen, source, stop]: [boolean, Dispatch | undefined, (() => void) | undefined] = [
-        true,
-        undefined,
-        undefined,
-      ];
+      let isOpen = true;
+      let source: Dispatch | undefined;
+      let stop: (() => void) | undefined;
       const follow = async (): Promise<boolean> => {
         const now = await teams.dispatchOf(id).catch((error: unknown) => {
           if (error instanceof ApiError) return undefined;
@@ -44,7 +42,8 @@ export function teamSession(teams: TeamDispatches, id: string): SessionDispatch 
         });
         if (!isOpen || now === source) return false;
         stop?.();
-        [source, stop] = [now, now?.onEvent(handler)];
+        source = now;
+        stop = now?.onEvent(handler);
         return true;
       };
       void follow();

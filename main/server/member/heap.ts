@@ -33,7 +33,8 @@ export function tuneHeap(checkEveryMs = CHECK_EVERY_MS): void {
   if (Number.parseInt(process.versions.v8, 10) < V8_MAJOR_MIN) return;
   for (const flag of FLAGS) setFlagsFromString(flag);
   const startBytes = bufferBytes();
-  let [liveBytes, loop] = [startBytes, performance.eventLoopUtilization()];
+  let liveBytes = startBytes;
+  let loop = performance.eventLoopUtilization();
   setInterval(() => {
     const isIdle = performance.eventLoopUtilization(loop).utilization < IDLE_SHARE;
     liveBytes = Math.min(liveBytes, isIdle ? bufferBytes() : startBytes);

@@ -9,6 +9,7 @@ import { askAtTerminal, askGiven, takePassphrase } from '../../base/device/passp
 import { parseStartOptions, type StartOptions } from '../../base/device/options.ts';
 import { realParts } from './parts.ts';
 import { StartError } from '../../base/engine/start-error.ts';
+import { messageOf } from '../../shared/message-of.ts';
 
 /** Exit even if shutdown hangs. The store is crash-safe. */
 const STOP_DEADLINE_MS = 10_000;
@@ -55,7 +56,7 @@ export async function start(
     await group.stop();
     return 0;
   } catch (error) {
-    process.stderr.write(`ringleaf: ${error instanceof Error ? error.message : String(error)}\n`);
+    process.stderr.write(`ringleaf: ${messageOf(error)}\n`);
     if (!(error instanceof StartError)) log('error', 'The member could not start.', { err: error });
     return error instanceof StartError ? error.exitCode : 5;
   } finally {

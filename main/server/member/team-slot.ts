@@ -11,6 +11,7 @@ import { ConflictCount } from '../../exchange/other-teams/conflict-count.ts';
 import type { Copies } from '../../exchange/other-teams/copies.ts';
 import { COPIES_DIR, type CopyPorts, type CopyTeam } from '../../exchange/other-teams/ports.ts';
 import type { Member } from './member.ts';
+import { messageOf } from '../../shared/message-of.ts';
 
 export interface SlotInit extends ListedTeam {
   readonly ports: CopyPorts;
@@ -157,7 +158,7 @@ export class TeamSlot implements ListedTeam {
 
   #onFailed(error: unknown, isLocked: boolean): void {
     this.state = isLocked ? 'locked' : 'failed';
-    if (!isLocked) this.#error = error instanceof Error ? error.message : String(error);
+    if (!isLocked) this.#error = messageOf(error);
     this.#init.onChange();
   }
 }

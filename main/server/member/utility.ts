@@ -11,6 +11,7 @@ import { parseStartOptions } from '../../base/device/options.ts';
 import { askGiven, takePassphrase } from '../../base/device/passphrase.ts';
 import { PassphrasePrompt } from '../../base/device/passphrase-prompt.ts';
 import { StartError } from '../../base/engine/start-error.ts';
+import { messageOf } from '../../shared/message-of.ts';
 
 /** The parts of Electron's `MessagePortMain` and `ParentPort` that are used here. */
 interface ClientPort {
@@ -110,7 +111,7 @@ function serve(group: MemberGroup, team: string, port: ClientPort): void {
 }
 
 function fail(parent: ParentPort, error: unknown): never {
-  const message = error instanceof Error ? error.message : String(error);
+  const message = messageOf(error);
   log('error', 'The member could not start.', { err: error });
   const exitCode = error instanceof StartError ? error.exitCode : 5;
   parent.postMessage({ type: 'failed', exitCode, message });

@@ -103,7 +103,8 @@ function machines({ members }: DoctorFacts): Finding | undefined {
 }
 
 function areOnDifferentHosts(a: MemberFact, b: MemberFact): boolean {
-  const [hostsA, hostsB] = [hostsOf(a), hostsOf(b)];
+  const hostsA = hostsOf(a);
+  const hostsB = hostsOf(b);
   return hostsA.size > 0 && hostsB.size > 0 && [...hostsA].every((host) => !hostsB.has(host));
 }
 

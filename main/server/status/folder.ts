@@ -7,13 +7,12 @@ import { keyProtectedBy } from '../../base/device/key-file.ts';
 import type { FolderFacts } from '../../contract/doctor-facts.ts';
 import { folderFindings, placeFindings } from './folder-findings.ts';
 import { reportOf, type DoctorReport } from '../../contract/doctor-report.ts';
-import { systemClock } from '../../base/runtime/clock.ts';
 
 const PROBE_MS = 2_000;
 
 export async function folderReport(dataDir: string): Promise<DoctorReport> {
   const facts = await folderFacts(dataDir);
-  return reportOf(folderFindings(facts), facts, new Date(systemClock.wallMs()).toISOString());
+  return reportOf(folderFindings(facts), facts, new Date().toISOString());
 }
 
 /**

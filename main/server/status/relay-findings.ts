@@ -119,7 +119,8 @@ function unusableRelays(
 function relayedMembers({ others }: RelaySituation, { routes }: RelayFacts): readonly Finding[] {
   const nameOf = (member: string): string | undefined => others.find(({ memberId }) => memberId === member)?.name;
   const relayed = routes.flatMap(({ member, via }) => {
-    const [name, relay] = [nameOf(member), nameOf(via)];
+    const name = nameOf(member);
+    const relay = nameOf(via);
     return name === undefined || relay === undefined ? [] : { name, relay };
   });
   if (relayed.length === 0) return [];

@@ -87,7 +87,8 @@ function requestOf(path: string, operation: Operation): object {
   const declared = parametersOf(operation);
   const inPath = path.split('/').flatMap((segment) => (segment.startsWith(':') ? [segment.slice(1)] : []));
   const parameterOf = (name: string, place: 'path' | 'query'): object => {
-    const [own, known] = [operation.parameters?.[name], declared.get(name)];
+    const own = operation.parameters?.[name];
+    const known = declared.get(name);
     return {
       name,
       in: place,

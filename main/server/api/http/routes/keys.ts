@@ -220,7 +220,8 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
 
 /** Empty headers are rejected, because a missing context would turn a replacement into a blind write. */
 function headersOf({ headers }: IncomingMessage): { readonly context?: string; readonly writeId?: string } {
-  const [context, writeId] = [headers['x-causal-context'], headers['idempotency-key']];
+  const context = headers['x-causal-context'];
+  const writeId = headers['idempotency-key'];
   return {
     ...(context !== undefined && { context: checkContext(String(context)) }),
     ...(writeId !== undefined && { writeId: checkWriteId(String(writeId)) }),
