@@ -3,7 +3,6 @@ import { chosenTeamDir, placeOf, readTeamList } from '../base/device/team-list.t
 import { messageOf } from '../shared/message-of.ts';
 import { CliError } from './exit-codes.ts';
 import { memberAt, type Invocation } from './invocation.ts';
-import { messageOf } from '../shared/message-of.ts';
 
 /** @throws CliError. */
 export async function inTeam(call: Invocation, team: string): Promise<Invocation> {

@@ -7,7 +7,6 @@ import { pipeline } from 'node:stream/promises';
 import { codeOf } from '../base/disk/local-file.ts';
 import { messageOf } from '../shared/message-of.ts';
 import { CliError } from './exit-codes.ts';
-import { messageOf } from '../shared/message-of.ts';
 
 const CAUSES: Readonly<Record<string, string>> = {
   ENOENT: 'there is no such file or folder',

@@ -6,7 +6,6 @@ import { commandNamed } from './commands.ts';
 import { CliError } from './exit-codes.ts';
 import { closestCommand, helpOf, helpTopic, OVERVIEW, usageOf, wordsMax } from './help.ts';
 import type { Invocation } from './invocation.ts';
-import { messageOf } from '../shared/message-of.ts';
 
 /** The options that are sent as headers, by header name. */
 const HEADERS: Readonly<Record<string, string>> = { 'Idempotency-Key': 'write-id', 'X-Causal-Context': 'context' };

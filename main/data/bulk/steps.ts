@@ -9,9 +9,9 @@ import { KEY_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { toKey } from '../../base/formats/names.ts';
 import type { Links } from '../links/links.ts';
 import { LOG_SETTINGS } from '../moves/move-log.ts';
-import { folderOf, idOf } from '../../shared/links/resolve.ts';
+import { folderOf } from '../../shared/links/resolve.ts';
 import { t } from '../../shared/messages/errors.ts';
-import { isSameKey } from '../../shared/same-key.ts';
+import { isSameKey, keyId } from '../../shared/same-key.ts';
 import type { JobStep } from './plan.ts';
 
 type MoveStep = JobStep & { readonly to: KeyName };
@@ -28,7 +28,7 @@ export async function moveSteps(
     const isInside = from.bucket === to.bucket && to.key.startsWith(from.key) && folderOf(from.key) === from.key;
     if (folder && isInside) throw new ApiError('BAD_REQUEST', t.phrase('moveIntoItself'));
     for (const name of await keysOf(engine, { ...from, folder }))
-      steps.set(idOf(name), {
+      steps.set(keyId(name), {
         from: name,
         to: { bucket: to.bucket, key: toKey(to.key + name.key.slice(from.key.length)) },
       });
@@ -42,8 +42,8 @@ export async function moveSteps(
   const attachments = leaving.flatMap(({ from, to }, at) =>
     (files[at] ?? []).flatMap((file): readonly MoveStep[] => {
       const key = folderOf(to.key) + file.key.slice(folderOf(from.key).length);
-      const note = indexes.get(idOf(from));
-      const isPossible = note !== undefined && !steps.has(idOf(file)) && Buffer.byteLength(key) <= KEY_BYTES_MAX;
+      const note = indexes.get(keyId(from));
+      const isPossible = note !== undefined && !steps.has(keyId(file)) && Buffer.byteLength(key) <= KEY_BYTES_MAX;
       return isPossible ? [{ from: file, to: { bucket: to.bucket, key }, note }] : [];
     }),
   );
@@ -53,7 +53,7 @@ export async function moveSteps(
 /** @throws ApiError `NOT_FOUND` if there is nothing to delete. */
 export async function deletionSteps(engine: Engine, items: readonly DeletionItem[]): Promise<readonly JobStep[]> {
   const steps = new Map<string, JobStep>();
-  for (const item of items) for (const name of await keysOf(engine, item)) steps.set(idOf(name), { from: name });
+  for (const item of items) for (const name of await keysOf(engine, item)) steps.set(keyId(name), { from: name });
   return requireSome([...steps.values()]);
 }
 

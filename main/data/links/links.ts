@@ -23,9 +23,10 @@ import type { Value } from '../search/texts.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
 import { distinctNames, type KnownKey } from '../../shared/links/graph.ts';
 import type { Move, RelinkSource } from '../../shared/links/plan.ts';
-import { exactNamesOf, idOf } from '../../shared/links/resolve.ts';
+import { exactNamesOf } from '../../shared/links/resolve.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
+import { keyId } from '../../shared/same-key.ts';
 
 export interface LinksInit {
   readonly engine: Engine;
@@ -162,8 +163,8 @@ export class Links {
   /** Reads the keys that the index may lack, and likewise the keys that they link to. */
   async #withTargets(names: readonly KeyName[], isCaughtUp: boolean): Promise<readonly KnownKey[]> {
     const sources = await this.#unindexed(names, isCaughtUp);
-    const read = new Set(names.map(idOf));
-    const targets = distinctNames(sources.flatMap(namesIn)).filter((name) => !read.has(idOf(name)));
+    const read = new Set(names.map(keyId));
+    const targets = distinctNames(sources.flatMap(namesIn)).filter((name) => !read.has(keyId(name)));
     return [...sources, ...(await this.#unindexed(targets, isCaughtUp))];
   }
 

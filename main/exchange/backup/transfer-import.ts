@@ -28,6 +28,7 @@ import { importRecord } from './record-line.ts';
 import { toUtf8 } from '../../base/formats/utf8-body.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { GROUP_BYTES, GROUP_KEYS, groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
+import { keyId } from '../../shared/same-key.ts';
 
 /** An edited line keeps its original timestamp, so it cannot win in a last-write-wins bucket. */
 const CHANGED =
@@ -154,7 +155,7 @@ class ImportRun {
     }
     // Finish writing a file's parts before its manifest.
     if (filesIn(command).length > 0) await this.#idle();
-    const id = `${command.bucket}\0${command.key}`;
+    const id = keyId(command);
     while (this.#next.has(id)) await this.#batch;
     this.#bytes += line.bytes?.length ?? 0;
     this.#next.set(id, { line, command });

@@ -5,10 +5,11 @@ import { createYielder } from '../../base/engine/backoff.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';
 import { DEFAULT_CONTENT_TYPE } from '../../base/formats/values.ts';
 import { essenceOf } from '../../shared/content-type.ts';
-import { catalogueOf, idOf, type Catalogue } from '../../shared/links/resolve.ts';
+import { catalogueOf, type Catalogue } from '../../shared/links/resolve.ts';
 import type { LinkTargets } from './relink.ts';
 import type { ListedKey } from './source.ts';
 import { Vault } from './vault.ts';
+import { keyId } from '../../shared/same-key.ts';
 
 export interface PlacedKey extends ListedKey {
   readonly path: string;
@@ -52,12 +53,12 @@ export class Layout implements LinkTargets {
   readonly isVerbatim = (path: string): boolean => this.#verbatim.has(path);
 
   pathOf(name: KeyName): string | undefined {
-    return this.#linked.get(idOf(name));
+    return this.#linked.get(keyId(name));
   }
 
   /** Makes links to the key lead to this file. */
   link(name: KeyName, path: string): void {
-    this.#linked.set(idOf(name), path);
+    this.#linked.set(keyId(name), path);
   }
 
   /** Returns `path`, with a number if it is taken. */

@@ -14,12 +14,12 @@ import { hashOfBytes } from '../../base/formats/content-hash.ts';
 import { extensionOfType, splitExtension } from '../../base/formats/name-type.ts';
 import { itemsIn, type ChecklistItem } from '../../data/records/summaries.ts';
 import { essenceOf, languageOf } from '../../shared/content-type.ts';
-import { idOf } from '../../shared/links/resolve.ts';
 import { inChunks } from '../sheets/chunks.ts';
 import { Layout, nameOfBucket, type PlacedBucket, type PlacedKey } from './layout.ts';
 import { impliedType, MANIFEST_NAME, manifestLines, mayBeMistaken, type ManifestFile } from './manifest.ts';
 import { withVaultLinks } from './relink.ts';
 import type { Content, ExportSource, ListedKey, Version } from './source.ts';
+import { keyId } from '../../shared/same-key.ts';
 
 export interface ExportedFile {
   /** Relative, with `/` between segments, and distinct from all others under case folding. */
@@ -47,10 +47,10 @@ export class PlainExport {
   readonly #signal: AbortSignal;
   readonly #counts = { keys: 0, total: 0, files: 0, bytes: 0, inConflict: 0, relinked: 0 };
   readonly #listed: ManifestFile[] = [];
-  /** Permanent ids by `idOf` their key. */
+  /** Permanent ids by `keyId` their key. */
   readonly #ids = new Map<string, string[]>();
   readonly #missing: string[] = [];
-  /** The listed keys that had no value when they were read, by `idOf`. */
+  /** The listed keys that had no value when they were read, by `keyId`. */
   readonly #vacated = new Map<string, { readonly placed: PlacedBucket; readonly key: PlacedKey }>();
   /** The keys of each bucket's records, and the time of the last change. */
   readonly #tables = new Map<PlacedBucket, { readonly records: string[]; changedMs: number }>();
@@ -104,7 +104,7 @@ export class PlainExport {
     for (const keys of listed.values()) this.#counts.total += keys.length;
     for await (const { id, name } of this.#source.ids()) {
       this.#signal.throwIfAborted();
-      if (listed.has(name.bucket)) this.#ids.set(idOf(name), [...(this.#ids.get(idOf(name)) ?? []), id]);
+      if (listed.has(name.bucket)) this.#ids.set(keyId(name), [...(this.#ids.get(keyId(name)) ?? []), id]);
     }
     return Layout.of(listed, this.#bucket === undefined);
   }
@@ -143,7 +143,7 @@ export class PlainExport {
   async *#moved(layout: Layout): Files {
     for await (const { name, listedAs, versions } of this.#source.moved()) {
       const [newest] = versions ?? [];
-      const vacated = listedAs && this.#vacated.get(idOf(listedAs));
+      const vacated = listedAs && this.#vacated.get(keyId(listedAs));
       if (versions === undefined || newest === undefined) {
         this.#missing.push(`${vacated?.key.path ?? `${name.bucket}/${name.key}`}: ${REASONS.moved}`);
         continue;
@@ -158,7 +158,7 @@ export class PlainExport {
   async *#key(layout: Layout, placed: PlacedBucket, key: PlacedKey, versions: readonly Version[]): Files {
     const name = { bucket: placed.bucket, key: key.key };
     const [newest] = versions;
-    if (newest === undefined) this.#vacated.set(idOf(name), { placed, key });
+    if (newest === undefined) this.#vacated.set(keyId(name), { placed, key });
     yield* this.#versions(layout, placed, key, versions);
     const json = newest && !isNote(key) ? await jsonOf(newest) : undefined;
     if (newest === undefined || json === undefined) return;
@@ -205,7 +205,7 @@ export class PlainExport {
   /** The newest sibling gets the key's path, and the others become copies beside it. */
   async *#versions(layout: Layout, { bucket, root }: PlacedBucket, placed: PlacedKey, all: readonly Version[]): Files {
     const { key } = placed;
-    const ids = this.#ids.get(idOf({ bucket, key }));
+    const ids = this.#ids.get(keyId({ bucket, key }));
     let isExported = false;
     for (const [at, version] of all.entries()) {
       const { contentType, writtenAt } = version;

@@ -4,28 +4,28 @@ import { createYielder } from '../../base/engine/backoff.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { isDeparture, isLive } from '../../data/moves/writes.ts';
-import { idOf } from '../../shared/links/resolve.ts';
 import { dotsOf, hashOfVersion, writeIdOf, type Journal, type WriteEntry } from './journal.ts';
 import { keysOf, type Pass } from './ports.ts';
 import { undeclareTable } from './tables.ts';
 import { NO_TALLY, tallied, type Result, type Tally } from './tally.ts';
+import { keyId } from '../../shared/same-key.ts';
 
 /** Can be repeated. @throws the signal's reason, or an ApiError that concerns all keys. */
 export async function undoImport(pass: Pass & { readonly keeps?: readonly KeyName[] }): Promise<void> {
   const { team, journal, signal, onTally } = pass;
   const keys = keysOf(pass);
   const writeId = writeIdOf(pass.id, 'undo');
-  const keeps = new Set(pass.keeps?.map(idOf));
+  const keeps = new Set(pass.keeps?.map(keyId));
   const giveWay = createYielder();
   const further = await furtherVersions(journal);
   let tally: Tally = { ...NO_TALLY, kept: 0 };
   const group: WriteEntry[] = [];
   const revertOnce = async (entry: WriteEntry): Promise<Result> => {
-    const versions = further.get(idOf(entry));
+    const versions = further.get(keyId(entry));
     // The key's first entry reverts all its versions.
     if (versions?.isTaken === true) return 'reverted';
     if (versions !== undefined) versions.isTaken = true;
-    const options = { further: versions?.hashes ?? [], writeId, isKept: keeps.has(idOf(entry)) };
+    const options = { further: versions?.hashes ?? [], writeId, isKept: keeps.has(keyId(entry)) };
     return revert(keys, entry, options).catch((error: unknown) => ({ key: entry.key, error }));
   };
   const revertGroup = async (): Promise<void> => {
@@ -45,7 +45,7 @@ async function furtherVersions(journal: Journal): Promise<Map<string, { hashes: 
   const found = new Map<string, { hashes: string[] }>();
   for await (const entry of journal.entries())
     if (entry.kind === 'write' && entry.isSibling === true)
-      found.set(idOf(entry), { hashes: [...(found.get(idOf(entry))?.hashes ?? []), entry.hash] });
+      found.set(keyId(entry), { hashes: [...(found.get(keyId(entry))?.hashes ?? []), entry.hash] });
   return found;
 }
 

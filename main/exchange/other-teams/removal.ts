@@ -20,10 +20,10 @@ import type { Failure } from '../imports/tally.ts';
 import { undelete } from '../../data/bulk/key-steps.ts';
 import { movePortsOf, withCounts } from '../../data/moves/reads.ts';
 import { isDeparture, isLive } from '../../data/moves/writes.ts';
-import { idOf } from '../../shared/links/resolve.ts';
 import { t } from '../../shared/messages/teams.ts';
 import type { CopyTeam } from './ports.ts';
 import type { CopiedKey } from './selection.ts';
+import { keyId } from '../../shared/same-key.ts';
 
 /** `uncopied`: the copy has reported the key as a failure. `shared`: a file that other keys may need. */
 export type Removal = 'removed' | 'uncopied' | 'shared' | Failure;
@@ -105,7 +105,7 @@ export async function restoreRemoved(
   const taken = new Set<string>();
   const restore = async ({ dots, ...name }: JournalEntry): Promise<void> => {
     try {
-      if ((await ports.keys.read(name)).siblings.some(isLive)) taken.add(idOf(name));
+      if ((await ports.keys.read(name)).siblings.some(isLive)) taken.add(keyId(name));
       else await undelete({ ports, isResumed: false }, name, dots);
     } catch (error) {
       const { code, message, phrase } = errorWithPhrase(error);
@@ -134,7 +134,7 @@ export async function onlyInTarget(
   const ifLacking = async ({ bucket, key }: KeyName): Promise<KeyName | []> => {
     const [name, copy] = [{ bucket, key }, targetOf({ bucket, key })];
     const read = await here.read(name);
-    const isHere = taken.has(idOf(name))
+    const isHere = taken.has(keyId(name))
       ? await isHeld(source, await withCounts(source.engine, name, read), await there.read(copy))
       : read.siblings.some(isLive);
     return isHere ? [] : copy;
@@ -178,7 +178,7 @@ async function entriesOf(journal: string): Promise<readonly JournalEntry[]> {
   try {
     for await (const line of linesOf(journal)) {
       const entry = parsed(line);
-      if (entry !== undefined) entries.set(idOf(entry), entry);
+      if (entry !== undefined) entries.set(keyId(entry), entry);
     }
   } catch (error) {
     if (!isMissing(error)) throw error;

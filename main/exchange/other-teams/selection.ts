@@ -8,11 +8,11 @@ import type { Item, ValueItem } from '../imports/reader.ts';
 import { streamed } from '../imports/sources/entry.ts';
 import type { Failure } from '../imports/tally.ts';
 import { isFile, languageOf } from '../../shared/content-type.ts';
-import { idOf } from '../../shared/links/resolve.ts';
 import { mayHaveLinks } from '../../shared/links/scan.ts';
 import { t } from '../../shared/messages/teams.ts';
 import { hasCode } from '../../shared/reads.ts';
 import type { CopyTeam } from './ports.ts';
+import { keyId } from '../../shared/same-key.ts';
 
 export type Selected = Required<Pick<Params<'startTeamCopy'>, 'bucket' | 'toBucket' | 'keys' | 'folders'>>;
 
@@ -119,7 +119,7 @@ export class Selection {
     const text = Buffer.from(bytes).toString();
     if (!text.includes('[') || !mayHaveLinks(text, contentType)) return;
     try {
-      for (const { to } of (await this.#team.links.links(name)).links) if (to !== null) this.#linked.set(idOf(to), to);
+      for (const { to } of (await this.#team.links.links(name)).links) if (to !== null) this.#linked.set(keyId(to), to);
     } catch (error) {
       // The key was deleted after it was read.
       if (!hasCode(error, 'NOT_FOUND')) throw error;

@@ -63,14 +63,16 @@ export function startSession(parent: Scope, init: SessionInit): Promise<TeamSess
 }
 
 async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession> {
-  const { credentials, identity, store } = init;
+  const { credentials, store } = init;
+  const { dataDir } = init.options;
+  const { id: teamId, partitions } = credentials.team;
+  const self = init.identity.signer.member;
   const team = await openTeam(scope, init);
   const { membership, network, level } = team;
   const { engine } = membership;
-  const received = await ReceivedMarkers.open(engine, store, init.options.dataDir);
+  const received = await ReceivedMarkers.open(engine, store, dataDir);
   network.start();
 
-  const { dataDir } = init.options;
   const roomBytes = (): Promise<number> => roomForFiles(dataDir);
   const newFollower = sharedFollowing(membership.ownership);
   const local = await LocalFiles.open(scope, {
@@ -79,7 +81,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     store,
     dataDir,
     team: credentials.team,
-    self: identity.signer.member,
+    self,
     roomBytes,
   });
   keepJoined(scope, local.engine);
@@ -88,30 +90,26 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   const search = openSearch(scope, {
     dataDir,
     store,
-    team: credentials.team.id,
-    partitions: credentials.team.partitions,
+    team: teamId,
+    partitions,
     engine,
-    documents: new FileTexts(scope, { engine, files, self: identity.signer.member }),
+    documents: new FileTexts(scope, { engine, files, self }),
   });
-  const portsOf = (one: Engine) => ({ ...movePortsOf(keepingFiles(one, files)), self: identity.signer.member });
+  const isPaused = (): boolean => isReader(engine);
+  const portsOf = (one: Engine) => ({ ...movePortsOf(keepingFiles(one, files)), self });
   const moves = portsOf(engine);
-  const merging = new AutoMerge(scope, {
-    engine,
-    moves,
-    isPaused: () => isReader(engine),
-    self: identity.signer.member,
-  });
+  const merging = new AutoMerge(scope, { engine, moves, isPaused, self });
   const links = new Links({ engine, search });
   const writable = whenWritable(engine);
   const jobs = new Jobs(scope, {
     dataDir,
-    team: credentials.team.id,
+    team: teamId,
     online: network.online,
     writable,
     hasLeft: () => engine.standing().status === 'left',
   });
   const bulk = await startBulk(scope, { engine, portsOf, store, links, jobs });
-  const importTeam = { id: credentials.team.id, engine: local.engine, files, log: init.log };
+  const importTeam = { id: teamId, engine: local.engine, files, log: init.log };
   const imports = await Imports.open(importTeam, dataDir, Promise.allSettled([network.online, writable]));
   scope.onStop(() => imports.close(engine.standing().status === 'left'));
 
@@ -123,37 +121,14 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     jobs: bulk,
     merge: (name) => merging.merge(name),
     store,
-    team: credentials.team.id,
+    team: teamId,
     dataDir,
   });
-  const collector = new Collector(scope, {
-    engine,
-    parts: files.parts,
-    self: identity.signer.member,
-    earliestMs: () => engine.earliestMs(),
-  });
-  const counts = new Counts(scope, {
-    engine,
-    store,
-    self: identity.signer.member,
-    requireLevel: () => level.require('counts'),
-  });
-  updateIds(scope, { engine, isPaused: () => isReader(engine), self: identity.signer.member });
-  const reminders = startReminders(scope, {
-    engine,
-    ownership: membership.ownership,
-    store,
-    search,
-    moves,
-    self: identity.signer.member,
-  });
-  const emptyings = new Emptyings(scope, {
-    engine,
-    store,
-    received,
-    self: identity.signer.member,
-    free: (ids) => collector.free(ids),
-  });
+  const collector = new Collector(scope, { engine, parts: files.parts, self, earliestMs: () => engine.earliestMs() });
+  const counts = new Counts(scope, { engine, store, self, requireLevel: () => level.require('counts') });
+  updateIds(scope, { engine, isPaused, self });
+  const reminders = startReminders(scope, { engine, ownership: membership.ownership, store, search, moves, self });
+  const emptyings = new Emptyings(scope, { engine, store, received, self, free: (ids) => collector.free(ids) });
 
   scope.onStop(local.engine.onKeyChange(COLUMNS_BUCKET, (bucket) => scope.emit({ type: 'schema', bucket })));
 

@@ -1,7 +1,8 @@
 /** Answers questions about the links between keys. The search index implements `Graph`. */
 import type { KeyName } from '../../contract/index.ts';
-import { attemptsOf, catalogueOf, folderOf, idOf, resolve, titleKey, type Catalogue } from './resolve.ts';
+import { attemptsOf, catalogueOf, folderOf, resolve, titleKey, type Catalogue } from './resolve.ts';
 import type { Scanned } from './scan.ts';
+import { keyId } from '../same-key.ts';
 
 export interface KnownKey extends KeyName, Pick<Scanned, 'links' | 'aliases'> {
   /** False for a note, a checklist or a record. */
@@ -27,11 +28,11 @@ export function mentionsOf(source: KeyName & Pick<KnownKey, 'links'>): readonly 
 
 /** Returns a catalogue without the `removed` keys, in which `added` replace keys of the same name. */
 export function changedCatalogue(base: Catalogue, removed: readonly KeyName[], added: readonly KnownKey[]): Catalogue {
-  const hidden = new Set([...removed, ...added].map(idOf));
+  const hidden = new Set([...removed, ...added].map(keyId));
   const others = catalogueOf(added);
   return {
     titled: memoized((bucket, title) => [
-      ...base.titled(bucket, title).filter(({ key }) => !hidden.has(idOf({ bucket, key }))),
+      ...base.titled(bucket, title).filter(({ key }) => !hidden.has(keyId({ bucket, key }))),
       ...others.titled(bucket, title),
     ]),
   };
@@ -40,20 +41,20 @@ export function changedCatalogue(base: Catalogue, removed: readonly KeyName[], a
 /** Returns a graph in which `known` replace keys of the same name. */
 export function withKnown(base: Graph, known: readonly KnownKey[]): Graph {
   if (known.length === 0) return base;
-  const entries = new Map(known.map((entry) => [idOf(entry), entry]));
+  const entries = new Map(known.map((entry) => [keyId(entry), entry]));
   const sources = new Map<string, KeyName[]>();
   for (const entry of known)
-    for (const id of mentionsOf(entry).map(idOf)) {
+    for (const id of mentionsOf(entry).map(keyId)) {
       const same = sources.get(id) ?? [];
       same.push(entry);
       sources.set(id, same);
     }
   return {
     ...changedCatalogue(base, [], known),
-    entryOf: (name) => entries.get(idOf(name)) ?? base.entryOf(name),
+    entryOf: (name) => entries.get(keyId(name)) ?? base.entryOf(name),
     mentioning: (bucket, title) => [
       ...base.mentioning(bucket, title),
-      ...(sources.get(idOf({ bucket, key: title })) ?? []),
+      ...(sources.get(keyId({ bucket, key: title })) ?? []),
     ],
   };
 }
@@ -69,10 +70,10 @@ export function mentioningAny(graph: Graph, keys: readonly KnownKey[]): readonly
 /** Returns the other keys that link to a key, sorted by bucket and key. */
 export function backlinksOf(graph: Graph, name: KeyName): readonly KeyName[] {
   const entry = graph.entryOf(name);
-  const id = idOf(name);
+  const id = keyId(name);
   return mentioningAny(graph, entry === undefined ? [] : [entry])
-    .filter((source) => idOf(source) !== id && destinationsOf(graph, source).some((to) => idOf(to) === id))
-    .toSorted((a, b) => (idOf(a) < idOf(b) ? -1 : 1));
+    .filter((source) => keyId(source) !== id && destinationsOf(graph, source).some((to) => keyId(to) === id))
+    .toSorted((a, b) => (keyId(a) < keyId(b) ? -1 : 1));
 }
 
 /**
@@ -86,12 +87,12 @@ export function attachmentsOf(graph: Graph, notes: readonly KeyName[]): readonly
       .flatMap((name) => graph.entryOf(name) ?? [])
       .filter(({ isFile }) => isFile),
   );
-  const inside = new Set(notes.map(idOf));
-  const outside = mentioningAny(graph, own.flat()).filter((source) => !inside.has(idOf(source)));
-  const taken = new Set(outside.flatMap((source) => destinationsOf(graph, source)).map(idOf));
+  const inside = new Set(notes.map(keyId));
+  const outside = mentioningAny(graph, own.flat()).filter((source) => !inside.has(keyId(source)));
+  const taken = new Set(outside.flatMap((source) => destinationsOf(graph, source)).map(keyId));
   return own.map((files) => {
-    const free = distinctNames(files.filter((file) => !taken.has(idOf(file))));
-    for (const file of free) taken.add(idOf(file));
+    const free = distinctNames(files.filter((file) => !taken.has(keyId(file))));
+    for (const file of free) taken.add(keyId(file));
     return free;
   });
 }
@@ -102,13 +103,13 @@ function destinationsOf(graph: Graph, source: KeyName): readonly KeyName[] {
 
 /** Removes repeated names, and all fields but `bucket` and `key`. */
 export function distinctNames(names: readonly KeyName[]): readonly KeyName[] {
-  return [...new Map(names.map(({ bucket, key }) => [idOf({ bucket, key }), { bucket, key }])).values()];
+  return [...new Map(names.map(({ bucket, key }) => [keyId({ bucket, key }), { bucket, key }])).values()];
 }
 
 export function memoized<T>(find: (bucket: string, title: string) => T): (bucket: string, title: string) => T {
   const found = new Map<string, T>();
   return (bucket, title) => {
-    const id = idOf({ bucket, key: title });
+    const id = keyId({ bucket, key: title });
     const value = found.get(id) ?? find(bucket, title);
     found.set(id, value);
     return value;

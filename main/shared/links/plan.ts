@@ -1,8 +1,8 @@
 /** Plans the changes that keep every link leading to the same note or file after keys have moved. */
 import type { KeyName, WrittenTarget } from '../../contract/index.ts';
-import { isSameKey } from '../same-key.ts';
+import { isSameKey, keyId } from '../same-key.ts';
 import { changedCatalogue, distinctNames, mentioningAny, withKnown, type Graph, type KnownKey } from './graph.ts';
-import { idOf, resolve, splitsOf, type Catalogue, type Resolved } from './resolve.ts';
+import { resolve, splitsOf, type Catalogue, type Resolved } from './resolve.ts';
 import type { Rewrite } from './rewrites.ts';
 import { addressTo, encodedPart, fromHere, titleOf } from './targets.ts';
 
@@ -40,11 +40,11 @@ export function planRelink(index: Graph, moves: readonly Move[]): readonly Relin
   );
   const leaving = moves.map(({ from }) => before.entryOf(from) ?? blank(from));
   const arriving = moves.map(({ from, to }) => ({ ...(before.entryOf(from) ?? blank(from)), ...to }));
-  const names = new Map(moves.map(({ from, to }) => [idOf(from), to]));
+  const names = new Map(moves.map(({ from, to }) => [keyId(from), to]));
   const change: Change = {
     before,
     after: changedCatalogue(before, leaving, arriving),
-    nameAfter: (name) => names.get(idOf(name)) ?? name,
+    nameAfter: (name) => names.get(keyId(name)) ?? name,
   };
   return distinctNames([...leaving, ...mentioningAny(before, [...leaving, ...arriving])]).flatMap((source) => {
     const rewrites = rewritesOf(source, before.entryOf(source)?.links ?? [], change);
@@ -55,11 +55,11 @@ export function planRelink(index: Graph, moves: readonly Move[]): readonly Relin
 /** Like `planRelink`, for an index in which the keys have already moved. */
 export function planRelinkAfter(index: Graph, moves: readonly Move[]): readonly RelinkSource[] {
   const targets = moves.map(({ to }) => to);
-  const arrived = new Set(targets.map(idOf));
+  const arrived = new Set(targets.map(keyId));
   const without: Graph = {
     ...changedCatalogue(index, targets, []),
-    entryOf: (name) => (arrived.has(idOf(name)) ? undefined : index.entryOf(name)),
-    mentioning: (bucket, title) => index.mentioning(bucket, title).filter((name) => !arrived.has(idOf(name))),
+    entryOf: (name) => (arrived.has(keyId(name)) ? undefined : index.entryOf(name)),
+    mentioning: (bucket, title) => index.mentioning(bucket, title).filter((name) => !arrived.has(keyId(name))),
   };
   const sources = moves.flatMap(({ from, to }) => {
     const entry = index.entryOf(to);

@@ -7,6 +7,7 @@
  */
 import type { KeyName, ResolvedLink, WrittenTarget } from '../../contract/index.ts';
 import { decoded, isExternal, joined } from './targets.ts';
+import { keyId } from '../same-key.ts';
 
 export interface Title {
   readonly key: string;
@@ -97,7 +98,7 @@ export function exactNamesOf(link: WrittenTarget, note: KeyName): readonly Resol
       const keys = /\.md$/i.test(path) ? [path] : [path, `${path}.md`];
       return keys.map((key) => ({ bucket, key, fragment: fragmentOf(link, attempt) }));
     });
-  return [...new Map(names.map((name) => [idOf(name), name])).values()];
+  return [...new Map(names.map((name) => [keyId(name), name])).values()];
 }
 
 /** The key to create for a link that leads nowhere. A `#` next to a space is part of the title, as in `C# notes`. */
@@ -113,12 +114,12 @@ export function catalogueOf(keys: readonly (KeyName & { readonly aliases?: reado
   const titles = new Map<string, Title[]>();
   for (const { bucket, key, aliases = [] } of keys)
     for (const [at, name] of [key, ...aliases].entries()) {
-      const id = idOf({ bucket, key: titleKey(name) });
+      const id = keyId({ bucket, key: titleKey(name) });
       const same = titles.get(id) ?? [];
       same.push({ key, path: folded(name), isAlias: at > 0 });
       titles.set(id, same);
     }
-  return { titled: (bucket, title) => titles.get(idOf({ bucket, key: title })) ?? [] };
+  return { titled: (bucket, title) => titles.get(keyId({ bucket, key: title })) ?? [] };
 }
 
 /** Normalizes a path for comparison. */
@@ -137,10 +138,6 @@ export function titleKey(path: string): string {
 /** Includes the trailing slash; empty at the top of a bucket. */
 export function folderOf(key: string): string {
   return key.slice(0, key.lastIndexOf('/') + 1);
-}
-
-export function idOf({ bucket, key }: KeyName): string {
-  return `${bucket}\0${key}`;
 }
 
 function fragmentOf({ kind }: WrittenTarget, { fragment }: Split): string {

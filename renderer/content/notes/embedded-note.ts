@@ -1,11 +1,10 @@
 /** Shows `![[Note]]` and `![[Note#Heading]]` as a read-only excerpt that follows changes, and other files as a link. */
 import type { ResolvedLink, WrittenTarget } from '../../../main/contract/index.ts';
 import { languageOf } from '../../../main/shared/content-type.ts';
-import { idOf } from '../../../main/shared/links/resolve.ts';
 import { excerptOf } from '../../../main/shared/links/sections.ts';
 import { titleOf } from '../../../main/shared/links/targets.ts';
 import { readKey } from '../../../main/shared/reads.ts';
-import { isSameKey } from '../../../main/shared/same-key.ts';
+import { isSameKey, keyId } from '../../../main/shared/same-key.ts';
 import { visible, visibleText } from '../../../main/shared/visible.ts';
 import type { Client } from '../../client/client.ts';
 import { asText, newest } from '../../client/sibling.ts';
@@ -115,7 +114,7 @@ class EmbeddedNote implements Embed {
     const [parts, found] = [this.#parts, this.#found];
     const { bucket, key, fragment } = found;
     const { within, chars } = this.#nesting;
-    const id = `${idOf(found)}\0${fragment}`;
+    const id = `${keyId(found)}\0${fragment}`;
     if (within.length >= DEPTH_MAX || within.includes(id)) return undefined;
     const { siblings, movedTo } = await readKey(parts.client, { bucket, key });
     if (movedTo !== undefined && mayFollow) {

@@ -19,10 +19,10 @@ import {
 import { restored } from '../../exports/relink.ts';
 import { hashOfBytes, hashOfChunks } from '../../../base/formats/content-hash.ts';
 import { languageOf } from '../../../shared/content-type.ts';
-import { idOf } from '../../../shared/links/resolve.ts';
 import type { Item, ReadContext, Reader, Source, SourceFile } from '../reader.ts';
 import { bytesOf } from './notes.ts';
 import { ReturningLinks } from './ringleaf-links.ts';
+import { keyId } from '../../../shared/same-key.ts';
 
 /** Rewritten links may have made a note larger than a value. */
 const RELINKED_BYTES_MAX = 16 * VALUE_BYTES_MAX;
@@ -59,8 +59,8 @@ export const ringleafReader: Reader = {
       const { path, listed, bucket, key, role } = one;
       if (role === 'derived') continue;
       const name = nameOf(one, context);
-      const isSibling = seen.size === seen.add(idOf(name)).size;
-      if (role !== 'copy' && taken.size === taken.add(idOf(name)).size) {
+      const isSibling = seen.size === seen.add(keyId(name)).size;
+      if (role !== 'copy' && taken.size === taken.add(keyId(name)).size) {
         yield { kind: 'left-out', name: path, reason: 'name' };
         continue;
       }
