@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { ApiError, DISK_REFUSES_WRITES } from '../../contract/api-error.ts';
 import type { Job } from '../../contract/index.ts';
 import { defineCalls } from '../../base/engine/call.ts';
-import { flag, hexId } from '../../base/formats/schemas.ts';
+import { flag } from '../../base/formats/schemas.ts';
 import type { Jobs } from '../../base/runtime/jobs.ts';
 import { t } from '../../shared/messages/errors.ts';
 
@@ -18,7 +18,7 @@ const ON_PHONES: readonly Job['kind'][] = [...MOVES];
 const ENDED_MAX = 21;
 
 /** An export's id is twice as long as the others. */
-const job = v.strictObject({ id: v.lazy((id) => hexId(typeof id === 'string' && id.length === 32 ? 32 : 16)) });
+const job = v.strictObject({ id: v.pipe(v.string(), v.regex(/^(?:[0-9a-f]{16}){1,2}$/, '16 hex digits')) });
 
 export const JOB_CALLS = defineCalls<JobsHost>()({
   jobs: {
