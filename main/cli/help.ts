@@ -61,7 +61,7 @@ export const usageOf = ({ name, words }: Pick<Command, 'name' | 'words'>): strin
   `ringleaf ${name} ${words}`.trimEnd();
 
 export const OVERVIEW = `${usageOf({ name: 'start', words: '[options]' }).padEnd(COLUMN)}run a member
-${COMMANDS.map((command) => `${usageOf(command).padEnd(COLUMN)}${command.does}\n`).join('')}
+${COMMANDS.map((command) => `${usageOf(command).padEnd(COLUMN - 1)} ${command.does}\n`).join('')}
 Everywhere: --data-dir DIR, --team NAME, --json. "ringleaf COMMAND --help" has the options of a command.
 Exit codes: 0 done, 1 wrong use, 2 not found, 3 several siblings, 4 not possible now, 5 no member runs there.
 `;

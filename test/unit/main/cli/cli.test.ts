@@ -802,6 +802,7 @@ test('each command has help, and starts nothing', async () => {
     assert.deepEqual(await run(dir, ...words), { code: 0, out: helpOf('export'), err: '' });
   assert.match((await run(dir, 'start', '--help')).out, /--data-dir DIR/);
   assert.equal((await run(dir, 'help', 'fly')).code, 1);
+  for (const { does } of COMMANDS) assert.ok(all.out.includes(` ${does}\n`), does);
   const told = COMMANDS.flatMap(({ options }) => options);
   assert.deepEqual(
     Object.keys(OPTIONS).filter((name) => !told.some((one) => one === name)),
