@@ -67,7 +67,6 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/unit/main/exchange/imports/again.test.ts',
       'test/unit/main/exchange/imports/imports.test.ts',
       'test/unit/main/server/member/own-records.test.ts',
-      'test/unit/main/exchange/mirror/sync.test.ts',
       'test/unit/main/exchange/sheets/export-memory.test.ts',
       'test/unit/main/exchange/other-teams/copies.test.ts',
       'test/unit/main/exchange/other-teams/teams.test.ts',

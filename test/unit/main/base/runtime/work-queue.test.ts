@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Progress, WorkQueue, type WorkQueueInit } from '../../../../../main/base/runtime/work-queue.ts';
+import { type Progress, repeat, WorkQueue, type WorkQueueInit } from '../../../../../main/base/runtime/work-queue.ts';
 import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 
 /** A task's id is its first letter. `runs` lists each task with its time. */
@@ -64,4 +64,18 @@ test('stopping interrupts the running task and drops the rest', async () => {
   await scope.stop();
   queue.add('d');
   assert.deepEqual([runs, queue.size, queue.isBusy, clock.pending], [['a@0'], 0, false, 0]);
+});
+
+test('a repeated pass rests after a success or a failure, and does not delay the stop', async () => {
+  const clock = new VirtualClock();
+  const scope = testScope(clock);
+  const runs: number[] = [];
+  repeat(scope, { firstMs: 10, restMs: 100, failure: 'failed' }, async () => {
+    runs.push(clock.nowMs());
+    if (runs.length === 2) throw new Error('a bug');
+    await clock.sleep(runs.length === 1 ? 5 : Infinity);
+  });
+  await clock.advance(1_000);
+  await scope.stop();
+  assert.deepEqual([runs, scope.warnings], [[10, 115, 215], ['failed']]);
 });

@@ -1,0 +1,86 @@
+/** Mirrors on a real folder and a real member, with their timers on virtual time. */
+import assert from 'node:assert/strict';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test, type TestContext } from 'node:test';
+import { movePortsOf } from '../../../../../main/data/moves/reads.ts';
+import { Mirrors } from '../../../../../main/exchange/mirror/mirrors.ts';
+import { soon } from '../../../../cluster/member-harness.ts';
+import { testScope, VirtualClock } from '../../../../virtual-time.ts';
+import { openedMember, putRecord } from '../../data/columns/lone-member.ts';
+
+const { member, engine, store } = await openedMember();
+
+/** Mirrors a new folder with one file. Each bucket counts as a team, so that a test resumes only its own mirror. */
+async function mirrored(t: TestContext, bucket: string) {
+  const root = mkdtempSync(join(tmpdir(), 'ringleaf-mirrors-'));
+  const dir = mkdtempSync(join(root, 'mirror-'));
+  const clock = new VirtualClock(Date.now());
+  const start = () => {
+    const scope = testScope(clock);
+    const mirrors = new Mirrors(scope, {
+      engine,
+      store,
+      team: bucket,
+      dataDir: mkdtempSync(join(root, 'data-')),
+      files: member.files(),
+      portsOf: movePortsOf,
+      ownership: { ownsAll: () => true, follow: () => undefined },
+      jobs: { startMove: () => assert.fail(), ended: () => assert.fail() },
+      merge: () => Promise.resolve(),
+    });
+    return { scope, mirrors };
+  };
+  const office = {
+    ...start(),
+    dir,
+    clock,
+    /** Lets time pass until the check holds. */
+    soon: (check: () => unknown) => soon(() => clock.advance(2_000).then(async () => void (await check()))),
+    text: async (key: string) => (await member.call('get', { bucket, key })).siblings.map(({ value }) => value).join(),
+    async restart(meanwhile: () => unknown): Promise<void> {
+      await office.scope.stop();
+      assert.equal(clock.pending, 0, 'no timer outlives the scope');
+      await meanwhile();
+      Object.assign(office, start());
+    },
+  };
+  t.after(async () => {
+    await office.scope.stop();
+    rmSync(root, { recursive: true });
+  });
+  writeFileSync(join(dir, 'a.md'), 'first');
+  let isStarted = false;
+  const starting = office.mirrors.start(bucket, dir, undefined).finally(() => (isStarted = true));
+  await office.soon(() => assert.ok(isStarted));
+  assert.deepEqual([(await starting).state, await office.text('a.md')], ['synced', 'first']);
+  return office;
+}
+
+test('a mirror follows both sides, resumes after a restart, and ends for good', async (t) => {
+  const office = await mirrored(t, 'notes');
+  await putRecord(member, 'notes', 'b.json', { n: 1 });
+  await office.soon(() => assert.equal(readFileSync(join(office.dir, 'b.json'), 'utf8'), '{"n":1}'));
+  writeFileSync(join(office.dir, 'a.md'), 'second');
+  await office.soon(async () => assert.equal(await office.text('a.md'), 'second'));
+  assert.ok(office.scope.events.some(({ type }) => type === 'mirrors'));
+
+  await office.restart(() => writeFileSync(join(office.dir, 'a.md'), 'third one'));
+  await office.soon(async () => assert.equal(await office.text('a.md'), 'third one'));
+  await office.mirrors.end('notes');
+  assert.deepEqual([office.clock.pending, await store.meta('mirror'), office.scope.warnings], [0, [], []]);
+});
+
+test('an unreadable row is kept and reported, and stops only its own mirror', async (t) => {
+  const office = await mirrored(t, 'plans');
+  const bytes = Buffer.from('{"path":7}');
+  await office.restart(async () => {
+    const [file = assert.fail()] = await store.meta('mirror-file/');
+    await store.commit([file.name, 'mirror/1/0'].map((name) => ({ kind: 'meta', name, bytes })));
+  });
+  await office.soon(async () => assert.match((await office.mirrors.list())[0]?.error?.message ?? '', /unreadable/));
+  assert.match(office.scope.warnings.join(), /was not resumed.*pass of a mirror failed/);
+  assert.equal((await store.meta('mirror')).filter((row) => bytes.equals(row.bytes)).length, 2);
+  assert.equal(readFileSync(join(office.dir, 'a.md'), 'utf8'), 'first');
+});
