@@ -165,8 +165,8 @@ export class SheetExport implements Transfer {
     await withinPart(this.#clock, this.#reading);
     const chunks: Uint8Array[] = [];
     let isDone = false;
-    const dueMs = performance.now() + PART_MS;
-    for (let bytes = 0; this.#chunks !== undefined && bytes < PART_BYTES && performance.now() < dueMs;) {
+    const dueMs = this.#clock.nowMs() + PART_MS;
+    for (let bytes = 0; this.#chunks !== undefined && bytes < PART_BYTES && this.#clock.nowMs() < dueMs;) {
       const next = await this.#chunks.next();
       if (next.done === true) {
         isDone = true;

@@ -40,8 +40,7 @@ export class ExportColumns {
     this.fields = new Set(columns.map(({ field }) => field));
     this.#engine = engine;
     this.#read = read;
-    const now = new Date();
-    const today = localDay(now.getTime());
+    const today = localDay(engine.clock.wallMs());
     this.#formulas = compileFormulas(columns, {
       columnsOf: (bucket) => this.#schemas.get(bucket),
       linked: (id) => (this.#records.has(id) ? this.#records.get(id) : void this.#wanted.add(id)),
