@@ -1,10 +1,15 @@
 /** The commands that move, duplicate and delete many keys. The member does the work, so Ctrl+C does not stop it. */
-import type { Job, MoveReport } from '../contract/index.ts';
+import { text } from 'node:stream/consumers';
+import type { Job, MoveReport, RecordChange } from '../contract/index.ts';
+import { startInPieces } from '../shared/table-change.ts';
 import { CliError, exitCodeOf, type ExitCode } from './exit-codes.ts';
 import { keyNamed, type Invocation } from './invocation.ts';
+import { assignments } from './key-commands.ts';
 import { showName, showState, table } from './table.ts';
 
 const DONE: Partial<Record<Job['kind'], string>> = { move: 'moved', deletion: 'deleted', undeletion: 'undeleted' };
+/** A request's body has at most 64 KiB, and one character may take three bytes. */
+const REQUEST_CHARS = 20_000;
 
 export async function mv(call: Invocation): Promise<ExitCode> {
   const from = keyNamed(call);
@@ -16,6 +21,16 @@ export async function mv(call: Invocation): Promise<ExitCode> {
 export async function deleteAll(call: Invocation): Promise<ExitCode> {
   const items = [{ bucket: call.word(0, 'BUCKET'), key: call.word(1, 'PREFIX'), folder: true }];
   return awaitJob(call, await call.api.startDeletion({ items }));
+}
+
+export async function change(call: Invocation): Promise<ExitCode> {
+  const bucket = call.word(0, 'BUCKET');
+  const isPiped = call.word(1, 'KEY') === '-' && call.words.length === 2;
+  const fields = [...assignments(call, 'set'), ...call.all('unset').map((field) => ({ field, to: null }))];
+  if (fields.length === 0) throw new CliError(1, '--set or --unset is missing');
+  const keys = isPiped ? (await text(process.stdin)).split(/\r?\n/).filter((key) => key !== '') : call.words.slice(1);
+  const records = [...new Set(keys)].map((key): RecordChange => ({ key, fields }));
+  return awaitJob(call, await startInPieces(call.api, { bucket, records }, REQUEST_CHARS));
 }
 
 export async function duplicate(call: Invocation): Promise<ExitCode> {

@@ -69,16 +69,21 @@ export function patch(call: Invocation): Promise<ExitCode> {
   if (!call.has('set') && !call.has('unset') && !call.has('add'))
     throw new CliError(1, '--set, --unset or --add is missing');
   const members = (option: 'set' | 'add'): readonly string[] =>
-    call.all(option).map((pair) => {
-      const at = pair.indexOf('=');
-      if (at < 1) throw new CliError(1, `--${option}: "${pair}" is not FIELD=VALUE`);
-      const value = pair.slice(at + 1);
-      return `${JSON.stringify(pair.slice(0, at))}:${jsonOrText(option === 'add' ? value.replace(/^\+/, '') : value)}`;
-    });
+    assignments(call, option).map(({ field, to }) => `${JSON.stringify(field)}:${to}`);
   // A running member of an earlier release refuses "add", even if it is empty.
   const add = call.has('add') ? `,"add":{${members('add').join(',')}}` : '';
   const body = `{"set":{${members('set').join(',')}},"unset":${JSON.stringify(call.all('unset'))}${add}}`;
   return sendWrite(call, { method: 'PATCH', path, query: writeQuery(call), body });
+}
+
+/** The fields that an option names, with their values as JSON. */
+export function assignments(call: Invocation, option: 'set' | 'add'): readonly { field: string; to: string }[] {
+  return call.all(option).map((pair) => {
+    const at = pair.indexOf('=');
+    if (at < 1) throw new CliError(1, `--${option}: "${pair}" is not FIELD=VALUE`);
+    const value = pair.slice(at + 1);
+    return { field: pair.slice(0, at), to: jsonOrText(option === 'add' ? value.replace(/^\+/, '') : value) };
+  });
 }
 
 export async function movements(call: Invocation): Promise<ExitCode> {

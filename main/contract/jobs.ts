@@ -5,6 +5,7 @@ import type { FileImport } from './imports.ts';
 import type { DeletionItem, MoveItem } from './moves.ts';
 import type { Phrase } from './phrase.ts';
 import type { KeyName } from './records.ts';
+import type { SheetDetails } from './sheet-report.ts';
 import type { TeamCopy } from './teams.ts';
 
 export interface JobCalls {
@@ -31,6 +32,13 @@ export type JobRequest =
 export type JobSubject =
   | JobRequest
   | { readonly kind: 'import'; readonly items: readonly DeletionItem[]; readonly details: FileImport }
+  | { readonly kind: 'sheet-import'; readonly items: readonly DeletionItem[]; readonly details: SheetDetails }
+  | {
+      readonly kind: 'table-change';
+      readonly items: readonly DeletionItem[];
+      /** `changed` is the number of records that were written or deleted. */
+      readonly details: { readonly changed: number };
+    }
   | { readonly kind: 'copy'; readonly items: readonly DeletionItem[]; readonly details: TeamCopy }
   | { readonly kind: 'export'; readonly items: readonly DeletionItem[]; readonly details: FolderExport };
 

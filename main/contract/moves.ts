@@ -1,6 +1,6 @@
-/** Moving, duplicating and deleting keys and folders. */
+/** Moving, duplicating and deleting keys and folders, and changing many records. */
 import type { Job } from './jobs.ts';
-import type { KeyName } from './records.ts';
+import type { FieldPatch, KeyName } from './records.ts';
 
 export interface MoveCalls {
   /** Like `startMove`, but for one item, and returns when the job has ended. */
@@ -11,11 +11,29 @@ export interface MoveCalls {
    */
   startMove: (params: { readonly items: readonly MoveItem[] }) => Job;
   startDeletion: (params: { readonly items: readonly DeletionItem[] }) => Job;
+  /** Changes, creates and deletes records of one bucket. A record that is left as it was is among the job's `failures`. */
+  startTableChange: (params: {
+    readonly bucket: string;
+    /** Each key only once. */
+    readonly records: readonly RecordChange[];
+    /** The job stays `open`, and further calls add their records to it. The first call without `more` starts it. */
+    readonly more?: boolean;
+    /** The job that a call with `more` has opened. */
+    readonly id?: string;
+  }) => Job;
   /** Copies a key to an unused name beside it, such as `Plan 2.md`. */
   duplicate: (params: KeyName) => KeyName;
   /** Answers the question of `ReadResult.otherTitle` with the current key. A move answers it too. */
   keepTitle: (params: KeyName) => Record<string, never>;
 }
+
+export type RecordChange =
+  /** A field whose condition fails is skipped. */
+  | { readonly key: string; readonly fields: readonly FieldPatch[] }
+  /** `create` is the JSON text of the record. The key must have no value. */
+  | { readonly key: string; readonly create: string }
+  /** With a `context`, versions that it does not cover survive. */
+  | { readonly key: string; readonly delete: true; readonly context?: string };
 
 export interface MoveItem {
   readonly from: KeyName;

@@ -1,8 +1,7 @@
 /** The result of importing a spreadsheet. */
 import type { ErrorCode } from './error-code.ts';
-import type { RestoredKey } from './history.ts';
 import type { Phrase } from './phrase.ts';
-import type { ColumnSpec, DeclaredKind, SchemaChange } from './tables.ts';
+import type { ColumnSpec, DeclaredKind } from './tables.ts';
 
 /** The part of the file that was read. */
 export interface SheetSource {
@@ -29,6 +28,8 @@ export type SheetWarning = RowMessage<
 
 export interface SheetReport extends SheetSource {
   readonly dryRun: boolean;
+  /** The id of the job, with which the import can be undone. Only the HTTP route sets it, and not for a dry run. */
+  readonly job?: string;
   /** The number of data rows, without the heading row and the rows above it. */
   readonly rows: number;
   /** The number of records written, or that a dry run would write. */
@@ -85,19 +86,15 @@ export interface SheetColumn {
   readonly isEitherDate?: true;
 }
 
-/** The progress of a spreadsheet import that the window runs. */
-export interface SheetPart extends SheetSource {
-  /** Available as soon as the file is parsed. */
-  readonly columns: readonly SheetColumnPreview[];
-  readonly rows: number;
-  /** The number of rows processed so far. */
-  readonly done: number;
-  readonly isDone: boolean;
-  /** Undo information for the records written since the previous part. Absent if there are none. */
-  readonly written?: readonly RestoredKey[];
-  /** The changes that undo all that the import has done to the folder's columns so far. Absent if there are none. */
-  readonly undoColumns?: readonly SchemaChange[];
-  /** Present in the last part. */
+/** The part of a job that is specific to a spreadsheet import. */
+export interface SheetDetails {
+  /** The file's name. Empty if the client gave none. */
+  readonly name: string;
+  /** The number of records written so far. */
+  readonly written: number;
+  /** Only in a dry run, as soon as the file is parsed. */
+  readonly preview?: SheetSource & { readonly columns: readonly SheetColumnPreview[] };
+  /** Present once all rows are processed. */
   readonly report?: SheetReport;
 }
 

@@ -1,9 +1,11 @@
-/** Spreadsheet imports that a window transfers in chunks. */
-import type { SheetColumnChoice, SheetPart } from './sheet-report.ts';
+/** Spreadsheet imports whose file a window uploads in pieces. */
+import type { Job } from './jobs.ts';
+import type { SheetColumnChoice } from './sheet-report.ts';
 
 export interface SheetCalls {
   /**
-   * Starts importing a spreadsheet into a bucket.
+   * Opens a job that imports a spreadsheet into a bucket.
+   * - `name`: the file's name.
    * - `key`: the column that names the records.
    * - `overwrites`: also overwrite values that changed after the file was saved.
    * - `respelled`: match a row named `7` to the record `007`.
@@ -11,7 +13,8 @@ export interface SheetCalls {
    * - `sheet`: the workbook's sheet to read.
    * - `headerRow`: the number of the heading row, or 0 for none.
    */
-  startSheet: (params: {
+  openSheetImport: (params: {
+    readonly name: string;
     readonly bucket: string;
     readonly dryRun: boolean;
     readonly contentType?: string;
@@ -22,9 +25,7 @@ export interface SheetCalls {
     readonly headings?: boolean;
     readonly sheet?: string;
     readonly headerRow?: number;
-  }) => { readonly transferId: string };
-  /** Sends the next chunk in base64. After the last chunk, returns the progress within a second. */
-  feedSheet: (params: { readonly transferId: string; readonly bytes?: string; readonly isLast?: boolean }) => SheetPart;
-  /** Stops the import. Rows already written are kept. */
-  stopSheet: (params: { readonly transferId: string }) => Pick<SheetPart, 'written' | 'undoColumns'>;
+  }) => Job;
+  /** Appends a piece of the file, in base64. The last piece starts the import. */
+  uploadSheet: (params: { readonly id: string; readonly bytes: string; readonly isLast: boolean }) => Job;
 }

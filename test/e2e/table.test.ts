@@ -265,8 +265,10 @@ test('a spreadsheet is checked, imported and opened as a table', TIMEOUT, async 
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByTestId('save-csv').click()]);
   assert.match(download.suggestedFilename(), /^ringleaf-Tools-2026-.*\.csv$/);
   await page.getByText('2 records, ').waitFor();
-  await page.getByTestId('undo-import').click();
-  await page.getByTestId('back-done').getByText('2 records as before').waitFor();
+  await page.locator('[data-testid=record]').first().click();
+  await page.keyboard.press('Home');
+  await page.keyboard.press('Delete');
+  await page.getByTestId('delete-dialog').waitFor();
   // Dropping a file while the dialog is open neither closes the dialog nor imports the file.
   await page.evaluate(() => {
     const data = new DataTransfer();
@@ -276,7 +278,9 @@ test('a spreadsheet is checked, imported and opened as a table', TIMEOUT, async 
       ?.dispatchEvent(new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }));
   });
   await page.getByText('Close what is open first').waitFor();
-  await page.getByTestId('back-close').click();
+  await page.keyboard.press('Escape');
+  await page.getByTestId('undo-import').click();
+  await page.getByText('2 records taken back').waitFor();
   await soon(async () => assert.deepEqual(await names(page), []));
   await close(opened);
 });
@@ -415,14 +419,14 @@ test('a field of several records is changed and restored together', TIMEOUT, asy
   await assertAccessible(page, 'many records');
   await screenshotThemes(page, 'table-many');
   await page.getByTestId('many-run').click();
-  await page.getByText('3 cells changed').waitFor();
+  await page.getByText('3 records changed').waitFor();
   const isCovered = await page.getByTestId('many-delete').evaluate((button) => {
     const { left, top, width, height } = button.getBoundingClientRect();
     return !button.contains(document.elementFromPoint(left + width / 2, top + height / 2));
   });
   assert.ok(!isCovered, 'a notice leaves the buttons free');
   await page.keyboard.press('Control+z');
-  await page.getByText('3 cells taken back').waitFor();
+  await page.getByText('3 records taken back').waitFor();
   await close(opened);
 });
 

@@ -1,7 +1,7 @@
 /** Tracks the exports and imports that windows are running. */
 import { randomBytes } from 'node:crypto';
 import { ApiError } from '../../contract/api-error.ts';
-import type { ExportPart, ImportPart, ImportReport, SheetPart } from '../../contract/index.ts';
+import type { ExportPart, ImportPart, ImportReport } from '../../contract/index.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { type Cancel, type Clock, within } from '../runtime/clock.ts';
 
@@ -26,22 +26,15 @@ interface BackupImport extends Transfer {
   stop(): Promise<ImportReport>;
 }
 
-interface SheetImport extends Transfer {
-  feed(bytes: Uint8Array | undefined, isLast: boolean): Promise<SheetPart>;
-  takeWritten(): Pick<SheetPart, 'written'>;
-}
-
 /** All kinds of transfer, under one shared limit. */
 export class WindowTransfers {
   readonly exports: OpenTransfers<Export>;
   readonly imports: OpenTransfers<BackupImport>;
-  readonly sheets: OpenTransfers<SheetImport>;
 
   constructor(clock: Clock) {
-    const isFull = (): boolean => this.exports.size + this.imports.size + this.sheets.size >= WINDOW_TRANSFERS_MAX;
+    const isFull = (): boolean => this.exports.size + this.imports.size >= WINDOW_TRANSFERS_MAX;
     this.exports = new OpenTransfers(clock, isFull);
     this.imports = new OpenTransfers(clock, isFull);
-    this.sheets = new OpenTransfers(clock, isFull);
   }
 }
 

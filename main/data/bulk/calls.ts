@@ -1,20 +1,27 @@
-/** Calls that move, duplicate and delete keys and folders. */
+/** Calls that move, duplicate and delete keys and folders, and that change many records. */
 import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { defineCalls } from '../../base/engine/call.ts';
 import { isBucketInUse } from '../../base/formats/names.ts';
-import { bucket, flag, keyName, list, prefix } from '../../base/formats/schemas.ts';
+import { bucket, flag, hexId, keyName, list, optional, prefix } from '../../base/formats/schemas.ts';
+import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
 import type { MovePorts } from '../moves/move-log.ts';
 import { keepTitle } from '../moves/trail.ts';
 import { isLive } from '../moves/writes.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { withoutPaths, withoutPhrases } from '../jobs/calls.ts';
 import type { Bulk } from './bulk.ts';
+import { recordChange, startTableChange, type TableChangeState } from './table-change.ts';
 import { unusedKey } from './unused-key.ts';
 
 export interface BulkHost {
-  readonly session: { readonly bulk: Bulk; readonly moves: MovePorts };
+  readonly session: {
+    readonly bulk: Bulk;
+    readonly moves: MovePorts;
+    readonly jobs: Jobs;
+    readonly tableChanges: JobRunner<TableChangeState>;
+  };
 }
 
 const ITEMS_MAX = 100_000;
@@ -83,6 +90,24 @@ export const BULK_CALLS = defineCalls<BulkHost>()({
     },
     phone: withoutPaths,
     handle: (host, { items }) => host.session.bulk.startDeletion(items),
+  },
+  startTableChange: {
+    needs: 'editor',
+    params: v.strictObject({
+      bucket: place.entries.bucket,
+      records: list(recordChange, ITEMS_MAX),
+      more: flag,
+      id: optional(hexId(16)),
+    }),
+    http: {
+      method: 'POST',
+      path: '/v1/buckets/:bucket/changes',
+      summary: 'Start changing, creating and deleting many records',
+      errors: ['NOT_FOUND'],
+      body: withoutPhrases,
+    },
+    phone: withoutPaths,
+    handle: async ({ session }, params) => session.jobs.use((await startTableChange(session.tableChanges, params)).id),
   },
   duplicate: {
     needs: 'editor',

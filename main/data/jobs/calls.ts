@@ -13,7 +13,7 @@ export interface JobsHost {
 
 const MOVES: readonly Job['kind'][] = ['move', 'deletion', 'undeletion'];
 /** The details of the other kinds may name paths on this device. */
-const ON_PHONES: readonly Job['kind'][] = [...MOVES];
+const ON_PHONES: readonly Job['kind'][] = [...MOVES, 'table-change'];
 /** The ended jobs in a list without `all`. */
 const ENDED_MAX = 21;
 

@@ -44,8 +44,7 @@ import { keepFolder, madeFolders } from './made-folders.ts';
 import { readRows, recordPage } from './record-rows.ts';
 import { readSummaries } from './summaries.ts';
 import { inKeyOrder } from '../../base/engine/key-order.ts';
-import { patch } from './patch.ts';
-import { parseSource } from '../../shared/merge/json-source.ts';
+import { fieldPatches, patch } from './patch.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 
 export type RecordsHost = WriteHost &
@@ -72,10 +71,6 @@ export const putParams = v.strictObject({
   value: v.string(),
   encoding: v.picklist(['utf8', 'base64']),
 });
-const jsonText = v.pipe(
-  v.string(),
-  v.check((text) => 'root' in parseSource(text), 'a JSON value'),
-);
 
 /** The basic calls as functions, for operations that are built from them. */
 export function recordApi(host: WriteHost): Pick<Api, 'get' | 'put' | 'delete' | 'history'> {
@@ -115,16 +110,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     params: v.strictObject({
       ...keyName,
       ...writeOptions,
-      fields: v.pipe(
-        v.array(
-          v.strictObject({
-            field: v.string(),
-            to: v.nullable(jsonText),
-            ifOneOf: optional(v.array(v.nullable(v.string()))),
-          }),
-        ),
-        v.check((all) => new Set(all.map(({ field }) => field)).size === all.length, 'each field only once'),
-      ),
+      fields: fieldPatches,
       add: optional(list(v.strictObject({ field: v.string(), amount: v.string() }), ADDITIONS_MAX)),
       seen: optional(v.strictObject({ text: v.string(), context: v.union([v.literal(''), context]) })),
     }),

@@ -3,9 +3,13 @@
  * version that it was based on, so concurrent edits are merged or kept as siblings.
  */
 import { createHash } from 'node:crypto';
+import * as v from 'valibot';
+import type { ReadSibling } from '../../../p2p/index.ts';
 import { WRITE_ID_REUSED } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Api, FieldPatch, Params, PatchResult, ReadResult } from '../../contract/index.ts';
+import { optional } from '../../base/formats/schemas.ts';
+import { encodeValue } from '../../base/formats/values.ts';
 import { readRecord, withField } from '../../shared/fields/record.ts';
 import { parseSource } from '../../shared/merge/json-source.ts';
 import { t } from '../../shared/messages/errors.ts';
@@ -17,6 +21,18 @@ interface RecordVersion {
   /** The JSON text of each field. */
   readonly fields: ReadonlyMap<string, string>;
 }
+
+const jsonText = v.pipe(
+  v.string(),
+  v.check((text) => 'root' in parseSource(text), 'a JSON value'),
+);
+
+export const fieldPatches = v.pipe(
+  v.array(
+    v.strictObject({ field: v.string(), to: v.nullable(jsonText), ifOneOf: optional(v.array(v.nullable(v.string()))) }),
+  ),
+  v.check((all) => new Set(all.map(({ field }) => field)).size === all.length, 'each field only once'),
+);
 
 /**
  * A field whose condition fails is skipped. With `seen`, it is written anyway, but only `seen.context` is replaced:
@@ -84,7 +100,14 @@ function recordIn({ siblings: [only, ...others], context }: ReadResult): RecordV
   return text === null || others.length > 0 ? undefined : parseRecord(text, context);
 }
 
-function parseRecord(text: string, context: string): RecordVersion | undefined {
+/** The record that these versions hold, unless they are several or something else. */
+export function recordOf([only, ...others]: readonly Pick<ReadSibling, 'value' | 'contentType'>[]) {
+  const text = only?.value === undefined || others.length > 0 ? undefined : encodeValue(only.value);
+  const record = text?.encoding === 'utf8' ? parseRecord(text.value) : undefined;
+  return record && { text: record.text, fields: record.fields, contentType: only?.contentType ?? '' };
+}
+
+export function parseRecord(text: string, context = ''): RecordVersion | undefined {
   const parsed = parseSource(text);
   const fields = 'root' in parsed ? readRecord(text, parsed.root) : undefined;
   return fields && { text, context, fields: new Map(fields.map(({ name, written }) => [name, written])) };

@@ -39,6 +39,8 @@ const writeEntry = v.object({
   at: v.exactOptional(v.number()),
   /** The version is written beside the key's others. */
   isSibling: v.exactOptional(v.literal(true)),
+  /** The write changes only these fields of a record, to this JSON. An undo then keeps later edits of the others. */
+  fields: v.exactOptional(v.array(v.object({ field: v.string(), to: v.nullable(v.string()) }))),
 });
 /** Columns and views that the bucket did not have. */
 const schemaEntry = v.object({
@@ -48,6 +50,8 @@ const schemaEntry = v.object({
   views: v.pipe(v.array(reported<TableSchema['views'][number]>({ id: v.string() })), v.readonly()),
   /** The fields among `columns` that records had already. */
   used: v.optional(v.array(v.string()), []),
+  /** The earlier declarations of those among `columns` that the job has only changed. */
+  replaced: v.exactOptional(v.array(reported<TableSchema['columns'][number]>({ field: v.string() }))),
 });
 /** The job's own note of how far it has come. It costs no further sync. */
 const progressEntry = v.object({ kind: v.literal('progress'), tally: v.unknown() });

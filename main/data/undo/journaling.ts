@@ -1,13 +1,14 @@
 /** Enters the changes of a job in its undo journal. */
 import { isDeepStrictEqual } from 'node:util';
 import { type Command, isInternalBucket, type Outcome, type ReadOutcome } from '../../../p2p/index.ts';
-import type { KeyName, TableSchema } from '../../contract/index.ts';
+import type { ColumnSpec, KeyName, SchemaChange, TableSchema } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { GROUP_KEYS } from '../../base/engine/groups.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { keyId } from '../../shared/same-key.ts';
+import { applyChanges } from '../../shared/columns/changes.ts';
 import { storedFields } from '../columns/contents.ts';
-import { readSchema, type SchemaEngine, updateSchema } from '../columns/schemas.ts';
+import { changeSchema, readSchema, type SchemaEngine, updateSchema } from '../columns/schemas.ts';
 import { withCounts } from '../moves/reads.ts';
 import { entryOf, type UndoJournal, type Version } from './journal.ts';
 
@@ -66,6 +67,25 @@ export async function declareColumns(
   // The stored form may differ from the given one, and an undo compares with it.
   const stored = without(schema, without(schema, added));
   if (!isDeepStrictEqual(stored, added)) await journal.append([{ kind: 'schema', bucket, ...stored, used }]);
+}
+
+/**
+ * Adds or changes columns. Unlike `declareColumns`, it does not read the bucket's records.
+ * @param used Fields that records are known to have already.
+ */
+export async function changeColumns(
+  engine: SchemaEngine,
+  journal: UndoJournal,
+  { bucket, changes, used }: { bucket: string; changes: readonly SchemaChange[]; used: string[] },
+): Promise<void> {
+  const before = await readSchema(engine, bucket);
+  const planned = applyChanges(before, changes).schema.columns.filter((column) => !before.columns.includes(column));
+  const isPlanned = ({ field }: ColumnSpec): boolean => planned.some((column) => column.field === field);
+  const replaced = before.columns.filter(isPlanned);
+  const entry = { kind: 'schema', bucket, views: [], used, replaced } as const;
+  await journal.append([{ ...entry, columns: planned }]);
+  const stored = (await changeSchema(engine, bucket, changes)).columns.filter(isPlanned);
+  if (!isDeepStrictEqual(stored, planned)) await journal.append([{ ...entry, columns: stored }]);
 }
 
 function without({ columns, views }: TableSchema, others: TableSchema): TableSchema {

@@ -1,5 +1,6 @@
 /**
- * Reverts the changes in an undo journal. A key is reverted only while it holds exactly what the job wrote. Files and
+ * Reverts the changes in an undo journal. A key is reverted only while it holds exactly what the job wrote, unless the
+ * journal names the fields that changed. Files and
  * columns that the job added stay while later work uses them.
  */
 import { isDeepStrictEqual } from 'node:util';
@@ -14,12 +15,15 @@ import { type JobProgress, type KeyFailure, NO_PROGRESS, withGroup } from '../..
 import type { Job } from '../../base/runtime/job.ts';
 import type { Log } from '../../base/runtime/scope.ts';
 import { keyId } from '../../shared/same-key.ts';
+import { withField } from '../../shared/fields/record.ts';
 import { storedFields } from '../columns/contents.ts';
-import { changeSchema, readSchema } from '../columns/schemas.ts';
+import { changeSchema, readSchema, updateSchema } from '../columns/schemas.ts';
 import type { Files } from '../files/files.ts';
 import { keepingFiles } from '../files/keeping-files.ts';
 import type { Links } from '../links/links.ts';
+import { withCounts } from '../moves/reads.ts';
 import { isDeparture, isLive } from '../moves/writes.ts';
+import { recordOf } from '../records/patch.ts';
 import {
   DELETION,
   dotsOf,
@@ -56,7 +60,7 @@ interface Change {
 }
 
 type Result = 'reverted' | 'kept' | KeyFailure;
-type Reverted = Pick<Job, 'id' | 'folder' | 'signal'> & { report(progress: JobProgress): void };
+type Reverted = Pick<Job, 'id' | 'folder' | 'signal' | 'startedAt'> & { report(progress: JobProgress): void };
 
 const DELETED = hashOfVersion(DELETION);
 
@@ -105,7 +109,9 @@ export async function revertJournal(ports: UndoPorts, job: Reverted, options: Un
     await giveWay();
     job.signal.throwIfAborted();
     const attempts = group.map(async (entry): Promise<Result | []> => {
-      const result = await revert(entry, areFilesDue).catch((error: unknown) => ({ key: entry.key, error }));
+      const result = await revert(entry, areFilesDue)
+        .then((whole) => (whole === 'kept' ? revertFields(ports.engine, keys, entry) : whole))
+        .catch((error: unknown) => ({ key: entry.key, error }));
       if (result === 'reverted') reverted.add(keyId(entry));
       if (result !== 'postponed') return result;
       addedFiles.push(entry);
@@ -127,7 +133,25 @@ export async function revertJournal(ports: UndoPorts, job: Reverted, options: Un
   await revertGroup(group);
   // Files and columns come last, because only the records that remain can need them.
   while (addedFiles.length > 0) await revertGroup(addedFiles.splice(0, UNSIZED_KEYS), true);
-  for (const entry of schemas) await removeColumns(ports.engine, entry);
+  const isLater = (name: KeyName, writtenAt: number): boolean =>
+    writtenAt >= job.startedAt && !reverted.has(keyId(name));
+  for (const entry of schemas.toReversed()) await revertColumns(ports.engine, entry, isLater);
+}
+
+/** Reverts the fields of a record that still have the values which the job gave them. */
+async function revertFields(engine: Engine, keys: BulkAccess, entry: WriteEntry): Promise<Result> {
+  const { bucket, key, fields } = entry;
+  if (fields === undefined) return 'kept';
+  const { siblings, context } = await withCounts(engine, entry, await keys.read({ bucket, key }));
+  const before = recordOf(versionsBefore(entry));
+  const now = recordOf(siblings);
+  if (before === undefined || now === undefined) return 'kept';
+  const differing = fields.filter(({ field }) => now.fields.get(field) !== before.fields.get(field));
+  const own = differing.filter(({ field, to }) => (now.fields.get(field) ?? null) === to);
+  const text = own.reduce((source, { field }) => withField(source, field, before.fields.get(field)), now.text);
+  if (own.length > 0)
+    await keys.write({ bucket, key, context, value: Buffer.from(text), contentType: now.contentType });
+  return own.length === differing.length ? 'reverted' : 'kept';
 }
 
 async function survey(journal: UndoJournal) {
@@ -154,11 +178,26 @@ function isFile({ contentType }: Version): boolean {
 }
 
 /** Keeps the columns and views that somebody has changed since, and the columns that later records have a value in. */
-async function removeColumns(engine: Engine, { bucket, used, ...added }: SchemaEntry): Promise<void> {
+async function revertColumns(
+  engine: Engine,
+  { bucket, used, replaced = [], ...added }: SchemaEntry,
+  isLater: (name: KeyName, writtenAt: number) => boolean,
+): Promise<void> {
   const { columns, views } = await readSchema(engine, bucket);
   const isAdded = (item: unknown): boolean =>
     [...added.columns, ...added.views].some((one) => isDeepStrictEqual(one, item));
-  const fields = columns.filter(isAdded).map(({ field }) => field);
+  const own = columns.filter(isAdded).map(({ field }) => field);
+  const changed = replaced.map(({ field }) => field).filter((field) => own.includes(field));
+  const reliedOn = await storedFields(engine, bucket, changed, (key, at) => isLater({ bucket, key }, at));
+  const earlier = replaced.filter(({ field }) => changed.includes(field) && !reliedOn.has(field));
+  if (earlier.length > 0)
+    await updateSchema(engine, bucket, (draft) =>
+      draft.replace({
+        ...draft.schema,
+        columns: draft.schema.columns.map((column) => earlier.find(({ field }) => field === column.field) ?? column),
+      }),
+    );
+  const fields = own.filter((field) => !changed.includes(field));
   const unusedBefore = fields.filter((field) => !used.includes(field));
   const needed = await storedFields(engine, bucket, unusedBefore);
   const changes = [

@@ -1,22 +1,14 @@
-/** Calls that import a spreadsheet in chunks. Exports go through `startExport` in backup/calls.ts. */
+/** Calls that import a spreadsheet from the window. Exports go through `startExport` in backup/calls.ts. */
 import * as v from 'valibot';
 import { STORED_KINDS } from '../../data/columns/validation.ts';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
-import type { WindowTransfers } from '../../base/engine/open-transfers.ts';
-import {
-  bucket,
-  contentType,
-  feedParams,
-  flag,
-  list,
-  optional,
-  text,
-  transferParams,
-} from '../../base/formats/schemas.ts';
-import { SheetImportTransfer } from './sheet-transfers.ts';
+import { bucket, contentType, flag, hexId, list, optional, parsed, text } from '../../base/formats/schemas.ts';
+import { decodeValue } from '../../base/formats/values.ts';
+import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
+import { openImport, SHEET_BYTES_MAX, upload, type SheetState } from './sheet-job.ts';
 
 export interface SheetsHost extends EngineHost {
-  readonly transfers: WindowTransfers;
+  readonly session: { readonly jobs: Jobs; readonly sheets: JobRunner<SheetState> };
 }
 
 /** Excel's limits for a row and a cell. */
@@ -32,9 +24,10 @@ const columnChoice = v.strictObject({
 });
 
 export const SHEET_CALLS = defineCalls<SheetsHost>()({
-  startSheet: {
+  openSheetImport: {
     needs: 'editor',
     params: v.strictObject({
+      name: cellText,
       bucket,
       dryRun: v.boolean(),
       contentType: optional(contentType),
@@ -46,21 +39,32 @@ export const SHEET_CALLS = defineCalls<SheetsHost>()({
       headerRow: optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
       columns: optional(list(columnChoice, COLUMNS_MAX)),
     }),
-    handle: (host, options) => host.transfers.sheets.add(new SheetImportTransfer(engineOf(host), options)),
+    handle({ session }, { name, key, overwrites = false, respelled = false, headings, ...options }) {
+      const job = openImport(session.sheets, name, {
+        contentType: '',
+        ...options,
+        ...(key !== undefined && { keyColumn: key }),
+        ...(headings !== undefined && { hasHeadings: headings }),
+        keepsLater: !overwrites,
+        findsRespelled: respelled,
+        isHereEnough: true,
+        readsAmounts: true,
+        withPhrases: true,
+        makesFolder: true,
+      });
+      return session.jobs.use(job.id);
+    },
   },
-  feedSheet: {
+  uploadSheet: {
     needs: 'editor',
-    params: feedParams,
-    handle: (host, { transferId, bytes, isLast = false }) =>
-      host.transfers.sheets.use(transferId, (transfer) => transfer.feed(bytes, isLast)),
-  },
-  stopSheet: {
-    needs: 'reader',
-    params: transferParams,
-    async handle(host, { transferId }) {
-      const transfer = host.transfers.sheets.take(transferId);
-      await transfer.stop();
-      return transfer.takeWritten();
+    params: v.strictObject({
+      id: hexId(16),
+      bytes: parsed((encoded) => decodeValue(encoded, 'base64', SHEET_BYTES_MAX)),
+      isLast: v.boolean(),
+    }),
+    async handle(host, { id, bytes, isLast }) {
+      await upload({ engine: engineOf(host) }, host.session.sheets.get(id), bytes, isLast);
+      return host.session.jobs.use(id);
     },
   },
 });

@@ -4,7 +4,7 @@
  */
 import { ApiError, errorBody } from '../../contract/api-error.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
-import type { RestoredKey, SheetReport } from '../../contract/index.ts';
+import type { SheetReport } from '../../contract/index.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import type { SheetWarning } from '../../contract/sheet-report.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
@@ -26,7 +26,9 @@ import {
   storedCell,
 } from './record-row.ts';
 import type { KeyedRow, KeyedTable } from './row-keys.ts';
-import { REPORTED_ROWS_MAX } from './sheet.ts';
+import { firstRows, type RowFailure, type SheetTally } from './tally.ts';
+import type { ColumnDeclarations } from './columns/import-columns.ts';
+import type { Steps } from '../../data/undo/steps.ts';
 import type { Column } from './table.ts';
 import { t } from '../../shared/messages/sheets.ts';
 import { inBatches } from '../../base/engine/batches.ts';
@@ -37,39 +39,47 @@ import { NewKeys } from '../../base/engine/new-keys.ts';
 const SAMPLE_ROWS = 20;
 const JSON_TYPE = 'application/json';
 
-type Failure = SheetReport['failures'][number];
-type Counts = { written: number; unchanged: number; later: number };
-
 interface Imported {
   readonly is: 'written' | 'unchanged';
   /** The record has fields that changed after the file was saved. They keep their values. */
   readonly isLater: boolean;
 }
 
-interface ImportOptions extends LinkOptions {
+interface ImportOptions extends Omit<LinkOptions, 'onMissingLink'> {
   /** Falls back to the local copy if other devices are offline. */
   readonly isHereEnough?: boolean;
   /** Keeps changes and deletions that were made after the file was saved. */
   readonly keepsLater?: boolean;
   /** Called before the first row, with the columns as adjusted to the existing records. */
   readonly onColumns?: (columns: readonly Column[]) => void;
-  /** Called after each row. Returning `false` stops the import after the rows that have begun. */
-  readonly onRow?: () => boolean;
-  readonly onWarning: (row: number, code: SheetWarning['code'], phrase: Phrase) => void;
-  /** Awaited before each write, with the cells of its row. */
-  readonly beforeWrite: (cells: readonly Cell[]) => Promise<void>;
-  /** Called after each write, with its undo information. */
-  readonly onWritten?: (written: RestoredKey) => void;
+  /** Stops the import after the rows that have begun. */
+  readonly signal?: AbortSignal;
+  /** Called after each group of rows. */
+  readonly onTally?: (tally: SheetTally) => void;
+  readonly declarations: ColumnDeclarations;
+  /** Absent unless the import is a job. */
+  readonly steps: Steps<SheetTally> | undefined;
+}
+
+/** A row, and its position in the order of writing. */
+interface Step {
+  readonly row: KeyedRow;
+  readonly at: number;
 }
 
 export async function importTable(
   engine: Engine,
   keyed: KeyedTable,
   options: ImportOptions,
-): Promise<Omit<SheetReport, 'headerRow' | 'warnings' | 'warned'>> {
-  const { bucket, dryRun, isHereEnough = false, onColumns, onRow } = options;
-  const counts: Counts = { written: 0, unchanged: 0, later: 0 };
-  const failures: Failure[] = [];
+): Promise<Omit<SheetReport, 'headerRow'>> {
+  const { bucket, dryRun, isHereEnough = false, signal, declarations, steps, onColumns, onTally } = options;
+  const counts = { done: 0, written: 0, unchanged: 0, later: 0, failed: 0, warned: 0 };
+  let tally: SheetTally = steps?.resumed ?? { ...counts, failures: [], warnings: [] };
+  const warnings: SheetWarning[] = [];
+  const onWarning = (row: number, code: SheetWarning['code'], phrase: Phrase): void =>
+    void warnings.push({ row, code, message: phrase.text, phrase });
+  const onMissingLink: LinkOptions['onMissingLink'] = (row, link) =>
+    onWarning(row, 'LINK_NOT_FOUND', t.phrase('linkNotFound', link));
   const giveWay = createYielder();
   const away = new OfflineDevices();
   const batched = inBatches(engine);
@@ -77,27 +87,35 @@ export async function importTable(
   const newKeys = new NewKeys(engine, (page) => away.note(page));
   const table = { ...keyed, columns: await adjustToExisting(reach, keyed, bucket) };
   onColumns?.(table.columns);
-  const links = new LinkCells(engine, table, options);
-  const context = { keepsLater: false, ...options, engine: batched, away, links };
-  const run = { isStopped: false };
-  const work = async (row: KeyedRow, isNew: boolean): Promise<void> => {
-    try {
-      const { is, isLater } = await importRow(reach, table, { row, isNew }, context);
-      counts[is] += 1;
-      counts.later += Number(isLater);
-    } catch (error) {
-      const { code, message } = errorBody(error);
-      const phrase = error instanceof ApiError ? error.phrase : undefined;
-      failures.push({ row: row.number, code, message, ...(phrase && { phrase }) });
-    }
-    if (onRow?.() === false) run.isStopped = true;
-  };
-  for (const rows of links.rounds().flatMap((round) => [...groupsOf(round, bytesOf)])) {
-    if (run.isStopped) break;
+  const links = new LinkCells(engine, table, { bucket, dryRun, onMissingLink });
+  const context = { keepsLater: false, ...options, engine: batched, away, links, onWarning };
+
+  let position = 0;
+  const rounds = links.rounds().map((round) => round.map((row): Step => ({ row, at: position++ })));
+  for (const { row, at } of rounds.flat()) if (steps?.wasBegun(at) === true) declarations.noteWritten(row.cells);
+  const groups = rounds.flatMap((round) => [
+    ...groupsOf(
+      round.filter(({ at }) => at >= tally.done),
+      bytesOf,
+    ),
+  ]);
+  onTally?.(tally);
+  for (const rows of groups) {
+    signal?.throwIfAborted();
     const added = await newRows(newKeys, bucket, rows);
-    for (const group of groupsOf(rows, (row) => (added.has(row) ? 0 : UNSIZED_BYTES))) {
+    for (const group of groupsOf(rows, ({ row }) => (added.has(row) ? 0 : UNSIZED_BYTES))) {
       await giveWay();
-      if (!run.isStopped) await Promise.all(group.map((row) => work(row, added.has(row))));
+      signal?.throwIfAborted();
+      steps?.reach(tally);
+      const results = await Promise.all(
+        group.map((step) =>
+          importRow(reach, table, { ...step, isNew: added.has(step.row) }, context).catch((error: unknown) =>
+            failureOf(step.row, error),
+          ),
+        ),
+      );
+      tally = tallied(tally, results, warnings.splice(0));
+      onTally?.(tally);
     }
   }
   const columns = table.columns.map(({ name, kind, isEitherDate }) => ({
@@ -105,28 +123,51 @@ export async function importTable(
     kind,
     ...(isEitherDate === true && { isEitherDate }),
   }));
-  const reported = failures.sort((a, b) => a.row - b.row).slice(0, REPORTED_ROWS_MAX);
-  const { later, ...done } = counts;
+  const { done: _, later, failures, ...totals } = tally;
   return {
     dryRun,
     rows: table.rows.length,
-    ...done,
+    ...totals,
     ...(later > 0 && { later }),
     columns,
-    failures: reported,
-    failed: failures.length,
+    failures: failures.map(({ key: __, ...failure }) => failure),
     ...away.field,
   };
 }
 
+function failureOf({ number, key }: KeyedRow, error: unknown): RowFailure {
+  const { code, message } = errorBody(error);
+  const phrase = error instanceof ApiError ? error.phrase : undefined;
+  return { row: number, key: typeof key === 'string' ? key : '', code, message, ...(phrase && { phrase }) };
+}
+
+function tallied(
+  tally: SheetTally,
+  results: readonly (Imported | RowFailure)[],
+  warnings: readonly SheetWarning[],
+): SheetTally {
+  const imported = results.filter((result) => 'is' in result);
+  const failures = results.filter((result) => 'row' in result);
+  return {
+    done: tally.done + results.length,
+    written: tally.written + imported.filter(({ is }) => is === 'written').length,
+    unchanged: tally.unchanged + imported.filter(({ is }) => is === 'unchanged').length,
+    later: tally.later + imported.filter(({ isLater }) => isLater).length,
+    failed: tally.failed + failures.length,
+    failures: firstRows([...tally.failures, ...failures]),
+    warned: tally.warned + warnings.length,
+    warnings: firstRows([...tally.warnings, ...warnings]),
+  };
+}
+
 /** Approximates the size of a row's record. */
-function bytesOf({ cells }: KeyedRow): number {
+function bytesOf({ row: { cells } }: Step): number {
   return cells.reduce<number>((sum, cell) => sum + (typeof cell === 'string' ? cell.length : 0), 0);
 }
 
 /** The rows whose keys were never written, as far as a listing shows. They need no read. */
-async function newRows(newKeys: NewKeys, bucket: string, rows: readonly KeyedRow[]): Promise<ReadonlySet<KeyedRow>> {
-  const names = rows.flatMap((row) =>
+async function newRows(newKeys: NewKeys, bucket: string, rows: readonly Step[]): Promise<ReadonlySet<KeyedRow>> {
+  const names = rows.flatMap(({ row }) =>
     typeof row.key === 'string' && row.plainKey === undefined ? [{ bucket, key: row.key, row }] : [],
   );
   const found = await newKeys.among(names);
@@ -163,18 +204,15 @@ async function adjustToExisting(
 }
 
 /**
- * The stored version and its text. A binary value counts as empty text.
+ * The text of the stored version. A binary value counts as empty text.
  * @throws ApiError if the record has several versions.
  */
-function storedVersion(
-  key: string,
-  siblings: ReadOutcome['siblings'],
-): { readonly stored: ReadOutcome['siblings'][number] | undefined; readonly before: string | undefined } {
+function storedText(key: string, siblings: ReadOutcome['siblings']): string | undefined {
   const [stored, ...others] = siblings.filter(({ value }) => value !== undefined);
   if (others.length > 0)
     throw new ApiError('BAD_REQUEST', t.phrase('recordInConflict', { key, count: others.length + 1 }));
   const text = stored?.value === undefined ? undefined : encodeValue(stored.value);
-  return { stored, before: text?.encoding === 'base64' ? '' : text?.value };
+  return text?.encoding === 'base64' ? '' : text?.value;
 }
 
 /**
@@ -211,6 +249,7 @@ interface RowContext extends ImportOptions {
   readonly engine: Engine;
   readonly away: OfflineDevices;
   readonly links: LinkCells;
+  readonly onWarning: (row: number, code: SheetWarning['code'], phrase: Phrase) => void;
 }
 
 async function readRecord(
@@ -231,17 +270,16 @@ async function readRecord(
 async function importRow(
   reach: BulkAccess,
   table: KeyedTable,
-  { row, isNew }: { readonly row: KeyedRow; readonly isNew: boolean },
+  { row, at, isNew }: Step & { readonly isNew: boolean },
   options: RowContext,
 ): Promise<Imported> {
-  const { bucket, dryRun, keepsLater, links, beforeWrite, onWritten, onWarning } = options;
+  const { bucket, dryRun, keepsLater, links, declarations, steps, onWarning } = options;
   const { isNumbered } = row;
   if (row.key instanceof ApiError) throw row.key;
-  const {
-    key,
-    read: { context, siblings },
-  } = await readRecord(reach, { key: row.key, plainKey: row.plainKey, isNew }, options);
-  const { stored, before } = storedVersion(key, siblings);
+  if (steps !== undefined && (await steps.wasWritten(reach, at))) return { is: 'written', isLater: false };
+  const { key, read } = await readRecord(reach, { key: row.key, plainKey: row.plainKey, isNew }, options);
+  const { context, siblings } = read;
+  const before = storedText(key, siblings);
   const cells = await links.resolve(row, before);
   const columns = before === undefined ? table.columns : columnsFor(row, key, table);
   const isDeleted = before === undefined && context !== '';
@@ -261,14 +299,9 @@ async function importRow(
     onWarning(row.number, 'NOT_A_NUMBER', t.phrase('keptAsText', { column: name, cell: cellToText(cells[index]) })),
   );
   if (dryRun) return { is: 'written', isLater };
-  await beforeWrite(cells);
-  const covered = await reach.write({
-    bucket,
-    key,
-    value: Buffer.from(after),
-    contentType: JSON_TYPE,
-    ...(context !== '' && { context }),
-  });
-  onWritten?.({ key, becomes: stored === undefined ? 'back' : 'earlier', context: covered, was: stored?.dot ?? '' });
+  await declarations.beforeWrite(cells);
+  const put = { bucket, key, value: Buffer.from(after), contentType: JSON_TYPE };
+  if (steps === undefined) await reach.write({ ...put, ...(context !== '' && { context }) });
+  else await steps.write(reach, at, { ...put, read });
   return { is: 'written', isLater };
 }

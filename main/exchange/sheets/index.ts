@@ -1,9 +1,15 @@
 /** Imports spreadsheet files into the records of a bucket, and exports records as spreadsheets. */
+import { join } from 'node:path';
 import { ApiError } from '../../contract/api-error.ts';
-import type { RestoredKey, SchemaChange, SheetReport, SheetSource } from '../../contract/index.ts';
+import type { SchemaChange, SheetReport, SheetSource } from '../../contract/index.ts';
+import { savedFile, valueOf } from '../../base/runtime/saved.ts';
+import { changeSchema } from '../../data/columns/schemas.ts';
+import { changeColumns } from '../../data/undo/journaling.ts';
+import { type SteppedJob, Steps } from '../../data/undo/steps.ts';
+import { firstRows, sheetBasis, sheetTally, type SheetTally } from './tally.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { inChunks } from './chunks.ts';
-import { planColumns } from './columns/column-plan.ts';
+import { type Folder, planColumns } from './columns/column-plan.ts';
 import { ColumnDeclarations, readFolder } from './columns/import-columns.ts';
 import { importTable } from './import-table.ts';
 import { withPlainKeys } from './padded-names.ts';
@@ -25,8 +31,6 @@ export { exportTable, withoutKeys } from './export-table.ts';
 
 export const CSV_TYPE = 'text/csv; charset=utf-8';
 export const WORKBOOK_TYPE = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
-/** Limits memory use: an import holds the file several times, as rows, cells and records. */
-export const SHEET_BYTES_MAX = 32 * 1024 * 1024;
 
 const ZIP = [0x50, 0x4b, 0x03, 0x04];
 /** The first bytes of XLS and of a workbook with a password. */
@@ -49,24 +53,24 @@ export interface SheetImport extends TableOptions {
   readonly findsRespelled?: boolean;
   /** Reads a new column of amounts with a currency or with grouped digits as numbers. By default it stays text. */
   readonly readsAmounts?: boolean;
-  /** Called after each change of the folder's columns, with its undo. */
-  readonly onDeclared?: (undo: readonly SchemaChange[]) => void;
   /** Adds a translatable `phrase` to failures and warnings, for the window. */
   readonly withPhrases?: boolean;
   /** Called once the file is parsed, before the first row. */
   readonly onTable?: (table: Table, source: SheetSource) => void;
-  /** Called after each row. Returning `false` stops the import. */
-  readonly onRow?: () => boolean;
-  /** Called after each write, with its undo information. */
-  readonly onWritten?: (written: RestoredKey) => void;
+  /** Called after each group of rows. */
+  readonly onTally?: (tally: SheetTally) => void;
+  /** Stops the import after the rows that have begun. */
+  readonly signal?: AbortSignal;
+  /** The job whose journal gets the changes, and from which an interrupted import continues. */
+  readonly job?: SteppedJob & { readonly scratch: string };
 }
 
 /**
  * Errors in single rows are listed in the report.
- * @throws ApiError if the file is not a table.
+ * @throws ApiError if the file is not a table, or the signal's reason.
  */
 export async function importSheet(engine: Engine, bytes: Uint8Array, request: SheetImport): Promise<SheetReport> {
-  const { bucket, keyColumn, findsRespelled, onTable } = request;
+  const { bucket, keyColumn, findsRespelled, job, onTable } = request;
   const sheet = await readSheet(bytes, request);
   const whole = await readTable(sheet, request);
   // With a key column, every row is a record, even one named "Total".
@@ -79,7 +83,8 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
   if (table.columns.length === 0) throw new ApiError('BAD_REQUEST', t.phrase('tableEmpty'));
   const source = { ...sheet.workbook, headerRow: table.head?.number ?? 0 };
   const named = withPlainKeys(keyRows(table, keyColumn));
-  const plan = await planColumns(named, await readFolder(engine, bucket), {
+  const { folder, respelled: known, save } = await basisOf(engine, request);
+  const plan = await planColumns(named, folder, {
     choices: new Map(table.columns.map(({ index, name }) => [index, request.choices?.get(name)])),
     formats: sheet.formats ?? [],
     readsAmounts: request.readsAmounts === true,
@@ -91,18 +96,21 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     onTable?.({ ...table, columns }, source);
   };
   onColumns(plan.columns);
-  const respelled = await findNormalizedNames(keyed, engine, request);
-  const declarations = new ColumnDeclarations(engine, bucket, plan, request.onDeclared);
-  const rowWarnings: SheetWarning[] = [];
+  const respelled = known ?? (await findNormalizedNames(keyed, engine, request));
+  await save?.(respelled);
+  const steps = job && (await Steps.open(job, sheetTally));
+  const declarations = new ColumnDeclarations(plan, async (changes: readonly SchemaChange[]) => {
+    if (steps === undefined) return changeSchema(engine, bucket, changes);
+    await steps.begin();
+    return changeColumns(engine, steps.journal, { bucket, changes, used: [...(folder.fields ?? [])] });
+  });
   const report = await importTable(engine, findsRespelled === true ? withMatchedKeys(keyed, respelled) : keyed, {
     ...request,
     onColumns,
-    beforeWrite: (cells) => declarations.beforeWrite(cells),
-    onWarning: (row, code, phrase) => rowWarnings.push(warning(row, code, phrase)),
-    onMissingLink: (row, link) => rowWarnings.push(warning(row, 'LINK_NOT_FOUND', t.phrase('linkNotFound', link))),
-  });
-  await declarations.finish();
-  const warnings = warningsOf(sheet, table, rowWarnings);
+    declarations,
+    steps,
+  }).finally(() => declarations.finish());
+  const warnings = warningsOf(sheet, table, report);
   const deleted = plan.ignored.filter(({ spec }) => spec?.deleted === true).map(({ name }) => name);
   return {
     ...report,
@@ -121,6 +129,27 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
 /** Streams a table as a file. @throws ApiError `VALUE_TOO_LARGE`, before the first chunk. */
 export function writeTable(rows: Rows, format: 'csv' | 'xlsx'): AsyncGenerator<Uint8Array, void> {
   return format === 'csv' ? inChunks(writeCsv(rows)) : writeWorkbook(rows);
+}
+
+interface Basis {
+  readonly folder: Folder;
+  readonly respelled?: readonly NormalizedName[];
+  readonly save?: (respelled: readonly NormalizedName[]) => Promise<void>;
+}
+
+/** Reads the folder, unless the job has saved it before a restart. */
+async function basisOf(engine: Engine, { bucket, job }: SheetImport): Promise<Basis> {
+  if (job === undefined) return { folder: await readFolder(engine, bucket) };
+  const file = savedFile(join(job.scratch, 'basis.json'), { schema: sheetBasis });
+  const saved = valueOf(await file.read());
+  if (saved !== undefined)
+    return {
+      folder: { declared: saved.declared, fields: saved.fields && new Set(saved.fields) },
+      respelled: saved.respelled,
+    };
+  const folder = await readFolder(engine, bucket);
+  const { declared, fields } = folder;
+  return { folder, save: (respelled) => file.write({ declared, fields: fields && [...fields], respelled }) };
 }
 
 function findNormalizedNames(
@@ -176,11 +205,12 @@ function failDamagedRows(table: KeyedTable): KeyedTable {
 function warningsOf(
   { isTyped, strayQuotes = [] }: Sheet,
   table: Table,
-  others: readonly SheetWarning[],
+  ofRows: Pick<SheetReport, 'warnings' | 'warned'>,
 ): Pick<SheetReport, 'warnings' | 'warned'> {
   const quotes = strayQuotes.map((row) => warning(row, 'STRAY_QUOTE', t.phrase('strayQuote')));
-  const all = [...quotes, ...others, ...(isTyped ? [] : longRows(table))].sort((a, b) => a.row - b.row);
-  return { warnings: all.slice(0, REPORTED_ROWS_MAX), warned: all.length };
+  const long = isTyped ? [] : longRows(table);
+  const warnings = firstRows([...quotes, ...ofRows.warnings, ...long]);
+  return { warnings, warned: quotes.length + ofRows.warned + long.length };
 }
 
 /** An unquoted separator in a value shifts the rest of its row to the right. */

@@ -49,6 +49,8 @@ export interface Dispatch {
   level(): Backend['session']['level'];
   /** For the HTTP route that imports its body. @throws ApiError `NO_TEAM`. */
   imports(): Backend['session']['imports'];
+  /** Likewise, for a body that is a spreadsheet. */
+  sheets(): Backend['session']['sheets'];
   /** The links that `linkFile` has issued. */
   readonly links: Pick<FileLinks, 'find'>;
   /** Subscribes to all events, and returns a function that unsubscribes. While subscribed, each write encodes a context. */
@@ -106,6 +108,7 @@ export function createDispatch(backend: Backend): Dispatch {
     files: () => backend.session.files,
     level: () => backend.session.level,
     imports: () => backend.session.imports,
+    sheets: () => backend.session.sheets,
     links: backend.links,
     onEvent: (handler) => subscribe(backend, handler),
     onTeam: (handler) => backend.onEvent(({ type }) => type === 'team' && handler()),

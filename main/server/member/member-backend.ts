@@ -27,7 +27,7 @@ import { roomForFiles } from '../../data/files/disk-room.ts';
 import { FileLinks } from '../../data/files/file-links.ts';
 import type { Manifest } from '../../base/formats/manifest.ts';
 import type { Text } from '../../shared/phrases.ts';
-import { SheetExport } from '../../exchange/sheets/sheet-transfers.ts';
+import { SheetExport } from '../../exchange/sheets/sheet-export.ts';
 import type { ActivityLog } from '../status/activity.ts';
 import { fileMode, httpTokenFile } from '../../base/device/data-dir.ts';
 import type { TeamCredentials, Engine, Parts, Profile } from '../../base/engine/engine.ts';

@@ -11,7 +11,9 @@ import { Files } from '../../data/files/files.ts';
 import { keepingFiles } from '../../data/files/keeping-files.ts';
 import { updateIds } from '../../data/ids/updater.ts';
 import { Imports } from '../../exchange/imports/imports.ts';
-import { Jobs } from '../../base/runtime/jobs.ts';
+import { type JobRunner, Jobs } from '../../base/runtime/jobs.ts';
+import { tableChangeKind, type TableChangeState } from '../../data/bulk/table-change.ts';
+import { sheetImportKind, type SheetState } from '../../exchange/sheets/sheet-job.ts';
 import { type Bulk, startBulk } from '../../data/bulk/bulk.ts';
 import { Mirrors } from '../../exchange/mirror/mirrors.ts';
 import { sharedFollowing } from '../../base/engine/shared-following.ts';
@@ -43,6 +45,8 @@ export interface TeamSession extends OpenTeam {
   readonly moves: MovePorts;
   readonly jobs: Jobs;
   readonly bulk: Bulk;
+  readonly tableChanges: JobRunner<TableChangeState>;
+  readonly sheets: JobRunner<SheetState>;
   readonly imports: Imports;
   readonly mirrors: Mirrors;
   readonly counts: Counts;
@@ -109,6 +113,9 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     hasLeft: () => engine.standing().status === 'left',
   });
   const bulk = await startBulk(scope, { engine, portsOf, store, links, jobs });
+  const undoPorts = { engine: local.engine, files, links, log: scope.log };
+  const tableChanges = await jobs.open(tableChangeKind(undoPorts));
+  const sheets = await jobs.open(sheetImportKind(undoPorts));
   const importTeam = { id: teamId, engine: local.engine, files, log: init.log };
   const imports = await Imports.open(importTeam, dataDir, Promise.allSettled([network.online, writable]));
   scope.onStop(() => imports.close(engine.standing().status === 'left'));
@@ -144,6 +151,8 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     moves,
     jobs,
     bulk,
+    tableChanges,
+    sheets,
     imports,
     mirrors,
     collector,

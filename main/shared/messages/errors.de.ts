@@ -87,6 +87,7 @@ export default {
     folderEmpty: 'In diesem Ordner ist nichts.',
     changedMeanwhile: 'Es wurde inzwischen geändert oder verschoben.',
     noEarlierVersion: 'Von diesem Eintrag wird keine frühere Version aufbewahrt.',
+    jobInputLost: 'Die Eingabe dieses Auftrags liegt nicht mehr auf diesem Gerät.',
     noSuchJob: 'Dieser Auftrag ist unbekannt. Beendete Aufträge werden bei einem Neustart vergessen.',
     jobHasNoUndo: 'Dieser Auftrag hat nichts geändert, was sich rückgängig machen ließe.',
     mergeBeforeDuplicate: 'Dieser Eintrag hat mehrere Versionen. Führen Sie sie zuerst zusammen.',

@@ -11,7 +11,8 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { notify } from '../../ui/notices.ts';
-  import { FolderRestore } from '../../workspace/history/restore.svelte.ts';
+  import { followJob } from '../../client/follow-job.ts';
+  import { undoImport } from '../../workspace/table/undo-import.ts';
   import { SheetImport } from './sheet-import.svelte.ts';
   import { saveViewSettings } from '../../workspace/table/view-settings.ts';
   import SheetColumns from './SheetColumns.svelte';
@@ -24,7 +25,7 @@
   const app = getApp();
   const uploads = getUploads();
   const { folder, file } = app.overlays.sheet ?? { folder: '', file: null };
-  const sheet = new SheetImport(app.client, folder);
+  const sheet = new SheetImport(app.client, (job, onChange) => followJob(app, job, onChange), folder);
   let input = $state<HTMLInputElement>();
   if (file !== null) void sheet.check(file);
   /** The folder that was open when the file was dropped or chosen. */
@@ -48,7 +49,8 @@
   const same = $derived(sheet.report?.unchanged ?? 0);
   const written = $derived(same > 0 ? t('writtenAndSame', { count: changes, same }) : t('written', { count: changes }));
 
-  onDestroy(() => sheet.stop());
+  // An import goes on without the window.
+  onDestroy(() => void (sheet.stage === 'importing' || sheet.stop()));
   $effect(() => (isBusy ? app.overlays.hold() : undefined));
   $effect(() => (isBusy || sheet.stage === 'done' ? undefined : app.overlays.allowFileDrop()));
 
@@ -84,16 +86,7 @@
   async function importNow(): Promise<void> {
     if (sheet.folderError !== null) return;
     const imported = await sheet.importNow();
-    // A stopped import can be undone too.
-    const undoable =
-      imported.records.length === 0
-        ? null
-        : FolderRestore.imported(app.client, imported.folder, imported.name, imported.records, async () => {
-            if (imported.columns.length > 0)
-              await app.client.changeSchema({ bucket: imported.folder, changes: imported.columns });
-          });
-    if (undoable !== null) app.restores.add(undoable);
-    if (!imported.isWhole) return;
+    if (imported === null) return;
     saveViewSettings(window.localStorage, app.status?.team?.teamId ?? '', imported.folder, { view: 'table' });
     app.overlays.sheetImports += 1;
     app.router.go({ screen: 'keys', bucket: imported.folder });
@@ -109,7 +102,9 @@
     notify(
       'success',
       written,
-      undoable === null ? undefined : { label: t('undoImport'), onClick: () => app.overlays.undoImport(undoable) },
+      imported.job.canUndo
+        ? { label: t('undoImport'), onClick: () => void undoImport(app, imported.job.id) }
+        : undefined,
     );
   }
 </script>

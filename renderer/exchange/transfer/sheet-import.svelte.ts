@@ -5,48 +5,38 @@
 import { toBase64 } from '../../client/base64.ts';
 import type {
   Api,
+  Job,
   Params,
-  RestoredKey,
-  SchemaChange,
   SheetColumnChoice,
   SheetColumnPreview,
-  SheetPart,
   SheetReport,
 } from '../../../main/contract/index.ts';
 import { charsetChoices, type CharsetChoice } from '../../client/charsets.ts';
+import { errorText } from '../../client/error-text.ts';
 import { transferErrorOf, type TransferError } from '../../client/transfer-text.ts';
 import { CallError, messageOf } from '../../client/client.ts';
+import type { FollowJob } from '../../client/follow-job.ts';
 import { validateName } from '../../client/key-name.ts';
 import { DECLARED_KINDS } from '../../../main/shared/fields/column-types.ts';
 import { t } from './messages.ts';
 
 export type SheetStage = 'choose' | 'preview' | 'importing' | 'done' | 'stopped' | 'failed';
 
-type SheetApi = Pick<Api, 'startSheet' | 'feedSheet' | 'stopSheet'>;
-type Source = Pick<Params<'startSheet'>, 'sheet' | 'headerRow' | 'headings'>;
+type SheetApi = Pick<Api, 'openSheetImport' | 'uploadSheet' | 'stopJob'>;
+type Source = Pick<Params<'openSheetImport'>, 'sheet' | 'headerRow' | 'headings'>;
 
 const PIECE_BYTES = 512 * 1024;
 /** The largest file that the member accepts. */
 const TEXT_BYTES_MAX = 32 * 1024 * 1024;
-
-/** The writes of one import, which may have been stopped or have failed. */
-export interface SheetWritten extends Readonly<Undo> {
-  readonly folder: string;
-  /** The file name. */
-  readonly name: string;
-  readonly isWhole: boolean;
-}
-
-interface Undo {
-  readonly records: RestoredKey[];
-  columns: readonly SchemaChange[];
-}
 
 /** The prefix of a column's option that makes it a link. The name of the linked folder follows. */
 export const LINK_OPTION = 'link:';
 
 export class SheetImport {
   readonly #api: SheetApi;
+  readonly #follow: FollowJob;
+  /** The id of the latest run's job, until it ends. */
+  #jobId: string | undefined;
   #file = $state.raw<File | null>(null);
   #run = 0;
   /** The folder name that was derived from the file name. */
@@ -87,8 +77,9 @@ export class SheetImport {
   readonly isChecking = $derived(this.stage === 'preview' && this.report === null && this.trouble === null);
   readonly folderError = $derived(validateName('bucket', this.folder));
 
-  constructor(api: SheetApi, folder: string) {
+  constructor(api: SheetApi, follow: FollowJob, folder: string) {
     this.#api = api;
+    this.#follow = follow;
     this.folder = folder;
   }
 
@@ -170,52 +161,62 @@ export class SheetImport {
     await this.checkAgain();
   }
 
-  async importNow(): Promise<SheetWritten> {
-    // The user may choose another file before this import ends.
-    const { name } = this;
+  /** Returns `null` unless the import ran to completion. */
+  async importNow(): Promise<{ readonly folder: string; readonly job: Job } | null> {
     // macOS reports file names in NFD, and members store names in NFC.
     const folder = this.folder.normalize('NFC');
-    const undo: Undo = { records: [], columns: [] };
-    const isWhole = await this.#send('importing', undo);
-    return { folder, name, ...undo, isWhole };
+    const job = await this.#send('importing');
+    return job && { folder, job };
   }
 
-  /** Stops the run. Records that were already written remain. */
+  /** Stops the run. Records that were already written remain, and can be undone. */
   stop(): void {
-    this.#run += 1;
+    this.#supersede();
     if (this.stage === 'importing') this.stage = 'stopped';
   }
 
-  /**
-   * Returns whether an import ran to completion.
-   * @param written Collects the undo information.
-   */
-  async #send(stage: 'preview' | 'importing', written: Undo = { records: [], columns: [] }): Promise<boolean> {
+  #supersede(): number {
+    if (this.#jobId !== undefined) this.#api.stopJob({ id: this.#jobId }).catch(() => undefined);
+    this.#jobId = undefined;
+    return (this.#run += 1);
+  }
+
+  /** Returns the job if it ran to completion. */
+  async #send(stage: 'preview' | 'importing'): Promise<Job | null> {
     const file = this.#file;
-    if (file === null) return false;
-    const run = ++this.#run;
-    [this.stage, this.done, this.report, this.trouble] = [stage, 0, null, null];
+    if (file === null) return null;
+    const run = this.#supersede();
+    this.stage = stage;
+    this.done = 0;
+    this.report = null;
+    this.trouble = null;
     try {
-      const part = await this.#feed(file, run, stage === 'preview', written);
-      if (run !== this.#run || part === null) return false;
-      this.report = part.report ?? null;
-      if (stage === 'importing') this.stage = 'done';
-      return stage === 'importing';
+      const started = await this.#upload(file, run, stage === 'preview');
+      const job = started && (await this.#follow(started, (changed) => run === this.#run && this.#show(changed)));
+      if (run !== this.#run || job?.kind !== 'sheet-import') return null;
+      this.#show(job);
+      // A finished preview is stopped later, which frees its file.
+      if (stage === 'importing') this.#jobId = undefined;
+      if (job.error !== undefined) throw new CallError(job.error.code, errorText(job.error));
+      this.report = job.details.report ?? null;
+      if (stage === 'importing') this.stage = job.state === 'done' ? 'done' : 'stopped';
+      return job.state === 'done' ? job : null;
     } catch (error) {
-      if (run !== this.#run) return false;
+      if (run !== this.#run) return null;
       this.trouble = troubleOf(error);
       if (stage === 'importing' || this.columns.length === 0) this.stage = 'failed';
-      return false;
+      return null;
     }
   }
 
   /** Returns `null` if the run was stopped or superseded. */
-  async #feed(file: File, run: number, dryRun: boolean, written: Undo): Promise<SheetPart | null> {
+  async #upload(file: File, run: number, dryRun: boolean): Promise<Job | null> {
     const columns = [...this.choices].map(([name, option]) => choiceOf(name, option));
     // Pins the heading row that the user saw when choosing the key column.
     const key = this.key === '' ? {} : { key: this.key, headerRow: this.headerRow };
     const contentType = this.charset === '' ? file.type : `text/csv; charset=${this.charset}`;
-    const { transferId } = await this.#api.startSheet({
+    const { id } = await this.#api.openSheetImport({
+      name: file.name,
       bucket: this.folder,
       dryRun,
       columns,
@@ -225,33 +226,27 @@ export class SheetImport {
       ...key,
       ...(contentType !== '' && { contentType }),
     });
-    for (let sent = 0, isLast = false; ;) {
-      if (run !== this.#run) {
-        const rest = await this.#api.stopSheet({ transferId }).catch(() => undefined);
-        collect(written, rest ?? {});
-        return null;
-      }
-      let piece = {};
-      if (!isLast) {
-        const bytes = new Uint8Array(await file.slice(sent, sent + PIECE_BYTES).arrayBuffer());
-        sent += bytes.length;
-        isLast = sent >= file.size;
-        piece = { bytes: toBase64(bytes), isLast };
-      }
-      const part = await this.#api.feedSheet({ transferId, ...piece });
-      collect(written, part);
-      if (run === this.#run && part.columns.length > 0) this.#show(part);
-      if (part.isDone) return part;
+    for (let sent = 0; run === this.#run; sent += PIECE_BYTES) {
+      this.#jobId = id;
+      const bytes = toBase64(new Uint8Array(await file.slice(sent, sent + PIECE_BYTES).arrayBuffer()));
+      const isLast = sent + PIECE_BYTES >= file.size;
+      const job = await this.#api.uploadSheet({ id, bytes, isLast });
+      if (isLast && run === this.#run) return job;
     }
+    await this.#api.stopJob({ id });
+    return null;
   }
 
-  #show({ columns, sheet = '', sheets = [], headerRow, rows, done }: SheetPart): void {
+  #show(job: Job): void {
+    if (job.kind !== 'sheet-import' || (job.total + job.done === 0 && job.details.preview === undefined)) return;
+    this.rows = job.total;
+    this.done = job.done;
+    if (job.details.preview === undefined) return;
+    const { columns, sheet = '', sheets = [], headerRow } = job.details.preview;
     this.columns = columns;
     this.sheet = sheet;
     this.sheets = sheets;
     this.headerRow = headerRow;
-    this.rows = rows;
-    this.done = done;
   }
 }
 
@@ -261,11 +256,6 @@ function folderOf(fileName: string): string {
     .replace(/\.[^.]*$/, '')
     .replaceAll('/', ' ')
     .trim();
-}
-
-function collect(undo: Undo, { written = [], undoColumns }: Pick<SheetPart, 'written' | 'undoColumns'>): void {
-  undo.records.push(...written);
-  undo.columns = undoColumns ?? undo.columns;
 }
 
 function choiceOf(name: string, option: string): SheetColumnChoice {

@@ -3,7 +3,6 @@
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import ErrorText from '../../ui/ErrorText.svelte';
-  import Progress from '../../ui/Progress.svelte';
   import { visible } from '../../../main/shared/visible.ts';
   import type { Deletion } from '../history/deletion.svelte.ts';
   import { t } from './messages.ts';
@@ -36,7 +35,6 @@
       <p class="names">
         {names.length > NAMED_MAX ? t('namesAndMore', { names: listed, count: names.length - NAMED_MAX }) : listed}
       </p>
-      {#if deletion.busy}<Progress label={t('deleting')} done={deletion.done} of={names.length} />{/if}
     {/if}
     <ErrorText error={deletion.error} />
     {#snippet footer()}
@@ -45,7 +43,7 @@
           {deletion.instead.label}
         </Button>
       {/if}
-      <Button onclick={() => deletion.cancel()}>{deletion.busy && !isOne ? t('stop') : t('cancel')}</Button>
+      <Button onclick={() => deletion.cancel()}>{t('cancel')}</Button>
       <Button
         variant="danger"
         busy={deletion.busy}

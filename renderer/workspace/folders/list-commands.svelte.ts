@@ -41,7 +41,8 @@ export class ListCommands {
 
   delete(): void {
     const { app, deletion } = this.#ports;
-    if (this.areOnlyNotes && this.items.length === 1) deletion.askAll(this.notes);
+    const [note] = this.notes;
+    if (note !== undefined && this.items.length === 1) deletion.ask(note);
     else app.moves.askFor('deletion', this.items);
   }
 

@@ -159,7 +159,6 @@ export default {
     deleteAtLeast: 'Mindestens { $count } Elemente kommen auf allen Geräten des Teams in den Papierkorb.',
     deleteFolderTitle: '{ $folder } mit dem ganzen Inhalt löschen?',
     namesAndMore: '{ $names } und { $count } mehr',
-    deleting: 'Wird gelöscht',
     delete: 'Löschen',
   },
 } satisfies Translation<typeof t>;

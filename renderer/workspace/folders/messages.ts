@@ -155,6 +155,5 @@ export const t = translator('folders', {
   deleteAtLeast: 'At least { $count } items go to the trash, on every device of the team.',
   deleteFolderTitle: 'Delete { $folder } and all that is in it?',
   namesAndMore: '{ $names } and { $count } more',
-  deleting: 'Deleting',
   delete: 'Delete',
 });

@@ -1,21 +1,17 @@
-/** The undo step for records that were deleted together. Redo skips records that have changed in the meantime. */
+/** The undo step for a deleted record. A redo skips the record if it has changed in the meantime. */
 import type { KeyName, ReadResult, Sibling } from '../../../main/contract/index.ts';
 import { groupEqual, kindOf } from '../../../main/shared/merge/versions.ts';
 import { runUndo, undoOfWrite } from './undo.ts';
 import type { Undo } from '../conflicts/model/saving.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import { messageOf, type Client } from '../../client/client.ts';
-import { eachBatch } from '../../../main/shared/each-limit.ts';
 import type { Moves } from '../../context/moves.svelte.ts';
 import { notify } from '../../ui/notices.ts';
 import { t } from './messages.ts';
 import { lastWriteContext } from '../../client/writing.ts';
 import { NOTHING_READ, readKey, hasCode } from '../../../main/shared/reads.ts';
 
-/** Each answer holds a value of up to 1 MiB in base64, and the member queues at most 32 MiB for a window. */
-export const DELETED_AT_ONCE = 16;
-
-export interface Deleted {
+interface Deleted {
   readonly name: KeyName;
   /** The versions that the deletion replaced. */
   readonly was: readonly Sibling[];
@@ -31,8 +27,8 @@ interface DeletingPorts {
 }
 
 interface DeletedPorts extends DeletingPorts {
-  /** Called after a redo has deleted these records again. */
-  readonly onGone: (names: readonly KeyName[]) => void;
+  /** Called after a redo has deleted the record again. */
+  readonly onGone: () => void;
 }
 
 /** @param seen The state that the user saw, or `null` if it could not be read. */
@@ -57,74 +53,57 @@ export function whyNotDeleted(error: unknown): string {
   return hasCode(error, 'QUORUM_UNREACHABLE') ? t('deleteOffline') : messageOf(error);
 }
 
-export class DeletedRecords implements RecordStep {
+export class DeletedRecord implements RecordStep {
   readonly #ports: DeletedPorts;
-  #gone: readonly Deleted[];
-  #back: readonly Deleted[] = [];
+  #deleted: Deleted;
+  /** `null` while an undo or a redo runs, and after a redo that left the record alone. */
+  #state: 'gone' | 'back' | null = 'gone';
 
-  constructor(ports: DeletedPorts, gone: readonly Deleted[]) {
-    [this.#ports, this.#gone] = [ports, gone];
+  constructor(ports: DeletedPorts, deleted: Deleted) {
+    this.#ports = ports;
+    this.#deleted = deleted;
   }
 
-  /** Concurrent calls undelete each record only once. */
+  /** Concurrent calls undelete the record only once. */
   async undo(): Promise<null> {
-    const taking = this.#gone;
-    this.#gone = [];
-    const failed: Deleted[] = [];
-    await eachBatch(taking, DELETED_AT_ONCE, async (one) => {
-      await runUndo(this.#ports.client, one.undo).catch(() => failed.push(one));
-    });
-    // Append, because a redo may have deleted other records in the meantime.
-    this.#gone = [...this.#gone, ...failed];
-    this.#back = [...this.#back, ...taking.filter((one) => !failed.includes(one))];
-    if (failed.length > 0)
-      notify('error', t('undeleteFailed', countAndName(failed)), {
+    if (this.#state !== 'gone') return null;
+    this.#state = null;
+    try {
+      await runUndo(this.#ports.client, this.#deleted.undo);
+      this.#state = 'back';
+    } catch {
+      this.#state = 'gone';
+      notify('error', t('undeleteFailed', { name: visible(this.#deleted.name.key) }), {
         label: t('tryAgain'),
         onClick: () => void this.undo(),
       });
+    }
     return null;
   }
 
   async redo(): Promise<StepResult | null> {
-    const taking = this.#back;
-    this.#back = [];
-    const gone: Deleted[] = [];
-    const stayed: string[] = [];
-    await eachBatch(taking, DELETED_AT_ONCE, async (one) => {
-      await this.#deleteAgain(one).then(
-        (deleted) => deleted !== null && gone.push(deleted),
-        (error: unknown) =>
-          stayed.push(t('recordStays', { name: visible(one.name.key), reason: whyNotDeleted(error) })),
-      );
-    });
-    this.#gone = [...this.#gone, ...gone];
-    if (gone.length > 0) this.#ports.onGone(gone.map(({ name }) => name));
-    const [first, ...others] = stayed;
-    if (first === undefined)
-      return gone.length === 0 ? null : { tone: 'success', text: deletedMessage(gone), step: this };
-    const more = others.length === 0 ? '' : ` ${t('moreStay', { count: others.length })}`;
-    return gone.length === 0
-      ? { tone: 'info', text: first + more }
-      : { tone: 'info', text: `${deletedMessage(gone)}. ${first}${more}`, step: this };
-  }
-
-  /** Returns `null` if another user has already deleted the record, so that an undo here does not revert their deletion. */
-  async #deleteAgain({ name, was }: Deleted): Promise<Deleted | null> {
-    const { client, moves } = this.#ports;
-    await moves.settle(name);
-    const read = await readKey(client, name);
-    if (read.siblings.every(({ deleted }) => deleted)) return null;
-    if (!isSame(was, read.siblings)) throw new Error(t('changedSince'));
-    return deleteSeen(this.#ports, name, read);
+    if (this.#state !== 'back') return null;
+    this.#state = null;
+    const { client, moves, onGone } = this.#ports;
+    const { name, was } = this.#deleted;
+    try {
+      await moves.settle(name);
+      const read = await readKey(client, name);
+      // An undo here must not revert another user's deletion.
+      if (read.siblings.every(({ deleted }) => deleted)) return null;
+      if (!isSame(was, read.siblings)) throw new Error(t('changedSince'));
+      this.#deleted = await deleteSeen(this.#ports, name, read);
+    } catch (error) {
+      return { tone: 'info', text: t('recordStays', { name: visible(name.key), reason: whyNotDeleted(error) }) };
+    }
+    this.#state = 'gone';
+    onGone();
+    return { tone: 'success', text: deletedMessage(name), step: this };
   }
 }
 
-export function deletedMessage(gone: readonly Deleted[]): string {
-  return t('deleted', countAndName(gone));
-}
-
-function countAndName(records: readonly Deleted[]): { readonly count: number; readonly name: string } {
-  return { count: records.length, name: visible(records[0]?.name.key ?? '') };
+export function deletedMessage({ key }: KeyName): string {
+  return t('deleted', { name: visible(key) });
 }
 
 /** Compares contents only, ignoring authors and order. */
@@ -134,7 +113,7 @@ function isSame(was: readonly Sibling[], now: readonly Sibling[]): boolean {
   return count(was) === count(now) && count([...was, ...now]) === count(now);
 }
 
-/** An undo step that creates or deletes whole records. Both directions return the notice to show. */
+/** An undo step that is not written cell by cell. Both directions return the notice to show. */
 export interface RecordStep {
   undo(): Promise<StepResult | null>;
   redo(): Promise<StepResult | null>;
@@ -142,7 +121,7 @@ export interface RecordStep {
 
 /** The notice shown after a step. */
 export interface StepResult<Step = RecordStep> {
-  readonly tone: 'success' | 'info';
+  readonly tone: 'success' | 'info' | 'error';
   readonly text: string;
   /** Present if the step can be undone. */
   readonly step?: Step;

@@ -207,23 +207,9 @@ export default {
     notRestored: 'Nicht zurückgesetzt: { $reason }',
     deleteOffline:
       'Löschen ist gerade nicht möglich: Die Geräte, die es haben, sind aus oder nicht erreichbar. Versuchen Sie es erneut, wenn eines zurück ist.',
-    undeleteFailed: `{ $count ->
-      [one] { $name } konnte nicht wiederhergestellt werden.
-     *[other] { $count } Einträge konnten nicht wiederhergestellt werden.
-    }`,
+    undeleteFailed: '{ $name } konnte nicht wiederhergestellt werden.',
     recordStays: '{ $name } bleibt: { $reason }',
     changedSince: 'Es wurde seitdem geändert.',
-    moreStay: `{ $count ->
-      [one] Ein weiterer bleibt.
-     *[other] { $count } weitere bleiben.
-    }`,
-    deleted: `{ $count ->
-      [one] { $name } gelöscht
-     *[other] { $count } Einträge gelöscht
-    }`,
-    stillThere: `{ $count ->
-      [one] { $count } von { $total } ist noch da. { $reason }
-     *[other] { $count } von { $total } sind noch da. { $reason }
-    }`,
+    deleted: '{ $name } gelöscht',
   },
 } satisfies Translation<typeof t>;

@@ -198,22 +198,8 @@ export const t = translator('history', {
   notRestored: 'Not restored: { $reason }',
   deleteOffline:
     'It cannot be deleted now: the devices that have it are off or out of reach. Try again when one of them is back.',
-  undeleteFailed: `{ $count ->
-    [one] Could not bring { $name } back.
-   *[other] Could not bring { $count } records back.
-  }`,
+  undeleteFailed: 'Could not bring { $name } back.',
   recordStays: '{ $name } stays: { $reason }',
   changedSince: 'it has been changed since.',
-  moreStay: `{ $count ->
-    [one] { $count } more stays.
-   *[other] { $count } more stay.
-  }`,
-  deleted: `{ $count ->
-    [one] Deleted { $name }
-   *[other] Deleted { $count } records
-  }`,
-  stillThere: `{ $count ->
-    [one] { $count } of { $total } is still there. { $reason }
-   *[other] { $count } of { $total } are still there. { $reason }
-  }`,
+  deleted: 'Deleted { $name }',
 });

@@ -1,13 +1,9 @@
 <script lang="ts">
-  /** The dialog for a bulk edit: preview, progress, result and undo. */
-  import { onDestroy } from 'svelte';
-  import Button from '../../ui/Button.svelte';
-  import Dialog from '../../ui/Dialog.svelte';
+  /** Previews a bulk edit, and starts it as a job. */
+  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
   import Field from '../../ui/Field.svelte';
-  import Progress from '../../ui/Progress.svelte';
   import { visible, visibleText } from '../../../main/shared/visible.ts';
   import type { CellEditing, StepNotice } from './saving/cell-editing.svelte.ts';
-  import type { CellStep, StepPhase } from './saving/cell-step.svelte.ts';
   import type { RecordTable } from './record-table.svelte.ts';
   import { kindIn } from './cell-edit.ts';
   import { planChanges, sharedValue, type CellTarget, type Changes } from './bulk-edit.ts';
@@ -29,8 +25,8 @@
     beyond?: number;
     /** Changes that are already planned, such as the conversion of a column's values. */
     prepared?: { readonly title: string; readonly plan: Changes };
-    /** Called when every cell was saved. */
-    onDone: (told: StepNotice) => void;
+    /** Called when the job starts, with its outcome. */
+    onDone: (notice: Promise<StepNotice | null>) => void;
     onClose: () => void;
   }
   let {
@@ -46,7 +42,6 @@
   }: Props = $props();
 
   const SHOWN_MAX = 8;
-  const NAMES_MAX = 20;
   const id = $props.id();
   /** A formula has no stored value, and a link or a file cannot be typed. Pasting and filling down set those two. */
   const UNTYPED: readonly (string | undefined)[] = ['formula', 'link', 'file'];
@@ -55,7 +50,6 @@
   );
   let chosen = $state('');
   let isSubmitted = $state(false);
-  let step = $state.raw<CellStep | null>(null);
   const name = $derived((fields.find((one) => one.name === (chosen || column)) ?? fields[0])?.name ?? '');
   const target = $derived(fields.find((one) => one.name === name));
   /** Starts with the value that all records share, if any. */
@@ -72,24 +66,15 @@
       ? undefined
       : target.type.misfit();
   });
-  const phase = $derived<StepPhase>(step?.phase ?? 'review');
-  const TITLES = { running: 'changing', done: 'changed', undoing: 'undoing', undone: 'undone' } as const;
   const title = $derived.by(() => {
-    if (phase !== 'review') return t(TITLES[phase]);
     if (prepared !== undefined) return prepared.title;
     return pasted === null ? t('changeRecords', { count: rows.length }) : t('pasteCells', { count: pasted.length });
   });
 
-  onDestroy(() => step?.stop());
-
-  async function begin(event: SubmitEvent): Promise<void> {
+  function begin(event: SubmitEvent): void {
     event.preventDefault();
     isSubmitted = true;
-    if (plan.fault !== null || plan.changes.length === 0) return;
-    const started = editing.stepOf(plan.changes);
-    step = started;
-    const told = await editing.run(started);
-    if (told !== null && started.saved === started.size) onDone(told);
+    if (plan.fault === null && plan.changes.length > 0) onDone(editing.changeInJob(plan.changes));
   }
 
   /** The text that the cell shows for this record. A deleted column shows its stored value. */
@@ -99,103 +84,61 @@
       (shown?.spec === undefined ? formatField(row.fields.get(field)) : shown.textOf(row)) || t('empty'),
     );
   }
-
-  function skippedText(keys: readonly string[]): string {
-    const names = keys.slice(0, NAMES_MAX).map(visible).join(', ');
-    const count = keys.length - NAMES_MAX;
-    return count > 0 ? t('changedByOthersAndMore', { names, count: String(count) }) : t('changedByOthers', { names });
-  }
 </script>
 
-<Dialog
-  open
+<ConfirmDialog
   {title}
-  step={phase}
   testid="many-dialog"
-  onClose={() => (step?.isRunning === true ? step.stop() : onClose())}
+  label={t('changeCells', { count: plan.changes.length })}
+  confirmTestid="many-run"
+  form="many"
+  disabled={plan.changes.length === 0 && plan.fault === null}
+  {onClose}
 >
-  {#if step === null}
-    <form id="many" onsubmit={begin}>
-      {#if pasted === null && prepared === undefined}
-        <label class="field">
-          {t('field')}<select bind:value={() => name, (next) => (chosen = next)} data-testid="many-field">
-            {#each fields as field (field.name)}<option value={field.name}>{visible(field.label)}</option>{/each}
-          </select>
-        </label>
-        <Field
-          label={t('newValue')}
-          bind:value={typed}
-          list={id}
-          hint={misfit}
-          error={isSubmitted ? plan.fault : null}
-          onfocus={({ currentTarget }) => currentTarget.select()}
-          data-testid="many-value"
-        />
-        <datalist {id}>
-          {#each target?.spec?.choices ?? [] as choice (choice)}<option value={choice}></option>{/each}
-        </datalist>
-      {:else if plan.fault !== null}
-        <p class="fault" role="alert">{plan.fault}</p>
-      {/if}
-    </form>
-    <div data-testid="many-preview">
-      <ul>
-        {#each plan.changes.slice(0, SHOWN_MAX) as { seen, column: changed, written } (`${seen.key}\n${changed}`)}
-          <li>
-            <span class="name">{visible(seen.key)}</span><span class="value">
-              <del>{previewText(seen, changed)}</del> → {previewText(
-                withFields(seen, new Map([[changed, written]])),
-                changed,
-              )}
-            </span>
-          </li>
-        {/each}
-      </ul>
-      {#if plan.changes.length > SHOWN_MAX}<p class="note">
-          {t('andMore', { count: plan.changes.length - SHOWN_MAX })}
-        </p>{/if}
-      {#if plan.changes.length === 0 && plan.fault === null}<p class="note">{t('nothingChanges')}</p>{/if}
-      {#if plan.leftOut > 0}<p class="note">{t('cellsSkipped', { count: plan.leftOut })}</p>{/if}
-      {#if beyond > 0}<p class="note">{t('cellsOutside', { count: beyond })}</p>{/if}
-    </div>
-  {:else if step.isRunning}
-    <Progress label={title} done={step.done} of={step.size} />
-  {:else}
-    <p role="status" data-testid="many-done">
-      {t(phase === 'done' ? 'cellsChanged' : 'cellsUndone', { count: step.saved })}
-    </p>
-    {#if step.skipped.length > 0}<p data-testid="many-left">
-        {skippedText(step.skipped)}
-      </p>{/if}
-    {#if step.failed > 0}<p class="fault" role="alert">
-        {t('cellsFailed', { count: step.failed, reason: step.error ?? '' })}
-      </p>{/if}
-  {/if}
-  {#snippet footer()}
-    {#if step === null}
-      <Button onclick={onClose}>{t('cancel')}</Button>
-      <Button
-        variant="primary"
-        type="submit"
-        form="many"
-        disabled={plan.changes.length === 0 && plan.fault === null}
-        data-testid="many-run"
-      >
-        {t('changeCells', { count: plan.changes.length })}
-      </Button>
-    {:else if step.isRunning}
-      <Button onclick={() => step?.stop()}>{t('stop')}</Button>
-    {:else}
-      {#if phase === 'done' && step.saved > 0}<Button
-          data-testid="many-undo"
-          onclick={() => void (step !== null && editing.undoStep(step))}
-        >
-          {t('undo')}
-        </Button>{/if}
-      <Button variant="primary" data-testid="many-close" onclick={onClose}>{t('close')}</Button>
+  <form id="many" onsubmit={begin}>
+    {#if pasted === null && prepared === undefined}
+      <label class="field">
+        {t('field')}<select bind:value={() => name, (next) => (chosen = next)} data-testid="many-field">
+          {#each fields as field (field.name)}<option value={field.name}>{visible(field.label)}</option>{/each}
+        </select>
+      </label>
+      <Field
+        label={t('newValue')}
+        bind:value={typed}
+        list={id}
+        hint={misfit}
+        error={isSubmitted ? plan.fault : null}
+        onfocus={({ currentTarget }) => currentTarget.select()}
+        data-testid="many-value"
+      />
+      <datalist {id}>
+        {#each target?.spec?.choices ?? [] as choice (choice)}<option value={choice}></option>{/each}
+      </datalist>
+    {:else if plan.fault !== null}
+      <p class="fault" role="alert">{plan.fault}</p>
     {/if}
-  {/snippet}
-</Dialog>
+  </form>
+  <div data-testid="many-preview">
+    <ul>
+      {#each plan.changes.slice(0, SHOWN_MAX) as { seen, column: changed, written } (`${seen.key}\n${changed}`)}
+        <li>
+          <span class="name">{visible(seen.key)}</span><span class="value">
+            <del>{previewText(seen, changed)}</del> → {previewText(
+              withFields(seen, new Map([[changed, written]])),
+              changed,
+            )}
+          </span>
+        </li>
+      {/each}
+    </ul>
+    {#if plan.changes.length > SHOWN_MAX}<p class="note">
+        {t('andMore', { count: plan.changes.length - SHOWN_MAX })}
+      </p>{/if}
+    {#if plan.changes.length === 0 && plan.fault === null}<p class="note">{t('nothingChanges')}</p>{/if}
+    {#if plan.leftOut > 0}<p class="note">{t('cellsSkipped', { count: plan.leftOut })}</p>{/if}
+    {#if beyond > 0}<p class="note">{t('cellsOutside', { count: beyond })}</p>{/if}
+  </div>
+</ConfirmDialog>
 
 <style>
   form {

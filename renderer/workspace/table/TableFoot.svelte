@@ -4,10 +4,13 @@
   import Button from '../../ui/Button.svelte';
   import Spinner from '../../ui/Spinner.svelte';
   import { visible } from '../../../main/shared/visible.ts';
+  import { action } from '../../client/action.svelte.ts';
+  import { liveQuery } from '../../client/live-query.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { ROWS_MAX, type RecordTable } from './record-table.svelte.ts';
   import type { SavedState } from '../../status/copies/saved-state.ts';
   import SavedBadge from '../../status/copies/SavedBadge.svelte';
+  import { undoImport } from './undo-import.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -23,11 +26,21 @@
 
   /** How long the footer offers to undo an import. After that, the Changes screen does. */
   const IMPORT_MS = 3_600_000;
+  const jobs = liveQuery(app, () => app.client.jobs({ all: true }), {
+    when: (event) => event.type === 'job' && event.job.kind === 'sheet-import' && event.job.state !== 'running',
+  });
   const imported = $derived(
-    app.restores.undoable.find(
-      ({ bucket, file, at }) => file !== null && bucket === table.bucket && app.clock.nowMs - at < IMPORT_MS,
-    ),
+    jobs.value?.jobs
+      .filter((job) => job.kind === 'sheet-import')
+      .find(
+        ({ items, state, canUndo, startedAt }) =>
+          items[0]?.bucket === table.bucket &&
+          canUndo &&
+          state !== 'running' &&
+          app.clock.nowMs - Date.parse(startedAt) < IMPORT_MS,
+      ),
   );
+  const undo = action((id: string) => undoImport(app, id));
   const isFiltered = $derived(table.shown.length < table.rows.length);
 </script>
 
@@ -51,12 +64,14 @@
       <Table2 />{t('exportShown')}
     </Button>
   {/if}
-  {#if imported !== undefined && !app.isReader}
+  {#if undo.isBusy}
+    <p><Spinner />{t('undoImport')}</p>
+  {:else if imported !== undefined && !app.isReader}
     <Button
       variant="ghost"
       data-testid="undo-import"
-      title={t('importedFrom', { count: imported.written, file: visible(imported.file ?? '') })}
-      onclick={() => app.overlays.undoImport(imported)}
+      title={t('importedFrom', { count: imported.details.written, file: visible(imported.details.name) })}
+      onclick={() => void undo.run(imported.id)}
     >
       <Undo2 />{t('undoImport')}
     </Button>

@@ -60,8 +60,8 @@
   const typing = untrack(() => new TableTyping(app, bucket));
   onDestroy(() => typing.close());
   const columns = setColumnCommands(new ColumnCommands(session, (notice) => records.report(notice)));
-  /** Edits of fewer cells finish too quickly to need a progress bar. */
-  const PROGRESS_CELLS_MIN = 200;
+  /** Jobs of fewer records finish too quickly to need a progress bar. */
+  const PROGRESS_RECORDS_MIN = 200;
   let scroller = $state<HTMLDivElement>();
   let filterField = $state<HTMLInputElement>();
   const records = untrack(() => new SelectionCommands(app, session, deletion, () => scroller?.focus()));
@@ -204,11 +204,11 @@
       {#snippet actions()}<Button onclick={() => editing.retry()}>{t('saveAgain')}</Button>{/snippet}
     </Banner>
   {/if}
-  {#if editing.runningBulkStep !== null && editing.runningBulkStep.size >= PROGRESS_CELLS_MIN}
-    {@const step = editing.runningBulkStep}
+  {#if editing.runningJob?.job && editing.runningJob.job.total >= PROGRESS_RECORDS_MIN}
+    {@const { done, total, state } = editing.runningJob.job}
     <TableBar testid="many-progress">
-      <p>{t('savingCells', { done: step.done, count: step.size })}</p>
-      <Button onclick={() => step.stop()}>{t('stop')}</Button>
+      <p>{t('savingRecords', { done, count: total })}</p>
+      {#if state === 'running'}<Button onclick={() => editing.runningJob?.stop()}>{t('stop')}</Button>{/if}
     </TableBar>
   {/if}
   {#if hasSelection}

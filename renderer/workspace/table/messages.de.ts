@@ -113,7 +113,7 @@ export default {
     fillAll: '<keys/> füllt alle { $count } Zellen',
     editConflict: 'Zwei Personen haben diesen Eintrag geändert. Mit der Eingabetaste führen Sie ihn zusammen.',
     editInRecord: 'Das lässt sich nur im Eintrag bearbeiten. Die Eingabetaste öffnet ihn.',
-    savingCells: '{ $done } von { $count } Zellen gespeichert',
+    savingRecords: '{ $done } von { $count } Einträgen erledigt',
     unsaved: `{ $count ->
        [one] Eine Änderung ist noch nicht gespeichert: { $reason }
       *[other] { $count } Änderungen sind noch nicht gespeichert: { $reason }
@@ -162,24 +162,5 @@ export default {
        [one] 1 Zelle liegt außerhalb der Tabelle oder auf dem Namen eines Eintrags und wird ausgelassen. Neue Einträge importieren Sie mit einer Tabellendatei.
       *[other] { $count } Zellen liegen außerhalb der Tabelle oder auf dem Namen eines Eintrags und werden ausgelassen. Neue Einträge importieren Sie mit einer Tabellendatei.
     }`,
-    changing: 'Wird geändert',
-    changed: 'Geändert',
-    undoing: 'Wird rückgängig gemacht',
-    undone: 'Rückgängig gemacht',
-    cellsChanged: `{ $count ->
-       [one] 1 Zelle geändert.
-      *[other] { $count } Zellen geändert.
-    }`,
-    cellsUndone: `{ $count ->
-       [one] Änderung von 1 Zelle rückgängig gemacht.
-      *[other] Änderung von { $count } Zellen rückgängig gemacht.
-    }`,
-    cellsFailed: `{ $count ->
-       [one] 1 Zelle konnte nicht gespeichert werden: { $reason }
-      *[other] { $count } Zellen konnten nicht gespeichert werden: { $reason }
-    }`,
-    changedByOthers: 'Diese hat inzwischen jemand anderes geändert, daher bleiben sie: { $names }',
-    changedByOthersAndMore:
-      'Diese hat inzwischen jemand anderes geändert, daher bleiben sie: { $names } und { $count } weitere',
   },
 } satisfies Translation<typeof t>;

@@ -107,7 +107,7 @@ export const t = translator('table', {
   fillAll: '<keys/> fills all { $count } cells',
   editConflict: 'Two people changed this record. Enter leads to merging it.',
   editInRecord: 'This is edited in the record itself. Enter opens it.',
-  savingCells: '{ $done } of { $count } cells are saved',
+  savingRecords: '{ $done } of { $count } records are done',
   unsaved: `{ $count ->
      [one] A change is not saved yet: { $reason }
     *[other] { $count } changes are not saved yet: { $reason }
@@ -156,22 +156,4 @@ export const t = translator('table', {
      [one] 1 cell lies beyond the table, or on the name of a record, and is left out. New records come in with a spreadsheet.
     *[other] { $count } cells lie beyond the table, or on the name of a record, and are left out. New records come in with a spreadsheet.
   }`,
-  changing: 'Changing',
-  changed: 'Changed',
-  undoing: 'Taking it back',
-  undone: 'Taken back',
-  cellsChanged: `{ $count ->
-     [one] 1 cell changed.
-    *[other] { $count } cells changed.
-  }`,
-  cellsUndone: `{ $count ->
-     [one] 1 cell taken back.
-    *[other] { $count } cells taken back.
-  }`,
-  cellsFailed: `{ $count ->
-     [one] 1 cell could not be saved: { $reason }
-    *[other] { $count } cells could not be saved: { $reason }
-  }`,
-  changedByOthers: 'Somebody else changed these meanwhile, so they stay: { $names }',
-  changedByOthersAndMore: 'Somebody else changed these meanwhile, so they stay: { $names } and { $count } more',
 });

@@ -304,6 +304,7 @@ export class RecordTable {
 
   /** Fetches these records again. */
   async refresh(keys: readonly string[]): Promise<void> {
+    if (keys.length > CHANGED_MAX) return this.reload();
     const load = this.#load;
     for (let from = 0; from < keys.length; from += KEYS_PER_REQUEST_MAX) {
       const only = keys.slice(from, from + KEYS_PER_REQUEST_MAX);
@@ -424,7 +425,7 @@ export class RecordTable {
     await this.#reading;
     const keys = [...this.#changed];
     this.#changed.clear();
-    await (keys.length > CHANGED_MAX ? this.reload() : this.refresh(keys));
+    await this.refresh(keys);
   }
 }
 

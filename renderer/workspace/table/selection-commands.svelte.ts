@@ -1,4 +1,5 @@
 /** The commands for a table's selected records and cells, and the notices that report their results. */
+import type { KeyName, RecordChange } from '../../../main/contract/index.ts';
 import { PLAIN_NOTATION, systemNotation } from '../../../main/shared/fields/notation.ts';
 import { blockIn, OWN_CELLS, writeBlock, type Block } from '../../ui/clipboard-cells.ts';
 import { editorText } from './cell-edit.ts';
@@ -11,7 +12,8 @@ import { NAME_COLUMN, type TableRow } from './rows.ts';
 import type { App } from '../../context/app.svelte.ts';
 import type { StepNotice } from './saving/cell-editing.svelte.ts';
 import type { Deletion } from '../history/deletion.svelte.ts';
-import { addRecords, CreatedRecords, type NewRecordPorts, type Preset } from './saving/new-record.ts';
+import { RECORDS_AT_ONCE } from './saving/cell-writes.ts';
+import { addRecords, CreatedRecords, planRecords, type NewRecordPorts, type Preset } from './saving/new-record.ts';
 import { notify } from '../../ui/notices.ts';
 import { readKey } from '../../../main/shared/reads.ts';
 import type { TableSession } from './saving/table-session.svelte.ts';
@@ -144,10 +146,10 @@ export class SelectionCommands {
     this.pendingEdit = { rows: this.rows, pasted: null, beyond: 0 };
   }
 
-  changed(told: StepNotice): void {
+  changed(told: Promise<StepNotice | null>): void {
     this.pendingEdit = null;
     this.#focus();
-    void this.report(Promise.resolve(told));
+    void this.report(told);
   }
 
   /** Writes the editor's input to all selected cells. */
@@ -174,22 +176,52 @@ export class SelectionCommands {
     const { bucket } = table;
     const { top } = selection.area;
     const { column } = selection;
-    this.#deletion.askAll(
-      this.keys.map((key) => ({ bucket, key })),
-      {
-        ...(mayMeanCells && { instead: { label: t('clearInstead'), run: () => void this.report(editing.clear()) } }),
-        // Activate the row that replaces the deleted rows, unless another cell is already active.
-        onGone: (names) =>
-          void table.refresh(names.map(({ key }) => key)).then(
-            () => selection.index < 0 && selection.set(top, column),
-            () => undefined,
-          ),
+    const names = this.keys.map((key) => ({ bucket, key }));
+    const [only, other] = names;
+    const instead = mayMeanCells
+      ? { label: t('clearInstead'), run: () => void this.report(editing.clear()) }
+      : undefined;
+    // Activate the row that replaces the deleted rows, unless another cell is already active.
+    const activate = (): void => void (selection.index < 0 && selection.set(top, column));
+    if (other !== undefined) this.#deletion.askAll(names, this.#deleteInJob(names, activate), instead);
+    else if (only !== undefined)
+      this.#deletion.ask(only, {
+        instead,
+        onGone: () => void table.refresh([only.key]).then(activate, () => undefined),
         onDeleted: (step) => {
           editing.add(step);
           return () => void this.report(editing.undoStep(step));
         },
-      },
-    );
+      });
+  }
+
+  /** Reads the records now, so that a version that is written before the user confirms survives the deletion. */
+  #deleteInJob(names: readonly KeyName[], onGone: () => void): () => Promise<readonly KeyName[]> {
+    const { table, editing } = this.#session;
+    const { moves } = this.#app;
+    const keys = new Set(names.map(({ key }) => key));
+    const present = (): readonly TableRow[] => table.rows.filter(({ key }) => keys.has(key));
+    const read = async (): Promise<readonly TableRow[]> => {
+      await Promise.all(names.map((name) => moves.settle(name)));
+      await table.refresh([...keys]);
+      return present();
+    };
+    const seen = editing.written().then(read).catch(present);
+    let isRedo = false;
+    const records = async (): Promise<readonly RecordChange[]> => {
+      const texts = new Map((await seen).map(({ key, text }) => [key, text]));
+      const rows = isRedo ? (await read()).filter(({ key, text }) => texts.get(key) === text) : await seen;
+      isRedo = true;
+      return rows.map(({ key, context }) => ({ key, delete: true, ...(context !== '' && { context }) }));
+    };
+    return async () => {
+      await this.report(editing.runJob({ message: 'recordsDeleted', records }));
+      const left = new Set(present().map(({ key }) => key));
+      const gone = names.filter(({ key }) => !left.has(key));
+      for (const name of gone) moves.abandon(name);
+      onGone();
+      return gone;
+    };
   }
 
   /** Clears the selected cells, or deletes the records if the selection includes their names. */
@@ -265,12 +297,18 @@ export class SelectionCommands {
     const ports: NewRecordPorts = { read: (wanted) => readKey(client, wanted), put: (params) => saving.put(params) };
     const pasted = block.map((cells) => cells.map((typed, at) => ({ kind: table.columns[at]?.spec, typed })));
     const inputOf = await resolveTitles(client, pasted.flat());
-    const { rows, errors } = await addRecords(
-      ports,
+    const planned = planRecords(
       table,
       pasted.map((cells) => cells.map(inputOf)),
       preset,
     );
+    if (planned.records.length > RECORDS_AT_ONCE) {
+      const records = planned.records.map(({ key, text }) => ({ key, create: text }));
+      const keys = new Set(records.map(({ key }) => key));
+      await this.report(editing.runJob({ message: 'recordsCreated', records: () => records }));
+      return { first: table.shown.find(({ key }) => keys.has(key)), fault: planned.errors[0] ?? null };
+    }
+    const { rows, errors } = await addRecords(ports, table, planned);
     const [fault = null] = errors;
     const first = table.shown.find(({ key }) => rows.some((row) => row.key === key));
     if (first === undefined) return { first, fault };

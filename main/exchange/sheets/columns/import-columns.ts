@@ -1,5 +1,5 @@
 /** Reads the folder that an import writes to, and declares the import's columns in it. */
-import { changeSchema, readSchema } from '../../../data/columns/schemas.ts';
+import { readSchema } from '../../../data/columns/schemas.ts';
 import type { ColumnSpec, SchemaChange } from '../../../contract/index.ts';
 import { executeWithRetry } from '../../../base/engine/backoff.ts';
 import type { Engine } from '../../../base/engine/engine.ts';
@@ -44,35 +44,30 @@ export async function readFolder(engine: Engine, bucket: string): Promise<Folder
 
 /** Changes the schema only if a row is written, so that a file without changes writes nothing at all. */
 export class ColumnDeclarations {
-  readonly #write: (changes: readonly SchemaChange[]) => Promise<void>;
+  readonly #change: (changes: readonly SchemaChange[]) => Promise<unknown>;
   readonly #plan: ColumnPlan;
   readonly #choices: readonly { readonly index: number; readonly spec: ColumnSpec; readonly used: Set<string> }[];
   #declaring: Promise<void> | undefined;
 
-  /** @param onUndo Receives the undo of each change of the schema. */
-  constructor(engine: Engine, bucket: string, plan: ColumnPlan, onUndo?: (undo: readonly SchemaChange[]) => void) {
+  constructor(plan: ColumnPlan, change: (changes: readonly SchemaChange[]) => Promise<unknown>) {
+    this.#change = change;
     this.#plan = plan;
     this.#choices = plan.columns.flatMap(({ index, spec }) =>
       spec?.kind === 'choice' || spec?.kind === 'choices' ? [{ index, spec, used: new Set<string>() }] : [],
     );
-    this.#write = async (changes) => {
-      if (changes.length === 0) return;
-      try {
-        const { undo } = await changeSchema(engine, bucket, changes);
-        onUndo?.(undo);
-      } catch (error) {
-        // The records are worth having even if the schema is full, or belongs to a later release.
-        if (!hasCode(error, 'BAD_REQUEST') && !hasCode(error, 'NEEDS_UPDATE')) throw error;
-      }
-    };
   }
 
-  /** Declares the columns before the first row, so that an interrupted import continues with the same kinds. */
+  /** Declares the columns before the first row, so that its readers know their kinds. */
   beforeWrite(cells: readonly Cell[]): Promise<void> {
+    this.#declaring ??= this.#write(this.#plan.declarations.map(({ field, ...set }) => ({ column: field, set })));
+    this.noteWritten(cells);
+    return this.#declaring;
+  }
+
+  /** Takes account of a row that was written before a restart. The columns were declared then. */
+  noteWritten(cells: readonly Cell[]): void {
     for (const { index, spec, used } of this.#choices) for (const one of choicesIn(spec, cells[index])) used.add(one);
-    return (this.#declaring ??= this.#write(
-      this.#plan.declarations.map(({ field, ...set }) => ({ column: field, set })),
-    ));
+    this.#declaring ??= Promise.resolve();
   }
 
   /** Adds the new values of the written rows to their columns' choices. */
@@ -83,5 +78,15 @@ export class ColumnDeclarations {
         return choices.length === seenChoices.length ? [] : [{ column: field, set: { choices }, seenChoices }];
       }),
     );
+  }
+
+  async #write(changes: readonly SchemaChange[]): Promise<void> {
+    if (changes.length === 0) return;
+    try {
+      await this.#change(changes);
+    } catch (error) {
+      // The records are worth having even if the schema is full, or belongs to a later release.
+      if (!hasCode(error, 'BAD_REQUEST') && !hasCode(error, 'NEEDS_UPDATE')) throw error;
+    }
   }
 }

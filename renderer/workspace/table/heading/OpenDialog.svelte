@@ -35,7 +35,7 @@
     prepared={dialog}
     onDone={(notice) => {
       onClose();
-      void commands.report(Promise.resolve(notice));
+      void commands.report(notice);
     }}
     {onClose}
   />

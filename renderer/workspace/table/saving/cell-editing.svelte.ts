@@ -12,14 +12,15 @@ import { NAME_COLUMN, valueIn, type TableRow } from '../rows.ts';
 import { writtenIn, type FieldChange } from './save-field.ts';
 import type { CellSelection } from './cell-selection.svelte.ts';
 import { CellStep } from './cell-step.svelte.ts';
-import { CellWrites, type CellPorts } from './cell-writes.ts';
+import { CellWrites, RECORDS_AT_ONCE, type CellPorts } from './cell-writes.ts';
+import { JobStep, recordChanges, type JobPlan, type JobPorts } from './job-step.svelte.ts';
 import { CountStep } from './count-step.svelte.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
 import type { EditedCell } from './table-typing.svelte.ts';
 import type { RecordStep, StepResult } from '../../history/deleted-records.ts';
 import { t } from './messages.ts';
 
-export type StepNotice = Omit<StepResult<Step>, 'tone'> & { readonly tone: StepResult['tone'] | 'error' };
+export type StepNotice = StepResult<Step>;
 
 type StepMessage = 'cellsUndone' | 'cellsRedone';
 type Step = CellStep | CountStep | RecordStep;
@@ -40,6 +41,7 @@ interface OpenCell {
 export type BeginResult = 'editing' | 'elsewhere' | 'in-conflict' | 'computed';
 
 interface EditingPorts extends CellPorts {
+  readonly jobs: JobPorts;
   /** Reports a refused addition, and the cells that a retry skipped because others had changed them. */
   readonly onNotice?: (notice: StepNotice) => void;
 }
@@ -52,6 +54,7 @@ export class CellEditing {
   readonly #table: RecordTable;
   readonly #selection: CellSelection;
   readonly #writes: CellWrites;
+  readonly #jobPorts: JobPorts;
   readonly #onNotice: EditingPorts['onNotice'];
   /** The selection may have moved by the time the edited cell is saved. */
   #cell: OpenCell | undefined;
@@ -68,6 +71,8 @@ export class CellEditing {
   #pending = $state.raw<readonly (CellStep | CountStep)[]>([]);
   /** The cells of closed pickers whose value is not known yet. A newer edit of a cell removes its entry. */
   #latePicks = $state.raw<readonly OpenCell[]>([]);
+  /** The jobs that run or can be undone or redone. */
+  #jobs = $state.raw<readonly JobStep[]>([]);
 
   /** The text in the cell editor, or `null` if it is closed. */
   typed = $state<string | null>(null);
@@ -83,17 +88,16 @@ export class CellEditing {
   readonly isSettled = $derived(
     this.typed === null &&
       this.#latePicks.length === 0 &&
+      this.#jobs.every(({ isRunning, job }) => !isRunning || job !== null) &&
       this.#pending.every(({ isRunning, failed }) => !isRunning && failed === 0),
   );
-  /** The bulk change that is being written. */
-  readonly runningBulkStep = $derived(
-    this.#pending.filter((step) => step instanceof CellStep).find((step) => step.isRunning && step.size > 1) ?? null,
-  );
+  readonly runningJob = $derived(this.#jobs.find(({ isRunning }) => isRunning) ?? null);
 
   constructor(table: RecordTable, mark: CellSelection, ports: EditingPorts) {
     this.#table = table;
     this.#selection = mark;
     this.#writes = new CellWrites(ports, table.bucket, (row) => this.#rebaseOpenCell(row));
+    this.#jobPorts = ports.jobs;
     this.#onNotice = ports.onNotice;
   }
 
@@ -305,10 +309,39 @@ export class CellEditing {
 
   /** Applies changes as one undo step. @returns a notice, or `null` for a single cell. */
   changeMany({ changes, leftOut }: Pick<Changes, 'changes' | 'leftOut'>): Promise<StepNotice | null> {
+    if (new Set(changes.map(({ seen }) => seen.key)).size > RECORDS_AT_ONCE) return this.changeInJob(changes, leftOut);
     const [only, ...others] = changes;
     if (only !== undefined && others.length === 0 && leftOut === 0) this.#change(only);
     else if (only !== undefined || leftOut > 0) return this.run(this.stepOf(changes), leftOut);
     return Promise.resolve(null);
+  }
+
+  /** Applies changes as one job of the member. */
+  changeInJob(cells: readonly FieldChange[], leftOut = 0): Promise<StepNotice | null> {
+    const earlier = this.#pending.filter(({ isRunning, failed }) => isRunning || failed > 0);
+    const records = recordChanges(cells, (key, column) =>
+      earlier.flatMap((step) => {
+        if (step instanceof CellStep) return step.handOver(key, column);
+        step.yieldTo({ changes: (other, field) => other === key && field === column });
+        return [];
+      }),
+    );
+    this.#dropLatePicks((late) =>
+      cells.some(({ seen, column }) => seen.key === late.seen.key && column === late.column),
+    );
+    return this.runJob({ message: 'recordsChanged', records: () => records, cells, leftOut });
+  }
+
+  runJob(plan: JobPlan): Promise<StepNotice | null> {
+    const step = new JobStep(this.#table, this.#writes, this.#jobPorts, plan);
+    this.add(step);
+    this.#jobs = [...this.#jobs.filter((one) => one.isRunning || this.#done.includes(one)), step];
+    return step.redo();
+  }
+
+  /** Resolves when the changes that were made so far are saved or have failed. */
+  written(): Promise<void> {
+    return this.#writes.alone(() => Promise.resolve());
   }
 
   stepOf(changes: readonly FieldChange[]): CellStep {
@@ -326,7 +359,7 @@ export class CellEditing {
     return { tone: skipped === 0 && step.failed === 0 ? 'success' : 'info', text, ...(step.saved > 0 && { step }) };
   }
 
-  /** Adds a step that created or deleted whole records to the undo stack. */
+  /** Adds a step that is not written cell by cell to the undo stack. */
   add(step: RecordStep): void {
     this.#undone = [];
     this.#done = [...this.#done, step].slice(-UNDO_MAX);

@@ -1,5 +1,5 @@
 /**
- * One undo step in a table: a change to one cell or many. It is shown immediately, written record by record, and undone
+ * One undo step in a table: a change to one cell or a few. It is shown immediately, written record by record, and undone
  * or redone as a whole. Cells that someone else has changed meanwhile are skipped and reported.
  *
  *   review ─▶ running ─▶ done ─▶ undoing ─▶ undone ─▶ running …
@@ -9,7 +9,7 @@ import type { CellWrites } from './cell-writes.ts';
 import { isCode, messageOf } from '../../../client/client.ts';
 import type { UnsavedCell, RecordTable } from '../record-table.svelte.ts';
 
-export type StepPhase = 'review' | 'running' | 'done' | 'undoing' | 'undone';
+type StepPhase = 'review' | 'running' | 'done' | 'undoing' | 'undone';
 
 interface Cell {
   readonly change: FieldChange;
@@ -32,7 +32,8 @@ interface Pass {
   readonly isUndo: boolean;
   /** False for an undo or redo, which skips even a typed cell if someone else has changed it since. */
   readonly isFirst: boolean;
-  isStopped: boolean;
+  /** The pass gives its cells up. */
+  readonly isStopped: boolean;
   /** The cells that are neither saved nor skipped. */
   readonly pending: Set<Cell>;
   /**
@@ -55,8 +56,6 @@ export class CellStep {
   #pass: Pass = newPass(false, true);
 
   phase = $state<StepPhase>('review');
-  /** The number of cells processed by the running save, undo or redo. */
-  done = $state(0);
   saved = $state(0);
   /** The keys of records that were skipped because someone else changed the field. */
   skipped = $state.raw<readonly string[]>([]);
@@ -135,6 +134,15 @@ export class CellStep {
     if (!earlier.isRunning) earlier.#dropSuperseded();
   }
 
+  /** Gives up an unsaved cell that a job changes again. @returns the values that the cell may have. */
+  handOver(key: string, column: string): readonly (string | undefined)[] {
+    const cell = [...this.#pass.pending].find(({ change }) => change.seen.key === key && change.column === column);
+    if (cell === undefined) return [];
+    cell.isSuperseded = true;
+    if (!this.isRunning) this.#dropSuperseded();
+    return [cell.change.written, ...possibleValues(cell)];
+  }
+
   changes(key: string, column: string): boolean {
     return this.#cells.some(({ change }) => change.seen.key === key && change.column === column);
   }
@@ -151,23 +159,15 @@ export class CellStep {
     void this.#runPass(pass, this.#pass.unsaved);
   }
 
-  /** Stops writing. Cells that are already written stay changed. */
-  stop(): void {
-    this.#pass.isStopped = true;
-  }
-
   /** Enqueues all records synchronously, so that any later edit of one of them is written after this step. */
   async #runPass(pass: Pass, cells: readonly Cell[]): Promise<boolean> {
     this.#pass = pass;
     for (const cell of cells) pass.pending.add(cell);
-    [this.phase, this.done, this.saved, this.skipped, this.failed, this.error] = [
-      pass.isUndo ? 'undoing' : 'running',
-      0,
-      0,
-      [],
-      0,
-      null,
-    ];
+    this.phase = pass.isUndo ? 'undoing' : 'running';
+    this.saved = 0;
+    this.skipped = [];
+    this.failed = 0;
+    this.error = null;
     const changing = cells.map((cell) => ({ cell, laid: laidOf(cell, pass.isUndo) }));
     this.#table.showUnsaved(
       changing.map(({ laid }) => laid),
@@ -201,7 +201,7 @@ export class CellStep {
   }
 
   /**
-   * @param write Must call `wanted` just before writing, because the step may be undone or stopped while the write is
+   * @param write Must call `wanted` just before writing, because the step may be undone while the write is
    * queued.
    */
   async #save(
@@ -232,7 +232,6 @@ export class CellStep {
       pass.pending.delete(cell);
       if (row !== undefined) cell.isApplied = !pass.isUndo;
       if (!isNow || !wanted.includes(one)) continue;
-      this.done += 1;
       if (row !== undefined) this.saved += 1;
       else if (failure === undefined) pass.skipped.push(laid.key);
     }
@@ -242,7 +241,8 @@ export class CellStep {
   #markFailed(pass: Pass, unsaved: readonly Changing[], failure: unknown): void {
     if (failure instanceof Error && DEVICE_ERRORS.some((code) => isCode(failure, code))) pass.deviceError = failure;
     for (const { cell } of unsaved) pass.unsaved.push(cell);
-    [this.failed, this.error, this.done] = [pass.unsaved.length, messageOf(failure), this.done + unsaved.length];
+    this.failed = pass.unsaved.length;
+    this.error = messageOf(failure);
   }
 }
 

@@ -37,6 +37,9 @@ export class CellWrites {
   readonly #records = new Map<string, { readonly queue: SaveQueue; lastSaved?: TableRow }>();
   readonly #waitingForSlot: (() => void)[] = [];
   #running = 0;
+  /** Settles when the work that was given to `alone` has ended. */
+  #gate: Promise<unknown> = Promise.resolve();
+  readonly #open = new Set<Promise<boolean>>();
 
   /** @param onAdded Called with the record after each addition. */
   constructor(ports: CellPorts, bucket: string, onAdded?: (row: TableRow) => void) {
@@ -74,10 +77,19 @@ export class CellWrites {
     });
   }
 
+  /** Runs `work` after the writes that are queued, and before all later ones. */
+  alone<T>(work: () => Promise<T>): Promise<T> {
+    const result = Promise.all([this.#gate, ...this.#open]).then(work);
+    this.#gate = result.catch(() => undefined);
+    return result;
+  }
+
   #enqueue(key: string, write: Write): Promise<Saved | undefined> {
     const record = this.#records.get(key) ?? { queue: new SaveQueue() };
     this.#records.set(key, record);
+    const gate = this.#gate;
     const written = record.queue.run(async () => {
+      await gate;
       await this.#takeSlot();
       const saved = await write(record.lastSaved).finally(() => this.#releaseSlot());
       if (saved !== undefined) record.lastSaved = saved.row;
@@ -88,7 +100,9 @@ export class CellWrites {
       () => false,
     );
     const release = this.#ports.hold?.({ bucket: this.#bucket, key, settle: () => isSaved, abandon: () => undefined });
+    this.#open.add(isSaved);
     void isSaved.then(() => {
+      this.#open.delete(isSaved);
       release?.();
       if (!record.queue.isBusy) this.#records.delete(key);
     });

@@ -31,6 +31,30 @@ export default {
       [one] Bei 1 Zelle ging das nicht: inzwischen geändert oder nicht erreichbar.
      *[other] Bei { $count } Zellen ging das nicht: inzwischen geändert oder nicht erreichbar.
     }`,
+    recordsChanged: `{ $count ->
+      [one] 1 Eintrag geändert.
+     *[other] { $count } Einträge geändert.
+    }`,
+    recordsCreated: `{ $count ->
+      [one] 1 Eintrag hinzugefügt.
+     *[other] { $count } Einträge hinzugefügt.
+    }`,
+    recordsDeleted: `{ $count ->
+      [one] 1 Eintrag gelöscht.
+     *[other] { $count } Einträge gelöscht.
+    }`,
+    recordsUndone: `{ $count ->
+      [one] 1 Eintrag zurückgesetzt.
+     *[other] { $count } Einträge zurückgesetzt.
+    }`,
+    recordsKept: `{ $count ->
+      [one] 1 Eintrag behält, was seitdem geändert wurde.
+     *[other] { $count } Einträge behalten, was seitdem geändert wurde.
+    }`,
+    recordsFailed: `{ $count ->
+      [one] { $record } wurde übersprungen: { $reason }
+     *[other] { $count } Einträge wurden übersprungen, etwa { $record }: { $reason }
+    }`,
     cellChangedSince: 'Die Zelle wurde inzwischen geändert und bleibt deshalb so.',
     nothingToUndo: 'Es gibt nichts rückgängig zu machen.',
     nothingToRedo: 'Es gibt nichts zu wiederholen.',

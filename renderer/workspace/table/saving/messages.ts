@@ -26,6 +26,30 @@ export const t = translator('tableSaving', {
     [one] 1 cell could not be: changed since, or out of reach.
    *[other] { $count } cells could not be: changed since, or out of reach.
   }`,
+  recordsChanged: `{ $count ->
+    [one] 1 record changed.
+   *[other] { $count } records changed.
+  }`,
+  recordsCreated: `{ $count ->
+    [one] 1 record added.
+   *[other] { $count } records added.
+  }`,
+  recordsDeleted: `{ $count ->
+    [one] 1 record deleted.
+   *[other] { $count } records deleted.
+  }`,
+  recordsUndone: `{ $count ->
+    [one] 1 record taken back.
+   *[other] { $count } records taken back.
+  }`,
+  recordsKept: `{ $count ->
+    [one] 1 record keeps what was changed since.
+   *[other] { $count } records keep what was changed since.
+  }`,
+  recordsFailed: `{ $count ->
+    [one] { $record } was skipped: { $reason }
+   *[other] { $count } records were skipped, such as { $record }: { $reason }
+  }`,
   cellChangedSince: 'It has been changed since, so it stays.',
   nothingToUndo: 'There is nothing to undo.',
   nothingToRedo: 'There is nothing to do again.',

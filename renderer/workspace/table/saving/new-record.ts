@@ -6,10 +6,8 @@ import { withField } from '../../../../main/shared/fields/record.ts';
 import { typeOf } from '../../../../main/shared/fields/column-types.ts';
 import { fitsCell, kindIn, parseCell } from '../cell-edit.ts';
 import { rowOf, type TableRow } from '../rows.ts';
-import { RECORDS_AT_ONCE } from './cell-writes.ts';
 import { writtenIn } from './save-field.ts';
 import { messageOf, type Client } from '../../../client/client.ts';
-import { eachBatch } from '../../../../main/shared/each-limit.ts';
 import { validateName } from '../../../client/key-name.ts';
 import { readKey } from '../../../../main/shared/reads.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
@@ -32,36 +30,52 @@ export interface Added {
   readonly errors: readonly string[];
 }
 
+interface NewRecord {
+  readonly key: string;
+  readonly text: string;
+}
+
 /**
  * @param block One row per record: its name, then its cells. A cell that is invalid for its column is stored as text.
  * @param preset Fields that each record starts with.
  */
-export async function addRecords(
-  ports: NewRecordPorts,
+export function planRecords(
   table: RecordTable,
   block: readonly (readonly string[])[],
   preset: Preset = [],
-): Promise<Added> {
-  const [rows, faults]: [TableRow[], string[]] = [[], []];
+): { readonly records: readonly NewRecord[]; readonly errors: readonly string[] } {
   const like = withBlanks(recordTemplate(table.rows.slice(-NEIGHBOURS)), table.schema.columns);
   const start = preset.reduce((text, [field, written]) => withField(text, field, written), like);
-  const begun = new Set<string>();
-  await eachBatch(
-    block.filter((cells) => cells.some((cell) => cell.trim() !== '')),
-    RECORDS_AT_ONCE,
-    async ([name = '', ...cells]) => {
-      const key = name.trim().normalize('NFC');
-      // Two concurrent writes with the same name would become siblings.
-      if (begun.has(key)) return void faults.push(t('nameTaken', { record: visible(key) }));
-      begun.add(key);
-      await addRecord(ports, table.bucket, { key, text: filled(start, table, [key, ...cells]) }).then(
+  const records = new Map<string, NewRecord>();
+  const errors: string[] = [];
+  for (const [name = '', ...cells] of block.filter((row) => row.some((cell) => cell.trim() !== ''))) {
+    const key = name.trim().normalize('NFC');
+    // Two concurrent writes with the same name would become siblings.
+    const error = records.has(key) ? t('nameTaken', { record: visible(key) }) : validateName('key', key);
+    if (error === null) records.set(key, { key, text: filled(start, table, [key, ...cells]) });
+    else errors.push(error);
+  }
+  return { records: [...records.values()], errors };
+}
+
+/** Writes all records at once, so they must be few. */
+export async function addRecords(
+  ports: NewRecordPorts,
+  table: RecordTable,
+  planned: ReturnType<typeof planRecords>,
+): Promise<Added> {
+  const rows: TableRow[] = [];
+  const errors = [...planned.errors];
+  await Promise.all(
+    planned.records.map((record) =>
+      addRecord(ports, table.bucket, record).then(
         (row) => rows.push(row),
-        (error: unknown) => faults.push(messageOf(error)),
-      );
-    },
+        (error: unknown) => errors.push(messageOf(error)),
+      ),
+    ),
   );
   table.showSaved(rows);
-  return { rows, errors: faults };
+  return { rows, errors };
 }
 
 /** Gives each declared column its blank value. Formulas and deleted columns get no field. */
@@ -72,13 +86,7 @@ function withBlanks(record: string, columns: readonly ColumnSpec[]): string {
   }, record);
 }
 
-async function addRecord(
-  { read, put }: NewRecordPorts,
-  bucket: string,
-  { key, text }: { readonly key: string; readonly text: string },
-): Promise<TableRow> {
-  const fault = validateName('key', key);
-  if (fault !== null) throw new Error(fault);
+async function addRecord({ read, put }: NewRecordPorts, bucket: string, { key, text }: NewRecord): Promise<TableRow> {
   const { siblings, context } = await read({ bucket, key });
   if (siblings.some(({ deleted }) => !deleted)) throw new Error(t('nameTaken', { record: visible(key) }));
   const result = await put({
@@ -119,16 +127,10 @@ export class CreatedRecords implements RecordStep {
   }
 
   async redo(): Promise<StepResult | null> {
-    const [rows, faults]: [TableRow[], string[]] = [[], []];
-    await eachBatch(this.#rows, RECORDS_AT_ONCE, async ({ key, text = '{}' }) => {
-      await addRecord(this.#ports, this.#table.bucket, { key, text }).then(
-        (row) => rows.push(row),
-        (error: unknown) => faults.push(messageOf(error)),
-      );
-    });
+    const records = this.#rows.map(({ key, text = '{}' }) => ({ key, text }));
+    const { rows, errors } = await addRecords(this.#ports, this.#table, { records, errors: [] });
     this.#rows = rows;
-    this.#table.showSaved(rows);
-    return noticeOf(faults);
+    return noticeOf(errors);
   }
 }
 
@@ -142,14 +144,17 @@ async function deleteRecords(
   bucket: string,
   rows: readonly TableRow[],
 ): Promise<Added> {
-  const [gone, faults]: [TableRow[], string[]] = [[], []];
-  await eachBatch(rows, RECORDS_AT_ONCE, async (row) => {
-    await deleteIfUnchanged(client, bucket, row).then(
-      (isOut) => isOut && gone.push(row),
-      (error: unknown) => faults.push(t('recordNotRemoved', { record: visible(row.key), reason: messageOf(error) })),
-    );
-  });
-  return { rows: gone, errors: faults };
+  const gone: TableRow[] = [];
+  const errors: string[] = [];
+  await Promise.all(
+    rows.map((row) =>
+      deleteIfUnchanged(client, bucket, row).then(
+        (isOut) => isOut && gone.push(row),
+        (error: unknown) => errors.push(t('recordNotRemoved', { record: visible(row.key), reason: messageOf(error) })),
+      ),
+    ),
+  );
+  return { rows: gone, errors };
 }
 
 /** @returns false if the record was already deleted. */

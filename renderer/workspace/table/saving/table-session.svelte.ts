@@ -5,6 +5,7 @@
 import { untrack } from 'svelte';
 import { visible } from '../../../../main/shared/visible.ts';
 import { newWriteId } from '../../../../main/shared/write-id.ts';
+import { followJob } from '../../../client/follow-job.ts';
 import type { App } from '../../../context/app.svelte.ts';
 import { DraftSlot } from '../../editor/draft-slot.svelte.ts';
 import { cellsPrefix, type DraftStorage } from '../../editor/drafts.ts';
@@ -75,6 +76,12 @@ export class TableSession {
     const editing = (this.editing = new CellEditing(table, this.selection, {
       // A demoted device keeps its unsaved cells as failed ones.
       patch: (params) => (app.isReader ? Promise.reject(new Error(t('mayOnlyRead'))) : this.saving.patch(params)),
+      jobs: {
+        startTableChange: (params) => app.client.startTableChange(params),
+        stopJob: (params) => app.client.stopJob(params),
+        undoJob: (params) => app.client.undoJob(params),
+        follow: (job, onChange) => followJob(app, job, onChange),
+      },
       hold: (text) => app.moves.hold(text),
       onNotice: this.#report,
     }));
@@ -122,7 +129,7 @@ export class TableSession {
       });
     });
 
-    const isFinished = $derived.by(() => this.#isInBackground && editing.isSettled);
+    const isFinished = $derived.by(() => this.#isInBackground && editing.isSettled && editing.runningJob === null);
     $effect(() => {
       if (!isFinished) return;
       // An effect cannot destroy the root that it runs in.

@@ -2,6 +2,7 @@
 import { ApiError } from '../../../../contract/api-error.ts';
 import { exportsReachable } from '../../../../base/engine/access.ts';
 import { markStale } from '../../../../base/engine/away.ts';
+import { importNow, SHEET_BYTES_MAX } from '../../../../exchange/sheets/sheet-job.ts';
 import type { Dispatch } from '../../dispatch.ts';
 import { drained, sendJson, setSafeHeaders } from '../exchange.ts';
 import { refuseForm, refuseOneLine } from '../form-body.ts';
@@ -67,7 +68,6 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: TransferLimit): readonly
         errors: ['NEEDS_UPDATE'],
       },
       async handle({ request, query, response }, { bucket = '' }) {
-        const { importSheet, SHEET_BYTES_MAX } = await sheets();
         const { key, sheet, headerRow, dryRun, respelled, amounts, prefix, name, fallback } = pick(query, IMPORT_QUERY);
         const options = {
           bucket: toBucket(bucket),
@@ -95,7 +95,11 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: TransferLimit): readonly
         refuseOneLine(options.contentType, body);
         if (prefix !== undefined && prefix !== '')
           throw new ApiError('BAD_REQUEST', 'prefix: the rows of a spreadsheet name their own keys; nothing was done');
-        sendJson(response, 200, await importSheet(engine, body, options));
+        sendJson(
+          response,
+          200,
+          await importNow({ engine, runner: dispatch.sheets() }, body, typeof name === 'string' ? name : '', options),
+        );
       },
     },
     {

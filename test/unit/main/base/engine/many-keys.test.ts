@@ -18,7 +18,7 @@ import {
 } from '../../../../../main/base/engine/groups.ts';
 import { startMember } from '../../../../../main/server/member/member.ts';
 import { realParts } from '../../../../../main/server/member/parts.ts';
-import { exportTable, importSheet } from '../../../../../main/exchange/sheets/index.ts';
+import { exportTable, importSheet, type SheetImport } from '../../../../../main/exchange/sheets/index.ts';
 import { isKeyCommand, type Command } from '../../../../../p2p/index.ts';
 import { soon } from '../../../../cluster/member-harness.ts';
 
@@ -78,9 +78,9 @@ async function fill(bucket: string, keys = KEYS, value: unknown = { count: 1 }):
   assert.equal(written, keys.length);
 }
 
-async function importCsv(bucket: string, count: number, onRow = () => true): Promise<number> {
+async function importCsv(bucket: string, count: number, options: Partial<SheetImport> = {}): Promise<number> {
   const file = Buffer.from(['key,count', ...KEYS.map((key) => `${key},${count}`)].join('\n'));
-  return (await importSheet(engine, file, { bucket, contentType: 'text/csv', dryRun: false, onRow })).written;
+  return (await importSheet(engine, file, { bucket, contentType: 'text/csv', dryRun: false, ...options })).written;
 }
 
 async function finished(started: Promise<{ readonly id: string }>): Promise<string> {
@@ -113,7 +113,10 @@ test('a table is imported and exported in batches, and its new keys are not read
 });
 
 test('a stopped import ends with its running group', async () => {
-  assert.equal(await importCsv('stopped', 1, () => false), GROUP_KEYS);
+  const stop = new AbortController();
+  const onTally = ({ done }: { done: number }): void => void (done > 0 && stop.abort());
+  await assert.rejects(importCsv('stopped', 1, { signal: stop.signal, onTally }), { name: 'AbortError' });
+  assert.equal((await call('keys', { bucket: 'stopped', limit: 1_000 })).keys.length, GROUP_KEYS);
 });
 
 test('a group is bounded by keys and by bytes', () => {

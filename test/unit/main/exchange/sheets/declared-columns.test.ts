@@ -4,7 +4,7 @@ import { buffer } from 'node:stream/consumers';
 import { test } from 'node:test';
 import { strFromU8, unzipSync } from 'fflate';
 import writeWorkbookFile from 'write-excel-file/node';
-import type { ColumnSpec, SchemaChange } from '../../../../../main/contract/index.ts';
+import type { ColumnSpec } from '../../../../../main/contract/index.ts';
 import {
   exportTable,
   importSheet,
@@ -114,12 +114,12 @@ test('the number format of a workbook gives the currency and the decimals', asyn
 });
 
 test('the user can choose any stored kind, and the undo takes the columns back', async () => {
-  const undo: SchemaChange[] = [];
   const kinds = { Stock: 'count', Tags: 'choices', Who: 'person', Cost: 'money' } as const;
-  await take('chosen', 'Item;Stock;Tags;Who;Cost\nsaw;3;red, big;Ada;£4\nglue;7;;;on request\n', {
-    choices: new Map(Object.entries(kinds).map(([name, kind]) => [name, { kind }])),
-    onDeclared: (changes) => undo.unshift(...changes),
-  });
+  const columns = Object.entries(kinds).map(([name, kind]) => ({ name, kind }));
+  const { id } = await member.call('openSheetImport', { name: 'a.csv', bucket: 'chosen', dryRun: false, columns });
+  const file = Buffer.from('Item;Stock;Tags;Who;Cost\nsaw;3;red, big;Ada;£4\nglue;7;;;on request\n');
+  await member.call('uploadSheet', { id, bytes: file.toString('base64'), isLast: true });
+  await member.call('awaitJob', { id });
   assert.deepEqual((await kindsOf('chosen')).slice(1), [
     { kind: 'count' },
     { kind: 'choices', choices: ['red', 'big'] },
@@ -134,7 +134,9 @@ test('the user can choose any stored kind, and the undo takes the columns back',
     Cost: 4,
   });
   await assertRoundTrips('chosen');
-  assert.deepEqual((await member.call('changeSchema', { bucket: 'chosen', changes: undo })).columns, []);
+  await member.call('undoJob', { id });
+  await member.call('awaitJob', { id });
+  assert.deepEqual(await columnsOf('chosen'), []);
 });
 
 test('a folder with records and no declared columns stays as it is', async () => {

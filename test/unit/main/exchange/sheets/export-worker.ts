@@ -3,7 +3,7 @@
  * nothing, so only the export uses the heap.
  */
 import { parentPort, workerData } from 'node:worker_threads';
-import { SheetExport } from '../../../../../main/exchange/sheets/sheet-transfers.ts';
+import { SheetExport } from '../../../../../main/exchange/sheets/sheet-export.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import type { Command, Outcome } from '../../../../../p2p/index.ts';
 import { entryOf, siblingOf } from './one-bucket.ts';

@@ -7,6 +7,7 @@ import type { Api, CallName, Params, Result } from '../../../../../main/contract
 import { checkParams } from '../../../../../main/base/formats/schemas.ts';
 import { CALLS } from '../../../../../main/server/api/calls.ts';
 import { transferCalls } from '../../../main/server/api/transfer-calls.ts';
+import { loneMember, putRecord } from '../../../main/data/columns/lone-member.ts';
 import { OneBucket } from '../../../main/exchange/sheets/one-bucket.ts';
 
 const { SheetImport } = await import('../../../../../renderer/exchange/transfer/sheet-import.svelte.ts');
@@ -21,19 +22,34 @@ function apiOf(bucket: OneBucket): Api {
       const handler = calls[name] as (checked: unknown) => Result<C> | Promise<Result<C>>;
       return await handler(checkParams(CALLS[name].params, params));
     };
-  const names = ['startSheet', 'feedSheet', 'stopSheet', 'startExport', 'nextExport', 'stopExport'] as const;
+  const names = ['startExport', 'nextExport', 'stopExport'] as const;
   return Object.fromEntries(names.map((name) => [name, call(name)])) as unknown as Api;
+}
+
+const member = await loneMember();
+
+function importInto(folder: string) {
+  const api = {
+    openSheetImport: (params: Params<'openSheetImport'>) => member.call('openSheetImport', params),
+    uploadSheet: (params: Params<'uploadSheet'>) => member.call('uploadSheet', params),
+    stopJob: (params: Params<'stopJob'>) => member.call('stopJob', params),
+  };
+  return new SheetImport(api, ({ id }) => member.call('awaitJob', { id }), folder);
+}
+
+async function recordsIn(bucket: string): Promise<Record<string, unknown>> {
+  const { rows } = await member.call('rows', { bucket });
+  return Object.fromEntries(rows.map(({ key, text = '' }) => [key, JSON.parse(text)]));
 }
 
 const CSV = 'Item;Count;Bought\nLamp;12,5;03/04/2026\nChair;3;05/06/2026\n';
 
 test('a preview shows column kinds and writes nothing', async () => {
-  const bucket = new OneBucket();
-  const sheet = new SheetImport(apiOf(bucket), '');
+  const sheet = importInto('');
   await sheet.check(new File([CSV], 'Stock 2026.csv'));
   assert.deepEqual(
-    [sheet.stage, sheet.folder, sheet.rows, sheet.report?.written, bucket.writes],
-    ['preview', 'Stock 2026', 2, 2, 0],
+    [sheet.stage, sheet.folder, sheet.rows, sheet.report?.written, await recordsIn('Stock 2026')],
+    ['preview', 'Stock 2026', 2, 2, {}],
   );
   assert.deepEqual(
     sheet.columns.map(({ name, kind, isEitherDate, examples }) => [name, kind, isEitherDate, examples]),
@@ -46,7 +62,7 @@ test('a preview shows column kinds and writes nothing', async () => {
 });
 
 test('a second file gets its own folder, unless the user named one', async () => {
-  const sheet = new SheetImport(apiOf(new OneBucket()), '');
+  const sheet = importInto('');
   await sheet.check(new File([CSV], 'Stock.csv'));
   await sheet.check(new File([CSV], 'Guests.csv'));
   assert.equal(sheet.folder, 'Guests');
@@ -59,33 +75,22 @@ test('a second file gets its own folder, unless the user named one', async () =>
 });
 
 test('the user can choose column kinds and the key column', async () => {
-  const bucket = new OneBucket();
-  const sheet = new SheetImport(apiOf(bucket), 'stock');
+  const sheet = importInto('stock');
   await sheet.check(new File([CSV], 'a.csv'));
   await sheet.choose('Bought', 'day-first');
   await sheet.choose('Count', 'text');
   sheet.key = 'Bought';
   await sheet.checkAgain();
-  const { records } = await sheet.importNow();
+  const imported = await sheet.importNow();
   assert.deepEqual([sheet.stage, sheet.report?.written], ['done', 2]);
-  assert.deepEqual(
-    records.map(({ key, becomes }) => [key, becomes]),
-    [
-      ['03/04/2026', 'back'],
-      ['05/06/2026', 'back'],
-    ],
-    'it can be taken back',
-  );
-  assert.deepEqual(
-    [bucket.settings.n, bucket.settings.merging],
-    ['all', 'auto'],
-    'as every folder that a window makes',
-  );
-  assert.deepEqual(bucket.json('03/04/2026'), { Item: 'Lamp', Count: '12,5', Bought: '2026-04-03' });
+  assert.equal(imported?.job.canUndo, true);
+  const settings = member.engine().bucketSettings('stock');
+  assert.deepEqual([settings.n, settings.merging], ['all', 'auto'], 'as every folder that a window makes');
+  assert.deepEqual((await recordsIn('stock'))['03/04/2026'], { Item: 'Lamp', Count: '12,5', Bought: '2026-04-03' });
 });
 
 test('choosing a key column by letter does not turn data into headings', async () => {
-  const sheet = new SheetImport(apiOf(new OneBucket()), 'rooms');
+  const sheet = importInto('rooms');
   await sheet.check(new File(['1,A\n2,B\n3,C\n'], 'a.csv'));
   sheet.key = 'A';
   await sheet.checkAgain();
@@ -93,30 +98,30 @@ test('choosing a key column by letter does not turn data into headings', async (
 });
 
 test('a file name in NFD imports into the NFC folder', async () => {
-  const sheet = new SheetImport(apiOf(new OneBucket()), '');
+  const sheet = importInto('');
   await sheet.check(new File([CSV], 'Bu\u0308ro.csv'));
-  assert.equal((await sheet.importNow()).folder, 'B\u00fcro');
+  assert.equal((await sheet.importNow())?.folder, 'B\u00fcro');
 });
 
 test('each import can be undone separately', async () => {
-  const bucket = new OneBucket();
-  const sheet = new SheetImport(apiOf(bucket), 'stock');
+  const sheet = importInto('stopped');
   await sheet.check(new File([CSV], 'a.csv'));
   const first = sheet.importNow();
   sheet.stop();
   await sheet.check(new File([`${CSV}Table;1;07/08/2026\n`], 'b.csv'));
   sheet.folder = 'other';
   const second = await sheet.importNow();
-  const { folder, name, isWhole, records } = await first;
-  assert.deepEqual([folder, name, isWhole, records], ['stock', 'a.csv', false, []]);
-  assert.deepEqual([second.folder, second.name, second.isWhole, second.records.length], ['other', 'b.csv', true, 3]);
+  assert.deepEqual([await first, await recordsIn('stopped')], [null, {}]);
+  assert.partialDeepStrictEqual(second, { folder: 'other', job: { details: { name: 'b.csv', written: 3 } } });
   await sheet.check(new File([`${CSV}Shelf;1;07/08/2026\n`], 'c.csv'));
-  assert.deepEqual([(await sheet.importNow()).records.length, second.records.length], [1, 3]);
+  assert.partialDeepStrictEqual(await sheet.importNow(), { job: { details: { written: 1 } } });
+  const { id } = await member.call('undoJob', { id: second?.job.id ?? '' });
+  await member.call('awaitJob', { id });
+  assert.deepEqual(Object.keys(await recordsIn('other')), ['Shelf']);
 });
 
 test('a table is read again in the chosen charset', async () => {
-  const bucket = new OneBucket();
-  const sheet = new SheetImport(apiOf(bucket), 'stock');
+  const sheet = importInto('letters');
   // "Имя" and "Лампа" in Windows-1251, which is not the charset of this device's locale.
   const bytes = Uint8Array.of(0xc8, 0xec, 0xff, 0x3b, 0x4e, 0x0a, 0xcb, 0xe0, 0xec, 0xef, 0xe0, 0x3b, 0x31, 0x0a);
   await sheet.check(new File([bytes], 'a.csv', { type: 'text/csv' }));
@@ -132,7 +137,7 @@ test('a table is read again in the chosen charset', async () => {
 });
 
 test('a file that is not a table is refused', async () => {
-  const sheet = new SheetImport(apiOf(new OneBucket()), 'stock');
+  const sheet = importInto('stock');
   await sheet.check(new File([new Uint8Array([0xd0, 0xcf, 0x11, 0xe0])], 'old.xls'));
   assert.equal(sheet.stage, 'failed');
   assert.match(sheet.trouble?.text ?? '', /Excel 2003/);
@@ -140,6 +145,7 @@ test('a file that is not a table is refused', async () => {
 
 test('a folder survives export and import as a spreadsheet', async () => {
   const bucket = new OneBucket().put('Lamp', '{"Count":3,"Place":"=B12"}').put('Küche', '{"Count":null}');
+  for (const key of bucket.keys.keys()) await putRecord(member, 'exported', key, bucket.json(key) as object);
   for (const format of ['csv', 'xlsx'] as const) {
     const saved: { name: string; file: Blob }[] = [];
     const file = new FileExport({
@@ -149,7 +155,7 @@ test('a folder survives export and import as a spreadsheet', async () => {
     });
     await file.run('stock', format);
     assert.deepEqual([file.stage, saved[0]?.name, file.keys], ['done', `ringleaf-stock-2026-12-21.${format}`, 2]);
-    const sheet = new SheetImport(apiOf(bucket), 'stock');
+    const sheet = importInto('exported');
     await sheet.check(new File([saved[0]?.file ?? assert.fail()], `a.${format}`));
     assert.deepEqual([sheet.report?.written, sheet.report?.unchanged], [0, 2]);
   }
@@ -164,7 +170,7 @@ test('the window chooses the sheet and the heading row', async () => {
     sheetOf('Tools', ['Item', 'Room'], ['Saw', 'Shed']),
     sheetOf('People', ['made by', 'office'], ['Name', 'Room'], ['Ada', 'B12']),
   ]).toBuffer();
-  const sheet = new SheetImport(apiOf(new OneBucket()), 'b');
+  const sheet = importInto('b');
   await sheet.check(new File([new Uint8Array(file)], 'a.xlsx'));
   assert.deepEqual([sheet.sheets, sheet.sheet, sheet.headerRow], [['Tools', 'People'], 'Tools', 1]);
   await sheet.chooseSheet('People');

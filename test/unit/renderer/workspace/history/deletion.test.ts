@@ -4,7 +4,7 @@ import { registerHooks } from 'node:module';
 import { test } from 'node:test';
 import type { Params } from '../../../../../main/contract/index.ts';
 import type { App } from '../../../../../renderer/context/app.svelte.ts';
-import type { DeletedRecords } from '../../../../../renderer/workspace/history/deleted-records.ts';
+import type { DeletedRecord } from '../../../../../renderer/workspace/history/deleted-records.ts';
 import { FakeApi } from '../conflicts/fake-api.ts';
 import { sibling } from '../conflicts/support.ts';
 import { withMemberCalls } from '../../member-calls.ts';
@@ -103,130 +103,58 @@ function threeRecords() {
     put: (put: Params<'put'>) => of(put).put({ ...put, key: 'k' }),
     delete: (deletion: Params<'delete'>) => of(deletion).delete({ ...deletion, key: 'k' }),
   };
-  return {
-    of,
-    values,
-    names: [...apis.keys()].map((key) => ({ bucket: 'b', key })),
-    deletion: new Deletion({ moves, client: withMemberCalls(client) } as unknown as App),
-  };
+  return { of, values, deletion: new Deletion({ moves, client: withMemberCalls(client) } as unknown as App) };
 }
 
-test('chosen records are deleted together, and one undo brings all back', async () => {
-  const { of, values, names, deletion } = threeRecords();
-  const before = values();
+async function deleted(key: string) {
+  const records = threeRecords();
+  const steps: DeletedRecord[] = [];
+  records.deletion.ask({ bucket: 'b', key }, { onDeleted: (step) => (steps.push(step), () => undefined) });
+  await records.deletion.confirm(() => undefined);
+  return { ...records, step: steps[0] ?? assert.fail() };
+}
+
+test('a deletion that fails stays open, and can be confirmed again', async () => {
+  const { of, values, deletion } = threeRecords();
   of({ key: 'c' }).failures.push({ code: 'STORE_READ_ONLY', message: 'The disk is full.' });
-  const steps: DeletedRecords[] = [];
   const gone: string[] = [];
-  deletion.askAll(names, { onDeleted: (step) => (steps.push(step), () => undefined) });
+  deletion.ask({ bucket: 'b', key: 'c' });
   await deletion.confirm(({ key }) => gone.push(key));
-  assert.deepEqual(
-    [gone, deletion.asked, deletion.error],
-    [['a', 'b'], [{ bucket: 'b', key: 'c' }], '1 of 3 is still there. The disk is full.'],
-  );
+  assert.deepEqual([gone, deletion.asked, deletion.error], [[], [{ bucket: 'b', key: 'c' }], 'The disk is full.']);
   await deletion.confirm(({ key }) => gone.push(key));
-  assert.deepEqual([gone, deletion.asked, values()], [['a', 'b', 'c'], null, [[null], [null], [null]]]);
-  for (const step of steps) await Promise.all([step.undo(), step.undo()]);
-  assert.deepEqual(values(), before);
+  assert.deepEqual([gone, deletion.asked, values()[2]], [['c'], null, [null]]);
 });
 
-test('redo deletes again, but skips changed records', async () => {
-  const { of, values, names, deletion } = threeRecords();
-  const steps: DeletedRecords[] = [];
-  const gone: string[][] = [];
-  deletion.askAll(names, {
-    onDeleted: (one) => (steps.push(one), () => undefined),
-    onGone: (some) => gone.push(some.map(({ key }) => key)),
-  });
-  await deletion.confirm(() => undefined);
-  const [step = assert.fail()] = steps;
-  const before = [['a'], ['b', 'b too'], ['c']];
+test('concurrent undos bring a record back once, and a failed undo can be repeated', async () => {
+  const { of, values, step } = await deleted('b');
+  of({ key: 'b' }).failures.push({ code: 'STORE_READ_ONLY', message: 'The disk is full.' });
   await step.undo();
-  assert.deepEqual(
-    [values(), await step.redo(), values()],
-    [before, { tone: 'success', text: 'Deleted 3 records', step }, [[null], [null], [null]]],
-  );
-  await step.undo();
-  const put = (value: string) =>
-    of({ key: 'c' }).put({
-      bucket: 'b',
-      key: 'k',
-      value,
-      encoding: 'utf8',
-      contentType: 'text/plain',
-      context: of({ key: 'c' }).read.context,
-    });
-  await put('c, by Ben');
-  assert.deepEqual(await step.redo(), {
-    tone: 'info',
-    text: 'Deleted 2 records. c stays: it has been changed since.',
-    step,
-  });
-  assert.deepEqual(
-    [values(), gone],
-    [
-      [[null], [null], ['c, by Ben']],
-      [
-        ['a', 'b', 'c'],
-        ['a', 'b', 'c'],
-        ['a', 'b'],
-      ],
-    ],
-  );
-  await step.undo();
-  assert.deepEqual(values(), [['a'], ['b', 'b too'], ['c, by Ben']], 'and only what is gone comes back');
+  assert.deepEqual(values()[1], [null]);
+  await Promise.all([step.undo(), step.undo()]);
+  assert.deepEqual(values()[1], ['b', 'b too']);
 });
 
-test('a redo during a slow undo can itself be undone', async () => {
-  const { of, values, names, deletion } = threeRecords();
-  const steps: DeletedRecords[] = [];
-  deletion.askAll(names, { onDeleted: (one) => (steps.push(one), () => undefined) });
-  await deletion.confirm(() => undefined);
-  const [step = assert.fail()] = steps;
-  of({ key: 'c' }).failures.push({ code: 'STORE_READ_ONLY', message: 'The disk is full.' });
+test('redo deletes again, but skips a changed record', async () => {
+  const { of, values, step } = await deleted('c');
   await step.undo();
-  assert.deepEqual(values(), [['a'], ['b', 'b too'], [null]]);
-  const slow = Promise.withResolvers<undefined>();
-  const c = of({ key: 'c' });
-  const put = c.put.bind(c);
-  c.put = (params) => slow.promise.then(() => put(params));
-  const again = step.undo();
-  await step.redo();
-  assert.deepEqual(values(), [[null], [null], [null]]);
-  slow.resolve(undefined);
-  await again;
+  assert.deepEqual([await step.redo(), values()[2]], [{ tone: 'success', text: 'Deleted c', step }, [null]]);
   await step.undo();
-  assert.deepEqual(values(), [['a'], ['b', 'b too'], ['c']]);
+  const { context } = of({ key: 'c' }).read;
+  const put = { bucket: 'b', key: 'k', encoding: 'utf8', contentType: 'text/plain', context } as const;
+  await of({ key: 'c' }).put({ ...put, value: 'c, by Ben' });
+  assert.deepEqual(await step.redo(), { tone: 'info', text: 'c stays: it has been changed since.' });
+  await step.undo();
+  assert.deepEqual(values()[2], ['c, by Ben']);
 });
 
 test('undo does not revert a deletion by another user', async () => {
-  const { of, values, names, deletion } = threeRecords();
-  const steps: DeletedRecords[] = [];
-  deletion.askAll(names.slice(0, 1), { onDeleted: (one) => (steps.push(one), () => undefined) });
-  await deletion.confirm(() => undefined);
-  const [step = assert.fail()] = steps;
+  const { of, values, step } = await deleted('a');
   await step.undo();
   const { read } = of({ key: 'a' });
   await of({ key: 'a' }).delete({ bucket: 'b', key: 'k', context: read.context });
   assert.equal(await step.redo(), null);
   await step.undo();
   assert.deepEqual(values()[0], [null]);
-});
-
-test('stopping before the first deletion keeps all records', async () => {
-  const read = { context: 'c', siblings: [], replies: [], needed: 1, acks: 1 };
-  const looked = Promise.withResolvers<undefined>();
-  let asked = 0;
-  const client = {
-    get: () => ((asked += 1), looked.promise.then(() => read)),
-    delete: () => assert.fail('it is deleted'),
-  };
-  const deletion = new Deletion({ moves, client: withMemberCalls(client) } as unknown as App);
-  deletion.askAll(Array.from({ length: 40 }, (_, at) => ({ bucket: 'b', key: `${at}` })));
-  const done = deletion.confirm(() => assert.fail('it is gone'));
-  deletion.cancel();
-  looked.resolve(undefined);
-  await done;
-  assert.deepEqual([deletion.asked, deletion.busy, asked < 40], [null, false, true]);
 });
 
 test('unsaved edits are saved before their note is deleted', async () => {

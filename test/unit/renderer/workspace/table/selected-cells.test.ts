@@ -386,7 +386,7 @@ test('the name cells of a selection are skipped', async () => {
   table.close();
 });
 
-test('a bulk edit gives up early if the member has stopped', async () => {
+test('a large draft gives up early if the member has stopped', async () => {
   const records = Object.fromEntries(Array.from({ length: 200 }, (_, at) => [`r${at}`, { place: 'B12' }]));
   const { table, mark, ports } = await openTable(records);
   let asked = 0;
@@ -395,15 +395,13 @@ test('a bulk edit gives up early if the member has stopped', async () => {
     return Promise.reject(new CallError('ENGINE_UNREACHABLE', 'Ringleaf has stopped.'));
   };
   const editing = new CellEditing(table, mark, { ...ports, patch: isGone });
-  mark.set(0, 1);
-  mark.selectAll();
-  await editing.clear();
+  await editing.resume(table.rows.map((seen) => ({ seen, column: 'place', written: '""' })));
   assert.equal(editing.unsaved[0]?.failed, 200);
   assert.ok(asked <= 2 * RECORDS_AT_ONCE, `${asked} questions`);
   table.close();
 });
 
-test('a bulk edit and its undo send their records in batches', async () => {
+test('a large draft and its undo send their records in batches', async () => {
   const records = Object.fromEntries(Array.from({ length: 70 }, (_, at) => [`r${at}`, { place: 'B12' }]));
   const { table, mark, ports } = await openTable(records);
   const batches: number[] = [];
@@ -418,9 +416,7 @@ test('a bulk edit and its undo send their records in batches', async () => {
     return ports.patch(params);
   };
   const editing = new CellEditing(table, mark, { ...ports, patch });
-  mark.set(0, 1);
-  mark.selectAll();
-  await editing.clear();
+  await editing.resume(table.rows.map((seen) => ({ seen, column: 'place', written: '""' })));
   await editing.undo();
   assert.deepEqual(batches, [30, 30, 10, 30, 30, 10]);
   table.close();

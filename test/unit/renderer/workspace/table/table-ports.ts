@@ -1,12 +1,17 @@
 /** The ports of a table, with a fake member that keeps the folder's schema and knows some permanent ids. */
+import assert from 'node:assert/strict';
 import type { Api, ApiEvent, ColumnSpec, KeyName, TableSchema } from '../../../../../main/contract/index.ts';
 import { applyChanges } from '../../../../../main/shared/columns/changes.ts';
 import type { TablePorts } from '../../../../../renderer/workspace/table/record-table.svelte.ts';
+import type { JobPorts } from '../../../../../renderer/workspace/table/saving/job-step.svelte.ts';
 
 export interface Declarations {
   readonly columns?: readonly ColumnSpec[];
   readonly ids?: ReadonlyMap<string, KeyName>;
 }
+
+const noJob = (): never => assert.fail('A small change needs no job.');
+export const NO_JOBS: JobPorts = { startTableChange: noJob, stopJob: noJob, undoJob: noJob, follow: noJob };
 
 export function tablePorts(
   rows: Api['rows'],

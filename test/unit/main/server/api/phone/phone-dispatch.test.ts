@@ -99,6 +99,7 @@ test('a phone can make only the calls declared for phones', async () => {
     'search',
     'startDeletion',
     'startMove',
+    'startTableChange',
     'status',
     'stopJob',
     'summaries',

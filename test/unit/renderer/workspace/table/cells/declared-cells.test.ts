@@ -10,7 +10,7 @@ const { editorText, parseCell } = await import('../../../../../../renderer/works
 const { cellView } = await import('../../../../../../renderer/workspace/table/cells/cell-view.ts');
 const { resolveTitles } = await import('../../../../../../renderer/workspace/table/cells/pasted-links.ts');
 const { pasteConverter } = await import('../../../../../../renderer/workspace/table/pasted-values.ts');
-const { addRecords } = await import('../../../../../../renderer/workspace/table/saving/new-record.ts');
+const { addRecords, planRecords } = await import('../../../../../../renderer/workspace/table/saving/new-record.ts');
 
 const [BRITISH, GERMAN] = [notationIn('en-GB'), notationIn('de')];
 
@@ -81,7 +81,8 @@ test('a new record has a blank for each declared column, except formulas and del
     read: () => Promise.resolve({ siblings: [], context: '' } as unknown as ReadResult),
     put: () => Promise.resolve({ siblings: 1, context: '' } as WriteResult),
   };
-  const values = async (cells: readonly string[]) => (await addRecords(ports, table, [cells])).rows[0]?.values;
+  const values = async (cells: readonly string[]) =>
+    (await addRecords(ports, table, planRecords(table, [cells]))).rows[0]?.values;
   assert.deepEqual(await values(['b']), { n: 0, note: '', tags: [], lent: false });
   assert.deepEqual(await values(['c', '4', '8', 'Blue, red']), { n: 4, note: '', tags: ['blue', 'red'], lent: false });
 });

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import type { ColumnSpec, Params, PatchResult } from '../../../../../../main/contract/index.ts';
 import { withField } from '../../../../../../main/shared/fields/record.ts';
 import { soon } from '../../../../../cluster/member-harness.ts';
-import { tablePorts } from '../table-ports.ts';
+import { NO_JOBS, tablePorts } from '../table-ports.ts';
 
 const { RecordTable } = await import('../../../../../../renderer/workspace/table/record-table.svelte.ts');
 const { CellSelection } = await import('../../../../../../renderer/workspace/table/saving/cell-selection.svelte.ts');
@@ -48,7 +48,8 @@ export async function declaredTable(
   await soon(async () => assert.deepEqual([table.loading, table.schema.isLoaded], [false, true]));
   const mark = new CellSelection(table);
   const notices: string[] = [];
-  const newEditing = () => new CellEditing(table, mark, { patch, onNotice: ({ text }) => notices.push(text) });
+  const newEditing = () =>
+    new CellEditing(table, mark, { patch, jobs: NO_JOBS, onNotice: ({ text }) => notices.push(text) });
   const editing = newEditing();
   const settled = (one = editing): Promise<void> => soon(async () => assert.ok(one.isSettled));
   mark.set(0, 1);

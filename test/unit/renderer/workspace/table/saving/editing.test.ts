@@ -10,7 +10,7 @@ import { saveField } from '../../../../../../renderer/workspace/table/saving/sav
 import { FakeApi } from '../../conflicts/fake-api.ts';
 import { sibling } from '../../conflicts/support.ts';
 import { soon } from '../../../../../cluster/member-harness.ts';
-import { tablePorts } from '../table-ports.ts';
+import { NO_JOBS, tablePorts } from '../table-ports.ts';
 
 const { RecordTable } = await import('../../../../../../renderer/workspace/table/record-table.svelte.ts');
 const { CellSelection } = await import('../../../../../../renderer/workspace/table/saving/cell-selection.svelte.ts');
@@ -101,7 +101,7 @@ async function openTable(text = '{"place":"B12","count":1}') {
   await soon(async () => assert.equal(table.loading, false));
   const mark = new CellSelection(table);
   mark.set(0, 1);
-  const editing = new CellEditing(table, mark, ports);
+  const editing = new CellEditing(table, mark, { patch: (params) => ports.patch(params), jobs: NO_JOBS });
   const placeTo = (place: string, ...others: TableRow[]) => {
     return editing.stepOf(
       [table.rows[0] ?? assert.fail(), ...others].map((seen) => ({

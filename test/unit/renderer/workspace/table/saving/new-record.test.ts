@@ -8,7 +8,7 @@ import type { RecordTable } from '../../../../../../renderer/workspace/table/rec
 import { rowOf, type TableRow } from '../../../../../../renderer/workspace/table/rows.ts';
 import { openTable } from './open-table.ts';
 
-const { addRecords, CreatedRecords, cellsBeyond } =
+const { addRecords, CreatedRecords, cellsBeyond, planRecords } =
   await import('../../../../../../renderer/workspace/table/saving/new-record.ts');
 const { NewRowState } = await import('../../../../../../renderer/workspace/table/saving/new-row.svelte.ts');
 
@@ -26,12 +26,11 @@ test('a new record gets the fields of its neighbours', async () => {
       Promise.resolve({ context: 'c', acks: 1, needed: 1, copies: [], siblings: 1, hereOnly: false })
     ),
   };
-  const { rows, errors } = await addRecords(ports, table, [
-    [' Lamp 3 '],
-    ['Lamp 4', 'Attic', '7', 'beyond'],
-    ['Lamp 2'],
-    [''],
-  ]);
+  const { rows, errors } = await addRecords(
+    ports,
+    table,
+    planRecords(table, [[' Lamp 3 '], ['Lamp 4', 'Attic', '7', 'beyond'], ['Lamp 2'], ['']]),
+  );
   assert.deepEqual([rows.length, errors], [2, ['There is a “Lamp 2” already.']]);
   assert.deepEqual(
     [...written].map(([key, value]) => [key, JSON.parse(value)]),
@@ -54,10 +53,14 @@ test('pasted rows with the same name create no siblings', async () => {
       Promise.resolve({ context: 'c', acks: 1, needed: 1, copies: [], siblings: 1, hereOnly: false })
     ),
   };
-  const { rows, errors } = await addRecords(ports, table, [
-    ['Lamp 2', 'B14'],
-    [' Lamp 2', 'B15'],
-  ]);
+  const { rows, errors } = await addRecords(
+    ports,
+    table,
+    planRecords(table, [
+      ['Lamp 2', 'B14'],
+      [' Lamp 2', 'B15'],
+    ]),
+  );
   assert.deepEqual(
     [rows.length, errors, written.map((text) => JSON.parse(text) as unknown)],
     [1, ['There is a “Lamp 2” already.'], [{ place: 'B14' }]],

@@ -6,7 +6,7 @@ import { soon } from '../../../../../cluster/member-harness.ts';
 import { withMemberCalls } from '../../../member-calls.ts';
 import { FakeApi } from '../../conflicts/fake-api.ts';
 import { sibling } from '../../conflicts/support.ts';
-import { tablePorts } from '../table-ports.ts';
+import { NO_JOBS, tablePorts } from '../table-ports.ts';
 
 const { RecordTable } = await import('../../../../../../renderer/workspace/table/record-table.svelte.ts');
 const { CellSelection } = await import('../../../../../../renderer/workspace/table/saving/cell-selection.svelte.ts');
@@ -38,7 +38,7 @@ export async function openTable(records: Readonly<Record<string, object>>) {
     get: ({ key }: Params<'get'>) => api(key).get({ bucket: 'b', key: 'k' }),
     put: (params: Params<'put'>) => api(params.key).put({ ...params, key: 'k' }),
   };
-  const ports = { patch: withMemberCalls(member).patch };
+  const ports = { patch: withMemberCalls(member).patch, jobs: NO_JOBS };
   /** Simulates a remote change to fields of the current record. */
   const changeElsewhere = async (key: string, fields: object): Promise<void> => {
     const { read, put } = api(key);

@@ -1,0 +1,87 @@
+/**
+ * Journals the writes of a job that consists of numbered steps, so that each step is made and counted once. The job's
+ * tally is saved with the next write, and a resumed job goes on from it. The steps after that tally may have been
+ * written before the crash; repeating them would overwrite what others have written since.
+ */
+import * as v from 'valibot';
+import type { ReadOutcome } from '../../../p2p/index.ts';
+import type { KeyName } from '../../contract/index.ts';
+import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { dotsOf, entryOf, hashOfVersion, UndoJournal, type Version, type WriteEntry } from './journal.ts';
+
+export interface SteppedJob {
+  readonly folder: string;
+  checkpoint(change: { hasWritten: true }): Promise<void>;
+}
+
+export interface StepWrite extends KeyName, Version, Pick<WriteEntry, 'fields'> {
+  /** The key's versions, and the context that the write replaces. */
+  readonly read: Pick<ReadOutcome, 'context' | 'siblings'>;
+}
+
+export class Steps<Tally extends { readonly done: number }> {
+  readonly journal: UndoJournal;
+  /** The tally from which the job continues, if it was interrupted after a write. */
+  resumed: Tally | undefined;
+  readonly #job: SteppedJob;
+  /** The positions of the writes before the interruption. Those after `resumed` have their entry. */
+  readonly #earlier = new Map<number, Omit<WriteEntry, 'before'> | undefined>();
+  #unsaved: Tally | undefined;
+  #begun: Promise<void> | undefined;
+
+  private constructor(job: SteppedJob) {
+    this.#job = job;
+    this.journal = new UndoJournal(job.folder);
+  }
+
+  static async open<Tally extends { readonly done: number }>(
+    job: SteppedJob,
+    schema: v.GenericSchema<unknown, Tally>,
+  ): Promise<Steps<Tally>> {
+    const steps = new Steps<Tally>(job);
+    const open = new Set<number>();
+    for await (const entry of steps.journal.entries()) {
+      if (entry.kind === 'write' && entry.at !== undefined) {
+        const { before: _, ...write } = entry;
+        steps.#earlier.set(entry.at, write);
+        open.add(entry.at);
+      }
+      if (entry.kind !== 'progress') continue;
+      const tally = (steps.resumed = v.parse(schema, entry.tally));
+      for (const at of open) if (at < tally.done && open.delete(at)) steps.#earlier.set(at, undefined);
+    }
+    return steps;
+  }
+
+  /** Whether the step's write was journaled before the interruption. */
+  wasBegun(at: number): boolean {
+    return this.#earlier.has(at);
+  }
+
+  /** Whether the step's write arrived before the interruption. */
+  async wasWritten(keys: BulkAccess, at: number): Promise<boolean> {
+    const entry = this.#earlier.get(at);
+    if (entry === undefined) return false;
+    const { siblings, versions } = await keys.history({ bucket: entry.bucket, key: entry.key });
+    if (dotsOf(siblings) === entry.dots) return false;
+    return [...siblings, ...versions].some((version) => hashOfVersion(version) === entry.hash);
+  }
+
+  /** Call this before each group of steps. The steps before `tally.done` are complete. */
+  reach(tally: Tally): void {
+    this.#unsaved = tally;
+  }
+
+  /** Resolves when the job is known to have changed data. */
+  begin(): Promise<void> {
+    return (this.#begun ??= this.#job.checkpoint({ hasWritten: true }));
+  }
+
+  async write(keys: BulkAccess, at: number, { read, fields, ...put }: StepWrite): Promise<void> {
+    await this.begin();
+    const progress = this.#unsaved === undefined ? [] : [{ kind: 'progress', tally: this.#unsaved } as const];
+    this.#unsaved = undefined;
+    await this.journal.append([...progress, { ...entryOf(put, read.siblings, put), at, ...(fields && { fields }) }]);
+    await keys.write({ ...put, ...(read.context !== '' && { context: read.context }) });
+  }
+}

@@ -1,0 +1,186 @@
+/** The job that imports a spreadsheet. It keeps the file until it is done, and reads it again after a restart. */
+import { appendFile, mkdir, readFile, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import * as v from 'valibot';
+import { ApiError } from '../../contract/api-error.ts';
+import type { SheetDetails, SheetReport } from '../../contract/index.ts';
+import { isMissing } from '../../base/disk/local-file.ts';
+import { flag, optional } from '../../base/formats/schemas.ts';
+import { NO_PROGRESS, PROGRESS, reported } from '../../base/runtime/job-progress.ts';
+import { type Job, type JobKind, STOPPED } from '../../base/runtime/job.ts';
+import type { JobRunner } from '../../base/runtime/jobs.ts';
+import { STORED_KINDS } from '../../data/columns/validation.ts';
+import { beginBucket } from '../../data/records/everywhere.ts';
+import { revertJournal, type UndoPorts } from '../../data/undo/revert.ts';
+import { cellToText } from '../../shared/fields/cell.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { t as sheetText } from '../../shared/messages/sheets.ts';
+import type { TableRow } from './sheet.ts';
+
+/** Limits memory use: an import holds the file several times, as rows, cells and records. */
+export const SHEET_BYTES_MAX = 32 * 1024 * 1024;
+const INPUT_FILE = 'sheet';
+/** The number of example values per column. */
+const EXAMPLES_MAX = 3;
+const EXAMPLE_CHARS_MAX = 80;
+
+/** Loaded on first use, so that the member starts faster. */
+const sheets = () => import('./index.ts');
+
+/** See `SheetImport`. */
+const request = v.object({
+  bucket: v.string(),
+  contentType: v.string(),
+  dryRun: v.boolean(),
+  sheet: optional(v.string()),
+  headerRow: optional(v.number()),
+  hasHeadings: flag,
+  keyColumn: optional(v.string()),
+  columns: optional(
+    v.pipe(
+      v.array(
+        v.object({
+          name: v.string(),
+          kind: optional(v.picklist(STORED_KINDS)),
+          folder: optional(v.string()),
+          dayOrder: optional(v.picklist(['day-first', 'month-first'])),
+        }),
+      ),
+      v.readonly(),
+    ),
+  ),
+  isHereEnough: flag,
+  keepsLater: flag,
+  findsRespelled: flag,
+  readsAmounts: flag,
+  withPhrases: flag,
+  /** Gives a new bucket the settings of a folder that the window makes. */
+  makesFolder: flag,
+});
+const state = v.object({
+  ...PROGRESS,
+  request,
+  hasWritten: v.boolean(),
+  details: reported<SheetDetails>({ name: v.string(), written: v.number() }),
+});
+
+export type SheetState = v.InferOutput<typeof state>;
+type SheetPorts = Pick<UndoPorts, 'engine'>;
+
+export function sheetImportKind(ports: UndoPorts): JobKind<SheetState> {
+  return {
+    name: 'sheet-import',
+    version: 1,
+    schema: state,
+    // The route has never refused an import because others were running.
+    limits: { running: Number.POSITIVE_INFINITY },
+    describe: ({
+      state: {
+        request: { bucket },
+        details,
+      },
+    }) => ({ kind: 'sheet-import', items: [{ bucket, key: '', folder: true }], details }),
+    run: (job) => runImport(ports, job),
+    hasChanged: ({ hasWritten }) => hasWritten,
+    undo: (job) => revertJournal(ports, job, { fallback: job.state.request.isHereEnough === true }),
+  };
+}
+
+/** Returns a job that waits for its file. */
+export function openImport(
+  runner: JobRunner<SheetState>,
+  name: string,
+  options: SheetState['request'],
+): Job<SheetState> {
+  return runner.create({ ...NO_PROGRESS, request: options, hasWritten: false, details: { name, written: 0 } });
+}
+
+/** Appends to the job's file. The last piece starts the import. @throws ApiError `VALUE_TOO_LARGE`. */
+export async function upload(
+  ports: SheetPorts,
+  job: Job<SheetState>,
+  bytes: Uint8Array,
+  isLast: boolean,
+): Promise<void> {
+  if (job.status !== 'open') throw new ApiError('BAD_REQUEST', 'id: this job has its file already');
+  const path = join(job.scratch, INPUT_FILE);
+  try {
+    await mkdir(job.scratch, { recursive: true, mode: 0o700 });
+    await appendFile(path, bytes, { flush: isLast && !job.state.request.dryRun });
+    if ((await stat(path)).size > SHEET_BYTES_MAX)
+      throw new ApiError('VALUE_TOO_LARGE', sheetText.phrase('fileTooLarge', { bytes: String(SHEET_BYTES_MAX) }));
+  } catch (error) {
+    await job.forget();
+    throw error;
+  }
+  // The import itself saves its `basis` in the same folder before it writes, which also makes the file's name durable.
+  if (isLast && job.state.request.dryRun) job.preview(() => runImport(ports, job));
+  else if (isLast) await job.begin();
+}
+
+/** Imports a whole file, and waits for the report. A dry run needs no job. */
+export async function importNow(
+  { engine, runner }: SheetPorts & { readonly runner: JobRunner<SheetState> },
+  bytes: Uint8Array,
+  name: string,
+  options: SheetState['request'],
+): Promise<SheetReport> {
+  if (options.dryRun) return (await sheets()).importSheet(engine, bytes, options);
+  const job = openImport(runner, name, options);
+  await upload({ engine }, job, bytes, true);
+  const { state: ended, error, status } = await job.ended();
+  const { report } = ended.details;
+  if (report !== undefined) return { ...report, job: job.id };
+  if (!ended.hasWritten && status === 'failed') await job.forget();
+  if (error === undefined) throw STOPPED;
+  const { code, message, phrase: _, ...facts } = error;
+  throw new ApiError(code, message, facts);
+}
+
+async function runImport({ engine }: SheetPorts, job: Job<SheetState>): Promise<void> {
+  const { importSheet } = await sheets();
+  const { columns = [], makesFolder, ...options } = job.state.request;
+  const bytes = await readFile(join(job.scratch, INPUT_FILE)).catch((error: unknown) => {
+    throw isMissing(error) ? new ApiError('NOT_FOUND', t.phrase('jobInputLost')) : error;
+  });
+  const withDetails = (change: Partial<SheetDetails>): Pick<SheetState, 'details'> => ({
+    details: { ...job.state.details, ...change },
+  });
+  if (makesFolder === true && !options.dryRun) await beginBucket(engine, options.bucket);
+  const report = await importSheet(engine, bytes, {
+    ...options,
+    choices: new Map(columns.map(({ name, ...choice }) => [name, choice])),
+    signal: job.signal,
+    ...(!options.dryRun && { job }),
+    onTable({ columns: found, rows }, source) {
+      job.report({ total: rows.length });
+      if (!options.dryRun) return;
+      const previews = found.map(({ name, kind, isEitherDate, spec, index }) => ({
+        name,
+        kind,
+        ...(isEitherDate && { isEitherDate }),
+        ...(spec && { spec }),
+        examples: examplesIn(rows, index),
+      }));
+      job.report(withDetails({ preview: { ...source, columns: previews } }));
+    },
+    onTally: ({ done, written, failed, failures }) =>
+      job.report({
+        done,
+        failed,
+        failures: failures.map(({ row: _, ...failure }) => failure),
+        ...withDetails({ written }),
+      }),
+  });
+  job.report(withDetails({ report }));
+}
+
+function examplesIn(rows: readonly TableRow[], index: number): readonly string[] {
+  const examples: string[] = [];
+  for (const { cells } of rows) {
+    const text = cellToText(cells[index]).trim();
+    if (text !== '' && !examples.includes(text)) examples.push(text.slice(0, EXAMPLE_CHARS_MAX));
+    if (examples.length === EXAMPLES_MAX) break;
+  }
+  return examples;
+}

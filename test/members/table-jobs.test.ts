@@ -1,0 +1,161 @@
+/** Spreadsheet imports and table changes as jobs of whole members. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Job, Params, RecordChange } from '../../main/contract/index.ts';
+import { TIMEOUT } from '../patience.ts';
+import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
+
+const bucket = 'stock';
+const ROWS = 300;
+const KEYS = Array.from({ length: ROWS }, (_, at) => `k${String(at).padStart(3, '0')}`);
+
+async function startImport(device: Device, lines: readonly string[], options: Partial<Params<'openSheetImport'>> = {}) {
+  const { id } = await device.call('openSheetImport', { name: 'a.csv', bucket, dryRun: false, ...options });
+  return device.call('uploadSheet', { id, bytes: Buffer.from(lines.join('\n')).toString('base64'), isLast: true });
+}
+
+async function ended(device: Device, started: Promise<Pick<Job, 'id'>>): Promise<Job> {
+  return device.call('awaitJob', { id: (await started).id });
+}
+
+const undo = (device: Device, { id }: Pick<Job, 'id'>) => ended(device, device.call('undoJob', { id }));
+const change = (device: Device, records: readonly RecordChange[]) =>
+  ended(device, device.call('startTableChange', { bucket, records }));
+const set = (device: Device, key: string, field: string, to: string) =>
+  device.call('patch', { bucket, key, fields: [{ field, to }] });
+
+async function records(device: Device): Promise<Record<string, unknown>> {
+  const { rows } = await device.call('rows', { bucket, limit: 1_000 });
+  assert.ok(rows.every(({ siblings }) => siblings === 1));
+  return Object.fromEntries(rows.map(({ key, text = '' }) => [key, JSON.parse(text)]));
+}
+
+async function columns(device: Device) {
+  return (await device.call('columns', { bucket })).columns.map(({ field, kind, choices = [] }) => [
+    field,
+    kind,
+    ...choices,
+  ]);
+}
+
+/** Kills the member in the middle of a group of writes. Returns the job's id and the last key that was written. */
+async function crashDuring(team: VirtualTeam, device: Device, start: () => Promise<Job>) {
+  const crashed = Promise.withResolvers<string>();
+  let writes = 0;
+  device.member.dispatch.onEvent((event) => {
+    if (event.type === 'put' && event.bucket === bucket && (writes += 1) === 150)
+      setImmediate(() => crashed.resolve(device.crash().then(() => event.key)));
+  });
+  const started = start();
+  const key = await team.run(crashed.promise);
+  return { id: (await started).id, key };
+}
+
+/** Changes a record while the member is off. */
+async function restartAndEdit(team: VirtualTeam, ada: Device, edit: () => Promise<unknown>): Promise<void> {
+  await team.until(edit);
+  await ada.start();
+}
+
+test('a killed import without a key column writes and counts each row once', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben', 'cleo']);
+  const lines = ['Item,Stock,Place', ...KEYS.map((_, at) => `screw,${at},shelf ${at % 7}`)];
+  const kinds = [
+    { name: 'Stock', kind: 'count' },
+    { name: 'Place', kind: 'choice' },
+  ] as const;
+  const { id, key } = await crashDuring(team, ada, () => startImport(ada, lines, { columns: kinds }));
+  await restartAndEdit(team, ada, () => set(ben, key, 'Stock', '-1'));
+  const job = await ada.call('awaitJob', { id });
+  assert.ok(job.kind === 'sheet-import');
+  const { written, unchanged, failed, declared = [] } = job.details.report ?? assert.fail();
+  assert.deepEqual([job.state, job.done, written, unchanged, failed, declared.length], ['done', ROWS, ROWS, 0, 0, 3]);
+  const all = await records(ada);
+  assert.equal(Object.keys(all).length, ROWS);
+  assert.partialDeepStrictEqual(all[key], { Stock: -1 });
+
+  await ada.stop();
+  await ada.start();
+  assert.partialDeepStrictEqual(await undo(ada, job), { state: 'undone', kept: 1, failed: 0 });
+  assert.deepEqual(Object.keys(await records(ada)), [key]);
+  assert.equal((await columns(ada)).length, 3, 'the record that stays needs its columns');
+});
+
+test('a killed table change does not write its records again', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben', 'cleo']);
+  await change(
+    ada,
+    KEYS.map((key) => ({ key, create: '{"place":"old"}' })),
+  );
+  const changes = KEYS.map((key) => ({ key, fields: [{ field: 'place', to: '"new"' }] }));
+  const { id, key } = await crashDuring(team, ada, () => ada.call('startTableChange', { bucket, records: changes }));
+  await restartAndEdit(team, ada, () => set(ben, key, 'place', '"later"'));
+  const job = await ada.call('awaitJob', { id });
+  assert.partialDeepStrictEqual(job, { state: 'done', done: ROWS, failed: 0, details: { changed: ROWS } });
+  const placed = (place: string) =>
+    Object.fromEntries(KEYS.map((one) => [one, { place: one === key ? 'later' : place }]));
+  assert.deepEqual(await records(ada), placed('new'));
+  await ada.stop();
+  await ada.start();
+  assert.equal((await undo(ada, job)).kept, 1);
+  assert.deepEqual(await records(ada), placed('old'));
+});
+
+test('the undo of a table change keeps later edits of other fields and of the same field', TIMEOUT, async (t) => {
+  const { ada } = await formTeam(t, ['ada']);
+  await change(
+    ada,
+    ['a', 'b', 'c', 'd'].map((key) => ({ key, create: '{"n":1,"m":1}' })),
+  );
+  const fields = [
+    { field: 'n', to: '2', ifOneOf: ['1'] },
+    { field: 'm', to: null },
+  ];
+  await set(ada, 'c', 'n', '7');
+  const job = await change(ada, [
+    ...['a', 'b', 'c', 'a', 'missing'].map((key) => ({ key, fields })),
+    { key: 'd', delete: true },
+    { key: 'e', create: '{}' },
+  ]);
+  assert.deepEqual(
+    job.failures.map(({ key, code }) => `${key} ${code}`),
+    ['c CHANGED_MEANWHILE', 'a BAD_REQUEST', 'missing NOT_FOUND'],
+  );
+  assert.deepEqual(await records(ada), { a: { n: 2 }, b: { n: 2 }, c: { n: 7 }, e: {} });
+  await set(ada, 'a', 'other', 'true');
+  await set(ada, 'b', 'n', '3');
+  assert.equal((await undo(ada, job)).kept, 1);
+  const after = { a: { n: 1, m: 1, other: true }, b: { n: 3, m: 1 }, c: { n: 7, m: 1 }, d: { n: 1, m: 1 } };
+  assert.deepEqual(await records(ada), after);
+});
+
+test('a table change neither replaces a record nor deletes an unseen version', TIMEOUT, async (t) => {
+  const { ada } = await formTeam(t, ['ada']);
+  await change(ada, [{ key: 'a', create: '{"n":1}' }]);
+  const { context } = await ada.call('get', { bucket, key: 'a' });
+  await set(ada, 'a', 'n', '2');
+  const refused = await change(ada, [{ key: 'a', create: '{}' }]);
+  assert.deepEqual([refused.failures[0]?.code, refused.canUndo], ['KEY_EXISTS', false]);
+  await change(ada, [{ key: 'a', delete: true, context }]);
+  assert.ok((await ada.call('get', { bucket, key: 'a' })).siblings.some(({ value }) => value === '{"n":2}'));
+  await assert.rejects(change(ada, [{ key: 'b', create: '[]' }]), { code: 'BAD_REQUEST' });
+  await assert.rejects(ada.call('startTableChange', { bucket, records: [], id: refused.id }), { code: 'BAD_REQUEST' });
+});
+
+test('the undo of an import takes back the choices that it added, unless later work has them', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  await ended(ada, startImport(ada, ['key,Place', 'a,attic'], { columns: [{ name: 'Place', kind: 'choice' }] }));
+  await team.pass(1_000);
+  const add = () => ended(ada, startImport(ada, ['key,Place,Size', 'b,cellar,4'], { overwrites: true }));
+  const first = await add();
+  assert.deepEqual(await columns(ada), [
+    ['Place', 'choice', 'attic', 'cellar'],
+    ['Size', 'number'],
+  ]);
+  await undo(ada, first);
+  assert.deepEqual(await columns(ada), [['Place', 'choice', 'attic']]);
+  const second = await add();
+  await set(ada, 'a', 'Place', '"cellar"');
+  await undo(ada, second);
+  assert.deepEqual(await columns(ada), [['Place', 'choice', 'attic', 'cellar']]);
+});
