@@ -27,6 +27,8 @@ import { show, showName, table } from './table.ts';
 const PREVIEW_CHARS = 40;
 /** Options that apply only to a single key. */
 const OF_ONE_KEY: readonly string[] = ['context', 'r', 'w', 'fallback', 'sloppy', 'timeout-ms', 'write-id'];
+const HALF_RESTORED =
+  'the member stopped in the middle of the restore. If it has written anything, it goes on at its next start: "ringleaf jobs --all" shows it';
 /** The longest UTF-8 sequence. */
 const LETTER_BYTES_MAX = 4;
 
@@ -225,14 +227,30 @@ async function restoreBucket(call: Invocation, time: string): Promise<ExitCode> 
   for (const option of call.given.filter((name) => OF_ONE_KEY.includes(name)))
     call.warn(`--${option} is for one key: --at goes on without it`);
   const query = { at: time, prefix: call.option('prefix'), dryRun: call.dryRun };
-  const report = await call.api.restoreBucket({ bucket, ...query });
+  const report = await call.api.restoreBucket({ bucket, ...query }).catch((error: unknown) => {
+    throw error instanceof ConnectionLost && !call.dryRun ? new CliError(5, HALF_RESTORED) : error;
+  });
   if (report.restored + report.unchanged + report.unknowns === 0) await warnOfNoBucket(call, bucket);
   if (call.json) call.out(`${JSON.stringify(report)}\n`);
   else {
     call.out(
       table(
-        ['as of', call.dryRun ? 'would be written' : 'written', 'unchanged', 'no longer known'],
-        [[report.at, report.restored, report.unchanged, report.unknowns]],
+        [
+          'as of',
+          call.dryRun ? 'would be written' : 'written',
+          'unchanged',
+          'no longer known',
+          ...(report.job === undefined ? [] : ['job']),
+        ],
+        [
+          [
+            report.at,
+            report.restored,
+            report.unchanged,
+            report.unknowns,
+            ...(report.job === undefined ? [] : [report.job]),
+          ],
+        ],
       ),
     );
     for (const key of report.unknown) call.out(`no longer known: ${showName(key)}\n`);

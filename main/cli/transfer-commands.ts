@@ -192,7 +192,7 @@ async function showImport(call: Invocation, request: Promise<ImportReport>): Pro
   const report = await finished(call, request);
   if (call.json) call.out(`${JSON.stringify(report)}\n`);
   else {
-    const { lines, written, present, superseded, broughtBack, settings, failures, changed } = report;
+    const { lines, written, present, superseded, broughtBack, settings, failures, changed, job } = report;
     const head = [
       'lines',
       call.dryRun ? 'would be written' : 'written',
@@ -202,6 +202,7 @@ async function showImport(call: Invocation, request: Promise<ImportReport>): Pro
       'failed',
       ...(changed > 0 ? ['of them changed'] : []),
       ...(broughtBack === undefined ? [] : [call.dryRun ? 'would be brought back' : 'brought back']),
+      ...(job === undefined ? [] : ['job']),
     ];
     call.out(
       table(head, [
@@ -214,6 +215,7 @@ async function showImport(call: Invocation, request: Promise<ImportReport>): Pro
           failures,
           ...(changed > 0 ? [changed] : []),
           ...(broughtBack === undefined ? [] : [broughtBack]),
+          ...(job === undefined ? [] : [job]),
         ],
       ]),
     );

@@ -1,5 +1,6 @@
 /** Exports and imports that a window transfers in chunks. */
 import type { ApiErrorBody } from './error-code.ts';
+import type { Job } from './jobs.ts';
 
 export interface BackupCalls {
   /**
@@ -20,25 +21,22 @@ export interface BackupCalls {
   nextExport: (params: { readonly transferId: string }) => ExportPart;
   stopExport: (params: { readonly transferId: string }) => Record<string, never>;
   /**
-   * Starts an import.
-   * - `bringBack` overwrites values that were replaced since the export.
-   * - `from` imports an archived store, so no bytes are sent.
-   * - `backup` likewise imports a daily backup from a folder of this device.
+   * Opens a job that restores a backup with the offline fallback. `name` is shown to the user.
+   * - `from` restores an archived store.
+   * - `backup` restores a daily backup from a folder of this device.
+   * - Without either, the client sends an export with `uploadBackup`.
    */
-  startImport: (params: {
-    readonly dryRun: boolean;
-    readonly bringBack?: boolean;
+  openBackupRestore: (params: {
+    readonly name: string;
     readonly from?: string;
     readonly backup?: { readonly file: string; readonly passphrase?: string };
-  }) => { readonly transferId: string };
-  /** Sends the next chunk in base64, or only polls. Returns the progress within a second. */
-  feedImport: (params: {
-    readonly transferId: string;
-    readonly bytes?: string;
-    readonly isLast?: boolean;
-  }) => ImportPart;
-  /** Stops the import. Lines already written are kept and counted. */
-  stopImport: (params: { readonly transferId: string }) => ImportReport;
+  }) => Job;
+  /** Appends the next chunk, in base64. */
+  uploadBackup: (params: { readonly id: string; readonly bytes: string }) => Record<string, never>;
+  /** Starts a dry run, which can be repeated. `bringBack` overwrites values that were replaced since the export. */
+  previewBackupRestore: (params: { readonly id: string; readonly bringBack: boolean }) => Job;
+  /** Starts writing what the last preview has counted. */
+  runBackupRestore: (params: { readonly id: string }) => Job;
 }
 
 export interface ImportReport {
@@ -63,6 +61,8 @@ export interface ImportReport {
   readonly failures: number;
   /** Offline devices, if there are enough of them to have acknowledged newer writes among themselves. */
   readonly away?: readonly string[];
+  /** The id of the job, which can be undone. Absent for a dry run. */
+  readonly job?: string;
 }
 
 export interface ExportPart {
@@ -85,10 +85,8 @@ export interface ExportPart {
   readonly withoutContents?: number;
 }
 
-export interface ImportPart {
+export interface BackupRestoreDetails {
+  readonly name: string;
   /** The counts so far. */
   readonly report: ImportReport;
-  /** False while the buffer is full. Poll without bytes until it is true. */
-  readonly hasRoom: boolean;
-  readonly isDone: boolean;
 }

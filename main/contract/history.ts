@@ -1,5 +1,5 @@
 /** Earlier versions of a key, and restoring a bucket to an earlier time. */
-import type { ApiErrorBody } from './error-code.ts';
+import type { Job } from './jobs.ts';
 import type { KeyName, ReadOptions, Reply, Sibling, WriteResult, ReadResult, RecordCalls } from './records.ts';
 
 export interface HistoryCalls {
@@ -11,7 +11,7 @@ export interface HistoryCalls {
         readonly withOlder?: boolean;
       },
   ) => HistoryResult;
-  /** Overwrites the bucket with its state at the time `at`. */
+  /** Overwrites the bucket with its state at the time `at`. Returns when the job has ended. */
   restoreBucket: (params: {
     readonly bucket: string;
     /** ISO 8601, in local time if it has no zone. */
@@ -19,18 +19,12 @@ export interface HistoryCalls {
     readonly prefix?: string;
     readonly dryRun?: boolean;
   }) => RestoreReport;
-  /** Like `restoreBucket`, but for one page of keys, or for the keys in `only`. */
-  restorePart: (params: {
-    readonly bucket: string;
-    readonly at: string;
-    readonly dryRun: boolean;
-    readonly after?: string;
-    readonly only?: readonly string[];
-  }) => RestorePart;
-  /** Reverts a restore. Returns the keys that were skipped because they have been written since. */
-  undoRestore: (params: { readonly bucket: string; readonly restored: readonly RestoredKey[] }) => {
-    readonly left: readonly string[];
-  };
+  /** Starts a job that finds what a restore of the bucket, or of `keys`, would change. Uses the offline fallback. */
+  previewRestore: (params: { readonly bucket: string; readonly at: string; readonly keys?: readonly string[] }) => Job;
+  /** Lists what a job in the state `preview` has found. */
+  restoreChanges: (params: { readonly id: string }) => { readonly changes: readonly RestoreChange[] };
+  /** Starts writing the changes of a preview. Keys that were written since the preview are skipped. */
+  runRestore: (params: { readonly id: string }) => Job;
   /** Reads and deletes a record, with the offline fallback. `replaced` is absent if only `seen` was deleted. */
   deleteRecord: (
     params: KeyName & {
@@ -102,6 +96,8 @@ export interface RestoreReport {
   readonly undoneApart?: number;
   /** Offline devices, if there are enough of them to have acknowledged newer writes among themselves. */
   readonly away?: readonly string[];
+  /** The id of the job, which can be undone. Absent for a dry run. */
+  readonly job?: string;
 }
 
 export interface UndoneApart {
@@ -110,33 +106,29 @@ export interface UndoneApart {
   readonly version: string | null;
 }
 
-/** A restored key, with the data needed to undo the restore. */
-export interface RestoredKey {
+/** What a restore would do to a key. */
+export interface RestoreChange {
   readonly key: string;
   /**
    * `earlier`: set to an earlier value. `back`: undeleted. `deleted`: deleted, because the key did not exist at the
    * target time.
    */
   readonly becomes: 'earlier' | 'back' | 'deleted';
-  /** Covers the version that the restore wrote. */
-  readonly context: string;
-  /** The dot of the version before the restore. */
+  /** The dot of the current version. */
   readonly was: string;
-  /** The dot of the restored version, if there was one. */
+  /** The dot of the version at the target time, if there was one. */
   readonly then?: string;
 }
 
-export interface RestorePart {
-  readonly changed: readonly RestoredKey[];
-  readonly unchanged: number;
-  /** Keys that were skipped because their history does not reach back far enough, or because they moved meanwhile. */
-  readonly unknown: readonly string[];
-  /** The error that interrupted the call after some keys had changed. Repeat the call to continue. */
-  readonly fault?: ApiErrorBody;
-  /** Pass as `after` to continue. Absent at the end and after an error. */
-  readonly next?: string;
-  /** Offline devices, if there are enough of them to have acknowledged newer writes among themselves. */
-  readonly away?: readonly string[];
+/** The progress of a restore to a time, or of its preview. `unknown` and `skipped` name the first 20 keys. */
+export interface RestoreDetails extends Pick<
+  RestoreReport,
+  'at' | 'restored' | 'unchanged' | 'unknown' | 'unknowns' | 'away'
+> {
+  readonly bucket: string;
+  /** Keys that were written after the preview, or while the job was interrupted. `skips` counts all. */
+  readonly skipped: readonly string[];
+  readonly skips: number;
 }
 
 /** Deleting the key with `context` undoes the undelete. */

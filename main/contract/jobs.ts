@@ -1,7 +1,9 @@
 /** Long operations. A job runs in the member, continues after a restart, and can be undone for seven days. */
+import type { BackupRestoreDetails } from './backup.ts';
 import type { ApiErrorBody, ErrorCode } from './error-code.ts';
 import type { FolderExport } from './exports.ts';
 import type { FileImport } from './imports.ts';
+import type { RestoreDetails } from './history.ts';
 import type { DeletionItem, MoveItem } from './moves.ts';
 import type { Phrase } from './phrase.ts';
 import type { KeyName } from './records.ts';
@@ -31,6 +33,8 @@ export type JobRequest =
 /** What a job does. `items` are the keys and folders that it works on. */
 export type JobSubject =
   | JobRequest
+  | { readonly kind: 'restore'; readonly items: readonly DeletionItem[]; readonly details: RestoreDetails }
+  | { readonly kind: 'backup-restore'; readonly items: readonly DeletionItem[]; readonly details: BackupRestoreDetails }
   | { readonly kind: 'import'; readonly items: readonly DeletionItem[]; readonly details: FileImport }
   | { readonly kind: 'sheet-import'; readonly items: readonly DeletionItem[]; readonly details: SheetDetails }
   | {

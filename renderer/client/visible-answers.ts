@@ -11,7 +11,6 @@ import type {
   DialResult,
   DoctorReport,
   DoorInfo,
-  ImportReport,
   InviteFacts,
   InviteInfo,
   MemberInfo,
@@ -56,8 +55,6 @@ const SANITIZERS: Sanitizers = {
   }),
   doctor,
   dial,
-  feedImport: (part) => ({ ...part, report: importReport(part.report) }),
-  stopImport: importReport,
   activity: (page) => ({ ...page, entries: page.entries.map(entry) }),
 };
 
@@ -150,15 +147,6 @@ function dial(answer: DialResult): DialResult {
 
 function sibling(answer: Sibling): Sibling {
   return { ...answer, writtenByName: visible(answer.writtenByName), writtenByPerson: orNull(answer.writtenByPerson) };
-}
-
-/** An error message may quote the failed line. */
-function importReport(answer: ImportReport): ImportReport {
-  const failed = answer.failed.map(({ line, error }) => ({
-    line,
-    error: { ...error, message: visible(error.message) },
-  }));
-  return { ...answer, failed };
 }
 
 function entry(answer: ActivityEntry): ActivityEntry {

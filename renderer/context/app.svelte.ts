@@ -23,7 +23,6 @@ import { Moves } from './moves.svelte.ts';
 import { notify } from '../ui/notices.ts';
 import { oneAtATime } from '../ui/one-at-a-time.ts';
 import { Overlays } from './overlays.svelte.ts';
-import { Restores } from './restores.svelte.ts';
 import { KeyRenewal } from '../client/phone-code.ts';
 import { ReadAhead } from '../client/read-ahead.ts';
 import { RecentPages } from './recent-pages.ts';
@@ -71,7 +70,6 @@ export class App {
   readonly clock = new Clock();
   readonly presence = new WindowPresence(window.navigator.locks);
   readonly overlays: Overlays = new Overlays((overlay) => this.allows(overlay));
-  readonly restores = new Restores();
   readonly layers = new Layers();
   readonly actions = new Actions();
   readonly moves = new Moves(this, (kind, words, undo) =>

@@ -1,7 +1,6 @@
 /** The dialogs that can be opened from anywhere. At most one is open at a time. */
 import type { KeyName, SetAsideStore } from '../../main/contract/index.ts';
 import type { Restricted } from './access.ts';
-import type { Restore } from './restores.svelte.ts';
 
 export type Overlay =
   | 'palette'
@@ -83,15 +82,8 @@ export class Overlays {
   searchTarget = $state.raw<{ readonly name: KeyName; readonly words: string } | null>(null);
   /** The heading or block that a link led to. The editor scrolls to it. */
   linkTarget = $state.raw<(KeyName & { readonly fragment: string }) | null>(null);
-  /**
-   * The state of the restore dialog. `keys` is `null` for the whole folder. `gone` is a finished restore that can be
-   * undone.
-   */
-  restore = $state.raw<{
-    readonly bucket: string;
-    readonly keys: readonly string[] | null;
-    readonly gone?: Restore;
-  } | null>(null);
+  /** The state of the restore dialog. `keys` is `null` for the whole folder. */
+  restore = $state.raw<{ readonly bucket: string; readonly keys: readonly string[] | null } | null>(null);
   /** The backup, or the archived store of this device, that is being imported. */
   backup = $state.raw<BackupSource | null>(null);
   /** `null` if the import dialog starts by asking for files. */
@@ -174,18 +166,6 @@ export class Overlays {
     if (this.#holds > 0) return;
     [this.open, this.sheet] = [null, null];
     this.restore = { bucket, keys };
-  }
-
-  /** Opens the dialog that offers to undo a restore. */
-  showUndoRestore(gone: Restore): void {
-    this.showRestore(gone.bucket, gone.keys);
-    if (this.restore !== null) this.restore = { ...this.restore, gone };
-  }
-
-  /** Undoes a spreadsheet import and shows the progress. */
-  undoImport(gone: Restore): void {
-    this.showUndoRestore(gone);
-    if (this.restore?.gone === gone) void gone.undo();
   }
 
   /** Opens the export dialog for the open folder, or for the given records. */

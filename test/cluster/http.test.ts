@@ -382,7 +382,8 @@ describe('other endpoints', () => {
       settings,
       failed: [],
     };
-    assert.deepEqual((await member.ask('POST', '/v1/import', { body: exported })).json(), nothing);
+    const { job, ...merged } = (await member.ask('POST', '/v1/import', { body: exported })).json();
+    assert.deepEqual([merged, typeof job], [nothing, 'string']);
     const moved = line.replace('"key":"k"', '"key":"k2"');
     const report = (await member.ask('POST', '/v1/import', { body: `${moved}\nnot json\n${line}\n` })).json();
     assert.deepEqual([report.lines, report.failures, report.present], [3, 2, 2]);

@@ -153,15 +153,12 @@ test('a folder can be restored to an earlier time, and the restore undone', TIME
   await until('all is as it was then', async () => String(await shelf()) === 'then,then,404');
   await page.getByTestId('back-close').click();
   await goTo(page, '#/activity');
-  await page
-    .getByTestId('went-back')
-    .filter({ hasText: '3 records of shelf went back to' })
-    .getByTestId('went-back-undo')
-    .click();
-  await page.getByTestId('back-undo').click();
-  await page.getByTestId('back-done').filter({ hasText: '3 records as before' }).waitFor();
+  await page.reload();
+  await page.getByTestId('jobs').locator('summary').click();
+  const job = page.locator('[data-testid=job][data-kind=restore]');
+  await job.getByTestId('job-action').click();
+  await job.and(page.locator('[data-state=undone]')).waitFor();
   await until('all is as it was before', async () => String(await shelf()) === 'now,404,now');
-  await page.getByTestId('back-close').click();
   await close(opened);
 });
 

@@ -105,17 +105,6 @@ test('restoring to a time when the record was deleted changes nothing', async ()
   assert.deepEqual([(await life.restorer.restore(NAME, before, false)).is, life.text], ['changed', 'old draft']);
 });
 
-test('undoing a restore keeps a record recreated since', async () => {
-  const life = new Life();
-  const at = life.pause();
-  life.save('first');
-  const found = await life.restorer.restore(NAME, at, false);
-  assert.ok(found.is === 'changed' && found.becomes === 'deleted');
-  life.save('work of Ben', 'ben');
-  assert.equal(await life.restorer.undo('notes', found), false);
-  assert.equal(life.text, 'work of Ben');
-});
-
 test('nothing is deleted where no earlier version is kept', async () => {
   const life = new Life({ resolution: 'lww', historyVersions: 0 });
   life.saveBlindly('first');

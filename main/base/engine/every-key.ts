@@ -29,7 +29,7 @@ export interface Walk<T> {
   readonly listsFirst?: boolean;
 }
 
-type Listed = Pick<IndexEntry, 'key' | 'live' | 'size'>;
+type Listed = Pick<IndexEntry, 'key' | 'live' | 'size' | 'writtenAt'>;
 
 /**
  * Keys may move while this runs. A caller that needs each note once reads through `moves/note-walk.ts`.
@@ -52,7 +52,10 @@ export async function* everyKey<T>(
       yield* await Promise.all(group.map(async ({ key, live }) => ({ key, found: await read(key, live > 0) })));
 }
 
-async function* pagesOf(engine: Engine, walk: Walk<unknown>): AsyncGenerator<readonly Listed[], void> {
+export async function* pagesOf(
+  engine: Engine,
+  walk: Omit<Walk<unknown>, 'read'>,
+): AsyncGenerator<readonly Listed[], void> {
   const { bucket, prefix = '', withDeleted, acceptsStale, requiresAllOwners, onAway, only = () => true } = walk;
   let after: string | undefined;
   do {
@@ -72,7 +75,7 @@ async function* pagesOf(engine: Engine, walk: Walk<unknown>): AsyncGenerator<rea
     const { entries, next, partial, isMaybeStale = false } = outcome;
     if (!acceptsStale) requireCompleteListing(partial, isMaybeStale, outcome.away);
     onAway?.(outcome);
-    yield entries.filter(only).map(({ key, live, size }) => ({ key, live, size }));
+    yield entries.filter(only).map(({ key, live, size, writtenAt }) => ({ key, live, size, writtenAt }));
     after = next;
   } while (after !== undefined);
 }

@@ -1,13 +1,13 @@
-/** Tracks the exports and imports that windows are running. */
+/** Tracks the exports that windows are running. */
 import { randomBytes } from 'node:crypto';
 import { ApiError } from '../../contract/api-error.ts';
-import type { ExportPart, ImportPart, ImportReport } from '../../contract/index.ts';
+import type { ExportPart } from '../../contract/index.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { type Cancel, type Clock, within } from '../runtime/clock.ts';
 
 /** A transfer without calls for this long is stopped, because its page has probably closed. */
 export const IDLE_TIMEOUT_MS = 60_000;
-/** Limits concurrent transfers, as the HTTP API does, because each import may buffer a 136 MiB line. */
+/** Limits concurrent transfers, as the HTTP API does. */
 export const WINDOW_TRANSFERS_MAX = 4;
 /** The longest wait before a part reports progress. */
 export const PART_MS = 500;
@@ -21,48 +21,25 @@ export interface Export extends Transfer {
   next(): Promise<ExportPart>;
 }
 
-interface BackupImport extends Transfer {
-  feed(bytes: Uint8Array | undefined, isLast: boolean): Promise<ImportPart>;
-  stop(): Promise<ImportReport>;
-}
-
-/** All kinds of transfer, under one shared limit. */
+/** The exports by id. Idle ones expire. */
 export class WindowTransfers {
-  readonly exports: OpenTransfers<Export>;
-  readonly imports: OpenTransfers<BackupImport>;
+  readonly #all = new Map<string, { readonly transfer: Export; cancelExpiry: Cancel; isBusy: boolean }>();
+  readonly #clock: Clock;
 
   constructor(clock: Clock) {
-    const isFull = (): boolean => this.exports.size + this.imports.size >= WINDOW_TRANSFERS_MAX;
-    this.exports = new OpenTransfers(clock, isFull);
-    this.imports = new OpenTransfers(clock, isFull);
-  }
-}
-
-/** The transfers of one kind, by id. Idle transfers expire. */
-class OpenTransfers<T extends Transfer> {
-  readonly #all = new Map<string, { readonly transfer: T; cancelExpiry: Cancel; isBusy: boolean }>();
-  readonly #clock: Clock;
-  readonly #isFull: () => boolean;
-
-  constructor(clock: Clock, isFull: () => boolean) {
     this.#clock = clock;
-    this.#isFull = isFull;
-  }
-
-  get size(): number {
-    return this.#all.size;
   }
 
   /** @throws ApiError `OVERLOADED`. */
-  add(transfer: T): { readonly transferId: string } {
-    if (this.#isFull()) throw new ApiError('OVERLOADED', t.phrase('tooManyTransfers'));
+  add(transfer: Export): { readonly transferId: string } {
+    if (this.#all.size >= WINDOW_TRANSFERS_MAX) throw new ApiError('OVERLOADED', t.phrase('tooManyTransfers'));
     const id = randomBytes(ID_BYTES).toString('hex');
     this.#all.set(id, { transfer, cancelExpiry: this.#expire(id), isBusy: false });
     return { transferId: id };
   }
 
   /** Runs one step of a transfer, and rejects concurrent steps. A finished or failed transfer is removed. */
-  async use<P extends { readonly isDone: boolean }>(id: string, ask: (transfer: T) => Promise<P>): Promise<P> {
+  async use<P extends { readonly isDone: boolean }>(id: string, ask: (transfer: Export) => Promise<P>): Promise<P> {
     const found = this.#all.get(id);
     if (found === undefined) throw gone();
     if (found.isBusy) throw new ApiError('BAD_REQUEST', 'One piece at a time.');
@@ -84,7 +61,7 @@ class OpenTransfers<T extends Transfer> {
   }
 
   /** @throws ApiError `NOT_FOUND`. */
-  take(id: string): T {
+  take(id: string): Export {
     const found = this.#all.get(id);
     if (found === undefined) throw gone();
     this.#forget(id);

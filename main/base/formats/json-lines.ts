@@ -147,7 +147,7 @@ function isEmpty({ bytes }: FileLine): boolean {
   return bytes?.every((byte) => SPACE.includes(byte)) ?? false;
 }
 
-async function* unbroken(body: AsyncIterable<Buffer>): AsyncGenerator<Buffer, void> {
+export async function* unbroken(body: AsyncIterable<Buffer>): AsyncGenerator<Buffer, void> {
   try {
     yield* body;
   } catch (error) {

@@ -98,8 +98,8 @@ export const writeOptions = {
 /** The parameters of `put` without the value, which HTTP passes as bytes. */
 export const writeParams = v.strictObject({ ...keyName, ...writeOptions, contentType, context: optional(context) });
 
+export const jobParams = v.strictObject({ id: hexId(16) });
 export const transferParams = v.strictObject({ transferId: hexId(32) });
-export const feedParams = v.strictObject({ ...transferParams.entries, bytes: optional(base64Bytes), isLast: flag });
 
 /** One schema for each bucket setting. */
 export const SETTINGS = {

@@ -296,6 +296,15 @@ export class Job<State extends JobProgress = JobProgress> {
     return this.ended();
   }
 
+  /** Resolves with the state in which the job ends. @throws ApiError if the job fails or is stopped. */
+  async result(): Promise<State> {
+    const { status, error, state } = await this.ended();
+    if (status === 'done' || status === 'preview') return state;
+    if (error === undefined) throw STOPPED;
+    const { code, message, phrase, ...facts } = error;
+    throw new ApiError(code, phrase ?? message, facts);
+  }
+
   /** Resolves when the current work ends, or after `waitMs`. */
   async progress(waitMs = 500): Promise<this> {
     await within(this.#init.scope.clock, waitMs, this.#work.settled());

@@ -1,16 +1,16 @@
 /** Calls that read earlier versions and restore a bucket to an earlier time. */
 import * as v from 'valibot';
-import { keepingFiles } from '../files/keeping-files.ts';
 import { readHistory } from '../moves/reads.ts';
 import { defineCalls, engineOf } from '../../base/engine/call.ts';
 import {
   bucket,
+  checkParams,
   context,
   dot,
   flag,
   key,
+  jobParams,
   keyName,
-  list,
   optional,
   parsed,
   prefix,
@@ -18,31 +18,31 @@ import {
   timeoutMs,
 } from '../../base/formats/schemas.ts';
 import { parseTimestamp } from '../../base/formats/timestamp.ts';
-import { restoreBucket, restorePart, undoRestore } from './restore.ts';
+import type { Jobs } from '../../base/runtime/jobs.ts';
+import type { RestoreRequest, Restores } from './restore.ts';
 import type { WriteHost } from '../files/calls.ts';
 import type { LinksHost } from '../links/calls.ts';
 import { putParams, recordApi } from '../records/calls.ts';
 import { deleteRecord, restoreVersion, undelete } from './deletion.ts';
 
-/** Keys per call. */
-const RESTORED_MAX = 200;
+export interface RestoresHost {
+  readonly session: { readonly restores: Restores; readonly jobs: Pick<Jobs, 'use'> };
+}
 
-const pastTime = v.pipe(
-  parsed(parseTimestamp),
-  v.check((ms) => Number.isFinite(ms) && ms <= Date.now(), 'a time in the past, as 2026-03-02T16:40'),
-);
-const restoredKey = v.strictObject({
-  key,
-  becomes: v.picklist(['earlier', 'back', 'deleted']),
-  context,
-  was: dot,
-  then: optional(dot),
-});
+const timestamp = parsed(parseTimestamp);
 
-/** A restored version of a file may come from an earlier key. */
-const restoring = (host: WriteHost) => keepingFiles(engineOf(host), host.session.files);
+/** @throws ApiError `BAD_REQUEST` unless `at` is in the past. */
+function requestOf(host: WriteHost, request: Omit<RestoreRequest, 'prefix'>): RestoreRequest {
+  const nowMs = engineOf(host).clock.wallMs();
+  const at = v.custom<number>(
+    (ms) => Number.isFinite(ms) && Number(ms) <= nowMs,
+    'a time in the past, as 2026-03-02T16:40',
+  );
+  checkParams(v.object({ at }), request);
+  return { prefix: '', ...request };
+}
 
-export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost>()({
+export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost & RestoresHost>()({
   // Its HTTP route answers 404 for an unknown key: see api/http/routes/keys.ts.
   history: {
     needs: 'reader',
@@ -84,7 +84,7 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost>()({
   },
   restoreBucket: {
     needs: 'editor',
-    params: v.strictObject({ bucket, at: pastTime, prefix: optional(prefix), dryRun: flag }),
+    params: v.strictObject({ bucket, at: timestamp, prefix: optional(prefix), dryRun: flag }),
     http: {
       method: 'POST',
       path: '/v1/buckets/:bucket/restore',
@@ -92,22 +92,27 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost>()({
       isBulk: true,
       query: { at: 'text', prefix: 'text', dryRun: 'boolean' },
     },
-    handle: (host, params) => restoreBucket(restoring(host), { prefix: '', dryRun: false, ...params }),
+    handle: (host, { dryRun = false, ...request }) => host.session.restores.restore(requestOf(host, request), dryRun),
   },
-  restorePart: {
+  previewRestore: {
     needs: 'editor',
-    params: v.strictObject({
-      bucket,
-      at: pastTime,
-      dryRun: v.boolean(),
-      after: optional(key),
-      only: optional(list(key, RESTORED_MAX)),
-    }),
-    handle: (host, params) => restorePart(restoring(host), params),
+    params: v.strictObject({ bucket, at: timestamp, keys: optional(v.array(key)) }),
+    handle(host, { keys, ...request }) {
+      const { restores, jobs } = host.session;
+      return jobs.use(restores.preview(requestOf(host, request), keys));
+    },
   },
-  undoRestore: {
+  restoreChanges: {
     needs: 'editor',
-    params: v.strictObject({ bucket, restored: list(restoredKey, RESTORED_MAX) }),
-    handle: (host, { bucket, restored }) => undoRestore(restoring(host), bucket, restored),
+    params: jobParams,
+    handle: async (host, { id }) => ({ changes: await host.session.restores.changes(id) }),
+  },
+  runRestore: {
+    needs: 'editor',
+    params: jobParams,
+    handle({ session: { restores, jobs } }, { id }) {
+      restores.run(id);
+      return jobs.use(id);
+    },
   },
 });

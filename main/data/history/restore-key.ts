@@ -1,21 +1,32 @@
 /**
- * Restores one key to its state at a given time. The old value is written as a new version, so a restore can be undone
- * like any other write. If the history no longer covers that time, the result is `unknown`.
+ * Restores one key to its state at a given time. The old value is written as a new version, so the history keeps
+ * the replaced one. If the history no longer covers that time, the result is `unknown`.
  */
 import type { BucketSettings, HistoryOutcome, ReadOutcome } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
-import type { KeyName, RestoredKey } from '../../contract/index.ts';
+import type { KeyName, RestoreChange } from '../../contract/index.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { movePortsOf } from '../moves/reads.ts';
 import { trailOf, type Trail } from '../moves/trail.ts';
 import { isDeparture, isLive, RELINKED } from '../moves/writes.ts';
 
+/** `skipped`: somebody wrote the key after it was planned. `restored`: the job wrote it before a restart. */
 export type KeyRestored =
   | { readonly is: 'unchanged' }
   | { readonly is: 'unknown' }
-  | ({ readonly is: 'changed' } & RestoredKey);
+  | { readonly is: 'skipped' }
+  | { readonly is: 'restored' }
+  | { readonly is: 'changed'; readonly change: Omit<RestoreChange, 'key'> };
+
+export interface KeyPlan {
+  /** The key had a value when it was listed. */
+  readonly isListedLive?: boolean;
+  readonly writeId?: string;
+  /** Whether a current version is one that the restore was meant to replace. */
+  readonly isPlanned?: (now: Version) => boolean;
+}
 
 type Version = ReadOutcome['siblings'][number];
 type Then = Version | 'absent' | 'unknown';
@@ -32,15 +43,21 @@ export class KeyRestorer {
 
   /** @param isHereEnough Use the offline fallback when no quorum answers. */
   constructor(engine: Engine, isHereEnough: boolean) {
-    [this.#engine, this.#reach, this.#isHereEnough] = [engine, new BulkAccess(engine, isHereEnough), isHereEnough];
+    this.#engine = engine;
+    this.#reach = new BulkAccess(engine, isHereEnough);
+    this.#isHereEnough = isHereEnough;
   }
 
   /**
    * @param at Wall-clock time in milliseconds.
-   * @param isListedLive The key had a value when it was listed.
    * @throws ApiError if the key cannot be read or written.
    */
-  async restore(name: KeyName, at: number, dryRun: boolean, isListedLive = false): Promise<KeyRestored> {
+  async restore(
+    name: KeyName,
+    at: number,
+    dryRun: boolean,
+    { isListedLive = false, writeId, isPlanned = () => true }: KeyPlan = {},
+  ): Promise<KeyRestored> {
     const read = await this.#read(name).catch((error: unknown) => {
       if (this.#isHereEnough && error instanceof ApiError && error.code === 'QUORUM_UNREACHABLE') return undefined;
       throw error;
@@ -48,9 +65,11 @@ export class KeyRestorer {
     if (read === undefined) return { is: 'unknown' };
     const [history, now] = read;
     this.away.note(now);
+    if (writeId !== undefined && now.siblings.some((one) => one.writeId === writeId)) return { is: 'restored' };
     // A restore keeps titles. The note is restored at its new key, unless that key is newer than the listing.
     if (now.siblings.length > 0 && now.siblings.every(isDeparture))
       return { is: isListedLive ? 'unknown' : 'unchanged' };
+    if (now.siblings.length === 1 && !now.siblings.every(isPlanned)) return { is: 'skipped' };
     const settings = this.#engine.bucketSettings(name.bucket);
     if (isOnlyRelinkedSince(at, [...now.siblings, ...history.versions], settings)) return { is: 'unchanged' };
     const then = this.#stateAt(at, now.siblings, history, settings);
@@ -60,36 +79,21 @@ export class KeyRestorer {
       return { is: 'unknown' };
     }
     if (isSame(now.siblings, then)) return { is: 'unchanged' };
-    const isGone = then === 'absent' || then.value === undefined;
-    const wasGone = now.siblings.every(({ value }) => value === undefined);
-    const context = dryRun ? now.context : await this.#write(name, then === 'absent' ? NOTHING : then, now.context);
+    const { value, contentType } = then === 'absent' ? NOTHING : then;
+    const wasGone = !now.siblings.some(isLive);
+    if (!dryRun)
+      await this.#reach.write({
+        ...name,
+        context: now.context,
+        value,
+        contentType,
+        ...(writeId !== undefined && { writeId }),
+      });
+    const becomes = value === undefined ? 'deleted' : wasGone ? 'back' : 'earlier';
     return {
       is: 'changed',
-      key: name.key,
-      becomes: isGone ? 'deleted' : wasGone ? 'back' : 'earlier',
-      context,
-      was: now.siblings[0]?.dot ?? '',
-      ...(then !== 'absent' && { then: then.dot }),
+      change: { becomes, was: now.siblings[0]?.dot ?? '', ...(then !== 'absent' && { then: then.dot }) },
     };
-  }
-
-  /**
-   * Returns false and leaves the key alone if it was written since the restore, or if its previous version has expired.
-   */
-  async undo(bucket: string, { key, becomes, context, was, then }: RestoredKey): Promise<boolean> {
-    const name = { bucket, key };
-    const [history, now] = await this.#read(name);
-    // The history does not store deletions.
-    const before = becomes === 'back' ? NOTHING : history.versions.find(({ dot }) => dot === was);
-    // An interrupted undo already handled this key, or the restore never reached it.
-    const isBefore = now.siblings.length === 1 && now.siblings[0]?.dot === was;
-    if (isBefore || (before !== undefined && isSame(now.siblings, before))) return true;
-    const restored = becomes === 'deleted' ? 'absent' : history.versions.find(({ dot }) => dot === then);
-    const isLast = history.versions[0]?.dot === was && restored !== undefined && isSame(now.siblings, restored);
-    const isUntouched = now.siblings.length === 1 && (now.context === context || isLast);
-    if (before === undefined || !isUntouched) return false;
-    await this.#write(name, before, now.context);
-    return true;
   }
 
   /** A key in conflict is `unknown`: a timestamp cannot choose between siblings. */
@@ -130,14 +134,6 @@ export class KeyRestorer {
   #read(name: KeyName): Promise<readonly [Trail, ReadOutcome]> {
     const trail = async () => trailOf(movePortsOf(this.#engine), name, await this.#reach.history(name));
     return Promise.all([trail(), this.#reach.read(name)]);
-  }
-
-  #write(
-    name: KeyName,
-    { value, contentType }: Pick<Version, 'value' | 'contentType'>,
-    context: string,
-  ): Promise<string> {
-    return this.#reach.write({ ...name, context, value, contentType });
   }
 }
 

@@ -1,174 +1,287 @@
-/** Restores a bucket, or some of its keys, to a given time. `restore-key.ts` handles each key. */
-import type { IndexEntry } from '../../../p2p/index.ts';
-import type { Engine } from '../../base/engine/engine.ts';
-import { expect, toIso } from '../../base/engine/outcomes.ts';
-import { errorBody } from '../../contract/api-error.ts';
-import type { RestoredKey, RestorePart, RestoreReport, UndoneApart } from '../../contract/index.ts';
-import { everyKey } from '../../base/engine/every-key.ts';
-import { executeWithRetry } from '../../base/engine/backoff.ts';
-import { KeyRestorer, type KeyRestored } from './restore-key.ts';
+/**
+ * Restores a bucket, or some of its keys, to a given time. A job first saves a plan, which lists the keys that were
+ * written since that time. `restore-key.ts` then handles each of them.
+ */
+import { mkdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import * as v from 'valibot';
+import { ApiError } from '../../contract/api-error.ts';
+import type { RestoreChange, RestoreReport } from '../../contract/index.ts';
+import { OfflineDevices } from '../../base/engine/away.ts';
 import { inBatches } from '../../base/engine/batches.ts';
+import { pagesOf } from '../../base/engine/every-key.ts';
 import { groupsOf, HISTORY_BYTES } from '../../base/engine/groups.ts';
+import { toIso } from '../../base/engine/outcomes.ts';
+import { NO_PROGRESS, PROGRESS } from '../../base/runtime/job-progress.ts';
+import type { Job } from '../../base/runtime/job.ts';
+import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
+import { savedFile, type SavedFile, valueOf } from '../../base/runtime/saved.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { keepingFiles } from '../files/keeping-files.ts';
+import { UndoJournal } from '../undo/journal.ts';
+import { journaling } from '../undo/journaling.ts';
+import { revertJournal, type UndoPorts } from '../undo/revert.ts';
+import { KeyRestorer, type KeyRestored } from './restore-key.ts';
 
-export interface RestoreOptions {
+export interface RestoreRequest {
   readonly bucket: string;
   readonly prefix: string;
   /** Wall-clock time in milliseconds. */
   readonly at: number;
-  readonly dryRun: boolean;
 }
+
+const names = v.array(v.string());
+const STATE = v.object({
+  ...PROGRESS,
+  bucket: v.string(),
+  prefix: v.string(),
+  at: v.number(),
+  fallback: v.boolean(),
+  isComplete: v.boolean(),
+  restored: v.number(),
+  unchanged: v.number(),
+  unknown: names,
+  unknowns: v.number(),
+  skipped: names,
+  skips: v.number(),
+  away: v.pipe(names, v.readonly()),
+  /** The time of the latest write before the job began. */
+  undoAt: v.number(),
+  undoApart: v.array(v.object({ key: v.string(), version: v.nullable(v.string()) })),
+  undoneApart: v.number(),
+});
+const STEP = v.object({
+  key: v.string(),
+  /** The key's row in the listing. */
+  listed: v.exactOptional(v.object({ isLive: v.boolean(), writtenAt: v.number() })),
+  /** What the preview has shown. `was` is the dot of the version that the key had then. */
+  shown: v.exactOptional(
+    v.object({
+      becomes: v.picklist(['earlier', 'back', 'deleted']),
+      was: v.string(),
+      then: v.exactOptional(v.string()),
+    }),
+  ),
+});
+
+type State = v.InferOutput<typeof STATE>;
+type Step = v.InferOutput<typeof STEP>;
 
 /** A report lists at most this many keys by name, but counts all of them. */
 const NAMED_MAX = 1_000;
-/** Keys per `restorePart` call. */
-const LISTED = 200;
+/** Likewise for a job, which clients receive with each progress event. */
+const DESCRIBED_MAX = 20;
+const CHECKPOINT_MS = 500;
 
-/** @throws ApiError if a key cannot be read or written. Repeating the call resumes the restore. */
-export async function restoreBucket(
-  engine: Engine,
-  { bucket, prefix, at, dryRun }: RestoreOptions,
-): Promise<RestoreReport> {
-  const counts = { restored: 0, unchanged: 0 };
-  const unknown: string[] = [];
-  const beganAt = engine.clock.wallMs();
-  let undoAt = at;
-  /**
-   * Keys with a timestamp after the start of the restore, for example from a fast clock. No single `undoAt` time can
-   * undo them.
-   */
-  const writtenAhead = new Set<string>();
-  const undoApart: UndoneApart[] = [];
-  const isLater = ({ key, writtenAt }: IndexEntry): boolean => {
-    if (writtenAt > beganAt) writtenAhead.add(key);
-    else undoAt = Math.max(undoAt, writtenAt);
-    if (writtenAt <= at) counts.unchanged += 1;
-    return writtenAt > at;
-  };
-  const restorer = new KeyRestorer(inBatches(engine), false);
-  const read = (key: string, isLive: boolean): Promise<KeyRestored> =>
-    restorer.restore({ bucket, key }, at, dryRun, isLive);
-  for await (const { key, found } of everyKey(engine, {
-    bucket,
-    prefix,
-    withDeleted: true,
-    acceptsStale: false,
-    requiresAllOwners: false,
-    onAway: (page) => restorer.away.note(page),
-    only: isLater,
-    read,
-    readsHistory: true,
-    listsFirst: true,
-  })) {
-    if (found.is === 'unknown') unknown.push(key);
-    else counts[found.is === 'changed' ? 'restored' : 'unchanged'] += 1;
-    if (found.is !== 'changed') continue;
-    // The history does not store deletions.
-    if (found.becomes === 'back') undoApart.push({ key, version: null });
-    else if (writtenAhead.has(key)) undoApart.push({ key, version: found.was });
+export class Restores {
+  readonly #ports: UndoPorts;
+  readonly #runner: JobRunner<State>;
+
+  private constructor(ports: UndoPorts, runner: JobRunner<State>) {
+    this.#ports = ports;
+    this.#runner = runner;
   }
-  const undo = { undoAt: toIso(undoAt), undoApart: undoApart.slice(0, NAMED_MAX), undoneApart: undoApart.length };
-  return {
-    dryRun,
-    at: toIso(at),
-    ...counts,
-    unknown: unknown.slice(0, NAMED_MAX),
-    unknowns: unknown.length,
-    ...(!dryRun && counts.restored > 0 && undo),
-    ...restorer.away.field,
-  };
-}
 
-export interface RestorePartOptions extends Omit<RestoreOptions, 'prefix'> {
-  readonly after?: string;
-  /** Restore only these keys. */
-  readonly only?: readonly string[];
-}
-
-/** Restores the next page of keys, so that the window can show progress and stop. Uses the offline fallback. */
-export async function restorePart(
-  engine: Engine,
-  { bucket, at, dryRun, after, only }: RestorePartOptions,
-): Promise<RestorePart> {
-  const restorer = new KeyRestorer(inBatches(engine), true);
-  const restoreAll = async (keys: readonly string[], live?: ReadonlySet<string>): Promise<RestorePart> => {
-    const { done, failure } = await inGroups(keys, async (key) => ({
-      key,
-      found: await restorer.restore({ bucket, key }, at, dryRun, live?.has(key)),
-    }));
-    const part = partOf(done);
-    if (failure === undefined) return part;
-    if (dryRun || part.changed.length === 0) throw failure.reason;
-    return { ...part, fault: errorBody(failure.reason) };
-  };
-  if (only !== undefined) return { ...(await restoreAll(only)), ...restorer.away.field };
-  const page = {
-    kind: 'list',
-    bucket,
-    prefix: '',
-    limit: LISTED,
-    withDeleted: true,
-    isThorough: true,
-    ...(after !== undefined && { after }),
-  } as const;
-  const listed = expect(await executeWithRetry(engine, page), 'listed');
-  const { entries, next } = listed;
-  restorer.away.note(listed);
-  const later = entries.filter(({ writtenAt }) => writtenAt > at).map(({ key }) => key);
-  const live = new Set(entries.filter((entry) => entry.live > 0).map(({ key }) => key));
-  const { unchanged, ...part } = await restoreAll(later, live);
-  const isOver = next === undefined || part.fault !== undefined;
-  return {
-    ...part,
-    unchanged: unchanged + entries.length - later.length,
-    ...(!isOver && { next }),
-    ...restorer.away.field,
-  };
-}
-
-/** @throws ApiError if a key cannot be read or written. Repeating the call resumes the undo. */
-export async function undoRestore(
-  engine: Engine,
-  bucket: string,
-  restored: readonly RestoredKey[],
-): Promise<{ readonly left: readonly string[] }> {
-  const restorer = new KeyRestorer(inBatches(engine), true);
-  const { done, failure } = await inGroups(restored, async (one) => ({
-    key: one.key,
-    isUndone: await restorer.undo(bucket, one),
-  }));
-  if (failure !== undefined) throw failure.reason;
-  return { left: done.filter(({ isUndone }) => !isUndone).map(({ key }) => key) };
-}
-
-interface Found {
-  readonly key: string;
-  readonly found: KeyRestored;
-}
-
-/** Runs `act` in concurrent groups and stops after the first group with a failure. Returns the results so far. */
-async function inGroups<T, R>(
-  all: readonly T[],
-  act: (one: T) => Promise<R>,
-): Promise<{ readonly done: readonly R[]; readonly failure?: PromiseRejectedResult }> {
-  const done: R[] = [];
-  for (const group of groupsOf(all, () => HISTORY_BYTES)) {
-    const results = await Promise.allSettled(group.map(act));
-    done.push(...results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : [])));
-    const failure = results.find((result) => result.status === 'rejected');
-    if (failure !== undefined) return { done, failure };
+  static async open(jobs: Jobs, ports: UndoPorts): Promise<Restores> {
+    const runner = await jobs.open<State>({
+      name: 'restore',
+      version: 1,
+      schema: STATE,
+      // The released route has no limit.
+      limits: { running: Infinity },
+      describe: ({ state: { bucket, prefix, at, restored, unchanged, unknown, unknowns, skipped, skips, away } }) => ({
+        kind: 'restore',
+        items: [{ bucket, key: prefix, folder: true }],
+        details: {
+          bucket,
+          at: toIso(at),
+          restored,
+          unchanged,
+          unknown: unknown.slice(0, DESCRIBED_MAX),
+          unknowns,
+          skipped,
+          skips,
+          away,
+        },
+      }),
+      // The keys after the last checkpoint may have been written.
+      hasChanged: ({ restored, isComplete }) => restored > 0 || !isComplete,
+      async run(job) {
+        await restoreSteps(ports, job, await planOf(job), false);
+        job.report({ isComplete: true });
+      },
+      undo: (job) => revertJournal(ports, job),
+    });
+    return new Restores(ports, runner);
   }
-  return { done };
+
+  /** Resolves when the job has ended. @throws ApiError if a key cannot be read or written. */
+  async restore(request: RestoreRequest, dryRun: boolean): Promise<RestoreReport> {
+    const job = this.#create(request, false);
+    if (dryRun) job.preview(async () => void (await restoreSteps(this.#ports, job, await this.#list(job), true)));
+    else job.run(async () => savePlan(job, await this.#list(job)));
+    try {
+      const { at, restored, unchanged, unknown, unknowns, undoAt, undoApart, undoneApart, away } = await job.result();
+      return {
+        dryRun,
+        at: toIso(at),
+        restored,
+        unchanged,
+        unknown,
+        unknowns,
+        ...(!dryRun && restored > 0 && { undoAt: toIso(undoAt), undoApart, undoneApart }),
+        ...(away.length > 0 && { away }),
+        ...(!dryRun && { job: job.id }),
+      };
+    } finally {
+      if (!job.isSaved) await job.stop();
+    }
+  }
+
+  /** Starts a job that finds the changes, and then waits for `run`. Uses the offline fallback. Returns its id. */
+  preview(request: RestoreRequest, keys: readonly string[] | undefined): string {
+    const job = this.#create(request, true);
+    job.preview(async () => {
+      const steps = keys?.map((key) => ({ key })) ?? (await this.#list(job));
+      await savePlan(job, await restoreSteps(this.#ports, job, steps, true));
+    });
+    return job.id;
+  }
+
+  /** @throws ApiError `NOT_FOUND` unless the job has a preview. */
+  async changes(id: string): Promise<readonly RestoreChange[]> {
+    return (await planOf(this.#previewed(id))).flatMap(({ key, shown }) => (shown ? { key, ...shown } : []));
+  }
+
+  /** @throws ApiError `NOT_FOUND` unless the job has a preview. */
+  run(id: string): void {
+    const job = this.#previewed(id);
+    job.report({ done: 0, total: job.state.restored, restored: 0, undoApart: [], undoneApart: 0 });
+    job.run();
+  }
+
+  #previewed(id: string): Job<State> {
+    const job = this.#runner.find(id);
+    if (job?.status !== 'preview') throw new ApiError('NOT_FOUND', t.phrase('previewExpired'));
+    return job;
+  }
+
+  #create({ bucket, prefix, at }: RestoreRequest, fallback: boolean): Job<State> {
+    const counts = { restored: 0, unchanged: 0, unknowns: 0, skips: 0, undoneApart: 0 };
+    const lists = { unknown: [], skipped: [], away: [], undoApart: [] };
+    return this.#runner.create({
+      ...NO_PROGRESS,
+      bucket,
+      prefix,
+      at,
+      fallback,
+      isComplete: false,
+      undoAt: at,
+      ...counts,
+      ...lists,
+    });
+  }
+
+  /** Lists all keys before any is read, so that the plan still has the keys that leave the bucket meanwhile. */
+  async #list(job: Job<State>): Promise<readonly Step[]> {
+    const { bucket, prefix, at, fallback } = job.state;
+    const steps: Step[] = [];
+    const walk = { bucket, prefix, withDeleted: true, acceptsStale: fallback, requiresAllOwners: false };
+    const offline = new OfflineDevices();
+    for await (const entries of pagesOf(this.#ports.engine, { ...walk, onAway: (page) => offline.note(page) })) {
+      job.signal.throwIfAborted();
+      let { unchanged, undoAt } = job.state;
+      for (const { key, live, writtenAt } of entries) {
+        if (writtenAt <= job.startedAt) undoAt = Math.max(undoAt, writtenAt);
+        if (writtenAt <= at) unchanged += 1;
+        else steps.push({ key, listed: { isLive: live > 0, writtenAt } });
+      }
+      job.report({ unchanged, undoAt, total: steps.length, ...offline.field });
+    }
+    return steps;
+  }
 }
 
-function partOf(all: readonly Found[]): RestorePart {
-  const changed = all.flatMap(({ found }) => {
-    if (found.is !== 'changed') return [];
-    const { is: _, ...restored } = found;
-    return [restored];
-  });
-  return {
-    changed,
-    unchanged: all.filter(({ found }) => found.is === 'unchanged').length,
-    unknown: all.filter(({ found }) => found.is === 'unknown').map(({ key }) => key),
+/**
+ * Restores the keys from step `done` on.
+ * @returns for a dry run, the steps that would change their key.
+ * @throws ApiError after the first group in which a key cannot be read or written.
+ */
+async function restoreSteps(
+  { engine, files }: UndoPorts,
+  job: Job<State>,
+  steps: readonly Step[],
+  dryRun: boolean,
+): Promise<readonly Step[]> {
+  const { bucket, at, fallback, done, away } = job.state;
+  // A restored version of a file may come from an earlier key.
+  const batched = inBatches(keepingFiles(engine, files));
+  const writer = dryRun ? batched : journaling(batched, new UndoJournal(job.folder));
+  // After a restart, the other devices may not have connected yet.
+  const restorer = new KeyRestorer(writer, fallback || job.isResumed);
+  restorer.away.note({ away });
+  const restore = async (step: Step) => {
+    const { key, listed, shown } = step;
+    const found = await restorer.restore({ bucket, key }, at, dryRun, {
+      isListedLive: listed?.isLive === true,
+      writeId: `restore-${job.id}`,
+      // A preview may be open for long, and a job may continue days later. Work of that time must stay.
+      isPlanned: ({ dot, writtenAt }) =>
+        shown ? dot === shown.was : !job.isResumed || writtenAt === listed?.writtenAt,
+    });
+    return { step, found };
   };
+  const changes: Step[] = [];
+  let savedMs = engine.clock.nowMs();
+  job.report({ total: steps.length });
+  for (const group of groupsOf(steps.slice(done), () => HISTORY_BYTES)) {
+    job.signal.throwIfAborted();
+    const results = await Promise.allSettled(group.map(restore));
+    let { state } = job;
+    for (const { step, found } of results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []))) {
+      state = counted(state, step, found, job.startedAt);
+      if (dryRun && found.is === 'changed') changes.push({ ...step, shown: found.change });
+    }
+    job.report({ ...state, ...restorer.away.field });
+    for (const result of results) if (result.status === 'rejected') throw result.reason;
+    if (dryRun || engine.clock.nowMs() - savedMs < CHECKPOINT_MS) continue;
+    await job.checkpoint();
+    savedMs = engine.clock.nowMs();
+  }
+  return changes;
+}
+
+function counted(before: State, { key, listed }: Step, found: KeyRestored, startedAt: number): State {
+  const state = { ...before, done: before.done + 1 };
+  if (found.is === 'unchanged') return { ...state, unchanged: state.unchanged + 1 };
+  if (found.is === 'unknown')
+    return { ...state, unknown: added(state.unknown, key, NAMED_MAX), unknowns: state.unknowns + 1 };
+  if (found.is === 'skipped')
+    return { ...state, skipped: added(state.skipped, key, DESCRIBED_MAX), skips: state.skips + 1 };
+  state.restored += 1;
+  if (found.is === 'restored') return state;
+  // No single time undoes these: the history does not store deletions, and a fast clock dates a write after the start.
+  const isBack = found.change.becomes === 'back';
+  if (!isBack && (listed?.writtenAt ?? 0) <= startedAt) return state;
+  const apart = { key, version: isBack ? null : found.change.was };
+  return { ...state, undoApart: added(state.undoApart, apart, NAMED_MAX), undoneApart: state.undoneApart + 1 };
+}
+
+function added<T>(list: T[], item: T, lengthMax: number): T[] {
+  return list.length < lengthMax ? [...list, item] : list;
+}
+
+function planFile({ scratch }: Job<State>): SavedFile<readonly Step[]> {
+  return savedFile<readonly Step[]>(join(scratch, 'plan.json'), { schema: v.array(STEP) });
+}
+
+async function savePlan(job: Job<State>, steps: readonly Step[]): Promise<void> {
+  await mkdir(job.scratch, { recursive: true, mode: 0o700 });
+  await planFile(job).write(steps);
+}
+
+async function planOf(job: Job<State>): Promise<readonly Step[]> {
+  const steps = valueOf(await planFile(job).read());
+  if (steps === undefined) throw new ApiError('NOT_FOUND', t.phrase('jobInputLost'));
+  return steps;
 }

@@ -17,6 +17,7 @@ import { reported } from '../../base/runtime/job-progress.ts';
 import { JOBS_DIR } from '../../base/runtime/jobs.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
+import { isDeparture, isLive } from '../moves/writes.ts';
 
 /** A `value` of `undefined` is a deletion. */
 export type Version = Pick<ReadSibling, 'value' | 'contentType'>;
@@ -91,7 +92,7 @@ export function entryOf({ bucket, key }: KeyName, siblings: readonly ReadSibling
   const before = siblings.flatMap(({ value, contentType }) =>
     value === undefined ? [] : { value: Buffer.from(value).toString('base64'), contentType },
   );
-  const hash = hashOfVersion(version.value === undefined ? DELETION : version);
+  const hash = hashOfVersion(isLive(version) || isDeparture(version) ? version : DELETION);
   return { kind: 'write', bucket, key, hash, dots: dotsOf(siblings), before };
 }
 

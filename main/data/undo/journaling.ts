@@ -5,6 +5,7 @@ import type { ColumnSpec, KeyName, SchemaChange, TableSchema } from '../../contr
 import type { Engine } from '../../base/engine/engine.ts';
 import { GROUP_KEYS } from '../../base/engine/groups.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { hasCode } from '../../shared/reads.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { applyChanges } from '../../shared/columns/changes.ts';
 import { storedFields } from '../columns/contents.ts';
@@ -33,7 +34,19 @@ export function journaling(engine: Engine, journal: UndoJournal): Engine {
     if (!('bucket' in command) || command.bucket === undefined || isInternalBucket(command.bucket))
       return engine.execute(command);
     if (command.kind === 'put') await record(command, [command], command.context);
-    else if (command.kind === 'import' && !command.dryRun) await record(command, command.siblings);
+    else if (command.kind === 'import' && !command.dryRun) {
+      if (command.isNew === true)
+        await journal.append(command.siblings.map((version) => entryOf(command, [], version)));
+      else {
+        // Most keys of a backup are unchanged. An entry would copy their values, and let the undo revert a later job's write.
+        const planned = await engine.execute({ ...command, dryRun: true });
+        if (planned.kind !== 'imported' || planned.written === 0) return planned;
+        await record(command, command.siblings).catch((error: unknown) => {
+          // Only a backup can replace a damaged record that no other device has. It has no earlier value to return to.
+          if (!hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
+        });
+      }
+    }
     const outcome = await engine.execute(command);
     if (command.kind === 'get' && outcome.kind === 'read') {
       reads.set(keyId(command), outcome);

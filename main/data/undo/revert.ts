@@ -22,7 +22,7 @@ import type { Files } from '../files/files.ts';
 import { keepingFiles } from '../files/keeping-files.ts';
 import type { Links } from '../links/links.ts';
 import { withCounts } from '../moves/reads.ts';
-import { isDeparture, isLive } from '../moves/writes.ts';
+import { DEPARTED, isDeparture, isLive } from '../moves/writes.ts';
 import { recordOf } from '../records/patch.ts';
 import {
   DELETION,
@@ -63,6 +63,7 @@ type Result = 'reverted' | 'kept' | KeyFailure;
 type Reverted = Pick<Job, 'id' | 'folder' | 'signal' | 'startedAt'> & { report(progress: JobProgress): void };
 
 const DELETED = hashOfVersion(DELETION);
+const MOVED_AWAY = hashOfVersion(DEPARTED);
 
 /** Can be repeated. @throws the signal's reason, or an ApiError that concerns all keys. */
 export async function revertJournal(ports: UndoPorts, job: Reverted, options: UndoOptions = {}): Promise<void> {
@@ -86,12 +87,14 @@ export async function revertJournal(ports: UndoPorts, job: Reverted, options: Un
     const hashes = values.map(hashOfVersion);
     // The write was never made.
     if (dotsOf(siblings) === entry.dots) return 'reverted';
-    if (values.length === 0 && siblings.some(isDeparture)) return 'kept';
+    // A backup may hold a move. Its undo deletes the note's new key, so it must also revert the departure.
+    const absence = siblings.some(isDeparture) ? MOVED_AWAY : DELETED;
+    if (values.length === 0 && absence === MOVED_AWAY && !written.includes(absence)) return 'kept';
     const isEarlier = hashes.every((hash) => before.includes(hash));
     if (isEarlier && before.every((hash) => hashes.includes(hash))) return 'reverted';
     // A crash came between the writes that restore a conflict.
     const isHalfDone = values.length > 0 && values.every((one) => one.writeId.startsWith(writeId));
-    const holdsWritten = values.length === 0 ? written.includes(DELETED) : !isEarlier || isHalfDone;
+    const holdsWritten = values.length === 0 ? written.includes(absence) : !isEarlier || isHalfDone;
     const holdsOthers = hashes.some((hash) => !written.includes(hash) && !before.includes(hash));
     if (keeps.has(keyId(entry)) || !holdsWritten || holdsOthers) return 'kept';
     if (before.length === 0 && values.some(isFile)) {

@@ -87,9 +87,9 @@ export class ArchivedStores {
     return records;
   }
 
-  /** Stops offering a store, because the team has all of its records. */
-  async settle(folder: string): Promise<void> {
-    await this.note(folder, { ...(await this.#noteIn(folder)), isDone: true });
+  /** Stops offering a store, because the team has all of its records, or offers it again. */
+  async settle(folder: string, isDone = true): Promise<void> {
+    await this.note(folder, { ...(await this.#noteIn(folder)), isDone });
     await this.refresh();
   }
 

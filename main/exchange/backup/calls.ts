@@ -11,24 +11,29 @@ import { exportsReachable } from '../../base/engine/access.ts';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Export, WindowTransfers } from '../../base/engine/open-transfers.ts';
-import type { ImportLevel } from '../../data/files/returning-files.ts';
-import type { UnreplicatedFiles } from '../../data/files/unreplicated-files.ts';
-import { bucket, feedParams, flag, key, optional, text, transferParams } from '../../base/formats/schemas.ts';
-import { ArchiveImport } from './archive-import.ts';
-import type { ArchivedStores } from './archive.ts';
+import {
+  bucket,
+  flag,
+  jobParams,
+  key,
+  optional,
+  text,
+  transferParams,
+  base64Bytes,
+} from '../../base/formats/schemas.ts';
+import type { Jobs } from '../../base/runtime/jobs.ts';
 import type { DailyBackups } from './daily/daily-backups.ts';
 import { keptLines, type KeptSource } from './kept-lines.ts';
 import { exportLines } from './transfer-export.ts';
-import { filesChoice } from './transfer-import.ts';
-import { ExportTransfer, ImportTransfer } from './window-transfers.ts';
+import { ExportTransfer } from './export-transfer.ts';
+import type { BackupRestores } from './restores.ts';
 
 export interface BackupHost extends EngineHost {
   readonly transfers: WindowTransfers;
-  readonly setAside: Pick<ArchivedStores, 'open' | 'settle'>;
   readonly backups: DailyBackups;
   readonly session: {
-    readonly files: { readonly unreplicated: Pick<UnreplicatedFiles, 'note'> | undefined };
-    readonly level: ImportLevel;
+    readonly backupRestores: BackupRestores;
+    readonly jobs: Pick<Jobs, 'use'>;
     readonly kept: KeptSource;
   };
   /** Spreadsheet exports share the export calls, but this folder may not import `sheets/`. */
@@ -67,7 +72,7 @@ export const BACKUP_CALLS = defineCalls<BackupHost>()({
       const { bucket, format, keys } = selection;
       const reachable = exportsReachable(engineOf(host), selection.reachable);
       const { clock } = engineOf(host);
-      const { exports } = host.transfers;
+      const exports = host.transfers;
       const { kept } = host.session;
       if (isKeptOnly === true) {
         if (Object.keys(selection).length > 0) throw new ApiError('BAD_REQUEST', 'kept: takes no other parameter');
@@ -87,52 +92,49 @@ export const BACKUP_CALLS = defineCalls<BackupHost>()({
   nextExport: {
     needs: 'reader',
     params: transferParams,
-    handle: (host, { transferId }) => host.transfers.exports.use(transferId, (transfer) => transfer.next()),
+    handle: (host, { transferId }) => host.transfers.use(transferId, (transfer) => transfer.next()),
   },
   stopExport: {
     needs: 'reader',
     params: transferParams,
     async handle(host, { transferId }) {
-      await host.transfers.exports.take(transferId).stop();
+      await host.transfers.take(transferId).stop();
       return {};
     },
   },
 
-  startImport: {
+  openBackupRestore: {
     needs: 'editor',
     params: v.strictObject({
-      dryRun: v.boolean(),
-      bringBack: flag,
+      name: text(PATH_CHARS_MAX),
       from: optional(text(FOLDER_CHARS_MAX)),
       backup: optional(backupSource),
     }),
-    async handle(host, { from, backup, ...choice }) {
-      const { imports } = host.transfers;
-      const engine = engineOf(host);
-      const options = { ...choice, ...filesChoice(host.session.files, host.session.level, true) };
-      let transfer: ArchiveImport;
-      if (backup !== undefined)
-        transfer = new ArchiveImport(engine, await host.backups.open(backup.file, backup.passphrase), options);
-      else if (from !== undefined)
-        transfer = new ArchiveImport(engine, await host.setAside.open(from), options, () => host.setAside.settle(from));
-      else return imports.add(new ImportTransfer(engine, options));
-      try {
-        return imports.add(transfer);
-      } catch (error) {
-        await transfer.stop();
-        throw error;
-      }
+    handle: async ({ session: { backupRestores, jobs } }, source) =>
+      jobs.use(await backupRestores.create({ ...source, bringBack: false, fallback: true })),
+  },
+  uploadBackup: {
+    needs: 'editor',
+    params: v.strictObject({ ...jobParams.entries, bytes: base64Bytes }),
+    async handle(host, { id, bytes }) {
+      await host.session.backupRestores.upload(id, [bytes]);
+      return {};
     },
   },
-  feedImport: {
+  previewBackupRestore: {
     needs: 'editor',
-    params: feedParams,
-    handle: (host, { transferId, bytes, isLast = false }) =>
-      host.transfers.imports.use(transferId, (transfer) => transfer.feed(bytes, isLast)),
+    params: v.strictObject({ ...jobParams.entries, bringBack: v.boolean() }),
+    handle({ session: { backupRestores, jobs } }, { id, bringBack }) {
+      backupRestores.preview(id, bringBack);
+      return jobs.use(id);
+    },
   },
-  stopImport: {
-    needs: 'reader',
-    params: transferParams,
-    handle: (host, { transferId }) => host.transfers.imports.take(transferId).stop(),
+  runBackupRestore: {
+    needs: 'editor',
+    params: jobParams,
+    handle({ session: { backupRestores, jobs } }, { id }) {
+      backupRestores.run(id);
+      return jobs.use(id);
+    },
   },
 });

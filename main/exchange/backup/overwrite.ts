@@ -16,6 +16,7 @@ const WRITE_ID_CHARS = 32;
 
 /**
  * Overwrites a key with its values from a backup. Siblings in the backup become siblings again.
+ * @param keepsAfter A wall time. A key that somebody else has written since is left as it is.
  * @returns the number of values written, or that a dry run would write; 0 if the key already has exactly those values.
  * @throws ApiError if the key cannot be read or written now.
  */
@@ -24,12 +25,14 @@ export async function overwriteFromBackup(
   name: KeyName,
   held: readonly HeldValue[],
   dryRun: boolean,
+  keepsAfter = Infinity,
 ): Promise<number> {
   const values = held.filter((one): one is HeldValue & { readonly value: Uint8Array } => one.value !== undefined);
   const { context, siblings } = await reach.export(name);
   const isThere =
     siblings.length === values.length && values.every((one) => siblings.some((other) => isSame(one, other)));
-  if (isThere || values.length === 0) return 0;
+  const isNewer = siblings.some((other) => other.writtenAt > keepsAfter && !values.some((one) => isSame(one, other)));
+  if (isThere || isNewer || values.length === 0) return 0;
   if (dryRun) return values.length;
   for (const { value, contentType } of values) {
     // Derive the id from the context and value, so that a retry is the same write.

@@ -9,7 +9,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { isInternalBucket, PARTS_BUCKET, type Outcome } from '../../../p2p/index.ts';
 import { type Manifest, manifestsIn } from '../../base/formats/manifest.ts';
-import { ImportedFiles, type ImportedFilesInit, type ImportLevel } from '../../data/files/returning-files.ts';
+import { ImportedFiles, type ImportedFilesInit } from '../../data/files/returning-files.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { expect } from '../../base/engine/outcomes.ts';
 import { ApiError, errorBody } from '../../contract/api-error.ts';
@@ -27,6 +27,9 @@ import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { importRecord } from './record-line.ts';
 import { toUtf8 } from '../../base/formats/utf8-body.ts';
 import { inBatches } from '../../base/engine/batches.ts';
+import { STOPPED } from '../../base/runtime/job.ts';
+import type { UndoJournal } from '../../data/undo/journal.ts';
+import { journaling } from '../../data/undo/journaling.ts';
 import { GROUP_BYTES, GROUP_KEYS, groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { keyId } from '../../shared/same-key.ts';
 
@@ -41,19 +44,18 @@ const DEVICES_MS = 10_000;
 /** Minimum time between such waits. All owners of some keys may be offline for hours. */
 const WAIT_AGAIN_MS = 60_000;
 const ASK_AGAIN_MS = 500;
+const PROGRESS_MS = 500;
 
 interface Waiting {
   readonly line: FileLine;
   readonly command: Exclude<ImportCommand, { readonly kind: 'import-bucket' }>;
 }
 
-/** A running import. */
-export interface Importing {
-  soFar(): ImportReport;
-  /** Resolves with the final report when no line is in flight, even if the body was aborted. */
-  settled(): Promise<ImportReport>;
-  /** Rejects with an `ApiError` if the body is aborted. */
-  readonly done: Promise<ImportReport>;
+/** The state of an import at a moment when no line is in flight. */
+interface Progress {
+  /** The number of the last line that `report` covers. */
+  readonly line: number;
+  readonly report: ImportReport;
 }
 
 export interface ImportChoice extends ImportedFilesInit {
@@ -63,38 +65,52 @@ export interface ImportChoice extends ImportedFilesInit {
   readonly bringBack?: boolean;
   /** The sender's content type. Its charset applies if the body has no byte order mark. */
   readonly contentType?: string | undefined;
+  readonly signal?: AbortSignal;
+  readonly journal?: UndoJournal;
+  /** Continues an import of the same lines that began at the wall time `startedAt`. */
+  readonly resumed?: Progress & { readonly startedAt: number };
+  /** Called twice a second, and when the import breaks off. The import waits for it. */
+  readonly onProgress?: (progress: Progress) => Promise<void>;
 }
 
-/** @param fallback Uses the offline fallback if no quorum answers. */
-export function filesChoice(
-  { unreplicated }: { readonly unreplicated: ImportChoice['alone'] },
-  level: ImportLevel,
-  fallback: boolean,
-): Pick<ImportChoice, 'level' | 'alone'> {
-  return { level, ...(fallback && { alone: unreplicated ?? { note: () => Promise.resolve() } }) };
-}
-
-export function importLines(engine: Engine, body: AsyncIterable<Buffer>, choice: ImportChoice): Promise<ImportReport> {
-  return startImport(engine, body, choice).done;
-}
-
-export function startImport(
+/** @throws ApiError if the body is aborted, or the reason of the signal. */
+export async function importLines(
   engine: Engine,
   body: AsyncIterable<Buffer>,
-  { contentType, ...choice }: ImportChoice,
-): Importing {
-  const run = new ImportRun(inBatches(engine), choice);
-  const take = async (): Promise<ImportReport> => {
-    try {
-      for await (const line of splitLines(toUtf8(body, contentType), LINE_BYTES_MAX)) await run.take(line);
-      await run.end();
-      return run.soFar();
-    } catch (error) {
-      void run.end();
-      throw error;
-    }
+  choice: ImportChoice,
+): Promise<ImportReport> {
+  const { contentType, signal, journal, resumed, onProgress } = choice;
+  const { clock } = engine;
+  const run = new ImportRun(journal ? journaling(inBatches(engine), journal) : inBatches(engine), choice);
+  let taken = resumed?.line ?? 0;
+  let reportedMs = clock.nowMs();
+  const report = async (): Promise<void> => {
+    const progress = { line: taken, report: await run.settled() };
+    // During a shutdown the lines in flight fail, and must be repeated.
+    if (signal?.aborted !== true || signal.reason === STOPPED) await onProgress?.(progress);
+    reportedMs = clock.nowMs();
   };
-  return { soFar: () => run.soFar(), settled: () => run.settled(), done: take() };
+  try {
+    for await (const line of splitLines(toUtf8(body, contentType), LINE_BYTES_MAX)) {
+      signal?.throwIfAborted();
+      await run.take(line);
+      taken = Math.max(taken, line.number);
+      if (onProgress !== undefined && clock.nowMs() - reportedMs >= PROGRESS_MS) await report();
+    }
+    const whole = await run.settled();
+    if (signal?.reason !== STOPPED) signal?.throwIfAborted();
+    return whole;
+  } catch (error) {
+    await report();
+    throw error;
+  } finally {
+    await run.end();
+  }
+}
+
+export function noLines(dryRun: boolean): ImportReport {
+  const counts = { lines: 0, written: 0, present: 0, superseded: 0, changed: 0, failures: 0 };
+  return { dryRun, ...counts, settings: { written: 0, kept: 0 }, failed: [] };
 }
 
 class ImportRun {
@@ -103,11 +119,12 @@ class ImportRun {
   readonly #reach: BulkAccess;
   readonly #dryRun: boolean;
   readonly #bringsBack: boolean;
-  readonly #failed: { line: number; error: ApiErrorBody }[] = [];
-  readonly #counts = { lines: 0, written: 0, present: 0, superseded: 0, changed: 0, failures: 0 };
-  readonly #settings = { written: 0, kept: 0 };
+  readonly #resumed: ImportChoice['resumed'];
+  readonly #failed: { line: number; error: ApiErrorBody }[];
+  readonly #counts: Record<'lines' | 'written' | 'present' | 'superseded' | 'changed' | 'failures', number>;
+  readonly #settings: { written: number; kept: number };
   readonly #away = new OfflineDevices();
-  #broughtBack = 0;
+  #broughtBack: number;
   readonly #returning: ImportedFiles;
   /** The lines of the next batch, by bucket and key. */
   readonly #next = new Map<string, Waiting>();
@@ -121,7 +138,14 @@ class ImportRun {
   #silentMs: number | undefined;
 
   constructor(engine: Engine, choice: ImportChoice) {
-    const { dryRun, bringBack: bringsBack = false, alone } = choice;
+    const { dryRun, bringBack: bringsBack = false, alone, resumed } = choice;
+    const { dryRun: _, failed, settings, broughtBack = 0, away, ...counts } = resumed?.report ?? noLines(dryRun);
+    this.#resumed = resumed;
+    this.#failed = [...failed];
+    this.#counts = counts;
+    this.#settings = { ...settings };
+    this.#broughtBack = broughtBack;
+    this.#away.note({ away });
     this.#engine = engine;
     this.#isHereEnough = alone !== undefined;
     this.#reach = new BulkAccess(engine, this.#isHereEnough);
@@ -133,7 +157,8 @@ class ImportRun {
 
   /** Resolves when there is room for the next line. */
   async take(line: FileLine): Promise<void> {
-    this.#counts.lines += 1;
+    const isDone = this.#isDone(line);
+    if (!isDone) this.#counts.lines += 1;
     let parsed: LineCommand;
     try {
       parsed = importCommand(line, this.#dryRun);
@@ -141,8 +166,14 @@ class ImportRun {
       this.#fail(line, error);
       return;
     }
+    // The manifest of a file may come much later than its parts, and `ImportedFiles` must have seen them.
+    if (isDone && (parsed.kind !== 'import' || parsed.bucket !== PARTS_BUCKET)) return;
     const { schema = [], ...own } = parsed;
     for (const command of [...schema, own]) await this.#takeCommand(line, command);
+  }
+
+  #isDone({ number }: FileLine): boolean {
+    return number <= (this.#resumed?.line ?? 0);
   }
 
   async #takeCommand(line: FileLine, command: ImportCommand): Promise<void> {
@@ -166,7 +197,7 @@ class ImportRun {
 
   async settled(): Promise<ImportReport> {
     await this.#idle();
-    return this.soFar();
+    return this.#soFar();
   }
 
   /** Called after the last line. If the body was aborted, some lines may still be in flight. */
@@ -175,7 +206,7 @@ class ImportRun {
     await this.#returning.release();
   }
 
-  soFar(): ImportReport {
+  #soFar(): ImportReport {
     const failed = this.#failed.toSorted((a, b) => a.line - b.line).slice(0, FAILURES_MAX);
     return {
       dryRun: this.#dryRun,
@@ -297,6 +328,7 @@ class ImportRun {
       { bucket, key },
       command.kind === 'record' ? [command] : command.siblings,
       this.#dryRun,
+      this.#resumed?.startedAt,
     );
     if (brought === 0) return outcome;
     this.#broughtBack += Math.max(0, brought - outcome.written);
@@ -343,9 +375,10 @@ class ImportRun {
     if (changed > 0) this.#fail(line, new ApiError('NOT_LATER', CHANGED));
   }
 
-  #fail({ number }: FileLine, error: unknown): void {
+  #fail(line: FileLine, error: unknown): void {
+    if (this.#isDone(line)) return;
     this.#counts.failures += 1;
-    if (this.#failed.length < FAILURES_KEPT) this.#failed.push({ line: number, error: errorBody(error) });
+    if (this.#failed.length < FAILURES_KEPT) this.#failed.push({ line: line.number, error: errorBody(error) });
   }
 }
 

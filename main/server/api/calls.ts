@@ -11,7 +11,7 @@ import type { Call } from '../../base/engine/call.ts';
 import { EXPORT_CALLS, type ExportsHost } from '../../exchange/exports/calls.ts';
 import { FILE_CALLS, type FilesHost } from '../../data/files/calls.ts';
 import { LOCAL_CALLS, type LocalHost } from '../../data/files/local/calls.ts';
-import { HISTORY_CALLS } from '../../data/history/calls.ts';
+import { HISTORY_CALLS, type RestoresHost } from '../../data/history/calls.ts';
 import { ID_CALLS } from '../../data/ids/calls.ts';
 import { IMPORT_CALLS, type ImportsHost } from '../../exchange/imports/calls.ts';
 import { LINK_CALLS, type LinksHost } from '../../data/links/calls.ts';
@@ -43,6 +43,7 @@ export type CallHost = AccessHost &
   BulkHost &
   RecordsHost &
   RemindersHost &
+  RestoresHost &
   SearchHost &
   SheetsHost &
   StatusHost &

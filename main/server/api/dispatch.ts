@@ -45,8 +45,8 @@ export interface Dispatch {
   engine(): Engine;
   /** For HTTP routes that stream files. @throws ApiError `NO_TEAM`. */
   files(): Files;
-  /** For the HTTP route that streams imports. @throws ApiError `NO_TEAM`. */
-  level(): Backend['session']['level'];
+  /** For the HTTP route that restores its body. @throws ApiError `NO_TEAM`. */
+  backupRestores(): Backend['session']['backupRestores'];
   /** For the HTTP route that imports its body. @throws ApiError `NO_TEAM`. */
   imports(): Backend['session']['imports'];
   /** Likewise, for a body that is a spreadsheet. */
@@ -106,7 +106,7 @@ export function createDispatch(backend: Backend): Dispatch {
     write: (params, value) => measured('put', () => writeKey(backend, checkParams(writeParams, params), value)),
     engine: () => engineOf(backend),
     files: () => backend.session.files,
-    level: () => backend.session.level,
+    backupRestores: () => backend.session.backupRestores,
     imports: () => backend.session.imports,
     sheets: () => backend.session.sheets,
     links: backend.links,

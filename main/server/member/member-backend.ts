@@ -122,6 +122,7 @@ class LocalBackend implements MemberBackend {
     });
     this.#lifecycle = new TeamLifecycle(scope, {
       ...init,
+      backups: { archives: init.localState.setAside, daily: { open: (backup) => this.backups.open(backup) } },
       trace: (event) => this.metrics.observeTrace(event),
       onStarted: () => this.#pairingGuest.stopDiscovery(),
     });

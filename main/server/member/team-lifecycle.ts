@@ -14,7 +14,7 @@ import type { StartOptions } from '../../base/device/options.ts';
 import type { OwnNames } from '../../base/device/own-names.ts';
 import type { LocalState } from './local-state.ts';
 import { removedPhrase, membershipOf } from '../../team/membership.ts';
-import { startSession, type TeamSession } from './team-session.ts';
+import { type SessionInit, startSession, type TeamSession } from './team-session.ts';
 
 export interface LifecycleInit {
   readonly parts: Parts;
@@ -25,6 +25,7 @@ export interface LifecycleInit {
   readonly place: Pick<Profile, 'machine' | 'zone' | 'weight'>;
   readonly version: string;
   readonly log: Log;
+  readonly backups: SessionInit['backups'];
   readonly trace: (event: TraceEvent) => void;
   /** Called when the team's engine is ready. */
   readonly onStarted: () => void;

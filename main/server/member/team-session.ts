@@ -22,6 +22,8 @@ import { movePortsOf } from '../../data/moves/reads.ts';
 import { LocalFiles } from '../../data/files/local/local-files.ts';
 import { Parts as FileParts } from '../../data/files/parts.ts';
 import { UnreplicatedFiles } from '../../data/files/unreplicated-files.ts';
+import { Restores } from '../../data/history/restore.ts';
+import { BackupRestores, type BackupSources } from '../../exchange/backup/restores.ts';
 import { Links } from '../../data/links/links.ts';
 import type { Reminders } from '../../data/reminders/reminders.ts';
 import { startReminders } from '../../data/reminders/start.ts';
@@ -48,6 +50,8 @@ export interface TeamSession extends OpenTeam {
   readonly tableChanges: JobRunner<TableChangeState>;
   readonly sheets: JobRunner<SheetState>;
   readonly imports: Imports;
+  readonly restores: Restores;
+  readonly backupRestores: BackupRestores;
   readonly mirrors: Mirrors;
   readonly counts: Counts;
   readonly reminders: Reminders;
@@ -58,6 +62,7 @@ export interface TeamSession extends OpenTeam {
 }
 
 export interface SessionInit extends TeamInit {
+  readonly backups: BackupSources;
   readonly log: Log;
 }
 
@@ -119,6 +124,8 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   const importTeam = { id: teamId, engine: local.engine, files, log: init.log };
   const imports = await Imports.open(importTeam, dataDir, Promise.allSettled([network.online, writable]));
   scope.onStop(() => imports.close(engine.standing().status === 'left'));
+  const restores = await Restores.open(jobs, undoPorts);
+  const backupRestores = await BackupRestores.open(jobs, { ...undoPorts, ...init.backups, level });
 
   const mirrors = new Mirrors(scope, {
     engine,
@@ -154,6 +161,8 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     tableChanges,
     sheets,
     imports,
+    restores,
+    backupRestores,
     mirrors,
     collector,
     emptyings,

@@ -54,7 +54,7 @@
     [isOpening, error] = [true, null];
     try {
       // Opening the backup here reports a wrong passphrase beside its field.
-      await app.client.stopImport(await app.client.startImport({ dryRun: true, backup }));
+      await app.client.stopJob({ id: (await app.client.openBackupRestore({ name, backup })).id });
       if (app.overlays.open === 'restore-backup') app.overlays.showBackup({ name, backup });
     } catch (thrown) {
       error = messageOf(thrown);

@@ -12,13 +12,14 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { BackupImport } from './backup-import.svelte.ts';
   import { changesOf, formatLineCount } from '../../client/transfer-text.ts';
+  import { followJob } from '../../client/follow-job.ts';
   import ReportFigures from './ReportFigures.svelte';
   import ErrorCard from './ErrorCard.svelte';
   import { pickedIn } from './imports/source.ts';
   import { t } from './messages.ts';
 
   const app = getApp();
-  const file = new BackupImport(app.client);
+  const file = new BackupImport(app.client, (job, onChange) => followJob(app, job, onChange));
   const source = untrack(() => app.overlays.backup);
   const setAside = source instanceof File ? null : source;
   if (source !== null) void file.check(source);
@@ -52,14 +53,13 @@
   });
   const progress = $derived.by(() => {
     const lines = formatLineCount(file.report?.lines ?? 0);
-    const read =
-      setAside === null ? t('importRead', { lines, sent: formatSize(file.sent), size: formatSize(file.bytes) }) : lines;
+    if (file.sent < file.bytes) return t('importRead', { sent: formatSize(file.sent), size: formatSize(file.bytes) });
     return file.stage === 'importing'
-      ? `${read}\u00a0· ${t('importWritten', { count: file.report?.written ?? 0 })}`
-      : read;
+      ? `${lines}\u00a0· ${t('importWritten', { count: file.report?.written ?? 0 })}`
+      : lines;
   });
 
-  onDestroy(() => file.stop());
+  onDestroy(() => file.close());
   $effect(() => (file.isRunning ? app.overlays.hold() : undefined));
 
   function chooseFile({ currentTarget }: Event & { readonly currentTarget: HTMLInputElement }): void {
@@ -103,7 +103,11 @@
   </p>
   {#if file.isRunning}
     <div class="progress">
-      {#if setAside === null}<Progress label={title} done={file.sent} of={file.bytes} />{/if}
+      {#if file.sent < file.bytes}
+        <Progress label={title} done={file.sent} of={file.bytes} />
+      {:else if file.job !== null && file.job.total > 0}
+        <Progress label={title} done={file.job.done} of={file.job.total} />
+      {/if}
       <!-- Not a live region: screen readers can read the progress bar on demand. -->
       <p data-testid="import-progress">
         {progress}
@@ -129,6 +133,7 @@
   {#if file.stage === 'preview' && changes === 0}
     <p data-testid="import-nothing">{t('nothingToWrite')}</p>
   {/if}
+  {#if !file.isRunning && file.job?.canUndo === true && changes > 0}<p>{t('undoInChanges')}</p>{/if}
   {#snippet footer()}
     {#if file.isRunning}
       <Button data-testid="import-stop" onclick={() => file.stop()}>{t('stop')}</Button>

@@ -1,24 +1,30 @@
 /**
- * Imports a backup file, after a dry run. The file is sent in pieces as the member has room for them, so memory use
- * does not depend on its size. An archived store or a daily backup is imported the same way, but the member reads it
- * directly.
+ * Restores a backup, after a dry run. Both are one job of the member. A file is sent once, in pieces, so memory use does
+ * not depend on its size. The member reads an archived store or a daily backup directly.
  */
-import type { Api, ImportPart, ImportReport } from '../../../main/contract/index.ts';
+import type { Api, ImportReport, Job } from '../../../main/contract/index.ts';
 import { toBase64 } from '../../client/base64.ts';
 import { fatalImportError, transferErrorOf, type TransferError } from '../../client/transfer-text.ts';
 import { CallError, messageOf } from '../../client/client.ts';
+import { errorText } from '../../client/error-text.ts';
+import type { FollowJob } from '../../client/follow-job.ts';
 import type { BackupSource } from '../../context/overlays.svelte.ts';
 import { t } from './messages.ts';
 
 export type ImportStage = 'idle' | 'checking' | 'preview' | 'importing' | 'done' | 'stopped' | 'failed';
-export type ImportApi = Pick<Api, 'startImport' | 'feedImport' | 'stopImport'>;
+export type ImportApi = Pick<
+  Api,
+  'openBackupRestore' | 'uploadBackup' | 'previewBackupRestore' | 'runBackupRestore' | 'stopJob'
+>;
 
 const PIECE_BYTES = 256 * 1024;
 
 export class BackupImport {
   readonly #api: ImportApi;
+  readonly #follow: FollowJob;
   #source: BackupSource | null = null;
   #isStopping = false;
+  job = $state.raw<Job | null>(null);
   stage = $state<ImportStage>('idle');
   name = $state('');
   bytes = $state(0);
@@ -29,8 +35,9 @@ export class BackupImport {
   bringsBack = $state(false);
   trouble = $state.raw<TransferError | null>(null);
 
-  constructor(api: ImportApi) {
+  constructor(api: ImportApi, follow: FollowJob) {
     this.#api = api;
+    this.#follow = follow;
   }
 
   get isRunning(): boolean {
@@ -41,8 +48,18 @@ export class BackupImport {
   async check(source: BackupSource): Promise<void> {
     if (source !== this.#source) this.bringsBack = false;
     this.#source = source;
-    [this.name, this.bytes] = ['folder' in source ? source.folder : source.name, 'size' in source ? source.size : 0];
-    await this.#run('checking', 'preview');
+    this.name = 'folder' in source ? source.folder : source.name;
+    this.bytes = 'size' in source ? source.size : 0;
+    await this.#run('checking', async () => {
+      this.sent = 0;
+      const job = (this.job = await this.#api.openBackupRestore({
+        name: this.name,
+        ...('folder' in source && { from: source.folder }),
+        ...('backup' in source && { backup: source.backup }),
+      }));
+      if ('size' in source) await this.#send(source, job.id);
+      return this.#isStopping ? this.#api.stopJob({ id: job.id }) : this.#preview(job);
+    });
   }
 
   async checkAgain(): Promise<void> {
@@ -51,76 +68,76 @@ export class BackupImport {
 
   /** Sets the option and repeats the dry run. */
   async bringBack(isWanted: boolean): Promise<void> {
-    if (this.isRunning) return;
+    const { job } = this;
+    if (this.isRunning || job === null) return;
     this.bringsBack = isWanted;
-    await this.checkAgain();
+    await this.#run('checking', () => this.#preview(job));
   }
 
   async importNow(): Promise<void> {
-    await this.#run('importing', 'done');
+    const { job } = this;
+    if (job !== null) await this.#run('importing', () => this.#api.runBackupRestore({ id: job.id }));
   }
 
   /** Stops the run. Records that were already written remain. */
   stop(): void {
-    this.#isStopping = this.isRunning;
+    this.#isStopping = true;
+    if (this.job?.state === 'previewing' || this.job?.state === 'running') this.#stopJob();
   }
 
-  async #run(during: 'checking' | 'importing', after: 'preview' | 'done'): Promise<void> {
-    const source = this.#source;
-    if (source === null || this.isRunning) return;
-    const file = 'size' in source ? source : null;
-    [this.stage, this.sent, this.report, this.trouble, this.#isStopping] = [during, 0, null, null, false];
+  /** Discards a preview with its copy of the file. An import that writes goes on. */
+  close(): void {
+    if (this.stage === 'checking') this.stop();
+    else if (this.job?.state === 'preview' && !this.isRunning) this.#stopJob();
+  }
+
+  #stopJob(): void {
+    if (this.job !== null) this.#api.stopJob({ id: this.job.id }).catch(() => undefined);
+  }
+
+  #preview({ id }: Job): Promise<Job> {
+    return this.#api.previewBackupRestore({ id, bringBack: this.bringsBack });
+  }
+
+  async #run(during: 'checking' | 'importing', start: () => Promise<Job>): Promise<void> {
+    if (this.isRunning) return;
+    this.stage = during;
+    this.report = null;
+    this.trouble = null;
+    this.#isStopping = false;
     try {
-      const { transferId } = await this.#api.startImport({
-        dryRun: during === 'checking',
-        ...(this.bringsBack && { bringBack: true }),
-        ...('folder' in source && { from: source.folder }),
-        ...('backup' in source && { backup: source.backup }),
-      });
-      const end = await this.#send(file, transferId);
-      this.stage = end === 'whole' ? after : 'stopped';
+      const { state, error } = this.#take(await this.#follow(this.#take(await start()), (job) => this.#take(job)));
+      if (error !== undefined) this.trouble ??= { title: t('failed'), text: errorText(error) };
+      if (this.trouble !== null) this.stage = 'failed';
+      else this.stage = state === 'preview' || state === 'done' ? state : 'stopped';
     } catch (error) {
       this.trouble ??= troubleOf(error);
       this.stage = 'failed';
     }
+    if (during === 'checking' && this.stage === 'failed') this.#stopJob();
   }
 
-  /** @param file `null` if the member reads the source directly. */
-  async #send(file: File | null, transferId: string): Promise<'whole' | 'stopped'> {
-    for (let part: ImportPart | null = null; ;) {
-      if (this.#isStopping) {
-        this.report = await this.#api.stopImport({ transferId });
-        return 'stopped';
-      }
-      const isWhole = part?.isDone === true;
-      if (part !== null) this.#take(part, isWhole);
-      if (this.trouble !== null) {
-        if (!isWhole) await this.#api.stopImport({ transferId }).catch(() => undefined);
-        throw new Error(this.trouble.title);
-      }
-      if (isWhole) return 'whole';
-      part = await this.#api.feedImport({
-        transferId,
-        ...(file !== null && (part === null || part.hasRoom) ? await this.#piece(file, transferId) : {}),
-      });
-    }
+  #take(job: Job): Job {
+    this.job = job;
+    if (job.kind !== 'backup-restore') return job;
+    this.report = job.details.report;
+    this.trouble ??= fatalImportError(this.report, job.state === 'preview' || job.state === 'done');
+    if (this.trouble !== null || this.#isStopping) this.stop();
+    return job;
   }
 
-  #take(part: ImportPart, isWhole: boolean): void {
-    this.report = part.report;
-    this.trouble = fatalImportError(part.report, isWhole);
-  }
-
-  async #piece(file: File, transferId: string): Promise<{ readonly bytes: string; readonly isLast: boolean }> {
-    try {
-      const piece = new Uint8Array(await file.slice(this.sent, this.sent + PIECE_BYTES).arrayBuffer());
-      this.sent += piece.length;
-      return { bytes: toBase64(piece), isLast: this.sent >= file.size };
-    } catch {
-      this.trouble = { title: t('unreadableTitle'), text: t('unreadableText') };
-      await this.#api.stopImport({ transferId }).catch(() => undefined);
-      throw new Error(this.trouble.title);
-    }
+  async #send(file: File, id: string): Promise<void> {
+    do {
+      const piece = await file
+        .slice(this.sent, this.sent + PIECE_BYTES)
+        .arrayBuffer()
+        .catch((error: unknown) => {
+          this.trouble = { title: t('unreadableTitle'), text: t('unreadableText') };
+          throw error;
+        });
+      await this.#api.uploadBackup({ id, bytes: toBase64(new Uint8Array(piece)) });
+      this.sent += piece.byteLength;
+    } while (this.sent < file.size && !this.#isStopping);
   }
 }
 

@@ -9,7 +9,6 @@
   import Kbd from '../../ui/Kbd.svelte';
   import SearchField from '../../ui/SearchField.svelte';
   import { saveFile } from '../../ui/save-file.ts';
-  import { formatTimestampInline } from '../../client/timestamps.ts';
   import { ActivityScreen } from './activity.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { notify } from '../../ui/notices.ts';
@@ -123,19 +122,6 @@
       {#snippet actions()}<Button onclick={() => void screen.updates.refresh()}>{t('refresh')}</Button>{/snippet}
     </Banner>
   {/if}
-  {#each app.restores.undoable as back (back)}
-    {@const time = formatTimestampInline(new Date(back.at).toISOString(), app.clock.nowMs)}
-    {@const values = { count: back.written, folder: visible(back.bucket), time }}
-    <Banner tone="info" testid="went-back">
-      {#snippet icon()}<History />{/snippet}
-      {back.file === null ? t('restored', values) : t('imported', { ...values, file: visible(back.file) })}
-      {#snippet actions()}{#if !app.isReader}
-          <Button data-testid="went-back-undo" onclick={() => app.overlays.showUndoRestore(back)}>
-            {t('undo')}
-          </Button>
-        {/if}{/snippet}
-    </Banner>
-  {/each}
   <div class="list">
     {#if screen.entries === null}
       <Unanswered

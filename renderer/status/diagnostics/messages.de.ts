@@ -30,15 +30,6 @@ export default {
     noMatchesText: 'Keine der letzten Änderungen passt zu Ihrer Suche.',
     noActivity: 'Bisher ist es ruhig',
     noActivityText: 'Hier sehen Sie laufend, was Ihr Team schreibt, zusammenführt und löscht und wer kommt und geht.',
-    restored: `{ $count ->
-      [one] 1 Eintrag
-     *[other] { $count } Einträge
-    } in { $folder } zurückgesetzt auf den Stand: { $time }.`,
-    imported: `{ $count ->
-      [one] 1 Eintrag
-     *[other] { $count } Einträge
-    } aus { $file } in { $folder } importiert, { $time }.`,
-    undo: 'Rückgängig…',
     today: 'Heute',
     yesterday: 'Gestern',
     moreKeys: 'und { $count } weitere',

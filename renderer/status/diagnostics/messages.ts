@@ -28,15 +28,6 @@ export const t = translator('diagnostics', {
   noMatchesText: 'Nothing that happened lately is like what you look for.',
   noActivity: 'Quiet so far',
   noActivityText: 'What your team writes, merges and deletes is told here as it happens, and who comes and goes.',
-  restored: `{ $count ->
-    [one] 1 record
-   *[other] { $count } records
-  } of { $folder } went back to { $time }.`,
-  imported: `{ $count ->
-    [one] 1 record
-   *[other] { $count } records
-  } came into { $folder } from { $file }, { $time }.`,
-  undo: 'Undo…',
   today: 'Today',
   yesterday: 'Yesterday',
   moreKeys: 'and { $count } more',

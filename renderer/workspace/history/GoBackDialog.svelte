@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Dialog for restoring a folder or some of its records to a time: preview, progress and undo. */
   import { onDestroy, untrack } from 'svelte';
+  import type { Job, RestoreDetails } from '../../../main/contract/index.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import Field from '../../ui/Field.svelte';
@@ -13,7 +14,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { FolderRestore, type RestorePhase } from './restore.svelte.ts';
   import { notComparedText } from '../../client/offline-text.ts';
-  import type { Restore } from '../../context/restores.svelte.ts';
+  import { followJob } from '../../client/follow-job.ts';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
 
@@ -21,13 +22,13 @@
     bucket: string;
     /** `null` for the whole folder. */
     keys: readonly string[] | null;
-    /** A finished restore or import to offer for undo. */
-    gone?: Restore;
   }
-  let { bucket, keys, gone }: Props = $props();
+  let { bucket, keys }: Props = $props();
 
   const app = getApp();
-  const back = untrack(() => (gone instanceof FolderRestore ? gone : new FolderRestore(app.client, bucket, keys)));
+  const back = untrack(
+    () => new FolderRestore(app.client, (job, onChange) => followJob(app, job, onChange), bucket, keys),
+  );
   const SHOWN_STEP = 6;
   const HOUR_MS = 3_600_000;
   const AGO: readonly (readonly [string, number])[] = [
@@ -45,7 +46,7 @@
     looking: t('titleLooking'),
     review: t('titleReview'),
     running: t('titleRunning'),
-    done: untrack(() => gone?.file ?? null) === null ? t('titleDone') : t('titleImported'),
+    done: t('titleDone'),
     undoing: t('titleUndoing'),
     undone: t('titleUndone'),
   };
@@ -54,7 +55,17 @@
     const at = parsePastTime(back.time, app.clock.nowMs);
     return typeof at === 'number' ? formatFullTimestamp(at) : t('timeHint');
   });
-  const beside = $derived(notComparedText(back.away, (member) => app.nameOf(member)));
+  const {
+    restored = 0,
+    unchanged = 0,
+    unknown = [],
+    unknowns = 0,
+    skipped = [],
+    skips = 0,
+    away,
+  }: Partial<RestoreDetails> = $derived(back.details ?? {});
+  const { done = 0, total = 0, failed = 0, kept = 0, canUndo = false }: Partial<Job> = $derived(back.job ?? {});
+  const beside = $derived(notComparedText(away, (member) => app.nameOf(member)));
   let most = $state(SHOWN_STEP);
   const shown = $derived([...back.found].sort((a, b) => compareNames(a.key, b.key)).slice(0, most));
   const counts = $derived(
@@ -63,11 +74,10 @@
       .filter(({ number }) => number > 0)
       .map(({ becomes, number }) => t(COUNTS[becomes], { count: number })),
   );
-  const NAMES_MAX = 20;
 
-  function named(all: readonly string[]): string {
-    const names = all.slice(0, NAMES_MAX).map(visible).join(', ');
-    return all.length > NAMES_MAX ? t('namesAndMore', { names, count: all.length - NAMES_MAX }) : names;
+  function named(first: readonly string[], count: number): string {
+    const names = first.map(visible).join(', ');
+    return count > first.length ? t('namesAndMore', { names, count: count - first.length }) : names;
   }
 
   const summary = $derived.by(() => {
@@ -77,9 +87,9 @@
     return t.rich('wouldChangeInDetail', { time, count, detail: counts.join(', ') });
   });
 
-  untrack(() => void (back.phase === 'choose' && back.suggest()));
+  void back.suggest();
   $effect(() => void (back.phase === 'review' && untrack(() => back.describe(shown))));
-  onDestroy(() => back.stop());
+  onDestroy(() => back.close());
   $effect(() => (back.isRunning ? app.overlays.hold() : undefined));
 
   function close(): void {
@@ -94,11 +104,6 @@
   function showMore(): void {
     most += 8 * SHOWN_STEP;
     void back.describe(shown);
-  }
-
-  function run(): void {
-    app.restores.add(back);
-    void back.run();
   }
 
   function look(event: SubmitEvent): void {
@@ -142,18 +147,10 @@
     </form>
   {:else if back.isRunning}
     {#if back.phase === 'looking' && keys === null}
-      <p role="status">{t('scanned', { count: back.done })}</p>
+      <p role="status">{t('scanned', { count: restored + unchanged + unknowns })}</p>
     {:else}
-      <Progress
-        label={TITLES[back.phase]}
-        done={back.done}
-        of={back.phase === 'looking'
-          ? (keys?.length ?? 0)
-          : back.phase === 'running'
-            ? back.found.length
-            : back.written}
-      />
-      <p>{t('records', { count: back.done })}</p>
+      <Progress label={TITLES[back.phase]} {done} of={total} />
+      <p>{t('records', { count: done })}</p>
     {/if}
   {:else if back.phase === 'review'}
     <div data-testid="back-preview">
@@ -178,50 +175,46 @@
     </div>
   {:else if back.phase === 'done'}
     <p role="status" data-testid="back-done">
-      {back.file === null
-        ? t('restoredRecords', {
-            count: back.written,
-            folder: visible(bucket),
-            time: wordsAt(back.at, formatTimestampInline),
-          })
-        : t('importedRecords', { count: back.written, folder: visible(bucket), file: visible(back.file) })}
+      {t('restoredRecords', {
+        count: restored,
+        folder: visible(bucket),
+        time: wordsAt(back.at, formatTimestampInline),
+      })}
     </p>
-    {#if back.written > 0}<p class="note">
-        {t('undoNote', { count: back.written })}
-      </p>{/if}
-    {#if back.undone > 0}<p>{t('undoneRecords', { count: back.undone })}</p>{/if}
-    {#if back.unfinished > 0}<p data-testid="back-unfinished">
-        {t('endedEarly', { count: back.unfinished })}
-      </p>{/if}
-    {#if back.skipped.length > 0}<p data-testid="back-passed">
-        {t('changedSincePreview', { names: named(back.skipped) })}
-      </p>{/if}
+    {#if restored > 0}<p class="note">{t('undoNote', { count: restored })}</p>{/if}
+    {#if done < total}<p data-testid="back-unfinished">{t('endedEarly', { count: total - done })}</p>{/if}
+    {#if skips > 0}<p data-testid="back-passed">{t('changedSincePreview', { names: named(skipped, skips) })}</p>{/if}
   {:else}
-    <p role="status" data-testid="back-done">{t('undoneRecords', { count: back.undone })}</p>
+    <p role="status" data-testid="back-done">{t('undoneRecords', { count: done - kept - failed })}</p>
+    {#if kept > 0}<p data-testid="back-left">{t('changedSinceRestore', { count: kept })}</p>{/if}
   {/if}
-  {#if back.left.length > 0 && (back.phase === 'done' || back.phase === 'undone')}
-    <p data-testid="back-left">{t('changedSinceRestore', { names: named(back.left) })}</p>
-  {/if}
-  {#if back.unknown.length > 0 && (back.phase === 'review' || back.phase === 'done')}
+  {#if unknowns > 0 && (back.phase === 'review' || back.phase === 'done')}
     <p class="note" data-testid="back-unknown">
-      {t('unknownThen', { names: named(back.unknown) })}
+      {t('unknownThen', { names: named(unknown, unknowns) })}
     </p>
   {/if}
   {#if beside !== '' && back.phase === 'review'}<p class="note" data-testid="back-beside">{beside}</p>{/if}
   {#if back.error !== null}<p class="fault" role="alert">{t('brokeOff', { reason: back.error })}</p>{/if}
   {#snippet footer()}
     {#if back.isRunning}
-      <Button data-testid="back-stop" onclick={() => back.stop()}>{t('stop')}</Button>
+      <Button data-testid="back-stop" disabled={back.phase === 'undoing'} onclick={() => back.stop()}>
+        {t('stop')}
+      </Button>
     {:else if back.phase === 'choose'}
       <Button onclick={close}>{t('cancel')}</Button>
       <Button variant="primary" type="submit" form="back" data-testid="back-look">{t('preview')}</Button>
     {:else if back.phase === 'review'}
       <Button onclick={() => (back.phase = 'choose')}>{t('anotherTime')}</Button>
-      <Button variant="primary" disabled={back.found.length === 0} data-testid="back-run" onclick={run}>
+      <Button
+        variant="primary"
+        disabled={back.found.length === 0}
+        data-testid="back-run"
+        onclick={() => void back.run()}
+      >
         {t('goBack')}
       </Button>
     {:else}
-      {#if back.phase === 'done' && back.written > 0}<Button data-testid="back-undo" onclick={() => void back.undo()}>
+      {#if canUndo && restored > 0}<Button data-testid="back-undo" onclick={() => void back.undo()}>
           {t('undo')}
         </Button>{/if}
       <Button variant="primary" data-testid="back-close" onclick={close}>{t('close')}</Button>

@@ -52,7 +52,6 @@ export default {
     titleReview: 'Zurücksetzen?',
     titleRunning: 'Wird zurückgesetzt',
     titleDone: 'Zurückgesetzt',
-    titleImported: 'Importiert',
     titleUndoing: 'Wird rückgängig gemacht',
     titleUndone: 'Rückgängig gemacht',
     timeHint: 'Zum Beispiel „vor 10 Minuten“, „gestern 16:40“ oder „letzten Montag“',
@@ -93,12 +92,8 @@ export default {
       [one] { $count } Eintrag in { $folder } auf dem Stand von { $time }.
      *[other] { $count } Einträge in { $folder } auf dem Stand von { $time }.
     }`,
-    importedRecords: `{ $count ->
-      [one] { $count } Eintrag aus { $file } in { $folder } importiert.
-     *[other] { $count } Einträge aus { $file } in { $folder } importiert.
-    }`,
     undoNote:
-      '„Rückgängig“ stellt den vorigen Stand wieder her, außer wo seitdem jemand geschrieben hat. Sie finden es auch unter „Änderungen“, bis dieses Fenster geschlossen wird.',
+      '„Rückgängig“ stellt den vorigen Stand wieder her, außer wo seitdem jemand geschrieben hat. Sie finden es sieben Tage lang auch unter „Änderungen“.',
     undoneRecords: `{ $count ->
       [one] { $count } Eintrag wie zuvor.
      *[other] { $count } Einträge wie zuvor.
@@ -108,7 +103,10 @@ export default {
      *[other] Vorzeitig beendet: { $count } Einträge nicht fertig.
     }`,
     changedSincePreview: 'Diese wurden seit der Vorschau geändert und bleiben deshalb: { $names }',
-    changedSinceRestore: 'Diese hat seitdem jemand geändert, deshalb bleiben sie: { $names }',
+    changedSinceRestore: `{ $count ->
+      [one] { $count } Eintrag bleibt, weil er seitdem geändert wurde oder gebraucht wird.
+     *[other] { $count } Einträge bleiben, weil sie seitdem geändert wurden oder gebraucht werden.
+    }`,
     unknownThen:
       'Diese bleiben, wie sie sind: Sie haben einen Konflikt, oder ihr damaliger Stand ist nicht mehr bekannt. { $names }',
     brokeOff: 'Abgebrochen: { $reason }',

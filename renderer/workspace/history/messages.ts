@@ -47,7 +47,6 @@ export const t = translator('history', {
   titleReview: 'Go back?',
   titleRunning: 'Going back',
   titleDone: 'Gone back',
-  titleImported: 'Imported',
   titleUndoing: 'Taking it back',
   titleUndone: 'Taken back',
   timeHint: 'Such as “10 minutes ago”, “yesterday 16:40” or “last Monday”',
@@ -88,13 +87,9 @@ export const t = translator('history', {
     [one] { $count } record of { $folder } as of { $time }.
    *[other] { $count } records of { $folder } as of { $time }.
   }`,
-  importedRecords: `{ $count ->
-    [one] { $count } record came into { $folder } from { $file }.
-   *[other] { $count } records came into { $folder } from { $file }.
-  }`,
   undoNote: `{ $count ->
-    [one] Undo gives it back what was there before, except where somebody has written since. You find it under Changes too, until this window is closed.
-   *[other] Undo gives them back what was there before, except where somebody has written since. You find it under Changes too, until this window is closed.
+    [one] Undo gives it back what was there before, except where somebody has written since. You find it under Changes too, for seven days.
+   *[other] Undo gives them back what was there before, except where somebody has written since. You find it under Changes too, for seven days.
   }`,
   undoneRecords: `{ $count ->
     [one] { $count } record as before.
@@ -105,7 +100,10 @@ export const t = translator('history', {
    *[other] It ended early: { $count } records not finished.
   }`,
   changedSincePreview: 'These have changed since you looked, so they stay: { $names }',
-  changedSinceRestore: 'Somebody has changed these since, so they stay: { $names }',
+  changedSinceRestore: `{ $count ->
+    [one] { $count } record stays, because later work has changed it or needs it.
+   *[other] { $count } records stay, because later work has changed them or needs them.
+  }`,
   unknownThen:
     'These stay as they are: they wait to be merged, or it is no longer known what they were then. { $names }',
   brokeOff: 'It broke off: { $reason }',

@@ -1,14 +1,13 @@
 /** Calls for daily backups. They name paths on this device, so phones have none of them. */
+import { basename } from 'node:path';
 import * as v from 'valibot';
 import { PASSPHRASE_CHARS_MAX, PASSPHRASE_CHARS_MIN } from '../../../../p2p/bounds.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { BackupState } from '../../../contract/index.ts';
-import { defineCalls, engineOf } from '../../../base/engine/call.ts';
+import { defineCalls } from '../../../base/engine/call.ts';
 import { flag, integer, noParams, optional, text, timeoutMs } from '../../../base/formats/schemas.ts';
 import { t } from '../../../shared/messages/backups.ts';
-import { ArchiveImport } from '../archive-import.ts';
 import { absolutePath, backupSource, type BackupHost } from '../calls.ts';
-import { filesChoice } from '../transfer-import.ts';
 
 const KEEP_MAX = 1_000;
 
@@ -80,11 +79,8 @@ export const DAILY_BACKUP_CALLS = defineCalls<BackupHost>()({
       isBulk: true,
       errors: ['NOT_FOUND'],
     },
-    async handle(host, { file, passphrase: typed, dryRun = false, bringBack = false, fallback = false }) {
-      const engine = engineOf(host);
-      const choice = { dryRun, bringBack, ...filesChoice(host.session.files, host.session.level, fallback) };
-      return new ArchiveImport(engine, await host.backups.open(file, typed), choice).report();
-    },
+    handle: ({ session }, { dryRun = false, bringBack = false, fallback = false, ...backup }) =>
+      session.backupRestores.restore({ name: basename(backup.file), backup, bringBack, fallback }, dryRun),
   },
 });
 

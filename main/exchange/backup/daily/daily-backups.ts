@@ -12,6 +12,7 @@ import type { Scope } from '../../../base/runtime/scope.ts';
 import { t } from '../../../shared/messages/backups.ts';
 import { SerialQueue } from '../../../shared/serial-queue.ts';
 import type { StoredRecords } from '../stored-records.ts';
+import type { UnlockedBackup } from './restore.ts';
 import { isDue, warningOf, type BackupWarning } from './schedule.ts';
 import { FORMAT, settingsFile, type BackupSettings } from './settings.ts';
 
@@ -161,8 +162,8 @@ export class DailyBackups {
   }
 
   /** Opens any backup for an import. Nothing is thinned until it is closed. */
-  async open(file: string, passphrase: string | undefined): Promise<StoredRecords> {
-    const records = await (await import('./restore.ts')).openBackup(file, passphrase);
+  async open(backup: UnlockedBackup): Promise<StoredRecords> {
+    const records = await (await import('./restore.ts')).openBackup(backup);
     this.#restores += 1;
     return { ...records, close: () => records.close().finally(() => (this.#restores -= 1)) };
   }

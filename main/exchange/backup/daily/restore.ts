@@ -12,22 +12,49 @@ import { cipherOf } from './set-cipher.ts';
 import { AGE_EXTENSION, backupNameOf, KEY_FILE } from './layout.ts';
 import { linesOf, readPart } from './stored-parts.ts';
 
+export interface UnlockedBackup {
+  readonly file: string;
+  readonly sha256: string;
+  /** The age identity of an encrypted backup. */
+  readonly identity: string | undefined;
+}
+
 /** @throws ApiError `NOT_FOUND`, or `BAD_REQUEST` for a wrong passphrase or a damaged backup. */
-export async function openBackup(file: string, passphrase: string | undefined): Promise<StoredRecords> {
+export async function unlockBackup(file: string, passphrase: string | undefined): Promise<UnlockedBackup> {
   const set = dirname(file);
+  const sha256 = await hashOf(file);
+  await markerOf(set).catch(unreadable(file)); // Throws for a later format.
+  const identity = file.endsWith(AGE_EXTENSION) ? await identityOf(set, passphrase) : undefined;
+  const stem = backupNameOf(basename(file))?.stem;
+  const receipt = stem === undefined ? undefined : await receiptOf(set, stem).catch(unreadable(file));
+  // A changed byte in a plain backup would otherwise be imported as a value.
+  if (receipt !== undefined && receipt.sha256 !== sha256)
+    throw new ApiError('BAD_REQUEST', t.phrase('damaged', { file }));
+  return { file, sha256, identity };
+}
+
+/** @throws ApiError if the file is gone, or has changed since it was unlocked. */
+export async function openBackup({ file, sha256, identity }: UnlockedBackup): Promise<StoredRecords> {
+  if ((await hashOf(file)) !== sha256) throw new ApiError('BAD_REQUEST', t.phrase('damaged', { file }));
+  if (identity === undefined && file.endsWith(AGE_EXTENSION))
+    throw new ApiError('BAD_REQUEST', t.phrase('passphraseNeeded'));
+  let lacksSome = false;
+  const lines = expanded(file, await cipherOf(identity), () => (lacksSome = true));
+  return { lines, warnings: [], lacksSome: () => lacksSome, close: async () => void (await lines.return()) };
+}
+
+async function hashOf(file: string): Promise<string> {
   const found = await stat(file).catch(() => undefined);
   if (found?.isFile() !== true) throw new ApiError('NOT_FOUND', t.phrase('noSuchBackup', { file }));
-  const unreadable = (error: unknown): never => {
+  return hashOfFile(file, new AbortController().signal).catch(unreadable(file));
+}
+
+function unreadable(file: string): (error: unknown) => never {
+  return (error) => {
     throw error instanceof ApiError
       ? error
       : new ApiError('BAD_REQUEST', t.phrase('unreadable', { file, reason: codeOf(error) }));
   };
-  await markerOf(set).catch(unreadable); // Throws for a later format.
-  const cipher = await cipherOf(file.endsWith(AGE_EXTENSION) ? await identityOf(set, passphrase) : undefined);
-  await checkHash(file).catch(unreadable);
-  let lacksSome = false;
-  const lines = expanded(file, cipher, () => (lacksSome = true));
-  return { lines, warnings: [], lacksSome: () => lacksSome, close: async () => void (await lines.return()) };
 }
 
 async function identityOf(set: string, passphrase: string | undefined): Promise<string> {
@@ -41,21 +68,13 @@ async function identityOf(set: string, passphrase: string | undefined): Promise<
   return identity;
 }
 
-/** A changed byte in a plain backup would otherwise be imported as a value. */
-async function checkHash(file: string): Promise<void> {
-  const stem = backupNameOf(basename(file))?.stem;
-  const receipt = stem === undefined ? undefined : await receiptOf(dirname(file), stem);
-  const sha256 = await hashOfFile(file, new AbortController().signal);
-  if (receipt !== undefined && receipt.sha256 !== sha256)
-    throw new ApiError('BAD_REQUEST', t.phrase('damaged', { file }));
-}
-
 async function* expanded(file: string, cipher: Cipher, onMissing: () => void): AsyncGenerator<string, void> {
   try {
     for await (const { hashes, expand } of linesOf(file, cipher)) {
       const contents = await contentsOf(dirname(file), cipher, hashes);
       if (contents === undefined) onMissing();
-      else yield expand(contents);
+      // The empty line keeps the numbers of the others, by which an interrupted restore continues.
+      yield contents === undefined ? '\n' : expand(contents);
     }
   } catch {
     // The import keeps the lines that were read, and reports the rest as damaged.

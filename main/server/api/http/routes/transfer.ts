@@ -12,7 +12,6 @@ import type { Route } from '../router.ts';
 import { keptLines } from '../../../../exchange/backup/kept-lines.ts';
 import type { ExportLine } from '../../../../exchange/backup/backup-line.ts';
 import { exportLines } from '../../../../exchange/backup/transfer-export.ts';
-import { filesChoice, importLines } from '../../../../exchange/backup/transfer-import.ts';
 import type { Watchers } from '../watch.ts';
 import { MISSING_TRAILER, sendZip, ZIP_TYPE } from './zip-export.ts';
 
@@ -140,20 +139,10 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: T
       handle: ({ request, query, response }) =>
         inTurn(async () => {
           const { dryRun, bringBack, fallback } = pick(query, IMPORT_QUERY);
-          const choice = {
-            dryRun: dryRun === true,
-            bringBack: bringBack === true,
-            contentType: request.headers['content-type'],
-          };
-          refuseForm(choice.contentType);
-          sendJson(
-            response,
-            200,
-            await importLines(dispatch.engine(), request, {
-              ...choice,
-              ...filesChoice(dispatch.files(), dispatch.level(), fallback === true),
-            }),
-          );
+          const contentType = request.headers['content-type'];
+          refuseForm(contentType);
+          const choice = { name: '', bringBack: bringBack === true, fallback: fallback === true, contentType };
+          sendJson(response, 200, await dispatch.backupRestores().restore(choice, dryRun === true, request));
         }),
     },
   ];

@@ -11,7 +11,6 @@ import { Readable } from 'node:stream';
 import { buffer, text } from 'node:stream/consumers';
 import { after, before, test } from 'node:test';
 import { exportLines } from '../../../../../main/exchange/backup/transfer-export.ts';
-import { importLines } from '../../../../../main/exchange/backup/transfer-import.ts';
 import { PART_BYTES } from '../../../../../main/base/formats/manifest.ts';
 import { startMember, type Member } from '../../../../../main/server/member/member.ts';
 import { parseStartOptions } from '../../../../../main/base/device/options.ts';
@@ -88,6 +87,9 @@ async function collect(laterMs = 0): Promise<void> {
     await collector.sweep();
   }
 }
+
+const restore = (body: Readable) =>
+  member.dispatch.backupRestores().restore({ name: '', bringBack: false, fallback: false }, false, body);
 
 test('a large body comes back with type, tag and length', async () => {
   const written = await put('lift.pdf', BYTES);
@@ -276,10 +278,7 @@ test('an export holds and restores the parts of files', async () => {
     siblings: [{ value, contentType }],
   } = lines.map((line) => JSON.parse(line)).find(({ key }) => key === 'lift.pdf');
   const elsewhere = JSON.stringify({ bucket: 'again', key: 'lift.pdf', value, encoding: 'base64', contentType });
-  const report = await importLines(engine(), Readable.from([...lines, elsewhere].map((line) => Buffer.from(line))), {
-    dryRun: false,
-    level: member.dispatch.level(),
-  });
+  const report = await restore(Readable.from([...lines, elsewhere].map((line) => Buffer.from(line))));
   assert.deepEqual([report.failures, report.written], [0, 1], JSON.stringify(report));
   assert.ok((await http('GET', '/v1/buckets/again/keys/lift.pdf')).bytes.equals(BYTES));
   await collect(32 * 24 * HOUR_MS);
@@ -301,10 +300,7 @@ test('a file without its parts is not imported', async () => {
     encoding: 'base64',
     contentType,
   };
-  const report = await importLines(engine(), Readable.from([Buffer.from(JSON.stringify(gone))]), {
-    dryRun: false,
-    level: member.dispatch.level(),
-  });
+  const report = await restore(Readable.from([Buffer.from(JSON.stringify(gone))]));
   assert.deepEqual(
     [report.written, report.failures, report.failed[0]?.error.code],
     [0, 1, 'NOT_FOUND'],

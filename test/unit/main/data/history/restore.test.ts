@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { restoreBucket, restorePart, undoRestore } from '../../../../../main/data/history/restore.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import type { Command, EarlierVersion, Outcome, ReadSibling } from '../../../../../p2p/index.ts';
 import { EMPTY_CONTEXT } from '../../../../../p2p/causality/causal-context.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
+import { previewRestore, restoreBucket } from './restoring.ts';
 
 /**
  * Versions of a key as `[timestamp, text]`, oldest first. `null` is a deletion, and the last entry is the current
@@ -161,8 +161,9 @@ const LIVES: Readonly<Record<string, Life>> = {
 
 test('a bucket is restored to an earlier time, including deleted keys', async () => {
   const { engine, written } = engineWith(LIVES);
-  const report = await restoreBucket(engine, { bucket: 'b', prefix: '', at: 10, dryRun: false });
+  const { job, ...report } = await restoreBucket(engine, { bucket: 'b', prefix: '', at: 10, dryRun: false });
   assert.deepEqual(written, { changed: 'then', deleted: 'then', created: null });
+  assert.match(job ?? '', /^[0-9a-f]{16}$/);
   const undo = { undoAt: '1970-01-01T00:00:00.023Z', undoApart: [{ key: 'deleted', version: null }], undoneApart: 1 };
   assert.deepEqual(report, {
     dryRun: false,
@@ -198,14 +199,14 @@ test('a dry run gives the same report and writes nothing', async () => {
 test('selected keys are restored, and one undo reverts them all', async () => {
   const { engine, written } = engineWith(LIVES);
   const only = ['changed', 'deleted', 'created', 'untouched', 'forgotten'];
-  const looked = await restorePart(engine, { bucket: 'b', at: 10, dryRun: true, only });
+  const looked = await previewRestore(engine, 'b', 10, only);
   assert.deepEqual(
-    [looked.changed.map(({ becomes }) => becomes), looked.unchanged, looked.unknown, written],
+    [looked.changes.map(({ becomes }) => becomes), looked.unchanged, looked.unknown, written],
     [['earlier', 'back', 'deleted'], 1, ['forgotten'], {}],
   );
-  const { changed } = await restorePart(engine, { bucket: 'b', at: 10, dryRun: false, only });
+  await looked.run();
   assert.deepEqual(written, { changed: 'then', deleted: 'then', created: null });
-  assert.deepEqual(await undoRestore(engine, 'b', changed), { left: [] });
+  assert.equal((await looked.undo()).kept, 0);
   assert.deepEqual(written, { changed: 'now', deleted: null, created: 'new' });
 });
 
@@ -220,7 +221,8 @@ test('an undo skips records that were changed since', async () => {
       [20, 'now'],
     ],
   });
-  const { changed } = await restorePart(engine, { bucket: 'b', at: 10, dryRun: false });
+  const restore = await previewRestore(engine, 'b', 10);
+  await restore.run();
   await engine.execute({
     kind: 'put',
     bucket: 'b',
@@ -229,7 +231,7 @@ test('an undo skips records that were changed since', async () => {
     contentType: 'text/plain',
     context: 'seen 3',
   });
-  assert.deepEqual(await undoRestore(engine, 'b', changed), { left: ['other'] });
+  assert.equal((await restore.undo()).kept, 1);
   assert.deepEqual(written, { changed: 'now', other: 'newer' });
 });
 
@@ -248,21 +250,14 @@ test('a restore interrupted by a full disk can be undone', async () => {
     ),
     team,
   );
-  const part = await restorePart(engine, { bucket: 'b', at: 10, dryRun: false, only: keys });
-  assert.deepEqual([part.changed.length, part.fault?.code, Object.keys(written).length], [20, 'STORE_READ_ONLY', 20]);
-  await assert.rejects(
-    restorePart(engine, { bucket: 'b', at: 10, dryRun: false, only: keys.slice(20) }),
-    { code: 'STORE_READ_ONLY' },
-    'nothing went back',
-  );
+  const restore = await previewRestore(engine, 'b', 10, keys);
+  const { restored, error } = await restore.run();
+  assert.deepEqual([restored, error?.code, Object.keys(written).length], [20, 'STORE_READ_ONLY', 20]);
   team.room = 5;
-  await assert.rejects(undoRestore(engine, 'b', part.changed), { code: 'STORE_READ_ONLY' });
+  assert.equal((await restore.undo()).failures[0]?.code, 'STORE_READ_ONLY');
   delete team.room;
-  assert.deepEqual(
-    await undoRestore(engine, 'b', part.changed),
-    { left: [] },
-    'what the first try put back is nobody else’s work',
-  );
+  const { kept, failed } = await restore.undo();
+  assert.deepEqual([kept, failed], [0, 0], 'what the first try put back is nobody else’s work');
   assert.ok(Object.values(written).every((text) => text === 'now'));
 });
 
@@ -274,12 +269,13 @@ test('an isolated device restores and undoes locally', async () => {
     'a program decides for itself',
   );
   assert.deepEqual(written, {});
-  const { changed, unknown, away } = await restorePart(engine, { bucket: 'b', at: 10, dryRun: false });
+  const restore = await previewRestore(engine, 'b', 10);
+  const { unknown, away } = await restore.run();
   assert.deepEqual(
     [written, unknown, away],
     [{ changed: 'then', deleted: 'then', created: null }, ['forgotten'], ['ben', 'cleo']],
   );
-  assert.deepEqual(await undoRestore(engine, 'b', changed), { left: [] });
+  assert.equal((await restore.undo()).kept, 0);
   assert.deepEqual(written, { changed: 'now', deleted: null, created: 'new' });
 });
 
@@ -294,8 +290,9 @@ test('versions that only others may have are not guessed', async () => {
     },
     { isAlone: true, unbroken: 0 },
   );
-  const { changed, unknown } = await restorePart(engine, { bucket: 'b', at: 10, dryRun: false });
-  assert.deepEqual([changed.map(({ key }) => key), unknown, written], [['created'], ['changed'], { created: null }]);
+  const { changes, run } = await previewRestore(engine, 'b', 10);
+  const { unknown } = await run();
+  assert.deepEqual([changes.map(({ key }) => key), unknown, written], [['created'], ['changed'], { created: null }]);
 });
 
 test('a restore names offline devices that may have the earlier state', async () => {

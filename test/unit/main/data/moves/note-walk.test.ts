@@ -10,13 +10,13 @@ import { cipherOf } from '../../../../../main/exchange/backup/daily/set-cipher.t
 import { writeBackup } from '../../../../../main/exchange/backup/daily/write-backup.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { plainExport } from '../../../../../main/exchange/exports/index.ts';
-import { restoreBucket, restorePart } from '../../../../../main/data/history/restore.ts';
 import { moveKey } from '../../../../../main/data/moves/move-key.ts';
 import { movePortsOf } from '../../../../../main/data/moves/reads.ts';
 import { exportTable } from '../../../../../main/exchange/sheets/index.ts';
 import type { CopyTeam } from '../../../../../main/exchange/other-teams/ports.ts';
 import { Selection } from '../../../../../main/exchange/other-teams/selection.ts';
 import { MOVES_BUCKET, type Command } from '../../../../../p2p/index.ts';
+import { restoreBucket } from '../history/restoring.ts';
 import { backupOf, movingTeam, nameOf } from './moving-team.ts';
 
 const team = await movingTeam();
@@ -203,11 +203,10 @@ test('a copy to another team reports the keys that moved while it read them', as
   );
 });
 
-for (const restore of [restoreBucket, restorePart])
-  test(`${restore.name} names a note that moved before it was restored`, async () => {
-    const at = Date.now() - 1;
-    const bucket = await filledBucket();
-    const isKeyCommand: Moment = (command) => 'key' in command;
-    const engine = interrupted(isKeyCommand, () => team.move(`${bucket}/m/1`, `${bucket}/a`));
-    assert.deepEqual((await restore(engine, { bucket, prefix: '', at, dryRun: true })).unknown, ['m/1']);
-  });
+test('a restore names a note that moved before it was restored', async () => {
+  const at = Date.now() - 1;
+  const bucket = await filledBucket();
+  const isKeyCommand: Moment = (command) => 'key' in command;
+  const engine = interrupted(isKeyCommand, () => team.move(`${bucket}/m/1`, `${bucket}/a`));
+  assert.deepEqual((await restoreBucket(engine, { bucket, prefix: '', at, dryRun: true })).unknown, ['m/1']);
+});

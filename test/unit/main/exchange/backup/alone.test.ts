@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { keyLine } from '../../../../../main/exchange/backup/backup-line.ts';
-import type { ExportPart, ImportPart } from '../../../../../main/contract/index.ts';
-import { restorePart } from '../../../../../main/data/history/restore.ts';
+import type { ExportPart } from '../../../../../main/contract/index.ts';
+import { Readable } from 'node:stream';
+import { previewRestore, restoresOn } from '../../data/history/restoring.ts';
 import { transferCalls } from '../../server/api/transfer-calls.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { exportTable } from '../../../../../main/exchange/sheets/index.ts';
@@ -102,15 +103,13 @@ class Laptop {
 
 test('an offline import writes what it can and reports the rest', async () => {
   const laptop = new Laptop();
-  const calls = transferCalls(() => laptop.engine);
-  const { transferId } = await calls.startImport({ dryRun: false });
+  const { backups } = await restoresOn(laptop.engine);
   const backup = ['desk', 'far'].map((key) =>
     keyLine('b', key, { kind: 'exported', context: 'ctx', siblings: [sibling('{}')] }),
   );
   const bytes = Buffer.from(`${backup.join('')}{"bucket":"b","key":"note","value":"by hand"}\n`);
-  let part: ImportPart = await calls.feedImport({ transferId, bytes, isLast: true });
-  while (!part.isDone) part = await calls.feedImport({ transferId });
-  const { written, failed, away } = part.report;
+  const choice = { name: '', bringBack: false, fallback: true };
+  const { written, failed, away } = await backups.restore(choice, false, Readable.from([bytes]));
   assert.deepEqual([written, failed.map(({ line, error }) => [line, error.silent]), away], [2, [[2, AWAY]], AWAY]);
   assert.deepEqual(
     [...laptop.records],
@@ -141,10 +140,6 @@ test('an offline table export warns that it may be incomplete', async () => {
 
 test('an offline restore covers the locally stored keys', async () => {
   const { engine } = new Laptop();
-  assert.deepEqual(await restorePart(engine, { bucket: 'b', at: 10, dryRun: true }), {
-    changed: [],
-    unchanged: 1,
-    unknown: [],
-    away: AWAY,
-  });
+  const { changes, unchanged, unknown, away } = await previewRestore(engine, 'b', 10);
+  assert.deepEqual([changes, unchanged, unknown, away], [[], 1, [], AWAY]);
 });

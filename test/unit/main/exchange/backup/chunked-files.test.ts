@@ -128,12 +128,18 @@ test('a new team gets the file once, and its export matches the original', async
   const { desk, backup } = await withFilm();
   const other = await newDesk();
   assert.deepEqual(outcomeOf(await other.import(backup, '?dryRun=true')), WRITTEN);
-  assert.deepEqual([await other.keys('chunk'), other.member.dispatch.level().info().current], [[], 0]);
+  assert.deepEqual(
+    [await other.keys('chunk'), (await other.member.dispatch.call('status', {})).level?.current],
+    [[], 0],
+  );
   assert.deepEqual(outcomeOf(await other.import(backup)), WRITTEN);
   const stored = await other.keys('chunk');
   assert.deepEqual(outcomeOf(await other.import(backup)), PRESENT);
   await other.collect();
-  assert.deepEqual([await other.keys('chunk'), other.member.dispatch.level().info().current], [stored, 1]);
+  assert.deepEqual(
+    [await other.keys('chunk'), (await other.member.dispatch.call('status', {})).level?.current],
+    [stored, 1],
+  );
   await other.assertHas(EDITED);
   await desk.import(await other.export());
   await desk.assertHas(EDITED);
@@ -217,5 +223,5 @@ test('an export of release 8983cfe2 is imported, and raises no level', async () 
   const desk = await newDesk();
   assert.deepEqual(outcomeOf(await desk.import(backup)), { ...WRITTEN, written: 2 });
   await desk.assertHas(Buffer.alloc(1_200_000, Buffer.from([255, 1, 2])), '/v1/buckets/old/keys/film.bin');
-  assert.equal(desk.member.dispatch.level().info().current, 0);
+  assert.equal((await desk.member.dispatch.call('status', {})).level?.current, 0);
 });

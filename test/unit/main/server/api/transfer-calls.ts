@@ -18,12 +18,11 @@ export function transferCalls(engine: () => Engine): TransferCalls {
   const host: BackupHost = {
     engine: () => ({ ...engine(), standing: () => ({ access: 'admin' }) }) as Engine,
     transfers: new WindowTransfers(systemClock),
-    setAside: {} as never,
     backups: {} as never,
     session: {
-      files: { unreplicated: undefined },
+      backupRestores: {} as never,
+      jobs: {} as never,
       kept: { keys: async function* () {}, settings: () => Promise.resolve([]) },
-      level: { reach: () => Promise.resolve(true), isWithinReach: () => true, behind: () => [] },
     },
     exportSheet: (...args) => new SheetExport(...args),
     exportZip: () => assert.fail('A zip needs the member’s files.'),

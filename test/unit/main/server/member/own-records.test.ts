@@ -79,21 +79,26 @@ async function broughtBack(
   member: Member,
   choice: { readonly from: string; readonly dryRun: boolean; readonly bringBack?: boolean },
 ): Promise<ImportReport> {
-  const { transferId } = await member.dispatch.call('startImport', choice);
-  let part = await member.dispatch.call('feedImport', { transferId });
-  while (!part.isDone) part = await member.dispatch.call('feedImport', { transferId });
-  return part.report;
+  const { from, dryRun, bringBack = false } = choice;
+  const { id } = await member.dispatch.call('openBackupRestore', { name: from, from });
+  await member.dispatch.call('previewBackupRestore', { id, bringBack });
+  const preview = await reportOf(member, id);
+  if (dryRun) return preview;
+  await member.dispatch.call('runBackupRestore', { id });
+  return reportOf(member, id);
 }
 
 async function imported(member: Member, file: string): Promise<ImportReport> {
-  const { transferId } = await member.dispatch.call('startImport', { dryRun: false });
-  let part = await member.dispatch.call('feedImport', {
-    transferId,
-    bytes: readFileSync(file).toString('base64'),
-    isLast: true,
-  });
-  while (!part.isDone) part = await member.dispatch.call('feedImport', { transferId });
-  return part.report;
+  const { id } = await member.dispatch.call('openBackupRestore', { name: file });
+  await member.dispatch.call('uploadBackup', { id, bytes: readFileSync(file).toString('base64') });
+  await member.dispatch.call('runBackupRestore', { id });
+  return reportOf(member, id);
+}
+
+async function reportOf(member: Member, id: string): Promise<ImportReport> {
+  const job = await member.dispatch.call('awaitJob', { id });
+  if (job.error !== undefined) throw Object.assign(new Error(job.error.message), job.error);
+  return job.kind === 'backup-restore' ? job.details.report : assert.fail();
 }
 
 const LAUNCHER = fileURLToPath(new URL('../../../../../main/ringleaf.js', import.meta.url));

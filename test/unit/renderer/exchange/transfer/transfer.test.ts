@@ -2,7 +2,7 @@
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ErrorCode, ExportPart, ImportPart, ImportReport } from '../../../../../main/contract/index.ts';
+import type { ErrorCode, ExportPart, ImportReport, Job } from '../../../../../main/contract/index.ts';
 import type { SaveOutcome } from '../../../../../renderer/ui/save-file.ts';
 import { CallError } from '../../../../../renderer/client/client.ts';
 import {
@@ -91,119 +91,95 @@ test('an export gets a file name that is valid on every system', () => {
   assert.ok(exportName('x'.repeat(500), '2026-11-29').length < 100);
 });
 
-/** A fake member that accepts pieces. The script decides whether it has room for more. */
-function importer(script: (bytes: number, calls: number) => Partial<ImportPart> = () => ({})) {
+/** A fake member. `onProgress` returns the report of a job in progress. */
+function importer(onProgress: () => ImportReport = () => ({ ...NOTHING, lines: 7, written: 7 })) {
   const pieces: Uint8Array[] = [];
-  const stopped: string[] = [];
-  let calls = 0;
-  let isLast = false;
-  let hasRoom = true;
+  const opened: object[] = [];
+  let isStopped = false;
+  const jobIn = (state: Job['state'], report = NOTHING): Job => ({
+    kind: 'backup-restore',
+    items: [],
+    details: { name: '', report },
+    id: 'j',
+    state,
+    startedAt: '',
+    canUndo: false,
+    done: 0,
+    total: 0,
+    relinked: 0,
+    failures: [],
+    failed: 0,
+  });
   const api = {
-    startImport: () => {
-      [isLast, hasRoom] = [false, true];
-      return Promise.resolve({ transferId: 't' });
-    },
-    feedImport: (params: { readonly bytes?: string; readonly isLast?: boolean }): Promise<ImportPart> => {
-      calls += 1;
-      assert.ok(params.bytes === undefined || hasRoom, 'nothing is handed on without room');
-      if (params.bytes !== undefined) pieces.push(Buffer.from(params.bytes, 'base64'));
-      isLast ||= params.isLast === true;
-      const report = { ...NOTHING, lines: pieces.length, written: pieces.length };
-      const part = {
-        report,
-        hasRoom: !isLast && calls % 3 !== 0,
-        isDone: isLast && calls % 3 === 0,
-        ...script(Buffer.concat(pieces).length, calls),
-      };
-      ({ hasRoom } = part);
-      return Promise.resolve(part);
-    },
-    stopImport: ({ transferId }: { readonly transferId: string }) => {
-      stopped.push(transferId);
-      return Promise.resolve({ ...NOTHING, dryRun: false, lines: 7, written: 7 });
-    },
+    openBackupRestore: (source: object) => (opened.push(source), Promise.resolve(jobIn('open'))),
+    uploadBackup: ({ bytes }: { readonly bytes: string }) => (
+      pieces.push(Buffer.from(bytes, 'base64')),
+      Promise.resolve({})
+    ),
+    previewBackupRestore: () => Promise.resolve(jobIn('previewing')),
+    runBackupRestore: () => Promise.resolve(jobIn('running')),
+    stopJob: () => ((isStopped = true), Promise.resolve(jobIn('stopped'))),
   };
-  return { api, pieces, stopped };
+  const state = new BackupImport(api, (job, onChange) => {
+    const report = onProgress();
+    onChange(jobIn(job.state, report));
+    return Promise.resolve(jobIn(isStopped ? 'stopped' : job.state === 'running' ? 'done' : 'preview', report));
+  });
+  return { state, pieces, opened, isStopped: () => isStopped };
 }
 
 const fileOf = (bytes: Uint8Array<ArrayBuffer>): File => new File([bytes], 'f.jsonl');
 
-test('a file is sent whole, in bounded pieces', async () => {
+test('a file is sent whole and once, in bounded pieces', async () => {
   for (const size of [0, 1, 256 * 1024, 700_001]) {
     const bytes = Uint8Array.from({ length: size }, (_, index) => index % 251);
-    const { api, pieces, stopped } = importer();
-    const state = new BackupImport(api);
+    const { state, pieces, isStopped } = importer();
     await state.check(fileOf(bytes));
     assert.equal(state.stage, 'preview');
+    await state.bringBack(true);
+    await state.importNow();
+    assert.deepEqual([state.stage, state.sent, isStopped()], ['done', size, false]);
     assert.deepEqual(Buffer.concat(pieces), Buffer.from(bytes));
     assert.ok(pieces.every(({ length }) => length <= 256 * 1024));
-    assert.equal(state.sent, size);
-    assert.deepEqual(stopped, []);
-    await state.importNow();
-    assert.equal(state.stage, 'done');
   }
 });
 
 test('an archived store gets a dry run like a file', async () => {
-  const asked: object[] = [];
-  let parts = 0;
-  const api = {
-    startImport: (choice: object) => (asked.push(choice), Promise.resolve({ transferId: 't' })),
-    feedImport: (feeding: object) => (
-      asked.push(feeding),
-      Promise.resolve({ report: { ...NOTHING, lines: 2, written: 1 }, hasRoom: false, isDone: (parts += 1) % 2 === 0 })
-    ),
-    stopImport: () => assert.fail('it is stopped'),
-  };
-  const state = new BackupImport(api);
+  const { state, opened, pieces } = importer();
   await state.check({ folder: 'store.removed-1', team: 'Orchard' });
-  assert.deepEqual([state.stage, state.report?.written], ['preview', 1]);
+  assert.deepEqual([state.stage, state.report?.written], ['preview', 7]);
   await state.importNow();
-  const from = { from: 'store.removed-1' };
-  assert.deepEqual(asked, [
-    { dryRun: true, ...from },
-    { transferId: 't' },
-    { transferId: 't' },
-    { dryRun: false, ...from },
-    { transferId: 't' },
-    { transferId: 't' },
-  ]);
-  assert.equal(state.stage, 'done');
+  assert.deepEqual([state.stage, opened, pieces], ['done', [{ name: 'store.removed-1', from: 'store.removed-1' }], []]);
 });
 
 test('a stop or failure says what was written', async () => {
-  const stopping = importer((_, calls) => (calls === 2 ? (queueMicrotask(() => state.stop()), {}) : {}));
-  const state = new BackupImport(stopping.api);
-  await state.check(fileOf(new Uint8Array(3_000_000)));
-  assert.deepEqual([state.stage, state.report?.written, stopping.stopped], ['stopped', 7, ['t']]);
+  const { state } = importer(() => (state.stop(), { ...NOTHING, lines: 7, written: 7 }));
+  await state.check(fileOf(new Uint8Array(10)));
+  assert.deepEqual([state.stage, state.report?.written], ['stopped', 7]);
 
   const lost = importer(() => {
     throw new CallError('ENGINE_UNREACHABLE', 'm');
   });
-  const without = new BackupImport(lost.api);
-  await without.check(fileOf(new Uint8Array(10)));
-  assert.match(without.trouble?.title ?? '', /stopped on this computer/);
+  await lost.state.check(fileOf(new Uint8Array(10)));
+  assert.match(lost.state.trouble?.title ?? '', /stopped on this computer/);
 
-  const foreign = importer(() => ({ report: failing(30) }));
-  const kind = new BackupImport(foreign.api);
-  await kind.check(fileOf(new Uint8Array(3_000_000)));
+  const foreign = importer(() => failing(30));
+  await foreign.state.check(fileOf(new Uint8Array(10)));
   assert.deepEqual(
-    [kind.stage, kind.trouble?.title, foreign.stopped.length],
-    ['failed', 'This is no export of Ringleaf', 1],
+    [foreign.state.stage, foreign.state.trouble?.title, foreign.isStopped()],
+    ['failed', 'This is no export of Ringleaf', true],
   );
-  assert.equal(foreign.pieces.length, 1, 'nobody waits for the rest');
 });
 
 test('a file that cannot be read says so', async () => {
-  const { api, stopped } = importer();
-  const state = new BackupImport(api);
+  const { state, isStopped } = importer();
   const file = {
     name: 'f',
     size: 10,
     slice: () => ({ arrayBuffer: () => Promise.reject(new Error('NotReadableError')) }),
   } as unknown as File;
   await state.check(file);
-  assert.deepEqual([state.stage, state.trouble?.title, stopped.length], ['failed', 'The file cannot be read', 1]);
+  assert.deepEqual([state.stage, state.trouble?.title, isStopped()], ['failed', 'The file cannot be read', true]);
 });
 
 interface Exporter {

@@ -2,7 +2,7 @@
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Params, RestoredKey, RestorePart } from '../../../../../main/contract/index.ts';
+import type { Job, Params } from '../../../../../main/contract/index.ts';
 import { sibling } from '../conflicts/support.ts';
 import { dateLocale } from '../../../../../renderer/ui/date-format.ts';
 import { describeChange } from '../../../../../renderer/workspace/history/describe-change.ts';
@@ -13,7 +13,6 @@ import { parsePastTime } from '../../../../../renderer/workspace/history/parse-t
 const READ = { context: 'c', replies: [], needed: 1, acks: 1 } as const;
 const { FolderRestore } = await import('../../../../../renderer/workspace/history/restore.svelte.ts');
 const { CallError } = await import('../../../../../renderer/client/client.ts');
-const { Restores } = await import('../../../../../renderer/context/restores.svelte.ts');
 
 const NOW = new Date(2026, 11, 21, 9, 30).getTime();
 const KEYS = Array.from({ length: 120 }, (_, at) => `k${String(at).padStart(3, '0')}`);
@@ -213,7 +212,7 @@ test('histories reveal the exact start of a hidden bulk edit', async () => {
     });
   };
   const calls = { ...api(), keys: () => Promise.resolve({ keys: now }), history };
-  const back = new FolderRestore(calls, 'b', null);
+  const back = new FolderRestore(calls, follow, 'b', null);
   await back.suggest();
   assert.deepEqual(asked, KEYS.slice(0, 30));
   assert.deepEqual(
@@ -238,6 +237,7 @@ test('a preview ignores responses for the previous time', async () => {
   const history = async () => ({ ...READ, versions: [(await answers.shift()) ?? assert.fail()] });
   const back = new FolderRestore(
     { ...api(), history, get: () => Promise.resolve({ ...READ, siblings: [version('{"n":3}')] }) },
+    follow,
     'b',
     ['k000'],
   );
@@ -266,136 +266,89 @@ test('a preview says what becomes of each record', async () => {
     history: () => Promise.resolve({ ...READ, versions: [was('{"n":1}')] }),
     get: () => Promise.resolve({ ...READ, siblings: [now('{"n":2}')] }),
   };
-  const back = new FolderRestore(calls, 'b', ['k000']);
+  const back = new FolderRestore(calls, follow, 'b', ['k000']);
   await back.preview();
   await back.describe(back.found);
   assert.deepEqual([...back.descriptions], [['k000', 'n: 2 → 1']]);
 });
 
-/** Every second record differed at that time, and the state of the last record is unknown. */
+function jobIn(state: Job['state']): Job {
+  const details = { bucket: 'b', at: '', restored: 1, unchanged: 0, unknown: [], unknowns: 0, skipped: [], skips: 0 };
+  const progress = { done: 0, total: 1, relinked: 0, failures: [], failed: 0 };
+  return { kind: 'restore', items: [], details, id: 'j', state, startedAt: '', canUndo: true, ...progress };
+}
+
+/** Each job ends at once, and successfully. */
+function follow({ state }: Job): Promise<Job> {
+  return Promise.resolve(jobIn(state === 'previewing' ? 'preview' : state === 'running' ? 'done' : 'undone'));
+}
+
 function api() {
-  const asked: Params<'restorePart'>[] = [];
-  const undone: string[] = [];
-  const part = (keys: readonly string[]): RestorePart => ({
-    changed: keys
-      .filter((key) => Number(key.slice(1)) % 2 === 0)
-      .map((key): RestoredKey => ({ key, becomes: 'earlier', context: 'c', was: 'b:2', then: 'a:1' })),
-    unchanged: keys.filter((key) => Number(key.slice(1)) % 2 === 1 && key !== KEYS.at(-1)).length,
-    unknown: keys.filter((key) => key === KEYS.at(-1)),
-  });
+  const asked: Params<'previewRestore'>[] = [];
+  const stopped: string[] = [];
   return {
     asked,
-    undone,
+    stopped,
     keys: () => Promise.resolve({ keys: [] }),
     history: () => Promise.resolve({ ...READ, versions: [] }),
     get: () => Promise.resolve({ ...READ, siblings: [] }),
-    restorePart: (params: Params<'restorePart'>): Promise<RestorePart> => {
-      asked.push(params);
-      if (params.only !== undefined) return Promise.resolve(part(params.only));
-      const from = params.after === undefined ? 0 : KEYS.indexOf(params.after) + 1;
-      const next = KEYS[from + 99];
-      return Promise.resolve({ ...part(KEYS.slice(from, from + 100)), ...(next !== undefined && { next }) });
-    },
-    undoRestore: ({ restored }: Params<'undoRestore'>) => {
-      undone.push(...restored.map(({ key }) => key));
-      return Promise.resolve({ left: restored.map(({ key }) => key).filter((key) => key === 'k002') });
-    },
+    previewRestore: (params: Params<'previewRestore'>) => (asked.push(params), Promise.resolve(jobIn('previewing'))),
+    restoreChanges: () =>
+      Promise.resolve({ changes: [{ key: 'k000', becomes: 'earlier', was: 'b:2', then: 'a:1' }] as const }),
+    runRestore: () => Promise.resolve(jobIn('running')),
+    undoJob: () => Promise.resolve(jobIn('undoing')),
+    stopJob: ({ id }: Params<'stopJob'>) => (stopped.push(id), Promise.resolve(jobIn('stopped'))),
   };
 }
 
 test('a folder restore can be previewed, run and undone', async () => {
   const calls = api();
-  const back = new FolderRestore(calls, 'b', null);
+  const back = new FolderRestore(calls, follow, 'b', null);
   back.time = 'soon';
   await back.preview();
   assert.deepEqual([back.phase, back.timeError === null, calls.asked.length], ['choose', false, 0]);
   back.time = '2026-03-02 16:40';
   await back.preview();
-  assert.deepEqual(
-    [back.phase, back.found.length, back.unchanged, back.unknown, back.done],
-    ['review', 60, 59, ['k119'], 120],
-  );
-  assert.ok(calls.asked.every(({ dryRun }) => dryRun));
+  assert.deepEqual([back.phase, back.found.length], ['review', 1]);
   await back.run();
-  assert.deepEqual([back.phase, back.written, back.done], ['done', 60, 60]);
+  assert.deepEqual([back.phase, back.details?.restored], ['done', 1]);
   await back.undo();
-  assert.deepEqual([back.phase, calls.undone.length, back.left], ['undone', 60, ['k002']]);
+  assert.deepEqual([back.phase, calls.stopped], ['undone', []]);
 });
 
-test('a restore is offered for undo until it is fully undone', async () => {
-  const wentBack = new Restores();
-  const [first, second] = [new FolderRestore(api(), 'b', KEYS), new FolderRestore(api(), 'c', ['k000'])];
-  for (const back of [first, second]) {
-    await back.preview();
-    wentBack.add(back);
-    assert.ok(!wentBack.undoable.includes(back), 'nothing is written yet');
-    await back.run();
-  }
-  assert.deepEqual(
-    wentBack.undoable.map(({ bucket, written }) => [bucket, written]),
-    [
-      ['c', 1],
-      ['b', 60],
-    ],
-  );
-  await first.undo();
-  assert.deepEqual(wentBack.undoable, [second]);
-});
-
-test('a stopped restore can be undone', async () => {
+test('closing the dialog discards a preview, but lets a restore go on', async () => {
   const calls = api();
-  const back = new FolderRestore(calls, 'b', KEYS);
+  const back = new FolderRestore(calls, follow, 'b', null);
   await back.preview();
-  const { restorePart } = calls;
-  calls.restorePart = (params) => (back.stop(), restorePart(params));
-  await back.run();
-  assert.deepEqual([back.phase, back.written, back.unfinished], ['done', 50, 10]);
-  await back.undo();
-  assert.equal(calls.undone.length, 50);
+  back.close();
+  assert.deepEqual(calls.stopped.splice(0), ['j']);
+  const running = back.run();
+  back.close();
+  await running;
+  assert.deepEqual([back.phase, calls.stopped], ['done', []]);
 });
 
-test('a failed restore can be undone', async () => {
-  const full = { code: 'STORE_READ_ONLY', message: 'The disk is full.' } as const;
-  const lost = new CallError('ENGINE_UNREACHABLE', 'Ringleaf does not answer.');
-  for (const [answer, trouble, written] of [
-    [(part: RestorePart) => ({ ...part, changed: part.changed.slice(0, 20), fault: full }), full.message, 20],
-    [() => Promise.reject(lost), lost.message, 50],
-    [() => Promise.reject(new CallError('STORE_READ_ONLY', full.message)), full.message, 0],
-  ] as const) {
-    const calls = api();
-    const back = new FolderRestore(calls, 'b', KEYS);
-    await back.preview();
-    const { restorePart } = calls;
-    calls.restorePart = async (params) => (params.dryRun ? restorePart(params) : answer(await restorePart(params)));
-    await back.run();
-    assert.deepEqual([back.phase, back.error, back.written, back.unfinished], ['done', trouble, written, 60 - written]);
-    await back.undo();
-    assert.equal(calls.undone.length, written);
-  }
-});
-
-test('a stopped undo can be resumed', async () => {
+test('a stop reaches a job that was still starting', async () => {
   const calls = api();
-  const back = new FolderRestore(calls, 'b', KEYS);
+  const back = new FolderRestore(calls, follow, 'b', null);
+  await back.preview();
+  const running = back.run();
+  back.stop();
+  await running;
+  assert.deepEqual(calls.stopped, ['j']);
+});
+
+test('a failed restore says why, and an expired preview starts again', async () => {
+  const error = { code: 'STORE_READ_ONLY', message: 'The disk is full.' } as const;
+  const failing = (job: Job): Promise<Job> =>
+    job.state === 'running' ? Promise.resolve({ ...jobIn('failed'), error }) : follow(job);
+  const calls = api();
+  const back = new FolderRestore(calls, failing, 'b', null);
   await back.preview();
   await back.run();
-  const { undoRestore } = calls;
-  calls.undoRestore = (params) => (back.stop(), undoRestore(params));
-  await back.undo();
-  assert.deepEqual([back.phase, back.written, back.undone, back.left], ['done', 10, 49, ['k002']]);
-  await back.undo();
-  assert.deepEqual([back.phase, back.written, back.undone, calls.undone.length], ['undone', 0, 59, 60]);
-});
-
-test('records changed after the preview are skipped', async () => {
-  const calls = api();
-  const back = new FolderRestore(calls, 'b', ['k000', 'k002']);
+  assert.deepEqual([back.phase, back.error], ['done', error.message]);
   await back.preview();
-  const { restorePart } = calls;
-  calls.restorePart = async (params) => {
-    const part = await restorePart(params);
-    return { ...part, changed: part.changed.map((one) => (one.key === 'k002' ? { ...one, was: 'b:7' } : one)) };
-  };
+  calls.runRestore = () => Promise.reject(new CallError('NOT_FOUND', 'Expired.'));
   await back.run();
-  assert.deepEqual([back.written, back.skipped, calls.asked.at(-1)?.only], [1, ['k002'], ['k000']]);
+  assert.deepEqual([back.phase, back.error], ['choose', 'Expired.']);
 });

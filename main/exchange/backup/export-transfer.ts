@@ -1,17 +1,11 @@
-/** Adapts the export and import streams to calls that carry one chunk each. */
-import { setTimeout as sleep } from 'node:timers/promises';
-import { ApiError } from '../../contract/api-error.ts';
-import type { ExportPart, ImportPart, ImportReport } from '../../contract/index.ts';
-import type { Engine } from '../../base/engine/engine.ts';
+/** Adapts the stream of an export to calls that carry one chunk each. */
+import type { ExportPart } from '../../contract/index.ts';
 import { PART_MS, type Transfer } from '../../base/engine/open-transfers.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
-import { ByteFeed } from '../../base/formats/byte-feed.ts';
 import type { ExportLine } from './backup-line.ts';
 import type { ExportChoice } from './transfer-export.ts';
-import { startImport, type ImportChoice, type Importing } from './transfer-import.ts';
 
 const PART_CHARS = 256 * 1024;
-const FEED_BYTES = 1024 * 1024;
 
 export class ExportTransfer implements Transfer {
   readonly #clock: Clock;
@@ -56,43 +50,6 @@ export class ExportTransfer implements Transfer {
 
   async stop(): Promise<void> {
     await this.#lines.return();
-  }
-}
-
-export class ImportTransfer implements Transfer {
-  readonly #feed = new ByteFeed(FEED_BYTES);
-  readonly #importing: Importing;
-  #isOver = false;
-
-  constructor(engine: Engine, choice: ImportChoice) {
-    this.#importing = startImport(engine, this.#feed, choice);
-    // The caller that stopped the import wants its report, not the abort error.
-    void this.#importing.done
-      .catch(() => undefined)
-      .then(() => {
-        this.#isOver = true;
-        this.#feed.break();
-      });
-  }
-
-  async feed(bytes: Uint8Array | undefined, isLast: boolean): Promise<ImportPart> {
-    if (bytes !== undefined && !this.#feed.hasRoom)
-      throw new ApiError('BAD_REQUEST', 'Hand on bytes when there is room for them.');
-    if (bytes !== undefined) this.#feed.push(bytes);
-    if (isLast) this.#feed.end();
-    const late = new AbortController();
-    const isLate = sleep(PART_MS, true, { signal: late.signal }).catch(() => true);
-    while (!this.#feed.hasRoom && !this.#isOver) {
-      if (await Promise.race([isLate, this.#feed.changed().then(() => false)])) break;
-    }
-    late.abort();
-    return { report: this.#importing.soFar(), hasRoom: this.#feed.hasRoom, isDone: this.#isOver };
-  }
-
-  async stop(): Promise<ImportReport> {
-    this.#feed.break();
-    await this.#importing.done.catch(() => undefined);
-    return this.#importing.settled();
   }
 }
 

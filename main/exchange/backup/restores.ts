@@ -1,0 +1,255 @@
+/**
+ * Restores backups as jobs: an export that a client uploads, a daily backup, or an archived store. An interrupted job
+ * reads its source again, and skips the lines that are done.
+ */
+import { createReadStream } from 'node:fs';
+import { join } from 'node:path';
+import * as v from 'valibot';
+import { ApiError, errorBody } from '../../contract/api-error.ts';
+import type { ImportReport, Params } from '../../contract/index.ts';
+import { syncFolder } from '../../base/disk/durable.ts';
+import { splitLines, unbroken } from '../../base/formats/json-lines.ts';
+import { toUtf8 } from '../../base/formats/utf8-body.ts';
+import { NO_PROGRESS, PROGRESS, reported } from '../../base/runtime/job-progress.ts';
+import type { Job } from '../../base/runtime/job.ts';
+import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
+import { savedFile, type SavedFile, valueOf } from '../../base/runtime/saved.ts';
+import type { Files } from '../../data/files/files.ts';
+import type { ImportLevel } from '../../data/files/returning-files.ts';
+import { UndoJournal } from '../../data/undo/journal.ts';
+import { revertJournal, type UndoPorts } from '../../data/undo/revert.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { Scratch, syncFile } from '../imports/scratch.ts';
+import type { ArchivedStores } from './archive.ts';
+import { LINE_BYTES_MAX } from './backup-line.ts';
+import type { DailyBackups } from './daily/daily-backups.ts';
+import type { StoredRecords } from './stored-records.ts';
+import { type ImportChoice, importLines, noLines } from './transfer-import.ts';
+
+export interface BackupSources {
+  readonly archives: Pick<ArchivedStores, 'open' | 'settle'>;
+  readonly daily: Pick<DailyBackups, 'open'>;
+}
+
+export interface BackupRestorePorts extends UndoPorts, BackupSources {
+  readonly files: Pick<Files, 'keep' | 'unreplicated'>;
+  readonly level: ImportLevel;
+}
+
+export interface RestoreChoice extends Pick<Params<'openBackupRestore'>, 'name' | 'from' | 'backup'> {
+  readonly bringBack: boolean;
+  /** Uses the offline fallback. */
+  readonly fallback: boolean;
+  /** The content type of an upload. */
+  readonly contentType?: string | undefined;
+}
+
+const STATE = v.object({
+  ...PROGRESS,
+  name: v.string(),
+  source: v.variant('kind', [
+    v.object({ kind: v.literal('upload'), contentType: v.optional(v.string()) }),
+    v.object({ kind: v.literal('archive'), folder: v.string() }),
+    v.object({ kind: v.literal('daily'), file: v.string(), sha256: v.string() }),
+  ]),
+  bringBack: v.boolean(),
+  fallback: v.boolean(),
+  /** The number of the last line that `report` covers. */
+  line: v.number(),
+  report: reported<ImportReport>({
+    ...v.entriesFromList(['lines', 'written', 'present', 'superseded', 'changed', 'failures'], v.number()),
+    settings: v.object({ written: v.number(), kept: v.number() }),
+    failed: v.array(v.object({ line: v.number() })),
+  }),
+  isComplete: v.boolean(),
+});
+
+type State = v.InferOutput<typeof STATE>;
+
+/** Each job may buffer a line of 136 MiB. */
+const RUNNING_MAX = 8;
+
+export class BackupRestores {
+  readonly #ports: BackupRestorePorts;
+  readonly #runner: JobRunner<State>;
+
+  private constructor(ports: BackupRestorePorts, runner: JobRunner<State>) {
+    this.#ports = ports;
+    this.#runner = runner;
+  }
+
+  static async open(jobs: Jobs, ports: BackupRestorePorts): Promise<BackupRestores> {
+    const runner = await jobs.open<State>({
+      name: 'backup-restore',
+      version: 1,
+      schema: STATE,
+      limits: { running: RUNNING_MAX },
+      describe: ({ state: { name, report } }) => ({ kind: 'backup-restore', items: [], details: { name, report } }),
+      // The lines after the last checkpoint may have been written.
+      hasChanged: ({ isComplete, report }) => !isComplete || report.written + (report.broughtBack ?? 0) > 0,
+      run: (job) => importSource(ports, job, false),
+      async undo(job) {
+        const { source } = job.state;
+        // The archive may again have the only copy of some records.
+        if (source.kind === 'archive') await ports.archives.settle(source.folder, false).catch(() => undefined);
+        await revertJournal(ports, job);
+      },
+    });
+    return new BackupRestores(ports, runner);
+  }
+
+  /**
+   * Resolves when the job has ended. Nothing is written until all of `body` is on disk.
+   * @throws ApiError if the backup cannot be read.
+   */
+  async restore(choice: RestoreChoice, dryRun: boolean, body?: AsyncIterable<Buffer>): Promise<ImportReport> {
+    const { engine } = this.#ports;
+    if (dryRun && body !== undefined)
+      return importLines(engine, body, { ...importChoice(this.#ports, choice, true), contentType: choice.contentType });
+    const job = this.#runner.get(await this.create(choice));
+    try {
+      if (body !== undefined) await this.upload(job.id, unbroken(body));
+      if (dryRun) this.preview(job.id, choice.bringBack);
+      else this.run(job.id);
+      return { ...(await job.result()).report, ...(!dryRun && { job: job.id }) };
+    } finally {
+      if (!job.isSaved) await job.stop();
+    }
+  }
+
+  /**
+   * Creates a job that waits for `upload`, `preview` or `run`, and returns its id.
+   * @throws ApiError `NOT_FOUND`, or `BAD_REQUEST` for a wrong passphrase or a damaged backup.
+   */
+  async create({ name, from, backup, contentType, bringBack, fallback }: RestoreChoice): Promise<string> {
+    const daily = backup && (await (await import('./daily/restore.ts')).unlockBackup(backup.file, backup.passphrase));
+    let source: State['source'] = { kind: 'upload', contentType };
+    if (daily !== undefined) source = { kind: 'daily', file: daily.file, sha256: daily.sha256 };
+    else if (from !== undefined) source = { kind: 'archive', folder: from };
+    const report = noLines(true);
+    const job = this.#runner.create({
+      ...NO_PROGRESS,
+      name,
+      source,
+      bringBack,
+      fallback,
+      line: 0,
+      report,
+      isComplete: false,
+    });
+    await new Scratch(job.scratch).create();
+    if (daily?.identity !== undefined) await identityFile(job).write(daily.identity);
+    return job.id;
+  }
+
+  /** Appends to the job's input. @throws ApiError `VALUE_TOO_LARGE` if that would use the disk's reserve. */
+  async upload(id: string, chunks: Iterable<Uint8Array> | AsyncIterable<Uint8Array>): Promise<void> {
+    const job = this.#waiting(id);
+    const used = async function* (): AsyncGenerator<Uint8Array, void> {
+      for await (const chunk of chunks) {
+        // A job without reports expires.
+        job.report({});
+        yield chunk;
+      }
+    };
+    await new Scratch(job.scratch).append(uploadPath(job), used());
+  }
+
+  /** Starts a dry run. It can be repeated. */
+  preview(id: string, bringBack: boolean): void {
+    const job = this.#waiting(id);
+    job.report({ bringBack, done: 0, line: 0, report: noLines(true) });
+    job.preview(() => importSource(this.#ports, job, true));
+  }
+
+  run(id: string): void {
+    const job = this.#waiting(id);
+    job.report({ done: 0, line: 0, report: noLines(false), isComplete: false });
+    job.run(async () => {
+      const { source, total } = job.state;
+      if (source.kind !== 'upload') return;
+      await syncFile(uploadPath(job));
+      await syncFolder(job.scratch);
+      if (total > 0) return;
+      let lines = 0;
+      for await (const _ of splitLines(toUtf8(createReadStream(uploadPath(job)), source.contentType), LINE_BYTES_MAX))
+        lines += 1;
+      job.report({ total: lines });
+    });
+  }
+
+  #waiting(id: string): Job<State> {
+    const job = this.#runner.find(id);
+    if (job?.status !== 'open' && job?.status !== 'preview')
+      throw new ApiError('NOT_FOUND', t.phrase('previewExpired'));
+    return job;
+  }
+}
+
+async function importSource(ports: BackupRestorePorts, job: Job<State>, dryRun: boolean): Promise<void> {
+  const { source, bringBack, fallback, line, report: soFar } = job.state;
+  const records = await recordsOf(ports, job);
+  const report = await importLines(ports.engine, records.lines, {
+    // After a restart, the other devices may not have connected yet.
+    ...importChoice(ports, { bringBack, fallback: fallback || job.isResumed }, dryRun),
+    contentType: source.kind === 'upload' ? source.contentType : undefined,
+    signal: job.signal,
+    ...(!dryRun && { journal: new UndoJournal(job.folder) }),
+    ...(job.isResumed && { resumed: { line, report: soFar, startedAt: job.startedAt } }),
+    async onProgress(progress) {
+      const change = { ...progress, done: progress.report.lines };
+      if (dryRun) job.report(change);
+      else await job.checkpoint(change);
+    },
+  }).finally(() => records.close());
+  const whole = records.lacksSome() ? withDamaged(report) : report;
+  job.report({ report: whole, done: whole.lines, total: whole.lines, isComplete: true });
+  // A damaged disk may yield other lines each time, so only an uninterrupted job shows that the team has every record.
+  if (source.kind === 'archive' && !job.isResumed && whole.failures === 0 && (!dryRun || whole.written === 0))
+    await ports.archives.settle(source.folder).catch(() => undefined);
+}
+
+async function recordsOf(
+  { archives, daily }: BackupSources,
+  job: Job<State>,
+): Promise<Pick<StoredRecords, 'lacksSome' | 'close'> & { readonly lines: AsyncIterable<Buffer> }> {
+  const { source } = job.state;
+  if (source.kind === 'upload')
+    return { lines: createReadStream(uploadPath(job)), lacksSome: () => false, close: () => Promise.resolve() };
+  const records = await (source.kind === 'archive'
+    ? archives.open(source.folder)
+    : daily.open({ ...source, identity: valueOf(await identityFile(job).read()) }));
+  const bytes = async function* (): AsyncGenerator<Buffer, void> {
+    for await (const line of records.lines) yield Buffer.from(line);
+  };
+  return { ...records, lines: bytes() };
+}
+
+function importChoice(
+  { files, level }: BackupRestorePorts,
+  { bringBack, fallback }: Pick<State, 'bringBack' | 'fallback'>,
+  dryRun: boolean,
+): ImportChoice {
+  return {
+    dryRun,
+    bringBack,
+    level,
+    ...(fallback && { alone: files.unreplicated ?? { note: () => Promise.resolve() } }),
+  };
+}
+
+/** Reports corrupt records as one extra failed line. */
+function withDamaged(report: ImportReport): ImportReport {
+  const line = report.lines + 1;
+  const error = errorBody(new ApiError('INTERNAL', 'Some records are damaged on this disk, and cannot be read.'));
+  return { ...report, lines: line, failures: report.failures + 1, failed: [...report.failed, { line, error }] };
+}
+
+function uploadPath({ scratch }: Job<State>): string {
+  return join(scratch, 'backup.jsonl');
+}
+
+/** The age identity lets a job continue without the passphrase. It is deleted with the job's other scratch files. */
+function identityFile({ scratch }: Job<State>): SavedFile<string> {
+  return savedFile(join(scratch, 'identity.json'), { schema: v.string() }, { mode: 0o600 });
+}
