@@ -40,6 +40,8 @@ export interface JobKind<State extends JobProgress> {
   hasChanged?(state: State): boolean;
   /** Also continues an undo that was interrupted. */
   undo?(job: Job<State>): Promise<void>;
+  /** Called when a job that was never saved is stopped, to free what it holds outside its folder. */
+  discard?(job: Job<State>): Promise<void>;
   /** Replaces `undo` for a kind that is reverted by a new job. Returns that job. */
   startUndo?(job: Job<State>): Promise<Job<State>>;
 }
@@ -219,7 +221,7 @@ export class Job<State extends JobProgress = JobProgress> {
   async begin(prepare?: Work<State>, resumeAfter?: Promise<unknown>): Promise<this> {
     try {
       this.#init.checkRoom();
-      await this.makeFolder();
+      if (prepare !== undefined) await this.makeFolder();
       await prepare?.(this);
       await this.#save({ status: 'running' });
     } catch (error) {
@@ -266,13 +268,15 @@ export class Job<State extends JobProgress = JobProgress> {
   }
 
   /** Resolves after the keys in flight. A job that was never saved is forgotten. An undo is not stopped. */
-  async stop(): Promise<void> {
-    if (this.status === 'undoing') return;
+  async stop(): Promise<this> {
+    if (this.status === 'undoing') return this;
     this.#abort.abort(STOPPED);
     await this.#work.settled();
-    if (this.#isSaved) return;
+    if (this.#isSaved) return this;
+    await this.#init.kind.discard?.(this);
     if (this.status !== 'failed') this.#set({ status: 'stopped' });
     await this.forget();
+    return this;
   }
 
   /** Ends the job as `failed`, for an error outside its work. */
@@ -353,9 +357,16 @@ export class Job<State extends JobProgress = JobProgress> {
   #save(change: Partial<JobRecord<State>>, ofState: Partial<State> = {}): Promise<void> {
     const changed = (): JobRecord<State> => ({ ...this.#record, ...change, state: { ...this.state, ...ofState } });
     return this.#disk.run(async () => {
-      if (!this.#isSaved) await this.makeFolder();
-      await this.#init.file.write({ ...changed(), format: this.#init.kind.version });
-      if (!this.#isSaved) await syncFolder(dirname(this.folder));
+      const { file, kind, scope } = this.#init;
+      try {
+        if (!this.#isSaved) await this.makeFolder();
+        await file.write({ ...changed(), format: kind.version });
+        if (!this.#isSaved) await syncFolder(dirname(this.folder));
+      } catch (error) {
+        if (kind.hasChanged !== undefined) throw error;
+        // People must be able to get their data off a disk that is full.
+        scope.log('warn', 'A job was not saved, and will not continue after a restart.', { err: error });
+      }
       this.#isSaved = true;
       this.#set(changed());
     });

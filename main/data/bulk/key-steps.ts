@@ -95,7 +95,7 @@ async function remove(
  * @returns The hashes of the restored versions.
  */
 export async function undelete(
-  { ports, isResumed, journal }: Pick<StepContext, 'ports' | 'isResumed'> & Partial<Pick<StepContext, 'journal'>>,
+  { ports, isResumed, journal }: Pick<StepContext, 'ports' | 'isResumed' | 'journal'>,
   name: KeyName,
   dots: readonly string[],
 ): Promise<readonly string[]> {
@@ -106,8 +106,8 @@ export async function undelete(
   if (siblings.some(isLive) || (siblings.length > 0 && siblings.every(isDeparture))) throw changed();
   const versions = await alignedDeleted(ports, name, history);
   const deleted = versions.filter(({ dot }) => dots.includes(dot));
-  const saved = deleted.length > 0 && deleted.length === dots.length ? deleted : await journal?.replaced(name);
-  const restored = [saved ?? [], deleted, versions.slice(0, 1)].find(({ length }) => length > 0) ?? [];
+  const saved = deleted.length > 0 && deleted.length === dots.length ? deleted : await journal.replaced(name);
+  const restored = [saved, deleted, versions.slice(0, 1)].find(({ length }) => length > 0) ?? [];
   if (restored.length === 0) throw new ApiError('NOT_FOUND', t.phrase('noEarlierVersion'));
   for (const { value, contentType } of restored) await keys.write({ ...name, value, contentType, context });
   return restored.map(hashOfVersion);

@@ -65,7 +65,7 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
       body: withoutPhrases,
     },
     phone: forPhone,
-    handle: (host, { id }) => host.session.jobs.use(id, (found) => found.stop().then(() => found)),
+    handle: (host, { id }) => host.session.jobs.use(id, (found) => found.stop()),
   },
   undoJob: {
     needs: 'editor',

@@ -68,8 +68,9 @@ interface Line {
 }
 
 const JOURNAL_FILE = 'journal.jsonl';
-/** Imports keep the folder that they had in release 0.3.0. */
+/** Imports and copies keep the folders that they had in release 0.3.0. */
 export const IMPORTS_DIR = 'imports';
+export const COPIES_DIR = 'team-copies';
 
 export function hashOfVersion({ value, contentType }: Version): string {
   return createHash('sha256')
@@ -166,7 +167,11 @@ export async function eraseFromJournals(
     const dots = entry.dots.split(',').flatMap((dot) => parseDot(dot) ?? []);
     return context !== undefined && dots.some((dot) => covers(context, dot));
   };
-  for (const root of [join(dataDir, IMPORTS_DIR), ...(await pathsIn(join(dataDir, JOBS_DIR)))])
+  for (const root of [
+    join(dataDir, IMPORTS_DIR),
+    join(dataDir, COPIES_DIR),
+    ...(await pathsIn(join(dataDir, JOBS_DIR))),
+  ])
     for (const path of (await pathsIn(root)).map((folder) => join(folder, JOURNAL_FILE))) {
       const places: { start: number; length: number }[] = [];
       for await (const { start, bytes } of linesOf(path))

@@ -1,15 +1,13 @@
 /** Calls that export into a directory. They name paths on this device, so phones get none of them. */
 import * as v from 'valibot';
-import type { FolderExport } from '../../contract/index.ts';
 import { exportsReachable } from '../../base/engine/access.ts';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
 import { bucket, flag, hexId, noParams, optional, text } from '../../base/formats/schemas.ts';
+import { withoutPhrases } from '../../data/jobs/calls.ts';
 import type { FolderExports } from './folder-exports.ts';
-import type { Team } from './source.ts';
 
 export interface ExportsHost extends EngineHost {
-  readonly folderExports: FolderExports;
-  readonly session: Pick<Team, 'files'>;
+  readonly session: { readonly folderExports: FolderExports };
 }
 
 const PATH_CHARS_MAX = 4_096;
@@ -18,10 +16,6 @@ const subfolder = v.pipe(
   v.regex(/^[\p{L}\p{N}][\p{L}\p{N} _-]{0,119}$/u, 'letters, digits, spaces, - and _'),
 );
 const byId = v.strictObject({ id: hexId(32) });
-
-function withoutPhrase({ error, ...run }: FolderExport): object {
-  return { ...run, ...(error && { error: { ...error, phrase: undefined } }) };
-}
 
 export const EXPORT_CALLS = defineCalls<ExportsHost>()({
   startFolderExport: {
@@ -34,21 +28,13 @@ export const EXPORT_CALLS = defineCalls<ExportsHost>()({
     }),
     http: { method: 'POST', path: '/v1/exports', summary: 'Export one bucket or all into a directory' },
     handle: (host, params) =>
-      host.folderExports.start(
-        { engine: engineOf(host), files: host.session.files },
-        { ...params, reachable: exportsReachable(engineOf(host), params.reachable) },
-      ),
+      host.session.folderExports.start({ ...params, reachable: exportsReachable(engineOf(host), params.reachable) }),
   },
   folderExports: {
     needs: 'reader',
     params: noParams,
-    http: {
-      method: 'GET',
-      path: '/v1/exports',
-      summary: 'List the exports into directories',
-      body: ({ exports }) => ({ exports: exports.map(withoutPhrase) }),
-    },
-    handle: (host) => ({ exports: host.folderExports.list() }),
+    http: { method: 'GET', path: '/v1/exports', summary: 'List the exports into directories', body: withoutPhrases },
+    handle: (host) => ({ exports: host.engine() === undefined ? [] : host.session.folderExports.list() }),
   },
   awaitFolderExport: {
     needs: 'reader',
@@ -58,9 +44,9 @@ export const EXPORT_CALLS = defineCalls<ExportsHost>()({
       path: '/v1/exports/:id',
       summary: 'Wait briefly for an export',
       errors: ['NOT_FOUND'],
-      body: withoutPhrase,
+      body: withoutPhrases,
     },
-    handle: (host, { id }) => host.folderExports.progress(id),
+    handle: (host, { id }) => host.session.folderExports.progress(id),
   },
   stopFolderExport: {
     needs: 'reader',
@@ -70,8 +56,8 @@ export const EXPORT_CALLS = defineCalls<ExportsHost>()({
       path: '/v1/exports/:id/stop',
       summary: 'Stop an export',
       errors: ['NOT_FOUND'],
-      body: withoutPhrase,
+      body: withoutPhrases,
     },
-    handle: (host, { id }) => host.folderExports.stop(id),
+    handle: (host, { id }) => host.session.folderExports.stop(id),
   },
 });

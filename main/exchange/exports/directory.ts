@@ -1,15 +1,18 @@
 /** Writes an export into a directory. It creates every file and subdirectory itself, so it follows no link. */
-import { mkdir, open, readdir, rm, rmdir, stat, writeFile, type FileHandle } from 'node:fs/promises';
+import { appendFile, mkdir, open, readdir, rm, rmdir, stat, writeFile, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import { syncFolder } from '../../base/disk/durable.ts';
 import { codeOf } from '../../base/disk/local-file.ts';
+import { linesOf } from '../../data/undo/journal.ts';
 import { isLitter } from '../../shared/litter.ts';
 import { t } from '../../shared/messages/exports.ts';
 import type { ExportedFile } from './plain-export.ts';
 
 /** Files whose sync is awaited together. */
 const SYNCS_MAX = 32;
+const logLine = v.pipe(v.string(), v.parseJson(), v.object({ path: v.string(), isFolder: v.boolean() }));
 
 export class ExportDirectory {
   readonly path: string;
@@ -17,6 +20,7 @@ export class ExportDirectory {
   readonly #folders = new Set<string>();
   readonly #files: string[] = [];
   #syncs: Promise<unknown>[] = [];
+  #log: string | undefined;
 
   private constructor(path: string) {
     this.path = path;
@@ -36,8 +40,7 @@ export class ExportDirectory {
 
   /** Creates a new directory in `parent`. A missing parent may be an unplugged disk, so it is an error. */
   static async create(parent: string, name: string): Promise<ExportDirectory> {
-    if ((await stat(parent).catch(() => undefined))?.isDirectory() !== true)
-      throw new ApiError('BAD_REQUEST', t.phrase('noFolder', { dir: parent }));
+    await requireFolder(parent);
     for (let number = 1; ; number += 1) {
       const directory = new ExportDirectory(join(parent, number === 1 ? name : `${name} (${number})`));
       try {
@@ -50,9 +53,28 @@ export class ExportDirectory {
     }
   }
 
-  /** Resolves when all files are on disk. After a failure, it removes what it has written. */
-  async write(files: AsyncIterable<ExportedFile>): Promise<void> {
+  /** Like `open`, but first removes what an interrupted export has listed in `log`. */
+  static async reopen(dir: string, log: string): Promise<ExportDirectory> {
+    await requireFolder(dirname(dir));
+    const earlier = new ExportDirectory(dir);
+    for await (const { bytes } of linesOf(log)) {
+      const line = v.safeParse(logLine, bytes.toString());
+      if (line.success && line.output.isFolder) earlier.#folders.add(line.output.path);
+      else if (line.success) earlier.#files.push(line.output.path);
+    }
+    earlier.#log = log;
+    await earlier.#discard();
+    return ExportDirectory.open(dir);
+  }
+
+  /**
+   * Resolves when all files are on disk. After a failure, it removes what it has written.
+   * @param log The file that lists each path before it is created, for `reopen`.
+   */
+  async write(files: AsyncIterable<ExportedFile>, log?: string): Promise<void> {
+    this.#log = log;
     try {
+      for (const folder of this.#folders) await this.#announce(folder, true);
       for await (const file of files) await this.#write(file);
       await this.#synced();
       for (const folder of new Set([this.path, ...this.#folders])) await syncFolder(folder);
@@ -65,6 +87,7 @@ export class ExportDirectory {
   async #write({ path, modifiedMs, content }: ExportedFile): Promise<void> {
     const target = join(this.path, path);
     await this.#makeFolder(dirname(target));
+    await this.#announce(target, false);
     const handle = await open(target, 'wx');
     this.#files.push(target);
     try {
@@ -82,8 +105,15 @@ export class ExportDirectory {
   async #makeFolder(folder: string): Promise<void> {
     if (folder === this.path || this.#folders.has(folder)) return;
     await this.#makeFolder(dirname(folder));
+    await this.#announce(folder, true);
     await mkdir(folder);
     this.#folders.add(folder);
+  }
+
+  /** An export goes on if the data folder's disk is full. It then cannot continue after a crash. */
+  async #announce(path: string, isFolder: boolean): Promise<void> {
+    if (this.#log !== undefined)
+      await appendFile(this.#log, `\n${JSON.stringify({ path, isFolder })}`).catch(() => undefined);
   }
 
   async #synced(): Promise<void> {
@@ -96,12 +126,18 @@ export class ExportDirectory {
     await Promise.allSettled(this.#syncs);
     for (const file of this.#files) await rm(file, { force: true }).catch(() => undefined);
     for (const folder of [...this.#folders].reverse()) await rmdir(folder).catch(() => undefined);
+    if (this.#log !== undefined) await rm(this.#log, { force: true }).catch(() => undefined);
   }
+}
+
+async function requireFolder(dir: string): Promise<void> {
+  if ((await stat(dir).catch(() => undefined))?.isDirectory() !== true)
+    throw new ApiError('BAD_REQUEST', t.phrase('noFolder', { dir }));
 }
 
 async function finish(handle: FileHandle, modified: Date): Promise<void> {
   try {
-    await handle.utimes(new Date(), modified);
+    await handle.utimes(modified, modified);
     await handle.sync();
   } finally {
     await handle.close();

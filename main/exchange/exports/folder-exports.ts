@@ -1,86 +1,94 @@
-/** Runs the exports into directories. They continue when their window closes, and stop with the member. */
+/**
+ * Exports into directories, as jobs. An export that a restart has interrupted removes its files and begins again,
+ * because paths and links depend on all keys of one listing.
+ */
 import { randomBytes } from 'node:crypto';
-import { isAbsolute, resolve } from 'node:path';
-import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
-import type { FolderExport, Params } from '../../contract/index.ts';
-import type { Log } from '../../base/runtime/scope.ts';
-import { WINDOW_TRANSFERS_MAX, withinPart } from '../../base/engine/open-transfers.ts';
-import { t as errors } from '../../shared/messages/errors.ts';
+import { isAbsolute, join, resolve } from 'node:path';
+import * as v from 'valibot';
+import { ApiError } from '../../contract/api-error.ts';
+import type { ExportReport, FolderExport, Params } from '../../contract/index.ts';
+import { WINDOW_TRANSFERS_MAX } from '../../base/engine/open-transfers.ts';
+import { type JobProgress, NO_PROGRESS, PROGRESS, reported } from '../../base/runtime/job-progress.ts';
+import type { Job } from '../../base/runtime/job.ts';
+import type { Jobs } from '../../base/runtime/jobs.ts';
 import { t } from '../../shared/messages/exports.ts';
+import type { ExportDirectory } from './directory.ts';
+import type { ExportedFile } from './plain-export.ts';
 import type { Team } from './source.ts';
-import { systemClock } from '../../base/runtime/clock.ts';
 
-const FINISHED_MAX = 20;
-
-interface Run {
-  readonly stopping: AbortController;
-  /** Never rejects. */
-  readonly ended: Promise<void>;
-  readonly info: () => FolderExport;
+export interface FolderExports {
+  /** @throws ApiError `BAD_REQUEST` if the directory cannot be used, or `OVERLOADED`. */
+  start(params: Params<'startFolderExport'>): Promise<FolderExport>;
+  /** Oldest first. */
+  list(): readonly FolderExport[];
+  progress(id: string): Promise<FolderExport>;
+  stop(id: string): Promise<FolderExport>;
 }
 
-export class FolderExports {
-  readonly #runs = new Map<string, Run>();
-  readonly #log: Log;
+interface ExportState extends JobProgress {
+  readonly bucket?: string;
+  readonly dir: string;
+  readonly reachable: boolean;
+  readonly report: ExportReport;
+}
 
-  constructor(log: Log) {
-    this.#log = log;
-  }
+export async function startFolderExports(jobs: Jobs, team: Team): Promise<FolderExports> {
+  const directories = new WeakMap<Job<ExportState>, ExportDirectory>();
+  const runner = await jobs.open<ExportState>({
+    name: 'export',
+    version: 1,
+    schema: v.object({
+      ...PROGRESS,
+      bucket: v.exactOptional(v.string()),
+      dir: v.string(),
+      reachable: v.boolean(),
+      report: reported<ExportReport>(),
+    }),
+    limits: { running: WINDOW_TRANSFERS_MAX },
+    unknown: () => t.phrase('unknownExport'),
+    describe(job) {
+      const { bucket } = job.state;
+      const items = bucket === undefined ? [] : [{ bucket, key: '', folder: true }];
+      return { kind: 'export', items, details: infoOf(job) };
+    },
+    async run(job) {
+      const { ExportDirectory, plainExport } = await import('./index.ts');
+      const log = join(job.folder, 'written.jsonl');
+      const directory = directories.get(job) ?? (await ExportDirectory.reopen(job.state.dir, log));
+      directories.delete(job);
+      const exported = plainExport(team, job.state, job.signal);
+      const update = ({ report } = exported): void => job.report({ report, done: report.keys, total: report.total });
+      async function* files(): AsyncGenerator<ExportedFile, void> {
+        for await (const file of exported.files('directory')) {
+          update();
+          yield file;
+        }
+      }
+      await directory.write(files(), log).finally(update);
+    },
+  });
+  return {
+    async start({ dir, subfolder, reachable = false, ...selection }) {
+      if (!isAbsolute(dir) || dir.includes('\0')) throw new ApiError('BAD_REQUEST', t.phrase('notAbsolute'));
+      runner.checkRoom();
+      const { ExportDirectory, plainExport } = await import('./index.ts');
+      // This refuses a bad selection before the directory is made.
+      const { report } = plainExport(team, selection, new AbortController().signal);
+      const directory = await (subfolder === undefined
+        ? ExportDirectory.open(resolve(dir))
+        : ExportDirectory.create(resolve(dir), subfolder));
+      const state = { ...NO_PROGRESS, ...selection, dir: directory.path, reachable, report };
+      const job = runner.create(state, randomBytes(16).toString('hex'));
+      directories.set(job, directory);
+      return infoOf(await job.begin());
+    },
+    list: () => runner.list().map(infoOf).reverse(),
+    progress: async (id) => infoOf(await runner.get(id).progress()),
+    stop: async (id) => infoOf(await runner.get(id).stop()),
+  };
+}
 
-  list(): readonly FolderExport[] {
-    return [...this.#runs.values()].map(({ info }) => info());
-  }
-
-  /** @throws ApiError `BAD_REQUEST` if the directory cannot be used, or `OVERLOADED`. */
-  async start(team: Team, { dir, subfolder, ...selection }: Params<'startFolderExport'>): Promise<FolderExport> {
-    if (!isAbsolute(dir) || dir.includes('\0')) throw new ApiError('BAD_REQUEST', t.phrase('notAbsolute'));
-    const finished = this.list().filter(({ state }) => state !== 'running');
-    if (this.#runs.size - finished.length >= WINDOW_TRANSFERS_MAX)
-      throw new ApiError('OVERLOADED', errors.phrase('tooManyTransfers'));
-    for (const { id } of finished.slice(0, -FINISHED_MAX)) this.#runs.delete(id);
-    const { ExportDirectory, plainExport } = await import('./index.ts');
-    const stopping = new AbortController();
-    const exported = plainExport(team, selection, stopping.signal);
-    const directory = await (subfolder === undefined
-      ? ExportDirectory.open(resolve(dir))
-      : ExportDirectory.create(resolve(dir), subfolder));
-    const { bucket } = selection;
-    const facts = { id: randomBytes(16).toString('hex'), ...(bucket !== undefined && { bucket }), dir: directory.path };
-    let outcome: Pick<FolderExport, 'state' | 'error'> = { state: 'running' };
-    const ended = directory.write(exported.files('directory')).then(
-      () => void (outcome = { state: 'done' }),
-      (error: unknown) => void (outcome = stopping.signal.aborted ? { state: 'stopped' } : this.#failure(error)),
-    );
-    const info = (): FolderExport => ({ ...facts, ...exported.report, ...outcome });
-    this.#runs.set(facts.id, { stopping, ended, info });
-    return info();
-  }
-
-  async progress(id: string): Promise<FolderExport> {
-    const { ended, info } = this.#run(id);
-    await withinPart(systemClock, ended);
-    return info();
-  }
-
-  async stop(id: string): Promise<FolderExport> {
-    const { stopping, ended, info } = this.#run(id);
-    stopping.abort();
-    await ended;
-    return info();
-  }
-
-  async stopAll(): Promise<void> {
-    await Promise.all([...this.#runs.keys()].map((id) => this.stop(id)));
-  }
-
-  #run(id: string): Run {
-    const run = this.#runs.get(id);
-    if (run === undefined) throw new ApiError('NOT_FOUND', t.phrase('unknownExport'));
-    return run;
-  }
-
-  #failure(error: unknown): Pick<FolderExport, 'state' | 'error'> {
-    if (!(error instanceof ApiError)) this.#log('error', 'An export failed.', { err: error });
-    return { state: 'failed', error: errorWithPhrase(error) };
-  }
+function infoOf({ id, status, error, state: { bucket, dir, report } }: Job<ExportState>): FolderExport {
+  const state = status === 'done' || status === 'stopped' || status === 'failed' ? status : 'running';
+  return { id, ...(bucket !== undefined && { bucket }), dir, ...report, state, ...(error && { error }) };
 }

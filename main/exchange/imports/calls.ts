@@ -5,9 +5,9 @@ import type { FileImport } from '../../contract/index.ts';
 import { defineCalls } from '../../base/engine/call.ts';
 import { bucket, flag, hexId, list, noParams, optional, parsed, prefix, text } from '../../base/formats/schemas.ts';
 import { decodeValue } from '../../base/formats/values.ts';
+import { withoutPhrases } from '../../data/jobs/calls.ts';
 import type { ImportJob } from './import-job.ts';
-import { ID_DIGITS, type Imports } from './imports.ts';
-import { isRunning, withoutPhrases } from './report.ts';
+import type { Imports } from './imports.ts';
 
 export interface ImportsHost {
   readonly session: { readonly imports: Imports };
@@ -18,7 +18,6 @@ const UPLOADS_MAX = 1_000;
 const PATH_CHARS_MAX = 32_767;
 /** A socket's frame is the tighter bound. */
 const UPLOAD_BYTES_MAX = 8 * 1024 * 1024;
-const PROGRESS_MS = 500;
 
 const absolutePath = v.pipe(
   text(PATH_CHARS_MAX),
@@ -26,7 +25,7 @@ const absolutePath = v.pipe(
 );
 const paths = v.pipe(list(absolutePath, PATHS_MAX), v.minLength(1));
 const target = { bucket, prefix: optional(prefix) };
-const byId = v.strictObject({ id: hexId(ID_DIGITS) });
+const byId = v.strictObject({ id: hexId(16) });
 const uploadedFile = v.strictObject({
   path: text(PATH_CHARS_MAX),
   bytes: parsed((encoded) => decodeValue(encoded, 'base64', UPLOAD_BYTES_MAX)),
@@ -40,7 +39,6 @@ function action(name: string, summary: string) {
 
 function start({ session: { imports } }: ImportsHost, id: string, work: (job: ImportJob) => void): FileImport {
   const job = imports.get(id);
-  if (!isRunning(job.info)) imports.checkRoom();
   work(job);
   return job.info;
 }
@@ -95,9 +93,9 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
       body: withoutPhrases,
     },
     async handle(host, { id }) {
-      const job = host.session.imports.get(id);
-      if (isRunning(job.info)) await job.changed(PROGRESS_MS);
-      return job.info;
+      const awaited = host.session.imports.get(id);
+      await awaited.job.progress();
+      return awaited.info;
     },
   },
   fileImports: {
@@ -107,7 +105,7 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
       method: 'GET',
       path: '/v1/imports',
       summary: 'List the imports of files on this device',
-      body: ({ imports }) => ({ imports: imports.map(withoutPhrases) }),
+      body: withoutPhrases,
     },
     handle: (host) => ({ imports: host.session.imports.list() }),
   },
@@ -115,12 +113,20 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
     needs: 'reader',
     params: byId,
     http: action('stop', 'Stop an import'),
-    handle: ({ session: { imports } }, { id }) => imports.stop(imports.get(id)),
+    async handle(host, { id }) {
+      const stopped = host.session.imports.get(id);
+      await stopped.job.stop();
+      return stopped.info;
+    },
   },
   undoFileImport: {
     needs: 'editor',
     params: byId,
     http: { ...action('undo', 'Start undoing an import'), isBulk: true },
-    handle: (host, { id }) => start(host, id, (job) => job.undo()),
+    async handle(host, { id }) {
+      const undone = host.session.imports.get(id);
+      await undone.undo();
+      return undone.info;
+    },
   },
 });

@@ -1,48 +1,53 @@
 /** The saved state of an import that has begun to write. */
-import { readFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
 import * as v from 'valibot';
 import type { FileImport, KeyName } from '../../contract/index.ts';
-import { syncFolder, writeDurably } from '../../base/disk/durable.ts';
-import { codeOf } from '../../base/disk/local-file.ts';
+import { PROGRESS, reported, savedError } from '../../base/runtime/job-progress.ts';
+import type { JobRecord } from '../../base/runtime/job.ts';
 
-export interface ImportRecord {
-  /** The format of this record, and of the plan and the journal beside it. */
-  readonly format: 1;
-  readonly team: string;
-  /** Wall time in ms. */
-  readonly startedAt: number;
+export interface ImportState extends Omit<FileImport, 'id' | 'state' | 'error'> {
   readonly fallback: boolean;
   readonly makesFolders: boolean;
   /** A copy from another team of this device. It overwrites nothing, and that team lists it. */
   readonly isCopy?: true;
   /** The keys that the latest undo must leave, because the source of the copy no longer has them. */
   readonly keeps?: readonly KeyName[];
-  readonly info: FileImport;
 }
 
-const RECORD_FILE = 'import.json';
-/** The fields that decide whether an import is resumed or deleted. */
-const HEAD = v.object({
-  format: v.literal(1),
-  team: v.string(),
-  startedAt: v.number(),
-  info: v.object({ id: v.string(), state: v.string() }),
+const options = {
+  fallback: v.boolean(),
+  makesFolders: v.boolean(),
+  isCopy: v.exactOptional(v.literal(true)),
+  keeps: v.exactOptional(v.array(v.object({ bucket: v.string(), key: v.string() }))),
+};
+export const IMPORT_STATE = reported<ImportState>({
+  ...PROGRESS,
+  ...options,
+  bucket: v.string(),
+  prefix: v.string(),
+  written: v.number(),
 });
 
-export async function saveRecord(folder: string, record: ImportRecord): Promise<void> {
-  await writeDurably(join(folder, RECORD_FILE), JSON.stringify(record));
-  await syncFolder(dirname(folder));
-}
-
-/** Returns `undefined` if the import never began to write. @throws if the record is unreadable or has a later format. */
-export async function loadRecord(folder: string): Promise<ImportRecord | undefined> {
-  try {
-    const record: unknown = JSON.parse(await readFile(join(folder, RECORD_FILE), 'utf8'));
-    v.assert(HEAD, record);
-    return record as ImportRecord;
-  } catch (error) {
-    if (['ENOENT', 'ENOTDIR'].includes(codeOf(error))) return undefined;
-    throw error;
-  }
-}
+/** Converts the record of release 0.3.0. */
+export const EARLIER_RECORD = v.pipe(
+  v.object({
+    format: v.literal(1),
+    team: v.string(),
+    startedAt: v.number(),
+    ...options,
+    info: v.looseObject({
+      id: v.string(),
+      state: v.picklist(['importing', 'done', 'stopped', 'failed', 'undoing', 'undone']),
+      error: v.optional(savedError),
+    }),
+  }),
+  v.transform(({ format, team, startedAt, info: { id: _, state, error, ...info }, ...chosen }) => ({
+    format,
+    team,
+    startedAt,
+    status: state === 'importing' ? 'running' : state,
+    error,
+    state: { ...info, ...chosen },
+  })),
+  v.transform((record): unknown => record),
+  reported<JobRecord<ImportState>>({ state: IMPORT_STATE }),
+);

@@ -5,11 +5,6 @@ export function isRunning({ state }: FileImport): boolean {
   return state === 'reading' || state === 'importing' || state === 'undoing';
 }
 
-/** An import as HTTP shows it. */
-export function withoutPhrases({ failures, error, ...rest }: FileImport): FileImport {
-  return { ...rest, failures: failures.map(withoutPhrase), ...(error && { error: withoutPhrase(error) }) };
-}
-
 /** The answer to a request that imports a file and waits for the end. */
 export function reportOf(ended: FileImport, dryRun: boolean): FileImportReport {
   const { id, app = 'files', state, counts, tables, written, changed, unchanged, superseded = 0, failed } = ended;
@@ -31,6 +26,6 @@ export function reportOf(ended: FileImport, dryRun: boolean): FileImportReport {
   };
 }
 
-export function withoutPhrase<T extends { readonly phrase?: Phrase }>({ phrase: _, ...rest }: T): Omit<T, 'phrase'> {
+function withoutPhrase<T extends { readonly phrase?: Phrase }>({ phrase: _, ...rest }: T): Omit<T, 'phrase'> {
   return rest;
 }

@@ -5,26 +5,38 @@
  *
  * A write carries the context of its read, so a concurrent edit is not overwritten: the key gets two versions.
  */
+import * as v from 'valibot';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
 import type { ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
+import { inBatches } from '../../base/engine/batches.ts';
 import { GROUP_BYTES, groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { NewKeys } from '../../base/engine/new-keys.ts';
-import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { checkParams } from '../../base/formats/schemas.ts';
+import * as valid from '../../data/columns/validation.ts';
+import { keepingFiles } from '../../data/files/keeping-files.ts';
 import type { EncodedManifest } from '../../data/files/uploads.ts';
 import { Ids } from '../../data/ids/ids.ts';
 import { beginBucket } from '../../data/records/everywhere.ts';
+import { dotsOf, entryOf, type JournalEntry, type UndoJournal, type WriteEntry } from '../../data/undo/journal.ts';
+import { declareColumns } from '../../data/undo/journaling.ts';
 import { t } from '../../shared/messages/imports.ts';
 import { t as teams } from '../../shared/messages/teams.ts';
-import { dotsOf, hashOfVersion, isImported, writeIdOf, type JournalEntry, type WriteEntry } from './journal.ts';
 import type { Plan, TableStep, ValueStep } from './plan.ts';
-import { keysOf, type Pass } from './ports.ts';
+import type { ImportTeam } from './ports.ts';
 import { isSameContent } from './same-content.ts';
-import { declareTable } from './tables.ts';
-import { NO_TALLY, tallied, type Result, type Tally } from './tally.ts';
+import { NO_TALLY, SAVED_TALLY, tallied, type Result, type Tally } from './tally.ts';
 
-export interface RunOptions extends Pass {
+interface RunOptions {
+  readonly id: string;
+  readonly team: ImportTeam;
+  readonly journal: UndoJournal;
+  /** Uses the offline fallback. */
+  readonly fallback: boolean;
+  readonly signal: AbortSignal;
+  readonly onTally: (tally: Tally) => void;
   readonly plan: Plan;
   readonly dryRun: boolean;
   /** Gives new buckets the settings of a folder that was made in a window. */
@@ -34,13 +46,25 @@ export interface RunOptions extends Pass {
 }
 
 interface Write {
-  readonly entry: WriteEntry;
+  readonly entry: WriteEntry & { readonly at: number };
   readonly value: Buffer;
   readonly contentType: string;
   readonly context: string;
 }
 
 const NEVER_WRITTEN: Pick<ReadOutcome, 'context' | 'siblings'> = { context: '', siblings: [] };
+
+const WRITE_ID_PREFIX = 'import-';
+
+/** Repeating a write whose answer was lost adds no version. */
+export function writeIdOf(importId: string, hash: string): string {
+  return `${WRITE_ID_PREFIX}${importId}-${hash.slice(0, 16)}`;
+}
+
+/** Whether an import or its undo wrote the version. */
+function isImported({ writeId }: ReadSibling): boolean {
+  return writeId.startsWith(WRITE_ID_PREFIX);
+}
 
 /** Continues where the journal ends. @throws the signal's reason, or an ApiError that concerns all keys. */
 export function runPlan(options: RunOptions): Promise<void> {
@@ -57,7 +81,8 @@ class Run {
 
   constructor(options: RunOptions) {
     this.#options = options;
-    this.#keys = keysOf(options);
+    const { team, fallback } = options;
+    this.#keys = new BulkAccess(keepingFiles(inBatches(team.engine), team.files), fallback);
   }
 
   async all(): Promise<void> {
@@ -89,10 +114,10 @@ class Run {
 
   async #replayJournal(): Promise<void> {
     for await (const entry of this.#options.journal.entries())
-      if (entry.kind === 'write') this.#pending.set(entry.at, entry);
+      if (entry.kind === 'write' && entry.at !== undefined) this.#pending.set(entry.at, entry);
       else if (entry.kind === 'progress') {
-        this.#tally = entry.tally;
-        for (const at of this.#pending.keys()) if (at < entry.tally.done) this.#pending.delete(at);
+        this.#tally = v.parse(SAVED_TALLY, entry.tally);
+        for (const at of this.#pending.keys()) if (at < this.#tally.done) this.#pending.delete(at);
       }
     this.#options.onTally(this.#tally);
   }
@@ -106,7 +131,9 @@ class Run {
     try {
       if (this.#options.dryRun) return 'declared';
       await this.#begin(step.bucket);
-      await declareTable(this.#options, step);
+      const columns = checkParams(valid.columns, step.columns, 'columns');
+      const views = checkParams(valid.views, step.views ?? [], 'views');
+      await declareColumns(this.#options.team.engine, this.#options.journal, step.bucket, { columns, views });
       return 'declared';
     } catch (error) {
       return { key: step.bucket, error };
@@ -153,9 +180,9 @@ class Run {
     const { plan, signal, dryRun } = this.#options;
     const { at, bucket, key, isSibling = false } = step;
     const { context, siblings } = isNew ? NEVER_WRITTEN : await this.#keys.read({ bucket, key });
-    const [dots, pending] = [dotsOf(siblings), this.#pending.get(at)];
+    const pending = this.#pending.get(at);
     // The interrupted run made this write, or somebody has edited the key since. Neither is replaced.
-    if (pending !== undefined && pending.dots !== dots && !isSibling) return resultOf(pending);
+    if (pending !== undefined && pending.dots !== dotsOf(siblings) && !isSibling) return resultOf(pending);
     const live = withValues(siblings);
     const imported = { ...step, bytes, chunks: () => plan.chunksOf(step, signal) };
     for (const stored of live) if (await isSameContent(imported, stored)) return 'unchanged';
@@ -165,20 +192,10 @@ class Run {
       for (const earlier of withValues((await this.#keys.history({ bucket, key })).versions))
         if (await isSameContent(imported, earlier)) return 'superseded';
     if (live.length > 1 && !isSibling) throw new ApiError('HAS_SIBLINGS', t.phrase('inConflict', { key }));
-    const [old] = live;
-    if (dryRun) return old === undefined || isSibling ? 'added' : 'changed';
+    if (dryRun) return live.length === 0 || isSibling ? 'added' : 'changed';
     const version =
       bytes === undefined ? await this.#storeParts(step) : { value: bytes, contentType: step.contentType };
-    const entry: WriteEntry = {
-      kind: 'write',
-      at,
-      bucket,
-      key,
-      hash: hashOfVersion(version),
-      dots,
-      ...(isSibling && { isSibling }),
-      ...(old && { before: { value: Buffer.from(old.value).toString('base64'), contentType: old.contentType } }),
-    };
+    const entry = { ...entryOf(step, siblings, version), at, ...(isSibling && { isSibling }) };
     return { entry, ...version, context: isSibling ? '' : context };
   }
 
@@ -225,5 +242,5 @@ function isWrite(prepared: Write | Result): prepared is Write {
 }
 
 function resultOf({ before, isSibling }: WriteEntry): Result {
-  return before === undefined || isSibling === true ? 'added' : 'changed';
+  return before.length === 0 || isSibling === true ? 'added' : 'changed';
 }

@@ -2,10 +2,10 @@
 import * as v from 'valibot';
 import { isInternalBucket } from '../../../p2p/index.ts';
 import { PASSPHRASE_CHARS_MAX, TEAM_NAME_BYTES_MAX } from '../../../p2p/bounds.ts';
-import type { LocalTeam, Params, Result, TeamCopy, TeamList } from '../../contract/index.ts';
-import { defineCalls } from '../../base/engine/call.ts';
+import type { LocalTeam, Params, Result, TeamList } from '../../contract/index.ts';
+import { defineCalls, type EngineHost } from '../../base/engine/call.ts';
 import { bucket, flag, hexId, key, list, noParams, optional, prefix, text, title } from '../../base/formats/schemas.ts';
-import { withoutPhrase } from '../imports/report.ts';
+import { withoutPhrases } from '../../data/jobs/calls.ts';
 import { invite } from '../../team/calls.ts';
 import type { Copies } from './copies.ts';
 
@@ -16,13 +16,11 @@ export interface Teams {
   open(params: Params<'openTeam'>): Promise<LocalTeam>;
   remove(team: string): Promise<Result<'removeTeam'>>;
   takeReminders(team: string): Promise<Result<'takeReminders'>>;
-  /** The copies out of this team. */
+  /** The copies out of this team. @throws ApiError `NO_TEAM`. */
   copies(): Promise<Copies>;
-  /** The folders of the copies whose record cannot be read. */
-  unreadableCopies(): readonly string[];
 }
 
-export interface TeamsHost {
+export interface TeamsHost extends EngineHost {
   readonly teams: Teams;
 }
 
@@ -40,13 +38,9 @@ function plainTeam({ closing, ...rest }: LocalTeam): object {
   return { ...rest, closing: closing && { ...closing, phrases: undefined } };
 }
 
-function plainCopy({ failures, error, ...rest }: TeamCopy): TeamCopy {
-  return { ...rest, failures: failures.map(withoutPhrase), ...(error && { error: withoutPhrase(error) }) };
-}
-
 function action(name: string, summary: string) {
   const path = `/v1/team-copies/:id/${name}` as const;
-  return { method: 'POST', path, summary, errors: ['NOT_FOUND'], query: {}, body: plainCopy } as const;
+  return { method: 'POST', path, summary, errors: ['NOT_FOUND'], query: {}, body: withoutPhrases } as const;
 }
 
 /** These calls also work in a window whose own team is not running. */
@@ -140,20 +134,15 @@ export const TEAM_COPY_CALLS = defineCalls<TeamsHost>()({
       summary: 'Start copying or moving keys to another team of this device',
       isBulk: true,
       errors: ['NOT_FOUND', 'FORBIDDEN', 'TEAM_UNAVAILABLE'],
-      body: plainCopy,
+      body: withoutPhrases,
     },
     handle: async (host, params) => (await host.teams.copies()).start(params),
   },
   teamCopies: {
     needs: 'reader',
     params: noParams,
-    http: {
-      method: 'GET',
-      path: '/v1/team-copies',
-      summary: 'List the copies to other teams',
-      body: ({ copies }) => ({ copies: copies.map(plainCopy) }),
-    },
-    handle: async (host) => ({ copies: (await host.teams.copies()).list() }),
+    http: { method: 'GET', path: '/v1/team-copies', summary: 'List the copies to other teams', body: withoutPhrases },
+    handle: async (host) => ({ copies: host.engine() === undefined ? [] : (await host.teams.copies()).list() }),
   },
   awaitTeamCopy: {
     needs: 'reader',
@@ -163,15 +152,15 @@ export const TEAM_COPY_CALLS = defineCalls<TeamsHost>()({
       path: '/v1/team-copies/:id',
       summary: 'Wait briefly for a copy, and read its progress',
       errors: ['NOT_FOUND'],
-      body: plainCopy,
+      body: withoutPhrases,
     },
-    handle: async (host, { id }) => (await host.teams.copies()).get(id).progress(),
+    handle: async (host, { id }) => (await host.teams.copies()).progress(id),
   },
   runTeamCopy: {
     needs: 'reader',
     params: byId,
     http: { ...action('run', 'Write a previewed copy'), isBulk: true },
-    handle: async (host, { id }) => (await host.teams.copies()).get(id).run(),
+    handle: async (host, { id }) => (await host.teams.copies()).run(id),
   },
   stopTeamCopy: {
     needs: 'reader',
@@ -183,6 +172,6 @@ export const TEAM_COPY_CALLS = defineCalls<TeamsHost>()({
     needs: 'reader',
     params: byId,
     http: { ...action('undo', 'Start undoing a copy or a move'), isBulk: true },
-    handle: async (host, { id }) => (await host.teams.copies()).get(id).undo(),
+    handle: async (host, { id }) => (await host.teams.copies()).undo(id),
   },
 });

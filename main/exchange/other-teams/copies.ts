@@ -1,123 +1,230 @@
-/** The copies out of one team. The member loads this module on first use, or if its data folder has journals. */
-import { randomBytes } from 'node:crypto';
-import { readdir, readFile, rm } from 'node:fs/promises';
-import { join } from 'node:path';
-import * as v from 'valibot';
+/**
+ * Copies and moves to another team, as jobs. The writes are an import of the other team, which has its own plan and
+ * journal. The member loads this module on first use, or if its data folder has such jobs.
+ *
+ *     reading ─► preview ─► copying ─► removing (a move) ─► done, stopped or failed ─► undoing ─► undone
+ */
 import { ApiError } from '../../contract/api-error.ts';
-import type { Params, TeamCopy } from '../../contract/index.ts';
-import { codeOf } from '../../base/disk/local-file.ts';
-import { KEPT_MAX, UNDO_MS } from '../imports/imports.ts';
+import type { FileImport, KeyName, Params, TeamCopy } from '../../contract/index.ts';
+import { NO_PROGRESS, withFailures } from '../../base/runtime/job-progress.ts';
+import { type Job, STOPPED } from '../../base/runtime/job.ts';
+import type { Jobs } from '../../base/runtime/jobs.ts';
+import { COPIES_DIR } from '../../data/undo/journal.ts';
+import type { ImportJob } from '../imports/import-job.ts';
 import { t } from '../../shared/messages/teams.ts';
-import { CopyJob, isRunning, RECORD_FILE, type CopyRecord } from './copy-job.ts';
-import { COPIES_DIR, type CopyPorts } from './ports.ts';
+import { COPY_STATE, type CopyState, EARLIER_RECORD, keysFile, readKeys, type SavedKeys } from './copy-record.ts';
+import type { CopyPorts, CopyTeam } from './ports.ts';
+import { onlyInTarget, removeCopied, restoreRemoved, type Removal } from './removal.ts';
+import { Selection, targetOf } from './selection.ts';
+
+/** The copies out of one team. The calls with an id throw ApiError `NOT_FOUND`. */
+export interface Copies {
+  /** @throws ApiError `NOT_FOUND`, `TEAM_UNAVAILABLE`, `NO_TEAM`, `FORBIDDEN`, `OVERLOADED`. */
+  start(params: Params<'startTeamCopy'>): Promise<TeamCopy>;
+  list(): readonly TeamCopy[];
+  run(id: string): TeamCopy;
+  progress(id: string): Promise<TeamCopy>;
+  stop(id: string): Promise<TeamCopy>;
+  undo(id: string): Promise<TeamCopy>;
+  close(): Promise<void>;
+}
+
+type CopyJob = Job<CopyState>;
 
 const RUNNING_MAX = 4;
-/** The fields that decide whether a copy is resumed or deleted. */
-const HEAD = v.object({
-  version: v.literal(1),
-  startedAt: v.number(),
-  info: v.object({ id: v.string(), state: v.string() }),
-});
+const FAILURES_MAX = 100;
+const PROGRESS_MS = 200;
 
-export class Copies {
-  /** The folders whose record is damaged or has a later format. They are left as they are. */
-  readonly unreadable: string[] = [];
-  readonly #ports: CopyPorts;
-  readonly #root: string;
-  readonly #jobs = new Map<string, CopyJob>();
+export async function startCopies(jobs: Jobs, ports: CopyPorts): Promise<Copies> {
+  /** Present from the end of reading until the keys are saved. */
+  const readKeysOf = new WeakMap<CopyJob, SavedKeys>();
+  const runner = await jobs.open<CopyState>({
+    name: 'copy',
+    version: 2,
+    schema: COPY_STATE,
+    earlier: { folder: COPIES_DIR, file: 'copy.json', schema: EARLIER_RECORD },
+    limits: { running: RUNNING_MAX, refusal: () => t.phrase('tooManyCopies', { max: RUNNING_MAX }) },
+    unknown: () => t.phrase('unknownCopy'),
+    describe: (job) => ({
+      kind: 'copy',
+      items: [{ bucket: job.state.bucket, key: '', folder: true }],
+      details: infoOf(job),
+    }),
+    hasChanged: ({ written, removed }) => written + removed > 0,
+    run: (job) => write(ports, job),
+    undo: (job) => revert(ports, job),
+    // The import may have failed, or its team may be gone.
+    discard: (job) =>
+      importOf(ports, job).then(
+        ({ imported }) => imported.job.stop(),
+        () => undefined,
+      ),
+  });
+  const saveKeys = async (job: CopyJob): Promise<void> => {
+    const keys = readKeysOf.get(job);
+    await importOf(ports, job);
+    await job.makeFolder();
+    if (keys !== undefined) await keysFile(job.folder).write(keys);
+    readKeysOf.delete(job);
+    job.report({ phase: 'copying', done: 0, written: 0 });
+  };
 
-  private constructor(ports: CopyPorts) {
-    [this.#ports, this.#root] = [ports, join(ports.dataDir, COPIES_DIR)];
+  return {
+    async start(params) {
+      const { bucket, toBucket = bucket, keys = [], folders = [], move = false, dryRun = false } = params;
+      const team = ports.idOf(params.team);
+      const source = await ports.team(ports.id);
+      const target = await ports.team(team);
+      // Two members of one team would compare each key with itself, and a move would delete the only one.
+      if (source.teamId === target.teamId) throw new ApiError('BAD_REQUEST', t.phrase('sameTeam'));
+      const readOnly = (move ? [target, source] : [target]).find(({ isReader }) => isReader);
+      if (readOnly !== undefined) throw new ApiError('FORBIDDEN', t.phrase('readOnly', { team: readOnly.name }));
+      runner.checkRoom();
+      const selected = { bucket, toBucket, keys, folders };
+      const reading = new AbortController();
+      const selection = new Selection(source, selected, reading.signal);
+      const options = { bucket: toBucket, items: selection.items(), fallback: true, makesFolders: true };
+      const imported = target.imports.create(options);
+      const counts = { notes: 0, records: 0, pictures: 0, files: 0, bytes: 0 };
+      const tally = { ...NO_PROGRESS, counts, written: 0, unchanged: 0, removed: 0, shared: 0, kept: 0 };
+      const references = {
+        targetTeamId: target.teamId,
+        importId: imported.job.id,
+        unread: { failures: [], failed: 0 },
+      };
+      const job = runner.create({
+        team,
+        teamName: target.name,
+        bucket,
+        toBucket,
+        move,
+        ...tally,
+        ...references,
+        phase: 'reading',
+      });
+      const read = async (): Promise<void> => {
+        job.signal.addEventListener('abort', () => reading.abort(job.signal.reason));
+        imported.preview();
+        const previewed = await follow(job, imported);
+        readKeysOf.set(job, { selected, copied: selection.copied });
+        job.report({ unread: withFailures(job.state.unread, selection.failures) });
+        job.report({ ...tallyOf(job, previewed), ...(selection.isMaybeStale && { maybeStale: true }) });
+      };
+      if (dryRun) job.preview(read);
+      else job.run(() => read().then(() => saveKeys(job)));
+      return infoOf(job);
+    },
+    list: () => runner.list().map(infoOf),
+    run(id) {
+      const job = runner.get(id);
+      expect(job, job.status === 'preview');
+      job.run(saveKeys);
+      job.report({ phase: 'copying' });
+      return infoOf(job);
+    },
+    progress: async (id) => infoOf(await runner.get(id).progress()),
+    stop: async (id) => infoOf(await runner.get(id).stop()),
+    async undo(id) {
+      const job = runner.get(id);
+      expect(job, job.isSaved && job.status !== 'running');
+      return infoOf(await job.undo());
+    },
+    close: () => runner.close(),
+  };
+}
+
+function infoOf({ id, status, error, isSaved, state: all }: CopyJob): TeamCopy {
+  const { phase, targetTeamId: _, importId: __, unread: ___, ...info } = all;
+  const isRunning = status === 'open' || status === 'previewing' || status === 'running';
+  const state = isRunning ? phase : status === 'undone' && info.failed > 0 ? 'failed' : status;
+  return { id, state, ...info, ...(status === 'stopped' && !isSaved && { written: 0 }), ...(error && { error }) };
+}
+
+async function write(ports: CopyPorts, job: CopyJob): Promise<void> {
+  const { target, imported } = await importOf(ports, job);
+  if (imported.job.status === 'preview') imported.run();
+  const result = await follow(job, imported);
+  if (!job.state.move) return;
+  const source = await ports.team(ports.id);
+  const { selected, copied } = await readKeys(job.folder);
+  await job.checkpoint({ phase: 'removing', done: 0, total: copied.length, removed: 0, shared: 0 });
+  const failed = new Set(result.failures.map(({ key }) => key));
+  const keys = new Set(selected.keys);
+  await removeCopied(
+    {
+      source,
+      target,
+      targetOf: (name) => targetOf(name, selected),
+      // The import names only its first failures.
+      hasFailed: ({ key }) => failed.has(key) || result.failed > result.failures.length,
+      isSelected: ({ bucket, key }: KeyName) =>
+        bucket === selected.bucket && (keys.has(key) || selected.folders.some((prefix) => key.startsWith(prefix))),
+      isNamed: ({ bucket, key }) => bucket === selected.bucket && keys.has(key),
+      folder: job.folder,
+      signal: job.signal,
+      onResults: (results) => count(job, results),
+    },
+    copied,
+  );
+}
+
+/** The source is restored first, so that a failure leaves the keys in both teams. */
+async function revert(ports: CopyPorts, job: CopyJob): Promise<void> {
+  const { folder, signal } = job;
+  const source = await ports.team(ports.id);
+  const taken = await restoreRemoved(source, folder, signal);
+  job.report({ removed: 0 });
+  const { target, imported } = await importOf(ports, job);
+  await imported.job.stop();
+  const { selected, copied } = await readKeys(folder);
+  await imported.undo(
+    await onlyInTarget({ source, target, targetOf: (name) => targetOf(name, selected), signal }, copied, taken),
+  );
+  const { failures, failed, kept = 0 } = await follow(job, imported);
+  job.report({ failures, failed, kept });
+}
+
+/** Mirrors the import's progress until it rests. @throws its error, or the signal's reason. */
+async function follow(job: CopyJob, imported: ImportJob): Promise<FileImport> {
+  const { signal } = job;
+  while (imported.job.isRunning && !signal.aborted) {
+    job.report(tallyOf(job, imported.info));
+    await imported.job.progress(PROGRESS_MS);
   }
+  if (signal.reason === STOPPED) await imported.job.stop();
+  const { state, error } = imported.info;
+  job.report(tallyOf(job, imported.info));
+  signal.throwIfAborted();
+  if (error !== undefined) throw new ApiError(error.code, error.phrase ?? error.message);
+  if (state === 'stopped') throw STOPPED;
+  return imported.info;
+}
 
-  /** Continues the interrupted copies. */
-  static async open(ports: CopyPorts): Promise<Copies> {
-    const copies = new Copies(ports);
-    for (const name of await readdir(copies.#root).catch(() => [])) {
-      const folder = join(copies.#root, name);
-      try {
-        const record: unknown = JSON.parse(await readFile(join(folder, RECORD_FILE), 'utf8'));
-        v.assert(HEAD, record);
-        copies.#jobs.set(name, new CopyJob(ports, folder, record as CopyRecord));
-      } catch (error) {
-        // Without its record, a copy has written nothing.
-        if (['ENOENT', 'ENOTDIR'].includes(codeOf(error)))
-          await rm(folder, { recursive: true, force: true }).catch(() => undefined);
-        else {
-          ports.log('warn', 'The journal of a copy cannot be read.', { folder, err: error });
-          copies.unreadable.push(folder);
-        }
-      }
-    }
-    for (const job of copies.#jobs.values()) job.resume();
-    copies.#sweep();
-    return copies;
-  }
+function tallyOf({ state: { unread } }: CopyJob, info: FileImport): Partial<CopyState> {
+  const { done, total, counts, written, unchanged } = info;
+  const failures = [...unread.failures, ...info.failures].slice(0, FAILURES_MAX);
+  return { done, total, counts, written, unchanged, failures, failed: unread.failed + info.failed };
+}
 
-  /** @throws ApiError `NOT_FOUND`, `TEAM_UNAVAILABLE`, `NO_TEAM`, `FORBIDDEN`, `OVERLOADED`. */
-  async start(params: Params<'startTeamCopy'>): Promise<TeamCopy> {
-    const { bucket, toBucket = bucket, keys = [], folders = [], move = false, dryRun = false } = params;
-    const team = this.#ports.idOf(params.team);
-    const [source, target] = [await this.#ports.team(this.#ports.id), await this.#ports.team(team)];
-    // Two members of one team would compare each key with itself, and a move would delete the only one.
-    if (source.teamId === target.teamId) throw new ApiError('BAD_REQUEST', t.phrase('sameTeam'));
-    const readOnly = (move ? [target, source] : [target]).find(({ isReader }) => isReader);
-    if (readOnly !== undefined) throw new ApiError('FORBIDDEN', t.phrase('readOnly', { team: readOnly.name }));
-    if (this.list().filter(isRunning).length >= RUNNING_MAX)
-      throw new ApiError('OVERLOADED', t.phrase('tooManyCopies', { max: RUNNING_MAX }));
-    this.#sweep();
-    const id = randomBytes(8).toString('hex');
-    const counts = { notes: 0, records: 0, pictures: 0, files: 0, bytes: 0 };
-    const unread = { failures: [], failed: 0 };
-    const tally = { done: 0, total: 0, counts, written: 0, unchanged: 0, removed: 0, shared: 0, kept: 0, ...unread };
-    const job = new CopyJob(this.#ports, join(this.#root, id), {
-      version: 1,
-      startedAt: Date.now(),
-      sourceTeamId: source.teamId,
-      targetTeamId: target.teamId,
-      importId: '',
-      unread,
-      info: { id, team, teamName: target.name, bucket, toBucket, move, state: 'reading', ...tally },
-    });
-    job.begin(source, target, { bucket, toBucket, keys, folders }, dryRun);
-    this.#jobs.set(id, job);
-    return job.info;
-  }
+function count(job: CopyJob, results: readonly Removal[]): void {
+  const countOf = (kind: Removal): number => results.filter((result) => result === kind).length;
+  const { done, removed, shared } = job.state;
+  const failures = results.filter((result) => typeof result === 'object');
+  job.report({
+    done: done + results.length,
+    removed: removed + countOf('removed'),
+    shared: shared + countOf('shared'),
+    ...withFailures(job.state, failures),
+  });
+}
 
-  /** @throws ApiError `NOT_FOUND`. */
-  get(id: string): CopyJob {
-    const job = this.#jobs.get(id);
-    if (job === undefined) throw new ApiError('NOT_FOUND', t.phrase('unknownCopy'));
-    return job;
-  }
+async function importOf(ports: CopyPorts, { state }: CopyJob): Promise<{ target: CopyTeam; imported: ImportJob }> {
+  const target = await ports.team(state.team);
+  const imported = target.teamId === state.targetTeamId ? target.imports.find(state.importId) : undefined;
+  if (imported === undefined) throw new ApiError('NOT_FOUND', t.phrase('unknownCopy'));
+  return { target, imported };
+}
 
-  list(): readonly TeamCopy[] {
-    return this.#newestFirst().map(({ info }) => info);
-  }
-
-  /** Stops a copy, and forgets it if it has not begun to write. */
-  async stop(id: string): Promise<TeamCopy> {
-    const job = this.get(id);
-    await job.stop();
-    if (!job.hasBegun) this.#jobs.delete(id);
-    return job.info;
-  }
-
-  async close(): Promise<void> {
-    await Promise.all([...this.#jobs.values()].map((job) => job.close()));
-  }
-
-  #newestFirst(): readonly CopyJob[] {
-    return [...this.#jobs.values()].reverse().sort((a, b) => b.startedAt - a.startedAt);
-  }
-
-  /** A copy can be undone for as long as its import. */
-  #sweep(): void {
-    const resting = this.#newestFirst().filter(({ info }) => !isRunning(info));
-    for (const [at, job] of resting.entries()) {
-      if (at < KEPT_MAX && Date.now() - job.startedAt <= UNDO_MS) continue;
-      this.#jobs.delete(job.info.id);
-      void job.stop().then(() => job.remove());
-    }
-  }
+function expect(job: CopyJob, isAllowed: boolean): void {
+  if (!isAllowed) throw new ApiError('BAD_REQUEST', t.phrase('wrongState', { state: infoOf(job).state }));
 }

@@ -1,6 +1,5 @@
 /** The parts of two members that a copy uses. */
 import type { Engine } from '../../base/engine/engine.ts';
-import type { Log } from '../../base/runtime/scope.ts';
 import type { Files } from '../../data/files/files.ts';
 import type { Imports } from '../imports/imports.ts';
 import type { Links } from '../../data/links/links.ts';
@@ -19,12 +18,8 @@ export interface CopyPorts {
   /** The source's id in the list of teams. */
   readonly id: string;
   readonly dataDir: string;
-  readonly log: Log;
   /** Resolves an id or a name to an id. @throws ApiError `NOT_FOUND`. */
   idOf(team: string): string;
   /** Waits for a team that is starting. @throws ApiError `TEAM_UNAVAILABLE`, `NO_TEAM`. */
   team(id: string): Promise<CopyTeam>;
 }
-
-/** The folder of the journals, in the source's data folder. */
-export const COPIES_DIR = 'team-copies';

@@ -2,31 +2,31 @@
  * The second half of a move. A key is deleted only if the other team holds the content that the key has now. The
  * deletion carries the context of that read, so a concurrent edit survives. A repeated pass deletes nothing more.
  */
-import { appendFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
+import * as v from 'valibot';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
 import type { ReadOutcome } from '../../../p2p/index.ts';
 import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { isMissing } from '../../base/disk/local-file.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { isOneOffline } from '../exports/source.ts';
 import { decodeManifest } from '../../base/formats/manifest.ts';
-import { linesOf } from '../imports/plan.ts';
 import { isSameContent } from '../imports/same-content.ts';
 import { streamed } from '../imports/sources/entry.ts';
-import type { Failure } from '../imports/tally.ts';
+import type { KeyFailure } from '../../base/runtime/job-progress.ts';
 import { undelete } from '../../data/bulk/key-steps.ts';
 import { movePortsOf, withCounts } from '../../data/moves/reads.ts';
 import { isDeparture, isLive } from '../../data/moves/writes.ts';
+import { DELETION, dotsOf, entryOf, linesOf, UndoJournal, type WriteEntry } from '../../data/undo/journal.ts';
+import { keyId } from '../../shared/same-key.ts';
 import { t } from '../../shared/messages/teams.ts';
 import type { CopyTeam } from './ports.ts';
 import type { CopiedKey } from './selection.ts';
-import { keyId } from '../../shared/same-key.ts';
 
 /** `uncopied`: the copy has reported the key as a failure. `shared`: a file that other keys may need. */
-export type Removal = 'removed' | 'uncopied' | 'shared' | Failure;
+export type Removal = 'removed' | 'uncopied' | 'shared' | KeyFailure;
 
 export interface RemovalInit {
   readonly source: CopyTeam;
@@ -38,22 +38,24 @@ export interface RemovalInit {
   readonly isSelected: (name: KeyName) => boolean;
   /** Whether the user selected this key by its own name, and not as part of a folder. */
   readonly isNamed: (name: KeyName) => boolean;
-  /** The path of the journal, which lists each key before it is deleted. */
-  readonly journal: string;
+  /** The job's folder, whose journal lists each key before it is deleted. */
+  readonly folder: string;
   readonly signal: AbortSignal;
   readonly onResults: (results: readonly Removal[]) => void;
 }
 
-interface JournalEntry extends KeyName {
+interface Removed extends KeyName {
   readonly dots: readonly string[];
 }
 
-interface Deletion extends JournalEntry {
+interface Deletion extends KeyName {
+  readonly entry: WriteEntry;
   readonly context: string;
 }
 
 export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]): Promise<void> {
-  const { source, target, journal, signal, onResults } = init;
+  const { source, target, folder, signal, onResults } = init;
+  const journal = new UndoJournal(folder);
   const engine = inBatches(source.engine);
   const [here, there] = [movePortsOf(engine).keys, movePortsOf(inBatches(target.engine)).keys];
 
@@ -68,10 +70,14 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
     if (!(await isHeld(source, counted, await withCounts(target.engine, copy, await there.read(copy)))))
       return init.hasFailed(name) ? 'uncopied' : { key: name.key, error: changed() };
     if (role !== 'note' && (await isNeeded(init, { ...name, role }))) return 'shared';
-    return { ...name, dots: read.siblings.filter(isLive).map(({ dot }) => dot), context: read.context };
+    return {
+      ...name,
+      entry: { ...entryOf(name, counted.siblings, DELETION), dots: dotsOf(read.siblings.filter(isLive)) },
+      context: read.context,
+    };
   };
   const remove = async ({ bucket, key, context }: Deletion): Promise<Removal> => {
-    await here.write({ bucket, key, context, value: undefined, contentType: '' });
+    await here.write({ bucket, key, context, ...DELETION });
     return 'removed';
   };
 
@@ -83,8 +89,8 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
     )) {
       signal.throwIfAborted();
       const prepared = await Promise.all(group.map((one) => prepare(one).catch(failureOf(one))));
-      const lines = prepared.filter(isDeletion).map(({ context: _, ...entry }) => `\n${JSON.stringify(entry)}`);
-      if (lines.length > 0) await appendFile(journal, lines.join(''), { flush: true });
+      const entries = prepared.filter(isDeletion).map(({ entry }) => entry);
+      if (entries.length > 0) await journal.append(entries);
       onResults(
         await Promise.all(prepared.map(async (one) => (isDeletion(one) ? remove(one).catch(failureOf(one)) : one))),
       );
@@ -98,21 +104,22 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
  */
 export async function restoreRemoved(
   { engine }: CopyTeam,
-  journal: string,
+  folder: string,
   signal: AbortSignal,
 ): Promise<ReadonlySet<string>> {
   const ports = movePortsOf(inBatches(engine));
+  const journal = new UndoJournal(folder);
   const taken = new Set<string>();
-  const restore = async ({ dots, ...name }: JournalEntry): Promise<void> => {
+  const restore = async ({ dots, ...name }: Removed): Promise<void> => {
     try {
       if ((await ports.keys.read(name)).siblings.some(isLive)) taken.add(keyId(name));
-      else await undelete({ ports, isResumed: false }, name, dots);
+      else await undelete({ ports, journal, isResumed: false }, name, dots);
     } catch (error) {
       const { code, message, phrase } = errorWithPhrase(error);
       throw new ApiError(code, t.phrase('notRestored', { key: name.key, reason: phrase ?? message }));
     }
   };
-  for (const group of groupsOf(await entriesOf(journal), () => UNSIZED_BYTES)) {
+  for (const group of groupsOf(await removedKeys(folder), () => UNSIZED_BYTES)) {
     signal.throwIfAborted();
     const failed = (await Promise.allSettled(group.map(restore))).find((one) => one.status === 'rejected');
     if (failed !== undefined) throw failed.reason;
@@ -173,26 +180,24 @@ async function isNeeded({ source, isSelected, isNamed }: RemovalInit, { role, ..
   return backlinks.length > 0 || (role === 'attachment' && (!complete || partial));
 }
 
-async function entriesOf(journal: string): Promise<readonly JournalEntry[]> {
-  const entries = new Map<string, JournalEntry>();
-  try {
-    for await (const line of linesOf(journal)) {
-      const entry = parsed(line);
-      if (entry !== undefined) entries.set(keyId(entry), entry);
-    }
-  } catch (error) {
-    if (!isMissing(error)) throw error;
-  }
-  return [...entries.values()];
-}
+/** Release 0.3.0 listed the keys without their values, in a file of its own. */
+const earlierLine = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.object({ bucket: v.string(), key: v.string(), dots: v.array(v.string()) }),
+);
 
-/** The key of a torn line was never deleted. */
-function parsed(line: string): JournalEntry | undefined {
-  try {
-    return JSON.parse(line) as JournalEntry;
-  } catch {
-    return undefined;
+async function removedKeys(folder: string): Promise<readonly Removed[]> {
+  const removed = new Map<string, Removed>();
+  for await (const { bytes } of linesOf(join(folder, 'removed.jsonl'))) {
+    const line = v.safeParse(earlierLine, bytes.toString());
+    // The key of a torn line was never deleted.
+    if (line.success) removed.set(keyId(line.output), line.output);
   }
+  for await (const entry of new UndoJournal(folder).entries())
+    if (entry.kind === 'write')
+      removed.set(keyId(entry), { bucket: entry.bucket, key: entry.key, dots: entry.dots.split(',') });
+  return [...removed.values()];
 }
 
 function isDeletion(prepared: Deletion | Removal): prepared is Deletion {
@@ -203,7 +208,7 @@ function changed(): ApiError {
   return new ApiError('CHANGED_MEANWHILE', t.phrase('changed'));
 }
 
-function failureOf({ key }: KeyName): (error: unknown) => Failure {
+function failureOf({ key }: KeyName): (error: unknown) => KeyFailure {
   return (error) => {
     const { code, message, phrase } = errorWithPhrase(error);
     return { key, error: new ApiError(code, t.phrase('notRemoved', { reason: phrase ?? message })) };

@@ -6,7 +6,7 @@ import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { isOneOffline, TeamSource, type Version } from '../exports/source.ts';
 import type { Item, ValueItem } from '../imports/reader.ts';
 import { streamed } from '../imports/sources/entry.ts';
-import type { Failure } from '../imports/tally.ts';
+import type { KeyFailure } from '../../base/runtime/job-progress.ts';
 import { isFile, languageOf } from '../../shared/content-type.ts';
 import { mayHaveLinks } from '../../shared/links/scan.ts';
 import { t } from '../../shared/messages/teams.ts';
@@ -28,7 +28,7 @@ export function targetOf({ bucket, key }: KeyName, selected: Pick<Selected, 'buc
 
 export class Selection {
   readonly copied: CopiedKey[] = [];
-  readonly failures: Failure[] = [];
+  readonly failures: KeyFailure[] = [];
   readonly #linked = new Map<string, KeyName>();
   readonly #team: CopyTeam;
   readonly #selected: Selected;

@@ -21,7 +21,6 @@ import type {
 import { memberWords } from '../../base/formats/member-words.ts';
 import { Editing } from '../../exchange/working-copies/editing.ts';
 import { WindowTransfers } from '../../base/engine/open-transfers.ts';
-import { FolderExports } from '../../exchange/exports/folder-exports.ts';
 import { ZipTransfer } from '../../exchange/exports/zip-transfer.ts';
 import { roomForFiles } from '../../data/files/disk-room.ts';
 import { FileLinks } from '../../data/files/file-links.ts';
@@ -101,7 +100,6 @@ class LocalBackend implements MemberBackend {
   readonly exportSheet: Backend['exportSheet'] = (engine, selection) => new SheetExport(engine, selection);
   readonly exportZip: Backend['exportZip'] = (engine, selection) =>
     new ZipTransfer({ engine, files: this.session.files }, selection);
-  readonly folderExports = new FolderExports((...line) => this.#init.log(...line));
   readonly #init: BackendInit;
   readonly #pairingGuest: PairingGuest;
   readonly #lifecycle: TeamLifecycle;
@@ -137,8 +135,6 @@ class LocalBackend implements MemberBackend {
         return { id: session.credentials.team.id, engine: session.engine, moves: session.moves, files: session.files };
       },
     });
-
-    scope.onStop(() => this.folderExports.stopAll());
 
     this.backups = new DailyBackups(scope, {
       dataDir: options.dataDir,
@@ -264,15 +260,14 @@ class LocalBackend implements MemberBackend {
   }
 
   warnings(): readonly Text[] {
-    const { localState, options, teams, names, phonesFile } = this.#init;
+    const { localState, options, names, phonesFile } = this.#init;
     const standing = this.membership();
     return [
       ...(standing?.status === 'removed' ? [removedPhrase(standing)] : []),
       ...localState.warnings,
       ...peerWarnings(options.peers),
       ...unreadableWarnings({
-        imports: this.#lifecycle.session?.imports.unreadable ?? [],
-        copies: teams?.unreadableCopies() ?? [],
+        jobs: this.#lifecycle.session?.jobs.unreadable ?? [],
         settings: [
           ...names.unreadable,
           ...phonesFile.unreadable(),

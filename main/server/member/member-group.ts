@@ -138,7 +138,6 @@ export class MemberGroup implements TeamDispatches {
       remove: (team) => this.#changing.run(() => this.#remove(this.#named(team))),
       takeReminders: async (team) => (await this.#named(team).running()).dispatch.call('takeReminders', {}),
       copies: () => this.#slot(id).copies(),
-      unreadableCopies: () => this.#slots.find((slot) => slot.id === id)?.unreadableCopies ?? [],
     };
   }
 
@@ -159,7 +158,7 @@ export class MemberGroup implements TeamDispatches {
       return startMember(own, log, { passphrase, keychain }, parts, { id, all: this });
     };
     const idOf = (team: string): string => this.#named(team).id;
-    const ports = { id, dataDir, log, idOf, team: async (other: string) => this.#slot(other).copyTeam() };
+    const ports = { id, dataDir, idOf, team: async (other: string) => this.#slot(other).copyTeam() };
     return new TeamSlot({ id, name, ports, start, onChange: () => this.#onChange() });
   }
 

@@ -10,10 +10,11 @@ import { roomForFiles } from '../../data/files/disk-room.ts';
 import { Files } from '../../data/files/files.ts';
 import { keepingFiles } from '../../data/files/keeping-files.ts';
 import { updateIds } from '../../data/ids/updater.ts';
-import { Imports } from '../../exchange/imports/imports.ts';
 import { type JobRunner, Jobs } from '../../base/runtime/jobs.ts';
 import { tableChangeKind, type TableChangeState } from '../../data/bulk/table-change.ts';
 import { sheetImportKind, type SheetState } from '../../exchange/sheets/sheet-job.ts';
+import { type FolderExports, startFolderExports } from '../../exchange/exports/folder-exports.ts';
+import { type Imports, startImports } from '../../exchange/imports/imports.ts';
 import { type Bulk, startBulk } from '../../data/bulk/bulk.ts';
 import { Mirrors } from '../../exchange/mirror/mirrors.ts';
 import { sharedFollowing } from '../../base/engine/shared-following.ts';
@@ -52,6 +53,7 @@ export interface TeamSession extends OpenTeam {
   readonly imports: Imports;
   readonly restores: Restores;
   readonly backupRestores: BackupRestores;
+  readonly folderExports: FolderExports;
   readonly mirrors: Mirrors;
   readonly counts: Counts;
   readonly reminders: Reminders;
@@ -109,23 +111,21 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   const moves = portsOf(engine);
   const merging = new AutoMerge(scope, { engine, moves, isPaused, self });
   const links = new Links({ engine, search });
-  const writable = whenWritable(engine);
   const jobs = new Jobs(scope, {
     dataDir,
     team: teamId,
     online: network.online,
-    writable,
+    writable: whenWritable(engine),
     hasLeft: () => engine.standing().status === 'left',
   });
   const bulk = await startBulk(scope, { engine, portsOf, store, links, jobs });
   const undoPorts = { engine: local.engine, files, links, log: scope.log };
   const tableChanges = await jobs.open(tableChangeKind(undoPorts));
   const sheets = await jobs.open(sheetImportKind(undoPorts));
-  const importTeam = { id: teamId, engine: local.engine, files, log: init.log };
-  const imports = await Imports.open(importTeam, dataDir, Promise.allSettled([network.online, writable]));
-  scope.onStop(() => imports.close(engine.standing().status === 'left'));
   const restores = await Restores.open(jobs, undoPorts);
   const backupRestores = await BackupRestores.open(jobs, { ...undoPorts, ...init.backups, level });
+  const imports = await startImports(jobs, undoPorts);
+  const folderExports = await startFolderExports(jobs, { engine: local.engine, files });
 
   const mirrors = new Mirrors(scope, {
     engine,
@@ -163,6 +163,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     imports,
     restores,
     backupRestores,
+    folderExports,
     mirrors,
     collector,
     emptyings,

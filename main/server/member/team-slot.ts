@@ -6,10 +6,12 @@ import type { LocalTeam } from '../../contract/index.ts';
 import type { AskPassphrase } from '../../base/device/key-secrets.ts';
 import type { ListedTeam } from '../../base/device/team-list.ts';
 import { StartError } from '../../base/engine/start-error.ts';
+import type { Jobs } from '../../base/runtime/jobs.ts';
+import { COPIES_DIR } from '../../data/undo/journal.ts';
 import { t } from '../../shared/messages/teams.ts';
 import { ConflictCount } from '../../exchange/other-teams/conflict-count.ts';
 import type { Copies } from '../../exchange/other-teams/copies.ts';
-import { COPIES_DIR, type CopyPorts, type CopyTeam } from '../../exchange/other-teams/ports.ts';
+import type { CopyPorts, CopyTeam } from '../../exchange/other-teams/ports.ts';
 import type { Member } from './member.ts';
 import { messageOf } from '../../shared/message-of.ts';
 
@@ -28,8 +30,6 @@ export class TeamSlot implements ListedTeam {
   readonly dataDir: string;
   name: string | null;
   state: LocalTeam['state'] = 'starting';
-  /** Empty until the copies have been opened. */
-  unreadableCopies: readonly string[] = [];
   readonly #init: SlotInit;
   readonly #conflicts = new ConflictCount(async () => {
     const page = await this.#member?.dispatch.call('conflicts', { limit: CONFLICTS_COUNTED });
@@ -38,7 +38,8 @@ export class TeamSlot implements ListedTeam {
   #member: Member | undefined;
   #error: string | undefined;
   #settled: Promise<unknown> = Promise.resolve();
-  #copies: Promise<Copies> | undefined;
+  /** The copies belong to the member's current session. */
+  #copies: { readonly jobs: Jobs; readonly opened: Promise<Copies> } | undefined;
 
   constructor(init: SlotInit) {
     this.#init = init;
@@ -100,12 +101,14 @@ export class TeamSlot implements ListedTeam {
     return { teamId: credentials.team.id, name: credentials.team.name, isReader, engine, files, links, imports };
   }
 
-  copies(): Promise<Copies> {
-    return (this.#copies ??= import('../../exchange/other-teams/copies.ts').then(async ({ Copies }) => {
-      const copies = await Copies.open(this.#init.ports);
-      this.unreadableCopies = copies.unreadable;
-      return copies;
-    }));
+  /** @throws ApiError `TEAM_UNAVAILABLE`, `NO_TEAM`. */
+  async copies(): Promise<Copies> {
+    const { jobs } = (await this.running()).backend.activeSession;
+    if (this.#copies?.jobs !== jobs) {
+      const loading = import('../../exchange/other-teams/copies.ts');
+      this.#copies = { jobs, opened: loading.then(({ startCopies }) => startCopies(jobs, this.#init.ports)) };
+    }
+    return this.#copies.opened;
   }
 
   /** @param countsConflicts Counting asks the team's other devices. */
@@ -128,7 +131,7 @@ export class TeamSlot implements ListedTeam {
 
   /** Call this for all teams before `stop`, because a copy uses two of them. */
   async closeCopies(): Promise<void> {
-    await (await this.#copies)?.close();
+    await (await this.#copies?.opened)?.close();
   }
 
   async stop(): Promise<void> {
@@ -141,18 +144,19 @@ export class TeamSlot implements ListedTeam {
   #onStarted(member: Member): Member {
     this.#member = member;
     this.state = 'running';
-    const rename = (): void => {
+    const onTeam = (): void => {
       this.name = member.backend.team()?.name ?? this.name;
+      // A member without a team has no copies to continue.
+      if (existsSync(join(this.dataDir, COPIES_DIR))) this.copies().catch(() => undefined);
       this.#init.onChange();
     };
-    member.dispatch.onTeam(rename);
-    rename();
+    member.dispatch.onTeam(onTeam);
+    onTeam();
     member.online.catch((error: unknown) => {
       if (this.#member !== member) return;
       this.#member = undefined;
       this.#settled = member.stop().then(() => this.#onFailed(error, false));
     });
-    if (existsSync(join(this.dataDir, COPIES_DIR))) void this.copies();
     return member;
   }
 

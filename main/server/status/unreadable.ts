@@ -1,15 +1,24 @@
 /** Warnings about journals and settings that are damaged or have a later format. */
 import { existsSync } from 'node:fs';
 import type { Phrase } from '../../contract/index.ts';
+import type { Jobs } from '../../base/runtime/jobs.ts';
 import { t } from '../../shared/messages/errors.ts';
 
-type Folders = Readonly<Record<'imports' | 'copies' | 'workingCopies' | 'settings', readonly string[]>>;
+const JOB_WARNINGS = new Map<string, 'importUnreadable' | 'teamCopyUnreadable'>([
+  ['import', 'importUnreadable'],
+  ['copy', 'teamCopyUnreadable'],
+]);
+
+type Folders = { readonly jobs: Jobs['unreadable'] } & Readonly<
+  Record<'workingCopies' | 'settings', readonly string[]>
+>;
 
 /** A warning ends when the user deletes its file or folder. */
-export function unreadableWarnings({ imports, copies, workingCopies, settings }: Folders): readonly Phrase[] {
+export function unreadableWarnings({ jobs, workingCopies, settings }: Folders): readonly Phrase[] {
   return [
-    ...imports.filter(existsSync).map((path) => t.phrase('importUnreadable', { path })),
-    ...copies.filter(existsSync).map((path) => t.phrase('teamCopyUnreadable', { path })),
+    ...jobs
+      .filter(({ folder }) => existsSync(folder))
+      .map(({ kind, folder }) => t.phrase(JOB_WARNINGS.get(kind) ?? 'jobUnreadable', { path: folder })),
     ...workingCopies.filter(existsSync).map((path) => t.phrase('workingCopyUnreadable', { path })),
     ...settings.filter(existsSync).map((path) => t.phrase('settingsUnreadable', { path })),
   ];

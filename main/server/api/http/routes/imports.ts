@@ -38,7 +38,6 @@ export async function importBody(
       Buffer.isBuffer(body) ? [body] : recognized(body, notSheet),
     );
     if ((await formatOfFile(onDisk)) === 'other') throw notSheet;
-    imports.checkRoom();
     job[dryRun ? 'preview' : 'run']();
     const ended = await job.ended();
     if (ended.error === undefined) return reportOf(ended, dryRun);
@@ -48,7 +47,7 @@ export async function importBody(
     if (!request.readableEnded) discard(request);
     throw error;
   } finally {
-    if (job?.hasBegun === false) await imports.stop(job);
+    if (job?.job.isSaved === false) await job.job.stop();
   }
 }
 

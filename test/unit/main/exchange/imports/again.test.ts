@@ -37,7 +37,7 @@ test('the same import again keeps what was edited since', async (t) => {
   // A changed file replaces the edit, and any file replaces what an import or its undo has written.
   const job = start(second);
   await job.ended();
-  job.undo();
+  await job.undo();
   await job.ended();
   for (const [folder, text] of [
     [second, 'two'],

@@ -6,14 +6,14 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { changeSchema, readSchema } from '../../../../../main/data/columns/schemas.ts';
 import { expect } from '../../../../../main/base/engine/outcomes.ts';
-import { Journal } from '../../../../../main/exchange/imports/journal.ts';
+import { UndoJournal } from '../../../../../main/data/undo/journal.ts';
+import { revertJournal } from '../../../../../main/data/undo/revert.ts';
 import { PlanWriter } from '../../../../../main/exchange/imports/plan-writer.ts';
 import { Plan } from '../../../../../main/exchange/imports/plan.ts';
 import { readInWorker } from '../../../../../main/exchange/imports/read-thread.ts';
 import type { Item } from '../../../../../main/exchange/imports/reader.ts';
 import { runPlan } from '../../../../../main/exchange/imports/run.ts';
 import { Scratch } from '../../../../../main/exchange/imports/scratch.ts';
-import { undoImport } from '../../../../../main/exchange/imports/undo.ts';
 import { zipOf } from './archives.ts';
 import { folderWith } from './folders.ts';
 import { at, numbers, setUp } from './set-up.ts';
@@ -51,9 +51,9 @@ test('an undo restores, deletes, and keeps what was edited since, also after a r
   const job = start(folderWith(t, { 'new.md': 'n', 'replaced.md': 'r', 'edited.md': 'e', 'large.bin': `x${LARGE}` }));
   await job.ended();
   await office.benWrites('Ben', at('edited.md'));
-  await imports.close(false);
+  await imports.close();
   const restarted = (await open()).get(job.info.id);
-  restarted.undo();
+  await restarted.undo();
   const { state, kept, failed } = await restarted.ended();
   assert.deepEqual([state, kept, failed], ['undone', 1, 0]);
   assert.deepEqual(await texts('new.md', 'replaced.md', 'edited.md', 'large.bin'), ['(deleted)', 'old', 'Ben', LARGE]);
@@ -75,16 +75,16 @@ test('an import continues after a crash, writes nothing twice, and can be undone
   const job = (await open(image)).get(crashed.info.id);
   assert.equal(numbers(await job.ended()), 'done: 200 written, 0 changed, 0 unchanged, 0 failed');
   assert.deepEqual([puts.length, new Set(puts).size, await texts('1130.md')], [200, 200, ['Ben']]);
-  job.undo();
+  await job.undo();
   assert.equal((await job.ended()).kept, 1);
   assert.deepEqual(await texts('1000.md', '1135.md', '1199.md'), Array(3).fill('(deleted)'));
 });
 
 test('a stop keeps what was written, and the import can continue', async (t) => {
-  const { office, imports, puts, start } = await setUp(t);
+  const { office, puts, start } = await setUp(t);
   const record = office.around;
   office.around = (command, run) => {
-    if (command.kind === 'put') void imports.stop(job);
+    if (command.kind === 'put') void job.job.stop();
     office.around = command.kind === 'put' ? record : office.around;
     return record(command, run);
   };
@@ -106,7 +106,7 @@ test('a refused, discarded or abandoned import leaves no key and no file', async
   const damaged = await upload(zipOf([{ name: 'a.md' }, { name: 'b.md', content: 'b', checksum: 1 }]));
   damaged.run();
   assert.match((await damaged.ended()).error?.message ?? '', /checksum of b\.md/);
-  await imports.stop(await upload(zipOf([])));
+  await (await upload(zipOf([]))).job.stop();
   assert.deepEqual([puts, readdirSync(join(office.dataDir, 'imports'))], [[], []]);
   await upload(zipOf([]));
   assert.deepEqual((await open()).list(), []);
@@ -158,7 +158,7 @@ test('columns, views and further versions are imported and undone', async (t) =>
   const writer = new PlanWriter(new Scratch(folder), { bucket: 'b', prefix: '' }, () => undefined);
   for (const item of items) await writer.add(item);
   assert.deepEqual((await writer.finish('files')).leftOutCounts, { name: 2 });
-  const [journal, { signal }] = [new Journal(join(folder, 'journal')), new AbortController()];
+  const [journal, { signal }] = [new UndoJournal(folder), new AbortController()];
   const pass = { id: 'one', team, journal, signal, fallback: false, onTally: () => undefined };
   const state = async () => {
     const schema = await readSchema(team.engine, 'b');
@@ -167,7 +167,7 @@ test('columns, views and further versions are imported and undone', async (t) =>
   await runPlan({ ...pass, plan: new Plan(folder), dryRun: false, makesFolders: false });
   assert.deepEqual(await state(), [['own number', 'new text', 'edited text'], 1, ['x,y']]);
   await changeSchema(team.engine, 'b', [{ column: 'edited', set: { kind: 'date' } }]);
-  await undoImport(pass);
+  await revertJournal(team, { id: 'one', folder, signal, report: () => undefined });
   assert.deepEqual(await state(), [['own number', 'edited date'], 0, ['(deleted)']]);
 });
 

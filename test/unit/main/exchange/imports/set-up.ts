@@ -3,8 +3,10 @@ import assert from 'node:assert/strict';
 import type { TestContext } from 'node:test';
 import type { FileImport } from '../../../../../main/contract/index.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
-import { Imports, type NewImport } from '../../../../../main/exchange/imports/imports.ts';
+import { Jobs } from '../../../../../main/base/runtime/jobs.ts';
+import { type NewImport, startImports } from '../../../../../main/exchange/imports/imports.ts';
 import type { ImportTeam } from '../../../../../main/exchange/imports/ports.ts';
+import { testScope } from '../../../../virtual-time.ts';
 import { Office } from '../working-copies/office.ts';
 
 export const at = (key: string) => ({ bucket: 'b', key });
@@ -14,15 +16,20 @@ export const numbers = ({ state, written, changed, unchanged, failed }: FileImpo
 export async function setUp(t: TestContext) {
   const office = new Office(t, 'people');
   const team: ImportTeam = {
-    id: 'team',
     engine: office.ada.engine as Engine,
     files: office.ada.files,
+    links: { links: () => Promise.resolve({ links: [], backlinks: [], tags: [], complete: true }) },
     log: assert.fail,
   };
-  const open = async (dataDir = office.dataDir): Promise<Imports> => {
-    const opened = await Imports.open(team, dataDir, Promise.resolve());
-    t.after(() => opened.close(false));
-    return opened;
+  const open = async (dataDir = office.dataDir) => {
+    const scope = testScope();
+    const ready = Promise.resolve();
+    const jobs = new Jobs(scope, { dataDir, team: 'team', online: ready, writable: ready, hasLeft: () => false });
+    t.after(async () => {
+      await scope.stop();
+      assert.deepEqual(scope.warnings, []);
+    });
+    return { ...(await startImports(jobs, team)), close: () => scope.stop() };
   };
   const imports = await open();
   const puts: string[] = [];
