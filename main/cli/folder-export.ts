@@ -2,6 +2,7 @@
 import { resolve } from 'node:path';
 import { warnOfAbsent } from './absent.ts';
 import { CliError, exitCodeOf, type ExitCode } from './exit-codes.ts';
+import { followJob } from './follow-job.ts';
 import type { Invocation } from './invocation.ts';
 import { warnOfNoBucket } from './no-bucket.ts';
 
@@ -11,15 +12,8 @@ export async function exportFolder(call: Invocation, bucket: string | undefined)
   const dir = call.option('dir');
   if (dir === undefined || dir === '' || call.option('file') !== undefined)
     throw new CliError(1, '--format files writes into --dir DIR, and --format zip into --file F');
-  let run = await call.api.startFolderExport({ bucket, dir: resolve(dir), reachable: call.has('reachable') });
-  const { id } = run;
-  const stop = (): void => void call.api.stopFolderExport({ id }).catch(() => undefined);
-  process.once('SIGINT', stop);
-  try {
-    while (run.state === 'running') run = await call.api.awaitFolderExport({ id });
-  } finally {
-    process.off('SIGINT', stop);
-  }
+  const { id } = await call.api.startFolderExport({ bucket, dir: resolve(dir), reachable: call.has('reachable') });
+  const { details: run } = await followJob<'export'>(call, id, () => call.api.stopFolderExport({ id }));
   const { state, error, keys, files, bytes, inConflict, missing, maybeStale, away } = run;
   if (error !== undefined) {
     const advice = error.code === 'QUORUM_UNREACHABLE' ? `; ${USE_REACHABLE}` : '';

@@ -2,10 +2,10 @@
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { FileImport, FileImportReport, LeftOutReason } from '../contract/index.ts';
-import { isRunning, reportOf } from '../exchange/imports/report.ts';
+import { reportOf } from '../exchange/imports/report.ts';
 import { CliError, exitCodeOf, failureCode, type ExitCode } from './exit-codes.ts';
+import { followJob } from './follow-job.ts';
 import type { Invocation } from './invocation.ts';
-import { ConnectionLost } from './member-client.ts';
 import { show, table } from './table.ts';
 
 const REASONS: Readonly<Record<LeftOutReason, string>> = {
@@ -33,14 +33,14 @@ export async function importFiles(call: Invocation, path: string, bucket: string
   const { dryRun } = call;
   for (const option of ['key', 'sheet', 'header-row'] as const)
     if (call.has(option)) call.warn(`--${option} is for spreadsheets, and these are files`);
-  const started = await call.api.startFileImport({
+  const { id } = await call.api.startFileImport({
     bucket,
     prefix: call.option('prefix'),
     paths: [resolve(path)],
     dryRun,
     fallback: call.has('fallback'),
   });
-  const ended = await follow(call, started);
+  const { details: ended } = await followJob<'import'>(call, id, () => call.api.stopFileImport({ id }));
   if (dryRun && ended.state !== 'stopped') await call.api.stopFileImport({ id: ended.id });
   if (ended.error !== undefined) {
     const { code, message } = ended.error;
@@ -77,7 +77,8 @@ export function printReport(call: Invocation, report: FileImportReport): ExitCod
 
 export async function undoImport(call: Invocation, id: string): Promise<ExitCode> {
   if (call.dryRun) throw new CliError(1, '--undo has no --dry-run');
-  const ended = await follow(call, await call.api.undoFileImport({ id }));
+  await call.api.undoFileImport({ id });
+  const { details: ended } = await followJob<'import'>(call, id);
   const { error, done, kept = 0, failed, failures } = ended;
   if (error !== undefined)
     throw new CliError(exitCodeOf(error.code), error.message, { code: error.code, body: JSON.stringify(error) });
@@ -87,31 +88,6 @@ export async function undoImport(call: Invocation, id: string): Promise<ExitCode
     for (const line of failureLines(ended)) call.out(`${line}\n`);
   }
   return failureCode(failures.map(({ code }) => code));
-}
-
-/** Waits for the end. Shows the progress on a terminal, and stops the import at the first Ctrl-C. */
-async function follow(call: Invocation, started: FileImport): Promise<FileImport> {
-  const showProgress = (text: string): void => void (process.stderr.isTTY && process.stderr.write(`\r\x1b[K${text}`));
-  const interrupted = new AbortController();
-  const interrupt = (): void => interrupted.abort();
-  if (started.state !== 'undoing') process.once('SIGINT', interrupt);
-  let now = started;
-  try {
-    while (isRunning(now)) {
-      showProgress(`${now.state}: ${now.done}${now.total > 0 ? ` of ${now.total}` : ''}`);
-      now = interrupted.signal.aborted
-        ? await call.api.stopFileImport({ id: now.id })
-        : await call.api.awaitFileImport({ id: now.id });
-    }
-    return now;
-  } catch (error) {
-    const isLost = error instanceof ConnectionLost || (error instanceof CliError && error.exitCode === 5);
-    if (!isLost || now.state === 'reading') throw error;
-    throw new CliError(5, 'the member stopped in the middle of the import, and continues it when it starts again');
-  } finally {
-    process.off('SIGINT', interrupt);
-    showProgress('');
-  }
 }
 
 function failureLines({ failures }: Pick<FileImport, 'failures'>): readonly string[] {

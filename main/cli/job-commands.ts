@@ -3,6 +3,7 @@ import { text } from 'node:stream/consumers';
 import type { Job, MoveReport, RecordChange } from '../contract/index.ts';
 import { startInPieces } from '../shared/table-change.ts';
 import { CliError, exitCodeOf, type ExitCode } from './exit-codes.ts';
+import { followJob } from './follow-job.ts';
 import { keyNamed, type Invocation } from './invocation.ts';
 import { assignments } from './key-commands.ts';
 import { showName, showState, table } from './table.ts';
@@ -56,7 +57,7 @@ export async function jobs(call: Invocation): Promise<ExitCode> {
 }
 
 async function awaitJob(call: Invocation, { id }: Pick<Job, 'id'>): Promise<ExitCode> {
-  const job = await call.api.awaitJob({ id });
+  const job = await followJob(call, id);
   const kept = (job.kept ?? 0) > 0 ? `, kept ${job.kept}` : '';
   const code = finish(call, job, `${DONE[job.kind] ?? job.state} ${job.done} of ${job.total}${kept}; job ${id}`);
   if (job.error !== undefined) throw new CliError(exitCodeOf(job.error.code), job.error.message);

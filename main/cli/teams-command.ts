@@ -2,10 +2,9 @@
 import type { LocalTeam, TeamCopy } from '../contract/index.ts';
 import { askAtTerminal, askGiven, takePassphrase } from '../base/device/passphrase.ts';
 import { CliError, exitCodeOf, failureCode, type ExitCode } from './exit-codes.ts';
+import { followJob } from './follow-job.ts';
 import type { Invocation } from './invocation.ts';
 import { showName, showState, table } from './table.ts';
-
-const RUNNING: readonly TeamCopy['state'][] = ['reading', 'copying', 'removing', 'undoing'];
 
 export async function teams(call: Invocation): Promise<ExitCode> {
   const [action] = call.words;
@@ -92,9 +91,10 @@ async function start(call: Invocation, move: boolean): Promise<ExitCode> {
 }
 
 async function ended(call: Invocation, started: TeamCopy): Promise<TeamCopy> {
-  let copy = started;
-  while (RUNNING.includes(copy.state)) copy = await call.api.awaitTeamCopy({ id: copy.id });
-  return copy;
+  // A preview that was stopped is forgotten already.
+  return started.state === 'stopped' || started.state === 'failed'
+    ? started
+    : (await followJob<'copy'>(call, started.id)).details;
 }
 
 function report(call: Invocation, copy: TeamCopy): ExitCode {

@@ -13,8 +13,8 @@ import type { TeamCopy } from './teams.ts';
 export interface JobCalls {
   /** Lists the running and the latest moves and deletions, newest first. With `all`, lists every job of every kind. */
   jobs: (params: { readonly all?: boolean }) => { readonly jobs: readonly Job[] };
-  /** Returns a job as it is now. */
-  job: (params: { readonly id: string }) => Job;
+  /** Returns a job as it is now. With `wait`, it first waits up to half a second for the job to end. */
+  job: (params: { readonly id: string; readonly wait?: boolean }) => Job;
   /** Returns when the job has ended. */
   awaitJob: (params: { readonly id: string }) => Job;
   /** Starts no further key. Links to the keys that have moved are still rewritten. Returns when the job has ended. */

@@ -10,6 +10,7 @@ import { dirname, join } from 'node:path';
 import type * as v from 'valibot';
 import { ApiError, errorWithPhrase, fromDiskError } from '../../contract/api-error.ts';
 import type { ApiErrorBody, Job as JobInfo, JobState, JobSubject, Phrase } from '../../contract/index.ts';
+import { isRunning } from '../../shared/jobs.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import { syncFolder } from '../disk/durable.ts';
@@ -41,7 +42,7 @@ export interface JobKind<State extends JobProgress> {
   /** Also continues an undo that was interrupted. */
   undo?(job: Job<State>): Promise<void>;
   /** Called when a job that was never saved is stopped, to free what it holds outside its folder. */
-  discard?(job: Job<State>): Promise<void>;
+  discard?(job: Job<State>): Promise<unknown>;
   /** Replaces `undo` for a kind that is reverted by a new job. Returns that job. */
   startUndo?(job: Job<State>): Promise<Job<State>>;
 }
@@ -147,7 +148,7 @@ export class Job<State extends JobProgress = JobProgress> {
   }
 
   get isRunning(): boolean {
-    return this.status === 'previewing' || this.status === 'running' || this.status === 'undoing';
+    return isRunning({ state: this.status });
   }
 
   get canUndo(): boolean {

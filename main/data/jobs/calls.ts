@@ -5,15 +5,15 @@ import type { Job } from '../../contract/index.ts';
 import { defineCalls } from '../../base/engine/call.ts';
 import { flag } from '../../base/formats/schemas.ts';
 import type { Jobs } from '../../base/runtime/jobs.ts';
+import { isMoveOrDeletion } from '../../shared/jobs.ts';
 import { t } from '../../shared/messages/errors.ts';
 
 export interface JobsHost {
   readonly session: { readonly jobs: Jobs };
 }
 
-const MOVES: readonly Job['kind'][] = ['move', 'deletion', 'undeletion'];
 /** The details of the other kinds may name paths on this device. */
-const ON_PHONES: readonly Job['kind'][] = [...MOVES, 'table-change'];
+const ON_PHONES: readonly Job['kind'][] = ['move', 'deletion', 'undeletion', 'table-change'];
 /** The ended jobs in a list without `all`. */
 const ENDED_MAX = 21;
 
@@ -36,10 +36,17 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
   },
   job: {
     needs: 'reader',
-    params: job,
-    http: { method: 'GET', path: '/v1/jobs/:id', summary: 'Read a job', errors: ['NOT_FOUND'], body: withoutPhrases },
+    params: v.strictObject({ ...job.entries, wait: flag }),
+    http: {
+      method: 'GET',
+      path: '/v1/jobs/:id',
+      summary: 'Read a job',
+      query: { wait: 'boolean' },
+      errors: ['NOT_FOUND'],
+      body: withoutPhrases,
+    },
     phone: forPhone,
-    handle: (host, { id }) => host.session.jobs.use(id),
+    handle: (host, { id, wait = false }) => host.session.jobs.use(id, (found) => (wait ? found.progress() : found)),
   },
   awaitJob: {
     needs: 'reader',
@@ -86,7 +93,7 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
 
 function latestMoves(jobs: readonly Job[]): readonly Job[] {
   let places = ENDED_MAX;
-  return jobs.filter(({ kind, state }) => MOVES.includes(kind) && (state === 'running' || (places -= 1) >= 0));
+  return jobs.filter((one) => isMoveOrDeletion(one) && (one.state === 'running' || (places -= 1) >= 0));
 }
 
 /** Phrases are for the window only. */

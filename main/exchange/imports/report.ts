@@ -1,10 +1,6 @@
 /** The forms in which clients see an import. */
 import type { FileImport, FileImportReport, Phrase } from '../../contract/index.ts';
 
-export function isRunning({ state }: FileImport): boolean {
-  return state === 'reading' || state === 'importing' || state === 'undoing';
-}
-
 /** The answer to a request that imports a file and waits for the end. */
 export function reportOf(ended: FileImport, dryRun: boolean): FileImportReport {
   const { id, app = 'files', state, counts, tables, written, changed, unchanged, superseded = 0, failed } = ended;

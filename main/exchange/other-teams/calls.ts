@@ -55,7 +55,7 @@ export const TEAM_LIST_CALLS = defineCalls<TeamsHost>()({
       body: ({ teams, isSafe, error }) => ({
         teams: teams.map(plainTeam),
         isSafe,
-        error: error && withoutPhrase(error),
+        error: error && withoutPhrases(error),
       }),
     },
     handle: (host) => host.teams.list(),

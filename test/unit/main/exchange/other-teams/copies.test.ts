@@ -5,7 +5,6 @@ import { buffer } from 'node:stream/consumers';
 import { test, type TestContext } from 'node:test';
 import type { Params, TeamCopy } from '../../../../../main/contract/index.ts';
 import { decodeManifest } from '../../../../../main/base/formats/manifest.ts';
-import { isRunning } from '../../../../../main/exchange/other-teams/copy-job.ts';
 import { soon } from '../../../../cluster/member-harness.ts';
 import { Device } from './device.ts';
 
@@ -19,7 +18,7 @@ async function twoTeams(t: TestContext, notes: Readonly<Record<string, string>>)
   const { id: team } = await office('addTeam', { name: 'Only me' });
   for (const [key, value] of Object.entries(notes)) await write(office, key, value);
   const ended = async ({ id }: TeamCopy): Promise<TeamCopy> => {
-    await soon(async () => assert.ok(!isRunning(await office('awaitTeamCopy', { id }))));
+    await office('awaitJob', { id });
     return office('awaitTeamCopy', { id });
   };
   const copy = async (params: Partial<Params<'startTeamCopy'>>): Promise<TeamCopy> =>

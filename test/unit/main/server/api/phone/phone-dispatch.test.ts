@@ -71,6 +71,7 @@ test('a phone can make only the calls declared for phones', async () => {
     'get',
     'getBucket',
     'history',
+    'job',
     'jobs',
     'keepBoth',
     'keepTitle',

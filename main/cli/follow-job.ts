@@ -1,0 +1,44 @@
+/** Waits for a job of the member, and shows its progress on a terminal. */
+import type { Job } from '../contract/index.ts';
+import { isRunning, type JobOf } from '../shared/jobs.ts';
+import { CliError } from './exit-codes.ts';
+import type { Invocation } from './invocation.ts';
+import { ConnectionLost } from './member-client.ts';
+
+/** @param stop Runs at the first Ctrl+C. Without it, Ctrl+C ends the command, and the job goes on. */
+export async function followJob<Kind extends Job['kind'] = Job['kind']>(
+  call: Invocation,
+  id: string,
+  stop?: () => Promise<unknown>,
+): Promise<JobOf<Kind>> {
+  const showProgress = (text: string): void => void (process.stderr.isTTY && process.stderr.write(`\r\x1b[K${text}`));
+  let stopping: Promise<unknown> | undefined;
+  // The job's next state shows whether it has stopped.
+  const interrupt = (): void => void (stopping = stop?.().catch(() => undefined));
+  if (stop !== undefined) process.once('SIGINT', interrupt);
+  let job: Job | undefined;
+  try {
+    for (;;) {
+      job = await call.api.job({ id, wait: true }).catch((error: unknown) => {
+        // The member forgets a job that is stopped before it has changed anything.
+        if (stopping === undefined || !(error instanceof CliError) || error.exitCode !== 2) throw error;
+        throw new CliError(1, 'the job was stopped, and has changed nothing');
+      });
+      if (!isRunning(job)) return job as JobOf<Kind>;
+      showProgress(`${job.state}: ${job.done}${job.total > 0 ? ` of ${job.total}` : ''}`);
+    }
+  } catch (error) {
+    const isLost = error instanceof ConnectionLost || (error instanceof CliError && error.exitCode === 5);
+    if (!isLost || job === undefined || !isSaved(job)) throw error;
+    throw new CliError(5, `the member stopped in the middle of the ${job.kind}, and continues it when it starts again`);
+  } finally {
+    process.off('SIGINT', interrupt);
+    showProgress('');
+  }
+}
+
+/** A restart forgets a job that is still reading. */
+function isSaved(job: Job): boolean {
+  const isReading = (job.kind === 'import' || job.kind === 'copy') && job.details.state === 'reading';
+  return job.state !== 'previewing' && !isReading;
+}
