@@ -3,10 +3,12 @@
  * open note open, and offers an undo.
  */
 import type { ApiEvent, Job, JobSubject, KeyName, MoveItem } from '../../main/contract/index.ts';
+import { isMoveOrDeletion } from '../../main/shared/jobs.ts';
 import { hasCode, readKey } from '../../main/shared/reads.ts';
 import { isSameKey } from '../../main/shared/same-key.ts';
 import { visible } from '../../main/shared/visible.ts';
 import { messageOf, type Client } from '../client/client.ts';
+import { followJob, type JobEvents } from '../client/follow-job.ts';
 import type { CreatedFolders } from './created-folders.svelte.ts';
 import { failureOf, isComplete, outcomeOf } from './job-text.ts';
 import { Jobs } from './jobs.svelte.ts';
@@ -22,7 +24,7 @@ export interface OpenText extends KeyName {
   abandon(): void;
 }
 
-interface MovePorts {
+interface MovePorts extends JobEvents {
   readonly client: Client;
   readonly router: Pick<Router, 'route' | 'replace'>;
   readonly beginBucket: (bucket: string) => Promise<void>;
@@ -72,7 +74,7 @@ export class Moves {
   }
 
   onEvent(event: ApiEvent): void {
-    if (event.type === 'job' && !('details' in event.job)) this.jobs.update(event.job);
+    if (event.type === 'job' && isMoveOrDeletion(event.job)) this.jobs.update(event.job);
     else if (event.type === 'delete' && this.#isOpen(event) && this.isMoving(event)) void this.#stayOpen(event);
   }
 
@@ -235,7 +237,9 @@ export class Moves {
     try {
       const started = await start();
       if (started === null) return;
-      const job = await this.jobs.ended(started);
+      this.jobs.update(started);
+      const job =
+        started.state === 'running' ? await followJob(this.#app, started.id, (now) => this.jobs.update(now)) : started;
       if (job.done === 0 && job.failed > 0) throw new Error(failureOf(job));
       await this.#afterKeys(job, items);
       // The keys decide which folders are listed, so a failure here leaves at most an empty folder.

@@ -12,7 +12,8 @@
   import Dialog from '../../ui/Dialog.svelte';
   import Field from '../../ui/Field.svelte';
   import CopyReport from './CopyReport.svelte';
-  import { announce, follow, isRunning } from './copies.ts';
+  import { followJob } from '../../client/follow-job.ts';
+  import { announce, isRunning } from './copies.ts';
   import { t } from './messages.ts';
   import { nameOf } from './teams.svelte.ts';
 
@@ -52,11 +53,10 @@
     try {
       const started = await start().finally(() => (isBusy = false));
       if (!isOpen) return leave(started);
-      latest = started;
-      await follow(app, started, (now) => {
-        if (!isOpen || latest?.id !== now.id) return false;
-        copy = latest = now;
-        return true;
+      copy = latest = started;
+      if (!isRunning(started)) return;
+      await followJob<'copy'>(app, started.id, ({ details }) => {
+        if (isOpen && latest?.id === details.id) copy = latest = details;
       });
     } catch (thrown) {
       if (copy !== null || latest === null) error = messageOf(thrown);

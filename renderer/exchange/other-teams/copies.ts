@@ -3,6 +3,7 @@ import type { TeamCopy } from '../../../main/contract/index.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import { messageOf } from '../../client/client.ts';
 import { errorText } from '../../client/error-text.ts';
+import { followJob, type JobEvents } from '../../client/follow-job.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { notify } from '../../ui/notices.ts';
 import { outcomeOf } from './copy-text.ts';
@@ -14,21 +15,10 @@ export function isRunning(
   return ['reading', 'copying', 'removing', 'undoing'].includes(copy.state);
 }
 
-/** Reports each step until the copy rests, or `onStep` returns false. @throws CallError. */
-export async function follow(
-  { client }: Pick<App, 'client'>,
-  started: TeamCopy,
-  onStep: (copy: TeamCopy) => boolean = () => true,
-): Promise<TeamCopy> {
-  let copy = started;
-  while (onStep(copy) && isRunning(copy)) copy = await client.awaitTeamCopy({ id: copy.id });
-  return copy;
-}
-
 /** Shows the end of a copy that no dialog follows, and offers its undo. */
-export function announce(app: Pick<App, 'client'>, running: TeamCopy): void {
+export function announce(app: JobEvents & Pick<App, 'client'>, running: TeamCopy): void {
   const onError = (error: unknown): void => notify('error', messageOf(error));
-  follow(app, running).then((copy) => {
+  followJob<'copy'>(app, running.id).then(({ details: copy }) => {
     const [failure] = copy.failures;
     const rest = failure && [t('staying', { count: copy.failed }), visible(failure.key), errorText(failure)];
     const undo = (): void =>

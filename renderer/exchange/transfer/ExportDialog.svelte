@@ -33,7 +33,7 @@
   const file = new FileExport({ api: app.client, save: saveFile, now: () => new Date().toISOString() });
   const format = app.overlays.exportFormat;
   const keys = app.overlays.exportKeys;
-  const folder = (format === null ? unwatched : undefined) ?? new FolderExporting(app.client);
+  const folder = (format === null ? unwatched : undefined) ?? new FolderExporting(app);
   let isWhole = $state(bucket === '');
   let form = $state<(typeof FORMS)[number]['as']>('jsonl');
   let dir = $state('');

@@ -1,10 +1,12 @@
 /** Follows an export into a folder on this computer. The member runs it, so it outlives the dialog and the window. */
 import type { Api, FolderExport, Params } from '../../../main/contract/index.ts';
 import { messageOf } from '../../client/client.ts';
+import { followJob, type JobEvents } from '../../client/follow-job.ts';
 
-type Calls = Pick<Api, 'startFolderExport' | 'awaitFolderExport' | 'folderExports' | 'stopFolderExport'>;
+type Calls = Pick<Api, 'startFolderExport' | 'folderExports' | 'stopFolderExport'>;
 
 export class FolderExporting {
+  readonly #app: JobEvents;
   readonly #api: Calls;
   /** `null` before the start. */
   run = $state.raw<FolderExport | null>(null);
@@ -12,8 +14,9 @@ export class FolderExporting {
   error = $state<string | null>(null);
   #isStarting = false;
 
-  constructor(api: Calls) {
-    this.#api = api;
+  constructor(app: JobEvents & { readonly client: Calls }) {
+    this.#app = app;
+    this.#api = app.client;
   }
 
   get isRunning(): boolean {
@@ -23,7 +26,8 @@ export class FolderExporting {
   /** Resolves when the export has ended. */
   async start(params: Params<'startFolderExport'>): Promise<void> {
     if (this.#isStarting || this.isRunning) return;
-    [this.#isStarting, this.run, this.error] = [true, null, null];
+    this.#isStarting = true;
+    this.reset();
     await this.#follow(this.#api.startFolderExport(params).finally(() => (this.#isStarting = false)));
   }
 
@@ -40,13 +44,14 @@ export class FolderExporting {
   }
 
   reset(): void {
-    [this.run, this.error] = [null, null];
+    this.run = null;
+    this.error = null;
   }
 
   async #follow(first: Promise<FolderExport>): Promise<void> {
     try {
-      let run = (this.run = await first);
-      while (run.state === 'running') run = this.run = await this.#api.awaitFolderExport({ id: run.id });
+      this.run = await first;
+      await followJob<'export'>(this.#app, this.run.id, ({ details }) => (this.run = details));
     } catch (error) {
       this.error = messageOf(error);
     }

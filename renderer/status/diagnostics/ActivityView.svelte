@@ -17,6 +17,7 @@
   import { writerText } from '../../client/writer.ts';
   import { fileWriteError } from '../../client/transfer-text.ts';
   import ActivityLine from './ActivityLine.svelte';
+  import JobList from './JobList.svelte';
   import Unanswered from '../../context/LoadingState.svelte';
   import { t } from './messages.ts';
 
@@ -123,6 +124,7 @@
     </Banner>
   {/if}
   <div class="list">
+    <JobList />
     {#if screen.entries === null}
       <Unanswered
         waiting={t('activityLoading')}

@@ -8,6 +8,34 @@ export default {
 
     changes: 'Änderungen',
     activityIntro: 'Was dieses Gerät zuletzt gesehen hat. Ältere Änderungen stehen im Verlauf jeder Notiz.',
+    jobs: 'Verschiebungen, Importe und andere Aufträge dieses Geräts ({ $count })',
+    jobName: `{ $kind ->
+      [move] Verschieben
+      [deletion] Löschen
+      [import] Import
+      [sheet-import] Import einer Tabellendatei
+      [table-change] Änderung einer Tabelle
+      [restore] Rückkehr zu einem früheren Zeitpunkt
+      [backup-restore] Wiederherstellen einer Sicherung
+      [copy] Kopie in ein anderes Team
+     *[export] Export
+    }`,
+    jobSubject: `{ $others ->
+      [0] { $name }
+     *[other] { $name } und { $others } weitere
+    }`,
+    jobState: `{ $state ->
+      [done] Fertig.
+      [stopped] Angehalten nach { $done } von { $total }.
+      [failed] Fehlgeschlagen.
+      [undoing] Wird rückgängig gemacht: { $done } von { $total }.
+      [undone] Rückgängig gemacht.
+     *[running] { $done } von { $total }.
+    }`,
+    jobFailed: 'Fehler: { $count }.',
+    jobKept: 'Wegen späterer Arbeit behalten: { $count }.',
+    jobStop: 'Anhalten',
+    jobUndo: 'Rückgängig',
     export: 'Exportieren',
     exportAction: 'Änderungen exportieren',
     exportHint: 'Alle bekannten Ereignisse als Textdatei, eines pro Zeile',

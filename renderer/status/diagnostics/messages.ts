@@ -6,6 +6,34 @@ export const t = translator('diagnostics', {
 
   changes: 'Changes',
   activityIntro: 'What this device has seen lately. Older changes are in the history of each note.',
+  jobs: 'Moves, imports and other jobs of this device ({ $count })',
+  jobName: `{ $kind ->
+    [move] Move
+    [deletion] Deletion
+    [import] Import
+    [sheet-import] Import of a spreadsheet
+    [table-change] Change of a table
+    [restore] Return to an earlier time
+    [backup-restore] Restore of a backup
+    [copy] Copy to another team
+   *[export] Export
+  }`,
+  jobSubject: `{ $others ->
+    [0] { $name }
+   *[other] { $name } and { $others } more
+  }`,
+  jobState: `{ $state ->
+    [done] Done.
+    [stopped] Stopped after { $done } of { $total }.
+    [failed] Failed.
+    [undoing] Undoing: { $done } of { $total }.
+    [undone] Undone.
+   *[running] { $done } of { $total }.
+  }`,
+  jobFailed: 'Failures: { $count }.',
+  jobKept: 'Kept because of later work: { $count }.',
+  jobStop: 'Stop',
+  jobUndo: 'Undo',
   export: 'Export',
   exportAction: 'Export the changes',
   exportHint: 'All that is known, as a text file with a line each',

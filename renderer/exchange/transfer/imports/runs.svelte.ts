@@ -1,15 +1,16 @@
 /** The imports that the member runs or has run. They outlive the dialog and the window. */
 import type { Api, FileImport } from '../../../../main/contract/index.ts';
 import type { App } from '../../../context/app.svelte.ts';
+import { followJob, type JobEvents } from '../../../client/follow-job.ts';
 import { perTeam } from '../../../client/preconnect.ts';
 
-export type RunsApi = Pick<Api, 'fileImports' | 'awaitFileImport'>;
+type RunsApp = JobEvents & { readonly client: Pick<Api, 'fileImports'> };
 
 /** The ids of imports whose result the user has not seen yet. */
 const UNSEEN = perTeam('ringleaf.imports-unseen');
 
 export class ImportRuns {
-  readonly #api: RunsApi;
+  readonly #app: RunsApp;
   readonly #storage: Pick<Storage, 'getItem' | 'setItem'>;
   readonly #onEnded: () => void;
   readonly #followed = new Set<string>();
@@ -22,8 +23,8 @@ export class ImportRuns {
   /** The latest import that can be undone. */
   readonly undoable = $derived(this.#all.find(isUndoable));
 
-  constructor(api: RunsApi, storage: Pick<Storage, 'getItem' | 'setItem'>, onEnded: () => void) {
-    this.#api = api;
+  constructor(app: RunsApp, storage: Pick<Storage, 'getItem' | 'setItem'>, onEnded: () => void) {
+    this.#app = app;
     this.#onEnded = onEnded;
     this.#storage = storage;
     this.#unseen = storage.getItem(UNSEEN)?.match(/\S+/g) ?? [];
@@ -36,7 +37,7 @@ export class ImportRuns {
   /** Fetches the imports. Keeps the known ones on failure. */
   async refresh(): Promise<void> {
     const known = this.#all;
-    const listed = await this.#api.fileImports({}).catch(() => null);
+    const listed = await this.#app.client.fileImports({}).catch(() => null);
     if (listed === null) return;
     const isListed = (id: string): boolean => listed.imports.some((run) => run.id === id);
     this.#all = this.#all.filter((run) => isListed(run.id) || !known.includes(run));
@@ -60,11 +61,10 @@ export class ImportRuns {
   async #follow(id: string): Promise<void> {
     this.#followed.add(id);
     try {
-      for (let run = this.get(id); run !== undefined && isRunning(run); run = this.get(id))
-        this.update(await this.#api.awaitFileImport({ id }));
+      await followJob<'import'>(this.#app, id, ({ details }) => this.update(details));
       this.#onEnded();
     } catch {
-      // The refresh after a reconnect follows the import again.
+      // The member has forgotten the import, and the next refresh removes it.
     } finally {
       this.#followed.delete(id);
     }
@@ -91,7 +91,7 @@ const runsByApp = new WeakMap<App, ImportRuns>();
 /** The window's imports. They are created on first use, so that this module stays out of the first script. */
 export function importRunsOf(app: App): ImportRuns {
   // An undo can leave a folder empty, which then leaves the menu.
-  const runs = runsByApp.get(app) ?? new ImportRuns(app.client, window.localStorage, () => void app.refreshBuckets());
+  const runs = runsByApp.get(app) ?? new ImportRuns(app, window.localStorage, () => void app.refreshBuckets());
   runsByApp.set(app, runs);
   return runs;
 }

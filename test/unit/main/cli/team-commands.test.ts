@@ -28,7 +28,8 @@ test('the list of jobs says which ones failed, wholly or in part', async () => {
   const jobs = [0, 1, 2].map((done) => ({ ...job, done, failed: 2 - done }));
   await withMember(
     (_, response) => response.end(JSON.stringify({ jobs })),
-    async (dir) => assert.match((await run(dir, 'jobs')).out, / failed +0\/2\n.* incomplete +1\/2\n.* done +2\/2\n/),
+    async (dir) =>
+      assert.match((await run(dir, 'jobs')).out, / failed +0\/2 +no\n.* incomplete +1\/2 +no\n.* done +2\/2 +no\n/),
   );
 });
 

@@ -3,6 +3,7 @@ import '../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate as settle } from 'node:timers/promises';
+import { jobEvents } from '../job-events.ts';
 import type { Job, JobRequest, KeyName, Params } from '../../../../main/contract/index.ts';
 import type { Route } from '../../../../renderer/context/screens.ts';
 
@@ -39,6 +40,9 @@ function setUp(route: Route = { screen: 'keys', bucket: 'b' }) {
       if (job.kind !== 'move') return start({ kind: 'undeletion', items: job.items }, id);
       return start({ kind: 'move', items: job.items.map((item) => ({ ...item, from: item.to, to: item.from })) }, id);
     },
+    job: async ({ id }: Params<'job'>) =>
+      member.jobs.find((one) => one.id === id) ??
+      Promise.reject(Object.assign(new Error('Unknown.'), { code: 'NOT_FOUND' })),
     jobs: async () => ({ jobs: [...member.jobs] }),
     get: async ({ key }: KeyName) => ({ siblings: [{ deleted: true }], movedTo: member.movedTo.get(key) }),
     keepFolder: async () => ({}),
@@ -47,22 +51,30 @@ function setUp(route: Route = { screen: 'keys', bucket: 'b' }) {
   const createdFolders = new CreatedFolders(client as never);
   const notices: { readonly text: string; readonly undo: (() => void) | undefined }[] = [];
   const done = (): Promise<void> => Promise.resolve();
-  const openWindow = () =>
-    new Moves(
-      { client: client as never, router, createdFolders, beginBucket: done, refreshBuckets: done },
+  const eventsOf = new Map<unknown, ReturnType<typeof jobEvents>>();
+  const openWindow = () => {
+    const events = jobEvents();
+    const window = new Moves(
+      { ...events, client: client as never, router, createdFolders, beginBucket: done, refreshBuckets: done },
       (kind, text, undo) => notices.push({ text: `${kind}: ${text}`, undo }),
     );
+    events.onEvent((event) => window.onEvent(event));
+    events.onReconnect(() => void window.refresh());
+    eventsOf.set(window, events);
+    return window;
+  };
   const moves = openWindow();
   /** Ends the newest job. */
   const end = async (result: Partial<Job> = {}, window = moves): Promise<void> => {
     await settle();
     const job = { ...member.jobs[0], state: 'done', done: member.total, ...result } as Job;
     member.jobs[0] = job;
-    window.onEvent({ type: 'job', job });
+    eventsOf.get(window)?.emit({ type: 'job', job });
     await settle();
   };
   const texts = (): string[] => notices.map(({ text }) => text);
-  return { member, client, moves, router, createdFolders, notices, texts, end, openWindow };
+  const reconnect = (): void => eventsOf.get(moves)?.reconnect();
+  return { reconnect, member, client, moves, router, createdFolders, notices, texts, end, openWindow };
 }
 
 test('the open note stays open through a rename and its undo', async () => {
@@ -142,16 +154,17 @@ test('a reloaded window takes over a running job, and can undo one that has ende
 });
 
 test('a job ends although its last event was missed', async () => {
-  const { member, moves, end, openWindow } = setUp();
+  const { member, moves, end, openWindow, reconnect } = setUp();
   const moved = moves.move(note('a'), name('c'));
   await end({}, openWindow());
-  await moves.refresh();
+  reconnect();
   assert.equal(await moved, true);
   const forgotten = moves.move(note('c'), name('d'));
   await settle();
   member.jobs = [];
-  await moves.refresh();
+  reconnect();
   await forgotten;
+  await settle();
   assert.deepEqual([moves.jobs.running, moves.isMoving(name('c'))], [[], false]);
 });
 

@@ -11,6 +11,7 @@ import {
   isBackupFolder,
   pickedIn,
 } from '../../../../../renderer/exchange/transfer/imports/source.ts';
+import { jobEvents } from '../../job-events.ts';
 
 const { ImportDraft } = await import('../../../../../renderer/exchange/transfer/imports/draft.svelte.ts');
 const { ImportRuns } = await import('../../../../../renderer/exchange/transfer/imports/runs.svelte.ts');
@@ -175,11 +176,8 @@ test('a later window shows a result until it is seen', async () => {
       { ...OPENED, state },
       { ...OPENED, id: 'of a script', state: 'done' },
     ];
-    const api = {
-      fileImports: () => Promise.resolve({ imports }),
-      awaitFileImport: () => new Promise<never>(() => {}),
-    };
-    const runs = new ImportRuns(api, storage, () => undefined);
+    const api = { fileImports: () => Promise.resolve({ imports }), job: () => new Promise<never>(() => {}) };
+    const runs = new ImportRuns({ ...jobEvents(), client: api }, storage, () => undefined);
     await runs.refresh();
     return runs;
   };

@@ -147,7 +147,10 @@ test('a disk error does not reveal the file’s path', async () => {
 });
 
 test('a job’s disk errors do not reveal the file’s path', async () => {
-  const job = { failures: [{ bucket: 'b', key: 'k', code: 'STORE_READ_ONLY', message: DISK_FULL }] } as unknown as Job;
+  const job = {
+    kind: 'move',
+    failures: [{ bucket: 'b', key: 'k', code: 'STORE_READ_ONLY', message: DISK_FULL }],
+  } as unknown as Job;
   const calls = { startMove: job, startDeletion: job, stopJob: job, undoJob: job, jobs: { jobs: [job] } };
   const { dispatch, tell } = fakeDispatch(calls);
   const phone = phoneDispatch(
