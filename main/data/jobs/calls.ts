@@ -1,18 +1,17 @@
 /** Calls that list, await, stop and undo jobs of any kind. */
 import * as v from 'valibot';
-import { ApiError, DISK_REFUSES_WRITES } from '../../contract/api-error.ts';
+import { DISK_REFUSES_WRITES } from '../../contract/api-error.ts';
 import type { Job } from '../../contract/index.ts';
 import { defineCalls } from '../../base/engine/call.ts';
 import { flag } from '../../base/formats/schemas.ts';
 import type { Jobs } from '../../base/runtime/jobs.ts';
 import { isMoveOrDeletion } from '../../shared/jobs.ts';
-import { t } from '../../shared/messages/errors.ts';
 
 export interface JobsHost {
   readonly session: { readonly jobs: Jobs };
 }
 
-/** The details of the other kinds may name paths on this device. */
+/** A phone never learns the ids of other jobs, whose details may name paths on this device. */
 const ON_PHONES: readonly Job['kind'][] = ['move', 'deletion', 'undeletion', 'table-change'];
 /** The ended jobs in a list without `all`. */
 const ENDED_MAX = 21;
@@ -45,7 +44,7 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
       errors: ['NOT_FOUND'],
       body: withoutPhrases,
     },
-    phone: forPhone,
+    phone: withoutPaths,
     handle: (host, { id, wait = false }) => host.session.jobs.use(id, (found) => (wait ? found.progress() : found)),
   },
   awaitJob: {
@@ -71,7 +70,7 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
       query: {},
       body: withoutPhrases,
     },
-    phone: forPhone,
+    phone: withoutPaths,
     handle: (host, { id }) => host.session.jobs.use(id, (found) => found.stop()),
   },
   undoJob: {
@@ -86,7 +85,7 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
       query: {},
       body: withoutPhrases,
     },
-    phone: forPhone,
+    phone: withoutPaths,
     handle: (host, { id }) => host.session.jobs.use(id, (found) => found.undo()),
   },
 });
@@ -103,11 +102,6 @@ export function withoutPhrases(whole: object): unknown {
 
 export function isForPhones({ kind }: Job): boolean {
   return ON_PHONES.includes(kind);
-}
-
-function forPhone(whole: Job): Job {
-  if (!isForPhones(whole)) throw new ApiError('FORBIDDEN', t.phrase('notOnPhones'));
-  return withoutPaths(whole);
 }
 
 /** Removes the file paths from a job's disk errors, for a phone. */

@@ -74,6 +74,7 @@ export class TeamSlot implements ListedTeam {
     this.#error = undefined;
     const started = after
       .then(() => this.#init.start(ask))
+      .then((member) => this.#resumeCopies(member))
       .then(
         (member) => this.#onStarted(member),
         (error: unknown) => {
@@ -103,7 +104,17 @@ export class TeamSlot implements ListedTeam {
 
   /** @throws ApiError `TEAM_UNAVAILABLE`, `NO_TEAM`. */
   async copies(): Promise<Copies> {
-    const { jobs } = (await this.running()).backend.activeSession;
+    return this.#copiesOf(await this.running());
+  }
+
+  /** Loads the saved copies, so that they continue and are listed among the jobs. */
+  async #resumeCopies(member: Member): Promise<Member> {
+    if (member.backend.team() && existsSync(join(this.dataDir, COPIES_DIR))) await this.#copiesOf(member);
+    return member;
+  }
+
+  #copiesOf({ backend }: Member): Promise<Copies> {
+    const { jobs } = backend.activeSession;
     if (this.#copies?.jobs !== jobs) {
       const loading = import('../../exchange/other-teams/copies.ts');
       this.#copies = { jobs, opened: loading.then(({ startCopies }) => startCopies(jobs, this.#init.ports)) };
@@ -146,8 +157,8 @@ export class TeamSlot implements ListedTeam {
     this.state = 'running';
     const onTeam = (): void => {
       this.name = member.backend.team()?.name ?? this.name;
-      // A member without a team has no copies to continue.
-      if (existsSync(join(this.dataDir, COPIES_DIR))) this.copies().catch(() => undefined);
+      // Each session has its own jobs. A call that needs the copies reports a failure to load them.
+      this.#resumeCopies(member).catch(() => undefined);
       this.#init.onChange();
     };
     member.dispatch.onTeam(onTeam);

@@ -5,8 +5,11 @@ import { join } from 'node:path';
 import type { TestContext } from 'node:test';
 import type { SessionDispatch } from '../../../../../main/server/api/socket/frames.ts';
 import { teamSession } from '../../../../../main/server/api/team-dispatch.ts';
+import type { Parts } from '../../../../../main/base/engine/engine.ts';
+import type { TeamSession } from '../../../../../main/server/member/team-session.ts';
 import { parseStartOptions } from '../../../../../main/base/device/options.ts';
 import { MemberGroup } from '../../../../../main/server/member/member-group.ts';
+import type { Member } from '../../../../../main/server/member/member.ts';
 import { offer } from '../../../../../main/server/member/team-slot.ts';
 
 const LOCAL = ['--listen', '/ip4/127.0.0.1/tcp/0', '--no-mdns', '--no-dht', '--phones', '127.0.0.1:0'];
@@ -15,10 +18,13 @@ export class Device {
   readonly root = mkdtempSync(join(tmpdir(), 'ringleaf-teams-'));
   readonly dataDir = join(this.root, 'data');
   #group: MemberGroup | undefined;
+  #lead: Member | undefined;
+  #parts: Parts | undefined;
 
   /** Everything is stopped and deleted after the test. */
-  static async start(t: TestContext, name = 'Office'): Promise<Device> {
+  static async start(t: TestContext, name = 'Office', parts?: Parts): Promise<Device> {
     const device = new Device();
+    device.#parts = parts;
     t.after(async () => {
       await device.stop();
       rmSync(device.root, { recursive: true, force: true });
@@ -30,8 +36,13 @@ export class Device {
   async restart(args: readonly string[] = [], passphrase?: string): Promise<void> {
     await this.stop();
     const options = parseStartOptions([...LOCAL, ...args], { RINGLEAF_DATA_DIR: this.dataDir });
-    this.#group = new MemberGroup({ options, log: () => undefined, keychain: undefined });
-    await this.#group.start(offer(passphrase), passphrase).catch(() => undefined);
+    this.#group = new MemberGroup({
+      options,
+      log: () => undefined,
+      keychain: undefined,
+      ...(this.#parts && { parts: this.#parts }),
+    });
+    this.#lead = await this.#group.start(offer(passphrase), passphrase).catch(() => undefined);
     await this.#group.settled();
   }
 
@@ -42,6 +53,10 @@ export class Device {
   /** The calls of a window that shows this team, also across restarts. */
   window(team = 'first'): SessionDispatch['call'] {
     return (name, params) => teamSession(this.#group as MemberGroup, team).call(name, params);
+  }
+
+  get session(): TeamSession {
+    return (this.#lead as Member).backend.activeSession;
   }
 
   async member(team: string): ReturnType<MemberGroup['dispatchOf']> {

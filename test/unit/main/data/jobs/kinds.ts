@@ -1,0 +1,66 @@
+/** One entry for each kind of job. `contract.test.ts` checks the same rules for all of them. */
+import { readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Job } from '../../../../../main/contract/index.ts';
+import type { SessionDispatch } from '../../../../../main/server/api/socket/frames.ts';
+
+/** More than one group of keys, so that a stop leaves some. */
+export const KEYS = Array.from({ length: 130 }, (_, n) => `${1_000 + n}.json`);
+
+export interface Place {
+  readonly call: SessionDispatch['call'];
+  /** Has the record `{"n":1}` under each of `KEYS`. A job may also write to `${bucket}-to`, and to the other team. */
+  readonly bucket: string;
+  readonly otherTeam: string;
+  /** An empty directory. */
+  readonly dir: string;
+}
+
+export interface KindEntry {
+  readonly kind: Job['kind'];
+  /** Runs before the test notes the state to which an undo must return. */
+  readonly prepare?: (place: Place) => Promise<unknown>;
+  /** Starts a job on all keys, and does not wait for its end. The test finds the job by its kind and bucket. */
+  readonly start: (place: Place) => Promise<unknown>;
+  /** The keys that a complete job changes, as a multiple of `KEYS`. */
+  readonly changes: number;
+  /** For a kind that changes no keys: how many of them its output has. */
+  readonly output?: (place: Place) => number;
+}
+
+const whole = (bucket: string) => ({ bucket, key: '' });
+
+export const KINDS: readonly KindEntry[] = [
+  {
+    kind: 'move',
+    start: ({ call, bucket }) =>
+      call('startMove', { items: [{ from: whole(bucket), to: whole(`${bucket}-to`), folder: true }] }),
+    changes: 2,
+  },
+  {
+    kind: 'deletion',
+    prepare: ({ call, bucket }) => call('setBucket', { bucket, historyVersions: 0 }),
+    start: ({ call, bucket }) => call('startDeletion', { items: [{ ...whole(bucket), folder: true }] }),
+    changes: 1,
+  },
+  {
+    kind: 'import',
+    start({ call, bucket, dir }) {
+      for (const key of KEYS) writeFileSync(join(dir, key), '{"n":2}');
+      return call('startFileImport', { bucket, paths: [dir] });
+    },
+    changes: 1,
+  },
+  {
+    kind: 'copy',
+    start: ({ call, bucket, otherTeam }) =>
+      call('startTeamCopy', { team: otherTeam, bucket, folders: [''], move: true }),
+    changes: 2,
+  },
+  {
+    kind: 'export',
+    start: ({ call, bucket, dir }) => call('startFolderExport', { bucket, dir }),
+    changes: 0,
+    output: ({ dir }) => readdirSync(dir).filter((name) => KEYS.includes(name)).length,
+  },
+];

@@ -1,0 +1,97 @@
+/** What an undo must leave alone, and how long the runner keeps a job. */
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import * as v from 'valibot';
+import { BulkAccess } from '../../../../../main/base/engine/offline-fallback.ts';
+import { NO_PROGRESS, PROGRESS } from '../../../../../main/base/runtime/job-progress.ts';
+import { Jobs, UNDO_MS } from '../../../../../main/base/runtime/jobs.ts';
+import { readSchema } from '../../../../../main/data/columns/schemas.ts';
+import { UndoJournal } from '../../../../../main/data/undo/journal.ts';
+import { declareColumns, journaling } from '../../../../../main/data/undo/journaling.ts';
+import { revertJournal } from '../../../../../main/data/undo/revert.ts';
+import { soon } from '../../../../cluster/member-harness.ts';
+import { testScope, VirtualClock } from '../../../../virtual-time.ts';
+import { folderWith } from '../../exchange/imports/folders.ts';
+import { Device } from '../../exchange/other-teams/device.ts';
+
+const bucket = 'b';
+
+test('an undo restores a conflict, and keeps the files and columns that later records use', async (t) => {
+  const device = await Device.start(t);
+  const call = device.window();
+  const put = (key: string, value: string) => call('batch', { bucket, puts: [{ key, value }] });
+  for (const value of ['x', 'y']) await put('conflict.txt', value);
+  const { engine, files, links } = device.session;
+  const job = { id: 'one', folder: folderWith(t), signal: new AbortController().signal, report: () => undefined };
+  const journal = new UndoJournal(job.folder);
+  const keys = new BulkAccess(journaling(engine, journal), false);
+  const write = async (key: string, text: string, contentType: string): Promise<unknown> =>
+    keys.write({
+      bucket,
+      key,
+      value: Buffer.from(text),
+      contentType,
+      context: (await keys.read({ bucket, key })).context,
+    });
+  const columns = ['used', 'unused'].map((field) => ({ field, label: field, kind: 'text' }) as const);
+  await declareColumns(engine, journal, bucket, { columns, views: [] });
+  await write('conflict.txt', 'z', 'text/plain');
+  await write('own.md', '![](unused.png)', 'text/markdown');
+  for (const key of ['used.png', 'unused.png']) await write(key, key, 'image/png');
+  await put('later.md', '![](used.png)');
+  await put('later.json', '{"used":"yes"}');
+  await soon(async () => assert.equal((await call('links', { bucket, key: 'used.png' })).backlinks.length, 1));
+
+  await revertJournal({ engine, files, links, log: assert.fail }, job);
+  const left = (await call('keys', { bucket })).keys.map(({ key, siblings }) => `${key} ${siblings}`);
+  assert.deepEqual(left, ['conflict.txt 2', 'later.json 1', 'later.md 1', 'used.png 1']);
+  assert.deepEqual(
+    (await readSchema(engine, bucket)).columns.map(({ field }) => field),
+    ['used'],
+  );
+});
+
+test('emptying the Trash erases its values from undo journals', async (t) => {
+  const device = await Device.start(t);
+  const call = device.window();
+  for (const name of ['emptied', 'kept']) await call('batch', { bucket: name, puts: [{ key: 'a.md', value: name }] });
+  const items = ['emptied', 'kept'].map((name) => ({ bucket: name, key: 'a.md' }));
+  const { id } = await call('awaitJob', { id: (await call('startDeletion', { items })).id });
+  const journal = join(device.dataDir, 'jobs', 'deletion', id, 'journal.jsonl');
+  const saved = (): string[] =>
+    ['emptied', 'kept'].filter((value) => readFileSync(journal, 'utf8').includes(btoa(value)));
+  assert.deepEqual(saved(), ['emptied', 'kept']);
+  await call('emptyTrash', { bucket: 'emptied' });
+  await soon(async () => assert.deepEqual(await Promise.resolve(saved()), ['kept']));
+  const { done, failures } = await call('awaitJob', { id: (await call('undoJob', { id })).id });
+  assert.deepEqual([done, failures.map((one) => one.bucket)], [1, ['emptied']]);
+});
+
+test('a member that keeps running forgets a preview after an hour, and a job after seven days', async (t) => {
+  const clock = new VirtualClock();
+  const scope = testScope(clock);
+  t.after(() => scope.stop());
+  const dataDir = folderWith(t);
+  const ready = Promise.resolve();
+  const jobs = new Jobs(scope, { dataDir, team: 'team', online: ready, writable: ready, hasLeft: () => false });
+  const runner = await jobs.open({
+    name: 'deletion',
+    version: 1,
+    schema: v.object(PROGRESS),
+    describe: () => ({ kind: 'deletion', items: [] }),
+    hasChanged: () => true,
+    run: () => ready,
+  });
+  await (await runner.create(NO_PROGRESS).begin()).ended();
+  runner.create(NO_PROGRESS).preview(() => ready);
+  const states = (): string[] => runner.list().map(({ status }) => status);
+  await clock.advance(3_600_000);
+  assert.deepEqual(states(), ['preview', 'done']);
+  await clock.advance(UNDO_MS - 3_600_000);
+  assert.deepEqual(states(), ['done']);
+  await clock.advance(3_600_000);
+  assert.deepEqual(states(), []);
+  await soon(async () => assert.deepEqual(await Promise.resolve(readdirSync(join(dataDir, 'jobs', 'deletion'))), []));
+});
