@@ -4,6 +4,9 @@ import { isRunning, type JobOf } from '../../main/shared/jobs.ts';
 import { hasCode } from '../../main/shared/reads.ts';
 import type { QueryEvents } from './live-query.svelte.ts';
 
+/** `followJob` for state that does not know the window. */
+export type FollowJob = (job: Job, onChange: (job: Job) => void) => Promise<Job>;
+
 export interface JobEvents extends QueryEvents {
   readonly client: Pick<Api, 'job'>;
 }

@@ -19,7 +19,7 @@
   import { t } from './messages.ts';
 
   const app = getApp();
-  const file = new BackupImport(app.client, (job, onChange) => followJob(app, job, onChange));
+  const file = new BackupImport(app.client, (job, onChange) => followJob(app, job.id, onChange));
   const source = untrack(() => app.overlays.backup);
   const setAside = source instanceof File ? null : source;
   if (source !== null) void file.check(source);

@@ -25,7 +25,7 @@
   const app = getApp();
   const uploads = getUploads();
   const { folder, file } = app.overlays.sheet ?? { folder: '', file: null };
-  const sheet = new SheetImport(app.client, (job, onChange) => followJob(app, job, onChange), folder);
+  const sheet = new SheetImport(app.client, (job, onChange) => followJob(app, job.id, onChange), folder);
   let input = $state<HTMLInputElement>();
   if (file !== null) void sheet.check(file);
   /** The folder that was open when the file was dropped or chosen. */

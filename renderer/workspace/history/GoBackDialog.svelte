@@ -27,7 +27,7 @@
 
   const app = getApp();
   const back = untrack(
-    () => new FolderRestore(app.client, (job, onChange) => followJob(app, job, onChange), bucket, keys),
+    () => new FolderRestore(app.client, (job, onChange) => followJob(app, job.id, onChange), bucket, keys),
   );
   const SHOWN_STEP = 6;
   const HOUR_MS = 3_600_000;

@@ -7,7 +7,7 @@ import { undoNotice } from './saving/job-step.svelte.ts';
 
 export async function undoImport(app: App, id: string): Promise<void> {
   try {
-    const { tone, text } = undoNotice(await followJob(app, await app.client.undoJob({ id })));
+    const { tone, text } = undoNotice(await followJob(app, (await app.client.undoJob({ id })).id));
     notify(tone, text);
   } catch (error) {
     notify('error', messageOf(error));

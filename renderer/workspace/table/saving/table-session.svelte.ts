@@ -80,7 +80,7 @@ export class TableSession {
         startTableChange: (params) => app.client.startTableChange(params),
         stopJob: (params) => app.client.stopJob(params),
         undoJob: (params) => app.client.undoJob(params),
-        follow: (job, onChange) => followJob(app, job, onChange),
+        follow: (job, onChange) => followJob(app, job.id, onChange),
       },
       hold: (text) => app.moves.hold(text),
       onNotice: this.#report,

@@ -24,7 +24,13 @@ test('an undo restores a conflict, and keeps the files and columns that later re
   const put = (key: string, value: string) => call('batch', { bucket, puts: [{ key, value }] });
   for (const value of ['x', 'y']) await put('conflict.txt', value);
   const { engine, files, links } = device.session;
-  const job = { id: 'one', folder: folderWith(t), signal: new AbortController().signal, report: () => undefined };
+  const job = {
+    id: 'one',
+    startedAt: Date.now(),
+    folder: folderWith(t),
+    signal: new AbortController().signal,
+    report: () => undefined,
+  };
   const journal = new UndoJournal(job.folder);
   const keys = new BulkAccess(journaling(engine, journal), false);
   const write = async (key: string, text: string, contentType: string): Promise<unknown> =>

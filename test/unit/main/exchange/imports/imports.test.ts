@@ -167,7 +167,7 @@ test('columns, views and further versions are imported and undone', async (t) =>
   await runPlan({ ...pass, plan: new Plan(folder), dryRun: false, makesFolders: false });
   assert.deepEqual(await state(), [['own number', 'new text', 'edited text'], 1, ['x,y']]);
   await changeSchema(team.engine, 'b', [{ column: 'edited', set: { kind: 'date' } }]);
-  await revertJournal(team, { id: 'one', folder, signal, report: () => undefined });
+  await revertJournal(team, { id: 'one', startedAt: 0, folder, signal, report: () => undefined });
   assert.deepEqual(await state(), [['own number', 'edited date'], 0, ['(deleted)']]);
 });
 
