@@ -265,7 +265,6 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
         [[report.rows, report.written, report.unchanged, report.failed]],
       ),
     );
-    if (report.job !== undefined && report.written > 0) call.warn(`to undo it: ringleaf jobs undo ${report.job}`);
     for (const line of remarksOn(report)) call.out(`${line}\n`);
     for (const { row, code, message } of report.failures) call.out(`row ${row}: ${code} ${printable(message)}\n`);
   }
