@@ -33,6 +33,7 @@ const GROUPS_BY_PATH: Readonly<Record<string, readonly string[]>> = {
   'content/tags/': ['Note'],
   'content/outline/': [],
   'content/columns/': [],
+  'content/columns/controls/ValuePicker.svelte': ['Table'],
   'content/labels/': [],
   'content/due/': [],
   'workspace/folders/': ['Notes & lists'],
