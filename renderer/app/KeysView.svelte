@@ -131,7 +131,7 @@
           <EmptyState title={t('nothingOpen')} text={t(app.isReader ? 'chooseToRead' : 'nothingOpenHint')}>
             {#snippet icon()}<FileText />{/snippet}
             {#snippet action()}
-              <p class="hints">
+              <p class="small-print">
                 <Message parts={app.isReader ? t.rich('readerKeys') : t.rich('listKeys')}>
                   {#snippet choose()}<Kbd keys={['j']} /> <Kbd keys={['k']} />{/snippet}
                   {#snippet open()}<Kbd keys={['Enter']} />{/snippet}
@@ -183,10 +183,6 @@
     display: grid;
     min-height: 0;
     overflow: auto;
-  }
-  .hints {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   @media (max-width: 64rem) {
     .keys,

@@ -73,7 +73,7 @@
               {@const Icon = item.kind === 'screen' ? ArrowRight : Zap}
               <Icon size={15} aria-hidden="true" />
             {/if}
-            <span class="label">
+            <span class="label truncate">
               {item.label}
               {#if item.line !== undefined}<span class="line" data-testid="palette-line">{item.line}</span>{/if}
             </span>
@@ -147,10 +147,7 @@
   }
   .label {
     flex: 1;
-    overflow: hidden;
     color: var(--text);
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .line {
     display: block;

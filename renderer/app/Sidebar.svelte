@@ -35,7 +35,7 @@
   <div class="brand">
     {#if Switcher === undefined}
       <span class="mark"><Leaf /></span>
-      <span class="team" title={app.status?.team?.name}>{app.status?.team?.name}</span>
+      <span class="team truncate" title={app.status?.team?.name}>{app.status?.team?.name}</span>
     {:else}
       <Switcher />
     {/if}
@@ -126,11 +126,6 @@
     display: grid;
     flex: none;
     color: var(--accent);
-  }
-  .team {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .search {
     display: flex;

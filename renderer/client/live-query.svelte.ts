@@ -45,10 +45,16 @@ export class LiveQuery<Value> {
     this.#ask = ask;
     this.#options = options;
     this.#closers = [
-      events.onEvent((event) => void (options.when?.(event) === true && this.#outdate())),
-      events.onReconnect(() => this.#outdate()),
+      events.onEvent((event) => void (options.when?.(event) === true && this.outdate())),
+      events.onReconnect(() => this.outdate()),
     ];
     void this.refresh();
+  }
+
+  /** Asks again, after `throttleMs` if that is set. */
+  outdate(): void {
+    if (this.#options.throttleMs === undefined) void this.refresh();
+    else this.#refreshLater();
   }
 
   /** Shows the value that a change returned, and discards the answer of a query that began before it. */
@@ -82,11 +88,6 @@ export class LiveQuery<Value> {
     } finally {
       this.isLoading = false;
     }
-  }
-
-  #outdate(): void {
-    if (this.#options.throttleMs === undefined) void this.refresh();
-    else this.#refreshLater();
   }
 
   #refreshLater(): void {

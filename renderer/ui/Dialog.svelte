@@ -63,12 +63,6 @@
 </Dialog.Root>
 
 <style>
-  :global(.dialog-scrim) {
-    position: fixed;
-    inset: 0;
-    z-index: 40;
-    background: var(--scrim);
-  }
   :global(.dialog) {
     position: fixed;
     top: 16vh;
@@ -113,21 +107,6 @@
   :global(.dialog-description) {
     margin-top: calc(-1 * var(--space-2));
     color: var(--text-muted);
-  }
-  :global(.dialog-close) {
-    display: grid;
-    place-items: center;
-    width: 1.75rem;
-    height: 1.75rem;
-    border: 0;
-    border-radius: var(--radius-m);
-    background: none;
-    color: var(--text-muted);
-    cursor: pointer;
-  }
-  :global(.dialog-close:hover) {
-    background: var(--surface-hover);
-    color: var(--text);
   }
   /* Stays visible while a long dialog scrolls. */
   footer {

@@ -19,14 +19,14 @@
 
 <Dialog.Root bind:open={() => true, (next) => !next && onClose()}>
   <Dialog.Portal>
-    <Dialog.Overlay class="drawer-scrim" />
+    <Dialog.Overlay class="dialog-scrim" />
     <Dialog.Content class={`drawer ${width}`} data-testid={testid} {onkeydown}>
       <header>
         <div class="words">
           <Dialog.Title class="drawer-title" level={2}>{title}</Dialog.Title>
           <Dialog.Description class="drawer-description">{description}</Dialog.Description>
         </div>
-        <Dialog.Close class="drawer-close" aria-label={t('close')}><X size={16} aria-hidden="true" /></Dialog.Close>
+        <Dialog.Close class="dialog-close" aria-label={t('close')}><X size={16} aria-hidden="true" /></Dialog.Close>
       </header>
       {@render children()}
     </Dialog.Content>
@@ -34,12 +34,6 @@
 </Dialog.Root>
 
 <style>
-  :global(.drawer-scrim) {
-    position: fixed;
-    inset: 0;
-    z-index: 40;
-    background: var(--scrim);
-  }
   :global(.drawer) {
     position: fixed;
     inset: 0 0 0 auto;
@@ -77,21 +71,5 @@
   :global(.drawer-description) {
     color: var(--text-muted);
     font-size: var(--size-s);
-  }
-  :global(.drawer-close) {
-    display: grid;
-    flex: none;
-    place-items: center;
-    width: 1.75rem;
-    height: 1.75rem;
-    border: 0;
-    border-radius: var(--radius-m);
-    background: none;
-    color: var(--text-muted);
-    cursor: pointer;
-  }
-  :global(.drawer-close:hover) {
-    background: var(--surface-hover);
-    color: var(--text);
   }
 </style>

@@ -19,6 +19,7 @@
 <div class={['field', { beside: action !== undefined }]}>
   <label for={id}>{label}</label>
   <input
+    class="text-box"
     {...rest}
     {id}
     bind:value
@@ -54,9 +55,6 @@
     width: 100%;
     height: max(2.25rem, var(--control-height));
     padding: 0 var(--space-3);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-m);
-    background: var(--surface);
     color: var(--text);
     font: inherit;
   }

@@ -96,7 +96,7 @@
     <div class={['preview', { sheet: perPage > 1 }]} role="img" aria-label={t('preview')} data-testid="labels-preview">
       <LabelPage {format} labels={pages[0] ?? []} />
     </div>
-    <p role="status" data-testid="labels-count">
+    <p class="small-print" role="status" data-testid="labels-count">
       {#if !source.isLoaded}
         {t('preparing', { done: source.done, count: keys.length })}
       {:else}
@@ -133,10 +133,6 @@
   select {
     width: 100%;
     height: max(2.25rem, var(--control-height));
-    padding: 0 var(--space-2);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-m);
-    background: var(--surface);
     color: var(--text);
     font-size: var(--size-m);
     font-weight: normal;
@@ -155,10 +151,6 @@
   }
   .sheet {
     width: min(100%, max(10rem, 22vh));
-  }
-  p {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   @media print {
     /* The table or record behind the dialog adds a print sheet too. */

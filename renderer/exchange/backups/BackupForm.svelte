@@ -98,7 +98,7 @@
       />
     {/if}
     {#if before.last !== null && (isProtected !== before.encrypted || dir.trim() !== before.dir)}
-      <p>{t('earlierStay')}</p>
+      <p class="small-print">{t('earlierStay')}</p>
     {/if}
   </form>
 </ConfirmDialog>
@@ -112,9 +112,5 @@
     display: flex;
     gap: var(--space-2);
     align-items: baseline;
-  }
-  p {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
 </style>

@@ -5,6 +5,7 @@
   import { errorText } from '../../client/error-text.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import { notify } from '../../ui/notices.ts';
   import { relativeTime } from '../../ui/time.ts';
   import BackupForm from './BackupForm.svelte';
@@ -61,7 +62,7 @@
           <p>{t(current.encrypted ? 'whereEncrypted' : 'where', { dir: visible(current.dir) })}</p>
         {/if}
       </div>
-      {#if error}<p class="error" role="alert" data-testid="backup-error">{visible(error)}</p>{/if}
+      <ErrorText error={error && visible(error)} small testid="backup-error" />
       <div class="actions">
         {#if isOn}
           <!-- A disabled button would lose the focus. -->
@@ -121,9 +122,6 @@
     color: var(--text);
     font-size: inherit;
     font-weight: var(--weight-medium);
-  }
-  .error {
-    color: var(--danger);
   }
   .actions {
     display: flex;

@@ -14,8 +14,8 @@
   <Icon size={18} aria-hidden="true" />
   <div>
     <p role="status"><strong>{stateText(mirror)}</strong></p>
-    <p class="quiet">{mirror.dir}</p>
-    <p class="quiet">{t('files', { count: mirror.files })}</p>
+    <p class="small-print">{mirror.dir}</p>
+    <p class="small-print">{t('files', { count: mirror.files })}</p>
   </div>
 </div>
 
@@ -28,9 +28,5 @@
   }
   .line :global(svg) {
     margin-top: 0.125rem;
-  }
-  .quiet {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
 </style>

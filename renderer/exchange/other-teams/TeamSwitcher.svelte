@@ -56,7 +56,7 @@
     <DropdownMenu.Root onOpenChange={(isOpen) => void (isOpen && teams.refresh())}>
       <DropdownMenu.Trigger bind:ref={trigger} class="team-trigger" title={t('switchTeam')} data-testid="team-switcher">
         <span class="mark"><Leaf /></span>
-        <span class="team">{name}</span>
+        <span class="team truncate">{name}</span>
         {#if elsewhere > 0}
           <span class="count">
             <Badge tone="conflict" aria-hidden="true" data-testid="teams-to-merge">{elsewhere}</Badge>
@@ -182,9 +182,6 @@
   }
   .team {
     flex: 1;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .check {
     display: grid;

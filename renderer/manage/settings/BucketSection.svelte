@@ -135,11 +135,6 @@
   }
   select {
     max-width: 16rem;
-    height: var(--control-height);
-    padding: 0 var(--space-2);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-m);
-    background: var(--surface);
     color: var(--text);
   }
   form {

@@ -44,7 +44,7 @@
   <dl>
     {#each rows as { label, value, hint, copies } (label)}
       <div>
-        <dt>{label}</dt>
+        <dt class="small-print">{label}</dt>
         <dd>
           <span class={['value', { code: copies }]}>{value === '' ? '–' : value}</span>
           {#if copies}<IconButton label={t('copy', { label })} onclick={() => void copy(label, value)}>
@@ -76,10 +76,6 @@
   }
   dl > div + div {
     border-top: 1px solid var(--line);
-  }
-  dt {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   dd {
     display: flex;

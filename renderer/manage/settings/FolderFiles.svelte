@@ -52,6 +52,7 @@
   {#if app.isAdmin}
     <label for={id}>{t('filesLimit')}</label>
     <input
+      class="text-box"
       {id}
       type="number"
       min="0"
@@ -78,11 +79,6 @@
   }
   input {
     width: 8rem;
-    height: var(--control-height);
-    padding: 0 var(--space-2);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-m);
-    background: var(--surface);
     color: var(--text);
   }
   .trouble {

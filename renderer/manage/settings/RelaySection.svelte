@@ -22,7 +22,7 @@
   });
 
   async function onchange({ currentTarget: box }: { currentTarget: HTMLInputElement }): Promise<void> {
-    await form.switch(box.checked);
+    await form.switching.run(box.checked);
     box.checked = form.info?.enabled ?? false;
   }
 
@@ -51,7 +51,7 @@
       <p class="hint" id="relay-hint">
         {others[0] === undefined || form.info?.enabled ? t('relayHint') : t('relayElsewhere', { name: others[0].name })}
       </p>
-      <ErrorText error={form.switchError} small />
+      <ErrorText error={form.switching.error} small />
     </div>
     {#if form.info?.enabled}
       {@const { port, localHosts, announced, circuits } = form.info}
@@ -70,7 +70,7 @@
           bind:value={form.address}
           placeholder={t('relayAddressExample')}
           hint={t('relayAddressHint')}
-          error={form.addressError}
+          error={form.saving.error}
           data-testid="relay-address"
         >
           {#snippet action()}
@@ -78,7 +78,7 @@
           {/snippet}
         </Field>
       </form>
-      <p class="state" data-testid="relay-state">
+      <p class="small-print" data-testid="relay-state">
         {announced.length === 0 && circuits === 0 ? t('relayNoAddress') : t('relayCircuits', { count: circuits })}
       </p>
     {/if}
@@ -119,9 +119,5 @@
     padding-left: calc(1rem + var(--space-3));
     color: var(--text-muted);
     font-size: var(--size-xs);
-  }
-  .state {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
 </style>

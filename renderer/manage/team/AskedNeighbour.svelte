@@ -2,6 +2,7 @@
   /** Shows the progress of a request to join a nearby team, and the verification words. */
   import type { AskedNeighbour } from '../../../main/contract/index.ts';
   import Button from '../../ui/Button.svelte';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import MemberWords from '../../ui/MemberWords.svelte';
   import Spinner from '../../ui/Spinner.svelte';
   import type { Neighbours } from './neighbours.svelte.ts';
@@ -32,7 +33,7 @@
     {:else if asked.state === 'joining'}
       <p><Spinner /> <Message parts={t.rich('admitted', { person })} {name} /></p>
     {:else}
-      <p class="error" role="alert">{translated(asked.phrase ?? asked.message ?? '')}</p>
+      <ErrorText error={translated(asked.phrase ?? asked.message ?? '')} />
     {/if}
   </div>
   {#if asked.words.length > 0 && asked.state !== 'failed'}
@@ -77,9 +78,6 @@
   .hint {
     color: var(--text-muted);
     text-wrap: pretty;
-  }
-  .error {
-    color: var(--danger);
   }
   .actions {
     display: flex;

@@ -51,7 +51,7 @@
   <Button variant="ghost" {disabled} busy={reading.isBusy} data-testid="invite-picture" onclick={() => input?.click()}>
     <QrCode aria-hidden="true" />{t('fromPicture')}
   </Button>
-  <span class="hint">{t('orPaste')}</span>
+  <span class="small-print">{t('orPaste')}</span>
 </div>
 <ErrorText error={reading.error} small testid="invite-picture-error" />
 
@@ -64,9 +64,5 @@
   }
   input {
     display: none;
-  }
-  .hint {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
 </style>

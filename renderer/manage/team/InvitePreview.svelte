@@ -23,7 +23,7 @@
     </Message>
   </p>
   <MemberWords words={facts.words} large testid="invite-words" />
-  <p class="fine">{t('compareWithInviter')}</p>
+  <p class="small-print">{t('compareWithInviter')}</p>
   {#if facts.access !== undefined}<p data-testid="invite-access">{t('joinsWith', { access: facts.access })}</p>{/if}
   {#if isOver}
     <p class="over" data-testid="invite-over">
@@ -32,7 +32,7 @@
       </span>
     </p>
   {:else}
-    <p class="fine"><TimeMessage parts={t.rich('inviteExpires')} at={facts.expiresAt} /></p>
+    <p class="small-print"><TimeMessage parts={t.rich('inviteExpires')} at={facts.expiresAt} /></p>
   {/if}
 </section>
 
@@ -48,10 +48,6 @@
   }
   strong {
     overflow-wrap: anywhere;
-  }
-  .fine {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   .over {
     display: flex;

@@ -100,7 +100,7 @@
       data-testid="phone-address"
       onfocus={(event) => event.currentTarget.select()}
     />
-    <p class="fine" role="status">
+    <p class="small-print" role="status">
       <TimeMessage parts={t.rich('phoneCodeExpiry')} at={made.expiresAt} />
     </p>
   {:else}
@@ -161,10 +161,6 @@
   }
   input {
     font-family: var(--font-mono);
-    font-size: var(--size-s);
-  }
-  .fine {
-    color: var(--text-muted);
     font-size: var(--size-s);
   }
   .end {

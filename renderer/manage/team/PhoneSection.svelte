@@ -27,7 +27,7 @@
   <header>
     <div>
       <h2 id="phones">{t('phones')}</h2>
-      <p>
+      <p class="small-print">
         {app.isReader ? t('phonesOfReader') : phones.length === 0 ? t('noPhonesText') : t('phonesText')}
       </p>
     </div>
@@ -35,15 +35,15 @@
       <Smartphone aria-hidden="true" />{t('usePhone')}
     </Button>
   </header>
-  {#if list.value?.trouble}<p class="trouble" role="status">{list.value.trouble}</p>{/if}
-  <ErrorText error={change.error ?? list.error} />
+  {#if list.value?.trouble}<p class="trouble small-print" role="status">{list.value.trouble}</p>{/if}
+  <ErrorText error={change.error ?? list.error} small />
   {#if phones.length > 0}
     <ul aria-label={t('phones')}>
       {#each phones as phone (phone.phoneId)}
         {@const { phoneId } = phone}
         <li data-testid="phone">
           <strong>{visible(phone.name)}</strong>
-          <span class="seen">
+          <span class="seen small-print">
             {#if phone.isHere}<Badge tone="ok">{t('phoneOnline')}</Badge>
             {:else if phone.seenAt === null}{t('phoneNotScanned')}
             {:else}<TimeMessage parts={t.rich('phoneLastSeen')} at={phone.seenAt} />{/if}
@@ -89,11 +89,6 @@
   }
   h2 {
     font-size: var(--size-l);
-  }
-  p,
-  .seen {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   .trouble {
     color: var(--warn);

@@ -48,11 +48,6 @@
 
   select {
     max-width: 100%;
-    height: var(--control-height);
-    padding: 0 var(--space-2);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-m);
-    background: var(--surface);
     font-weight: 400;
   }
 </style>

@@ -78,7 +78,7 @@
   <header>
     <div class="words">
       <h1>{t('changes')}</h1>
-      <p>{t('activityIntro')}</p>
+      <p class="small-print">{t('activityIntro')}</p>
     </div>
     <Button
       variant="ghost"
@@ -183,10 +183,6 @@
   }
   h1 {
     font-size: var(--size-xl);
-  }
-  p {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   .field {
     width: 16rem;

@@ -61,7 +61,7 @@
     <ul>
       {#each doctor.keptAddresses as address (address)}
         <li data-testid="doctor-kept">
-          <code>{address}</code>
+          <code class="truncate">{address}</code>
           <IconButton label={t('forgetAddress', { address })} onclick={() => void doctor.forget(address)}>
             <X />
           </IconButton>
@@ -122,10 +122,7 @@
     border-top: 1px solid var(--line);
   }
   code {
-    overflow: hidden;
     font-family: var(--font-mono);
     font-size: var(--size-xs);
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
 </style>

@@ -44,11 +44,11 @@
       </IconButton>
     </header>
     {#if lookup.state === 'failed'}
-      <p class="failed" role="alert">{lookup.message}</p>
+      <p class="failed small-print" role="alert">{lookup.message}</p>
     {:else if placement === null}
-      <p><Spinner /> {t('lookingUp')}</p>
+      <p class="small-print"><Spinner /> {t('lookingUp')}</p>
     {:else}
-      <p>
+      <p class="small-print">
         <Message
           parts={t.rich('position', {
             partition: String(placement.partition),
@@ -102,10 +102,6 @@
     padding-top: var(--space-1);
     font-size: var(--size-m);
     overflow-wrap: anywhere;
-  }
-  p {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   .failed {
     color: var(--danger);

@@ -35,7 +35,7 @@
           onclick={() => screen.select(member.memberId)}
         >
           <span class={['swatch', member.liveness]} aria-hidden="true"></span>
-          <span class="name">{memberLabel(member)}</span>
+          <span class="name truncate">{memberLabel(member)}</span>
           <span class={['liveness', member.liveness]}>
             <Icon size={13} aria-hidden="true" />{memberState(member)}
           </span>
@@ -87,10 +87,7 @@
     background: radial-gradient(circle, var(--bg) 0 2px, var(--ink) 2.5px);
   }
   .name {
-    overflow: hidden;
     font-weight: var(--weight-medium);
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .liveness {
     display: inline-flex;

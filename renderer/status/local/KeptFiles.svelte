@@ -35,7 +35,15 @@
     {#if report.blockedBy !== null}<p class="blocked" role="status">{blockedText(report)}</p>{/if}
     <form {onsubmit}>
       <label for="{id}-limit">{t('limit')}</label>
-      <input id="{id}-limit" type="number" min="0" step="any" bind:value={gigabytes} data-testid="local-limit" />
+      <input
+        class="text-box"
+        id="{id}-limit"
+        type="number"
+        min="0"
+        step="any"
+        bind:value={gigabytes}
+        data-testid="local-limit"
+      />
       <Button type="submit" disabled={!canSave} data-testid="local-limit-save">{t('saveLimit')}</Button>
     </form>
     {#if report.kept.length === 0}
@@ -86,11 +94,6 @@
   }
   input {
     width: 6rem;
-    height: var(--control-height);
-    padding: 0 var(--space-2);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-m);
-    background: var(--surface);
     color: var(--text);
   }
   ul {

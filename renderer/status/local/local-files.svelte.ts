@@ -3,10 +3,10 @@ import { SvelteMap } from 'svelte/reactivity';
 import type { ApiEvent, KeptPlace, KeyName, LocalCopies, LocalFile } from '../../../main/contract/index.ts';
 import { keyId } from '../../../main/shared/same-key.ts';
 import { isChange, messageOf } from '../../client/client.ts';
+import { LiveQuery } from '../../client/live-query.svelte.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { contains, type Movable } from '../../context/movable.ts';
 import { notify } from '../../ui/notices.ts';
-import { oneAtATime } from '../../ui/one-at-a-time.ts';
 import { t } from './messages.ts';
 
 type LocalPorts = Pick<App, 'onEvent' | 'onReconnect'> & {
@@ -42,16 +42,17 @@ export class LocalFiles {
   readonly #app: LocalPorts;
   readonly #files = new SvelteMap<string, LocalFile>();
   readonly #shown = new Map<string, { readonly name: KeyName; readonly views: number }>();
-  #gathering: ReturnType<typeof setTimeout> | undefined;
+  readonly #query: LiveQuery<void>;
   #polling: ReturnType<typeof setTimeout> | undefined;
   /** `null` until the first answer. */
   report = $state.raw<LocalCopies | null>(null);
 
   constructor(app: LocalPorts) {
     this.#app = app;
-    app.onEvent((event) => void (this.#concerns(event) && this.#refreshSoon()));
-    app.onReconnect(() => this.#refreshSoon());
-    void this.#refresh();
+    this.#query = new LiveQuery(app, () => this.#read(), {
+      when: (event) => this.#concerns(event),
+      throttleMs: GATHER_MS,
+    });
   }
 
   /** Returns `undefined` until the member has answered. */
@@ -63,7 +64,7 @@ export class LocalFiles {
   watch(name: KeyName): () => void {
     const id = keyId(name);
     this.#shown.set(id, { name, views: (this.#shown.get(id)?.views ?? 0) + 1 });
-    this.#refreshSoon();
+    this.#query.outdate();
     return () => {
       const views = (this.#shown.get(id)?.views ?? 1) - 1;
       if (views > 0) this.#shown.set(id, { name, views });
@@ -114,14 +115,7 @@ export class LocalFiles {
     return isChange(event) ? this.#shown.has(keyId(event)) : ['local', 'members', 'team'].includes(event.type);
   }
 
-  #refreshSoon(): void {
-    this.#gathering ??= setTimeout(() => {
-      this.#gathering = undefined;
-      void this.#refresh();
-    }, GATHER_MS);
-  }
-
-  readonly #refresh = oneAtATime(async () => {
+  async #read(): Promise<void> {
     clearTimeout(this.#polling);
     try {
       const report = await this.#app.client.localCopies({});
@@ -135,8 +129,8 @@ export class LocalFiles {
     }
     const isArriving = ({ state }: LocalFile): boolean =>
       state === 'fetching' || (state !== 'here' && this.report?.storesAllParts === true);
-    if ([...this.#files.values()].some(isArriving)) this.#polling = setTimeout(() => this.#refreshSoon(), POLL_MS);
-  });
+    if ([...this.#files.values()].some(isArriving)) this.#polling = setTimeout(() => this.#query.outdate(), POLL_MS);
+  }
 
   async #readShown(): Promise<void> {
     for (const id of [...this.#files.keys()]) if (!this.#shown.has(id)) this.#files.delete(id);

@@ -56,7 +56,7 @@
       <strong>{t('cannotBeUndone')}</strong>
     {/if}
   </p>
-  <p class="hint">{t('emptyHint')}</p>
+  <p class="small-print">{t('emptyHint')}</p>
   <ErrorText {error} small testid="empty-trash-error" />
   <!-- Cancel comes last, so that it has the focus. -->
   {#snippet footer()}
@@ -72,10 +72,3 @@
     <Button onclick={onClose}>{t('cancel')}</Button>
   {/snippet}
 </Dialog>
-
-<style>
-  .hint {
-    color: var(--text-muted);
-    font-size: var(--size-s);
-  }
-</style>

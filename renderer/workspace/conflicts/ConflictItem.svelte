@@ -73,7 +73,7 @@
       <Badge tone="conflict">
         <CircleHelp aria-hidden="true" />{t('questionCount', { count: known.questions.length })}
       </Badge>
-      {#if known.settled > 0}<span class="settled" data-testid="conflict-settled">
+      {#if known.settled > 0}<span class="small-print" data-testid="conflict-settled">
           {t('autoCount', { count: known.settled })}
         </span>{/if}
     {/if}
@@ -131,10 +131,6 @@
     flex-wrap: wrap;
     align-items: center;
     gap: var(--space-1) var(--space-2);
-  }
-  .settled {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   .merging {
     color: var(--info);

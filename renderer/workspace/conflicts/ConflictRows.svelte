@@ -59,7 +59,7 @@
 <svelte:window {onkeydown} />
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
-<div class="frame" bind:this={box} tabindex="0" role="region" aria-label={t('title')} data-testid="conflict-list">
+<div class="list-frame" bind:this={box} tabindex="0" role="region" aria-label={t('title')} data-testid="conflict-list">
   <Virtualizer
     bind:this={list}
     data={inbox.rows}
@@ -74,17 +74,3 @@
     {/snippet}
   </Virtualizer>
 </div>
-
-<style>
-  .frame {
-    flex: 1;
-    min-height: 0;
-    overflow-y: auto;
-    overflow-anchor: none;
-    border-top: 1px solid var(--line);
-    background: var(--surface);
-  }
-  .frame:focus-visible {
-    box-shadow: inset 0 0 0 2px var(--accent);
-  }
-</style>

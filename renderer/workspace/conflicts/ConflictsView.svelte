@@ -59,7 +59,7 @@
     <div class="words">
       <h1>{t('title')}</h1>
       {#if count > 0}
-        <p>
+        <p class="small-print">
           <strong>
             {t(inbox.next === undefined ? 'conflictCount' : 'conflictCountAtLeast', { count })}
           </strong>
@@ -125,10 +125,6 @@
   }
   h1 {
     font-size: var(--size-xl);
-  }
-  p {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   strong {
     color: var(--text);

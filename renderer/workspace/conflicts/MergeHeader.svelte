@@ -29,7 +29,7 @@
     <a href="#/conflicts">{t('title')}</a><span aria-hidden="true">›</span><span>{visible(merge.name.bucket)}</span>
   </nav>
   <div class="line">
-    <h1 data-testid="merge-key">{visible(merge.name.key)}</h1>
+    <h1 class="truncate" data-testid="merge-key">{visible(merge.name.key)}</h1>
     {#if model !== null && merge.phase !== 'calm'}
       <Badge tone="conflict" data-testid="merge-count">
         {t('versionCount', { count: merge.read?.siblings.length ?? 0 })}
@@ -89,10 +89,7 @@
     flex: 0 1 auto;
     min-width: 0;
     max-width: 100%;
-    overflow: hidden;
     font-size: var(--size-xl);
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .kind,
   .place {

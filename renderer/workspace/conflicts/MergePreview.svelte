@@ -55,14 +55,16 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (a long result scrolls by keyboard) -->
   <div class="paper" bind:this={paper} tabindex="0" role="region" aria-label={t('preview')}>
     {#if plan?.do === 'delete'}
-      <p>{t('previewDelete')}</p>
+      <p class="small-print">{t('previewDelete')}</p>
     {:else if plan?.do === 'split'}
-      <p>
+      <p class="small-print">
         {keepsTitle(plan.columns)}
         {t('othersGetTitles', { count: plan.columns.length - 1 })}
       </p>
     {:else if merge.model?.kind === 'binary'}
-      {#if chosen !== undefined}<BytesShown column={chosen} name={t('result')} against={undefined} />{:else}<p>
+      {#if chosen !== undefined}<BytesShown column={chosen} name={t('result')} against={undefined} />{:else}<p
+          class="small-print"
+        >
           {t('previewChooseFile')}
         </p>{/if}
     {:else}
@@ -95,10 +97,6 @@
   }
   .paper:focus-visible {
     box-shadow: inset 0 0 0 2px var(--accent);
-  }
-  p {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   pre {
     font-family: var(--font-mono);

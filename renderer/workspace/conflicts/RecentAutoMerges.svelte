@@ -13,14 +13,7 @@
 </script>
 
 {#if count > 0}
-  <p data-testid="conflicts-settled">
+  <p class="small-print" data-testid="conflicts-settled">
     {t('mergedLately', { count })} <a href={hrefOf({ screen: 'activity' })}>{t('seeMerged', { count })}</a>
   </p>
 {/if}
-
-<style>
-  p {
-    color: var(--text-muted);
-    font-size: var(--size-s);
-  }
-</style>

@@ -31,11 +31,7 @@
 
 <style>
   select {
-    height: var(--control-height);
-    padding: 0 var(--space-2);
     border: 1px solid var(--line);
-    border-radius: var(--radius-m);
-    background: var(--surface);
     color: var(--text);
     cursor: pointer;
   }

@@ -147,7 +147,7 @@
       {@render button('lines-of-code', SquareCode, { label: t('codeBlock') }, () => block(insertCode))}
     </div>
   {:else}
-    <p>{t('sourceShown')}</p>
+    <p class="small-print">{t('sourceShown')}</p>
     {#if !app.isPhone}<ContentTypeSelect {entry} />{/if}
   {/if}
   <button
@@ -185,10 +185,6 @@
     overflow-x: auto;
     scrollbar-width: none;
   }
-  p {
-    color: var(--text-muted);
-    font-size: var(--size-s);
-  }
   .gap {
     flex: none;
     width: 1px;
@@ -197,11 +193,9 @@
     background: var(--line);
   }
   select {
-    height: var(--control-height);
     flex: none;
     padding: 0 var(--space-1);
     border: 0;
-    border-radius: var(--radius-m);
     background: none;
     color: var(--text);
     font-size: var(--size-s);

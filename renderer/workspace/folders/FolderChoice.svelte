@@ -35,11 +35,7 @@
   }
   select {
     width: 100%;
-    height: var(--control-height);
-    padding: 0 var(--space-2);
     border: 1px solid var(--line);
-    border-radius: var(--radius-m);
-    background: var(--surface);
     font-weight: var(--weight-strong);
   }
   @media (max-width: 52rem) {

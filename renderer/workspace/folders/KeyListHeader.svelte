@@ -56,7 +56,7 @@
       </IconButton>
     {/if}
     <FolderChoice bucket={browser.bucket} path={browser.folder} />
-    <h2>
+    <h2 class="truncate">
       {visible(browser.bucket)}{#if browser.folder !== ''}<span class="folder" data-testid="folder">
           /{visible(browser.folder)}
         </span>{/if}
@@ -135,10 +135,7 @@
   }
   h2 {
     flex: 1;
-    overflow: hidden;
     font-size: var(--size-l);
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .tick {
     display: grid;

@@ -122,10 +122,6 @@
   }
   select {
     height: max(2.25rem, var(--control-height));
-    padding: 0 var(--space-2);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-m);
-    background: var(--surface);
     font-size: var(--size-m);
     font-weight: 400;
   }

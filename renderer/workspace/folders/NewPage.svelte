@@ -16,6 +16,7 @@
   import type { KeyName } from '../../../main/contract/index.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { FIRST_FOLDER, validateName } from '../../client/key-name.ts';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import { notify } from '../../ui/notices.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import { getTypedAhead } from '../editor/typed-ahead.ts';
@@ -196,7 +197,7 @@
         {@attach (field) => (isFirst ? undefined : focusFirst(field))}
       />
     </label>
-    {#if tried && bucketFault !== null}<p class="error" role="alert">{bucketFault}</p>{/if}
+    <ErrorText error={tried ? bucketFault : null} small />
   {:else}
     <p class="folder">
       {visible(inBucket)}{#if overlays.newKeyPath !== ''}/{visible(overlays.newKeyPath)}{/if}
@@ -213,7 +214,7 @@
     data-testid="new-key-name"
     {@attach (field) => (inBucket === '' && !isFirst ? undefined : focusFirst(field))}
   />
-  {#if titleFault !== null}<p class="error" role="alert">{titleFault}</p>{/if}
+  <ErrorText error={titleFault} small />
   {#if taken !== null && isTaken}
     {@const href = hrefOf({ screen: 'keys', ...taken })}
     <p class="error" role="alert" data-testid="new-key-taken">
@@ -254,7 +255,7 @@
       </select>
     </label>
   {/if}
-  {#if fields.length > 0}<p class="fields" data-testid="new-key-fields">
+  {#if fields.length > 0}<p class="small-print" data-testid="new-key-fields">
       {t('inheritedFields', { fields: fields.map(visible).join(', ') })}
     </p>{/if}
   <div class="go">
@@ -305,10 +306,6 @@
   }
   .title::placeholder {
     color: var(--text-faint);
-  }
-  .fields {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   .error {
     color: var(--danger);

@@ -136,7 +136,7 @@
     </div>
     {#if !app.isReader}
       <footer>
-        <p class="keys">
+        <p class="keys small-print">
           <Message parts={t.rich('historyKeys')}>
             {#snippet move()}<Kbd keys={['j']} /> <Kbd keys={['k']} />{/snippet}{#snippet restore()}<Kbd
                 keys={['r']}
@@ -195,9 +195,5 @@
     .keys {
       display: none;
     }
-  }
-  .keys {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
 </style>

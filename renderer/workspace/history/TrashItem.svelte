@@ -40,7 +40,7 @@
 >
   <Avatar name={writerShort(writer)} />
   <div class="words">
-    <span class="name">{visible(row.key)}</span>
+    <span class="name truncate">{visible(row.key)}</span>
     <span class="by">
       {showsFolder ? `${visible(row.bucket)} · ` : ''}{by} · <RelativeTime at={row.writtenAt} />
     </span>
@@ -82,10 +82,7 @@
     min-width: 0;
   }
   .name {
-    overflow: hidden;
     font-weight: var(--weight-medium);
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .by {
     color: var(--text-muted);

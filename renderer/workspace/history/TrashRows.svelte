@@ -31,7 +31,7 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
-<div class="frame" tabindex="0" role="region" aria-label={t('trash')} data-testid="trash-rows">
+<div class="list-frame" tabindex="0" role="region" aria-label={t('trash')} data-testid="trash-rows">
   <Virtualizer bind:this={list} data={trash.rows} getKey={keyId} as="ul" item="li" onscroll={loadNearEnd}>
     {#snippet children(row: DeletedRow, index: number)}
       <TrashItem
@@ -57,17 +57,6 @@
 </div>
 
 <style>
-  .frame {
-    flex: 1;
-    min-height: 0;
-    overflow-y: auto;
-    overflow-anchor: none;
-    border-top: 1px solid var(--line);
-    background: var(--surface);
-  }
-  .frame:focus-visible {
-    box-shadow: inset 0 0 0 2px var(--accent);
-  }
   .more {
     display: flex;
     gap: var(--space-3);

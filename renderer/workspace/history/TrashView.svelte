@@ -114,7 +114,7 @@
       </a>
     {/if}
     <div class="words">
-      <h1>{t('trash')}</h1>
+      <h1 class="truncate">{t('trash')}</h1>
       <p>{t('trashIntro')}</p>
     </div>
     {#if app.allBuckets.length > 1 || bucket !== undefined}
@@ -211,10 +211,7 @@
     min-width: 0;
   }
   h1 {
-    overflow: hidden;
     font-size: var(--size-xl);
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .words p,
   .keys {
@@ -231,12 +228,8 @@
     font-size: var(--size-xs);
   }
   select {
-    height: var(--control-height);
     max-width: 12rem;
-    padding: 0 var(--space-2);
     border: 1px solid var(--line);
-    border-radius: var(--radius-m);
-    background: var(--surface);
   }
   @media (max-width: 64rem) {
     .keys {

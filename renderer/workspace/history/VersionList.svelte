@@ -66,7 +66,7 @@
       >
         <Avatar name={writerShort(writerOf(version))} size="small" />
         <span class="when">{formatTimestamp(version.writtenAt, app.clock.nowMs)}</span>
-        <span class="who" title={writerText(writerOf(version))}>{writerText(writerOf(version))}</span>
+        <span class="who truncate" title={writerText(writerOf(version))}>{writerText(writerOf(version))}</span>
         {#if version.origin === 'merged'}<span class="merged">
             <GitMerge size={13} aria-hidden="true" />{t('mergedByItself')}
           </span>{/if}
@@ -131,11 +131,8 @@
   }
   .who {
     grid-column: 2;
-    overflow: hidden;
     color: var(--text-muted);
     font-size: var(--size-xs);
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .merged,
   .moved,

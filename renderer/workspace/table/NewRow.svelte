@@ -2,6 +2,7 @@
   /** The row below the last record. Typing a name in it creates a record. */
   import Button from '../../ui/Button.svelte';
   import { visible } from '../../../main/shared/visible.ts';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import { NewRowState } from './saving/new-row.svelte.ts';
   import { blockIn } from '../../ui/clipboard-cells.ts';
   import { TypeAhead } from './cells/type-ahead.ts';
@@ -79,7 +80,7 @@
       autocomplete="off"
       data-testid="new-record-name"
     />
-    {#if row.error !== null}<p class="fault" role="alert">{row.error}</p>{/if}
+    <ErrorText error={row.error} small />
     {#if row.toConfirm !== null}
       <div class="asked">
         <p role="status" data-testid="new-row-beyond">{t('cellsAfterLastColumn', { count: row.toConfirm.beyond })}</p>
@@ -128,8 +129,5 @@
   }
   p {
     font-size: var(--size-s);
-  }
-  .fault {
-    color: var(--danger);
   }
 </style>

@@ -164,7 +164,7 @@
           {@const Icon = KIND_ICONS[kindOf(column)]}
           <Icon size={13} aria-hidden="true" />
         {/if}
-        <span>{heading}</span>
+        <span class="truncate">{heading}</span>
         {#if isSorted && order.isDown}<ArrowDown size={13} aria-hidden="true" />{:else if isSorted}<ArrowUp
             size={13}
             aria-hidden="true"
@@ -277,11 +277,6 @@
   }
   .numeric .sort {
     justify-content: flex-end;
-  }
-  span {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   button :global(svg) {
     flex: none;

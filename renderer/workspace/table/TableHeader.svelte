@@ -37,7 +37,7 @@
 
 <header>
   <FolderChoice bucket={table.bucket} />
-  <h2>{visible(table.bucket)}</h2>
+  <h2 class="truncate">{visible(table.bucket)}</h2>
   <div class="filter">
     <SearchField
       label={t('searchLabel')}
@@ -77,10 +77,7 @@
     flex: 0 1 auto;
     min-width: 4rem;
     margin-right: auto;
-    overflow: hidden;
     font-size: var(--size-l);
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   /* The search field shrinks before the folder name does. */
   .filter {

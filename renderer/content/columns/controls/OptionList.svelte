@@ -71,6 +71,7 @@
 </script>
 
 <input
+  class="text-box"
   type="text"
   role="combobox"
   bind:value={text}
@@ -112,17 +113,13 @@
     </li>
   {/each}
 </ul>
-<p role="status">{hint}</p>
+<p class="small-print" role="status">{hint}</p>
 
 <style>
   input {
     flex: none;
     width: 100%;
-    height: var(--control-height);
     padding: 0 0.625rem;
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-m);
-    background: var(--surface);
     text-overflow: ellipsis;
   }
   input::placeholder {
@@ -153,10 +150,6 @@
     flex: 1;
     min-width: 0;
     overflow-wrap: anywhere;
-  }
-  p {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   p:not(:empty) {
     padding: var(--space-2) var(--space-2) 0;

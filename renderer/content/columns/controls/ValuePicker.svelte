@@ -183,7 +183,7 @@
         {@const { folder } = spec}
         {@const linked = typeof value === 'string' ? links.get(value) : null}
         {#if folder === undefined}
-          <p>{t('noFolder')}</p>
+          <p class="small-print">{t('noFolder')}</p>
         {:else}
           <RecordOptions
             {folder}
@@ -209,7 +209,7 @@
               {t(spec.kind === 'person' ? 'useName' : 'addChoice', { text: visible(one.value) })}
             {:else}
               <Chips spec={column} value={one.value} />
-              {#if spec.kind === 'person' && one.value === self}<span class="me">{t('me')}</span>{/if}
+              {#if spec.kind === 'person' && one.value === self}<span class="me small-print">{t('me')}</span>{/if}
             {/if}
           {/snippet}
         </OptionList>
@@ -238,11 +238,6 @@
   }
   p {
     padding: var(--space-2);
-  }
-  p,
-  .me {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   .me {
     margin-left: var(--space-1);

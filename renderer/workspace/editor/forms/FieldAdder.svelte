@@ -49,6 +49,7 @@
 
 <form onsubmit={add}>
   <input
+    class="text-box"
     bind:this={field}
     bind:value={name}
     type="text"
@@ -78,11 +79,7 @@
   }
   input {
     width: 11rem;
-    height: var(--control-height);
     padding: 0 0.625rem;
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-m);
-    background: var(--surface);
   }
   input::placeholder {
     color: var(--text-faint);
@@ -91,11 +88,7 @@
     border-color: var(--danger);
   }
   select {
-    height: var(--control-height);
-    padding: 0 var(--space-2);
     border: 1px solid var(--line);
-    border-radius: var(--radius-m);
-    background: var(--surface);
     cursor: pointer;
   }
   @media (max-width: 37.4375rem) and (min-height: 30rem) {

@@ -185,10 +185,8 @@
     font-size: var(--size-s);
   }
   select {
-    height: var(--control-height);
     padding: 0 var(--space-1);
     border: 1px solid transparent;
-    border-radius: var(--radius-m);
     background: none;
     color: var(--text-muted);
     font-size: var(--size-s);

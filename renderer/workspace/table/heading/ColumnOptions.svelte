@@ -39,7 +39,7 @@
 {#if draft.kind === 'choice' || draft.kind === 'choices'}
   <ChoiceList bind:choices={draft.choices} bind:typed={draft.typedChoice} />
   {#if draft.valueChoices.length > CHOICES_PROPOSED_MAX}
-    <p>{t('tooManyValues', { count: draft.valueChoices.length, max: CHOICES_PROPOSED_MAX })}</p>
+    <p class="small-print">{t('tooManyValues', { count: draft.valueChoices.length, max: CHOICES_PROPOSED_MAX })}</p>
   {/if}
 {:else if draft.kind === 'link'}
   <label>
@@ -93,15 +93,7 @@
     width: 100%;
     min-width: 0;
     height: max(2.25rem, var(--control-height));
-    padding: 0 var(--space-2);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-m);
-    background: var(--surface);
     font-size: var(--size-m);
     font-weight: 400;
-  }
-  p {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
 </style>

@@ -91,7 +91,7 @@
           {#each columns as { name, label } (name)}
             <label>
               <input type="checkbox" checked={chosen.includes(name)} onchange={() => toggle(name)} />
-              <span>{visible(label)}</span>
+              <span class="truncate">{visible(label)}</span>
             </label>
           {/each}
         </fieldset>
@@ -149,11 +149,6 @@
   }
   select {
     width: 60%;
-    height: var(--control-height);
-    padding: 0 var(--space-2);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-m);
-    background: var(--surface);
   }
   fieldset {
     display: grid;
@@ -173,10 +168,5 @@
   }
   fieldset label:hover {
     background: var(--surface-hover);
-  }
-  span {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
 </style>

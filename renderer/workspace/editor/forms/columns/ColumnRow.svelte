@@ -109,7 +109,7 @@
         whyId={`${id}-why`}
         column={{ label: spec.label, parse, toInput }}
       />
-      {#if formatted !== ''}<span class="formatted" data-testid="column-formatted">{formatted}</span>{/if}
+      {#if formatted !== ''}<span class="small-print" data-testid="column-formatted">{formatted}</span>{/if}
     {/if}
     <div id={`${id}-why`} class="why">
       {#if held !== undefined}
@@ -167,10 +167,6 @@
   }
   .others .value :global([data-testid='field-value']) {
     box-shadow: 0 0 0 2px var(--ink);
-  }
-  .formatted {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   p {
     padding: var(--space-1) 0 0 var(--space-1);

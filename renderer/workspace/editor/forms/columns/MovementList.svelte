@@ -45,8 +45,8 @@
           <span data-testid="movement-text">
             {t(amount < 0 ? 'took' : 'added', { who: visible(byPerson ?? byName), amount: format(Math.abs(amount)) })}
           </span>
-          <span class="column">{visible(schema.column(field)?.label ?? field)}</span>
-          <span class="when"><RelativeTime {at} /></span>
+          <span class="small-print">{visible(schema.column(field)?.label ?? field)}</span>
+          <span class="when small-print"><RelativeTime {at} /></span>
         </li>
       {/each}
     </ol>
@@ -75,11 +75,6 @@
     padding: 0.375rem 0;
     border-top: 1px solid var(--line);
     overflow-wrap: anywhere;
-  }
-  .column,
-  .when {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   .when {
     margin-left: auto;

@@ -90,7 +90,9 @@
   <p class="visually-hidden" role="status" data-testid="card-moved">{moves.announcement}</p>
   {#if drag.dragged !== null}
     {@const { key, x, y } = drag.dragged}
-    <div class="ghost" style:translate="{x}px {y}px" aria-hidden="true" data-testid="card-dragged">{visible(key)}</div>
+    <div class="ghost truncate" style:translate="{x}px {y}px" aria-hidden="true" data-testid="card-dragged">
+      {visible(key)}
+    </div>
   {/if}
 </div>
 
@@ -117,14 +119,11 @@
     z-index: 30;
     max-width: 14rem;
     padding: var(--space-1) var(--space-3);
-    overflow: hidden;
     border: 1px solid var(--accent);
     border-radius: var(--radius-m);
     background: var(--surface-raised);
     box-shadow: var(--shadow-m);
     font-weight: var(--weight-medium);
-    text-overflow: ellipsis;
-    white-space: nowrap;
     pointer-events: none;
   }
 </style>

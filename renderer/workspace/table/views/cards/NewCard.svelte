@@ -36,6 +36,7 @@
 <div bind:this={root}>
   {#if isOpen}
     <input
+      class="text-box"
       bind:value={card.name}
       placeholder={t('newName')}
       aria-label={t('addTo', { lane })}
@@ -60,11 +61,7 @@
   }
   input {
     width: 100%;
-    height: var(--control-height);
     padding: 0 var(--space-3);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-m);
-    background: var(--surface);
   }
   input::placeholder {
     color: var(--text-faint);

@@ -20,7 +20,7 @@
 <div class={['sums', { total: isTotal }]} role="row" aria-rowindex={rowIndex} data-testid={isTotal ? 'total' : 'group'}>
   <div class="label" role="rowheader" title={visibleText(label)}>
     <span class="text">{visibleText(label)}</span>
-    <span class="count" aria-hidden="true">{t('number', { count: rows.length })}</span>
+    <span class="count small-print" aria-hidden="true">{t('number', { count: rows.length })}</span>
     <span class="visually-hidden">{t('records', { count: rows.length })}</span>
   </div>
   {#each columns.slice(1) as column (column.name)}
@@ -60,10 +60,6 @@
     overflow: hidden;
     font-weight: var(--weight-strong);
     text-overflow: ellipsis;
-  }
-  .count {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   .sum {
     padding: 0 calc(var(--space-3) + 1px) 0 0;
