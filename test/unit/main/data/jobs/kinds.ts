@@ -52,6 +52,21 @@ export const KINDS: readonly KindEntry[] = [
     changes: 1,
   },
   {
+    kind: 'sheet-import',
+    async start({ call, bucket }) {
+      const { id } = await call('openSheetImport', { name: 'a.csv', bucket, dryRun: false, overwrites: true });
+      const file = ['key,n', ...KEYS.map((key) => `${key},2`)].join('\n');
+      return call('uploadSheet', { id, bytes: Buffer.from(file).toString('base64'), isLast: true });
+    },
+    changes: 1,
+  },
+  {
+    kind: 'table-change',
+    start: ({ call, bucket }) =>
+      call('startTableChange', { bucket, records: KEYS.map((key) => ({ key, fields: [{ field: 'n', to: '2' }] })) }),
+    changes: 1,
+  },
+  {
     kind: 'copy',
     start: ({ call, bucket, otherTeam }) =>
       call('startTeamCopy', { team: otherTeam, bucket, folders: [''], move: true }),
