@@ -79,6 +79,16 @@ export class KeyRestorer {
       return { is: 'unknown' };
     }
     if (isSame(now.siblings, then)) return { is: 'unchanged' };
+    return { is: 'changed', change: await this.#change(name, now, then, dryRun, writeId) };
+  }
+
+  async #change(
+    name: KeyName,
+    now: ReadOutcome,
+    then: Version | 'absent',
+    dryRun: boolean,
+    writeId: string | undefined,
+  ): Promise<Omit<RestoreChange, 'key'>> {
     const { value, contentType } = then === 'absent' ? NOTHING : then;
     const wasGone = !now.siblings.some(isLive);
     if (!dryRun)
@@ -90,10 +100,7 @@ export class KeyRestorer {
         ...(writeId !== undefined && { writeId }),
       });
     const becomes = value === undefined ? 'deleted' : wasGone ? 'back' : 'earlier';
-    return {
-      is: 'changed',
-      change: { becomes, was: now.siblings[0]?.dot ?? '', ...(then !== 'absent' && { then: then.dot }) },
-    };
+    return { becomes, was: now.siblings[0]?.dot ?? '', ...(then !== 'absent' && { then: then.dot }) };
   }
 
   /** A key in conflict is `unknown`: a timestamp cannot choose between siblings. */

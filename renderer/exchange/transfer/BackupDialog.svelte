@@ -60,6 +60,7 @@
   });
 
   onDestroy(() => file.close());
+  $effect(() => void (app.connection !== 'open' && file.disconnected()));
   $effect(() => (file.isRunning ? app.overlays.hold() : undefined));
 
   function chooseFile({ currentTarget }: Event & { readonly currentTarget: HTMLInputElement }): void {
@@ -69,7 +70,7 @@
 
   /** During a run, this stops it and leaves the dialog open to show the result. */
   function close(): void {
-    if (file.isRunning) file.stop();
+    if (file.isRunning && app.connection === 'open') file.stop();
     else app.overlays.close();
   }
 </script>

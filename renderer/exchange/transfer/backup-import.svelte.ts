@@ -24,6 +24,7 @@ export class BackupImport {
   readonly #follow: FollowJob;
   #source: BackupSource | null = null;
   #isStopping = false;
+  #interrupt: ((error: unknown) => void) | undefined;
   job = $state.raw<Job | null>(null);
   stage = $state<ImportStage>('idle');
   name = $state('');
@@ -85,6 +86,11 @@ export class BackupImport {
     if (this.job?.state === 'previewing' || this.job?.state === 'running') this.#stopJob();
   }
 
+  /** Call this when the connection is lost. A dry run then fails, because a restart of the member forgets it. */
+  disconnected(): void {
+    if (this.stage === 'checking') this.#interrupt?.(new CallError('ENGINE_UNREACHABLE', ''));
+  }
+
   /** Discards a preview with its copy of the file. An import that writes goes on. */
   close(): void {
     if (this.stage === 'checking') this.stop();
@@ -106,7 +112,12 @@ export class BackupImport {
     this.trouble = null;
     this.#isStopping = false;
     try {
-      const { state, error } = this.#take(await this.#follow(this.#take(await start()), (job) => this.#take(job)));
+      const started = this.#take(await start());
+      const ended = await new Promise<Job>((resolve, reject) => {
+        this.#interrupt = reject;
+        this.#follow(started, (job) => job.id === this.job?.id && this.#take(job)).then(resolve, reject);
+      });
+      const { state, error } = this.#take(ended);
       if (error !== undefined) this.trouble ??= { title: t('failed'), text: errorText(error) };
       if (this.trouble !== null) this.stage = 'failed';
       else this.stage = state === 'preview' || state === 'done' ? state : 'stopped';

@@ -93,7 +93,7 @@
   $effect(() => (back.isRunning ? app.overlays.hold() : undefined));
 
   function close(): void {
-    if (back.isRunning) back.stop();
+    if (back.isRunning && app.connection === 'open') back.stop();
     else app.overlays.close();
   }
 
