@@ -61,6 +61,9 @@ const STATE = v.object({
     settings: v.object({ written: v.number(), kept: v.number() }),
     failed: v.array(v.object({ line: v.number() })),
   }),
+  /** The wall time at which the writing began. */
+  runAt: v.number(),
+  /** Whether `report` counts every write. The lines after the last checkpoint count as present after a restart. */
   isComplete: v.boolean(),
 });
 
@@ -85,7 +88,6 @@ export class BackupRestores {
       schema: STATE,
       limits: { running: RUNNING_MAX },
       describe: ({ state: { name, report } }) => ({ kind: 'backup-restore', items: [], details: { name, report } }),
-      // The lines after the last checkpoint may have been written.
       hasChanged: ({ isComplete, report }) => !isComplete || report.written + (report.broughtBack ?? 0) > 0,
       run: (job) => importSource(ports, job, false),
       async undo(job) {
@@ -134,6 +136,7 @@ export class BackupRestores {
       bringBack,
       fallback,
       line: 0,
+      runAt: 0,
       report,
       isComplete: false,
     });
@@ -164,7 +167,13 @@ export class BackupRestores {
 
   run(id: string): void {
     const job = this.#waiting(id);
-    job.report({ done: 0, line: 0, report: noLines(false), isComplete: false });
+    job.report({
+      done: 0,
+      line: 0,
+      report: noLines(false),
+      runAt: this.#ports.engine.clock.wallMs(),
+      isComplete: false,
+    });
     job.run(async () => {
       const { source, total } = job.state;
       if (source.kind !== 'upload') return;
@@ -195,7 +204,7 @@ async function importSource(ports: BackupRestorePorts, job: Job<State>, dryRun: 
     contentType: source.kind === 'upload' ? source.contentType : undefined,
     signal: job.signal,
     ...(!dryRun && { journal: new UndoJournal(job.folder) }),
-    ...(job.isResumed && { resumed: { line, report: soFar, startedAt: job.startedAt } }),
+    ...(job.isResumed && { resumed: { line, report: soFar, startedAt: job.state.runAt } }),
     async onProgress(progress) {
       const change = { ...progress, done: progress.report.lines };
       if (dryRun) job.report(change);
@@ -203,7 +212,7 @@ async function importSource(ports: BackupRestorePorts, job: Job<State>, dryRun: 
     },
   }).finally(() => records.close());
   const whole = records.lacksSome() ? withDamaged(report) : report;
-  job.report({ report: whole, done: whole.lines, total: whole.lines, isComplete: true });
+  job.report({ report: whole, done: whole.lines, total: whole.lines, isComplete: !job.isResumed });
   // A damaged disk may yield other lines each time, so only an uninterrupted job shows that the team has every record.
   if (source.kind === 'archive' && !job.isResumed && whole.failures === 0 && (!dryRun || whole.written === 0))
     await ports.archives.settle(source.folder).catch(() => undefined);

@@ -78,7 +78,7 @@ test('every kind of job', async (t) => {
     held.release(bucket);
     const { state, done, total } = await stopping;
     assert.deepEqual([state, done < total], ['stopped', true]);
-    const own = events.filter((job) => job.id === id);
+    const own = events.filter((job) => job.id === id && !job.state.startsWith('preview'));
     assert.deepEqual([own[0]?.state, own.at(-1)?.state, own.at(-1)?.done], ['running', 'stopped', done]);
     if (changes === 0) return assert.equal(run.output?.(run), 0);
     assert.ok((await run.differences()).size > 0);

@@ -1,8 +1,10 @@
 /** One entry for each kind of job. `contract.test.ts` checks the same rules for all of them. */
+import assert from 'node:assert/strict';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Job } from '../../../../../main/contract/index.ts';
 import type { SessionDispatch } from '../../../../../main/server/api/socket/frames.ts';
+import { soon } from '../../../../cluster/member-harness.ts';
 
 /** More than one group of keys, so that a stop leaves some. */
 export const KEYS = Array.from({ length: 130 }, (_, n) => `${1_000 + n}.json`);
@@ -29,6 +31,17 @@ export interface KindEntry {
 }
 
 const whole = (bucket: string) => ({ bucket, key: '' });
+
+/** The previews that wait for their start, by bucket. */
+const previews = new Map<string, string>();
+
+async function overwrite({ call, bucket }: Place): Promise<void> {
+  const { gets } = await call('batch', { bucket, gets: KEYS });
+  await call('batch', {
+    bucket,
+    puts: gets.map((read) => ({ key: read.key, value: '{"n":2}', context: read.context })),
+  });
+}
 
 export const KINDS: readonly KindEntry[] = [
   {
@@ -71,6 +84,37 @@ export const KINDS: readonly KindEntry[] = [
     start: ({ call, bucket, otherTeam }) =>
       call('startTeamCopy', { team: otherTeam, bucket, folders: [''], move: true }),
     changes: 2,
+  },
+  {
+    kind: 'restore',
+    async prepare(place) {
+      const { call, bucket } = place;
+      const at = new Date();
+      await soon(async () => assert.ok(Date.now() > at.getTime()));
+      await overwrite(place);
+      const { id } = await call('previewRestore', { bucket, at: at.toISOString() });
+      previews.set(bucket, (await call('awaitJob', { id })).id);
+    },
+    start: ({ call, bucket }) => call('runRestore', { id: previews.get(bucket) }),
+    changes: 1,
+  },
+  {
+    kind: 'backup-restore',
+    async prepare(place) {
+      const { call, bucket } = place;
+      const { id } = await call('openBackupRestore', { name: bucket });
+      const { transferId } = await call('startExport', { bucket });
+      for (let isDone = false; !isDone;) {
+        const part = await call('nextExport', { transferId });
+        await call('uploadBackup', { id, bytes: Buffer.from(part.text).toString('base64') });
+        ({ isDone } = part);
+      }
+      await overwrite(place);
+      await call('previewBackupRestore', { id, bringBack: true });
+      previews.set(bucket, (await call('awaitJob', { id })).id);
+    },
+    start: ({ call, bucket }) => call('runBackupRestore', { id: previews.get(bucket) }),
+    changes: 1,
   },
   {
     kind: 'export',
