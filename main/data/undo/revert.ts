@@ -87,16 +87,11 @@ export async function revertJournal(ports: UndoPorts, job: Reverted, options: Un
     const hashes = values.map(hashOfVersion);
     // The write was never made.
     if (dotsOf(siblings) === entry.dots) return 'reverted';
-    // A backup may hold a move. Its undo deletes the note's new key, so it must also revert the departure.
-    const absence = siblings.some(isDeparture) ? MOVED_AWAY : DELETED;
-    if (values.length === 0 && absence === MOVED_AWAY && !written.includes(absence)) return 'kept';
-    const isEarlier = hashes.every((hash) => before.includes(hash));
-    if (isEarlier && before.every((hash) => hashes.includes(hash))) return 'reverted';
     // A crash came between the writes that restore a conflict.
     const isHalfDone = values.length > 0 && values.every((one) => one.writeId.startsWith(writeId));
-    const holdsWritten = values.length === 0 ? written.includes(absence) : !isEarlier || isHalfDone;
-    const holdsOthers = hashes.some((hash) => !written.includes(hash) && !before.includes(hash));
-    if (keeps.has(keyId(entry)) || !holdsWritten || holdsOthers) return 'kept';
+    const held = heldBy({ before, written }, hashes, siblings.some(isDeparture), isHalfDone);
+    if (held === 'earlier') return 'reverted';
+    if (held === 'other' || keeps.has(keyId(entry))) return 'kept';
     if (before.length === 0 && values.some(isFile)) {
       if (!areFilesDue) return 'postponed';
       if (await isUsed(entry)) return 'kept';
@@ -155,6 +150,22 @@ async function revertFields(engine: Engine, keys: BulkAccess, entry: WriteEntry)
   if (own.length > 0)
     await keys.write({ bucket, key, context, value: Buffer.from(text), contentType: now.contentType });
   return own.length === differing.length ? 'reverted' : 'kept';
+}
+
+/** Whether a key with these values holds what it had before the job, what the job wrote, or later work. */
+function heldBy(
+  { before, written }: Pick<Change, 'before' | 'written'>,
+  hashes: readonly string[],
+  hasMoved: boolean,
+  isHalfDone: boolean,
+): 'earlier' | 'written' | 'other' {
+  // A backup may hold a move. Its undo deletes the note's new key, so it must also revert the departure.
+  if (hashes.length === 0 && hasMoved && !written.includes(MOVED_AWAY)) return 'other';
+  const isEarlier = hashes.every((hash) => before.includes(hash));
+  if (isEarlier && before.every((hash) => hashes.includes(hash))) return 'earlier';
+  const holdsWritten = hashes.length === 0 ? hasMoved || written.includes(DELETED) : !isEarlier || isHalfDone;
+  const holdsOthers = hashes.some((hash) => !written.includes(hash) && !before.includes(hash));
+  return holdsWritten && !holdsOthers ? 'written' : 'other';
 }
 
 async function survey(journal: UndoJournal) {
