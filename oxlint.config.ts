@@ -59,6 +59,26 @@ const PURE_RULES: Rules = {
   'oxc/no-async-await': 'error',
 };
 
+/** The member's files that may use the system's time and timers. */
+const REAL_TIME = [
+  // They implement the clock, and choose it.
+  'main/base/runtime/clock.ts',
+  'main/server/member/parts.ts',
+  // It measures how long the event loop has been blocked.
+  'main/base/engine/backoff.ts',
+  // They watch a worker thread, or run in one.
+  'main/base/runtime/thread.ts',
+  'main/exchange/imports/read-worker.ts',
+  // They keep the process alive, end it, or measure its heap and event loop.
+  'main/server/member/{heap,start,utility}.ts',
+  'main/server/status/metrics.ts',
+  // They time out and ping sockets.
+  'main/server/api/http/{exchange,listener,watch}.ts',
+  'main/server/api/socket/socket.ts',
+  // The command line runs it without a member.
+  'main/server/status/folder.ts',
+];
+
 const TEST_RULES: Rules = {
   'typescript/no-floating-promises': [
     'error',
@@ -75,7 +95,7 @@ const TEST_RULES: Rules = {
 
 export default defineConfig({
   plugins: ['typescript', 'oxc', 'node'],
-  jsPlugins: ['./test/lint/text-rules.js'],
+  jsPlugins: ['./test/lint/text-rules.js', './test/lint/time-rules.js'],
   categories: { correctness: 'off' },
   options: { typeAware: true, reportUnusedDisableDirectives: 'error' },
   ignorePatterns: ['**/*.{svelte,js,cjs,d.ts}', 'build'],
@@ -86,6 +106,11 @@ export default defineConfig({
   },
   overrides: [
     { files: ['p2p/**'], excludeFiles: ['p2p/libp2p/**', 'p2p/node/driver.ts', 'p2p/ports.ts'], rules: PURE_RULES },
+    {
+      files: ['main/{base,team,data,exchange,server}/**'],
+      excludeFiles: REAL_TIME,
+      rules: { 'time/no-system-time': 'error' },
+    },
     { files: ['renderer/**'], rules: WINDOW_RULES },
     {
       files: ['renderer/**', 'main/desktop/**', 'main/index.ts'],

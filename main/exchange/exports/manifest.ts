@@ -12,6 +12,7 @@ import { bucket, contentType, integer, key, list, optional } from '../../base/fo
 import { DEFAULT_CONTENT_TYPE } from '../../base/formats/values.ts';
 import { parseRecordId } from '../../shared/record-id.ts';
 import { t } from '../../shared/messages/exports.ts';
+import { messageOf } from '../../shared/message-of.ts';
 
 export const MANIFEST_NAME = '.ringleaf-export.json';
 export const MANIFEST_BYTES_MAX = 128 * 1024 * 1024;
@@ -121,7 +122,7 @@ function asDamage<T>(parse: () => T): T {
   try {
     return parse();
   } catch (error) {
-    throw damagedManifest(error instanceof Error ? error.message : String(error));
+    throw damagedManifest(messageOf(error));
   }
 }
 

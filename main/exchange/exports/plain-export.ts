@@ -133,10 +133,11 @@ export class PlainExport {
       yield* this.#table(layout, placed, columns);
     }
     const gaps = [...(this.#source.gaps.maybeStale === true ? [MAYBE_STALE] : []), ...this.#missing];
-    if (gaps.length > 0) yield this.#derived(layout.claim(GAPS_NAME), Date.now(), `${gaps.join('\n')}\n`);
+    if (gaps.length > 0)
+      yield this.#derived(layout.claim(GAPS_NAME), this.#source.clock.wallMs(), `${gaps.join('\n')}\n`);
     if (!this.#needsManifest && this.#listed.every(({ role }) => role === undefined)) return;
     const lines = manifestLines(this.#bucket === undefined ? 'team' : 'bucket', described, this.#listed);
-    yield { path: MANIFEST_NAME, modifiedMs: Date.now(), content: inChunks(lines) };
+    yield { path: MANIFEST_NAME, modifiedMs: this.#source.clock.wallMs(), content: inChunks(lines) };
   }
 
   /** A note that has moved since the listing keeps the path of its listed key. */
@@ -184,7 +185,8 @@ export class PlainExport {
     const path = layout.claim(`${root}${nameOfBucket(bucket)}.csv`);
     const table = await this.#source.table(bucket, records.sort());
     if (typeof table === 'string') this.#missing.push(`${path}: ${REASONS[table]}`);
-    else yield { path, modifiedMs: changedMs || Date.now(), content: this.#derivedStream(path, table) };
+    else
+      yield { path, modifiedMs: changedMs || this.#source.clock.wallMs(), content: this.#derivedStream(path, table) };
   }
 
   async *#read(

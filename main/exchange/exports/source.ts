@@ -20,6 +20,7 @@ import { NoteWalk } from '../../data/moves/note-walk.ts';
 import { withCounts } from '../../data/moves/reads.ts';
 import { isLive } from '../../data/moves/writes.ts';
 import { hasCode } from '../../shared/reads.ts';
+import type { Clock } from '../../base/runtime/clock.ts';
 
 export type Content = Uint8Array | AsyncIterable<Uint8Array>;
 
@@ -48,6 +49,7 @@ export interface MovedNote {
 }
 
 export interface ExportSource {
+  readonly clock: Clock;
   readonly gaps: Pick<ExportReport, 'maybeStale' | 'away'>;
   buckets(): Promise<readonly string[]>;
   list(bucket: string): AsyncIterable<ListedKey>;
@@ -78,6 +80,7 @@ export function isOneOffline(engine: Engine): boolean {
 
 /** Unless `isReachable`, every method throws `QUORUM_UNREACHABLE` instead of returning less. */
 export class TeamSource implements ExportSource {
+  readonly clock: Clock;
   readonly #team: Team;
   readonly #batched: Engine;
   readonly #access: BulkAccess;
@@ -94,6 +97,7 @@ export class TeamSource implements ExportSource {
   #isMaybeStale = false;
 
   constructor(team: Team, isReachable: boolean, signal: AbortSignal) {
+    this.clock = team.engine.clock;
     this.#team = team;
     this.#batched = inBatches(team.engine);
     this.#access = new BulkAccess(this.#batched, true);

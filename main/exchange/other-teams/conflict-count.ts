@@ -1,5 +1,5 @@
 /** Counts a team's conflicts for the list of teams, which windows poll. */
-import { setTimeout as delay } from 'node:timers/promises';
+import { type Clock, within } from '../../base/runtime/clock.ts';
 
 const FRESH_MS = 3_000;
 /** A listing can wait long for offline devices. The list of teams then has the last count. */
@@ -15,13 +15,16 @@ export class ConflictCount {
     this.#fetch = fetch;
   }
 
-  async read(): Promise<number> {
-    if (this.#fetching !== undefined || performance.now() - this.#fetchedMs < FRESH_MS) return this.#count;
+  async read(clock: Clock): Promise<number> {
+    if (this.#fetching !== undefined || clock.nowMs() - this.#fetchedMs < FRESH_MS) return this.#count;
     this.#fetching = this.#fetch()
       .then((count) => void (this.#count = count))
       .catch(() => undefined)
-      .finally(() => ([this.#fetching, this.#fetchedMs] = [undefined, performance.now()]));
-    await Promise.race([this.#fetching, delay(WAIT_MS, undefined, { ref: false })]);
+      .finally(() => {
+        this.#fetching = undefined;
+        this.#fetchedMs = clock.nowMs();
+      });
+    await within(clock, WAIT_MS, this.#fetching);
     return this.#count;
   }
 }

@@ -29,7 +29,7 @@ import { Links } from '../../data/links/links.ts';
 import type { Reminders } from '../../data/reminders/reminders.ts';
 import { startReminders } from '../../data/reminders/start.ts';
 import { openSearch, type Search } from '../../data/search/search.ts';
-import type { Log, Scope } from '../../base/runtime/scope.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
 import { Emptyings } from '../../data/trash/emptyings.ts';
 import { ReceivedMarkers } from '../../data/trash/received-markers.ts';
 import { AutoMerge } from '../../data/records/auto-merge.ts';
@@ -65,7 +65,6 @@ export interface TeamSession extends OpenTeam {
 
 export interface SessionInit extends TeamInit {
   readonly backups: BackupSources;
-  readonly log: Log;
 }
 
 /** Resolves when the engine is ready. The network starts in the background. */

@@ -134,7 +134,10 @@ export class TeamSlot implements ListedTeam {
       http: this.#member?.ready.http ?? null,
       teamId: status?.team?.teamId ?? null,
       membership: status?.membership?.status ?? null,
-      conflicts: countsConflicts && this.isInTeam ? await this.#conflicts.read() : 0,
+      conflicts:
+        countsConflicts && this.isInTeam && this.#member
+          ? await this.#conflicts.read(this.#member.backend.scope.clock)
+          : 0,
       closing: status?.closing ?? null,
       ...(this.#error !== undefined && { error: this.#error }),
     };

@@ -4,6 +4,7 @@ import { rangeOf } from '../../../base/formats/zip.ts';
 import { t } from '../../../shared/messages/imports.ts';
 import type { SourceFile } from '../reader.ts';
 import { openBytes } from './disk-bytes.ts';
+import { messageOf } from '../../../shared/message-of.ts';
 
 /** A path as its folder or archive spells it, with `/` between segments. */
 export type Entry = FileEntry | { readonly path: string; readonly leftOut: 'system' | 'link' | 'unsupported' };
@@ -37,6 +38,6 @@ export async function* streamed<T>(items: Iterable<T>): AsyncGenerator<T, void> 
 }
 
 export function unreadable(name: string, error: unknown): ApiError {
-  const reason = error instanceof Error ? error.message : String(error);
+  const reason = messageOf(error);
   return new ApiError('BAD_REQUEST', t.phrase('unreadable', { name, reason }));
 }

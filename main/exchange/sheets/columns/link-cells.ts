@@ -10,6 +10,7 @@ import { isRecordId } from '../../../shared/record-id.ts';
 import { recordIn } from '../record-row.ts';
 import type { KeyedRow, KeyedTable } from '../row-keys.ts';
 import type { Column } from '../table.ts';
+import { keyId } from '../../../shared/same-key.ts';
 
 /** Rows in or behind a cycle are written in small groups, so that they can link to the rows further up. */
 const CYCLE_ROWS = 16;
@@ -99,7 +100,7 @@ export class LinkCells {
 
   async #idOf(bucket: string | undefined, key: string | undefined): Promise<string | null> {
     if (bucket === undefined || key === undefined) return null;
-    const slot = `${bucket}\0${key}`;
+    const slot = keyId({ bucket, key });
     const id = this.#ids.get(slot) ?? this.#lookUp({ bucket, key });
     this.#ids.set(slot, id);
     return id;

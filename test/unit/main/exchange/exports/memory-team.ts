@@ -8,6 +8,7 @@ import { PlainExport } from '../../../../../main/exchange/exports/plain-export.t
 import type { ExportSource } from '../../../../../main/exchange/exports/source.ts';
 import type { Item, SourceFile } from '../../../../../main/exchange/imports/reader.ts';
 import { readerOf } from '../../../../../main/exchange/imports/readers/index.ts';
+import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 export const MARKDOWN = 'text/markdown';
 export const JSON_TYPE = 'application/json';
@@ -27,6 +28,7 @@ export async function exported(
   schemas: Readonly<Record<string, TableSchema>> = {},
 ): Promise<Tree> {
   const source: ExportSource = {
+    clock: systemClock,
     gaps: {},
     buckets: () => Promise.resolve([...new Set(values.map((one) => one.bucket))]),
     list(name) {
