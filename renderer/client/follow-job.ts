@@ -21,29 +21,31 @@ export function followJob<Kind extends Job['kind'] = Job['kind']>(
   id: string,
   onChange?: (job: JobOf<Kind>) => void,
 ): Promise<JobOf<Kind>> {
-  const { promise, resolve, reject } = Promise.withResolvers<JobOf<Kind>>();
-  let received = 0;
-  const take = (found: Job): void => {
-    const job = found as JobOf<Kind>;
-    received += 1;
-    onChange?.(job);
-    if (!isRunning(job)) resolve(job);
-  };
-  const fetch = (): void => {
-    const before = received;
-    events.client.job({ id }).then(
-      // An event that overtakes the answer is newer.
-      (job) => received === before && take(job),
-      // After any other error, an event or a reconnect follows.
-      (error: unknown) => (hasCode(error, 'NOT_FOUND') || hasCode(error, 'NO_TEAM')) && reject(error),
+  const closers: (() => void)[] = [];
+  const ended = new Promise<JobOf<Kind>>((resolve, reject) => {
+    let received = 0;
+    const take = (found: Job): void => {
+      const job = found as JobOf<Kind>;
+      received += 1;
+      onChange?.(job);
+      if (!isRunning(job)) resolve(job);
+    };
+    const fetch = (): void => {
+      const before = received;
+      events.client.job({ id }).then(
+        // An event that overtakes the answer is newer.
+        (job) => received === before && take(job),
+        // After any other error, an event or a reconnect follows.
+        (error: unknown) => (hasCode(error, 'NOT_FOUND') || hasCode(error, 'NO_TEAM')) && reject(error),
+      );
+    };
+    closers.push(
+      events.onEvent((event) => void (event.type === 'job' && event.job.id === id && take(event.job))),
+      events.onReconnect(fetch),
     );
-  };
-  const closers = [
-    events.onEvent((event) => void (event.type === 'job' && event.job.id === id && take(event.job))),
-    events.onReconnect(fetch),
-  ];
-  fetch();
-  return promise.finally(() => {
+    fetch();
+  });
+  return ended.finally(() => {
     for (const close of closers) close();
   });
 }

@@ -89,7 +89,7 @@ export default {
     noEarlierVersion: 'Von diesem Eintrag wird keine frühere Version aufbewahrt.',
     jobInputLost: 'Die Eingabe dieses Auftrags liegt nicht mehr auf diesem Gerät.',
     previewExpired: 'Diese Vorschau ist abgelaufen. Beginnen Sie von vorn.',
-    noSuchJob: 'Dieser Auftrag ist unbekannt. Beendete Aufträge werden bei einem Neustart vergessen.',
+    noSuchJob: 'Dieser Auftrag ist unbekannt. Beendete Aufträge werden nach sieben Tagen vergessen.',
     jobHasNoUndo: 'Dieser Auftrag hat nichts geändert, was sich rückgängig machen ließe.',
     mergeBeforeDuplicate: 'Dieser Eintrag hat mehrere Versionen. Führen Sie sie zuerst zusammen.',
     keyWasMoved: 'Dieser Eintrag wurde verschoben, nicht gelöscht.',

@@ -87,7 +87,7 @@ export const t = translator('memberErrors', {
   noEarlierVersion: 'No earlier version of this key is kept.',
   jobInputLost: 'The input of this job is no longer on this device.',
   previewExpired: 'This preview has expired. Start again.',
-  noSuchJob: 'This job is unknown. Jobs that have ended are forgotten at a restart.',
+  noSuchJob: 'This job is unknown. Jobs that have ended are forgotten after seven days.',
   jobHasNoUndo: 'This job has changed nothing that could be undone.',
   mergeBeforeDuplicate: 'This record has several versions. Merge them first.',
   keyWasMoved: 'This key was moved, not deleted.',
