@@ -1,5 +1,4 @@
 /** Exports and imports that a window transfers in chunks. */
-import type { ApiErrorBody } from './error-code.ts';
 import type { Job } from './jobs.ts';
 
 export interface BackupCalls {
@@ -39,32 +38,6 @@ export interface BackupCalls {
   runBackupRestore: (params: { readonly id: string }) => Job;
 }
 
-export interface ImportReport {
-  readonly dryRun: boolean;
-  readonly lines: number;
-  /** Siblings written, or that a dry run would write. */
-  readonly written: number;
-  /** Siblings that the team has already. */
-  readonly present: number;
-  /** Siblings skipped because they were replaced since the export. */
-  readonly superseded: number;
-  /** Replaced siblings that were written again, or that a dry run would write. Present with `bringBack`. */
-  readonly broughtBack?: number;
-  /**
-   * Siblings of a last-write-wins bucket whose value was edited in the file. They are skipped and listed in `failed`.
-   */
-  readonly changed: number;
-  /** Buckets whose settings were imported, and buckets that kept their existing settings. */
-  readonly settings: { readonly written: number; readonly kept: number };
-  /** The first 100 lines that failed completely or in part. */
-  readonly failed: readonly { readonly line: number; readonly error: ApiErrorBody }[];
-  readonly failures: number;
-  /** Offline devices, if there are enough of them to have acknowledged newer writes among themselves. */
-  readonly away?: readonly string[];
-  /** The id of the job, which can be undone. Absent for a dry run. */
-  readonly job?: string;
-}
-
 export interface ExportPart {
   /** The next chunk of the file. It may end in the middle of a line. */
   readonly text: string;
@@ -83,10 +56,4 @@ export interface ExportPart {
   readonly away?: readonly string[];
   /** The number of files that are exported without contents, because no reachable device has their parts. */
   readonly withoutContents?: number;
-}
-
-export interface BackupRestoreDetails {
-  readonly name: string;
-  /** The counts so far. */
-  readonly report: ImportReport;
 }

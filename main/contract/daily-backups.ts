@@ -1,5 +1,5 @@
 /** Backups that this device writes each day into a folder. */
-import type { ImportReport } from './backup.ts';
+import type { ImportReport } from './restore-reports.ts';
 import type { ApiErrorBody } from './error-code.ts';
 
 export interface DailyBackupCalls {

@@ -1,6 +1,7 @@
 /** Earlier versions of a key, and restoring a bucket to an earlier time. */
 import type { Job } from './jobs.ts';
 import type { KeyName, ReadOptions, Reply, Sibling, WriteResult, ReadResult, RecordCalls } from './records.ts';
+import type { RestoreChange, RestoreReport } from './restore-reports.ts';
 
 export interface HistoryCalls {
   /** Lists a key's earlier versions, even if the key is deleted. */
@@ -72,63 +73,6 @@ export interface HistoryResult {
     readonly baseIsOld?: true;
     readonly context: string;
   };
-}
-
-export interface RestoreReport {
-  readonly dryRun: boolean;
-  readonly at: string;
-  /** Keys written or deleted, or that a dry run would change. */
-  readonly restored: number;
-  readonly unchanged: number;
-  /**
-   * The first 1,000 keys that were skipped because they are in conflict, because they moved meanwhile, or because no
-   * reachable device keeps their state at that time. `unknowns` counts all.
-   */
-  readonly unknown: readonly string[];
-  readonly unknowns: number;
-  /** Restore to this time to undo the operation. Absent if nothing was written. */
-  readonly undoAt?: string;
-  /**
-   * The first 1,000 keys that `undoAt` does not revert, because they were dated later or deleted. `undoneApart` counts
-   * all.
-   */
-  readonly undoApart?: readonly UndoneApart[];
-  readonly undoneApart?: number;
-  /** Offline devices, if there are enough of them to have acknowledged newer writes among themselves. */
-  readonly away?: readonly string[];
-  /** The id of the job, which can be undone. Absent for a dry run. */
-  readonly job?: string;
-}
-
-export interface UndoneApart {
-  readonly key: string;
-  /** The dot of the version before the restore; `null` if the key was deleted. */
-  readonly version: string | null;
-}
-
-/** What a restore would do to a key. */
-export interface RestoreChange {
-  readonly key: string;
-  /**
-   * `earlier`: set to an earlier value. `back`: undeleted. `deleted`: deleted, because the key did not exist at the
-   * target time.
-   */
-  readonly becomes: 'earlier' | 'back' | 'deleted';
-  /** The dot of the current version. */
-  readonly was: string;
-  /** The dot of the version at the target time, if there was one. */
-  readonly then?: string;
-}
-
-/** The progress of a restore to a time, or of its preview. `unknown` and `skipped` name the first 20 keys. */
-export interface RestoreDetails extends Pick<
-  RestoreReport,
-  'at' | 'restored' | 'unchanged' | 'unknown' | 'unknowns' | 'away'
-> {
-  readonly bucket: string;
-  /** Keys that were written after the preview, or while the job was interrupted. `skips` counts all. */
-  readonly skipped: readonly string[];
-  readonly skips: number;
 }
 
 /** Deleting the key with `context` undoes the undelete. */

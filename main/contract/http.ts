@@ -1,5 +1,5 @@
 /** The JSON bodies of the HTTP routes that differ from a call's parameters or result. */
-import type { ImportReport } from './backup.ts';
+import type { ImportReport } from './restore-reports.ts';
 import type { ApiErrorBody } from './error-code.ts';
 import type { HistoryResult } from './history.ts';
 import type { FileImportReport } from './imports.ts';

@@ -56,6 +56,7 @@ export type * from './phrase.ts';
 export type * from './records.ts';
 export type * from './relay.ts';
 export type * from './reminders.ts';
+export type * from './restore-reports.ts';
 export type * from './search.ts';
 export type * from './sheet-report.ts';
 export type * from './status.ts';

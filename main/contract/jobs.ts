@@ -1,12 +1,10 @@
 /** Long operations. A job runs in the member, continues after a restart, and can be undone for seven days. */
-import type { BackupRestoreDetails } from './backup.ts';
 import type { ApiErrorBody, ErrorCode } from './error-code.ts';
 import type { FolderExport } from './exports.ts';
 import type { FileImport } from './imports.ts';
-import type { RestoreDetails } from './history.ts';
-import type { DeletionItem, MoveItem } from './moves.ts';
 import type { Phrase } from './phrase.ts';
 import type { KeyName } from './records.ts';
+import type { BackupRestoreDetails, RestoreDetails } from './restore-reports.ts';
 import type { SheetDetails } from './sheet-report.ts';
 import type { TeamCopy } from './teams.ts';
 
@@ -24,6 +22,18 @@ export interface JobCalls {
    * `undoing`, then `undone`.
    */
   undoJob: (params: { readonly id: string }) => Job;
+}
+
+export interface MoveItem {
+  readonly from: KeyName;
+  readonly to: KeyName;
+  /** The keys are prefixes. An empty prefix is the whole bucket. */
+  readonly folder?: boolean;
+}
+
+export interface DeletionItem extends KeyName {
+  /** The key is a prefix. An empty prefix is the whole bucket. */
+  readonly folder?: boolean;
 }
 
 export type JobRequest =

@@ -1,5 +1,5 @@
 /** Moving, duplicating and deleting keys and folders, and changing many records. */
-import type { Job } from './jobs.ts';
+import type { DeletionItem, Job, MoveItem } from './jobs.ts';
 import type { FieldPatch, KeyName } from './records.ts';
 
 export interface MoveCalls {
@@ -34,18 +34,6 @@ export type RecordChange =
   | { readonly key: string; readonly create: string }
   /** With a `context`, versions that it does not cover survive. */
   | { readonly key: string; readonly delete: true; readonly context?: string };
-
-export interface MoveItem {
-  readonly from: KeyName;
-  readonly to: KeyName;
-  /** The keys are prefixes. An empty prefix is the whole bucket. */
-  readonly folder?: boolean;
-}
-
-export interface DeletionItem extends KeyName {
-  /** The key is a prefix. An empty prefix is the whole bucket. */
-  readonly folder?: boolean;
-}
 
 export interface MoveReport extends Pick<Job, 'relinked' | 'linksIncomplete' | 'failures'> {
   readonly moved: number;

@@ -85,7 +85,7 @@ test('after an undo, the next import gets the permanent ids', async (t) => {
   const folder = folderWith(t, { 'Saw.json': '{}', '.ringleaf-export.json': JSON.stringify(manifest) });
   const wrong = start(folder, { bucket: 'wrong' });
   await wrong.ended();
-  wrong.undo();
+  await wrong.undo();
   await wrong.ended();
   for (const bucket of ['b', 'copy']) await start(folder, { bucket }).ended();
   assert.deepEqual(await new Ids(team.engine).resolve(id), at('Saw.json'));

@@ -1,0 +1,91 @@
+/** The progress and the results of restores, to a time and from a backup. */
+import type { ApiErrorBody } from './error-code.ts';
+
+export interface RestoreReport {
+  readonly dryRun: boolean;
+  readonly at: string;
+  /** Keys written or deleted, or that a dry run would change. */
+  readonly restored: number;
+  readonly unchanged: number;
+  /**
+   * The first 1,000 keys that were skipped because they are in conflict, because they moved meanwhile, or because no
+   * reachable device keeps their state at that time. `unknowns` counts all.
+   */
+  readonly unknown: readonly string[];
+  readonly unknowns: number;
+  /** Restore to this time to undo the operation. Absent if nothing was written. */
+  readonly undoAt?: string;
+  /**
+   * The first 1,000 keys that `undoAt` does not revert, because they were dated later or deleted. `undoneApart` counts
+   * all.
+   */
+  readonly undoApart?: readonly UndoneApart[];
+  readonly undoneApart?: number;
+  /** Offline devices, if there are enough of them to have acknowledged newer writes among themselves. */
+  readonly away?: readonly string[];
+  /** The id of the job, which can be undone. Absent for a dry run. */
+  readonly job?: string;
+}
+
+export interface UndoneApart {
+  readonly key: string;
+  /** The dot of the version before the restore; `null` if the key was deleted. */
+  readonly version: string | null;
+}
+
+/** What a restore would do to a key. */
+export interface RestoreChange {
+  readonly key: string;
+  /**
+   * `earlier`: set to an earlier value. `back`: undeleted. `deleted`: deleted, because the key did not exist at the
+   * target time.
+   */
+  readonly becomes: 'earlier' | 'back' | 'deleted';
+  /** The dot of the current version. */
+  readonly was: string;
+  /** The dot of the version at the target time, if there was one. */
+  readonly then?: string;
+}
+
+/** The progress of a restore to a time, or of its preview. `unknown` and `skipped` name the first 20 keys. */
+export interface RestoreDetails extends Pick<
+  RestoreReport,
+  'at' | 'restored' | 'unchanged' | 'unknown' | 'unknowns' | 'away'
+> {
+  readonly bucket: string;
+  /** Keys that were written after the preview, or while the job was interrupted. `skips` counts all. */
+  readonly skipped: readonly string[];
+  readonly skips: number;
+}
+
+export interface ImportReport {
+  readonly dryRun: boolean;
+  readonly lines: number;
+  /** Siblings written, or that a dry run would write. */
+  readonly written: number;
+  /** Siblings that the team has already. */
+  readonly present: number;
+  /** Siblings skipped because they were replaced since the export. */
+  readonly superseded: number;
+  /** Replaced siblings that were written again, or that a dry run would write. Present with `bringBack`. */
+  readonly broughtBack?: number;
+  /**
+   * Siblings of a last-write-wins bucket whose value was edited in the file. They are skipped and listed in `failed`.
+   */
+  readonly changed: number;
+  /** Buckets whose settings were imported, and buckets that kept their existing settings. */
+  readonly settings: { readonly written: number; readonly kept: number };
+  /** The first 100 lines that failed completely or in part. */
+  readonly failed: readonly { readonly line: number; readonly error: ApiErrorBody }[];
+  readonly failures: number;
+  /** Offline devices, if there are enough of them to have acknowledged newer writes among themselves. */
+  readonly away?: readonly string[];
+  /** The id of the job, which can be undone. Absent for a dry run. */
+  readonly job?: string;
+}
+
+export interface BackupRestoreDetails {
+  readonly name: string;
+  /** The counts so far. */
+  readonly report: ImportReport;
+}
