@@ -106,9 +106,11 @@ export async function assertUsable(page: Page, screen: string): Promise<void> {
 async function violationsOn(page: Page, rules: { readonly runOnly?: readonly string[] }): Promise<readonly string[]> {
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source);
   return await page.evaluate(async ({ runOnly }) => {
-    const { violations } = await (window as unknown as { axe: typeof axe }).axe.run(
-      runOnly === undefined ? {} : { runOnly: [...runOnly] },
-    );
+    const { violations } = await (window as unknown as { axe: typeof axe }).axe.run({
+      // Every rule still runs, but axe builds no selectors for the elements that pass.
+      resultTypes: ['violations'],
+      ...(runOnly === undefined ? {} : { runOnly: [...runOnly] }),
+    });
     return violations.map(({ id, nodes: [node] }) => `${id} at ${node?.html ?? ''}: ${node?.any[0]?.message ?? ''}`);
   }, rules);
 }

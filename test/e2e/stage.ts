@@ -6,10 +6,9 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { after, before } from 'node:test';
 import { chromium, type Browser } from 'playwright-core';
-import { build } from '../../main/scripts/build.ts';
 import { removeDir, startMember, startTeam, temporaryDir, type RunningMember } from '../cluster/member-harness.ts';
 import { PATIENCE_MS, TIMEOUT } from '../patience.ts';
-import { provideChromium } from '../provide/index.ts';
+import { provideHeadlessChromium } from '../provide/index.ts';
 import { goTo, openWindow, type OpenWindow } from './browser.ts';
 
 /** Realistic names for the team and its members. */
@@ -73,9 +72,10 @@ export class Stage {
   }
 
   async set(teamOf: number): Promise<void> {
-    await build();
+    // The runner has built already, and loading Vite to find that out costs half a second of CPU time.
+    if (process.env['TEST_LAUNCHER'] === undefined) await (await import('../../main/scripts/build.ts')).build();
     this.#dir = await temporaryDir();
-    const { executablePath, args } = await provideChromium();
+    const { executablePath, args } = await provideHeadlessChromium();
     this.#browser = await chromium.launch({ executablePath, args: [...args], timeout: PATIENCE_MS });
     if (teamOf > 0)
       this.members.push(...(await startTeam(this.dir, teamOf, TEAM_NAME, named)).map((member) => this.#keep(member)));

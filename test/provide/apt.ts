@@ -7,7 +7,15 @@ const run = promisify(execFile);
 const INSTALL_TIMEOUT_MS = 300_000;
 
 /** The Debian packages that the browser, desktop and network tests need. */
-const PACKAGES: readonly string[] = ['chromium', 'xvfb', 'fonts-dejavu-core', 'iproute2', 'nftables', 'curl'];
+const PACKAGES: readonly string[] = [
+  'chromium',
+  'chromium-headless-shell',
+  'xvfb',
+  'fonts-dejavu-core',
+  'iproute2',
+  'nftables',
+  'curl',
+];
 
 /**
  * The path of the first of these programs on `PATH`. If there is none, installs the packages when running as root.

@@ -4,7 +4,7 @@ import { provideElectron } from './electron.ts';
 import { provideNamespaces } from './namespaces.ts';
 import { provideXvfb } from './xvfb.ts';
 
-export { type Chromium, provideChromium } from './chromium.ts';
+export { type Chromium, provideChromium, provideHeadlessChromium } from './chromium.ts';
 export { type ElectronBinary, provideElectron } from './electron.ts';
 export { provideNamespaces } from './namespaces.ts';
 export { provideNode } from './node.ts';
