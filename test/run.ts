@@ -12,7 +12,7 @@ import { parseArgs } from 'node:util';
 import { build } from '../main/scripts/build.ts';
 import { provideAll } from './provide/index.ts';
 import { groupFiles } from './runner/groups.ts';
-import { SERIAL, type Tier, TIERS } from './runner/plan.ts';
+import { CONCURRENCY, SERIAL, type Tier, TIERS } from './runner/plan.ts';
 import { runPool } from './runner/pool.ts';
 import { ROOT, updateCache } from './runner/project.ts';
 import { type FileResult, runFile, runGroup, type Timing } from './runner/run-file.ts';
@@ -40,12 +40,17 @@ async function main(): Promise<boolean> {
   const computing = tiers.filter(({ usesProcesses }) => !usesProcesses);
   if (tiers.length > 0) await build(waiting.length > 0 ? {} : { only: ['main'] });
   if (waiting.length > 0) await provideAll();
-  // Tiers with real processes mostly wait and the others mostly compute, so the two groups run side by side.
-  await Promise.all(
-    [computing, waiting].map(async (group) => {
-      for (const tier of group) await runTier(tier, selection);
-    }),
-  );
+  // Tiers with real processes mostly wait and the others mostly compute, so the two queues run side by side.
+  const queueOf = (group: readonly Tier[]) => group.flatMap((tier) => runsOf(tier, selection)).values();
+  const waitingRuns = queueOf(waiting);
+  await Promise.all([
+    runPool(queueOf(computing), CONCURRENCY.computing, (run) => run()).then(() =>
+      runPool(waitingRuns, CONCURRENCY.afterComputing, (run) => run()),
+    ),
+    runPool(waitingRuns, CONCURRENCY.waiting, (run) => run()),
+  ]);
+  for (const tier of tiers)
+    for (const file of filesOf(tier, selection)) if (SERIAL.includes(file)) await runAlone(file, tier, selection);
   return summarize(selection);
 }
 
@@ -67,7 +72,8 @@ function filesOf({ name }: Tier, { files }: Selection): readonly string[] {
   return files.filter((file) => file.startsWith(`test/${name}/`));
 }
 
-async function runTier(tier: Tier, selection: Selection): Promise<void> {
+/** One function for each process that runs files of the tier, except those in `SERIAL`. */
+function runsOf(tier: Tier, selection: Selection): readonly (() => Promise<void>)[] {
   const { shortened } = selection;
   const files = filesOf(tier, selection);
   const shared = selection.isGrouped && !tier.usesProcesses ? files.filter((file) => !(file in shortened)) : [];
@@ -76,13 +82,9 @@ async function runTier(tier: Tier, selection: Selection): Promise<void> {
     group.reduce((sum, file) => sum + estimateTiming(file, file in shortened).wallSeconds, 0);
   // Longest first, so that no long group runs alone at the end.
   const groups = [...groupFiles(shared), ...alone.map((file) => [file])].sort((a, b) => secondsOf(b) - secondsOf(a));
-  const run = (group: readonly string[]): Promise<void> =>
-    group.length === 1 ? runAlone(group[0] ?? '', tier, selection) : runTogether(group, tier);
-  console.log(`\n# ${tier.name}: ${files.length} files`);
-  const startMs = performance.now();
-  await runPool(groups, tier.concurrency, run);
-  for (const file of files) if (SERIAL.includes(file)) await run([file]);
-  console.log(`# ${tier.name}: ${((performance.now() - startMs) / 1_000).toFixed(1)} s`);
+  return groups.map(
+    (group) => () => (group.length === 1 ? runAlone(group[0] ?? '', tier, selection) : runTogether(group, tier)),
+  );
 }
 
 async function runAlone(file: string, { lowPriority }: Tier, { shortened }: Selection): Promise<void> {

@@ -1,10 +1,11 @@
-/** The test tiers, and what `npm test` leaves to `npm run test:full`. A file that is not listed here runs in both. */
+/**
+ * The test tiers, and what `npm test` leaves to `npm run test:full`. A file that is not listed here runs in both.
+ * `npm test` walks the main path of every feature.
+ */
 
 export interface Tier {
   /** The folder below `test/`. */
   readonly name: string;
-  /** Files that run at once. Every file has its own ports, folders, displays and namespaces. */
-  readonly concurrency: number;
   /** Assumed duration of a file that has never run here. */
   readonly typicalSeconds: number;
   /** Starts real members and browsers, and mostly waits for them. */
@@ -14,15 +15,24 @@ export interface Tier {
 }
 
 export const TIERS: readonly Tier[] = [
-  { name: 'unit', concurrency: 2, typicalSeconds: 1 },
-  { name: 'property', concurrency: 2, typicalSeconds: 2, lowPriority: true },
-  { name: 'contract', concurrency: 2, typicalSeconds: 1 },
-  { name: 'scenarios', concurrency: 2, typicalSeconds: 3, lowPriority: true },
-  { name: 'sim', concurrency: 2, typicalSeconds: 5, lowPriority: true },
-  { name: 'members', concurrency: 2, typicalSeconds: 5, lowPriority: true },
-  { name: 'cluster', concurrency: 3, typicalSeconds: 20, usesProcesses: true },
-  { name: 'e2e', concurrency: 3, typicalSeconds: 40, usesProcesses: true },
+  { name: 'unit', typicalSeconds: 1 },
+  { name: 'property', typicalSeconds: 2, lowPriority: true },
+  { name: 'contract', typicalSeconds: 1 },
+  { name: 'scenarios', typicalSeconds: 3, lowPriority: true },
+  { name: 'sim', typicalSeconds: 5, lowPriority: true },
+  { name: 'members', typicalSeconds: 5, lowPriority: true },
+  { name: 'cluster', typicalSeconds: 20, usesProcesses: true },
+  { name: 'e2e', typicalSeconds: 40, usesProcesses: true },
 ];
+
+/** Files that run at once. Every file has its own ports, folders, displays and namespaces. */
+export const CONCURRENCY = {
+  computing: 2,
+  /** Files of the tiers with `usesProcesses`. */
+  waiting: 3,
+  /** Further such files once the other tiers have ended and left their cores idle. */
+  afterComputing: 1,
+} as const;
 
 /** These start first while there are no recorded timings, as in CI. */
 export const SLOW: readonly string[] = [
@@ -45,7 +55,7 @@ export const SLOW: readonly string[] = [
   'test/e2e/table.test.ts',
 ];
 
-/** These measure load or cause it, so they run one at a time after the rest of their tier. */
+/** These measure load or cause it, so they run one at a time after all other files. */
 export const SERIAL: readonly string[] = ['test/cluster/flooding-peer.test.ts', 'test/cluster/large-team.test.ts'];
 
 /** Files and folders that never share a process, in addition to those that `groups.ts` recognizes by their source. */
@@ -68,8 +78,6 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/unit/main/exchange/imports/imports.test.ts',
       'test/unit/main/server/member/own-records.test.ts',
       'test/unit/main/exchange/sheets/export-memory.test.ts',
-      'test/unit/main/exchange/other-teams/copies.test.ts',
-      'test/unit/main/exchange/other-teams/teams.test.ts',
       'test/unit/p2p/libp2p/device-key.test.ts',
       'test/unit/p2p/libp2p/host.test.ts',
       'test/unit/p2p/libp2p/relay.test.ts',
@@ -97,7 +105,6 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/cluster/daily-backups.test.ts',
       'test/cluster/departures.test.ts',
       'test/cluster/exports.test.ts',
-      'test/cluster/file-text.test.ts',
       'test/cluster/imports.test.ts',
       'test/cluster/local-copies.test.ts',
       'test/cluster/mirror.test.ts',
@@ -143,10 +150,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/e2e/packed-platforms.test.ts',
     ],
   },
-  {
-    reason: 'the windows of readers and administrators',
-    files: ['test/e2e/reader.test.ts', 'test/e2e/granting.test.ts'],
-  },
+  { reason: 'every screen as a reader sees it', files: ['test/e2e/reader.test.ts'] },
   {
     reason: 'desktop integration beyond starting, merging and recovering from a crash',
     files: [
@@ -156,45 +160,27 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/e2e/electron-shell.test.ts',
       'test/e2e/electron-transfer.test.ts',
       'test/e2e/electron-unlock.test.ts',
-      'test/e2e/teams.test.ts',
     ],
   },
   {
-    reason: 'single features of the window in depth; unit tests cover their state classes',
+    reason: 'features of the window in depth; other browser tests walk their main paths',
     files: [
-      'test/e2e/column-editing.test.ts',
       'test/e2e/column-forms.test.ts',
-      'test/e2e/exports.test.ts',
       'test/e2e/cells.test.ts',
-      'test/e2e/doctor.test.ts',
-      'test/e2e/moving-in.test.ts',
       'test/e2e/editing.test.ts',
       'test/e2e/everywhere.test.ts',
-      'test/e2e/files.test.ts',
-      'test/e2e/forms.test.ts',
-      'test/e2e/backups.test.ts',
-      'test/e2e/formulas.test.ts',
       'test/e2e/hostile.test.ts',
       'test/e2e/inviting.test.ts',
-      'test/e2e/labels.test.ts',
       'test/e2e/layers.test.ts',
       'test/e2e/links.test.ts',
-      'test/e2e/local-files.test.ts',
       'test/e2e/markdown.test.ts',
       'test/e2e/merging.test.ts',
       'test/e2e/import-columns.test.ts',
-      'test/e2e/mirror.test.ts',
       'test/e2e/names.test.ts',
       'test/e2e/neighbours.test.ts',
-      'test/e2e/note-page.test.ts',
-      'test/e2e/space.test.ts',
       'test/e2e/pages.test.ts',
-      'test/e2e/screens.test.ts',
       'test/e2e/states.test.ts',
-      'test/e2e/table.test.ts',
       'test/e2e/transfer.test.ts',
-      'test/e2e/trust.test.ts',
-      'test/e2e/views.test.ts',
       'test/e2e/writing.test.ts',
     ],
   },
@@ -207,8 +193,41 @@ export interface Shortening {
   readonly only?: readonly string[];
 }
 
+function mainPath(...only: string[]): Shortening {
+  return { reason: 'only the main path', only };
+}
+
 /** Files of which `npm test` runs a part. */
 export const SHORTENED: Readonly<Record<string, Shortening>> = {
+  'test/cluster/file-text.test.ts': mainPath('every member finds the words of a PDF'),
+  'test/e2e/column-editing.test.ts': mainPath('headings change the columns for the team,'),
+  'test/e2e/doctor.test.ts': mainPath('the doctor finds nothing wrong, and settings'),
+  'test/e2e/files.test.ts': mainPath('a photo is added, shown and downloaded'),
+  'test/e2e/forms.test.ts': mainPath('a record can be edited by keyboard;'),
+  'test/e2e/granting.test.ts': mainPath('inviting a reader switches access on, and'),
+  'test/e2e/labels.test.ts': mainPath('each printed label has the code of'),
+  'test/e2e/moving-in.test.ts': mainPath('a dropped folder is previewed, imported and'),
+  'test/e2e/note-page.test.ts': mainPath(
+    'the outline leads to a heading by',
+    'a note starts from a template, whose',
+    'tags are completed, opened by a click',
+  ),
+  'test/e2e/screens.test.ts': mainPath(
+    'the ring shows which device holds what,',
+    'settings change the theme and the replication',
+    'activity updates live and can be filtered',
+  ),
+  'test/e2e/space.test.ts': mainPath('Settings shows what takes the space, and'),
+  'test/e2e/table.test.ts': mainPath(
+    'records open as a table that can',
+    'a spreadsheet is checked, imported and opened',
+  ),
+  'test/e2e/trust.test.ts': mainPath(
+    'history compares a note’s lines, restores versions',
+    'the trash shows who deleted what, and',
+    'badge and list show where the copies',
+  ),
+  'test/e2e/views.test.ts': mainPath('a saved view reaches a teammate, and'),
   'test/cluster/client.test.ts': {
     reason: 'without restarts and the largest batches',
     only: [
@@ -243,15 +262,15 @@ export const SHORTENED: Readonly<Record<string, Shortening>> = {
     reason: 'only a rename and an edit made apart',
     only: ['a sentence typed apart follows a rename,'],
   },
-  'test/sim/sim.test.ts': { reason: 'the first 60 random seeds, and all regression seeds', env: { SIM_SEEDS: '60' } },
+  'test/sim/sim.test.ts': { reason: 'the first 20 random seeds, and all regression seeds', env: { SIM_SEEDS: '20' } },
   'test/sim/access/seeds.test.ts': { reason: 'the first 8 random seeds', env: { SIM_SEEDS: '8' } },
   'test/sim/moves/moves.test.ts': {
-    reason: 'the first 15 random seeds, and all regression seeds',
-    env: { SIM_SEEDS: '60' },
+    reason: 'the first 5 random seeds, and all regression seeds',
+    env: { SIM_SEEDS: '20' },
   },
   'test/sim/stock/stock.test.ts': {
-    reason: 'the first 10 random seeds, and all regression seeds',
-    env: { SIM_SEEDS: '40' },
+    reason: 'the first 5 random seeds, and all regression seeds',
+    env: { SIM_SEEDS: '20' },
   },
   'test/sim/mutants.test.ts': {
     reason: 'one quickly caught mutant for each invariant but A2 to A5',

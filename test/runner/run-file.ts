@@ -44,6 +44,8 @@ const ENV = {
 };
 const SEED = new URL('../seed.ts', import.meta.url).href;
 const GROUP_ENTRY = join(import.meta.dirname, 'group-entry.ts');
+/** Simulations allocate many short-lived objects; this saves a tenth of their time. */
+const LARGE_YOUNG_GENERATION = '--max-semi-space-size=64';
 const PASSED_SUITE = /^✔ (.+) \(([\d.]+)ms\)$/gm;
 const SUMMARY_LINE = /^ℹ (?:tests|suites|pass|fail|skipped|cancelled|todo|duration_ms) [\d.]+$/;
 /** Node does not report a child's CPU time. The shell's `times` does, here on file descriptor 3. */
@@ -78,6 +80,7 @@ async function run(files: readonly string[], { shortening, lowPriority }: FileOp
     ...(process.platform === 'win32' ? [] : [...TIMED, ...(lowPriority ? ['nice'] : [])]),
     process.execPath,
     '--test-reporter=spec',
+    ...(lowPriority ? [LARGE_YOUNG_GENERATION] : []),
     ...(files.some((file) => readFileSync(file, 'utf8').includes('fast-check')) ? ['--import', SEED] : []),
     ...only.map((title) => `--test-name-pattern=${title.replaceAll(/[\\^$.*+?()[\]{}|/]/g, '\\$&')}`),
     ...files,
