@@ -199,6 +199,11 @@ function mainPath(...only: string[]): Shortening {
 
 /** Files of which `npm test` runs a part. */
 export const SHORTENED: Readonly<Record<string, Shortening>> = {
+  'test/unit/main/exchange/other-teams/copies.test.ts': mainPath(
+    'a note moves with its pictures, a',
+    'a folder takes its columns, ids, counts',
+    'a move goes on after a restart,',
+  ),
   'test/cluster/file-text.test.ts': mainPath('every member finds the words of a PDF'),
   'test/e2e/column-editing.test.ts': mainPath('headings change the columns for the team,'),
   'test/e2e/doctor.test.ts': mainPath('the doctor finds nothing wrong, and settings'),
@@ -222,8 +227,10 @@ export const SHORTENED: Readonly<Record<string, Shortening>> = {
     'records open as a table that can',
     'a spreadsheet is checked, imported and opened',
   ),
+  'test/e2e/teams.test.ts': mainPath('a browser adds “Only me”, moves a note'),
   'test/e2e/trust.test.ts': mainPath(
     'history compares a note’s lines, restores versions',
+    'a history says if it is limited,', // Sets up a bucket for the next test.
     'the trash shows who deleted what, and',
     'badge and list show where the copies',
   ),
