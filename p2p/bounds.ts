@@ -26,7 +26,7 @@ export const VALUE_BYTES_MAX = 1_024 * 1_024;
 /** Most keys in one batch. */
 export const BATCH_KEYS_MAX = 1_000;
 
-/** Limits for live typing: a window's unsaved text, and the window's name. */
+/** Limits for live typing: a window's unsaved text, and the window's name. Longer text is shown once it is saved. */
 export const UNSAVED_BYTES_MAX = 32 * 1_024;
 export const WINDOW_NAME_BYTES_MAX = 32;
 

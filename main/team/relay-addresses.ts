@@ -4,6 +4,7 @@ import { isActive, isRelayMark } from '../../p2p/index.ts';
 import type { MemberId } from '../../p2p/index.ts';
 import type { Engine } from '../base/engine/engine.ts';
 
+/** Further relays are left out of an invite. */
 const INVITE_RELAYS_MAX = 2;
 const INVITE_REMOTE_ADDRESSES_MAX = 2;
 

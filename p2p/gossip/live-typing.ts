@@ -26,6 +26,7 @@ export const OPEN_ANNOUNCE_MS = 10_000;
 /** Long enough to tolerate one lost announcement. */
 export const OPEN_FORGET_MS = 25_000;
 export const WINDOWS_PER_KEY_MAX = 16;
+/** Further windows of a member are not shown. */
 export const WINDOWS_PER_MEMBER_MAX = 32;
 /** Faster updates are coalesced, since a window cannot render more frames. */
 export const TYPING_THROTTLE_MS = 20;

@@ -34,6 +34,7 @@ import {
 export const OWNERSHIP_ROW = 'ownership/ledger';
 /** Polling interval, and thus the longest delay before a returning source is contacted. */
 const WORK_EVERY_MS = 1_000;
+/** The partitions of further sources are queued. */
 const SOURCES_AT_ONCE = 3;
 /** Partitions requested from one source at a time. Bounds the work lost to an interruption. */
 const PARTITIONS_AT_ONCE = 64;

@@ -11,7 +11,7 @@ export const LARGE_FRAMES_MAX_BYTES = 256 * 1024 * 1024 + 256 * 1024;
 export const HELLO_MAX_BYTES = 64 * 1024;
 /** Size limit for the records that prove a member's removal, so that they fit in a hello. */
 export const VERDICT_MAX_BYTES = HELLO_MAX_BYTES - 1024;
-/** Largest gossip message. */
+/** Largest gossip message. A larger one is dropped. */
 export const BROADCAST_MAX_BYTES = 64 * 1024;
 /** Gossip queued for one slow peer. */
 export const BROADCAST_QUEUE_MAX_BYTES = 8 * 1024 * 1024;
@@ -35,6 +35,7 @@ export const READ_SLICE_BYTES = 16 * 1024;
 /** Most unread bytes of a paused lane: the largest window that yamux grants. */
 export const LANE_UNREAD_MAX_BYTES = 16 * 1024 * 1024;
 
+/** Connections beyond this number are closed. */
 export const CONNECTIONS_MAX = 300;
 /** Simultaneous dials create two connections per pair, and a restarted peer may overlap with its old ones. */
 export const CONNECTIONS_PER_PEER_MAX = 4;
@@ -44,11 +45,13 @@ export const INBOUND_CONNECTIONS_PER_SECOND_MAX = 100;
 export const INBOUND_PENDING_MAX = 64;
 /** Handshake timeout. A handshake normally takes milliseconds, and up to a second when many run at once. */
 export const INBOUND_UPGRADE_TIMEOUT_MS = 2_000;
+/** Further streams are reset. */
 export const STREAMS_PER_CONNECTION_MAX = 128;
-/** Streams per connection that may wait for its admission. */
+/** Streams per connection that may wait for its admission. Further ones are reset. */
 export const HELD_STREAMS_MAX = 4;
 export const PROTOCOL_STREAMS_MAX = 4;
 
+/** Peers whose addresses are known. Those found by mDNS are dropped first. */
 export const PEER_BOOK_MAX = 2_048;
 export const DIALS_AT_ONCE_MAX = 16;
 /** How many concurrent dials may go to mDNS results that are not known members. */
@@ -72,6 +75,7 @@ export const CIRCUITS_MAX = 1_024;
 export const CIRCUITS_PER_MEMBER_MAX = 48;
 /** Delay before a relay that granted no reservation is asked again. */
 export const RESERVE_AGAIN_MS = 3_000;
+/** Further relays are left out of a dial. */
 export const RELAYS_PER_DIAL_MAX = 4;
 /** Direct addresses that start before a dial tries the relays. */
 export const DIRECT_FIRST_ADDRESSES = 4;
@@ -92,14 +96,15 @@ export const TICK_MS = 250;
 export const MOVING_EVERY_MS = 1_000;
 /** A clone that has not tried to connect for this long is considered stopped. Must exceed the longest backoff. */
 export const RESOLVED_AFTER_MS = 45_000;
+/** Runs remembered per member; the oldest is dropped. */
 export const BOOT_NONCES_KEPT = 8;
 
 export interface HostLimits {
   /** A connection that is not admitted within this time is closed. */
   readonly admissionTimeoutMs: number;
-  /** Most concurrent connections from non-members. */
+  /** Most concurrent connections from non-members. Beyond it, the oldest of the busiest address is closed. */
   readonly strangersMax: number;
-  /** Lifetime of a reservation at a relay. */
+  /** Lifetime of a reservation at a relay. It is renewed after a quarter of this time. */
   readonly reservationMs: number;
 }
 

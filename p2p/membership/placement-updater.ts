@@ -13,7 +13,7 @@ import { Placement } from '../ring/placement.ts';
 import type { MemberRecord } from '../types.ts';
 import type { TeamState } from './team-state.ts';
 
-/** The token bucket's capacity and refill interval. */
+/** The token bucket's capacity and refill interval. Changes beyond it are computed together. */
 export const CREDIT_MAX = 4;
 export const CREDIT_EVERY_MS = 2_000;
 

@@ -21,6 +21,7 @@ import type { Difference } from './merkle-diff.ts';
 import type { Arrival } from './version-gathering.ts';
 import { seenBy, type VersionTransfer } from './version-transfer.ts';
 
+/** An exchange fetches 128 keys and sends 16 at once. Further keys are queued. */
 const FULL_SPEED = { keysInFetch: KEYS_IN_FETCH, fetches: 2, pushes: 16 };
 /** Smaller batches during foreground activity, because each fetch blocks requests while it is processed. */
 const THROTTLED = { keysInFetch: 16, fetches: 1, pushes: 4 };

@@ -30,20 +30,23 @@ export const NEWS_MAX = 16;
 export const FOLLOWED_BUCKETS_MAX = 1_024;
 export const PAGE_MAX = 10_000;
 export const LEAF_MAX = LEAVES_PER_PARTITION - 1;
-/** Partitions per Merkle tree request. */
+/** Partitions per Merkle tree request. Further ones wait for the next. */
 export const PARTITIONS_IN_TREE = 1_024;
 export const TREE_GROUPS = 32;
 export const RANGES_IN_TREE = 256;
 export const PATH_BYTES = 16;
 /** Size limit for one range's key list or part hashes. */
 export const RANGE_BYTES = 64 * 1024;
+/** Further messages go into the next `batch`. */
 export const MESSAGES_IN_BATCH = 256;
 /** Values and objects in one `batch` message. Its first key waits for all of it: 0.2 s on a link of 10 Mbit/s. */
 export const BATCH_BYTES = 256 * 1024;
+/** Further keys wait for another request. */
 export const KEYS_IN_FETCH = 64;
 export const KEYS_IN_REAP = 512;
 /** Statements of the access log in one message. The largest single one fits. */
 export const STATEMENTS_BYTES = 512 * 1024;
+/** Signed epochs per message. Further ones go into the next. */
 export const PROOFS_IN_MESSAGE = 64;
 /** Objects read concurrently for one reply. Each takes memory even if it does not fit in the reply. */
 export const OBJECTS_AT_ONCE = 4;

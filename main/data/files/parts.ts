@@ -41,6 +41,7 @@ export interface Listing {
 
 /** Concurrent part writes across all files, which leaves engine capacity for interactive requests. */
 const WRITES_AT_ONCE = 8;
+/** Concurrent part reads across all files. Further ones wait. */
 const READS_AT_ONCE = 8;
 const DELETIONS_AT_ONCE = 4;
 /** Long, because transferring one part can take seconds on a slow network. */

@@ -10,6 +10,7 @@ const SLIP_TERMS_MAX = 64;
 const LISTED_PREFIX_CHARS = 4;
 /** A prefix of more terms than `MERGED_TERMS_MAX` is too slow to merge again, and stands for the first few of them. */
 const MERGED_TERMS_MAX = 500;
+/** The terms that loose hits use for such a prefix. The answer is then `cut`. */
 const BEGUN_TERMS_MAX = 32;
 
 interface LooseMatch {

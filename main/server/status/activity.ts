@@ -10,6 +10,7 @@ import { toIso } from '../../base/engine/outcomes.ts';
 import type { ActivityEntry, ActivityFact, ActivityPage, KeyMove } from '../../contract/index.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
 
+/** The list keeps this many writes, and this many other events. The oldest are dropped. */
 const WRITES_MAX = 300;
 const EVENTS_MAX = 300;
 /** Similar events within this time share an entry. */

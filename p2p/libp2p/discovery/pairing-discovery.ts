@@ -15,6 +15,7 @@ const PERSON = 'person=';
 const QUERY_EVERY_MS = 3_000;
 /** A member that misses three queries is assumed to have stopped pairing. */
 const EXPIRY_MS = 3 * QUERY_EVERY_MS + 1_000;
+/** Further nearby teams are not listed. */
 const NEIGHBOURS_MAX = 32;
 
 export interface Offer {

@@ -17,6 +17,7 @@ export interface Watchers {
 }
 
 const WATCHERS_MAX = 256;
+/** A stream with more unread data is closed. */
 const QUEUED_BYTES_MAX = 1024 * 1024;
 /** Keeps proxies from closing idle streams, and detects dead connections. */
 const HEARTBEAT_MS = 15_000;

@@ -50,6 +50,7 @@ export const NO_KEY: Dismissal = { code: 4_401, words: 'This phone is not let in
 
 /** A browser opens about six connections for files, and one for each open page. */
 const CONNECTIONS_OF_ONE_MAX = 24;
+/** Connections beyond this number are closed. */
 const CONNECTIONS_MAX = 256;
 const SOCKETS_MAX = 64;
 const HEADER_BYTES_MAX = 16 * 1024;

@@ -20,6 +20,7 @@ export interface FrameSession {
 /** The part of the dispatcher that frames can use. */
 export type SessionDispatch = Pick<Dispatch, 'call' | 'onEvent'>;
 
+/** Further calls of one window fail with `OVERLOADED`. */
 const CALLS_IN_FLIGHT_MAX = 256;
 
 /** @param untakenMax The most unacknowledged events. Omit it if the transport has its own limit. */

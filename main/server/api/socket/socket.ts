@@ -44,6 +44,7 @@ export interface Dismissal {
 
 /** Fits a 1 MiB value in which JSON escapes every character. */
 const FRAME_BYTES_MAX = 8 * 1024 * 1024;
+/** A socket with more unread data is closed. */
 const QUEUED_BYTES_MAX = 32 * 1024 * 1024;
 const SOCKETS_MAX = 64;
 const PING_MS = 30_000;

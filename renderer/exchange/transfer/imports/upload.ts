@@ -13,6 +13,7 @@ interface Piece extends SourceFile {
   readonly end: number;
 }
 
+/** Limits for one call of an upload. The rest follows in further calls. */
 const CALL_BYTES = 1024 * 1024;
 const CALL_FILES = 250;
 
