@@ -1,9 +1,11 @@
 /** Calls that export into a directory. They name paths on this device, so phones get none of them. */
 import * as v from 'valibot';
+import { ApiError } from '../../contract/api-error.ts';
 import { exportsReachable } from '../../base/engine/access.ts';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
 import { bucket, flag, hexId, noParams, optional, text } from '../../base/formats/schemas.ts';
 import { withoutPhrases } from '../../data/jobs/calls.ts';
+import { t } from '../../shared/messages/exports.ts';
 import type { FolderExports } from './folder-exports.ts';
 
 export interface ExportsHost extends EngineHost {
@@ -16,6 +18,12 @@ const subfolder = v.pipe(
   v.regex(/^[\p{L}\p{N}][\p{L}\p{N} _-]{0,119}$/u, 'letters, digits, spaces, - and _'),
 );
 const byId = v.strictObject({ id: hexId(32) });
+
+/** @throws ApiError `NOT_FOUND` without a team, as for any unknown id. */
+function exportsToSearch(host: ExportsHost): FolderExports {
+  if (host.engine() === undefined) throw new ApiError('NOT_FOUND', t.phrase('unknownExport'));
+  return host.session.folderExports;
+}
 
 export const EXPORT_CALLS = defineCalls<ExportsHost>()({
   startFolderExport: {
@@ -46,7 +54,7 @@ export const EXPORT_CALLS = defineCalls<ExportsHost>()({
       errors: ['NOT_FOUND'],
       body: withoutPhrases,
     },
-    handle: (host, { id }) => host.session.folderExports.progress(id),
+    handle: (host, { id }) => exportsToSearch(host).progress(id),
   },
   stopFolderExport: {
     needs: 'reader',
@@ -58,6 +66,6 @@ export const EXPORT_CALLS = defineCalls<ExportsHost>()({
       errors: ['NOT_FOUND'],
       body: withoutPhrases,
     },
-    handle: (host, { id }) => host.session.folderExports.stop(id),
+    handle: (host, { id }) => exportsToSearch(host).stop(id),
   },
 });

@@ -2,10 +2,12 @@
 import * as v from 'valibot';
 import { isInternalBucket } from '../../../p2p/index.ts';
 import { PASSPHRASE_CHARS_MAX, TEAM_NAME_BYTES_MAX } from '../../../p2p/bounds.ts';
+import { ApiError } from '../../contract/api-error.ts';
 import type { LocalTeam, Params, Result, TeamList } from '../../contract/index.ts';
 import { defineCalls, type EngineHost } from '../../base/engine/call.ts';
 import { bucket, flag, hexId, key, list, noParams, optional, prefix, text, title } from '../../base/formats/schemas.ts';
 import { withoutPhrases } from '../../data/jobs/calls.ts';
+import { t } from '../../shared/messages/teams.ts';
 import { invite } from '../../team/calls.ts';
 import type { Copies } from './copies.ts';
 
@@ -36,6 +38,12 @@ const passphrase = v.pipe(v.string('a text'), v.maxLength(PASSPHRASE_CHARS_MAX, 
 
 function plainTeam({ closing, ...rest }: LocalTeam): object {
   return { ...rest, closing: closing && { ...closing, phrases: undefined } };
+}
+
+/** @throws ApiError `NOT_FOUND` without a team, as for any unknown id. */
+function copiesToSearch(host: TeamsHost): Promise<Copies> {
+  if (host.engine() === undefined) throw new ApiError('NOT_FOUND', t.phrase('unknownCopy'));
+  return host.teams.copies();
 }
 
 function action(name: string, summary: string) {
@@ -154,24 +162,24 @@ export const TEAM_COPY_CALLS = defineCalls<TeamsHost>()({
       errors: ['NOT_FOUND'],
       body: withoutPhrases,
     },
-    handle: async (host, { id }) => (await host.teams.copies()).progress(id),
+    handle: async (host, { id }) => (await copiesToSearch(host)).progress(id),
   },
   runTeamCopy: {
     needs: 'reader',
     params: byId,
     http: { ...action('run', 'Write a previewed copy'), isBulk: true },
-    handle: async (host, { id }) => (await host.teams.copies()).run(id),
+    handle: async (host, { id }) => (await copiesToSearch(host)).run(id),
   },
   stopTeamCopy: {
     needs: 'reader',
     params: byId,
     http: action('stop', 'Stop a copy'),
-    handle: async (host, { id }) => (await host.teams.copies()).stop(id),
+    handle: async (host, { id }) => (await copiesToSearch(host)).stop(id),
   },
   undoTeamCopy: {
     needs: 'reader',
     params: byId,
     http: { ...action('undo', 'Start undoing a copy or a move'), isBulk: true },
-    handle: async (host, { id }) => (await host.teams.copies()).undo(id),
+    handle: async (host, { id }) => (await copiesToSearch(host)).undo(id),
   },
 });

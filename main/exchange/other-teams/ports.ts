@@ -9,7 +9,7 @@ export interface CopyTeam {
   readonly name: string;
   readonly isReader: boolean;
   readonly engine: Engine;
-  readonly files: Pick<Files, 'read'>;
+  readonly files: Pick<Files, 'read' | 'keep'>;
   readonly links: Pick<Links, 'links'>;
   readonly imports: Imports;
 }

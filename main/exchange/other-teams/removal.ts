@@ -17,6 +17,7 @@ import { isSameContent } from '../imports/same-content.ts';
 import { streamed } from '../imports/sources/entry.ts';
 import type { KeyFailure } from '../../base/runtime/job-progress.ts';
 import { undelete } from '../../data/bulk/key-steps.ts';
+import { keepingFiles } from '../../data/files/keeping-files.ts';
 import { movePortsOf, withCounts } from '../../data/moves/reads.ts';
 import { isDeparture, isLive } from '../../data/moves/writes.ts';
 import { DELETION, dotsOf, entryOf, linesOf, UndoJournal, type WriteEntry } from '../../data/undo/journal.ts';
@@ -103,11 +104,12 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
  * @throws ApiError if a key cannot be restored.
  */
 export async function restoreRemoved(
-  { engine }: CopyTeam,
+  { engine, files }: CopyTeam,
   folder: string,
   signal: AbortSignal,
 ): Promise<ReadonlySet<string>> {
-  const ports = movePortsOf(inBatches(engine));
+  // The journal may have a file whose parts were collected since.
+  const ports = movePortsOf(keepingFiles(inBatches(engine), files));
   const journal = new UndoJournal(folder);
   const taken = new Set<string>();
   const restore = async ({ dots, ...name }: Removed): Promise<void> => {

@@ -1,8 +1,11 @@
 /** Saved state that cannot be read, and operations that fail in part, as a device and its command line report them. */
 import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { Readable } from 'node:stream';
 import { test } from 'node:test';
+import { decodeManifest } from '../../../../../main/base/formats/manifest.ts';
 import { soon } from '../../../../cluster/member-harness.ts';
 import { run } from '../../cli/fake-member.ts';
 import { Device } from './device.ts';
@@ -71,4 +74,42 @@ test('a reader’s mirror has failed until its refused changes are gone', async 
   rmSync(join(dir, 'Mine.md'));
   const { state, error } = await reader.window(id)('startMirror', { bucket: 'notes', dir });
   assert.deepEqual([state, error], ['synced', undefined]);
+});
+
+test('the undo of a move keeps the copy of a file whose parts are gone from the source', async (t) => {
+  const device = await Device.start(t);
+  const call = device.window();
+  const { id: team } = await call('addTeam', { name: 'Mine' });
+  const name = { bucket: 'films', key: 'a.mp4' };
+  await call('setBucket', { bucket: name.bucket, historyVersions: 0 });
+  const { files, moves, collector } = device.session;
+  const bytes = randomBytes(3 * 1024 ** 2);
+  const file = { ...name, contentType: 'video/mp4', size: bytes.length };
+  const stored = await files.uploads.store(file, Readable.from([bytes]));
+  await moves.keys.write({ ...name, ...stored });
+  const manifest = decodeManifest(stored.value, stored.contentType) ?? assert.fail();
+  const { id } = await call('startTeamCopy', { team, bucket: name.bucket, keys: [name.key], move: true });
+  assert.equal((await call('awaitJob', { id })).state, 'done');
+  await soon(async () => {
+    await collector.free([manifest.id]);
+    await assert.rejects(files.parts.mustBeThere(manifest));
+  });
+
+  await call('undoTeamCopy', { id });
+  const { state } = await call('awaitJob', { id });
+  const counts = [call, device.window(team)].map(
+    async (one) => (await one('keys', { bucket: name.bucket })).keys.length,
+  );
+  assert.deepEqual([state, ...(await Promise.all(counts))], ['failed', 0, 1]);
+});
+
+test('without a team, a copy or an export is not found', async (t) => {
+  const device = await Device.start(t);
+  await device.stop();
+  rmSync(device.dataDir, { recursive: true });
+  await device.restart();
+  for (const name of ['awaitTeamCopy', 'runTeamCopy', 'stopTeamCopy', 'undoTeamCopy'] as const)
+    await assert.rejects(device.window()(name, { id: '0'.repeat(16) }), { code: 'NOT_FOUND' });
+  for (const name of ['awaitFolderExport', 'stopFolderExport'] as const)
+    await assert.rejects(device.window()(name, { id: '0'.repeat(32) }), { code: 'NOT_FOUND' });
 });
