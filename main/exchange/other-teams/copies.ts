@@ -4,6 +4,7 @@
  *
  *     reading ─► preview ─► copying ─► removing (a move) ─► done, stopped or failed ─► undoing ─► undone
  */
+import { once } from 'node:events';
 import { ApiError } from '../../contract/api-error.ts';
 import type { FileImport, KeyName, Params, TeamCopy } from '../../contract/index.ts';
 import { NO_PROGRESS, withFailures } from '../../base/runtime/job-progress.ts';
@@ -187,9 +188,10 @@ async function revert(ports: CopyPorts, job: CopyJob): Promise<void> {
 /** Mirrors the import's progress until it rests. @throws its error, or the signal's reason. */
 async function follow(job: CopyJob, imported: ImportJob): Promise<FileImport> {
   const { signal } = job;
+  const aborted = once(signal, 'abort');
   while (imported.job.isRunning && !signal.aborted) {
     job.report(tallyOf(job, imported.info));
-    await imported.job.progress(PROGRESS_MS);
+    await Promise.race([imported.job.progress(PROGRESS_MS), aborted]);
   }
   if (signal.reason === STOPPED) await imported.job.stop();
   const { state, error } = imported.info;
