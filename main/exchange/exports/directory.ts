@@ -1,5 +1,5 @@
 /** Writes an export into a directory. It creates every file and subdirectory itself, so it follows no link. */
-import { appendFile, mkdir, open, readdir, rm, rmdir, stat, writeFile, type FileHandle } from 'node:fs/promises';
+import { appendFile, lstat, mkdir, open, readdir, rm, rmdir, stat, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
@@ -12,7 +12,11 @@ import type { ExportedFile } from './plain-export.ts';
 
 /** Files whose sync is awaited together. */
 const SYNCS_MAX = 32;
-const logLine = v.pipe(v.string(), v.parseJson(), v.object({ path: v.string(), isFolder: v.boolean() }));
+/** FAT stores times in steps of two seconds. */
+const TIME_STEP_MS = 2_000;
+/** An entry without `modifiedMs` is a directory. */
+const logEntry = v.object({ path: v.string(), modifiedMs: v.optional(v.number()) });
+const logLine = v.pipe(v.string(), v.parseJson(), logEntry);
 
 export class ExportDirectory {
   readonly path: string;
@@ -53,14 +57,28 @@ export class ExportDirectory {
     }
   }
 
-  /** Like `open`, but first removes what an interrupted export has listed in `log`. */
+  /**
+   * Like `open`, but first removes what an interrupted export has listed in `log`. It removes nothing if somebody has
+   * edited or replaced one of those files.
+   */
   static async reopen(dir: string, log: string): Promise<ExportDirectory> {
     await requireFolder(dirname(dir));
     const earlier = new ExportDirectory(dir);
+    const files = new Map<string, number>();
     for await (const { bytes } of linesOf(log)) {
       const line = v.safeParse(logLine, bytes.toString());
-      if (line.success && line.output.isFolder) earlier.#folders.add(line.output.path);
-      else if (line.success) earlier.#files.push(line.output.path);
+      if (!line.success) continue;
+      const { path, modifiedMs } = line.output;
+      if (modifiedMs === undefined) earlier.#folders.add(path);
+      else files.set(path, modifiedMs);
+    }
+    for (const [path, modifiedMs] of files) {
+      const isLast = earlier.#files.push(path) === files.size;
+      // The last file may be unfinished. It was then written together with the log.
+      const times = isLast ? [modifiedMs, (await stat(log)).mtimeMs] : [modifiedMs];
+      const found = await lstat(path).catch(() => undefined);
+      if (found !== undefined && found.size > 0 && times.every((ms) => Math.abs(found.mtimeMs - ms) > TIME_STEP_MS))
+        throw new ApiError('BAD_REQUEST', t.phrase('notEmpty', { dir }));
     }
     earlier.#log = log;
     await earlier.#discard();
@@ -74,7 +92,7 @@ export class ExportDirectory {
   async write(files: AsyncIterable<ExportedFile>, log?: string): Promise<void> {
     this.#log = log;
     try {
-      for (const folder of this.#folders) await this.#announce(folder, true);
+      for (const folder of this.#folders) await this.#announce({ path: folder });
       for await (const file of files) await this.#write(file);
       await this.#synced();
       for (const folder of new Set([this.path, ...this.#folders])) await syncFolder(folder);
@@ -87,16 +105,23 @@ export class ExportDirectory {
   async #write({ path, modifiedMs, content }: ExportedFile): Promise<void> {
     const target = join(this.path, path);
     await this.#makeFolder(dirname(target));
-    await this.#announce(target, false);
+    const announce = (): Promise<void> => this.#announce({ path: target, modifiedMs });
+    await announce();
     const handle = await open(target, 'wx');
     this.#files.push(target);
     try {
-      await writeFile(handle, content);
+      if (content instanceof Uint8Array) await writeFile(handle, content);
+      else
+        for await (const chunk of content) {
+          await announce();
+          await writeFile(handle, chunk);
+        }
+      await handle.utimes(new Date(modifiedMs), new Date(modifiedMs));
     } catch (error) {
       await handle.close();
       throw error;
     }
-    const sync = finish(handle, new Date(modifiedMs));
+    const sync = handle.sync().finally(() => handle.close());
     // `#synced` throws the error.
     sync.catch(() => undefined);
     if (this.#syncs.push(sync) >= SYNCS_MAX) await this.#synced();
@@ -105,15 +130,14 @@ export class ExportDirectory {
   async #makeFolder(folder: string): Promise<void> {
     if (folder === this.path || this.#folders.has(folder)) return;
     await this.#makeFolder(dirname(folder));
-    await this.#announce(folder, true);
+    await this.#announce({ path: folder });
     await mkdir(folder);
     this.#folders.add(folder);
   }
 
   /** An export goes on if the data folder's disk is full. It then cannot continue after a crash. */
-  async #announce(path: string, isFolder: boolean): Promise<void> {
-    if (this.#log !== undefined)
-      await appendFile(this.#log, `\n${JSON.stringify({ path, isFolder })}`).catch(() => undefined);
+  async #announce(entry: v.InferOutput<typeof logEntry>): Promise<void> {
+    if (this.#log !== undefined) await appendFile(this.#log, `\n${JSON.stringify(entry)}`).catch(() => undefined);
   }
 
   async #synced(): Promise<void> {
@@ -133,15 +157,6 @@ export class ExportDirectory {
 async function requireFolder(dir: string): Promise<void> {
   if ((await stat(dir).catch(() => undefined))?.isDirectory() !== true)
     throw new ApiError('BAD_REQUEST', t.phrase('noFolder', { dir }));
-}
-
-async function finish(handle: FileHandle, modified: Date): Promise<void> {
-  try {
-    await handle.utimes(modified, modified);
-    await handle.sync();
-  } finally {
-    await handle.close();
-  }
 }
 
 /** Turns an error of the file system into one that the user sees. */

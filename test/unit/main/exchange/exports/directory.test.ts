@@ -1,5 +1,14 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
@@ -43,5 +52,29 @@ test('a file or a directory that appears meanwhile fails the export, and stays a
     await assert.rejects((await ExportDirectory.open(dir)).write(files('x/y.md', appear, path)), /cannot be written/);
     assert.deepEqual(readdirSync(dir, { recursive: true }).sort(), ['theirs', 'theirs.md']);
     assert.equal(readFileSync(join(dir, 'theirs.md'), 'utf8'), 'theirs');
+  }
+});
+
+test('an export that begins again removes its unfinished file, but nothing if a file was edited', async (t) => {
+  for (const edited of [undefined, 'a/done.md', 'unfinished.md']) {
+    const [dir, log] = [temporary(t), join(temporary(t), 'log')];
+    const interrupted = Promise.withResolvers<void>();
+    async function* content(): AsyncGenerator<Uint8Array, void> {
+      yield Buffer.from('begun');
+      interrupted.resolve();
+      await new Promise((resolve) => t.after(resolve));
+    }
+    async function* both(): AsyncGenerator<ExportedFile, void> {
+      yield* files('a/done.md');
+      yield { path: 'unfinished.md', modifiedMs: AT, content: content() };
+    }
+    (await ExportDirectory.open(dir)).write(both(), log).catch(() => undefined);
+    await interrupted.promise;
+    const later = new Date(Date.now() + 60_000);
+    if (edited !== undefined) utimesSync(join(dir, edited), later, later);
+    const reopened = ExportDirectory.reopen(dir, log);
+    await (edited === undefined ? reopened : assert.rejects(reopened, /is not empty/));
+    const left = [readdirSync(dir).sort(), readdirSync(dir, { recursive: true }).length];
+    assert.deepEqual(left, edited === undefined ? [[], 0] : [['a', 'unfinished.md'], 3]);
   }
 });
