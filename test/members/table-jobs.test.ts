@@ -1,7 +1,10 @@
 /** Spreadsheet imports and table changes as jobs of whole members. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import * as v from 'valibot';
+import { BulkAccess } from '../../main/base/engine/offline-fallback.ts';
 import type { Job, Params, RecordChange } from '../../main/contract/index.ts';
+import { Steps } from '../../main/data/undo/steps.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
 
@@ -158,4 +161,39 @@ test('the undo of an import takes back the choices that it added, unless later w
   await set(ada, 'a', 'Place', '"cellar"');
   await undo(ada, second);
   assert.deepEqual(await columns(ada), [['Place', 'choice', 'attic', 'cellar']]);
+});
+
+test('a resumed table change does not delete a record that was edited while it was interrupted', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben', 'cleo']);
+  await change(
+    ada,
+    [...KEYS, 'last'].map((key) => ({ key, create: '{"place":"old"}' })),
+  );
+  const changes = [
+    ...KEYS.map((key) => ({ key, fields: [{ field: 'place', to: '"new"' }] })),
+    { key: 'last', delete: true } as const,
+  ];
+  const { id } = await crashDuring(team, ada, () => ada.call('startTableChange', { bucket, records: changes }));
+  await team.pass(1_000);
+  await restartAndEdit(team, ada, () => set(ben, 'last', 'place', '"later"'));
+  const { failures } = await ada.call('awaitJob', { id });
+  assert.deepEqual((await records(ada))['last'], { place: 'later' });
+  assert.deepEqual(
+    failures.map((one) => `${one.key} ${one.code}`),
+    ['last CHANGED_MEANWHILE'],
+  );
+});
+
+test('a resumed step is not written over a later edit in a bucket without history', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  await ada.call('setBucket', { bucket, historyVersions: 0 });
+  const keys = new BulkAccess(ada.member.dispatch.engine(), false);
+  const job = { folder: team.dir, startedAt: team.clock.wallMs(), checkpoint: () => Promise.resolve() };
+  const open = () => Steps.open(job, v.object({ done: v.number() }));
+  const record = { bucket, key: 'a', value: Buffer.from('{"n":1}'), contentType: 'application/json' };
+  await team.run((await open()).write(keys, 0, { ...record, read: { context: '', siblings: [] } }));
+  assert.equal(await team.run((await open()).wasWritten(keys, 0)), true);
+  await team.pass(1_000);
+  await set(ada, 'a', 'n', '2');
+  await assert.rejects(team.run((await open()).wasWritten(keys, 0)), { code: 'CHANGED_MEANWHILE' });
 });

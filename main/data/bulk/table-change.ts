@@ -93,6 +93,9 @@ async function changeRecords({ engine, log }: UndoPorts, job: Job<TableChangeSta
     if (isRepeated) throw new ApiError('BAD_REQUEST', 'records: each key only once');
     if (await steps.wasWritten(keys, at)) return { isWritten: true };
     const planned = await plan(batched, keys, bucket, change);
+    // A job may continue days later. A deletion without a context would then take the edits of that time.
+    if (job.isResumed && 'delete' in change && change.context === undefined)
+      steps.refuseLater(planned.write?.read.siblings ?? []);
     if (planned.write !== undefined) await steps.write(keys, at, { bucket, key: change.key, ...planned.write });
     return { ...planned, isWritten: planned.write !== undefined };
   };

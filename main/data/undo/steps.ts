@@ -5,12 +5,16 @@
  */
 import * as v from 'valibot';
 import type { ReadOutcome } from '../../../p2p/index.ts';
+import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { t } from '../../shared/messages/errors.ts';
 import { dotsOf, entryOf, hashOfVersion, UndoJournal, type Version, type WriteEntry } from './journal.ts';
 
 export interface SteppedJob {
   readonly folder: string;
+  /** Wall time in ms. */
+  readonly startedAt: number;
   checkpoint(change: { hasWritten: true }): Promise<void>;
 }
 
@@ -58,13 +62,24 @@ export class Steps<Tally extends { readonly done: number }> {
     return this.#earlier.has(at);
   }
 
-  /** Whether the step's write arrived before the interruption. */
+  /**
+   * Whether the step's write arrived before the interruption.
+   * @throws ApiError `CHANGED_MEANWHILE` if the key was written since, and its history does not show the job's write.
+   */
   async wasWritten(keys: BulkAccess, at: number): Promise<boolean> {
     const entry = this.#earlier.get(at);
     if (entry === undefined) return false;
     const { siblings, versions } = await keys.history({ bucket: entry.bucket, key: entry.key });
     if (dotsOf(siblings) === entry.dots) return false;
-    return [...siblings, ...versions].some((version) => hashOfVersion(version) === entry.hash);
+    if ([...siblings, ...versions].some((version) => hashOfVersion(version) === entry.hash)) return true;
+    this.refuseLater(siblings);
+    return false;
+  }
+
+  /** @throws ApiError `CHANGED_MEANWHILE` if one of the versions was written after the job began. */
+  refuseLater(siblings: ReadOutcome['siblings']): void {
+    if (siblings.some(({ writtenAt }) => writtenAt > this.#job.startedAt))
+      throw new ApiError('CHANGED_MEANWHILE', t.phrase('changedMeanwhile'));
   }
 
   /** Call this before each group of steps. The steps before `tally.done` are complete. */
