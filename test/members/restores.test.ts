@@ -1,12 +1,15 @@
 /** Both restores as jobs of whole members. */
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
+import fs from 'node:fs/promises';
+import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { test, type TestContext } from 'node:test';
 import type { Job } from '../../main/contract/index.ts';
 import type { ExportLine } from '../../main/exchange/backup/backup-line.ts';
 import { exportLines } from '../../main/exchange/backup/transfer-export.ts';
+import { RESERVE_BYTES } from '../../p2p/bounds.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
 
@@ -185,4 +188,41 @@ test('undoing a restore keeps a record recreated since', TIMEOUT, async (t) => {
   assert.deepEqual(await values(ada, ['a']), { none: 1 });
   await write(ada, 'later', ['a']);
   assert.deepEqual([(await undo(ada, { id: job })).kept, await values(ada, ['a'])], [1, { later: 1 }]);
+});
+
+test(
+  'a streamed backup is restored, and can be undone, if the disk has no room to save it first',
+  TIMEOUT,
+  async (t) => {
+    const { team, ada } = await formTeam(t, ['ada']);
+    const keys = KEYS.slice(0, 10);
+    const lines = keys.map((key) => Buffer.from(`${JSON.stringify({ bucket: BUCKET, key, value: 'new' })}\n`));
+    let roomBytes = 0;
+    t.mock.method(fs, 'statfs', () => Promise.resolve({ bavail: RESERVE_BYTES + roomBytes, bsize: 1 }));
+    syncBuiltinESMExports();
+    t.after(() => {
+      t.mock.restoreAll();
+      syncBuiltinESMExports();
+    });
+    for (roomBytes of [-1, 400]) {
+      const choice = { name: '', bringBack: false, fallback: false };
+      const { written, job = '' } = await team.run(
+        ada.member.dispatch.backupRestores().restore(choice, false, Readable.from(lines)),
+      );
+      assert.deepEqual([written, await values(ada, keys)], [10, { new: 10 }]);
+      await undo(ada, { id: job });
+      assert.deepEqual(await values(ada, keys), { none: 10 });
+    }
+  },
+);
+
+test('a clock that runs ahead for a while does not end the time for an undo', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  const job = await restore(ada, JSON.stringify({ bucket: BUCKET, key: LAST, value: 'new' }));
+  const wallMs = team.clock.wallMs.bind(team.clock);
+  const ahead = t.mock.method(team.clock, 'wallMs', () => wallMs() + 30 * 24 * 3_600_000);
+  await ada.call('openBackupRestore', { name: 'next.jsonl' });
+  ahead.mock.restore();
+  await undo(ada, job);
+  assert.deepEqual(await values(ada, [LAST]), { none: 1 });
 });

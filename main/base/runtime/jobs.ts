@@ -20,6 +20,8 @@ export interface JobsInit {
   readonly writable: Promise<unknown>;
   /** Whether this device has left the team, whose values the jobs' files contain. */
   readonly hasLeft: () => boolean;
+  /** The wall time to use for expiry, so that a clock that runs ahead deletes no undo journal. */
+  readonly earliestMs: () => number;
 }
 
 export const JOBS_DIR = 'jobs';
@@ -203,7 +205,7 @@ export class JobRunner<State extends JobProgress> {
       const hasPlace = (places[job.isSaved ? (job.canUndo ? 'undoable' : 'other') : 'unsaved'] -= 1) >= 0;
       const isIdle = clock.nowMs() - job.usedMs > IDLE_MS;
       if (!job.isSaved && (!hasPlace || isIdle)) void job.stop();
-      else if (!hasPlace || clock.wallMs() - job.endedAt > UNDO_MS) void job.forget();
+      else if (!hasPlace || this.#init.earliestMs() - job.endedAt > UNDO_MS) void job.forget();
       else if (isIdle && job.hasScratch) void job.dropScratch();
     }
   }

@@ -34,6 +34,8 @@ export interface BackupSources {
 export interface BackupRestorePorts extends UndoPorts, BackupSources {
   readonly files: Pick<Files, 'keep' | 'unreplicated'>;
   readonly level: ImportLevel;
+  /** The free space of the data folder's disk, without its reserve. */
+  readonly roomBytes: () => Promise<number>;
 }
 
 export interface RestoreChoice extends Pick<Params<'openBackupRestore'>, 'name' | 'from' | 'backup'> {
@@ -48,7 +50,8 @@ const STATE = v.object({
   ...PROGRESS,
   name: v.string(),
   source: v.variant('kind', [
-    v.object({ kind: v.literal('upload'), contentType: v.optional(v.string()) }),
+    // `isPartial`: only the beginning is on disk, and the rest comes from the request.
+    v.object({ kind: v.literal('upload'), contentType: v.optional(v.string()), isPartial: v.optional(v.boolean()) }),
     v.object({ kind: v.literal('archive'), folder: v.string() }),
     v.object({ kind: v.literal('daily'), file: v.string(), sha256: v.string() }),
   ]),
@@ -71,6 +74,10 @@ type State = v.InferOutput<typeof STATE>;
 
 /** Each job may buffer a line of 136 MiB. */
 const RUNNING_MAX = 8;
+/** The share of the disk's room that a request's body may take. The store and the undo journal need the rest. */
+const BODY_SHARE = 1 / 4;
+/** The unsaved rest of a request's body. */
+const rests = new WeakMap<Job<State>, AsyncIterable<Buffer>>();
 
 export class BackupRestores {
   readonly #ports: BackupRestorePorts;
@@ -101,7 +108,8 @@ export class BackupRestores {
   }
 
   /**
-   * Resolves when the job has ended. Nothing is written until all of `body` is on disk.
+   * Resolves when the job has ended. If the disk has room for `body`, nothing is written until all of it is saved.
+   * Otherwise the job cannot continue after a restart.
    * @throws ApiError if the backup cannot be read.
    */
   async restore(choice: RestoreChoice, dryRun: boolean, body?: AsyncIterable<Buffer>): Promise<ImportReport> {
@@ -110,7 +118,7 @@ export class BackupRestores {
       return importLines(engine, body, { ...importChoice(this.#ports, choice, true), contentType: choice.contentType });
     const job = this.#runner.get(await this.create(choice));
     try {
-      if (body !== undefined) await this.upload(job.id, unbroken(body));
+      if (body !== undefined) await this.#receive(job, unbroken(body), choice.contentType);
       if (dryRun) this.preview(job.id, choice.bringBack);
       else this.run(job.id);
       return { ...(await job.result()).report, ...(!dryRun && { job: job.id }) };
@@ -179,12 +187,30 @@ export class BackupRestores {
       if (source.kind !== 'upload') return;
       await syncFile(uploadPath(job));
       await syncFolder(job.scratch);
-      if (total > 0) return;
+      if (total > 0 || source.isPartial === true) return;
       let lines = 0;
       for await (const _ of splitLines(toUtf8(createReadStream(uploadPath(job)), source.contentType), LINE_BYTES_MAX))
         lines += 1;
       job.report({ total: lines });
     });
+  }
+
+  async #receive(job: Job<State>, body: AsyncIterator<Buffer>, contentType: string | undefined): Promise<void> {
+    let roomBytes = (await this.#ports.roomBytes()) * BODY_SHARE;
+    let next = await body.next();
+    const take = async function* (fits: (chunk: Buffer) => boolean): AsyncGenerator<Buffer, void> {
+      for (; next.done !== true && fits(next.value); next = await body.next()) yield next.value;
+    };
+    await this.upload(
+      job.id,
+      take(({ length }) => (roomBytes -= length) >= 0),
+    );
+    if (next.done === true) return;
+    rests.set(
+      job,
+      take(() => true),
+    );
+    job.report({ source: { kind: 'upload', contentType, isPartial: true } });
   }
 
   #waiting(id: string): Job<State> {
@@ -223,8 +249,10 @@ async function recordsOf(
   job: Job<State>,
 ): Promise<Pick<StoredRecords, 'lacksSome' | 'close'> & { readonly lines: AsyncIterable<Buffer> }> {
   const { source } = job.state;
-  if (source.kind === 'upload')
-    return { lines: createReadStream(uploadPath(job)), lacksSome: () => false, close: () => Promise.resolve() };
+  if (source.kind === 'upload') {
+    if (source.isPartial === true && job.isResumed) throw new ApiError('NOT_FOUND', t.phrase('jobInputLost'));
+    return { lines: uploadOf(job), lacksSome: () => false, close: () => Promise.resolve() };
+  }
   const records = await (source.kind === 'archive'
     ? archives.open(source.folder)
     : daily.open({ ...source, identity: valueOf(await identityFile(job).read()) }));
@@ -252,6 +280,11 @@ function withDamaged(report: ImportReport): ImportReport {
   const line = report.lines + 1;
   const error = errorBody(new ApiError('INTERNAL', 'Some records are damaged on this disk, and cannot be read.'));
   return { ...report, lines: line, failures: report.failures + 1, failed: [...report.failed, { line, error }] };
+}
+
+async function* uploadOf(job: Job<State>): AsyncGenerator<Buffer, void> {
+  yield* createReadStream(uploadPath(job)) as AsyncIterable<Buffer>;
+  yield* rests.get(job) ?? [];
 }
 
 function uploadPath({ scratch }: Job<State>): string {

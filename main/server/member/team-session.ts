@@ -116,13 +116,14 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     online: network.online,
     writable: whenWritable(engine),
     hasLeft: () => engine.standing().status === 'left',
+    earliestMs: () => engine.earliestMs(),
   });
   const bulk = await startBulk(scope, { engine, portsOf, store, links, jobs });
   const undoPorts = { engine: local.engine, files, links, log: scope.log };
   const tableChanges = await jobs.open(tableChangeKind(undoPorts));
   const sheets = await jobs.open(sheetImportKind(undoPorts));
   const restores = await Restores.open(jobs, undoPorts);
-  const backupRestores = await BackupRestores.open(jobs, { ...undoPorts, ...init.backups, level });
+  const backupRestores = await BackupRestores.open(jobs, { ...undoPorts, ...init.backups, level, roomBytes });
   const imports = await startImports(jobs, undoPorts);
   const folderExports = await startFolderExports(jobs, { engine: local.engine, files });
 

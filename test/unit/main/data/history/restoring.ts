@@ -23,10 +23,18 @@ const unused = (): never => assert.fail('the test has no files, archives or dail
 export async function restoresOn(engine: Engine) {
   const ready = Promise.resolve();
   const dataDir = mkdtempSync(join(root, 'data-'));
-  const jobs = new Jobs(scope, { dataDir, team: 'T', online: ready, writable: ready, hasLeft: () => false });
+  const jobs = new Jobs(scope, {
+    dataDir,
+    team: 'T',
+    online: ready,
+    writable: ready,
+    hasLeft: () => false,
+    earliestMs: Date.now,
+  });
   const ports = { engine, files: { keep: unused, unreplicated: undefined }, links: { links: unused }, log: scope.log };
   const restores = await Restores.open(jobs, ports);
   const backups = await BackupRestores.open(jobs, {
+    roomBytes: () => Promise.resolve(Infinity),
     ...ports,
     level: { reach: unused, isWithinReach: unused, behind: unused },
     archives: { open: unused, settle: unused },

@@ -58,7 +58,8 @@ export class HeldDevice {
 
   #parts(): Parts {
     const clock: Clock = { ...systemClock, wallMs: () => systemClock.wallMs() + this.#skippedMs };
-    const parts = partsWith(DEFAULT_CONFIG, clock);
+    // The date for expiry follows a skip at once.
+    const parts = partsWith({ ...DEFAULT_CONFIG, dateFollowsBy: 1e12 }, clock);
     const openMembership: Parts['openMembership'] = async (init) => {
       const { engine, ...membership } = await parts.openMembership(init);
       const execute: typeof engine.execute = (command) =>

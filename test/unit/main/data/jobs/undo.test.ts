@@ -81,7 +81,14 @@ test('a member that keeps running forgets a preview after an hour, and a job aft
   t.after(() => scope.stop());
   const dataDir = folderWith(t);
   const ready = Promise.resolve();
-  const jobs = new Jobs(scope, { dataDir, team: 'team', online: ready, writable: ready, hasLeft: () => false });
+  const jobs = new Jobs(scope, {
+    dataDir,
+    team: 'team',
+    online: ready,
+    writable: ready,
+    hasLeft: () => false,
+    earliestMs: () => clock.wallMs(),
+  });
   const runner = await jobs.open({
     name: 'deletion',
     version: 1,

@@ -24,7 +24,14 @@ export async function setUp(t: TestContext) {
   const open = async (dataDir = office.dataDir) => {
     const scope = testScope();
     const ready = Promise.resolve();
-    const jobs = new Jobs(scope, { dataDir, team: 'team', online: ready, writable: ready, hasLeft: () => false });
+    const jobs = new Jobs(scope, {
+      dataDir,
+      team: 'team',
+      online: ready,
+      writable: ready,
+      hasLeft: () => false,
+      earliestMs: Date.now,
+    });
     t.after(async () => {
       await scope.stop();
       assert.deepEqual(scope.warnings, []);
