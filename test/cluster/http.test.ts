@@ -440,7 +440,8 @@ describe('other endpoints', () => {
     assert.deepEqual([dry.written, dry.failures, dry.settings.written], [4, 0, 1]);
     assert.deepEqual((await other.ask('GET', '/v1/buckets')).json().buckets, []);
     const done = (await other.ask('POST', '/v1/import', { body: backup })).json();
-    assert.deepEqual(done, { ...dry, dryRun: false });
+    assert.match(done.job, /^[0-9a-f]{16}$/);
+    assert.deepEqual(done, { ...dry, dryRun: false, job: done.job });
     assert.equal((await other.ask('GET', '/v1/buckets/whole')).json().w, 'all');
     const again = (await other.ask('POST', '/v1/import', { body: backup })).json();
     assert.deepEqual([again.written, again.present, again.settings.kept], [0, 4, 1]);

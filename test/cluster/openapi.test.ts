@@ -306,6 +306,7 @@ test('responses fit the document: search, links and moves', TIMEOUT, async () =>
   const deletion = await json('POST /v1/deletions', { body: { items: [{ ...place('old/'), folder: true }] } });
   await send(`GET /v1/jobs/${deletion.id}/result`);
   await send('POST /v1/buckets/changed/changes', { body: { records: [{ key: 'a', create: '{}' }] } });
+  await send(`GET /v1/jobs/${deletion.id}`);
   await send('GET /v1/jobs');
   await send('POST /v1/move', { body: { from: place('x'.repeat(70_000)), to: place('y') }, status: 413 });
 });

@@ -42,7 +42,10 @@ test('the command line joins a further team, moves a note there and chooses it',
   assert.equal(ringleaf('--team', 'office', 'put', 'notes', 'Pay.md', 'Raises').status, 0);
   const joined = ringleaf('teams', 'join', (await ben.ask('POST', '/v1/invites')).json().invite);
   assert.match(joined.stdout, /^[\da-f]{8} +Owners /m, joined.stderr);
-  assert.match(ringleaf('move-to', 'Owners', 'notes', 'Pay.md', '--dry-run').stdout, /^would copy 1,/);
+  // A device that has just joined can read only once it has fetched its partitions or reached the inviter.
+  await soon(() => assert.match(ringleaf('--team', 'Owners', 'status').stdout, /^membership +up$/m));
+  const preview = ringleaf('move-to', 'Owners', 'notes', 'Pay.md', '--dry-run');
+  assert.match(preview.stdout, /^would copy 1,/, preview.stdout + preview.stderr);
   const moved = ringleaf('move-to', 'Owners', 'notes', 'Pay.md');
   assert.match(moved.stdout, /^done: copied 1, there already 0, deleted here 1,/);
   assert.match(moved.stderr, /history stays in this team/);

@@ -4,7 +4,6 @@ import type { t } from './messages.ts';
 export default {
   table: {
     cancel: 'Abbrechen',
-    close: 'Schließen',
     stop: 'Anhalten',
     undo: 'Rückgängig',
     retry: 'Erneut versuchen',

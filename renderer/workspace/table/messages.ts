@@ -2,7 +2,6 @@ import { translator } from '../../../main/shared/i18n/translator.ts';
 
 export const t = translator('table', {
   cancel: 'Cancel',
-  close: 'Close',
   stop: 'Stop',
   undo: 'Undo',
   retry: 'Try again',

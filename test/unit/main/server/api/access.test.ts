@@ -5,6 +5,7 @@ import { type Backend, createDispatch } from '../../../../../main/server/api/dis
 import type { Exchange } from '../../../../../main/server/api/http/exchange.ts';
 import { allRoutes } from '../../../../../main/server/api/http/routes/index.ts';
 import type { Access } from '../../../../../main/contract/index.ts';
+import { testScope } from '../../../../virtual-time.ts';
 
 /** A member that can only tell its access, so that any other step of a call throws a `TypeError`. */
 function memberWith(access: Access, status = 'up') {
@@ -12,7 +13,8 @@ function memberWith(access: Access, status = 'up') {
     standing: () => ({ status, access }),
     members: () => [{ access: 'admin', record: { status: 'up', name: 'Office', person: 'Ada' } }],
   };
-  return createDispatch({ engine: () => engine, metrics: { observeCall: () => undefined } } as unknown as Backend);
+  const backend = { scope: testScope(), engine: () => engine, metrics: { observeCall: () => undefined } };
+  return createDispatch(backend as unknown as Backend);
 }
 
 const needing = (access: Access) => CALL_NAMES.filter((name) => CALLS[name].needs === access);
