@@ -43,7 +43,7 @@ test('the command line joins a further team, moves a note there and chooses it',
   const joined = ringleaf('teams', 'join', (await ben.ask('POST', '/v1/invites')).json().invite);
   assert.match(joined.stdout, /^[\da-f]{8} +Owners /m, joined.stderr);
   // A device that has just joined can read only once it has fetched its partitions or reached the inviter.
-  await soon(() => assert.match(ringleaf('--team', 'Owners', 'status').stdout, /^membership +up$/m));
+  await soon(async () => assert.match(ringleaf('--team', 'Owners', 'status').stdout, /^membership +up$/m));
   const preview = ringleaf('move-to', 'Owners', 'notes', 'Pay.md', '--dry-run');
   assert.match(preview.stdout, /^would copy 1,/, preview.stdout + preview.stderr);
   const moved = ringleaf('move-to', 'Owners', 'notes', 'Pay.md');

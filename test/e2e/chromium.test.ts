@@ -82,3 +82,18 @@ test('a device without a team shows the welcome screen and creates one', TIMEOUT
   );
   await close(opened);
 });
+
+test('Changes lists a job that another client started, and undoes it', TIMEOUT, async () => {
+  const member = stage.member(0);
+  const sheet = { headers: { 'content-type': 'text/csv' }, body: 'Name,Count\nSaw,2\nDrill,1\n' };
+  assert.equal((await member.ask('POST', '/v1/buckets/tools/import?key=Name', sheet)).json().written, 2);
+  const { page } = await stage.open('#/activity', member);
+  await page.getByTestId('jobs').locator('summary').click();
+  const job = page.getByTestId('job').filter({ hasText: 'tools' });
+  await job.getByRole('button', { name: 'Undo' }).waitFor();
+  await screenshotThemes(page, 'jobs');
+  await assertAccessible(page, 'jobs');
+  await job.getByRole('button', { name: 'Undo' }).click();
+  await job.and(page.locator('[data-state=undone]')).waitFor();
+  assert.deepEqual((await member.ask('GET', '/v1/buckets/tools/keys')).json().keys, []);
+});
