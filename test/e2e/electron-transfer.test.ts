@@ -184,11 +184,8 @@ test('menu and window import an exported file after a preview', TIMEOUT, async (
     cpSync(file, gone);
     await choose(page, 'import-choose', gone);
     await page.getByTestId('import-now').waitFor(WAIT);
+    // The member has its own copy of the file since the preview.
     rmSync(gone);
-    await page.getByTestId('import-now').click();
-    await page.getByTestId('import-trouble').filter({ hasText: 'cannot be read' }).waitFor(WAIT);
-    await choose(page, 'import-other', file);
-    await page.getByTestId('import-now').waitFor(WAIT);
     await soon(async () => assert.deepEqual(await figures(page), { written: 5, present: 0 }));
     await soon(async () =>
       assert.equal(await page.getByTestId('bucket').count(), 0, 'nothing is written before somebody says so'),
