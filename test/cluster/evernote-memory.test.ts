@@ -11,8 +11,9 @@ import { ENEX_HEAD, note } from '../unit/main/exchange/imports/readers/documents
 import { removeDir, startMember, temporaryDir, type RunningMember } from './member-harness.ts';
 
 const MIB = 1024 ** 2;
-const LARGE_MIB = Number(process.env['ENEX_MIB'] ?? 400);
-const SMALL_MIB = 100;
+const LARGE_MIB = Number(process.env['ENEX_MIB'] ?? 600);
+/** A smaller file does not fill LevelDB's buffers and V8's young generation, which are bounded. */
+const SMALL_MIB = 200;
 const GROWTH_MIB_MAX = 100;
 /** These bytes are half a MiB in base64. */
 const PIECE_BYTES = (3 * MIB) / 8;

@@ -52,6 +52,8 @@ interface Write {
   readonly context: string;
 }
 
+/** A write holds its value several times: as read from the plan, encoded, and in the store's batch. */
+const COPIES = 4;
 const NEVER_WRITTEN: Pick<ReadOutcome, 'context' | 'siblings'> = { context: '', siblings: [] };
 
 const WRITE_ID_PREFIX = 'import-';
@@ -99,7 +101,7 @@ class Run {
         }
         const added = await newKeys.among(page);
         const weightOf = (step: ValueStep): number =>
-          isLarge(step) ? GROUP_BYTES + 1 : Math.max(step.size, added.has(step) ? 0 : UNSIZED_BYTES);
+          isLarge(step) ? GROUP_BYTES + 1 : Math.max(COPIES * step.size, added.has(step) ? 0 : UNSIZED_BYTES);
         for (const group of groupsOf(page, weightOf)) {
           await giveWay();
           signal.throwIfAborted();
