@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after } from 'node:test';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { Jobs } from '../../../../../main/base/runtime/jobs.ts';
 import type { RestoreReport } from '../../../../../main/contract/index.ts';
@@ -13,10 +12,8 @@ import { testScope } from '../../../../virtual-time.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'ringleaf-restores-'));
 const scope = testScope();
-after(async () => {
-  await scope.stop();
-  rmSync(root, { recursive: true });
-});
+// An `after` hook would end with the first of the test files that share this process.
+process.once('exit', () => rmSync(root, { recursive: true, force: true }));
 
 const unused = (): never => assert.fail('the test has no files, archives or daily backups');
 
