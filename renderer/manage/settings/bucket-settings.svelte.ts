@@ -57,7 +57,7 @@ export class BucketSettingsForm {
     try {
       const known = settingsOf(await this.#ports.api.getBucket({ bucket }));
       if (bucket !== this.bucket) return;
-      const changed = this.draft === null ? this.#drafts.get(bucket) : this.changes;
+      const changed = this.draft === null ? this.#drafts.get(bucket) : changesOf(this.known, this.draft);
       this.known = known;
       this.draft = { ...known, ...changed };
     } catch (error) {

@@ -27,18 +27,24 @@ export class OwnNames {
   #known = $state.raw<{ readonly name: string; readonly person: string } | null>(null);
 
   readonly isKnown = $derived(this.#known !== null);
+
+  constructor(init: OwnNamesInit) {
+    this.#init = init;
+  }
+
+  /** Not `$derived`, because an answer may arrive after the form has closed. */
+  get isChanged(): boolean {
+    return this.#known !== null && Object.keys(this.#change).length > 0;
+  }
+
   /** An empty device name is ignored. An empty user name clears it. */
-  readonly #change: Params<'rename'> = $derived.by(() => {
-    const [name, person] = [this.name.trim(), this.person.trim()];
+  get #change(): Params<'rename'> {
+    const name = this.name.trim();
+    const person = this.person.trim();
     return {
       ...(name !== '' && name !== this.#known?.name && { name }),
       ...(person !== this.#known?.person && { person: person || null }),
     };
-  });
-  readonly isChanged = $derived(this.#known !== null && Object.keys(this.#change).length > 0);
-
-  constructor(init: OwnNamesInit) {
-    this.#init = init;
   }
 
   /** Loads the saved names without overwriting what the user is typing. */

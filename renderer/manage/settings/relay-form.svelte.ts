@@ -10,13 +10,20 @@ export class RelayForm {
   address = $state('');
   readonly switching = action((enabled: boolean) => this.#change({ enabled }));
   readonly saving = action(() => this.#change({ enabled: true, address: this.address }));
-  readonly busy = $derived(this.switching.isBusy || this.saving.isBusy);
-  readonly isChanged = $derived(this.info !== null && this.address.trim() !== (this.info.address ?? ''));
   /** Counts changes, so that a read which began before one does not undo it. */
   #changes = 0;
 
   constructor(client: Pick<Client, 'relay' | 'setRelay'>) {
     this.#client = client;
+  }
+
+  get busy(): boolean {
+    return this.switching.isBusy || this.saving.isBusy;
+  }
+
+  /** Not `$derived`, because an answer may arrive after the form has closed. */
+  get isChanged(): boolean {
+    return this.info !== null && this.address.trim() !== (this.info.address ?? '');
   }
 
   /** Loads the setting without overwriting what the user is typing. A failed read keeps the last one. */
