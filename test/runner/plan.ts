@@ -68,14 +68,12 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
   {
     reason: 'unit tests that start a process for each case, wait for real timeouts or search many inputs',
     files: [
-      'test/unit/main/exchange/backup/daily/daily-backups.test.ts',
       'test/property/mirror-laws.test.ts',
       'test/unit/main/cli/cli.test.ts',
       'test/unit/main/data/search/loose.test.ts',
       'test/unit/main/exchange/file-text/extractor.test.ts',
       'test/unit/main/exchange/exports/zip.test.ts',
       'test/unit/main/exchange/imports/again.test.ts',
-      'test/unit/main/exchange/imports/imports.test.ts',
       'test/unit/main/server/member/own-records.test.ts',
       'test/unit/main/exchange/sheets/export-memory.test.ts',
       'test/unit/p2p/libp2p/device-key.test.ts',
@@ -180,7 +178,6 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/e2e/neighbours.test.ts',
       'test/e2e/pages.test.ts',
       'test/e2e/states.test.ts',
-      'test/e2e/transfer.test.ts',
       'test/e2e/writing.test.ts',
     ],
   },
@@ -269,15 +266,15 @@ export const SHORTENED: Readonly<Record<string, Shortening>> = {
     reason: 'only a rename and an edit made apart',
     only: ['a sentence typed apart follows a rename,'],
   },
-  'test/sim/sim.test.ts': { reason: 'the first 20 random seeds, and all regression seeds', env: { SIM_SEEDS: '20' } },
+  'test/sim/sim.test.ts': { reason: 'the first 60 random seeds, and all regression seeds', env: { SIM_SEEDS: '60' } },
   'test/sim/access/seeds.test.ts': { reason: 'the first 8 random seeds', env: { SIM_SEEDS: '8' } },
   'test/sim/moves/moves.test.ts': {
-    reason: 'the first 5 random seeds, and all regression seeds',
-    env: { SIM_SEEDS: '20' },
+    reason: 'the first 15 random seeds, and all regression seeds',
+    env: { SIM_SEEDS: '60' },
   },
   'test/sim/stock/stock.test.ts': {
-    reason: 'the first 5 random seeds, and all regression seeds',
-    env: { SIM_SEEDS: '20' },
+    reason: 'the first 10 random seeds, and all regression seeds',
+    env: { SIM_SEEDS: '40' },
   },
   'test/sim/mutants.test.ts': {
     reason: 'one quickly caught mutant for each invariant but A2 to A5',
