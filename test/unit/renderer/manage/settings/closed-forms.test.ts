@@ -3,7 +3,9 @@ import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-const { effect_root: effectRoot } = (await import('svelte/internal/client' as string)) as {
+/** Runes are not available in a test file, and this module has no types. */
+const SVELTE_RUNTIME = 'svelte/internal/client';
+const { effect_root: effectRoot } = (await import(SVELTE_RUNTIME)) as {
   readonly effect_root: (create: () => void) => () => void;
 };
 const { OwnNames } = await import('../../../../../renderer/manage/settings/own-names.svelte.ts');
