@@ -29,8 +29,11 @@ export async function followJob<Kind extends Job['kind'] = Job['kind']>(
     }
   } catch (error) {
     const isLost = error instanceof ConnectionLost || (error instanceof CliError && error.exitCode === 5);
-    if (!isLost || job === undefined || !isSaved(job)) throw error;
-    throw new CliError(5, `the member stopped in the middle of the ${job.kind}, and continues it when it starts again`);
+    if (!isLost) throw error;
+    // The last known state may be half a second old, so a job that was reading may have been saved since.
+    const condition = job !== undefined && isSaved(job) ? ', and' : '. If it had begun to write, it';
+    const stopped = `the member stopped in the middle of the ${job?.kind ?? 'job'}`;
+    throw new CliError(5, `${stopped}${condition} continues it when it starts again`);
   } finally {
     process.off('SIGINT', interrupt);
     showProgress('');
