@@ -128,7 +128,6 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/cluster/doctor.test.ts',
       'test/cluster/evernote-memory.test.ts',
       'test/cluster/firewall.test.ts',
-      'test/cluster/relay.test.ts',
       'test/cluster/flooding-peer.test.ts',
       'test/cluster/key-protection.test.ts',
       'test/cluster/lan.test.ts',
@@ -202,6 +201,11 @@ export const SHORTENED: Readonly<Record<string, Shortening>> = {
     'a move goes on after a restart,',
   ),
   'test/cluster/file-text.test.ts': mainPath('every member finds the words of a PDF'),
+  'test/cluster/relay.test.ts': mainPath(
+    'the switch makes a relay without a restart',
+    'a device joins by link while inviter and joiner',
+    'writes, typing and files pass between two homes',
+  ),
   'test/e2e/column-editing.test.ts': mainPath('headings change the columns for the team,'),
   'test/e2e/doctor.test.ts': mainPath('the doctor finds nothing wrong, and settings'),
   'test/e2e/files.test.ts': mainPath('a photo is added, shown and downloaded'),
@@ -227,6 +231,7 @@ export const SHORTENED: Readonly<Record<string, Shortening>> = {
   'test/e2e/teams.test.ts': mainPath('a browser adds “Only me”, moves a note'),
   'test/e2e/trust.test.ts': mainPath(
     'history compares a note’s lines, restores versions',
+    'a folder can be restored to an earlier time,',
     'a history says if it is limited,', // Sets up a bucket for the next test.
     'the trash shows who deleted what, and',
     'badge and list show where the copies',
