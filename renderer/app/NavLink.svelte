@@ -21,7 +21,7 @@
 <li {...rest}>
   <a {href} class={{ quiet }} aria-current={current ? 'page' : undefined} title={label} data-testid={testid}>
     <span class="icon" aria-hidden="true">{@render icon()}</span>
-    <span class="label">{label}</span>
+    <span class="label truncate">{label}</span>
     {#if count !== ''}
       <span class="count" data-testid={testid === undefined ? undefined : `${testid}-count`}>
         {count}<span class="visually-hidden"> {countUnit}</span>
@@ -65,9 +65,6 @@
   }
   .label {
     flex: 1;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .count {
     min-width: 1.25rem;

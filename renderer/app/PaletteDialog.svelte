@@ -32,7 +32,7 @@
     <Dialog.Overlay class="dialog-scrim" />
     <Dialog.Content class="dialog palette" data-testid="palette">
       <Dialog.Title class="visually-hidden" level={2}>{t('palette')}</Dialog.Title>
-      <div class="query">
+      <div class="query inline">
         <Search size={18} aria-hidden="true" />
         <input
           bind:value={() => palette.query, (query) => palette.setQuery(query)}
@@ -54,7 +54,7 @@
           <!-- The input above keeps the focus and handles the keyboard. -->
           <!-- svelte-ignore a11y_click_events_have_key_events -->
           <div
-            class="item"
+            class="item inline"
             id={`palette-${index}`}
             role="option"
             tabindex="-1"
@@ -75,7 +75,9 @@
             {/if}
             <span class="label truncate">
               {item.label}
-              {#if item.line !== undefined}<span class="line" data-testid="palette-line">{item.line}</span>{/if}
+              {#if item.line !== undefined}<span class="line small-print" data-testid="palette-line">
+                  {item.line}
+                </span>{/if}
             </span>
             <span class="detail">{item.detail}</span>
           </div>
@@ -95,9 +97,6 @@
     overflow: hidden;
   }
   .query {
-    display: flex;
-    align-items: center;
-    gap: var(--space-3);
     padding: var(--space-3) var(--space-4);
     border-bottom: 1px solid var(--line);
     color: var(--text-muted);
@@ -134,9 +133,6 @@
     overflow-y: auto;
   }
   .item {
-    display: flex;
-    align-items: center;
-    gap: var(--space-3);
     padding: var(--space-2) var(--space-3);
     border-radius: var(--radius-m);
     color: var(--text-muted);
@@ -152,8 +148,6 @@
   .line {
     display: block;
     overflow: hidden;
-    color: var(--text-muted);
-    font-size: var(--size-s);
     text-overflow: ellipsis;
   }
   .detail {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { untrack, type Snippet } from 'svelte';
+  import { untrack, type Component, type Snippet } from 'svelte';
   import { getApp } from '../context/app.svelte.ts';
   import { isScreenOnPhone } from '../context/on-phone.ts';
   import { ALL_SCREENS } from '../context/screens.ts';
@@ -10,6 +10,7 @@
   import JobProgress from '../workspace/folders/JobProgress.svelte';
   import NewFolderDialog from '../workspace/folders/NewFolderDialog.svelte';
   import UploadList from '../content/files/UploadList.svelte';
+  import type { Overlay } from '../context/overlays.svelte.ts';
   import Banners from './Banners.svelte';
   import PaletteDialog from './PaletteDialog.svelte';
   import Sidebar from './Sidebar.svelte';
@@ -49,21 +50,25 @@
   const moving = () => import('../workspace/folders/MoveDialog.svelte');
   const deleting = () => import('../workspace/folders/DeleteItemsDialog.svelte');
   const toTeam = () => import('../exchange/other-teams/CopyDialog.svelte');
-  const exporting = () => import('../exchange/transfer/ExportDialog.svelte');
   const importing = () => import('../exchange/transfer/imports/ImportDialog.svelte');
   const importBar = () => import('../exchange/transfer/imports/ImportBar.svelte');
   const backup = () => import('../exchange/transfer/BackupDialog.svelte');
-  const restoring = () => import('../exchange/backups/RestoreDialog.svelte');
-  const help = () => import('./help/HelpDialog.svelte');
-  const guide = () => import('./help/GuideDrawer.svelte');
-  const invite = () => import('../manage/team/InviteDialog.svelte');
-  const invitations = () => import('../manage/team/InvitationsDrawer.svelte');
-  const rejoin = () => import('../manage/team/RejoinDialog.svelte');
-  const doctor = () => import('../status/diagnostics/DoctorDrawer.svelte');
   const goingBack = () => import('../workspace/history/GoBackDialog.svelte');
-  const mirror = () => import('../exchange/mirror/MirrorDialog.svelte');
   const labels = () => import('../content/labels/LabelsDialog.svelte');
   const sheet = () => import('../exchange/transfer/SheetDialog.svelte');
+  /** The overlays that take no props. */
+  const PLAIN: Partial<Record<NonNullable<Overlay>, () => Promise<{ readonly default: Component }>>> = {
+    help: () => import('./help/HelpDialog.svelte'),
+    guide: () => import('./help/GuideDrawer.svelte'),
+    invite: () => import('../manage/team/InviteDialog.svelte'),
+    invitations: () => import('../manage/team/InvitationsDrawer.svelte'),
+    rejoin: () => import('../manage/team/RejoinDialog.svelte'),
+    doctor: () => import('../status/diagnostics/DoctorDrawer.svelte'),
+    mirror: () => import('../exchange/mirror/MirrorDialog.svelte'),
+    'restore-backup': () => import('../exchange/backups/RestoreDialog.svelte'),
+    export: () => import('../exchange/transfer/ExportDialog.svelte'),
+  };
+  const plain = $derived(app.overlays.open === null ? undefined : PLAIN[app.overlays.open]);
 </script>
 
 <svelte:window onkeydown={globalShortcuts(app)} />
@@ -92,45 +97,15 @@
   <PaletteDialog />
 {:else if app.overlays.open === 'new-folder'}
   <NewFolderDialog />
-{:else if app.overlays.open === 'help'}
-  <Later load={help}>
-    {#snippet children(HelpDialog)}<HelpDialog />{/snippet}
-  </Later>
-{:else if app.overlays.open === 'guide'}
-  <Later load={guide}>
-    {#snippet children(GuideDrawer)}<GuideDrawer />{/snippet}
-  </Later>
-{:else if app.overlays.open === 'invite'}
-  <Later load={invite}>
-    {#snippet children(InviteDialog)}<InviteDialog />{/snippet}
-  </Later>
-{:else if app.overlays.open === 'invitations'}
-  <Later load={invitations}>
-    {#snippet children(InvitationsDrawer)}<InvitationsDrawer />{/snippet}
-  </Later>
-{:else if app.overlays.open === 'rejoin'}
-  <Later load={rejoin}>
-    {#snippet children(RejoinDialog)}<RejoinDialog />{/snippet}
-  </Later>
-{:else if app.overlays.open === 'doctor'}
-  <Later load={doctor}>
-    {#snippet children(DoctorDrawer)}<DoctorDrawer />{/snippet}
-  </Later>
-{:else if app.overlays.open === 'mirror'}
-  <Later load={mirror}>
-    {#snippet children(MirrorDialog)}<MirrorDialog />{/snippet}
-  </Later>
+{:else if plain !== undefined}
+  {#key plain}
+    <Later load={plain}>
+      {#snippet children(Plain)}<Plain />{/snippet}
+    </Later>
+  {/key}
 {:else if app.overlays.open === 'labels'}
   <Later load={labels}>
     {#snippet children(LabelsDialog)}<LabelsDialog {...app.overlays.labels} />{/snippet}
-  </Later>
-{:else if app.overlays.open === 'restore-backup'}
-  <Later load={restoring}>
-    {#snippet children(RestoreDialog)}<RestoreDialog />{/snippet}
-  </Later>
-{:else if app.overlays.open === 'export'}
-  <Later load={exporting}>
-    {#snippet children(ExportDialog)}<ExportDialog />{/snippet}
   </Later>
 {:else if app.overlays.open === 'import' && app.overlays.backup !== null}
   <Later load={backup}>

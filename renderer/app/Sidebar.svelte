@@ -32,7 +32,7 @@
 </script>
 
 <nav class="sidebar" aria-label={t('mainNavigation')} data-testid="sidebar">
-  <div class="brand">
+  <div class="brand inline-s">
     {#if Switcher === undefined}
       <span class="mark"><Leaf /></span>
       <span class="team truncate" title={app.status?.team?.name}>{app.status?.team?.name}</span>
@@ -41,7 +41,12 @@
     {/if}
   </div>
 
-  <button class="search" title={t('palette')} data-testid="open-palette" onclick={() => app.overlays.show('palette')}>
+  <button
+    class="search inline-s"
+    title={t('palette')}
+    data-testid="open-palette"
+    onclick={() => app.overlays.show('palette')}
+  >
     <Search size={15} aria-hidden="true" />
     <span>{t('search')}</span>
     <Kbd keys={['Mod', 'K']} />
@@ -116,9 +121,6 @@
     background: var(--bg-sunken);
   }
   .brand {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     padding: var(--space-1) var(--space-2) var(--space-3);
     font-weight: var(--weight-strong);
   }
@@ -128,10 +130,7 @@
     color: var(--accent);
   }
   .search {
-    display: flex;
     flex: none;
-    align-items: center;
-    gap: var(--space-2);
     height: var(--control-height);
     margin-bottom: var(--space-3);
     padding: 0 var(--space-2);

@@ -47,7 +47,7 @@
       <span class="first" data-testid="safety">
         {closing === undefined ? t('stopped') : isUnsaved ? t('unsavedTyping') : visible(closingText(closing).words)}
       </span>
-      <span class="second" data-testid="members-alive">
+      <span class="fine-print" data-testid="members-alive">
         {other
           ? t('inOtherTeam', { team: visible(other.name ?? '') })
           : t('devicesOnline', { online: counts?.alive ?? 0, count: counts?.members ?? 0 })}
@@ -130,10 +130,6 @@
   .first {
     font-size: var(--size-s);
     font-weight: var(--weight-medium);
-  }
-  .second {
-    color: var(--text-muted);
-    font-size: var(--size-xs);
   }
   @media (max-width: 52rem) {
     .words {

@@ -15,6 +15,8 @@ interface Options<Value> {
   readonly when?: (event: ApiEvent) => boolean;
   /** Events within this time cause one query, at its end. By default an event causes a query at once. */
   readonly throttleMs?: number;
+  /** Also asks at this interval, for an answer that changes without an event. */
+  readonly everyMs?: number;
   /** An incomplete answer is shown, and fetched again after `throttleMs`. */
   readonly isIncomplete?: (value: Value) => boolean;
   /** Called after a new value has replaced `before`. */
@@ -28,6 +30,7 @@ export class LiveQuery<Value> {
   readonly #ask: () => Promise<Value>;
   readonly #options: Options<Value>;
   readonly #closers: readonly Unsubscribe[];
+  readonly #poll: ReturnType<typeof setInterval> | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #isClosed = false;
   /** Increases when the running query becomes stale. */
@@ -48,6 +51,7 @@ export class LiveQuery<Value> {
       events.onEvent((event) => void (options.when?.(event) === true && this.outdate())),
       events.onReconnect(() => this.outdate()),
     ];
+    if (options.everyMs !== undefined) this.#poll = setInterval(() => void this.refresh(), options.everyMs);
     void this.refresh();
   }
 
@@ -71,6 +75,7 @@ export class LiveQuery<Value> {
     this.#isClosed = true;
     this.#version += 1;
     clearTimeout(this.#timer);
+    clearInterval(this.#poll);
     for (const close of this.#closers) close();
   }
 

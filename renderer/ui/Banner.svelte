@@ -12,7 +12,7 @@
   let { tone, icon, actions, testid, children }: Props = $props();
 </script>
 
-<div class={['banner', tone]} role={tone === 'danger' ? 'alert' : 'status'} data-testid={testid}>
+<div class={['banner inline', tone]} role={tone === 'danger' ? 'alert' : 'status'} data-testid={testid}>
   <span class="icon" aria-hidden="true">
     {#if icon}{@render icon()}{:else if tone === 'info'}<Info />{:else if tone === 'danger'}<Unplug
       />{:else}<TriangleAlert />{/if}
@@ -25,9 +25,6 @@
   .banner {
     --ink: var(--info);
     --ground: var(--info-soft);
-    display: flex;
-    align-items: center;
-    gap: var(--space-3);
     padding: var(--space-2) var(--space-4);
     background: var(--ground);
     color: var(--text);

@@ -26,7 +26,6 @@
     padding: 0 var(--space-3);
     border: 1px solid transparent;
     border-radius: var(--radius-m);
-    font: inherit;
     font-weight: var(--weight-medium);
     white-space: nowrap;
     cursor: pointer;

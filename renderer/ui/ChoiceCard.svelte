@@ -20,7 +20,7 @@
 <label class={{ chosen: checked, disabled }}>
   <input type="radio" {name} {value} {checked} {disabled} data-testid={testid} onchange={onChoose} />
   {@render icon?.()}
-  <span class="text"><span class="words">{words}</span><span class="detail">{detail}</span></span>
+  <span class="text"><span class="words">{words}</span><span class="fine-print">{detail}</span></span>
 </label>
 
 <style>
@@ -56,9 +56,5 @@
   .words {
     font-weight: var(--weight-medium);
     overflow-wrap: anywhere;
-  }
-  .detail {
-    color: var(--text-muted);
-    font-size: var(--size-xs);
   }
 </style>

@@ -13,11 +13,18 @@
     variant?: 'primary' | 'danger';
     busy?: boolean;
     disabled?: boolean;
+    /** Marks the confirming button as unavailable, but lets it take the dialog's initial focus. */
+    waiting?: boolean;
+    canCancel?: boolean;
+    /** Puts Cancel last, where it takes the initial focus. */
+    prefersCancel?: boolean;
     error?: string | null;
     /** The id of the form that the confirming button submits, instead of calling `onConfirm`. */
     form?: string;
     onConfirm?: () => unknown;
     children?: Snippet;
+    /** A further button, before the others. */
+    alternative?: Snippet;
   }
   let {
     label,
@@ -25,29 +32,38 @@
     variant = 'primary',
     busy = false,
     disabled,
+    waiting,
+    canCancel = true,
+    prefersCancel = false,
     error,
     form,
     onConfirm,
     children,
+    alternative,
     ...dialog
   }: Props = $props();
 </script>
+
+{#snippet cancel()}<Button disabled={!canCancel} onclick={() => dialog.onClose()}>{t('cancel')}</Button>{/snippet}
 
 <Dialog open {...dialog}>
   {@render children?.()}
   <ErrorText {error} />
   {#snippet footer()}
-    <Button onclick={() => dialog.onClose()}>{t('cancel')}</Button>
+    {@render alternative?.()}
+    {#if !prefersCancel}{@render cancel()}{/if}
     <Button
       type={form === undefined ? 'button' : 'submit'}
       {form}
       {variant}
       {busy}
       {disabled}
+      aria-disabled={waiting}
       data-testid={confirmTestid}
       onclick={() => onConfirm?.()}
     >
       {label}
     </Button>
+    {#if prefersCancel}{@render cancel()}{/if}
   {/snippet}
 </Dialog>

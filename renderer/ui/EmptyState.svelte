@@ -45,7 +45,6 @@
   }
   h2 {
     font-size: var(--size-l);
-    font-weight: var(--weight-strong);
   }
   p {
     max-width: 26rem;

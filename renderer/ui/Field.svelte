@@ -56,7 +56,6 @@
     height: max(2.25rem, var(--control-height));
     padding: 0 var(--space-3);
     color: var(--text);
-    font: inherit;
   }
   input::placeholder {
     color: var(--text-faint);

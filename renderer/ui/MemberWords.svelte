@@ -16,7 +16,7 @@
     {#each words as word, index (index)}<li>{word}</li>{/each}
   </ol>
 {:else}
-  <span class="line" data-testid={testid}>
+  <span class="line fine-print" data-testid={testid}>
     <Fingerprint size={14} aria-hidden="true" /><span class="visually-hidden">{`${t('sixWords')} `}</span>{words.join(
       ' ',
     )}
@@ -33,7 +33,6 @@
     background: var(--bg-sunken);
     font-family: var(--font-mono);
     font-size: var(--words-size, var(--size-m));
-    list-style: none;
     counter-reset: word;
   }
   @media (max-width: 30rem) {
@@ -56,9 +55,7 @@
     display: inline-flex;
     gap: var(--space-2);
     align-items: center;
-    color: var(--text-muted);
     font-family: var(--font-mono);
-    font-size: var(--size-xs);
   }
   .line :global(svg) {
     flex: none;

@@ -18,7 +18,6 @@
     border: 0;
     border-radius: var(--radius-round);
     background: var(--surface-hover);
-    accent-color: var(--accent);
     appearance: none;
     overflow: hidden;
   }

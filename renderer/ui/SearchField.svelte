@@ -14,7 +14,7 @@
   let { label, value = $bindable(), field = $bindable(), children, ...rest }: Props = $props();
 </script>
 
-<label>
+<label class="inline-s">
   <Search size={15} aria-hidden="true" />
   <input {...rest} bind:this={field} bind:value type="text" aria-label={label} autocomplete="off" spellcheck="false" />
   {@render children?.()}
@@ -22,9 +22,6 @@
 
 <style>
   label {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     height: var(--control-height);
     padding: 0 var(--space-2);
     border: 1px solid var(--line-strong);

@@ -9,3 +9,13 @@ export interface NoticeAction {
 export function notify(kind: 'success' | 'error' | 'info', message: string, action?: NoticeAction): void {
   toast[kind](message, action === undefined ? {} : { action, duration: 8_000 });
 }
+
+/** Writes text to the clipboard, and shows one of two messages. */
+export async function copyAndNotify(text: string, copied: string, failed: string): Promise<void> {
+  try {
+    await navigator.clipboard.writeText(text);
+    notify('success', copied);
+  } catch {
+    notify('error', failed);
+  }
+}

@@ -47,6 +47,7 @@
   <!-- The article scrolls, so it must be focusable. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <article
+    class="scroll-region"
     lang="en"
     tabindex="0"
     aria-label={page.title}
@@ -74,9 +75,6 @@
     padding: var(--space-4) var(--space-5);
     overflow: auto;
     line-height: 1.55;
-  }
-  article:focus-visible {
-    box-shadow: inset 0 0 0 2px var(--accent);
   }
   article > :global(* + *) {
     margin-top: var(--space-3);
@@ -107,9 +105,6 @@
     color: var(--text-muted);
     font-size: var(--size-s);
     font-weight: var(--weight-medium);
-  }
-  article :global(a[href]) {
-    color: var(--accent);
   }
   article :global(code) {
     padding: 0 0.25rem;

@@ -38,7 +38,7 @@
 <div class="screen" data-testid="due" onkeydown={undoOnKey}>
   <div class="page">
     <header>
-      <h1>{SCREENS.due.label()}</h1>
+      <h1 class="screen-title">{SCREENS.due.label()}</h1>
       {#if query.value?.hasReminders === true}
         <select
           aria-label={t('whom')}
@@ -128,7 +128,6 @@
   }
   h1 {
     flex: 1;
-    font-size: var(--size-xl);
   }
   @container (max-width: 26rem) {
     h1 {

@@ -1,6 +1,7 @@
 /** Shows new reminders as a toast in a browser, where there is no desktop app to notify. */
 import { toast } from 'svelte-sonner';
 import { reminderText } from '../../../main/shared/due-text.ts';
+import { LiveQuery } from '../../client/live-query.svelte.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { t } from './messages.ts';
 
@@ -9,8 +10,8 @@ export function watchReminders(app: Pick<App, 'client' | 'onEvent' | 'onReconnec
   const show = async (): Promise<void> => {
     // Reminders wait in the member until somebody can see them.
     if (document.hidden) return;
-    const fresh = await app.client.takeReminders({}).catch(() => undefined);
-    if (fresh === undefined || fresh.count === 0) return;
+    const fresh = await app.client.takeReminders({});
+    if (fresh.count === 0) return;
     const { title, body, route } = reminderText(fresh, true);
     toast.info(title, {
       description: body.replaceAll('\n', '; '),
@@ -19,12 +20,11 @@ export function watchReminders(app: Pick<App, 'client' | 'onEvent' | 'onReconnec
       action: { label: t('open'), onClick: () => window.location.assign(route) },
     });
   };
-  const check = (): void => void show();
-  const closers = [app.onEvent(({ type }) => void (type === 'due' && show())), app.onReconnect(check)];
+  const query = new LiveQuery(app, show, { when: ({ type }) => type === 'due' });
+  const check = (): void => void query.refresh();
   document.addEventListener('visibilitychange', check);
-  check();
   return () => {
     document.removeEventListener('visibilitychange', check);
-    for (const close of closers) close();
+    query.close();
   };
 }

@@ -24,13 +24,11 @@
   };
 </script>
 
-{#if found.length > 0}<div data-testid="field-picture" {@attach shown}></div>{/if}
+{#if found.length > 0}<div class="small-print" data-testid="field-picture" {@attach shown}></div>{/if}
 
 <style>
   div {
     margin-top: var(--space-2);
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   div :global(img) {
     display: block;

@@ -178,7 +178,6 @@
   }
   progress {
     width: 8rem;
-    accent-color: var(--accent);
   }
   .trouble,
   .said {
@@ -214,7 +213,6 @@
   }
   pre {
     place-self: stretch;
-    margin: 0;
     padding: var(--space-4);
     background: var(--bg);
     font-family: var(--font-mono);

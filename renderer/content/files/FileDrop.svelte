@@ -124,19 +124,11 @@
 
 <svelte:window {ondragover} {ondragleave} {ondrop} {ondropcapture} {onpaste} />
 {#if !app.isReader}
-  <input
-    bind:this={input}
-    type="file"
-    multiple
-    tabindex="-1"
-    aria-hidden="true"
-    data-testid="add-files"
-    onchange={choose}
-  />
+  <input bind:this={input} type="file" multiple hidden data-testid="add-files" onchange={choose} />
 {/if}
 {#if isOver}
   <div class="over" data-testid="file-drop">
-    <p>
+    <p class="inline">
       <FilePlus2 size={20} aria-hidden="true" />{isDropBlocked
         ? t('closeDialogFirst')
         : hovered === null
@@ -147,9 +139,6 @@
 {/if}
 
 <style>
-  input {
-    display: none;
-  }
   .over {
     position: fixed;
     inset: var(--space-2);
@@ -162,9 +151,6 @@
     pointer-events: none;
   }
   p {
-    display: flex;
-    align-items: center;
-    gap: var(--space-3);
     font-size: var(--size-l);
     font-weight: var(--weight-medium);
   }

@@ -240,7 +240,6 @@
   }
   input {
     width: 4.5em;
-    font: inherit;
   }
   .list {
     display: grid;
@@ -252,7 +251,6 @@
     display: grid;
     width: 100%;
     max-width: 900px;
-    margin: 0;
     background: white;
   }
   figcaption {

@@ -47,7 +47,7 @@
 </script>
 
 {#if url !== ''}<img src={url} alt={t('thumbnail', { label })} />{/if}
-<span>{fileKindLabel(file.contentType) ?? visible(file.contentType)} · {formatSize(file.size)}</span>
+<span class="fine-print">{fileKindLabel(file.contentType) ?? visible(file.contentType)} · {formatSize(file.size)}</span>
 
 <style>
   img {
@@ -55,9 +55,5 @@
     max-height: 9rem;
     border-radius: var(--radius-s);
     object-fit: contain;
-  }
-  span {
-    color: var(--text-muted);
-    font-size: var(--size-xs);
   }
 </style>

@@ -51,11 +51,11 @@
         {@const title = visible(upload.title)}
         <li class={upload.stage} data-testid="upload">
           {#if upload.stage === 'done' && upload.name !== null}
-            <a class="title" href={hrefOf({ screen: 'keys', ...upload.name })}>{title}</a>
+            <a class="title truncate" href={hrefOf({ screen: 'keys', ...upload.name })}>{title}</a>
           {:else}
-            <span class="title">{title}</span>
+            <span class="title truncate">{title}</span>
           {/if}
-          <span class="words">{words(upload)}</span>
+          <span class="words small-print">{words(upload)}</span>
           {#if upload.stage === 'done'}
             <span class="end"><Check size={16} aria-hidden="true" /></span>
           {:else if upload.stage === 'lost'}
@@ -123,23 +123,16 @@
     cursor: pointer;
   }
   ul {
-    margin: 0;
     padding: 0 0 var(--space-2);
-    list-style: none;
   }
   li {
     min-height: var(--control-height);
   }
   .title {
-    overflow: hidden;
     max-width: 20rem;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .words {
     flex: 1;
-    color: var(--text-muted);
-    font-size: var(--size-s);
     font-variant-numeric: tabular-nums;
   }
   .failed .words {
@@ -147,7 +140,6 @@
   }
   progress {
     width: 8rem;
-    accent-color: var(--accent);
   }
   @media (max-width: 37.4375rem) and (min-height: 30rem) {
     header,

@@ -8,6 +8,7 @@
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import Field from '../../ui/Field.svelte';
+  import SelectField from '../../ui/SelectField.svelte';
   import { formatOf, FORMATS, type LabelFormat, labelsPerPage, layOut } from './formats.ts';
   import LabelPage from './LabelPage.svelte';
   import { LABELS_MAX, LabelSource } from './label-source.svelte.ts';
@@ -66,22 +67,16 @@
   {:else if source.error !== null}
     <Banner tone="danger">{t('failed', { reason: source.error })}</Banner>
   {:else}
-    <label>
-      {t('format')}
-      <select bind:value={formatId} data-testid="labels-format">
-        {#each FORMATS as one (one.id)}<option value={one.id}>{nameOf(one)}</option>{/each}
-      </select>
-    </label>
+    <SelectField label={t('format')} bind:value={formatId} data-testid="labels-format">
+      {#each FORMATS as one (one.id)}<option value={one.id}>{nameOf(one)}</option>{/each}
+    </SelectField>
     <div class="pair">
-      <label>
-        {t('column')}
-        <select bind:value={field} data-testid="labels-column">
-          <option value={null}>{t('noColumn')}</option>
-          {#each source.columns as column (column.field)}
-            <option value={column.field}>{visible(column.label)}</option>
-          {/each}
-        </select>
-      </label>
+      <SelectField label={t('column')} bind:value={field} data-testid="labels-column">
+        <option value={null}>{t('noColumn')}</option>
+        {#each source.columns as column (column.field)}
+          <option value={column.field}>{visible(column.label)}</option>
+        {/each}
+      </SelectField>
       {#if perPage > 1}
         <Field
           label={t('start')}
@@ -123,20 +118,6 @@
 {/if}
 
 <style>
-  label {
-    display: grid;
-    gap: var(--space-1);
-    min-width: 0;
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
-  }
-  select {
-    width: 100%;
-    height: max(2.25rem, var(--control-height));
-    color: var(--text);
-    font-size: var(--size-m);
-    font-weight: normal;
-  }
   .pair {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(10rem, 1fr));

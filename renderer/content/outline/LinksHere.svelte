@@ -33,7 +33,7 @@
       {#each backlinks as source (JSON.stringify(source))}
         <li>
           <a href={hrefOf({ screen: 'keys', ...source })}>
-            {visible(titleOf(source.key))}<span>{placeOf(source)}</span>
+            {visible(titleOf(source.key))}<span class="fine-print">{placeOf(source)}</span>
           </a>
         </li>
       {/each}
@@ -47,10 +47,3 @@
     <p>{t('noLinks')}</p>
   {/if}
 </nav>
-
-<style>
-  span {
-    color: var(--text-muted);
-    font-size: var(--size-xs);
-  }
-</style>

@@ -61,11 +61,6 @@
     font-size: var(--size-xs);
     font-weight: var(--weight-strong);
   }
-  .panel :global(ul) {
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
   .panel :global(li > :is(a, button)) {
     display: grid;
     align-content: center;

@@ -20,7 +20,7 @@
 </script>
 
 <div class="screen" data-testid="tags">
-  <h1>{SCREENS.tags.label()}</h1>
+  <h1 class="screen-title">{SCREENS.tags.label()}</h1>
   {#if query.value === null || (query.value.tags.length === 0 && !query.value.complete)}
     <Unanswered waiting={t('loading')} title={t('failed')} trouble={query.error} onRetry={() => void query.refresh()} />
   {:else if query.value.tags.length === 0}
@@ -33,6 +33,7 @@
         {@const isChosen = one.tag.toLowerCase() === tag?.toLowerCase()}
         <li>
           <a
+            class="inline-s"
             href={hrefOf({ screen: 'tags', tag: one.tag })}
             aria-current={isChosen ? 'page' : undefined}
             data-testid="tag"
@@ -56,9 +57,6 @@
     padding: var(--space-5);
     overflow: auto;
   }
-  h1 {
-    font-size: var(--size-xl);
-  }
   ul {
     display: flex;
     flex: none;
@@ -73,9 +71,6 @@
     overflow-y: auto;
   }
   a {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     min-height: var(--control-height);
     padding: 0 var(--space-3);
     border: 1px solid var(--line);

@@ -65,7 +65,7 @@
   busy={settings.request.isBusy}
   {onClose}
 >
-  <form {id} onsubmit={(event) => void submit(event)}>
+  <form class="stack-l" {id} onsubmit={(event) => void submit(event)}>
     <DiskFolderField
       label={t('folder')}
       bind:value={dir}
@@ -104,10 +104,6 @@
 </ConfirmDialog>
 
 <style>
-  form {
-    display: grid;
-    gap: var(--space-4);
-  }
   label {
     display: flex;
     gap: var(--space-2);

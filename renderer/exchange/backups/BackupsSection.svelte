@@ -53,8 +53,8 @@
 
 {#if current !== null}
   <section aria-labelledby="settings-backups" data-testid="settings-backups">
-    <h2 id="settings-backups">{t('backups')}</h2>
-    <div class="card">
+    <h2 class="card-title" id="settings-backups">{t('backups')}</h2>
+    <div class="card outlined stack">
       <div>
         <p class="headline" role="status" data-testid="backup-state">{headline}</p>
         <p>{detail}</p>
@@ -63,7 +63,7 @@
         {/if}
       </div>
       <ErrorText error={error && visible(error)} small testid="backup-error" />
-      <div class="actions">
+      <div class="button-row">
         {#if isOn}
           <!-- A disabled button would lose the focus. -->
           <Button
@@ -101,16 +101,8 @@
 {/if}
 
 <style>
-  h2 {
-    padding-bottom: var(--space-3);
-  }
   .card {
-    display: grid;
-    gap: var(--space-3);
     padding: var(--space-4);
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-    background: var(--surface);
   }
   p,
   details {
@@ -123,17 +115,11 @@
     font-size: inherit;
     font-weight: var(--weight-medium);
   }
-  .actions {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-  }
   summary {
     cursor: pointer;
   }
   ul {
     padding: var(--space-2) 0 0 var(--space-4);
     font-variant-numeric: tabular-nums;
-    list-style: none;
   }
 </style>

@@ -1,12 +1,14 @@
 <script lang="ts">
   /** Chooses a daily backup and checks its passphrase. The import dialog then shows the preview. */
   import type { ListedBackup } from '../../../main/contract/index.ts';
+  import { action } from '../../client/action.svelte.ts';
   import { messageOf } from '../../client/client.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import DiskFolderField from '../../context/DiskFolderField.svelte';
-  import Button from '../../ui/Button.svelte';
-  import Dialog from '../../ui/Dialog.svelte';
+  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import Field from '../../ui/Field.svelte';
+  import SelectField from '../../ui/SelectField.svelte';
   import { backupLabel, isFullPath } from './backup-text.ts';
   import { t } from './messages.ts';
 
@@ -20,9 +22,15 @@
   let folderError = $state<string | null>(null);
   let file = $state('');
   let passphrase = $state('');
-  let error = $state<string | null>(null);
-  let isOpening = $state(false);
   const chosen = $derived(found.find((one) => one.file === file));
+
+  const opening = action(async (listed: ListedBackup) => {
+    const backup = { file, ...(listed.encrypted && passphrase !== '' && { passphrase }) };
+    const name = backupLabel(listed, found);
+    // Opening the backup here reports a wrong passphrase beside its field.
+    await app.client.stopJob({ id: (await app.client.openBackupRestore({ name, backup })).id });
+    if (app.overlays.open === 'restore-backup') app.overlays.showBackup({ name, backup });
+  });
 
   app.client.backups({}).then(
     (own) => (dir ||= own.dir ?? ''),
@@ -31,7 +39,8 @@
 
   $effect(() => {
     const path = dir.trim();
-    [found, folderError, error] = [[], null, null];
+    [found, folderError] = [[], null];
+    opening.clearError();
     const timer = isFullPath(path) ? setTimeout(() => void list(path), PAUSE_MS) : undefined;
     return () => clearTimeout(timer);
   });
@@ -45,80 +54,40 @@
     [found, file, folderError] = [backups, backups[0]?.file ?? '', backups.length === 0 ? problem : null];
   }
 
-  async function submit(event: SubmitEvent): Promise<void> {
+  function onsubmit(event: SubmitEvent): void {
     event.preventDefault();
     if (!isFullPath(dir.trim())) folderError = t('folderNeeded');
-    if (chosen === undefined || isOpening) return;
-    const backup = { file, ...(chosen.encrypted && passphrase !== '' && { passphrase }) };
-    const name = backupLabel(chosen, found);
-    [isOpening, error] = [true, null];
-    try {
-      // Opening the backup here reports a wrong passphrase beside its field.
-      await app.client.stopJob({ id: (await app.client.openBackupRestore({ name, backup })).id });
-      if (app.overlays.open === 'restore-backup') app.overlays.showBackup({ name, backup });
-    } catch (thrown) {
-      error = messageOf(thrown);
-    } finally {
-      isOpening = false;
-    }
+    if (chosen !== undefined) void opening.run(chosen);
   }
 </script>
 
-<Dialog
-  open
+<ConfirmDialog
   title={t('restoreTitle')}
   description={t('restoreHint')}
   testid="restore-backup"
+  label={t('proceed')}
+  confirmTestid="restore-continue"
+  form={id}
+  busy={opening.isBusy}
   onClose={() => app.overlays.close()}
 >
-  <form {id} onsubmit={(event) => void submit(event)}>
+  <form class="stack-l" {id} {onsubmit}>
     <DiskFolderField label={t('folder')} bind:value={dir} error={folderError} />
     {#if found.length > 0}
-      <label>
-        {t('day')}
-        <select bind:value={file} data-testid="restore-day" onchange={() => (error = null)}>
-          {#each found as backup (backup.file)}<option value={backup.file}>{backupLabel(backup, found)}</option>{/each}
-        </select>
-      </label>
+      <SelectField label={t('day')} bind:value={file} data-testid="restore-day" onchange={() => opening.clearError()}>
+        {#each found as backup (backup.file)}<option value={backup.file}>{backupLabel(backup, found)}</option>{/each}
+      </SelectField>
     {/if}
     {#if chosen?.encrypted}
-      <Field type="password" label={t('passphrase')} bind:value={passphrase} {error} data-testid="restore-passphrase" />
-    {:else if error !== null}
-      <p role="alert">{error}</p>
+      <Field
+        type="password"
+        label={t('passphrase')}
+        bind:value={passphrase}
+        error={opening.error}
+        data-testid="restore-passphrase"
+      />
+    {:else}
+      <ErrorText error={opening.error} small />
     {/if}
   </form>
-  {#snippet footer()}
-    <Button onclick={() => app.overlays.close()}>{t('cancel')}</Button>
-    <Button type="submit" form={id} variant="primary" busy={isOpening} data-testid="restore-continue">
-      {t('proceed')}
-    </Button>
-  {/snippet}
-</Dialog>
-
-<style>
-  form {
-    display: grid;
-    gap: var(--space-4);
-  }
-  label {
-    display: grid;
-    gap: var(--space-1);
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
-  }
-  select {
-    width: 100%;
-    height: max(2.25rem, var(--control-height));
-    padding: 0 var(--space-2);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-m);
-    background: var(--surface);
-    color: var(--text);
-    font-weight: 400;
-  }
-  p {
-    color: var(--danger);
-    font-size: var(--size-s);
-    overflow-wrap: anywhere;
-  }
-</style>
+</ConfirmDialog>

@@ -42,7 +42,6 @@ export default {
     earlierStay: 'Frühere Sicherungen bleiben unverändert im Ordner, bis Sie sie löschen.',
     folderNeeded: 'Geben Sie den vollständigen Pfad eines Ordners ein.',
     save: 'Speichern und sichern',
-    cancel: 'Abbrechen',
     listed: `{ $count ->
       [one] Eine Sicherung in diesem Ordner
      *[other] { $count } Sicherungen in diesem Ordner

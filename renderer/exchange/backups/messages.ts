@@ -40,7 +40,6 @@ export const t = translator('backups', {
   earlierStay: 'Earlier backups stay in the folder as they are, until you delete them.',
   folderNeeded: 'Enter the full path of a folder.',
   save: 'Save and back up',
-  cancel: 'Cancel',
   listed: `{ $count ->
     [one] One backup in this folder
    *[other] { $count } backups in this folder

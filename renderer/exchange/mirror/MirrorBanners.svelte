@@ -16,25 +16,17 @@
   {@const { bucket, dir, question, error } = mirror}
   {#if question !== undefined || error !== undefined}
     <Banner tone="warn" testid="mirror-banner">
-      <span class="text">
-        {#if question !== undefined}
-          {@const { title, hint } = questionText(mirror, question)}
-          <strong>{title}</strong>
-          {hint}
-        {:else if error !== undefined}
-          <strong>{t('failedBanner', { folder: visible(bucket), dir })}</strong>
-          {errorText(error)}
-        {/if}
-      </span>
+      {#if question !== undefined}
+        {@const { title, hint } = questionText(mirror, question)}
+        <strong>{title}</strong>
+        {hint}
+      {:else if error !== undefined}
+        <strong>{t('failedBanner', { folder: visible(bucket), dir })}</strong>
+        {errorText(error)}
+      {/if}
       {#snippet actions()}
         <Button onclick={() => app.overlays.showMirror(bucket)}>{t(question === undefined ? 'show' : 'decide')}</Button>
       {/snippet}
     </Banner>
   {/if}
 {/each}
-
-<style>
-  .text {
-    overflow-wrap: anywhere;
-  }
-</style>

@@ -69,7 +69,7 @@
           {@const { title, hint } = questionText(mirror, question)}
           <p><strong>{title}</strong> {hint}</p>
           {#if question.files > 0}<p class="quiet">{examplesText(question)}</p>{/if}
-          <div class="answers">
+          <div class="answers button-row">
             <Button variant="primary" busy={busy === 'restore'} onclick={() => answer('restore')}>
               {t(question.files > 0 ? 'restore' : 'resume')}
             </Button>
@@ -118,11 +118,6 @@
   }
   .quiet {
     color: var(--text-muted);
-  }
-  .answers {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
   }
   .error {
     color: var(--danger);

@@ -13,6 +13,8 @@
   import Field from '../../ui/Field.svelte';
   import CopyReport from './CopyReport.svelte';
   import { followJob } from '../../client/follow-job.ts';
+  import ErrorText from '../../ui/ErrorText.svelte';
+  import SelectField from '../../ui/SelectField.svelte';
   import { announce, isRunning } from './copies.ts';
   import { t } from './messages.ts';
   import { nameOf } from './teams.svelte.ts';
@@ -88,15 +90,12 @@
   onClose={() => app.moves.cancel()}
 >
   {#if copy === null}
-    <form id="team-copy" onsubmit={preview}>
-      <label>
-        {t('toTeam')}
-        <select bind:value={team} data-testid="team-copy-team">
-          {#each targets as target (target.id)}<option value={target.id}>{nameOf(target)}</option>{/each}
-        </select>
-      </label>
+    <form class="stack" id="team-copy" onsubmit={preview}>
+      <SelectField label={t('toTeam')} bind:value={team} data-testid="team-copy-team">
+        {#each targets as target (target.id)}<option value={target.id}>{nameOf(target)}</option>{/each}
+      </SelectField>
       <Field label={t('toFolder')} bind:value={toBucket} error={bucketError} data-testid="team-copy-folder" />
-      <fieldset>
+      <fieldset class="stack">
         <legend class="visually-hidden">{t('how')}</legend>
         {#each ways as way (way)}
           <ChoiceCard
@@ -114,7 +113,7 @@
   {:else}
     <CopyReport {copy} />
   {/if}
-  {#if error !== null}<p class="error" role="alert">{error}</p>{/if}
+  <ErrorText {error} small />
   {#snippet footer()}
     {#if copy === null}
       <Button onclick={() => app.moves.cancel()}>{t('cancel')}</Button>
@@ -149,34 +148,7 @@
 </Dialog>
 
 <style>
-  form,
-  fieldset {
-    display: grid;
-    gap: var(--space-3);
-  }
   fieldset {
     gap: var(--space-2);
-    padding: 0;
-    border: 0;
-  }
-  label {
-    display: grid;
-    gap: var(--space-1);
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
-  }
-  select {
-    min-width: 0;
-    height: max(2.25rem, var(--control-height));
-    padding: 0 var(--space-2);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-m);
-    background: var(--surface);
-    font-size: var(--size-m);
-    font-weight: 400;
-  }
-  .error {
-    color: var(--danger);
-    font-size: var(--size-s);
   }
 </style>

@@ -18,11 +18,11 @@
   const team = $derived(visible(copy.teamName));
 </script>
 
-<div class="report" data-testid="team-copy-report" data-state={copy.state}>
+<div class="report stack-s" data-testid="team-copy-report" data-state={copy.state}>
   {#if isRunning(copy)}
     <p role="status">{t(copy.state, { team })}</p>
     <Progress label={t(copy.state, { team })} done={copy.total === 0 ? 0 : copy.done} of={copy.total} />
-    {#if copy.state !== 'reading'}<p class="aside">{t('goesOn')}</p>{/if}
+    {#if copy.state !== 'reading'}<p class="small-print">{t('goesOn')}</p>{/if}
   {:else}
     {#if copy.state === 'preview'}
       <p role="status">{t('willGo', { team, folder: visible(copy.toBucket), size: formatSize(copy.counts.bytes) })}</p>
@@ -40,31 +40,25 @@
       <p>{t('staying', { count: copy.failed })}</p>
       <ul data-testid="team-copy-failures">
         {#each copy.failures.slice(0, FAILURES_SHOWN) as failure, at (at)}
-          <li><strong>{visible(failure.key)}</strong> <span class="aside">{errorText(failure)}</span></li>
+          <li><strong>{visible(failure.key)}</strong> <span class="small-print">{errorText(failure)}</span></li>
         {/each}
         {#if copy.failed > FAILURES_SHOWN}<li>{t('andMore', { count: copy.failed - FAILURES_SHOWN })}</li>{/if}
       </ul>
     {/if}
-    {#if copy.maybeStale === true}<p class="aside">{t('maybeStale')}</p>{/if}
+    {#if copy.maybeStale === true}<p class="small-print">{t('maybeStale')}</p>{/if}
     {#if copy.move && (copy.state === 'preview' || copy.removed > 0)}
-      <p class="aside">{t('historyStays', { team: app.status?.team?.name ?? '' })}</p>
+      <p class="small-print">{t('historyStays', { team: app.status?.team?.name ?? '' })}</p>
     {/if}
   {/if}
 </div>
 
 <style>
   .report {
-    display: grid;
-    gap: var(--space-2);
     overflow-wrap: anywhere;
   }
   ul {
     padding-left: var(--space-5);
     list-style: disc;
-  }
-  .aside {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   .failed {
     color: var(--danger);

@@ -4,6 +4,7 @@
   import { action } from '../../client/action.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import Field from '../../ui/Field.svelte';
   import TeamSwitcher from './TeamSwitcher.svelte';
   import { t } from './messages.ts';
@@ -26,11 +27,11 @@
 
 <div class="page">
   <TeamSwitcher onPage />
-  <main data-testid="team-down">
+  <main class="stack" data-testid="team-down">
     {#if team !== undefined}
       <h1>{nameOf(team)}</h1>
       <p>{isLocked ? t('lockedText') : t('failedText')}</p>
-      <form onsubmit={(event) => void open(event)}>
+      <form class="stack" onsubmit={(event) => void open(event)}>
         {#if isLocked}
           <Field
             label={t('passphrase')}
@@ -41,7 +42,7 @@
             data-testid="team-passphrase"
           />
         {:else}
-          <p role="alert">{opening.error ?? visible(team.error ?? '')}</p>
+          <div class="cause"><ErrorText error={opening.error ?? visible(team.error ?? '')} /></div>
         {/if}
         <div>
           <Button variant="primary" type="submit" busy={opening.isBusy} data-testid="open-team">
@@ -49,7 +50,7 @@
           </Button>
         </div>
       </form>
-      <p class="path">{t('dataFolder', { path: team.dataDir })}</p>
+      <p class="small-print">{t('dataFolder', { path: team.dataDir })}</p>
     {/if}
   </main>
 </div>
@@ -61,11 +62,6 @@
     height: 100%;
     overflow: auto;
   }
-  main,
-  form {
-    display: grid;
-    gap: var(--space-3);
-  }
   main {
     width: min(30rem, 100%);
     margin: auto;
@@ -75,12 +71,7 @@
   h1 {
     font-size: var(--size-2xl);
   }
-  [role='alert'] {
-    color: var(--danger);
+  .cause {
     white-space: pre-line;
-  }
-  .path {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
 </style>

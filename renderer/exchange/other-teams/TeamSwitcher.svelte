@@ -4,6 +4,7 @@
   import { DropdownMenu } from 'bits-ui';
   import type { Params } from '../../../main/contract/index.ts';
   import { messageOf } from '../../client/client.ts';
+  import { errorText } from '../../client/error-text.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Badge from '../../ui/Badge.svelte';
   import Leaf from '../../ui/Leaf.svelte';
@@ -53,7 +54,7 @@
 
 {#if !onPage || teams.all.length > 1}
   <nav class={{ page: onPage }} aria-label={t('teams')}>
-    <DropdownMenu.Root onOpenChange={(isOpen) => void (isOpen && teams.refresh())}>
+    <DropdownMenu.Root onOpenChange={(isOpen) => void (isOpen && teams.list.refresh())}>
       <DropdownMenu.Trigger bind:ref={trigger} class="team-trigger" title={t('switchTeam')} data-testid="team-switcher">
         <span class="mark"><Leaf /></span>
         <span class="team truncate">{name}</span>
@@ -93,13 +94,15 @@
               <span class="words">
                 {nameOf(team)}
                 {#if team.current}<span class="visually-hidden">{t('shown')}</span>{/if}
-                {#if note !== ''}<span class="note">{note}</span>{/if}
+                {#if note !== ''}<span class="note fine-print">{note}</span>{/if}
               </span>
               {#if team.conflicts > 0}<Badge tone="conflict">{t('toMerge', { count: team.conflicts })}</Badge>{/if}
             </DropdownMenu.Item>
           {/each}
-          {#if teams.error !== null}
-            <DropdownMenu.Item class="menu-item" disabled><span class="note">{teams.error}</span></DropdownMenu.Item>
+          {#if teams.list.value?.error !== undefined}
+            <DropdownMenu.Item class="menu-item" disabled>
+              <span class="note fine-print">{errorText(teams.list.value.error)}</span>
+            </DropdownMenu.Item>
           {/if}
           <DropdownMenu.Separator class="menu-line" />
           {#if !hasOnlyMe}
@@ -196,8 +199,6 @@
   }
   .note {
     display: block;
-    color: var(--text-muted);
-    font-size: var(--size-xs);
   }
   @media (max-width: 52rem) {
     nav:not(.page) :is(.team, .chevron, .down) {

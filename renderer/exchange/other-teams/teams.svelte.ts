@@ -1,13 +1,12 @@
 /** The teams of this device. Switching loads the page anew, so no state of one team reaches another. */
 import { toast } from 'svelte-sonner';
-import type { LocalTeam, Params } from '../../../main/contract/index.ts';
+import type { LocalTeam, Params, Result } from '../../../main/contract/index.ts';
 import { reminderText } from '../../../main/shared/due-text.ts';
 import { closingText } from '../../../main/shared/phrases.ts';
 import { visible } from '../../../main/shared/visible.ts';
-import { errorText } from '../../client/error-text.ts';
+import { LiveQuery } from '../../client/live-query.svelte.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { notify } from '../../ui/notices.ts';
-import { oneAtATime } from '../../ui/one-at-a-time.ts';
 import { announce, isRunning } from './copies.ts';
 import { t } from './messages.ts';
 
@@ -42,11 +41,14 @@ export function isRemovable({ id, state, membership }: LocalTeam): boolean {
 }
 
 class Teams {
-  /** Empty until loaded. */
-  all = $state.raw<readonly LocalTeam[]>([]);
-  error = $state<string | null>(null);
+  readonly list: LiveQuery<Result<'teams'>>;
   readonly #app: App;
   #remindedMs = Number.NEGATIVE_INFINITY;
+
+  /** Empty until loaded. */
+  get all(): readonly LocalTeam[] {
+    return this.list.value?.teams ?? [];
+  }
 
   get current(): LocalTeam | undefined {
     return this.all.find(({ current }) => current);
@@ -54,21 +56,18 @@ class Teams {
 
   constructor(app: App) {
     this.#app = app;
-    app.onEvent(({ type }) => void (type === 'teams' && this.refresh()));
-    app.onReconnect(() => void this.refresh());
-    setInterval(() => void (this.all.length > 1 && !document.hidden && this.refresh()), POLL_MS);
-    void this.refresh().then(() => this.#announceCopies());
+    this.list = new LiveQuery(app, () => app.client.teams({}), {
+      when: ({ type }) => type === 'teams',
+      onValue: ({ teams }, before) => {
+        app.otherTeams = teams.filter(({ current }) => !current);
+        // The team was taken off the list.
+        if (this.current === undefined) window.location.replace(addressOf(FIRST, ''));
+        else if (!app.desktop.isAvailable) void this.#showReminders();
+        if (before === null) void this.#announceCopies();
+      },
+    });
+    setInterval(() => void (this.all.length > 1 && !document.hidden && this.list.refresh()), POLL_MS);
   }
-
-  readonly refresh = oneAtATime(async () => {
-    const list = await this.#app.client.teams({}).catch(() => undefined);
-    if (list === undefined) return;
-    [this.all, this.error] = [list.teams, list.error === undefined ? null : errorText(list.error)];
-    this.#app.otherTeams = list.teams.filter(({ current }) => !current);
-    // The team was taken off the list.
-    if (this.current === undefined) window.location.replace(addressOf(FIRST, ''));
-    else if (!this.#app.desktop.isAvailable) void this.#showReminders();
-  });
 
   async switchTo(id: string, route = ''): Promise<void> {
     const { unsavedTyping, desktop } = this.#app;

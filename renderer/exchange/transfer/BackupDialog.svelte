@@ -2,19 +2,18 @@
   /**
    * Imports a backup file, a daily backup or an archived store: a dry run first, then the import, both with progress.
    */
-  import { FileInput } from '@lucide/svelte';
   import { onDestroy, untrack } from 'svelte';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import Progress from '../../ui/Progress.svelte';
   import { formatSize } from '../../ui/size.ts';
-  import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { BackupImport } from './backup-import.svelte.ts';
   import { changesOf, formatLineCount } from '../../client/transfer-text.ts';
   import { followJob } from '../../client/follow-job.ts';
   import ReportFigures from './ReportFigures.svelte';
   import ErrorCard from './ErrorCard.svelte';
+  import SourceLine from './imports/SourceLine.svelte';
   import { pickedIn } from './imports/source.ts';
   import { t } from './messages.ts';
 
@@ -89,21 +88,10 @@
   testid="import-dialog"
   onClose={close}
 >
-  <input
-    bind:this={input}
-    type="file"
-    tabindex="-1"
-    aria-hidden="true"
-    data-testid="import-file"
-    onchange={chooseFile}
-  />
-  <p class="file" data-testid="import-name">
-    <FileInput size={16} aria-hidden="true" /><span class="name">
-      {visible(file.name)}
-    </span>{#if setAside === null}<span class="size">{formatSize(file.bytes)}</span>{/if}
-  </p>
+  <input bind:this={input} type="file" hidden data-testid="import-file" onchange={chooseFile} />
+  <SourceLine items={[{ name: file.name }]} detail={setAside === null ? formatSize(file.bytes) : undefined} />
   {#if file.isRunning}
-    <div class="progress">
+    <div class="progress stack-s">
       {#if file.sent < file.bytes}
         <Progress label={title} done={file.sent} of={file.bytes} />
       {:else if file.job !== null && file.job.total > 0}
@@ -148,14 +136,11 @@
       >
         {t('import')}
       </Button>
-    {:else if file.stage === 'failed' || file.stage === 'stopped'}
-      {@render other()}
-      <Button data-testid="import-again" onclick={() => void file.checkAgain()}>{t('checkAgain')}</Button>
-      <Button variant="primary" aria-describedby="import-figures" data-testid="import-close" onclick={close}>
-        {t('close')}
-      </Button>
     {:else}
       {@render other()}
+      {#if file.stage === 'failed' || file.stage === 'stopped'}
+        <Button data-testid="import-again" onclick={() => void file.checkAgain()}>{t('checkAgain')}</Button>
+      {/if}
       <Button variant="primary" aria-describedby="import-figures" data-testid="import-close" onclick={close}>
         {t('close')}
       </Button>
@@ -164,42 +149,14 @@
 </Dialog>
 
 <style>
-  input[type='file'] {
-    display: none;
-  }
   .back {
     display: flex;
     gap: var(--space-2);
     align-items: baseline;
   }
-  .file {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-    padding: var(--space-2) var(--space-3);
-    border: 1px solid var(--line);
-    border-radius: var(--radius-m);
-    background: var(--surface);
-  }
-  .file :global(svg) {
-    flex: none;
-    color: var(--text-muted);
-  }
-  .name {
-    flex: 1;
-    min-width: 0;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
-  .size,
   .progress p {
     color: var(--text-muted);
     font-size: var(--size-s);
     font-variant-numeric: tabular-nums;
-  }
-  .progress {
-    display: grid;
-    gap: var(--space-2);
   }
 </style>

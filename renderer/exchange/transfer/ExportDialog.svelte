@@ -60,9 +60,9 @@
     ...(bucket === '' ? [] : [{ whole: false, words: visible(bucket), detail: t('openFolder') }]),
     { whole: true, words: t('wholeTeam'), detail: t('wholeTeamDetail') },
   ]);
-  const amount = $derived({ count: file.keys, size: formatSize(file.bytes) });
-
-  const missed = $derived(exportGapsText(file.missed, (member) => app.nameOf(member)));
+  // These are functions, because `saveTable` can read them after the dialog has closed.
+  const amount = (): { count: number; size: string } => ({ count: file.keys, size: formatSize(file.bytes) });
+  const missed = (): string => exportGapsText(file.missed, (member) => app.nameOf(member));
 
   // An export that outlived the dialog would later open an unexpected save dialog.
   onDestroy(() => file.stop());
@@ -105,9 +105,9 @@
   /** Closes the dialog after a successful export, unless data may be missing. */
   async function saveTable(as: 'csv' | 'xlsx'): Promise<void> {
     await file.run(bucket, as, keys);
-    if (file.stage !== 'done' || missed !== '') return;
+    if (file.stage !== 'done' || missed() !== '') return;
     app.overlays.close();
-    notify('success', t('exportDone', { ...amount, file: file.path === '' ? file.name : visible(file.path) }));
+    notify('success', t('exportDone', { ...amount(), file: file.path === '' ? file.name : visible(file.path) }));
   }
 </script>
 
@@ -116,8 +116,8 @@
 {:else}
   <Dialog open title={t(TITLES[file.stage])} step={file.stage} testid="export-dialog" onClose={close}>
     {#if file.stage === 'choose'}
-      <form id="export" onsubmit={begin}>
-        <fieldset class="what">
+      <form class="stack-l" id="export" onsubmit={begin}>
+        <fieldset class="what stack-s">
           <legend>{t('exportWhat')}</legend>
           {#each choices as { whole, words, detail } (whole)}
             {@const what = whole ? 'team' : 'bucket'}
@@ -132,7 +132,7 @@
             />
           {/each}
         </fieldset>
-        <fieldset>
+        <fieldset class="stack-s">
           <legend>{t('exportAs')}</legend>
           {#each FORMS as { as, words, detail } (as)}
             <ChoiceCard
@@ -148,28 +148,30 @@
         </fieldset>
         {#if form === 'folder'}<DiskFolderField label={t('exportInto')} error={folder.error} bind:value={dir} />{/if}
       </form>
-      <p class="hint">{t(form === 'jsonl' ? 'exportHint' : 'plainHint')}</p>
+      <p class="small-print">{t(form === 'jsonl' ? 'exportHint' : 'plainHint')}</p>
     {:else if file.stage === 'exporting'}
       {#if file.total > 0}<Progress label={t('exporting')} done={file.keys} of={file.total} />{/if}
-      <p class="running" data-testid="export-progress"><Spinner />{t('exportProgress', amount)}</p>
+      <p class="running inline-s" data-testid="export-progress"><Spinner />{t('exportProgress', amount())}</p>
     {:else if file.stage === 'done'}
-      <p class="running" role="status" data-testid="export-done">
+      <p class="running inline-s" role="status" data-testid="export-done">
         <span class="ok"><CircleCheck size={16} aria-hidden="true" /></span>{t('exportDone', {
-          ...amount,
+          ...amount(),
           file: file.name,
         })}
       </p>
-      <p class="hint" data-testid="export-place">
+      <p class="small-print" data-testid="export-place">
         {file.path === '' ? t('exportInDownloads') : visible(file.path)}
       </p>
-      {#if missed !== ''}<p class="hint" data-testid="export-missed">{missed}</p>{/if}
+      {#if missed() !== ''}<p class="small-print" data-testid="export-missed">{missed()}</p>{/if}
       {#if file.missed.missing !== undefined}
         <p data-testid="export-missing">{t('exportMissing', { count: file.missed.missing })}</p>
       {/if}
     {:else if file.stage === 'saving'}
-      <p class="running" role="status" data-testid="export-saving"><Spinner />{t('exportChoosePlace', amount)}</p>
+      <p class="running inline-s" role="status" data-testid="export-saving">
+        <Spinner />{t('exportChoosePlace', amount())}
+      </p>
     {:else if file.stage === 'unsaved' && file.trouble === null}
-      <p role="status" data-testid="export-unsaved">{t('exportNoPlace', amount)}</p>
+      <p role="status" data-testid="export-unsaved">{t('exportNoPlace', amount())}</p>
     {:else if file.stage === 'stopped'}
       <p role="status" data-testid="export-stopped">{t('nothingSaved')}</p>
     {:else if file.trouble !== null}
@@ -197,10 +199,6 @@
 {/if}
 
 <style>
-  form {
-    display: grid;
-    gap: var(--space-4);
-  }
   legend {
     margin-bottom: var(--space-2);
     padding: 0;
@@ -209,21 +207,7 @@
   .what {
     grid-template-columns: repeat(auto-fit, minmax(min(11rem, 100%), 1fr));
   }
-  fieldset {
-    display: grid;
-    gap: var(--space-2);
-    min-width: 0;
-    padding: 0;
-    border: 0;
-  }
-  .hint {
-    color: var(--text-muted);
-    font-size: var(--size-s);
-  }
   .running {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     font-variant-numeric: tabular-nums;
     overflow-wrap: anywhere;
   }

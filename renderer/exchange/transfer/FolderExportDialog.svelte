@@ -27,14 +27,16 @@
 <Dialog open title={t(TITLES[stage])} step={stage} testid="export-dialog" onClose={close}>
   {#if stage === 'running'}
     <Progress label={t('exporting')} done={run.keys} of={run.total} />
-    <p class="line" data-testid="export-progress">{t('exportShare', { done: run.keys, total: run.total, size })}</p>
-    <p class="hint">{t('exportGoesOn')}</p>
+    <p class="line inline-s" data-testid="export-progress">
+      {t('exportShare', { done: run.keys, total: run.total, size })}
+    </p>
+    <p class="hint small-print">{t('exportGoesOn')}</p>
   {:else if stage === 'done'}
-    <p class="line" role="status" data-testid="export-done">
+    <p class="line inline-s" role="status" data-testid="export-done">
       <span class="ok"><CircleCheck size={16} aria-hidden="true" /></span>{t('exportFiles', { count: run.files, size })}
     </p>
-    <p class="hint" data-testid="export-place">{visible(run.dir)}</p>
-    {#if run.inConflict > 0}<p class="hint">{t('exportConflicts', { count: run.inConflict })}</p>{/if}
+    <p class="hint small-print" data-testid="export-place">{visible(run.dir)}</p>
+    {#if run.inConflict > 0}<p class="hint small-print">{t('exportConflicts', { count: run.inConflict })}</p>{/if}
     {#if gaps !== ''}<p data-testid="export-missed">{gaps}</p>{/if}
     {#if run.missing > 0}<p data-testid="export-missing">{t('exportMissing', { count: run.missing })}</p>{/if}
   {:else if stage === 'stopped'}
@@ -55,14 +57,9 @@
 
 <style>
   .line {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     font-variant-numeric: tabular-nums;
   }
   .hint {
-    color: var(--text-muted);
-    font-size: var(--size-s);
     overflow-wrap: anywhere;
   }
   .ok {

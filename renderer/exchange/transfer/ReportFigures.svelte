@@ -20,19 +20,19 @@
   const beside = $derived(notComparedText(report.away, (member) => app.nameOf(member)));
 </script>
 
-<div class="report" data-testid="import-report" data-dry={report.dryRun}>
-  <p class="lines">{stopped ? t('linesUntilStopped', { lines }) : lines}</p>
+<div class="report stack-s" data-testid="import-report" data-dry={report.dryRun}>
+  <p class="small-print">{stopped ? t('linesUntilStopped', { lines }) : lines}</p>
   <ul id={reportId}>
     {#each figures as { id, count, label: words } (id)}
       <li class={{ strong: id === 'written', bad: id === 'failures' }} data-testid="import-figure" data-figure={id}>
         <span class="count">{count.toLocaleString()}</span>
-        <span class="words">
+        <span class="inline-s">
           {#if id === 'failures'}<CircleAlert size={14} aria-hidden="true" />{/if}{words}
         </span>
       </li>
     {/each}
   </ul>
-  {#if beside !== ''}<p class="more" data-testid="import-beside">{beside}</p>{/if}
+  {#if beside !== ''}<p class="small-print" data-testid="import-beside">{beside}</p>{/if}
   {#if report.failed.length > 0}
     <!-- A scrollable region must be focusable. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -46,7 +46,7 @@
           </li>
         {/each}
       </ol>
-      {#if report.failures > report.failed.length}<p class="more">
+      {#if report.failures > report.failed.length}<p class="small-print">
           {t('andMore', { count: report.failures - report.failed.length })}
         </p>{/if}
     </div>
@@ -55,15 +55,8 @@
 
 <style>
   .report {
-    display: grid;
-    gap: var(--space-2);
     min-width: 0;
     font-variant-numeric: tabular-nums;
-  }
-  .lines,
-  .more {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   ul {
     display: grid;
@@ -78,11 +71,6 @@
   .count {
     text-align: right;
     font-weight: var(--weight-medium);
-  }
-  .words {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
   }
   .strong {
     font-weight: var(--weight-strong);

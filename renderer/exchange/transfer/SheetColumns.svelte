@@ -77,14 +77,14 @@
 <ul class={{ lower: sheet.charsets.length > 0 }} aria-label={t('columns')} data-testid="sheet-columns">
   {#each sheet.columns as column (column.name)}
     {@const { name, spec, isEitherDate, examples } = column}
-    <li>
+    <li class="inline">
       <div class="column">
-        <span class="title">{visible(name)}</span>
-        <span class="examples">{examples.map(visible).join(' · ')}</span>
+        <span class="title truncate">{visible(name)}</span>
+        <span class="examples truncate fine-print">{examples.map(visible).join(' · ')}</span>
         {#if isEitherDate}<span class="ask">{t('dayOrderUnknown')}</span>{/if}
       </div>
       {#if spec?.deleted === true || spec?.kind === 'formula'}
-        <span class="skipped">{t(spec.deleted === true ? 'deletedColumn' : 'formulaColumn')}</span>
+        <span class="skipped small-print">{t(spec.deleted === true ? 'deletedColumn' : 'formulaColumn')}</span>
       {:else}
         <select
           aria-label={t('columnKind', { name: visible(name) })}
@@ -134,9 +134,6 @@
     max-height: clamp(8rem, 76vh - 32rem, 18rem);
   }
   li {
-    display: flex;
-    align-items: center;
-    gap: var(--space-3);
     padding: var(--space-2) var(--space-3);
   }
   li + li {
@@ -147,24 +144,14 @@
     flex: 1;
     min-width: 0;
   }
-  .title,
-  .examples {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
   .title {
     font-weight: var(--weight-medium);
   }
   .examples {
     min-height: 1.125rem;
-    color: var(--text-muted);
-    font-size: var(--size-xs);
   }
   .skipped {
     max-width: 50%;
-    color: var(--text-muted);
-    font-size: var(--size-s);
     text-align: end;
   }
   .ask {

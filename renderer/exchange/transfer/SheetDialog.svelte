@@ -47,7 +47,6 @@
   const changes = $derived(sheet.report?.written ?? 0);
   const later = $derived(sheet.report?.later ?? 0);
   const same = $derived(sheet.report?.unchanged ?? 0);
-  const written = $derived(same > 0 ? t('writtenAndSame', { count: changes, same }) : t('written', { count: changes }));
 
   // An import goes on without the window.
   onDestroy(() => void (sheet.stage === 'importing' || sheet.stop()));
@@ -59,6 +58,11 @@
     if (chosen !== undefined) void sheet.check(chosen);
     // Lets the user choose the same file again.
     currentTarget.value = '';
+  }
+
+  function writtenText(): string {
+    const { written: count = 0, unchanged = 0 } = sheet.report ?? {};
+    return unchanged > 0 ? t('writtenAndSame', { count, same: unchanged }) : t('written', { count });
   }
 
   function cellList(cells: readonly string[]): string {
@@ -101,7 +105,7 @@
     app.overlays.close();
     notify(
       'success',
-      written,
+      writtenText(),
       imported.job.canUndo
         ? { label: t('undoImport'), onClick: () => void undoImport(app, imported.job.id) }
         : undefined,
@@ -113,7 +117,7 @@
 {#snippet remarks()}
   {#if sheet.report?.leftOut !== undefined}
     {@const { above = [], totalRow, sheets = [], columns, links, comments } = sheet.report.leftOut}
-    <div class="left" data-testid="sheet-left">
+    <div class="small-print" data-testid="sheet-left">
       {#if above.length > 0}<p>{t('rowsAbove', { count: above.length, rows: above.join(', ') })}</p>{/if}
       {#if totalRow !== undefined}<p>{t('totalRow', { row: totalRow })}</p>{/if}
       {#if sheets.length > 0}<p>{t('sheetsLeftOut', { names: sheets.map(visible).join(', ') })}</p>{/if}
@@ -154,18 +158,16 @@
 >
   <input
     bind:this={input}
-    class="file"
+    hidden
     type="file"
     accept=".csv,.tsv,.txt,.xlsx,.ods"
-    tabindex="-1"
-    aria-hidden="true"
     data-testid="sheet-file"
     onchange={chooseFile}
   />
   {#if sheet.stage !== 'choose'}
-    <p class="name">
+    <p class="name inline-s">
       <FileSpreadsheet size={16} aria-hidden="true" /><span>{visible(sheet.name)}</span>{#if sheet.rows > 0}<span
-          class="rows"
+          class="rows small-print"
         >
           {t('rows', { count: sheet.rows })}
         </span>{/if}
@@ -195,7 +197,7 @@
     {/if}
     {@render remarks()}
     {#if sheet.columns.length > 0}<SheetColumns {sheet} folders={app.buckets ?? []} />{/if}
-    <div class="outcome" role="status" data-testid="sheet-outcome">
+    <div class="outcome small-print" role="status" data-testid="sheet-outcome">
       {#if sheet.isChecking}
         <Progress label={t('comparing')} done={sheet.done} of={sheet.rows} />
       {:else if sheet.report !== null}
@@ -231,11 +233,13 @@
     {/if}
   {:else if isBusy}
     <Progress label={t('importing')} done={sheet.done} of={sheet.rows} />
-    <p class="numbers" data-testid="sheet-progress">{t('rowsProgress', { done: sheet.done, count: sheet.rows })}</p>
+    <p class="numbers small-print" data-testid="sheet-progress">
+      {t('rowsProgress', { done: sheet.done, count: sheet.rows })}
+    </p>
   {:else if sheet.stage === 'stopped'}
     <p role="status">{t('sheetStopped', { count: sheet.done })}</p>
   {:else if sheet.stage === 'done' && sheet.report !== null}
-    <p role="status" data-testid="sheet-done">{written}</p>
+    <p role="status" data-testid="sheet-done">{writtenText()}</p>
   {/if}
   {#if sheet.stage !== 'preview'}{@render remarks()}{/if}
   {#snippet footer()}
@@ -275,10 +279,6 @@
 </Dialog>
 
 <style>
-  .left {
-    color: var(--text-muted);
-    font-size: var(--size-s);
-  }
   .letters {
     display: flex;
     flex-wrap: wrap;
@@ -290,13 +290,7 @@
   .later {
     font-size: var(--size-s);
   }
-  .file {
-    display: none;
-  }
   .name {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     overflow-wrap: anywhere;
   }
   .name :global(svg) {
@@ -306,17 +300,11 @@
   .rows {
     flex: none;
     margin-left: auto;
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   .outcome {
     min-height: 1.5rem;
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   .numbers {
-    color: var(--text-muted);
-    font-size: var(--size-s);
     font-variant-numeric: tabular-nums;
   }
   .failed {

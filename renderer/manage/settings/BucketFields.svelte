@@ -118,6 +118,7 @@
     {#snippet control(ids)}
       <input
         {...ids}
+        class="text-box"
         type="number"
         min="0"
         max={HISTORY_VERSIONS_MAX}
@@ -130,6 +131,7 @@
     {#snippet control(ids)}
       <input
         {...ids}
+        class="text-box"
         type="number"
         min="1"
         max={HISTORY_DAYS_MAX}
@@ -150,12 +152,6 @@
   .fields :global(select),
   .fields :global(input) {
     width: 100%;
-    height: var(--control-height);
-    padding: 0 var(--space-2);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-m);
-    background: var(--surface);
-    color: var(--text);
   }
   .fields :global([aria-invalid='true']) {
     border-color: var(--danger);

@@ -12,6 +12,7 @@
   import BucketFields from './BucketFields.svelte';
   import FolderFiles from './FolderFiles.svelte';
   import Unanswered from '../../context/LoadingState.svelte';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -54,7 +55,7 @@
 <section aria-labelledby="settings-bucket" data-testid="settings-bucket">
   <header>
     <h2 id="settings-bucket">{t('folderSettings')}</h2>
-    <label>
+    <label class="small-print inline-s">
       {t('folder')}
       <select
         bind:value={() => bucket, (name) => app.router.go({ screen: 'folder', bucket: name })}
@@ -79,8 +80,8 @@
         <BucketFields {form} draft={form.draft} />
       {/if}
       <div class="meaning" aria-live="polite" data-testid="settings-meaning">
-        <h3><Info size={15} aria-hidden="true" />{t('meaning')}</h3>
-        <ul>
+        <h3 class="inline-s"><Info size={15} aria-hidden="true" />{t('meaning')}</h3>
+        <ul class="stack-s">
           {#each words.meaning as sentence, index (index)}<li>{sentence}</li>{/each}
         </ul>
         {#each words.warnings as warning (warning)}
@@ -91,8 +92,8 @@
       </div>
       {#if app.isAdmin}
         <footer>
-          {#if form.error !== null}<p class="error" role="alert">{form.error}</p>{/if}
-          {#if app.connection !== 'open'}<p class="quiet">{t('changesWait')}</p>{/if}
+          <ErrorText error={form.error} small />
+          {#if app.connection !== 'open'}<p class="small-print">{t('changesWait')}</p>{/if}
           <Button
             disabled={!form.isChanged || form.saving}
             data-testid="settings-discard"
@@ -111,10 +112,10 @@
           </Button>
         </footer>
       {:else}
-        <footer><p class="quiet" data-testid="ask-admin">{whomToAsk('askAboutSettings', app.members)}</p></footer>
+        <footer><p class="small-print" data-testid="ask-admin">{whomToAsk('askAboutSettings', app.members)}</p></footer>
       {/if}
     </form>
-    <FolderFiles {bucket} />
+    {#key bucket}<FolderFiles {bucket} />{/key}
   {/if}
 </section>
 
@@ -125,13 +126,6 @@
     justify-content: space-between;
     gap: var(--space-4);
     padding-bottom: var(--space-3);
-  }
-  label {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   select {
     max-width: 16rem;
@@ -151,14 +145,9 @@
     border-radius: 0 var(--radius-l) 0 0;
   }
   h3 {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     font-size: var(--size-s);
   }
   ul {
-    display: grid;
-    gap: var(--space-2);
     padding: var(--space-3) 0;
     font-size: var(--size-s);
   }
@@ -186,17 +175,8 @@
     padding: var(--space-3) var(--space-4);
     border-top: 1px solid var(--line);
   }
-  .error {
+  footer > :global([role='alert']) {
     flex: 1;
-    color: var(--danger);
-    font-size: var(--size-s);
-  }
-  .quiet {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   @media (max-width: 64rem) {
     form {

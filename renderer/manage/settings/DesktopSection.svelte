@@ -38,11 +38,11 @@
 
 {#if desktop.state !== null}
   <section aria-labelledby="settings-desktop" data-testid="settings-desktop">
-    <h2 id="settings-desktop">{t('desktop')}</h2>
-    <ul>
+    <h2 class="card-title" id="settings-desktop">{t('desktop')}</h2>
+    <ul class="outlined">
       {#each rows as { name, label, hint, disabled } (name)}
         <li>
-          <label>
+          <label class="inline">
             <input
               type="checkbox"
               role="switch"
@@ -73,23 +73,14 @@
   </section>
 {:else if !desktop.isAvailable}
   <section aria-labelledby="settings-desktop" data-testid="settings-no-desktop">
-    <h2 id="settings-desktop">{t('desktop')}</h2>
-    <p class="none">
+    <h2 class="card-title" id="settings-desktop">{t('desktop')}</h2>
+    <p class="none outlined">
       {t('inBrowser')}
     </p>
   </section>
 {/if}
 
 <style>
-  h2 {
-    padding-bottom: var(--space-3);
-  }
-  ul {
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-    background: var(--surface);
-    list-style: none;
-  }
   li {
     display: grid;
     gap: var(--space-1);
@@ -104,15 +95,11 @@
     align-items: center;
   }
   label {
-    display: flex;
-    gap: var(--space-3);
-    align-items: center;
     font-weight: var(--weight-medium);
   }
   input {
     width: 1rem;
     height: 1rem;
-    accent-color: var(--accent);
   }
   .hint,
   p {
@@ -127,9 +114,6 @@
   }
   .none {
     padding: var(--space-3) var(--space-4);
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-    background: var(--surface);
     font-size: var(--size-s);
   }
 </style>

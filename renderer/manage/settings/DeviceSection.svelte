@@ -4,7 +4,7 @@
   import IconButton from '../../ui/IconButton.svelte';
   import { httpText, keyText } from './access-text.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { notify } from '../../ui/notices.ts';
+  import { copyAndNotify } from '../../ui/notices.ts';
   import { t } from './messages.ts';
 
   const app = getApp();
@@ -29,28 +29,23 @@
     ];
   });
 
-  async function copy(label: string, value: string): Promise<void> {
-    try {
-      await navigator.clipboard.writeText(value);
-      notify('success', t('copied', { label }));
-    } catch {
-      notify('error', t('copyFailed'));
-    }
+  function copy(label: string, value: string): void {
+    void copyAndNotify(value, t('copied', { label }), t('copyFailed'));
   }
 </script>
 
 <section aria-labelledby="settings-device" data-testid="settings-device">
-  <h2 id="settings-device">{t('thisDevice')}</h2>
-  <dl>
+  <h2 class="card-title" id="settings-device">{t('thisDevice')}</h2>
+  <dl class="outlined">
     {#each rows as { label, value, hint, copies } (label)}
       <div>
         <dt class="small-print">{label}</dt>
         <dd>
           <span class={['value', { code: copies }]}>{value === '' ? '–' : value}</span>
-          {#if copies}<IconButton label={t('copy', { label })} onclick={() => void copy(label, value)}>
+          {#if copies}<IconButton label={t('copy', { label })} onclick={() => copy(label, value)}>
               <Copy />
             </IconButton>{/if}
-          {#if hint !== ''}<span class="hint">{hint}</span>{/if}
+          {#if hint !== ''}<span class="hint fine-print">{hint}</span>{/if}
         </dd>
       </div>
     {/each}
@@ -58,14 +53,6 @@
 </section>
 
 <style>
-  h2 {
-    padding-bottom: var(--space-3);
-  }
-  dl {
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-    background: var(--surface);
-  }
   dl > div {
     display: grid;
     grid-template-columns: 8rem minmax(0, 1fr);
@@ -93,7 +80,5 @@
   }
   .hint {
     width: 100%;
-    color: var(--text-muted);
-    font-size: var(--size-xs);
   }
 </style>

@@ -10,9 +10,9 @@
 </script>
 
 <section aria-labelledby="settings-devices" data-testid="settings-devices">
-  <h2 id="settings-devices">{t('devices')}</h2>
+  <h2 class="card-title" id="settings-devices">{t('devices')}</h2>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls, so it takes the focus) -->
-  <div class="scroller" tabindex="0" role="region" aria-label={t('allDevices')}>
+  <div class="scroller outlined" tabindex="0" role="region" aria-label={t('allDevices')}>
     <table>
       <thead>
         <tr>
@@ -28,7 +28,7 @@
           {@const isOff = !device.self && clockWarning(device) !== null}
           <tr data-testid="device" data-member={device.memberId}>
             <th scope="row">
-              {device.name}{#if device.self}<span class="self">{t('ownDevice')}</span>{/if}
+              {device.name}{#if device.self}<span class="self fine-print">{t('ownDevice')}</span>{/if}
             </th>
             <td>{device.machine}{device.zone === null ? '' : `, ${device.zone}`}</td>
             <td>{device.partitionsOwned.toLocaleString()}</td>
@@ -48,14 +48,8 @@
 </section>
 
 <style>
-  h2 {
-    padding-bottom: var(--space-3);
-  }
   .scroller {
     overflow-x: auto;
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-    background: var(--surface);
   }
   table {
     width: 100%;
@@ -80,8 +74,6 @@
   }
   .self {
     display: block;
-    color: var(--text-muted);
-    font-size: var(--size-xs);
     font-weight: 400;
   }
   .address {

@@ -1,11 +1,11 @@
 <script lang="ts">
   /** The total size of a folder's files, and its limit. */
-  import { untrack } from 'svelte';
-  import type { FolderFiles } from '../../../main/contract/index.ts';
+  import { action } from '../../client/action.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { formatSize } from '../../ui/size.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { messageOf } from '../../client/client.ts';
+  import { liveQuery } from '../../client/live-query.svelte.ts';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -16,9 +16,11 @@
   const MEGABYTE = 1_000_000;
   const app = getApp();
   const id = $props.id();
-  let files = $state.raw<FolderFiles | null>(null);
-  let megabytes = $state<number | null>(null);
-  let failure = $state('');
+  const query = liveQuery(app, () => app.client.folderFiles({ bucket }));
+  const limit = action(async () => query.set(await app.client.limitFiles({ bucket, bytesMax })));
+  const files = $derived(query.value);
+  const saved = $derived(files === null || files.bytesMax === null ? null : files.bytesMax / MEGABYTE);
+  let megabytes = $derived(saved);
   const bytesMax = $derived(megabytes === null ? null : Math.round(megabytes * MEGABYTE));
   const canSave = $derived(
     files !== null &&
@@ -26,24 +28,9 @@
       (bytesMax === null || (bytesMax >= 0 && Number.isSafeInteger(bytesMax))),
   );
 
-  async function show(answer: Promise<FolderFiles>): Promise<void> {
-    try {
-      const shown = await answer;
-      if (shown.bucket !== bucket) return;
-      [files, failure] = [shown, ''];
-      megabytes = shown.bytesMax === null ? null : shown.bytesMax / MEGABYTE;
-    } catch (error) {
-      failure = messageOf(error);
-    }
-  }
-  $effect(() => {
-    const shown = bucket;
-    untrack(() => void show(app.client.folderFiles({ bucket: shown })));
-  });
-
   function onsubmit(event: SubmitEvent): void {
     event.preventDefault();
-    if (canSave) void show(app.client.limitFiles({ bucket, bytesMax }));
+    if (canSave) void limit.run();
   }
 </script>
 
@@ -63,7 +50,7 @@
     />
     <Button type="submit" disabled={!canSave} data-testid="folder-files-save">{t('limitFiles')}</Button>
   {/if}
-  {#if failure !== ''}<p class="trouble" role="alert">{failure}</p>{/if}
+  <ErrorText error={limit.error ?? query.error} small />
 </form>
 
 <style>
@@ -74,16 +61,14 @@
     gap: var(--space-3);
     padding: var(--space-4) 0;
   }
-  p:first-child {
+  p {
     flex: 1;
   }
   input {
     width: 8rem;
     color: var(--text);
   }
-  .trouble {
+  form > :global([role='alert']) {
     width: 100%;
-    color: var(--danger);
-    font-size: var(--size-s);
   }
 </style>

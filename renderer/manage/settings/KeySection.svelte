@@ -30,10 +30,10 @@
 
 {#if app.status !== null}
   <section aria-labelledby="settings-key" data-testid="settings-key">
-    <h2 id="settings-key">{t('keyProtection')}</h2>
-    <div class="card">
+    <h2 class="card-title" id="settings-key">{t('keyProtection')}</h2>
+    <div class="card stack outlined">
       <p data-testid="key-state">{t('keyState', { protection: protection.current })}</p>
-      <form {onsubmit} aria-busy={protection.changing.isBusy}>
+      <form class="stack" {onsubmit} aria-busy={protection.changing.isBusy}>
         <fieldset disabled={protection.changing.isBusy}>
           <legend class="visually-hidden">{t('protectKeyWith')}</legend>
           {#each choices as { value, label: words, detail, canChoose } (value)}
@@ -76,7 +76,7 @@
           <ErrorText error={protection.changing.error} small testid="key-error" />
         {/if}
         {#if hasButton}
-          <div class="actions">
+          <div class="button-row">
             <Button
               type="submit"
               busy={protection.changing.isBusy}
@@ -104,20 +104,9 @@
 {/if}
 
 <style>
-  h2 {
-    padding-bottom: var(--space-3);
-  }
-  .card,
-  form {
-    display: grid;
-    gap: var(--space-3);
-  }
   .card {
     container-type: inline-size;
     padding: var(--space-4);
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-    background: var(--surface);
   }
   fieldset,
   .fields {
@@ -127,9 +116,6 @@
   }
   fieldset {
     grid-template-columns: repeat(3, minmax(0, 1fr));
-    min-width: 0;
-    padding: 0;
-    border: 0;
   }
   .fields {
     grid-template-columns: repeat(auto-fit, minmax(min(14rem, 100%), 1fr));
@@ -140,11 +126,6 @@
       grid-template-columns: minmax(0, 1fr);
       gap: var(--space-2);
     }
-  }
-  .actions {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
   }
   p {
     color: var(--text-muted);

@@ -34,8 +34,8 @@
 </script>
 
 <section aria-labelledby="settings-names" data-testid="settings-names">
-  <h2 id="settings-names">{t('names')}</h2>
-  <form {onsubmit} aria-busy={names.request.isBusy}>
+  <h2 class="card-title" id="settings-names">{t('names')}</h2>
+  <form class="outlined stack-l" {onsubmit} aria-busy={names.request.isBusy}>
     <div class="fields">
       <Field
         label={t('personName')}
@@ -61,7 +61,7 @@
         small
         testid="own-names-error"
       />{/if}
-    <div class="foot">
+    <div class="foot small-print">
       <p data-testid="own-names-shown">
         {#if shown !== ''}<Message parts={t.rich('shownAs', { name: shown })} />{/if}
       </p>
@@ -79,16 +79,8 @@
 </section>
 
 <style>
-  h2 {
-    padding-bottom: var(--space-3);
-  }
   form {
-    display: grid;
-    gap: var(--space-4);
     padding: var(--space-4);
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-    background: var(--surface);
   }
   .fields {
     display: grid;
@@ -101,8 +93,6 @@
     gap: var(--space-2) var(--space-4);
     align-items: center;
     justify-content: space-between;
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   .foot p {
     min-width: 0;

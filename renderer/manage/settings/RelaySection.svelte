@@ -33,10 +33,10 @@
 </script>
 
 <section aria-labelledby="settings-relay" data-testid="settings-relay">
-  <h2 id="settings-relay">{t('relayTitle')}</h2>
-  <div class="card">
+  <h2 class="card-title" id="settings-relay">{t('relayTitle')}</h2>
+  <div class="card outlined">
     <div class="switch">
-      <label>
+      <label class="inline">
         <input
           type="checkbox"
           role="switch"
@@ -48,7 +48,7 @@
         />
         <span>{t('relaySwitch')}</span>
       </label>
-      <p class="hint" id="relay-hint">
+      <p class="hint fine-print" id="relay-hint">
         {others[0] === undefined || form.info?.enabled ? t('relayHint') : t('relayElsewhere', { name: others[0].name })}
       </p>
       <ErrorText error={form.switching.error} small />
@@ -86,17 +86,11 @@
 </section>
 
 <style>
-  h2 {
-    padding-bottom: var(--space-3);
-  }
   .card {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: var(--space-4);
     padding: var(--space-3) var(--space-4);
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-    background: var(--surface);
     overflow-wrap: anywhere;
   }
   .switch {
@@ -104,20 +98,14 @@
     gap: var(--space-1);
   }
   label {
-    display: flex;
-    gap: var(--space-3);
-    align-items: center;
     font-weight: var(--weight-medium);
   }
   input {
     flex: none;
     width: 1rem;
     height: 1rem;
-    accent-color: var(--accent);
   }
   .hint {
     padding-left: calc(1rem + var(--space-3));
-    color: var(--text-muted);
-    font-size: var(--size-xs);
   }
 </style>

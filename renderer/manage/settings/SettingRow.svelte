@@ -24,7 +24,7 @@
 </script>
 
 <div class="row">
-  <label for={id}>{label} <code>{short}</code></label>
+  <label for={id}>{label} <code class="fine-print">{short}</code></label>
   <div>
     {@render control(ids)}
     {#if error !== undefined}<p id="{id}-error" role="alert">{error}</p>{/if}
@@ -43,9 +43,7 @@
     font-weight: var(--weight-medium);
   }
   code {
-    color: var(--text-muted);
     font-family: var(--font-mono);
-    font-size: var(--size-xs);
     font-weight: 400;
   }
   p {

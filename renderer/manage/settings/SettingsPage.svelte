@@ -20,7 +20,7 @@
     {#if parent !== undefined}<a href={hrefOf(parent.route)} data-testid="settings-above">
         <ArrowLeft size={14} aria-hidden="true" />{parent.label}
       </a>{/if}
-    <h1>{title}</h1>
+    <h1 class="screen-title">{title}</h1>
   </header>
   {@render children()}
 </div>
@@ -41,9 +41,6 @@
     gap: var(--space-1);
     padding-bottom: var(--space-1);
     font-size: var(--size-s);
-  }
-  h1 {
-    font-size: var(--size-xl);
   }
   .settings :global(h2) {
     font-size: var(--size-l);

@@ -22,7 +22,7 @@
 
 {#snippet name(text: string)}<bdi>{text}</bdi>{/snippet}
 
-<section aria-label={t('askingToJoin')} data-testid="asked-neighbour" data-state={asked.state}>
+<section class="stack-l" aria-label={t('askingToJoin')} data-testid="asked-neighbour" data-state={asked.state}>
   <div class="text" role="status">
     {#if asked.state === 'reaching'}
       <p><Spinner /> <Message parts={t.rich('askingHost', { person })} {name} /></p>
@@ -63,8 +63,6 @@
 
 <style>
   section {
-    display: grid;
-    gap: var(--space-4);
     text-align: center;
   }
   .lead {

@@ -21,21 +21,14 @@
   const firstSync = getFirstSync();
   const timer = setInterval(() => void app.refreshTeam(), LOOK_EVERY_MS);
   let doctor = $state.raw<Doctor | null>(null);
-  onDestroy(() => {
-    clearInterval(timer);
-    doctor?.close();
-  });
+  onDestroy(() => clearInterval(timer));
 
   // Run the doctor only while this device is isolated.
+  const isIsolated = $derived(isolation.isIsolated);
   $effect(() => {
-    const isWanted = isolation.isIsolated;
-    untrack(() => {
-      if (isWanted) doctor ??= new Doctor(app);
-      else {
-        doctor?.close();
-        doctor = null;
-      }
-    });
+    const running = isIsolated ? untrack(() => new Doctor(app)) : null;
+    doctor = running;
+    return () => running?.query.close();
   });
 </script>
 
@@ -48,14 +41,14 @@
     {/if}
   {/snippet}
   {#if doctor === null}
-    <div class="progress">
+    <div class="progress small-print stack-s">
       <Progress label={t('firstSync')} done={firstSync.done} of={firstSync.total} />
       <p role="status" data-testid="first-sync-words">
         {firstSyncText(firstSync)}
       </p>
     </div>
   {:else}
-    <div class="doctor">
+    <div class="doctor outlined">
       <h2 class="visually-hidden">{t('connectionHelp')}</h2>
       {#if doctor.canDial}<div class="address"><AddressForm {doctor} /></div>{/if}
       <FindingList {doctor} />
@@ -68,18 +61,11 @@
 
 <style>
   .progress {
-    display: grid;
-    gap: var(--space-2);
-    color: var(--text-muted);
-    font-size: var(--size-s);
     font-variant-numeric: tabular-nums;
     text-align: center;
   }
   .doctor {
     padding: 0 var(--space-5);
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-    background: var(--surface);
   }
   .address {
     padding: var(--space-4) 0 var(--space-3);

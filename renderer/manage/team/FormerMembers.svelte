@@ -11,7 +11,7 @@
   let { members }: Props = $props();
 </script>
 
-<section aria-labelledby="former-members">
+<section class="small-print" aria-labelledby="former-members">
   <h2 id="former-members">{t('formerMembers')}</h2>
   <ul>
     {#each members as member (member.memberId)}
@@ -36,8 +36,6 @@
   section {
     max-width: 60rem;
     margin-top: var(--space-6);
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   ul {
     padding-top: var(--space-2);

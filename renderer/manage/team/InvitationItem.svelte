@@ -22,18 +22,18 @@
   const app = getApp();
 </script>
 
-<li data-testid="invitation" data-state={invite.used === null ? 'open' : 'used'}>
+<li class="outlined" data-testid="invitation" data-state={invite.used === null ? 'open' : 'used'}>
   {#if invite.used === null}
     <MailOpen size={18} aria-hidden="true" />
     <div>
       <p><TimeMessage parts={t.rich('invitationOpen')} at={invite.expiresAt} /></p>
-      {#if app.status?.teamAccess.enabled === true}<p class="quiet" data-testid="invitation-access">
+      {#if app.status?.teamAccess.enabled === true}<p class="fine-print" data-testid="invitation-access">
           {t('invitationGrants', { access: invite.access })}
         </p>{/if}
-      {#if invite.madeAt !== null}<p class="quiet">
+      {#if invite.madeAt !== null}<p class="fine-print">
           <TimeMessage parts={t.rich('invitationMade')} at={invite.madeAt} />
         </p>{/if}
-      {#if invite.tooOldAt !== undefined}<p class="quiet">
+      {#if invite.tooOldAt !== undefined}<p class="fine-print">
           <TimeMessage parts={t.rich('invitationTooOld')} at={invite.tooOldAt} />
         </p>{/if}
     </div>
@@ -62,16 +62,9 @@
     align-items: center;
     min-height: 3.5rem;
     padding: var(--space-3) var(--space-4);
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-    background: var(--surface);
   }
   .used {
     display: grid;
     color: var(--ok);
-  }
-  .quiet {
-    color: var(--text-muted);
-    font-size: var(--size-xs);
   }
 </style>

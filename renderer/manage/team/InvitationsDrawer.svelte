@@ -32,7 +32,7 @@
   <div class="body">
     <ErrorText error={withdrawal.error ?? invitations.error} />
     {#if invitations.value === null}
-      {#if invitations.error === null}<p class="quiet"><Spinner /> {t('invitationsLoading')}</p>{/if}
+      {#if invitations.error === null}<p class="quiet inline-s"><Spinner /> {t('invitationsLoading')}</p>{/if}
     {:else if invitations.value.length === 0}
       <EmptyState title={t('noInvitations')} text={t('noInvitationsText')}>
         {#snippet icon()}<MailX />{/snippet}
@@ -45,7 +45,7 @@
           </Button>{/snippet}
       </EmptyState>
     {:else}
-      <ul aria-label={t('invitations')}>
+      <ul class="stack-s" aria-label={t('invitations')}>
         {#each invitations.value as invite (invite.inviteId)}
           <InvitationItem
             {invite}
@@ -65,14 +65,7 @@
     padding: var(--space-4) var(--space-5);
     overflow: auto;
   }
-  ul {
-    display: grid;
-    gap: var(--space-2);
-  }
   .quiet {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
     color: var(--text-muted);
   }
   .body > :global([role='alert']) {

@@ -55,27 +55,29 @@
           {#snippet children(QrCode)}<QrCode text={invitation.made?.invite ?? ''} label={t('inviteQrCode')} />{/snippet}
         </Later>
       </div>
-      <p class="fine">
+      <p class="small-print">
         <Message parts={t.rich('inviteByPicture')} />
       </p>
     </div>
     {#if app.self !== null}
-      <section aria-labelledby="own-words">
+      <section class="stack-s" aria-labelledby="own-words">
         <h3 id="own-words">{t('ownWords')}</h3>
         <MemberWords words={app.self.words} large testid="own-words" />
       </section>
     {/if}
     <div role="status">
       {#if invitation.used === null}
-        <p class="fine" data-testid="invite-expiry">
+        <p class="small-print" data-testid="invite-expiry">
           <TimeMessage parts={t.rich('inviteExpiry')} at={invitation.made.expiresAt} />
           {t('inviteReplaced')}
         </p>
         {#if app.status !== null && (app.status.level?.current ?? 0) > 0}
-          <p class="fine" data-testid="invite-release">{t('inviteNeedsRelease', { release: app.status.version })}</p>
+          <p class="small-print" data-testid="invite-release">
+            {t('inviteNeedsRelease', { release: app.status.version })}
+          </p>
         {/if}
       {:else}
-        <p class="came" data-testid="invite-used">
+        <p class="came inline-s" data-testid="invite-used">
           <UserCheck size={16} aria-hidden="true" /><span>
             <Message parts={t.rich('inviteUsedBy', { name: joiner?.name ?? t('yourTeammate') })} />
           </span>
@@ -84,7 +86,7 @@
       {/if}
     </div>
   {:else if invitation.error === null && grant.isPossible}
-    <p class="fine"><Spinner /> {t('creatingInvite')}</p>
+    <p class="small-print"><Spinner /> {t('creatingInvite')}</p>
   {/if}
   <ErrorText error={invitation.error} />
   {#if invitation.used !== null}
@@ -120,22 +122,11 @@
     border: 1px solid var(--line);
     border-radius: var(--radius-m);
   }
-  section {
-    display: grid;
-    gap: var(--space-2);
-  }
   h3 {
     font-size: var(--size-s);
     font-weight: var(--weight-medium);
   }
-  .fine {
-    color: var(--text-muted);
-    font-size: var(--size-s);
-  }
   .came {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
     color: var(--ok);
   }
   .again {

@@ -43,8 +43,7 @@
     bind:this={input}
     type="file"
     accept="image/png,image/jpeg"
-    tabindex="-1"
-    aria-hidden="true"
+    hidden
     data-testid="invite-picture-file"
     {onchange}
   />
@@ -61,8 +60,5 @@
     gap: var(--space-1);
     align-items: center;
     margin: calc(-1 * var(--space-2)) 0 0 calc(-1 * var(--space-3));
-  }
-  input {
-    display: none;
   }
 </style>

@@ -16,7 +16,7 @@
   const isOver = $derived(Date.parse(facts.expiresAt) <= app.clock.nowMs);
 </script>
 
-<section aria-label={t('inviteContent')} data-testid="invite-saying">
+<section class="outlined stack-s" aria-label={t('inviteContent')} data-testid="invite-saying">
   <p>
     <Message parts={t.rich('inviteInto', { team: facts.teamName })}>
       {#snippet team(text: string)}<strong><bdi data-testid="invite-team">{text}</bdi></strong>{/snippet}
@@ -38,12 +38,7 @@
 
 <style>
   section {
-    display: grid;
-    gap: var(--space-2);
     padding: var(--space-4);
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-    background: var(--surface);
     text-align: left;
   }
   strong {

@@ -47,7 +47,7 @@
   {#if welcome.reading.facts !== null}
     {#if !isOwn}<InviteSaying facts={welcome.reading.facts} />{/if}
   {:else}
-    <p class="code">{invite.length > 48 ? `${invite.slice(0, 47)}…` : invite}</p>
+    <p class="code fine-print">{invite.length > 48 ? `${invite.slice(0, 47)}…` : invite}</p>
   {/if}
   {#if team === null && welcome.reading.error === null}<PersonField {welcome} />{/if}
   <ErrorText error={welcome.reading.error} small />
@@ -83,9 +83,7 @@
 
 <style>
   .code {
-    color: var(--text-muted);
     font-family: var(--font-mono);
-    font-size: var(--size-xs);
     overflow-wrap: anywhere;
   }
 </style>

@@ -36,8 +36,8 @@
     <span class="word" data-testid="liveness">
       {isConnecting ? t('connecting') : t('liveness', { liveness: member.liveness })}
     </span>
-    <span class="heard" data-testid="last-heard">{heard}</span>
-    {#if route !== null}<span class="heard" data-testid="route">{route}</span>{/if}
+    <span class="heard fine-print" data-testid="last-heard">{heard}</span>
+    {#if route !== null}<span class="heard fine-print" data-testid="route">{route}</span>{/if}
   </span>
 </div>
 
@@ -66,8 +66,6 @@
     color: var(--danger);
   }
   .heard {
-    color: var(--text-muted);
-    font-size: var(--size-xs);
     font-variant-numeric: tabular-nums;
   }
 </style>

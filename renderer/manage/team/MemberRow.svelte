@@ -32,7 +32,7 @@
   const warning = $derived(member.self ? null : clockWarning(member));
 </script>
 
-<li data-testid="member" data-member={member.memberId} data-liveness={member.liveness}>
+<li class="outlined" data-testid="member" data-member={member.memberId} data-liveness={member.liveness}>
   <Avatar name={writerShort(writer)} size="large" />
   <div class="who">
     <h2>
@@ -76,9 +76,6 @@
     gap: var(--space-3) var(--space-4);
     align-items: center;
     padding: var(--space-3) var(--space-4);
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-    background: var(--surface);
   }
   .who {
     min-width: 0;

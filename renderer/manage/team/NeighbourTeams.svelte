@@ -22,20 +22,20 @@
 
 {#snippet name(text: string)}<bdi>{text}</bdi>{/snippet}
 
-<section aria-labelledby="near-you" data-testid="near-you">
-  <h2 id="near-you"><Radar size={16} aria-hidden="true" />{t('teamsNearby')}</h2>
+<section class="stack-s" aria-labelledby="near-you" data-testid="near-you">
+  <h2 class="inline-s" id="near-you"><Radar size={16} aria-hidden="true" />{t('teamsNearby')}</h2>
   {#if asksAbove}<PersonField {welcome} {isNext} />{/if}
   {#if neighbours.info.neighbours.length === 0}
-    <p class="hint">
+    <p class="small-print">
       <Message parts={t.rich('noTeamsNearby')} />
     </p>
   {:else}
-    <ul>
+    <ul class="stack-s">
       {#each neighbours.info.neighbours as neighbour (neighbour.id)}
         <li data-testid="neighbour">
           <span class="names">
             <strong><bdi>{neighbour.team}</bdi></strong>
-            {#if neighbour.person !== null}<span class="hint">
+            {#if neighbour.person !== null}<span class="small-print">
                 <Message parts={t.rich('letsYouIn', { person: neighbour.person })} {name} />
               </span>{/if}
             {#if neighbours.isDuplicate(neighbour)}<span class="double">
@@ -58,23 +58,12 @@
 </section>
 
 <style>
-  section {
-    display: grid;
-    gap: var(--space-2);
-  }
   h2 {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
     font-size: var(--size-s);
     font-weight: var(--weight-medium);
   }
   h2 :global(svg) {
     color: var(--accent);
-  }
-  ul {
-    display: grid;
-    gap: var(--space-2);
   }
   li {
     display: flex;
@@ -90,10 +79,6 @@
     display: grid;
     min-width: 0;
     overflow-wrap: anywhere;
-  }
-  .hint {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   .double {
     display: flex;

@@ -99,7 +99,6 @@
   }
   h2 {
     font-size: var(--size-m);
-    font-weight: var(--weight-strong);
     overflow-wrap: anywhere;
   }
   .asked h2 {

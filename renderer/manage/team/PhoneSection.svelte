@@ -38,7 +38,7 @@
   {#if list.value?.trouble}<p class="trouble small-print" role="status">{list.value.trouble}</p>{/if}
   <ErrorText error={change.error ?? list.error} small />
   {#if phones.length > 0}
-    <ul aria-label={t('phones')}>
+    <ul class="outlined" aria-label={t('phones')}>
       {#each phones as phone (phone.phoneId)}
         {@const { phoneId } = phone}
         <li data-testid="phone">
@@ -48,7 +48,7 @@
             {:else if phone.seenAt === null}{t('phoneNotScanned')}
             {:else}<TimeMessage parts={t.rich('phoneLastSeen')} at={phone.seenAt} />{/if}
           </span>
-          {#if !app.isReader}<label>
+          {#if !app.isReader}<label class="inline-s">
               <input
                 type="checkbox"
                 bind:checked={
@@ -95,9 +95,6 @@
   }
   ul {
     margin-top: var(--space-3);
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-    background: var(--surface);
   }
   li {
     display: flex;
@@ -117,9 +114,6 @@
   }
 
   label {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     font-size: var(--size-s);
   }
 </style>

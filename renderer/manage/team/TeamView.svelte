@@ -64,12 +64,12 @@
 <div class="team" data-testid="team">
   <header>
     <div>
-      <h1>{app.status?.team?.name}</h1>
+      <h1 class="screen-title">{app.status?.team?.name}</h1>
       {#if members.length > 0}<p>
           {t('devicesOnline', { alive, count: members.length })}
         </p>{/if}
     </div>
-    <div class="actions">
+    <div class="button-row">
       <Button variant="ghost" data-testid="open-doctor" onclick={() => app.overlays.show('doctor')}>
         <Stethoscope aria-hidden="true" />{t('connectionHelp')}
       </Button>
@@ -107,7 +107,7 @@
       onRetry={() => void app.refreshTeam()}
     />
   {/if}
-  <ul aria-label={t('members')}>
+  <ul class="stack-s" aria-label={t('members')}>
     {#each members as member (member.memberId)}<MemberRow
         {member}
         isBehind={app.status?.level?.behind.some(({ memberId }) => memberId === member.memberId) ?? false}
@@ -158,14 +158,6 @@
   ul {
     max-width: 60rem;
   }
-  .actions {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-  }
-  h1 {
-    font-size: var(--size-xl);
-  }
   p {
     color: var(--text-muted);
     font-variant-numeric: tabular-nums;
@@ -185,8 +177,6 @@
     margin-top: 0.2em;
   }
   ul {
-    display: grid;
-    gap: var(--space-2);
     padding-top: var(--space-5);
   }
 </style>

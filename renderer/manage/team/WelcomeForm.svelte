@@ -36,7 +36,7 @@
   }
 </script>
 
-<form {onsubmit} aria-busy={welcome.submission.isBusy}>
+<form class="stack-l" {onsubmit} aria-busy={welcome.submission.isBusy}>
   {#if joining}
     <Field
       label={t('inviteField')}
@@ -71,7 +71,7 @@
   >
     {joining ? t('submitJoin') : t('submitCreate')}
   </Button>
-  <p class="progress" role="status" data-testid="welcome-progress">
+  <p class="progress small-print" role="status" data-testid="welcome-progress">
     {#if welcome.submission.isBusy}
       {joining ? t('reachingInviter') : t('creating')}
     {/if}
@@ -79,14 +79,8 @@
 </form>
 
 <style>
-  form {
-    display: grid;
-    gap: var(--space-4);
-  }
   .progress {
     min-height: 1.25rem;
-    color: var(--text-muted);
-    font-size: var(--size-s);
     font-variant-numeric: tabular-nums;
     text-align: center;
   }

@@ -18,8 +18,8 @@
   const app = getApp();
   const doctor = () => import('../../status/diagnostics/DoctorDrawer.svelte');
   const welcome = new Welcome(app);
-  const neighbours = new Neighbours(app.client);
-  onDestroy(() => neighbours.close());
+  const neighbours = new Neighbours(app);
+  onDestroy(() => neighbours.query.close());
   const asked = $derived(neighbours.info.asked);
 
   /** Once a nearby team appears, the name field is shown above it. It also stays below if the user is typing there. */
@@ -101,8 +101,6 @@
     display: grid;
     grid-template-columns: 1fr 1fr;
     gap: var(--space-3);
-    padding: 0;
-    border: 0;
   }
   label {
     display: flex;

@@ -1,6 +1,7 @@
 /** Polls for nearby teams while this device has none, and asks one of them to admit it. */
 import type { NeighbourInfo, NeighboursInfo } from '../../../main/contract/index.ts';
 import { messageOf, type Client } from '../../client/client.ts';
+import { LiveQuery, type QueryEvents } from '../../client/live-query.svelte.ts';
 
 type NeighbourClient = Pick<Client, 'neighbours' | 'askNeighbour' | 'confirmWords' | 'stopAsking'>;
 
@@ -10,15 +11,18 @@ const NOBODY: NeighboursInfo = { isLooking: false, neighbours: [], asked: null }
 
 export class Neighbours {
   readonly #client: NeighbourClient;
-  readonly #timer: ReturnType<typeof setInterval>;
-  info = $state.raw<NeighboursInfo>(NOBODY);
+  /** Its errors are not shown, because the call fails while joining or disconnected. */
+  readonly query: LiveQuery<NeighboursInfo>;
   /** The error if the request could not even be started. */
   error = $state<string | null>(null);
 
-  constructor(client: NeighbourClient) {
-    this.#client = client;
-    this.#timer = setInterval(() => void this.#refresh(), POLL_MS);
-    void this.#refresh();
+  constructor(app: QueryEvents & { readonly client: NeighbourClient }) {
+    this.#client = app.client;
+    this.query = new LiveQuery(app, () => app.client.neighbours({}), { everyMs: POLL_MS });
+  }
+
+  get info(): NeighboursInfo {
+    return this.query.value ?? NOBODY;
   }
 
   /**
@@ -33,28 +37,19 @@ export class Neighbours {
   async ask({ id }: Pick<NeighbourInfo, 'id'>, who: { readonly person?: string | null }): Promise<void> {
     this.error = null;
     try {
-      this.info = await this.#client.askNeighbour({ id, confirms: true, ...who });
+      this.query.set(await this.#client.askNeighbour({ id, confirms: true, ...who }));
     } catch (error) {
-      await this.#refresh();
+      await this.query.refresh();
       if (this.info.asked === null) this.error = messageOf(error);
     }
   }
 
   /** Confirms that the verification words match. */
   async confirm(): Promise<void> {
-    this.info = await this.#client.confirmWords({}).catch(() => this.info);
+    this.query.set(await this.#client.confirmWords({}).catch(() => this.info));
   }
 
   async stop(): Promise<void> {
-    this.info = await this.#client.stopAsking({}).catch(() => this.info);
-  }
-
-  close(): void {
-    clearInterval(this.#timer);
-  }
-
-  /** Keeps the previous result if the call fails, as it does while joining or disconnected. */
-  async #refresh(): Promise<void> {
-    this.info = await this.#client.neighbours({}).catch(() => this.info);
+    this.query.set(await this.#client.stopAsking({}).catch(() => this.info));
   }
 }

@@ -23,7 +23,7 @@
 </script>
 
 <div class="enable" data-testid="enable-access">
-  <ul>
+  <ul class="stack-s">
     <li>{t('enableSelf')}</li>
     <li>{t('enableOthers')}</li>
     <li><strong>{t('enableFinal')}</strong></li>
@@ -45,8 +45,6 @@
   }
 
   ul {
-    display: grid;
-    gap: var(--space-2);
     padding-left: var(--space-5);
     list-style: disc;
   }

@@ -27,9 +27,10 @@
   async function grant(access: Access): Promise<void> {
     if (access === member.access) return;
     if (member.self) return void (steppingDown = access);
+    const granted = t('granted', { name, access: t(access) });
     try {
       await app.client.setAccess({ memberId: member.memberId, access });
-      notify('success', t('granted', { name, access: t(access) }));
+      notify('success', granted);
       await app.refreshTeam();
     } catch (error) {
       notify('error', messageOf(error));
@@ -61,7 +62,7 @@
                   <span class="tick">
                     {#if level === member.access}<Check size={16} aria-hidden="true" />{/if}
                   </span>
-                  <span>{t(level)}<small>{t(`${level}May`)}</small></span>
+                  <span>{t(level)}<small class="small-print">{t(`${level}May`)}</small></span>
                 </div>
               {/snippet}
             </DropdownMenu.RadioItem>
@@ -115,7 +116,5 @@
 
   small {
     display: block;
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
 </style>

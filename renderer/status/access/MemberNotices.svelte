@@ -18,7 +18,7 @@
 
 {#if member.handingOver === true}
   <div data-testid="handing-over">
-    <p>{t('handingOver')}</p>
+    <p class="small-print">{t('handingOver')}</p>
     {#if app.isAdmin}<Button data-testid="dont-wait" onclick={() => (isForcing = true)}>{t('dontWait')}</Button>{/if}
   </div>
   {#if isForcing}
@@ -33,7 +33,7 @@
 {/if}
 {#if member.removalAskedBy !== undefined && app.isAdmin && !member.self}
   <div data-testid="removal-asked">
-    <p>{t('removalAsked', { name: writerText(app.writerOf(member.removalAskedBy)) })}</p>
+    <p class="small-print">{t('removalAsked', { name: writerText(app.writerOf(member.removalAskedBy)) })}</p>
   </div>
 {/if}
 
@@ -48,7 +48,5 @@
 
   p {
     flex: 1 1 14rem;
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
 </style>

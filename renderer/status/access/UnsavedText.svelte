@@ -4,7 +4,7 @@
   import Banner from '../../ui/Banner.svelte';
   import Button from '../../ui/Button.svelte';
   import Message from '../../ui/Message.svelte';
-  import { notify } from '../../ui/notices.ts';
+  import { notify, copyAndNotify } from '../../ui/notices.ts';
   import { saveFile } from '../../ui/save-file.ts';
   import { t } from './messages.ts';
 
@@ -16,13 +16,8 @@
   }
   let { name, text, onDiscard }: Props = $props();
 
-  async function copy(): Promise<void> {
-    try {
-      await navigator.clipboard.writeText(text());
-      notify('success', t('copied'));
-    } catch {
-      notify('error', t('notCopied'));
-    }
+  function copy(): void {
+    void copyAndNotify(text(), t('copied'), t('notCopied'));
   }
 
   async function save(): Promise<void> {
@@ -35,8 +30,8 @@
 
 <Banner tone="warn" testid="unsaved-text">
   <Message parts={t.rich('unsaved')} />
-  <span class="answers">
-    <Button data-testid="unsaved-copy" onclick={() => void copy()}>{t('copy')}</Button>
+  <span class="answers button-row">
+    <Button data-testid="unsaved-copy" onclick={copy}>{t('copy')}</Button>
     <Button data-testid="unsaved-save" onclick={() => void save()}>{t('saveFile')}</Button>
     <Button variant="ghost" data-testid="unsaved-discard" onclick={onDiscard}>{t('discard')}</Button>
   </span>
@@ -44,9 +39,6 @@
 
 <style>
   .answers {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
     margin-top: var(--space-2);
   }
 </style>

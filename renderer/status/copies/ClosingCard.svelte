@@ -60,7 +60,7 @@
         <dd>{owed}</dd>
       </div>{/if}
   </dl>
-  <p class="fine">
+  <p class="foot fine-print">
     {t('closingScope')}
     <a href={hrefOf({ screen: 'activity' })}>
       {t('showActivity')}
@@ -89,14 +89,11 @@
   }
   dd {
     flex: none;
-    margin: 0;
     font-variant-numeric: tabular-nums;
     font-weight: var(--weight-medium);
   }
-  .fine {
+  .foot {
     padding-top: var(--space-2);
     border-top: 1px solid var(--line);
-    color: var(--text-muted);
-    font-size: var(--size-xs);
   }
 </style>

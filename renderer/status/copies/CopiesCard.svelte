@@ -64,13 +64,17 @@
   </IconButton>
 </header>
 {#if lookup.value === null && lookup.error === null}
-  <p class="quiet"><Spinner /> {t('lookingUp')}</p>
+  <p class="quiet small-print inline-s"><Spinner /> {t('lookingUp')}</p>
 {:else if lookup.value === null}
-  <p class="quiet" role="alert" data-testid="copies-error">{t('lookupFailed', { error: lookup.error ?? '' })}</p>
+  <p class="quiet small-print inline-s" role="alert" data-testid="copies-error">
+    {t('lookupFailed', { error: lookup.error ?? '' })}
+  </p>
   <Button onclick={() => void lookup.refresh()}>{t('retry')}</Button>
 {:else}
   <p class="sum" data-testid="copies-summary">{summaryText(copySummary(rows))}</p>
-  {#if lookup.error !== null}<p class="quiet" role="status">{t('lookupStale', { error: lookup.error })}</p>{/if}
+  {#if lookup.error !== null}<p class="quiet small-print inline-s" role="status">
+      {t('lookupStale', { error: lookup.error })}
+    </p>{/if}
   <ul>
     {#each rows as row (row.member)}
       {@const Icon = icons[row.state]}
@@ -78,7 +82,7 @@
         <Avatar name={app.nameOf(row.member)} />
         <div>
           <p class="name">
-            {app.nameOf(row.member)}{#if about(row) !== ''}<span class="about">{about(row)}</span>{/if}
+            {app.nameOf(row.member)}{#if about(row) !== ''}<span class="about fine-print">{about(row)}</span>{/if}
           </p>
           <p class={['state', row.state]}>
             <Icon size={14} aria-hidden="true" /><span>{stateText(row, nameOf)}</span>
@@ -87,7 +91,7 @@
       </li>
     {/each}
   </ul>
-  <p class="fine">
+  <p class="foot fine-print">
     {#if !app.isPhone}<a href={hrefOf({ screen: 'ring', bucket, key: entryKey })} data-testid="show-on-ring">
         {t('showOnRing')}
       </a>{/if}
@@ -109,12 +113,7 @@
     font-weight: var(--weight-medium);
   }
   .quiet {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     padding: var(--space-2) 0;
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   li {
     display: flex;
@@ -131,8 +130,6 @@
     line-height: var(--line-tight);
   }
   .about {
-    color: var(--text-muted);
-    font-size: var(--size-xs);
     font-weight: 400;
   }
   .state {
@@ -156,10 +153,8 @@
   .unknown {
     color: var(--text-muted);
   }
-  .fine {
+  .foot {
     padding-top: var(--space-2);
     border-top: 1px solid var(--line);
-    color: var(--text-muted);
-    font-size: var(--size-xs);
   }
 </style>

@@ -60,7 +60,7 @@
     <p class="words">
       {#if single === undefined}{line.words}{:else}<a href={linkOf(single)}>{line.words}</a>{/if}
     </p>
-    {#if line.detail !== ''}<p class="detail">{line.detail}</p>{/if}
+    {#if line.detail !== ''}<p class="fine-print">{line.detail}</p>{/if}
     {#if single === undefined && line.keys.length > 0}
       <p class="keys">
         {#each shown as link, index (index)}<a href={linkOf(link)}>{visible(link.key)}</a>{/each}
@@ -72,7 +72,7 @@
       </p>
     {/if}
   </div>
-  <span class="at"><RelativeTime at={line.at} /></span>
+  <span class="at fine-print"><RelativeTime at={line.at} /></span>
 </li>
 
 <style>
@@ -121,11 +121,6 @@
   }
   .words a:hover {
     text-decoration: underline;
-  }
-  .detail,
-  .at {
-    color: var(--text-muted);
-    font-size: var(--size-xs);
   }
   .at {
     padding-top: 0.3125rem;

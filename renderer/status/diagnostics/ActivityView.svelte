@@ -13,7 +13,6 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { notify } from '../../ui/notices.ts';
   import { isForScreen } from '../../context/shortcuts.ts';
-  import { visible } from '../../../main/shared/visible.ts';
   import { writerText } from '../../client/writer.ts';
   import { fileWriteError } from '../../client/transfer-text.ts';
   import ActivityLine from './ActivityLine.svelte';
@@ -77,7 +76,7 @@
 <div class="activity" data-testid="activity">
   <header>
     <div class="words">
-      <h1>{t('changes')}</h1>
+      <h1 class="screen-title">{t('changes')}</h1>
       <p class="small-print">{t('activityIntro')}</p>
     </div>
     <Button
@@ -180,9 +179,6 @@
   }
   .words {
     flex: 1;
-  }
-  h1 {
-    font-size: var(--size-xl);
   }
   .field {
     width: 16rem;

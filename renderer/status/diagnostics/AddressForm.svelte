@@ -26,7 +26,7 @@
   }
 </script>
 
-<section aria-label={t('connectByAddress')}>
+<section class="stack-s" aria-label={t('connectByAddress')}>
   <form {onsubmit} aria-busy={doctor.dialling}>
     <Field
       label={t('connectByAddress')}
@@ -42,7 +42,7 @@
     </Button>
   </form>
   <p
-    class={['result', reached ? 'reached' : 'failed']}
+    class={['result small-print', reached ? 'reached' : 'failed']}
     role="status"
     data-testid="doctor-result"
     data-outcome={doctor.result?.outcome}
@@ -72,10 +72,6 @@
 </section>
 
 <style>
-  section {
-    display: grid;
-    gap: var(--space-2);
-  }
   form {
     display: grid;
     grid-template-columns: minmax(0, 1fr) auto;
@@ -91,8 +87,6 @@
     gap: var(--space-2);
     align-items: flex-start;
     min-height: 1.25rem;
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   .result :global(svg) {
     flex: none;
@@ -110,9 +104,6 @@
   }
   ul {
     display: grid;
-    padding: 0;
-    margin: 0;
-    list-style: none;
   }
   li {
     display: flex;

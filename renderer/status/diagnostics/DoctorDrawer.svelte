@@ -10,7 +10,7 @@
 
   const app = getApp();
   const doctor = new Doctor(app);
-  onDestroy(() => doctor.close());
+  onDestroy(() => doctor.query.close());
   const description = $derived(doctor.report === null ? t('doctorIntro') : summaryOf(doctor.report));
 </script>
 

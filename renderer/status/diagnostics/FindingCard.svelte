@@ -21,7 +21,7 @@
     <h3><span class="visually-hidden">{SEVERITY_NAMES[finding.severity]}: </span>{title}</h3>
     {#if finding.severity !== 'ok'}<p class="layer" data-testid="finding-layer">{layerName(finding.layer)}</p>{/if}
     <!-- Keyed by index, because devices with the same name produce identical lines. -->
-    {#each seen as line, index (index)}<p class="seen">{line}</p>{/each}
+    {#each seen as line, index (index)}<p class="seen small-print">{line}</p>{/each}
     {#if todo.length > 0}
       <ul class="todo" aria-label={t('advice')}>
         {#each todo as step, index (index)}<li>{step}</li>{/each}
@@ -65,7 +65,6 @@
   }
   h3 {
     font-size: var(--size-m);
-    font-weight: var(--weight-strong);
   }
   .layer {
     color: var(--ink);
@@ -73,17 +72,13 @@
     font-weight: var(--weight-medium);
   }
   .seen {
-    color: var(--text-muted);
-    font-size: var(--size-s);
     font-variant-numeric: tabular-nums;
   }
   .todo {
     display: grid;
     gap: var(--space-1);
-    padding: 0;
     margin: var(--space-1) 0 0;
     font-size: var(--size-s);
-    list-style: none;
   }
   .todo li {
     padding-left: var(--space-4);

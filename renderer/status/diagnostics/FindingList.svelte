@@ -1,4 +1,5 @@
 <script lang="ts">
+  import ErrorText from '../../ui/ErrorText.svelte';
   import type { Doctor } from './doctor.svelte.ts';
   import Spinner from '../../ui/Spinner.svelte';
   import FindingCard from './FindingCard.svelte';
@@ -10,31 +11,26 @@
   let { doctor }: Props = $props();
 </script>
 
-{#if doctor.error !== null}<p class="error" role="alert" data-testid="doctor-error">{doctor.error}</p>{/if}
+{#if doctor.query.error !== null}<div class="error">
+    <ErrorText error={doctor.query.error} small testid="doctor-error" />
+  </div>{/if}
 {#if doctor.report !== null}
   <ul class="findings" aria-label={t('findings')} data-testid="findings" data-verdict={doctor.report.verdict}>
     {#each doctor.report.findings as finding (finding.id)}<FindingCard {finding} />{/each}
   </ul>
-{:else if doctor.error === null}
+{:else if doctor.query.error === null}
   <div class="loading"><Spinner label={t('checking')} /></div>
 {/if}
 
 <style>
   .error {
     padding-top: var(--space-3);
-    color: var(--danger);
-    font-size: var(--size-s);
   }
   .loading {
     display: grid;
     place-items: center;
     min-height: 8rem;
     color: var(--text-muted);
-  }
-  .findings {
-    padding: 0;
-    margin: 0;
-    list-style: none;
   }
   .findings > :global(li + li) {
     border-top: 1px solid var(--line);

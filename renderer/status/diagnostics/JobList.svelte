@@ -54,7 +54,7 @@
           <li data-testid="job" data-kind={job.kind} data-state={job.state}>
             <div>
               <p><strong>{t('jobName', { kind: job.kind })}</strong> {subjectOf(job)}</p>
-              <p class="state"><RelativeTime at={job.startedAt} /> · {stateOf(job)}</p>
+              <p class="state small-print"><RelativeTime at={job.startedAt} /> · {stateOf(job)}</p>
             </div>
             {#if !app.isReader && (job.state === 'running' || (job.canUndo && !isRunning(job)))}
               <Button data-testid="job-action" disabled={change.isBusy} onclick={() => void change.run(job)}>
@@ -84,9 +84,5 @@
     gap: var(--space-3);
     padding-block: var(--space-2);
     overflow-wrap: anywhere;
-  }
-  .state {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
 </style>

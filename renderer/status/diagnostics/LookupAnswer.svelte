@@ -8,6 +8,7 @@
   import { replicasOf } from './ownership.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import type { RingScreen } from './ring.svelte.ts';
   import { colourOf } from './member-labels.ts';
   import Message from '../../ui/Message.svelte';
@@ -44,7 +45,7 @@
       </IconButton>
     </header>
     {#if lookup.state === 'failed'}
-      <p class="failed small-print" role="alert">{lookup.message}</p>
+      <ErrorText error={lookup.message} small />
     {:else if placement === null}
       <p class="small-print"><Spinner /> {t('lookingUp')}</p>
     {:else}
@@ -61,18 +62,19 @@
           ? t('noCopies')
           : t('copiesOnDisk', { count: kept })}
       </p>
-      <ol>
+      <ol class="stack-s">
         {#each rows as row (row.member)}
           {@const Icon = ICONS[row.state]}
           {@const state = t('copyState', { state: row.state })}
           <li
+            class="inline-s"
             data-testid="ring-keeper"
             data-member={row.member}
             data-state={row.state}
             style:--ink={colourOf(members, row.member)}
           >
             <span class="rank" aria-hidden="true">{row.rank ?? '+'}</span>
-            <span class="name">
+            <span class="name truncate">
               {app.nameOf(row.member)}<span class="visually-hidden">
                 {row.rank === null ? t('fallbackRank') : t('copyRank', { rank: row.rank })}
               </span>
@@ -103,21 +105,11 @@
     font-size: var(--size-m);
     overflow-wrap: anywhere;
   }
-  .failed {
-    color: var(--danger);
-  }
   code {
     font-family: var(--font-mono);
   }
   ol {
-    display: grid;
-    gap: var(--space-2);
     padding-top: var(--space-3);
-  }
-  li {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
   }
   .rank {
     display: grid;
@@ -133,9 +125,6 @@
   .name {
     flex: 1;
     min-width: 0;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .state {
     display: inline-flex;

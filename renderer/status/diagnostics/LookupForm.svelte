@@ -51,7 +51,7 @@
 
 <svelte:window {onkeydown} />
 
-<form {onsubmit} role="search" aria-label={t('lookupForm')}>
+<form class="button-row" {onsubmit} role="search" aria-label={t('lookupForm')}>
   <div class="field">
     <SearchField
       label={t('lookupField')}
@@ -70,9 +70,6 @@
 <style>
   form {
     position: relative;
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
     min-width: 0;
     max-width: 100%;
   }

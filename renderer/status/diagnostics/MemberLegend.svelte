@@ -39,7 +39,7 @@
           <span class={['liveness', member.liveness]}>
             <Icon size={13} aria-hidden="true" />{memberState(member)}
           </span>
-          <span class="share">
+          <span class="share fine-print">
             {t('share', { percent: Math.round(((share?.first ?? 0) / ring.partitions) * 100), count: share?.any ?? 0 })}
           </span>
         </button>
@@ -106,8 +106,6 @@
   }
   .share {
     grid-column: 2 / -1;
-    color: var(--text-muted);
-    font-size: var(--size-xs);
     font-variant-numeric: tabular-nums;
   }
 </style>

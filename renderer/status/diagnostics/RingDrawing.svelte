@@ -147,7 +147,7 @@
     </svg>
   </div>
   <p class="words" data-testid="ring-words">{words}</p>
-  <p class="fine">{t('ringKey')}</p>
+  <p class="fine fine-print">{t('ringKey')}</p>
 </div>
 
 <style>
@@ -200,8 +200,6 @@
     font-variant-numeric: tabular-nums;
   }
   .fine {
-    color: var(--text-muted);
-    font-size: var(--size-xs);
     text-align: center;
   }
 </style>

@@ -80,10 +80,10 @@
       {/each}
     </tbody>
   </table>
-  {#if groups.length > GROUPS_SHOWN}<p>
+  {#if groups.length > GROUPS_SHOWN}<p class="fine-print">
       {t('moreGroups', { count: groups.length - GROUPS_SHOWN })}
     </p>{/if}
-  <p>
+  <p class="fine-print">
     <Message
       parts={t.rich('ringParameters', { count: ring.partitions, tokens: ring.tokensPerMember, version: ring.version })}
     />
@@ -129,8 +129,6 @@
     font-weight: var(--weight-medium);
   }
   p {
-    color: var(--text-muted);
-    font-size: var(--size-xs);
     overflow-wrap: anywhere;
   }
 </style>

@@ -65,7 +65,7 @@
 <div class="ring" data-testid="ring">
   <header>
     <div class="words">
-      <h1>{t('ring')}</h1>
+      <h1 class="screen-title">{t('ring')}</h1>
       {#if ring !== null}
         <p class={{ lacking: !isWhole }} data-testid="ring-coverage">
           {coverageText(coverage, app.status?.quorum.n ?? 'all')}
@@ -133,9 +133,6 @@
   .words {
     flex: 1;
     min-width: 16rem;
-  }
-  h1 {
-    font-size: var(--size-xl);
   }
   p {
     color: var(--text-muted);

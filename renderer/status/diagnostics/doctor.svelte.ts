@@ -5,9 +5,10 @@ import { messageOf } from '../../client/client.ts';
 import type { Finding, FindingTexts } from '../../../main/contract/doctor-report.ts';
 import { type Text, translated } from '../../../main/shared/phrases.ts';
 import { visible } from '../../../main/shared/visible.ts';
+import { LiveQuery, type QueryEvents } from '../../client/live-query.svelte.ts';
 import { t } from './messages.ts';
 
-export type DoctorPorts = {
+export type DoctorPorts = QueryEvents & {
   readonly client: Pick<App['client'], 'doctor' | 'dial' | 'forgetAddress'>;
   readonly refreshTeam: () => Promise<void>;
 };
@@ -17,10 +18,7 @@ const ASK_EVERY_MS = 3_000;
 
 export class Doctor {
   readonly #ports: DoctorPorts;
-  readonly #timer: ReturnType<typeof setInterval>;
-  #isAsking = false;
-  report = $state.raw<DoctorReport | null>(null);
-  error = $state<string | null>(null);
+  readonly query: LiveQuery<DoctorReport>;
   address = $state('');
   dialling = $state(false);
   /** The result of the last dial. */
@@ -46,25 +44,11 @@ export class Doctor {
 
   constructor(ports: DoctorPorts) {
     this.#ports = ports;
-    void this.refresh();
-    this.#timer = setInterval(() => void this.refresh(), ASK_EVERY_MS);
+    this.query = new LiveQuery(ports, () => ports.client.doctor({}), { everyMs: ASK_EVERY_MS });
   }
 
-  close(): void {
-    clearInterval(this.#timer);
-  }
-
-  async refresh(): Promise<void> {
-    if (this.#isAsking) return;
-    this.#isAsking = true;
-    try {
-      this.report = await this.#ports.client.doctor({});
-      this.error = null;
-    } catch (error) {
-      this.error = messageOf(error);
-    } finally {
-      this.#isAsking = false;
-    }
+  get report(): DoctorReport | null {
+    return this.query.value;
   }
 
   async dial(): Promise<void> {
@@ -76,7 +60,7 @@ export class Doctor {
     try {
       this.result = await this.#ports.client.dial({ address });
       if (this.result.outcome === 'reached') this.address = '';
-      await Promise.all([this.refresh(), this.#ports.refreshTeam()]);
+      await Promise.all([this.query.refresh(), this.#ports.refreshTeam()]);
     } catch (error) {
       this.refusal = messageOf(error);
     } finally {
@@ -91,7 +75,7 @@ export class Doctor {
     } catch (error) {
       this.refusal = messageOf(error);
     }
-    await this.refresh();
+    await this.query.refresh();
   }
 }
 

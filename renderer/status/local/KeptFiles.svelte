@@ -25,7 +25,7 @@
 </script>
 
 {#if report !== null}
-  <section aria-labelledby={id} data-testid="kept-files">
+  <section class="stack" aria-labelledby={id} data-testid="kept-files">
     <h2 {id}>{t('heading')}</h2>
     <p>{t('explanation')} {report.storesAllParts ? t('storesAll') : ''}</p>
     <p data-testid="kept-usage">
@@ -70,10 +70,6 @@
 {/if}
 
 <style>
-  section {
-    display: grid;
-    gap: var(--space-3);
-  }
   p {
     color: var(--text-muted);
   }
@@ -95,9 +91,6 @@
   input {
     width: 6rem;
     color: var(--text);
-  }
-  ul {
-    list-style: none;
   }
   li {
     padding: var(--space-1) 0;

@@ -30,7 +30,7 @@
 
 {#if mark !== undefined}
   {@const Icon = ICONS[mark]}
-  <span class={['mark', mark]} title={file && stateText(file)} data-testid="local-mark" data-state={mark}>
+  <span class={['mark fine-print', mark]} title={file && stateText(file)} data-testid="local-mark" data-state={mark}>
     <Icon size={12} aria-hidden="true" />{t(isKeptFolder ? 'keptFolder' : mark)}
   </span>
 {/if}
@@ -42,8 +42,6 @@
     align-items: center;
     gap: 0.1875rem;
     margin-inline-end: var(--space-2);
-    color: var(--text-muted);
-    font-size: var(--size-xs);
     white-space: nowrap;
   }
   .kept,

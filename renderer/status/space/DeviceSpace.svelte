@@ -14,7 +14,7 @@
   const used = $derived(KINDS.reduce((sum, kind) => sum + device[kind], 0));
 </script>
 
-<section aria-labelledby={id} data-testid="device-space">
+<section class="stack" aria-labelledby={id} data-testid="device-space">
   <h2 {id}>{t('thisDevice')}</h2>
   <p>
     {device.free === null
@@ -37,10 +37,6 @@
 </section>
 
 <style>
-  section {
-    display: grid;
-    gap: var(--space-3);
-  }
   p {
     color: var(--text-muted);
   }
@@ -50,9 +46,6 @@
     overflow: hidden;
     border-radius: var(--radius-m);
     background: var(--line);
-  }
-  dl {
-    margin: 0;
   }
   dl > div {
     display: flex;
@@ -69,7 +62,6 @@
     border-radius: 50%;
   }
   dd {
-    margin: 0;
     font-variant-numeric: tabular-nums;
     white-space: nowrap;
   }

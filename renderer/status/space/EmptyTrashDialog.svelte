@@ -5,8 +5,7 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { action } from '../../client/action.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Button from '../../ui/Button.svelte';
-  import Dialog from '../../ui/Dialog.svelte';
+  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
   import ErrorText from '../../ui/ErrorText.svelte';
   import { notify } from '../../ui/notices.ts';
   import { formatSize } from '../../ui/size.ts';
@@ -45,7 +44,18 @@
   }
 </script>
 
-<Dialog open {title} {onClose} testid="empty-trash-dialog">
+<ConfirmDialog
+  {title}
+  testid="empty-trash-dialog"
+  label={t('deleteForGood')}
+  variant="danger"
+  confirmTestid="empty-trash-confirm"
+  busy={empty.isBusy}
+  disabled={contents === null || contents.items === 0}
+  prefersCancel
+  onConfirm={confirm}
+  {onClose}
+>
   <p role="status" data-testid="empty-trash-amount">
     {#if contents === null}
       {error === null ? t('counting') : ''}
@@ -58,17 +68,4 @@
   </p>
   <p class="small-print">{t('emptyHint')}</p>
   <ErrorText {error} small testid="empty-trash-error" />
-  <!-- Cancel comes last, so that it has the focus. -->
-  {#snippet footer()}
-    <Button
-      variant="danger"
-      busy={empty.isBusy}
-      disabled={contents === null || contents.items === 0}
-      data-testid="empty-trash-confirm"
-      onclick={() => void confirm()}
-    >
-      {t('deleteForGood')}
-    </Button>
-    <Button onclick={onClose}>{t('cancel')}</Button>
-  {/snippet}
-</Dialog>
+</ConfirmDialog>

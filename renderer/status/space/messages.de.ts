@@ -45,7 +45,6 @@ export default {
     emptyHint:
       'Der Speicherplatz wird frei, sobald jedes Gerät online war. Kopien unter anderen Namen bleiben erhalten.',
     deleteForGood: 'Endgültig löschen',
-    cancel: 'Abbrechen',
     emptied: `{ $count ->
       [one] Ein Element wurde endgültig gelöscht
      *[other] { $count } Elemente wurden endgültig gelöscht

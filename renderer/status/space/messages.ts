@@ -42,7 +42,6 @@ export const t = translator('space', {
   cannotBeUndone: 'This cannot be undone.',
   emptyHint: 'The space is freed once every device has been online. Copies under other names stay.',
   deleteForGood: 'Delete for good',
-  cancel: 'Cancel',
   emptied: `{ $count ->
     [one] One item was deleted for good
    *[other] { $count } items were deleted for good

@@ -1,9 +1,8 @@
 <script lang="ts">
   import type { KeyName } from '../../../main/contract/index.ts';
   import Button from '../../ui/Button.svelte';
-  import Dialog from '../../ui/Dialog.svelte';
-  import ErrorText from '../../ui/ErrorText.svelte';
   import { visible } from '../../../main/shared/visible.ts';
+  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
   import type { Deletion } from '../history/deletion.svelte.ts';
   import { t } from './messages.ts';
 
@@ -18,13 +17,18 @@
 {#if deletion.asked !== null}
   {@const names = deletion.asked}
   {@const isOne = names.length === 1}
-  <Dialog
-    open
+  <ConfirmDialog
     title={isOne
       ? t('deleteOneTitle', { name: visible(names[0]?.key ?? '') })
       : t('deleteManyTitle', { count: names.length })}
     description={t(isOne ? 'deleteOneText' : 'deleteManyText')}
     testid="delete-dialog"
+    label={t('delete')}
+    variant="danger"
+    confirmTestid="confirm-delete"
+    busy={deletion.busy}
+    error={deletion.error}
+    onConfirm={() => deletion.confirm(onDone)}
     onClose={() => deletion.cancel()}
   >
     {#if !isOne}
@@ -36,24 +40,14 @@
         {names.length > NAMED_MAX ? t('namesAndMore', { names: listed, count: names.length - NAMED_MAX }) : listed}
       </p>
     {/if}
-    <ErrorText error={deletion.error} />
-    {#snippet footer()}
+    {#snippet alternative()}
       {#if deletion.instead !== undefined && !deletion.busy}
         <Button variant="ghost" data-testid="delete-instead" onclick={() => deletion.doInstead()}>
           {deletion.instead.label}
         </Button>
       {/if}
-      <Button onclick={() => deletion.cancel()}>{t('cancel')}</Button>
-      <Button
-        variant="danger"
-        busy={deletion.busy}
-        data-testid="confirm-delete"
-        onclick={() => void deletion.confirm(onDone)}
-      >
-        {t('delete')}
-      </Button>
     {/snippet}
-  </Dialog>
+  </ConfirmDialog>
 {/if}
 
 <style>

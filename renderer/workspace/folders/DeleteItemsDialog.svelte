@@ -1,12 +1,11 @@
 <script lang="ts">
   /** Confirms the deletion of a folder with its contents, or of several entries of a list. */
   import { untrack } from 'svelte';
-  import Button from '../../ui/Button.svelte';
-  import Dialog from '../../ui/Dialog.svelte';
   import { visible } from '../../../main/shared/visible.ts';
-  import { messageOf } from '../../client/client.ts';
+  import { action } from '../../client/action.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { titleOf, type Movable } from '../../context/movable.ts';
+  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
   import { countKeys, type KeyCount } from './count-keys.ts';
   import { t } from './messages.ts';
 
@@ -23,26 +22,22 @@
     .map((item) => visible(titleOf(item)))
     .join(', ');
   let counted = $state.raw<KeyCount | null>(null);
-  let countError = $state<string | null>(null);
-  let isDeleting = $state(false);
-  const error = $derived(moves.error ?? countError);
-
-  countKeys(client, items).then(
-    (result) => (counted = result),
-    (failure: unknown) => (countError = messageOf(failure)),
-  );
-
-  function confirm(): void {
-    if (counted === null) return;
-    isDeleting = true;
-    void moves.delete(items).finally(() => (isDeleting = false));
-  }
+  const count = action(async () => (counted = await countKeys(client, items)));
+  const remove = action(() => moves.delete(items));
+  void count.run();
 </script>
 
-<Dialog
-  open
+<ConfirmDialog
   title={items.length === 1 ? t('deleteFolderTitle', { folder: names }) : t('deleteItemsTitle')}
   testid="delete-dialog"
+  label={t('delete')}
+  variant="danger"
+  confirmTestid="confirm-delete"
+  busy={remove.isBusy}
+  waiting={counted === null}
+  canCancel={!remove.isBusy}
+  error={moves.error ?? count.error}
+  onConfirm={() => counted !== null && remove.run()}
   onClose={() => moves.cancel()}
 >
   {#if items.length > 1}
@@ -51,32 +46,15 @@
   <p role="status" data-testid="delete-count">
     {#if counted !== null}
       {t(counted.isExact ? 'deleteCount' : 'deleteAtLeast', { count: counted.count })}
-    {:else if countError === null}
+    {:else if count.error === null}
       {t('counting')}
     {/if}
   </p>
-  {#if error !== null}<p class="error" role="alert">{error}</p>{/if}
-  {#snippet footer()}
-    <Button disabled={isDeleting} onclick={() => moves.cancel()}>{t('cancel')}</Button>
-    <!-- A disabled button could not take the dialog's initial focus. -->
-    <Button
-      variant="danger"
-      busy={isDeleting}
-      aria-disabled={counted === null}
-      data-testid="confirm-delete"
-      onclick={confirm}
-    >
-      {t('delete')}
-    </Button>
-  {/snippet}
-</Dialog>
+</ConfirmDialog>
 
 <style>
   p {
     padding-top: var(--space-2);
     overflow-wrap: anywhere;
-  }
-  .error {
-    color: var(--danger);
   }
 </style>

@@ -27,7 +27,7 @@
 {#each large as job (job.id)}
   {@const { kind, done, failed, total } = job}
   {@const isRelinking = kind === 'move' && done + failed >= total}
-  <section class="job" aria-label={t('jobKind', { kind })} data-testid="move-progress">
+  <section class="job inline" aria-label={t('jobKind', { kind })} data-testid="move-progress">
     <p role="status">
       {isRelinking ? t('relinking') : t('jobProgress', { action: t('jobKind', { kind }), done, total })}
     </p>
@@ -38,10 +38,7 @@
 
 <style>
   .job {
-    display: flex;
     flex: none;
-    align-items: center;
-    gap: var(--space-3);
     min-height: calc(var(--control-height) + 2 * var(--space-2));
     padding: 0 var(--space-4);
     border-top: 1px solid var(--line);

@@ -8,7 +8,7 @@
   import type { Deletion } from '../history/deletion.svelte.ts';
   import type { ViewChoice } from './view-choice.ts';
   import { isFolder, type ListEntry } from '../../client/key-tree.ts';
-  import { notify } from '../../ui/notices.ts';
+  import { copyAndNotify } from '../../ui/notices.ts';
   import { ListCopies } from '../../status/copies/list-copies.svelte.ts';
   import { RowSummaries } from './row-summaries.svelte.ts';
   import { isForScreen } from '../../context/shortcuts.ts';
@@ -144,7 +144,7 @@
         label: t(commands.areFavourites ? 'menuRemoveFavourite' : 'menuAddFavourite'),
         run: () => commands.toggleFavourite(),
       },
-      note && { id: 'copy-link', label: t('menuCopyLink'), run: () => void copyLink(note) },
+      note && { id: 'copy-link', label: t('menuCopyLink'), run: () => copyLink(note) },
       note && { id: 'copies', label: t('menuCopies'), key: 'c', run: () => (copiesOf = note.key) },
       localParts()?.localFilesOf(app).actionFor(commands.items),
       !selection.isActive && { id: 'choose', label: t('chooseSeveral'), run: beginChoosing },
@@ -189,13 +189,8 @@
   }
 
   /** Copies an absolute link, which works in any note. */
-  async function copyLink(name: KeyName): Promise<void> {
-    try {
-      await navigator.clipboard.writeText(linkTo(name, { bucket: '', key: '' }));
-      notify('success', t('linkCopied'));
-    } catch {
-      notify('error', t('linkNotCopied'));
-    }
+  function copyLink(name: KeyName): void {
+    void copyAndNotify(linkTo(name, { bucket: '', key: '' }), t('linkCopied'), t('linkNotCopied'));
   }
 
   /** Files dropped anywhere in the window go to the open folder. */

@@ -96,14 +96,14 @@
         aria-hidden="true"
       />{:else}<Circle size={16} aria-hidden="true" />{/if}<span class="visually-hidden">{kindLabel}</span>
   </span>
-  <span class="name">{visible(name)}</span>
+  <span class="name truncate">{visible(name)}</span>
   {#if inConflict}
     <span class="conflict" title={t('conflictTitle')} data-testid="conflict-dot">
       <GitMerge size={14} aria-hidden="true" /><span class="visually-hidden">{t('conflictLabel')}</span>
     </span>
   {/if}
   {#if folder !== null}
-    <span class="end">
+    <span class="end fine-print">
       {#if local !== undefined}<local.LocalMark bucket={browser.bucket} {entry} />{/if}
       {folder.keys}{folder.isSkipped ? '+' : ''}<span class="visually-hidden">{t('notesUnit')}</span><ChevronRight
         size={14}
@@ -111,7 +111,7 @@
       />
     </span>
   {:else if row !== null}
-    <span class="end"><RelativeTime at={row.writtenAt} /></span>
+    <span class="end fine-print"><RelativeTime at={row.writtenAt} /></span>
     <span class="detail">
       <span
         class="line"
@@ -171,10 +171,7 @@
     color: var(--accent);
   }
   .name {
-    overflow: hidden;
     font-weight: var(--weight-medium);
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .copies {
     display: grid;
@@ -215,8 +212,6 @@
     align-items: center;
     gap: var(--space-1);
     grid-column: 4;
-    color: var(--text-muted);
-    font-size: var(--size-xs);
     font-variant-numeric: tabular-nums;
   }
   .detail {

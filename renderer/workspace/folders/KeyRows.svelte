@@ -68,7 +68,7 @@
 
 {#if browser.entries.length > 0}
   <div
-    class="rows"
+    class="rows scroll-region"
     role="listbox"
     tabindex="0"
     aria-multiselectable="true"
@@ -162,9 +162,6 @@
     overflow-y: auto;
     overflow-anchor: none;
     contain: strict;
-  }
-  .rows:focus-visible {
-    box-shadow: inset 0 0 0 2px var(--accent);
   }
   .partial {
     display: flex;

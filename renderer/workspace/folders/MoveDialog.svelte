@@ -1,13 +1,16 @@
 <script lang="ts">
   /** Renames or moves a record, several records, or a folder with its contents. */
   import { untrack } from 'svelte';
+  import type { KeyName } from '../../../main/contract/index.ts';
   import Button from '../../ui/Button.svelte';
-  import Dialog from '../../ui/Dialog.svelte';
   import Field from '../../ui/Field.svelte';
   import { visible } from '../../../main/shared/visible.ts';
+  import { action } from '../../client/action.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { validateName } from '../../client/key-name.ts';
   import { canMoveInto, type Movable } from '../../context/movable.ts';
+  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
+  import SelectField from '../../ui/SelectField.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -26,7 +29,7 @@
   /** The new title or, for several items, the subfolder that they go into. */
   let title = $state(isMany ? '' : what.isFolder ? what.key.replace(/\/$/, '') : what.key);
   let tried = $state(false);
-  let isGoing = $state(false);
+  const move = action((to: KeyName) => (isMany ? moves.moveInto(items, to) : moves.move(what, to)));
   const prefix = $derived(title === '' ? '' : `${title.replace(/\/+$/, '')}/`);
   const bucketError = $derived(
     validateName('bucket', bucket) ?? (isMany && !canMoveInto(items, { bucket, key: prefix }) ? t('sameFolder') : null),
@@ -36,15 +39,12 @@
   function submit(event: SubmitEvent): void {
     event.preventDefault();
     tried = true;
-    if (bucketError !== null || titleError !== null || isGoing) return;
-    isGoing = true;
-    const to = { bucket, key: isMany || what.isFolder ? prefix : title };
-    void (isMany ? moves.moveInto(items, to) : moves.move(what, to)).finally(() => (isGoing = false));
+    if (bucketError !== null || titleError !== null) return;
+    void move.run({ bucket, key: isMany || what.isFolder ? prefix : title });
   }
 </script>
 
-<Dialog
-  open
+<ConfirmDialog
   title={isMany
     ? t('moveManyTitle', { count: items.length })
     : isWhole
@@ -52,15 +52,19 @@
       : t('moveTitle')}
   description={isMany ? t('moveManyText') : what.isFolder ? t('moveFolderText') : t('moveOneText')}
   testid="rename-dialog"
+  label={isWhole ? t('rename') : t('move')}
+  confirmTestid="confirm-rename"
+  form="move"
+  busy={move.isBusy}
+  canCancel={!move.isBusy}
   onClose={() => moves.cancel()}
 >
-  <form id="move" onsubmit={submit}>
+  <form class="stack" id="move" onsubmit={submit}>
     {#if isMany}
       <Field
         label={t('moveTo')}
         bind:value={bucket}
         list={`${uid}-folders`}
-        autocomplete="off"
         error={moves.error ?? (tried ? bucketError : null)}
         data-testid="move-to"
       />
@@ -70,7 +74,6 @@
       <Field
         label={t('moveToSubfolder')}
         bind:value={title}
-        autocomplete="off"
         error={tried ? titleError : null}
         data-testid="move-subfolder"
       />
@@ -88,41 +91,16 @@
         error={moves.error ?? (tried ? titleError : null)}
         data-testid="rename-key"
       />
-      <label>
-        {t('moveIn')}
-        <select bind:value={bucket} data-testid="rename-bucket">
-          {#each app.buckets ?? [] as name (name)}<option value={name}>{visible(name)}</option>{/each}
-        </select>
-      </label>
+      <SelectField label={t('moveIn')} bind:value={bucket} data-testid="rename-bucket">
+        {#each app.buckets ?? [] as name (name)}<option value={name}>{visible(name)}</option>{/each}
+      </SelectField>
     {/if}
   </form>
-  {#snippet footer()}
+  {#snippet alternative()}
     {#if app.copyTargets.length > 0}
       <Button variant="ghost" data-testid="move-to-team" onclick={() => moves.askFor('team', items)}>
         {t('toTeam')}
       </Button>
     {/if}
-    <Button disabled={isGoing} onclick={() => moves.cancel()}>{t('cancel')}</Button>
-    <Button variant="primary" type="submit" form="move" busy={isGoing} data-testid="confirm-rename">
-      {isWhole ? t('rename') : t('move')}
-    </Button>
   {/snippet}
-</Dialog>
-
-<style>
-  form {
-    display: grid;
-    gap: var(--space-3);
-  }
-  label {
-    display: grid;
-    gap: var(--space-1);
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
-  }
-  select {
-    height: max(2.25rem, var(--control-height));
-    font-size: var(--size-m);
-    font-weight: 400;
-  }
-</style>
+</ConfirmDialog>

@@ -49,7 +49,7 @@
   let neighbours = $state.raw(NO_NEIGHBOURS);
   let templates = $state.raw<readonly NoteTemplate[]>([]);
   const source = $derived(overlays.newKeyTemplate);
-  const kind = $derived(source === null ? (chosen ?? (neighbours.areRecords ? 'record' : kindOfName(title))) : 'note');
+  const kind = $derived(kindOf(chosen, source));
 
   /** Raw JSON is offered only if the title or the command that opened the page asks for it. */
   const offered = $derived(
@@ -74,9 +74,13 @@
   $effect(() => {
     const of = inBucket;
     void untrack(() => findTemplates(app.client, app.buckets ?? [], of)).then((found) => {
-      if (of === inBucket) templates = found;
+      if (of === overlays.newKeyBucket) templates = found;
     });
   });
+
+  function kindOf(picked: KeyKind | null, template: typeof source): KeyKind {
+    return template === null ? (picked ?? (neighbours.areRecords ? 'record' : kindOfName(title))) : 'note';
+  }
 
   async function loadNeighbours(of: string, prefix: string): Promise<void> {
     neighbours = NO_NEIGHBOURS;
@@ -101,6 +105,8 @@
     tried = true;
     if (bucketFault !== null || titleFault !== null || isBeginning) return;
     const wanted = title === '' ? { ...asked, key: asked.key + UNTITLED } : asked;
+    // The page may close while this waits, and its derived state with it.
+    const picked = chosen;
     isBeginning = true;
     typedAhead.begin(wanted);
     const key = await freeKey(
@@ -110,19 +116,20 @@
     ).catch(() => wanted.key);
     const isRefused = title !== '' && key !== wanted.key && !(await continueUnderFreeTitle(wanted, key));
     const name = { bucket: wanted.bucket, key };
-    const text = isRefused ? null : await firstText(name);
+    const firstKind = kindOf(picked, overlays.newKeyTemplate);
+    const text = isRefused ? null : await firstText(name, firstKind);
     isBeginning = false;
     if (overlays.open !== 'new-key' || text === null) return typedAhead.end();
     typedAhead.rename(name);
     overlays.close();
-    overlays.beginKey(name, kind, text);
+    overlays.beginKey(name, firstKind, text);
     app.router.go({ screen: 'keys', ...name });
   }
 
   /** `undefined` starts with the blank text of the kind. `null` if the template cannot be read. */
-  async function firstText(name: KeyName): Promise<string | null | undefined> {
-    const template = source;
-    if (template === null) return kind === 'record' ? neighbours.record : undefined;
+  async function firstText(name: KeyName, firstKind: KeyKind): Promise<string | null | undefined> {
+    const template = overlays.newKeyTemplate;
+    if (template === null) return firstKind === 'record' ? neighbours.record : undefined;
     try {
       const { fillTemplate } = await import('../../content/templates/fill-template.ts');
       const text = await fillTemplate(app.client, template, name, new Date());
@@ -223,7 +230,7 @@
       </Message>
     </p>
   {/if}
-  <fieldset>
+  <fieldset class="button-row">
     <legend class="visually-hidden">{t('kindLegend')}</legend>
     {#each offered as template (template.kind)}
       {@const Icon = icons[template.kind]}
@@ -310,14 +317,6 @@
   .error {
     color: var(--danger);
     font-size: var(--size-s);
-  }
-  fieldset {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    min-width: 0;
-    padding: 0;
-    border: 0;
   }
   fieldset label {
     position: relative;

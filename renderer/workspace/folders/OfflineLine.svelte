@@ -12,7 +12,12 @@
   const names = $derived(away.map((member) => app.nameOf(member)));
 </script>
 
-<p role="status" title={names.length > 3 ? names.join(', ') : undefined} data-testid="may-have-newer">
+<p
+  class="fine-print"
+  role="status"
+  title={names.length > 3 ? names.join(', ') : undefined}
+  data-testid="may-have-newer"
+>
   <MoonStar size={13} aria-hidden="true" /><span>{offlineNotice(names)}</span>
 </p>
 
@@ -23,8 +28,6 @@
     gap: var(--space-2);
     padding: var(--space-1) var(--space-4);
     border-top: 1px solid var(--line);
-    color: var(--text-muted);
-    font-size: var(--size-xs);
   }
   p :global(svg) {
     flex: none;

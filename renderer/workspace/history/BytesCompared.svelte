@@ -35,7 +35,7 @@
     {/each}
   </tbody>
 </table>
-<p>{t('binaryNote')}</p>
+<p class="small-print">{t('binaryNote')}</p>
 
 <style>
   table {
@@ -57,7 +57,5 @@
   }
   p {
     padding-top: var(--space-3);
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
 </style>

@@ -47,7 +47,7 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
 <div
-  class="comparison"
+  class="comparison scroll-region"
   role="region"
   tabindex="0"
   aria-label={t('comparisonLabel')}
@@ -61,7 +61,7 @@
       {#if page !== null}
         <button
           type="button"
-          class="look"
+          class="look small-print"
           aria-pressed={!history.isPage}
           data-testid="history-source"
           onclick={() => (history.isPage = !history.isPage)}
@@ -71,13 +71,13 @@
         </button>
       {/if}
     </div>
-    <p class="legend">
+    <p class="legend fine-print">
       <span><span class="mark then" aria-hidden="true">−</span> {t('legendThen', { version: then })}</span>
       <span><span class="mark now" aria-hidden="true">+</span> {t('legendNow')}</span>
     </p>
   </div>
   {#if history.comparison !== null && history.comparison.type !== null}
-    <p class="type">
+    <p class="type small-print">
       {t('typeLabel')} <del>{history.comparison.type.then}</del> → <ins>{history.comparison.type.now}</ins>
     </p>
   {/if}
@@ -100,9 +100,6 @@
     min-height: 0;
     padding: var(--space-4) var(--space-5) var(--space-6);
     overflow: auto;
-  }
-  .comparison:focus-visible {
-    box-shadow: inset 0 0 0 2px var(--accent);
   }
   .head {
     display: grid;
@@ -128,8 +125,6 @@
     border: 1px solid var(--line);
     border-radius: var(--radius-m);
     background: none;
-    color: var(--text-muted);
-    font-size: var(--size-s);
     cursor: pointer;
   }
   .look[aria-pressed='true'] {
@@ -140,8 +135,6 @@
     display: flex;
     flex-wrap: wrap;
     gap: var(--space-1) var(--space-4);
-    color: var(--text-muted);
-    font-size: var(--size-xs);
   }
   .mark {
     display: inline-grid;
@@ -162,8 +155,6 @@
   }
   .type {
     padding-bottom: var(--space-3);
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   del,
   ins {

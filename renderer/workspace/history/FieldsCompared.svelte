@@ -24,7 +24,7 @@
     </li>
   {/each}
 </ul>
-{#if diff.cut > 0}<p class="cut">{t('moreFields', { count: diff.cut })}</p>{/if}
+{#if diff.cut > 0}<p class="cut small-print">{t('moreFields', { count: diff.cut })}</p>{/if}
 
 <style>
   li {
@@ -53,7 +53,5 @@
   }
   .cut {
     padding-top: var(--space-2);
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
 </style>

@@ -15,6 +15,7 @@
   import { FolderRestore, type RestorePhase } from './restore.svelte.ts';
   import { notComparedText } from '../../client/offline-text.ts';
   import { followJob } from '../../client/follow-job.ts';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
 
@@ -114,7 +115,7 @@
 
 <Dialog open title={TITLES[back.phase]} step={back.phase} testid="back-dialog" onClose={close}>
   {#if back.phase === 'choose'}
-    <form id="back" onsubmit={look}>
+    <form class="stack" id="back" onsubmit={look}>
       <p>{t('restoreIntro', { what })}</p>
       <Field
         label={t('time')}
@@ -124,7 +125,7 @@
         data-testid="back-time"
         onfocus={({ currentTarget }) => currentTarget.select()}
       />
-      <div class="ago">
+      <div class="button-row">
         {#each AGO as [words, ms] (words)}<Button onclick={() => void back.preview(Date.now() - ms)}>
             {words}
           </Button>{/each}
@@ -135,7 +136,7 @@
             <li>
               <button type="button" data-testid="back-many" onclick={() => void back.preview(beforeMs)}>
                 <span>{t('beforeBulkEdit', { name: writerShort(app.writerOf(by)), count: number })}</span><span
-                  class="note"
+                  class="note small-print"
                 >
                   {wordsAt(beforeMs)}
                 </span>
@@ -159,7 +160,7 @@
       </p>
       <ul>
         {#each shown as { key, becomes } (key)}<li>
-            <span class="name">{visible(key)}</span><span class="note" data-testid="back-becomes">
+            <span class="name">{visible(key)}</span><span class="note small-print" data-testid="back-becomes">
               {visibleText(back.descriptions.get(key) ?? BECOMES[becomes])}
             </span>
           </li>{/each}
@@ -181,7 +182,7 @@
         time: wordsAt(back.at, formatTimestampInline),
       })}
     </p>
-    {#if restored > 0}<p class="note">{t('undoNote', { count: restored })}</p>{/if}
+    {#if restored > 0}<p class="note small-print">{t('undoNote', { count: restored })}</p>{/if}
     {#if done < total}<p data-testid="back-unfinished">{t('endedEarly', { count: total - done })}</p>{/if}
     {#if skips > 0}<p data-testid="back-passed">{t('changedSincePreview', { names: named(skipped, skips) })}</p>{/if}
   {:else}
@@ -189,12 +190,12 @@
     {#if kept > 0}<p data-testid="back-left">{t('changedSinceRestore', { count: kept })}</p>{/if}
   {/if}
   {#if unknowns > 0 && (back.phase === 'review' || back.phase === 'done')}
-    <p class="note" data-testid="back-unknown">
+    <p class="note small-print" data-testid="back-unknown">
       {t('unknownThen', { names: named(unknown, unknowns) })}
     </p>
   {/if}
-  {#if beside !== '' && back.phase === 'review'}<p class="note" data-testid="back-beside">{beside}</p>{/if}
-  {#if back.error !== null}<p class="fault" role="alert">{t('brokeOff', { reason: back.error })}</p>{/if}
+  {#if beside !== '' && back.phase === 'review'}<p class="note small-print" data-testid="back-beside">{beside}</p>{/if}
+  {#if back.error !== null}<ErrorText error={t('brokeOff', { reason: back.error })} />{/if}
   {#snippet footer()}
     {#if back.isRunning}
       <Button data-testid="back-stop" disabled={back.phase === 'undoing'} onclick={() => back.stop()}>
@@ -223,15 +224,6 @@
 </Dialog>
 
 <style>
-  form {
-    display: grid;
-    gap: var(--space-3);
-  }
-  .ago {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-  }
   li {
     display: grid;
     grid-template-columns: minmax(0, 2fr) minmax(0, 5fr);
@@ -283,11 +275,6 @@
     overflow-wrap: anywhere;
   }
   .note {
-    color: var(--text-muted);
-    font-size: var(--size-s);
     overflow-wrap: anywhere;
-  }
-  .fault {
-    color: var(--danger);
   }
 </style>

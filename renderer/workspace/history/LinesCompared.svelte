@@ -16,7 +16,9 @@
 <div class="lines" data-testid="history-lines">
   {#each diff.rows as row, index (index)}
     {#if row.kind === 'fold'}
-      <div class="fold"><WrapText size={13} aria-hidden="true" />{t('equalLines', { count: row.lines })}</div>
+      <div class="fold fine-print inline-s">
+        <WrapText size={13} aria-hidden="true" />{t('equalLines', { count: row.lines })}
+      </div>
     {:else}
       <div class={['line', row.kind]} data-kind={row.kind}>
         <span class="number">{row.line}</span>
@@ -32,7 +34,7 @@
     {/if}
   {/each}
 </div>
-{#if diff.cut > 0}<p class="cut">{t('moreLines', { count: diff.cut })}</p>{/if}
+{#if diff.cut > 0}<p class="cut small-print">{t('moreLines', { count: diff.cut })}</p>{/if}
 
 <style>
   .lines {
@@ -86,18 +88,11 @@
     background: color-mix(in oklab, var(--danger) 26%, transparent);
   }
   .fold {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
     padding: var(--space-1) var(--space-3);
     background: var(--bg-sunken);
-    color: var(--text-muted);
     font-family: var(--font);
-    font-size: var(--size-xs);
   }
   .cut {
     padding-top: var(--space-2);
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
 </style>

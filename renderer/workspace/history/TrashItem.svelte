@@ -41,7 +41,7 @@
   <Avatar name={writerShort(writer)} />
   <div class="words">
     <span class="name truncate">{visible(row.key)}</span>
-    <span class="by">
+    <span class="by fine-print">
       {showsFolder ? `${visible(row.bucket)} · ` : ''}{by} · <RelativeTime at={row.writtenAt} />
     </span>
   </div>
@@ -85,8 +85,6 @@
     font-weight: var(--weight-medium);
   }
   .by {
-    color: var(--text-muted);
-    font-size: var(--size-xs);
     font-variant-numeric: tabular-nums;
   }
   .refusal {

@@ -45,7 +45,7 @@
     {/snippet}
   </Virtualizer>
   {#if trash.hasMore}
-    <p class="more">
+    <p class="more small-print">
       <span>
         {t('scannedSoFar', { count: trash.seen })}{#if trash.error !== null}&nbsp;{trash.error}{/if}
       </span>
@@ -63,7 +63,5 @@
     align-items: center;
     justify-content: center;
     padding: var(--space-4);
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
 </style>

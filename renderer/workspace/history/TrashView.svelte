@@ -114,7 +114,7 @@
       </a>
     {/if}
     <div class="words">
-      <h1 class="truncate">{t('trash')}</h1>
+      <h1 class="screen-title truncate">{t('trash')}</h1>
       <p>{t('trashIntro')}</p>
     </div>
     {#if app.allBuckets.length > 1 || bucket !== undefined}
@@ -209,9 +209,6 @@
     flex: 1 1 12rem;
     gap: var(--space-1);
     min-width: 0;
-  }
-  h1 {
-    font-size: var(--size-xl);
   }
   .words p,
   .keys {

@@ -19,7 +19,7 @@
 
 {#snippet move(dot: string)}
   {@const label = history.moves.get(dot)}
-  {#if label !== undefined}<span class="moved" data-testid="history-moved">
+  {#if label !== undefined}<span class="moved fine-print" data-testid="history-moved">
       <FolderInput size={13} aria-hidden="true" />{label}
     </span>{/if}
 {/snippet}
@@ -27,7 +27,7 @@
 <div class="versions">
   {#if history.current !== null}
     {@const name = writerText(writerOf(history.current))}
-    <div class="now" data-testid="history-now">
+    <div class="now small-print" data-testid="history-now">
       <strong>{t('now')}</strong>
       <span>
         {history.isDeleted ? t('currentDeletedBy', { name }) : name}, {formatTimestamp(
@@ -66,12 +66,16 @@
       >
         <Avatar name={writerShort(writerOf(version))} size="small" />
         <span class="when">{formatTimestamp(version.writtenAt, app.clock.nowMs)}</span>
-        <span class="who truncate" title={writerText(writerOf(version))}>{writerText(writerOf(version))}</span>
-        {#if version.origin === 'merged'}<span class="merged">
+        <span class="who truncate fine-print" title={writerText(writerOf(version))}>
+          {writerText(writerOf(version))}
+        </span>
+        {#if version.origin === 'merged'}<span class="merged fine-print">
             <GitMerge size={13} aria-hidden="true" />{t('mergedByItself')}
           </span>{/if}
         {@render move(version.dot)}
-        {#if version.deleted}<span class="deleted"><Trash2 size={13} aria-hidden="true" />{t('deletion')}</span>{/if}
+        {#if version.deleted}<span class="deleted fine-print">
+            <Trash2 size={13} aria-hidden="true" />{t('deletion')}
+          </span>{/if}
         {#if save !== undefined}<ChangedFields {save} />{/if}
       </div>
     {/each}
@@ -99,8 +103,6 @@
     margin: 0 var(--space-3) var(--space-2);
     padding-bottom: var(--space-3);
     border-bottom: 1px solid var(--line);
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   .now strong {
     color: var(--text);
@@ -131,8 +133,6 @@
   }
   .who {
     grid-column: 2;
-    color: var(--text-muted);
-    font-size: var(--size-xs);
   }
   .merged,
   .moved,
@@ -141,8 +141,6 @@
     gap: var(--space-1);
     align-items: center;
     grid-column: 2;
-    color: var(--text-muted);
-    font-size: var(--size-xs);
   }
   .moved {
     overflow-wrap: anywhere;

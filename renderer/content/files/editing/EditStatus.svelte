@@ -46,7 +46,7 @@
   <Banner tone="danger" testid="edit-failed">
     <strong>{t('notStored')}</strong>
     {visible(translated(own.error.phrase ?? own.error.message))}
-    <span class="path">{t('keptAt', { path: visible(own.path) })}</span>
+    <span>{t('keptAt', { path: visible(own.path) })}</span>
     {#snippet actions()}
       {#if app.desktop.isAvailable}<Button onclick={() => launchCopy(own.path, 'show')}>{t('showCopy')}</Button>{/if}
       {#if !app.isReader}
@@ -62,9 +62,3 @@
     {#snippet actions()}<Button data-testid="edit-done" onclick={done}>{t('done')}</Button>{/snippet}
   </Banner>
 {/if}
-
-<style>
-  .path {
-    overflow-wrap: anywhere;
-  }
-</style>

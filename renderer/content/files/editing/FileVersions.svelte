@@ -2,6 +2,7 @@
   /** The concurrent versions of a file. Each can be opened read-only or chosen, or all can be kept. */
   import type { KeyName, ReadResult, Sibling } from '../../../../main/contract/index.ts';
   import { visible } from '../../../../main/shared/visible.ts';
+  import { action } from '../../../client/action.svelte.ts';
   import { messageOf } from '../../../client/client.ts';
   import { formatNames } from '../../../client/history-text.ts';
   import { formatTimestamp } from '../../../client/timestamps.ts';
@@ -27,13 +28,9 @@
   const versions = $derived(
     read.siblings.filter(({ deleted }) => !deleted).toSorted((a, b) => a.writtenAt.localeCompare(b.writtenAt)),
   );
-  let isBusy = $state(false);
-
-  async function resolve(write: () => Promise<void>): Promise<void> {
-    isBusy = true;
-    await write().catch((error: unknown) => notify('error', messageOf(error)));
-    isBusy = false;
-  }
+  const resolve = action((write: () => Promise<void>) =>
+    write().catch((error: unknown) => notify('error', messageOf(error))),
+  );
 
   async function choose({ value, encoding, contentType }: Sibling): Promise<void> {
     await app.client.put({ ...name, value: value ?? '', encoding, contentType, context: read.context, fallback: true });
@@ -61,8 +58,8 @@
         {#if canResolve}<Button
             data-testid="choose-version"
             aria-describedby="{id}-{index}"
-            disabled={isBusy}
-            onclick={() => void resolve(() => choose(version))}
+            disabled={resolve.isBusy}
+            onclick={() => void resolve.run(() => choose(version))}
           >
             {t('choose')}
           </Button>{/if}
@@ -74,8 +71,8 @@
         <Button
           data-testid="keep-both"
           aria-describedby="{id}-both"
-          disabled={isBusy}
-          onclick={() => void resolve(keepBoth)}
+          disabled={resolve.isBusy}
+          onclick={() => void resolve.run(keepBoth)}
         >
           {t('keepBoth', { count: versions.length })}
         </Button>
@@ -85,11 +82,6 @@
 </section>
 
 <style>
-  ul {
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
   li {
     display: flex;
     flex-wrap: wrap;

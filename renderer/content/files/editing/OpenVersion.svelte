@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Opens one version of a file read-only in its program. A browser downloads it instead. */
   import type { KeyName, Sibling } from '../../../../main/contract/index.ts';
+  import { action } from '../../../client/action.svelte.ts';
   import { messageOf } from '../../../client/client.ts';
   import { writerOf, writerShort } from '../../../client/writer.ts';
   import { getApp } from '../../../context/app.svelte.ts';
@@ -21,14 +22,12 @@
   let { name, version, describedBy }: Props = $props();
 
   const app = getApp();
-  let isBusy = $state(false);
 
-  async function open(): Promise<void> {
+  const open = action(async () => {
     // Some programs refuse to open two files of one name.
     const title = name.key
       .slice(name.key.lastIndexOf('/') + 1)
       .replace(/(?:\.\w+)?$/, (extension) => ` (${writerShort(writerOf(version))})${extension}`);
-    isBusy = true;
     try {
       const file =
         (await fileAddress(app.client, name, version)) ?? (await fetchFile(app.client, name, version, typeOf(version)));
@@ -37,10 +36,14 @@
     } catch (error) {
       notify('error', messageOf(error));
     }
-    isBusy = false;
-  }
+  });
 </script>
 
-<Button data-testid="open-version" aria-describedby={describedBy} disabled={isBusy} onclick={() => void open()}>
+<Button
+  data-testid="open-version"
+  aria-describedby={describedBy}
+  disabled={open.isBusy}
+  onclick={() => void open.run()}
+>
   {t(app.desktop.isAvailable ? 'openReadOnly' : 'download')}
 </Button>

@@ -28,7 +28,7 @@
 
 <Dialog open title={t('askTitle')} testid="import-dialog" onClose={() => overlays.close()}>
   <SourceLine {items} />
-  <div id="import-question">
+  <div class="stack-s" id="import-question">
     <p>{t(isWord ? 'askWord' : 'askArchive')}</p>
     <p>{t('askKeep', { folder: visible(place.bucket) })}</p>
   </div>
@@ -39,10 +39,3 @@
     </Button>
   {/snippet}
 </Dialog>
-
-<style>
-  div {
-    display: grid;
-    gap: var(--space-2);
-  }
-</style>

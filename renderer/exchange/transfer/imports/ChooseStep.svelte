@@ -49,14 +49,12 @@
     display: grid;
     grid-template-columns: fit-content(45%) minmax(0, 1fr);
     gap: var(--space-1) var(--space-4);
-    margin: 0;
     font-size: var(--size-s);
   }
   dt {
     font-weight: var(--weight-medium);
   }
   dd {
-    margin: 0;
     color: var(--text-muted);
   }
 </style>

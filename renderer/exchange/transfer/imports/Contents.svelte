@@ -25,17 +25,19 @@
   <ul>
     {#each kinds as kind (kind)}
       {@const Icon = ICONS[kind]}
-      <li data-testid="import-count"><Icon size={16} aria-hidden="true" />{t(kind, { count: counts[kind] })}</li>
+      <li class="inline-s" data-testid="import-count">
+        <Icon size={16} aria-hidden="true" />{t(kind, { count: counts[kind] })}
+      </li>
     {/each}
-    <li class="muted">{t('size', { size: formatSize(counts.bytes) })}</li>
+    <li class="muted inline-s small-print">{t('size', { size: formatSize(counts.bytes) })}</li>
   </ul>
   {#if counts.tables > 0}
-    <p class="muted" data-testid="import-tables">
+    <p class="muted small-print" data-testid="import-tables">
       {t('tableFolders', { count: counts.tables, names: namesOf(of.tables) })}
     </p>
   {/if}
   {#if others.length > 0}
-    <p class="muted" data-testid="import-other-folders">
+    <p class="muted small-print" data-testid="import-other-folders">
       {t('otherFolders', { count: others.length, names: namesOf(others) })}
     </p>
   {/if}
@@ -49,17 +51,10 @@
     gap: var(--space-1) var(--space-4);
     font-weight: var(--weight-medium);
   }
-  li {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-  }
   li :global(svg) {
     color: var(--text-muted);
   }
   .muted {
-    color: var(--text-muted);
-    font-size: var(--size-s);
     font-weight: normal;
     overflow-wrap: anywhere;
   }

@@ -42,7 +42,7 @@
 {#if app.overlays.open !== 'import' && runs.inSight.length > 0}
   <section aria-label={t('imports')}>
     {#each runs.inSight as run (run.id)}
-      <div class="run" data-testid="import-bar" data-state={run.state}>
+      <div class="run inline" data-testid="import-bar" data-state={run.state}>
         <!-- Screen readers announce the result, and not each step of the progress. -->
         <p role="status" aria-busy={isRunning(run)}>{runText(run)}</p>
         <div class="bar">
@@ -66,9 +66,6 @@
     flex: none;
   }
   .run {
-    display: flex;
-    align-items: center;
-    gap: var(--space-3);
     padding: var(--space-2) var(--space-4);
     border-top: 1px solid var(--line);
     background: var(--surface);

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The progress and the result of an import. Closing the dialog does not stop it. */
   import type { FileImport } from '../../../../main/contract/index.ts';
-  import { messageOf } from '../../../client/client.ts';
+  import { action } from '../../../client/action.svelte.ts';
   import { errorText } from '../../../client/error-text.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import Button from '../../../ui/Button.svelte';
@@ -18,8 +18,10 @@
   let { run }: { run: FileImport } = $props();
   const app = getApp();
   const runs = importRunsOf(app);
-  let refusal = $state<string | null>(null);
-  const error = $derived(refusal ?? (run.error === undefined ? null : errorText(run.error)));
+  const call = action(async (name: 'runFileImport' | 'stopFileImport' | 'undoFileImport') =>
+    runs.update(await app.client[name]({ id: run.id })),
+  );
+  const error = $derived(call.error ?? (run.error === undefined ? null : errorText(run.error)));
   const isPartial = $derived(run.state === 'done' && run.failed > 0);
   const title = $derived.by(() => {
     if (run.state === 'undone' && run.failed > 0) return t('partlyUndone');
@@ -30,15 +32,6 @@
   $effect(() => {
     if (!isRunning(run)) runs.markSeen(run.id);
   });
-
-  async function call(name: 'runFileImport' | 'stopFileImport' | 'undoFileImport'): Promise<void> {
-    refusal = null;
-    try {
-      runs.update(await app.client[name]({ id: run.id }));
-    } catch (cause) {
-      refusal = messageOf(cause);
-    }
-  }
 
   /** An export that holds only tables writes nothing into the import's own folder. */
   async function open(): Promise<void> {
@@ -56,15 +49,15 @@
 
 <Dialog open {title} step={run.state} testid="import-dialog" onClose={close}>
   {#if error !== null}<ErrorCard trouble={{ title: t('failed'), text: error }} testid="import-trouble" />{/if}
-  <div id="import-figures" data-testid="import-run" data-state={run.state}>
+  <div class="stack" id="import-figures" data-testid="import-run" data-state={run.state}>
     {#if isRunning(run)}<Progress label={title} done={run.done} of={run.total} />{/if}
     <p>{runText(run)}</p>
     {#if isRunning(run)}
-      <p class="muted">{t('goesOn')}</p>
+      <p class="small-print">{t('goesOn')}</p>
     {:else if run.state === 'done'}
       {#if !isPartial}<Contents of={run} />{/if}
-      {#if run.changed > 0}<p class="muted">{t('replaced', { count: run.changed })}</p>{/if}
-      {#if run.unchanged > 0}<p class="muted">{t('wereThere', { count: run.unchanged })}</p>{/if}
+      {#if run.changed > 0}<p class="small-print">{t('replaced', { count: run.changed })}</p>{/if}
+      {#if run.unchanged > 0}<p class="small-print">{t('wereThere', { count: run.unchanged })}</p>{/if}
     {:else if run.state === 'undone' && (run.kept ?? 0) > 0}
       <p data-testid="import-kept">{t('kept', { count: run.kept ?? 0 })}</p>
     {/if}
@@ -72,13 +65,13 @@
   {#if !isRunning(run)}<LeftOut of={run} />{/if}
   {#snippet footer()}
     {#if run.state === 'importing'}
-      <Button data-testid="import-stop" onclick={() => void call('stopFileImport')}>{t('stop')}</Button>
+      <Button data-testid="import-stop" onclick={() => void call.run('stopFileImport')}>{t('stop')}</Button>
     {/if}
     {#if isUndoable(run)}
-      <Button data-testid="import-undo" onclick={() => void call('undoFileImport')}>{t('undo')}</Button>
+      <Button data-testid="import-undo" onclick={() => void call.run('undoFileImport')}>{t('undo')}</Button>
     {/if}
     {#if run.state === 'stopped' || run.state === 'failed'}
-      <Button data-testid="import-resume" onclick={() => void call('runFileImport')}>{t('resume')}</Button>
+      <Button data-testid="import-resume" onclick={() => void call.run('runFileImport')}>{t('resume')}</Button>
     {/if}
     {#if isUndoable(run)}
       <Button variant="primary" aria-describedby="import-figures" data-testid="import-open" onclick={() => void open()}>
@@ -94,13 +87,7 @@
 
 <style>
   div {
-    display: grid;
-    gap: var(--space-3);
     font-variant-numeric: tabular-nums;
     overflow-wrap: anywhere;
-  }
-  .muted {
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
 </style>

@@ -43,12 +43,16 @@ export class ImportDraft {
   preview = $state.raw<FileImport | null>(null);
   error = $state<string | null>(null);
 
-  readonly nameError = $derived(this.into === 'new' ? validateName('bucket', this.name) : null);
+  // These are getters, because queued steps read them after the dialog has closed.
+  get nameError(): string | null {
+    return this.into === 'new' ? validateName('bucket', this.name) : null;
+  }
+
   /** Whether the preview is that of the chosen folder. */
-  readonly isCurrent = $derived.by(() => {
+  get isCurrent(): boolean {
     const { bucket, prefix } = this.#target();
     return this.reading === null && this.preview?.bucket === bucket && this.preview.prefix === prefix;
-  });
+  }
 
   /** @param place The existing folder that is offered. @param isChosen The user dropped the items on it in the menu. */
   constructor(api: DraftApi, items: readonly Picked[], place: Place | null, isChosen = false) {

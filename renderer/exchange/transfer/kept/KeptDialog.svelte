@@ -2,11 +2,12 @@
   /** Lists the kept changes, and saves them as a file or discards them. */
   import type { KeptChanges } from '../../../../main/contract/index.ts';
   import { visibleKey } from '../../../../main/shared/visible.ts';
-  import { messageOf } from '../../../client/client.ts';
+  import { action } from '../../../client/action.svelte.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import RelativeTime from '../../../context/RelativeTime.svelte';
   import Button from '../../../ui/Button.svelte';
   import Dialog from '../../../ui/Dialog.svelte';
+  import ErrorText from '../../../ui/ErrorText.svelte';
   import { notify } from '../../../ui/notices.ts';
   import { saveFile } from '../../../ui/save-file.ts';
   import Spinner from '../../../ui/Spinner.svelte';
@@ -21,23 +22,17 @@
   const app = getApp();
   const file = new FileExport({ api: app.client, save: saveFile, now: () => new Date().toISOString() });
   let kept = $state.raw<KeptChanges | null>(null);
-  let error = $state<string | null>(null);
   let isDiscarding = $state(false);
 
-  app.client.keptChanges({}).then(
-    (found) => (kept = found),
-    (failure: unknown) => (error = messageOf(failure)),
-  );
+  const load = action(async () => (kept = await app.client.keptChanges({})));
+  void load.run();
 
-  async function discard(): Promise<void> {
-    try {
-      await app.client.discardKept({});
-      notify('success', t('discarded'));
-      await app.refreshTeam();
-    } catch (failure) {
-      error = messageOf(failure);
-    }
-  }
+  const discard = action(async () => {
+    await app.client.discardKept({});
+    notify('success', t('discarded'));
+    await app.refreshTeam();
+  });
+  const error = $derived(discard.error ?? load.error);
 </script>
 
 <Dialog open title={t('title')} description={t('text')} step={String(isDiscarding)} testid="kept-dialog" {onClose}>
@@ -58,8 +53,8 @@
   {:else if error === null}
     <p><Spinner /> {t('loading')}</p>
   {/if}
-  {#if error !== null}<p class="error" role="alert">{error}</p>{/if}
-  {#if file.trouble !== null}<p class="error" role="alert">{file.trouble.title}. {file.trouble.text}</p>{/if}
+  <ErrorText {error} />
+  <ErrorText error={file.trouble && `${file.trouble.title}. ${file.trouble.text}`} />
   {#if isDiscarding}
     <p role="alert"><strong>{t('discardText')}</strong></p>
   {:else if file.stage === 'done'}
@@ -67,7 +62,7 @@
   {/if}
   {#snippet footer()}
     {#if isDiscarding}
-      <Button variant="danger" data-testid="confirm-discard-kept" onclick={() => void discard()}>
+      <Button variant="danger" data-testid="confirm-discard-kept" onclick={() => void discard.run()}>
         {t('discardForGood')}
       </Button>
       <Button onclick={() => (isDiscarding = false)}>{t('keep')}</Button>
@@ -107,9 +102,5 @@
 
   span {
     color: var(--text-muted);
-  }
-
-  .error {
-    color: var(--danger);
   }
 </style>

@@ -163,7 +163,13 @@ function opened(dial: (address: string) => Promise<DialResult>) {
     forgetAddress: tell('forget', { keptAddresses: [] }),
     dial: ({ address }: { address: string }) => (asked.push(`dial ${address}`), dial(address)),
   };
-  const doctor = new Doctor({ client, refreshTeam: () => Promise.resolve(void asked.push('team')) });
+  const never = () => () => undefined;
+  const doctor = new Doctor({
+    client,
+    onEvent: never,
+    onReconnect: never,
+    refreshTeam: () => Promise.resolve(void asked.push('team')),
+  });
   return { doctor, asked };
 }
 
@@ -181,7 +187,7 @@ test('an address is not dialled twice concurrently', async () => {
     await doctor.forget('desk:1');
     assert.deepEqual(asked.slice(-2), ['forget', 'doctor']);
   } finally {
-    doctor.close();
+    doctor.query.close();
   }
 });
 
@@ -197,6 +203,6 @@ test('an invalid address is explained beside it', async () => {
     await doctor.dial();
     assert.deepEqual([doctor.refusal, doctor.result?.outcome, doctor.address], [null, 'refused', 'desk:1']);
   } finally {
-    doctor.close();
+    doctor.query.close();
   }
 });
