@@ -107,14 +107,18 @@ export class TeamSlot implements ListedTeam {
     return this.#copiesOf(await this.running());
   }
 
-  /** Loads the saved copies, so that they continue and are listed among the jobs. */
+  /**
+   * Loads the saved copies, so that they continue and are listed among the jobs. Never rejects: a call that needs the
+   * copies reports a failure to load them.
+   */
   async #resumeCopies(member: Member): Promise<Member> {
-    if (member.backend.team() && existsSync(join(this.dataDir, COPIES_DIR))) await this.#copiesOf(member);
+    if (member.backend.team() && existsSync(join(this.dataDir, COPIES_DIR)))
+      await this.#copiesOf(member).catch(() => undefined);
     return member;
   }
 
-  #copiesOf({ backend }: Member): Promise<Copies> {
-    const { jobs } = backend.activeSession;
+  async #copiesOf({ backend }: Member): Promise<Copies> {
+    const { jobs } = backend.session;
     if (this.#copies?.jobs !== jobs) {
       const loading = import('../../exchange/other-teams/copies.ts');
       this.#copies = { jobs, opened: loading.then(({ startCopies }) => startCopies(jobs, this.#init.ports)) };
@@ -160,8 +164,8 @@ export class TeamSlot implements ListedTeam {
     this.state = 'running';
     const onTeam = (): void => {
       this.name = member.backend.team()?.name ?? this.name;
-      // Each session has its own jobs. A call that needs the copies reports a failure to load them.
-      this.#resumeCopies(member).catch(() => undefined);
+      // Each session has its own jobs.
+      void this.#resumeCopies(member);
       this.#init.onChange();
     };
     member.dispatch.onTeam(onTeam);

@@ -113,3 +113,20 @@ test('without a team, a copy or an export is not found', async (t) => {
   for (const name of ['awaitFolderExport', 'stopFolderExport'] as const)
     await assert.rejects(device.window()(name, { id: '0'.repeat(32) }), { code: 'NOT_FOUND' });
 });
+
+test('a device that was removed from its team lists its copies, also after a restart', async (t) => {
+  const [founder, device] = await Promise.all([Device.start(t), Device.start(t, 'Mine')]);
+  const { id } = await device.window()('addTeam', { invite: (await founder.window()('invite', {})).invite });
+  const office = device.window(id);
+  await soon(async () => assert.equal((await office('status', {})).membership?.status, 'up'));
+  await office('put', { bucket: 'notes', key: 'Plan.md', value: 'Roof', encoding: 'utf8', contentType: 'text/plain' });
+  const copy = await office('startTeamCopy', { team: 'first', bucket: 'notes', keys: ['Plan.md'] });
+  await office('awaitJob', { id: copy.id });
+  await founder.window()('removeMember', { member: (await office('status', {})).memberId });
+  await soon(async () => assert.equal((await office('status', {})).membership?.status, 'removed'));
+  await device.restart();
+  assert.deepEqual(
+    (await office('teamCopies', {})).copies.map((one) => one.id),
+    [copy.id],
+  );
+});
