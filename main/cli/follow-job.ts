@@ -20,9 +20,12 @@ export async function followJob<Kind extends Job['kind'] = Job['kind']>(
   try {
     for (;;) {
       job = await call.api.job({ id, wait: true }).catch((error: unknown) => {
+        if (!(error instanceof CliError) || error.exitCode !== 2) throw error;
         // The member forgets a job that is stopped before it has changed anything.
-        if (stopping === undefined || !(error instanceof CliError) || error.exitCode !== 2) throw error;
-        throw new CliError(1, 'the job was stopped, and has changed nothing');
+        if (stopping !== undefined) throw new CliError(1, 'the job was stopped, and has changed nothing');
+        // The caller has just received the id, so the member lacks the route. Exit code 2 would say that nothing happened.
+        const restart = 'but the running member is of an earlier release and cannot report on it: restart the member';
+        throw job === undefined ? new CliError(4, `job ${id} has started, ${restart} once it is done`) : error;
       });
       if (!isRunning(job)) return job as JobOf<Kind>;
       showProgress(`${job.state}: ${job.done}${job.total > 0 ? ` of ${job.total}` : ''}`);
