@@ -15,6 +15,7 @@ import {
   session,
   shell,
 } from 'electron';
+import { systemClock } from './base/runtime/clock.ts';
 import type { DesktopCommand, GoMenuEntry } from './contract/desktop.ts';
 import { type DeepLink, parseDeepLink, welcomeRoute } from './desktop/deep-link.ts';
 import { cliArgsOf } from './desktop/cli-mode.ts';
@@ -23,12 +24,20 @@ import { Companion } from './desktop/companion.ts';
 import { type MenuActions, offerContextMenu, setMenu } from './desktop/menu.ts';
 import { SystemKeychain } from './desktop/keychain.ts';
 import type { LinkPort } from './desktop/member-link.ts';
-import { teamIn } from './desktop/app-files.ts';
+import { teamIn, homeUrl } from './desktop/app-files.ts';
 import { chosenTeamDir, placeOf, teamDirOf } from './base/device/team-list.ts';
 import { exitLikeNode } from './desktop/node-exit.ts';
 import { keepForGood, sweepCopies } from './desktop/opened-copies.ts';
 import { pageRequestOf } from './desktop/page-request.ts';
-import { quitPage, RETRY_URL, safeModePage, SHOW_DATA_URL, unlockPage } from './desktop/pages.ts';
+import {
+  quitPage,
+  RETRY_URL,
+  safeModePage,
+  SHOW_DATA_URL,
+  unlockPage,
+  SAFE_MODE_URL,
+  UNLOCK_URL,
+} from './desktop/pages.ts';
 import { isWorkingCopy, openWithProgram, type Programs } from './desktop/programs.ts';
 import { Quitting } from './desktop/quitting.ts';
 import { type Downloads, handleDownloads } from './desktop/downloads.ts';
@@ -38,7 +47,7 @@ import { Unlocking } from './desktop/unlocking.ts';
 import { explainFolderError } from './server/status/folder.ts';
 import { relaunchArgs, type Launch, launchOf } from './desktop/launch.ts';
 import { MemberHost } from './desktop/member-host.ts';
-import { linkPortOf, spawnMember, systemClock } from './desktop/member-utility.ts';
+import { linkPortOf, spawnMember } from './desktop/member-utility.ts';
 import {
   restrictSession,
   hardenWebContents,
@@ -46,7 +55,7 @@ import {
   registerAppScheme,
   serveApp,
 } from './desktop/security.ts';
-import { bringToFront, forgetUnlock, openWindow, showHome, showSafeMode, showUnlock } from './desktop/window.ts';
+import { bringToFront, forgetUnlock, openWindow, showPage } from './desktop/window.ts';
 import { applyLanguage } from './desktop/language.ts';
 import { t } from './desktop/messages.ts';
 import { translate } from './shared/i18n/translator.ts';
@@ -285,8 +294,8 @@ class Desktop {
       this.#window = null;
       this.#onPageGone();
     });
-    if (this.#safeModeReason !== null) showSafeMode(window);
-    else if (this.#unlocking.isShown) showUnlock(window);
+    if (this.#safeModeReason !== null) showPage(window, SAFE_MODE_URL);
+    else if (this.#unlocking.isShown) showPage(window, UNLOCK_URL);
     else this.#showHome();
   }
 
@@ -331,7 +340,8 @@ class Desktop {
     if (this.#window === null) return;
     const route = this.#route;
     this.#route = '';
-    showHome(this.#window, this.#companion.team, route);
+    // Changing only the fragment does not reload the page, so drafts survive.
+    showPage(this.#window, homeUrl(this.#companion.team, route));
   }
 
   #enterSafeMode(reason: string): void {
@@ -339,13 +349,13 @@ class Desktop {
     this.#unlocking.onEnd();
     this.#log.write('error', 'The member cannot run: safe mode.', { reason });
     this.#companion.watches.detach('stopped', reason);
-    if (this.#window !== null) showSafeMode(this.#window);
+    if (this.#window !== null) showPage(this.#window, SAFE_MODE_URL);
   }
 
   /** Shows the window even after a hidden start, because the member cannot run without the passphrase. */
   #askPassphrase(): void {
     this.show(null);
-    if (this.#window !== null) showUnlock(this.#window);
+    if (this.#window !== null) showPage(this.#window, UNLOCK_URL);
   }
 
   #onMemberReady(): void {

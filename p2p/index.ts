@@ -27,6 +27,7 @@ export type { MergingKey } from './gossip/merge-presence.ts';
 export type * from './kernel/commands.ts';
 export { isKeyCommand } from './kernel/commands.ts';
 export type { TraceEvent } from './kernel/trace.ts';
+export type * from './libp2p/dialling/facts.ts';
 export { admitMember, isSignedIn } from './membership/admission.ts';
 export {
   decodeBucketRecord,

@@ -1,4 +1,4 @@
-import type { ErrorCode } from '../contract/error-code.ts';
+import type { ApiErrorBody, ErrorCode } from '../contract/error-code.ts';
 
 /**
  * 0: success. 1: wrong usage. 2: not found. 3: several siblings. 4: temporary failure, such as no quorum. 5: no member
@@ -62,6 +62,11 @@ export class CliError extends Error {
   get code(): string | undefined {
     return this.api?.code;
   }
+}
+
+/** Ends a command with the error of a job. */
+export function jobError(error: ApiErrorBody, message = error.message): CliError {
+  return new CliError(exitCodeOf(error.code), message, { code: error.code, body: JSON.stringify(error) });
 }
 
 /** Returns 4 if importing the same file again may succeed. */

@@ -1,7 +1,7 @@
 /** `ringleaf export --format files`: the member writes the files, and the command follows its progress. */
 import { resolve } from 'node:path';
 import { warnOfAbsent } from './absent.ts';
-import { CliError, exitCodeOf, type ExitCode } from './exit-codes.ts';
+import { CliError, type ExitCode, jobError } from './exit-codes.ts';
 import { followJob } from './follow-job.ts';
 import type { Invocation } from './invocation.ts';
 import { warnOfNoBucket } from './no-bucket.ts';
@@ -17,8 +17,7 @@ export async function exportFolder(call: Invocation, bucket: string | undefined)
   const { state, error, keys, files, bytes, inConflict, missing, maybeStale, away } = run;
   if (error !== undefined) {
     const advice = error.code === 'QUORUM_UNREACHABLE' ? `; ${USE_REACHABLE}` : '';
-    const api = { code: error.code, body: JSON.stringify(error) };
-    throw new CliError(exitCodeOf(error.code), `${error.message} Nothing was exported${advice}`, api);
+    throw jobError(error, `${error.message} Nothing was exported${advice}`);
   }
   if (state === 'stopped') throw new CliError(4, 'the export was stopped, and its files were removed');
   const [ofKeys, ofFiles, ofBytes] = [keys, files, bytes].map((count) => count.toLocaleString('en'));

@@ -3,10 +3,10 @@ import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { FileImport, FileImportReport, LeftOutReason } from '../contract/index.ts';
 import { reportOf } from '../exchange/imports/report.ts';
-import { CliError, exitCodeOf, failureCode, type ExitCode } from './exit-codes.ts';
+import { CliError, failureCode, type ExitCode, jobError } from './exit-codes.ts';
 import { followJob } from './follow-job.ts';
 import type { Invocation } from './invocation.ts';
-import { show, table } from './table.ts';
+import { show, table, textOfLines } from './table.ts';
 
 const REASONS: Readonly<Record<LeftOutReason, string>> = {
   system: 'a system file',
@@ -43,21 +43,19 @@ export async function importFiles(call: Invocation, path: string, bucket: string
   const { details: ended } = await followJob<'import'>(call, id, () => call.api.stopFileImport({ id }));
   if (dryRun && ended.state !== 'stopped') await call.api.stopFileImport({ id: ended.id });
   if (ended.error !== undefined) {
-    const { code, message } = ended.error;
     if (ended.written > 0 && !dryRun) call.warn(`${ended.written} keys were written: ${undoHint(ended.id)}`);
-    throw new CliError(exitCodeOf(code), message, { code, body: JSON.stringify(ended.error) });
+    throw jobError(ended.error);
   }
   return printReport(call, reportOf(ended, dryRun));
 }
 
 export function printReport(call: Invocation, report: FileImportReport): ExitCode {
   const { id, dryRun, counts, written, changed, unchanged, superseded = 0, failed, failures, leftOut } = report;
-  if (call.json) call.out(`${JSON.stringify(report)}\n`);
-  else {
+  call.print(report, () => {
     const { notes, records, pictures, files } = counts;
     const head = ['notes', 'records', 'pictures', 'other files', dryRun ? 'would be written' : 'written'];
     const row = [notes, records, pictures, files, written, changed, unchanged, failed];
-    call.out(table([...head, 'of them replacing', 'unchanged', 'failed'], [row]));
+
     const unnamed = Object.values(leftOut.counts).reduce((sum, count) => sum + count, 0) - leftOut.files.length;
     const lines = [
       ...report.tables.map((bucket) => `the bucket ${show(bucket)} has a table`),
@@ -68,8 +66,8 @@ export function printReport(call: Invocation, report: FileImportReport): ExitCod
       ...failureLines(report),
       ...(id !== undefined && written > 0 ? [undoHint(id)] : []),
     ];
-    for (const line of lines) call.out(`${line}\n`);
-  }
+    return table([...head, 'of them replacing', 'unchanged', 'failed'], [row]) + textOfLines(lines);
+  });
   if (report.stopped !== true) return failureCode(failures.map(({ code }) => code));
   call.warn('the import was stopped; the same command writes the rest');
   return 1;
@@ -80,13 +78,9 @@ export async function undoImport(call: Invocation, id: string): Promise<ExitCode
   await call.api.undoFileImport({ id });
   const { details: ended } = await followJob<'import'>(call, id);
   const { error, done, kept = 0, failed, failures } = ended;
-  if (error !== undefined)
-    throw new CliError(exitCodeOf(error.code), error.message, { code: error.code, body: JSON.stringify(error) });
-  if (call.json) call.out(`${JSON.stringify(ended)}\n`);
-  else {
-    call.out(table(['reverted', 'kept, as changed since', 'failed'], [[done - kept - failed, kept, failed]]));
-    for (const line of failureLines(ended)) call.out(`${line}\n`);
-  }
+  if (error !== undefined) throw jobError(error);
+  const counts = table(['reverted', 'kept, as changed since', 'failed'], [[done - kept - failed, kept, failed]]);
+  call.print(ended, () => counts + textOfLines(failureLines(ended)));
   return failureCode(failures.map(({ code }) => code));
 }
 

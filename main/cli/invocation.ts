@@ -1,4 +1,4 @@
-/** What a command's handler gets: its arguments and options, the member, and the output. */
+/** A command's handler receives an invocation: its arguments and options, the member, and the output. */
 import type { KeyName } from '../contract/index.ts';
 import { apiOf, type MemberApi } from './api.ts';
 import { memberClient, type MemberClient } from './member-client.ts';
@@ -36,6 +36,11 @@ export function keyNamed(call: Invocation): KeyName {
 
 export function pageOf(call: Invocation): Readonly<Record<'after' | 'limit', string | undefined>> {
   return { after: call.option('after'), limit: call.option('limit') };
+}
+
+/** The line that tells how to get the next page; empty on the last page. */
+export function nextPage({ next }: { readonly next?: string | undefined }): string {
+  return next === undefined ? '' : `more: --after ${next}\n`;
 }
 
 /** The fields of an invocation that address the member on a data folder. */

@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import { isUtf8 } from 'node:buffer';
 import type {
   ApiErrorBody,
   HistoryResult,
@@ -18,11 +19,11 @@ import { CliError, type ExitCode } from './exit-codes.ts';
 import { saveTo } from './files.ts';
 import { keyNamed, type Invocation } from './invocation.ts';
 import { givenBody, receiveLarge, sendLarge, type LargeBody } from './large-files.ts';
-import { at, ConnectionLost, type MemberRequest } from './member-client.ts';
+import { at, ConnectionLost, type MemberRequest, orAdvice } from './member-client.ts';
 import { warnOfNoBucket } from './no-bucket.ts';
 import { shellWord } from '../base/formats/shell-word.ts';
 import { type ReadChoice, readForWrite } from '../shared/reads.ts';
-import { show, showName, table } from './table.ts';
+import { show, showName, table, summaryTable, textOfLines } from './table.ts';
 
 const PREVIEW_CHARS = 40;
 /** Options that apply only to a single key. */
@@ -110,8 +111,9 @@ function jsonOrText(value: string): string {
 
 export async function undelete(call: Invocation): Promise<ExitCode> {
   const result = await call.api.undelete(keyNamed(call));
-  if (call.json) call.out(`${JSON.stringify(result)}\n`);
-  else for (const { bucket, key } of result.undeleted) call.out(`undeleted ${show(bucket)} ${show(key)}\n`);
+  call.print(result, () =>
+    textOfLines(result.undeleted.map(({ bucket, key }) => `undeleted ${show(bucket)} ${show(key)}`)),
+  );
   if (result.undeleted.length === 0) call.warn('the key is not deleted');
   if (result.maybeNewerOn !== undefined) call.warn('an offline device may have a newer value');
   return 0;
@@ -162,26 +164,11 @@ export async function resolve(call: Invocation): Promise<ExitCode> {
 }
 
 export async function history(call: Invocation): Promise<ExitCode> {
-  const result = await earlier(call);
-  if (call.json) call.out(`${JSON.stringify(result)}\n`);
-  else {
-    call.out(
-      table(
-        ['version', 'written', 'by', 'type', 'value'],
-        result.versions.map((version) => [
-          version.dot,
-          version.writtenAt,
-          writerOf(version),
-          typeOf(version),
-          preview(version),
-        ]),
-      ),
-    );
-    if (result.partial !== undefined)
-      call.out(`there may be more: ${result.partial.silent.length} replicas did not answer\n`);
-    call.out(`context ${result.context}\n`);
-  }
-  return 0;
+  return call.print(await earlier(call), ({ versions, partial, context }) => {
+    const rows = versions.map((one) => [one.dot, one.writtenAt, writerOf(one), typeOf(one), preview(one)]);
+    const more = partial === undefined ? '' : `there may be more: ${partial.silent.length} replicas did not answer\n`;
+    return `${table(['version', 'written', 'by', 'type', 'value'], rows)}${more}context ${context}\n`;
+  });
 }
 
 /** Replaces the key's single value, or the siblings covered by `--context`, with an earlier version. */
@@ -227,31 +214,18 @@ async function restoreBucket(call: Invocation, time: string): Promise<ExitCode> 
   for (const option of call.given.filter((name) => OF_ONE_KEY.includes(name)))
     call.warn(`--${option} is for one key: --at goes on without it`);
   const query = { at: time, prefix: call.option('prefix'), dryRun: call.dryRun };
-  const report = await call.api.restoreBucket({ bucket, ...query }).catch((error: unknown) => {
-    throw error instanceof ConnectionLost && !call.dryRun ? new CliError(5, HALF_RESTORED) : error;
-  });
+  const report = await orAdvice(call.api.restoreBucket({ bucket, ...query }), call.dryRun, HALF_RESTORED);
   if (report.restored + report.unchanged + report.unknowns === 0) await warnOfNoBucket(call, bucket);
   if (call.json) call.out(`${JSON.stringify(report)}\n`);
   else {
     call.out(
-      table(
-        [
-          'as of',
-          call.dryRun ? 'would be written' : 'written',
-          'unchanged',
-          'no longer known',
-          ...(report.job === undefined ? [] : ['job']),
-        ],
-        [
-          [
-            report.at,
-            report.restored,
-            report.unchanged,
-            report.unknowns,
-            ...(report.job === undefined ? [] : [report.job]),
-          ],
-        ],
-      ),
+      summaryTable([
+        ['as of', report.at],
+        [call.dryRun ? 'would be written' : 'written', report.restored],
+        ['unchanged', report.unchanged],
+        ['no longer known', report.unknowns],
+        ['job', report.job],
+      ]),
     );
     for (const key of report.unknown) call.out(`no longer known: ${showName(key)}\n`);
     const prefix = query.prefix === undefined ? '' : ` --prefix=${shellWord(query.prefix)}`;
@@ -284,20 +258,14 @@ export async function where(call: Invocation): Promise<ExitCode> {
   else {
     call.out(`partition ${placed.partition}, position ${placed.position}\n`);
     const nameOf = await memberNames(call);
-    const rows = [
-      ...placed.primaries.map((member) => ['primary', member] as const),
-      ...placed.fallbacks.map((member) => ['fallback', member] as const),
-    ];
-    call.out(
-      table(
-        ['role', 'member', 'holds', 'durable', 'name'],
-        rows.map(([role, member]) => {
-          const holder = placed.holders.find((candidate) => candidate.member === member);
-          const answer = placed.silent.includes(member) ? 'did not answer' : holder?.dots.join(' ');
-          return [role, member, answer, holder?.durable, nameOf(member)];
-        }),
-      ),
-    );
+    const rowsOf = (role: string, members: readonly string[]) =>
+      members.map((member) => {
+        const holder = placed.holders.find((candidate) => candidate.member === member);
+        const answer = placed.silent.includes(member) ? 'did not answer' : holder?.dots.join(' ');
+        return [role, member, answer, holder?.durable, nameOf(member)];
+      });
+    const rows = [...rowsOf('primary', placed.primaries), ...rowsOf('fallback', placed.fallbacks)];
+    call.out(table(['role', 'member', 'holds', 'durable', 'name'], rows));
   }
   return 0;
 }
@@ -386,7 +354,7 @@ async function sendWrite(
 
 /** Omits the charset for a large text, because only its start has been checked. */
 function usualType(value: Uint8Array | LargeBody): string {
-  if (!isText(headOf(value))) return 'application/octet-stream';
+  if (!isUtf8(headOf(value))) return 'application/octet-stream';
   return value instanceof Uint8Array ? 'text/plain; charset=utf-8' : 'text/plain';
 }
 
@@ -470,8 +438,4 @@ function textOf({ value, encoding, text }: Sibling): string | undefined {
 function forTerminal(sibling: Sibling): string | Uint8Array {
   const text = textOf(sibling);
   return text === undefined ? bytesOf(sibling) : text.replace(/[^\n]$/u, '$&\n');
-}
-
-function isText(value: Uint8Array): boolean {
-  return Buffer.from(Buffer.from(value).toString('utf8')).equals(Buffer.from(value));
 }

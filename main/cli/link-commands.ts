@@ -1,7 +1,7 @@
 /** Commands that list links, tags and recently changed keys. */
 import type { Indexed, KeyName, TitlePage } from '../contract/index.ts';
 import type { ExitCode } from './exit-codes.ts';
-import { pageOf, type Invocation } from './invocation.ts';
+import { pageOf, type Invocation, nextPage } from './invocation.ts';
 import { showName, table } from './table.ts';
 
 export async function links(call: Invocation): Promise<ExitCode> {
@@ -40,9 +40,9 @@ export async function titles(call: Invocation): Promise<ExitCode> {
 }
 
 function showTitles(call: Invocation, page: TitlePage): ExitCode {
-  return show(call, page, ({ keys, next }) => {
+  return show(call, page, ({ keys }) => {
     const rows = keys.map(({ bucket, key, writtenAt }) => [showName(bucket), showName(key), writtenAt]);
-    return table(['bucket', 'key', 'written'], rows) + (next === undefined ? '' : `more: --after ${next}\n`);
+    return table(['bucket', 'key', 'written'], rows) + nextPage(page);
   });
 }
 

@@ -1,7 +1,7 @@
 /** The commands that show which files are on this device, and choose which ones it keeps. */
 import type { KeptPlace, LocalCopies } from '../contract/index.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
-import { pageOf, type Invocation } from './invocation.ts';
+import { pageOf, type Invocation, nextPage } from './invocation.ts';
 import { showName, table } from './table.ts';
 
 const BLOCKED = {
@@ -25,8 +25,7 @@ export async function local(call: Invocation): Promise<ExitCode> {
   if (bucket === undefined) return showReport(call, await call.api.localCopies({}));
   const page = await call.api.localFiles({ bucket, prefix, ...pageOf(call) });
   const rows = page.files.map((file) => [showName(file.key), file.state, file.kept ?? '', file.bytesHere, file.size]);
-  const more = page.next === undefined ? '' : `more: --after ${page.next}\n`;
-  return call.print(page, () => table(['key', 'state', 'kept', 'bytes here', 'size'], rows) + more);
+  return call.print(page, () => table(['key', 'state', 'kept', 'bytes here', 'size'], rows) + nextPage(page));
 }
 
 function showReport(call: Invocation, report: LocalCopies): ExitCode {

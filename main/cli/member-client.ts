@@ -2,6 +2,7 @@
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { socketPath } from '../base/device/data-dir-name.ts';
+import { codeOf } from '../base/disk/local-file.ts';
 import { CliError, exitCodeOf } from './exit-codes.ts';
 
 export interface MemberRequest {
@@ -24,6 +25,13 @@ export interface MemberClient {
 
 /** The connection closed before the response was complete, so the request may or may not have taken effect. */
 export class ConnectionLost extends CliError {}
+
+/** @throws CliError with `advice` if the member stops during a request that writes. */
+export function orAdvice<Answer>(request: Promise<Answer>, isDryRun: boolean, advice: string): Promise<Answer> {
+  return request.catch((error: unknown) => {
+    throw error instanceof ConnectionLost && !isDryRun ? new CliError(5, advice) : error;
+  });
+}
 
 /** @throws CliError when the path of the data dir is too long for a socket. */
 export function memberClient(dataDir: string): MemberClient {
@@ -76,7 +84,7 @@ function send(socket: string, dataDir: string, ask: MemberRequest): Promise<Inco
 function lost(error: Error, dataDir: string): CliError {
   // Reading the request body failed.
   if (error instanceof CliError) return error;
-  const code = 'code' in error ? String(error.code) : '';
+  const code = codeOf(error);
   if (['ENOENT', 'ECONNREFUSED', 'ENOTDIR', 'ENOTSOCK'].includes(code))
     return new CliError(5, `no member runs on ${dataDir}: start one with "ringleaf start"`);
   if (['EACCES', 'EPERM'].includes(code))

@@ -1,6 +1,7 @@
 /** `ringleaf export --from FOLDER`: backs up a store directly from disk, without the member or its key. */
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import { codeOf } from '../base/disk/local-file.ts';
 import { explainFolderError } from '../server/status/folder.ts';
 import { openStoredRecords, type StoredRecords } from '../exchange/backup/stored-records.ts';
 import { inAscii } from './ascii-json.ts';
@@ -32,7 +33,7 @@ export async function exportStored(call: Invocation, folder: string): Promise<Ex
 
 async function opened(folder: string): Promise<StoredRecords> {
   const records = await openStoredRecords(folder).catch(async (error: unknown) => {
-    const isInUse = error instanceof Error && 'code' in error && error.code === 'STORE_LOCKED';
+    const isInUse = codeOf(error) === 'STORE_LOCKED';
     throw new CliError(
       5,
       isInUse

@@ -2,15 +2,21 @@
 export function table(head: readonly string[], rows: readonly (readonly unknown[])[]): string {
   const cells = [head, ...rows.map((row) => row.map(show))];
   const widths = head.map((_, column) => Math.max(...cells.map((row) => (row[column] ?? '').length)));
-  return cells
-    .map(
-      (row) =>
-        `${row
-          .map((cell, column) => cell.padEnd(widths[column] ?? 0))
-          .join('  ')
-          .trimEnd()}\n`,
-    )
-    .join('');
+  const padded = cells.map((row) => row.map((cell, column) => cell.padEnd(widths[column] ?? 0)));
+  return textOfLines(padded.map((row) => row.join('  ').trimEnd()));
+}
+
+/** A table with one row, given as pairs of heading and value. It omits the columns whose value is `undefined`. */
+export function summaryTable(columns: readonly (readonly [string, unknown])[]): string {
+  const shown = columns.filter(([, value]) => value !== undefined);
+  return table(
+    shown.map(([heading]) => heading),
+    [shown.map(([, value]) => value)],
+  );
+}
+
+export function textOfLines(lines: readonly string[]): string {
+  return lines.map((line) => `${line}\n`).join('');
 }
 
 /**

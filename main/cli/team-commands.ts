@@ -5,7 +5,7 @@ import { formatAuthor } from '../base/formats/author.ts';
 import { namesOf } from './absent.ts';
 import type { MemberApi } from './api.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
-import { pageOf, type Invocation } from './invocation.ts';
+import { pageOf, type Invocation, nextPage } from './invocation.ts';
 import { at } from './member-client.ts';
 import { warnOfNoBucket } from './no-bucket.ts';
 import { shellWord } from '../base/formats/shell-word.ts';
@@ -49,18 +49,15 @@ export async function search(call: Invocation): Promise<ExitCode> {
   call.word(0, 'a word to look for');
   const query = { q: call.words.join(' '), loose: call.has('loose'), bucket: call.option('bucket') };
   const page = await call.api.search({ ...query, ...pageOf(call) });
-  if (call.json) call.out(`${JSON.stringify(page)}\n`);
-  else {
+  call.print(page, () => {
     const rows = page.hits.map(({ bucket, key, where, field, snippet }) => [
       showName(bucket),
       showName(key),
       printable(field ?? (where === 'text' ? '' : where)),
       printable(snippet),
     ]);
-    call.out(
-      table(['bucket', 'key', 'field', 'line'], rows) + (page.next === undefined ? '' : `more: --after ${page.next}\n`),
-    );
-  }
+    return table(['bucket', 'key', 'field', 'line'], rows) + nextPage(page);
+  });
   if (page.cut === true) call.warn('too many words match loosely: a longer word may find more');
   else if (!page.complete) call.warn('the index is being made: there may be more');
   return page.hits.length === 0 ? 2 : 0;
@@ -70,11 +67,7 @@ export async function conflicts(call: Invocation): Promise<ExitCode> {
   const bucket = call.either(call.words[0], call.option('bucket'));
   return call.print(await call.api.conflicts({ bucket, ...pageOf(call) }), (page) => {
     const rows = page.conflicts.map((row) => [showName(row.bucket), showName(row.key), row.siblings, row.writtenAt]);
-    return (
-      table(['bucket', 'key', 'siblings', 'written'], rows) +
-      (page.next === undefined ? '' : `more: --after ${page.next}\n`) +
-      missing(page.partial)
-    );
+    return table(['bucket', 'key', 'siblings', 'written'], rows) + nextPage(page) + missing(page.partial);
   });
 }
 

@@ -13,10 +13,10 @@ import { openFile, saveTo } from './files.ts';
 import { exportFolder, USE_REACHABLE, warnOfMissing } from './folder-export.ts';
 import { holdsFiles, importFiles, printReport, undoImport } from './import-files.ts';
 import type { Invocation } from './invocation.ts';
-import { at, ConnectionLost, type MemberRequest } from './member-client.ts';
+import { at, type MemberRequest, orAdvice } from './member-client.ts';
 import { warnOfNoBucket } from './no-bucket.ts';
 import { shellWord } from '../base/formats/shell-word.ts';
-import { show as printable, showName, table } from './table.ts';
+import { show as printable, showName, table, summaryTable, textOfLines } from './table.ts';
 
 const HALF_IMPORTED =
   'the member stopped in the middle of the import, and a part was written. Start it and import the same file again: that finishes it, and writes nothing twice';
@@ -60,7 +60,7 @@ export async function exportAll(call: Invocation): Promise<ExitCode> {
     bytes = await saveTo(file, answer).catch(brokeOff);
     call.print({ file, bytes }, () => `exported to ${file}: ${bytes.toLocaleString('en')} bytes\n`);
   }
-  await warnOfOther(call, { bucket, format, file, bytes });
+  await warnOfOther(call, bucket, file, bytes);
   await warnOfGaps(call, answer);
   return 0;
 }
@@ -77,20 +77,8 @@ function exportRequest(call: Invocation, bucket: string | undefined, format: str
 }
 
 /** Warns if the export is probably not what the user intended. */
-async function warnOfOther(
-  call: Invocation,
-  {
-    bucket,
-    format,
-    file,
-    bytes,
-  }: {
-    readonly bucket: string | undefined;
-    readonly format: string | undefined;
-    readonly file: string;
-    readonly bytes: number;
-  },
-): Promise<void> {
+async function warnOfOther(call: Invocation, bucket: string | undefined, file: string, bytes: number): Promise<void> {
+  const format = call.option('format');
   if (bucket !== undefined && bytes <= (format === undefined ? 0 : EMPTY_TABLE_BYTES_MAX))
     await warnOfNoBucket(call, bucket);
   if (format === undefined && /\.zip$/i.test(file))
@@ -189,38 +177,22 @@ async function importBackup(call: Invocation, body: Readable): Promise<ExitCode>
 }
 
 async function showImport(call: Invocation, request: Promise<ImportReport>): Promise<ExitCode> {
-  const report = await finished(call, request);
-  if (call.json) call.out(`${JSON.stringify(report)}\n`);
-  else {
-    const { lines, written, present, superseded, broughtBack, settings, failures, changed, job } = report;
-    const head = [
-      'lines',
-      call.dryRun ? 'would be written' : 'written',
-      'there already',
-      'replaced since',
-      'settings',
-      'failed',
-      ...(changed > 0 ? ['of them changed'] : []),
-      ...(broughtBack === undefined ? [] : [call.dryRun ? 'would be brought back' : 'brought back']),
-      ...(job === undefined ? [] : ['job']),
-    ];
-    call.out(
-      table(head, [
-        [
-          lines,
-          written,
-          present,
-          superseded,
-          settings.written,
-          failures,
-          ...(changed > 0 ? [changed] : []),
-          ...(broughtBack === undefined ? [] : [broughtBack]),
-          ...(job === undefined ? [] : [job]),
-        ],
-      ]),
-    );
-    for (const { line, error } of report.failed) call.out(`line ${line}: ${error.code} ${printable(error.message)}\n`);
-  }
+  const report = await orAdvice(request, call.dryRun, HALF_IMPORTED);
+  call.print(report, ({ lines, written, present, superseded, broughtBack, settings, failures, changed, job }) => {
+    const counts = summaryTable([
+      ['lines', lines],
+      [call.dryRun ? 'would be written' : 'written', written],
+      ['there already', present],
+      ['replaced since', superseded],
+      ['settings', settings.written],
+      ['failed', failures],
+      ['of them changed', changed > 0 ? changed : undefined],
+      [call.dryRun ? 'would be brought back' : 'brought back', broughtBack],
+      ['job', job],
+    ]);
+    const failed = report.failed.map(({ line, error }) => `line ${line}: ${error.code} ${printable(error.message)}`);
+    return counts + textOfLines(failed);
+  });
   await warnOfAbsent(call, 'later versions may stand beside what was written', report.away);
   return failureCode(report.failed.map(({ error }) => error.code));
 }
@@ -245,29 +217,19 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
     body,
   };
   const before = new Date().toISOString();
-  const report = await finished(call, call.client.json<SheetReport | FileImportReport>(ask));
+  const report = await orAdvice(call.client.json<SheetReport | FileImportReport>(ask), call.dryRun, HALF_IMPORTED);
   // Standard input may have been an archive.
   if ('app' in report) return printReport(call, report);
-  if (call.json) call.out(`${JSON.stringify(report)}\n`);
-  else {
-    call.out(
-      table(
-        ['column', 'read as'],
-        report.columns.map(({ name, kind, isEitherDate }) => [
-          printable(name),
-          isEitherDate === true ? 'text: day or month first?' : kind,
-        ]),
-      ),
-    );
-    call.out(
-      table(
-        ['rows', call.dryRun ? 'would be written' : 'written', 'unchanged', 'failed'],
-        [[report.rows, report.written, report.unchanged, report.failed]],
-      ),
-    );
-    for (const line of remarksOn(report)) call.out(`${line}\n`);
-    for (const { row, code, message } of report.failures) call.out(`row ${row}: ${code} ${printable(message)}\n`);
-  }
+  call.print(report, ({ columns, rows, written, unchanged, failed, failures }) => {
+    const kinds = columns.map(({ name, kind, isEitherDate }) => [
+      printable(name),
+      isEitherDate === true ? 'text: day or month first?' : kind,
+    ]);
+    const head = ['rows', call.dryRun ? 'would be written' : 'written', 'unchanged', 'failed'];
+    const errors = failures.map(({ row, code, message }) => `row ${row}: ${code} ${printable(message)}`);
+    const tables = table(['column', 'read as'], kinds) + table(head, [[rows, written, unchanged, failed]]);
+    return tables + textOfLines([...remarksOn(report), ...errors]);
+  });
   if (!call.has('respelled')) warnOfRespelled(call, report, `ringleaf restore ${shellWord(bucket)} --at ${before}`);
   if (report.isGuess === true)
     call.warn(
@@ -322,11 +284,4 @@ function warnOfRespelled(call: Invocation, { dryRun, respelled = [] }: SheetRepo
       ? `${seem}. With --respelled they are`
       : `${seem}. They are new records now. If that is wrong, "${undo}" takes back all that was written there since: then import the file again with --respelled`,
   );
-}
-
-/** @throws CliError with advice on resuming if the member stopped during the import. */
-function finished<Report>(call: Invocation, request: Promise<Report>): Promise<Report> {
-  return request.catch((error: unknown) => {
-    throw error instanceof ConnectionLost && !call.dryRun ? new CliError(5, HALF_IMPORTED) : error;
-  });
 }

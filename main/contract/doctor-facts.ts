@@ -1,7 +1,9 @@
 /** The input of the network doctor's checks. `member-report.ts` and `folder.ts` in `main/server/status` collect it. */
-import type { MemberStatus } from '../../p2p/index.ts';
+import type { MemberStatus, NetworkSeen } from '../../p2p/index.ts';
 import type { LevelInfo } from './level.ts';
 import type { RelayInfo } from './relay.ts';
+
+export type { DialFact, DialOutcome } from '../../p2p/index.ts';
 
 export interface InterfaceFact {
   readonly name: string;
@@ -10,55 +12,6 @@ export interface InterfaceFact {
   readonly prefix: number;
   /** True for loopback interfaces. */
   readonly internal: boolean;
-}
-
-/** See `p2p/libp2p/dialling/dial-failure.ts` for the meaning of each outcome. */
-export type DialOutcome =
-  | 'reached'
-  | 'knocking'
-  | 'turned-away'
-  | 'silent'
-  | 'other-peer'
-  | 'not-ringleaf'
-  | 'self'
-  | 'refused'
-  | 'unreachable'
-  | 'no-such-name'
-  | 'timed-out'
-  | 'no-address'
-  | 'failed';
-
-export interface DialFact {
-  /** The member that was dialled or that answered, or `null` if unknown. */
-  readonly member: string | null;
-  readonly addresses: readonly string[];
-  /** True if the user entered the address. */
-  readonly byHand: boolean;
-  readonly outcome: DialOutcome;
-  /** Consecutive failures. */
-  readonly failures: number;
-  readonly agoMs: number;
-}
-
-/** Network observations since startup. */
-export interface NetworkObservations {
-  readonly sinceMs: number;
-  /** `deafOn` lists the local addresses that do not even receive their own mDNS queries. */
-  readonly mdns: {
-    readonly on: boolean;
-    readonly heard: number;
-    readonly lastAgoMs: number | null;
-    readonly deafOn: readonly string[];
-  };
-  readonly dials: readonly DialFact[];
-  /** Members that refused this device, with their reasons. */
-  readonly refusals: readonly {
-    readonly member: string;
-    readonly reason: 'removed' | 'copy';
-    readonly agoMs: number;
-  }[];
-  /** Connection attempts by devices of other teams. */
-  readonly otherTeams: { readonly devices: number; readonly lastAgoMs: number | null };
 }
 
 export interface RelayFacts {
@@ -72,7 +25,7 @@ export interface RelayFacts {
   readonly routes: readonly { readonly member: string; readonly via: string }[];
 }
 
-export interface NetworkFacts extends NetworkObservations {
+export interface NetworkFacts extends NetworkSeen {
   readonly relaying?: RelayFacts;
   /** Previously advertised ports that another program held at startup. */
   readonly portsLost: readonly number[];

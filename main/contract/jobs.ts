@@ -40,7 +40,7 @@ export type JobRequest =
   | { readonly kind: 'move'; readonly items: readonly MoveItem[] }
   | { readonly kind: 'deletion' | 'undeletion'; readonly items: readonly DeletionItem[] };
 
-/** What a job does. `items` are the keys and folders that it works on. */
+/** The kind and target of a job. `items` are the keys and folders that it works on. */
 export type JobSubject =
   | JobRequest
   | { readonly kind: 'restore'; readonly items: readonly DeletionItem[]; readonly details: RestoreDetails }

@@ -33,7 +33,7 @@ export interface UndoneApart {
   readonly version: string | null;
 }
 
-/** What a restore would do to a key. */
+/** The effect that a restore would have on a key. */
 export interface RestoreChange {
   readonly key: string;
   /**

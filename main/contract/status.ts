@@ -36,7 +36,7 @@ export interface Status {
   /** `null` until a team was made or joined. */
   readonly team: TeamInfo | null;
   readonly membership: MembershipInfo | null;
-  /** What this device may do in its team. Without a team, access is off. */
+  /** The access of this device in its team. Without a team, access is off. */
   readonly teamAccess: TeamAccess;
   /** Absent unless this device is a member. */
   readonly level?: LevelInfo;

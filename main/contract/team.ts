@@ -150,7 +150,7 @@ export interface InviteInfo {
   /** ISO 8601, by this device's clock; `null` if an earlier release created the invite. */
   readonly madeAt: string | null;
   readonly expiresAt: string;
-  /** What the invite grants. */
+  /** The access that the invite grants. */
   readonly access: Access;
   /** `null` while the invite is open. `byName` is empty until the member's record arrives. */
   readonly used: {
@@ -168,7 +168,7 @@ export interface NewInvite {
   readonly invite: string;
   readonly inviteId: string;
   readonly expiresAt: string;
-  /** What the invite grants. */
+  /** The access that the invite grants. */
   readonly access: Access;
 }
 
@@ -180,7 +180,7 @@ export interface InviteFacts {
   readonly inviter: string;
   readonly words: readonly string[];
   readonly expiresAt: string;
-  /** What the invite grants. Absent if access was off when the invite was created. */
+  /** The access that the invite grants. Absent if access was off when the invite was created. */
   readonly access?: Access;
 }
 

@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import { FIRST_TEAM, isTeamId } from '../base/device/team-list.ts';
+import { WINDOW_FILE_TYPES } from '../server/api/http/static-files.ts';
 
 /** The window's only origin. */
 export const APP_SCHEME = 'app';
@@ -11,17 +12,9 @@ const OUTSIDE_CHARS_MAX = 4_096;
 
 /** Only files with these extensions are served. */
 const CONTENT_TYPES: Readonly<Record<string, string>> = {
-  '.bcmap': 'application/octet-stream',
-  '.css': 'text/css; charset=utf-8',
-  '.html': 'text/html; charset=utf-8',
-  '.ico': 'image/x-icon',
-  '.js': 'text/javascript; charset=utf-8',
-  '.json': 'application/json; charset=utf-8',
-  '.pfb': 'application/octet-stream',
-  '.png': 'image/png',
+  ...WINDOW_FILE_TYPES,
   '.svg': 'image/svg+xml; charset=utf-8',
   '.txt': 'text/plain; charset=utf-8',
-  '.woff2': 'font/woff2',
 };
 
 export interface AppFile {

@@ -5,7 +5,7 @@
  */
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { writeAtomically } from './small-files.ts';
+import { replaceFileSync } from '../base/disk/durable.ts';
 
 export const AUTOSTART_FILE = 'ringleaf.desktop';
 /** Starts in the tray without showing the window. Ignored if there is no tray. */
@@ -61,5 +61,5 @@ export function isAutostartOn(folder: string): boolean {
 export function setAutostart(folder: string, command: readonly string[] | null): void {
   const file = join(folder, AUTOSTART_FILE);
   if (command === null) rmSync(file, { force: true });
-  else writeAtomically(file, autostartText(command), 0o644);
+  else replaceFileSync(file, autostartText(command), 0o644);
 }

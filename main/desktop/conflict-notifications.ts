@@ -6,6 +6,8 @@
  * A device that returns after a week may bring hundreds of conflicts, which become one notification. A key is reported
  * again only after its conflict was resolved.
  */
+import type { KeyName } from '../contract/index.ts';
+import { isSameKey } from '../shared/same-key.ts';
 import { t } from './messages.ts';
 
 /** Gives auto-merge time to resolve conflicts before the user is notified. */
@@ -16,16 +18,11 @@ export const REPORTED_MAX = 1_000;
 const NAMED_MAX = 3;
 const NAME_CHARS_MAX = 60;
 
-export interface ConflictKey {
-  readonly bucket: string;
-  readonly key: string;
-}
-
 export interface NotificationState {
   /** Conflicts not yet reported, oldest first. */
-  readonly gathered: readonly ConflictKey[];
+  readonly gathered: readonly KeyName[];
   /** Reported conflicts that are still unresolved, oldest first. */
-  readonly reported: readonly ConflictKey[];
+  readonly reported: readonly KeyName[];
   readonly dueAt: number | null;
   readonly lastShownAt: number | null;
 }
@@ -37,14 +34,14 @@ export const INITIAL_NOTIFICATION_STATE: NotificationState = {
   lastShownAt: null,
 };
 
-export type NotificationEvent = ({ readonly type: 'conflict' | 'resolved' } & ConflictKey) | { readonly type: 'timer' };
+export type NotificationEvent = ({ readonly type: 'conflict' | 'resolved' } & KeyName) | { readonly type: 'timer' };
 
 export interface NotificationStep {
   readonly state: NotificationState;
   /** When to send the next `timer` event, or `null` if none is needed. */
   readonly wakeAt: number | null;
   /** Conflicts to report now. */
-  readonly show: readonly ConflictKey[];
+  readonly show: readonly KeyName[];
 }
 
 /** @param now Milliseconds, monotonic. */
@@ -59,7 +56,7 @@ export function notificationStep(state: NotificationState, event: NotificationEv
   }
 }
 
-function onConflict(state: NotificationState, { bucket, key }: ConflictKey, now: number): NotificationStep {
+function onConflict(state: NotificationState, { bucket, key }: KeyName, now: number): NotificationStep {
   const one = { bucket, key };
   if (holds(state.reported, one) || holds(state.gathered, one)) return quiet(state);
   const gathered = [...state.gathered, one].slice(-REPORTED_MAX);
@@ -68,8 +65,8 @@ function onConflict(state: NotificationState, { bucket, key }: ConflictKey, now:
   return quiet({ ...state, gathered, dueAt });
 }
 
-function onResolved(state: NotificationState, one: ConflictKey): NotificationStep {
-  const others = (keys: readonly ConflictKey[]): readonly ConflictKey[] => keys.filter((key) => !isSame(key, one));
+function onResolved(state: NotificationState, one: KeyName): NotificationStep {
+  const others = (keys: readonly KeyName[]): readonly KeyName[] => keys.filter((key) => !isSameKey(key, one));
   const gathered = others(state.gathered);
   return quiet({
     ...state,
@@ -97,7 +94,7 @@ export interface NotificationText {
 }
 
 /** Clicking opens the conflict if there is only one, and the list of conflicts otherwise. */
-export function notificationText(keys: readonly ConflictKey[], showNames: boolean): NotificationText {
+export function notificationText(keys: readonly KeyName[], showNames: boolean): NotificationText {
   const [first] = keys;
   const isOne = first !== undefined && keys.length === 1;
   const route = isOne
@@ -111,7 +108,7 @@ export function notificationText(keys: readonly ConflictKey[], showNames: boolea
 }
 
 /** Reports a save that could not be stored. The user is in another program and would not see the window. */
-export function unstoredText({ bucket, key }: ConflictKey, showNames: boolean): NotificationText {
+export function unstoredText({ bucket, key }: KeyName, showNames: boolean): NotificationText {
   return {
     title: t('unstoredTitle'),
     body: showNames ? shortened(`${bucket} / ${key}`) : t('unstoredBody'),
@@ -124,12 +121,8 @@ function shortened(name: string): string {
   return chars.length <= NAME_CHARS_MAX ? name : `${chars.slice(0, NAME_CHARS_MAX - 1).join('')}…`;
 }
 
-function holds(keys: readonly ConflictKey[], one: ConflictKey): boolean {
-  return keys.some((key) => isSame(key, one));
-}
-
-function isSame(a: ConflictKey, b: ConflictKey): boolean {
-  return a.bucket === b.bucket && a.key === b.key;
+function holds(keys: readonly KeyName[], one: KeyName): boolean {
+  return keys.some((key) => isSameKey(key, one));
 }
 
 export interface SiblingSeen {

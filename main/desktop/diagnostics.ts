@@ -1,3 +1,5 @@
+import * as v from 'valibot';
+import { parseJsonOrNull } from '../base/formats/parse.ts';
 /* eslint-disable ringleaf/no-bare-text -- the bundle is for developers */
 /**
  * The diagnostics bundle is one JSON file that the user can review before sending it. Its fields come from allowlists,
@@ -125,7 +127,7 @@ const MESSAGE_CHARS_MAX = 160;
  * Keeps a log line's message and allowlisted fields. Errors keep their type, code and stack, but lose their message.
  */
 export function redactedLine(line: string): unknown {
-  const parsed = parsedLine(line);
+  const parsed = parseJsonOrNull(v.custom<Readonly<Record<string, unknown>>>(isRecord), line);
   if (parsed === null)
     return /^\s+at [\w.<>$ [\]]+ \(?(?:node:|file:)/.test(line)
       ? placeOf(line)
@@ -157,15 +159,6 @@ function withoutSecrets(text: string): string {
     )
     .replace(/"[^"]*"/g, '"[left out]"')
     .replace(/(?:\/[^\s/]+){2,}/g, '[path]');
-}
-
-function parsedLine(line: string): Readonly<Record<string, unknown>> | null {
-  try {
-    const parsed: unknown = JSON.parse(line);
-    return isRecord(parsed) ? parsed : null;
-  } catch {
-    return null;
-  }
 }
 
 function isPlain(value: unknown): boolean {

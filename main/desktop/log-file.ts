@@ -10,6 +10,7 @@ import {
   statSync,
 } from 'node:fs';
 import { dirname } from 'node:path';
+import { isMissing } from '../base/disk/local-file.ts';
 
 export const LOG_FILE_BYTES_MAX = 1024 * 1024;
 export const LOG_FILES_KEPT = 3;
@@ -71,7 +72,7 @@ function moved(from: string, to: string): void {
   try {
     renameSync(from, to);
   } catch (error) {
-    if (!(error instanceof Error && 'code' in error && error.code === 'ENOENT')) throw error;
+    if (!isMissing(error)) throw error;
   }
 }
 

@@ -1,4 +1,7 @@
-import { type KeychainResponse, type KeychainRequest, parseKeychainRequest } from '../base/device/keychain-messages.ts';
+import * as v from 'valibot';
+import { type KeychainResponse, type KeychainRequest, keychainRequest } from '../base/device/keychain-messages.ts';
+import { parseOrNull } from '../base/formats/parse.ts';
+import type { Clock } from '../base/runtime/clock.ts';
 import {
   RESTART_INITIAL,
   restartStep,
@@ -6,16 +9,7 @@ import {
   type RestartEvent,
   type RestartState,
 } from './restart-policy.ts';
-import { parseTeams, type RunningTeam } from './team-watches.ts';
-
-/** Messages of the member process to its host. */
-export type MemberMessage =
-  | KeychainRequest
-  | { readonly type: 'ready' }
-  | { readonly type: 'teams'; readonly teams: readonly RunningTeam[] }
-  /** The device key is encrypted, and the member is waiting for the passphrase. */
-  | { readonly type: 'locked'; readonly wasWrong: boolean }
-  | { readonly type: 'failed'; readonly exitCode: number; readonly message: string };
+import { type RunningTeam, teamsSchema } from './team-watches.ts';
 
 export interface MemberEvents {
   readonly onMessage: (message: unknown) => void;
@@ -31,15 +25,9 @@ export interface MemberProcess<Port> {
   readonly answer: (answer: KeychainResponse) => void;
 }
 
-export interface HostClock {
-  /** Milliseconds, monotonic. */
-  readonly now: () => number;
-  readonly wakeAt: (at: number, wake: () => void) => void;
-}
-
 export interface MemberHostParts<Port> {
   readonly spawn: (events: MemberEvents) => MemberProcess<Port>;
-  readonly clock: HostClock;
+  readonly clock: Clock;
   /** Called when the member is serving. Clients may be added until the next `onDown`. */
   readonly onReady: () => void;
   readonly onDown: () => void;
@@ -49,10 +37,25 @@ export interface MemberHostParts<Port> {
   readonly onKeychain: (ask: KeychainRequest) => Promise<KeychainResponse>;
   readonly onSafeMode: (reason: string) => void;
   /** Called with the list of teams at the start, and whenever it changes. */
-  readonly onTeams?: (teams: readonly RunningTeam[]) => void;
+  readonly onTeams: (teams: readonly RunningTeam[]) => void;
 }
 
 const MESSAGE_CHARS_MAX = 2_000;
+
+/** Messages of the member process to its host. */
+const messageSchema = v.variant('type', [
+  keychainRequest,
+  v.object({ type: v.literal('ready') }),
+  v.object({ type: v.literal('teams'), teams: teamsSchema }),
+  // The device key is encrypted, and the member is waiting for the passphrase.
+  v.object({ type: v.literal('locked'), wasWrong: v.fallback(v.boolean(), false) }),
+  v.object({
+    type: v.literal('failed'),
+    exitCode: v.fallback(v.pipe(v.number(), v.integer()), -1),
+    // eslint-disable-next-line ringleaf/no-bare-text -- a log entry
+    message: v.fallback(v.pipe(v.string(), v.nonEmpty()), 'it gave no reason'),
+  }),
+]);
 
 /** Supervises the member process according to the restart policy, and stops it on exit. */
 export class MemberHost<Port> {
@@ -97,7 +100,7 @@ export class MemberHost<Port> {
 
   #apply(event: RestartEvent): void {
     const wasServing = this.serving;
-    const step = restartStep(this.#state, event, this.#parts.clock.now());
+    const step = restartStep(this.#state, event, this.#parts.clock.nowMs());
     this.#state = step.state;
     for (const effect of step.effects) this.#run(effect);
     if (wasServing && !this.serving) this.#parts.onDown();
@@ -116,7 +119,7 @@ export class MemberHost<Port> {
         this.#process?.kill();
         return;
       case 'wake-at':
-        this.#parts.clock.wakeAt(effect.at, () => this.#apply({ type: 'timer' }));
+        this.#parts.clock.after(effect.at - this.#parts.clock.nowMs(), () => this.#apply({ type: 'timer' }));
         return;
       case 'safe-mode':
         this.#parts.onSafeMode(effect.reason);
@@ -146,7 +149,7 @@ export class MemberHost<Port> {
     const message = memberMessageOf(raw);
     if (message === null) return;
     if (message.type === 'ready') this.#apply({ type: 'ready' });
-    else if (message.type === 'teams') this.#parts.onTeams?.(message.teams);
+    else if (message.type === 'teams') this.#parts.onTeams(message.teams);
     else if (message.type === 'locked') this.#parts.onLocked(message.wasWrong);
     else if (message.type === 'keychain') void this.#askKeychain(message);
     else this.#apply({ type: 'failed', failure: message });
@@ -161,19 +164,7 @@ export class MemberHost<Port> {
 }
 
 /** Validates a message from the member process. */
-export function memberMessageOf(raw: unknown): MemberMessage | null {
-  if (typeof raw !== 'object' || raw === null || !('type' in raw)) return null;
-  if (raw.type === 'ready') return { type: 'ready' };
-  if (raw.type === 'teams') {
-    const teams = parseTeams('teams' in raw ? raw.teams : null);
-    return teams && { type: 'teams', teams };
-  }
-  if (raw.type === 'locked') return { type: 'locked', wasWrong: 'wasWrong' in raw && raw.wasWrong === true };
-  if (raw.type === 'keychain') return parseKeychainRequest(raw);
-  if (raw.type !== 'failed') return null;
-  const exitCode = 'exitCode' in raw && Number.isInteger(raw.exitCode) ? Number(raw.exitCode) : -1;
-  const said = 'message' in raw && typeof raw.message === 'string' ? raw.message : '';
-  // eslint-disable-next-line ringleaf/no-bare-text -- a log entry
-  const message = said === '' ? 'it gave no reason' : said.slice(0, MESSAGE_CHARS_MAX);
-  return { type: 'failed', exitCode, message };
+export function memberMessageOf(raw: unknown): v.InferOutput<typeof messageSchema> | null {
+  const parsed = parseOrNull(messageSchema, raw);
+  return parsed?.type === 'failed' ? { ...parsed, message: parsed.message.slice(0, MESSAGE_CHARS_MAX) } : parsed;
 }

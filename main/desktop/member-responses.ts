@@ -1,5 +1,6 @@
 /** Validates and reads the member's responses, which come from another process. */
 import * as v from 'valibot';
+import { parseOrNull } from '../base/formats/parse.ts';
 import { autoMerge } from '../shared/merge/auto-merge.ts';
 import type { Waiting } from './quit-plan.ts';
 import type { DesktopFacts, MemberPhase } from './tray-model.ts';
@@ -37,8 +38,7 @@ export type ParsedStatus = v.InferOutput<typeof statusSchema>;
 
 /** Returns `null` if the response does not match the schema. */
 export function parseStatus(answer: unknown): ParsedStatus | null {
-  const parsed = v.safeParse(statusSchema, answer);
-  return parsed.success ? parsed.output : null;
+  return parseOrNull(statusSchema, answer);
 }
 
 export interface MemberSnapshot {
@@ -73,14 +73,8 @@ const memberSchema = v.object({ memberId: v.string(), liveness: v.string(), self
 
 /** @param members The result of the `members` call. */
 export function waitingOf(status: ParsedStatus, members: unknown): Waiting {
-  const known = v.safeParse(v.array(memberSchema), members);
-  const targets = new Set(
-    Object.entries(status.hints)
-      .filter(([, hints]) => hints > 0)
-      .map(([target]) => target),
-  );
-  const reachable =
-    known.success && known.output.some(({ memberId, liveness }) => liveness === 'alive' && targets.has(memberId));
+  const known = parseOrNull(v.array(memberSchema), members) ?? [];
+  const reachable = known.some(({ memberId, liveness }) => liveness === 'alive' && (status.hints[memberId] ?? 0) > 0);
   const { verdict, isSafe, underWay } = status.closing;
   const { words, detail } = closingText(status.closing);
   return { underWay, isSafe, isReadOnly: verdict === 'read-only', hints: hintsOf(status), reachable, words, detail };
@@ -93,10 +87,8 @@ function hintsOf(status: ParsedStatus | null): number {
 const readSchema = v.object({ siblings: v.array(v.object({ writtenBy: v.string(), writtenAt: v.string() })) });
 
 export function parseSiblings(answer: unknown): readonly { writtenBy: string; writtenAtMs: number }[] {
-  const parsed = v.safeParse(readSchema, answer);
-  return parsed.success
-    ? parsed.output.siblings.map(({ writtenBy, writtenAt }) => ({ writtenBy, writtenAtMs: Date.parse(writtenAt) }))
-    : [];
+  const siblings = parseOrNull(readSchema, answer)?.siblings ?? [];
+  return siblings.map(({ writtenBy, writtenAt }) => ({ writtenBy, writtenAtMs: Date.parse(writtenAt) }));
 }
 
 const versionSchema = v.object({
@@ -130,8 +122,7 @@ export function isAutoMergeOn(answer: unknown): boolean {
 
 /** The number of conflicts in the result of the `conflicts` call. */
 export function parseConflictCount(answer: unknown): number | null {
-  const parsed = v.safeParse(v.object({ conflicts: v.array(v.unknown()) }), answer);
-  return parsed.success ? parsed.output.conflicts.length : null;
+  return parseOrNull(v.object({ conflicts: v.array(v.unknown()) }), answer)?.conflicts.length ?? null;
 }
 
 const reminders = v.object({
@@ -150,6 +141,5 @@ const reminders = v.object({
 });
 
 export function parseReminders(answer: unknown): NewReminders | null {
-  const parsed = v.safeParse(reminders, answer);
-  return parsed.success ? parsed.output : null;
+  return parseOrNull(reminders, answer);
 }

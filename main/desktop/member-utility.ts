@@ -1,6 +1,6 @@
 import { type MessagePortMain, utilityProcess } from 'electron';
 import type { LinkPort } from './member-link.ts';
-import type { HostClock, MemberEvents, MemberProcess } from './member-host.ts';
+import type { MemberEvents, MemberProcess } from './member-host.ts';
 
 export interface MemberEntry {
   /** The built `main/server/member/utility-entry.ts`. */
@@ -22,20 +22,17 @@ export function spawnMember(entry: MemberEntry, events: MemberEvents): MemberPro
     running = false;
     events.onExit(code);
   });
+  const post = (message: object): void => {
+    if (running) child.postMessage(message);
+  };
   return {
-    askToStop: () => {
-      if (running) child.postMessage({ type: 'stop' });
-    },
+    askToStop: () => post({ type: 'stop' }),
     kill: () => {
       if (running) forceKill(child.pid);
     },
     addClient: (port, team) => child.postMessage({ type: 'client', team }, [port]),
-    unlock: (passphrase) => {
-      if (running) child.postMessage({ type: 'unlock', passphrase });
-    },
-    answer: (answer) => {
-      if (running) child.postMessage(answer);
-    },
+    unlock: (passphrase) => post({ type: 'unlock', passphrase }),
+    answer: post,
   };
 }
 
@@ -48,13 +45,6 @@ function forceKill(pid: number | undefined): void {
     // The process has just exited, and its `exit` event will follow.
   }
 }
-
-export const systemClock: HostClock = {
-  now: () => performance.now(),
-  wakeAt: (at, wake) => {
-    setTimeout(wake, Math.max(0, Math.ceil(at - performance.now())));
-  },
-};
 
 /** Adapts an Electron port for `MemberLink`. */
 export function linkPortOf(port: MessagePortMain): LinkPort {

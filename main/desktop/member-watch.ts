@@ -1,10 +1,9 @@
 /** Tracks the member's status for the tray, and reports reminders and the conflicts caused by other devices. */
-import type { ApiEvent, NewReminders } from '../contract/index.ts';
+import type { ApiEvent, NewReminders, KeyName } from '../contract/index.ts';
 import {
   notificationStep,
   isCausedLocally,
   INITIAL_NOTIFICATION_STATE,
-  type ConflictKey,
   type NotificationEvent,
   type NotificationState,
 } from './conflict-notifications.ts';
@@ -21,6 +20,7 @@ import {
 } from './member-responses.ts';
 import type { MemberLink } from './member-link.ts';
 import type { Waiting } from './quit-plan.ts';
+import type { ReadPart } from './team-files.ts';
 import type { DesktopFacts, MemberPhase } from './tray-model.ts';
 import { t } from './messages.ts';
 
@@ -37,9 +37,9 @@ const LOOKUPS_MAX = 16;
 
 export interface MemberWatchParts {
   readonly onFacts: (facts: DesktopFacts) => void;
-  readonly onConflicts: (keys: readonly ConflictKey[]) => void;
+  readonly onConflicts: (keys: readonly KeyName[]) => void;
   /** Called when the member could not store a save of a working copy. */
-  readonly onUnstored: (key: ConflictKey) => void;
+  readonly onUnstored: (key: KeyName) => void;
   /** Reminders wait in the member while this is false. */
   readonly canNotify: () => boolean;
   readonly onReminders: (reminders: NewReminders) => void;
@@ -97,15 +97,7 @@ export class MemberWatch {
   }
 
   onEvent(event: ApiEvent): void {
-    if (
-      event.type === 'copies' ||
-      event.type === 'activity' ||
-      event.type === 'merging' ||
-      event.type === 'typing' ||
-      event.type === 'put' ||
-      event.type === 'delete'
-    )
-      return;
+    if (['copies', 'activity', 'merging', 'typing', 'put', 'delete'].includes(event.type)) return;
     if (event.type === 'due' || event.type === 'team' || event.type === 'missed') void this.checkReminders();
     if (event.type === 'conflict') void this.#onConflict(event);
     if (event.type === 'edits') for (const name of event.failed) this.#parts.onUnstored(name);
@@ -133,36 +125,26 @@ export class MemberWatch {
     }
   }
 
-  /** The full status for the diagnostics, or `null` if the member does not respond. */
-  async rawStatus(): Promise<unknown> {
-    return (await this.#link?.call('status', {}).catch(() => null)) ?? null;
-  }
-
-  /** The doctor's report for the diagnostics, or `null` if the member does not respond. */
-  async rawDoctor(): Promise<unknown> {
-    return (await this.#link?.call('doctor', {}).catch(() => null)) ?? null;
+  /** The full status or the doctor's report for the diagnostics, or `null` if the member does not respond. */
+  async raw(call: 'status' | 'doctor'): Promise<unknown> {
+    return (await this.#link?.call(call, {}).catch(() => null)) ?? null;
   }
 
   /** Reads a team file from `offset` to the end of that part. */
-  async readFile(params: {
-    readonly bucket: string;
-    readonly key: string;
-    readonly dot: string;
-    readonly offset: number;
-  }): Promise<Buffer> {
+  async readFile(params: Parameters<ReadPart>[0]): Promise<Buffer> {
     const answer: unknown = await this.#link?.call('readFile', params, PART_TIMEOUT_MS);
     if (typeof answer !== 'object' || answer === null || !('bytes' in answer) || typeof answer.bytes !== 'string')
       throw new Error(t('memberStarting'));
     return Buffer.from(answer.bytes, 'base64');
   }
 
-  async #onConflict({ bucket, key }: ConflictKey): Promise<void> {
+  async #onConflict({ bucket, key }: KeyName): Promise<void> {
     const self = this.#status?.memberId;
     if (self !== undefined && this.#asking < LOOKUPS_MAX && (await this.#isOwn({ bucket, key }, self))) return;
     this.#step({ type: 'conflict', bucket, key });
   }
 
-  async #isOwn(one: ConflictKey, self: string): Promise<boolean> {
+  async #isOwn(one: KeyName, self: string): Promise<boolean> {
     this.#asking += 1;
     try {
       return isCausedLocally(parseSiblings(await this.#link?.call('get', { ...one, r: 'one' })), self, Date.now());
@@ -188,8 +170,8 @@ export class MemberWatch {
   }
 
   /** Skips conflicts that auto-merge will resolve. After a long separation it may still be running. */
-  async #report(keys: readonly ConflictKey[]): Promise<void> {
-    const questions: ConflictKey[] = [];
+  async #report(keys: readonly KeyName[]): Promise<void> {
+    const questions: KeyName[] = [];
     for (const [at, one] of keys.entries()) {
       try {
         const isLeft =

@@ -4,13 +4,11 @@
  * Each copy has its own folder, so that it keeps its name. A marker file beside the folder holds `WRITING` until the
  * copy is complete, and then its SHA-256. A sweep deletes only copies that the marker proves incomplete or unchanged.
  */
-import { createHash } from 'node:crypto';
-import { createReadStream, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { chmod, readdir, rm, rmdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { pipeline } from 'node:stream/promises';
+import { hashOfFile, readTextOrEmpty } from '../base/disk/local-file.ts';
 import { openWithProgram, type Programs } from './programs.ts';
-import { readTextOrEmpty } from './small-files.ts';
 
 const READ_ONLY = 0o444;
 const WRITING = 'writing';
@@ -33,7 +31,7 @@ export function reserveCopyPath(name: string, { folder }: Pick<OpeningParts, 'fo
 /** Makes the copy read-only before opening it, because changes to it do not reach the team. */
 export async function openCopy(path: string, programs: Programs): Promise<void> {
   await chmod(path, READ_ONLY);
-  await writeFile(markerOf(dirname(path)), await hashOf(path), { flush: true });
+  await writeFile(markerOf(dirname(path)), await hashOfFile(path), { flush: true });
   await openWithProgram(path, programs);
 }
 
@@ -61,7 +59,7 @@ async function sweepCopy(own: string): Promise<readonly string[]> {
   const kept: string[] = [];
   for (const entry of await readdir(own, { withFileTypes: true })) {
     const path = join(own, entry.name);
-    const isDisposable = record !== '' && entry.isFile() && (record === WRITING || record === (await hashOf(path)));
+    const isDisposable = record !== '' && entry.isFile() && (record === WRITING || record === (await hashOfFile(path)));
     if (isDisposable) await rm(path, { force: true });
     else kept.push(entry.name);
   }
@@ -71,10 +69,4 @@ async function sweepCopy(own: string): Promise<readonly string[]> {
 
 function markerOf(own: string): string {
   return `${own}.sha256`;
-}
-
-async function hashOf(path: string): Promise<string> {
-  const hash = createHash('sha256');
-  await pipeline(createReadStream(path), hash);
-  return hash.digest('hex');
 }

@@ -1,3 +1,4 @@
+import { backoff } from '../base/runtime/clock.ts';
 /* eslint-disable ringleaf/no-bare-text -- the reasons are log entries */
 /**
  * Decides when to start, stop, kill and restart the member process, and when to give up and enter safe mode. Pure: the
@@ -133,7 +134,7 @@ function onStop(state: RestartState, now: number): RestartStep {
 }
 
 export function backoffMs(crashes: number): number {
-  return Math.min(BACKOFF_MAX_MS, BACKOFF_FIRST_MS * 2 ** (crashes - 1));
+  return backoff({ firstMs: BACKOFF_FIRST_MS, maxMs: BACKOFF_MAX_MS }, crashes);
 }
 
 function endedWith(code: number | null): string {

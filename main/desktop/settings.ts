@@ -1,6 +1,8 @@
 import * as v from 'valibot';
-import { readTextOrEmpty, writeAtomically } from './small-files.ts';
 import { FIRST_TEAM, isTeamId } from '../base/device/team-list.ts';
+import { replaceFileSync } from '../base/disk/durable.ts';
+import { readTextOrEmpty } from '../base/disk/local-file.ts';
+import { parseJsonOrNull } from '../base/formats/parse.ts';
 import { isLanguageChoice, type LanguageChoice } from '../shared/i18n/languages.ts';
 
 /** The desktop app's settings, stored in `desktop.json` in the data folder. */
@@ -38,8 +40,7 @@ const settingsSchema = v.object({
 
 /** An invalid file or field falls back to the defaults. */
 export function settingsOf(text: string): DesktopSettings {
-  const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), settingsSchema), text);
-  return parsed.success ? parsed.output : SETTINGS_DEFAULT;
+  return parseJsonOrNull(settingsSchema, text) ?? SETTINGS_DEFAULT;
 }
 
 export class SettingsFile {
@@ -58,6 +59,6 @@ export class SettingsFile {
   /** @throws if the file cannot be written. The change still applies until the app exits. */
   change(change: Partial<DesktopSettings>): void {
     this.#now = { ...this.#now, ...change };
-    writeAtomically(this.#file, `${JSON.stringify(this.#now, null, 1)}\n`);
+    replaceFileSync(this.#file, `${JSON.stringify(this.#now, null, 1)}\n`);
   }
 }

@@ -3,6 +3,7 @@
  * videos. Only a few parts of a file are in memory at a time.
  */
 import type { FileLinkParts } from '../contract/desktop.ts';
+import { type ByteRange, rangeOf } from '../server/api/http/byte-range.ts';
 import { isAppUrl, teamIn } from './app-files.ts';
 import { t } from './messages.ts';
 import { messageOf } from '../shared/message-of.ts';
@@ -13,19 +14,12 @@ export type ReadPart = (
   team: string,
 ) => Promise<Buffer>;
 
-interface Range {
-  readonly start: number;
-  /** Exclusive. */
-  readonly end: number;
-}
-
 const PATH = '/files/';
 /** Fits a bucket and a key, at up to nine characters per percent-encoded letter. */
 const URL_CHARS_MAX = 16 * 1024;
 const READ_AHEAD = 4;
 /** The most URLs whose read errors are remembered. */
 const ERRORS_MAX = 16;
-const RANGE = /^bytes=(\d+)-(\d*)$/;
 
 export class TeamFiles {
   readonly #read: ReadPart;
@@ -46,7 +40,8 @@ export class TeamFiles {
     if (file === null) return null;
     this.#errors.delete(url);
     const { size, contentType } = file;
-    const range = rangeIn(headers.get('range'), size);
+    const asked = rangeOf({ range: headers.get('range') ?? undefined, ifRange: undefined }, '', size);
+    const range = typeof asked === 'string' ? null : asked;
     const { start, end } = range ?? { start: 0, end: size };
     return new Response(this.#stream(url, file, { start, end }), {
       status: range === null ? 200 : 206,
@@ -65,7 +60,7 @@ export class TeamFiles {
     });
   }
 
-  #stream(url: string, file: FileLinkParts, range: Range): ReadableStream<Uint8Array> {
+  #stream(url: string, file: FileLinkParts, range: ByteRange): ReadableStream<Uint8Array> {
     const pieces = piecesOf(
       (offset) => this.#read({ bucket: file.bucket, key: file.key, dot: file.dot, offset }, teamIn(url)),
       range,
@@ -113,20 +108,12 @@ function isType(text = ''): text is string {
   return /^[\x20-\x7e]+$/.test(text);
 }
 
-/** Returns `null` for the whole file. Chromium requests one range at a time. */
-function rangeIn(header: string | null, size: number): Range | null {
-  const [, first = '', last = ''] = RANGE.exec(header ?? '') ?? [];
-  const start = Number(first);
-  const end = last === '' ? size : Math.min(size, Number(last) + 1);
-  return first === '' || start >= end ? null : { start, end };
-}
-
 /**
  * Each read ends at a part boundary. Read-ahead starts once a whole part has been read, which reveals the part size.
  */
 async function* piecesOf(
   read: (offset: number) => Promise<Buffer>,
-  { start, end }: Range,
+  { start, end }: ByteRange,
 ): AsyncGenerator<Buffer, void> {
   const ahead: Promise<Buffer>[] = [];
   let partBytes = 0;

@@ -7,26 +7,19 @@ import { t } from './messages.ts';
 import { mostPressing, type Waiting } from './quit-plan.ts';
 import type { DesktopFacts, MemberPhase, TeamFacts } from './tray-model.ts';
 
-const teamsSchema = v.array(
-  v.object({
-    id: v.custom<string>(isTeamId),
-    name: v.nullable(v.string()),
-    state: v.picklist(['starting', 'running', 'locked', 'failed']),
-  }),
-);
+const teamSchema = v.object({
+  id: v.custom<string>(isTeamId),
+  name: v.nullable(v.string()),
+  state: v.picklist(['starting', 'running', 'locked', 'failed']),
+});
+export const teamsSchema = v.pipe(v.array(teamSchema), v.nonEmpty());
 
-export type RunningTeam = v.InferOutput<typeof teamsSchema>[number];
+export type RunningTeam = v.InferOutput<typeof teamSchema>;
 
 export interface TeamWatchesParts {
   readonly partsOf: (team: string) => MemberWatchParts;
   /** Opens a port to a team. Returns `null` while the member process is not serving. */
   readonly connect: (team: string) => LinkPort | null;
-}
-
-/** Validates the list that the member process sends. */
-export function parseTeams(raw: unknown): readonly RunningTeam[] | null {
-  const parsed = v.safeParse(teamsSchema, raw);
-  return parsed.success && parsed.output.length > 0 ? parsed.output : null;
 }
 
 export class TeamWatches {

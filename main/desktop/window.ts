@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { BrowserWindow, nativeImage, screen } from 'electron';
-import { homeUrl, isHomeUrl } from './app-files.ts';
-import { SAFE_MODE_URL, UNLOCK_URL } from './pages.ts';
-import { readTextOrEmpty, writeAtomically } from './small-files.ts';
+import { replaceFileSync } from '../base/disk/durable.ts';
+import { readTextOrEmpty } from '../base/disk/local-file.ts';
+import { isHomeUrl } from './app-files.ts';
 import { WINDOW_DEFAULT, WINDOW_HEIGHT_MIN, WINDOW_WIDTH_MIN, windowStateOf, windowStateText } from './window-state.ts';
 
 const SAVE_DELAY_MS = 500;
@@ -59,19 +59,6 @@ function showWhenReady(window: BrowserWindow): void {
   webContents.on('did-stop-loading', show);
 }
 
-/** Changing only the fragment does not reload the page, so drafts survive. */
-export function showHome(window: BrowserWindow, team: string, route: string): void {
-  load(window, homeUrl(team, route));
-}
-
-export function showSafeMode(window: BrowserWindow): void {
-  load(window, SAFE_MODE_URL);
-}
-
-export function showUnlock(window: BrowserWindow): void {
-  load(window, UNLOCK_URL);
-}
-
 /** Clears the submitted passphrase form from the navigation history once the main page has loaded. */
 export function forgetUnlock(window: BrowserWindow): void {
   const { webContents } = window;
@@ -90,7 +77,7 @@ export function bringToFront(window: BrowserWindow): void {
 }
 
 /** A load is aborted when another starts or the window closes, which must not crash the app. */
-function load(window: BrowserWindow, url: string): void {
+export function showPage(window: BrowserWindow, url: string): void {
   window.loadURL(url).catch((error: unknown) => {
     if (!window.isDestroyed()) console.error(`cannot show ${url}: ${String(error)}`);
   });
@@ -115,7 +102,7 @@ function rememberPlace(window: BrowserWindow, stateFile: string): void {
 /** Failing to save the window position is not fatal. */
 function keepPlace(stateFile: string, text: string): void {
   try {
-    writeAtomically(stateFile, text);
+    replaceFileSync(stateFile, text);
   } catch (error) {
     console.error(`cannot remember the window: ${String(error)}`);
   }

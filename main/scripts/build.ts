@@ -1,6 +1,15 @@
 import { createHash } from 'node:crypto';
-import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { readdir } from 'node:fs/promises';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+  readdirSync,
+} from 'node:fs';
 import { join, resolve } from 'node:path';
 import { build as viteBuild } from 'vite';
 import { withLock } from './build-lock.ts';
@@ -142,7 +151,7 @@ export async function build(options: BuildOptions = {}): Promise<readonly PartNa
 async function buildPart(part: Part, root: string, force: boolean): Promise<boolean> {
   const outDir = join(root, 'dist', part.name);
   const stamp = join(outDir, '.stamp');
-  const wanted = await fingerprint(root, part.sources);
+  const wanted = fingerprint(root, part.sources);
   if (!force && existsSync(stamp) && readFileSync(stamp, 'utf8') === wanted) return false;
   const fresh = `${outDir}.new`;
   rmSync(fresh, { recursive: true, force: true });
@@ -202,10 +211,10 @@ export async function bundle({ entries, folder, outDir, format, packages }: Bund
 }
 
 /** Hashes the names, sizes and modification times of the files, so a deletion also counts as a change. */
-async function fingerprint(root: string, sources: readonly string[]): Promise<string> {
+function fingerprint(root: string, sources: readonly string[]): string {
   const hash = createHash('sha256');
   for (const source of sources) {
-    for (const file of await filesOf(join(root, source))) {
+    for (const file of filesBelow(join(root, source))) {
       const { size, mtimeMs } = statSync(file);
       hash.update(`${file}\0${size}\0${mtimeMs}\n`);
     }
@@ -213,10 +222,11 @@ async function fingerprint(root: string, sources: readonly string[]): Promise<st
   return hash.digest('hex');
 }
 
-async function filesOf(path: string): Promise<readonly string[]> {
+/** The files in a folder at any depth, or the file itself, sorted. */
+export function filesBelow(path: string): readonly string[] {
   if (!existsSync(path)) return [];
   if (statSync(path).isFile()) return [path];
-  const entries = await readdir(path, { recursive: true, withFileTypes: true });
+  const entries = readdirSync(path, { recursive: true, withFileTypes: true });
   return entries
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name))

@@ -19,7 +19,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { promisify } from 'node:util';
 import { gzipSync } from 'node:zlib';
-import { PROJECT_ROOT } from './build.ts';
+import { PROJECT_ROOT, filesBelow } from './build.ts';
 import {
   APP_FOLDER,
   controlText,
@@ -98,14 +98,6 @@ function put(root: string, path: string, content: string | Uint8Array, mode = PL
   mkdirSync(dirname(file), { recursive: true, mode: PROGRAM });
   writeFileSync(file, content);
   chmodSync(file, mode);
-}
-
-function filesBelow(folder: string): readonly string[] {
-  const entries = readdirSync(folder, { recursive: true, withFileTypes: true });
-  return entries
-    .filter((entry) => entry.isFile())
-    .map((entry) => join(entry.parentPath, entry.name))
-    .sort();
 }
 
 function foldersBelow(folder: string): readonly string[] {

@@ -11,6 +11,8 @@ import { TypeSchemas } from './type-schemas.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 const CONTRACT_INDEX = resolve(ROOT, 'main/contract/index.ts');
+/** The contract re-exports these types. */
+const NETWORK_FACTS = resolve(ROOT, 'p2p/libp2p/dialling/facts.ts');
 const HTTP_PAGE = 'docs/reference/http.md';
 const COMMANDS_PAGE = 'docs/reference/command-line.md';
 
@@ -51,7 +53,9 @@ function contractSchemas(): ContractSchemas {
   const checker = program.getTypeChecker();
   const declared = program
     .getSourceFiles()
-    .filter(({ fileName }) => resolve(dirname(fileName)) === dirname(CONTRACT_INDEX))
+    .filter(
+      ({ fileName }) => resolve(dirname(fileName)) === dirname(CONTRACT_INDEX) || resolve(fileName) === NETWORK_FACTS,
+    )
     .flatMap(({ statements }) =>
       statements.filter((one) => ts.isInterfaceDeclaration(one) || ts.isTypeAliasDeclaration(one)),
     )

@@ -3,6 +3,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import { withoutPeer } from '../base/formats/multiaddr.ts';
 
 export interface SampleMemberInit {
   readonly name: string;
@@ -65,7 +66,7 @@ export class SampleMember {
     if (line === undefined) throw new Error(`${this.name} did not start (${child.exitCode ?? child.signalCode})`);
     const ready = JSON.parse(line) as { ui: string; listen: readonly string[] };
     this.url = new URL(ready.ui);
-    this.listen = (ready.listen[0] ?? this.listen).replace(/\/p2p\/.*$/, '');
+    this.listen = withoutPeer(ready.listen[0] ?? this.listen);
   }
 
   async stop(): Promise<void> {

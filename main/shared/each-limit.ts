@@ -33,15 +33,3 @@ export async function mapLimit<T, R>(
   });
   return results;
 }
-
-/**
- * Runs `work` on `size` items at once, and starts the next ones when all have ended. Calls that start together share one
- * round trip, and the member gives them one message to each peer and one commit.
- */
-export async function eachBatch<T>(
-  things: readonly T[],
-  size: number,
-  work: (thing: T) => Promise<void>,
-): Promise<void> {
-  for (let from = 0; from < things.length; from += size) await Promise.all(things.slice(from, from + size).map(work));
-}

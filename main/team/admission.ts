@@ -2,6 +2,7 @@
 import { addressesToAdvertise, type MemberId, type Team } from '../../p2p/index.ts';
 import type { Engine, JoinHandler, Membership, Parts } from '../base/engine/engine.ts';
 import { toIso } from '../base/engine/outcomes.ts';
+import { withoutPeer } from '../base/formats/multiaddr.ts';
 import type { Log, Scope } from '../base/runtime/scope.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { Access, NewInvite } from '../contract/index.ts';
@@ -69,7 +70,7 @@ export function joinHandler(membership: Membership, invites: Invites, level: Tea
     },
     async redeem(inviteId, provesSecret, joiner, request) {
       // A clone of this data folder holds the same invites, and each may admit only one device.
-      if (membership.engine.condition().quarantine !== undefined) return { ok: false, reason: 'quarantined' };
+      if (membership.engine.condition().quarantine !== undefined) return undefined;
       const asks = membership.mayAdmit(joiner);
       // Releases of level 0 send an empty request.
       const understood = request[0] ?? 0;
@@ -79,13 +80,13 @@ export function joinHandler(membership: Membership, invites: Invites, level: Tea
         return false;
       };
       if (asks === 'never' || !(await invites.redeem(inviteId, provesSecret, joiner, asks === 'again', isRecent)))
-        return { ok: false, reason: 'refused' };
+        return undefined;
       const access = await invites.accessOf(inviteId);
       const admitted = access && (await membership.engine.execute({ kind: 'admit', member: joiner, access }));
-      if (admitted?.kind !== 'granted') return { ok: false, reason: 'refused' };
+      if (admitted?.kind !== 'granted') return undefined;
       await level.announceFor(joiner, understood);
       log('info', 'A device was let in by an invite.', { joiner });
-      return { ok: true, answer: membership.admit(joiner, request) };
+      return membership.admit(joiner);
     },
   };
 }
@@ -129,8 +130,4 @@ function neighbours(engine: Engine, self: MemberId): readonly string[] {
       return address === undefined ? [] : `${address}/p2p/${member}`;
     })
     .slice(0, INVITE_NEIGHBOURS_MAX);
-}
-
-function withoutPeer(address: string): string {
-  return address.replace(/\/p2p\/[^/]*$/, '');
 }

@@ -8,6 +8,7 @@
 import { randomBytes } from 'node:crypto';
 import * as v from 'valibot';
 import type { MemberId, Store } from '../../p2p/index.ts';
+import type { Log } from '../base/runtime/scope.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { Access } from '../contract/index.ts';
 import { INVITE_ID_BYTES, INVITE_SECRET_BYTES } from '../../p2p/libp2p/joining/invite.ts';
@@ -15,7 +16,7 @@ import type { InviteRecord } from '../base/engine/outcomes.ts';
 import { access as accessSchema } from '../base/formats/schemas.ts';
 import { t } from '../shared/messages/membership.ts';
 import type { Clock } from '../base/runtime/clock.ts';
-import { type SavedRows, savedRows, valueOf } from '../base/runtime/saved.ts';
+import { type SavedRows, savedRows, valueOf, type Read } from '../base/runtime/saved.ts';
 import { SerialQueue } from '../shared/serial-queue.ts';
 
 export interface NewInvite {
@@ -50,10 +51,14 @@ export class Invites {
   readonly #store: Store;
   readonly #rows: SavedRows<Row>;
   readonly #clock: Pick<Clock, 'wallMs'>;
+  readonly #log: Log;
+  /** The unreadable invites that were logged. */
+  readonly #reported = new Set<string>();
   /** Serializes changes, so that each one reads the result of the previous one. */
   readonly #changes = new SerialQueue();
 
-  constructor(store: Store, clock: Pick<Clock, 'wallMs'>) {
+  constructor(store: Store, clock: Pick<Clock, 'wallMs'>, log: Log) {
+    this.#log = log;
     this.#store = store;
     this.#rows = savedRows(store, 'invite/', { schema: ROW });
     this.#clock = clock;
@@ -132,22 +137,13 @@ export class Invites {
   /** Lists open and used invites, newest first. */
   async list(): Promise<readonly InviteRecord[]> {
     const now = this.#clock.wallMs();
-    const records = [...(await this.#rows.all())].flatMap(([inviteId, read]): readonly InviteRecord[] => {
-      const row = valueOf(read);
-      if (row === undefined || (row.usedBy === null && row.expiresAt <= now)) return [];
-      const { madeAt, expiresAt, usedBy, usedAt, tooOldAt, access } = row;
-      return [
-        {
-          inviteId,
-          madeAt,
-          expiresAt,
-          usedBy,
-          usedAt,
-          ...(tooOldAt !== null && { tooOldAt }),
-          ...(access && { access }),
-        },
-      ];
-    });
+    const records = (await this.#all())
+      .filter(([, row]) => row.usedBy !== null || row.expiresAt > now)
+      .map(([inviteId, { secret: _, madeFor: __, tooOldAt, ...row }]): InviteRecord => ({
+        inviteId,
+        ...row,
+        ...(tooOldAt !== null && { tooOldAt }),
+      }));
     return records.sort((a, b) => (b.madeAt ?? 0) - (a.madeAt ?? 0) || (a.inviteId < b.inviteId ? -1 : 1));
   }
 
@@ -162,14 +158,29 @@ export class Invites {
   }
 
   async #find(inviteId: string): Promise<Row | undefined> {
-    return valueOf(await this.#rows.read(inviteId));
+    return this.#rowOf(inviteId, await this.#rows.read(inviteId));
   }
 
-  /** Also drops unreadable invites, which can admit nobody. */
+  async #all(): Promise<readonly (readonly [string, Row])[]> {
+    return [...(await this.#rows.all())].flatMap(([inviteId, read]) => {
+      const row = this.#rowOf(inviteId, read);
+      return row === undefined ? [] : [[inviteId, row] as const];
+    });
+  }
+
+  /** An unreadable invite admits nobody. Its row stays, because a later release may read it. */
+  #rowOf(inviteId: string, read: Read<Row>): Row | undefined {
+    if ('problem' in read && read.problem !== 'missing' && !this.#reported.has(inviteId)) {
+      this.#reported.add(inviteId);
+      this.#log('warn', 'An invite cannot be read.', { inviteId });
+    }
+    return valueOf(read);
+  }
+
   async #dropExpired(): Promise<void> {
-    const rows = await this.#rows.all();
-    const expired = [...rows].filter(([, read]) => (valueOf(read)?.expiresAt ?? 0) <= this.#clock.wallMs());
-    if (rows.size - expired.length >= INVITES_MAX)
+    const rows = await this.#all();
+    const expired = rows.filter(([, row]) => row.expiresAt <= this.#clock.wallMs());
+    if (rows.length - expired.length >= INVITES_MAX)
       throw new ApiError('OVERLOADED', t.phrase('tooManyInvites', { max: String(INVITES_MAX) }));
     if (expired.length > 0) await this.#store.commit(expired.map(([id]) => this.#rows.mutation(id, undefined)));
   }

@@ -6,8 +6,10 @@ import { StoreReadOnlyError } from '../../p2p/index.ts';
 import { assertCanListen, planListening } from '../base/device/listen-ports.ts';
 import type { StartOptions } from '../base/device/options.ts';
 import type { SavedAddresses } from '../base/device/saved-addresses.ts';
+import { concurrencyLimit } from '../base/engine/backoff.ts';
 import { noTeam } from '../base/engine/call.ts';
 import type { HostInit, Membership, Parts, RunningHost } from '../base/engine/engine.ts';
+import { isLoopback } from '../base/formats/multiaddr.ts';
 import type { Scope } from '../base/runtime/scope.ts';
 import { ApiError } from '../contract/api-error.ts';
 import type { DialOutcome, NetworkFacts } from '../contract/doctor-facts.ts';
@@ -37,7 +39,7 @@ export class TeamNetwork {
   #online = Promise.resolve();
   #host: RunningHost | undefined;
   #portsLost: readonly number[] = [];
-  #dials = 0;
+  readonly #limitDials = concurrencyLimit(DIALS_MAX, t.phrase('tooManyDials'));
 
   /** @param scope The network's own scope. It stops early if this device is removed. */
   constructor(scope: Scope, init: NetworkInit) {
@@ -103,18 +105,14 @@ export class TeamNetwork {
     await this.#online;
     const { host } = this;
     if (host === undefined) throw noTeam();
-    if (this.#dials >= DIALS_MAX) throw new ApiError('OVERLOADED', t.phrase('tooManyDials'));
-    this.#dials += 1;
-    try {
+    return this.#limitDials(async () => {
       const { outcome, member = null } = await host.reach(address);
       const kept = await this.#saveUnlessHopeless(address, outcome).catch((error: unknown) => {
         this.#scope.log('warn', 'An address could not be kept.', { err: error });
         return false;
       });
       return { outcome, member, kept };
-    } finally {
-      this.#dials -= 1;
-    }
+    });
   }
 
   /** @throws ApiError `STORE_READ_ONLY`. */
@@ -139,17 +137,8 @@ export class TeamNetwork {
     if (lost.length > 0)
       log('warn', 'Something else listens on the port of this device: it takes another one.', { lost });
     const peers = [...new Set([...options.peers, ...saved.all])];
-    const init = {
-      identity,
-      team,
-      join,
-      bootNonce,
-      log,
-      peers,
-      mdns: options.mdns,
-      dht: options.dht,
-      gate: membership.gate,
-    };
+    const { mdns, dht } = options;
+    const init = { identity, team, join, bootNonce, log, peers, mdns, dht, gate: membership.gate };
     // Another process may take the port between the check and the bind.
     const host = await parts
       .startHost({ ...init, listen })
@@ -181,8 +170,4 @@ export class TeamNetwork {
     if (isHopeless) await saved.forget(address);
     return !isHopeless;
   }
-}
-
-function isLoopback(address: string): boolean {
-  return address.startsWith('/ip4/127.') || address.startsWith('/ip6/::1/');
 }

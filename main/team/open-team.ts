@@ -50,7 +50,7 @@ export async function openTeam(scope: Scope, init: TeamInit): Promise<OpenTeam> 
 
   const level = new TeamLevel(scope, { engine, team: team.id, self });
   if (isActive(engine.standing().status)) void level.announce();
-  const invites = new Invites(store, scope.clock);
+  const invites = new Invites(store, scope.clock, scope.log);
   const relay = await RelaySetting.open({ options, self, host: () => network.host, log: scope.log });
   const network: TeamNetwork = new TeamNetwork(networkScope, {
     parts,
@@ -59,7 +59,7 @@ export async function openTeam(scope: Scope, init: TeamInit): Promise<OpenTeam> 
     team,
     membership,
     relay,
-    saved: await SavedAddresses.open(store),
+    saved: await SavedAddresses.open(store, scope.log),
     bootNonce: store.identity.bootNonce,
     join: joinHandler(membership, invites, level, scope.log),
   });

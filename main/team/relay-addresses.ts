@@ -3,6 +3,7 @@ import { BlockList, isIP } from 'node:net';
 import { isActive, isRelayMark } from '../../p2p/index.ts';
 import type { MemberId } from '../../p2p/index.ts';
 import type { Engine } from '../base/engine/engine.ts';
+import { familyOf, withoutPeer } from '../base/formats/multiaddr.ts';
 
 /** Further relays are left out of an invite. */
 const INVITE_RELAYS_MAX = 2;
@@ -55,11 +56,7 @@ export function relaysForInvite(engine: Pick<Engine, 'members'>, self: MemberId)
       const remote = dialable.filter(isMeantForRemote).slice(0, INVITE_REMOTE_ADDRESSES_MAX);
       // Many routers do not forward from the inside, so a guest in the relay's own network needs a local address.
       return [...remote, ...dialable.filter((address) => !isMeantForRemote(address)).slice(0, 1)].map(
-        (address) => `${address.replace(/\/p2p\/.*$/, '')}/p2p/${member}/p2p-circuit`,
+        (address) => `${withoutPeer(address)}/p2p/${member}/p2p-circuit`,
       );
     });
-}
-
-function familyOf(ip: string): 'ipv4' | 'ipv6' {
-  return isIP(ip) === 6 ? 'ipv6' : 'ipv4';
 }

@@ -11,7 +11,7 @@ import type { MemberId, Team } from '../types.ts';
 import { FRAME_BYTES } from '../wire/limits.ts';
 import { memberOf } from './dialling/addresses.ts';
 import { startBroadcasts } from './broadcasts.ts';
-import type { DialOutcome } from './dialling/dial-failure.ts';
+import type { DialOutcome, NetworkSeen } from './dialling/facts.ts';
 import { NoAddressError, outcomeOf } from './dialling/dial-failure.ts';
 import { dialFirst } from './dialling/dial-first.ts';
 import type { DialAddress } from './dialling/dial-first.ts';
@@ -27,7 +27,6 @@ import { reasonOf } from './log.ts';
 import type { NetLog } from './log.ts';
 import { Mdns } from './discovery/mdns.ts';
 import type { Offer } from './discovery/pairing-discovery.ts';
-import type { NetworkSeen } from './dialling/network-observations.ts';
 import { NetworkObservations } from './dialling/network-observations.ts';
 import { acceptPairing } from './joining/accept-pairing.ts';
 import type { PairingApprover } from './joining/pairing.ts';
@@ -99,6 +98,17 @@ export interface Reached {
   readonly member: MemberId | undefined;
 }
 
+/** The components of a host. */
+interface HostParts {
+  readonly node: RingleafNode;
+  readonly links: Links;
+  readonly dialler: Dialler;
+  readonly relaying: Relaying;
+  readonly encounters: NetworkObservations;
+  readonly handlers: Handlers;
+  readonly log: NetLog;
+}
+
 const LANES: readonly Lane[] = ['quorum', 'bulk'];
 const IDENTIFY_TRIES_MAX = 3;
 const IDENTIFY_PAUSE_MS = 500;
@@ -144,7 +154,7 @@ export async function startHost(init: HostInit): Promise<Host> {
     isMember: (member) => gate.isMember(member),
     isConnected: (member) => links.isConnected(member),
     isRelayed: (member) => links.isConnected(member) && links.directTo(member) === undefined,
-    dial: async (...target): Promise<MemberId> => dialOrFind({ node, links, relaying, log }, ...target),
+    dial: async (...target): Promise<MemberId> => dialOrFind(parts, ...target),
     onDialled: (target, outcome) => encounters.dialled(target, outcome),
     onFailed: (member, reason) => onPeer({ kind: 'dial-failed', member, reason }),
   });
@@ -168,7 +178,8 @@ export async function startHost(init: HostInit): Promise<Host> {
     onReserved: () => dialler.retryMembers(),
   });
 
-  await serveProtocols({ node, links, dialler }, init);
+  const parts: HostParts = { node, links, dialler, relaying, encounters, handlers, log };
+  await serveProtocols(parts, init);
   await relaying.serveProtocols();
   try {
     await node.start();
@@ -176,9 +187,15 @@ export async function startHost(init: HostInit): Promise<Host> {
     await node.stop();
     throw error;
   }
-  const mdns = init.mdns ? mdnsOf({ service: tags.mdnsService, node, log, dialler, encounters }) : undefined;
+  const addresses = (): string[] => node.getMultiaddrs().map(String);
+  const onFound = (member: MemberId, found: readonly string[]): void => {
+    encounters.discovered(member);
+    dialler.discovered(member, found);
+  };
+  const mdns = init.mdns ? new Mdns({ service: tags.mdnsService, log, addresses, onFound }) : undefined;
   const broadcast = startBroadcasts({ pubsub: node.services.pubsub, topic: tags.topic, gate, log, onFrame });
-  addPeers(dialler, init);
+  for (const peer of init.peers)
+    if (!dialler.addByHand(peer)) log.warn({ peer }, 'This is no multiaddr; it is not dialled.');
   const ticking = setInterval(() => {
     links.sweep();
     relaying.tick();
@@ -187,15 +204,18 @@ export async function startHost(init: HostInit): Promise<Host> {
   dialler.tick();
 
   return {
-    transport: transportOf({ links, dialler, relaying, log, handlers }, broadcast),
-    addresses: () => node.getMultiaddrs().map(String),
+    transport: transportOf(parts, broadcast),
+    addresses,
     connections: () => describe(links),
     seen: () => ({ ...encounters.seen(mdns?.deaf), relays: relaying.seen() }),
     routes: () => new Map(links.inUse().map(({ member, relay }) => [member, relay ?? null])),
     setRelay: (isOn) => relaying.server.switch(isOn),
     relayLoad: () => relaying.server.load(),
-    reach: (address) => reach({ node, links, dialler, encounters }, address),
-    forget: (address) => forget({ dialler, encounters }, address),
+    reach: (address) => reach(parts, address),
+    forget: (address) => {
+      dialler.forget(address);
+      encounters.forget(byHand(address));
+    },
     acceptPairing: (offer, desk) =>
       acceptPairing({ node, links, self: identity.peerId, mdns: init.mdns, log }, offer, desk),
     stop: async () => {
@@ -207,48 +227,14 @@ export async function startHost(init: HostInit): Promise<Host> {
   };
 }
 
-interface Discovery {
-  readonly service: string;
-  readonly node: RingleafNode;
-  readonly log: NetLog;
-  readonly dialler: Dialler;
-  readonly encounters: NetworkObservations;
-}
-
-function mdnsOf({ service, node, log, dialler, encounters }: Discovery): Mdns {
-  return new Mdns({
-    service,
-    log,
-    addresses: () => node.getMultiaddrs().map(String),
-    onFound: (member, addresses) => {
-      encounters.discovered(member);
-      dialler.discovered(member, addresses);
-    },
-  });
-}
-
-function addPeers(dialler: Dialler, { peers, log }: HostInit): void {
-  for (const peer of peers) {
-    if (!dialler.addByHand(peer)) log.warn({ peer }, 'This is no multiaddr; it is not dialled.');
-  }
-}
-
 /** Mutable, because the driver registers its listeners after the host has started. */
 interface Handlers {
   frame: (from: MemberId, frame: Uint8Array) => void;
   peer: (event: PeerEvent) => void;
 }
 
-interface TransportParts {
-  readonly links: Links;
-  readonly dialler: Dialler;
-  readonly relaying: Relaying;
-  readonly log: NetLog;
-  readonly handlers: Handlers;
-}
-
 function transportOf(
-  { links, dialler, relaying, log, handlers }: TransportParts,
+  { links, dialler, relaying, log, handlers }: HostParts,
   broadcast: Transport['broadcast'],
 ): Transport {
   return {
@@ -295,17 +281,9 @@ function gaterOf(dialler: Dialler): ConnectionGater {
   };
 }
 
-type LaneHandler = Parameters<RingleafNode['handle']>[1];
-
-interface Served {
-  readonly node: RingleafNode;
-  readonly links: Links;
-  readonly dialler: Dialler;
-}
-
 /** Registers the protocols: lanes for members, and join and address lookup for devices with an invite. */
 async function serveProtocols(
-  { node, links, dialler }: Served,
+  { node, links, dialler }: HostParts,
   { team, join, gate, log, identity }: HostInit,
 ): Promise<void> {
   node.addEventListener('connection:open', (event) => {
@@ -315,12 +293,9 @@ async function serveProtocols(
     links.closed(event.detail);
     void forgetStranger(node, event.detail, gate);
   });
-  for (const lane of LANES) {
-    const accept = (...[stream, connection]: Parameters<LaneHandler>): void => {
-      links.accept(stream, connection, lane);
-    };
-    await node.handle(LANE_PROTOCOLS[lane], accept, { maxInboundStreams: 1, maxOutboundStreams: 1 });
-  }
+  const oneEach = { maxInboundStreams: 1, maxOutboundStreams: 1 };
+  for (const lane of LANES)
+    await node.handle(LANE_PROTOCOLS[lane], (stream, connection) => links.accept(stream, connection, lane), oneEach);
   const inviter = { teamId: team.id, inviter: identity.peerId, redeemer: join, log };
   await node.handle(
     JOIN_PROTOCOL,
@@ -349,19 +324,12 @@ async function identifyMember(node: RingleafNode, connection: Connection, log: N
   }
 }
 
-interface DialParts {
-  readonly node: RingleafNode;
-  readonly links: Links;
-  readonly relaying: Relaying;
-  readonly log: NetLog;
-}
-
 /**
  * Dials the known addresses and the relays, and falls back to a DHT lookup. A member that is already connected through
  * a relay, and an address that the user entered, are dialled only directly.
  */
 async function dialOrFind(
-  parts: DialParts,
+  parts: HostParts,
   member: MemberId | undefined,
   addresses: readonly Multiaddr[],
   isByHand: boolean,
@@ -384,7 +352,7 @@ async function dialOrFind(
   }
 }
 
-async function dial(parts: DialParts, addresses: readonly Multiaddr[]): Promise<MemberId> {
+async function dial(parts: HostParts, addresses: readonly Multiaddr[]): Promise<MemberId> {
   const [member] = addresses.map(memberOf);
   const { node, links } = parts;
   const isUseful = ({ status, remoteAddr, remotePeer }: Connection): boolean =>
@@ -396,7 +364,7 @@ async function dial(parts: DialParts, addresses: readonly Multiaddr[]): Promise<
 }
 
 /** Only libp2p's own `dial` resolves a `dnsaddr`. */
-function dialEach({ node, relaying }: DialParts): DialAddress {
+function dialEach({ node, relaying }: HostParts): DialAddress {
   return (address, signal) => {
     if (relayOf(address) !== undefined) return relaying.dial(address, signal);
     return address.getComponents()[0]?.name === 'dnsaddr'
@@ -420,15 +388,8 @@ async function findAddresses(node: RingleafNode, member: MemberId): Promise<Mult
   }
 }
 
-interface ReachParts {
-  readonly node: RingleafNode;
-  readonly links: Links;
-  readonly dialler: Dialler;
-  readonly encounters: NetworkObservations;
-}
-
 /** Dials an address and waits for admission, since the other side may still refuse an open connection. */
-async function reach({ node, links, dialler, encounters }: ReachParts, address: string): Promise<Reached> {
+async function reach({ node, links, dialler, encounters }: HostParts, address: string): Promise<Reached> {
   let member: MemberId;
   try {
     member = await dialler.tryNow(address);
@@ -440,11 +401,6 @@ async function reach({ node, links, dialler, encounters }: ReachParts, address: 
   if (links.isConnected(member)) return { outcome: 'reached', member };
   const outcome = encounters.outcomeAt(byHand(address));
   return { outcome: outcome === undefined || outcome === 'knocking' ? 'turned-away' : outcome, member };
-}
-
-function forget({ dialler, encounters }: Pick<ReachParts, 'dialler' | 'encounters'>, address: string): void {
-  dialler.forget(address);
-  encounters.forget(byHand(address));
 }
 
 /** Removes a non-member from libp2p's peer store, which would otherwise keep every peer that ever connected. */

@@ -1,6 +1,7 @@
 /** Replaces libp2p. Frames arrive in the next turn of the event loop, and the members' own gates admit connections. */
-import type { HostInit, JoinAnswer, Parts, RunningHost } from '../../main/base/engine/engine.ts';
+import type { HostInit, Parts, RunningHost } from '../../main/base/engine/engine.ts';
 import type { Clock } from '../../main/base/runtime/clock.ts';
+import { ApiError } from '../../main/contract/api-error.ts';
 import { decodeInvite } from '../../p2p/libp2p/joining/invite.ts';
 import type { MemberId, OutgoingFrame, PeerEvent } from '../../p2p/index.ts';
 
@@ -45,7 +46,7 @@ export class MemoryNetwork {
   partsFor(device: string): Pick<Parts, 'startHost' | 'joinTeam'> {
     return {
       startHost: async (init) => this.#start(device, init),
-      joinTeam: ({ identity, invite, request }) => this.#join(device, identity.signer.member, invite, request),
+      joinTeam: ({ identity, invite, payload }) => this.#join(device, identity.signer.member, invite, payload),
     };
   }
 
@@ -95,14 +96,15 @@ export class MemoryNetwork {
     };
   }
 
-  async #join(device: string, joiner: MemberId, invite: string, request: Uint8Array): Promise<JoinAnswer> {
+  async #join(device: string, joiner: MemberId, invite: string, request: Uint8Array): Promise<Uint8Array> {
     const { inviter, inviteId, secret } = decodeInvite(invite);
     const host = [...this.#hosts.values()].find(({ member }) => member === inviter);
     if (host === undefined || !this.#reaches(device, host.device))
-      return { ok: false, code: 'INVITER_UNREACHABLE', message: 'The inviter cannot be reached.' };
+      throw new ApiError('INVITER_UNREACHABLE', 'The inviter cannot be reached.');
     const isSecret = (known: Uint8Array): boolean => Buffer.compare(known, secret) === 0;
-    const result = await host.join.redeem(Buffer.from(inviteId).toString('hex'), isSecret, joiner, request);
-    return result.ok ? result : { ok: false, code: 'INVITE_REFUSED', message: result.reason };
+    const answer = await host.join.redeem(Buffer.from(inviteId).toString('hex'), isSecret, joiner, request);
+    if (answer === undefined) throw new ApiError('INVITE_REFUSED', 'The invite was refused.');
+    return answer;
   }
 
   #dialAll(): void {

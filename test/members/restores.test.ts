@@ -207,7 +207,7 @@ test(
     for (roomBytes of [-1, 400]) {
       const choice = { name: '', bringBack: false, fallback: false };
       const { written, job = '' } = await team.run(
-        ada.member.dispatch.backupRestores().restore(choice, false, Readable.from(lines)),
+        ada.member.dispatch.session().backupRestores.restore(choice, false, Readable.from(lines)),
       );
       assert.deepEqual([written, await values(ada, keys)], [10, { new: 10 }]);
       await undo(ada, { id: job });

@@ -4,14 +4,15 @@ import { existsSync, statSync } from 'node:fs';
 import { chmod, lstat, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { join } from 'node:path';
+import { unlessMissing } from '../disk/local-file.ts';
 import { StartError } from '../engine/start-error.ts';
+import { PORT_MAX } from '../formats/multiaddr.ts';
 import { socketPath } from './data-dir-name.ts';
 import { writeDurably } from '../disk/durable.ts';
 
 /** The active store. Archived stores have a suffix. */
 export const STORE_DIR = 'store';
 const HTTP_PORT_FILE = 'http-port';
-const PORT_MAX = 65_535;
 const TOKEN = /^[0-9a-f]{64}$/;
 
 export async function makeDataDir(dataDir: string): Promise<void> {
@@ -78,16 +79,7 @@ export async function removeStaleSocket(path: string): Promise<void> {
 }
 
 export async function readIfExists(path: string): Promise<Uint8Array | undefined> {
-  try {
-    return await readFile(path);
-  } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined;
-    throw error;
-  }
-}
-
-export async function removeFile(path: string): Promise<void> {
-  await rm(path, { force: true });
+  return unlessMissing(readFile(path));
 }
 
 /** Renames a file or folder to `<path>.<why>-<n>` with the first free `n`, and returns the new path. */

@@ -1,5 +1,7 @@
 /** Keychain requests and responses between the member and Electron's main process, which alone has keychain access. */
+import * as v from 'valibot';
 import { KEYCHAIN_SEALED_BYTES_MAX } from '../../../p2p/bounds.ts';
+import { parseOrNull } from '../formats/parse.ts';
 
 export interface KeychainRequest {
   readonly type: 'keychain';
@@ -22,40 +24,16 @@ export const KEYCHAIN_FORGOT =
 
 const REFUSAL_CHARS_MAX = 500;
 
-/** Validates a request from the other process. Returns `null` for any other message. */
-export function parseKeychainRequest(raw: unknown): KeychainRequest | null {
-  const fields = fieldsOf(raw);
-  if (fields === null) return null;
-  const { id, verb, bytes } = fields;
-  if ((verb !== 'seal' && verb !== 'open') || bytes === null) return null;
-  return { type: 'keychain', id, verb, bytes };
-}
+const head = { type: v.literal('keychain'), id: v.pipe(v.number(), v.safeInteger()) };
+const bytes = v.pipe(v.instance(Uint8Array), v.minLength(1), v.maxLength(KEYCHAIN_SEALED_BYTES_MAX));
+const refusal = v.pipe(
+  v.string(),
+  v.transform((text) => text.slice(0, REFUSAL_CHARS_MAX)),
+);
+export const keychainRequest = v.object({ ...head, verb: v.picklist(['seal', 'open']), bytes });
+const response = v.union([v.object({ ...head, refusal }), v.object({ ...head, bytes })]);
 
 /** Validates a response from the other process. Returns `null` for any other message. */
 export function parseKeychainResponse(raw: unknown): KeychainResponse | null {
-  const fields = fieldsOf(raw);
-  if (fields === null) return null;
-  const { id, refusal, bytes } = fields;
-  if (typeof refusal === 'string') return { type: 'keychain', id, refusal: refusal.slice(0, REFUSAL_CHARS_MAX) };
-  return bytes === null ? null : { type: 'keychain', id, bytes };
-}
-
-interface Fields {
-  readonly id: number;
-  readonly verb: unknown;
-  readonly refusal: unknown;
-  readonly bytes: Uint8Array | null;
-}
-
-function fieldsOf(raw: unknown): Fields | null {
-  if (typeof raw !== 'object' || raw === null || !('type' in raw) || raw.type !== 'keychain') return null;
-  if (!('id' in raw) || !Number.isSafeInteger(raw.id)) return null;
-  const bytes = 'bytes' in raw && raw.bytes instanceof Uint8Array ? raw.bytes : null;
-  const isWithin = bytes !== null && bytes.byteLength > 0 && bytes.byteLength <= KEYCHAIN_SEALED_BYTES_MAX;
-  return {
-    id: Number(raw.id),
-    verb: 'verb' in raw ? raw.verb : undefined,
-    refusal: 'refusal' in raw ? raw.refusal : undefined,
-    bytes: isWithin ? bytes : null,
-  };
+  return parseOrNull(response, raw);
 }

@@ -6,6 +6,8 @@ import { randomInt } from 'node:crypto';
 import { createServer } from 'node:net';
 import { ApiError } from '../../contract/api-error.ts';
 import { t } from '../../shared/messages/membership.ts';
+import { codeOf } from '../disk/local-file.ts';
+import { withoutPeer } from '../formats/multiaddr.ts';
 
 const LISTEN = /^\/(ip4|ip6)\/([^/]+)\/tcp\/(\d+)$/;
 /**
@@ -55,7 +57,7 @@ export async function assertCanListen(listen: readonly string[]): Promise<void> 
     const [, , host, port] = LISTEN.exec(address) ?? [];
     const obstacle = host === undefined || port === '0' ? undefined : await listenError(host, Number(port));
     if (obstacle === undefined) continue;
-    const isInUse = 'code' in obstacle && obstacle.code === 'EADDRINUSE';
+    const isInUse = codeOf(obstacle) === 'EADDRINUSE';
     throw new ApiError(
       'CANNOT_LISTEN',
       isInUse ? t.phrase('portInUse', { address }) : t.phrase('cannotListen', { address, reason: obstacle.message }),
@@ -90,7 +92,7 @@ function listenError(host: string, port: number): Promise<Error | undefined> {
 
 function portsIn(recorded: readonly string[], family: string, host: string): readonly number[] {
   const ports = recorded.flatMap((address) => {
-    const [, kind, place, port] = LISTEN.exec(address.replace(/\/p2p\/.*$/, '')) ?? [];
+    const [, kind, place, port] = LISTEN.exec(withoutPeer(address)) ?? [];
     return kind === family && (WILDCARDS.includes(host) || place === host) ? [Number(port)] : [];
   });
   return [...new Set(ports)];

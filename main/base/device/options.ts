@@ -1,7 +1,7 @@
 /** The options of `start`: command line first, then `RINGLEAF_<NAME>`, then the default. */
 import { hostname } from 'node:os';
 import { isIP } from 'node:net';
-import { parseArgs } from 'node:util';
+import { parseArgs, type ParseArgsOptionsConfig } from 'node:util';
 import {
   ADDRESS_BYTES_MAX,
   MACHINE_BYTES_MAX,
@@ -13,6 +13,7 @@ import {
 } from '../../../p2p/bounds.ts';
 import { isPersonName } from '../../../p2p/index.ts';
 import { tcpMultiaddr } from '../formats/dial-address.ts';
+import { PORT_MAX } from '../formats/multiaddr.ts';
 import { isTitle, PERSON_ERROR, normalizeName, titleError } from '../formats/names.ts';
 import { dataDirOf } from './data-dir-name.ts';
 import { chosenTeamDir } from './team-list.ts';
@@ -71,20 +72,19 @@ const FLAG_OPTIONS = ['no-mdns', 'no-dht', 'relay', 'open', 'new-identity'] as c
 const LISTEN_DEFAULT = ['/ip4/0.0.0.0/tcp/0', '/ip6/::/tcp/0'];
 const PARTITIONS_DEFAULT = 1_024;
 const ANNOUNCED_MAX = 4;
-const PORT_MAX = 65_535;
 
 /** @throws StartError with exit code 1, naming the invalid option. */
 export function parseStartOptions(argv: readonly string[], env: Env): StartOptions {
   const given = readArgv(argv);
-  const text = (name: (typeof TEXT_OPTIONS)[number]): string | undefined => given.texts[name] ?? fromEnv(env, name);
+  const text = (name: (typeof TEXT_OPTIONS)[number]): string | undefined => given.get(name)?.[0] ?? fromEnv(env, name);
   const list = (name: (typeof LIST_OPTIONS)[number]): readonly string[] =>
-    given.lists[name] ??
+    given.get(name) ??
     fromEnv(env, name)
       ?.split(',')
       .map((part) => part.trim())
       .filter((part) => part !== '') ??
     [];
-  const flag = (name: (typeof FLAG_OPTIONS)[number]): boolean => given.flags[name] ?? toFlag(name, fromEnv(env, name));
+  const flag = (name: (typeof FLAG_OPTIONS)[number]): boolean => given.has(name) || toFlag(name, fromEnv(env, name));
 
   const listen = list('listen');
   const options: StartOptions = {
@@ -107,7 +107,7 @@ export function parseStartOptions(argv: readonly string[], env: Env): StartOptio
     machine: optionalTitle('machine', text('machine'), MACHINE_BYTES_MAX),
     partitions: toPartitions(text('partitions')),
     open: flag('open'),
-    newIdentity: given.flags['new-identity'] ?? false,
+    newIdentity: given.has('new-identity'),
   };
   if (options.createTeam !== undefined && options.join !== undefined) {
     throw new StartError(1, '--create-team and --join exclude each other');
@@ -144,51 +144,21 @@ function toTeamDir(dataDir: string, team: string | undefined): string {
   }
 }
 
-interface Given {
-  readonly texts: Readonly<Record<string, string | undefined>>;
-  readonly lists: Readonly<Record<string, readonly string[] | undefined>>;
-  readonly flags: Readonly<Record<string, boolean | undefined>>;
-}
-
-function readArgv(argv: readonly string[]): Given {
-  const spec = Object.fromEntries([
-    ...TEXT_OPTIONS.map((name) => [name, { type: 'string' as const, multiple: true }]),
-    ...LIST_OPTIONS.map((name) => [name, { type: 'string' as const, multiple: true }]),
-    ...FLAG_OPTIONS.map((name) => [name, { type: 'boolean' as const }]),
-  ]) as Record<string, { type: 'string' | 'boolean'; multiple?: true }>;
-  const values = parseStrictly(argv, spec);
-  const texts: Record<string, string> = {};
-  const lists: Record<string, readonly string[]> = {};
-  const flags: Record<string, boolean> = {};
-  for (const [name, value] of Object.entries(values)) {
-    if (typeof value === 'boolean') flags[name] = value;
-    else if (Array.isArray(value)) collect(name, value.map(String), texts, lists);
-  }
-  return { texts, lists, flags };
-}
-
-function collect(
-  name: string,
-  values: readonly string[],
-  texts: Record<string, string>,
-  lists: Record<string, readonly string[]>,
-): void {
-  const [first = '', ...more] = values;
-  if (LIST_OPTIONS.some((listed) => listed === name)) lists[name] = values;
-  else if (more.length > 0) throw new StartError(1, `--${name} is given more than once`);
-  else texts[name] = first;
-}
-
-function parseStrictly(
-  argv: readonly string[],
-  options: Record<string, { type: 'string' | 'boolean'; multiple?: true }>,
-): Readonly<Record<string, unknown>> {
+/** The values of each option that is given. */
+function readArgv(argv: readonly string[]): ReadonlyMap<string, readonly string[]> {
+  const options: ParseArgsOptionsConfig = {};
+  for (const name of [...TEXT_OPTIONS, ...LIST_OPTIONS]) options[name] = { type: 'string', multiple: true };
+  for (const name of FLAG_OPTIONS) options[name] = { type: 'boolean' };
+  const given = new Map<string, readonly string[]>();
   try {
-    return parseArgs({ args: [...argv], options, strict: true, allowPositionals: false }).values;
+    const { values } = parseArgs({ args: [...argv], options, strict: true, allowPositionals: false });
+    for (const [name, value] of Object.entries(values)) given.set(name, [value].flat().map(String));
   } catch (error) {
-    const message = messageOf(error).split('. ')[0] ?? '';
-    throw new StartError(1, `${message}; "ringleaf start --help" lists the options`);
+    throw new StartError(1, `${messageOf(error).split('. ')[0] ?? ''}; "ringleaf start --help" lists the options`);
   }
+  const repeated = TEXT_OPTIONS.find((name) => (given.get(name)?.length ?? 0) > 1);
+  if (repeated !== undefined) throw new StartError(1, `--${repeated} is given more than once`);
+  return given;
 }
 
 function fromEnv(env: Env, name: string): string | undefined {

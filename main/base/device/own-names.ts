@@ -6,19 +6,13 @@
  *     person   --person ("" clears it), else the saved name, else none
  */
 import * as v from 'valibot';
-import { MEMBER_NAME_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { isPersonName } from '../../../p2p/index.ts';
-import { isTitle } from '../formats/names.ts';
+import { storedTitle } from '../formats/schemas.ts';
 import type { StartOptions } from './options.ts';
 import { openSettings, type SettingsFile } from './settings-file.ts';
 
 const form = v.object({
-  name: v.exactOptional(
-    v.pipe(
-      v.string(),
-      v.check((text) => isTitle(text, MEMBER_NAME_BYTES_MAX)),
-    ),
-  ),
+  name: v.exactOptional(storedTitle),
   person: v.exactOptional(v.pipe(v.string(), v.check(isPersonName))),
 });
 

@@ -2,8 +2,7 @@
  * Checks `--peer` addresses. An invalid one only causes a warning, because the member may find its team in other ways.
  */
 import { isIP } from 'node:net';
-
-const PORT_MAX = 65_535;
+import { PORT_MAX } from '../formats/multiaddr.ts';
 
 /** A `dnsaddr` needs no port, since DNS supplies it. */
 export function canBeDialled(address: string): boolean {

@@ -4,26 +4,38 @@
  */
 import * as v from 'valibot';
 import { ADDRESS_BYTES_MAX } from '../../../p2p/bounds.ts';
-import type { Store } from '../../../p2p/index.ts';
-import { type SavedRows, savedRows, valueOf } from '../runtime/saved.ts';
+import type { Store, Mutation } from '../../../p2p/index.ts';
+import { type SavedRows, savedRows } from '../runtime/saved.ts';
+import type { Log } from '../runtime/scope.ts';
 
 const ROW = 'kept-addresses';
+const ARCHIVED = `unreadable-${ROW}-`;
 const ADDRESSES_MAX = 16;
 const form = v.pipe(v.array(v.pipe(v.string(), v.maxLength(ADDRESS_BYTES_MAX))), v.maxLength(ADDRESSES_MAX));
 
 export class SavedAddresses {
+  readonly #store: Store;
   readonly #rows: SavedRows<string[]>;
-  #addresses: readonly string[];
+  #addresses: readonly string[] = [];
+  /** Copies an unreadable row to a free name, in the commit that replaces it. */
+  #archive: readonly Mutation[] = [];
 
-  private constructor(rows: SavedRows<string[]>, addresses: readonly string[]) {
-    this.#rows = rows;
-    this.#addresses = addresses;
+  private constructor(store: Store) {
+    this.#store = store;
+    this.#rows = savedRows(store, '', { schema: form });
   }
 
-  static async open(store: Store): Promise<SavedAddresses> {
-    const rows = savedRows(store, '', { schema: form });
-    // An unreadable row is ignored, so that the member can still start.
-    return new SavedAddresses(rows, valueOf(await rows.read(ROW)) ?? []);
+  /** The member starts without the addresses of an unreadable row. */
+  static async open(store: Store, log: Log): Promise<SavedAddresses> {
+    const saved = new SavedAddresses(store);
+    const read = await saved.#rows.read(ROW);
+    if ('value' in read) saved.#addresses = read.value;
+    else if (read.problem !== 'missing') {
+      log('warn', 'The saved addresses cannot be read.', { row: ROW });
+      const name = `${ARCHIVED}${(await store.meta(ARCHIVED)).length + 1}`;
+      saved.#archive = (await store.meta(ROW)).map(({ bytes }) => ({ kind: 'meta', name, bytes }));
+    }
+    return saved;
   }
 
   get all(): readonly string[] {
@@ -43,7 +55,8 @@ export class SavedAddresses {
   }
 
   async #set(addresses: string[]): Promise<void> {
-    await this.#rows.put(ROW, addresses);
+    await this.#store.commit([...this.#archive, this.#rows.mutation(ROW, addresses)]);
+    this.#archive = [];
     this.#addresses = addresses;
   }
 }

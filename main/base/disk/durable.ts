@@ -1,6 +1,6 @@
 /** Writes that survive a power failure. */
 import { randomBytes } from 'node:crypto';
-import { renameSync, rmSync, writeFileSync } from 'node:fs';
+import { renameSync, rmSync, writeFileSync, mkdirSync } from 'node:fs';
 import { open, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { codeOf } from './local-file.ts';
@@ -29,8 +29,9 @@ export async function writeDurably(
   if (sync) await syncFolder(dirname(path));
 }
 
-/** Like `writeDurably` with `sync: false`, for a caller that cannot wait, such as a window that closes. */
-export function replaceFileSync(path: string, content: string, mode: number): void {
+/** Like `writeDurably` with `sync: false`, for a caller that cannot wait, such as a window that closes. Creates the folder. */
+export function replaceFileSync(path: string, content: string, mode = 0o600): void {
+  mkdirSync(dirname(path), { recursive: true });
   const temporary = temporaryIn(dirname(path));
   try {
     writeFileSync(temporary, content, { flag: 'wx', mode });

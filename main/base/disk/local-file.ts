@@ -1,6 +1,6 @@
 /** Reads a file that another program may be writing at the same time. */
 import { createHash, type Hash } from 'node:crypto';
-import { createReadStream, type BigIntStats } from 'node:fs';
+import { createReadStream, type BigIntStats, readFileSync } from 'node:fs';
 import { lstat, open } from 'node:fs/promises';
 
 export interface FileState {
@@ -18,13 +18,8 @@ const ZIP_END_BYTES_MAX = 22 + 0xffff;
 
 /** Returns `undefined` if the file does not exist. */
 export async function stateOf(path: string): Promise<FileState | undefined> {
-  try {
-    const found = await lstat(path, { bigint: true });
-    return { stamp: stampOf(found), size: Number(found.size), isFile: found.isFile() };
-  } catch (error) {
-    if (isMissing(error)) return undefined;
-    throw error;
-  }
+  const found = await unlessMissing(lstat(path, { bigint: true }));
+  return found && { stamp: stampOf(found), size: Number(found.size), isFile: found.isFile() };
 }
 
 export function stampOf({ size, ino, mtimeNs, ctimeNs }: BigIntStats): string {
@@ -40,8 +35,25 @@ export function isMissing(error: unknown): boolean {
   return codeOf(error) === 'ENOENT';
 }
 
+/** Resolves with `undefined` if the operation fails because its file does not exist. */
+export function unlessMissing<T>(operation: Promise<T>): Promise<T | undefined> {
+  return operation.catch((error: unknown) => {
+    if (isMissing(error)) return undefined;
+    throw error;
+  });
+}
+
+/** Reads a small file. Returns an empty string if it cannot be read. */
+export function readTextOrEmpty(path: string): string {
+  try {
+    return readFileSync(path, 'utf8');
+  } catch {
+    return '';
+  }
+}
+
 /** Streams a file, and adds its bytes to `hash`. */
-export async function* chunksOf(path: string, hash: Hash, signal: AbortSignal): AsyncGenerator<Buffer, void> {
+export async function* chunksOf(path: string, hash: Hash, signal?: AbortSignal): AsyncGenerator<Buffer, void> {
   const stream: AsyncIterable<Buffer> = createReadStream(path, { highWaterMark: CHUNK_BYTES, signal });
   for await (const chunk of stream) {
     hash.update(chunk);
@@ -49,7 +61,7 @@ export async function* chunksOf(path: string, hash: Hash, signal: AbortSignal): 
   }
 }
 
-export async function hashOfFile(path: string, signal: AbortSignal): Promise<string> {
+export async function hashOfFile(path: string, signal?: AbortSignal): Promise<string> {
   const hash = createHash('sha256');
   const chunks = chunksOf(path, hash, signal);
   while ((await chunks.next()).done !== true);

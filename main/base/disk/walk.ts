@@ -1,7 +1,7 @@
 /** Lists the files below a folder. */
 import { lstat, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isMissing } from './local-file.ts';
+import { unlessMissing } from './local-file.ts';
 
 export interface Walked {
   /** Relative, with `/` between segments, and spelled as on disk. */
@@ -49,11 +49,4 @@ async function examine(
   if (found.isDirectory()) return `${path}/`;
   if (found.isSymbolicLink()) return { ...facts, kind: 'link' };
   return { ...facts, kind: found.isFile() ? 'file' : 'skipped' };
-}
-
-function unlessMissing<T>(reading: Promise<T>): Promise<T | undefined> {
-  return reading.catch((error: unknown) => {
-    if (isMissing(error)) return undefined;
-    throw error;
-  });
 }

@@ -1,6 +1,7 @@
 /** Lets background work yield to interactive requests, by backing off while the engine is overloaded. */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Command, Outcome } from '../../../p2p/index.ts';
+import type { Phrase } from '../../contract/phrase.ts';
 import type { Engine } from './engine.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { t } from '../../shared/messages/errors.ts';
@@ -68,4 +69,20 @@ export async function executeRequiringAllOwners(
 
 function awayIn(outcome: Outcome): readonly string[] {
   return 'away' in outcome ? (outcome.away ?? []) : [];
+}
+
+/** Runs work, unless too much is running already. @throws ApiError `OVERLOADED`. */
+export type Limit = <T>(work: () => Promise<T>) => Promise<T>;
+
+export function concurrencyLimit(max: number, refusal: Phrase | string): Limit {
+  let running = 0;
+  return async (work) => {
+    if (running >= max) throw new ApiError('OVERLOADED', refusal);
+    running += 1;
+    try {
+      return await work();
+    } finally {
+      running -= 1;
+    }
+  };
 }

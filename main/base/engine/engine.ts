@@ -2,11 +2,12 @@
  * The interfaces through which the member uses the engine, the network and the disk. `member/parts.ts` binds the real
  * implementations, and tests bind their own.
  */
+import type { Host, HostInit as NetInit } from '../../../p2p/libp2p/host.ts';
+import type { Invite } from '../../../p2p/libp2p/joining/invite.ts';
+import type { JoinRequest } from '../../../p2p/libp2p/joining/join.ts';
 import type { Access } from '../../contract/team.ts';
-import type { DialOutcome, NetworkObservations, RelayFacts } from '../../contract/doctor-facts.ts';
 import type { Clock } from '../runtime/clock.ts';
 import type { Log } from '../runtime/scope.ts';
-import type { Phrase } from '../../contract/phrase.ts';
 import type {
   JoinerNames,
   BucketName,
@@ -32,15 +33,11 @@ import type {
   Transport,
   WritesOfActor,
   WritesSnapshot,
+  RingSnapshot,
 } from '../../../p2p/index.ts';
 import type { KeyOpeners, KeyProtection } from '../../../p2p/libp2p/keys/device-key.ts';
 import type { Neighbour, PairingDiscovery, Offer } from '../../../p2p/libp2p/discovery/pairing-discovery.ts';
-import type {
-  PairingPrompt,
-  PairingApprover,
-  PairingEnd,
-  PairingRequest,
-} from '../../../p2p/libp2p/joining/pairing.ts';
+import type { PairingPrompt, PairingEnd, PairingRequest } from '../../../p2p/libp2p/joining/pairing.ts';
 
 export interface MemberSnapshot extends PeerVitals {
   readonly record: MemberRecord;
@@ -56,13 +53,6 @@ export interface MemberSnapshot extends PeerVitals {
   readonly hintsFor: number;
   readonly partitionsOwned: number;
   readonly address: string | undefined;
-}
-
-export interface RingSnapshot {
-  readonly partitions: number;
-  readonly tokensPerMember: number;
-  readonly version: string;
-  readonly owners: readonly (readonly MemberId[])[];
 }
 
 /** The running engine of a member that is in a team. */
@@ -84,7 +74,7 @@ export interface Engine {
   nameOf(member: MemberId): string;
   /** Returns a member's user name; `undefined` if unset or unknown. */
   personOf(member: MemberId): string | undefined;
-  ring(): RingSnapshot;
+  ring(): RingSnapshot & { readonly tokensPerMember: number };
   bucketSettings(bucket: BucketName): BucketSettings;
   /** Buckets with non-default settings, including empty buckets. */
   bucketsWithSettings(): readonly { readonly bucket: BucketName; readonly settings: BucketSettings }[];
@@ -160,7 +150,7 @@ export interface Membership {
   /** Whether this member may admit the device. `again` means that it was a member before. */
   mayAdmit(joiner: MemberId): 'never' | 'first' | 'again';
   /** The inviter's answer to a joiner that proved its invite: team, admission, member records, access log. */
-  admit(joiner: MemberId, request: Uint8Array): Uint8Array;
+  admit(joiner: MemberId): Uint8Array;
   attach(transport: Transport, addresses: readonly string[]): void;
   /** Announces this device's new addresses. */
   moved(addresses: readonly string[]): void;
@@ -178,73 +168,30 @@ export interface Identity {
 export interface JoinHandler {
   /** Whether `redeem` would admit the joiner now. Does not use up the invite. */
   isOpen(inviteId: string, provesSecret: (secret: Uint8Array) => boolean, joiner: MemberId): Promise<boolean>;
+  /** Resolves with the inviter's answer, or with `undefined` for a refusal. */
   redeem(
     inviteId: string,
     provesSecret: (secret: Uint8Array) => boolean,
     joiner: MemberId,
     request: Uint8Array,
-  ): Promise<{ readonly ok: true; readonly answer: Uint8Array } | { readonly ok: false; readonly reason: string }>;
+  ): Promise<Uint8Array | undefined>;
 }
 
-export interface RunningHost {
-  readonly transport: Transport;
-  /** Multiaddrs with `/p2p/…`. */
-  addresses(): readonly string[];
-  seen(): NetworkObservations & Pick<RelayFacts, 'relays'>;
-  /** The relay that carries each connected member's link, or `null` for a direct link. */
-  routes(): ReadonlyMap<MemberId, MemberId | null>;
-  setRelay(isOn: boolean): void;
-  relayLoad(): Pick<RelayFacts['own'], 'reservations' | 'circuits'>;
-  /** Dials an address now, and keeps redialling it until `forget`. Never rejects. */
-  reach(address: string): Promise<{ readonly outcome: DialOutcome; readonly member: MemberId | undefined }>;
-  forget(address: string): void;
-  /** Advertises this member for pairing. @returns a function that stops advertising. */
-  acceptPairing(offer: Offer, approver: PairingApprover): Promise<() => Promise<void>>;
-  stop(): Promise<void>;
-}
+export type RunningHost = Omit<Host, 'connections'>;
 
-export interface HostInit {
+export interface HostInit extends Pick<NetInit, 'listen' | 'peers' | 'mdns' | 'dht' | 'gate' | 'bootNonce'> {
   readonly identity: Identity;
   readonly team: Team;
-  readonly listen: readonly string[];
-  readonly peers: readonly string[];
-  readonly mdns: boolean;
-  readonly dht: boolean;
-  readonly gate: Gate;
   readonly join: JoinHandler;
-  readonly bootNonce: string;
   readonly log: Log;
 }
 
-export interface InviteText {
-  readonly teamId: string;
-  readonly teamName: string;
-  /** 8 bytes, hex. */
-  readonly inviteId: string;
-  readonly inviter: MemberId;
-  /** 128 bits. */
-  readonly secret: Uint8Array;
-  readonly addresses: readonly string[];
-  /** Unix time in ms. */
-  readonly expiresAt: number;
-  /** The level that a release needs to read the invite. */
-  readonly level: number;
-  /** What the invite grants, for the joiner's information. Absent while access is off. */
-  readonly access?: Access;
-}
+/** An invite with its id in hex. */
+export type InviteText = Omit<Invite, 'inviteId'> & { readonly inviteId: string };
 
 export type InviteReading =
   | ({ readonly ok: true } & Pick<InviteText, 'teamId' | 'teamName' | 'inviter' | 'expiresAt' | 'access'>)
   | { readonly ok: false; readonly message: string };
-
-/** An inviter's answer to a device that joins. */
-export type JoinAnswer =
-  | { readonly ok: true; readonly answer: Uint8Array }
-  | {
-      readonly ok: false;
-      readonly code: 'INVITE_INVALID' | 'INVITE_REFUSED' | 'INVITER_UNREACHABLE';
-      readonly message: Phrase | string;
-    };
 
 /** The team's credentials: the team itself and this device's admission to it. */
 export interface TeamCredentials {
@@ -278,6 +225,9 @@ export interface DeviceKey {
   replace(identity: Identity, why: string): Promise<string>;
 }
 
+/** A request of the network layer, with the member's form of the identity and the log. */
+type WithOwnPorts<Request> = Omit<Request, 'identity' | 'log'> & { readonly identity: Identity; readonly log: Log };
+
 /** Everything that the composition root needs from storage, libp2p and the engine. */
 export interface Parts {
   readonly clock: Clock;
@@ -305,19 +255,10 @@ export interface Parts {
   /** Searches for nearby members that accept pairing, until stopped. */
   searchNeighbours(log: Log): Pick<PairingDiscovery, 'all' | 'stop'>;
   /** Requests pairing with a nearby member. Never rejects. */
-  askToBeLetIn(
-    request: Omit<PairingRequest, 'identity' | 'log'> & { readonly identity: Identity; readonly log: Log },
-  ): Promise<PairingEnd>;
+  askToBeLetIn(request: WithOwnPorts<PairingRequest>): Promise<PairingEnd>;
   encodeInvite(invite: InviteText): string;
   /** Decodes an invite link or code without verifying it. */
   readInvite(invite: string): InviteReading;
-  joinTeam(init: {
-    readonly identity: Identity;
-    readonly invite: string;
-    readonly request: Uint8Array;
-    readonly timeoutMs: number;
-    /** mDNS may be used to find the inviter. */
-    readonly mdns: boolean;
-    readonly log: Log;
-  }): Promise<JoinAnswer>;
+  /** Returns the inviter's answer. @throws ApiError `INVITE_INVALID`, `INVITE_REFUSED`, `INVITER_UNREACHABLE`. */
+  joinTeam(request: WithOwnPorts<JoinRequest>): Promise<Uint8Array>;
 }

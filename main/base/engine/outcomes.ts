@@ -55,7 +55,7 @@ export function whoIn(engine: Pick<Engine, 'nameOf' | 'personOf'> | undefined): 
 
 /** Narrows an outcome to `kind`. @throws ApiError if the outcome is a refusal. */
 export function expect<K extends Outcome['kind']>(outcome: Outcome, kind: K): Extract<Outcome, { readonly kind: K }> {
-  if (isKind(outcome, kind)) return outcome;
+  if (outcome.kind === kind) return outcome as Extract<Outcome, { readonly kind: K }>;
   if (outcome.kind === 'no-team') throw new ApiError('NO_TEAM', outcome.message);
   if (outcome.kind === 'not-found') throw new ApiError('NOT_FOUND', outcome.message);
   throw isRefusal(outcome) ? refusalError(outcome) : new Error(`asked for ${kind}, the core answered ${outcome.kind}`);
@@ -74,13 +74,6 @@ export function readKey(engine: Engine, params: Params<'get'>): Promise<ReadOutc
   if (params.here === undefined) return execute(engine, { kind: 'get', isHere: false, ...params }, 'read');
   const { here: isHere, ...others } = params;
   return execute(engine, { kind: 'get', isHere, ...others }, 'read');
-}
-
-function isKind<K extends Outcome['kind']>(
-  outcome: Outcome,
-  kind: K,
-): outcome is Extract<Outcome, { readonly kind: K }> {
-  return outcome.kind === kind;
 }
 
 function isRefusal(outcome: Outcome): outcome is Refusal {
@@ -241,18 +234,7 @@ export interface Viewer {
 }
 
 export function toMemberInfo(snapshot: MemberSnapshot, { self, founder, whoIs, routes }: Viewer): MemberInfo {
-  const {
-    record,
-    liveness,
-    heartbeat,
-    lastHeardMs,
-    hintsFor,
-    partitionsOwned,
-    address,
-    roundTripMs,
-    clockOffsetMs,
-    release,
-  } = snapshot;
+  const { record, liveness, heartbeat, hintsFor, partitionsOwned, roundTripMs } = snapshot;
   const via = routes.get(record.member);
   return {
     memberId: record.member,
@@ -270,16 +252,16 @@ export function toMemberInfo(snapshot: MemberSnapshot, { self, founder, whoIs, r
     removed: record.removal === undefined || isActive(record.status) ? null : toRemovedBy(record.removal, whoIs),
     liveness,
     heartbeat,
-    lastHeardMs: lastHeardMs ?? null,
+    lastHeardMs: snapshot.lastHeardMs ?? null,
     incarnation: record.incarnation,
     partitionsOwned,
     hintsFor,
-    address: address ?? null,
+    address: snapshot.address ?? null,
     connection: via === undefined ? null : via === null ? { kind: 'direct' } : { kind: 'relayed', via },
     relay: record.addresses.some(isRelayMark),
     roundTripMs: roundTripMs === undefined ? null : Math.round(roundTripMs * 10) / 10,
-    clockOffsetMs: clockOffsetMs ?? null,
-    release: release ?? null,
+    clockOffsetMs: snapshot.clockOffsetMs ?? null,
+    release: snapshot.release ?? null,
     self: record.member === self,
   };
 }
@@ -304,10 +286,7 @@ export function toRemovedBy({ by, at }: Removal, whoIs: WhoIs): RemovedBy {
   return { ...toBy(by, whoIs), at: toIso(at) };
 }
 
-function toBy(
-  by: MemberId,
-  whoIs: WhoIs,
-): { readonly by: string; readonly byName: string; readonly byPerson: string | null } {
+function toBy(by: MemberId, whoIs: WhoIs): Omit<RemovedBy, 'at'> {
   const { name, person } = whoIs(by);
   return { by, byName: name, byPerson: person };
 }

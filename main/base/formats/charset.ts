@@ -81,10 +81,10 @@ export function readText(bytes: Uint8Array, contentType = '', language?: string)
 }
 
 /** Like `readText` for the start of a longer text, whose last character may be cut off. */
-export function readBeginning(bytes: Uint8Array, contentType = '', language?: string): TextReading | undefined {
+export function readBeginning(bytes: Uint8Array, contentType = ''): TextReading | undefined {
   let guess: TextReading | undefined;
   for (let less = 0; less < LETTER_BYTES_MAX; less += 1) {
-    const text = readText(bytes.subarray(0, bytes.length - less), contentType, language);
+    const text = readText(bytes.subarray(0, bytes.length - less), contentType);
     if (text?.isGuess === false) return text;
     guess ??= text;
   }

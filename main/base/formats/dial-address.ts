@@ -3,6 +3,7 @@ import { isIP } from 'node:net';
 import { ADDRESS_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { t } from '../../shared/messages/errors.ts';
+import { PORT_MAX, withoutPeer } from './multiaddr.ts';
 
 const MULTIADDR = /^\/(ip4|ip6|dns|dns4|dns6)\/([^/]+)\/tcp\/(\d{1,5})(?:\/p2p\/([1-9A-HJ-NP-Za-km-z]{40,64}))?\/?$/;
 const HOST_PORT = /^(?:\[([0-9A-Fa-f:.]+)\]|([^\s:/[\]]+)):(\d{1,5})$/;
@@ -34,8 +35,8 @@ export function publicMultiaddr(typed: string, defaultPort: number): string | un
 
 /** Returns the canonical multiaddr without `/p2p/…`, or `undefined` if the text is no TCP multiaddr. */
 export function tcpMultiaddr(text: string): string | undefined {
-  const address = fromMultiaddr(text)?.replace(/\/p2p\/.*$/, '');
-  return address !== undefined && address.length <= PUBLIC_ADDRESS_BYTES_MAX ? address : undefined;
+  const address = withoutPeer(fromMultiaddr(text) ?? '');
+  return address !== '' && address.length <= PUBLIC_ADDRESS_BYTES_MAX ? address : undefined;
 }
 
 function fromMultiaddr(text: string): string | undefined {
@@ -55,7 +56,7 @@ function fromHostPort(text: string): string | undefined {
 }
 
 function isPort(text: string): boolean {
-  return Number(text) >= 1 && Number(text) <= 65_535;
+  return Number(text) >= 1 && Number(text) <= PORT_MAX;
 }
 
 /** Text made only of digits and dots is a mistyped IP address, not a host name. */

@@ -65,6 +65,12 @@ export const title = (bytesMax = MEMBER_NAME_BYTES_MAX) =>
     v.check((name) => isTitle(name, bytesMax), titleError(bytesMax)),
   );
 
+/** The saved name of a device or a phone. It is not normalized again. */
+export const storedTitle = v.pipe(
+  v.string(),
+  v.check((name) => isTitle(name, MEMBER_NAME_BYTES_MAX)),
+);
+
 export const noParams = v.strictObject({});
 export const memberId = v.pipe(v.string(), v.minLength(1), v.maxLength(MEMBER_BYTES_MAX));
 export const access = v.picklist(['admin', 'editor', 'reader'], 'admin, editor or reader');

@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { UNSAVED_BYTES_MAX, WINDOW_NAME_BYTES_MAX } from '../../../p2p/bounds.ts';
 import type { OpenWindow } from '../../../p2p/index.ts';
 import type { TypingWindow, Unsaved } from '../../contract/typing.ts';
+import { parseJsonOrNull } from './parse.ts';
 
 const SAVED_TEXTS_MAX = 4;
 const SPLICES_MAX = 256;
@@ -49,14 +50,5 @@ export function toTypingWindow({
   window,
   unsaved: text = '',
 }: Omit<OpenWindow, 'unsaved'> & { readonly unsaved: string | undefined }): TypingWindow {
-  return { key, member, window, unsaved: text === '' ? NOTHING : decoded(text) };
-}
-
-function decoded(text: string): Unsaved {
-  try {
-    const checked = v.safeParse(unsaved, JSON.parse(text));
-    return checked.success ? checked.output : NOTHING;
-  } catch {
-    return NOTHING;
-  }
+  return { key, member, window, unsaved: text === '' ? NOTHING : (parseJsonOrNull(unsaved, text) ?? NOTHING) };
 }

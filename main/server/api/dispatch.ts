@@ -17,7 +17,6 @@ import { engineOf } from '../../base/engine/call.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { writeKey } from '../../data/files/calls.ts';
 import type { FileLinks } from '../../data/files/file-links.ts';
-import type { Files } from '../../data/files/files.ts';
 import { checkParams, writeParams } from '../../base/formats/schemas.ts';
 import { readCounted, withMoves } from '../../data/moves/reads.ts';
 import type { Metrics } from '../status/metrics.ts';
@@ -35,22 +34,14 @@ export interface Dispatch {
   call<C extends CallName>(name: C, params: unknown): Promise<Result<C>>;
   /** For HTTP routes that write without a call. @throws ApiError `FORBIDDEN`. */
   require(needed: Access): void;
-  /** For HTTP routes that stream the kept changes. @throws ApiError `NO_TEAM`. */
-  kept(): Backend['session']['kept'];
   /** Runs `get` without encoding the values for JSON. */
   read(params: unknown): Promise<BytesRead>;
   /** Runs `put` with a value in bytes. */
   write(params: unknown, value: Uint8Array): Promise<WriteResult>;
   /** For HTTP routes that stream exports and imports. @throws ApiError `NO_TEAM`. */
   engine(): Engine;
-  /** For HTTP routes that stream files. @throws ApiError `NO_TEAM`. */
-  files(): Files;
-  /** For the HTTP route that restores its body. @throws ApiError `NO_TEAM`. */
-  backupRestores(): Backend['session']['backupRestores'];
-  /** For the HTTP route that imports its body. @throws ApiError `NO_TEAM`. */
-  imports(): Backend['session']['imports'];
-  /** Likewise, for a body that is a spreadsheet. */
-  sheets(): Backend['session']['sheets'];
+  /** For HTTP routes that stream their body or their response. @throws ApiError `NO_TEAM`. */
+  session(): Pick<Backend['session'], 'kept' | 'files' | 'backupRestores' | 'imports' | 'sheets'>;
   /** The links that `linkFile` has issued. */
   readonly links: Pick<FileLinks, 'find'>;
   /** Subscribes to all events, and returns a function that unsubscribes. While subscribed, each write encodes a context. */
@@ -96,7 +87,6 @@ export function createDispatch(backend: Backend): Dispatch {
         return call.handle(backend, checked);
       }),
     require: (needed) => requireAccess(backend.engine(), needed),
-    kept: () => backend.session.kept,
     read: (params) =>
       measured('get', async () => {
         const checked = checkParams(CALLS.get.params, params);
@@ -105,10 +95,7 @@ export function createDispatch(backend: Backend): Dispatch {
       }),
     write: (params, value) => measured('put', () => writeKey(backend, checkParams(writeParams, params), value)),
     engine: () => engineOf(backend),
-    files: () => backend.session.files,
-    backupRestores: () => backend.session.backupRestores,
-    imports: () => backend.session.imports,
-    sheets: () => backend.session.sheets,
+    session: () => backend.session,
     links: backend.links,
     onEvent: (handler) => subscribe(backend, handler),
     onTeam: (handler) => backend.onEvent(({ type }) => type === 'team' && handler()),

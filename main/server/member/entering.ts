@@ -98,17 +98,17 @@ export class Entering {
   /** @throws ApiError `INVITE_INVALID`, `INVITE_REFUSED`, `INVITER_UNREACHABLE`. */
   async #askInviter(identity: Identity, invite: string): Promise<TeamCredentials> {
     const { parts, options, log } = this.#init;
-    const joined = await parts.joinTeam({
+    const payload = Uint8Array.of(LEVEL);
+    const answer = await parts.joinTeam({
       identity,
       invite,
-      request: Uint8Array.of(LEVEL),
+      payload,
       timeoutMs: JOIN_TIMEOUT_MS,
       mdns: options.mdns,
       log,
     });
-    if (!joined.ok) throw new ApiError(joined.code, joined.message);
     try {
-      return parts.acceptAdmission(invite, joined.answer, identity);
+      return parts.acceptAdmission(invite, answer, identity);
     } catch (error) {
       log('warn', 'The answer of the inviter is not sound.', { err: error });
       throw new ApiError('INVITE_REFUSED', t.phrase('invalidAdmission'));

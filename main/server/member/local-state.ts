@@ -10,8 +10,9 @@
  * the same member.
  */
 import { join } from 'node:path';
+import { rm } from 'node:fs/promises';
 import type { MemberRecord, Store, Team, WritesOfActor } from '../../../p2p/index.ts';
-import { readIfExists, removeFile, archivePath, STORE_DIR } from '../../base/device/data-dir.ts';
+import { readIfExists, archivePath, STORE_DIR } from '../../base/device/data-dir.ts';
 import type { TeamCredentials, DeviceKey, Identity, Parts } from '../../base/engine/engine.ts';
 import type { Log } from '../../base/runtime/scope.ts';
 import { CREDENTIALS_FILE, CREDENTIALS_ROW, formerTeam } from '../../base/device/new-identity.ts';
@@ -129,7 +130,7 @@ export class LocalState {
     const { team } = this.#credentials ?? {};
     this.#credentials = undefined;
     // Remove the file first. With the file and an empty store, the device would rejoin the team.
-    await this.#writes.run(() => removeFile(this.#credentialsPath));
+    await this.#writes.run(() => rm(this.#credentialsPath, { force: true }));
     const aside = isOnlyHere ? await this.#offerStore('left', team?.name ?? null) : await this.#freshStore('left');
     this.#warnings = [];
     this.#departure = {

@@ -29,43 +29,33 @@ import type { Text } from '../../shared/phrases.ts';
 import { SheetExport } from '../../exchange/sheets/sheet-export.ts';
 import type { ActivityLog } from '../status/activity.ts';
 import { fileMode, httpTokenFile } from '../../base/device/data-dir.ts';
-import type { TeamCredentials, Engine, Parts, Profile } from '../../base/engine/engine.ts';
-import type { Log, Scope } from '../../base/runtime/scope.ts';
+import type { TeamCredentials, Engine } from '../../base/engine/engine.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
 import { Entering } from './entering.ts';
 import { type Keychain, protectionOf } from '../../base/device/key-secrets.ts';
 import { createMetrics, type Metrics } from '../status/metrics.ts';
 import type { NewTeam } from '../../team/calls.ts';
 import { KEY_FILE } from '../../base/device/new-identity.ts';
 import { PairingGuest } from '../../team/pairing-guest.ts';
-import type { StartOptions } from '../../base/device/options.ts';
-import type { NameChange, OwnNames } from '../../base/device/own-names.ts';
-import type { LocalState } from './local-state.ts';
+import type { NameChange } from '../../base/device/own-names.ts';
 import { peerWarnings } from '../../base/device/peer-address.ts';
 import type { ArchivedStores } from '../../exchange/backup/archive.ts';
 import { DailyBackups } from '../../exchange/backup/daily/daily-backups.ts';
 import { unreadableWarnings } from '../status/unreadable.ts';
 import { removedPhrase } from '../../team/membership.ts';
 import type { Teams } from '../../exchange/other-teams/calls.ts';
-import { TeamLifecycle } from './team-lifecycle.ts';
+import { TeamLifecycle, type LifecycleInit } from './team-lifecycle.ts';
 import type { TeamSession } from './team-session.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { SettingsFile } from '../../base/device/settings-file.ts';
 
-export interface BackendInit {
-  readonly parts: Parts;
-  readonly options: StartOptions;
-  readonly localState: LocalState;
-  readonly names: OwnNames;
+export interface BackendInit extends Omit<LifecycleInit, 'backups' | 'trace' | 'onStarted'> {
   readonly phones: PhoneRegistry;
   readonly phonesFile: Pick<SettingsFile<unknown>, 'unreadable'>;
   readonly onEvent: Backend['onEvent'];
-  /** The placement attributes in this device's member record. */
-  readonly place: Pick<Profile, 'machine' | 'zone' | 'weight'>;
   /** `undefined` if no keychain is available. */
   readonly keychain: Keychain | undefined;
-  readonly version: string;
-  readonly log: Log;
   /** `undefined` for a member that was started outside a `MemberGroup`. */
   readonly teams: Teams | undefined;
 }
@@ -97,6 +87,10 @@ class LocalBackend implements MemberBackend {
   readonly links: FileLinks;
   readonly manifests = new Map<string, Manifest>();
   readonly transfers: WindowTransfers;
+  readonly phones: PhoneRegistry;
+  readonly version: string;
+  readonly dataDir: string;
+  readonly setAside: ArchivedStores;
   readonly exportSheet: Backend['exportSheet'] = (engine, selection) => new SheetExport(engine, selection);
   readonly exportZip: Backend['exportZip'] = (engine, selection) =>
     new ZipTransfer({ engine, files: this.session.files }, selection);
@@ -112,6 +106,10 @@ class LocalBackend implements MemberBackend {
     this.#init = init;
     const { parts, options, localState, names, log } = init;
     this.scope = scope;
+    this.phones = init.phones;
+    this.version = init.version;
+    this.dataDir = options.dataDir;
+    this.setAside = localState.setAside;
     this.transfers = new WindowTransfers(scope.clock);
     this.metrics = createMetrics({
       counts: () => this.counts(),
@@ -188,22 +186,6 @@ class LocalBackend implements MemberBackend {
 
   get person(): string | null {
     return this.#init.names.current.person ?? null;
-  }
-
-  get phones(): PhoneRegistry {
-    return this.#init.phones;
-  }
-
-  get version(): string {
-    return this.#init.version;
-  }
-
-  get dataDir(): string {
-    return this.#init.options.dataDir;
-  }
-
-  get setAside(): ArchivedStores {
-    return this.#init.localState.setAside;
   }
 
   servesAt(http: string): void {

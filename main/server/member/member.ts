@@ -7,10 +7,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Store } from '../../../p2p/index.ts';
+import { codeOf } from '../../base/disk/local-file.ts';
 import { createDispatch, type Dispatch } from '../api/dispatch.ts';
 import { socketGuard, tcpGuard } from '../api/http/guard.ts';
-import { startHttp, type HttpServer } from '../api/http/http-server.ts';
-import { serveFiles, type ServeFile } from '../api/http/static-files.ts';
+import { startHttp, type HttpServer, type HttpInit } from '../api/http/http-server.ts';
+import { serveFiles } from '../api/http/static-files.ts';
 import type { WindowTeams } from '../api/team-dispatch.ts';
 import { FIRST_TEAM } from '../../base/device/team-list.ts';
 import { explainFolderError } from '../status/folder.ts';
@@ -169,7 +170,7 @@ async function openOwnStore(dataDir: string, parts: Parts): Promise<Store> {
   try {
     return await parts.openStore(join(dataDir, STORE_DIR));
   } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'STORE_LOCKED') throw inUse(dataDir);
+    if (codeOf(error) === 'STORE_LOCKED') throw inUse(dataDir);
     throw new StartError(5, `The store in ${dataDir} cannot be opened: ${await explainFolderError(dataDir, error)}`);
   }
 }
@@ -208,33 +209,23 @@ async function enterTeam(
       log('warn', 'This device was removed from its team, and did not get into another.', { err: error });
       return;
     }
-    const code = error instanceof Error && 'code' in error ? error.code : '';
+    const code = codeOf(error);
     throw new StartError(code === 'INVITER_UNREACHABLE' || code === 'CANNOT_LISTEN' ? 5 : 1, messageOf(error));
   }
 }
 
-interface EndpointsInit {
+interface EndpointsInit extends Pick<HttpInit, 'dispatch' | 'backend' | 'serveFile' | 'teams'> {
   readonly options: StartOptions;
-  readonly dispatch: Dispatch;
-  readonly backend: MemberBackend;
-  readonly serveFile: ServeFile;
   readonly token: string;
-  readonly teams: WindowTeams | undefined;
 }
 
 /** Opens the socket for the command line, and HTTP over TCP if configured. */
 async function openEndpoints(
   scope: Scope,
-  { options, dispatch, backend, serveFile, token, teams }: EndpointsInit,
+  { options, token, ...served }: EndpointsInit,
 ): Promise<HttpServer | undefined> {
   const { log } = scope;
-  const shared = {
-    dispatch,
-    backend,
-    serveFile,
-    teams,
-    onUnexpected: (error: unknown) => log('error', 'A call failed.', { err: error }),
-  };
+  const shared = { ...served, onUnexpected: (error: unknown) => log('error', 'A call failed.', { err: error }) };
   const path = socketPath(options.dataDir);
   if (path === undefined) log('warn', 'The path of the data folder is too long for a socket: the CLI cannot be used.');
   else {
@@ -264,7 +255,5 @@ async function openEndpoints(
 }
 
 function packageVersion(): string {
-  const manifest: unknown = JSON.parse(readFileSync(PACKAGE_FILE, 'utf8'));
-  const found = typeof manifest === 'object' && manifest !== null && 'version' in manifest ? manifest.version : '';
-  return typeof found === 'string' ? found : '';
+  return (JSON.parse(readFileSync(PACKAGE_FILE, 'utf8')) as { readonly version: string }).version;
 }

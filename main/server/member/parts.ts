@@ -19,6 +19,7 @@ import type { NetLog } from '../../../p2p/libp2p/log.ts';
 import { PairingDiscovery } from '../../../p2p/libp2p/discovery/pairing-discovery.ts';
 import { randomBytes } from 'node:crypto';
 import { openStore } from '../../../storage/index.ts';
+import { ApiError } from '../../contract/api-error.ts';
 import { withoutKept } from '../../team/access/kept-writes.ts';
 import { joinAdvicePhrase } from '../../base/formats/dial-messages.ts';
 import { admitJoiner, asReturning, decodeCredentials, encodeCredentials } from '../../base/device/team-credentials.ts';
@@ -81,12 +82,7 @@ const fixedParts: Omit<Parts, 'clock' | 'foundTeam' | 'openMembership'> = {
       identity: netIdentityOf(init.identity),
       log: netLog(init.log),
       isInviteOpen: (inviteId, ...claim) => init.join.isOpen(Buffer.from(inviteId).toString('hex'), ...claim),
-      join: {
-        redeem: async (inviteId, proofCheck, joiner, payload) => {
-          const result = await init.join.redeem(Buffer.from(inviteId).toString('hex'), proofCheck, joiner, payload);
-          return result.ok ? result.answer : undefined;
-        },
-      },
+      join: { redeem: (inviteId, ...claim) => init.join.redeem(Buffer.from(inviteId).toString('hex'), ...claim) },
     }),
 
   searchNeighbours: (log) => new PairingDiscovery(netLog(log)),
@@ -110,38 +106,18 @@ const fixedParts: Omit<Parts, 'clock' | 'foundTeam' | 'openMembership'> = {
     }
   },
 
-  joinTeam: async ({ identity, invite, request, timeoutMs, mdns, log }) => {
+  joinTeam: async ({ identity, log, ...request }) => {
     const { JoinError, joinTeam } = await import('../../../p2p/libp2p/joining/join.ts');
     try {
-      const answer = await joinTeam({
-        identity: netIdentityOf(identity),
-        invite,
-        payload: request,
-        timeoutMs,
-        mdns,
-        log: netLog(log),
-      });
-      return { ok: true, answer };
+      return await joinTeam({ ...request, identity: netIdentityOf(identity), log: netLog(log) });
     } catch (error) {
-      if (error instanceof JoinError && error.code === 'INVITER_UNREACHABLE') {
-        return {
-          ok: false,
-          code: error.code,
-          message: t.phrase('inviterUnreachable', {
-            reason: error.message,
-            advice: joinAdvicePhrase(error.outcome, process.platform),
-          }),
-        };
+      if (!(error instanceof InviteInvalidError || error instanceof JoinError)) throw error;
+      const { code, message: reason } = error;
+      if (error instanceof JoinError && code === 'INVITER_UNREACHABLE') {
+        const advice = joinAdvicePhrase(error.outcome, process.platform);
+        throw new ApiError(code, t.phrase('inviterUnreachable', { reason, advice }));
       }
-      if (error instanceof InviteInvalidError || error instanceof JoinError)
-        return {
-          ok: false,
-          code: error.code,
-          message: t.phrase(error.code === 'INVITE_INVALID' ? 'inviteInvalid' : 'inviteRefused', {
-            reason: error.message,
-          }),
-        };
-      throw error;
+      throw new ApiError(code, t.phrase(code === 'INVITE_INVALID' ? 'inviteInvalid' : 'inviteRefused', { reason }));
     }
   },
 };
@@ -253,14 +229,10 @@ async function openMembership(
       if (isRemoved || !isActive(status) || access !== 'admin') return 'never';
       return record === undefined ? 'first' : 'again';
     },
-    admit: (joiner) =>
-      admitJoiner(
-        team,
-        signer,
-        joiner,
-        { introduced: driver.records(), statements: driver.statements() },
-        clock.wallMs(),
-      ),
+    admit: (joiner) => {
+      const known = { introduced: driver.records(), statements: driver.statements() };
+      return admitJoiner(team, signer, joiner, known, clock.wallMs());
+    },
     attach: (transport, addresses) => driver.attach(transport, addresses),
     moved: (addresses) => driver.moved(addresses),
   };

@@ -1,9 +1,10 @@
 /**
  * Keeps the activity log in the data folder, so that it survives a restart. The whole log is rewritten in the
- * background, without a sync: a crash loses its last seconds, and a file that cannot be read is ignored.
+ * background, without a sync: a crash loses its last seconds, and an unreadable file is archived.
  */
 import { join } from 'node:path';
 import * as v from 'valibot';
+import { archivePath } from '../../base/device/data-dir.ts';
 import type { ActivityEntry, ActivityFact } from '../../contract/index.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import type { ActivityLog } from './activity.ts';
@@ -68,6 +69,7 @@ const fileSchema = v.object({ team: v.string(), entries: v.array(v.unknown()) })
 
 export class ActivityFile {
   readonly #scope: Scope;
+  readonly #path: string;
   readonly #file: SavedFile<v.InferOutput<typeof fileSchema>>;
   readonly #activity: ActivityLog;
   readonly #writes = new SerialQueue();
@@ -78,7 +80,8 @@ export class ActivityFile {
 
   constructor(scope: Scope, dataDir: string, activity: ActivityLog) {
     this.#scope = scope;
-    this.#file = savedFile(join(dataDir, ACTIVITY_FILE), { schema: fileSchema }, { mode: 0o600, sync: false });
+    this.#path = join(dataDir, ACTIVITY_FILE);
+    this.#file = savedFile(this.#path, { schema: fileSchema }, { mode: 0o600, sync: false });
     this.#activity = activity;
     scope.onStop(() => this.#close());
   }
@@ -86,7 +89,12 @@ export class ActivityFile {
   /** Replaces the log's entries with those saved for this team. Skips damaged entries and kinds of a later release. */
   async open(team: string): Promise<void> {
     await this.#close();
-    const saved = valueOf(await this.#file.read());
+    const read = await this.#file.read();
+    if ('problem' in read && read.problem !== 'missing') {
+      const archived = await archivePath(this.#path, 'unreadable').catch(() => undefined);
+      this.#scope.log('warn', 'The list of changes cannot be read.', { archived, err: read.cause });
+    }
+    const saved = valueOf(read);
     this.#activity.reset(saved?.team === team ? saved.entries.filter(isEntry) : []);
     this.#savedRevision = this.#activity.revision;
     this.#team = team;

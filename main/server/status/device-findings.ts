@@ -1,5 +1,6 @@
 /** Checks this device's disk, clock, machine id and release. */
 import { RESERVE_BYTES } from '../../../p2p/bounds.ts';
+import { ipOf, isLoopback } from '../../base/formats/multiaddr.ts';
 import type { DoctorFacts, MemberFact } from '../../contract/doctor-facts.ts';
 import type { Finding } from '../../contract/doctor-report.ts';
 import { t } from '../../shared/messages/findings.ts';
@@ -109,8 +110,7 @@ function areOnDifferentHosts(a: MemberFact, b: MemberFact): boolean {
 }
 
 function hostsOf({ addresses }: MemberFact): ReadonlySet<string> {
-  const hosts = addresses.flatMap((address) => /^\/ip[46]\/([^/]+)\//.exec(address)?.[1] ?? []);
-  return new Set(hosts.filter((host) => !host.startsWith('127.') && host !== '::1'));
+  return new Set(addresses.filter((address) => !isLoopback(address)).flatMap((address) => ipOf(address) ?? []));
 }
 
 /** `level-findings.ts` reports the members that are below this release's level. */

@@ -4,7 +4,7 @@ import { bySeverity, isFine, type Finding } from '../../contract/doctor-report.t
 import { t } from '../../shared/messages/findings.ts';
 import { plainCount } from '../../shared/phrases.ts';
 import { deviceFindings } from './device-findings.ts';
-import { finding, isInTeam, otherMembers } from './finding.ts';
+import { finding, isInTeam, otherMembers, textsOf } from './finding.ts';
 import { levelFindings } from './level-findings.ts';
 import { networkFindings } from './network-findings.ts';
 
@@ -39,13 +39,7 @@ function teamFindings(facts: DoctorFacts): readonly Finding[] {
     ];
   }
   if (team.standing === 'left' || otherMembers(facts).length > 0) return [];
-  return [
-    finding('alone', 'note', 'team', {
-      title: t.phrase('alone'),
-      seen: [t.phrase('aloneSeen')],
-      todo: [t.phrase('aloneTodo')],
-    }),
-  ];
+  return [finding('alone', 'note', 'team', textsOf('alone'))];
 }
 
 function quarantineFindings({ quarantine }: DoctorFacts): readonly Finding[] {

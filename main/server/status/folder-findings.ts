@@ -13,6 +13,30 @@ const HOW_TO_START: Readonly<Record<'nothing' | 'passphrase' | 'keychain', strin
     'Start the desktop app: the key is protected by this computer’s keychain, which "ringleaf start" cannot ask.',
 };
 
+/** The id, the title and the advice for each state of a folder that cannot be used. */
+const FOLDER_PROBLEMS = {
+  missing: [
+    'folder-missing',
+    'There is no data folder',
+    'Start Ringleaf, which makes one, or name the right one with "--data-dir".',
+  ],
+  'no-folder': [
+    'folder-is-none',
+    'Where the data folder should be is no folder',
+    'Move that file away, or name another folder with "--data-dir".',
+  ],
+  denied: [
+    'folder-denied',
+    'This user may not use the data folder',
+    'Run Ringleaf as the user whose folder it is, or give that user the right to read and write it.',
+  ],
+  'read-only': [
+    'folder-read-only',
+    'The data folder cannot be written to',
+    'Its disk is read-only: have it checked, or mount it for writing.',
+  ],
+} as const;
+
 export function folderFindings(facts: FolderFacts): readonly Finding[] {
   return bySeverity([...placeFindings(facts), process(facts)]);
 }
@@ -23,38 +47,11 @@ export function placeFindings(facts: Pick<FolderFacts, 'dataDir' | 'folder' | 'f
 }
 
 function folder({ dataDir, folder: state }: Pick<FolderFacts, 'dataDir' | 'folder'>): readonly Finding[] {
-  const problem = (id: string, title: string, ...todo: readonly string[]): readonly Finding[] => [
-    { id, severity: 'problem', layer: 'folder', title, seen: [dataDir], todo },
-  ];
-  switch (state) {
-    case 'there':
-      return [];
-    case 'missing':
-      return problem(
-        'folder-missing',
-        'There is no data folder',
-        'Start Ringleaf, which makes one, or name the right one with "--data-dir".',
-      );
-    case 'no-folder':
-      return problem(
-        'folder-is-none',
-        'Where the data folder should be is no folder',
-        'Move that file away, or name another folder with "--data-dir".',
-      );
-    case 'denied':
-      return problem(
-        'folder-denied',
-        'This user may not use the data folder',
-        'Run Ringleaf as the user whose folder it is, or give that user the right to read and write it.',
-      );
-    case 'read-only':
-      return problem(
-        'folder-read-only',
-        'The data folder cannot be written to',
-        'Its disk is read-only: have it checked, or mount it for writing.',
-        `Its records can be saved on another disk: "ringleaf export --from ${shellWord(dataDir)} --file FILE".`,
-      );
-  }
+  if (state === 'there') return [];
+  const [id, title, advice] = FOLDER_PROBLEMS[state];
+  const rescue = `Its records can be saved on another disk: "ringleaf export --from ${shellWord(dataDir)} --file FILE".`;
+  const todo = state === 'read-only' ? [advice, rescue] : [advice];
+  return [{ id, severity: 'problem', layer: 'folder', title, seen: [dataDir], todo }];
 }
 
 function disk({ freeBytes }: Pick<FolderFacts, 'freeBytes'>): readonly Finding[] {

@@ -4,6 +4,7 @@ import { connect } from 'node:net';
 import { dirname, join } from 'node:path';
 import { socketPath } from '../../base/device/data-dir-name.ts';
 import { keyProtectedBy } from '../../base/device/key-file.ts';
+import { codeOf } from '../../base/disk/local-file.ts';
 import type { FolderFacts } from '../../contract/doctor-facts.ts';
 import { folderFindings, placeFindings } from './folder-findings.ts';
 import { reportOf, type DoctorReport } from '../../contract/doctor-report.ts';
@@ -37,7 +38,7 @@ async function folderFacts(dataDir: string): Promise<FolderFacts> {
     ...(await placeFacts(dataDir)),
     socket: await probeSocket(socketPath(dataDir)),
     ...(await lockState(lock)),
-    hasStore: (await codeOf(stat(join(dataDir, 'store', 'CURRENT')))) === undefined,
+    hasStore: (await failureOf(stat(join(dataDir, 'store', 'CURRENT')))) === undefined,
     keyBy: await keyProtectedBy(dataDir),
   };
 }
@@ -46,9 +47,9 @@ async function folderState(dataDir: string): Promise<FolderFacts['folder']> {
   try {
     if (!(await stat(dataDir)).isDirectory()) return 'no-folder';
   } catch (error) {
-    return codeIn(error) === 'ENOENT' ? 'missing' : codeIn(error) === 'ENOTDIR' ? 'no-folder' : 'denied';
+    return codeOf(error) === 'ENOENT' ? 'missing' : codeOf(error) === 'ENOTDIR' ? 'no-folder' : 'denied';
   }
-  const refusal = await codeOf(access(dataDir, constants.R_OK | constants.W_OK | constants.X_OK));
+  const refusal = await failureOf(access(dataDir, constants.R_OK | constants.W_OK | constants.X_OK));
   return refusal === undefined ? 'there' : refusal === 'EROFS' ? 'read-only' : 'denied';
 }
 
@@ -63,7 +64,7 @@ function probeSocket(path: string | undefined): Promise<FolderFacts['socket']> {
     socket.setTimeout(PROBE_MS, () => settle('silent'));
     socket.once('connect', () => settle('silent'));
     socket.once('error', (error) =>
-      settle(codeIn(error) === 'ENOENT' ? 'missing' : codeIn(error) === 'EACCES' ? 'denied' : 'nobody'),
+      settle(codeOf(error) === 'ENOENT' ? 'missing' : codeOf(error) === 'EACCES' ? 'denied' : 'nobody'),
     );
   });
 }
@@ -71,7 +72,7 @@ function probeSocket(path: string | undefined): Promise<FolderFacts['socket']> {
 /** Linux lists lock holders in /proc/locks, and Windows refuses to open a locked file. Other systems offer no check. */
 async function lockState(path: string): Promise<Pick<FolderFacts, 'lock' | 'lockedBy'>> {
   if (process.platform === 'win32') {
-    const refusal = await codeOf(open(path, 'r+').then((file) => file.close()));
+    const refusal = await failureOf(open(path, 'r+').then((file) => file.close()));
     return { lock: refusal === 'EBUSY' ? 'held' : 'free', lockedBy: null };
   }
   const [locks, inode] = await Promise.all([
@@ -87,17 +88,13 @@ async function lockState(path: string): Promise<Pick<FolderFacts, 'lock' | 'lock
   return held === null ? { lock: 'free', lockedBy: null } : { lock: 'held', lockedBy: Number(held[1]) };
 }
 
-async function codeOf(attempt: Promise<unknown>): Promise<string | undefined> {
+async function failureOf(attempt: Promise<unknown>): Promise<string | undefined> {
   try {
     await attempt;
     return undefined;
   } catch (error) {
-    return codeIn(error);
+    return codeOf(error);
   }
-}
-
-function codeIn(error: unknown): string {
-  return error instanceof Error && 'code' in error ? String(error.code) : '';
 }
 
 function messageIn(error: unknown): string {

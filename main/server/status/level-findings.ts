@@ -2,7 +2,7 @@
 import type { DoctorFacts } from '../../contract/doctor-facts.ts';
 import type { Finding } from '../../contract/doctor-report.ts';
 import { t } from '../../shared/messages/findings.ts';
-import { finding, subjectOf } from './finding.ts';
+import { finding, subjectOf, textsOf } from './finding.ts';
 
 export function levelFindings({ level, release }: DoctorFacts): readonly Finding[] {
   if (level === undefined) return [];
@@ -19,12 +19,6 @@ export function levelFindings({ level, release }: DoctorFacts): readonly Finding
     );
   }
   if (level.refusedAt !== null)
-    found.push(
-      finding('joiner-too-old', 'note', 'release', {
-        title: t.phrase('joinerTooOld'),
-        seen: [t.phrase('joinerTooOldSeen')],
-        todo: [t.phrase('joinerTooOldTodo', { release })],
-      }),
-    );
+    found.push(finding('joiner-too-old', 'note', 'release', textsOf('joinerTooOld', { release })));
   return found;
 }

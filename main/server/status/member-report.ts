@@ -1,7 +1,6 @@
 /** Collects the facts about a running member and builds the doctor's report from them. */
-import { networkInterfaces } from 'node:os';
 import { diagnose } from './diagnose.ts';
-import type { DoctorFacts, InterfaceFact, MemberFact, NetworkFacts } from '../../contract/doctor-facts.ts';
+import type { DoctorFacts, MemberFact, NetworkFacts } from '../../contract/doctor-facts.ts';
 import { reportOf, type DoctorReport } from '../../contract/doctor-report.ts';
 import { t } from '../../shared/messages/backups.ts';
 import { finding } from './finding.ts';
@@ -9,6 +8,7 @@ import { freeBytesOf } from './folder.ts';
 import { backupWarning, levelFrom, type StatusSource } from './status.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
+import { interfacesNow } from './subnets.ts';
 
 export interface ReportSource extends StatusSource {
   readonly scope: Pick<Scope, 'clock'>;
@@ -44,7 +44,9 @@ async function memberFacts(source: ReportSource): Promise<DoctorFacts> {
     team:
       membership === undefined ? null : { standing: membership.status, removedBy: membership.removed?.byName ?? null },
     quarantine: engine?.condition().quarantine ?? null,
-    interfaces: interfacesNow(),
+    interfaces: interfacesNow()
+      .filter(({ prefix }) => Number.isInteger(prefix))
+      .slice(0, INTERFACES_MAX),
     listen: source.listen(),
     keptAddresses: source.keptAddresses(),
     members: membersOf(source),
@@ -76,16 +78,4 @@ function membersOf(source: ReportSource): readonly MemberFact[] {
 
 function isDirect(address: string): boolean {
   return !address.includes('/p2p-circuit');
-}
-
-function interfacesNow(): readonly InterfaceFact[] {
-  const all = Object.entries(networkInterfaces()).flatMap(([name, addresses = []]) =>
-    addresses.map(({ address, cidr, internal }) => ({
-      name,
-      address,
-      prefix: Number(cidr?.split('/')[1] ?? Number.NaN),
-      internal,
-    })),
-  );
-  return all.filter(({ prefix }) => Number.isInteger(prefix)).slice(0, INTERFACES_MAX);
 }

@@ -60,8 +60,8 @@ export function createMetrics(source: MetricsSource): Metrics {
     registers,
   });
   // Cache the labelled metrics, because looking one up costs more than updating it.
-  const timed = new LabelCache<ReturnType<typeof calls.labels>>();
-  const counted = new LabelCache<ReturnType<typeof events.labels>>();
+  const timed = new Map<string, ReturnType<typeof calls.labels>>();
+  const counted = new Map<string, ReturnType<typeof events.labels>>();
   return {
     contentType: registry.contentType,
     async text() {
@@ -69,10 +69,10 @@ export function createMetrics(source: MetricsSource): Metrics {
       return registry.metrics();
     },
     observeCall(call, code, seconds) {
-      timed.of(`${call} ${code}`, () => calls.labels(call, code)).observe(seconds);
+      cached(timed, `${call} ${code}`, () => calls.labels(call, code)).observe(seconds);
     },
     observeTrace(event) {
-      counted.of(event.kind, () => events.labels(event.kind)).inc();
+      cached(counted, event.kind, () => events.labels(event.kind)).inc();
       if (event.kind === 'exchange') repaired.inc(event.repaired);
       if (event.kind === 'reaped') reaped.inc(event.keys);
     },
@@ -104,27 +104,28 @@ async function measureProcess(registry: Registry): Promise<void> {
   for (let turn = 0; turn < FIRST_SAMPLE_TURNS; turn += 1) await sleep(LOOP_SAMPLE_MS);
 }
 
-class LabelCache<T> {
-  readonly #all = new Map<string, T>();
-
-  of(name: string, make: () => T): T {
-    const known = this.#all.get(name) ?? make();
-    this.#all.set(name, known);
-    return known;
-  }
+function cached<T>(cache: Map<string, T>, name: string, make: () => T): T {
+  const known = cache.get(name) ?? make();
+  cache.set(name, known);
+  return known;
 }
 
 function gauges(registers: Registry[], source: MetricsSource): void {
-  const gauge = (name: string, help: string, value: () => number): void => {
+  const register = (name: string, help: string, labelNames: string[], fill: (gauge: Gauge) => void): void => {
     new Gauge({
       name: `ringleaf_${name}`,
       help,
+      labelNames,
       registers,
       collect() {
-        this.set(value());
+        this.reset();
+        fill(this);
       },
     });
   };
+  const gauge = (name: string, help: string, value: () => number): void =>
+    register(name, help, [], (one) => one.set(value()));
+
   gauge('keys', 'Live keys on this device.', () => source.counts().keys);
   gauge('conflicts', 'Keys on this device of which a reader finds more than one sibling.', () =>
     conflictsShown(source.counts(), source.engine()),
@@ -184,25 +185,11 @@ function gauges(registers: Registry[], source: MetricsSource): void {
     'Partitions that this device is to keep.',
     () => source.engine()?.overview().partitionsOwned ?? 0,
   );
-  new Gauge({
-    name: 'ringleaf_hints',
-    help: 'Writes kept here for a member that is away.',
-    labelNames: ['target'],
-    registers,
-    collect() {
-      this.reset();
-      for (const [target, count] of source.counts().hints) this.labels(target).set(count);
-    },
+  register('hints', 'Writes kept here for a member that is away.', ['target'], (hints) => {
+    for (const [target, count] of source.counts().hints) hints.labels(target).set(count);
   });
-  new Gauge({
-    name: 'ringleaf_members',
-    help: 'Members of the team as this device sees them.',
-    labelNames: ['liveness'],
-    registers,
-    collect() {
-      this.reset();
-      for (const { record, liveness } of source.engine()?.members() ?? [])
-        if (isActive(record.status)) this.labels(liveness).inc();
-    },
+  register('members', 'Members of the team as this device sees them.', ['liveness'], (members) => {
+    for (const { record, liveness } of source.engine()?.members() ?? [])
+      if (isActive(record.status)) members.labels(liveness).inc();
   });
 }

@@ -2,15 +2,16 @@
  * Explains why other members are unreachable. If no member is reachable, every possible cause is reported. If some
  * are, the missing ones are probably switched off, and only evidence to the contrary ranks above a note.
  */
+import { isLoopback, withoutPeer } from '../../base/formats/multiaddr.ts';
 import type { DialFact, DialOutcome, DoctorFacts, MemberFact, NetworkFacts } from '../../contract/doctor-facts.ts';
 import type { Finding, Severity } from '../../contract/doctor-report.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import { t } from '../../shared/messages/findings.ts';
 import { duration, nameList, permissionAdvice } from '../../shared/phrases.ts';
-import { finding, isInTeam, otherMembers, SHOWN_MAX, subjectOf } from './finding.ts';
-import { hasRelay, needsRelay, relayFindings } from './relay-findings.ts';
+import { finding, isInTeam, otherMembers, SHOWN_MAX, subjectOf, textsOf } from './finding.ts';
+import { hasRelay, needsRelay, relayFindings, type RelaySituation } from './relay-findings.ts';
 import { t as relayText } from '../../shared/messages/relay.ts';
-import { ipOf, isOutsideSubnets, isLoopback, routableIps, tunnels } from './subnets.ts';
+import { isOutsideSubnets, routableIps, tunnels } from './subnets.ts';
 
 /** Time allowed for discovery after startup. */
 export const SETTLING_MS = 10_000;
@@ -24,14 +25,7 @@ const START_MS = 2_000;
 /** A connection that is neither admitted nor closed after this time counts as silent. */
 const ADMISSION_MS = 10_000;
 
-interface Situation {
-  readonly facts: DoctorFacts;
-  readonly network: NetworkFacts;
-  readonly others: readonly MemberFact[];
-  /** Members that are not alive and have not refused this device. */
-  readonly missing: readonly MemberFact[];
-  /** No other member is reachable. */
-  readonly isIsolated: boolean;
+interface Situation extends RelaySituation {
   /** The severity of a possible cause. */
   readonly severity: Severity;
 }
@@ -60,12 +54,8 @@ export function networkFindings(facts: DoctorFacts): readonly Finding[] {
   const refusing = new Set(network.refusals.map(({ member }) => member));
   const absent = others.filter(({ liveness }) => liveness !== 'alive');
   const isIsolated = others.length > 0 && absent.length === others.length;
-  if (isIsolated && network.sinceMs < SETTLING_MS && refusing.size === 0) {
-    const seen = [t.phrase('lookingSeen', { span: duration(network.sinceMs) })];
-    return [
-      finding('looking', 'note', 'network', { title: t.phrase('looking'), seen, todo: [t.phrase('lookingTodo')] }),
-    ];
-  }
+  if (isIsolated && network.sinceMs < SETTLING_MS && refusing.size === 0)
+    return [finding('looking', 'note', 'network', textsOf('looking', { span: duration(network.sinceMs) }))];
   const missing = absent.filter(({ memberId }) => !refusing.has(memberId));
   const severity = isIsolated ? 'warning' : 'note';
   return CHECKS.flatMap((check) => check({ facts, network, others, missing, isIsolated, severity }));
@@ -73,40 +63,25 @@ export function networkFindings(facts: DoctorFacts): readonly Finding[] {
 
 function noNetwork({ facts, isIsolated }: Situation): Finding | [] {
   if (hasNetwork(facts) || !isIsolated) return [];
-  return finding('no-network', 'problem', 'network', {
-    title: t.phrase('noNetwork'),
-    seen: [t.phrase('noNetworkSeen')],
-    todo: [t.phrase('noNetworkTodo')],
-  });
+  return finding('no-network', 'problem', 'network', textsOf('noNetwork'));
 }
 
 function portTaken({ facts, network, severity }: Situation): Finding | [] {
   if (network.portsLost.length === 0) return [];
   const ports = nameList(network.portsLost.map(String));
   const addresses = nameList(facts.listen.map(withoutPeer).slice(0, SHOWN_MAX));
-  return finding('port-taken', severity, 'address', {
-    title: t.phrase('portTaken'),
-    seen: [t.phrase('portTakenSeen', { ports, addresses })],
-    todo: [t.phrase('portTakenTodo')],
-  });
+  return finding('port-taken', severity, 'address', textsOf('portTaken', { ports, addresses }));
 }
 
 function listening({ facts, missing }: Situation): Finding | [] {
   const { listen } = facts;
   const isUrgent = missing.length > 0;
   if (listen.length === 0) {
-    return finding('not-listening', isUrgent ? 'problem' : 'note', 'address', {
-      title: t.phrase('notListening'),
-      seen: [t.phrase('notListeningSeen')],
-      todo: [t.phrase('notListeningTodo')],
-    });
+    return finding('not-listening', isUrgent ? 'problem' : 'note', 'address', textsOf('notListening'));
   }
-  if (!hasNetwork(facts) || !listen.every((address) => isLoopback(ipOf(address) ?? ''))) return [];
-  return finding('loopback-only', isUrgent ? 'warning' : 'note', 'address', {
-    title: t.phrase('loopbackOnly'),
-    seen: [t.phrase('loopbackOnlySeen', { addresses: nameList(listen.map(withoutPeer)) })],
-    todo: [t.phrase('loopbackOnlyTodo')],
-  });
+  if (!hasNetwork(facts) || !listen.every(isLoopback)) return [];
+  const addresses = nameList(listen.map(withoutPeer));
+  return finding('loopback-only', isUrgent ? 'warning' : 'note', 'address', textsOf('loopbackOnly', { addresses }));
 }
 
 function nobodyReached({ network, others, isIsolated }: Situation): Finding | [] {
@@ -126,11 +101,7 @@ function refusals({ network, facts }: Situation): readonly Finding[] {
       .map(({ member }) => ({ name: names.get(member) ?? `…${member.slice(-8)}` }));
     if (members.length === 0) return [];
     const id = reason === 'removed' ? 'refusedAsRemoved' : 'refusedAsCopy';
-    return finding(`refused-as-${reason}`, 'problem', 'admission', {
-      title: t.phrase(id, subjectOf(members)),
-      seen: [t.phrase(`${id}Seen`)],
-      todo: [t.phrase(`${id}Todo`)],
-    });
+    return finding(`refused-as-${reason}`, 'problem', 'admission', textsOf(id, subjectOf(members)));
   });
 }
 
@@ -178,20 +149,9 @@ function failedDials(situation: Situation): readonly Finding[] {
 
 function discovery({ network: { mdns, sinceMs }, isIsolated, others, severity }: Situation): Finding | [] {
   if (others.length === 0) return [];
-  if (!mdns.on)
-    return finding('mdns-off', severity, 'mdns', {
-      title: t.phrase('mdnsOff'),
-      seen: [t.phrase('mdnsOffSeen')],
-      todo: [t.phrase('mdnsOffTodo')],
-    });
-  if (isIsolated && mdns.deafOn.length > 0) {
-    const seen = [t.phrase('mdnsDeafSeen', { addresses: nameList(mdns.deafOn) })];
-    return finding('mdns-deaf', severity, 'mdns', {
-      title: t.phrase('mdnsDeaf'),
-      seen,
-      todo: [t.phrase('mdnsDeafTodo')],
-    });
-  }
+  if (!mdns.on) return finding('mdns-off', severity, 'mdns', textsOf('mdnsOff'));
+  if (isIsolated && mdns.deafOn.length > 0)
+    return finding('mdns-deaf', severity, 'mdns', textsOf('mdnsDeaf', { addresses: nameList(mdns.deafOn) }));
   const isSilent = mdns.lastAgoMs === null || mdns.lastAgoMs > MDNS_SILENT_MS;
   if (isSilent && sinceMs > MDNS_SILENT_MS) {
     const span = duration(mdns.lastAgoMs ?? sinceMs);
@@ -205,11 +165,7 @@ function discovery({ network: { mdns, sinceMs }, isIsolated, others, severity }:
   // Answers from before the last contact may come from a network that this device has left.
   const isOutdated = others.some(({ lastHeardMs }) => lastHeardMs !== null && lastHeardMs < (mdns.lastAgoMs ?? 0));
   if (isSilent || isOutdated || !isIsolated) return [];
-  return finding('heard-not-connected', 'warning', 'firewall', {
-    title: t.phrase('discoveredOnly'),
-    seen: [t.phrase('discoveredOnlySeen', { count: mdns.heard })],
-    todo: [t.phrase('discoveredOnlyTodo')],
-  });
+  return finding('heard-not-connected', 'warning', 'firewall', textsOf('discoveredOnly', { count: mdns.heard }));
 }
 
 function otherNetworks({ facts, network, missing, isIsolated, severity }: Situation): Finding | [] {
@@ -282,11 +238,8 @@ function manualAddresses({ network, facts }: Situation): Finding | [] {
 function otherTeams({ network, severity }: Situation): Finding | [] {
   const { devices, lastAgoMs } = network.otherTeams;
   if (devices === 0 || lastAgoMs === null || lastAgoMs > RECENT_STRANGER_MS) return [];
-  return finding('other-team', severity, 'admission', {
-    title: t.phrase('otherTeam', { count: devices }),
-    seen: [t.phrase('otherTeamSeen', { span: duration(lastAgoMs) })],
-    todo: [t.phrase('otherTeamTodo')],
-  });
+  const span = duration(lastAgoMs);
+  return finding('other-team', severity, 'admission', textsOf('otherTeam', { count: devices, span }));
 }
 
 function describeAbsent(network: NetworkFacts, members: readonly MemberFact[]): readonly Phrase[] {
@@ -334,8 +287,4 @@ function settled(outcome: DialOutcome): Exclude<DialOutcome, 'knocking'> {
 
 function hasNetwork({ interfaces }: DoctorFacts): boolean {
   return interfaces.some(({ internal }) => !internal);
-}
-
-function withoutPeer(address: string): string {
-  return address.replace(/\/p2p\/.*$/, '');
 }

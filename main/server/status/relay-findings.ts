@@ -1,4 +1,5 @@
 /** Explains what members in different networks lack to meet: a relay, its public address, or a way to it. */
+import { isLoopback } from '../../base/formats/multiaddr.ts';
 import type { DoctorFacts, MemberFact, NetworkFacts, RelayFacts } from '../../contract/doctor-facts.ts';
 import type { Finding } from '../../contract/doctor-report.ts';
 import type { Phrase } from '../../contract/phrase.ts';
@@ -6,13 +7,15 @@ import { t } from '../../shared/messages/relay.ts';
 import { nameList } from '../../shared/phrases.ts';
 import { isMeantForRemote, isPublicAddress } from '../../team/relay-addresses.ts';
 import { finding, SHOWN_MAX, subjectOf } from './finding.ts';
-import { ipOf, isLoopback, isOutsideSubnets, tunnels } from './subnets.ts';
+import { isOutsideSubnets, tunnels } from './subnets.ts';
 
 export interface RelaySituation {
   readonly facts: DoctorFacts;
   readonly network: NetworkFacts;
   readonly others: readonly MemberFact[];
+  /** Members that are not alive and have not refused this device. */
   readonly missing: readonly MemberFact[];
+  /** No other member is reachable. */
   readonly isIsolated: boolean;
 }
 
@@ -69,9 +72,7 @@ function noRelay({ facts, missing, isIsolated }: RelaySituation, { own, relays }
   if (own.enabled || relays.length > 0) return [];
   // Two homes often use the same subnet, so an isolated device cannot rule out other networks.
   const mayBeElsewhere = ({ addresses }: MemberFact): boolean =>
-    isIsolated
-      ? addresses.some((address) => !isLoopback(ipOf(address) ?? ''))
-      : isOutsideSubnets(addresses, facts.interfaces);
+    isIsolated ? !addresses.every(isLoopback) : isOutsideSubnets(addresses, facts.interfaces);
   if (!missing.some(mayBeElsewhere)) return [];
   return [
     finding('no-relay', 'note', 'relay', {

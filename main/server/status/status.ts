@@ -45,6 +45,7 @@ export function statusFrom(source: StatusSource): Status {
   const counts = source.counts();
   const overview = engine?.overview() ?? { partitionsOwned: 0, alive: 0, members: 0, joining: [] };
   const repair = engine?.antiEntropy();
+  const backup = source.backups.summary();
   const hintRoom = hintRoomFrom(counts, engine);
   const condition = engine?.condition() ?? { quarantine: undefined, warnings: [] };
   const warnings = [...source.warnings(), ...condition.warnings, ...roomWarning(hintRoom), ...backupWarning(source)];
@@ -81,7 +82,7 @@ export function statusFrom(source: StatusSource): Status {
     quorum: { n: DEFAULT_SETTINGS.n, r: DEFAULT_SETTINGS.r, w: DEFAULT_SETTINGS.w },
     quarantine: condition.quarantine ?? null,
     closing: closingFrom(source),
-    ...backupFrom(source),
+    ...(backup && { backup }),
     warnings: warnings.map(english),
     warningPhrases: warnings,
     ...setAsideFrom(source),
@@ -100,11 +101,6 @@ export function levelFrom(source: StatusSource): Pick<Status, 'level'> {
 export function backupWarning({ backups }: StatusSource): readonly Phrase[] {
   const warning = backups.warning();
   return warning === undefined ? [] : [warning.text];
-}
-
-function backupFrom({ backups }: StatusSource): Pick<Status, 'backup'> {
-  const backup = backups.summary();
-  return backup === undefined ? {} : { backup };
 }
 
 function setAsideFrom({ setAside: { all } }: StatusSource): Pick<Status, 'setAside'> {

@@ -1,17 +1,17 @@
 /** Determines which addresses are on this device's own subnets. */
 import { BlockList, isIP } from 'node:net';
+import { networkInterfaces } from 'node:os';
+import { familyOf, ipOf, isLoopback } from '../../base/formats/multiaddr.ts';
 import type { InterfaceFact } from '../../contract/doctor-facts.ts';
 
 /** Names of VPN interfaces on Linux, macOS and Windows. */
 const TUNNEL = /^(tun|tap|wg|utun|ppp|ipsec|tailscale|zt|nordlynx|proton|gpd|cscotun|vpn)/i;
 
-export function ipOf(multiaddr: string): string | undefined {
-  const ip = /^\/ip[46]\/([^/]+)\//.exec(multiaddr)?.[1];
-  return ip !== undefined && isIP(ip) !== 0 ? ip : undefined;
-}
-
-export function isLoopback(ip: string): boolean {
-  return ip.startsWith('127.') || ip === '::1';
+/** `prefix` is `NaN` for an address without a valid netmask. */
+export function interfacesNow(): readonly InterfaceFact[] {
+  return Object.entries(networkInterfaces()).flatMap(([name, addresses = []]) =>
+    addresses.map(({ address, cidr, internal }) => ({ name, address, prefix: Number(cidr?.split('/')[1]), internal })),
+  );
 }
 
 export function tunnels(interfaces: readonly InterfaceFact[]): readonly string[] {
@@ -22,8 +22,8 @@ export function tunnels(interfaces: readonly InterfaceFact[]): readonly string[]
 
 /** The distinct IP addresses at which another machine could be reached. */
 export function routableIps(addresses: readonly string[]): readonly string[] {
-  const ips = addresses.flatMap((address) => ipOf(address) ?? []);
-  return [...new Set(ips)].filter((ip) => !isLoopback(ip) && !isLinkLocal(ip));
+  const ips = addresses.filter((address) => !isLoopback(address)).flatMap((address) => ipOf(address) ?? []);
+  return [...new Set(ips)].filter((ip) => !isLinkLocal(ip));
 }
 
 /** True if there are routable addresses and none is on a local subnet. */
@@ -49,8 +49,4 @@ function subnetsOf(interfaces: readonly InterfaceFact[]): BlockList | undefined 
 /** Link-local addresses look the same on every network, so they prove nothing. */
 function isLinkLocal(ip: string): boolean {
   return ip.startsWith('169.254.') || /^fe[89ab]/i.test(ip);
-}
-
-function familyOf(ip: string): 'ipv4' | 'ipv6' {
-  return isIP(ip) === 6 ? 'ipv6' : 'ipv4';
 }

@@ -100,7 +100,8 @@ function move<Item>(
 
 /** Keeps the additions and removals that others have made since the author saw the choices. */
 function rebaseChoices(wanted: readonly string[], seen: readonly string[], current: readonly string[]): string[] {
-  const [wasSeen, isCurrent] = [new Set(seen), new Set(current)];
+  const wasSeen = new Set(seen);
+  const isCurrent = new Set(current);
   const kept = wanted.filter((choice) => isCurrent.has(choice) || !wasSeen.has(choice));
   return [...new Set([...kept, ...current.filter((choice) => !wasSeen.has(choice))])];
 }

@@ -37,7 +37,7 @@ export interface Kind<Name extends string = string> {
   /** The value as a cell editor starts with it. Default: `text`. */
   readonly toInput?: (text: string) => string;
 
-  /** What a merge offers for this value in an undeclared field. Default: `none`. */
+  /** The combination that a merge offers for this value in an undeclared field. Default: `none`. */
   readonly combination?: (value: unknown) => Combination;
 
   /** Orders the kinds within a mixed column, lowest first. Each kind has its own rank. */
@@ -95,7 +95,7 @@ export interface CellNotation {
 export interface Declared<Value = unknown> {
   readonly name: DeclaredKind;
   readonly label: () => string;
-  /** What a merge offers for values that were changed concurrently. */
+  /** The combination that a merge offers for values that were changed concurrently. */
   readonly combination: Combination;
   /** Binds the kind to a column's settings. */
   type(spec: ColumnSpec): ValueType<Value>;

@@ -65,7 +65,8 @@ function dateInWords(text: string): string | undefined {
 /** Parses a date without a year, such as `1-Mar`, `01. Feb` or `MARCH1`, into `day.month`. */
 export function dayAndMonth(text: string): string | undefined {
   const [, before = '', word = '', after = ''] = /^(\d{0,2})[\s.-]*(\p{L}+)[\s.-]*(\d{0,2})$/u.exec(text) ?? [];
-  const [day, month] = [Number(before + after), (before === '') === (after === '') ? 0 : monthNumber(word)];
+  const day = Number(before + after);
+  const month = (before === '') === (after === '') ? 0 : monthNumber(word);
   return month > 0 && day > 0 && day <= 31 ? `${day}.${month}` : undefined;
 }
 

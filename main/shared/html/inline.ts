@@ -53,7 +53,8 @@ function span(node: HtmlNode): string {
 }
 
 function anchor({ attributes, children, link }: HtmlNode): string {
-  const [text, address] = [words(children.filter((child) => !isPicture(child))), addressOf(attributes)];
+  const text = words(children.filter((child) => !isPicture(child)));
+  const address = addressOf(attributes);
   // Pictures are moved out of links, because notes do not support a picture inside a link.
   const pictures = words(children.filter(isPicture));
   const label = tidy(text.replaceAll('\n', ' '));

@@ -40,7 +40,8 @@ function cellsOf(rows: readonly HtmlNode[], blocks: Blocks): readonly (readonly 
     };
     for (const cell of row.children.filter(isCell)) {
       skip();
-      const [width, height] = [spanOf(cell, 'colspan', 100), spanOf(cell, 'rowspan', rows.length - at)];
+      const width = spanOf(cell, 'colspan', 100);
+      const height = spanOf(cell, 'rowspan', rows.length - at);
       if (line.length < SPANNED_COLUMNS_MAX)
         taken.splice(line.length, width, ...Array.from({ length: width }, () => at + height));
       line.push(blocks(cell.children, '\n'), ...Array.from({ length: width - 1 }, () => ''));

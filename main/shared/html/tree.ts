@@ -33,6 +33,7 @@ const DROPPED = new Set([
   'o:p',
   'xml',
 ]);
+export const HEADINGS = ['h1', 'h2', 'h3', 'h4', 'h5', 'h6'] as const;
 export const BLOCKS = new Set([
   'p',
   'div',
@@ -56,12 +57,7 @@ export const BLOCKS = new Set([
   'pre',
   'hr',
   'table',
-  'h1',
-  'h2',
-  'h3',
-  'h4',
-  'h5',
-  'h6',
+  ...HEADINGS,
   'body',
   'html',
   'form',

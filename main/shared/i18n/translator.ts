@@ -34,7 +34,7 @@ type VariablesOf<Pattern, Found = never> = Pattern extends `${string}{ $${infer 
   ? VariablesOf<Rest, Found | Name>
   : Found;
 
-type Arguments<Pattern> = [VariablesOf<Pattern>] extends [never]
+export type Arguments<Pattern> = [VariablesOf<Pattern>] extends [never]
   ? []
   : [values: Readonly<Record<VariablesOf<Pattern>, PhraseValue>>];
 

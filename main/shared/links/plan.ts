@@ -103,7 +103,9 @@ function rewritesOf(source: KeyName, links: readonly WrittenTarget[], change: Ch
       ),
   );
   const rewrites = [...broken].flatMap(([id, { link, was }]): readonly Rewrite[] => {
-    const [{ kind }, from, name] = [link, was.written, nameAfter(was)];
+    const { kind } = link;
+    const from = was.written;
+    const name = nameAfter(was);
     const fits = (as: Rewrite['kind'], path: string): boolean =>
       !beginnings.has(pathId({ kind: as }, path)) &&
       (fragments.get(id) ?? []).every((fragment) => {

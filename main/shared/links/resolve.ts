@@ -73,7 +73,8 @@ export function attemptsOf(link: WrittenTarget, note: KeyName): readonly Attempt
       // Other programs write a leading slash for the top of their own folder.
       return [at('exact', key ?? path, bucket), at('exact', path.slice(1))];
     }
-    const [exact, folder] = [at('exact', path), at('folder', joined(note.key, path))];
+    const exact = at('exact', path);
+    const folder = at('folder', joined(note.key, path));
     if (/^\.\.?\//.test(path)) return link.kind === 'name' ? [exact, folder] : [folder];
     return link.kind === 'name'
       ? [exact, folder, at('ending', path), at('alias', path)]
@@ -163,7 +164,10 @@ function nearest(keys: readonly string[], folder: string): string | undefined {
   let [best, least]: [string | undefined, number] = [undefined, Infinity];
   for (const key of below.length > 0 ? below : keys) {
     const depth = key.split('/').length;
-    if (depth < least || (depth === least && key < (best ?? ''))) [best, least] = [key, depth];
+    if (depth < least || (depth === least && key < (best ?? ''))) {
+      best = key;
+      least = depth;
+    }
   }
   return best;
 }

@@ -51,7 +51,8 @@ function relinkedRecord(text: string, rewriteOf: Finder): string {
 function relinkedNote(text: string, rewriteOf: Finder): string {
   // Several reference links may share one definition.
   const links = new Map(scanNote(text).links.map((link) => [link.from, link]));
-  let [result, at] = ['', 0];
+  let result = '';
+  let at = 0;
   for (const link of [...links.values()].sort((a, b) => a.from - b.from)) {
     const rewrite = rewriteOf(link);
     if (rewrite === undefined) continue;

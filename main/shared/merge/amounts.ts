@@ -63,7 +63,8 @@ export function readAmount(text: string, mark: DecimalMark): Amount | undefined 
   const { plain, whole, decimals, exponent, isPercent } = parts;
   const power = Number(exponent ?? 0);
   const hundredths = isPercent ? 2 : 0;
-  const [shown, value] = [Number(`${plain}e${power}`), Number(`${plain}e${power - hundredths}`)];
+  const shown = Number(`${plain}e${power}`);
+  const value = Number(`${plain}e${power - hundredths}`);
   if (!Number.isFinite(shown)) return undefined;
   const digits = `${whole}${decimals}`.replace(/^0+/, '');
   const isLong = exponent === undefined && digits.length > DIGITS_MAX;

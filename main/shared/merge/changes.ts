@@ -61,7 +61,8 @@ export function trimmed(text: string, { from, to, insert }: Splice): Splice {
 }
 
 export function apply(text: string, changes: Changes): string {
-  let [after, at] = ['', 0];
+  let after = '';
+  let at = 0;
   for (const part of changes) {
     if (part.do === 'put') after += part.text;
     else if (part.do === 'keep') after += text.slice(at, (at += part.length));
@@ -86,7 +87,8 @@ export function isNoChange(changes: Changes): boolean {
 
 /** The offset after the last change, in the resulting text. */
 export function endOf(changes: Changes): number {
-  let [at, end] = [0, 0];
+  let at = 0;
+  let end = 0;
   for (const part of changes) {
     if (part.do !== 'cut') at += lengthOf(part);
     if (part.do !== 'keep') end = at;
@@ -96,15 +98,19 @@ export function endOf(changes: Changes): number {
 
 /** Composes two changes: the result has the effect of `a` followed by `b`. */
 export function compose(a: Changes, b: Changes): Changes {
-  const [one, other, parts] = [new Reader(a), new Reader(b), new Parts()];
+  const one = new Reader(a);
+  const other = new Reader(b);
+  const parts = new Parts();
   for (;;) {
-    const [left, right] = [one.next, other.next];
+    const left = one.next;
+    const right = other.next;
     if (left?.do === 'cut') parts.cut(one.text(left.text.length));
     else if (right?.do === 'put') parts.put(other.text(right.text.length));
     else if (left === undefined || right === undefined) return parts.all;
     else {
       const length = Math.min(lengthOf(left), lengthOf(right));
-      const [made, gone] = [one.text(length), other.text(length)];
+      const made = one.text(length);
+      const gone = other.text(length);
       if (right.do === 'keep' && left.do === 'keep') parts.keep(length);
       else if (right.do === 'keep') parts.put(made);
       else if (left.do === 'keep') parts.cut(gone);
@@ -117,9 +123,13 @@ export function compose(a: Changes, b: Changes): Changes {
  * position, the text of `a` comes first.
  */
 export function transform(a: Changes, b: Changes): readonly [a: Changes, b: Changes] {
-  const [one, other, afterB, afterA] = [new Reader(a), new Reader(b), new Parts(), new Parts()];
+  const one = new Reader(a);
+  const other = new Reader(b);
+  const afterB = new Parts();
+  const afterA = new Parts();
   for (;;) {
-    const [left, right] = [one.next, other.next];
+    const left = one.next;
+    const right = other.next;
     if (left?.do === 'put') {
       afterA.keep(left.text.length);
       afterB.put(one.text(left.text.length));
@@ -130,7 +140,8 @@ export function transform(a: Changes, b: Changes): readonly [a: Changes, b: Chan
       return [afterB.all, afterA.all];
     } else {
       const length = Math.min(lengthOf(left), lengthOf(right));
-      const [mine, theirs] = [one.text(length), other.text(length)];
+      const mine = one.text(length);
+      const theirs = other.text(length);
       if (left.do === 'keep' && right.do === 'keep') {
         afterB.keep(length);
         afterA.keep(length);
@@ -205,7 +216,10 @@ class Reader {
     if (part === undefined) return '';
     const text = part.do === 'keep' ? '' : part.text.slice(this.#read, this.#read + length);
     this.#read += length;
-    if (this.#read === lengthOf(part)) [this.#index, this.#read] = [this.#index + 1, 0];
+    if (this.#read === lengthOf(part)) {
+      this.#index += 1;
+      this.#read = 0;
+    }
     return text;
   }
 }

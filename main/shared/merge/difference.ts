@@ -3,8 +3,10 @@ import { changesOf, trimmed, type Changes, type Splice } from './changes.ts';
 import { hunks, linesOf } from './text-diff.ts';
 
 export function splicesBetween(before: string, after: string): readonly Splice[] {
-  const [old, next] = [linesOf(before), linesOf(after)];
-  let [line, from] = [0, 0];
+  const old = linesOf(before);
+  const next = linesOf(after);
+  let line = 0;
+  let from = 0;
   return hunks(old, next).map(({ at, removed, to, added }) => {
     from += lengthOf(old.slice(line, at));
     line = at;

@@ -57,7 +57,9 @@ function unite(earlier: readonly Entry[], entries: readonly Entry[], above: stri
   const positions = new Map(earlier.map(({ id }, index) => [id, index]));
   const own = new Set(entries.flatMap(({ id }) => id ?? []));
   const united: Entry[] = [];
-  let [next, sinceShared, previous] = [0, 0, above];
+  let next = 0;
+  let sinceShared = 0;
+  let previous = above;
   const takeWhile = (isTaken: (other: Entry) => boolean): void => {
     for (let other = earlier[next]; other !== undefined && isTaken(other); other = earlier[(next += 1)])
       united.push(other);

@@ -68,7 +68,9 @@ export function appendMembers(
 
 export function removePart(text: string, container: Container, index: number): string {
   const { parts } = container;
-  const [part, before, after] = [parts[index], parts[index - 1], parts[index + 1]];
+  const part = parts[index];
+  const before = parts[index - 1];
+  const after = parts[index + 1];
   if (part === undefined) return text;
   if (before !== undefined) return replace(text, { from: before.to, to: part.to }, '');
   if (after !== undefined) return replace(text, { from: part.from, to: after.from }, '');
@@ -92,7 +94,8 @@ export function removeParts(text: string, { from, to, parts }: Container, indice
 export function movePart(text: string, { parts }: Container, from: number, to: number): string {
   const spellings: string[] = parts.map((part) => text.slice(part.from, part.to));
   spellings.splice(to, 0, ...spellings.splice(from, 1));
-  const [first, last] = [parts[0], parts.at(-1)];
+  const first = parts[0];
+  const last = parts.at(-1);
   if (first === undefined || last === undefined) return text;
   const moved = spellings.map((spelling, index) => {
     const next = parts[index + 1];

@@ -32,7 +32,7 @@ import { joinedTexts } from './text-merge.ts';
 import type { MergeInput } from './versions.ts';
 import { t } from '../messages.ts';
 
-/** What the caller knows about a record's fields. */
+/** The caller's knowledge of a record's fields. */
 export interface Fields {
   /** Formats a field name or a column's label for the label of a decision. */
   readonly shown: (name: string) => string;
@@ -175,7 +175,8 @@ const DATE = /^(?:done |nominal )?\d{4}-\d{2}-\d{2}$/;
 function changesNumber(before: Cell | undefined, after: Cell): boolean {
   if (after.is === 'value' && typeof after.value === 'number') return true;
   if (after.is === 'value' && typeof after.value === 'string' && DATE.test(after.value)) return false;
-  const [old, next] = [new Set(partsOf(before)), new Set(partsOf(after))];
+  const old = new Set(partsOf(before));
+  const next = new Set(partsOf(after));
   return (
     withOtherNumbers(
       [...old].filter((part) => !next.has(part)),

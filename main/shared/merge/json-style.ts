@@ -94,8 +94,10 @@ function framed(
   pieces: readonly string[],
 ): string {
   const { parts, from, to } = node;
-  const [first, last] = [parts[0], parts.at(-1)];
-  const [open, close] = [text.slice(from, first?.from ?? from + 1), text.slice(last?.to ?? to - 1, to)];
+  const first = parts[0];
+  const last = parts.at(-1);
+  const open = text.slice(from, first?.from ?? from + 1);
+  const close = text.slice(last?.to ?? to - 1, to);
   if (pieces.length === 0) return open.slice(0, 1) + close.slice(-1);
   const gaps = parts.slice(1).map((part, index) => text.slice(parts[index]?.to, part.from));
   const usual = gaps.at(-1) ?? `,${open.slice(1)}`;

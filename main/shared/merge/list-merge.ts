@@ -20,7 +20,8 @@ export function joinedOrder(
   lists: readonly (readonly string[])[],
 ): readonly string[] | undefined {
   const entries = new Map([base, ...lists].flat().map((entry) => [itemOf(entry), entry]));
-  const [before, sides] = [base.map(itemOf), lists.map((list) => list.map(itemOf))];
+  const before = base.map(itemOf);
+  const sides = lists.map((list) => list.map(itemOf));
   const merged = mergeLines(before, sides);
   if (merged === undefined || unlawfulLines(before, sides, merged).size > 0) return undefined;
   return merged.flatMap((line) => entries.get(line) ?? []);

@@ -23,7 +23,8 @@ export interface NotationSources {
 
 export function withNumbersOf(merged: string, { siblings, base, typed }: NotationSources): string {
   const [before, asked, ...others] = [base ?? '', typed ?? '', ...siblings].map(numbersIn);
-  let [text, done] = ['', 0];
+  let text = '';
+  let done = 0;
   for (const [path, { from, to, text: now }] of numbersIn(merged)) {
     const isSame = (other: string | undefined): other is string => other !== undefined && Number(other) === Number(now);
     const was = before?.get(path)?.text;

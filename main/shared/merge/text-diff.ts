@@ -55,9 +55,12 @@ export function hunks(before: readonly string[], after: readonly string[], cells
  * appear removed and added again.
  */
 export function lineHunks(before: readonly string[], after: readonly string[]): Hunk[] {
-  const [old, next] = [writtenIn(before), writtenIn(after)];
+  const old = writtenIn(before);
+  const next = writtenIn(after);
   const found: Hunk[] = [];
-  let [kept, at, to] = [0, 0, 0];
+  let kept = 0;
+  let at = 0;
+  let to = 0;
   const align = (end: number, endTo: number): void => {
     if (end > at || endTo > to)
       found.push(
@@ -67,7 +70,8 @@ export function lineHunks(before: readonly string[], after: readonly string[]): 
           to: hunk.to + to,
         })),
       );
-    [at, to] = [end + 1, endTo + 1];
+    at = end + 1;
+    to = endTo + 1;
   };
   for (const hunk of hunks(
     old.map((index) => before[index] ?? ''),
@@ -86,7 +90,8 @@ function anchorsOf(
   before: readonly string[],
   after: readonly string[],
 ): readonly (readonly [at: number, to: number])[] {
-  const [old, next] = [placesOf(before), placesOf(after)];
+  const old = placesOf(before);
+  const next = placesOf(after);
   interface Anchor {
     readonly place: readonly [number, number];
     readonly last: Anchor | undefined;
@@ -96,7 +101,8 @@ function anchorsOf(
   for (const [part, at] of old) {
     const to = next.get(part);
     if (at === undefined || to === undefined) continue;
-    let [low, high] = [0, runs.length];
+    let low = 0;
+    let high = runs.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if ((runs[middle]?.place[1] ?? 0) < to) low = middle + 1;

@@ -167,7 +167,8 @@ function decisionAt(
 }
 
 function placeOf({ start, end }: Region, lines: readonly string[]): string {
-  const [first, last] = [String(start + 1), String(end)];
+  const first = String(start + 1);
+  const last = String(end);
   if (start < end) return first === last ? t('line', { line: last }) : t('lines', { first, last });
   if (start === 0) return t('atStart');
   return start >= lines.length ? t('atEnd') : t('afterLine', { line: last });

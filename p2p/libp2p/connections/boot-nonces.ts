@@ -7,7 +7,7 @@
  *                   p  p  p  → q was silent for `RESOLVED_AFTER_MS`: it has stopped, and p is admitted
  */
 import type { MemberId } from '../../types.ts';
-import { BOOT_NONCES_KEPT, PEER_BOOK_MAX, RESOLVED_AFTER_MS } from '../limits.ts';
+import { BOOT_NONCES_KEPT, PEER_BOOK_MAX, RESOLVED_AFTER_MS, setNewest } from '../limits.ts';
 
 export type BootVerdict = 'same-run' | 'new-run' | 'copied';
 
@@ -50,8 +50,6 @@ export class BootNonces {
   }
 
   #remember(member: MemberId, nonces: readonly string[]): void {
-    const oldest = this.#seen.keys().next();
-    if (this.#seen.size >= PEER_BOOK_MAX && oldest.done !== true) this.#seen.delete(oldest.value);
-    this.#seen.set(member, nonces);
+    setNewest(this.#seen, member, nonces, PEER_BOOK_MAX);
   }
 }

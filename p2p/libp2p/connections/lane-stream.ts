@@ -16,8 +16,10 @@
  */
 import type { Stream, StreamMessageEvent } from '@libp2p/interface';
 import { FRAME_BYTES, FRAME_TIME_MAX_MS } from '../../wire/limits.ts';
+import type { RefusalReason } from '../dialling/network-observations.ts';
 import { FrameReader } from '../framing/frame-reader.ts';
 import { FrameWriter } from '../framing/frame-writer.ts';
+import { reasonOf } from '../log.ts';
 import { decodeHello, REFUSAL_VERSION } from './hello.ts';
 import type { Hello } from './hello.ts';
 import { FRAMES_PER_TURN_MAX, HELLO_MAX_BYTES, LANE_UNREAD_MAX_BYTES, READ_SLICE_BYTES } from '../limits.ts';
@@ -30,7 +32,7 @@ export interface LaneEvents {
   stranger(): void;
   accepts(hello: Hello): Verdict;
   /** Encodes the refusal to send to the peer. */
-  refusal(verdict: ExplainedRefusal): Uint8Array;
+  refusal(verdict: RefusalReason): Uint8Array;
   /** The peer refused us and gave a reason. */
   refused(refusal: Hello): void;
   ready(hello: Hello): void;
@@ -39,9 +41,7 @@ export interface LaneEvents {
   closed(reason: string): void;
 }
 
-/** Refusals that are explained to the peer: it was removed, or a clone of it is running. */
-export type ExplainedRefusal = 'removed' | 'copy';
-export type Verdict = 'yes' | 'no' | ExplainedRefusal;
+export type Verdict = 'yes' | 'no' | RefusalReason;
 
 const READY = new Uint8Array(0);
 
@@ -145,7 +145,7 @@ export class LaneStream {
         if (this.#frames >= FRAMES_PER_TURN_MAX && this.#unread.length > 0) break;
       }
     } catch (error) {
-      this.close(error instanceof Error ? error.message : String(error));
+      this.close(reasonOf(error));
     }
     if (this.#unread.length > 0) this.#waitForTurn();
     else if (this.#stream.readStatus === 'paused') this.#stream.resume();

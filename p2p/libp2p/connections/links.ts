@@ -9,11 +9,11 @@ import type { Gate, Lane, OutgoingFrame, PeerEvent } from '../../ports.ts';
 import type { MemberId } from '../../types.ts';
 import { networkOf } from '../dialling/addresses.ts';
 import { BootNonces } from './boot-nonces.ts';
-import type { DialOutcome } from '../dialling/dial-failure.ts';
+import type { DialOutcome } from '../dialling/facts.ts';
 import { outcomeOf } from '../dialling/dial-failure.ts';
 import { encodeHello, HELLO_VERSION, REFUSAL_VERSION } from './hello.ts';
 import type { Hello } from './hello.ts';
-import type { ExplainedRefusal, Verdict } from './lane-stream.ts';
+import type { Verdict } from './lane-stream.ts';
 import { LaneStream } from './lane-stream.ts';
 import {
   CONNECTIONS_PER_PEER_MAX,
@@ -283,7 +283,7 @@ export class Links {
     return 'copy';
   }
 
-  #refusal(member: MemberId, verdict: ExplainedRefusal): Uint8Array {
+  #refusal(member: MemberId, verdict: RefusalReason): Uint8Array {
     const { bootNonce, gate } = this.#init;
     const credentials = verdict === 'removed' ? gate.verdict(member) : new Uint8Array();
     return encodeHello({ version: REFUSAL_VERSION, bootNonce, credentials });

@@ -4,30 +4,8 @@
  */
 import { relayOf } from '../relay/circuit-addresses.ts';
 import { AddressError } from './dial-first.ts';
+import type { DialOutcome } from './facts.ts';
 import { isOwnAddress } from './own-addresses.ts';
-
-/**
- * - `knocking`: connected, but not admitted yet.
- * - `reached`: admitted by both sides.
- * - `turned-away`: a Ringleaf peer refused us.
- * - `silent`: connected, but the peer sends nothing.
- * - `other-peer`: a different peer answers at this address.
- * - `not-ringleaf`: some other service answers.
- */
-export type DialOutcome =
-  | 'reached'
-  | 'knocking'
-  | 'turned-away'
-  | 'silent'
-  | 'other-peer'
-  | 'not-ringleaf'
-  | 'self'
-  | 'refused'
-  | 'unreachable'
-  | 'no-such-name'
-  | 'timed-out'
-  | 'no-address'
-  | 'failed';
 
 /** Most nested errors and causes to inspect. */
 const ERRORS_MAX = 128;

@@ -74,15 +74,8 @@ async function beginEach(
   for (const address of addresses) {
     const latest = tryOne(address);
     attempts.push(latest);
-    const isOver = latest.then(
-      () => true,
-      () => false,
-    );
-    const isConnected = Promise.any(attempts).then(
-      () => true,
-      () => false,
-    );
-    if (await Promise.race([isOver, isConnected, delay(ADDRESS_HEAD_START_MS, false, { ref: false })])) break;
+    const outcomes = [latest, Promise.any(attempts)].map((one) => one.then(() => true).catch(() => false));
+    if (await Promise.race([...outcomes, delay(ADDRESS_HEAD_START_MS, false, { ref: false })])) break;
   }
   return attempts;
 }

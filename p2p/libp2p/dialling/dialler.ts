@@ -10,7 +10,7 @@ import type { Multiaddr } from '@multiformats/multiaddr';
 import type { MemberId } from '../../types.ts';
 import { hostOf, memberMultiaddrs, memberOf, parseAddress } from './addresses.ts';
 import { NoAddressError, outcomeOf, SelfError } from './dial-failure.ts';
-import type { DialOutcome } from './dial-failure.ts';
+import type { DialOutcome } from './facts.ts';
 import {
   DIAL_BACKOFF_MAX_MS,
   DIAL_BACKOFF_MIN_MS,

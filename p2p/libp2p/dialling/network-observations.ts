@@ -3,36 +3,11 @@
  * other teams. The data is bounded, kept in memory, and affects no decisions.
  */
 import type { MemberId } from '../../types.ts';
-import type { DialOutcome } from './dial-failure.ts';
-
-export interface DialSeen {
-  readonly member: MemberId | null;
-  readonly addresses: readonly string[];
-  /** The user entered the address. */
-  readonly byHand: boolean;
-  readonly outcome: DialOutcome;
-  /** Consecutive failures. */
-  readonly failures: number;
-  readonly agoMs: number;
-}
-
-export interface NetworkSeen {
-  readonly sinceMs: number;
-  /** `deafOn` lists the local interfaces on which not even our own queries loop back. */
-  readonly mdns: {
-    readonly on: boolean;
-    readonly heard: number;
-    readonly lastAgoMs: number | null;
-    readonly deafOn: readonly string[];
-  };
-  readonly dials: readonly DialSeen[];
-  readonly refusals: readonly { readonly member: MemberId; readonly reason: RefusalReason; readonly agoMs: number }[];
-  /** Devices from other teams that tried to connect. */
-  readonly otherTeams: { readonly devices: number; readonly lastAgoMs: number | null };
-}
+import { setNewest } from '../limits.ts';
+import type { DialOutcome, NetworkSeen } from './facts.ts';
 
 /** The reason a member gave for refusing us. */
-export type RefusalReason = 'removed' | 'copy';
+export type RefusalReason = NetworkSeen['refusals'][number]['reason'];
 
 /** The member and addresses of a dial. */
 export interface DialTarget {
@@ -91,7 +66,7 @@ export class NetworkObservations {
   }
 
   refused(by: MemberId, reason: RefusalReason): void {
-    remember(this.#refusals, by, { reason, atMs: this.#nowMs() });
+    setNewest(this.#refusals, by, { reason, atMs: this.#nowMs() }, PEERS_MAX);
   }
 
   /** Outcome of the latest dial under this key. */
@@ -100,11 +75,11 @@ export class NetworkObservations {
   }
 
   discovered(member: MemberId): void {
-    remember(this.#heard, member, this.#nowMs());
+    setNewest(this.#heard, member, this.#nowMs(), PEERS_MAX);
   }
 
   stranger(peer: string): void {
-    remember(this.#strangers, peer, this.#nowMs());
+    setNewest(this.#strangers, peer, this.#nowMs(), PEERS_MAX);
   }
 
   seen(deafOn: readonly string[] = []): NetworkSeen {
@@ -135,14 +110,6 @@ export class NetworkObservations {
   }
 
   #keep(key: string, dial: Dial): void {
-    remember(this.#dials, key, { ...dial, addresses: dial.addresses.slice(0, ADDRESSES_SHOWN) }, DIALS_MAX);
+    setNewest(this.#dials, key, { ...dial, addresses: dial.addresses.slice(0, ADDRESSES_SHOWN) }, DIALS_MAX);
   }
-}
-
-/** Inserts the entry as the newest, and evicts the oldest beyond `max`. */
-function remember<K, V>(map: Map<K, V>, key: K, value: V, max = PEERS_MAX): void {
-  map.delete(key);
-  map.set(key, value);
-  const oldest = map.keys().next();
-  if (map.size > max && oldest.done !== true) map.delete(oldest.value);
 }

@@ -181,7 +181,8 @@ export class Mdns {
   }
 
   #send(message: Uint8Array): void {
-    const [sockets, endpoints] = [new Map(this.#sockets), this.#endpoints];
+    const sockets = new Map(this.#sockets);
+    const endpoints = this.#endpoints;
     this.#sending = this.#sending.then(async () => {
       for (const endpoint of endpoints) {
         const socket = sockets.get(endpoint.type);

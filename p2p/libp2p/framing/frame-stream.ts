@@ -41,13 +41,7 @@ export class FrameStream {
     while (this.#unread.length === 0 && !this.#ended && !signal.aborted) {
       await new Promise<void>((resolve) => {
         this.#wake = resolve;
-        signal.addEventListener(
-          'abort',
-          () => {
-            resolve();
-          },
-          { once: true },
-        );
+        signal.addEventListener('abort', () => resolve(), { once: true });
       });
     }
     return this.#unread.shift();

@@ -34,7 +34,7 @@ export interface Invite {
   readonly expiresAt: number;
   /** The level that a release needs to read the invite. Absent for level 0. */
   readonly level?: number;
-  /** What the invite grants, for the joiner's information. The inviter's own record of the invite decides. */
+  /** The granted access, for the joiner's information. The inviter's own record of the invite decides. */
   readonly access?: (typeof ACCESS)[number];
 }
 

@@ -13,7 +13,7 @@ import type { Multiaddr } from '@multiformats/multiaddr';
 import type { MemberId } from '../../types.ts';
 import { memberMultiaddrs, memberOf, parseAddress } from '../dialling/addresses.ts';
 import { outcomeOf } from '../dialling/dial-failure.ts';
-import type { DialOutcome } from '../dialling/dial-failure.ts';
+import type { DialOutcome } from '../dialling/facts.ts';
 import { dialFirst } from '../dialling/dial-first.ts';
 import type { DialAddress } from '../dialling/dial-first.ts';
 import type { Invite } from './invite.ts';

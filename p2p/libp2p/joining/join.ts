@@ -14,7 +14,7 @@ import type { Connection, Stream } from '@libp2p/interface';
 import type { MemberId } from '../../types.ts';
 import { memberMultiaddrs } from '../dialling/addresses.ts';
 import { outcomeOf } from '../dialling/dial-failure.ts';
-import type { DialOutcome } from '../dialling/dial-failure.ts';
+import type { DialOutcome } from '../dialling/facts.ts';
 import { FrameStream } from '../framing/frame-stream.ts';
 import type { Identity } from '../keys/identity.ts';
 import { decodeInvite, INVITE_ID_BYTES, InviteInvalidError } from './invite.ts';

@@ -8,7 +8,7 @@ import type { JoinerStep } from '../../pairing/pairing.ts';
 import type { MemberId } from '../../types.ts';
 import { memberMultiaddrs } from '../dialling/addresses.ts';
 import { outcomeOf } from '../dialling/dial-failure.ts';
-import type { DialOutcome } from '../dialling/dial-failure.ts';
+import type { DialOutcome } from '../dialling/facts.ts';
 import { dialFirst } from '../dialling/dial-first.ts';
 import { FrameStream } from '../framing/frame-stream.ts';
 import type { Identity } from '../keys/identity.ts';

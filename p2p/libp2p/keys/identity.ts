@@ -9,6 +9,7 @@ import type { Ed25519PrivateKey } from '@libp2p/interface';
 import { peerIdFromPrivateKey, peerIdFromString } from '@libp2p/peer-id';
 import type { Signer } from '../../ports.ts';
 import type { MemberId } from '../../types.ts';
+import { setNewest } from '../limits.ts';
 
 export interface Identity {
   readonly privateKey: Ed25519PrivateKey;
@@ -71,8 +72,6 @@ function verificationKey(cache: Map<MemberId, KeyObject>, member: MemberId): Key
   if (raw === undefined) return undefined;
   const der = Buffer.concat([SPKI_PREFIX, raw]);
   const key = createPublicKey({ key: der, format: 'der', type: 'spki' });
-  const oldest = cache.keys().next();
-  if (cache.size >= KEY_CACHE_MAX && oldest.done !== true) cache.delete(oldest.value);
-  cache.set(member, key);
+  setNewest(cache, member, key, KEY_CACHE_MAX);
   return key;
 }

@@ -133,7 +133,8 @@ function isLongEnough(body: Uint8Array, nonceAt: number): boolean {
 }
 
 function opened(body: Uint8Array, nonceAt: number, key: Uint8Array, lock: () => KeyLock): Unwrapped {
-  const [sealedAt, tagAt] = [nonceAt + NONCE_BYTES, body.byteLength - TAG_BYTES];
+  const sealedAt = nonceAt + NONCE_BYTES;
+  const tagAt = body.byteLength - TAG_BYTES;
   const decipher = createDecipheriv('aes-256-gcm', key, body.subarray(nonceAt, sealedAt), { authTagLength: TAG_BYTES });
   decipher.setAAD(body.subarray(0, sealedAt));
   decipher.setAuthTag(body.subarray(tagAt));

@@ -118,7 +118,8 @@ async function readMessage(stream: Stream): Promise<Uint8Array> {
 function statusOf(message: Uint8Array): number {
   const reader = new ByteReader(message);
   while (reader.left > 0) {
-    const [key, value] = [reader.varint(), reader.varint()];
+    const key = reader.varint();
+    const value = reader.varint();
     if (key === STATUS_KEY) return value;
     if (key % 8 === LENGTH_DELIMITED) reader.raw(value);
   }

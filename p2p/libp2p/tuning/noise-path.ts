@@ -140,10 +140,12 @@ function takeFrames(bytes: Buffer, secured: Secured): Buffer {
 function continueFrame(begun: Buffer, chunk: Buffer, secured: Secured): Buffer {
   const missing = begun.length < LENGTH_BYTES ? Infinity : LENGTH_BYTES + begun.readUInt16BE() - begun.length;
   if (missing > chunk.length) return takeFrames(Buffer.concat([begun, chunk]), secured);
-  const [head, tail] = [begun.subarray(LENGTH_BYTES), chunk.subarray(0, missing)];
+  const head = begun.subarray(LENGTH_BYTES);
+  const tail = chunk.subarray(0, missing);
   fill(joined, [head, tail]);
   const plain = open(joined.subarray(0, head.length + tail.length), secured).subarray();
-  const [first, second] = [plain.subarray(0, head.length), plain.subarray(head.length)];
+  const first = plain.subarray(0, head.length);
+  const second = plain.subarray(head.length);
   head.set(first);
   tail.set(second);
   secured.onData(new Uint8ArrayList(head.subarray(0, first.length), tail.subarray(0, second.length)));

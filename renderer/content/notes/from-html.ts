@@ -1,7 +1,7 @@
 /** Converts pasted HTML to Markdown, and collects its pictures. */
 import { addressOf, PICTURE, shifted, words } from '../../../main/shared/html/inline.ts';
 import { markdownOf, prepared } from '../../../main/shared/html/to-markdown.ts';
-import { parseHtml, type HtmlNode } from '../../../main/shared/html/tree.ts';
+import { parseHtml, type HtmlNode, HEADINGS } from '../../../main/shared/html/tree.ts';
 import { PictureCollector, withoutMarks, type PastedPicture } from './pasted-pictures.ts';
 
 /** Elements that carry formatting. HTML without any of them is pasted as plain text. */
@@ -17,12 +17,7 @@ const FORMATTED = new Set([
   'pre',
   'hr',
   'table',
-  'h1',
-  'h2',
-  'h3',
-  'h4',
-  'h5',
-  'h6',
+  ...HEADINGS,
 ]);
 
 export interface Pasted {

@@ -3,7 +3,7 @@ import { manifestOf } from '../../../base/formats/manifest.ts';
 import type { Files } from '../../../data/files/files.ts';
 import { rangeOf, type ByteRange } from './byte-range.ts';
 import type { Sibling } from '../../../contract/index.ts';
-import { drained, sendJson, setSafeHeaders, type Exchange, type RawHeaders } from './exchange.ts';
+import { sendJson, setSafeHeaders, type Exchange, type RawHeaders, writeChunks } from './exchange.ts';
 import { json, type Operation, type ResponseHeader } from './operation.ts';
 
 const VERSION_HEADERS: readonly ResponseHeader[] = ['ETag', 'X-Written-By', 'X-Written-At'];
@@ -28,7 +28,7 @@ export const CONTENT_RESPONSES = {
 interface Content {
   readonly contentType: string;
   readonly size: number;
-  readonly read: (range: ByteRange) => AsyncIterable<Buffer> | Iterable<Buffer>;
+  readonly read: (range: ByteRange) => AsyncIterator<Buffer, unknown> | Iterator<Buffer, unknown>;
 }
 
 /** The headers that describe a version. `writtenAt` is ISO 8601. */
@@ -66,7 +66,7 @@ export async function sendContent(
   }
   const asked =
     method === 'GET'
-      ? rangeOf({ range: headers.range, ifRange: headerText(headers['if-range']) }, tag, content.size)
+      ? rangeOf({ range: headers.range, ifRange: headers['if-range']?.toString() }, tag, content.size)
       : 'whole';
   if (asked === 'unsatisfiable') {
     response.setHeader('Content-Range', `bytes */${content.size}`);
@@ -74,7 +74,7 @@ export async function sendContent(
     return;
   }
   const range = asked === 'whole' ? { start: 0, end: content.size } : asked;
-  const pieces = method === 'HEAD' ? undefined : iteratorOf(content.read(range));
+  const pieces = method === 'HEAD' ? undefined : content.read(range);
   // Fetch the first part before sending headers, so that a failure can still become an error response.
   const first = await pieces?.next();
   response.statusCode = asked === 'whole' ? 200 : 206;
@@ -82,9 +82,7 @@ export async function sendContent(
   response.setHeader('Content-Type', content.contentType);
   response.setHeader('Content-Length', range.end - range.start);
   setSafeHeaders(response);
-  for (let piece = first; piece?.done === false && !response.destroyed; piece = await pieces?.next()) {
-    if (!response.write(piece.value)) await drained(response);
-  }
+  if (pieces !== undefined && first !== undefined) await writeChunks(response, first, pieces);
   await pieces?.return?.();
   response.end();
 }
@@ -96,21 +94,11 @@ function contentOf(sibling: Sibling, files: () => Files): Content {
   return {
     contentType: sibling.contentType,
     size: bytes.length,
-    read: ({ start, end }) => (end > start ? [bytes.subarray(start, end)] : []),
+    read: ({ start, end }) => (end > start ? [bytes.subarray(start, end)] : []).values(),
   };
-}
-
-function iteratorOf(pieces: AsyncIterable<Buffer> | Iterable<Buffer>): AsyncIterator<Buffer, unknown> {
-  return (async function* () {
-    yield* pieces;
-  })();
 }
 
 /** Uses weak comparison, because a cache may have weakened the tag (RFC 9110, section 13.1.2). */
 function hasTag(known: string | undefined, tag: string): boolean {
   return known?.split(',').some((candidate) => ['*', tag].includes(candidate.trim().replace(/^W\//, ''))) === true;
-}
-
-function headerText(header: string | string[] | undefined): string | undefined {
-  return typeof header === 'string' ? header : header?.[0];
 }

@@ -203,6 +203,16 @@ export function setSafeHeaders(response: ServerResponse): void {
   }
 }
 
+/** Writes chunks with backpressure until they end or the client is gone. The caller has fetched the first one. */
+export async function writeChunks(
+  response: ServerResponse,
+  first: IteratorResult<Uint8Array | string, unknown>,
+  rest: AsyncIterator<Uint8Array | string, unknown> | Iterator<Uint8Array | string, unknown>,
+): Promise<void> {
+  for (let chunk = first; chunk.done !== true && !response.destroyed; chunk = await rest.next())
+    if (!response.write(chunk.value)) await drained(response);
+}
+
 /** Resolves when the stream drains or closes. */
 export function drained(response: NodeJS.WritableStream): Promise<void> {
   return new Promise((resolve) => {

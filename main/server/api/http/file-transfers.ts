@@ -1,5 +1,7 @@
 /** Streams files over HTTP in both directions. Concurrency is limited, because each transfer buffers a few parts. */
 import type { IncomingMessage } from 'node:http';
+import { Readable } from 'node:stream';
+import { concurrencyLimit } from '../../../base/engine/backoff.ts';
 import { checkFileSize, type EncodedManifest } from '../../../data/files/uploads.ts';
 import { PART_BYTES, manifestOf } from '../../../base/formats/manifest.ts';
 import { ApiError } from '../../../contract/api-error.ts';
@@ -26,7 +28,7 @@ interface Place {
 
 export class FileTransfers {
   readonly #dispatch: Dispatch;
-  #underWay = 0;
+  readonly #inTurn = concurrencyLimit(FILES_AT_ONCE, 'Too many files at once; try again.');
 
   constructor(dispatch: Dispatch) {
     this.#dispatch = dispatch;
@@ -59,7 +61,9 @@ export class FileTransfers {
         ...((w === 'any' || fallback === true) && { w: 'any' as const }),
       };
       return await this.#inTurn(() =>
-        this.#dispatch.files().uploads.store(incoming, Buffer.isBuffer(body) ? once(body) : body),
+        this.#dispatch
+          .session()
+          .files.uploads.store(incoming, Buffer.isBuffer(body) ? Readable.from(body.length > 0 ? [body] : []) : body),
       );
     } catch (error) {
       discard(request);
@@ -70,8 +74,8 @@ export class FileTransfers {
   /** Reports the bytes that an upload has stored from the start. */
   async received({ bucket = '', key = '' }: Name, uploadId: string): Promise<UploadProgress> {
     const hashes = await this.#dispatch
-      .files()
-      .uploads.received({ bucket: toBucket(bucket), key: toKey(key) }, uploadId);
+      .session()
+      .files.uploads.received({ bucket: toBucket(bucket), key: toKey(key) }, uploadId);
     return {
       received: hashes.length * PART_BYTES,
       partBytes: PART_BYTES,
@@ -80,7 +84,7 @@ export class FileTransfers {
   }
 
   async send(exchange: Exchange, sibling: Sibling): Promise<void> {
-    const send = (): Promise<void> => sendContent(exchange, sibling, () => this.#dispatch.files());
+    const send = (): Promise<void> => sendContent(exchange, sibling, () => this.#dispatch.session().files);
     await (manifestOf(sibling) === undefined ? send() : this.#inTurn(send));
   }
 
@@ -103,16 +107,6 @@ export class FileTransfers {
     if (found === undefined || found.deleted) throw new ApiError('NOT_FOUND', 'There is no such version.');
     await this.send(exchange, found);
   }
-
-  async #inTurn<T>(transfer: () => Promise<T>): Promise<T> {
-    if (this.#underWay >= FILES_AT_ONCE) throw new ApiError('OVERLOADED', 'Too many files at once; try again.');
-    this.#underWay += 1;
-    try {
-      return await transfer();
-    } finally {
-      this.#underWay -= 1;
-    }
-  }
 }
 
 /** @throws ApiError `BAD_REQUEST`. */
@@ -131,8 +125,4 @@ function placeOf({ headers }: IncomingMessage): Place {
     );
   }
   return { from, size };
-}
-
-async function* once(body: Buffer): AsyncGenerator<Buffer, void> {
-  if (body.length > 0) yield await Promise.resolve(body);
 }

@@ -43,22 +43,16 @@ const HEADER_BYTES_MAX = 80 * 1024;
 const CONNECTIONS_MAX = 16_384;
 
 /** @throws the listener's error, such as `EADDRINUSE`. */
-export async function startHttp({
-  dispatch,
-  backend,
-  serveFile,
-  teams,
-  guard: guardAt,
-  ...init
-}: HttpInit): Promise<HttpServer> {
+export async function startHttp(init: HttpInit): Promise<HttpServer> {
+  const { dispatch, backend, serveFile, teams } = init;
   const listener = await openListener({
     ...init,
     connectionsMax: Math.min(CONNECTIONS_MAX, filesToSpare()),
     headerBytesMax: HEADER_BYTES_MAX,
     serve(port) {
-      const guard = guardAt(port);
+      const guard = init.guard(port);
       const watchers = createWatchers(dispatch);
-      const door = createSocketEndpoint({
+      const sockets = createSocketEndpoint({
         admit(request, query) {
           guard.checkSource(request);
           guard.checkGivenToken(query.get('token') ?? undefined);
@@ -69,10 +63,10 @@ export async function startHttp({
       const routes = tableOf(allRoutes(dispatch, backend, watchers, teams));
       return {
         request: (request, response) => serve(request, response, { routes, guard, serveFile }),
-        upgrade: door.upgrade,
+        upgrade: sockets.upgrade,
         stop() {
           watchers.stop();
-          door.stop();
+          sockets.stop();
         },
       };
     },

@@ -11,14 +11,7 @@ export function filesToSpare(limit = openFilesLimit()): number {
 function openFilesLimit(): number {
   // Without `excludeNetwork`, the report resolves the host names of open connections, which takes seconds.
   Object.assign(process.report, { excludeNetwork: true });
-  const report: unknown = process.report.getReport();
-  const limits = partOf(partOf(report, 'userLimits'), 'open_files');
-  const soft = partOf(limits, 'soft');
+  const report = process.report.getReport() as { userLimits?: { open_files?: { soft?: unknown } } };
+  const soft = report.userLimits?.open_files?.soft;
   return typeof soft === 'number' ? soft : Infinity;
-}
-
-function partOf(whole: unknown, name: string): unknown {
-  return typeof whole === 'object' && whole !== null
-    ? Object.entries(whole).find(([key]) => key === name)?.[1]
-    : undefined;
 }

@@ -10,7 +10,8 @@ import { contentSecurityPolicy, SCRIPT_POLICY, withNonce } from './csp.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import { sendBytes } from './exchange.ts';
 
-const TYPES: Readonly<Record<string, string>> = {
+/** Only files with these extensions are served. */
+export const WINDOW_FILE_TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
@@ -36,7 +37,7 @@ export function serveFiles(root: string): ServeFile {
   return async (segments, response) => {
     const name = segments.at(-1) ?? '';
     if (extname(name) === '') return servePage(root, response);
-    const type = TYPES[extname(name)];
+    const type = WINDOW_FILE_TYPES[extname(name)];
     const path = within(root, segments);
     const bytes = type === undefined || path === undefined ? undefined : await readFile(path).catch(() => undefined);
     if (type === undefined || bytes === undefined) throw new ApiError('NOT_FOUND', 'There is no such file.');

@@ -1,12 +1,7 @@
 /** Finds the local addresses that a phone on the same network can reach. */
 import { isIPv4 } from 'node:net';
-import { networkInterfaces } from 'node:os';
-
-interface Place {
-  readonly name: string;
-  readonly address: string;
-  readonly internal: boolean;
-}
+import type { InterfaceFact } from '../../../contract/doctor-facts.ts';
+import { interfacesNow } from '../../status/subnets.ts';
 
 /** RFC 1918. The phone server never listens on a public address. */
 const PRIVATE = /^(10\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.)/;
@@ -14,14 +9,8 @@ const PRIVATE = /^(10\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.)/;
 const CABLE_OR_RADIO = /^(en|eth|wl|wi-?fi|ethernet|wlan)/i;
 
 /** Physical interfaces come first. */
-export function lanHosts(places: readonly Place[] = placesNow()): readonly string[] {
+export function lanHosts(places: readonly Omit<InterfaceFact, 'prefix'>[] = interfacesNow()): readonly string[] {
   const found = places.filter(({ address, internal }) => !internal && isIPv4(address) && PRIVATE.test(address));
   const likely = found.filter(({ name }) => CABLE_OR_RADIO.test(name));
   return [...new Set([...likely, ...found].map(({ address }) => address))];
-}
-
-function placesNow(): readonly Place[] {
-  return Object.entries(networkInterfaces()).flatMap(([name, addresses = []]) =>
-    addresses.map(({ address, internal }) => ({ name, address, internal })),
-  );
 }

@@ -1,5 +1,7 @@
 /** Manages this member's phones and their server. The server runs only while at least one key or code is valid. */
 import * as v from 'valibot';
+import { codeOf } from '../../../base/disk/local-file.ts';
+import { toIso } from '../../../base/engine/outcomes.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import { noTeam } from '../../../base/engine/call.ts';
 import type { NewPhone, PhoneChoice, PhoneInfo, Phones } from '../../../contract/index.ts';
@@ -102,28 +104,27 @@ export class OwnPhones implements PhoneRegistry {
   }
 
   list(): Phones {
-    const iso = (ms: number): string => new Date(ms).toISOString();
     const phones = this.#keys.phones.map(({ phoneId, name, madeAt, seenAt, readOnly }): PhoneInfo => {
       const isHere = this.#open.has(phoneId);
       const seen = isHere ? this.#scope.clock.wallMs() : seenAt;
       return {
         phoneId,
         name,
-        madeAt: iso(madeAt),
-        seenAt: iso(seen),
+        madeAt: toIso(madeAt),
+        seenAt: toIso(seen),
         isHere,
         readOnly,
-        expiresAt: iso(seen + KEY_IDLE_MS),
+        expiresAt: toIso(seen + KEY_IDLE_MS),
       };
     });
     const expected = this.#keys.expected.map(({ phoneId, name, madeAt, expiresAt, readOnly }): PhoneInfo => ({
       phoneId,
       name,
-      madeAt: iso(madeAt),
+      madeAt: toIso(madeAt),
       seenAt: null,
       isHere: false,
       readOnly,
-      expiresAt: iso(expiresAt),
+      expiresAt: toIso(expiresAt),
     }));
     const hosts = this.#hosts();
     const server = this.#server;
@@ -146,18 +147,14 @@ export class OwnPhones implements PhoneRegistry {
     const { phoneId, code, expiresAt } = this.#keys.expect(name, readOnly);
     this.#scope.after(CODE_LIVES_MS + 1, () => void this.#settle().then(() => this.#notify()));
     this.#notify();
-    return { phoneId, url: `${server.address}/#phone=${code}`, expiresAt: new Date(expiresAt).toISOString() };
+    return { phoneId, url: `${server.address}/#phone=${code}`, expiresAt: toIso(expiresAt) };
   }
 
   async setReadOnly(phoneId: string, readOnly: boolean): Promise<Phones> {
     if (!this.#keys.setReadOnly(phoneId, readOnly)) throw new ApiError('NOT_FOUND', t.phrase('noSuchPhone'));
     this.#notify();
-    try {
-      await this.#keep();
-    } catch (error) {
-      this.#scope.log('error', 'The setting of a phone could not be saved.', { err: error });
+    if (!(await this.#keep('error', 'The setting of a phone could not be saved.')))
       throw new ApiError('STORE_READ_ONLY', t.phrase('phoneChangeNotSaved'));
-    }
     return this.list();
   }
 
@@ -166,22 +163,15 @@ export class OwnPhones implements PhoneRegistry {
     for (const end of this.#open.get(phoneId) ?? []) end(NO_KEY);
     if (!this.#keys.remove(phoneId)) throw new ApiError('NOT_FOUND', t.phrase('noSuchPhone'));
     this.#notify();
-    try {
-      await this.#keep();
-    } catch (error) {
-      this.#scope.log('error', 'The key of a phone could not be taken off the disk.', { err: error });
+    if (!(await this.#keep('error', 'The key of a phone could not be taken off the disk.')))
       throw new ApiError('STORE_READ_ONLY', t.phrase('phoneRemovalNotSaved'));
-    }
     await this.#settle();
     return this.list();
   }
 
   async #stop(): Promise<void> {
     for (const phoneId of this.#open.keys()) this.#keys.see(phoneId);
-    if (this.#keys.phones.length > 0 || !this.#isKept)
-      await this.#keep().catch((error: unknown) =>
-        this.#scope.log('warn', 'The phones could not be kept.', { err: error }),
-      );
+    if (this.#keys.phones.length > 0 || !this.#isKept) await this.#keep();
     await this.#queue.run(() => this.#close());
   }
 
@@ -193,10 +183,7 @@ export class OwnPhones implements PhoneRegistry {
     for (const end of [...this.#open.values()].flatMap((ends) => [...ends])) end(NO_KEY);
     const hadPhones = this.#keys.phones.length > 0;
     this.#keys.clear();
-    if (hadPhones)
-      void this.#keep().catch((error: unknown) =>
-        this.#scope.log('error', 'The keys of phones could not be taken off the disk.', { err: error }),
-      );
+    if (hadPhones) void this.#keep('error', 'The keys of phones could not be taken off the disk.');
     void this.#settle();
     this.#notify();
   }
@@ -265,7 +252,7 @@ export class OwnPhones implements PhoneRegistry {
       return server;
     } catch (error) {
       const why = messageOf(error);
-      const isElsewhere = error instanceof Error && 'code' in error && error.code === 'EADDRNOTAVAIL';
+      const isElsewhere = codeOf(error) === 'EADDRNOTAVAIL';
       const trouble = isElsewhere ? elsewhereWords(host) : `Phones cannot come in at ${host}: ${why}`;
       if (trouble !== this.#listenError) {
         log('warn', 'Phones cannot come in for now.', { err: error });
@@ -286,11 +273,7 @@ export class OwnPhones implements PhoneRegistry {
   #redeem(code: string): PhoneKey | undefined {
     const key = this.#keys.redeem(code);
     if (key === undefined) return undefined;
-    this.#keep().catch((error: unknown) =>
-      this.#scope.log('warn', 'The key of a phone lasts until the next start: the disk did not keep it.', {
-        err: error,
-      }),
-    );
+    void this.#keep('warn', 'The key of a phone lasts until the next start: the disk did not keep it.');
     this.#notify();
     return key;
   }
@@ -342,15 +325,21 @@ export class OwnPhones implements PhoneRegistry {
 
   #keepAfter(ms: number): void {
     if (this.#scope.clock.wallMs() - this.#keptAt < ms || this.#scope.signal.aborted) return;
-    this.#keep().catch((error: unknown) => this.#scope.log('warn', 'The phones could not be kept.', { err: error }));
+    void this.#keep();
   }
 
-  #keep(): Promise<void> {
+  /** Saves the phones. If that fails, logs the message and resolves with false. */
+  #keep(level: 'warn' | 'error' = 'warn', failure = 'The phones could not be kept.'): Promise<boolean> {
     return this.#queue.run(async () => {
       this.#keptAt = this.#scope.clock.wallMs();
       this.#isKept = false;
-      await this.#init.file.write({ teamId: this.#teamId, place: this.#place, phones: [...this.#keys.phones] });
-      this.#isKept = true;
+      try {
+        await this.#init.file.write({ teamId: this.#teamId, place: this.#place, phones: [...this.#keys.phones] });
+        this.#isKept = true;
+      } catch (error) {
+        this.#scope.log(level, failure, { err: error });
+      }
+      return this.#isKept;
     });
   }
 

@@ -4,8 +4,7 @@
  */
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import * as v from 'valibot';
-import { MEMBER_NAME_BYTES_MAX } from '../../../../p2p/bounds.ts';
-import { isTitle } from '../../../base/formats/names.ts';
+import { storedTitle } from '../../../base/formats/schemas.ts';
 
 export const CODE_LIVES_MS = 10 * 60_000;
 export const KEY_IDLE_MS = 30 * 24 * 3_600_000;
@@ -17,10 +16,7 @@ const ID_BYTES = 8;
 const wallMs = v.pipe(v.number(), v.integer(), v.minValue(0));
 const phone = v.object({
   phoneId: v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/)),
-  name: v.pipe(
-    v.string(),
-    v.check((text) => isTitle(text, MEMBER_NAME_BYTES_MAX)),
-  ),
+  name: storedTitle,
   madeAt: wallMs,
   seenAt: wallMs,
   readOnly: v.optional(v.boolean(), false),

@@ -52,21 +52,13 @@ export const NO_KEY: Dismissal = { code: 4_401, words: 'This phone is not let in
 const CONNECTIONS_OF_ONE_MAX = 24;
 /** Connections beyond this number are closed. */
 const CONNECTIONS_MAX = 256;
-const SOCKETS_MAX = 64;
 const HEADER_BYTES_MAX = 16 * 1024;
 const CODE_BODY_BYTES_MAX = 1_024;
 const codeBody = v.strictObject({ code: v.pipe(v.string(), v.maxLength(64)) });
 
 /** @throws the listener's error, such as `EADDRNOTAVAIL`. */
-export async function startPhoneServer({
-  host,
-  port: wanted,
-  clock,
-  serveFile,
-  redeem,
-  enter,
-  onUnexpected,
-}: PhoneServerInit): Promise<PhoneServer> {
+export async function startPhoneServer(init: PhoneServerInit): Promise<PhoneServer> {
+  const { host, clock, serveFile, redeem, enter, onUnexpected } = init;
   const tries = new WrongTries(() => clock.nowMs());
   /** @throws ApiError `OVERLOADED`. */
   const inTries = <T>(
@@ -81,7 +73,7 @@ export async function startPhoneServer({
   };
 
   const listener = await openListener({
-    listen: { host, port: wanted },
+    listen: { host, port: init.port },
     connectionsMax: CONNECTIONS_MAX,
     connectionsOfOneMax: CONNECTIONS_OF_ONE_MAX,
     headerBytesMax: HEADER_BYTES_MAX,
@@ -96,7 +88,6 @@ export async function startPhoneServer({
           return (key === undefined ? undefined : inTries(request, () => enter(key))) ?? { dismissal: NO_KEY };
         },
         onUnexpected,
-        socketsMax: SOCKETS_MAX,
       });
       const takeCode = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
         const body = v.safeParse(codeBody, await readJson(request, CODE_BODY_BYTES_MAX));

@@ -15,7 +15,6 @@ export interface SocketEndpointInit {
   /** Authenticates the upgrade request. @throws ApiError to reject it. */
   readonly admit: (request: IncomingMessage, query: URLSearchParams) => Admission;
   readonly onUnexpected: (error: unknown) => void;
-  readonly socketsMax?: number;
 }
 
 export type Admission = Admitted | Dismissed;
@@ -51,11 +50,7 @@ const PING_MS = 30_000;
 /** How long a dismissed client has to complete the closing handshake. */
 const FAREWELL_MS = 500;
 
-export function createSocketEndpoint({
-  admit,
-  onUnexpected,
-  socketsMax = SOCKETS_MAX,
-}: SocketEndpointInit): SocketEndpoint {
+export function createSocketEndpoint({ admit, onUnexpected }: SocketEndpointInit): SocketEndpoint {
   const server = new WebSocketServer({ noServer: true, maxPayload: FRAME_BYTES_MAX, perMessageDeflate: false });
   const answered = new WeakSet<WebSocket>();
   const ping = setInterval(() => {
@@ -100,7 +95,7 @@ export function createSocketEndpoint({
         const { segments, query } = parseTarget(request.url ?? '');
         if (segments.join('/') !== 'v1/socket') return refuse(socket, 404);
         const admission = admit(request, query);
-        if (server.clients.size >= socketsMax) return refuse(socket, 429);
+        if (server.clients.size >= SOCKETS_MAX) return refuse(socket, 429);
         server.handleUpgrade(request, socket, head, (client) => {
           if ('dismissal' in admission) dismiss(client, admission.dismissal);
           else serve(client, admission);

@@ -32,7 +32,8 @@ export const dateKind: ColumnKind<'date'> = {
 /** Whether the text is a day that exists: 2026-02-30 is not. */
 function isDay(text: string): boolean {
   if (!ISO_DAY.test(text)) return false;
-  const [month, day] = [Number(text.slice(5, 7)), Number(text.slice(8))];
+  const month = Number(text.slice(5, 7));
+  const day = Number(text.slice(8));
   // Every month has 28 days. This skips the slow `Date` for most cells of a table.
   if (month >= 1 && month <= 12 && day >= 1 && day <= 28) return true;
   const at = new Date(`${text}T00:00:00Z`);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import type { KeyName } from '../../../../main/contract/index.ts';
 import {
-  type ConflictKey,
   type NotificationEvent,
   notificationStep,
   GATHER_MS,
@@ -94,7 +94,7 @@ test('the list of reported conflicts is bounded', () => {
 });
 
 test('a notification opens one conflict directly, several as a list', () => {
-  const one: ConflictKey = { bucket: 'no/tes', key: 'a b' };
+  const one: KeyName = { bucket: 'no/tes', key: 'a b' };
   assert.deepEqual(notificationText([one], true), {
     title: 'A record was changed by two people',
     body: 'no/tes / a b',

@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import * as v from 'valibot';
+import { parseOrNull } from '../../../../main/base/formats/parse.ts';
 import { type SafeStorage, SystemKeychain } from '../../../../main/desktop/keychain.ts';
 import { KeychainProxy } from '../../../../main/base/device/keychain-proxy.ts';
-import { parseKeychainResponse, parseKeychainRequest } from '../../../../main/base/device/keychain-messages.ts';
+import { parseKeychainResponse, keychainRequest } from '../../../../main/base/device/keychain-messages.ts';
 import { FakeSafeStorage } from './fake-safe-storage.ts';
 
 const SECRET = Uint8Array.from({ length: 32 }, (_, at) => 255 - at);
@@ -11,7 +13,7 @@ const SECRET = Uint8Array.from({ length: 32 }, (_, at) => 255 - at);
 function started(storage: SafeStorage, platform = 'linux'): KeychainProxy {
   const system = new SystemKeychain(platform, storage);
   const member: KeychainProxy = new KeychainProxy((message) => {
-    const ask = parseKeychainRequest(structuredClone(message)) ?? assert.fail('what the member asks is not understood');
+    const ask = v.parse(keychainRequest, structuredClone(message));
     void system.answer(ask).then((answer) => member.receive(structuredClone(answer)));
   });
   return member;
@@ -135,9 +137,9 @@ test('SC-17 responses match their requests, and invalid messages are ignored', a
   assert.deepEqual(await one, SECRET);
   await assert.rejects(two, /^KeychainError: no$/);
   for (const bytes of [new Uint8Array(), new Uint8Array(513), 'x', null]) {
-    assert.equal(parseKeychainRequest({ type: 'keychain', id: 1, verb: 'seal', bytes }), null);
+    assert.equal(parseOrNull(keychainRequest, { type: 'keychain', id: 1, verb: 'seal', bytes }), null);
     assert.equal(parseKeychainResponse({ type: 'keychain', id: 1, bytes }), null);
   }
   for (const odd of [{ id: 1.5, verb: 'seal' }, { id: 1, verb: 'look' }, { verb: 'open' }])
-    assert.equal(parseKeychainRequest({ type: 'keychain', bytes: SECRET, ...odd }), null);
+    assert.equal(parseOrNull(keychainRequest, { type: 'keychain', bytes: SECRET, ...odd }), null);
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { eachBatch, eachLimit } from '../../../../main/shared/each-limit.ts';
+import { eachLimit } from '../../../../main/shared/each-limit.ts';
 
 test('each item runs once, within the concurrency limit', async () => {
   const [begun, running]: [number[], Set<number>] = [[], new Set()];
@@ -24,14 +24,4 @@ test('no further item starts after a failure', async () => {
   });
   await assert.rejects(working, /no room/);
   assert.deepEqual(begun, ['a', 'b']);
-});
-
-test('a batch of items starts when the previous batch has ended', async () => {
-  const log: string[] = [];
-  await eachBatch(['a', 'b', 'c'], 2, async (name) => {
-    log.push(name);
-    if (name === 'b') await new Promise(setImmediate);
-    log.push(name.toUpperCase());
-  });
-  assert.equal(log.join(''), 'aAbBcC');
 });

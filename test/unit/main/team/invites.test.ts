@@ -17,8 +17,10 @@ function fixture() {
         if (one.kind === 'meta') one.bytes === undefined ? rows.delete(one.name) : rows.set(one.name, one.bytes);
     },
   } as unknown as Store;
-  const open = (): Invites => new Invites(store, { wallMs: () => wallMs });
+  const logged: string[] = [];
+  const open = (): Invites => new Invites(store, { wallMs: () => wallMs }, (_, message) => logged.push(message));
   return {
+    logged,
     invites: open(),
     reopen: open,
     rows,
@@ -150,3 +152,16 @@ test('too many open invites are refused until one is withdrawn', async () => {
 function both<A, B>(one: () => Promise<A>, two: () => Promise<B>): Promise<[A, B]> {
   return Promise.all([one(), two()]);
 }
+
+test('an unreadable invite admits nobody, stays in the store and is logged once', async () => {
+  const { invites, rows, logged } = fixture();
+  rows.set('invite/00', Buffer.from('{"secret":'));
+  const { inviteId } = await invites.issue(1_000);
+  assert.equal(await invites.redeem('00', knows, 'ada'), false);
+  assert.deepEqual(
+    (await invites.list()).map((one) => one.inviteId),
+    [inviteId],
+  );
+  assert.equal(rows.has('invite/00'), true);
+  assert.deepEqual(logged, ['An invite cannot be read.']);
+});

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { createServer, type Server } from 'node:net';
 import { after, test } from 'node:test';
 import { outcomeOf } from '../../../../p2p/libp2p/dialling/dial-failure.ts';
-import type { DialOutcome } from '../../../../p2p/libp2p/dialling/dial-failure.ts';
+import type { DialOutcome } from '../../../../p2p/libp2p/dialling/facts.ts';
 import { NetworkObservations } from '../../../../p2p/libp2p/dialling/network-observations.ts';
 import { TIMEOUT } from '../../../patience.ts';
 import { introduce, isConnected, newIdentity, startPeer, teamOf, until } from './harness.ts';

@@ -1,4 +1,5 @@
 /** All routes of a member's listener. */
+import { concurrencyLimit } from '../../../../base/engine/backoff.ts';
 import type { Dispatch } from '../../dispatch.ts';
 import type { WindowTeams } from '../../team-dispatch.ts';
 import { linkRoute } from '../download-links.ts';
@@ -10,7 +11,10 @@ import { callRoutes } from './calls.ts';
 import { keyRoutes } from './keys.ts';
 import { memberRoutes, type MemberBackend } from './member.ts';
 import { sheetRoutes } from './sheets.ts';
-import { transferLimit, transferRoutes } from './transfer.ts';
+import { transferRoutes } from './transfer.ts';
+
+/** Concurrent exports and imports. An import may buffer a line of 136 MiB. */
+const TRANSFERS_MAX = 4;
 
 export function allRoutes(
   dispatch: Dispatch,
@@ -18,7 +22,7 @@ export function allRoutes(
   watchers: Watchers,
   teams?: WindowTeams,
 ): readonly Route[] {
-  const inTurn = transferLimit();
+  const inTurn = concurrencyLimit(TRANSFERS_MAX, 'Too many exports and imports at once; try again.');
   const routes: readonly Route[] = [
     ...[...keyRoutes(dispatch), batchRoute(dispatch)].map(withQueryCheck),
     ...callRoutes(dispatch),

@@ -1,16 +1,16 @@
 /** HTTP routes that import and export a bucket as a spreadsheet. */
+import type { Limit } from '../../../../base/engine/backoff.ts';
 import { ApiError } from '../../../../contract/api-error.ts';
 import { exportsReachable } from '../../../../base/engine/access.ts';
 import { markStale } from '../../../../base/engine/away.ts';
 import { importNow, SHEET_BYTES_MAX } from '../../../../exchange/sheets/sheet-job.ts';
 import type { Dispatch } from '../../dispatch.ts';
-import { drained, sendJson, setSafeHeaders } from '../exchange.ts';
+import { sendJson, setSafeHeaders, writeChunks } from '../exchange.ts';
 import { refuseForm, refuseOneLine } from '../form-body.ts';
 import { toBucket, toPrefix } from '../../../../base/formats/names.ts';
 import { json, STALE_HEADERS, type Content } from '../operation.ts';
 import { pick } from '../query.ts';
 import type { Route } from '../router.ts';
-import type { TransferLimit } from './transfer.ts';
 import { MISSING_TRAILER, sendZip, ZIP_TYPE } from './zip-export.ts';
 
 /** Loaded on first use to keep startup fast. */
@@ -33,7 +33,7 @@ const SPREADSHEET: Content = {
   'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet': 'bytes',
 };
 
-export function sheetRoutes(dispatch: Dispatch, inTurn: TransferLimit): readonly Route[] {
+export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[] {
   return [
     {
       method: 'POST',
@@ -82,7 +82,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: TransferLimit): readonly
         };
         const engine = dispatch.engine();
         const { importBody } = await import('./imports.ts');
-        const body = await importBody(request, dispatch.imports(), {
+        const body = await importBody(request, dispatch.session().imports, {
           bucket: options.bucket,
           prefix: typeof prefix === 'string' ? toPrefix(prefix) : '',
           name: typeof name === 'string' ? name : 'Import',
@@ -95,11 +95,8 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: TransferLimit): readonly
         refuseOneLine(options.contentType, body);
         if (prefix !== undefined && prefix !== '')
           throw new ApiError('BAD_REQUEST', 'prefix: the rows of a spreadsheet name their own keys; nothing was done');
-        sendJson(
-          response,
-          200,
-          await importNow({ engine, runner: dispatch.sheets() }, body, typeof name === 'string' ? name : '', options),
-        );
+        const ports = { engine, runner: dispatch.session().sheets };
+        sendJson(response, 200, await importNow(ports, body, typeof name === 'string' ? name : '', options));
       },
     },
     {
@@ -141,16 +138,13 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: TransferLimit): readonly
         });
         const chunks = writeTable(rows, format);
         // A table that does not fit the format is refused here, before any header is set.
-        let next = await chunks.next();
+        const first = await chunks.next();
         if (away !== undefined) markStale(response, { away });
         response.setHeader('X-Left-Out', leftOut);
         response.setHeader('X-In-Conflict', inConflict);
         response.setHeader('Content-Type', format === 'csv' ? CSV_TYPE : WORKBOOK_TYPE);
         setSafeHeaders(response);
-        while (next.done !== true && !response.destroyed) {
-          if (!response.write(next.value)) await drained(response);
-          next = await chunks.next();
-        }
+        await writeChunks(response, first, chunks);
         response.end();
       },
     },

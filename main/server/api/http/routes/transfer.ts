@@ -1,5 +1,5 @@
 /** Export, import and watch over HTTP. */
-import { ApiError } from '../../../../contract/api-error.ts';
+import type { Limit } from '../../../../base/engine/backoff.ts';
 import { exportsReachable } from '../../../../base/engine/access.ts';
 import { markStale } from '../../../../base/engine/away.ts';
 import type { Dispatch } from '../../dispatch.ts';
@@ -15,8 +15,6 @@ import { exportLines } from '../../../../exchange/backup/transfer-export.ts';
 import type { Watchers } from '../watch.ts';
 import { MISSING_TRAILER, sendZip, ZIP_TYPE } from './zip-export.ts';
 
-/** Concurrent exports and imports. An import may buffer a line of 136 MiB. */
-const TRANSFERS_MAX = 4;
 /** Sent as a trailer, because the count is known only at the end. */
 const WITHOUT_CONTENTS = 'X-Without-Contents';
 
@@ -25,23 +23,7 @@ const EXPORT_QUERY = { bucket: 'text', format: 'text', reachable: 'boolean' } as
 const IMPORT_QUERY = { dryRun: 'boolean', bringBack: 'boolean', fallback: 'boolean' } as const;
 const BACKUP: Content = { 'application/x-ndjson': 'text' };
 
-/** Runs a transfer. @throws ApiError `OVERLOADED`. */
-export type TransferLimit = (transfer: () => Promise<void>) => Promise<void>;
-
-export function transferLimit(): TransferLimit {
-  let underWay = 0;
-  return async (transfer) => {
-    if (underWay >= TRANSFERS_MAX) throw new ApiError('OVERLOADED', 'Too many exports and imports at once; try again.');
-    underWay += 1;
-    try {
-      await transfer();
-    } finally {
-      underWay -= 1;
-    }
-  };
-}
-
-export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: TransferLimit): readonly Route[] {
+export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: Limit): readonly Route[] {
   return [
     {
       method: 'GET',
@@ -101,7 +83,7 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: T
           if (format === 'zip') return sendZip(dispatch, exchange, { bucket: only, reachable: isReachable });
           const lines = exportLines(dispatch.engine(), only, {
             isReachable,
-            kept: dispatch.kept(),
+            kept: dispatch.session().kept,
             onStale: (missed) => markStale(response, missed),
           });
           await sendLines(exchange, lines, isReachable);
@@ -117,7 +99,7 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: T
         summary: 'Export the kept changes as a backup that an editor can import',
         responses: { 200: { description: 'JSON Lines.', content: BACKUP } },
       },
-      handle: (exchange) => inTurn(() => sendLines(exchange, keptLines(dispatch.kept()), false)),
+      handle: (exchange) => inTurn(() => sendLines(exchange, keptLines(dispatch.session().kept), false)),
     },
     {
       method: 'POST',
@@ -142,7 +124,7 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: T
           const contentType = request.headers['content-type'];
           refuseForm(contentType);
           const choice = { name: '', bringBack: bringBack === true, fallback: fallback === true, contentType };
-          sendJson(response, 200, await dispatch.backupRestores().restore(choice, dryRun === true, request));
+          sendJson(response, 200, await dispatch.session().backupRestores.restore(choice, dryRun === true, request));
         }),
     },
   ];

@@ -2,7 +2,7 @@
 import { markStale } from '../../../../base/engine/away.ts';
 import type { Selection } from '../../../../exchange/exports/index.ts';
 import type { Dispatch } from '../../dispatch.ts';
-import { drained, setSafeHeaders, type Exchange } from '../exchange.ts';
+import { setSafeHeaders, type Exchange, writeChunks } from '../exchange.ts';
 
 export const ZIP_TYPE = 'application/zip';
 /** A trailer, because the count is known only at the end. */
@@ -13,18 +13,21 @@ export async function sendZip(dispatch: Dispatch, exchange: Exchange, selection:
   const { plainExport, zipOf } = await import('../../../../exchange/exports/index.ts');
   const closed = new AbortController();
   response.once('close', () => closed.abort());
-  const exported = plainExport({ engine: dispatch.engine(), files: dispatch.files() }, selection, closed.signal);
+  const exported = plainExport(
+    { engine: dispatch.engine(), files: dispatch.session().files },
+    selection,
+    closed.signal,
+  );
   const zip = zipOf(exported.files('zip'));
   try {
     // The keys are listed before the first chunk, so an incomplete list is refused before any header is set.
-    let next = await zip.next();
+    const first = await zip.next();
     if (exported.report.maybeStale === true) markStale(response, exported.report);
     const hasTrailer = method !== 'HEAD' && request.httpVersion !== '1.0';
     if (hasTrailer) response.setHeader('Trailer', MISSING_TRAILER);
     response.setHeader('Content-Type', ZIP_TYPE);
     setSafeHeaders(response);
-    for (; next.done !== true && method !== 'HEAD' && !response.destroyed; next = await zip.next())
-      if (!response.write(next.value)) await drained(response);
+    if (method !== 'HEAD') await writeChunks(response, first, zip);
     if (hasTrailer) response.addTrailers({ [MISSING_TRAILER]: String(exported.report.missing) });
     response.end();
   } catch (error) {

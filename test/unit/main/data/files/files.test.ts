@@ -83,13 +83,17 @@ async function collect(laterMs = 0): Promise<void> {
   for (const passedMs of [0, 2 * HOUR_MS]) {
     const { memberId } = member.ready;
     const wallMs = (): number => Date.now() + laterMs + passedMs;
-    const collector = collectorAt(wallMs, { engine: engine(), parts: member.dispatch.files().parts, self: memberId });
+    const collector = collectorAt(wallMs, {
+      engine: engine(),
+      parts: member.dispatch.session().files.parts,
+      self: memberId,
+    });
     await collector.sweep();
   }
 }
 
 const restore = (body: Readable) =>
-  member.dispatch.backupRestores().restore({ name: '', bringBack: false, fallback: false }, false, body);
+  member.dispatch.session().backupRestores.restore({ name: '', bringBack: false, fallback: false }, false, body);
 
 test('a large body comes back with type, tag and length', async () => {
   const written = await put('lift.pdf', BYTES);
@@ -175,8 +179,8 @@ test('an interrupted upload is invisible and can be resumed', async () => {
   // The sender disconnects halfway.
   await assert.rejects(
     member.dispatch
-      .files()
-      .uploads.store(
+      .session()
+      .files.uploads.store(
         {
           bucket: 'manuals',
           key: 'broken.pdf',
@@ -312,7 +316,7 @@ test('a file without its parts is not imported', async () => {
 test('an abandoned upload’s parts are deleted after a month', async () => {
   const before = await storedParts();
   const left = async (): Promise<number> => (await storedParts()).filter((part) => !before.includes(part)).length;
-  const files = member.dispatch.files();
+  const files = member.dispatch.session().files;
   await assert.rejects(
     files.uploads.store(
       { bucket: 'manuals', key: 'never', contentType: 'a/b', uploadId: 'x', size: 10_000_000 },

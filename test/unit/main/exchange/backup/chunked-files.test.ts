@@ -60,7 +60,7 @@ class Desk {
   }
 
   async keys(prefix: string): Promise<readonly string[]> {
-    return (await this.member.dispatch.files().parts.list(prefix)).entries.map(({ key }) => key);
+    return (await this.member.dispatch.session().files.parts.list(prefix)).entries.map(({ key }) => key);
   }
 
   async sweep(laterMs: number): Promise<void> {
@@ -68,7 +68,7 @@ class Desk {
     const wallMs = (): number => Date.now() + laterMs;
     const collector = collectorAt(wallMs, {
       engine: dispatch.engine(),
-      parts: dispatch.files().parts,
+      parts: dispatch.session().files.parts,
       self: ready.memberId,
     });
     await collector.sweep();
@@ -117,7 +117,7 @@ const PRESENT = { written: 0, present: 1, failed: [] };
 test('an import into the same team stores nothing new, and repairs a lost part', async () => {
   const { desk, backup } = await withFilm();
   const before = await desk.keys('chunk');
-  await desk.member.dispatch.files().parts.remove(before.filter((key) => backup.includes(key)).slice(0, 1));
+  await desk.member.dispatch.session().files.parts.remove(before.filter((key) => backup.includes(key)).slice(0, 1));
   assert.deepEqual(outcomeOf(await desk.import(backup)), PRESENT);
   assert.deepEqual(outcomeOf(await desk.import(backup)), PRESENT);
   assert.deepEqual(await desk.keys('chunk'), before);
@@ -165,7 +165,7 @@ test('parts that a collector may be deleting come back under other keys', async 
   await desk.sweep(0);
   assert.deepEqual((await desk.import(backup, '?bringBack=true')).broughtBack, 1);
   // A collector that knows nothing of the import now deletes what was noted as unused.
-  await desk.member.dispatch.files().parts.remove(doomed);
+  await desk.member.dispatch.session().files.parts.remove(doomed);
   await desk.collect();
   await desk.assertHas(EDITED);
   assert.deepEqual((await desk.import(backup, '?bringBack=true')).broughtBack, 0);

@@ -24,7 +24,7 @@ async function mirrored(t: TestContext, bucket: string) {
       store,
       team: bucket,
       dataDir: mkdtempSync(join(root, 'data-')),
-      files: member.files(),
+      files: member.session().files,
       portsOf: movePortsOf,
       ownership: { ownsAll: () => true, follow: () => undefined },
       jobs: { startMove: () => assert.fail(), ended: () => assert.fail() },

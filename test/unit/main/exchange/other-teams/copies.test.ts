@@ -76,7 +76,7 @@ test('a folder takes its columns, ids, counts and large files along', async (t) 
   const film = { bucket: 'notes', key: 'Film.mp4', contentType: 'video/mp4' };
   const bytes = randomBytes(3 * 1024 * 1024);
   const source = await device.member('first');
-  const stored = await source.files().uploads.store({ ...film, size: bytes.length }, Readable.from([bytes]));
+  const stored = await source.session().files.uploads.store({ ...film, size: bytes.length }, Readable.from([bytes]));
   await source.engine().execute({ kind: 'put', ...film, ...stored });
 
   const moved = await copy({ folders: [''], toBucket: 'stock', move: true });
@@ -88,7 +88,7 @@ test('a folder takes its columns, ids, counts and large files along', async (t) 
   const target = await device.member(team);
   const [version] = (await target.read({ bucket: 'stock', key: film.key })).outcome.siblings;
   const manifest = decodeManifest(version?.value ?? Buffer.of(), version?.contentType ?? '') ?? assert.fail();
-  assert.ok(bytes.equals(await buffer(target.files().read(manifest))));
+  assert.ok(bytes.equals(await buffer(target.session().files.read(manifest))));
 });
 
 test('a move overwrites nothing, and deletes only what the other team has', async (t) => {

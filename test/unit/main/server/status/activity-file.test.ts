@@ -58,7 +58,7 @@ test('entries are saved in the background, without a shutdown', async (t) => {
   assert.deepEqual((await start()).keys(), ['k']);
 });
 
-test('damaged files, damaged entries and unknown kinds are skipped', async (t) => {
+test('damaged entries and unknown kinds are skipped, and damaged files are archived', async (t) => {
   const { path, start } = await setUp(t);
   const first = await start();
   for (const key of ['a', 'b', 'c']) first.put(key);
@@ -68,16 +68,17 @@ test('damaged files, damaged entries and unknown kinds are skipped', async (t) =
   assert.deepEqual((await start()).keys(), ['b']);
   await writeFile(path, text.replace(/"at":"\d/, '"at":"x'));
   assert.deepEqual((await start()).keys(), ['b', 'a']);
-  for (const damaged of ['', 'null', text.slice(0, 90)]) {
+  for (const [index, damaged] of ['', 'null', text.slice(0, 90)].entries()) {
     await writeFile(path, damaged);
     assert.deepEqual((await start()).keys(), []);
+    assert.equal(await readFile(`${path}.unreadable-${index + 1}`, 'utf8'), damaged);
   }
 });
 
 test('a list that cannot be saved stays in memory', async (t) => {
   const { path, start } = await setUp(t);
-  await mkdir(path);
   const member = await start();
+  await mkdir(path);
   member.put('k');
   await member.scope.stop();
   assert.deepEqual(member.keys(), ['k']);

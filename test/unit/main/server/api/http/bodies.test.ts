@@ -5,7 +5,7 @@ import { PassThrough } from 'node:stream';
 import { test } from 'node:test';
 import type { Dispatch } from '../../../../../../main/server/api/dispatch.ts';
 import { BODIES_BYTES_MAX, readBody } from '../../../../../../main/server/api/http/exchange.ts';
-import { transferLimit, transferRoutes } from '../../../../../../main/server/api/http/routes/transfer.ts';
+import { allRoutes } from '../../../../../../main/server/api/http/routes/index.ts';
 import type { Watchers } from '../../../../../../main/server/api/http/watch.ts';
 
 const MEBIBYTE = 1024 * 1024;
@@ -42,9 +42,9 @@ test('QP-18 concurrent exports and imports are limited', async () => {
   const never = {
     engine: () => ({ execute: () => new Promise(() => undefined), standing: () => ({ access: 'admin' }) }),
     level: () => undefined,
-    kept: () => undefined,
+    session: () => ({}),
   } as unknown as Dispatch;
-  const route = transferRoutes(never, {} as Watchers, transferLimit()).find(({ path }) => path === '/v1/export');
+  const route = allRoutes(never, {} as never, {} as Watchers).find(({ path }) => path === '/v1/export');
   assert.ok(route !== undefined);
   const start = (): unknown =>
     route.handle(
