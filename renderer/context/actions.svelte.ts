@@ -30,6 +30,11 @@ export class Actions {
     };
   }
 
+  /** Like `offer`, for actions that share their category. */
+  offerGroup(detail: string, actions: readonly Omit<Action, 'detail'>[]): () => void {
+    return this.offer(actions.map((action) => ({ ...action, detail })));
+  }
+
   /** Runs the open view's `print` action, which prints all of its content. Without one, prints the page. */
   print(): void {
     const action = this.available.find(({ id }) => id === 'print');

@@ -3,12 +3,14 @@
   interface Props {
     error: string | null | undefined;
     small?: boolean;
+    /** For the `aria-describedby` of an input. */
+    id?: string;
     testid?: string;
   }
-  let { error, small = false, testid }: Props = $props();
+  let { error, small = false, id, testid }: Props = $props();
 </script>
 
-{#if error}<p class={{ small }} role="alert" data-testid={testid}>{error}</p>{/if}
+{#if error}<p {id} class={{ small }} role="alert" data-testid={testid}>{error}</p>{/if}
 
 <style>
   p {

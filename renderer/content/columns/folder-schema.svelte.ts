@@ -2,12 +2,9 @@
 import type { Api, ColumnSpec, SchemaChange, TableSchema } from '../../../main/contract/index.ts';
 import { applyChanges } from '../../../main/shared/columns/changes.ts';
 import { SerialQueue } from '../../../main/shared/serial-queue.ts';
-import type { Unsubscribe } from '../../client/client.ts';
-import type { App } from '../../context/app.svelte.ts';
+import { LiveQuery, type QueryEvents } from '../../client/live-query.svelte.ts';
 
-export type SchemaPorts = Pick<App, 'onEvent' | 'onReconnect'> & {
-  readonly client: Pick<Api, 'schema' | 'changeSchema'>;
-};
+export type SchemaPorts = QueryEvents & { readonly client: Pick<Api, 'schema' | 'changeSchema'> };
 
 export class FolderSchema {
   readonly bucket: string;
@@ -16,7 +13,7 @@ export class FolderSchema {
   isLoaded = $state(false);
 
   readonly #client: SchemaPorts['client'];
-  readonly #unsubscribes: readonly Unsubscribe[];
+  readonly #query: LiveQuery<void>;
   #stored = $state.raw<TableSchema>({ columns: [], views: [] });
   /** Local changes that the member has not answered yet, oldest first. */
   #pending = $state.raw<readonly { readonly changes: readonly SchemaChange[] }[]>([]);
@@ -32,11 +29,10 @@ export class FolderSchema {
   constructor(ports: SchemaPorts, bucket: string) {
     this.bucket = bucket;
     this.#client = ports.client;
-    this.#unsubscribes = [
-      ports.onEvent((event) => void (event.type === 'schema' && event.bucket === bucket && this.#read())),
-      ports.onReconnect(() => void this.#read()),
-    ];
-    this.loaded = this.#read();
+    this.#query = new LiveQuery(ports, () => this.#read(), {
+      when: (event) => event.type === 'schema' && event.bucket === bucket,
+    });
+    this.loaded = this.#requests.run(() => Promise.resolve());
   }
 
   column(field: string): ColumnSpec | undefined {
@@ -67,7 +63,7 @@ export class FolderSchema {
   }
 
   close(): void {
-    for (const unsubscribe of this.#unsubscribes) unsubscribe();
+    this.#query.close();
   }
 
   #read(): Promise<void> {

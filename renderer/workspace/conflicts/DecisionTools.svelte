@@ -23,8 +23,19 @@
       merge.focused === decision.id &&
       ![decision.base, ...decision.cells].some((cell) => cell?.is === 'absent'),
   );
-  const splits = $derived(decision.kind === 'whole');
 </script>
+
+{#snippet tool(take: 'sum' | 'both' | 'all' | 'absent', Icon: typeof Sigma, label: string)}
+  <button
+    type="button"
+    {tabindex}
+    data-testid="take-{take}"
+    aria-pressed={choice?.take === take}
+    onclick={() => merge.choose(decision.id, { take })}
+  >
+    <Icon aria-hidden="true" />{label}
+  </button>
+{/snippet}
 
 <p class="why">
   {choice === undefined
@@ -33,50 +44,10 @@
 </p>
 {#if merge.phase === 'merging'}
   <div class="tools">
-    {#if decision.sum !== undefined}
-      <button
-        type="button"
-        {tabindex}
-        data-testid="take-sum"
-        aria-pressed={choice?.take === 'sum'}
-        onclick={() => merge.choose(decision.id, { take: 'sum' })}
-      >
-        <Sigma aria-hidden="true" />{sumText(decision)}
-      </button>
-    {/if}
-    {#if both}
-      <button
-        type="button"
-        {tabindex}
-        data-testid="take-both"
-        aria-pressed={choice?.take === 'both'}
-        onclick={() => merge.choose(decision.id, { take: 'both' })}
-      >
-        <Combine aria-hidden="true" />{t(columns.length > 2 ? 'keepAll' : 'keepBoth')}
-      </button>
-    {/if}
-    {#if splits}
-      <button
-        type="button"
-        {tabindex}
-        data-testid="take-all"
-        aria-pressed={choice?.take === 'all'}
-        onclick={() => merge.choose(decision.id, { take: 'all' })}
-      >
-        <Combine aria-hidden="true" />{t('keepAllSplit')}
-      </button>
-    {/if}
-    {#if removable}
-      <button
-        type="button"
-        {tabindex}
-        data-testid="take-absent"
-        aria-pressed={choice?.take === 'absent'}
-        onclick={() => merge.choose(decision.id, { take: 'absent' })}
-      >
-        <Minus aria-hidden="true" />{t('leaveOut')}
-      </button>
-    {/if}
+    {#if decision.sum !== undefined}{@render tool('sum', Sigma, sumText(decision))}{/if}
+    {#if both}{@render tool('both', Combine, t(columns.length > 2 ? 'keepAll' : 'keepBoth'))}{/if}
+    {#if decision.kind === 'whole'}{@render tool('all', Combine, t('keepAllSplit'))}{/if}
+    {#if removable}{@render tool('absent', Minus, t('leaveOut'))}{/if}
     {#if choice !== undefined}
       <button type="button" {tabindex} data-testid="take-back" onclick={() => merge.clear(decision.id)}>
         <RotateCcw aria-hidden="true" />{decision.verdict.state === 'auto' ? t('resetToAuto') : t('clearChoice')}

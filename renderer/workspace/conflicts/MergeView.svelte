@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The screen for merging one key: a field grid or passage cards, and a preview of the result. */
   import { CircleCheck } from '@lucide/svelte';
-  import { tick, untrack } from 'svelte';
+  import { onDestroy, onMount, tick, untrack } from 'svelte';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import { getApp } from '../../context/app.svelte.ts';
@@ -59,14 +59,9 @@
   const open = $derived(['merging', 'saving', 'saved', 'undoing'].includes(merge.phase));
   let root = $state<HTMLElement>();
 
-  $effect(() => {
-    void untrack(begin);
-    const unsubscribe = untrack(() => app.onReconnect(() => void (merge.phase === 'failed' && begin())));
-    return () => {
-      unsubscribe();
-      merge.close();
-    };
-  });
+  onMount(() => void begin());
+  onMount(() => app.onReconnect(() => void (merge.phase === 'failed' && begin())));
+  onDestroy(() => merge.close());
 
   /** Teammates see that this key is being merged until the merge is saved. */
   const merges = $derived(merge.phase === 'merging' || merge.phase === 'saving');
@@ -107,56 +102,29 @@
   const onkeydown = mergeKeys(merge, moves);
 
   $effect(() =>
-    app.actions.offer([
-      {
-        id: 'merge-save',
-        label: t('commandSave'),
-        detail: t('commandGroup'),
-        can: () => merge.canSave,
-        run: () => void merge.save(),
-      },
+    app.actions.offerGroup(t('commandGroup'), [
+      { id: 'merge-save', label: t('commandSave'), can: () => merge.canSave, run: () => void merge.save() },
       {
         id: 'merge-safe',
         label: t('resetAllToAuto'),
-        detail: t('commandGroup'),
         can: () => merge.phase === 'merging',
         run: () => merge.resetToAutomatic(),
       },
       {
         id: 'merge-question',
         label: t('nextQuestion'),
-        detail: t('commandGroup'),
         can: () => merge.openCount > 0,
         run: () => void nextOpen(merge, moves),
       },
       {
         id: 'merge-undo',
         label: t('undo'),
-        detail: t('commandGroup'),
         can: () => open,
         run: () => void (merge.phase === 'saved' ? merge.undoSave() : merge.undoChoice()),
       },
-      {
-        id: 'merge-layout',
-        label: t('commandLayout'),
-        detail: t('commandGroup'),
-        can: () => open,
-        run: () => merge.switchLayout(),
-      },
-      {
-        id: 'merge-previous',
-        label: t('commandPrevious'),
-        detail: t('commandGroup'),
-        can: () => rows.length > 1,
-        run: () => next(-1),
-      },
-      {
-        id: 'merge-next',
-        label: t('commandNext'),
-        detail: t('commandGroup'),
-        can: () => waiting > 0,
-        run: () => next(1),
-      },
+      { id: 'merge-layout', label: t('commandLayout'), can: () => open, run: () => merge.switchLayout() },
+      { id: 'merge-previous', label: t('commandPrevious'), can: () => rows.length > 1, run: () => next(-1) },
+      { id: 'merge-next', label: t('commandNext'), can: () => waiting > 0, run: () => next(1) },
     ]),
   );
 </script>
@@ -177,20 +145,21 @@
     {:else}
       <MergeFooter onLeave={leave} onQuestion={() => void nextOpen(merge, moves)} />
     {/if}
-  {:else if merge.phase === 'calm'}
-    <MergeHeader place={place + 1} count={rows.length} onNext={next} />
-    <EmptyState title={t('noConflict')} text={t('noConflictText')}>
-      {#snippet icon()}<CircleCheck />{/snippet}
-      {#snippet action()}<Button variant="primary" onclick={leave}>{t('backToList')}</Button>{/snippet}
-    </EmptyState>
   {:else}
     <MergeHeader place={place + 1} count={rows.length} onNext={next} />
-    <Unanswered
-      waiting={t('mergeLoading')}
-      title={t('mergeFailed')}
-      trouble={merge.error}
-      onRetry={() => void merge.load()}
-    />
+    {#if merge.phase === 'calm'}
+      <EmptyState title={t('noConflict')} text={t('noConflictText')}>
+        {#snippet icon()}<CircleCheck />{/snippet}
+        {#snippet action()}<Button variant="primary" onclick={leave}>{t('backToList')}</Button>{/snippet}
+      </EmptyState>
+    {:else}
+      <Unanswered
+        waiting={t('mergeLoading')}
+        title={t('mergeFailed')}
+        trouble={merge.error}
+        onRetry={() => void merge.load()}
+      />
+    {/if}
   {/if}
 </div>
 

@@ -3,6 +3,7 @@
   import { Pencil } from '@lucide/svelte';
   import { tick } from 'svelte';
   import type { Decision } from '../../../main/shared/merge/decision.ts';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import { editText, inputTypeOf, isEditedAsText, type Choice } from './model/resolution.ts';
   import { getMerge } from './merge.svelte.ts';
   import { EditedText } from '../../content/text/edited-text.svelte.ts';
@@ -79,7 +80,7 @@
     onkeydown={onUndoRedo}
     onbeforeinput={onUndoRedo}
     onblur={() => (editing = invalid)}></textarea>
-  {#if invalid}<p {id} role="alert">{inputTypeOf(decision)?.misfit() ?? t('invalidJson')}</p>{/if}
+  {#if invalid}<ErrorText {id} error={inputTypeOf(decision)?.misfit() ?? t('invalidJson')} />{/if}
 {:else}
   <button {tabindex} type="button" data-testid="result-cell" onclick={start}>
     <span class="visually-hidden">{t('editResult', { label })}</span>
@@ -157,8 +158,7 @@
   textarea[aria-invalid='true'] {
     border-color: var(--danger);
   }
-  p {
-    color: var(--danger);
+  textarea + :global(p) {
     font-size: var(--size-xs);
   }
 </style>

@@ -12,11 +12,11 @@
 
   const LABELS = { auto: 'stateAuto', chosen: 'stateChosen', open: 'stateOpen', invalid: 'stateInvalid' } as const;
   const TONES = { auto: 'ok', chosen: 'info', open: 'conflict', invalid: 'danger' } as const;
+  const ICONS = { auto: Sparkles, chosen: Hand, open: CircleHelp, invalid: CircleAlert };
+  const Icon = $derived(ICONS[mark]);
 </script>
 
 <Badge tone={TONES[mark]} data-testid="merge-state" data-state={mark}>
-  {#if mark === 'auto'}<Sparkles aria-hidden="true" />{:else if mark === 'chosen'}<Hand
-      aria-hidden="true"
-    />{:else if mark === 'open'}<CircleHelp aria-hidden="true" />{:else}<CircleAlert aria-hidden="true" />{/if}
+  <Icon aria-hidden="true" />
   {t(LABELS[mark])}
 </Badge>

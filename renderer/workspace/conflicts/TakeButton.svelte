@@ -3,6 +3,7 @@
   import { Check } from '@lucide/svelte';
   import type { Cell, Decision } from '../../../main/shared/merge/decision.ts';
   import { sameCell } from '../../../main/shared/merge/decision.ts';
+  import { versionColor } from './labels.ts';
   import { dotAt } from './model/outcome.ts';
   import { getMerge } from './merge.svelte.ts';
   import BytesShown from './BinaryPreview.svelte';
@@ -43,7 +44,7 @@
     {tabindex}
     type="button"
     class={{ taken, unchanged, asked: isAsked }}
-    data-column={number === 0 ? 0 : ((number - 1) % 5) + 1}
+    style:--ink={versionColor(number)}
     data-testid="merge-take"
     data-number={number}
     aria-pressed={taken}
@@ -73,7 +74,6 @@
 
 <style>
   button {
-    --ink: var(--sibling-0);
     --mark: color-mix(in oklab, var(--ink) 20%, transparent);
     position: relative;
     display: block;
@@ -87,21 +87,6 @@
     text-align: left;
     cursor: pointer;
     transition: background-color var(--fast);
-  }
-  button[data-column='1'] {
-    --ink: var(--sibling-1);
-  }
-  button[data-column='2'] {
-    --ink: var(--sibling-2);
-  }
-  button[data-column='3'] {
-    --ink: var(--sibling-3);
-  }
-  button[data-column='4'] {
-    --ink: var(--sibling-4);
-  }
-  button[data-column='5'] {
-    --ink: var(--sibling-5);
   }
   button:hover:not(:disabled) {
     background: var(--surface-hover);

@@ -144,3 +144,8 @@ export function clockOffsetText(writer: Pick<MemberInfo, 'clockOffsetMs' | 'self
 function round(value: number): number {
   return Number(value.toPrecision(12));
 }
+
+/** The CSS colour of a version. The base has the number 0. */
+export function versionColor(number: number): string {
+  return `var(--sibling-${number === 0 ? 0 : ((number - 1) % 5) + 1})`;
+}

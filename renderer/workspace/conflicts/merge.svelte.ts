@@ -132,7 +132,8 @@ export class Merge {
     this.phase = 'loading';
     this.error = null;
     try {
-      this.#show(await this.#fetch());
+      const read = await this.#fetch();
+      if (!this.#isClosed) this.#show(read);
     } catch (error) {
       this.phase = 'failed';
       this.error = messageOf(error);

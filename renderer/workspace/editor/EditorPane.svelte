@@ -71,26 +71,19 @@
     });
 
   $effect(() =>
-    app.actions.offer([
+    app.actions.offerGroup(t('commandGroup'), [
       {
         id: 'history',
         label: t('history'),
-        detail: t('commandGroup'),
         can: () => !entry.isNew || entry.tombstone !== null,
         run: () => (showHistory = true),
       },
-      {
-        id: 'wide',
-        label: t(panes.wide.isOn ? 'showListAndMenu' : 'hideListAndMenu'),
-        detail: t('commandGroup'),
-        run: () => panes.wide.toggle(),
-      },
-      { id: 'side-panel', label: t('sidePanel'), detail: t('commandGroup'), run: togglePanel },
+      { id: 'wide', label: t(panes.wide.isOn ? 'showListAndMenu' : 'hideListAndMenu'), run: () => panes.wide.toggle() },
+      { id: 'side-panel', label: t('sidePanel'), run: togglePanel },
       {
         id: 'delete',
         needs: 'editor',
         label: t('deleteNote'),
-        detail: t('commandGroup'),
         can: () => entry.current !== null,
         run: () => deletion.ask({ bucket, key: entryKey }),
       },
@@ -98,21 +91,18 @@
         id: 'label',
         needs: 'editor',
         label: t('printLabel'),
-        detail: t('commandGroup'),
         can: () => entry.current !== null,
         run: () => app.overlays.showLabels(entry.bucket, [entry.key]),
       },
       {
         id: 'key-on-ring',
         label: t('copiesInDetail'),
-        detail: t('commandGroup'),
         run: () => app.router.go({ screen: 'ring', bucket, key: entryKey }),
       },
       {
         id: 'merge-key',
         needs: 'editor',
         label: t('mergeNote'),
-        detail: t('commandGroup'),
         can: () => entry.inConflict,
         run: () => app.router.go({ screen: 'merge', bucket, key: entryKey }),
       },

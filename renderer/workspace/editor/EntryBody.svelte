@@ -68,33 +68,14 @@
   }
 
   $effect(() =>
-    app.actions.offer([
-      {
-        id: 'save',
-        label: t('save'),
-        detail: t('commandGroup'),
-        can: () => !entry.readOnly,
-        run: () => void entry.save(),
-      },
-      {
-        id: 'form-or-source',
-        label: t('formOrSource'),
-        detail: t('commandGroup'),
-        can: () => form.hasForm || isNote,
-        run: turn,
-      },
-      { id: 'print', label: t('print'), detail: t('commandGroup'), can: () => !entry.binary, run: () => void print() },
-      {
-        id: 'undo-form',
-        label: t('undo'),
-        detail: t('commandGroup'),
-        can: () => entry.canUndo,
-        run: () => void form.undo(),
-      },
+    app.actions.offerGroup(t('commandGroup'), [
+      { id: 'save', label: t('save'), can: () => !entry.readOnly, run: () => void entry.save() },
+      { id: 'form-or-source', label: t('formOrSource'), can: () => form.hasForm || isNote, run: turn },
+      { id: 'print', label: t('print'), can: () => !entry.binary, run: () => void print() },
+      { id: 'undo-form', label: t('undo'), can: () => entry.canUndo, run: () => void form.undo() },
       {
         id: 'discard-draft',
         label: t('discardTheDraft'),
-        detail: t('commandGroup'),
         can: () => entry.draftRestored,
         run: () => offerUndo(entry.discardDraft()),
       },
@@ -102,14 +83,12 @@
         id: 'keep-mine',
         needs: 'editor',
         label: t('keepMineBeside'),
-        detail: t('commandGroup'),
         can: () => entry.remoteVersion !== null && entry.dirty,
         run: () => entry.keepMine(),
       },
       {
         id: 'take-theirs',
         label: t('showRemoteChanges'),
-        detail: t('commandGroup'),
         can: () => entry.remoteVersion !== null,
         run: () => offerUndo(entry.takeRemote()),
       },

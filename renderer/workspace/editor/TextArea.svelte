@@ -42,13 +42,14 @@
   const typedAhead = getTypedAhead();
   const uploads = getUploads();
   onDestroy(() => (live.cursor = null));
-  const home = $derived({ bucket: entry.bucket, key: entry.key });
+  /** A function, because an upload can end after the text has closed. */
+  const home = () => ({ bucket: entry.bucket, key: entry.key });
   let editor = $state.raw<TextEditor | null>(null);
 
   /** Scrolls to the match when the key was opened from a search result. */
   $effect(() => {
     const { searchTarget: sought } = app.overlays;
-    if (editor === null || sought?.name.bucket !== home.bucket || sought.name.key !== home.key) return;
+    if (editor === null || sought?.name.bucket !== entry.bucket || sought.name.key !== entry.key) return;
     app.overlays.searchTarget = null;
     void tick().then(() => editor?.reveal(sought.words));
   });
@@ -56,7 +57,7 @@
   /** Scrolls to the heading or block when the key was opened from a link. */
   $effect(() => {
     const { linkTarget: target } = app.overlays;
-    if (editor === null || target?.bucket !== home.bucket || target.key !== home.key) return;
+    if (editor === null || target?.bucket !== entry.bucket || target.key !== entry.key) return;
     app.overlays.linkTarget = null;
     void tick().then(() => {
       if (editor?.revealSection(target.fragment) === false)
@@ -88,11 +89,11 @@
     return at === undefined ? undefined : { text: entry.text, at };
   }
 
-  const notLinked = (): string => t('attachmentNotLinked', { key: visible(home.key) });
+  const notLinked = (): string => t('attachmentNotLinked', { key: visible(entry.key) });
   const attach: Attach = {
-    upload: (file) => attachOrQueue({ client: app.client, uploads, notify }, home, file),
+    upload: (file) => attachOrQueue({ client: app.client, uploads, notify }, home(), file),
     putLate: (left, markdown) =>
-      void putLate(app.client, home, left, markdown).then(
+      void putLate(app.client, home(), left, markdown).then(
         (isThere) => !isThere && notify('info', notLinked()),
         (error: unknown) => notify('error', `${notLinked()} ${messageOf(error)}`),
       ),

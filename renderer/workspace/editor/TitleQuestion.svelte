@@ -2,6 +2,7 @@
   /** Asks which title a note should keep after two people have renamed it differently. */
   import type { KeyName } from '../../../main/contract/index.ts';
   import { visible, visibleKey } from '../../../main/shared/visible.ts';
+  import { action } from '../../client/action.svelte.ts';
   import { messageOf } from '../../client/client.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Banner from '../../ui/Banner.svelte';
@@ -16,18 +17,14 @@
   }
   let { entry, other }: Props = $props();
   const { moves } = getApp();
-  let isBusy = $state(false);
 
   function titleOf({ bucket, key }: KeyName): string {
     return other.bucket === entry.bucket ? visible(key) : visibleKey(bucket, key);
   }
 
-  async function answer(choose: () => Promise<void>): Promise<void> {
-    if (isBusy) return;
-    isBusy = true;
-    await choose().catch((error: unknown) => notify('error', messageOf(error)));
-    isBusy = false;
-  }
+  const answer = action((choose: () => Promise<void>) =>
+    choose().catch((error: unknown) => notify('error', messageOf(error))),
+  );
 
   async function useOther(): Promise<void> {
     const isMoved = await moves.move({ bucket: entry.bucket, key: entry.key, isFolder: false }, other);
@@ -38,10 +35,10 @@
 <Banner tone="info" testid="other-title">
   {t('alsoRenamed', { title: titleOf(other) })}
   <span class="answers">
-    <Button data-testid="keep-title" onclick={() => void answer(() => entry.keepTitle())}>
+    <Button data-testid="keep-title" onclick={() => void answer.run(() => entry.keepTitle())}>
       {t('keepTitle', { title: titleOf(entry) })}
     </Button>
-    <Button data-testid="use-title" onclick={() => void answer(useOther)}>
+    <Button data-testid="use-title" onclick={() => void answer.run(useOther)}>
       {t('useTitle', { title: titleOf(other) })}
     </Button>
   </span>

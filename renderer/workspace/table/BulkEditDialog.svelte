@@ -3,6 +3,7 @@
   import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
   import Field from '../../ui/Field.svelte';
   import { visible, visibleText } from '../../../main/shared/visible.ts';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import type { CellEditing, StepNotice } from './saving/cell-editing.svelte.ts';
   import type { RecordTable } from './record-table.svelte.ts';
   import { kindIn } from './cell-edit.ts';
@@ -114,8 +115,8 @@
       <datalist {id}>
         {#each target?.spec?.choices ?? [] as choice (choice)}<option value={choice}></option>{/each}
       </datalist>
-    {:else if plan.fault !== null}
-      <p class="fault" role="alert">{plan.fault}</p>
+    {:else}
+      <ErrorText error={plan.fault} />
     {/if}
   </form>
   <div data-testid="many-preview">
@@ -178,8 +179,5 @@
   }
   .note {
     font-size: var(--size-s);
-  }
-  .fault {
-    color: var(--danger);
   }
 </style>

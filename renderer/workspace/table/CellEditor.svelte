@@ -3,6 +3,7 @@
   import { parseDay } from '../../../main/shared/fields/kinds/date.ts';
   import { systemNotation } from '../../../main/shared/fields/notation.ts';
   import Kbd from '../../ui/Kbd.svelte';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import type { CellEditing } from './saving/cell-editing.svelte.ts';
   import { pasteOwnCells } from '../../ui/clipboard-cells.ts';
   import CalendarButton from './cells/CalendarButton.svelte';
@@ -94,9 +95,9 @@
     </Message>
   </button>
 {/if}
-{#if editing.validationError !== null}<p id={`${id}-fault`} role="alert" data-testid="cell-fault">
-    {editing.validationError}
-  </p>{/if}
+{#if editing.validationError !== null}
+  <div class="fault"><ErrorText id="{id}-fault" error={editing.validationError} testid="cell-fault" /></div>
+{/if}
 
 <style>
   input {
@@ -133,7 +134,7 @@
   button:hover {
     color: var(--text);
   }
-  p {
+  .fault {
     position: absolute;
     top: 100%;
     left: 0;
@@ -145,7 +146,6 @@
     border-radius: var(--radius-m);
     background: var(--surface-raised);
     box-shadow: var(--shadow-m);
-    color: var(--danger);
     font-size: var(--size-s);
     line-height: var(--line-body);
     text-align: left;

@@ -29,6 +29,7 @@
   const SOON_DAYS = 30;
   /** Shorter lists need no search field. */
   const SEARCHED_MIN = 8;
+  const ENDS = ['from', 'to'] as const;
 
   const filter = $derived(table.columnFilters.get(column.name));
   const isDayRange = $derived(filterKindOf(column, table.rows) === 'days');
@@ -53,7 +54,7 @@
     table.filterColumn(column.name, next);
   }
 
-  function setDays(from: string, to: string): void {
+  function setDays({ from, to }: { readonly from: string; readonly to: string }): void {
     set(from === '' && to === '' ? null : { kind: 'days', from, to });
   }
 
@@ -88,41 +89,33 @@
   <h3>{t('filterTitle')}</h3>
   {#if isDayRange}
     <div class="quick">
-      <Button data-testid="filter-due" onclick={() => setDays('', today())}>{t('untilToday')}</Button>
-      <Button onclick={() => setDays(today(), today(SOON_DAYS))}>{t('nextDays', { count: SOON_DAYS })}</Button>
+      <Button data-testid="filter-due" onclick={() => setDays({ from: '', to: today() })}>{t('untilToday')}</Button>
+      <Button onclick={() => setDays({ from: today(), to: today(SOON_DAYS) })}>
+        {t('nextDays', { count: SOON_DAYS })}
+      </Button>
     </div>
     <div class="range">
-      <Field
-        label={t('from')}
-        type="date"
-        bind:value={() => days.from, (from) => setDays(from, days.to)}
-        data-testid="filter-from"
-      />
-      <Field
-        label={t('to')}
-        type="date"
-        bind:value={() => days.to, (to) => setDays(days.from, to)}
-        data-testid="filter-to"
-      />
+      {#each ENDS as end (end)}
+        <Field
+          label={t(end)}
+          type="date"
+          bind:value={() => days[end], (day) => setDays({ ...days, [end]: day })}
+          data-testid="filter-{end}"
+        />
+      {/each}
     </div>
   {:else if column.isNumeric}
     <div class="range">
-      <Field
-        label={t('from')}
-        inputmode="decimal"
-        bind:value={() => numbers.from, (from) => setNumbers({ ...numbers, from })}
-        onchange={checkNumbers}
-        error={isInvalid.from ? t('notANumber') : null}
-        data-testid="filter-from"
-      />
-      <Field
-        label={t('to')}
-        inputmode="decimal"
-        bind:value={() => numbers.to, (to) => setNumbers({ ...numbers, to })}
-        onchange={checkNumbers}
-        error={isInvalid.to ? t('notANumber') : null}
-        data-testid="filter-to"
-      />
+      {#each ENDS as end (end)}
+        <Field
+          label={t(end)}
+          inputmode="decimal"
+          bind:value={() => numbers[end], (typed) => setNumbers({ ...numbers, [end]: typed })}
+          onchange={checkNumbers}
+          error={isInvalid[end] ? t('notANumber') : null}
+          data-testid="filter-{end}"
+        />
+      {/each}
     </div>
   {:else}
     {#if choices.length > SEARCHED_MIN}<Field

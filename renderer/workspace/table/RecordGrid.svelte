@@ -97,7 +97,7 @@
     if (target === scroller) return mark.index >= 0;
     const cell = target.closest<HTMLElement>('[data-row]');
     if (cell === null || target.closest('input') !== null || !editing.commit()) return false;
-    const [index, column] = [Number(cell.dataset['row']), Number(cell.dataset['column'])];
+    const [index, column] = positionOf(cell);
     const { top, bottom, left, right } = mark.area;
     if (index < top || index > bottom || column < left || column > right) mark.set(index, column);
     return true;
@@ -223,6 +223,10 @@
     else if (event.key !== 'Escape') mark.step(event.key === 'ArrowUp' ? -1 : 1, 0);
   }
 
+  function positionOf({ dataset }: HTMLElement): [index: number, column: number] {
+    return [Number(dataset['row']), Number(dataset['column'])];
+  }
+
   function cellAt({ target }: MouseEvent): HTMLElement | null {
     return target instanceof Element && target.closest('input, a, button') === null
       ? target.closest<HTMLElement>('[data-row]')
@@ -247,7 +251,7 @@
   function addToCount(button: HTMLElement): void {
     const cell = button.closest<HTMLElement>('[data-row]');
     if (cell === null || !editing.commit()) return;
-    mark.set(Number(cell.dataset['row']), Number(cell.dataset['column']));
+    mark.set(...positionOf(cell));
     scroller?.focus();
     records.addToCount(Number(button.dataset['add']));
   }
@@ -260,10 +264,8 @@
     // A right click keeps the selection for the context menu.
     if (event.button === 2) return;
     const cell = cellAt(event);
-    isTappedAgain =
-      cell !== null && mark.index === Number(cell.dataset['row']) && mark.column === Number(cell.dataset['column']);
-    if (cell !== null && editing.commit())
-      mark.set(Number(cell.dataset['row']), Number(cell.dataset['column']), event.shiftKey);
+    isTappedAgain = cell !== null && cell === activeCell();
+    if (cell !== null && editing.commit()) mark.set(...positionOf(cell), event.shiftKey);
     isDragging = cell !== null && event.button === 0 && editing.typed === null;
     // Prevents Shift-click from selecting text.
     if (!event.shiftKey) return;
@@ -277,7 +279,7 @@
   function onmousemove(event: MouseEvent): void {
     const cell = isDragging && event.buttons === 1 ? cellAt(event) : null;
     if (cell === null) return;
-    const [index, column] = [Number(cell.dataset['row']), Number(cell.dataset['column'])];
+    const [index, column] = positionOf(cell);
     if (index !== mark.head.index || column !== mark.head.column) mark.set(index, column, true);
   }
 
@@ -361,7 +363,6 @@
                 {row}
                 {index}
                 {line}
-                columns={table.columns}
                 active={index === mark.index ? mark.column : -1}
                 chosen={mark.isRange && index >= mark.area.top && index <= mark.area.bottom
                   ? [mark.area.left, mark.area.right]

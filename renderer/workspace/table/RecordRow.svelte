@@ -7,7 +7,6 @@
   import { colorOf } from '../../ui/hue.ts';
   import type { FormMarks } from '../../content/text/form-marks.ts';
   import type { CellEditing } from './saving/cell-editing.svelte.ts';
-  import type { Column } from './columns.ts';
   import type { RecordTable } from './record-table.svelte.ts';
   import type { TableRow } from './rows.ts';
   import CellEditor from './CellEditor.svelte';
@@ -22,7 +21,6 @@
     index: number;
     /** The position in the grid, which also counts the headings of groups. */
     line: number;
-    columns: readonly Column[];
     /** The index of the active column, or -1 if another row is active. */
     active: number;
     /** The first and last selected column, or `null` if the row is not part of a multi-cell selection. */
@@ -39,22 +37,8 @@
     /** Called when a picker closes, with the key that closed it. */
     onPicked: (event?: KeyboardEvent) => void;
   }
-  let {
-    table,
-    row,
-    index,
-    line,
-    columns,
-    active,
-    chosen,
-    isOpen,
-    marks,
-    idOf,
-    editing,
-    onLeave,
-    onFill,
-    onPicked,
-  }: Props = $props();
+  let { table, row, index, line, active, chosen, isOpen, marks, idOf, editing, onLeave, onFill, onPicked }: Props =
+    $props();
 
   const app = getApp();
   const bucket = $derived(table.bucket);
@@ -69,7 +53,7 @@
   data-testid="record"
   data-key={row.key}
 >
-  {#each columns as column, at (column.name)}
+  {#each table.columns as column, at (column.name)}
     {#if at === 0}
       <div
         id={idOf(index, 0)}

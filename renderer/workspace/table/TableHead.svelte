@@ -26,6 +26,7 @@
   const commands = getColumnCommands();
   const { selection, editing } = commands;
   const order = $derived(table.order);
+  const Arrow = $derived(order.isDown ? ArrowDown : ArrowUp);
 
   const STEP_PX = 16;
   let resizing: { readonly column: Column; readonly fromX: number; widthPx: number } | undefined;
@@ -37,7 +38,7 @@
   /** The menu was opened from a cell, so the focus returns to the grid. */
   let isFromCell = false;
   let head = $state<HTMLElement>();
-  const grid = $derived(head?.closest<HTMLElement>('[role=grid]'));
+  const grid = () => head?.closest<HTMLElement>('[role=grid]');
 
   function kindOf({ name, spec }: Column): DeclaredKind {
     const kind = spec?.kind ?? columnKind(table.rows, name);
@@ -51,14 +52,14 @@
     folder.saveSortOrder(table.order);
     if (!editing.commit()) return;
     if (selection.index >= 0) selection.set(0, place);
-    grid?.scrollTo({ top: 0 });
+    grid()?.scrollTo({ top: 0 });
   }
 
   function openMenu(event: Event, name: string | undefined): void {
     if (name === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    [menuOf, isFromCell] = [name, event.target === grid];
+    [menuOf, isFromCell] = [name, event.target === grid()];
   }
 
   /** Runs in the capture phase, before the grid's own context menu. */
@@ -73,7 +74,7 @@
   }
 
   function onGridKey(event: KeyboardEvent): void {
-    if (isMenuKey(event) && event.target === grid) openMenu(event, table.columns[selection.column]?.name);
+    if (isMenuKey(event) && event.target === grid()) openMenu(event, table.columns[selection.column]?.name);
   }
 
   /** An element loses the focus when it is moved in the DOM, and a hidden column has no heading left. */
@@ -83,7 +84,7 @@
     await tick();
     if (commands.dialog !== null) return;
     const button = toCell ? null : head?.querySelector<HTMLElement>(`[data-name="${CSS.escape(name)}"] > .sort`);
-    (button ?? grid)?.focus();
+    (button ?? grid())?.focus();
   }
 
   function onDragOver(event: DragEvent, name: string): void {
@@ -165,10 +166,7 @@
           <Icon size={13} aria-hidden="true" />
         {/if}
         <span class="truncate">{heading}</span>
-        {#if isSorted && order.isDown}<ArrowDown size={13} aria-hidden="true" />{:else if isSorted}<ArrowUp
-            size={13}
-            aria-hidden="true"
-          />{/if}
+        {#if isSorted}<Arrow size={13} aria-hidden="true" />{/if}
       </button>
       {#if column.name !== NAME_COLUMN}<ColumnFilterButton {table} {column} />{/if}
       <ColumnMenu

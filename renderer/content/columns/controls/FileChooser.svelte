@@ -3,6 +3,7 @@
   import { Paperclip } from '@lucide/svelte';
   import type { KeyName } from '../../../../main/contract/index.ts';
   import { visible } from '../../../../main/shared/visible.ts';
+  import { action } from '../../../client/action.svelte.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import { notify } from '../../../ui/notices.ts';
@@ -19,17 +20,14 @@
 
   const ports = { client: getApp().client, uploads: getUploads(), notify };
   let input = $state<HTMLInputElement>();
-  let sending = $state<string>();
+  const storing = action((files: readonly File[]) => attachOne(ports, record, files, onStored));
+  const sending = $derived(storing.running?.[0][0]?.name);
 
   async function take(event: Event, list: FileList | null | undefined): Promise<void> {
     const files = [...(list ?? [])];
     if (files.length === 0) return;
     event.preventDefault();
-    if (sending !== undefined) return;
-    sending = files[0]?.name;
-    await attachOne(ports, record, files, onStored);
-    sending = undefined;
-    if (input) input.value = '';
+    if ((await storing.run(files)) && input) input.value = '';
   }
 </script>
 

@@ -1,12 +1,11 @@
 <script lang="ts">
   /** Searches the linked folder in the member, because it may have too many records to list. */
   import { visible } from '../../../../main/shared/visible.ts';
-  import { messageOf } from '../../../client/client.ts';
+  import { liveQuery } from '../../../client/live-query.svelte.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import { oneAtATime } from '../../../ui/one-at-a-time.ts';
   import { t } from './messages.ts';
   import OptionList from './OptionList.svelte';
-  import { RECORDS_MAX, recordsAmong, type Commit, type Option } from './options.ts';
+  import { RECORDS_MAX, recordsAmong, type Commit } from './options.ts';
 
   interface Props {
     folder: string;
@@ -18,22 +17,17 @@
   }
   let { folder, text = $bindable(), linked, onChoose, onCommit }: Props = $props();
 
-  const { client } = getApp();
-  let options = $state.raw<readonly Option[]>([]);
-  let hint = $state<string | undefined>(t('searching'));
-
-  const search = oneAtATime(async () => {
-    try {
-      options = await recordsAmong(client, folder, text);
-      hint = options.length === 0 ? t('noRecords') : options.length === RECORDS_MAX ? t('moreRecords') : undefined;
-    } catch (error) {
-      [options, hint] = [[], messageOf(error)];
-    }
+  const app = getApp();
+  const query = liveQuery(app, () => recordsAmong(app.client, folder, text));
+  const options = $derived(query.error === null ? (query.value ?? []) : []);
+  const hint = $derived.by(() => {
+    if (query.error !== null || query.value === null) return query.error ?? t('searching');
+    return options.length === 0 ? t('noRecords') : options.length === RECORDS_MAX ? t('moreRecords') : undefined;
   });
 
   $effect(() => {
     void [folder, text];
-    void search();
+    void query.refresh();
   });
 </script>
 

@@ -10,8 +10,8 @@
     setItemDone,
     type ChecklistItem,
   } from '../../../content/forms/checklist.ts';
-  import { paste, type Move } from '../../../content/forms/checklist-moves.ts';
-  import { pastedItems } from '../../../content/forms/pasted.ts';
+  import { paste, type Caret, type Move } from '../../../content/forms/checklist-moves.ts';
+  import { pastedItems, type PastedItem } from '../../../content/forms/pasted.ts';
   import type { RecordField } from '../../../../main/shared/fields/record.ts';
   import { fromField } from '../../../../main/shared/fields/text-field.ts';
   import type { Form } from '../form.svelte.ts';
@@ -61,16 +61,8 @@
   async function addTypedAhead(ahead: string): Promise<void> {
     const lines = ahead.split('\n').filter((line) => line.trim() !== '');
     if (lines.length === 0) return;
-    await go({
-      ...paste(
-        form.entry.text,
-        items,
-        null,
-        { from: 0, to: 0 },
-        lines.map((text) => ({ id: form.newId(), text, done: false })),
-      ),
-      announcement: '',
-    });
+    const typed = lines.map((text) => ({ text, done: false }));
+    await go({ ...insertion(typed), announcement: '' });
     if (ahead.endsWith('\n')) write(null, 0);
   }
 
@@ -101,7 +93,8 @@
     form.editAndSave(`done ${item.key}`, (source) => setItemDone(source, item.key, !wasDone));
     form.announcement = t(wasDone ? 'undone' : 'done');
     await tick();
-    if (shown.some(({ key }) => key === item.key)) return;
+    // Derived state must not be read after the form has closed.
+    if (list?.isConnected !== true || shown.some(({ key }) => key === item.key)) return;
     const next = shown[Math.min(place, shown.length - 1)];
     if (next === undefined) adder?.focus();
     else fieldOf(next.key, of)?.focus();
@@ -129,19 +122,17 @@
     write(last.key, last.text.length);
   }
 
-  function onadderpaste(event: ClipboardEvent): void {
+  /** Inserts items at the caret of the item with this key, or else at the end of the list. */
+  function insertion(fresh: readonly PastedItem[], key: string | null = null, caret: Caret = { from: 0, to: 0 }): Move {
+    const identified = fresh.map((item) => ({ ...item, id: form.newId() }));
+    return paste(form.entry.text, items, key, caret, identified);
+  }
+
+  function pasteItems(event: ClipboardEvent, key?: string, caret?: Caret): void {
     const pasted = pastedItems(event.clipboardData?.getData('text/plain') ?? '');
-    if (pasted === undefined || readOnly) return;
+    if (pasted === undefined || readOnly || (key !== undefined && key === removed)) return;
     event.preventDefault();
-    void go(
-      paste(
-        form.entry.text,
-        items,
-        null,
-        { from: 0, to: 0 },
-        pasted.map((item) => ({ ...item, id: form.newId() })),
-      ),
-    );
+    void go(insertion(pasted, key, caret));
   }
 
   function clearDone(): void {
@@ -154,13 +145,8 @@
     const key = carried;
     carried = null;
     if (key === null || key === onto) return;
-    form.edit('items', (source) =>
-      moveItem(
-        source,
-        key,
-        items.findIndex((item) => item.key === onto),
-      ),
-    );
+    const place = items.findIndex((item) => item.key === onto);
+    form.edit('items', (source) => moveItem(source, key, place));
   }
 </script>
 
@@ -210,6 +196,7 @@
         {go}
         {write}
         onToggle={(of) => void toggle(item, of)}
+        onPaste={(event, caret) => pasteItems(event, item.key, caret)}
         onCarry={(key) => (carried = key)}
         onDrop={() => drop(item.key)}
       />
@@ -228,7 +215,7 @@
         oninput={add}
         oncompositionend={add}
         onkeydown={onadderkey}
-        onpaste={onadderpaste}></textarea>
+        onpaste={pasteItems}></textarea>
     </div>
   {/if}
   {#if items.length === 0 && !readOnly}

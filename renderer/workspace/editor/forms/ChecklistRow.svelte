@@ -4,17 +4,8 @@
   import PeopleHere from '../../../ui/PeopleHere.svelte';
   import { colorOf } from '../../../ui/hue.ts';
   import { setItemText, type ChecklistItem } from '../../../content/forms/checklist.ts';
-  import {
-    enter,
-    paste,
-    positionText,
-    remove,
-    shift,
-    type Caret,
-    type Move,
-  } from '../../../content/forms/checklist-moves.ts';
+  import { enter, positionText, remove, shift, type Caret, type Move } from '../../../content/forms/checklist-moves.ts';
   import { remoteValuesOf } from '../../../content/text/form-marks.ts';
-  import { pastedItems } from '../../../content/forms/pasted.ts';
   import { fromField, toField } from '../../../../main/shared/fields/text-field.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import type { Form } from '../form.svelte.ts';
@@ -36,10 +27,12 @@
     go: (move: Move) => Promise<void>;
     write: (key: string | null, at: number) => void;
     onToggle: (of: 'textarea' | 'input') => void;
+    onPaste: (event: ClipboardEvent, caret: Caret) => void;
     onCarry: (key: string | null) => void;
     onDrop: () => void;
   }
-  let { form, item, isRemoved, place, items, shown, carried, go, write, onToggle, onCarry, onDrop }: Props = $props();
+  let { form, item, isRemoved, place, items, shown, carried, go, write, onToggle, onPaste, onCarry, onDrop }: Props =
+    $props();
 
   const app = getApp();
   let field = $state<HTMLTextAreaElement>();
@@ -69,7 +62,9 @@
     if (moved === undefined) return;
     form.edit('items', () => moved);
     await tick();
-    if (target instanceof HTMLElement) target.focus();
+    // Props must not be read after the form has closed.
+    if (!(target instanceof HTMLElement) || !target.isConnected) return;
+    target.focus();
     form.announcement = positionText(items, item.key);
   }
 
@@ -103,21 +98,6 @@
     if ((!oneLine && !atEdge) || (next === undefined && (by < 0 || readOnly))) return false;
     write(next?.key ?? null, Math.min(area.selectionStart, next?.text.length ?? 0));
     return true;
-  }
-
-  function onpaste(event: ClipboardEvent & { currentTarget: HTMLTextAreaElement }): void {
-    const pasted = pastedItems(event.clipboardData?.getData('text/plain') ?? '');
-    if (pasted === undefined || readOnly) return;
-    event.preventDefault();
-    void go(
-      paste(
-        form.entry.text,
-        items,
-        item.key,
-        caretIn(event.currentTarget),
-        pasted.map((item) => ({ ...item, id: form.newId() })),
-      ),
-    );
   }
 
   /** The selection as offsets into the stored text, which may use CR LF where the textarea has LF. */
@@ -201,7 +181,7 @@
         form.edit(`text ${item.key}`, (source) => setItemText(source, item.key, typed), true);
       }}
       onkeydown={onfieldkey}
-      {onpaste}></textarea>
+      onpaste={(event) => onPaste(event, caretIn(event.currentTarget))}></textarea>
     <RemoteInput {isRemoved} beside={remoteValuesOf(mark, mark?.text, hasFocus)} />
   </div>
   {#if item.more.length > 0}

@@ -7,6 +7,7 @@
   import type { Form } from '../form.svelte.ts';
   import { typeInto, getTypedAhead } from '../typed-ahead.ts';
   import { today } from '../../../content/forms/today.ts';
+  import ErrorText from '../../../ui/ErrorText.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -65,7 +66,7 @@
     {#each COLUMN_KINDS as option (option.name)}<option value={option.name}>{option.label()}</option>{/each}
   </select>
   <Button type="submit" data-testid="add-field"><Plus aria-hidden="true" />{t('addField')}</Button>
-  {#if why !== null}<p id={`${id}-why`} role="alert">{why}</p>{/if}
+  <ErrorText id="{id}-why" error={why} small />
 </form>
 
 <style>
@@ -99,9 +100,7 @@
       flex: 1;
     }
   }
-  p {
+  form > :global(p) {
     flex-basis: 100%;
-    color: var(--danger);
-    font-size: var(--size-s);
   }
 </style>

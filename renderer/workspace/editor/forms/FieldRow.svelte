@@ -15,6 +15,7 @@
   import { visible } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import type { Form } from '../form.svelte.ts';
+  import ErrorText from '../../../ui/ErrorText.svelte';
   import FieldValue from './FieldValue.svelte';
   import { today } from '../../../content/forms/today.ts';
   import { t } from './messages.ts';
@@ -93,7 +94,7 @@
   </div>
   <div class="value">
     <FieldValue {form} {field} {isRemoved} place={valuePlace} whyId={`${id}-why`} />
-    {#if why !== undefined}<p id={`${id}-why`} role="alert">{why}</p>{/if}
+    <ErrorText id="{id}-why" error={why} />
   </div>
   {#if !app.isReader}
     <select
@@ -178,11 +179,6 @@
   }
   .name input[aria-invalid='true'] {
     border-color: var(--danger);
-  }
-  p {
-    padding: var(--space-1) 0 0 var(--space-1);
-    color: var(--danger);
-    font-size: var(--size-s);
   }
   select {
     padding: 0 var(--space-1);

@@ -15,6 +15,7 @@
 
   const name = $props.id();
   const isChecklist = $derived(form.shape?.form === 'checklist');
+  const formName = $derived(isChecklist ? 'checklist' : form.shape?.form === 'record' ? 'record' : 'form');
   const why = $derived.by(() => {
     if (form.entry.invalidReason !== null) return t('invalidInput');
     if (form.shape?.form !== 'none') return '';
@@ -29,34 +30,26 @@
   }
 </script>
 
+{#snippet option(view: 'form' | 'source', Icon: typeof Braces, label: string, disabled: boolean)}
+  <label class={{ off: disabled }}>
+    <input
+      type="radio"
+      {name}
+      value={view}
+      checked={form.view === view}
+      onclick={(event) => choose(event, view)}
+      {disabled}
+      data-testid="view-{view}"
+    />
+    <Icon aria-hidden="true" />{label}
+  </label>
+{/snippet}
+
 <div class="bar">
   <fieldset class="switch">
     <legend class="visually-hidden">{t('showAs')}</legend>
-    <label class={{ off: !form.hasForm }}>
-      <input
-        type="radio"
-        {name}
-        value="form"
-        checked={form.view === 'form'}
-        onclick={(event) => choose(event, 'form')}
-        disabled={!form.hasForm}
-        data-testid="view-form"
-      />
-      {#if isChecklist}<ListChecks aria-hidden="true" />{t('checklist')}{:else}<Rows3 aria-hidden="true" />{t(
-          form.shape?.form === 'record' ? 'record' : 'form',
-        )}{/if}
-    </label>
-    <label>
-      <input
-        type="radio"
-        {name}
-        value="source"
-        checked={form.view === 'source'}
-        onclick={(event) => choose(event, 'source')}
-        data-testid="view-source"
-      />
-      <Braces aria-hidden="true" />{t('source')}
-    </label>
+    {@render option('form', isChecklist ? ListChecks : Rows3, t(formName), !form.hasForm)}
+    {@render option('source', Braces, t('source'), false)}
   </fieldset>
   <Kbd keys={['Mod', 'E']} />
   <p class={{ held: form.entry.invalidReason !== null }} role="status" data-testid="form-why">{why}</p>

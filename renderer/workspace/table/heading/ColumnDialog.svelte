@@ -5,7 +5,7 @@
   import type { ColumnSpec } from '../../../../main/contract/index.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { action } from '../../../client/action.svelte.ts';
-  import { messageOf } from '../../../client/client.ts';
+  import { liveQuery, type LiveQuery } from '../../../client/live-query.svelte.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
   import ErrorText from '../../../ui/ErrorText.svelte';
@@ -32,7 +32,7 @@
 
   const LABEL_CHARS_MAX = 200;
   const id = $props.id();
-  const { client } = getApp();
+  const app = getApp();
   const commands = getColumnCommands();
   const { table, specs } = commands;
   const draft = untrack(() => new ColumnDraft(table, specs, before));
@@ -43,26 +43,16 @@
   let isSubmitted = $state(false);
   const saving = action(save);
   let isConverting = $state(true);
-  let folderError = $state<string | null>(null);
   let form = $state<HTMLFormElement>();
 
-  /** `undefined` while the linked folder is read. */
-  let keyOf = $state.raw<(title: string) => string | undefined>();
   const linkedFolder = $derived(draft.kind === 'link' && draft.values.length > 0 ? draft.folder : undefined);
+  let finder = $state.raw<LiveQuery<(title: string) => string | undefined>>();
   $effect(() => {
-    keyOf = undefined;
-    if (linkedFolder === undefined) return;
-    let isCurrent = true;
-    loadKeyFinder(client, linkedFolder).then(
-      (finder) => isCurrent && (keyOf = finder),
-      (failure: unknown) => {
-        if (!isCurrent) return;
-        folderError = messageOf(failure);
-        keyOf = () => undefined;
-      },
-    );
-    return () => (isCurrent = false);
+    const folder = linkedFolder;
+    finder = folder === undefined ? undefined : liveQuery(app, () => loadKeyFinder(app.client, folder));
   });
+  /** `undefined` while the linked folder is read. After a failure, it finds no record. */
+  const keyOf = $derived(finder?.value ?? (finder?.error ? () => undefined : undefined));
   const isChecking = $derived(
     before !== undefined && !isRenaming && (table.loading || (linkedFolder !== undefined && keyOf === undefined)),
   );
@@ -84,15 +74,17 @@
     event.preventDefault();
     isSubmitted = true;
     if (draft.labelError !== null) return form?.querySelector('input')?.focus();
-    folderError = null;
     await saving.run(isRenaming && before !== undefined ? { ...before, label: draft.spec.label } : draft.spec);
   }
 
   async function save(spec: ColumnSpec): Promise<void> {
+    // Props must not be read after the dialog has closed.
+    const given = { before, after, onClose };
     let conversions: readonly Conversion[] = isConverting ? misfits.conversions : [];
-    if (spec.folder !== undefined) conversions = await withIds(client, spec.folder, conversions);
-    if (!(await (before === undefined ? commands.add(spec, after) : commands.edit(before, spec)))) return;
-    if (conversions.length === 0) return onClose();
+    if (spec.folder !== undefined) conversions = await withIds(app.client, spec.folder, conversions);
+    if (!(await (given.before === undefined ? commands.add(spec, given.after) : commands.edit(given.before, spec))))
+      return;
+    if (conversions.length === 0) return given.onClose();
     const changes = conversions.map(({ row, value }) => ({
       seen: row,
       column: spec.field,
@@ -147,7 +139,7 @@
         <p><TriangleAlert size={14} aria-hidden="true" />{t('valuesCovered', { count: draft.values.length })}</p>
       {/if}
     </div>
-    <ErrorText error={folderError ?? saving.error} />
+    <ErrorText error={saving.error ?? finder?.error} />
   </form>
   {#if before === undefined && commands.absent.length > 0}
     <section aria-labelledby="{id}-absent">

@@ -40,26 +40,23 @@
     void tick().then(onLeave);
   }
 
-  $effect(() => {
-    const detail = visible(table.bucket);
-    return app.actions.offer([
-      { id: 'add-column', label: t('add'), detail, run: () => commands.open({ name: 'add' }) },
+  $effect(() =>
+    app.actions.offerGroup(visible(table.bucket), [
+      { id: 'add-column', label: t('add'), run: () => commands.open({ name: 'add' }) },
       {
         id: 'edit-column',
         label: t('commandEdit'),
-        detail,
         can: () => active !== NAME_COLUMN,
         run: () => commands.openFor('edit', active),
       },
       {
         id: 'restore-columns',
         label: t('restoreColumns'),
-        detail,
         can: () => commands.absent.length > 0,
         run: () => commands.open({ name: 'restore' }),
       },
-    ]);
-  });
+    ]),
+  );
 </script>
 
 {#if commands.dialog !== null && OpenDialog !== undefined && table.schema.isLoaded}

@@ -35,6 +35,12 @@
   });
 </script>
 
+{#snippet item(id: string, Icon: typeof Plus, label: string, onSelect: () => void)}
+  <DropdownMenu.Item class="menu-item" data-testid="view-{id}" {onSelect}>
+    <Icon size={16} aria-hidden="true" />{label}
+  </DropdownMenu.Item>
+{/snippet}
+
 {#snippet saveButtons()}
   {#if views.isChanged}
     <div class="save" data-testid="view-changed">
@@ -90,27 +96,11 @@
           </DropdownMenu.Trigger>
           <DropdownMenu.Portal disabled>
             <DropdownMenu.Content class="menu" align="start" sideOffset={4} collisionPadding={12} strategy="fixed">
-              <DropdownMenu.Item class="menu-item" data-testid="view-new" onSelect={() => (views.naming = 'new')}>
-                <Plus size={16} aria-hidden="true" />{t('saveAsView')}
-              </DropdownMenu.Item>
+              {@render item('new', Plus, t('saveAsView'), () => (views.naming = 'new'))}
               {#if views.open !== undefined}
-                <DropdownMenu.Item
-                  class="menu-item"
-                  data-testid="view-rename"
-                  onSelect={() => (views.naming = 'rename')}
-                >
-                  <PencilLine size={16} aria-hidden="true" />{t('renameView')}
-                </DropdownMenu.Item>
-                <DropdownMenu.Item
-                  class="menu-item"
-                  data-testid="view-duplicate"
-                  onSelect={() => void views.duplicate()}
-                >
-                  <Copy size={16} aria-hidden="true" />{t('duplicateView')}
-                </DropdownMenu.Item>
-                <DropdownMenu.Item class="menu-item" data-testid="view-delete" onSelect={() => void views.remove()}>
-                  <Trash2 size={16} aria-hidden="true" />{t('deleteView')}
-                </DropdownMenu.Item>
+                {@render item('rename', PencilLine, t('renameView'), () => (views.naming = 'rename'))}
+                {@render item('duplicate', Copy, t('duplicateView'), () => void views.duplicate())}
+                {@render item('delete', Trash2, t('deleteView'), () => void views.remove())}
               {/if}
             </DropdownMenu.Content>
           </DropdownMenu.Portal>

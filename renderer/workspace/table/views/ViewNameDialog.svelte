@@ -2,8 +2,7 @@
   /** Asks for the name of a new view, or for the open view's new name. */
   import { untrack } from 'svelte';
   import { getApp } from '../../../context/app.svelte.ts';
-  import Button from '../../../ui/Button.svelte';
-  import Dialog from '../../../ui/Dialog.svelte';
+  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
   import Field from '../../../ui/Field.svelte';
   import { t } from './messages.ts';
   import type { TableViews } from './table-views.svelte.ts';
@@ -34,10 +33,11 @@
   }
 </script>
 
-<Dialog
-  open
+<ConfirmDialog
   title={t(renamed === undefined ? 'newViewTitle' : 'renameViewTitle')}
   description={t(app.isAlone ? 'savedHintAlone' : 'sharedHint')}
+  label={t('save')}
+  form={uid}
   onClose={() => (views.naming = null)}
   testid="view-name-dialog"
 >
@@ -51,8 +51,4 @@
       data-testid="view-name"
     />
   </form>
-  {#snippet footer()}
-    <Button variant="ghost" onclick={() => (views.naming = null)}>{t('cancel')}</Button>
-    <Button variant="primary" type="submit" form={uid}>{t('save')}</Button>
-  {/snippet}
-</Dialog>
+</ConfirmDialog>

@@ -36,7 +36,6 @@ export default {
     changed: 'Geändert',
     save: 'Speichern',
     reset: 'Zurücksetzen',
-    cancel: 'Abbrechen',
     undo: 'Rückgängig',
     openView: 'Ansicht „{ $name }“ öffnen',
     saveAsView: 'Als neue Ansicht speichern…',

@@ -34,7 +34,6 @@ export const t = translator('tableViews', {
   changed: 'Changed',
   save: 'Save',
   reset: 'Reset',
-  cancel: 'Cancel',
   undo: 'Undo',
   openView: 'Open the view “{ $name }”',
   saveAsView: 'Save as new view…',

@@ -18,6 +18,7 @@
   import type { Form } from '../../form.svelte.ts';
   import FieldValue from '../FieldValue.svelte';
   import { t } from '../messages.ts';
+  import ErrorText from '../../../../ui/ErrorText.svelte';
   import CountValue from './CountValue.svelte';
   import { columnKey, type DeclaredRecord } from './declared-record.svelte.ts';
   import FormulaResult from './FormulaResult.svelte';
@@ -113,9 +114,9 @@
     {/if}
     <div id={`${id}-why`} class="why">
       {#if held !== undefined}
-        <p class="invalid" role="alert">{held.why}</p>
+        <ErrorText error={held.why} />
       {:else if !fits}
-        <p class="misfit" data-testid="column-misfit">
+        <p class="misfit field-note" data-testid="column-misfit">
           <TriangleAlert size={14} aria-hidden="true" />
           {type.control === 'switch'
             ? t('misfitValue', { reason: type.misfit(), value: visibleText(textOf(field)) })
@@ -168,19 +169,12 @@
   .others .value :global([data-testid='field-value']) {
     box-shadow: 0 0 0 2px var(--ink);
   }
-  p {
-    padding: var(--space-1) 0 0 var(--space-1);
-    font-size: var(--size-s);
-    overflow-wrap: anywhere;
-  }
   p :global(svg) {
     vertical-align: -0.125rem;
   }
-  .invalid {
-    color: var(--danger);
-  }
   .misfit {
     color: var(--warn);
+    overflow-wrap: anywhere;
   }
   @container (max-width: 34rem) {
     .row {

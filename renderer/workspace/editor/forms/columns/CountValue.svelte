@@ -12,6 +12,7 @@
   import type { Form } from '../../form.svelte.ts';
   import { t } from '../messages.ts';
   import { syncText } from '../sync-text.ts';
+  import ErrorText from '../../../../ui/ErrorText.svelte';
   import type { DeclaredRecord } from './declared-record.svelte.ts';
 
   interface Props {
@@ -65,9 +66,11 @@
   async function move(by: string): Promise<void> {
     takeStock();
     const label = name;
+    const input = amountInput;
     try {
-      if (await record.counts.add(spec.field, by)) form.announcement = t('countIs', { name: label, count: text });
-      else notify('error', t('countUnsaved'));
+      if (!(await record.counts.add(spec.field, by))) notify('error', t('countUnsaved'));
+      // Props must not be read after the form has closed.
+      else if (input?.isConnected === true) form.announcement = t('countIs', { name: label, count: text });
     } catch (error) {
       notify('error', t('countFailed', { name: label, reason: messageOf(error) }));
     }
@@ -85,18 +88,22 @@
 <!-- Safari and Firefox send no blur event when navigating removes the focused input. -->
 <svelte:window onpopstate={takeStock} />
 
+{#snippet step(way: 'take' | 'add', by: string, Icon: typeof Plus)}
+  {#if !app.isReader}
+    <Button
+      disabled={isBlocked}
+      aria-label={t(way === 'take' ? 'takeOne' : 'addOne', { name })}
+      data-testid="count-{way}"
+      onclick={() => void move(by)}
+    >
+      <Icon aria-hidden="true" />
+    </Button>
+  {/if}
+{/snippet}
+
 <div class="count">
   <div class="stepper">
-    {#if !app.isReader}
-      <Button
-        disabled={isBlocked}
-        aria-label={t('takeOne', { name })}
-        data-testid="count-take"
-        onclick={() => void move('-1')}
-      >
-        <Minus aria-hidden="true" />
-      </Button>
-    {/if}
+    {@render step('take', '-1', Minus)}
     <input
       type="text"
       inputmode="decimal"
@@ -112,16 +119,7 @@
       onblur={takeStock}
       {onkeydown}
     />
-    {#if !app.isReader}
-      <Button
-        disabled={isBlocked}
-        aria-label={t('addOne', { name })}
-        data-testid="count-add"
-        onclick={() => void move('1')}
-      >
-        <Plus aria-hidden="true" />
-      </Button>
-    {/if}
+    {@render step('add', '1', Plus)}
   </div>
   <!-- As a form, it keeps the input's own undo. Enter does not submit, because it would have to guess the sign. -->
   {#if !app.isReader}
@@ -145,8 +143,8 @@
     </form>
   {/if}
 </div>
-{#if isAmountInvalid}<p class="invalid" role="alert">{t('amountInvalid')}</p>{/if}
-<p id={`${id}-hint`} hidden={typed === undefined}>{t('stocktakingHint')}</p>
+{#if isAmountInvalid}<ErrorText error={t('amountInvalid')} />{/if}
+<p class="field-note small-print" id={`${id}-hint`} hidden={typed === undefined}>{t('stocktakingHint')}</p>
 
 <style>
   .count {
@@ -181,13 +179,5 @@
   }
   input[aria-invalid='true'] {
     border-color: var(--danger);
-  }
-  p {
-    padding: var(--space-1) 0 0 var(--space-1);
-    color: var(--text-muted);
-    font-size: var(--size-s);
-  }
-  .invalid {
-    color: var(--danger);
   }
 </style>

@@ -86,8 +86,10 @@
   async function showToday(): Promise<void> {
     month = monthOf(today);
     await tick();
+    // Derived state must not be read after the calendar has closed.
+    if (scroller?.isConnected !== true || !isAgenda) return;
     const next = monthDays.findIndex((day) => day >= today);
-    if (isAgenda) scroller?.children[next]?.scrollIntoView({ block: 'start' });
+    scroller.children[next]?.scrollIntoView({ block: 'start' });
   }
 
   onMount(() => void showToday());

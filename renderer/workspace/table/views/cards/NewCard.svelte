@@ -4,6 +4,7 @@
   import { tick } from 'svelte';
   import Button from '../../../../ui/Button.svelte';
   import { NewRowState } from '../../saving/new-row.svelte.ts';
+  import ErrorText from '../../../../ui/ErrorText.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -47,7 +48,7 @@
       oninput={() => (card.error = null)}
       onblur={() => queueMicrotask(() => (isOpen &&= card.name !== ''))}
     />
-    {#if card.error !== null}<p role="alert">{card.error}</p>{/if}
+    <ErrorText error={card.error} small />
   {:else}
     <Button variant="ghost" aria-label={t('addTo', { lane })} data-testid="new-card" onclick={() => void setOpen(true)}>
       <Plus />{t('add')}
@@ -66,9 +67,7 @@
   input::placeholder {
     color: var(--text-faint);
   }
-  p {
+  input + :global(p) {
     padding-top: var(--space-1);
-    color: var(--danger);
-    font-size: var(--size-s);
   }
 </style>
