@@ -50,7 +50,7 @@
       </span>
     {/each}
   {/if}
-  {#if column.file === undefined}<span class="about">
+  {#if column.file === undefined}<span class="fine-print">
       {fileKindLabel(column.contentType) ?? column.contentType} · {formatSize(bytes.length)}{size === null
         ? ''
         : ` · ${size}`}
@@ -71,7 +71,6 @@
     border-radius: var(--radius-s);
     background: repeating-conic-gradient(var(--bg-sunken) 0 25%, var(--surface) 0 50%) 0 0 / 1rem 1rem;
     object-fit: contain;
-    image-rendering: auto;
   }
   .line {
     font-family: var(--font-mono);
@@ -82,11 +81,7 @@
     margin-right: var(--space-2);
     color: var(--text-faint);
   }
-  .text,
-  .about {
+  .text {
     color: var(--text-muted);
-  }
-  .about {
-    font-size: var(--size-xs);
   }
 </style>

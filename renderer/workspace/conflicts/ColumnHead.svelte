@@ -54,7 +54,7 @@
   <ColumnLabel {number} />
   {#if roomy && number > 0}<Avatar name={writerShort(first)} size="small" />{/if}
   <span class="who">
-    <span class="names">
+    <span class="names line-clamp">
       {#if column.deleted}<Message parts={isMine ? t.rich('deletedByYou') : t.rich('deletedBy', { name })}>
           {#snippet deletion(text)}<span class="deletion">
               <Trash2 size={12} aria-hidden="true" />
@@ -62,8 +62,8 @@
             </span>{/snippet}
         </Message>{:else if number === 0}{writerShort(first)}{:else}{name}{/if}
     </span>
-    {#if device !== ''}<span class="device">{device}</span>{/if}
-    <span class="when">
+    {#if device !== ''}<span class="device line-clamp fine-print">{device}</span>{/if}
+    <span class="when fine-print">
       <time datetime={first.at}>{formatTimestamp(first.at, app.clock.nowMs)}</time>{#if column.authors.length > 1}<span>
           · {t('alikeCount', { count: column.authors.length })}
         </span>{/if}
@@ -105,29 +105,14 @@
     line-height: 1.35;
   }
   .names {
-    display: -webkit-box;
-    overflow: hidden;
-    -webkit-box-orient: vertical;
-    -webkit-line-clamp: 3;
-    line-clamp: 3;
     font-weight: var(--weight-medium);
-    overflow-wrap: anywhere;
+    --lines: 3;
   }
   .names :global(svg) {
     vertical-align: -0.1em;
   }
-  .device {
-    display: -webkit-box;
-    overflow: hidden;
-    -webkit-box-orient: vertical;
-    -webkit-line-clamp: 2;
-    line-clamp: 2;
-    font-size: var(--size-xs);
-    overflow-wrap: anywhere;
-  }
   .device,
   .when {
-    color: var(--text-muted);
     font-weight: 400;
   }
   .deletion {

@@ -15,7 +15,7 @@
 </script>
 
 <details open={hasRoom && columns.length <= OPEN_MAX} data-testid="merge-legend">
-  <summary>{t('legend', { count: columns.length })}</summary>
+  <summary class="fine-print">{t('legend', { count: columns.length })}</summary>
   <ul>
     <li>
       {#if base === undefined}<span class="unknown">{t('noBase')}</span>{:else}<ColumnHead
@@ -34,8 +34,6 @@
   summary {
     width: fit-content;
     padding: var(--space-1) 0;
-    color: var(--text-muted);
-    font-size: var(--size-xs);
     cursor: pointer;
   }
   summary:focus-visible {

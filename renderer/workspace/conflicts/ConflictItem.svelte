@@ -37,13 +37,14 @@
 </script>
 
 <a
+  class="inset-focus"
   href={hrefOf({ screen: 'merge', bucket: row.bucket, key: row.key })}
   data-index={index}
   data-testid="conflict-row"
   onfocus={() => (inbox.selected = index)}
 >
   <span class="name">
-    <span class="key">{visible(row.key)}</span><span class="bucket">
+    <span class="key truncate">{visible(row.key)}</span><span class="small-print truncate">
       {visible(row.bucket)}{#if merging.length > 0}
         · <span class="merging" data-testid="conflict-merging">
           {t('beingMergedBy', { names: writersShort(merging, 2) })}
@@ -51,10 +52,10 @@
     </span>
   </span>
   <span class="what">
-    {#if known !== null && known.questions.length > 0}<span class="asked" data-testid="conflict-asked">
+    {#if known !== null && known.questions.length > 0}<span class="line-clamp" data-testid="conflict-asked">
         {visibleText(known.questions.map((decision) => questionText(decision, labels)).join(' · '))}
       </span>{/if}
-    <span class="who" title={known?.authorsFull ?? writerText(app.writerOf(row.writtenBy))}>
+    <span class="small-print truncate" title={known?.authorsFull ?? writerText(app.writerOf(row.writtenBy))}>
       {known?.authors ?? writerShort(app.writerOf(row.writtenBy))}{#if row.siblings > 2}, {t('versionCount', {
           count: row.siblings,
         })}{/if}
@@ -78,7 +79,7 @@
         </span>{/if}
     {/if}
   </span>
-  <span class="age"><RelativeTime at={known?.newestAt ?? row.writtenAt} /></span>
+  <span class="age small-print truncate"><RelativeTime at={known?.newestAt ?? row.writtenAt} /></span>
 </a>
 
 <style>
@@ -95,36 +96,13 @@
   a:hover {
     background: var(--surface-hover);
   }
-  a:focus-visible {
-    box-shadow: inset 0 0 0 2px var(--accent);
-  }
   .name,
   .what {
     display: grid;
     min-width: 0;
   }
-  .asked {
-    display: -webkit-box;
-    overflow: hidden;
-    -webkit-box-orient: vertical;
-    -webkit-line-clamp: 2;
-    line-clamp: 2;
-    overflow-wrap: anywhere;
-  }
   .key {
-    overflow: hidden;
     font-weight: var(--weight-medium);
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
-  .bucket,
-  .who,
-  .age {
-    overflow: hidden;
-    color: var(--text-muted);
-    font-size: var(--size-s);
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   .verdict {
     display: flex;

@@ -54,8 +54,8 @@
 
 <svelte:window {onkeydown} />
 
-<div class="inbox" data-testid="conflicts-view">
-  <header>
+<div class="inbox pane-column" data-testid="conflicts-view">
+  <header class="inline">
     <div class="words">
       <h1>{t('title')}</h1>
       {#if count > 0}
@@ -108,13 +108,9 @@
 
 <style>
   .inbox {
-    display: flex;
-    flex-direction: column;
     height: 100%;
   }
   header {
-    display: flex;
-    align-items: center;
     gap: var(--space-4);
     padding: var(--space-5) var(--space-5) var(--space-4);
   }

@@ -27,6 +27,7 @@
 
 {#snippet tool(take: 'sum' | 'both' | 'all' | 'absent', Icon: typeof Sigma, label: string)}
   <button
+    class="fine-print"
     type="button"
     {tabindex}
     data-testid="take-{take}"
@@ -37,19 +38,25 @@
   </button>
 {/snippet}
 
-<p class="why">
+<p class="why fine-print">
   {choice === undefined
     ? verdictText(decision.verdict, columns, merge.ownColumn)
     : choiceText(choice, columns, merge.names)}
 </p>
 {#if merge.phase === 'merging'}
-  <div class="tools">
+  <div class="tools button-row">
     {#if decision.sum !== undefined}{@render tool('sum', Sigma, sumText(decision))}{/if}
     {#if both}{@render tool('both', Combine, t(columns.length > 2 ? 'keepAll' : 'keepBoth'))}{/if}
     {#if decision.kind === 'whole'}{@render tool('all', Combine, t('keepAllSplit'))}{/if}
     {#if removable}{@render tool('absent', Minus, t('leaveOut'))}{/if}
     {#if choice !== undefined}
-      <button type="button" {tabindex} data-testid="take-back" onclick={() => merge.clear(decision.id)}>
+      <button
+        class="fine-print"
+        type="button"
+        {tabindex}
+        data-testid="take-back"
+        onclick={() => merge.clear(decision.id)}
+      >
         <RotateCcw aria-hidden="true" />{decision.verdict.state === 'auto' ? t('resetToAuto') : t('clearChoice')}
       </button>
     {/if}
@@ -58,13 +65,9 @@
 
 <style>
   .why {
-    color: var(--text-muted);
-    font-size: var(--size-xs);
     font-weight: 400;
   }
   .tools {
-    display: flex;
-    flex-wrap: wrap;
     gap: var(--space-1);
   }
   button {
@@ -76,9 +79,7 @@
     border: 1px solid var(--line);
     border-radius: var(--radius-l);
     background: var(--surface);
-    color: var(--text-muted);
     text-align: left;
-    font-size: var(--size-xs);
     font-variant-numeric: tabular-nums;
     cursor: pointer;
   }

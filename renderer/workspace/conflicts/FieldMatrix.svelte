@@ -28,7 +28,7 @@
   {#if crowded}
     <button
       type="button"
-      class="layout"
+      class="layout link-button"
       data-testid="merge-layout"
       title={t('layoutTitle')}
       onclick={() => merge.switchLayout()}
@@ -37,7 +37,10 @@
     </button>
   {/if}
   <!-- svelte-ignore a11y_no_redundant_roles (a table that is laid out as cards has no roles of its own) -->
-  <div class={['scroller', { narrow: model.columns.length > FEW }]} style:--versions={model.columns.length + 1}>
+  <div
+    class={['scroller outlined', { narrow: model.columns.length > FEW }]}
+    style:--versions={model.columns.length + 1}
+  >
     <table
       class={merge.layout}
       role="grid"
@@ -74,9 +77,6 @@
   .scroller {
     position: relative;
     overflow-x: auto;
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-    background: var(--surface);
   }
   /*
    * Equal column widths keep cells from sliding under the sticky result. If the columns do not fit, the table scrolls.
@@ -139,20 +139,6 @@
   }
   .layout {
     margin-bottom: var(--space-2);
-    padding: 0;
-    border: 0;
-    background: none;
-    color: var(--accent);
-    font-size: var(--size-xs);
-    cursor: pointer;
-  }
-  .layout:focus-visible {
-    border-radius: var(--radius-s);
-  }
-  @media (max-width: 37.4375rem) and (min-height: 30rem) {
-    .layout {
-      min-height: 2.5rem;
-    }
   }
   .unknown {
     color: var(--warn);

@@ -42,6 +42,7 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (the question is a stop for the arrow keys and for Tab) -->
 <section
+  class="one-column outlined"
   tabindex="0"
   aria-labelledby="keep-or-delete"
   data-testid="keep-or-delete"
@@ -51,7 +52,7 @@
 >
   <h2 id="keep-or-delete">{t('keepOrDelete')}</h2>
   <p>{story}</p>
-  <div class="answers">
+  <div class="button-row">
     {#each answers as [index, { deleted, authors }] (index)}
       {@const isChosen = chosen !== undefined && (chosen.is === 'deleted') === deleted}
       <Button
@@ -79,26 +80,16 @@
 
 <style>
   section {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     gap: var(--space-2);
     max-width: 46rem;
     margin-block: var(--space-2) var(--space-4);
     padding: var(--space-4);
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-    background: var(--surface);
   }
   h2 {
     font-size: var(--size-l);
   }
   p {
     color: var(--text-muted);
-  }
-  .answers {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
   }
   .text {
     margin-top: var(--space-2);

@@ -35,7 +35,7 @@
 >
   <th role="rowheader" scope="row" {tabindex} data-decision={decision.id}>
     <span class="top">
-      <span class="path">
+      <span class="path small-print">
         {#each parts as part, index (index)}{#if index > 0}<span class="sep">›</span>{/if}<span
             class={{ last: index === parts.length - 1 }}
           >
@@ -48,12 +48,12 @@
   </th>
   {#if merge.layout === 'variants'}
     <td role="gridcell" data-testid="merge-cell">
-      {#if decision.base === undefined}<span class="unknown">{t('noBase')}</span>{/if}
+      {#if decision.base === undefined}<span class="unknown small-print">{t('noBase')}</span>{/if}
       <VariantList {decision} {tabindex} dense />
     </td>
   {:else}
     <td role="gridcell" data-testid="merge-cell">
-      {#if decision.base === undefined}<span class="unknown">{t('unknown')}</span>{:else}<TakeButton
+      {#if decision.base === undefined}<span class="unknown small-print">{t('unknown')}</span>{:else}<TakeButton
           {decision}
           cell={decision.base}
           number={0}
@@ -65,15 +65,15 @@
     {/each}
   {/if}
   <td role="gridcell" class="result" data-testid="merge-result-cell">
-    <span class="caption" aria-hidden="true">{t('result')}</span>
+    <span class="caption fine-print" aria-hidden="true">{t('result')}</span>
     {#if editable}
       <ResultEdit {decision} {tabindex} />
     {:else if merge.choiceOf(decision)?.take === 'all'}
-      <span class="plain">{t('resultAll')}</span>
+      <span class="plain small-print">{t('resultAll')}</span>
     {:else if result === undefined}
-      <span class="unknown undecided">{t('resultOpen')}</span>
+      <span class="unknown undecided small-print">{t('resultOpen')}</span>
     {:else if decision.kind === 'whole'}
-      <span class="plain">{t('resultOne')}</span>
+      <span class="plain small-print">{t('resultOne')}</span>
     {:else}
       <span class="value">
         <ValueText {decision} cell={result} against={decision.base} absentWords={t('leftOut')} />
@@ -124,9 +124,7 @@
   }
   .path {
     min-width: 0;
-    font-size: var(--size-s);
     overflow-wrap: break-word;
-    color: var(--text-muted);
   }
   .last {
     display: inline-block;
@@ -147,8 +145,6 @@
   .caption {
     display: none;
     padding: 0 var(--space-2);
-    color: var(--text-muted);
-    font-size: var(--size-xs);
     font-weight: var(--weight-strong);
   }
   @container merge (max-width: 40rem) {
@@ -181,8 +177,6 @@
   .plain {
     display: block;
     padding: 0.375rem var(--space-2);
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   .value {
     display: block;

@@ -3,6 +3,7 @@
   import { ArrowDown, Check, Sparkles, Undo2 } from '@lucide/svelte';
   import Button from '../../ui/Button.svelte';
   import Kbd from '../../ui/Kbd.svelte';
+  import Progress from '../../ui/Progress.svelte';
   import { getMerge } from './merge.svelte.ts';
   import { bothOf } from './model/keep-both.ts';
   import { isEditable } from './model/resolution.ts';
@@ -31,15 +32,14 @@
   );
 </script>
 
-<footer>
-  <progress max={Math.max(1, decisions.length)} value={decisions.length === 0 ? 1 : done} aria-label={t('decided')}
-  ></progress>
+<footer class="inline">
+  <Progress label={t('decided')} done={decisions.length === 0 ? 1 : done} of={decisions.length} />
   <span class="words" role="status" data-testid="merge-progress">
     {words}{#if safe.length > 0}<span class="settled">
         , {t('autoMergedCount', { count: safe.length })}
       </span>{/if}
   </span>
-  <span class="keys" aria-hidden="true">
+  <span class="keys fine-print" aria-hidden="true">
     <span>
       <Kbd keys={['1']} />–<Kbd keys={[String(Math.max(2, merge.model?.columns.length ?? 2))]} />
       {t('keyTake')}
@@ -91,32 +91,15 @@
 
 <style>
   footer {
-    display: flex;
-    align-items: center;
     gap: var(--space-2) var(--space-3);
     padding: var(--space-2) var(--space-5);
     border-top: 1px solid var(--line);
     background: var(--surface);
   }
-  progress {
+  footer > :global(progress) {
     flex: none;
     width: 5rem;
     height: 0.375rem;
-    overflow: hidden;
-    border: 0;
-    border-radius: var(--radius-round);
-    background: var(--surface-hover);
-    appearance: none;
-  }
-  progress::-webkit-progress-bar {
-    background: var(--surface-hover);
-  }
-  progress::-webkit-progress-value {
-    border-radius: var(--radius-round);
-    background: var(--accent);
-  }
-  progress::-moz-progress-bar {
-    background: var(--accent);
   }
   .words {
     font-size: var(--size-s);
@@ -130,8 +113,6 @@
     height: 1.25rem;
     min-width: 0;
     overflow: hidden;
-    color: var(--text-muted);
-    font-size: var(--size-xs);
     white-space: nowrap;
   }
   .space {

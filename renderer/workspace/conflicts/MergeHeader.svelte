@@ -24,21 +24,21 @@
   const names = $derived([...new Set(authors.map(writerShort))]);
 </script>
 
-<header>
-  <nav aria-label={t('breadcrumb')}>
+<header class="one-column">
+  <nav class="fine-print" aria-label={t('breadcrumb')}>
     <a href="#/conflicts">{t('title')}</a><span aria-hidden="true">›</span><span>{visible(merge.name.bucket)}</span>
   </nav>
-  <div class="line">
+  <div class="line inline">
     <h1 class="truncate" data-testid="merge-key">{visible(merge.name.key)}</h1>
     {#if model !== null && merge.phase !== 'calm'}
       <Badge tone="conflict" data-testid="merge-count">
         {t('versionCount', { count: merge.read?.siblings.length ?? 0 })}
       </Badge>
-      <span class="kind">{t(KINDS[model.kind])}</span>
+      <span class="kind small-print">{t(KINDS[model.kind])}</span>
     {/if}
     <span class="space"></span>
     {#if count > 1}
-      <span class="place">
+      <span class="place small-print">
         {place > 0 ? t('progress', { done: place, total: count }) : t('waitingCount', { count })}
       </span>
       <IconButton label={t('previousWithKey')} data-testid="merge-previous" onclick={() => onNext(-1)}>
@@ -50,7 +50,7 @@
     {/if}
   </div>
   {#if model !== null && merge.phase !== 'calm'}
-    <p class="people" data-testid="merge-people" title={writersText(authors, 5)}>
+    <p class="people inline-s small-print" data-testid="merge-people" title={writersText(authors, 5)}>
       <span class="faces" aria-hidden="true">
         {#each names.slice(0, 5) as name (name)}<Avatar {name} size="small" />{/each}
       </span>
@@ -66,47 +66,33 @@
 
 <style>
   header {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     gap: var(--space-1);
     padding: var(--space-4) var(--space-5) var(--space-3);
   }
   nav {
     display: flex;
     gap: var(--space-2);
-    color: var(--text-muted);
-    font-size: var(--size-xs);
     overflow-wrap: anywhere;
   }
   .line {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
     gap: var(--space-1) var(--space-3);
     min-height: var(--control-height);
   }
   h1 {
-    flex: 0 1 auto;
     min-width: 0;
     max-width: 100%;
     font-size: var(--size-xl);
   }
   .kind,
   .place {
-    color: var(--text-muted);
-    font-size: var(--size-s);
     white-space: nowrap;
   }
   .space {
     flex: 1;
   }
   .people {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   .faces {
     display: flex;

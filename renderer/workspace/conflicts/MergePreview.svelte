@@ -41,7 +41,7 @@
   }
 </script>
 
-<section aria-labelledby="merge-preview-title" data-testid="merge-preview">
+<section class="pane-column" aria-labelledby="merge-preview-title" data-testid="merge-preview">
   <h2 id="merge-preview-title">
     {t('result')}
     <span class="hint">
@@ -53,7 +53,7 @@
     </span>
   </h2>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (a long result scrolls by keyboard) -->
-  <div class="paper" bind:this={paper} tabindex="0" role="region" aria-label={t('preview')}>
+  <div class="paper scroll-region" bind:this={paper} tabindex="0" role="region" aria-label={t('preview')}>
     {#if plan?.do === 'delete'}
       <p class="small-print">{t('previewDelete')}</p>
     {:else if plan?.do === 'split'}
@@ -68,18 +68,13 @@
           {t('previewChooseFile')}
         </p>{/if}
     {:else}
-      <pre>{#each parts as part, index (index)}{#if index > 0}<mark>{t('undecided')}</mark
+      <pre class="source-text">{#each parts as part, index (index)}{#if index > 0}<mark>{t('undecided')}</mark
             >{/if}{part}{/each}{#if text.length > CHARS_MAX}…{/if}</pre>
     {/if}
   </div>
 </section>
 
 <style>
-  section {
-    display: flex;
-    flex-direction: column;
-    min-height: 0;
-  }
   h2 {
     padding: var(--space-2) var(--space-5);
     font-size: var(--size-s);
@@ -94,16 +89,6 @@
     min-height: 0;
     padding: 0 var(--space-5) var(--space-3);
     overflow: auto;
-  }
-  .paper:focus-visible {
-    box-shadow: inset 0 0 0 2px var(--accent);
-  }
-  pre {
-    font-family: var(--font-mono);
-    font-size: var(--size-s);
-    line-height: 1.5;
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
   }
   mark {
     padding: 0 2px;

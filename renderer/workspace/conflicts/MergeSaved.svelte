@@ -23,7 +23,7 @@
   $effect(() => bar?.querySelector<HTMLElement>('button.primary')?.focus({ preventScroll: true }));
 </script>
 
-<div class="saved" role="status" bind:this={bar} data-testid="merge-saved">
+<div class="saved inline" role="status" bind:this={bar} data-testid="merge-saved">
   <CircleCheck aria-hidden="true" />
   <p>
     <strong>{t(saved?.hereOnly === true ? 'savedLocally' : 'saved')}</strong>
@@ -53,13 +53,9 @@
 
 <style>
   .saved {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-3);
     padding: var(--space-3) var(--space-5);
     background: var(--ok-soft);
-    color: var(--text);
   }
   .saved > :global(svg) {
     flex: none;

@@ -131,13 +131,13 @@
 
 <svelte:window {onkeydown} />
 
-<div class="merge" bind:this={root} bind:clientWidth={width} data-testid="merge-view">
+<div class="merge pane-column" bind:this={root} bind:clientWidth={width} data-testid="merge-view">
   {#if open}
-    <div class="middle">
+    <div class="middle pane-column">
       <MergeHeader place={place + 1} count={rows.length} onNext={next} />
       <MergeBanners />
       <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
-      <div class="work" tabindex="0" role="region" aria-label={t('differences')}><MergeBody /></div>
+      <div class="work scroll-region" tabindex="0" role="region" aria-label={t('differences')}><MergeBody /></div>
       {#if merge.onlyEdit === undefined}<div class="preview"><MergePreview /></div>{/if}
     </div>
     {#if merge.phase === 'saved' || merge.phase === 'undoing'}
@@ -165,16 +165,11 @@
 
 <style>
   .merge {
-    display: flex;
-    flex-direction: column;
     height: 100%;
     min-width: 0;
   }
   .middle {
-    display: flex;
     flex: 1;
-    flex-direction: column;
-    min-height: 0;
   }
   .work {
     position: relative;
@@ -183,9 +178,6 @@
     min-height: 8rem;
     padding: var(--space-1) var(--space-5) var(--space-5);
     overflow: auto;
-  }
-  .work:focus-visible {
-    box-shadow: inset 0 0 0 2px var(--accent);
   }
   .preview {
     display: grid;

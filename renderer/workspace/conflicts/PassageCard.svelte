@@ -26,7 +26,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (Enter does what its button does) -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (the card is a stop for the arrow keys and for Tab) -->
 <section
-  class={['card', mark, { focused }]}
+  class={['card outlined', mark, { focused }]}
   tabindex="0"
   aria-label={t('passage', { label: decision.label })}
   data-testid="merge-card"
@@ -38,14 +38,14 @@
   }}
   onfocusin={() => (merge.focused = decision.id)}
 >
-  <header>
+  <header class="inline">
     <h2>{decision.label}</h2>
     <StateMark {mark} />
     <DecisionTools {decision} />
     {#if mark === 'auto'}
       <button
         type="button"
-        class="unfold"
+        class="unfold link-button"
         aria-expanded={expanded}
         data-testid="card-versions"
         onclick={() => (unfolded = !unfolded)}
@@ -59,7 +59,7 @@
     <VariantList {decision} />
   {/if}
   <div class="result" data-testid="merge-result-cell">
-    <span class="caption">{t('result')}</span>
+    <span class="caption fine-print">{t('result')}</span>
     {#if merge.phase === 'merging'}
       <ResultEdit {decision} large />
     {:else if result !== undefined}
@@ -72,9 +72,6 @@
   .card {
     display: grid;
     overflow: hidden;
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-    background: var(--surface);
   }
   .open {
     border-color: color-mix(in oklab, var(--conflict) 55%, var(--line));
@@ -86,10 +83,7 @@
     box-shadow: 0 0 0 2px var(--accent);
   }
   header {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-3);
     padding: var(--space-2) var(--space-4);
     border-bottom: 1px solid var(--line);
     background: var(--bg-sunken);
@@ -99,23 +93,11 @@
   }
   .unfold {
     margin-left: auto;
-    padding: 0;
-    border: 0;
-    background: none;
-    color: var(--accent);
-    font-size: var(--size-xs);
-    cursor: pointer;
   }
   @media (max-width: 37.4375rem) and (min-height: 30rem) {
-    .unfold {
-      min-height: 2.5rem;
-    }
     .result {
       grid-template-columns: minmax(0, 1fr);
     }
-  }
-  .unfold:focus-visible {
-    border-radius: var(--radius-s);
   }
   .unknown {
     padding: var(--space-2) var(--space-4) 0;
@@ -138,8 +120,6 @@
   }
   .caption {
     padding-top: 0.375rem;
-    color: var(--text-muted);
-    font-size: var(--size-xs);
     font-weight: var(--weight-strong);
   }
 </style>

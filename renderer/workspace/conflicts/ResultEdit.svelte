@@ -82,7 +82,7 @@
     onblur={() => (editing = invalid)}></textarea>
   {#if invalid}<ErrorText {id} error={inputTypeOf(decision)?.misfit() ?? t('invalidJson')} />{/if}
 {:else}
-  <button {tabindex} type="button" data-testid="result-cell" onclick={start}>
+  <button class="merge-choice" {tabindex} type="button" data-testid="result-cell" onclick={start}>
     <span class="visually-hidden">{t('editResult', { label })}</span>
     <span class="shown">
       {#if cell === undefined}
@@ -101,13 +101,6 @@
     align-items: flex-start;
     justify-content: space-between;
     gap: var(--space-2);
-    width: 100%;
-    min-height: 2rem;
-    padding: 0.3125rem var(--space-2);
-    border: 1px solid transparent;
-    border-radius: var(--radius-s);
-    background: none;
-    text-align: left;
     cursor: text;
   }
   button :global(svg) {
@@ -125,10 +118,6 @@
     opacity: 1;
   }
   @media (max-width: 37.4375rem) and (min-height: 30rem) {
-    button {
-      min-height: 2.5rem;
-      padding: 0.5625rem var(--space-2);
-    }
     button :global(svg) {
       opacity: 1;
     }
@@ -149,7 +138,6 @@
     border: 1px solid var(--line-strong);
     border-radius: var(--radius-s);
     background: var(--surface);
-    color: var(--text);
     font-family: var(--font-mono);
     font-size: var(--size-s);
     line-height: 1.45;

@@ -15,11 +15,13 @@
 
 <div class="settled">
   {#if folds && !unfolded}
-    <pre>{lines.slice(0, 3).join('\n')}</pre>
-    <button type="button" onclick={() => (unfolded = true)}>{t('sharedLines', { count: lines.length - 6 })}</button>
-    <pre>{lines.slice(-3).join('\n')}</pre>
+    <pre class="source-text">{lines.slice(0, 3).join('\n')}</pre>
+    <button class="link-button" type="button" onclick={() => (unfolded = true)}>
+      {t('sharedLines', { count: lines.length - 6 })}
+    </button>
+    <pre class="source-text">{lines.slice(-3).join('\n')}</pre>
   {:else}
-    <pre>{lines.join('\n')}</pre>
+    <pre class="source-text">{lines.join('\n')}</pre>
   {/if}
 </div>
 
@@ -29,18 +31,9 @@
     color: var(--text-muted);
   }
   pre {
-    font-family: var(--font-mono);
-    font-size: var(--size-s);
     line-height: 1.55;
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
   }
   button {
     padding: var(--space-1) 0;
-    border: 0;
-    background: none;
-    color: var(--accent);
-    font-size: var(--size-xs);
-    cursor: pointer;
   }
 </style>

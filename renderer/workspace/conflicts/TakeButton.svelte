@@ -43,7 +43,7 @@
   <button
     {tabindex}
     type="button"
-    class={{ taken, unchanged, asked: isAsked }}
+    class={['merge-choice', { taken, unchanged, asked: isAsked }]}
     style:--ink={versionColor(number)}
     data-testid="merge-take"
     data-number={number}
@@ -77,14 +77,7 @@
     --mark: color-mix(in oklab, var(--ink) 20%, transparent);
     position: relative;
     display: block;
-    width: 100%;
-    min-height: 2rem;
-    padding: 0.3125rem var(--space-2);
-    border: 1px solid transparent;
-    border-radius: var(--radius-s);
-    background: none;
     color: var(--text);
-    text-align: left;
     cursor: pointer;
     transition: background-color var(--fast);
   }
@@ -96,9 +89,7 @@
   }
   @media (max-width: 37.4375rem) and (min-height: 30rem) {
     button {
-      min-height: 2.5rem;
       min-width: 2.5rem;
-      padding: 0.5625rem var(--space-2);
     }
   }
   .unchanged {

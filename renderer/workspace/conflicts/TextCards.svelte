@@ -10,7 +10,7 @@
   let { passages }: Props = $props();
 </script>
 
-<div class="text" data-testid="merge-text">
+<div class="text one-column" data-testid="merge-text">
   {#each passages as passage, index (passage.is === 'decision' ? passage.decision.id : index)}
     {#if passage.is === 'settled'}
       <SettledText text={passage.text} />
@@ -22,8 +22,6 @@
 
 <style>
   .text {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     gap: var(--space-3);
   }
 </style>

@@ -50,7 +50,13 @@
 {:else if spec?.kind === 'choice' || spec?.kind === 'choices' || spec?.kind === 'person'}
   <span class="chips"><Chips {spec} value={cell.value} /></span>
 {:else}
-  <span class={['value', typeof cell.value, { field: decision?.kind === 'field' && typeof cell.value !== 'object' }]}>
+  <span
+    class={[
+      'value source-text',
+      typeof cell.value,
+      { field: decision?.kind === 'field' && typeof cell.value !== 'object' },
+    ]}
+  >
     {#each parts as part, index (index)}{#if part.changed}<ins>{visibleText(part.text)}</ins>{:else}{visibleText(
           part.text,
         )}{/if}{/each}{#if whole.length > CHARS_MAX}…{/if}
@@ -59,11 +65,7 @@
 
 <style>
   .value {
-    font-family: var(--font-mono);
-    font-size: var(--size-s);
     line-height: 1.45;
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
   }
   .field {
     font-family: inherit;

@@ -38,13 +38,13 @@
   {#each variants as variant (numberOf(variant))}
     {@const labels = variant.columns.slice(0, LABELS_MAX)}
     <div class="variant" data-testid="merge-variant">
-      <div class="by">
+      <div class="by inline-s">
         {#if variant.unchanged}<ColumnLabel number={0} />{/if}
         {#each labels as column (column)}<ColumnLabel number={column + 1} />{/each}
-        {#if variant.columns.length > labels.length}<span class="more">
+        {#if variant.columns.length > labels.length}<span class="fine-print">
             +{variant.columns.length - labels.length}
           </span>{/if}
-        <span class="who">{whoOf(variant)}</span>
+        <span class="who fine-print">{whoOf(variant)}</span>
       </div>
       <TakeButton {decision} cell={variant.cell} number={numberOf(variant)} {tabindex} />
     </div>
@@ -82,16 +82,9 @@
     background: var(--surface);
   }
   .by {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
     gap: var(--space-1);
     min-width: 0;
-  }
-  .who,
-  .more {
-    color: var(--text-muted);
-    font-size: var(--size-xs);
   }
   .who {
     margin-left: var(--space-1);

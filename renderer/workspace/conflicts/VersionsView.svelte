@@ -47,10 +47,10 @@
     />
   {:else}
     <p>{t(read.siblings.length > 1 ? 'readerVersions' : 'noConflict')}</p>
-    <ul>
+    <ul class="stack">
       {#each read.siblings as version (version.dot)}
         {@const { value, encoding } = asText(version)}
-        <li data-testid="version">
+        <li class="outlined" data-testid="version">
           <h2>{writerText(writerOf(version))}</h2>
           <p>{formatTimestamp(version.writtenAt, app.clock.nowMs)}</p>
           {#if version.deleted}
@@ -79,26 +79,17 @@
     font-size: var(--size-xl);
   }
 
-  h2 {
-    font-size: var(--size-m);
-  }
-
   p {
     margin-bottom: var(--space-3);
     color: var(--text-muted);
   }
 
   ul {
-    display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(18rem, 100%), 1fr));
-    gap: var(--space-3);
   }
 
   li {
     padding: var(--space-4);
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-    background: var(--surface);
   }
 
   pre {

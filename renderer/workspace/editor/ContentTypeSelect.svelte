@@ -32,7 +32,6 @@
 <style>
   select {
     border: 1px solid var(--line);
-    color: var(--text);
     cursor: pointer;
   }
 </style>

@@ -37,8 +37,8 @@
   const writer = $derived(version === null ? null : writerOf(version));
 </script>
 
-<header>
-  <div class="title">
+<header class="inline">
+  <div class="title inline-s">
     <span class="fold">
       <IconButton
         label={t(panes.wide.isOn ? 'showListAndMenu' : 'hideListAndMenu')}
@@ -54,19 +54,19 @@
     </a>
     <TitleField {entry} />
   </div>
-  <p class="by" data-testid="last-editor">
+  <p class="by inline-s small-print" data-testid="last-editor">
     {#if version !== null && writer !== null}
       {#if entry.current !== null}<Avatar name={writerShort(writer)} size="small" />{/if}
-      <span title={writerText(writer)}>
+      <span class="truncate" title={writerText(writer)}>
         {entry.current === null ? t('deletedBy', { writer: writerText(writer) }) : writerText(writer)} · <RelativeTime
           at={version.writtenAt}
         />
       </span>
     {:else if entry.read !== null && !app.isReader}
-      <span>{t('notSavedYet')}</span>
+      <span class="truncate">{t('notSavedYet')}</span>
     {/if}
   </p>
-  <div class="tools">
+  <div class="tools inline-s">
     {#if entry.read !== null && !app.isReader}
       <CopiesBadge {entry} />
       <!-- Notes and forms show the content type in their source view. -->
@@ -123,9 +123,7 @@
 
 <style>
   header {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
     gap: 0 var(--space-4);
     padding: var(--space-3) var(--space-4) var(--space-1) var(--space-5);
     border-bottom: 1px solid var(--line);
@@ -136,10 +134,7 @@
     color: var(--text-muted);
   }
   .title {
-    display: flex;
     flex: 1 1 100%;
-    align-items: center;
-    gap: var(--space-2);
     min-width: 0;
   }
   .fold {
@@ -147,24 +142,9 @@
     margin-left: calc(-1 * var(--space-2));
   }
   .by {
-    display: flex;
     flex: 1 1 8rem;
     min-width: 0;
-    align-items: center;
-    gap: var(--space-2);
     min-height: 1.25rem;
-    color: var(--text-muted);
-    font-size: var(--size-s);
-  }
-  .by span {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
-  .tools {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
   }
   @media (max-width: 64rem) {
     .back {

@@ -126,7 +126,7 @@
 <svelte:window {onkeydown} onbeforeunload={() => entry.flush()} />
 <svelte:document onvisibilitychange={() => document.hidden && entry.flush()} />
 
-<section class="editor" aria-label={visible(entryKey)} data-testid="editor">
+<section class="editor pane-column" aria-label={visible(entryKey)} data-testid="editor">
   <EditorHeader {entry} {deletion} onHistory={() => (showHistory = true)} onPanel={togglePanel} />
   <EditorBanners {entry} />
   {#if entry.read === null}
@@ -191,10 +191,7 @@
 
 <style>
   .editor {
-    display: flex;
-    flex-direction: column;
     min-width: 0;
-    min-height: 0;
   }
   .body {
     display: flex;

@@ -146,7 +146,7 @@
 
 <svelte:window {onkeydown} onbeforeprint={layOut} onafterprint={clearAway} />
 
-<div class="value">
+<div class="value pane-column">
   {#if hasFormBar}<FormBar {form} onHeld={focusHeld} />{/if}
   {#if isNote && !(app.isReader && note.isPage)}
     <div class="note-bar">
@@ -186,11 +186,8 @@
 
 <style>
   .value {
-    display: flex;
     flex: 1;
-    flex-direction: column;
     min-width: 0;
-    min-height: 0;
   }
   .note-bar {
     flex: none;

@@ -35,11 +35,12 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
-<div class="find" role="search" aria-label={t('findBar')} data-testid="find-bar" {onkeydown}>
-  <div class="row">
+<div class="find inline" role="search" aria-label={t('findBar')} data-testid="find-bar" {onkeydown}>
+  <div class="row inline-s">
     <label class="field">
       <span class="visually-hidden">{t('find')}</span>
       <input
+        class="bare-input"
         {...MAIN_FIELD}
         name="words"
         type="text"
@@ -49,7 +50,11 @@
         data-testid="find-words"
         bind:value={() => find.query.text, (words) => find.setQuery({ text: words })}
       />
-      <span class={['said', { none: find.count === 0 && find.replaced === 0 }]} role="status" data-testid="find-said">
+      <span
+        class={['said small-print', { none: find.count === 0 && find.replaced === 0 }]}
+        role="status"
+        data-testid="find-said"
+      >
         {status}
       </span>
     </label>
@@ -73,10 +78,11 @@
     </IconButton>
   </div>
   {#if !find.isReadOnly}
-    <div class="row">
+    <div class="row inline-s">
       <label class="field">
         <span class="visually-hidden">{t('replaceWith')}</span>
         <input
+          class="bare-input"
           name="replacement"
           type="text"
           placeholder={t('replaceWith')}
@@ -97,9 +103,7 @@
 
 <style>
   .find {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
     gap: var(--space-2) var(--space-4);
     position: relative;
     padding: var(--space-2) 3rem var(--space-2) var(--space-4);
@@ -107,9 +111,7 @@
     font-size: var(--size-m);
   }
   .row {
-    display: flex;
     flex: 1 1 20rem;
-    align-items: center;
     gap: var(--space-1);
     min-width: 0;
   }
@@ -130,11 +132,7 @@
   input {
     flex: 1;
     min-width: 0;
-    border: 0;
-    outline: none;
-    background: none;
-    box-shadow: none;
-    color: var(--text);
+    padding: 1px 2px;
   }
   input::placeholder {
     color: var(--text-faint);
@@ -142,8 +140,6 @@
   .said {
     flex: none;
     padding-left: var(--space-2);
-    color: var(--text-muted);
-    font-size: var(--size-s);
     font-variant-numeric: tabular-nums;
   }
   .none {

@@ -119,7 +119,7 @@
   </IconButton>
 {/snippet}
 
-<div class="bar">
+<div class="bar inline">
   {#if note.isPage}
     <div class="tools" role="toolbar" aria-label={t('formatBar')} data-testid="note-tools">
       {#if app.isPhone}<PhotoButton disabled={readOnly} onmousedown={keepFocus} onPhoto={take} />{/if}
@@ -151,6 +151,7 @@
     {#if !app.isPhone}<ContentTypeSelect {entry} />{/if}
   {/if}
   <button
+    class="inline-s quiet-button"
     type="button"
     aria-pressed={!note.isPage}
     aria-label={t('source')}
@@ -165,10 +166,7 @@
 
 <style>
   .bar {
-    display: flex;
     flex: none;
-    align-items: center;
-    gap: var(--space-3);
     height: 2.75rem;
     padding: 0 var(--space-4) 0 var(--space-4);
     border-bottom: 1px solid var(--line);
@@ -197,7 +195,6 @@
     padding: 0 var(--space-1);
     border: 0;
     background: none;
-    color: var(--text);
     font-size: var(--size-s);
     cursor: pointer;
   }
@@ -205,20 +202,12 @@
     background: var(--surface-hover);
   }
   button {
-    display: flex;
     flex: none;
-    align-items: center;
-    gap: var(--space-2);
     height: var(--control-height);
     padding: 0 var(--space-2);
-    border: 0;
     border-radius: var(--radius-m);
-    background: none;
-    color: var(--text-muted);
     font-size: var(--size-s);
-    cursor: pointer;
   }
-  button:hover,
   button[aria-pressed='true'] {
     background: var(--surface-hover);
     color: var(--text);

@@ -80,11 +80,12 @@
 {#if typed === null || app.isReader}
   <h2 title={visible(entry.key)}>
     {#if canRename}<button type="button" title={t('renameHint')} data-testid="title" onclick={() => void begin()}>
-        <span>{visible(entry.key)}</span>
-      </button>{:else}<span>{visible(entry.key)}</span>{/if}
+        <span class="line-clamp">{visible(entry.key)}</span>
+      </button>{:else}<span class="line-clamp">{visible(entry.key)}</span>{/if}
   </h2>
 {:else}
   <input
+    class="bare-input"
     bind:this={field}
     bind:value={typed}
     {onkeydown}
@@ -107,15 +108,6 @@
   h2 {
     min-width: 0;
   }
-  span {
-    --lines: 2;
-    display: -webkit-box;
-    overflow: hidden;
-    overflow-wrap: anywhere;
-    -webkit-box-orient: vertical;
-    -webkit-line-clamp: var(--lines);
-    line-clamp: var(--lines);
-  }
   /* A low window needs its height for the text. */
   :global([data-keyboard]) span {
     --lines: 1;
@@ -132,7 +124,6 @@
     border: 0;
     border-radius: var(--radius-s);
     background: none;
-    font: inherit;
     text-align: start;
     cursor: text;
   }
@@ -145,11 +136,6 @@
     }
   }
   input {
-    padding: 0;
-    border: 0;
     border-bottom: 1px solid var(--accent);
-    outline: none;
-    background: none;
-    box-shadow: none;
   }
 </style>

@@ -34,7 +34,7 @@
 
 <Banner tone="info" testid="other-title">
   {t('alsoRenamed', { title: titleOf(other) })}
-  <span class="answers">
+  <span class="answers button-row">
     <Button data-testid="keep-title" onclick={() => void answer.run(() => entry.keepTitle())}>
       {t('keepTitle', { title: titleOf(entry) })}
     </Button>
@@ -47,9 +47,6 @@
 <style>
   /* A title can be longer than a line, so the buttons wrap. */
   .answers {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
     padding-top: var(--space-2);
   }
   .answers :global(button) {

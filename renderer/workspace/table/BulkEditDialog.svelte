@@ -4,6 +4,7 @@
   import Field from '../../ui/Field.svelte';
   import { visible, visibleText } from '../../../main/shared/visible.ts';
   import ErrorText from '../../ui/ErrorText.svelte';
+  import SelectField from '../../ui/SelectField.svelte';
   import type { CellEditing, StepNotice } from './saving/cell-editing.svelte.ts';
   import type { RecordTable } from './record-table.svelte.ts';
   import { kindIn } from './cell-edit.ts';
@@ -96,13 +97,11 @@
   disabled={plan.changes.length === 0 && plan.fault === null}
   {onClose}
 >
-  <form id="many" onsubmit={begin}>
+  <form class="stack" id="many" onsubmit={begin}>
     {#if pasted === null && prepared === undefined}
-      <label class="field">
-        {t('field')}<select bind:value={() => name, (next) => (chosen = next)} data-testid="many-field">
-          {#each fields as field (field.name)}<option value={field.name}>{visible(field.label)}</option>{/each}
-        </select>
-      </label>
+      <SelectField label={t('field')} bind:value={() => name, (next) => (chosen = next)} data-testid="many-field">
+        {#each fields as field (field.name)}<option value={field.name}>{visible(field.label)}</option>{/each}
+      </SelectField>
       <Field
         label={t('newValue')}
         bind:value={typed}
@@ -123,7 +122,7 @@
     <ul>
       {#each plan.changes.slice(0, SHOWN_MAX) as { seen, column: changed, written } (`${seen.key}\n${changed}`)}
         <li>
-          <span class="name">{visible(seen.key)}</span><span class="value">
+          <span class="name truncate">{visible(seen.key)}</span><span class="value truncate">
             <del>{previewText(seen, changed)}</del> → {previewText(
               withFields(seen, new Map([[changed, written]])),
               changed,
@@ -132,34 +131,16 @@
         </li>
       {/each}
     </ul>
-    {#if plan.changes.length > SHOWN_MAX}<p class="note">
+    {#if plan.changes.length > SHOWN_MAX}<p class="small-print">
         {t('andMore', { count: plan.changes.length - SHOWN_MAX })}
       </p>{/if}
-    {#if plan.changes.length === 0 && plan.fault === null}<p class="note">{t('nothingChanges')}</p>{/if}
-    {#if plan.leftOut > 0}<p class="note">{t('cellsSkipped', { count: plan.leftOut })}</p>{/if}
-    {#if beyond > 0}<p class="note">{t('cellsOutside', { count: beyond })}</p>{/if}
+    {#if plan.changes.length === 0 && plan.fault === null}<p class="small-print">{t('nothingChanges')}</p>{/if}
+    {#if plan.leftOut > 0}<p class="small-print">{t('cellsSkipped', { count: plan.leftOut })}</p>{/if}
+    {#if beyond > 0}<p class="small-print">{t('cellsOutside', { count: beyond })}</p>{/if}
   </div>
 </ConfirmDialog>
 
 <style>
-  form {
-    display: grid;
-    gap: var(--space-3);
-  }
-  .field {
-    display: grid;
-    gap: var(--space-1);
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
-  }
-  select {
-    height: 2.25rem;
-    padding: 0 var(--space-2);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-m);
-    background: var(--surface);
-    font-size: var(--size-m);
-  }
   li {
     display: flex;
     gap: var(--space-3);
@@ -169,15 +150,8 @@
   .value {
     flex: 1;
     min-width: 0;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
-  del,
-  .note {
+  del {
     color: var(--text-muted);
-  }
-  .note {
-    font-size: var(--size-s);
   }
 </style>

@@ -64,6 +64,7 @@
 </script>
 
 <input
+  class="inset-focus"
   type="text"
   bind:value={() => editing.typed ?? '', (typed) => (editing.typed = typed)}
   {onkeydown}
@@ -83,7 +84,7 @@
   <!-- The button must not take the focus, because a blur would save the input to this cell only. -->
   <button
     type="button"
-    class="fill"
+    class="cell-note"
     tabindex="-1"
     data-testid="cell-fill"
     onpointerdown={(event) => event.preventDefault()}
@@ -96,7 +97,7 @@
   </button>
 {/if}
 {#if editing.validationError !== null}
-  <div class="fault"><ErrorText id="{id}-fault" error={editing.validationError} testid="cell-fault" /></div>
+  <div class="fault cell-note"><ErrorText id="{id}-fault" error={editing.validationError} testid="cell-fault" /></div>
 {/if}
 
 <style>
@@ -109,46 +110,19 @@
     background: var(--surface-raised);
     text-align: inherit;
   }
-  input:focus-visible {
-    box-shadow: inset 0 0 0 2px var(--accent);
-  }
   input[aria-invalid='true'] {
     box-shadow: inset 0 0 0 2px var(--danger);
   }
   button {
-    position: absolute;
-    top: 100%;
-    left: 0;
-    z-index: 3;
-    width: max-content;
-    padding: var(--space-1) var(--space-2);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-m);
-    background: var(--surface-raised);
-    box-shadow: var(--shadow-m);
     color: var(--text-muted);
-    font-size: var(--size-s);
-    line-height: var(--line-body);
     cursor: pointer;
   }
   button:hover {
     color: var(--text);
   }
   .fault {
-    position: absolute;
-    top: 100%;
-    left: 0;
-    z-index: 3;
-    width: max-content;
     max-width: 18rem;
     padding: var(--space-2) var(--space-3);
     border: 1px solid var(--danger);
-    border-radius: var(--radius-m);
-    background: var(--surface-raised);
-    box-shadow: var(--shadow-m);
-    font-size: var(--size-s);
-    line-height: var(--line-body);
-    text-align: left;
-    white-space: normal;
   }
 </style>

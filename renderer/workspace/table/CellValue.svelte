@@ -33,13 +33,13 @@
   <span class={['count', { shown: isActive }]}>
     <button type="button" tabindex="-1" aria-label={t('takeOne')} data-add="-1" data-testid="count-take"></button>
     <button type="button" tabindex="-1" aria-label={t('addOne')} data-add="1" data-testid="count-add"></button>
-    <span class="words">{view.text}</span>
+    <span class="words truncate">{view.text}</span>
   </span>
 {:else if view.shape === 'marked'}
   <span class="marked" title={view.reason} data-testid="cell-mark">
-    <TriangleAlert size={14} aria-hidden="true" /><span class="words">{visibleText(view.text)}</span>
+    <TriangleAlert size={14} aria-hidden="true" /><span class="words truncate">{visibleText(view.text)}</span>
   </span>
-  <span class={isActive ? 'reason' : 'visually-hidden'} data-testid="cell-reason">{view.reason}</span>
+  <span class={isActive ? 'reason cell-note' : 'visually-hidden'} data-testid="cell-reason">{view.reason}</span>
 {:else if view.shape === 'link'}
   <a href={hrefOf({ screen: 'keys', ...view.record })} tabindex="-1" data-opens data-testid="cell-link">
     {visible(view.text)}
@@ -89,8 +89,6 @@
   .words {
     flex: 1;
     min-width: 0;
-    overflow: hidden;
-    text-overflow: ellipsis;
   }
   .count {
     margin-left: calc(4px - var(--space-3));
@@ -137,22 +135,8 @@
     color: var(--warn);
   }
   .reason {
-    position: absolute;
-    top: 100%;
-    left: 0;
-    z-index: 3;
-    width: max-content;
     max-width: min(18rem, var(--visible-width) / 2);
-    padding: var(--space-1) var(--space-2);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-m);
-    background: var(--surface-raised);
-    box-shadow: var(--shadow-m);
     color: var(--text);
-    font-size: var(--size-s);
-    line-height: var(--line-body);
-    text-align: left;
-    white-space: normal;
     pointer-events: none;
   }
   a,

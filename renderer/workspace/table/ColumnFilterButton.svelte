@@ -20,7 +20,7 @@
 
 <Popover.Root>
   <Popover.Trigger
-    class={['column-filter', { set: isSet }]}
+    class={['column-filter quiet-button heading-button', { set: isSet }]}
     aria-label={label}
     title={label}
     data-testid="column-filter"
@@ -42,36 +42,3 @@
     </Popover.Content>
   </Popover.Portal>
 </Popover.Root>
-
-<style>
-  :global(.column-filter) {
-    display: inline-grid;
-    flex: none;
-    place-items: center;
-    width: 1.5rem;
-    height: 1.5rem;
-    margin-right: var(--space-1);
-    padding: 0;
-    border: 0;
-    border-radius: var(--radius-s);
-    background: none;
-    color: var(--text-faint);
-    cursor: pointer;
-  }
-  @media (max-width: 37.4375rem) and (min-height: 30rem) {
-    :global(.column-filter) {
-      width: 2.5rem;
-      height: 100%;
-      margin: 0;
-    }
-  }
-  :global(.column-filter:hover),
-  :global(.column-filter[data-state='open']) {
-    background: var(--surface-hover);
-    color: var(--text);
-  }
-  :global(.column-filter.set) {
-    background: var(--accent-soft);
-    color: var(--accent);
-  }
-</style>

@@ -85,7 +85,7 @@
   }
 </script>
 
-<div class="card">
+<div class="stack">
   <h3>{t('filterTitle')}</h3>
   {#if isDayRange}
     <div class="quick">
@@ -126,23 +126,25 @@
     <ul>
       {#each found.slice(0, SHOWN_MAX) as { words, count } (words)}
         <li>
-          <label>
+          <label class="option-row">
             <input
               type="checkbox"
               checked={values.has(words)}
               onchange={() => toggle(words)}
               data-testid="filter-value"
               data-value={words}
-            /><span class={['words', { empty: words === '' }]}>
+            /><span class={['words truncate', { empty: words === '' }]}>
               {words === '' ? t('emptyChoice') : visible(filterValueLabel(words))}
-            </span><span class="count">
+            </span><span class="count small-print">
               {count.toLocaleString()}
             </span>
           </label>
         </li>
       {/each}
     </ul>
-    {#if found.length > SHOWN_MAX}<p class="count">{t('moreValues', { count: found.length - SHOWN_MAX })}</p>{/if}
+    {#if found.length > SHOWN_MAX}<p class="count small-print">
+        {t('moreValues', { count: found.length - SHOWN_MAX })}
+      </p>{/if}
   {/if}
   {#if filter !== undefined}<Button variant="ghost" data-testid="filter-clear" onclick={showAll}>
       {t('clearFilter')}
@@ -150,10 +152,6 @@
 </div>
 
 <style>
-  .card {
-    display: grid;
-    gap: var(--space-3);
-  }
   h3 {
     font-size: var(--size-s);
   }
@@ -171,35 +169,22 @@
     overflow-y: auto;
   }
   label {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     min-height: 1.75rem;
     padding: 0 var(--space-1);
-    border-radius: var(--radius-s);
-    cursor: pointer;
   }
   @media (max-width: 37.4375rem) and (min-height: 30rem) {
     label {
       min-height: var(--control-height);
     }
   }
-  label:hover {
-    background: var(--surface-hover);
-  }
   .words {
     flex: 1;
     min-width: 0;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
-  .empty,
-  .count {
+  .empty {
     color: var(--text-muted);
   }
   .count {
-    font-size: var(--size-s);
     font-variant-numeric: tabular-nums;
   }
 </style>

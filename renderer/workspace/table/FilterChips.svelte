@@ -12,11 +12,12 @@
   let { table }: Props = $props();
 </script>
 
-<ul aria-label={t('filters')} data-testid="filter-chips">
+<ul class="button-row" aria-label={t('filters')} data-testid="filter-chips">
   {#each table.columnFilters as [name, filter] (name)}
     {@const words = `${visible(table.schema.column(name)?.label ?? name)}: ${visible(filterLabel(filter))}`}
     <li>
       <button
+        class="inline-s"
         type="button"
         aria-label={`${words}. ${t('removeFilter')}`}
         title={t('removeFilter')}
@@ -31,14 +32,9 @@
 
 <style>
   ul {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
     padding: var(--space-2) var(--space-1);
   }
   button {
-    display: flex;
-    align-items: center;
     gap: var(--space-1);
     min-height: 1.5rem;
     padding: 0 var(--space-2);

@@ -67,8 +67,9 @@
   oncut={(event) => event.stopPropagation()}
   {onpaste}
 >
-  <div role="gridcell" class="cell">
+  <div role="gridcell" class="cell inline">
     <input
+      class="inset-focus"
       bind:this={field}
       bind:value={row.name}
       {onfocus}
@@ -82,7 +83,7 @@
     />
     <ErrorText error={row.error} small />
     {#if row.toConfirm !== null}
-      <div class="asked">
+      <div class="asked inline">
         <p role="status" data-testid="new-row-beyond">{t('cellsAfterLastColumn', { count: row.toConfirm.beyond })}</p>
         <Button data-testid="new-row-accept" onclick={() => void row.accept()}>
           {t(row.toConfirm.beyond === 1 ? 'addWithoutCell' : 'addWithoutCells', { count: row.toConfirm.block.length })}
@@ -100,10 +101,8 @@
   .cell {
     position: sticky;
     left: 0;
-    display: flex;
     flex-wrap: wrap;
     gap: 0 var(--space-3);
-    align-items: center;
     width: max-content;
     max-width: var(--visible-width);
   }
@@ -114,17 +113,12 @@
     border: 0;
     background: none;
   }
-  input:focus-visible {
-    box-shadow: inset 0 0 0 2px var(--accent);
-  }
   input::placeholder {
     color: var(--text-muted);
   }
   .asked {
-    display: flex;
     flex-wrap: wrap;
     gap: var(--space-2) var(--space-3);
-    align-items: center;
     padding: var(--space-1) var(--space-3) var(--space-2);
   }
   p {

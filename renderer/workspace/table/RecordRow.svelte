@@ -47,7 +47,7 @@
 </script>
 
 <div
-  class={['row', { open: isOpen, conflict: row.inConflict, raised: active > 0 }]}
+  class={['row table-line', { open: isOpen, conflict: row.inConflict, raised: active > 0 }]}
   role="row"
   aria-rowindex={line + 2}
   data-testid="record"
@@ -57,7 +57,7 @@
     {#if at === 0}
       <div
         id={idOf(index, 0)}
-        class={['cell', 'name', { active: active === 0, chosen: isChosen(0) }]}
+        class={['cell inline-s', 'name', { active: active === 0, chosen: isChosen(0) }]}
         role="rowheader"
         aria-selected={isChosen(0) || undefined}
         data-row={index}
@@ -122,7 +122,7 @@
             {onFill}
           />
         {:else if people.length > 0}
-          <span class="words">
+          <span class="words truncate">
             <CellValue {view} spec={column.spec} {record} isActive={active === at} />
           </span><PeopleHere names={people} />
         {:else}<CellValue {view} spec={column.spec} {record} isActive={active === at} />{/if}
@@ -136,10 +136,6 @@
 
 <style>
   .row {
-    display: grid;
-    grid-template-columns: var(--columns);
-    height: var(--row-height);
-    border-bottom: 1px solid var(--line);
     background: var(--bg);
   }
   .row:hover {
@@ -185,8 +181,6 @@
   .words {
     flex: 1;
     min-width: 0;
-    overflow: hidden;
-    text-overflow: ellipsis;
   }
   .chosen.chosen {
     background: var(--surface-selected);
@@ -196,9 +190,7 @@
     font-variant-numeric: tabular-nums;
   }
   /* In the last column, the editor's hint extends to the left, where there is room. */
-  .cell:last-child > :global(.fill),
-  .cell:last-child > :global(.reason),
-  .cell:last-child > :global([role='alert']) {
+  .cell:last-child > :global(.cell-note) {
     right: 0;
     left: auto;
   }
@@ -211,9 +203,6 @@
     position: sticky;
     left: 0;
     z-index: 2;
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     background: inherit;
     font-weight: var(--weight-medium);
   }

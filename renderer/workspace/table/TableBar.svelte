@@ -9,14 +9,11 @@
   let { testid, children }: Props = $props();
 </script>
 
-<div data-testid={testid}>{@render children()}</div>
+<div class="inline-s" data-testid={testid}>{@render children()}</div>
 
 <style>
   div {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
     padding: var(--space-2) var(--space-4);
     border-top: 1px solid var(--line);
     background: var(--surface-selected);

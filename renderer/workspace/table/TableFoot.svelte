@@ -44,8 +44,8 @@
   const isFiltered = $derived(table.shown.length < table.rows.length);
 </script>
 
-<footer>
-  <p role="status" data-testid="table-count">
+<footer class="inline small-print">
+  <p class="inline-s" role="status" data-testid="table-count">
     {#if table.rows.length > 0 || !table.loading}{isFiltered
         ? t('recordsShown', { shown: table.shown.length, count: table.rows.length })
         : t('records', { count: table.rows.length })}{/if}
@@ -65,7 +65,7 @@
     </Button>
   {/if}
   {#if undo.isBusy}
-    <p><Spinner />{t('undoImport')}</p>
+    <p class="inline-s"><Spinner />{t('undoImport')}</p>
   {:else if imported !== undefined && !app.isReader}
     <Button
       variant="ghost"
@@ -76,17 +76,19 @@
       <Undo2 />{t('undoImport')}
     </Button>
   {/if}
-  {#if table.loading && table.rows.length > 0}<p><Spinner />{t('loadingMore')}</p>{/if}
-  {#if table.others > 0}<p data-testid="table-others">{t('notRecords', { count: table.others })}</p>{/if}
-  {#if table.hiddenColumns > 0}<p>{t('hiddenFields', { count: table.hiddenColumns })}</p>{/if}
-  {#if table.isTruncated}<p class="warn">
+  {#if table.loading && table.rows.length > 0}<p class="inline-s"><Spinner />{t('loadingMore')}</p>{/if}
+  {#if table.others > 0}<p class="inline-s" data-testid="table-others">
+      {t('notRecords', { count: table.others })}
+    </p>{/if}
+  {#if table.hiddenColumns > 0}<p class="inline-s">{t('hiddenFields', { count: table.hiddenColumns })}</p>{/if}
+  {#if table.isTruncated}<p class="warn inline-s">
       <TriangleAlert size={14} aria-hidden="true" />{t('truncated', { count: ROWS_MAX })}
     </p>{/if}
-  {#if table.partial.length > 0}<p class="warn">
+  {#if table.partial.length > 0}<p class="warn inline-s">
       <TriangleAlert size={14} aria-hidden="true" />{t('partial')}
     </p>{/if}
   {#if table.error !== null && table.rows.length > 0}
-    <p class="warn"><TriangleAlert size={14} aria-hidden="true" />{t('stale', { reason: table.error })}</p>
+    <p class="warn inline-s"><TriangleAlert size={14} aria-hidden="true" />{t('stale', { reason: table.error })}</p>
     <Button onclick={() => void table.reload()}>{t('retry')}</Button>
   {/if}
   {#if saved !== null}<div class="saved"><SavedBadge {saved} /></div>{/if}
@@ -94,22 +96,13 @@
 
 <style>
   footer {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
     gap: var(--space-1) var(--space-4);
     min-height: 2rem;
     margin-top: auto;
     padding: var(--space-1) var(--space-4);
     border-top: 1px solid var(--line);
-    color: var(--text-muted);
-    font-size: var(--size-s);
     font-variant-numeric: tabular-nums;
-  }
-  p {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
   }
   .saved {
     margin-left: auto;

@@ -136,7 +136,7 @@
 
 <svelte:window oncontextmenucapture={onContextMenu} onkeydown={onGridKey} />
 
-<div bind:this={head} class="head" role="row" aria-rowindex="1">
+<div bind:this={head} class="head table-line" role="row" aria-rowindex="1">
   {#each table.columns as column, place (column.name)}
     {@const isSorted = order.column === column.name}
     {@const heading = visible(column.label)}
@@ -153,7 +153,7 @@
     >
       <button
         type="button"
-        class="sort"
+        class="sort inline-s form-label inset-focus"
         title={t(app.isReader ? 'columnTitleReader' : 'columnTitle', { column: heading })}
         draggable={column.name !== NAME_COLUMN && !app.isReader}
         onclick={() => sort(column.name, place)}
@@ -194,7 +194,7 @@
       {#if place === table.columns.length - 1 && !app.isReader}
         <button
           type="button"
-          class="add"
+          class="add inline-s form-label inset-focus"
           aria-label={headingText('add')}
           title={headingText('add')}
           data-testid="add-column"
@@ -212,11 +212,6 @@
     position: sticky;
     top: 0;
     z-index: 2;
-    display: grid;
-    grid-template-columns: var(--columns);
-    height: var(--row-height);
-    border-bottom: 1px solid var(--line);
-    background: var(--bg-sunken);
   }
   .cell {
     position: relative;
@@ -235,9 +230,7 @@
     z-index: 1;
   }
   button {
-    display: flex;
     flex: 1;
-    align-items: center;
     gap: var(--space-1);
     min-width: 0;
     height: 100%;
@@ -245,8 +238,6 @@
     border: 0;
     background: none;
     color: var(--text-muted);
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
     cursor: pointer;
   }
   .sort {
@@ -269,9 +260,6 @@
   }
   button:hover {
     color: var(--text);
-  }
-  button:focus-visible {
-    box-shadow: inset 0 0 0 2px var(--accent);
   }
   .numeric .sort {
     justify-content: flex-end;

@@ -35,7 +35,7 @@
   }
 </script>
 
-<header>
+<header class="inline-s">
   <FolderChoice bucket={table.bucket} />
   <h2 class="truncate">{visible(table.bucket)}</h2>
   <div class="filter">
@@ -67,14 +67,10 @@
 
 <style>
   header {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     padding: var(--space-3) var(--space-3) var(--space-3) var(--space-4);
     border-bottom: 1px solid var(--line);
   }
   h2 {
-    flex: 0 1 auto;
     min-width: 4rem;
     margin-right: auto;
     font-size: var(--size-l);

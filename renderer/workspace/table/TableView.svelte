@@ -157,7 +157,7 @@
 
 <section
   bind:this={section}
-  class="records"
+  class="records pane-column"
   aria-label={t('recordsIn', { folder: visible(bucket) })}
   data-testid="record-table"
 >
@@ -266,10 +266,7 @@
 
 <style>
   .records {
-    display: flex;
-    flex-direction: column;
     min-width: 0;
-    min-height: 0;
     border-right: 1px solid var(--line);
   }
 </style>

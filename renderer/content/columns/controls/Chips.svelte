@@ -23,10 +23,12 @@
 <span class="chips">
   {#each texts as text, index (index)}
     {#if spec.kind === 'person'}
-      <span class="person"><Avatar name={text} size="small" /><span data-testid="chip">{visible(text)}</span></span>
+      <span class="person">
+        <Avatar name={text} size="small" /><span class="truncate" data-testid="chip">{visible(text)}</span>
+      </span>
     {:else}
       {@const tint = tintOf(text)}
-      <span class={['chip', { unlisted: tint === undefined }]} style:--tint={tint} data-testid="chip">
+      <span class={['chip truncate', { unlisted: tint === undefined }]} style:--tint={tint} data-testid="chip">
         {visible(text)}
       </span>
     {/if}
@@ -41,12 +43,6 @@
     min-width: 0;
     max-width: 100%;
     vertical-align: middle;
-  }
-  .chip,
-  .person span {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   /* The text keeps the page's colour, so its contrast does not depend on the tint. */
   .chip {

@@ -34,6 +34,7 @@
 <!-- The button is the keyboard's way to add a file. -->
 <!-- svelte-ignore a11y_no_static_element_interactions -->
 <div
+  class="stack-s"
   data-testid="picker-drop"
   ondragover={(event) => event.preventDefault()}
   ondrop={(event) => void take(event, event.dataTransfer?.files)}
@@ -46,22 +47,20 @@
   >
     <Paperclip aria-hidden="true" />{t('chooseFile')}
   </Button>
-  <p role="status">{sending === undefined ? t('dropFile') : t('attaching', { name: visible(sending) })}</p>
+  <p class="small-print" role="status">
+    {sending === undefined ? t('dropFile') : t('attaching', { name: visible(sending) })}
+  </p>
   <input bind:this={input} type="file" hidden onchange={(event) => void take(event, event.currentTarget.files)} />
 </div>
 
 <style>
   div {
-    display: grid;
     justify-items: center;
-    gap: var(--space-2);
     padding: var(--space-4) var(--space-2);
     border: 1px dashed var(--line-strong);
     border-radius: var(--radius-m);
   }
   p {
-    color: var(--text-muted);
-    font-size: var(--size-s);
     text-align: center;
     overflow-wrap: anywhere;
   }

@@ -102,7 +102,7 @@
     <li
       id={`${id}-${index}`}
       role="option"
-      class={{ active: index === active }}
+      class={['option-row', { highlighted: index === active }]}
       aria-selected={isChosen(one.value)}
       data-testid="picker-option"
       onmousedown={(event) => event.preventDefault()}
@@ -122,29 +122,12 @@
     padding: 0 0.625rem;
     text-overflow: ellipsis;
   }
-  input::placeholder {
-    color: var(--text-faint);
-  }
   ul {
     margin-top: var(--space-2);
     overflow-y: auto;
   }
   li {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     min-height: var(--control-height);
-    padding: 0 var(--space-2);
-    border-radius: var(--radius-s);
-    cursor: pointer;
-  }
-  li:hover {
-    background: var(--surface-hover);
-  }
-  li.active {
-    background: var(--surface-selected);
-    outline: 1px solid var(--accent);
-    outline-offset: -1px;
   }
   .text {
     flex: 1;

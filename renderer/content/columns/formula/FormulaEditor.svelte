@@ -121,8 +121,8 @@
   }
 </script>
 
-<div class="editor">
-  <label for={id}>{t('formula')}</label>
+<div class="editor one-column">
+  <label class="form-label" for={id}>{t('formula')}</label>
   <textarea
     {id}
     bind:this={input}
@@ -145,7 +145,7 @@
     onblur={() => (moved = -1)}></textarea>
   <FormulaResult id="{id}-result" {text} {preview} {column} name={sample?.key} />
   <div class="panel">
-    <p id="{id}-help" class="help" aria-live="polite" data-testid="formula-help">
+    <p id="{id}-help" class="help fine-print" aria-live="polite" data-testid="formula-help">
       {#if described !== undefined}
         <code translate="no">{signatureOf(described)}</code> {t(`about${described}`)}
       {:else}
@@ -163,6 +163,7 @@
         <!-- The input handles the keys. -->
         <!-- svelte-ignore a11y_click_events_have_key_events -->
         <li
+          class={['option-row', { highlighted: index === active }]}
           id="{id}-{index}"
           role="option"
           aria-selected={index === active}
@@ -171,23 +172,19 @@
           onclick={() => insert(suggestion)}
         >
           <code translate="no">{visible(captionOf(suggestion))}</code>
-          <small>{DECLARED_KINDS.find(({ name }) => name === suggestion.column?.kind)?.label()}</small>
+          <small class="fine-print">
+            {DECLARED_KINDS.find(({ name }) => name === suggestion.column?.kind)?.label()}
+          </small>
         </li>
       {/each}
     </ul>
-    {#if completion.suggestions.length === 0}<p class="none">{t('noSuggestion')}</p>{/if}
+    {#if completion.suggestions.length === 0}<p class="none fine-print">{t('noSuggestion')}</p>{/if}
   </div>
 </div>
 
 <style>
   .editor {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     gap: var(--space-1);
-  }
-  label {
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
   }
   textarea {
     width: 100%;
@@ -197,7 +194,6 @@
     border: 1px solid var(--line-strong);
     border-radius: var(--radius-m);
     background: var(--surface);
-    color: var(--text);
     font-family: var(--font-mono);
     field-sizing: content;
     resize: none;
@@ -220,22 +216,8 @@
     overflow-y: auto;
   }
   li {
-    display: flex;
-    align-items: center;
     justify-content: space-between;
-    gap: var(--space-2);
     min-height: 1.75rem;
-    padding: 0 var(--space-2);
-    border-radius: var(--radius-s);
-    cursor: pointer;
-  }
-  li:hover {
-    background: var(--surface-hover);
-  }
-  li[aria-selected='true'] {
-    background: var(--surface-selected);
-    outline: 1px solid var(--accent);
-    outline-offset: -1px;
   }
   code {
     min-width: 0;
@@ -243,11 +225,6 @@
     font-family: var(--font-mono);
     font-size: var(--size-xs);
     overflow-wrap: anywhere;
-  }
-  small,
-  p {
-    color: var(--text-muted);
-    font-size: var(--size-xs);
   }
   .none,
   .help {

@@ -28,7 +28,7 @@
   }
 </script>
 
-<div {id} class="result" role="status" data-testid="formula-result">
+<div {id} class="result small-print" role="status" data-testid="formula-result">
   {#if preview === undefined}
     <p>{t('example')}</p>
   {:else if value instanceof FormulaError && span !== undefined}
@@ -61,8 +61,6 @@
   .result {
     /* Two lines, so that the list below stays in place while errors come and go. */
     min-height: 2lh;
-    color: var(--text-muted);
-    font-size: var(--size-s);
     overflow-wrap: anywhere;
   }
   strong {

@@ -49,8 +49,8 @@
   }
 </script>
 
-<div class="reminder" data-testid="reminder-fields">
-  <label class="tick">
+<div class="reminder stack-s" data-testid="reminder-fields">
+  <label class="tick inline-s form-label">
     <input type="checkbox" bind:checked={() => reminder !== undefined, toggle} data-testid="reminder-on" />
     {t('remind')}
   </label>
@@ -58,7 +58,7 @@
     {@const { person, daysBefore = 0, repeat } = reminder}
     <div class="row">
       <div class="field">
-        <label for="{id}-person">{t('who')}</label>
+        <label class="form-label" for="{id}-person">{t('who')}</label>
         <select
           id="{id}-person"
           bind:value={
@@ -71,8 +71,9 @@
         </select>
       </div>
       <div class="field">
-        <label for="{id}-before">{t('daysBefore')}</label>
+        <label class="form-label" for="{id}-before">{t('daysBefore')}</label>
         <input
+          class="text-box"
           id="{id}-before"
           type="number"
           min="0"
@@ -82,8 +83,8 @@
         />
       </div>
     </div>
-    {#if people.length === 0}<p>{t('noPersonColumn')}</p>{/if}
-    <label class="tick">
+    {#if people.length === 0}<p class="fine-print">{t('noPersonColumn')}</p>{/if}
+    <label class="tick inline-s form-label">
       <input
         type="checkbox"
         bind:checked={
@@ -96,8 +97,9 @@
     {#if repeat !== undefined}
       <div class="row">
         <div class="field">
-          <label for="{id}-every">{t('every')}</label>
+          <label class="form-label" for="{id}-every">{t('every')}</label>
           <input
+            class="text-box"
             id="{id}-every"
             type="number"
             min="1"
@@ -107,7 +109,7 @@
           />
         </div>
         <div class="field">
-          <label for="{id}-unit">{t('unit')}</label>
+          <label class="form-label" for="{id}-unit">{t('unit')}</label>
           <select
             id="{id}-unit"
             bind:value={() => repeat.unit, (unit) => change({ repeat: { ...repeat, unit } })}
@@ -118,28 +120,21 @@
         </div>
       </div>
     {/if}
-    <p>{repeat === undefined ? t('singleHint') : t('repeatHint')}</p>
+    <p class="fine-print">{repeat === undefined ? t('singleHint') : t('repeatHint')}</p>
   {/if}
 </div>
 
 <style>
   .reminder {
-    display: grid;
-    gap: var(--space-2);
     text-align: left;
   }
   .tick {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     min-height: 1.5rem;
     justify-self: start;
   }
   .tick input {
     width: 1rem;
     height: 1rem;
-    margin: 0;
-    accent-color: var(--accent);
   }
   .row {
     display: grid;
@@ -150,21 +145,10 @@
     display: grid;
     gap: var(--space-1);
   }
-  label {
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
-  }
   .field :is(input, select) {
     width: 100%;
     min-width: 0;
     height: max(2.25rem, var(--control-height));
     padding: 0 var(--space-3);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-m);
-    background: var(--surface);
-  }
-  p {
-    color: var(--text-muted);
-    font-size: var(--size-xs);
   }
 </style>

@@ -15,6 +15,7 @@
   import type { RecordField } from '../../../../main/shared/fields/record.ts';
   import { fromField } from '../../../../main/shared/fields/text-field.ts';
   import type { Form } from '../form.svelte.ts';
+  import Progress from '../../../ui/Progress.svelte';
   import ChecklistRow from './ChecklistRow.svelte';
   import RecordForm from './RecordForm.svelte';
   import RemoteItem from './RemoteItem.svelte';
@@ -157,9 +158,9 @@
 {/snippet}
 
 <section aria-label={t('checklist')} data-testid="checklist">
-  <header>
-    <div class="progress">
-      {#if items.length > 0}<progress max={items.length} value={done} aria-label={t('done')}></progress>{/if}
+  <header class="inline-s">
+    <div class="progress inline small-print">
+      {#if items.length > 0}<Progress label={t('done')} {done} of={items.length} />{/if}
       <span data-testid="checklist-count">
         {items.length === 0 ? t('noItems') : t('progress', { done: String(done), count: String(items.length) })}
       </span>
@@ -207,6 +208,7 @@
     <div class="adder">
       <Plus size={16} aria-hidden="true" />
       <textarea
+        class="bare-input"
         bind:this={adder}
         rows="1"
         placeholder={t(items.length === 0 ? 'firstItem' : 'addItem')}
@@ -219,7 +221,7 @@
     </div>
   {/if}
   {#if items.length === 0 && !readOnly}
-    <p class="hint">{t('checklistHint')}</p>
+    <p class="hint small-print">{t('checklistHint')}</p>
   {/if}
 </section>
 {#if fields.length > 0}
@@ -228,38 +230,22 @@
 
 <style>
   header {
-    display: flex;
-    align-items: center;
     gap: var(--space-1);
     min-height: var(--control-height);
     padding-bottom: var(--space-3);
   }
   .progress {
-    display: flex;
     flex: 1;
-    align-items: center;
-    gap: var(--space-3);
     padding-left: 1.75rem;
-    color: var(--text-muted);
-    font-size: var(--size-s);
     font-variant-numeric: tabular-nums;
   }
-  progress {
+  .progress :global(progress) {
     width: 7rem;
     height: 0.375rem;
-    overflow: hidden;
-    border: 0;
-    border-radius: var(--radius-round);
-    appearance: none;
     background: var(--line);
   }
-  progress::-webkit-progress-bar {
+  .progress :global(progress::-webkit-progress-bar) {
     background: var(--line);
-  }
-  progress::-webkit-progress-value {
-    border-radius: var(--radius-round);
-    background: var(--accent);
-    transition: inline-size var(--fast);
   }
   .adder {
     display: flex;
@@ -277,12 +263,7 @@
   }
   textarea {
     flex: 1;
-    padding: 0;
-    border: 0;
-    outline: none;
     resize: none;
-    background: none;
-    box-shadow: none;
     field-sizing: content;
     line-height: 1.45;
   }
@@ -291,8 +272,6 @@
   }
   .hint {
     padding: var(--space-2) 0 0 3.5rem;
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   @media (max-width: 37.4375rem) and (min-height: 30rem) {
     header {
@@ -301,7 +280,7 @@
     .progress {
       padding-left: 0.625rem;
     }
-    progress {
+    .progress :global(progress) {
       display: none;
     }
     .adder {

@@ -169,7 +169,7 @@
       bind:this={field}
       rows="1"
       {@attach syncText(toField(hasFocus ? item.text : (mark?.text ?? item.text)))}
-      class={{ theirs: !hasFocus && mark?.text !== undefined }}
+      class={['bare-input', { theirs: !hasFocus && mark?.text !== undefined }]}
       onfocus={() => (hasFocus = true)}
       onblur={() => (hasFocus = false)}
       readonly={readOnly}
@@ -185,12 +185,13 @@
     <RemoteInput {isRemoved} beside={remoteValuesOf(mark, mark?.text, hasFocus)} />
   </div>
   {#if item.more.length > 0}
-    <span class="more" title={t('extraFieldsTitle', { names: item.more.join(', ') })}>
+    <span class="more fine-print" title={t('extraFieldsTitle', { names: item.more.join(', ') })}>
       +{item.more.length}<span class="visually-hidden"> {t('extraFields', { names: item.more.join(', ') })}</span>
     </span>
   {/if}
   {#if !readOnly}
     <button
+      class="quiet-button remove-button"
       type="button"
       tabindex="-1"
       aria-label={t('removeItem', { item: label })}
@@ -278,12 +279,7 @@
   textarea {
     display: block;
     width: 100%;
-    padding: 0;
-    border: 0;
-    outline: none;
     resize: none;
-    background: none;
-    box-shadow: none;
     field-sizing: content;
     line-height: 1.45;
     overflow-wrap: anywhere;
@@ -306,29 +302,15 @@
     padding: 0 var(--space-2);
     border: 1px solid var(--line);
     border-radius: var(--radius-round);
-    color: var(--text-muted);
-    font-size: var(--size-xs);
   }
   button {
-    display: grid;
     flex: none;
-    place-items: center;
     width: 1.25rem;
     height: 1.25rem;
-    border: 0;
-    border-radius: var(--radius-s);
-    background: none;
-    color: var(--text-muted);
-    opacity: 0;
-    cursor: pointer;
   }
   li:hover button,
   li:focus-within button {
     opacity: 1;
-  }
-  button:hover {
-    background: var(--danger-soft);
-    color: var(--danger);
   }
   /* On a phone, the checkbox is as tall as the row, and items cannot be dragged. */
   @media (max-width: 37.4375rem) and (min-height: 30rem) {

@@ -48,7 +48,7 @@
   }
 </script>
 
-<form onsubmit={add}>
+<form class="button-row" onsubmit={add}>
   <input
     class="text-box"
     bind:this={field}
@@ -71,9 +71,6 @@
 
 <style>
   form {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
     margin-top: var(--space-3);
     padding: var(--space-3) 0.25rem 0;
     border-top: 1px solid var(--line);
@@ -81,12 +78,6 @@
   input {
     width: 11rem;
     padding: 0 0.625rem;
-  }
-  input::placeholder {
-    color: var(--text-faint);
-  }
-  input[aria-invalid='true'] {
-    border-color: var(--danger);
   }
   select {
     border: 1px solid var(--line);

@@ -69,7 +69,7 @@
 </script>
 
 <div
-  class={['row', { wrong: why !== undefined, gone: isRemoved || mark?.isRemoved, others: people.length > 0 }]}
+  class={['row form-row', { wrong: why !== undefined, gone: isRemoved || mark?.isRemoved, others: people.length > 0 }]}
   style:--ink={people[0] === undefined ? undefined : colorOf(people[0])}
   role="group"
   aria-label={visible(field.name)}
@@ -77,7 +77,7 @@
   data-kind={field.shown}
   data-testid="field"
 >
-  <span class="who"><PeopleHere names={people} /></span>
+  <span class="field-people"><PeopleHere names={people} /></span>
   <div class="name">
     <input
       type="text"
@@ -98,6 +98,7 @@
   </div>
   {#if !app.isReader}
     <select
+      class="small-print"
       bind:value={() => field.shown, turnInto}
       disabled={form.entry.readOnly}
       aria-label={t('fieldKind', { name: visible(field.name) })}
@@ -110,6 +111,7 @@
       {/each}
     </select>
     <button
+      class="quiet-button remove-button"
       type="button"
       disabled={readOnly}
       aria-label={t('removeField', { name: visible(field.name) })}
@@ -123,15 +125,6 @@
 </div>
 
 <style>
-  .row {
-    position: relative;
-    display: grid;
-    grid-template-columns: minmax(7rem, 11rem) minmax(0, 1fr) 6.75rem 1.5rem;
-    gap: var(--space-2);
-    align-items: start;
-    padding: 0.3125rem 0.25rem;
-    border-radius: var(--radius-m);
-  }
   @container (max-width: 34rem) {
     .row {
       grid-template-columns: minmax(0, 1fr) 6.75rem 1.5rem;
@@ -141,16 +134,6 @@
       grid-column: 1 / -1;
       padding: 0 1.75rem 0 0.375rem;
     }
-  }
-  .row:hover,
-  .row:focus-within {
-    background: var(--surface-hover);
-  }
-  .who {
-    position: absolute;
-    display: flex;
-    top: 0.75rem;
-    right: 100%;
   }
   .others .value > :global(:is(textarea, input, .date)) {
     border-radius: var(--radius-m);
@@ -184,8 +167,6 @@
     padding: 0 var(--space-1);
     border: 1px solid transparent;
     background: none;
-    color: var(--text-muted);
-    font-size: var(--size-s);
     cursor: pointer;
   }
   select:hover:not(:disabled),
@@ -200,24 +181,12 @@
     cursor: default;
   }
   button {
-    display: grid;
-    place-items: center;
     width: 1.5rem;
     height: var(--control-height);
-    border: 0;
-    border-radius: var(--radius-s);
-    background: none;
-    color: var(--text-muted);
-    opacity: 0;
-    cursor: pointer;
   }
   .row:hover button:not(:disabled),
   .row:focus-within button:not(:disabled) {
     opacity: 1;
-  }
-  button:hover {
-    background: var(--danger-soft);
-    color: var(--danger);
   }
   /*
    * On a phone, the name is above the value. The kind and the remove button appear only while the row has the focus.

@@ -146,6 +146,7 @@
     />
     {#if kind.control === 'calendar' && !readOnly}
       <input
+        class="cover-input"
         bind:this={calendar}
         type="date"
         tabindex="-1"
@@ -222,9 +223,6 @@
   }
   /** This invisible input only anchors the date picker. */
   .line input[type='date'] {
-    position: absolute;
-    inset: 0;
-    opacity: 0;
     pointer-events: none;
   }
   .line button {

@@ -31,8 +31,9 @@
 </script>
 
 {#snippet option(view: 'form' | 'source', Icon: typeof Braces, label: string, disabled: boolean)}
-  <label class={{ off: disabled }}>
+  <label class={['inline-s form-label', { off: disabled }]}>
     <input
+      class="cover-input"
       type="radio"
       {name}
       value={view}
@@ -45,23 +46,20 @@
   </label>
 {/snippet}
 
-<div class="bar">
+<div class="bar inline">
   <fieldset class="switch">
     <legend class="visually-hidden">{t('showAs')}</legend>
     {@render option('form', isChecklist ? ListChecks : Rows3, t(formName), !form.hasForm)}
     {@render option('source', Braces, t('source'), false)}
   </fieldset>
   <Kbd keys={['Mod', 'E']} />
-  <p class={{ held: form.entry.invalidReason !== null }} role="status" data-testid="form-why">{why}</p>
+  <p class={['small-print', { held: form.entry.invalidReason !== null }]} role="status" data-testid="form-why">{why}</p>
   {#if form.view === 'source'}<ContentTypeSelect entry={form.entry} />{/if}
 </div>
 
 <style>
   .bar {
-    display: flex;
     flex: none;
-    align-items: center;
-    gap: var(--space-3);
     min-height: 3rem;
     padding: var(--space-2) var(--space-4) var(--space-2) var(--space-5);
     border-bottom: 1px solid var(--line);
@@ -77,14 +75,9 @@
   }
   label {
     position: relative;
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     padding: 0.1875rem var(--space-3);
     border-radius: calc(var(--radius-m) - 3px);
     color: var(--text-muted);
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
     cursor: pointer;
     transition: background-color var(--fast);
   }
@@ -100,15 +93,6 @@
     opacity: 0.55;
     cursor: default;
   }
-  input {
-    position: absolute;
-    inset: 0;
-    width: 100%;
-    height: 100%;
-    margin: 0;
-    opacity: 0;
-    cursor: inherit;
-  }
   label :global(svg) {
     width: 0.875rem;
     height: 0.875rem;
@@ -116,8 +100,6 @@
   p {
     flex: 1;
     min-width: 0;
-    color: var(--text-muted);
-    font-size: var(--size-s);
     text-align: right;
   }
   .held {

@@ -12,7 +12,7 @@
   let { text, fault, onGo }: Props = $props();
 </script>
 
-<div class="fault" data-testid="json-fault">
+<div class="fault inline-s" data-testid="json-fault">
   <CircleAlert size={16} aria-hidden="true" />
   <p role="status">{formatJsonError(text, fault)}</p>
   <Button variant="ghost" data-testid="json-fault-go" onclick={onGo}>{t('goToError')}</Button>
@@ -20,10 +20,7 @@
 
 <style>
   .fault {
-    display: flex;
     flex: none;
-    align-items: center;
-    gap: var(--space-2);
     min-height: 2.75rem;
     padding: var(--space-1) var(--space-3) var(--space-1) var(--space-5);
     border-top: 1px solid var(--line);

@@ -86,7 +86,7 @@
 </script>
 
 <section aria-label={title ?? t('record')} data-testid="record">
-  {#if title !== undefined}<h3>{title}</h3>{/if}
+  {#if title !== undefined}<h3 class="form-label small-print">{title}</h3>{/if}
   <div bind:this={rows}>
     {#if record !== undefined}
       {#each columns as spec (spec.field)}
@@ -105,8 +105,12 @@
     {/each}
   </div>
   {#each added as { field, people } (field.name)}
-    <p class="added" style:--ink={people[0] === undefined ? undefined : colorOf(people[0])} data-testid="their-field">
-      <span class="who"><PeopleHere names={people} /></span>
+    <p
+      class="added form-row"
+      style:--ink={people[0] === undefined ? undefined : colorOf(people[0])}
+      data-testid="their-field"
+    >
+      <span class="field-people"><PeopleHere names={people} /></span>
       <span class="name">{visible(field.name)}</span>
       <span class="theirs">{visibleText(textOf(field))}</span>
     </p>
@@ -128,24 +132,14 @@
 <style>
   h3 {
     padding: 0 0 var(--space-2) 0.625rem;
-    color: var(--text-muted);
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
   }
   /** The same size as a field row, so that nothing shifts when the field is saved. */
   .added {
-    position: relative;
-    display: grid;
-    grid-template-columns: minmax(7rem, 11rem) minmax(0, 1fr) 6.75rem 1.5rem;
-    gap: var(--space-2);
     align-items: center;
     min-height: calc(var(--control-height) + 0.625rem);
-    padding: 0.3125rem 0.25rem;
   }
-  .who {
-    position: absolute;
-    display: flex;
-    right: 100%;
+  .field-people {
+    top: auto;
   }
   .name {
     padding-left: 0.4375rem;

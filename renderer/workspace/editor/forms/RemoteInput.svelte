@@ -16,17 +16,18 @@
   const app = getApp();
 </script>
 
-{#if isRemoved}<p class="removed" role="status" data-testid="removed-here">{t('removedByOther')}</p>{/if}
+{#if isRemoved}<p class="removed small-print" role="status" data-testid="removed-here">{t('removedByOther')}</p>{/if}
 {#each beside as { member, text } (member)}
   {@const name = writerShort(app.writerOf(member))}
-  <p style:--ink={colorOf(name)} data-testid="their-words"><span>{name}</span> {visibleText(text)}</p>
+  <p class="small-print" style:--ink={colorOf(name)} data-testid="their-words">
+    <span>{name}</span>
+    {visibleText(text)}
+  </p>
 {/each}
 
 <style>
   p {
     padding: 0.125rem 0 0;
-    color: var(--text-muted);
-    font-size: var(--size-s);
     overflow-wrap: anywhere;
   }
   /** An inline block does not inherit the row's line-through. */

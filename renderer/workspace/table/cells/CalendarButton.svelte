@@ -18,6 +18,7 @@
 </script>
 
 <input
+  class="cover-input"
   bind:this={calendar}
   type="date"
   tabindex="-1"
@@ -40,10 +41,6 @@
 
 <style>
   input {
-    position: absolute;
-    inset: 0;
-    width: 100%;
-    opacity: 0;
     pointer-events: none;
   }
   /* The button stands beside the cell, which is only as wide as a date. */

@@ -29,10 +29,10 @@
   {#each commands.absent as spec (spec.field)}
     {@const Icon = KIND_ICONS[spec.kind]}
     {@const column = visible(spec.label)}
-    <li>
+    <li class="inline-s">
       <Icon size={14} aria-hidden="true" />
       <span class="label">{column}</span>
-      <span class="state">{t(spec.deleted === true ? 'isDeleted' : 'isHidden')}</span>
+      <span class="state small-print">{t(spec.deleted === true ? 'isDeleted' : 'isHidden')}</span>
       <Button aria-label={t('showColumn', { column })} data-testid="restore-column" onclick={() => void restore(spec)}>
         {t('show')}
       </Button>
@@ -42,9 +42,6 @@
 
 <style>
   li {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     padding: var(--space-1) 0;
   }
   li > :global(svg) {
@@ -57,7 +54,5 @@
   }
   .state {
     margin-right: auto;
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
 </style>

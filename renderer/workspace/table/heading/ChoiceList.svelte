@@ -46,7 +46,7 @@
 </script>
 
 <fieldset bind:this={root}>
-  <legend>{t('choices')}</legend>
+  <legend class="form-label">{t('choices')}</legend>
   <ol>
     {#each choices as choice, at (choice)}
       {@const name = visible(choice)}
@@ -77,21 +77,11 @@
 </fieldset>
 
 <style>
-  fieldset {
-    min-width: 0;
-    margin: 0;
-    padding: 0;
-    border: 0;
-  }
   legend {
     padding: 0;
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
   }
   ol {
     margin: 0 0 var(--space-2);
-    padding: 0;
-    list-style: none;
   }
   li {
     display: flex;

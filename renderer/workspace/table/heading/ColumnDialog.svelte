@@ -124,26 +124,28 @@
       <KindChoice bind:kind={draft.kind} />
       <ColumnOptions {draft} {columns} sample={commands.selection.row ?? table.shown[0]} />
     {/if}
-    <div class="values" role="status" data-testid="column-misfits">
+    <div class="values stack-s" role="status" data-testid="column-misfits">
       {#if isChecking}
-        <p>{t('stillLoading')}</p>
+        <p class="inline-s">{t('stillLoading')}</p>
       {:else if misfits.count > 0}
-        <p><TriangleAlert size={14} aria-hidden="true" />{t('misfits', { count: misfits.count })}</p>
+        <p class="inline-s"><TriangleAlert size={14} aria-hidden="true" />{t('misfits', { count: misfits.count })}</p>
         {#if misfits.conversions.length > 0}
-          <label>
+          <label class="inline-s">
             <input type="checkbox" bind:checked={isConverting} data-testid="column-convert" />
             {t('convert', { count: misfits.conversions.length })}
           </label>
         {/if}
       {:else if draft.kind === 'formula' && draft.values.length > 0 && !isRenaming}
-        <p><TriangleAlert size={14} aria-hidden="true" />{t('valuesCovered', { count: draft.values.length })}</p>
+        <p class="inline-s">
+          <TriangleAlert size={14} aria-hidden="true" />{t('valuesCovered', { count: draft.values.length })}
+        </p>
       {/if}
     </div>
     <ErrorText error={saving.error ?? finder?.error} />
   </form>
   {#if before === undefined && commands.absent.length > 0}
     <section aria-labelledby="{id}-absent">
-      <h3 id="{id}-absent">{t('restoreTitle')}</h3>
+      <h3 class="form-label" id="{id}-absent">{t('restoreTitle')}</h3>
       <AbsentColumns onRestored={onClose} />
     </section>
   {/if}
@@ -156,8 +158,6 @@
     gap: var(--space-4);
   }
   .values {
-    display: grid;
-    gap: var(--space-2);
     padding: var(--space-3);
     border-radius: var(--radius-m);
     background: var(--bg-sunken);
@@ -167,26 +167,15 @@
     position: absolute;
     padding: 0;
   }
-  .values p,
-  label {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-  }
   .values :global(svg) {
     flex: none;
     color: var(--warn);
   }
   input {
     flex: none;
-    margin: 0;
   }
   section {
     padding-top: var(--space-3);
     border-top: 1px solid var(--line);
-  }
-  h3 {
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
   }
 </style>

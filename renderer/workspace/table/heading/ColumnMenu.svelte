@@ -97,7 +97,7 @@
 
 <DropdownMenu.Root bind:open>
   <DropdownMenu.Trigger
-    class="column-menu"
+    class="column-menu quiet-button heading-button"
     aria-label={t('menu', { column: heading })}
     title={t('menuTitle')}
     data-testid="column-menu"
@@ -127,35 +127,3 @@
     </DropdownMenu.Content>
   </DropdownMenu.Portal>
 </DropdownMenu.Root>
-
-<style>
-  :global(.column-menu) {
-    display: inline-grid;
-    flex: none;
-    place-items: center;
-    width: 1.5rem;
-    height: 1.5rem;
-    margin-right: var(--space-1);
-    padding: 0;
-    border: 0;
-    border-radius: var(--radius-s);
-    background: none;
-    color: var(--text-faint);
-    cursor: pointer;
-  }
-  :global(.column-filter + .column-menu) {
-    margin-left: calc(-1 * var(--space-1));
-  }
-  @media (max-width: 37.4375rem) and (min-height: 30rem) {
-    :global(.column-menu) {
-      width: 2rem;
-      height: 100%;
-      margin-right: 0;
-    }
-  }
-  :global(.column-menu:hover),
-  :global(.column-menu[data-state='open']) {
-    background: var(--surface-hover);
-    color: var(--text);
-  }
-</style>

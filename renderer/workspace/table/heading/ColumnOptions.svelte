@@ -6,6 +6,7 @@
   import FormulaEditor from '../../../content/columns/formula/FormulaEditor.svelte';
   import ReminderFields from '../../../content/columns/reminder/ReminderFields.svelte';
   import type { TableRow } from '../rows.ts';
+  import SelectField from '../../../ui/SelectField.svelte';
   import ChoiceList from './ChoiceList.svelte';
   import { CHOICES_PROPOSED_MAX, type ColumnDraft } from './column-draft.svelte.ts';
   import { t } from './messages.ts';
@@ -42,58 +43,34 @@
     <p class="small-print">{t('tooManyValues', { count: draft.valueChoices.length, max: CHOICES_PROPOSED_MAX })}</p>
   {/if}
 {:else if draft.kind === 'link'}
-  <label>
-    {t('linkedFolder')}
-    <select bind:value={draft.folder} data-testid="column-folder">
-      {#each withValue(app.buckets ?? [], draft.folder) as bucket (bucket)}
-        <option value={bucket}>{visible(bucket)}</option>
-      {/each}
-    </select>
-  </label>
+  <SelectField label={t('linkedFolder')} bind:value={draft.folder} data-testid="column-folder">
+    {#each withValue(app.buckets ?? [], draft.folder) as bucket (bucket)}
+      <option value={bucket}>{visible(bucket)}</option>
+    {/each}
+  </SelectField>
 {:else if draft.kind === 'date'}
   <ReminderFields {columns} bind:reminder={draft.reminder} />
 {:else if draft.kind === 'formula'}
   <FormulaEditor {columns} field={draft.field} bind:formula={draft.formula} {sample} />
 {/if}
 {#if draft.hasDecimals}
-  <div class="numbers">
+  <div class="numbers stack">
     {#if draft.kind === 'money'}
-      <label>
-        {t('currency')}
-        <select bind:value={draft.currency} data-testid="column-currency">
-          {#each currencies() as [code, text] (code)}<option value={code}>{text}</option>{/each}
-        </select>
-      </label>
+      <SelectField label={t('currency')} bind:value={draft.currency} data-testid="column-currency">
+        {#each currencies() as [code, text] (code)}<option value={code}>{text}</option>{/each}
+      </SelectField>
     {/if}
-    <label>
-      {t('decimals')}
-      <select bind:value={draft.decimals} data-testid="column-decimals">
-        <option value={null}>{t('automatic')}</option>
-        {#each withValue(DECIMALS, draft.decimals ?? undefined) as count (count)}
-          <option value={count}>{count}</option>
-        {/each}
-      </select>
-    </label>
+    <SelectField label={t('decimals')} bind:value={draft.decimals} data-testid="column-decimals">
+      <option value={null}>{t('automatic')}</option>
+      {#each withValue(DECIMALS, draft.decimals ?? undefined) as count (count)}
+        <option value={count}>{count}</option>
+      {/each}
+    </SelectField>
   </div>
 {/if}
 
 <style>
   .numbers {
-    display: grid;
     grid-template-columns: repeat(auto-fill, minmax(11rem, 1fr));
-    gap: var(--space-3);
-  }
-  label {
-    display: grid;
-    gap: var(--space-1);
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
-  }
-  select {
-    width: 100%;
-    min-width: 0;
-    height: max(2.25rem, var(--control-height));
-    font-size: var(--size-m);
-    font-weight: 400;
   }
 </style>

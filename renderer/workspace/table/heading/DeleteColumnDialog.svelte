@@ -40,18 +40,13 @@
   returnsFocus={false}
   {onClose}
 >
-  <label>
+  <label class="inline-s">
     <input type="checkbox" bind:checked={isClearing} disabled={table.loading} data-testid="column-clear" />
     {table.loading ? t('stillLoading') : t('clearValues', { count })}
   </label>
 </ConfirmDialog>
 
 <style>
-  label {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-  }
   input {
     flex: none;
   }

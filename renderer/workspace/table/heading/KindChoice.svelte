@@ -28,12 +28,13 @@
 </script>
 
 <fieldset aria-describedby={id}>
-  <legend>{t('kind')}</legend>
+  <legend class="form-label">{t('kind')}</legend>
   <div>
     {#each DECLARED_KINDS as { name, label } (name)}
       {@const Icon = KIND_ICONS[name]}
-      <label class={{ chosen: name === kind }} title={t(HINTS[name])}>
+      <label class={['inline-s', { chosen: name === kind }]} title={t(HINTS[name])}>
         <input
+          class="cover-input"
           type="radio"
           name={id}
           value={name}
@@ -45,21 +46,13 @@
       </label>
     {/each}
   </div>
-  <p {id}>{t(HINTS[kind])}</p>
+  <p class="small-print" {id}>{t(HINTS[kind])}</p>
 </fieldset>
 
 <style>
-  fieldset {
-    min-width: 0;
-    margin: 0;
-    padding: 0;
-    border: 0;
-  }
   legend {
     margin-bottom: var(--space-1);
     padding: 0;
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
   }
   div {
     display: grid;
@@ -68,9 +61,6 @@
   }
   label {
     position: relative;
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     min-height: var(--control-height);
     padding: 0 var(--space-2);
     border: 1px solid var(--line);
@@ -99,17 +89,9 @@
     overflow-wrap: anywhere;
   }
   input {
-    position: absolute;
-    inset: 0;
-    width: 100%;
-    height: 100%;
-    margin: 0;
-    opacity: 0;
     cursor: pointer;
   }
   p {
     margin-top: var(--space-2);
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
 </style>

@@ -44,7 +44,7 @@
 {#snippet saveButtons()}
   {#if views.isChanged}
     <div class="save" data-testid="view-changed">
-      {#if views.open !== undefined}<span class="changed" role="status">{t('changed')}</span>{/if}
+      {#if views.open !== undefined}<span class="changed inline-s" role="status">{t('changed')}</span>{/if}
       <Button variant="ghost" data-testid="view-reset" onclick={() => settle(() => views.reset())}>{t('reset')}</Button>
       {#if !app.isReader}{#if views.open === undefined}
           <Button variant="ghost" data-testid="view-save-as" onclick={() => (views.naming = 'new')}>
@@ -60,10 +60,11 @@
 {/snippet}
 
 {#if hasTabs}
-  <div class="bar" data-testid="view-bar">
+  <div class="bar inline" data-testid="view-bar">
     <div class="views">
       <nav bind:this={tabs} aria-label={t('views')}>
         <button
+          class="quiet-button form-label inset-focus"
           type="button"
           aria-current={views.open === undefined}
           data-testid="view-tab"
@@ -74,13 +75,14 @@
         {#each views.all as { id, name, layout } (id)}
           {@const Icon = LAYOUT_ICONS[layout]}
           <button
+            class="quiet-button form-label inset-focus"
             type="button"
             aria-current={id === views.open?.id}
             title={visible(name)}
             data-testid="view-tab"
             onclick={() => id === views.open?.id || views.show(id)}
           >
-            <Icon size={14} aria-hidden="true" /><span>{visible(name)}</span>
+            <Icon size={14} aria-hidden="true" /><span class="truncate">{visible(name)}</span>
           </button>
         {/each}
       </nav>
@@ -111,8 +113,8 @@
   </div>
 {/if}
 {#if table.columnFilters.size > 0 || (views.isChanged && !hasTabs)}
-  <div class="bar">
-    {#if table.columnFilters.size > 0}<FilterChips {table} />{:else}<span class="unsaved">
+  <div class="bar inline">
+    {#if table.columnFilters.size > 0}<FilterChips {table} />{:else}<span class="unsaved small-print">
         {t(app.isReader ? 'changed' : 'unsaved')}
       </span>{/if}
     {#if !hasTabs}{@render saveButtons()}{/if}
@@ -132,9 +134,7 @@
 
 <style>
   .bar {
-    display: flex;
     flex-wrap: wrap;
-    align-items: center;
     gap: var(--space-1) var(--space-3);
     min-height: 2.5rem;
     padding: 0 var(--space-3);
@@ -165,42 +165,23 @@
     max-width: 14rem;
     height: var(--control-height);
     padding: 0 var(--space-3);
-    border: 0;
     border-radius: var(--radius-m);
-    background: none;
-    color: var(--text-muted);
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
-    cursor: pointer;
   }
   nav button:hover {
-    background: var(--surface-hover);
-  }
-  nav button:focus-visible {
-    box-shadow: inset 0 0 0 2px var(--accent);
+    color: var(--text-muted);
   }
   nav button[aria-current='true'] {
     background: var(--surface-selected);
     color: var(--text);
-  }
-  nav span {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   nav :global(svg) {
     flex: none;
   }
   .unsaved {
     padding-left: var(--space-1);
-    color: var(--text-muted);
-    font-size: var(--size-s);
   }
   .changed {
     margin-right: var(--space-2);
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     color: var(--text-muted);
   }
   .changed::before {

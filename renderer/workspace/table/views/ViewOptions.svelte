@@ -48,7 +48,7 @@
   </Popover.Trigger>
   <Popover.Portal>
     <Popover.Content
-      class="popover view-options"
+      class="popover view-options one-column"
       role="dialog"
       aria-label={t('options')}
       align="end"
@@ -56,10 +56,11 @@
       collisionPadding={12}
       data-testid="view-options-card"
     >
-      <div class="layouts" role="group" aria-label={t('layout')}>
+      <div class="layouts stack-s" role="group" aria-label={t('layout')}>
         {#each LAYOUTS as layout (layout)}
           {@const Icon = LAYOUT_ICONS[layout]}
           <button
+            class="small-print"
             type="button"
             aria-pressed={views.layout === layout}
             data-testid="layout-{layout}"
@@ -70,16 +71,16 @@
         {/each}
       </div>
       {#if views.layout === 'table'}
-        <div class="choice">
-          <label for="{uid}-group">{t('groupBy')}</label>
+        <div class="choice inline">
+          <label class="form-label" for="{uid}-group">{t('groupBy')}</label>
           <select id="{uid}-group" bind:value={table.groupBy} data-testid="group-by">
             <option value={null}>{t('noGroups')}</option>
             {#each columns as { name, label } (name)}<option value={name}>{visible(label)}</option>{/each}
           </select>
         </div>
       {:else if views.byColumn !== undefined}
-        <div class="choice">
-          <label for="{uid}-by">{t(views.layout === 'board' ? 'lanesBy' : 'daysBy')}</label>
+        <div class="choice inline">
+          <label class="form-label" for="{uid}-by">{t(views.layout === 'board' ? 'lanesBy' : 'daysBy')}</label>
           <select id="{uid}-by" bind:value={() => views.byColumn?.name, (name) => (views.by = name ?? null)}>
             {#each views.candidates as { name, label } (name)}<option value={name}>{visible(label)}</option>{/each}
           </select>
@@ -87,9 +88,9 @@
       {/if}
       {#if views.layout !== 'calendar' && columns.length > 0}
         <fieldset>
-          <legend>{t(views.layout === 'board' ? 'onCards' : 'columns')}</legend>
+          <legend class="form-label">{t(views.layout === 'board' ? 'onCards' : 'columns')}</legend>
           {#each columns as { name, label } (name)}
-            <label>
+            <label class="option-row">
               <input type="checkbox" checked={chosen.includes(name)} onchange={() => toggle(name)} />
               <span class="truncate">{visible(label)}</span>
             </label>
@@ -105,15 +106,11 @@
 
 <style>
   :global(.popover.view-options) {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     gap: var(--space-4);
     max-height: min(36rem, var(--bits-floating-available-height));
   }
   .layouts {
-    display: grid;
     grid-template-columns: repeat(3, 1fr);
-    gap: var(--space-2);
   }
   .layouts button {
     display: grid;
@@ -123,8 +120,6 @@
     border: 1px solid var(--line);
     border-radius: var(--radius-m);
     background: none;
-    color: var(--text-muted);
-    font-size: var(--size-s);
     cursor: pointer;
   }
   .layouts button:hover {
@@ -136,16 +131,11 @@
     color: var(--accent);
   }
   .choice {
-    display: flex;
-    align-items: center;
     justify-content: space-between;
-    gap: var(--space-3);
   }
   .choice label,
   legend {
     padding: 0;
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
   }
   select {
     width: 60%;
@@ -153,20 +143,10 @@
   fieldset {
     display: grid;
     grid-template-columns: repeat(2, minmax(0, 1fr));
-    min-width: 0;
     padding: var(--space-1) 0 0;
-    border: 0;
   }
   fieldset label {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     min-height: calc(var(--control-height) - 0.25rem);
     padding: 0 var(--space-1);
-    border-radius: var(--radius-s);
-    cursor: pointer;
-  }
-  fieldset label:hover {
-    background: var(--surface-hover);
   }
 </style>

@@ -84,7 +84,7 @@
 </script>
 
 <div
-  class={['row', { others: people.length > 0 }]}
+  class={['row form-row', { others: people.length > 0 }]}
   style:--ink={people[0] === undefined ? undefined : colorOf(people[0])}
   role="group"
   aria-labelledby={`${id}-label`}
@@ -92,7 +92,7 @@
   data-kind={spec.kind}
   data-testid="column-field"
 >
-  <span class="who"><PeopleHere names={people} /></span>
+  <span class="field-people"><PeopleHere names={people} /></span>
   <span id={`${id}-label`} class="label" data-testid="column-label">{visible(spec.label)}</span>
   <div class="value">
     {#if spec.kind === 'formula'}
@@ -129,23 +129,7 @@
 
 <style>
   .row {
-    position: relative;
-    display: grid;
     grid-template-columns: minmax(7rem, 11rem) minmax(0, 1fr);
-    gap: var(--space-2);
-    align-items: start;
-    padding: 0.3125rem 0.25rem;
-    border-radius: var(--radius-m);
-  }
-  .row:hover,
-  .row:focus-within {
-    background: var(--surface-hover);
-  }
-  .who {
-    position: absolute;
-    display: flex;
-    top: 0.75rem;
-    right: 100%;
   }
   .label {
     display: flex;

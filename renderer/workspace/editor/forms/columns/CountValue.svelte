@@ -101,10 +101,11 @@
   {/if}
 {/snippet}
 
-<div class="count">
-  <div class="stepper">
+<div class="count button-row">
+  <div class="stepper button-row">
     {@render step('take', '-1', Minus)}
     <input
+      class="text-box"
       type="text"
       inputmode="decimal"
       placeholder="0"
@@ -123,8 +124,9 @@
   </div>
   <!-- As a form, it keeps the input's own undo. Enter does not submit, because it would have to guess the sign. -->
   {#if !app.isReader}
-    <form onsubmit={(event) => event.preventDefault()}>
+    <form class="button-row" onsubmit={(event) => event.preventDefault()}>
       <input
+        class="text-box"
         bind:this={amountInput}
         bind:value={amount}
         type="text"
@@ -148,31 +150,21 @@
 
 <style>
   .count {
-    display: flex;
-    flex-wrap: wrap;
     gap: var(--space-2) var(--space-5);
   }
   .stepper,
   form {
-    display: flex;
-    flex-wrap: wrap;
     gap: var(--space-1);
   }
   input {
     width: 5.5rem;
-    height: var(--control-height);
     padding: 0 0.625rem;
-    border: 1px solid var(--line);
-    border-radius: var(--radius-m);
-    background: var(--surface);
     font-variant-numeric: tabular-nums;
+    border-color: var(--line);
   }
   .stepper input {
     font-weight: var(--weight-strong);
     text-align: center;
-  }
-  input::placeholder {
-    color: var(--text-faint);
   }
   input:hover {
     border-color: var(--line-strong);

@@ -38,7 +38,7 @@
 
 {#if movements.length > 0}
   <section aria-labelledby={id} data-testid="movements">
-    <h3 {id}>{t('movements')}</h3>
+    <h3 class="form-label small-print" {id}>{t('movements')}</h3>
     <ol>
       {#each movements.slice(0, limit) as { field, amount, byName, byPerson, at }, index (index)}
         <li data-testid="movement">
@@ -63,9 +63,6 @@
   }
   h3 {
     padding-bottom: var(--space-2);
-    color: var(--text-muted);
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
   }
   li {
     display: flex;

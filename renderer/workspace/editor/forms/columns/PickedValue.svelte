@@ -112,6 +112,7 @@
 
 <div class="picked">
   <button
+    class="inline-s"
     bind:this={button}
     type="button"
     role="combobox"
@@ -163,7 +164,7 @@
     </IconButton>
   {/each}
 </div>
-{#if linked === null}<p>{t('linkGone')}</p>{/if}
+{#if linked === null}<p class="field-note">{t('linkGone')}</p>{/if}
 {#if spec.kind === 'file'}<FieldPicture {text} record={entry} />{/if}
 {#if typed !== undefined && button && !entry.readOnly}
   <ValuePicker
@@ -190,10 +191,7 @@
     --chips-wrap: wrap;
   }
   button {
-    display: flex;
     flex: 0 1 auto;
-    align-items: center;
-    gap: var(--space-2);
     min-width: min(14rem, 70cqw);
     min-height: var(--control-height);
     padding: 0.1875rem 0.5rem 0.1875rem 0.625rem;
@@ -234,8 +232,6 @@
     color: var(--text);
   }
   p {
-    padding: var(--space-1) 0 0 var(--space-1);
     color: var(--warn);
-    font-size: var(--size-s);
   }
 </style>

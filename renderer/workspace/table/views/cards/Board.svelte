@@ -64,20 +64,20 @@
         {@const isOther = lane.id === OTHER_VALUES}
         {@const label = visible(lane.label)}
         <div
-          class={['lane', { plain: lane.value === undefined, empty: lane.rows.length === 0 }]}
+          class={['lane pane-column', { plain: lane.value === undefined, empty: lane.rows.length === 0 }]}
           data-place={isOther ? undefined : lane.id}
           data-drop={overPlace === lane.id ? '' : undefined}
           data-testid="lane"
         >
-          <h3>
-            <span title={label}>
+          <h3 class="inline-s">
+            <span class="truncate" title={label}>
               {#if lane.value === undefined || column.spec === undefined}{label}{:else}<Chips
                   spec={column.spec}
                   value={lane.value}
                 />{/if}
             </span> <span class="count">{t('number', { count: lane.rows.length })}</span>
           </h3>
-          <div class="cards">
+          <div class="cards one-column">
             <CardList
               bucket={table.bucket}
               {label}
@@ -104,9 +104,7 @@
     overflow: auto;
   }
   .lane {
-    display: flex;
     flex: 1 0 14rem;
-    flex-direction: column;
     min-width: 0;
     max-width: 20rem;
     min-height: 11rem;
@@ -117,17 +115,10 @@
     flex: 0 0 8.5rem;
   }
   h3 {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
     min-height: 2.5rem;
     padding: var(--space-1) var(--space-3) 0;
     font-size: var(--size-s);
     white-space: nowrap;
-  }
-  h3 span:first-child {
-    overflow: hidden;
-    text-overflow: ellipsis;
   }
   .plain h3,
   .count {
@@ -138,8 +129,6 @@
     font-variant-numeric: tabular-nums;
   }
   .cards {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     gap: var(--space-2);
     padding: var(--space-1) var(--space-2);
     overflow-y: auto;

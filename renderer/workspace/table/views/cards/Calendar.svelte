@@ -166,8 +166,13 @@
       <div bind:this={scroller} class="days" data-drag-scrolls>
         {#if isAgenda}
           {#each monthDays as day (day)}
-            <div class="day" data-place={day} data-drop={overPlace === day ? '' : undefined} data-testid="agenda-day">
-              <h4 aria-current={day === today ? 'date' : undefined}>
+            <div
+              class="day one-column"
+              data-place={day}
+              data-drop={overPlace === day ? '' : undefined}
+              data-testid="agenda-day"
+            >
+              <h4 class="small-print" aria-current={day === today ? 'date' : undefined}>
                 {formatDay(day, { weekday: 'long', day: 'numeric', month: 'long' })}
               </h4>
               {@render cards(day)}
@@ -181,14 +186,14 @@
         <!-- svelte-ignore a11y_no_static_element_interactions -->
         <div
           bind:this={panel}
-          class="day panel"
+          class="day panel one-column"
           data-place={listed}
           data-drop={overPlace === listed ? '' : undefined}
           data-testid="calendar-panel"
           onkeydown={(event) => event.key === 'Escape' && closePanel()}
         >
           <div class="heading">
-            <h4>{listed === NO_DATE ? t('noDate') : formatDay(listed, { dateStyle: 'long' })}</h4>
+            <h4 class="small-print">{listed === NO_DATE ? t('noDate') : formatDay(listed, { dateStyle: 'long' })}</h4>
             <IconButton label={t('close')} onclick={closePanel}><X /></IconButton>
           </div>
           {#key listed}{@render cards(listed)}{/key}
@@ -242,15 +247,11 @@
     overflow: auto;
   }
   .day {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     align-content: start;
     gap: var(--space-2);
     padding: var(--space-2) var(--space-3);
   }
   h4 {
-    color: var(--text-muted);
-    font-size: var(--size-s);
     font-weight: var(--weight-strong);
   }
   h4[aria-current] {

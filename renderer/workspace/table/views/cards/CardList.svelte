@@ -41,10 +41,11 @@
 </script>
 
 {#if rows.length > 0}
-  <ul bind:this={list} class={{ compact: compactMax !== undefined }} aria-label={label} data-cards>
+  <ul bind:this={list} class={['one-column', { compact: compactMax !== undefined }]} aria-label={label} data-cards>
     {#each rendered as row, at (row.key)}
       <li>
         <a
+          class="one-column"
           href={hrefOf({ screen: row.inConflict ? 'merge' : 'keys', bucket, key: row.key })}
           tabindex={at === 0 ? 0 : -1}
           draggable="false"
@@ -86,13 +87,9 @@
 
 <style>
   ul {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     gap: var(--space-2);
   }
   a {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
     align-content: center;
     gap: 2px;
     min-height: var(--control-height);

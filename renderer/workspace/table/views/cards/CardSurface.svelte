@@ -77,7 +77,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
 <div
   bind:this={root}
-  class={['surface', { dragging: drag.dragged !== null }]}
+  class={['surface pane-column', { dragging: drag.dragged !== null }]}
   role="group"
   tabindex="-1"
   aria-label={label}
@@ -99,10 +99,7 @@
 <style>
   .surface {
     position: relative;
-    display: flex;
     flex: 1;
-    flex-direction: column;
-    min-height: 0;
   }
   .surface:focus-visible {
     box-shadow: none;

@@ -26,7 +26,9 @@
   <thead>
     <tr>
       {#each weeks[0] ?? [] as day (day)}
-        <th scope="col" abbr={formatDay(day, { weekday: 'long' })}>{formatDay(day, { weekday: 'short' })}</th>
+        <th class="form-label small-print" scope="col" abbr={formatDay(day, { weekday: 'long' })}>
+          {formatDay(day, { weekday: 'short' })}
+        </th>
       {/each}
     </tr>
   </thead>
@@ -46,6 +48,7 @@
             {@render cards(day, shown)}
             {#if count > shown}
               <button
+                class="quiet-button"
                 type="button"
                 aria-label={t('moreOn', { count: count - shown, day: formatDay(day, { dateStyle: 'long' }) })}
                 data-testid="calendar-more"
@@ -71,9 +74,6 @@
   th {
     height: 1.75rem;
     padding: 0 var(--space-3);
-    color: var(--text-muted);
-    font-size: var(--size-s);
-    font-weight: var(--weight-medium);
     text-align: left;
   }
   tbody tr {
@@ -112,16 +112,7 @@
     min-height: 1.5rem;
     margin-top: 2px;
     padding: 0 var(--space-2);
-    border: 0;
-    border-radius: var(--radius-s);
-    background: none;
-    color: var(--text-muted);
     font-size: var(--size-s);
     text-align: left;
-    cursor: pointer;
-  }
-  button:hover {
-    background: var(--surface-hover);
-    color: var(--text);
   }
 </style>

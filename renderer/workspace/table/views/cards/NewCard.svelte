@@ -64,9 +64,6 @@
     width: 100%;
     padding: 0 var(--space-3);
   }
-  input::placeholder {
-    color: var(--text-faint);
-  }
   input + :global(p) {
     padding-top: var(--space-1);
   }

@@ -17,25 +17,25 @@
   let { label, rows, columns, rowIndex, isTotal = false }: Props = $props();
 </script>
 
-<div class={['sums', { total: isTotal }]} role="row" aria-rowindex={rowIndex} data-testid={isTotal ? 'total' : 'group'}>
+<div
+  class={['sums table-line', { total: isTotal }]}
+  role="row"
+  aria-rowindex={rowIndex}
+  data-testid={isTotal ? 'total' : 'group'}
+>
   <div class="label" role="rowheader" title={visibleText(label)}>
-    <span class="text">{visibleText(label)}</span>
+    <span class="text truncate">{visibleText(label)}</span>
     <span class="count small-print" aria-hidden="true">{t('number', { count: rows.length })}</span>
     <span class="visually-hidden">{t('records', { count: rows.length })}</span>
   </div>
   {#each columns.slice(1) as column (column.name)}
     {@const sum = sumText(column, rows)}
-    <div class="sum" role="gridcell" title={sum === '' ? undefined : t('sum', { sum })}>{sum}</div>
+    <div class="sum truncate" role="gridcell" title={sum === '' ? undefined : t('sum', { sum })}>{sum}</div>
   {/each}
 </div>
 
 <style>
   .sums {
-    display: grid;
-    grid-template-columns: var(--columns);
-    height: var(--row-height);
-    border-bottom: 1px solid var(--line);
-    background: var(--bg-sunken);
     font-variant-numeric: tabular-nums;
     line-height: calc(var(--row-height) - 1px);
     white-space: nowrap;
@@ -57,9 +57,7 @@
   }
   .text,
   .sum {
-    overflow: hidden;
     font-weight: var(--weight-strong);
-    text-overflow: ellipsis;
   }
   .sum {
     padding: 0 calc(var(--space-3) + 1px) 0 0;
