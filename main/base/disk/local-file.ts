@@ -37,10 +37,15 @@ export function isMissing(error: unknown): boolean {
 
 /** Resolves with `undefined` if the operation fails because its file does not exist. */
 export function unlessMissing<T>(operation: Promise<T>): Promise<T | undefined> {
-  return operation.catch((error: unknown) => {
-    if (isMissing(error)) return undefined;
+  return operation.catch(unless('ENOENT'));
+}
+
+/** Returns a rejection handler that yields `undefined` for these codes, and rethrows every other error. */
+export function unless(...codes: readonly string[]): (error: unknown) => undefined {
+  return (error) => {
+    if (codes.includes(codeOf(error))) return undefined;
     throw error;
-  });
+  };
 }
 
 /** Reads a small file. Returns an empty string if it cannot be read. */

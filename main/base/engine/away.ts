@@ -9,13 +9,18 @@ const LISTED_MAX = 100;
 
 interface MissesSome {
   readonly away?: readonly string[] | undefined;
+  readonly partial?: readonly number[];
+  readonly isMaybeStale?: boolean;
 }
 
 /** Collects the offline devices reported by several reads. */
 export class OfflineDevices {
+  /** Too few owners replied to some read. */
+  isIncomplete = false;
   readonly #members = new Set<string>();
 
-  note({ away = [] }: MissesSome): void {
+  note({ away = [], partial = [], isMaybeStale = false }: MissesSome): void {
+    this.isIncomplete ||= partial.length > 0 || isMaybeStale;
     for (const member of away) this.#members.add(member);
   }
 
@@ -23,14 +28,19 @@ export class OfflineDevices {
   get field(): { readonly away?: readonly string[] } {
     return this.#members.size === 0 ? {} : { away: [...this.#members] };
   }
+
+  /** Like `field`, with `maybeStale` if any read may have missed a write. */
+  get gaps(): { readonly maybeStale?: true; readonly away?: readonly string[] } {
+    return { ...((this.isIncomplete || this.#members.size > 0) && { maybeStale: true }), ...this.field };
+  }
 }
 
 /** Returns alternating header names and values. */
-export function staleHeaders({ away = [] }: MissesSome): readonly string[] {
+export function staleHeaders({ away = [] }: Pick<MissesSome, 'away'>): readonly string[] {
   return ['X-Maybe-Stale', 'true', ...(away.length > 0 ? ['X-Away', away.slice(0, LISTED_MAX).join(', ')] : [])];
 }
 
-export function markStale(response: ServerResponse, missed: MissesSome): void {
+export function markStale(response: ServerResponse, missed: Pick<MissesSome, 'away'>): void {
   const headers = staleHeaders(missed);
   for (let at = 0; at < headers.length; at += 2) response.setHeader(headers[at] ?? '', headers[at + 1] ?? '');
 }

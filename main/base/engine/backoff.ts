@@ -6,6 +6,7 @@ import type { Engine } from './engine.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { type Backoff, backoff } from '../runtime/clock.ts';
+import { expect } from './outcomes.ts';
 
 const TRIES_MAX = 40;
 const OVERLOAD_BACKOFF: Backoff = { firstMs: 20, maxMs: 1_000 };
@@ -17,6 +18,15 @@ export async function executeWithRetry(engine: Pick<Engine, 'execute' | 'clock'>
     if (outcome.kind !== 'overloaded' || tries === TRIES_MAX) return outcome;
     await engine.clock.sleep(backoff(OVERLOAD_BACKOFF, tries));
   }
+}
+
+/** Like `executeWithRetry`, but narrows the outcome to `kind`. @throws ApiError if the engine refuses the command. */
+export async function expectWithRetry<K extends Outcome['kind']>(
+  engine: Pick<Engine, 'execute' | 'clock'>,
+  command: Command,
+  kind: K,
+): Promise<Extract<Outcome, { readonly kind: K }>> {
+  return expect(await executeWithRetry(engine, command), kind);
 }
 
 /** Blocking the event loop for this long is barely noticeable. */

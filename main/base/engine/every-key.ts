@@ -1,5 +1,5 @@
 /** Iterates over all keys of a bucket in order, and fails rather than skip any. */
-import type { IndexEntry, ListOutcome } from '../../../p2p/index.ts';
+import type { Command, IndexEntry, ListOutcome, Store } from '../../../p2p/index.ts';
 import type { Engine } from './engine.ts';
 import { expect } from './outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
@@ -29,7 +29,7 @@ export interface Walk<T> {
   readonly listsFirst?: boolean;
 }
 
-type Listed = Pick<IndexEntry, 'key' | 'live' | 'size' | 'writtenAt'>;
+type Listed = Pick<IndexEntry, 'key' | 'live' | 'size'>;
 
 /**
  * Keys may move while this runs. A caller that needs each note once reads through `moves/note-walk.ts`.
@@ -46,7 +46,9 @@ export async function* everyKey<T>(
     return live > 1 ? live * Math.max(size, UNSIZED_BYTES) : size;
   };
   const listed: (readonly Listed[])[] = [];
-  if (listsFirst) for await (const page of pagesOf(engine, walk)) listed.push(page);
+  if (listsFirst)
+    for await (const page of pagesOf(engine, walk))
+      listed.push(page.map(({ key, live, size }) => ({ key, live, size })));
   for await (const page of listsFirst ? listed : pagesOf(engine, walk))
     for (const group of groupsOf(page, bytesOf))
       yield* await Promise.all(group.map(async ({ key, live }) => ({ key, found: await read(key, live > 0) })));
@@ -55,29 +57,40 @@ export async function* everyKey<T>(
 export async function* pagesOf(
   engine: Engine,
   walk: Omit<Walk<unknown>, 'read'>,
-): AsyncGenerator<readonly Listed[], void> {
+): AsyncGenerator<readonly IndexEntry[], void> {
   const { bucket, prefix = '', withDeleted, acceptsStale, requiresAllOwners, onAway, only = () => true } = walk;
+  const execute = requiresAllOwners ? executeRequiringAllOwners : executeWithRetry;
+  for await (const page of listPages(engine, { bucket, prefix, withDeleted, isThorough: true }, execute)) {
+    if (!acceptsStale) requireCompleteListing(page.partial, page.isMaybeStale, page.away);
+    onAway?.(page);
+    yield page.entries.filter(only);
+  }
+}
+
+/** Yields each page of a listing, however few owners replied. @throws ApiError if the engine refuses a page. */
+export async function* listPages(
+  engine: Pick<Engine, 'execute' | 'clock'>,
+  range: Omit<Extract<Command, { readonly kind: 'list' }>, 'kind' | 'limit' | 'after'>,
+  execute = executeWithRetry,
+): AsyncGenerator<ListOutcome, void> {
+  const list = { kind: 'list', limit: KEYS_LIMIT_MAX, ...range } as const;
   let after: string | undefined;
   do {
-    const page = {
-      kind: 'list',
-      bucket,
-      prefix,
-      limit: KEYS_LIMIT_MAX,
-      withDeleted,
-      isThorough: true,
-      ...(after !== undefined && { after }),
-    } as const;
-    const outcome = expect(
-      await (requiresAllOwners ? executeRequiringAllOwners : executeWithRetry)(engine, page),
-      'listed',
-    );
-    const { entries, next, partial, isMaybeStale = false } = outcome;
-    if (!acceptsStale) requireCompleteListing(partial, isMaybeStale, outcome.away);
-    onAway?.(outcome);
-    yield entries.filter(only).map(({ key, live, size, writtenAt }) => ({ key, live, size, writtenAt }));
-    after = next;
+    const page = expect(await execute(engine, { ...list, ...(after !== undefined && { after }) }), 'listed');
+    yield page;
+    after = page.next;
   } while (after !== undefined);
+}
+
+/** Lists the keys with a prefix that this device stores, including deleted ones. */
+export async function storedRows(store: Pick<Store, 'list'>, bucket: string, prefix: string): Promise<IndexEntry[]> {
+  const rows: IndexEntry[] = [];
+  let page: readonly IndexEntry[];
+  do {
+    page = await store.list({ bucket, prefix, after: rows.at(-1)?.key, limit: KEYS_LIMIT_MAX, conflictsOnly: false });
+    rows.push(...page);
+  } while (page.length === KEYS_LIMIT_MAX);
+  return rows;
 }
 
 /** Reads a group of keys at a time, and yields them in the given order. */

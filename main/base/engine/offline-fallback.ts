@@ -6,8 +6,7 @@ import { randomUUID } from 'node:crypto';
 import type { Command, ExportOutcome, HistoryOutcome, Outcome, ReadOutcome } from '../../../p2p/index.ts';
 import type { KeyName, WriteOptions } from '../../contract/index.ts';
 import { hasCode } from '../../shared/reads.ts';
-import { expect } from './outcomes.ts';
-import { executeWithRetry } from './backoff.ts';
+import { expectWithRetry } from './backoff.ts';
 import type { Engine } from './engine.ts';
 
 /** Runs a write according to its `fallback` option. Both attempts share a write id, so they cannot become siblings. */
@@ -76,7 +75,7 @@ export class BulkAccess {
     withoutQuorum: Command,
     kind: Kind,
   ): Promise<Extract<Outcome, { readonly kind: Kind }>> {
-    const run = async (command: Command) => expect(await executeWithRetry(this.#engine, command), kind);
+    const run = (command: Command) => expectWithRetry(this.#engine, command, kind);
     if (!this.#fallback) return run(withQuorum);
     const { clock } = this.#engine;
     if (clock.nowMs() < this.#skipQuorumUntilMs) return run(withoutQuorum);

@@ -15,6 +15,7 @@ import type {
   Removal,
   WriteOutcome,
 } from '../../../p2p/index.ts';
+import { unless } from '../disk/local-file.ts';
 import { decodeManifest, fileFactsOf } from '../formats/manifest.ts';
 import type { Engine, MemberSnapshot } from './engine.ts';
 import { ApiError } from '../../contract/api-error.ts';
@@ -70,6 +71,19 @@ export async function execute<K extends Outcome['kind']>(
   return expect(await engine.execute(command), kind);
 }
 
+/** Resolves with `undefined` if too few devices replied. */
+export function unlessUnreachable<T>(request: Promise<T>): Promise<T | undefined> {
+  return request.catch(unless('QUORUM_UNREACHABLE'));
+}
+
+/** Resolves with `undefined` for every `ApiError`. */
+export function unlessRefused<T>(request: Promise<T>): Promise<T | undefined> {
+  return request.catch((error: unknown) => {
+    if (error instanceof ApiError) return undefined;
+    throw error;
+  });
+}
+
 export function readKey(engine: Engine, params: Params<'get'>): Promise<ReadOutcome> {
   if (params.here === undefined) return execute(engine, { kind: 'get', isHere: false, ...params }, 'read');
   const { here: isHere, ...others } = params;
@@ -101,15 +115,16 @@ function refusalError(refusal: Refusal): ApiError {
   }
 }
 
-function unreachable({ needed, acks, durable, silent }: Extract<Refusal, { kind: 'unreachable' }>): ApiError {
+function unreachable(refusal: Extract<Refusal, { kind: 'unreachable' }>): ApiError {
+  const { needed, acks, durable } = refusal;
   const counts = { needed: String(needed), acks: String(acks), durable: String(durable) };
   const message = t.phrase(durable > 0 ? 'tooFewAnswersButStored' : 'tooFewAnswers', counts);
-  return new ApiError('QUORUM_UNREACHABLE', message, {
-    needed,
-    acks,
-    durable,
-    ...(silent !== undefined && { silent }),
-  });
+  return new ApiError('QUORUM_UNREACHABLE', message, unreachableFacts(refusal));
+}
+
+export function unreachableFacts(refusal: Extract<Refusal, { kind: 'unreachable' }>): ApiError['facts'] {
+  const { needed, acks, durable, silent } = refusal;
+  return { needed, acks, durable, ...(silent !== undefined && { silent }) };
 }
 
 export function toReadResult(outcome: ReadOutcome, whoIs: WhoIs): ReadResult {

@@ -7,9 +7,15 @@ import {
   MEMBER_NAME_BYTES_MAX,
   TOKEN_CHARS_MAX,
 } from '../../../p2p/bounds.ts';
-import { DEFAULT_CONFIG, HISTORY_DAYS_MAX, HISTORY_VERSIONS_MAX, isPersonName } from '../../../p2p/index.ts';
+import {
+  DEFAULT_CONFIG,
+  HISTORY_DAYS_MAX,
+  HISTORY_VERSIONS_MAX,
+  isInternalBucket,
+  isPersonName,
+} from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import { isTitle, PERSON_ERROR, normalizeName, titleError, toBucket, toKey, toPrefix } from './names.ts';
+import { isBucketInUse, isTitle, PERSON_ERROR, normalizeName, titleError, toBucket, toKey, toPrefix } from './names.ts';
 import { describeIssue } from './validation-messages.ts';
 import { decodeValue, toContentType } from './values.ts';
 
@@ -76,6 +82,15 @@ export const memberId = v.pipe(v.string(), v.minLength(1), v.maxLength(MEMBER_BY
 export const access = v.picklist(['admin', 'editor', 'reader'], 'admin, editor or reader');
 export const flag = optional(v.boolean());
 export const bucket = parsed(toBucket);
+const bucketExcept = (isReserved: (name: string) => boolean) =>
+  v.pipe(
+    bucket,
+    v.check((name) => !isReserved(name), 'this bucket is reserved for Ringleaf itself'),
+  );
+/** Refuses every name that is reserved for internal buckets. */
+export const userBucket = bucketExcept(isInternalBucket);
+/** Refuses only the internal buckets that exist, because earlier releases accepted the other reserved names. */
+export const dataBucket = bucketExcept(isBucketInUse);
 export const key = parsed(toKey);
 export const keyName = { bucket, key };
 export const prefix = parsed(toPrefix);

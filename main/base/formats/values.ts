@@ -64,3 +64,8 @@ function fromBase64(value: string): Uint8Array {
   if (!isValid) throw new ApiError('BAD_REQUEST', 'The value is not base64.');
   return bytes;
 }
+
+/** Whether both versions have a value, with the same bytes. */
+export function hasSameValue(a: Pick<ReadSibling, 'value'>, b: Pick<ReadSibling, 'value'>): boolean {
+  return a.value !== undefined && b.value !== undefined && Buffer.compare(a.value, b.value) === 0;
+}

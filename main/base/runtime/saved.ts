@@ -7,6 +7,7 @@ import * as v from 'valibot';
 import type { Mutation, Store } from '../../../p2p/index.ts';
 import { writeDurably, type WriteOptions } from '../disk/durable.ts';
 import { isMissing } from '../disk/local-file.ts';
+import { parseJson } from '../formats/json.ts';
 
 /** `cause` is the error of the file system, if the bytes could not be read. */
 export type Read<T> =
@@ -81,12 +82,8 @@ export function valueOf<T>(read: Read<T>): T | undefined {
 }
 
 function decode<T>(bytes: Uint8Array, { schema, version }: Format<T>): Read<T> {
-  let json: unknown;
-  try {
-    json = JSON.parse(new TextDecoder().decode(bytes));
-  } catch {
-    return { problem: 'unreadable' };
-  }
+  const json = parseJson(new TextDecoder().decode(bytes));
+  if (json === undefined) return { problem: 'unreadable' };
   if (version !== undefined && v.is(v.object({ [version[0]]: v.pipe(v.number(), v.gtValue(version[1])) }), json))
     return { problem: 'newer' };
   const parsed = v.safeParse(schema, json);

@@ -1,9 +1,8 @@
 /** The calls that read and change a folder's columns and views. */
 import * as v from 'valibot';
-import { isInternalBucket } from '../../../p2p/index.ts';
 import type { TableSchema } from '../../contract/index.ts';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
-import { bucket as anyBucket } from '../../base/formats/schemas.ts';
+import { userBucket as bucket } from '../../base/formats/schemas.ts';
 import { changeSchema, readSchema, updateSchema } from './schemas.ts';
 import * as valid from './validation.ts';
 
@@ -11,10 +10,6 @@ export interface ColumnsHost extends EngineHost {
   readonly session: { localSchema(bucket: string): Promise<TableSchema> };
 }
 
-const bucket = v.pipe(
-  anyBucket,
-  v.check((name) => !isInternalBucket(name), 'this bucket is reserved for Ringleaf itself'),
-);
 const QUORUM = { withQuorum: true };
 
 export const COLUMN_CALLS = defineCalls<ColumnsHost>()({

@@ -1,17 +1,13 @@
 /** Reads what a bucket holds, as far as a change of its columns depends on it. */
-import type { IndexEntry } from '../../../p2p/index.ts';
-import { executeWithRetry } from '../../base/engine/backoff.ts';
-import { readKeys } from '../../base/engine/every-key.ts';
+import { listPages, readKeys } from '../../base/engine/every-key.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
-import { expect } from '../../base/engine/outcomes.ts';
-import { KEYS_LIMIT_MAX } from '../../base/formats/schemas.ts';
 import { parseSource } from '../../shared/merge/json-source.ts';
 import type { SchemaEngine } from './schemas.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 
 export async function isEmpty(engine: SchemaEngine, bucket: string): Promise<boolean> {
   // A page of deleted keys has no entries.
-  for await (const keys of pagesOf(engine, bucket)) if (keys.length > 0) return false;
+  for await (const { entries } of listPages(engine, { bucket, prefix: '' })) if (entries.length > 0) return false;
   return true;
 }
 
@@ -28,9 +24,9 @@ export async function storedFields(
   const [wanted, stored] = [new Set(fields), new Set<string>()];
   if (wanted.size === 0) return stored;
   const access = new BulkAccess(inBatches(engine), true);
-  for await (const page of pagesOf(engine, bucket))
+  for await (const { entries } of listPages(engine, { bucket, prefix: '' }))
     for await (const { found } of readKeys(
-      page.flatMap(({ key, writtenAt }) => (only(key, writtenAt) ? [key] : [])),
+      entries.flatMap(({ key, writtenAt }) => (only(key, writtenAt) ? [key] : [])),
       (key) => access.read({ bucket, key }),
     )) {
       for (const field of found.siblings.flatMap(({ value }) => fieldsIn(value)))
@@ -43,14 +39,4 @@ export async function storedFields(
 function fieldsIn(value: Uint8Array | undefined): readonly string[] {
   const parsed = parseSource(new TextDecoder().decode(value));
   return 'root' in parsed && parsed.root.kind === 'object' ? parsed.root.parts.map(({ name }) => name) : [];
-}
-
-async function* pagesOf(engine: SchemaEngine, bucket: string): AsyncGenerator<readonly IndexEntry[], void> {
-  const list = { kind: 'list', bucket, prefix: '', limit: KEYS_LIMIT_MAX } as const;
-  let after: string | undefined;
-  do {
-    const page = expect(await executeWithRetry(engine, { ...list, ...(after !== undefined && { after }) }), 'listed');
-    yield page.entries;
-    after = page.next;
-  } while (after !== undefined);
 }

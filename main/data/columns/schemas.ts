@@ -12,14 +12,13 @@ import {
 } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { SchemaChange, TableSchema } from '../../contract/index.ts';
-import { executeWithRetry } from '../../base/engine/backoff.ts';
 import { isReader } from '../../base/engine/access.ts';
+import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import { listPages } from '../../base/engine/every-key.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
-import { KEYS_LIMIT_MAX } from '../../base/formats/schemas.ts';
 import { inKeyOrder } from '../../base/engine/key-order.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
-import { expect } from '../../base/engine/outcomes.ts';
 import { EMPTY_SCHEMA } from '../../shared/columns/changes.ts';
 import { decode, encode, join, withoutRemoved, type Registers } from './registers.ts';
 import { SchemaDraft, schemaOf } from './schema-draft.ts';
@@ -65,13 +64,8 @@ export async function readLocalSchema(
 /** Lists the folders that have columns or views, from this device's copy. */
 export async function listSchemas(engine: SchemaEngine): Promise<{ bucket: string; schema: TableSchema }[]> {
   const schemas: { bucket: string; schema: TableSchema }[] = [];
-  let after: string | undefined;
-  do {
-    const list = { kind: 'list', bucket: COLUMNS_BUCKET, prefix: '', limit: KEYS_LIMIT_MAX, isHere: true } as const;
-    const page = expect(await executeWithRetry(engine, { ...list, ...(after !== undefined && { after }) }), 'listed');
-    for (const { key } of page.entries) schemas.push({ bucket: key, schema: await readSchema(engine, key) });
-    after = page.next;
-  } while (after !== undefined);
+  for await (const { entries } of listPages(engine, { bucket: COLUMNS_BUCKET, prefix: '', isHere: true }))
+    for (const { key } of entries) schemas.push({ bucket: key, schema: await readSchema(engine, key) });
   return schemas.filter(({ schema }) => schema.columns.length + schema.views.length > 0);
 }
 
@@ -103,23 +97,15 @@ export function updateSchema(
     update(draft);
     if (draft.isChanged) {
       const text = withinBounds(draft, stored.registers);
-      const setUp = {
-        kind: 'import-bucket',
-        bucket: COLUMNS_BUCKET,
-        settings: COLUMNS_SETTINGS,
-        dryRun: false,
-      } as const;
-      expect(await executeWithRetry(engine, setUp), 'bucket-imported');
+      const setUp = { bucket: COLUMNS_BUCKET, settings: COLUMNS_SETTINGS, dryRun: false };
+      await expectWithRetry(engine, { kind: 'import-bucket', ...setUp }, 'bucket-imported');
       await write(engine, { bucket, text, context: stored.context, writeId: randomUUID() }, access);
     }
     return schemaOf(draft.registers);
   });
 }
 
-/**
- * Joins siblings as soon as they meet, because older releases would ask their users to choose one.
- * @returns A function that stops it.
- */
+/** Joins siblings as soon as they meet, because older releases would ask their users to choose one. */
 export function keepJoined(scope: Scope, engine: SchemaEngine & Pick<Engine, 'onConflict' | 'standing'>): void {
   const unsubscribe = engine.onConflict(({ bucket, key }) => {
     if (bucket !== COLUMNS_BUCKET || isReader(engine)) return;
@@ -161,10 +147,7 @@ async function read(engine: SchemaEngine, bucket: string, { withQuorum = false }
   const name = { bucket: COLUMNS_BUCKET, key: bucket };
   const { siblings, context } = withQuorum
     ? await new BulkAccess(engine, true).read(name)
-    : expect(
-        await executeWithRetry(engine, { kind: 'get', ...name, r: 'one', isHere: true, acceptsMiss: true }),
-        'read',
-      );
+    : await expectWithRetry(engine, { kind: 'get', ...name, r: 'one', isHere: true, acceptsMiss: true }, 'read');
   const versions = siblings.map(({ value }) => value && decode(Buffer.from(value).toString()));
   const registers = join(versions.filter((version) => typeof version === 'object'));
   return { registers, context, siblings, hasLaterFormat: versions.includes('later') };
@@ -184,5 +167,5 @@ async function write(
     ...(context !== '' && { context }),
   };
   if (withQuorum) await new BulkAccess(engine, true).write(put);
-  else expect(await executeWithRetry(engine, { kind: 'put', ...put, w: 'any' }), 'written');
+  else await expectWithRetry(engine, { kind: 'put', ...put, w: 'any' }, 'written');
 }

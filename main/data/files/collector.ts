@@ -13,7 +13,7 @@ import { PARTS_BUCKET } from '../../../p2p/index.ts';
 import { expect } from '../../base/engine/outcomes.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { everyKey } from '../../base/engine/every-key.ts';
-import { executeWithRetry } from '../../base/engine/backoff.ts';
+import { executeWithRetry, expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { fileFactsOf, isFileType, manifestsIn } from '../../base/formats/manifest.ts';
@@ -126,7 +126,7 @@ export class Collector {
       const id = fileFactsOf(contentType)?.id;
       return siblings > 1 || (id === undefined ? isFileType(contentType) : ids.has(id));
     };
-    const { buckets } = expect(await executeWithRetry(engine, { kind: 'buckets' }), 'buckets');
+    const { buckets } = await expectWithRetry(engine, { kind: 'buckets' }, 'buckets');
     for (const bucket of buckets.filter((name) => name !== PARTS_BUCKET)) {
       const read = async (key: string): Promise<readonly string[]> => {
         const outcome = await executeWithRetry(engine, { kind: 'get', bucket, key, acceptsMiss: false });

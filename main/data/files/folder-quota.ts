@@ -6,15 +6,14 @@
  * Usage is counted only for buckets with a quota, and only before an upload. Small writes never check it.
  */
 import * as v from 'valibot';
-import { expect } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { FolderFiles, KeyName } from '../../contract/index.ts';
-import { executeWithRetry } from '../../base/engine/backoff.ts';
+import { listPages } from '../../base/engine/every-key.ts';
+import { validated } from '../../base/formats/json.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
 import { type Parts, type PartsEngine, sha256 } from './parts.ts';
 import { t } from '../../shared/messages/errors.ts';
 
-const PAGE = 1_000;
 const MEGABYTE = 1_000_000;
 const LIMIT = v.object({ bytesMax: v.pipe(v.number(), v.integer(), v.minValue(0)) });
 
@@ -58,20 +57,15 @@ export class FolderQuota {
   }
 
   async #limitOf(bucket: string): Promise<number | null> {
-    const noted = v.safeParse(LIMIT, (await this.#parts.reachableNote(noteOf(bucket)))?.facts);
-    return noted.success ? noted.output.bytesMax : null;
+    return validated(LIMIT, (await this.#parts.reachableNote(noteOf(bucket)))?.facts)?.bytesMax ?? null;
   }
 
   /** Sums the sizes of the bucket's files, except the one under `key`. */
   async #bytesIn({ bucket, key: but }: KeyName): Promise<number> {
     let bytes = 0;
-    let after: string | undefined;
-    do {
-      const page = { kind: 'list', bucket, prefix: '', limit: PAGE, ...(after !== undefined && { after }) } as const;
-      const { entries, next } = expect(await executeWithRetry(this.#engine, page), 'listed');
+    for await (const { entries } of listPages(this.#engine, { bucket, prefix: '' }))
       for (const { key, contentType } of entries) if (key !== but) bytes += fileFactsOf(contentType)?.size ?? 0;
-      after = next;
-    } while (after !== undefined);
+
     return bytes;
   }
 }

@@ -1,8 +1,7 @@
 /** Lets code that copies versions between keys copy large files safely. */
 import type { WriteOutcome } from '../../../p2p/index.ts';
+import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { executeWithRetry } from '../../base/engine/backoff.ts';
-import { expect } from '../../base/engine/outcomes.ts';
 import { decodeManifest } from '../../base/formats/manifest.ts';
 import type { Files } from './files.ts';
 
@@ -15,7 +14,7 @@ export function keepingFiles(engine: Engine, files: Pick<Files, 'keep'>): Engine
       const manifest = decodeManifest(command.value, command.contentType);
       if (manifest === undefined) return engine.execute(command);
       const { bucket, key, w } = command;
-      const put = async (): Promise<WriteOutcome> => expect(await executeWithRetry(engine, command), 'written');
+      const put = (): Promise<WriteOutcome> => expectWithRetry(engine, command, 'written');
       return { ...(await files.keep({ bucket, key, w }, manifest, put)), kind: 'written' };
     },
   };

@@ -1,7 +1,7 @@
 /** Finds the files among a key's siblings and retained versions, and the devices that could know of more. */
 import type { KeyName } from '../../contract/index.ts';
 import { mayHoldWrites } from '../../base/engine/access.ts';
-import { executeWithRetry } from '../../base/engine/backoff.ts';
+import { executeWithRetry, expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { expect } from '../../base/engine/outcomes.ts';
 import { type Manifest, manifestsIn } from '../../base/formats/manifest.ts';
@@ -39,22 +39,13 @@ export async function versionsUnder(
   { bucket, key }: KeyName,
   r: 'one' | 'quorum',
 ): Promise<KeyVersions> {
-  const read = await executeWithRetry(engine, { kind: 'get', bucket, key, r, acceptsMiss: true });
-  const { siblings } = expect(read, 'read');
-  const past = await executeWithRetry(engine, {
-    kind: 'history',
-    bucket,
-    key,
-    withOlder: true,
-    ...(r === 'one' && { r }),
-  });
+  const { siblings } = await expectWithRetry(engine, { kind: 'get', bucket, key, r, acceptsMiss: true }, 'read');
+  const history = { kind: 'history', bucket, key, withOlder: true, ...(r === 'one' && { r }) } as const;
+  const past = await executeWithRetry(engine, history);
   // The reachable owners have no trace of the key, not even a tombstone.
-  const isForgotten = past.kind === 'unreachable' && (past.silent?.length ?? 0) > 0;
-  const {
-    versions,
-    silent = [],
-    isWhole,
-  } = isForgotten ? { ...past, versions: [], isWhole: true } : expect(past, 'history');
+  if (past.kind === 'unreachable' && past.silent !== undefined && past.silent.length > 0)
+    return { manifests: manifestsIn(siblings), silent: past.silent, isWhole: true };
+  const { versions, silent, isWhole } = expect(past, 'history');
   return { manifests: manifestsIn([...siblings, ...versions]), silent, isWhole };
 }
 

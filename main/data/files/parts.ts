@@ -4,13 +4,17 @@
  * The bucket is last-write-wins, so parts are written and deleted without being read first.
  */
 import { createHash } from 'node:crypto';
-import { PARTS_BUCKET, type Command, type IndexEntry, type Outcome } from '../../../p2p/index.ts';
-import { expect } from '../../base/engine/outcomes.ts';
+import { type Command, type IndexEntry, type ListOutcome, type Outcome, PARTS_BUCKET } from '../../../p2p/index.ts';
+import { listPages } from '../../base/engine/every-key.ts';
+import { expect, unreachableFacts } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName, Phrase } from '../../contract/index.ts';
-import { executeWithRetry } from '../../base/engine/backoff.ts';
+import { executeWithRetry, expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import { hashOfBytes } from '../../base/formats/content-hash.ts';
+import { parseJson } from '../../base/formats/json.ts';
 import { type Manifest, partNameOf, type StoredPart, manifestsIn } from '../../base/formats/manifest.ts';
+import { hasSameValue } from '../../base/formats/values.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
 import type { LocalParts } from './local/local-copies.ts';
 import { Semaphore } from './semaphore.ts';
@@ -48,7 +52,6 @@ const DELETIONS_AT_ONCE = 4;
 const PART_TIMEOUT_MS = 60_000;
 /** After this timeout, fallbacks replace unresponsive owners. */
 const OWNERS_TIMEOUT_MS = 20_000;
-const PAGE = 1_000;
 export const PART_TYPE = 'application/vnd.ringleaf.part';
 const NOTE_TYPE = 'application/json';
 /** These waits outlast a member's restart or a change of Wi-Fi network. */
@@ -100,7 +103,11 @@ export class Parts {
       outcome = await ask({ r: 'quorum' });
     const position = { part: String(index + 1), parts: String(parts.length) };
     if (outcome.kind === 'unreachable')
-      throw new ApiError('QUORUM_UNREACHABLE', this.#whereabouts(position, outcome.silent ?? []), factsOf(outcome));
+      throw new ApiError(
+        'QUORUM_UNREACHABLE',
+        this.#whereabouts(position, outcome.silent ?? []),
+        unreachableFacts(outcome),
+      );
     const good = local ?? goodIn(expect(outcome, 'read'));
     if (good !== undefined) {
       await this.#local?.keepPart(id, part, good, 'read');
@@ -135,7 +142,7 @@ export class Parts {
     key: string,
   ): Promise<{ readonly needed: number; readonly owners: number; readonly holders: readonly string[] }> {
     const placement = { kind: 'placement', bucket: PARTS_BUCKET, key } as const;
-    const { primaries, holders, dots } = expect(await executeWithRetry(this.#engine, placement), 'placed');
+    const { primaries, holders, dots } = await expectWithRetry(this.#engine, placement, 'placed');
     const current = holders.filter((holder) => holder.dots.some((dot) => dots.includes(dot)));
     return {
       needed: Math.floor(primaries.length / 2) + 1,
@@ -185,15 +192,16 @@ export class Parts {
 
   /** Lists the keys with a prefix that selects one file or upload. */
   async list(prefix: string): Promise<Listing> {
-    const pages: Listing[] = [];
-    for await (const page of this.#pages(prefix)) pages.push(page);
-    return { entries: pages.flatMap(({ entries }) => entries), isWhole: pages.every(({ isWhole }) => isWhole) };
+    const pages: ListOutcome[] = [];
+    for await (const page of listPages(this.#engine, { bucket: PARTS_BUCKET, prefix })) pages.push(page);
+    const isWhole = pages.every(({ partial, isMaybeStale }) => partial.length === 0 && isMaybeStale !== true);
+    return { entries: pages.flatMap(({ entries }) => entries), isWhole };
   }
 
   /** Yields once each `ID` of the keys `prefix` + `ID/…`. */
   async *idsBelow(prefix: string): AsyncGenerator<string, void> {
     let last = '';
-    for await (const { entries } of this.#pages(prefix)) {
+    for await (const { entries } of listPages(this.#engine, { bucket: PARTS_BUCKET, prefix })) {
       for (const { key } of entries) {
         const [, id = ''] = key.split('/');
         if (id !== last) yield id;
@@ -212,8 +220,7 @@ export class Parts {
     const command = { kind: 'get', bucket: PARTS_BUCKET, key } as const;
     const outcome = await executeWithRetry(this.#engine, command);
     const isThere = (found: Outcome): boolean =>
-      found.kind === 'read' &&
-      found.siblings.some((one) => one.value !== undefined && Buffer.compare(one.value, value) === 0);
+      found.kind === 'read' && found.siblings.some((one) => hasSameValue(one, part));
     if (alone === undefined || outcome.kind !== 'unreachable') {
       if (!isThere(expect(outcome, 'read'))) await this.#put(part, WAITS_MS);
     } else if (!isThere(await executeWithRetry(this.#engine, { ...command, r: 'one' }))) {
@@ -276,27 +283,6 @@ export class Parts {
     return outcome;
   }
 
-  async *#pages(prefix: string): AsyncGenerator<Listing, void> {
-    let after: string | undefined;
-    do {
-      const page = {
-        kind: 'list',
-        bucket: PARTS_BUCKET,
-        prefix,
-        limit: PAGE,
-        ...(after !== undefined && { after }),
-      } as const;
-      const {
-        entries,
-        next,
-        partial,
-        isMaybeStale = false,
-      } = expect(await executeWithRetry(this.#engine, page), 'listed');
-      yield { entries, isWhole: partial.length === 0 && !isMaybeStale };
-      after = next;
-    } while (after !== undefined);
-  }
-
   #whereabouts(position: { readonly part: string; readonly parts: string }, silent: readonly string[]): Phrase {
     const names = silent.map((member) => this.#engine.nameOf(member) || 'a device without a name');
     if (names.length === 0) return t.phrase('partUnreachable', position);
@@ -309,7 +295,7 @@ export function sha256(bytes: Uint8Array): Buffer {
 }
 
 export function hashOfName({ bucket, key }: KeyName): string {
-  return sha256(Buffer.from(`${bucket}\0${key}`)).toString('base64url');
+  return hashOfBytes(Buffer.from(`${bucket}\0${key}`));
 }
 
 export function partGone({ parts }: Manifest, index: number): ApiError {
@@ -318,22 +304,5 @@ export function partGone({ parts }: Manifest, index: number): ApiError {
 
 function noteIn(outcome: Outcome): Note | undefined {
   const { value, writtenAt = 0 } = expect(outcome, 'read').siblings.find((one) => one.value !== undefined) ?? {};
-  return value && { facts: parsed(value), writtenAt };
-}
-
-function factsOf({
-  needed,
-  acks,
-  durable,
-  silent,
-}: Extract<Outcome, { readonly kind: 'unreachable' }>): ApiError['facts'] {
-  return { needed, acks, durable, ...(silent !== undefined && { silent }) };
-}
-
-function parsed(value: Uint8Array): unknown {
-  try {
-    return JSON.parse(Buffer.from(value).toString());
-  } catch {
-    return undefined;
-  }
+  return value && { facts: parseJson(Buffer.from(value).toString()), writtenAt };
 }

@@ -4,6 +4,7 @@
  *     text/ID/HASH   {version: 1, text}; the hash is that of the version's part hashes
  */
 import * as v from 'valibot';
+import { validated } from '../../base/formats/json.ts';
 import type { Manifest } from '../../base/formats/manifest.ts';
 import type { Sweeper, Verdict } from './layout.ts';
 import { type Parts, sha256 } from './parts.ts';
@@ -13,8 +14,7 @@ const FORMAT = 1;
 const STORED = v.object({ version: v.literal(FORMAT), text: v.string() });
 
 export async function readStoredText(parts: Parts, manifest: Manifest): Promise<string | undefined> {
-  const parsed = v.safeParse(STORED, (await parts.reachableNote(keyOf(manifest)))?.facts);
-  return parsed.success ? parsed.output.text : undefined;
+  return validated(STORED, (await parts.reachableNote(keyOf(manifest)))?.facts)?.text;
 }
 
 export function storeText(parts: Parts, manifest: Manifest, text: string): Promise<void> {

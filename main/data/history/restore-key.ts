@@ -4,10 +4,11 @@
  */
 import type { BucketSettings, HistoryOutcome, ReadOutcome } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { ApiError } from '../../contract/api-error.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
 import type { KeyName, RestoreChange } from '../../contract/index.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { unlessUnreachable } from '../../base/engine/outcomes.ts';
+import { hasSameValue } from '../../base/formats/values.ts';
 import { movePortsOf } from '../moves/reads.ts';
 import { trailOf, type Trail } from '../moves/trail.ts';
 import { isDeparture, isLive, RELINKED } from '../moves/writes.ts';
@@ -58,10 +59,7 @@ export class KeyRestorer {
     dryRun: boolean,
     { isListedLive = false, writeId, isPlanned = () => true }: KeyPlan = {},
   ): Promise<KeyRestored> {
-    const read = await this.#read(name).catch((error: unknown) => {
-      if (this.#isHereEnough && error instanceof ApiError && error.code === 'QUORUM_UNREACHABLE') return undefined;
-      throw error;
-    });
+    const read = await (this.#isHereEnough ? unlessUnreachable(this.#read(name)) : this.#read(name));
     if (read === undefined) return { is: 'unknown' };
     const [history, now] = read;
     this.away.note(now);
@@ -165,7 +163,5 @@ function isSame(siblings: readonly Version[], then: Pick<Version, 'value' | 'con
   const [now, ...others] = siblings;
   if (then === 'absent') return siblings.every(({ value }) => value === undefined);
   if (now === undefined || others.length > 0 || now.contentType !== then.contentType) return false;
-  return now.value === undefined || then.value === undefined
-    ? now.value === then.value
-    : Buffer.compare(now.value, then.value) === 0;
+  return now.value === then.value || hasSameValue(now, then);
 }

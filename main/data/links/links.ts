@@ -13,9 +13,9 @@ import type {
   TitlePage,
   WrittenTarget,
 } from '../../contract/index.ts';
-import { executeWithRetry } from '../../base/engine/backoff.ts';
+import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { expect, toKeyRow } from '../../base/engine/outcomes.ts';
+import { toKeyRow, unlessRefused } from '../../base/engine/outcomes.ts';
 import { toBucket, toKey } from '../../base/formats/names.ts';
 import type { ChangedQuery } from '../search/protocol.ts';
 import type { Search } from '../search/search.ts';
@@ -175,10 +175,7 @@ export class Links {
     const wanted = names.filter(({ bucket }) => !whole.has(bucket));
     const batched = inBatches(this.#engine);
     const found = await mapLimit(wanted, UNSIZED_KEYS, async ({ bucket, key }) => {
-      const values = await this.#valuesOf({ bucket, key }, batched).catch((error: unknown) => {
-        if (error instanceof ApiError) return [];
-        throw error;
-      });
+      const values = (await unlessRefused(this.#valuesOf({ bucket, key }, batched))) ?? [];
       return values.length === 0 ? [] : [{ bucket, key, ...(await this.#search.linkIndex().scan(values)) }];
     });
     return found.flat();
@@ -186,7 +183,7 @@ export class Links {
 
   async #valuesOf({ bucket, key }: KeyName, engine = this.#engine): Promise<readonly Value[]> {
     const command = { kind: 'get', bucket, key, r: 'one', isHere: this.#holdsAll(bucket) } as const;
-    const { siblings } = expect(await executeWithRetry(engine, command), 'read');
+    const { siblings } = await expectWithRetry(engine, command, 'read');
     return siblings.flatMap(({ value, contentType }) => (value === undefined ? [] : [{ bytes: value, contentType }]));
   }
 }

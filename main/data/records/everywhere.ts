@@ -5,9 +5,9 @@
 import type { BucketSettings } from '../../../p2p/index.ts';
 import { DEFAULT_SETTINGS, isInternalBucket } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import { listPages } from '../../base/engine/every-key.ts';
 import { expect } from '../../base/engine/outcomes.ts';
 import type { EverywhereOffer } from '../../contract/index.ts';
-import { KEYS_LIMIT_MAX } from '../../base/formats/schemas.ts';
 
 /** The write quorum is two, because a majority of fifty laptops is seldom awake. */
 const EVERYWHERE = { n: 'all', w: 2 } as const;
@@ -81,22 +81,10 @@ async function sizeOf(
   const untilMs = engine.clock.nowMs() + COUNT_MS;
   let bytes = 0;
   for (const bucket of buckets) {
-    let after: string | undefined;
-    do {
-      const page = expect(
-        await engine.execute({
-          kind: 'list',
-          bucket,
-          prefix: '',
-          limit: KEYS_LIMIT_MAX,
-          ...(after !== undefined && { after }),
-        }),
-        'listed',
-      );
-      bytes += page.entries.reduce((sum, { size }) => sum + size, 0);
-      after = page.next;
+    for await (const { entries } of listPages(engine, { bucket, prefix: '' })) {
+      bytes += entries.reduce((sum, { size }) => sum + size, 0);
       if (engine.clock.nowMs() > untilMs) return { bytes, isWhole: false };
-    } while (after !== undefined);
+    }
   }
   return { bytes, isWhole: true };
 }

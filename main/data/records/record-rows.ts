@@ -2,13 +2,12 @@
  * Pages of a bucket that include the values, so that a table of 20,000 records does not need 20,000 calls. A page is
  * limited by bytes as well as by rows.
  */
+import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import type { Command, IndexEntry, ReadOutcome } from '../../../p2p/index.ts';
-import { expect } from '../../base/engine/outcomes.ts';
-import { ApiError } from '../../contract/api-error.ts';
+import type { Command, IndexEntry } from '../../../p2p/index.ts';
+import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import type { KeyPage, RecordPage, RecordRow } from '../../contract/index.ts';
-import { executeWithRetry } from '../../base/engine/backoff.ts';
 import { encodeValue } from '../../base/formats/values.ts';
 import { isLateEdit } from '../moves/late-edits.ts';
 import { movePortsOf, withCounts } from '../moves/reads.ts';
@@ -31,11 +30,7 @@ export async function recordPage(
 ): Promise<RecordPage> {
   const shown = entries.slice(0, fitting(entries));
   const records = shown.filter(({ contentType }) => isJsonType(contentType));
-  const rows = await readGroups(
-    engine,
-    bucket,
-    groupsOf(records, ({ size }) => size),
-  );
+  const rows = await readSized(engine, bucket, records);
   const end = shown.length < entries.length ? shown.at(-1)?.key : next;
   return {
     rows,
@@ -47,24 +42,20 @@ export async function recordPage(
 
 /** Reads the given records. Omits keys that are deleted or do not hold JSON. */
 export function readRows(engine: Engine, bucket: string, keys: readonly string[]): Promise<readonly RecordRow[]> {
-  const names = keys.map((key) => ({ key }));
-  return readGroups(
-    engine,
-    bucket,
-    groupsOf(names, () => UNSIZED_BYTES),
-  );
+  const entries = keys.map((key) => ({ key, size: UNSIZED_BYTES }));
+  return readSized(engine, bucket, entries);
 }
 
-async function readGroups(
+async function readSized(
   engine: Engine,
   bucket: string,
-  groups: Iterable<readonly { readonly key: string }[]>,
+  entries: readonly Pick<IndexEntry, 'key' | 'size'>[],
 ): Promise<readonly RecordRow[]> {
   const batched = inBatches(engine);
   const rows: RecordRow[] = [];
   // Read locally if the bucket is on every device. Otherwise each row would query up to fifty members.
   const isHere = engine.bucketSettings(bucket).n === 'all';
-  for (const group of groups) {
+  for (const group of groupsOf(entries, ({ size }) => size)) {
     const read = await Promise.all(group.map(({ key }) => readRow(batched, { bucket, key, isHere })));
     rows.push(...read.filter((row) => row !== undefined));
   }
@@ -84,8 +75,10 @@ async function readRow(
   engine: Engine,
   name: Pick<Extract<Command, { readonly kind: 'get' }>, 'bucket' | 'key' | 'isHere'>,
 ): Promise<RecordRow | undefined> {
+  const get = { kind: 'get', ...name } as const;
   const stored =
-    (await attempt(engine, { kind: 'get', ...name })) ?? (await attempt(engine, { kind: 'get', ...name, r: 'one' }));
+    (await unlessUnreachable(expectWithRetry(engine, get, 'read'))) ??
+    (await unlessUnreachable(expectWithRetry(engine, { ...get, r: 'one' }, 'read')));
   const { key } = name;
   if (stored === undefined) return { key, context: '', siblings: 1 };
   const read = stored.siblings.length > 1 ? await withCounts(engine, name, stored) : stored;
@@ -98,14 +91,4 @@ async function readRow(
   return encoding === 'base64'
     ? undefined
     : { key, text: value, context: read.context, siblings: read.siblings.length };
-}
-
-/** Returns `undefined` if no quorum answers. */
-async function attempt(engine: Engine, command: Command): Promise<ReadOutcome | undefined> {
-  try {
-    return expect(await executeWithRetry(engine, command), 'read');
-  } catch (error) {
-    if (error instanceof ApiError && error.code === 'QUORUM_UNREACHABLE') return undefined;
-    throw error;
-  }
 }

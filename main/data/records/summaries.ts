@@ -2,11 +2,11 @@
  * One-line summaries for the visible rows of a list: the start of a text, the fields of a record, or the open items of
  * a checklist. They spare the window from fetching values of up to 1 MiB each.
  */
+import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { expect } from '../../base/engine/outcomes.ts';
-import { ApiError } from '../../contract/api-error.ts';
+import { unlessRefused } from '../../base/engine/outcomes.ts';
 import { essenceOf, readText } from '../../base/formats/charset.ts';
-import { executeWithRetry } from '../../base/engine/backoff.ts';
+import { parseJson } from '../../base/formats/json.ts';
 import { frontMatterEnd } from '../../shared/links/front-matter.ts';
 import { picturesIn } from '../../shared/links/pictures-in.ts';
 import type { Summary } from '../../contract/summary.ts';
@@ -27,19 +27,14 @@ export async function readSummaries(
   keys: readonly string[],
 ): Promise<readonly Summary[]> {
   const batched = inBatches(engine);
-  const read = await Promise.all(keys.map((key) => readSummary(batched, bucket, key)));
+  const read = await Promise.all(keys.map((key) => unlessRefused(readSummary(batched, bucket, key))));
   return read.filter((summary) => summary !== undefined);
 }
 
 async function readSummary(engine: Engine, bucket: string, key: string): Promise<Summary | undefined> {
-  try {
-    const { siblings } = expect(await executeWithRetry(engine, { kind: 'get', bucket, key, r: 'one' }), 'read');
-    const [newest] = siblings.filter(({ value }) => value !== undefined).toSorted((a, b) => b.writtenAt - a.writtenAt);
-    return newest?.value === undefined ? undefined : { key, ...summaryOf(key, newest.value, newest.contentType) };
-  } catch (error) {
-    if (error instanceof ApiError) return undefined;
-    throw error;
-  }
+  const { siblings } = await expectWithRetry(engine, { kind: 'get', bucket, key, r: 'one' }, 'read');
+  const [newest] = siblings.filter(({ value }) => value !== undefined).toSorted((a, b) => b.writtenAt - a.writtenAt);
+  return newest?.value === undefined ? undefined : { key, ...summaryOf(key, newest.value, newest.contentType) };
 }
 
 /** @param key Text that merely repeats the key's title is skipped. */
@@ -51,7 +46,7 @@ export function summaryOf(key: string, bytes: Uint8Array, contentType: string): 
 }
 
 function lineOf(text: string, contentType: string, title: string): Omit<Summary, 'key'> {
-  const value = /[/+]json$/.test(essenceOf(contentType)) ? parsed(text) : undefined;
+  const value = /[/+]json$/.test(essenceOf(contentType)) ? parseJson(text) : undefined;
   if (typeof value !== 'object' || value === null) return { line: firstWords(text, title) };
   const items = itemsIn(value);
   const parts = items === undefined ? recordParts(value, title) : checklistParts(items);
@@ -65,14 +60,6 @@ function lineOf(text: string, contentType: string, title: string): Omit<Summary,
 /** `meetings/monday.md` → `monday`. */
 function titleOf(key: string): string {
   return key.slice(key.lastIndexOf('/') + 1).replace(/\.[\p{L}\p{N}]{1,5}$/u, '');
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
 
 type Part = string | Phrase;

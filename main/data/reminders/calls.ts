@@ -1,6 +1,5 @@
 /** The calls that list what is due and mark it as done. */
 import * as v from 'valibot';
-import { changeSchema, readSchema } from '../columns/schemas.ts';
 import type { DoneResult, Occurrence } from '../../contract/index.ts';
 import { defineCalls, engineOf } from '../../base/engine/call.ts';
 import type { WriteHost } from '../files/calls.ts';
@@ -8,7 +7,7 @@ import { integer, keyName, noParams, optional, pageLimit } from '../../base/form
 import { recordApi } from '../records/calls.ts';
 import { inKeyOrder } from '../../base/engine/key-order.ts';
 import { isDay } from './days.ts';
-import { applyToOccurrence, MARK_DONE, UNDO_DONE, type DonePorts, type Transition } from './done.ts';
+import { applyToOccurrence, MARK_DONE, UNDO_DONE, type Transition } from './done.ts';
 import type { Reminders } from './reminders.ts';
 
 export type RemindersHost = WriteHost & { readonly session: { readonly reminders: Pick<Reminders, 'due' | 'take'> } };
@@ -67,11 +66,5 @@ export const REMINDER_CALLS = defineCalls<RemindersHost>()({
 });
 
 function apply(host: RemindersHost, params: Occurrence, transition: Transition): Promise<DoneResult> {
-  const engine = engineOf(host);
-  const ports: DonePorts = {
-    api: recordApi(host),
-    readSchema: (bucket) => readSchema(engine, bucket),
-    changeSchema: (bucket, changes) => changeSchema(engine, bucket, changes),
-  };
-  return inKeyOrder(host, params, () => applyToOccurrence(ports, params, transition));
+  return inKeyOrder(host, params, () => applyToOccurrence(engineOf(host), recordApi(host), params, transition));
 }

@@ -1,20 +1,16 @@
 /** Marks an occurrence as done, and reverts that. */
+import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
-import type { Api, DoneResult, Occurrence, SchemaChange, TableSchema } from '../../contract/index.ts';
-import { patch } from '../records/patch.ts';
-import { readRecord } from '../../shared/fields/record.ts';
-import { parseSource } from '../../shared/merge/json-source.ts';
+import type { Api, DoneResult, Occurrence } from '../../contract/index.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { parseJson, validated } from '../../base/formats/json.ts';
+import { changeSchema, readSchema } from '../columns/schemas.ts';
+import { parseRecord, patch } from '../records/patch.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { readKey } from '../../shared/reads.ts';
 import { clamped, isDay, step, type Repeat } from './days.ts';
 import { remindersIn } from './due-items.ts';
 import { doneState, nominalOf, nominalState, stateField } from './state-field.ts';
-
-export interface DonePorts {
-  readonly api: Pick<Api, 'get' | 'put'>;
-  readonly readSchema: (bucket: string) => Promise<TableSchema>;
-  readonly changeSchema: (bucket: string, changes: readonly SchemaChange[]) => Promise<unknown>;
-}
 
 /** The record's date and its state field. */
 interface Dated {
@@ -48,11 +44,12 @@ export const UNDO_DONE: Transition = ({ date, state }, occurrence, repeat) => {
  * @throws ApiError `BAD_REQUEST` if the column has no reminder, `NOT_FOUND`, or `HAS_SIBLINGS`.
  */
 export async function applyToOccurrence(
-  { api, readSchema, changeSchema }: DonePorts,
+  engine: Engine,
+  api: Pick<Api, 'get' | 'put'>,
   { bucket, key, field, date: occurrence }: Occurrence,
   transition: Transition,
 ): Promise<DoneResult> {
-  const schema = await readSchema(bucket);
+  const schema = await readSchema(engine, bucket);
   const column = remindersIn(bucket, schema).find((one) => one.field === field);
   if (column === undefined) throw new ApiError('BAD_REQUEST', t.phrase('noReminder', { field }));
 
@@ -61,7 +58,8 @@ export async function applyToOccurrence(
   if (only === undefined || read.siblings.every(({ deleted }) => deleted))
     throw new ApiError('NOT_FOUND', t.phrase('noSuchRecord'), read.movedTo && { movedTo: read.movedTo });
   if (others.length > 0) throw new ApiError('HAS_SIBLINGS', t.phrase('mergeFirst'));
-  const written = fieldsOf(only.encoding === 'utf8' ? (only.value ?? '') : '');
+  const written = parseRecord(only.encoding === 'utf8' ? (only.value ?? '') : '')?.fields;
+  if (written === undefined) throw new ApiError('BAD_REQUEST', t.phrase('notARecord'));
 
   const state = stateField(field);
   const date = textOf(written.get(field));
@@ -71,7 +69,7 @@ export async function applyToOccurrence(
 
   // Tables, forms and spreadsheets omit a deleted column.
   if (next.state !== undefined && !schema.columns.some((one) => one.field === state))
-    await changeSchema(bucket, [{ column: state, set: { label: state, kind: 'text', deleted: true } }]);
+    await changeSchema(engine, bucket, [{ column: state, set: { label: state, kind: 'text', deleted: true } }]);
 
   const change = (name: string, to: string | undefined) => ({
     field: name,
@@ -85,14 +83,6 @@ export async function applyToOccurrence(
   return { changed: true, date: next.date };
 }
 
-/** The JSON text of each field. */
-function fieldsOf(text: string): ReadonlyMap<string, string> {
-  const parsed = parseSource(text);
-  const fields = 'root' in parsed ? readRecord(text, parsed.root) : undefined;
-  if (fields === undefined) throw new ApiError('BAD_REQUEST', t.phrase('notARecord'));
-  return new Map(fields.map(({ name, written }) => [name, written]));
-}
-
 function textOf(written: string | undefined): string | undefined {
-  return written?.startsWith('"') === true ? (JSON.parse(written) as string) : undefined;
+  return validated(v.string(), parseJson(written ?? ''));
 }

@@ -9,6 +9,7 @@
  */
 import { PERSON_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
+import { parseJson } from '../../base/formats/json.ts';
 import type { Sql } from './link-tables.ts';
 import type { DatedRow, DateQuery } from './protocol.ts';
 import type { Decoded } from './texts.ts';
@@ -99,13 +100,9 @@ function watchedIn(siblings: readonly Texts[], watched: ReadonlyMap<string, read
 
 function shortTextsOf({ text, contentType }: Decoded): Texts {
   if (text === undefined || !QUOTED_DAY.test(text) || !isJsonType(contentType)) return [];
-  try {
-    const record: unknown = JSON.parse(text);
-    if (typeof record !== 'object' || record === null || Array.isArray(record)) return [];
-    return Object.entries(record).filter(
-      (entry): entry is [string, string] => typeof entry[1] === 'string' && entry[1].length <= PERSON_BYTES_MAX,
-    );
-  } catch {
-    return [];
-  }
+  const record = parseJson(text);
+  if (typeof record !== 'object' || record === null || Array.isArray(record)) return [];
+  return Object.entries(record).filter(
+    (entry): entry is [string, string] => typeof entry[1] === 'string' && entry[1].length <= PERSON_BYTES_MAX,
+  );
 }

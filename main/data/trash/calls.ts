@@ -4,8 +4,7 @@ import type { StoreCounts } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { TrashScope } from '../../contract/index.ts';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
-import { isBucketInUse } from '../../base/formats/names.ts';
-import { bucket, key, noParams, optional } from '../../base/formats/schemas.ts';
+import { bucket, dataBucket, key, noParams, optional } from '../../base/formats/schemas.ts';
 import { t } from '../../shared/messages/errors.ts';
 import type { TeamLevel } from '../../team/level.ts';
 import type { LocalFiles } from '../files/local/local-files.ts';
@@ -25,15 +24,7 @@ export interface TrashHost extends EngineHost {
   };
 }
 
-const scope = {
-  bucket: optional(
-    v.pipe(
-      bucket,
-      v.check((name) => !isBucketInUse(name), 'this bucket is reserved for Ringleaf itself'),
-    ),
-  ),
-  key: optional(key),
-};
+const scope = { bucket: optional(dataBucket), key: optional(key) };
 
 export const TRASH_CALLS = defineCalls<TrashHost>()({
   trashContents: {

@@ -3,9 +3,8 @@
  * as the row exists. A row outlives its marker by a day, because versions may still be on their way.
  */
 import type { RowName, Store } from '../../../p2p/index.ts';
-import { executeWithRetry } from '../../base/engine/backoff.ts';
+import { executeWithRetry, expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { expect } from '../../base/engine/outcomes.ts';
 import { savedRows, type SavedSet } from '../../base/runtime/saved.ts';
 import { eraseFromJournals } from '../undo/journal.ts';
 import { type Marker, MARKER_FORMAT } from './trash-records.ts';
@@ -70,7 +69,7 @@ export class ReceivedMarkers {
     const failed: RowName[] = [];
     for (let from = 0; from < keys.length; from += BATCH) {
       const command = { kind: 'forget', keys: keys.slice(from, from + BATCH) } as const;
-      const outcome = expect(await executeWithRetry(this.#engine, command), 'forgotten');
+      const outcome = await expectWithRetry(this.#engine, command, 'forgotten');
       behind.push(...outcome.behind);
       failed.push(...outcome.failed);
     }
@@ -98,6 +97,6 @@ export class ReceivedMarkers {
   }
 
   async #setForgotten(emptying: string, versions: Marker['versions']): Promise<void> {
-    expect(await executeWithRetry(this.#engine, { kind: 'set-forgotten', emptying, versions }), 'forgotten-set');
+    await expectWithRetry(this.#engine, { kind: 'set-forgotten', emptying, versions }, 'forgotten-set');
   }
 }

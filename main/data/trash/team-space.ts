@@ -1,6 +1,7 @@
 /** Measures the team's files by bucket. Reads the history of each large file and of each item in the Trash. */
 import type { IndexEntry, ListOutcome } from '../../../p2p/index.ts';
 import type { FolderSpace, SpaceReport } from '../../contract/index.ts';
+import { OfflineDevices } from '../../base/engine/away.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { everyKey } from '../../base/engine/every-key.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
@@ -23,10 +24,8 @@ export async function teamSpace(engine: Engine, isEmptied: IsEmptied): Promise<O
   const found: { readonly bucket: string; readonly use: Use; readonly footprint: Footprint }[] = [];
   const files: SpaceReport['largest'][number][] = [];
   const folders = new Map<string, { -readonly [Field in keyof FolderSpace]: FolderSpace[Field] }>();
-  const listing = { maybeStale: false };
-  const onAway = ({ partial, isMaybeStale = false, away }: ListOutcome): void => {
-    listing.maybeStale ||= partial.length > 0 || isMaybeStale || away !== undefined;
-  };
+  const offline = new OfflineDevices();
+  const onAway = (page: ListOutcome): void => offline.note(page);
   for (const bucket of await bucketsOf(engine)) {
     const folder = { bucket, current: 0, earlier: 0, trash: 0, trashItems: 0 };
     folders.set(bucket, folder);
@@ -60,7 +59,7 @@ export async function teamSpace(engine: Engine, isEmptied: IsEmptied): Promise<O
       .filter((folder) => totalOf(folder) + folder.trashItems > 0)
       .sort((a, b) => totalOf(b) - totalOf(a)),
     largest: files.sort((a, b) => b.bytes - a.bytes).slice(0, LARGEST),
-    ...(listing.maybeStale && { maybeStale: true }),
+    ...(offline.gaps.maybeStale && { maybeStale: true }),
   };
 }
 

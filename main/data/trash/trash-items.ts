@@ -1,10 +1,9 @@
 /** Lists the items in the Trash with their versions. */
 import { isInternalBucket, type IndexEntry, type ListOutcome } from '../../../p2p/index.ts';
 import type { KeyName, TrashScope } from '../../contract/index.ts';
-import { executeWithRetry } from '../../base/engine/backoff.ts';
+import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { everyKey } from '../../base/engine/every-key.ts';
-import { expect } from '../../base/engine/outcomes.ts';
 import { MOVED_TYPE } from '../../base/formats/values.ts';
 import type { MovePorts } from '../moves/move-log.ts';
 import { movePortsOf } from '../moves/reads.ts';
@@ -22,7 +21,7 @@ export interface TrashItem extends KeyName {
 }
 
 export async function bucketsOf(engine: Engine): Promise<readonly string[]> {
-  const { buckets } = expect(await executeWithRetry(engine, { kind: 'buckets' }), 'buckets');
+  const { buckets } = await expectWithRetry(engine, { kind: 'buckets' }, 'buckets');
   return buckets.filter((bucket) => !isInternalBucket(bucket));
 }
 

@@ -13,9 +13,10 @@ import {
   type IndexEntry,
   type Store,
 } from '../../../p2p/index.ts';
-import { executeWithRetry } from '../../base/engine/backoff.ts';
+import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { expect } from '../../base/engine/outcomes.ts';
+import { storedRows } from '../../base/engine/every-key.ts';
+import { parseJson, validated } from '../../base/formats/json.ts';
 import { storedContext, withContexts } from '../moves/move-log.ts';
 
 export const MARKER = 'marker/';
@@ -31,7 +32,6 @@ export const TRASH_SETTINGS: BucketSettings = {
   resolution: 'lww',
   historyVersions: 0,
 };
-const PAGE = 1_000;
 
 const name = { bucket: v.string(), key: v.string() };
 const emptied = v.object({
@@ -65,8 +65,7 @@ function decode<Schema extends v.GenericSchema>(
   schema: Schema,
   bytes: Uint8Array | undefined,
 ): v.InferOutput<Schema> | undefined {
-  const parsed = bytes && v.safeParse(v.pipe(v.string(), v.parseJson(), schema), Buffer.from(bytes).toString());
-  return parsed?.success === true ? parsed.output : undefined;
+  return bytes && validated(schema, parseJson(Buffer.from(bytes).toString()));
 }
 
 /** Reads this device's copy of the bucket, and writes without waiting for other devices. */
@@ -82,30 +81,23 @@ export class TrashRecords {
   /** Call this before writing or deleting a marker. */
   async setUp(): Promise<void> {
     const command = { kind: 'import-bucket', bucket: TRASH_BUCKET, settings: TRASH_SETTINGS, dryRun: false } as const;
-    expect(await executeWithRetry(this.#engine, command), 'bucket-imported');
+    await expectWithRetry(this.#engine, command, 'bucket-imported');
   }
 
   /** Includes deleted records. */
-  async list(prefix: string): Promise<readonly IndexEntry[]> {
-    const entries: IndexEntry[] = [];
-    let page: readonly IndexEntry[];
-    do {
-      const after = entries.at(-1)?.key;
-      page = await this.#store.list({ bucket: TRASH_BUCKET, prefix, after, limit: PAGE, conflictsOnly: false });
-      entries.push(...page);
-    } while (page.length === PAGE);
-    return entries;
+  list(prefix: string): Promise<readonly IndexEntry[]> {
+    return storedRows(this.#store, TRASH_BUCKET, prefix);
   }
 
   async read(key: string): Promise<Uint8Array | undefined> {
     const command = { kind: 'get', bucket: TRASH_BUCKET, key, r: 'one', isHere: true, acceptsMiss: true } as const;
-    return expect(await executeWithRetry(this.#engine, command), 'read').siblings[0]?.value;
+    return (await expectWithRetry(this.#engine, command, 'read')).siblings[0]?.value;
   }
 
   /** @param record `undefined` deletes the key. */
   async write(key: string, record: object | undefined): Promise<void> {
     const content = { value: record && encodeRecord(record), contentType: record ? 'application/json' : '' };
     const command = { kind: 'put', bucket: TRASH_BUCKET, key, ...content, w: 'any' } as const;
-    expect(await executeWithRetry(this.#engine, command), 'written');
+    await expectWithRetry(this.#engine, command, 'written');
   }
 }

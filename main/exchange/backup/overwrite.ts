@@ -3,16 +3,15 @@
  * restores them. It is an ordinary write, so the replaced values stay in the history. Deletions in the backup are
  * ignored.
  */
-import { createHash } from 'node:crypto';
 import type { KeyName } from '../../contract/index.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { hasSameValue } from '../../base/formats/values.ts';
+import { derivedWriteId } from './record-line.ts';
 
 export interface HeldValue {
   readonly value: Uint8Array | undefined;
   readonly contentType: string;
 }
-
-const WRITE_ID_CHARS = 32;
 
 /**
  * Overwrites a key with its values from a backup. Siblings in the backup become siblings again.
@@ -35,22 +34,12 @@ export async function overwriteFromBackup(
   if (isThere || isNewer || values.length === 0) return 0;
   if (dryRun) return values.length;
   for (const { value, contentType } of values) {
-    // Derive the id from the context and value, so that a retry is the same write.
-    const writeId = createHash('sha256')
-      .update(`back\0${context}\0${contentType}\0`)
-      .update(value)
-      .digest('hex')
-      .slice(0, WRITE_ID_CHARS);
+    const writeId = derivedWriteId(`back\0${context}`, contentType, value);
     await reach.write({ ...name, value, contentType, writeId, ...(context !== '' && { context }) });
   }
   return values.length;
 }
 
 function isSame(one: HeldValue, other: HeldValue): boolean {
-  return (
-    one.value !== undefined &&
-    other.value !== undefined &&
-    one.contentType === other.contentType &&
-    Buffer.compare(one.value, other.value) === 0
-  );
+  return one.contentType === other.contentType && hasSameValue(one, other);
 }

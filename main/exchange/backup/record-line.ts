@@ -16,7 +16,7 @@ import { typeOfName } from '../../base/formats/name-type.ts';
 import { toBucket, toKey } from '../../base/formats/names.ts';
 import { checkParams } from '../../base/formats/schemas.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
-import { decodeValue, toContentType } from '../../base/formats/values.ts';
+import { decodeValue, hasSameValue, toContentType } from '../../base/formats/values.ts';
 
 export interface RecordLine {
   readonly kind: 'record';
@@ -73,8 +73,7 @@ export async function importRecord(
   const name = { bucket, key };
   const { context, siblings, away } = isNew ? UNKNOWN : await reach.export(name);
   const nothing: ImportOutcome = { ...NOTHING, ...(away && { away }) };
-  const isThis = (other: { readonly value: Uint8Array | undefined }): boolean =>
-    other.value !== undefined && Buffer.compare(other.value, value) === 0;
+  const isThis = (other: { readonly value: Uint8Array | undefined }): boolean => hasSameValue(other, { value });
   if (siblings.some(isThis)) return { ...nothing, present: 1 };
   const isGone = siblings.every((sibling) => sibling.value === undefined);
   if (!isGone) {
@@ -82,13 +81,14 @@ export async function importRecord(
     if (versions.some(isThis)) return { ...nothing, superseded: 1 };
   }
   if (!dryRun) {
-    // Derive the id from the context and value. A retry is then the same write, but a reimport after a deletion is not.
-    const writeId = createHash('sha256')
-      .update(`${context}\0${contentType}\0`)
-      .update(value)
-      .digest('hex')
-      .slice(0, WRITE_ID_CHARS);
+    const writeId = derivedWriteId(context, contentType, value);
     await reach.write({ ...name, value, contentType, writeId, ...(isGone && context !== '' && { context }) });
   }
   return { ...nothing, written: 1 };
+}
+
+/** A retry is the same write, but an import after a deletion has another context, and so is a new one. */
+export function derivedWriteId(context: string, contentType: string, value: Uint8Array): string {
+  const hash = createHash('sha256').update(`${context}\0${contentType}\0`).update(value);
+  return hash.digest('hex').slice(0, WRITE_ID_CHARS);
 }

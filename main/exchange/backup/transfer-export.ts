@@ -18,13 +18,13 @@ import {
 import { manifestsIn } from '../../base/formats/manifest.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
-import { expect } from '../../base/engine/outcomes.ts';
+import { expect, unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
 import { keptLines, type KeptSource } from './kept-lines.ts';
 import { type ExportLine, isBackedUp, keyLine, schemaField, settingsLine, withField } from './backup-line.ts';
 import { everyKey, requireCompleteListing } from '../../base/engine/every-key.ts';
-import { executeRequiringAllOwners, executeWithRetry } from '../../base/engine/backoff.ts';
+import { executeRequiringAllOwners, executeWithRetry, expectWithRetry } from '../../base/engine/backoff.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import type { KeyName } from '../../contract/index.ts';
@@ -52,12 +52,8 @@ export async function* exportLines(
   only: string | undefined,
   choice: ExportChoice = {},
 ): AsyncGenerator<ExportLine, void> {
-  const {
-    buckets,
-    configured,
-    partial,
-    isMaybeStale = false,
-  } = expect(await executeWithRetry(engine, { kind: 'buckets' }), 'buckets');
+  const listed = await expectWithRetry(engine, { kind: 'buckets' }, 'buckets');
+  const { buckets, configured, partial, isMaybeStale = false } = listed;
   const settings = new Map(
     configured.filter(({ bucket }) => isBackedUp(bucket)).map((one) => [one.bucket, one.settings]),
   );
@@ -171,12 +167,12 @@ async function readingOf(
   const looked = names
     .filter((name) => name !== PARTS_BUCKET)
     .concat(isReachable && settings.has(PARTS_BUCKET) ? [PARTS_BUCKET] : []);
-  const { isShort, away } = await whatMayLack(
+  const away = await whatMayLack(
     engine,
     looked.map((name) => [name, settings.get(name) ?? DEFAULT_SETTINGS]),
   );
-  const acceptsStale = isMaybeStale || (isReachable && (isShort || unasked.length > 0));
-  if (!acceptsStale) requireCompleteListing(unasked, isShort, away.field.away);
+  const acceptsStale = isMaybeStale || (isReachable && (away.isIncomplete || unasked.length > 0));
+  if (!acceptsStale) requireCompleteListing(unasked, away.isIncomplete, away.field.away);
   const isTold = acceptsStale || away.field.away !== undefined;
   if (isTold) onStale?.(away.field);
   return { acceptsStale, isTold, ...lines };
@@ -189,11 +185,10 @@ async function* keyLines(
   read: (name: KeyName) => Promise<ExportOutcome>,
   { acceptsStale, partLine, keyLine: ownLine }: Reading,
 ): AsyncGenerator<ExportLine, void> {
-  const readPart = (part: string): Promise<ExportOutcome | undefined> =>
-    read({ bucket: PARTS_BUCKET, key: part }).catch((error: unknown) => {
-      if (acceptsStale && error instanceof ApiError && error.code === 'QUORUM_UNREACHABLE') return undefined;
-      throw error;
-    });
+  const readPart = (part: string): Promise<ExportOutcome | undefined> => {
+    const reading = read({ bucket: PARTS_BUCKET, key: part });
+    return acceptsStale ? unlessUnreachable(reading) : reading;
+  };
   let isWithoutContents = false;
   for (const part of partsOf(found)) {
     const text = await (partLine ?? lineWithContents)(part, () => readPart(part));
@@ -220,26 +215,12 @@ async function lineWithContents(
 async function whatMayLack(
   engine: Engine,
   buckets: readonly (readonly [name: string, settings: BucketSettings])[],
-): Promise<{ readonly isShort: boolean; readonly away: OfflineDevices }> {
+): Promise<OfflineDevices> {
   const one = new Map(buckets.map(([name, { n, r, w }]) => [`${n} ${r} ${w}`, name]));
   const away = new OfflineDevices();
-  let isShort = false;
-  for (const bucket of one.values()) {
-    const page = expect(
-      await executeWithRetry(engine, {
-        kind: 'list',
-        bucket,
-        prefix: '',
-        limit: 1,
-        withDeleted: true,
-        isThorough: true,
-      }),
-      'listed',
-    );
-    isShort ||= page.partial.length > 0 || page.isMaybeStale === true;
-    away.note(page);
-  }
-  return { isShort, away };
+  const list = { kind: 'list', prefix: '', limit: 1, withDeleted: true, isThorough: true } as const;
+  for (const bucket of one.values()) away.note(await expectWithRetry(engine, { ...list, bucket }, 'listed'));
+  return away;
 }
 
 const NOWHERE = { needed: 1, acks: 0, durable: 0 };

@@ -3,12 +3,11 @@
  * get wrong. docs/reference/exports.md describes the format.
  */
 import * as v from 'valibot';
-import { isInternalBucket } from '../../../p2p/index.ts';
 import * as valid from '../../data/columns/validation.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { isFileType } from '../../base/formats/manifest.ts';
 import { typeOfName } from '../../base/formats/name-type.ts';
-import { bucket, contentType, integer, key, list, optional } from '../../base/formats/schemas.ts';
+import { bucket, contentType, integer, key, list, optional, userBucket } from '../../base/formats/schemas.ts';
 import { DEFAULT_CONTENT_TYPE } from '../../base/formats/values.ts';
 import { parseRecordId } from '../../shared/record-id.ts';
 import { t } from '../../shared/messages/exports.ts';
@@ -58,10 +57,7 @@ const fileSchema = v.object({
 });
 
 const folderSchema = v.object({
-  bucket: v.pipe(
-    bucket,
-    v.check((name) => !isInternalBucket(name), 'this bucket is reserved for Ringleaf itself'),
-  ),
+  bucket: userBucket,
   /** The bucket's directory in the export of a team. */
   path: optional(v.string()),
   columns: optional(valid.columns),

@@ -11,6 +11,7 @@ import type { ExportReport, KeyName, TableSchema } from '../../contract/index.ts
 import { createYielder } from '../../base/engine/backoff.ts';
 import { groupsOf } from '../../base/engine/groups.ts';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
+import { parseJson } from '../../base/formats/json.ts';
 import { extensionOfType, splitExtension } from '../../base/formats/name-type.ts';
 import { itemsIn, type ChecklistItem } from '../../data/records/summaries.ts';
 import { essenceOf, languageOf } from '../../shared/content-type.ts';
@@ -278,12 +279,8 @@ function textOf(content: Content | undefined): string | undefined {
 async function jsonOf(version: Version): Promise<object | undefined> {
   const text = languageOf(version.contentType) === 'json' ? textOf(await version.open()) : undefined;
   if (text === undefined) return undefined;
-  try {
-    const value: unknown = JSON.parse(text.trim());
-    return typeof value === 'object' && value !== null ? value : undefined;
-  } catch {
-    return undefined;
-  }
+  const value = parseJson(text.trim());
+  return typeof value === 'object' && value !== null ? value : undefined;
 }
 
 function taskListOf(items: readonly ChecklistItem[]): string {

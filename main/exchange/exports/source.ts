@@ -2,17 +2,17 @@
 import { buffer } from 'node:stream/consumers';
 import { isInternalBucket } from '../../../p2p/index.ts';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
-import type { ListOutcome, ReadOutcome } from '../../../p2p/index.ts';
+import type { ReadOutcome } from '../../../p2p/index.ts';
+import { expectWithRetry } from '../../base/engine/backoff.ts';
+import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { listSchemas, readSchema } from '../../data/columns/schemas.ts';
 import type { ExportReport, KeyName, TableSchema } from '../../contract/index.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
-import { executeWithRetry } from '../../base/engine/backoff.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { everyKey, requireCompleteListing } from '../../base/engine/every-key.ts';
+import { pagesOf, requireCompleteListing } from '../../base/engine/every-key.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
-import { expect } from '../../base/engine/outcomes.ts';
 import type { Files } from '../../data/files/files.ts';
 import { decodeManifest, fileFactsOf, type Manifest } from '../../base/formats/manifest.ts';
 import { everyId } from '../../data/ids/ids.ts';
@@ -94,7 +94,6 @@ export class TeamSource implements ExportSource {
   readonly #deleted: KeyName[] = [];
   readonly #unfound: KeyName[] = [];
   #isTeam = false;
-  #isMaybeStale = false;
 
   constructor(team: Team, isReachable: boolean, signal: AbortSignal) {
     this.clock = team.engine.clock;
@@ -112,14 +111,13 @@ export class TeamSource implements ExportSource {
   }
 
   get gaps(): ExportSource['gaps'] {
-    const { field } = this.#away;
-    return { ...((this.#isMaybeStale || field.away !== undefined) && { maybeStale: true }), ...field };
+    return this.#away.gaps;
   }
 
   async buckets(): Promise<readonly string[]> {
-    const found = expect(await executeWithRetry(this.#team.engine, { kind: 'buckets' }), 'buckets');
+    const found = await expectWithRetry(this.#team.engine, { kind: 'buckets' }, 'buckets');
     if (!this.#isReachable) requireCompleteListing(found.partial, found.isMaybeStale);
-    this.#note(found);
+    this.#away.note(found);
     this.#isTeam = true;
     // A table may have columns and no records yet.
     const declared = (await listSchemas(this.#team.engine)).map(({ bucket }) => bucket);
@@ -127,30 +125,20 @@ export class TeamSource implements ExportSource {
   }
 
   async *list(bucket: string, prefix = ''): AsyncGenerator<ListedKey, void> {
-    const listed = new Map<string, ListedKey>();
     this.#folders.push({ bucket, key: prefix });
-    const keys = everyKey(this.#team.engine, {
-      bucket,
-      prefix,
-      withDeleted: true,
-      acceptsStale: this.#isReachable,
-      requiresAllOwners: false,
-      onAway: (page) => {
-        this.#note(page);
-        listed.clear();
-        for (const { key, contentType, size, live } of page.entries) {
-          const weight = live > 1 ? live * Math.max(size, UNSIZED_BYTES) : size;
-          if (live === 0) this.#deleted.push({ bucket, key });
-          else listed.set(key, { key, contentType: fileFactsOf(contentType)?.contentType ?? contentType, weight });
-        }
-      },
-      read: (key) => Promise.resolve(listed.get(key)),
-    });
-    for await (const { found } of keys) if (found !== undefined) yield found;
+    const walk = { bucket, prefix, withDeleted: true, acceptsStale: this.#isReachable, requiresAllOwners: false };
+    for await (const entries of pagesOf(this.#team.engine, { ...walk, onAway: (page) => this.#away.note(page) }))
+      for (const { key, contentType, size, live } of entries) {
+        const weight = live > 1 ? live * Math.max(size, UNSIZED_BYTES) : size;
+        if (live === 0) this.#deleted.push({ bucket, key });
+        else yield { key, contentType: fileFactsOf(contentType)?.contentType ?? contentType, weight };
+      }
   }
 
   async versions(name: KeyName): Promise<readonly Version[] | undefined> {
-    const found = await this.#orOffline(async () => (await this.#notes.read(name, this.#isListed(name))) ?? 'repeated');
+    const found = await this.#orOffline(
+      this.#notes.read(name, this.#isListed(name)).then((read) => read ?? ('repeated' as const)),
+    );
     if (found === 'repeated') return [];
     // A deletion leaves a tombstone, so a listed key without siblings is on other devices.
     if (found === undefined || (found.siblings.length === 0 && this.#isReachable)) return undefined;
@@ -160,7 +148,7 @@ export class TeamSource implements ExportSource {
   async *moved(): AsyncGenerator<MovedNote, void> {
     for (const group of groupsOf(this.#deleted.splice(0), () => UNSIZED_BYTES)) {
       this.#signal.throwIfAborted();
-      const found = await Promise.all(group.map((name) => this.#orOffline(() => this.#notes.read(name, false))));
+      const found = await Promise.all(group.map((name) => this.#orOffline(this.#notes.read(name, false))));
       for (const [at, name] of group.entries()) {
         const read = found[at];
         if (read?.siblings.some(isLive) === true)
@@ -177,7 +165,7 @@ export class TeamSource implements ExportSource {
   }
 
   async #versionsIn(name: KeyName, found: ReadOutcome): Promise<readonly Version[]> {
-    this.#note(found);
+    this.#away.note(found);
     const { siblings } = await withCounts(this.#batched, name, found);
     return siblings
       .toSorted((a, b) => b.writtenAt - a.writtenAt)
@@ -186,14 +174,8 @@ export class TeamSource implements ExportSource {
         const file = decodeManifest(value, contentType);
         if (file === undefined)
           return [{ contentType, writtenAt, size: value.length, open: () => Promise.resolve(value) }];
-        return [
-          {
-            contentType: file.contentType,
-            writtenAt,
-            size: file.size,
-            open: () => this.#orOffline(() => this.#open(file)),
-          },
-        ];
+        const open = () => this.#orOffline(this.#open(file));
+        return [{ contentType: file.contentType, writtenAt, size: file.size, open }];
       });
   }
 
@@ -209,7 +191,7 @@ export class TeamSource implements ExportSource {
     const { exportTable, writeTable } = await import('../sheets/index.ts');
     const options = { only, isHereEnough: this.#isReachable, onRecord: () => !this.#signal.aborted };
     try {
-      const table = await this.#orOffline(() => exportTable(this.#team.engine, bucket, options));
+      const table = await this.#orOffline(exportTable(this.#team.engine, bucket, options));
       return table === undefined ? 'offline' : writeTable(table.rows, 'csv');
     } catch (error) {
       if (hasCode(error, 'VALUE_TOO_LARGE')) return 'too-large';
@@ -217,9 +199,9 @@ export class TeamSource implements ExportSource {
     }
   }
 
-  async #read(name: KeyName): Promise<ReadOutcome> {
+  #read(name: KeyName): Promise<ReadOutcome> {
     if (this.#isReachable) return this.#access.read(name);
-    return expect(await executeWithRetry(this.#batched, { kind: 'get', ...name, acceptsMiss: false }), 'read');
+    return expectWithRetry(this.#batched, { kind: 'get', ...name, acceptsMiss: false }, 'read');
   }
 
   /** A zip cannot take back a file that breaks off. While a device is offline, the file is therefore read twice. */
@@ -231,17 +213,7 @@ export class TeamSource implements ExportSource {
     return files.read(file);
   }
 
-  async #orOffline<T>(read: () => Promise<T>): Promise<T | undefined> {
-    try {
-      return await read();
-    } catch (error) {
-      if (!this.#isReachable || !hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
-      return undefined;
-    }
-  }
-
-  #note(reply: Partial<Pick<ListOutcome, 'away' | 'partial' | 'isMaybeStale'>>): void {
-    this.#isMaybeStale ||= (reply.partial?.length ?? 0) > 0 || reply.isMaybeStale === true;
-    this.#away.note(reply);
+  #orOffline<T>(read: Promise<T>): Promise<T | undefined> {
+    return this.#isReachable ? unlessUnreachable(read) : read;
   }
 }

@@ -1,9 +1,8 @@
 /** Calls for mirrors. Phones have none of them, because they concern this computer's disk. */
 import * as v from 'valibot';
-import type { Mirror } from '../../contract/index.ts';
 import { defineCalls } from '../../base/engine/call.ts';
-import { isBucketInUse } from '../../base/formats/names.ts';
-import { bucket, noParams, optional, timeoutMs } from '../../base/formats/schemas.ts';
+import { bucket, dataBucket, noParams, optional, timeoutMs } from '../../base/formats/schemas.ts';
+import { withoutPhrases } from '../../data/jobs/calls.ts';
 import type { Mirrors } from './mirrors.ts';
 
 export interface MirrorHost {
@@ -12,16 +11,11 @@ export interface MirrorHost {
 
 const PATH_LENGTH_MAX = 4_096;
 
-const ownBucket = v.pipe(
-  bucket,
-  v.check((name) => !isBucketInUse(name), 'this bucket is reserved for Ringleaf itself'),
-);
-
 export const MIRROR_CALLS = defineCalls<MirrorHost>()({
   startMirror: {
     needs: 'reader',
     params: v.strictObject({
-      bucket: ownBucket,
+      bucket: dataBucket,
       dir: v.pipe(v.string(), v.maxLength(PATH_LENGTH_MAX)),
       waitMs: optional(timeoutMs),
     }),
@@ -52,12 +46,7 @@ export const MIRROR_CALLS = defineCalls<MirrorHost>()({
   mirrors: {
     needs: 'reader',
     params: noParams,
-    http: {
-      method: 'GET',
-      path: '/v1/mirrors',
-      summary: 'List the mirrors',
-      body: ({ mirrors }) => ({ mirrors: mirrors.map(withoutPhrases) }),
-    },
+    http: { method: 'GET', path: '/v1/mirrors', summary: 'List the mirrors', body: withoutPhrases },
     handle: async (host) => ({ mirrors: await host.session.mirrors.list() }),
   },
   answerMirror: {
@@ -74,12 +63,3 @@ export const MIRROR_CALLS = defineCalls<MirrorHost>()({
     handle: (host, params) => host.session.mirrors.answer(params.bucket, params.answer),
   },
 });
-
-/** Phrases are for the window only. */
-function withoutPhrases({ error, problems, ...mirror }: Mirror): unknown {
-  return {
-    ...mirror,
-    problems: problems.map(({ phrase: _, ...problem }) => problem),
-    ...(error && { error: { code: error.code, message: error.message } }),
-  };
-}

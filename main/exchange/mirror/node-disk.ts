@@ -3,7 +3,7 @@ import { constants, linkSync, lstatSync, renameSync, unlinkSync } from 'node:fs'
 import { lstat, mkdir, open, readdir, rm, rmdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { syncFolder } from '../../base/disk/durable.ts';
-import { codeOf, isTruncatedZip, stampOf } from '../../base/disk/local-file.ts';
+import { isTruncatedZip, stampOf, unless } from '../../base/disk/local-file.ts';
 import { roomForFiles } from '../../data/files/disk-room.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
 import type { Disk } from './ports.ts';
@@ -91,12 +91,4 @@ function place(from: string, to: string): boolean {
     // The file is in place. A staged name that remains is deleted after the pass.
   }
   return true;
-}
-
-/** Returns a handler that rethrows every error without one of these codes. */
-function unless(...codes: readonly string[]): (error: unknown) => undefined {
-  return (error) => {
-    if (codes.includes(codeOf(error))) return undefined;
-    throw error;
-  };
 }

@@ -1,11 +1,22 @@
 /** Calls about the other teams of this device. Phones get none of them. */
 import * as v from 'valibot';
-import { isInternalBucket } from '../../../p2p/index.ts';
 import { PASSPHRASE_CHARS_MAX, TEAM_NAME_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { LocalTeam, Params, Result, TeamList } from '../../contract/index.ts';
 import { defineCalls, type EngineHost } from '../../base/engine/call.ts';
-import { bucket, flag, hexId, key, list, noParams, optional, prefix, text, title } from '../../base/formats/schemas.ts';
+import {
+  bucket,
+  flag,
+  hexId,
+  key,
+  list,
+  noParams,
+  optional,
+  prefix,
+  text,
+  title,
+  userBucket,
+} from '../../base/formats/schemas.ts';
 import { withoutPhrases } from '../../data/jobs/calls.ts';
 import { t } from '../../shared/messages/teams.ts';
 import { invite } from '../../team/calls.ts';
@@ -28,10 +39,6 @@ export interface TeamsHost extends EngineHost {
 
 const KEYS_MAX = 100_000;
 const team = text(TEAM_NAME_BYTES_MAX);
-const userBucket = v.pipe(
-  bucket,
-  v.check((name) => !isInternalBucket(name), 'this bucket is reserved for Ringleaf itself'),
-);
 const byId = v.strictObject({ id: hexId(16) });
 /** Valibot's default messages quote the input. */
 const passphrase = v.pipe(v.string('a text'), v.maxLength(PASSPHRASE_CHARS_MAX, 'too long'));

@@ -11,6 +11,7 @@ import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
+import { parseJson, validated } from '../../base/formats/json.ts';
 import { isOneOffline } from '../exports/source.ts';
 import { decodeManifest } from '../../base/formats/manifest.ts';
 import { isSameContent } from '../imports/same-content.ts';
@@ -183,18 +184,14 @@ async function isNeeded({ source, isSelected, isNamed }: RemovalInit, { role, ..
 }
 
 /** Release 0.3.0 listed the keys without their values, in a file of its own. */
-const earlierLine = v.pipe(
-  v.string(),
-  v.parseJson(),
-  v.object({ bucket: v.string(), key: v.string(), dots: v.array(v.string()) }),
-);
+const earlierLine = v.object({ bucket: v.string(), key: v.string(), dots: v.array(v.string()) });
 
 async function removedKeys(folder: string): Promise<readonly Removed[]> {
   const removed = new Map<string, Removed>();
   for await (const { bytes } of linesOf(join(folder, 'removed.jsonl'))) {
-    const line = v.safeParse(earlierLine, bytes.toString());
+    const line = validated(earlierLine, parseJson(bytes.toString()));
     // The key of a torn line was never deleted.
-    if (line.success) removed.set(keyId(line.output), line.output);
+    if (line !== undefined) removed.set(keyId(line), line);
   }
   for await (const entry of new UndoJournal(folder).entries())
     if (entry.kind === 'write')

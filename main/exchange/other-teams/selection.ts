@@ -1,6 +1,7 @@
 /** Reads the selected keys and their attachments with the reader of exports, and yields them as the items of an import. */
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName, Params } from '../../contract/index.ts';
+import { unless } from '../../base/disk/local-file.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { isOneOffline, TeamSource, type Version } from '../exports/source.ts';
@@ -10,7 +11,6 @@ import type { KeyFailure } from '../../base/runtime/job-progress.ts';
 import { isFile, languageOf } from '../../shared/content-type.ts';
 import { mayHaveLinks } from '../../shared/links/scan.ts';
 import { t } from '../../shared/messages/teams.ts';
-import { hasCode } from '../../shared/reads.ts';
 import type { CopyTeam } from './ports.ts';
 import { keyId } from '../../shared/same-key.ts';
 
@@ -118,12 +118,9 @@ export class Selection {
   async #findLinks(name: KeyName, bytes: Uint8Array, contentType: string): Promise<void> {
     const text = Buffer.from(bytes).toString();
     if (!text.includes('[') || !mayHaveLinks(text, contentType)) return;
-    try {
-      for (const { to } of (await this.#team.links.links(name)).links) if (to !== null) this.#linked.set(keyId(to), to);
-    } catch (error) {
-      // The key was deleted after it was read.
-      if (!hasCode(error, 'NOT_FOUND')) throw error;
-    }
+    // The key may have been deleted after it was read.
+    const found = await this.#team.links.links(name).catch(unless('NOT_FOUND'));
+    for (const { to } of found?.links ?? []) if (to !== null) this.#linked.set(keyId(to), to);
   }
 
   #skip(key: string, error: ApiError): undefined {

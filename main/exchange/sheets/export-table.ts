@@ -5,11 +5,10 @@
  */
 import { deserialize, serialize } from 'node:v8';
 import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
-import { expect } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
-import { everyKey, readKeys, type Walk } from '../../base/engine/every-key.ts';
-import { executeWithRetry, createYielder } from '../../base/engine/backoff.ts';
+import { everyKey, pagesOf, readKeys, type Walk } from '../../base/engine/every-key.ts';
+import { createYielder, expectWithRetry } from '../../base/engine/backoff.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { encodeValue } from '../../base/formats/values.ts';
 import { NoteWalk } from '../../data/moves/note-walk.ts';
@@ -73,27 +72,17 @@ export async function exportTable(
   let [count, leftOut, inConflict, bytes] = [0, 0, 0, 0];
   const batched = inBatches(engine);
   const reach = new BulkAccess(batched, isHereEnough);
-  const lacks = { something: false };
-  const onAway = (page: Pick<ListOutcome, 'away' | 'partial' | 'isMaybeStale'>): void => {
-    lacks.something ||= page.partial.length > 0 || page.isMaybeStale === true;
-    away.note(page);
-  };
-  const read = async (name: KeyName): Promise<ReadOutcome> =>
-    isHereEnough
-      ? reach.read(name)
-      : expect(await executeWithRetry(batched, { kind: 'get', ...name, acceptsMiss: false }), 'read');
+
+  const read = (name: KeyName): Promise<ReadOutcome> =>
+    isHereEnough ? reach.read(name) : expectWithRetry(batched, { kind: 'get', ...name, acceptsMiss: false }, 'read');
   const versionsIn = async (name: KeyName, found: ReadOutcome): Promise<ReadOutcome['siblings']> => {
     const counted = found.siblings.length > 1 ? await withCounts(batched, name, found) : found;
     return counted.siblings.filter(({ value }) => value !== undefined);
   };
   const readRecord = async (name: KeyName) => newestRecord(await versionsIn(name, await read(name)))?.json;
   const declared = new ExportColumns(engine, (await readSchema(engine, bucket)).columns, readRecord);
-  for await (const { key, name, found } of everyNote(
-    engine,
-    { bucket, acceptsStale: isHereEnough, onAway },
-    read,
-    only,
-  )) {
+  const listing = { bucket, acceptsStale: isHereEnough, onAway: (page: ListOutcome) => away.note(page) };
+  for await (const { key, name, found } of everyNote(engine, listing, read, only)) {
     const siblings = await versionsIn(name, found);
     if (siblings.length === 0) continue;
     const record = newestRecord(siblings);
@@ -127,7 +116,7 @@ export async function exportTable(
     },
     leftOut,
     inConflict,
-    ...(lacks.something && { isMaybeStale: true }),
+    ...(away.isIncomplete && { isMaybeStale: true }),
     ...away.field,
   };
 }
@@ -149,7 +138,7 @@ async function* everyNote(
   const walk = { ...listing, withDeleted: true, requiresAllOwners: false };
   const unlisted = new Set(only);
   if (only !== undefined)
-    for await (const { key } of everyKey(engine, { ...walk, read: () => Promise.resolve() })) unlisted.delete(key);
+    for await (const page of pagesOf(engine, walk)) for (const { key } of page) unlisted.delete(key);
   const selected = only && [...new Set(only)].filter((key) => !unlisted.has(key));
   for await (const { key, found } of selected === undefined
     ? everyKey(engine, { ...walk, listsFirst: true, read: readNote })

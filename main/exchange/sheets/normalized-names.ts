@@ -5,11 +5,11 @@
  *     records    007   B12   1.1   1.10          row 7      007
  *     rows       7     B12   1.1   5             row 5      a new record
  */
-import { everyKey } from '../../base/engine/every-key.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
 import type { SheetReport } from '../../contract/sheet-report.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import { pagesOf } from '../../base/engine/every-key.ts';
 import { readingsOfCell, readingsOfText } from './text-readings.ts';
 import type { KeyedRow, KeyedTable } from './row-keys.ts';
 import { cellToText } from '../../shared/fields/cell.ts';
@@ -49,17 +49,12 @@ export async function normalizedNames(
   const named = new Set(rows.map((row) => (typeof row.key === 'string' ? row.key : nameIn(row))));
   const existing = new Set<string>();
   const others = new Map<string, string[]>();
-  for await (const { key } of everyKey(engine, {
-    bucket,
-    withDeleted: false,
-    acceptsStale,
-    requiresAllOwners: false,
-    read: () => Promise.resolve(),
-  })) {
-    existing.add(key);
-    if (existing.size > scannedKeysMax) return [];
-    if (!named.has(key)) for (const reading of readingsOfText(key)) addTo(others, reading, key);
-  }
+  for await (const page of pagesOf(engine, { bucket, withDeleted: false, acceptsStale, requiresAllOwners: false }))
+    for (const { key } of page) {
+      existing.add(key);
+      if (existing.size > scannedKeysMax) return [];
+      if (!named.has(key)) for (const reading of readingsOfText(key)) addTo(others, reading, key);
+    }
   return candidates.flatMap(({ row, name, readings }) => {
     const keys = existing.has(name)
       ? []

@@ -1,9 +1,8 @@
 /** Calls for editing files in place. Phones have none of the first three, which concern this computer's disk. */
 import * as v from 'valibot';
-import type { Fetching, WorkingCopy } from '../../contract/index.ts';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
-import { isBucketInUse } from '../../base/formats/names.ts';
-import { bucket, dot, key, list, noParams, optional, timeoutMs } from '../../base/formats/schemas.ts';
+import { bucket, dataBucket, dot, key, list, noParams, optional, timeoutMs } from '../../base/formats/schemas.ts';
+import { withoutPhrases } from '../../data/jobs/calls.ts';
 import type { MovePorts } from '../../data/moves/move-log.ts';
 import type { Editing } from './editing.ts';
 import { keepBoth } from './keep-both.ts';
@@ -15,13 +14,7 @@ export interface EditingHost extends EngineHost {
 
 const SIBLINGS_MAX = 1_000;
 
-const name = {
-  bucket: v.pipe(
-    bucket,
-    v.check((text) => !isBucketInUse(text), 'this bucket is reserved for Ringleaf itself'),
-  ),
-  key,
-};
+const name = { bucket: dataBucket, key };
 
 export const EDITING_CALLS = defineCalls<EditingHost>()({
   edit: {
@@ -34,19 +27,14 @@ export const EDITING_CALLS = defineCalls<EditingHost>()({
       errors: ['NOT_FOUND', 'HAS_SIBLINGS', 'VALUE_TOO_LARGE'],
       query: { waitMs: 'number' },
       accepted: { when: ({ state }) => state === 'fetching', description: 'The file is still being fetched.' },
-      body: withoutPhrase,
+      body: withoutPhrases,
     },
     handle: (host, { waitMs, ...params }) => host.editing.open(params, waitMs),
   },
   edits: {
     needs: 'reader',
     params: noParams,
-    http: {
-      method: 'GET',
-      path: '/v1/edits',
-      summary: 'List the working copies',
-      body: ({ copies }) => ({ copies: copies.map(withoutPhrase) }),
-    },
+    http: { method: 'GET', path: '/v1/edits', summary: 'List the working copies', body: withoutPhrases },
     handle: (host) => ({ copies: host.editing.list() }),
   },
   endEdit: {
@@ -57,7 +45,7 @@ export const EDITING_CALLS = defineCalls<EditingHost>()({
       path: '/v1/buckets/:bucket/keys/:key/edit',
       summary: 'Close the working copy of a key',
       query: {},
-      body: ({ copies }) => ({ copies: copies.map(withoutPhrase) }),
+      body: withoutPhrases,
     },
     handle: async (host, params) => ({ copies: await host.editing.end(params) }),
   },
@@ -78,8 +66,3 @@ export const EDITING_CALLS = defineCalls<EditingHost>()({
     },
   },
 });
-
-/** Phrases are for the window only. */
-function withoutPhrase(copy: WorkingCopy | Fetching): unknown {
-  return copy.state === 'failed' ? { ...copy, error: { ...copy.error, phrase: undefined } } : copy;
-}

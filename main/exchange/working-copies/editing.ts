@@ -5,7 +5,7 @@ import type { ReadOutcome } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Fetching, KeyName, WorkingCopy } from '../../contract/index.ts';
 import { noTeam } from '../../base/engine/call.ts';
-import { execute } from '../../base/engine/outcomes.ts';
+import { execute, unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { EDITING_DIR } from '../../shared/editing.ts';
 import { t } from '../../shared/messages/editing.ts';
 import { t as errors } from '../../shared/messages/errors.ts';
@@ -18,7 +18,7 @@ import { SETTLE_MS, type Copy } from './copy.ts';
 import { readJournal, type Journal } from './journal.ts';
 import type { EditingPorts, EditingTeam } from './ports.ts';
 import { Presence } from './presence.ts';
-import { hashOfValue, unlessUnreachable } from './target.ts';
+import { hashOfValue } from './target.ts';
 
 /** The period of scans without an event, and of announcements. */
 const TICK_MS = 10_000;

@@ -3,6 +3,7 @@ import { EMPTY_CONTEXT, type ReadSibling } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';
+import { hasSameValue } from '../../base/formats/values.ts';
 import { unusedKey } from '../../data/bulk/unused-key.ts';
 import { alignedRead, needsAligning } from '../../data/moves/counted.ts';
 import { covering } from '../../data/moves/marks.ts';
@@ -38,11 +39,11 @@ export async function keepBoth(
   const keys: string[] = [];
   const copied = [kept];
   for (const version of rest.filter(isLive)) {
-    if (copied.some((one) => isSame(one, version))) continue;
+    if (copied.some((one) => hasSameValue(one, version))) continue;
     copied.push(version);
     const writer = writerOf(version.writtenBy).replaceAll('/', '-');
     const wanted = { bucket: name.bucket, key: writer === '' ? name.key : `${stem} (${writer})${extension}` };
-    const isCopy = (found: readonly ReadSibling[]): boolean => found.every((one) => isSame(one, version));
+    const isCopy = (found: readonly ReadSibling[]): boolean => found.every((one) => hasSameValue(one, version));
     const copy = await unusedKey(ports, wanted, isCopy);
     await writeStep(ports, copy, contentOf(version), { id: ['both', version.dot], past: EMPTY_CONTEXT });
     keys.push(copy.key);
@@ -54,8 +55,4 @@ export async function keepBoth(
 
 function contentOf({ value, contentType }: ReadSibling): Pick<ReadSibling, 'value' | 'contentType'> {
   return { value, contentType };
-}
-
-function isSame(a: ReadSibling, b: ReadSibling): boolean {
-  return a.value !== undefined && b.value !== undefined && Buffer.compare(a.value, b.value) === 0;
 }

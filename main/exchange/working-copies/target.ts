@@ -1,10 +1,10 @@
 /** Decides where a save is written, and which versions it replaces. */
 import { createHash } from 'node:crypto';
-import { EMPTY_CONTEXT, union, type CausalContext, type ReadOutcome, type ReadSibling } from '../../../p2p/index.ts';
+import { EMPTY_CONTEXT, union, type CausalContext, type ReadSibling } from '../../../p2p/index.ts';
+import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { homeAfter, lineageOf } from '../../data/moves/lineage.ts';
 import { arrivalMark, contextOf, covering, departuresIn } from '../../data/moves/marks.ts';
 import type { MovePorts } from '../../data/moves/move-log.ts';
-import { hasCode } from '../../shared/reads.ts';
 import type { CopyRecord } from './journal.ts';
 
 type Origin = Pick<CopyRecord, 'name' | 'context' | 'seen' | 'base'>;
@@ -45,12 +45,4 @@ export async function contextOfWrite(ports: MovePorts, { name }: Origin, writeId
 
 export function hashOfValue(value: Uint8Array): string {
   return createHash('sha256').update(value).digest('hex');
-}
-
-/** Resolves with `undefined` if no owner of the key is online. */
-export function unlessUnreachable(read: Promise<ReadOutcome>): Promise<ReadOutcome | undefined> {
-  return read.catch((error: unknown) => {
-    if (hasCode(error, 'QUORUM_UNREACHABLE')) return undefined;
-    throw error;
-  });
 }

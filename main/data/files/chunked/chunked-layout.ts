@@ -10,16 +10,17 @@
  */
 import { ApiError } from '../../../contract/api-error.ts';
 import type { KeyName } from '../../../contract/index.ts';
+import { unlessUnreachable } from '../../../base/engine/outcomes.ts';
+import { validated } from '../../../base/formats/json.ts';
 import { type Manifest, type Part, partNameOf, type StoredPart } from '../../../base/formats/manifest.ts';
 import { t } from '../../../shared/messages/errors.ts';
-import { hasCode } from '../../../shared/reads.ts';
 import { newId } from '../file-ids.ts';
 import { HOUR_MS, versionsUnder } from '../key-versions.ts';
 import { asUploaded, type Keeping, type Kept, type Layout, type Upload, type UploadName } from '../layout.ts';
 import { partGone, type Parts, type PartsEngine } from '../parts.ts';
 import {
   BROKE_NOTE,
-  factsOf,
+  firstGoing,
   fingerprint,
   HOLD_NOTE,
   type ListedNote,
@@ -150,14 +151,9 @@ export class ChunkedLayout implements Layout {
 
   /** The format 2 versions of a key. Unreachable versions only cost the sharing of their parts. */
   async #versions(name: KeyName): Promise<readonly Manifest[]> {
-    for (const r of ['quorum', 'one'] as const) {
-      try {
-        return (await versionsUnder(this.#engine, name, r)).manifests.filter(({ format }) => format === 2);
-      } catch (error) {
-        if (!hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
-      }
-    }
-    return [];
+    const ask = (r: 'quorum' | 'one') => unlessUnreachable(versionsUnder(this.#engine, name, r));
+    const versions = (await ask('quorum')) ?? (await ask('one'));
+    return versions?.manifests.filter(({ format }) => format === 2) ?? [];
   }
 
   /** Reads the newest of an upload's `broke` notes. Parts that are no longer in `usable` are left out. */
@@ -166,7 +162,7 @@ export class ChunkedLayout implements Layout {
     usable: readonly StoredPart[],
   ): Promise<{ readonly shared: readonly Part[]; readonly rest?: string | undefined }> {
     const [newest] = notes.toSorted((a, b) => b.writtenAt - a.writtenAt);
-    const broke = newest && factsOf(BROKE_NOTE, (await this.#parts.reachableNote(newest.key))?.facts);
+    const broke = newest && validated(BROKE_NOTE, (await this.#parts.reachableNote(newest.key))?.facts);
     if (broke === undefined) return { shared: [] };
     const parts = new Map(usable.map((part) => [fingerprint(part.key), part]));
     const shared = broke.shared.flatMap(([offset, name]) => {
@@ -190,8 +186,7 @@ export class ChunkedLayout implements Layout {
   async #awaitDeletions(manifest: Manifest): Promise<readonly ListedNote[]> {
     for (const untilMs = this.#parts.clock.nowMs() + GOING_MS; ; await this.#parts.clock.sleep(GOING_AGAIN_MS)) {
       const { notes } = await listNotes(this.#parts, `${manifest.id}/`);
-      const going = await notedParts(this.#parts, notes, ['going']);
-      const index = going.size === 0 ? -1 : manifest.parts.findIndex(({ key }) => going.has(fingerprint(key)));
+      const index = await firstGoing(this.#parts, notes, manifest);
       if (index < 0) return notes;
       if (this.#parts.clock.nowMs() > untilMs) throw partGone(manifest, index);
     }
@@ -202,7 +197,7 @@ export class ChunkedLayout implements Layout {
     const holds = notes.filter(({ kind }) => kind === 'hold');
     const read = await Promise.all(holds.map(({ key }) => this.#parts.reachableNote(key)));
     const result = resultOf(manifest);
-    return holds.filter((_, at) => factsOf(HOLD_NOTE, read[at]?.facts)?.result === result);
+    return holds.filter((_, at) => validated(HOLD_NOTE, read[at]?.facts)?.result === result);
   }
 
   /** Ends the uploads. Later versions count the copies of their parts only if a scarce note tells them to. */

@@ -8,6 +8,7 @@
  * A file has one `unused` note. Parts that become unused meanwhile wait for the next one.
  */
 import type { KeyName } from '../../../contract/index.ts';
+import { validated } from '../../../base/formats/json.ts';
 import {
   HOUR_MS,
   offlineMembers,
@@ -22,7 +23,6 @@ import { newId } from '../file-ids.ts';
 import type { Parts } from '../parts.ts';
 import { generationOf, partsOf } from './chunked-layout.ts';
 import {
-  factsOf,
   fingerprint,
   KEY_NOTE,
   type ListedNote,
@@ -103,7 +103,7 @@ export class ChunkedSweeper implements Sweeper {
     if (absent.size > UNHEARD_MAX) return 'waiting';
 
     const note = await this.#parts.quorumNote(key);
-    const noted = factsOf(PARTS_NOTE, note?.facts);
+    const noted = validated(PARTS_NOTE, note?.facts);
     const listed = new Set(noted?.parts);
     const stillUnused = unused.filter((part) => listed.has(fingerprint(part)));
     if (note === undefined || noted === undefined || (stillUnused.length === 0 && unused.length + listed.size > 0)) {
@@ -131,11 +131,11 @@ export class ChunkedSweeper implements Sweeper {
     const holds = notes.filter((note) => note.kind === 'hold' && !this.#isOlder(note, RESUMABLE_MS));
     if (!isWhole) return undefined;
     for (const { key } of holds.filter((hold) => !this.#isOlder(hold, HOUR_MS)))
-      if (factsOf(HOLD_NOTE, (await this.#parts.quorumNote(key))?.facts)?.isPaused !== true) return undefined;
+      if (validated(HOLD_NOTE, (await this.#parts.quorumNote(key))?.facts)?.isPaused !== true) return undefined;
     const absent = offlineMembers(this.#init);
     const used = new Set<string>();
     for (const { key } of notes.filter(({ kind }) => kind === 'key')) {
-      const user = factsOf(KEY_NOTE, (await this.#parts.quorumNote(key))?.facts);
+      const user = validated(KEY_NOTE, (await this.#parts.quorumNote(key))?.facts);
       if (user === undefined) continue;
       const versions = await versionsUnder(this.#init.engine, user, 'quorum');
       if (!versions.isWhole) return undefined;

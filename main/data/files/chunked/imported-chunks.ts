@@ -9,6 +9,8 @@
 import { PARTS_BUCKET } from '../../../../p2p/index.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { KeyName } from '../../../contract/index.ts';
+import { unlessUnreachable } from '../../../base/engine/outcomes.ts';
+import { validated } from '../../../base/formats/json.ts';
 import {
   type Manifest,
   manifestWith,
@@ -21,7 +23,7 @@ import { newId } from '../file-ids.ts';
 import { versionsUnder } from '../key-versions.ts';
 import { partGone, type Parts, type PartsEngine, sha256 } from '../parts.ts';
 import { partsOf } from './chunked-layout.ts';
-import { factsOf, fingerprint, KEY_NOTE, listNotes, notedParts, noteKey, noteUser } from './notes.ts';
+import { firstGoing, fingerprint, KEY_NOTE, listNotes, notedParts, noteKey, noteUser } from './notes.ts';
 
 export interface ChunksInit {
   readonly engine: PartsEngine;
@@ -84,8 +86,7 @@ export class ImportedChunks {
     this.#held = undefined;
     await Promise.all([this.#hold(), noteUser(parts, this.#id, name)]);
     this.#hasUser = true;
-    const going = await notedParts(parts, (await listNotes(parts, `${this.#id}/`)).notes, ['going']);
-    const index = going.size === 0 ? -1 : manifest.parts.findIndex(({ key }) => going.has(fingerprint(key)));
+    const index = await firstGoing(parts, (await listNotes(parts, `${this.#id}/`)).notes, manifest);
     if (index >= 0) throw partGone(manifest, index);
     await parts.mustBeThere(manifest);
   }
@@ -139,14 +140,9 @@ export class ImportedChunks {
 
   /** Unreachable versions only cost the sharing of their parts. */
   async #versionsOfUser(note: string): Promise<readonly Manifest[]> {
-    const user = factsOf(KEY_NOTE, (await this.#init.parts.reachableNote(note))?.facts);
+    const user = validated(KEY_NOTE, (await this.#init.parts.reachableNote(note))?.facts);
     if (user === undefined) return [];
-    try {
-      return (await versionsUnder(this.#init.engine, user, 'one')).manifests;
-    } catch (error) {
-      if (error instanceof ApiError && error.code === 'QUORUM_UNREACHABLE') return [];
-      throw error;
-    }
+    return (await unlessUnreachable(versionsUnder(this.#init.engine, user, 'one')))?.manifests ?? [];
   }
 }
 

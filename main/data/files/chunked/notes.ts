@@ -11,6 +11,8 @@
  */
 import * as v from 'valibot';
 import type { KeyName } from '../../../contract/index.ts';
+import { validated } from '../../../base/formats/json.ts';
+import type { Manifest } from '../../../base/formats/manifest.ts';
 import { hashOfName, type Parts, sha256 } from '../parts.ts';
 
 export type NoteKind = 'key' | 'hold' | 'broke' | 'scarce' | 'unused' | 'going';
@@ -71,15 +73,17 @@ export async function notedParts(
   const read = await Promise.all(
     notes.filter(({ kind }) => kinds.includes(kind)).map(({ key }) => parts.reachableNote(key)),
   );
-  return new Set(read.flatMap((note) => factsOf(PARTS_NOTE, note?.facts)?.parts ?? []));
+  return new Set(read.flatMap((note) => validated(PARTS_NOTE, note?.facts)?.parts ?? []));
 }
 
-export function factsOf<Schema extends v.GenericSchema>(
-  schema: Schema,
-  facts: unknown,
-): v.InferOutput<Schema> | undefined {
-  const checked = v.safeParse(schema, facts);
-  return checked.success ? checked.output : undefined;
+/** Returns the index of the manifest's first part that is being deleted, or -1. */
+export async function firstGoing(
+  parts: Pick<Parts, 'reachableNote'>,
+  notes: readonly ListedNote[],
+  manifest: Manifest,
+): Promise<number> {
+  const going = await notedParts(parts, notes, ['going']);
+  return going.size === 0 ? -1 : manifest.parts.findIndex(({ key }) => going.has(fingerprint(key)));
 }
 
 export function fingerprint(text: string): string {

@@ -2,9 +2,9 @@
 import { PARTS_BUCKET } from '../../../../p2p/index.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import type { Ownership } from '../../../base/engine/engine.ts';
+import { unlessUnreachable } from '../../../base/engine/outcomes.ts';
 import { type Manifest, manifestsIn } from '../../../base/formats/manifest.ts';
 import { eachLimit } from '../../../shared/each-limit.ts';
-import { hasCode } from '../../../shared/reads.ts';
 import type { Parts } from '../parts.ts';
 import type { Scope } from '../../../base/runtime/scope.ts';
 import { partName } from './copy-folder.ts';
@@ -64,13 +64,7 @@ export class Fetcher {
     const part = manifest.parts[index];
     if (part === undefined || ownership.owns(PARTS_BUCKET, part.key)) return undefined;
     if (!(await copies.hasRoomFor(part.size))) return 'disk-full';
-    try {
-      await parts.read(manifest, index, false);
-      return undefined;
-    } catch (error) {
-      if (hasCode(error, 'QUORUM_UNREACHABLE')) return 'offline-devices';
-      throw error;
-    }
+    return (await unlessUnreachable(parts.read(manifest, index, false))) === undefined ? 'offline-devices' : undefined;
   }
 
   /** The indexes of the missing parts. A stored part that this device does not own counts, since handoff removes it. */

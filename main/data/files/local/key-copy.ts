@@ -7,6 +7,7 @@ import { createHash } from 'node:crypto';
 import * as v from 'valibot';
 import type { CausalContext, IndexEntry, ReadOutcome, ReadSibling } from '../../../../p2p/index.ts';
 import type { KeyName } from '../../../contract/index.ts';
+import { parseJson, validated } from '../../../base/formats/json.ts';
 import { HASH_BYTES } from '../../../base/formats/manifest.ts';
 
 export interface KeyCopy extends KeyName, Pick<ReadOutcome, 'context' | 'siblings'> {
@@ -30,29 +31,25 @@ const past = v.pipe(
   }),
   v.transform(({ upper, except }): CausalContext => ({ upper: new Map(upper), except })),
 );
-const HEAD = v.pipe(
-  v.string(),
-  v.parseJson(),
-  v.object({
-    format: v.literal(FORMAT),
-    bucket: v.string(),
-    key: v.string(),
-    context: v.string(),
-    listed: v.exactOptional(v.string()),
-    siblings: v.array(
-      v.object({
-        size: v.nullable(v.number()),
-        contentType: v.string(),
-        dot: v.string(),
-        writtenBy: v.string(),
-        writtenAt: v.number(),
-        writeId: v.string(),
-        origin: v.exactOptional(v.picklist(['merged', 'apart', 'moved'])),
-        past,
-      }),
-    ),
-  }),
-);
+const HEAD = v.object({
+  format: v.literal(FORMAT),
+  bucket: v.string(),
+  key: v.string(),
+  context: v.string(),
+  listed: v.exactOptional(v.string()),
+  siblings: v.array(
+    v.object({
+      size: v.nullable(v.number()),
+      contentType: v.string(),
+      dot: v.string(),
+      writtenBy: v.string(),
+      writtenAt: v.number(),
+      writeId: v.string(),
+      origin: v.exactOptional(v.picklist(['merged', 'apart', 'moved'])),
+      past,
+    }),
+  ),
+});
 
 export function headOf({ siblings, ...facts }: KeyCopy): KeyHead {
   return { ...facts, siblings: siblings.map(({ value, ...sibling }) => ({ ...sibling, size: value?.length ?? null })) };
@@ -92,8 +89,7 @@ export function headLength(start: Buffer): number {
 
 /** Does not verify the checksum. */
 export function decodeHead(bytes: Buffer): KeyHead | undefined {
-  const head = v.safeParse(HEAD, bytes.toString('utf8', LENGTH_BYTES, headLength(bytes)));
-  return head.success ? head.output : undefined;
+  return validated(HEAD, parseJson(bytes.toString('utf8', LENGTH_BYTES, headLength(bytes))));
 }
 
 /** Builds the row that a list shows. It has no clock hash. */

@@ -1,6 +1,6 @@
 /** A work queue of keys that remembers why tasks could not finish. */
-import { ApiError } from '../../../contract/api-error.ts';
 import type { KeyName, LocalCopies } from '../../../contract/index.ts';
+import { unlessRefused } from '../../../base/engine/outcomes.ts';
 import type { Scope } from '../../../base/runtime/scope.ts';
 import { WorkQueue } from '../../../base/runtime/work-queue.ts';
 import { keyId } from '../../../shared/same-key.ts';
@@ -27,10 +27,8 @@ export class KeyQueue<Task extends KeyName> extends WorkQueue<Task> {
       async run(task) {
         let progress: Progress = 'later';
         try {
-          progress = await work(task);
-        } catch (error) {
           // Refusals of the engine are expected.
-          if (!(error instanceof ApiError)) throw error;
+          progress = (await unlessRefused(work(task))) ?? 'later';
         } finally {
           for (const one of OBSTACLES)
             if (one === progress) blocked[one].add(keyId(task));

@@ -2,9 +2,8 @@
 import { keyRef, PARTS_BUCKET, storedValues, type Store, type StoredValue } from '../../../../p2p/index.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import type { Engine } from '../../../base/engine/engine.ts';
+import { storedRows } from '../../../base/engine/every-key.ts';
 import type { Manifest } from '../../../base/formats/manifest.ts';
-
-const PAGE = 1_000;
 
 export interface OwnStoreInit {
   readonly store: Pick<Store, 'read' | 'list'>;
@@ -29,15 +28,8 @@ export class OwnStore {
   /** The keys of the stored parts that have the file's id. Reads only index rows. */
   async partsOf({ id, parts }: Manifest): Promise<ReadonlySet<string>> {
     const first = parts[0]?.key;
-    const stored = new Set<string>();
-    if (first === undefined) return stored;
-    const range = { bucket: PARTS_BUCKET, prefix: first.slice(0, first.indexOf(id) + id.length), conflictsOnly: false };
-    let after: string | undefined;
-    do {
-      const rows = await this.#init.store.list({ ...range, after, limit: PAGE });
-      for (const { key, live } of rows) if (live > 0) stored.add(key);
-      after = rows[PAGE - 1]?.key;
-    } while (after !== undefined);
-    return stored;
+    if (first === undefined) return new Set();
+    const rows = await storedRows(this.#init.store, PARTS_BUCKET, first.slice(0, first.indexOf(id) + id.length));
+    return new Set(rows.filter(({ live }) => live > 0).map(({ key }) => key));
   }
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { ListedBackup } from '../../../contract/index.ts';
-import { codeOf } from '../../../base/disk/local-file.ts';
+import { codeOf, unless } from '../../../base/disk/local-file.ts';
 import { type Read, savedFile, type SavedFile, valueOf } from '../../../base/runtime/saved.ts';
 import { t } from '../../../shared/messages/backups.ts';
 import {
@@ -122,9 +122,7 @@ export async function requireFolder(dir: string): Promise<void> {
 
 /** Never creates the parents, because they may be the mount point of a missing drive. */
 export async function makeFolder(path: string): Promise<void> {
-  await mkdir(path, { mode: 0o700 }).catch((error: unknown) => {
-    if (codeOf(error) !== 'EEXIST') throw error;
-  });
+  await mkdir(path, { mode: 0o700 }).catch(unless('EEXIST'));
 }
 
 /** @throws the error of the file system, because a failing drive does not show that the file is missing. */

@@ -3,9 +3,9 @@ import { basename } from 'node:path';
 import * as v from 'valibot';
 import { PASSPHRASE_CHARS_MAX, PASSPHRASE_CHARS_MIN } from '../../../../p2p/bounds.ts';
 import { ApiError } from '../../../contract/api-error.ts';
-import type { BackupState } from '../../../contract/index.ts';
 import { defineCalls } from '../../../base/engine/call.ts';
 import { flag, integer, noParams, optional, text, timeoutMs } from '../../../base/formats/schemas.ts';
+import { withoutPhrases } from '../../../data/jobs/calls.ts';
 import { t } from '../../../shared/messages/backups.ts';
 import { absolutePath, backupSource, type BackupHost } from '../calls.ts';
 
@@ -20,7 +20,7 @@ export const DAILY_BACKUP_CALLS = defineCalls<BackupHost>()({
   backups: {
     needs: 'reader',
     params: noParams,
-    http: { method: 'GET', path: '/v1/backups', summary: 'Read the state of daily backups', body: withoutPhrase },
+    http: { method: 'GET', path: '/v1/backups', summary: 'Read the state of daily backups', body: withoutPhrases },
     handle: ({ backups }) => backups.state(),
   },
   setBackups: {
@@ -30,7 +30,7 @@ export const DAILY_BACKUP_CALLS = defineCalls<BackupHost>()({
       keep: optional(integer(1, KEEP_MAX)),
       passphrase: optional(v.nullable(passphrase)),
     }),
-    http: { method: 'PUT', path: '/v1/backups', summary: 'Set up daily backups', body: withoutPhrase },
+    http: { method: 'PUT', path: '/v1/backups', summary: 'Set up daily backups', body: withoutPhrases },
     async handle({ backups }, choice) {
       await backups.configure(choice);
       return backups.state();
@@ -53,7 +53,7 @@ export const DAILY_BACKUP_CALLS = defineCalls<BackupHost>()({
       path: '/v1/backups/run',
       summary: 'Back up now',
       query: { waitMs: 'number' },
-      body: withoutPhrase,
+      body: withoutPhrases,
     },
     async handle({ backups }, { waitMs }) {
       await backups.run(waitMs);
@@ -83,7 +83,3 @@ export const DAILY_BACKUP_CALLS = defineCalls<BackupHost>()({
       session.backupRestores.restore({ name: basename(backup.file), backup, bringBack, fallback }, dryRun),
   },
 });
-
-function withoutPhrase(state: BackupState): unknown {
-  return { ...state, error: state.error && { ...state.error, phrase: undefined } };
-}

@@ -3,7 +3,7 @@ import { createReadStream } from 'node:fs';
 import { readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { syncFolder } from '../../../base/disk/durable.ts';
-import { hashOfFile, isMissing } from '../../../base/disk/local-file.ts';
+import { hashOfFile, unless } from '../../../base/disk/local-file.ts';
 import { splitLines } from '../../../base/formats/json-lines.ts';
 import { backupsIn, type StoredBackup } from './backup-set.ts';
 import type { Cipher } from './cipher.ts';
@@ -84,9 +84,6 @@ async function removeFrom(folder: string, isUnused: (name: string) => boolean): 
     if (TEMPORARY_NAME.test(name) || isUnused(name)) await rm(join(folder, name), { force: true });
 }
 
-function namesIn(folder: string): Promise<readonly string[]> {
-  return readdir(folder).catch((error: unknown) => {
-    if (isMissing(error)) return [];
-    throw error;
-  });
+async function namesIn(folder: string): Promise<readonly string[]> {
+  return (await readdir(folder).catch(unless('ENOENT'))) ?? [];
 }

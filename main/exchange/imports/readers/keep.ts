@@ -1,6 +1,7 @@
 /** Reads Google Keep's folder in a Takeout archive: a JSON file and an HTML copy for each note, and the attachments. */
 import { posix } from 'node:path';
 import * as v from 'valibot';
+import { parseJson, validated } from '../../../base/formats/json.ts';
 import { destinationOf, escaped, escapeLineStarts } from '../../../shared/html/escape.ts';
 import { htmlToMarkdown } from '../../../shared/html/to-markdown.ts';
 import { folderOf } from '../../../shared/links/resolve.ts';
@@ -104,11 +105,7 @@ function isJson({ path }: SourceFile): boolean {
 }
 
 function parseNote(json: string): Note | undefined {
-  try {
-    return v.parse(NOTE, JSON.parse(json));
-  } catch {
-    return undefined;
-  }
+  return validated(NOTE, parseJson(json));
 }
 
 class Conversion {

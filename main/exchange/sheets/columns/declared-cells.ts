@@ -1,5 +1,6 @@
 /** Reads and writes the cells whose meaning depends on their column's declaration. */
 import type { ColumnSpec, DeclaredKind } from '../../../contract/index.ts';
+import { parseJson } from '../../../base/formats/json.ts';
 import { cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
 import { typeOf } from '../../../shared/fields/column-types.ts';
 import type { ColumnKindName } from '../../../shared/fields/kinds.ts';
@@ -50,10 +51,6 @@ export function choicesCell(json: string): string | undefined {
 
 function stringsIn(json: string): readonly string[] | undefined {
   if (!json.startsWith('[')) return undefined;
-  try {
-    const value: unknown = JSON.parse(json);
-    return Array.isArray(value) && value.every((one) => typeof one === 'string') ? value : undefined;
-  } catch {
-    return undefined;
-  }
+  const value = parseJson(json);
+  return Array.isArray(value) && value.every((one) => typeof one === 'string') ? value : undefined;
 }

@@ -1,13 +1,12 @@
 /** Reads the folder that an import writes to, and declares the import's columns in it. */
+import { unless } from '../../../base/disk/local-file.ts';
+import { listPages } from '../../../base/engine/every-key.ts';
 import { readSchema } from '../../../data/columns/schemas.ts';
 import type { ColumnSpec, SchemaChange } from '../../../contract/index.ts';
-import { executeWithRetry } from '../../../base/engine/backoff.ts';
 import type { Engine } from '../../../base/engine/engine.ts';
 import { BulkAccess } from '../../../base/engine/offline-fallback.ts';
 import { isJsonType } from '../../../base/formats/charset.ts';
-import { KEYS_LIMIT_MAX } from '../../../base/formats/schemas.ts';
 import type { Cell } from '../../../shared/fields/cell.ts';
-import { hasCode } from '../../../shared/reads.ts';
 import { recordIn } from '../record-row.ts';
 import type { ColumnPlan, Folder } from './column-plan.ts';
 import { choicesIn } from './declared-cells.ts';
@@ -20,17 +19,7 @@ const SAMPLE_PAGES = 50;
 
 /** Uses whichever devices answer. The rows report it if too few do. */
 export async function readFolder(engine: Engine, bucket: string): Promise<Folder> {
-  const keys: string[] = [];
-  let after: string | undefined;
-  for (let pages = 0; pages < SAMPLE_PAGES && keys.length === 0 && (pages === 0 || after !== undefined); pages += 1) {
-    const list = { kind: 'list', bucket, prefix: '', limit: KEYS_LIMIT_MAX, isHere: true } as const;
-    const page = await executeWithRetry(engine, { ...list, ...(after !== undefined && { after }) }).catch(
-      () => undefined,
-    );
-    if (page?.kind !== 'listed') break;
-    keys.push(...page.entries.filter(({ contentType }) => isJsonType(contentType)).map(({ key }) => key));
-    after = page.next;
-  }
+  const keys = await firstRecords(engine, bucket).catch(() => []);
   const reach = new BulkAccess(inBatches(engine), true);
   const fieldsOf = async (key: string): Promise<readonly string[]> => {
     const read = await reach.read({ bucket, key }).catch(() => undefined);
@@ -40,6 +29,16 @@ export async function readFolder(engine: Engine, bucket: string): Promise<Folder
   const fields = await Promise.all(keys.slice(0, SAMPLE_RECORDS).map(fieldsOf));
   const { columns } = await readSchema(engine, bucket);
   return { declared: columns, fields: keys.length === 0 ? undefined : new Set(fields.flat()) };
+}
+
+async function firstRecords(engine: Engine, bucket: string): Promise<readonly string[]> {
+  let pages = 0;
+  for await (const { entries } of listPages(engine, { bucket, prefix: '', isHere: true })) {
+    const records = entries.filter(({ contentType }) => isJsonType(contentType));
+    pages += 1;
+    if (records.length > 0 || pages === SAMPLE_PAGES) return records.map(({ key }) => key);
+  }
+  return [];
 }
 
 /** Changes the schema only if a row is written, so that a file without changes writes nothing at all. */
@@ -82,11 +81,7 @@ export class ColumnDeclarations {
 
   async #write(changes: readonly SchemaChange[]): Promise<void> {
     if (changes.length === 0) return;
-    try {
-      await this.#change(changes);
-    } catch (error) {
-      // The records are worth having even if the schema is full, or belongs to a later release.
-      if (!hasCode(error, 'BAD_REQUEST') && !hasCode(error, 'NEEDS_UPDATE')) throw error;
-    }
+    // The records are worth having even if the schema is full, or belongs to a later release.
+    await this.#change(changes).catch(unless('BAD_REQUEST', 'NEEDS_UPDATE'));
   }
 }
