@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { ApiError } from '../../contract/api-error.ts';
 import type { ExportPart } from '../../contract/index.ts';
 import { t } from '../../shared/messages/errors.ts';
-import { type Cancel, type Clock, within } from '../runtime/clock.ts';
+import type { Cancel, Clock } from '../runtime/clock.ts';
 
 /** A transfer without calls for this long is stopped, because its page has probably closed. */
 export const IDLE_TIMEOUT_MS = 60_000;
@@ -80,9 +80,4 @@ export class WindowTransfers {
 
 function gone(): ApiError {
   return new ApiError('NOT_FOUND', t.phrase('transferEnded'));
-}
-
-/** Waits for `work`, but at most `PART_MS`. Rejects if `work` rejects in that time. */
-export async function withinPart(clock: Clock, work: Promise<unknown> | undefined): Promise<void> {
-  if (work !== undefined) await within(clock, PART_MS, work);
 }

@@ -53,8 +53,10 @@ export async function planCarry(engine: SchemaEngine, { items, keys, emptyTarget
   const before = new Map((await listSchemas(engine)).map(({ bucket, schema }) => [bucket, schema]));
   const carried: Carried[] = [];
   for (const item of whole) {
-    const [from, to] = [item.from.bucket, item.to.bucket];
-    const [source, target] = [before.get(from) ?? EMPTY_SCHEMA, before.get(to) ?? EMPTY_SCHEMA];
+    const from = item.from.bucket;
+    const to = item.to.bucket;
+    const source = before.get(from) ?? EMPTY_SCHEMA;
+    const target = before.get(to) ?? EMPTY_SCHEMA;
     const arrived = new Set(
       keys.filter((one) => one.from.bucket === from && one.to.bucket === to).map((one) => one.to.key),
     );

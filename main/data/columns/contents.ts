@@ -21,7 +21,8 @@ export async function storedFields(
   fields: readonly string[],
   only: (key: string, writtenAt: number) => boolean = () => true,
 ): Promise<ReadonlySet<string>> {
-  const [wanted, stored] = [new Set(fields), new Set<string>()];
+  const wanted = new Set(fields);
+  const stored = new Set<string>();
   if (wanted.size === 0) return stored;
   const access = new BulkAccess(inBatches(engine), true);
   for await (const { entries } of listPages(engine, { bucket, prefix: '' }))

@@ -11,7 +11,8 @@ export function newPlaces(ids: readonly string[], placeOf: (id: string) => numbe
   let from = 0;
   for (const to of [...longestRising(places), ids.length]) {
     const run = ids.slice(from, to);
-    const [low, high] = [places[from - 1], places[to]];
+    const low = places[from - 1];
+    const high = places[to];
     const start = low ?? (high === undefined ? 0 : high - run.length);
     const step = high === undefined ? 1 : (high - start) / run.length;
     let previous = low ?? -Infinity;

@@ -76,7 +76,8 @@ export class SchemaDraft {
   #writeItem(list: List, old: Item | undefined, item: Item): void {
     if (old === item) return;
     const id = idOf(list, item);
-    const [before, after] = [propertiesOf(list, old), propertiesOf(list, item)];
+    const before = propertiesOf(list, old);
+    const after = propertiesOf(list, item);
     const changed = [...new Set([...before.keys(), ...after.keys()])].filter(
       (name) => JSON.stringify(before.get(name)) !== JSON.stringify(after.get(name)),
     );

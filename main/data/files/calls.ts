@@ -24,6 +24,7 @@ import {
   writeOptions,
   type writeParams,
 } from '../../base/formats/schemas.ts';
+import { setNewest } from '../../base/runtime/newest.ts';
 import { readHistory } from '../moves/reads.ts';
 import type { FileLinks } from './file-links.ts';
 import type { Files } from './files.ts';
@@ -123,16 +124,9 @@ export const FILE_CALLS = defineCalls<FilesHost>()({
     phone: true,
     handle(host, { uploadId, fileId, generation, size, hashes, sizes, contentType, ...write }) {
       const parts = hashes.map((hash) => Buffer.from(hash, 'base64url'));
+      const sent = { uploadId, fileId, generation, size, sizes, contentType, hashes: parts };
       return withFallback(write, async (options) => {
-        const record = await host.session.files.uploads.recordOf(options, {
-          uploadId,
-          fileId,
-          generation,
-          size,
-          sizes,
-          contentType,
-          hashes: parts,
-        });
+        const record = await host.session.files.uploads.recordOf(options, sent);
         return writeKey(host, { ...options, contentType: record.contentType }, record.value);
       });
     },
@@ -185,9 +179,6 @@ async function loadManifest(host: FilesHost, name: KeyName, dot: string): Promis
   );
   const manifest = version && manifestOf(version);
   if (manifest === undefined) throw new ApiError('NOT_FOUND', t.phrase('noSuchFileVersion'));
-  const { manifests } = host;
-  const [oldest] = manifests.keys();
-  if (manifests.size >= CACHED_MANIFESTS_MAX && oldest !== undefined) manifests.delete(oldest);
-  manifests.set(dot, manifest);
+  setNewest(host.manifests, dot, manifest, CACHED_MANIFESTS_MAX);
   return manifest;
 }

@@ -10,10 +10,9 @@
  */
 import { createHash } from 'node:crypto';
 import { PARTS_BUCKET } from '../../../p2p/index.ts';
-import { expect } from '../../base/engine/outcomes.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { everyKey } from '../../base/engine/every-key.ts';
-import { executeWithRetry, expectWithRetry } from '../../base/engine/backoff.ts';
+import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { fileFactsOf, isFileType, manifestsIn } from '../../base/formats/manifest.ts';
@@ -22,12 +21,10 @@ import { ChunkedSweeper } from './chunked/chunked-sweeper.ts';
 import { EqualSweeper } from './equal/equal-sweeper.ts';
 import { HOUR_MS, type SweeperInit } from './key-versions.ts';
 import type { Sweeper } from './layout.ts';
-import type { Parts } from './parts.ts';
 import { removeTexts, TextSweeper } from './stored-texts.ts';
 
 export interface CollectorInit extends SweeperInit {
   readonly engine: Engine;
-  readonly parts: Parts;
 }
 
 interface File {
@@ -47,11 +44,7 @@ export class Collector {
   constructor(scope: Scope, init: CollectorInit) {
     this.#scope = scope;
     this.#init = init;
-    this.#sweepers = [
-      new EqualSweeper(init.parts, init),
-      new ChunkedSweeper(init.parts, init),
-      new TextSweeper(init.parts),
-    ];
+    this.#sweepers = [new EqualSweeper(init), new ChunkedSweeper(init), new TextSweeper(init.parts)];
     const failure = 'Files could not be looked through; it is tried again.';
     repeat(scope, { firstMs: FIRST_MS, restMs: HOUR_MS, failure }, () => this.sweep());
   }
@@ -129,17 +122,11 @@ export class Collector {
     const { buckets } = await expectWithRetry(engine, { kind: 'buckets' }, 'buckets');
     for (const bucket of buckets.filter((name) => name !== PARTS_BUCKET)) {
       const read = async (key: string): Promise<readonly string[]> => {
-        const outcome = await executeWithRetry(engine, { kind: 'get', bucket, key, acceptsMiss: false });
-        return manifestsIn(expect(outcome, 'read').siblings).map(({ id }) => id);
+        const { siblings } = await expectWithRetry(engine, { kind: 'get', bucket, key, acceptsMiss: false }, 'read');
+        return manifestsIn(siblings).map(({ id }) => id);
       };
-      for await (const { key, found: files } of everyKey(engine, {
-        bucket,
-        withDeleted: false,
-        acceptsStale: false,
-        requiresAllOwners: false,
-        only,
-        read,
-      })) {
+      const walk = { bucket, withDeleted: false, acceptsStale: false, requiresAllOwners: false, only, read };
+      for await (const { key, found: files } of everyKey(engine, walk)) {
         for (const id of files) if (ids.has(id)) found.set(id, [...(found.get(id) ?? []), { bucket, key }]);
       }
     }

@@ -6,6 +6,7 @@
 import { randomBytes } from 'node:crypto';
 import type { KeyName } from '../../contract/index.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
+import { setNewest } from '../../base/runtime/newest.ts';
 
 export interface FileLink {
   readonly name: KeyName;
@@ -33,8 +34,7 @@ export class FileLinks {
   make(name: KeyName, dot: string): string {
     const id = randomBytes(ID_BYTES).toString('base64url');
     this.#use(id, { name, dot });
-    const [oldest] = this.#links.keys();
-    if (this.#links.size > LINKS_MAX && oldest !== undefined) this.#links.delete(oldest);
+
     return `${LINKS_DIR}/${id}`;
   }
 
@@ -46,7 +46,6 @@ export class FileLinks {
   }
 
   #use(id: string, { name, dot }: FileLink): void {
-    this.#links.delete(id);
-    this.#links.set(id, { name, dot, usedMs: this.#clock.nowMs() });
+    setNewest(this.#links, id, { name, dot, usedMs: this.#clock.nowMs() }, LINKS_MAX);
   }
 }

@@ -9,9 +9,10 @@ import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import type { FolderFiles, KeyName } from '../../contract/index.ts';
 import { listPages } from '../../base/engine/every-key.ts';
+import { hashOfBytes } from '../../base/formats/content-hash.ts';
 import { validated } from '../../base/formats/json.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
-import { type Parts, type PartsEngine, sha256 } from './parts.ts';
+import type { Parts, PartsEngine } from './parts.ts';
 import { t } from '../../shared/messages/errors.ts';
 
 const MEGABYTE = 1_000_000;
@@ -71,7 +72,7 @@ export class FolderQuota {
 }
 
 function noteOf(bucket: string): string {
-  return `limit/${sha256(Buffer.from(bucket)).toString('base64url')}`;
+  return `limit/${hashOfBytes(Buffer.from(bucket))}`;
 }
 
 function inMegabytes(bytes: number): string {

@@ -5,9 +5,11 @@ import { executeWithRetry, expectWithRetry } from '../../base/engine/backoff.ts'
 import type { Engine } from '../../base/engine/engine.ts';
 import { expect } from '../../base/engine/outcomes.ts';
 import { type Manifest, manifestsIn } from '../../base/formats/manifest.ts';
+import type { Parts } from './parts.ts';
 
 export interface SweeperInit {
   readonly engine: Pick<Engine, 'execute' | 'clock' | 'members'>;
+  readonly parts: Parts;
   readonly self: string;
   /** The time by which notes age. It is unaffected by a clock that temporarily runs a month ahead. */
   readonly earliestMs: () => number;

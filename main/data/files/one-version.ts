@@ -29,15 +29,10 @@ export async function findVersion(
   const here = (await get({ ...name, r })).siblings.find(isIt);
   if (here !== undefined) return here;
   const earlier = await history({ ...name, r, withOlder: true });
-  return earlier.versions.find(isIt) ?? (await get(name)).siblings.find(isIt) ?? versionIn(earlier, dot);
-}
-
-/** @throws ApiError `QUORUM_UNREACHABLE` if the version is missing, and some devices did not reply. */
-function versionIn({ versions, replies, partial }: HistoryResult, dot: string): Sibling | undefined {
-  const found = versions.find((one) => one.dot === dot);
-  const silent = partial?.silent ?? [];
+  const found = earlier.versions.find(isIt) ?? (await get(name)).siblings.find(isIt);
+  const silent = earlier.partial?.silent ?? [];
   if (found !== undefined || silent.length === 0) return found;
-  const asked = new Set([...replies.map(({ member }) => member), ...silent]).size;
+  const asked = new Set([...earlier.replies.map(({ member }) => member), ...silent]).size;
   const facts = { needed: asked, acks: asked - silent.length, durable: 0, silent };
   throw new ApiError('QUORUM_UNREACHABLE', t.phrase('versionUnreachable', { count: String(silent.length) }), facts);
 }

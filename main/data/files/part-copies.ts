@@ -3,6 +3,7 @@
  * quorum are known to. For parts from an earlier attempt or an offline write, the owners are queried.
  */
 import type { Manifest, Part } from '../../base/formats/manifest.ts';
+import { setNewest } from '../../base/runtime/newest.ts';
 import type { Parts } from './parts.ts';
 
 /** A part with fewer copies than its write requires. */
@@ -34,11 +35,7 @@ export class PartCopies {
   /** Records that a part was written to a quorum. */
   note(id: string, key: string): void {
     const keys = this.#enough.get(id) ?? new Set();
-    keys.add(key);
-    this.#enough.delete(id);
-    this.#enough.set(id, keys);
-    const [oldest] = this.#enough.keys();
-    if (this.#enough.size > UPLOADS_MAX && oldest !== undefined) this.#enough.delete(oldest);
+    setNewest(this.#enough, id, keys.add(key), UPLOADS_MAX);
   }
 
   /**

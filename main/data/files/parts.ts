@@ -13,7 +13,7 @@ import { executeWithRetry, expectWithRetry } from '../../base/engine/backoff.ts'
 import type { Engine } from '../../base/engine/engine.ts';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
 import { parseJson } from '../../base/formats/json.ts';
-import { type Manifest, partNameOf, type StoredPart, manifestsIn } from '../../base/formats/manifest.ts';
+import { type Manifest, partNameOf, type StoredPart } from '../../base/formats/manifest.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
 import type { LocalParts } from './local/local-copies.ts';
@@ -227,14 +227,6 @@ export class Parts {
       await alone();
       await this.#put({ ...part, w: 'any' }, []);
     }
-  }
-
-  /** Finds the id of a key's current file. @param starts Id prefixes, in order of preference. */
-  async idUnder({ bucket, key }: KeyName, starts: readonly string[]): Promise<string | undefined> {
-    const outcome = await executeWithRetry(this.#engine, { kind: 'get', bucket, key, r: 'one', acceptsMiss: true });
-    if (outcome.kind !== 'read') return undefined;
-    const ids = manifestsIn(outcome.siblings).map(({ id }) => id);
-    return starts.flatMap((start) => ids.filter((id) => id.startsWith(start)))[0];
   }
 
   async #setUp(): Promise<void> {

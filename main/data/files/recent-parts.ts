@@ -1,5 +1,6 @@
 /** Keeps the parts that were read last in memory, so that adjacent ranges share one read. */
 import type { Clock } from '../../base/runtime/clock.ts';
+import { setNewest } from '../../base/runtime/newest.ts';
 
 const PARTS_MAX = 8;
 const KEPT_MS = 2_000;
@@ -16,10 +17,9 @@ export class RecentParts {
   get(key: string, read: () => Promise<Buffer>): Promise<Buffer> {
     const known = this.#parts.get(key);
     if (known !== undefined) return known;
-    const [oldest] = this.#parts.keys();
-    if (this.#parts.size >= PARTS_MAX && oldest !== undefined) this.#parts.delete(oldest);
+
     const part = read();
-    this.#parts.set(key, part);
+    setNewest(this.#parts, key, part, PARTS_MAX);
     const forget = (): void => void this.#parts.delete(key);
     part.then(() => this.#clock.after(KEPT_MS, forget), forget);
     return part;

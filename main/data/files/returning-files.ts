@@ -114,9 +114,11 @@ export class ImportedFiles {
   }
 
   async #withChosenId(name: KeyName, manifest: Manifest): Promise<Manifest> {
-    const id =
-      (await this.#parts.idUnder(name, [manifest.id, startOfReturned(manifest.id)])) ??
-      (await this.#ids.get(manifest.id));
+    const ids = (await this.#filesUnder(name)).map((file) => file.id);
+    const [current] = [manifest.id, startOfReturned(manifest.id)].flatMap((start) =>
+      ids.filter((one) => one.startsWith(start)),
+    );
+    const id = current ?? (await this.#ids.get(manifest.id));
     if (id === undefined || id === manifest.id) return manifest;
     return { ...manifest, id };
   }
@@ -130,10 +132,14 @@ export class ImportedFiles {
         behind,
       });
     }
-    const read = await executeWithRetry(this.#engine, { kind: 'get', bucket, key, r: 'one', acceptsMiss: true });
-    const equal = manifestsIn(read.kind === 'read' ? read.siblings : []).filter((one) => isSameFile(one, manifest));
+    const equal = (await this.#filesUnder({ bucket, key })).filter((one) => isSameFile(one, manifest));
     const isIdentical = (one: Manifest): boolean => one.parts.every((part, at) => part.key === manifest.parts[at]?.key);
     return equal.find(isIdentical) ?? equal[0] ?? this.#chunksOf(manifest.id).renamed(manifest);
+  }
+
+  async #filesUnder({ bucket, key }: KeyName): Promise<readonly Manifest[]> {
+    const read = await executeWithRetry(this.#engine, { kind: 'get', bucket, key, r: 'one', acceptsMiss: true });
+    return manifestsIn(read.kind === 'read' ? read.siblings : []);
   }
 
   async #mayCutByContent(): Promise<boolean> {
@@ -164,7 +170,7 @@ export class ImportedFiles {
 
   async #choose(old: string, part: string): Promise<string> {
     const start = startOfReturned(old);
-    const inUse = (await this.#claims.anyInUse(old)) ?? (await this.#claims.anyInUse(start));
+    const inUse = (await this.#claims.inUse(old)) ?? (await this.#claims.inUse(start));
     const id = inUse ?? ((await this.#claims.isUnknown(old)) ? old : newId(start));
     // Claim the parts now. If the manifest never arrives, the collector would otherwise not find them.
     if (!this.#init.dryRun) await this.#claims.claim(id, { bucket: PARTS_BUCKET, key: part }, 'coming');

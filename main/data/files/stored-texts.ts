@@ -4,10 +4,11 @@
  *     text/ID/HASH   {version: 1, text}; the hash is that of the version's part hashes
  */
 import * as v from 'valibot';
+import { hashOfBytes } from '../../base/formats/content-hash.ts';
 import { validated } from '../../base/formats/json.ts';
 import type { Manifest } from '../../base/formats/manifest.ts';
 import type { Sweeper, Verdict } from './layout.ts';
-import { type Parts, sha256 } from './parts.ts';
+import type { Parts } from './parts.ts';
 
 const PREFIX = 'text/';
 const FORMAT = 1;
@@ -53,5 +54,5 @@ export class TextSweeper implements Sweeper {
 }
 
 function keyOf({ id, parts }: Manifest): string {
-  return `${PREFIX}${id}/${sha256(Buffer.concat(parts.map(({ hash }) => hash))).toString('base64url')}`;
+  return `${PREFIX}${id}/${hashOfBytes(Buffer.concat(parts.map(({ hash }) => hash)))}`;
 }

@@ -50,6 +50,13 @@ interface OfUpload {
   readonly generation?: string | undefined;
 }
 
+interface SentParts extends OfUpload {
+  readonly size: number;
+  readonly contentType: string;
+  readonly hashes: readonly Buffer[];
+  readonly sizes?: readonly number[] | undefined;
+}
+
 interface Opening {
   readonly uploadId: string | undefined;
   /** The uploader can cut by content. Asked only if there is no upload of format 1 to resume. */
@@ -146,21 +153,7 @@ export class Uploads {
    * Builds the manifest of an upload whose parts were sent separately. `sizes` is needed if they were cut by content.
    * @throws ApiError `BAD_REQUEST`, `NOT_FOUND`.
    */
-  async recordOf(
-    name: KeyName,
-    {
-      size,
-      contentType,
-      hashes,
-      sizes = [],
-      ...of
-    }: OfUpload & {
-      readonly size: number;
-      readonly contentType: string;
-      readonly hashes: readonly Buffer[];
-      readonly sizes?: readonly number[] | undefined;
-    },
-  ): Promise<EncodedManifest> {
+  async recordOf(name: KeyName, { size, contentType, hashes, sizes = [], ...of }: SentParts): Promise<EncodedManifest> {
     checkFileSize(size);
     const upload = await this.#nameOf(name, of);
     let end = 0;
@@ -218,7 +211,7 @@ export class Uploads {
   }
 
   async #nameOf(name: KeyName, { uploadId, fileId, generation }: OfUpload): Promise<UploadName> {
-    const id = fileId ?? (await this.#init.equal.claims.inUse(name, startOfUpload(name, uploadId)));
+    const id = fileId ?? (await this.#init.equal.claims.inUse(startOfUpload(name, uploadId), name));
     if (id === undefined || (generation !== undefined && !(await this.#reachLevel())))
       throw new ApiError('NOT_FOUND', t.phrase('uploadExpired'));
     return { id, generation };

@@ -54,7 +54,7 @@ const STEP = v.object({
   key: v.string(),
   /** The key's row in the listing. */
   listed: v.exactOptional(v.object({ isLive: v.boolean(), writtenAt: v.number() })),
-  /** What the preview has shown. `was` is the dot of the version that the key had then. */
+  /** The change that the preview has shown. `was` is the dot of the version that the key had then. */
   shown: v.exactOptional(
     v.object({
       becomes: v.picklist(['earlier', 'back', 'deleted']),

@@ -16,14 +16,15 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import sqlite, { type Database, type Statement } from 'node-sqlite3-wasm';
+import type { KeyName } from '../../contract/index.ts';
 import { joinedTermsOf } from '../../shared/search/loose.ts';
 import { termsOf } from '../../shared/search/words.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { DATE_TABLES, DateTables } from './date-tables.ts';
-import { LeafSums, unpacked } from './leaf-sums.ts';
-import { LINK_TABLES, LinkTables } from './link-tables.ts';
+import { LeafSums } from './leaf-sums.ts';
+import { type Bound, LINK_TABLES, LinkTables } from './link-tables.ts';
 import { looseMatchesOf, mayMatchExactly } from './loose-matches.ts';
-import type { Document, IndexCalls, KeyName, Query } from './protocol.ts';
+import type { Document, IndexCalls, Query } from './protocol.ts';
 import { decode, findIn, findLooselyIn, textOf } from './texts.ts';
 import { TEXT_TABLE, TextTable } from './text-table.ts';
 import { Vocabulary, VOCABULARY_TABLES } from './vocabulary.ts';
@@ -75,8 +76,6 @@ interface FoundRow extends KeyName {
   readonly length: number;
 }
 
-type Bound = readonly (string | number | Uint8Array | null)[];
-
 /** Caches `placeOf`, because many keys share few folders. */
 const places = new Map<string, string>();
 
@@ -100,11 +99,7 @@ export function openIndex(file: string): IndexCalls {
   const all = <T>(sql: string, ...values: Bound): readonly T[] =>
     watched(() => prepare(sql).all([...values]) as unknown as readonly T[]);
   const run = (sql: string, ...values: Bound): number => Number(prepare(sql).run([...values]).lastInsertRowid);
-  const sums = new LeafSums({
-    read: (partition) =>
-      all<{ readonly sums: Uint8Array }>('SELECT sums FROM leaves WHERE partition = ?', partition)[0]?.sums,
-    write: (partition, row) => void run('INSERT OR REPLACE INTO leaves(partition, sums) VALUES (?, ?)', partition, row),
-  });
+  const sums = new LeafSums({ all, run });
   const links = new LinkTables({ all, run });
   const dates = new DateTables({ all, run });
   const texts = new TextTable({ all, run });
@@ -203,11 +198,7 @@ export function openIndex(file: string): IndexCalls {
     takeDatedChange: () => dates.takeChange(),
     sums() {
       save();
-      return new Map(
-        all<{ readonly partition: number; readonly sums: Uint8Array }>('SELECT partition, sums FROM leaves').map(
-          (row) => [row.partition, unpacked(row.sums)],
-        ),
-      );
+      return sums.all();
     },
     compare({ partition, first, last }, entries) {
       const known = under(partition, first, last);
@@ -215,7 +206,10 @@ export function openIndex(file: string): IndexCalls {
       const gone = [...known].flatMap(([id, row]) => (there.has(id) ? [] : [row]));
       for (const { bucket, id } of gone) dates.noteChange(bucket, id, []);
       if (gone.length > 0) inTransaction(() => gone.forEach((row) => forget(partition, row)));
-      return entries.flatMap((entry, at) => (sameBytes(known.get(keyId(entry))?.hash, entry.hash) ? [] : [at]));
+      return entries.flatMap((entry, at) => {
+        const row = known.get(keyId(entry));
+        return row !== undefined && Buffer.compare(row.hash, entry.hash) === 0 ? [] : [at];
+      });
     },
     add(documents) {
       inTransaction(() => documents.forEach(replace));
@@ -358,8 +352,4 @@ function placeOf(bucket: string, folder = ''): string {
   const place = `\u{e000}${createHash('sha256').update(path).digest('hex').slice(0, PLACE_DIGITS)}`;
   places.set(path, place);
   return place;
-}
-
-function sameBytes(one: Uint8Array | undefined, other: Uint8Array): boolean {
-  return one !== undefined && one.length === other.length && one.every((byte, at) => byte === other[at]);
 }

@@ -2,9 +2,11 @@
  * The index's Merkle leaves: the XOR of its keys' hashes, one row per partition. A burst of changes touches most
  * partitions many times, so rows are buffered until the transaction ends.
  */
-export interface SumRows {
-  readonly read: (partition: number) => Uint8Array | undefined;
-  readonly write: (partition: number, row: Uint8Array) => void;
+import type { Sql } from './link-tables.ts';
+
+interface Row {
+  readonly partition: number;
+  readonly sums: Uint8Array;
 }
 
 const LEAVES = 64;
@@ -12,18 +14,25 @@ const HASH_BYTES = 8;
 const ROW_BYTES_MAX = LEAVES * (1 + HASH_BYTES);
 
 export class LeafSums {
-  readonly #rows: SumRows;
+  readonly #sql: Sql;
   readonly #changed = new Map<number, Uint8Array>();
 
-  constructor(rows: SumRows) {
-    this.#rows = rows;
+  constructor(sql: Sql) {
+    this.#sql = sql;
+  }
+
+  /** The saved leaves by partition. */
+  all(): ReadonlyMap<number, Uint8Array> {
+    const rows = this.#sql.all<Row>('SELECT partition, sums FROM leaves');
+    return new Map(rows.map(({ partition, sums }) => [partition, unpacked(sums)]));
   }
 
   /** Adds a hash to its leaf or removes it, since XOR is its own inverse. */
   fold(partition: number, leaf: number, hash: Uint8Array): void {
     let sums = this.#changed.get(partition);
     if (sums === undefined) {
-      sums = unpacked(this.#rows.read(partition) ?? new Uint8Array());
+      const [row] = this.#sql.all<Row>('SELECT partition, sums FROM leaves WHERE partition = ?', partition);
+      sums = unpacked(row?.sums ?? new Uint8Array());
       this.#changed.set(partition, sums);
     }
     const from = leaf * HASH_BYTES;
@@ -32,7 +41,8 @@ export class LeafSums {
 
   /** Call this before committing. */
   save(): void {
-    for (const [partition, sums] of this.#changed) this.#rows.write(partition, packed(sums));
+    for (const [partition, sums] of this.#changed)
+      this.#sql.run('INSERT OR REPLACE INTO leaves(partition, sums) VALUES (?, ?)', partition, packed(sums));
     this.#changed.clear();
   }
 
@@ -58,7 +68,7 @@ function packed(sums: Uint8Array): Uint8Array {
   return row.subarray(0, end);
 }
 
-export function unpacked(row: Uint8Array): Uint8Array {
+function unpacked(row: Uint8Array): Uint8Array {
   const sums = new Uint8Array(LEAVES * HASH_BYTES);
   // The modulo keeps a corrupt leaf number in range. The comparison with the store then finds the mismatch.
   for (let at = 0; at < row.length; at += 1 + HASH_BYTES)

@@ -10,7 +10,7 @@
  * Links are stored as written and resolved on request, so a new key changes no other key's rows.
  */
 import { isInternalBucket } from '../../../p2p/index.ts';
-import type { TagCount } from '../../contract/index.ts';
+import type { KeyName, TagCount } from '../../contract/index.ts';
 import { isFile } from '../../shared/content-type.ts';
 import {
   attachmentsOf,
@@ -25,7 +25,7 @@ import {
 import { planRelinkAfter } from '../../shared/links/plan.ts';
 import { folded, resolve, titleKey, type Title } from '../../shared/links/resolve.ts';
 import { mayHaveLinks, scan, tagKey, type Scanned } from '../../shared/links/scan.ts';
-import type { Changed, ChangedQuery, Document, KeyName, LinkIndexCalls } from './protocol.ts';
+import type { Changed, ChangedQuery, Document, LinkIndexCalls } from './protocol.ts';
 import { decode, type Decoded, type Value } from './texts.ts';
 
 export const LINK_TABLES = `
@@ -41,7 +41,7 @@ export const LINK_TABLES = `
 
 const NO_LINKS: Scanned = { links: [], aliases: [], tags: [] };
 
-type Bound = readonly (string | number | null)[];
+export type Bound = readonly (string | number | Uint8Array | null)[];
 
 export interface Sql {
   readonly all: <T>(sql: string, ...values: Bound) => readonly T[];
@@ -99,7 +99,8 @@ export class LinkTables {
         });
       },
       deletedTargets: (note, targets) => {
-        const [live, all] = [this.#graph(), this.#graph({ withDeleted: true })];
+        const live = this.#graph();
+        const all = this.#graph({ withDeleted: true });
         const names = distinctNames(targets.flatMap((target) => resolve(target, note, all) ?? []));
         return names.filter((name) => live.entryOf(name) === undefined);
       },

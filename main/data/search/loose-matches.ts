@@ -82,7 +82,8 @@ function expand(
 ): Expansion {
   const sorted = [...new Set(words)].sort((a, b) => b.length - a.length);
   const terms = new Map<string, readonly string[]>();
-  let [left, isCut] = [max, false];
+  let left = max;
+  let isCut = false;
   for (const [at, word] of sorted.entries()) {
     const share = Math.floor(left / (sorted.length - at));
     const found = termsFor(word, share + 1);

@@ -1,5 +1,5 @@
 /** The calls of the index thread. */
-import type { ResolvedLink, TagCount, WrittenTarget } from '../../contract/index.ts';
+import type { KeyName, ResolvedLink, TagCount, WrittenTarget } from '../../contract/index.ts';
 import type { KnownKey } from '../../shared/links/graph.ts';
 import type { Move, RelinkSource } from '../../shared/links/plan.ts';
 import type { Scanned } from '../../shared/links/scan.ts';
@@ -8,9 +8,7 @@ import type { Found, Value } from './texts.ts';
 import type { QueryWord } from '../../shared/search/words.ts';
 
 /** A key with its Merkle leaf, and the hash of its siblings' clocks. */
-export interface Entry {
-  readonly bucket: string;
-  readonly key: string;
+export interface Entry extends KeyName {
   readonly leaf: number;
   readonly hash: Uint8Array;
 }
@@ -20,11 +18,6 @@ export interface Leaves {
   readonly partition: number;
   readonly first: number;
   readonly last: number;
-}
-
-export interface KeyName {
-  readonly bucket: string;
-  readonly key: string;
 }
 
 export interface Document extends KeyName {

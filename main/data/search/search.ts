@@ -4,7 +4,7 @@ import { performance } from 'node:perf_hooks';
 import { CorruptRecordError, keyRef, storedValues, type StoredValue } from '../../../p2p/index.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { SearchHit, SearchPage } from '../../contract/index.ts';
+import type { KeyName, SearchHit, SearchPage } from '../../contract/index.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
@@ -12,7 +12,7 @@ import { looseQueryOf } from '../../shared/search/loose.ts';
 import { wordsOf } from '../../shared/search/words.ts';
 import { Follower, type FollowerInit } from './follower.ts';
 import { startIndex, type Index } from './index-thread.ts';
-import type { KeyName, LinkIndexCalls, Query } from './protocol.ts';
+import type { LinkIndexCalls, Query } from './protocol.ts';
 import type { Found } from './texts.ts';
 
 export interface Search {

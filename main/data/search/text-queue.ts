@@ -3,9 +3,9 @@
  * not stored. A key without its text is indexed under a wrong hash, so each comparison of leaves finds it again.
  */
 import type { KeyRef, StoredValue } from '../../../p2p/index.ts';
+import type { KeyName } from '../../contract/index.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
-import type { KeyName } from './protocol.ts';
 
 export interface TextSource {
   isDocument(key: string, value: StoredValue): boolean;

@@ -1,18 +1,14 @@
 /** The extracted text of documents. A hit's line is cut from it, since the store has only the document's bytes. */
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import type { KeyName } from '../../contract/index.ts';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
-import type { KeyName } from './protocol.ts';
+import type { Sql } from './link-tables.ts';
 import type { Value } from './texts.ts';
 
 /** `texts` is a deflated JSON object with the text of each document among the key's values, by the hash of its bytes. */
 export const TEXT_TABLE = `
   CREATE TABLE texts(id INTEGER PRIMARY KEY, bucket TEXT NOT NULL, key TEXT NOT NULL, texts BLOB NOT NULL);
   CREATE INDEX texts_by_key ON texts(bucket, key);`;
-
-interface Sql {
-  readonly all: <T>(sql: string, ...values: readonly string[]) => readonly T[];
-  readonly run: (sql: string, ...values: readonly (string | number | Uint8Array)[]) => unknown;
-}
 
 type KeyValues = KeyName & { readonly values: readonly Value[] };
 

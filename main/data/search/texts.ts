@@ -103,11 +103,15 @@ function locate(
     return begun.length;
   };
   if (begunIn(name) === sought.length) return { where: 'name', snippet: firstLine(values) };
-  let [best, most]: [Passage | undefined, number] = [undefined, 0];
+  let best: Passage | undefined;
+  let most = 0;
   for (const { text, ...place } of values.map(decode).flatMap(passagesOf)) {
     for (const line of text.split('\n')) {
       const count = begunIn(line);
-      if (count > most) [best, most] = [{ text: line, ...place }, count];
+      if (count > most) {
+        best = { text: line, ...place };
+        most = count;
+      }
       if (most === sought.length) break;
     }
     if (most === sought.length) break;

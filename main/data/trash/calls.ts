@@ -4,7 +4,7 @@ import type { StoreCounts } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { TrashScope } from '../../contract/index.ts';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
-import { bucket, dataBucket, key, noParams, optional } from '../../base/formats/schemas.ts';
+import { dataBucket, key, noParams, optional } from '../../base/formats/schemas.ts';
 import { t } from '../../shared/messages/errors.ts';
 import type { TeamLevel } from '../../team/level.ts';
 import type { LocalFiles } from '../files/local/local-files.ts';

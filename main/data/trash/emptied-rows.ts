@@ -3,10 +3,16 @@
  * them. Overwriting the tombstones instead could replace a note that an offline device has written meanwhile.
  */
 import type { IndexEntry } from '../../../p2p/index.ts';
-import { executeWithRetry } from '../../base/engine/backoff.ts';
-import type { Engine } from '../../base/engine/engine.ts';
-import { expect } from '../../base/engine/outcomes.ts';
-import { decodeEmptied, EMPTIED, FORMAT, type Emptied, type Marker, type TrashRecords } from './trash-records.ts';
+import { expectWithRetry } from '../../base/engine/backoff.ts';
+import {
+  decodeEmptied,
+  EMPTIED,
+  type Emptied,
+  FORMAT,
+  type Marker,
+  type TrashEngine,
+  type TrashRecords,
+} from './trash-records.ts';
 
 export type IsEmptied = (bucket: string, row: Pick<IndexEntry, 'key' | 'live' | 'writtenAt'>) => boolean;
 
@@ -14,11 +20,11 @@ export type IsEmptied = (bucket: string, row: Pick<IndexEntry, 'key' | 'live' | 
 const CHECKED_AFTER_MS = 30 * 24 * 3_600_000;
 
 export class EmptiedRows {
-  readonly #engine: Pick<Engine, 'execute' | 'clock' | 'earliestMs'>;
+  readonly #engine: TrashEngine;
   readonly #records: TrashRecords;
   #stored: Promise<ReadonlySet<string>> | undefined;
 
-  constructor(engine: Pick<Engine, 'execute' | 'clock' | 'earliestMs'>, records: TrashRecords) {
+  constructor(engine: TrashEngine, records: TrashRecords) {
     this.#engine = engine;
     this.#records = records;
   }
@@ -58,8 +64,8 @@ export class EmptiedRows {
 
   async #hidesAny({ items }: Emptied): Promise<boolean> {
     for (const { bucket, key, deletedAt } of items) {
-      const read = await executeWithRetry(this.#engine, { kind: 'get', bucket, key, acceptsMiss: false });
-      if (expect(read, 'read').siblings.some(({ writtenAt }) => writtenAt === deletedAt)) return true;
+      const read = await expectWithRetry(this.#engine, { kind: 'get', bucket, key, acceptsMiss: false }, 'read');
+      if (read.siblings.some(({ writtenAt }) => writtenAt === deletedAt)) return true;
     }
     return false;
   }

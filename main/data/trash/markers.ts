@@ -10,7 +10,8 @@ const MARKER_BYTES = 128 * 1024;
 const ID_BYTES = 8;
 
 export function contentsOf(items: readonly TrashItem[]): TrashContents {
-  const [count, hash] = [new SizeCount(), createHash('sha256')];
+  const count = new SizeCount();
+  const hash = createHash('sha256');
   for (const { bucket, key, deletedAt } of items) hash.update(JSON.stringify([bucket, key, deletedAt]));
   const bytes = items.reduce((sum, { footprint }) => sum + count.add(footprint), 0);
   return { items: items.length, bytes, token: hash.digest('base64url') };

@@ -4,10 +4,9 @@
  */
 import type { RowName, Store } from '../../../p2p/index.ts';
 import { executeWithRetry, expectWithRetry } from '../../base/engine/backoff.ts';
-import type { Engine } from '../../base/engine/engine.ts';
 import { savedRows, type SavedSet } from '../../base/runtime/saved.ts';
 import { eraseFromJournals } from '../undo/journal.ts';
-import { type Marker, MARKER_FORMAT } from './trash-records.ts';
+import { type Marker, MARKER_FORMAT, type TrashEngine } from './trash-records.ts';
 
 const ROW = 'trash-marker/';
 const GRACE_MS = 24 * 3_600_000;
@@ -15,7 +14,7 @@ const GRACE_MS = 24 * 3_600_000;
 const BATCH = 256;
 
 export class ReceivedMarkers {
-  readonly #engine: Pick<Engine, 'execute' | 'clock' | 'earliestMs'>;
+  readonly #engine: TrashEngine;
   readonly #rows: SavedSet<Marker>;
   readonly #dataDir: string;
   /** The markers whose versions are gone from the undo journals. */
@@ -24,11 +23,7 @@ export class ReceivedMarkers {
   /** By marker, the keys that this device may still have forgotten versions of. */
   readonly #unswept = new Map<string, readonly RowName[]>();
 
-  private constructor(
-    engine: Pick<Engine, 'execute' | 'clock' | 'earliestMs'>,
-    store: Pick<Store, 'meta' | 'commit'>,
-    dataDir: string,
-  ) {
+  private constructor(engine: TrashEngine, store: Pick<Store, 'meta' | 'commit'>, dataDir: string) {
     this.#dataDir = dataDir;
     this.#engine = engine;
     this.#rows = savedRows(store, ROW, MARKER_FORMAT);
@@ -36,7 +31,7 @@ export class ReceivedMarkers {
 
   /** Call this before the network starts, so that no peer can give forgotten versions back. */
   static async open(
-    engine: Pick<Engine, 'execute' | 'clock' | 'earliestMs'>,
+    engine: TrashEngine,
     store: Pick<Store, 'meta' | 'commit'>,
     dataDir: string,
   ): Promise<ReceivedMarkers> {

@@ -12,7 +12,8 @@ export interface Footprint {
 }
 
 export function footprintOf(versions: readonly Pick<ReadSibling, 'value' | 'contentType'>[]): Footprint {
-  const [parts, files] = [new Map<string, number>(), new Set<string>()];
+  const parts = new Map<string, number>();
+  const files = new Set<string>();
   let plainBytes = 0;
   for (const { value, contentType } of versions) {
     const manifest = value && decodeManifest(value, contentType);

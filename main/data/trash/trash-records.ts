@@ -19,6 +19,8 @@ import { storedRows } from '../../base/engine/every-key.ts';
 import { parseJson, validated } from '../../base/formats/json.ts';
 import { storedContext, withContexts } from '../moves/move-log.ts';
 
+export type TrashEngine = Pick<Engine, 'execute' | 'clock' | 'earliestMs'>;
+
 export const MARKER = 'marker/';
 export const HEARD = 'heard/';
 export const EMPTIED = 'emptied/';

@@ -14,6 +14,7 @@ import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import type { SetAsideStore } from '../../contract/index.ts';
 import type { WritesOfActor } from '../../../p2p/index.ts';
+import { codeOf } from '../../base/disk/local-file.ts';
 import { NOTE_FILE } from '../../../storage/index.ts';
 import { savedFile, type SavedFile } from '../../base/runtime/saved.ts';
 import { openStoredRecords, type StoredRecords } from './stored-records.ts';
@@ -80,8 +81,7 @@ export class ArchivedStores {
     if (!FOLDER.test(folder)) throw new ApiError('NOT_FOUND', t.phrase('notAnArchive', { folder }));
     const { writes } = await this.#noteIn(folder);
     const records = await openStoredRecords(join(this.#dataDir, folder), writes).catch((error: unknown) => {
-      const isInUse = error instanceof Error && 'code' in error && error.code === 'STORE_LOCKED';
-      throw isInUse ? new ApiError('OVERLOADED', t.phrase('archiveInUse')) : error;
+      throw codeOf(error) === 'STORE_LOCKED' ? new ApiError('OVERLOADED', t.phrase('archiveInUse')) : error;
     });
     if (records === undefined) throw new ApiError('NOT_FOUND', t.phrase('archiveEmpty', { folder }));
     return records;

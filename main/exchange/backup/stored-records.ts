@@ -27,9 +27,10 @@ import {
   type WritesOfActor,
 } from '../../../p2p/index.ts';
 import { PARTITIONS_MAX } from '../../../p2p/bounds.ts';
+import { codeOf } from '../../base/disk/local-file.ts';
+import { manifestsIn } from '../../base/formats/manifest.ts';
 import { openStore, PARTS_DIR, readAt, readTable, type ReadAt } from '../../../storage/index.ts';
 import { isBackedUp, keyLine, settingsLine } from './backup-line.ts';
-import { decodeManifest } from '../../base/formats/manifest.ts';
 import { decodeCredentials } from '../../base/device/team-credentials.ts';
 import { readIfExists, STORE_DIR } from '../../base/device/data-dir.ts';
 import { CREDENTIALS_FILE, CREDENTIALS_ROW, formerTeam } from '../../base/device/new-identity.ts';
@@ -126,7 +127,7 @@ async function openCopy(dir: string, disk: Disk): Promise<Opened> {
 function isReadOnly(dir: string): Promise<boolean> {
   return access(dir, constants.W_OK).then(
     () => false,
-    (error: unknown) => error instanceof Error && 'code' in error && error.code === 'EROFS',
+    (error: unknown) => codeOf(error) === 'EROFS',
   );
 }
 
@@ -154,7 +155,8 @@ async function* linesOf(store: Store, { writes, onMissing, ...team }: Wanted): A
     const { bucket, settings } = decodeBucketRecord(bytes);
     if (isBackedUp(bucket)) yield settingsLine(bucket, settings);
   }
-  const [anyOf, backupOf] = [storedBackups(team), storedBackups(team, writes)];
+  const anyOf = storedBackups(team);
+  const backupOf = storedBackups(team, writes);
   const files = writes === undefined ? new Set<string>() : await filesIn(store, team.partitions, backupOf);
   let missing = await countListed(store);
   for (const areParts of [true, false]) {
@@ -190,10 +192,7 @@ async function filesIn(
   const ids = new Set<string>();
   for await (const { ref, object } of objects(store, partitions)) {
     if (ref.bucket === PARTS_BUCKET) continue;
-    for (const { value, contentType } of backupOf(ref, object)?.siblings ?? []) {
-      const file = value && decodeManifest(value, contentType);
-      if (file !== undefined) ids.add(file.id);
-    }
+    for (const { id } of manifestsIn(backupOf(ref, object)?.siblings ?? [])) ids.add(id);
   }
   return ids;
 }

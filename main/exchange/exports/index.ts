@@ -1,11 +1,15 @@
 /** Exports a bucket or the whole team as plain files. The member loads this module on first use. */
+import { constants } from 'node:zlib';
 import { isInternalBucket } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
+import { writeZip, type ZipFile } from '../../base/formats/zip-writer.ts';
+import { impliedType } from './manifest.ts';
 import { PlainExport } from './plain-export.ts';
 import { TeamSource, type Team } from './source.ts';
 
 export { ExportDirectory } from './directory.ts';
-export { zipOf } from './zip.ts';
+
+const COMPRESSIBLE = /^text\/|^message\/|json$|xml$|yaml$|bmp$/;
 
 export interface Selection {
   /** `undefined` for the whole team. */
@@ -19,4 +23,11 @@ export function plainExport(team: Team, { bucket, reachable = false }: Selection
   if (bucket !== undefined && isInternalBucket(bucket))
     throw new ApiError('BAD_REQUEST', 'bucket: this bucket is reserved for Ringleaf itself');
   return new PlainExport(new TeamSource(team, reachable, signal), bucket, signal);
+}
+
+/** @param start The archive's position in its file. */
+export function zipOf(files: AsyncIterable<ZipFile>, start?: number): AsyncGenerator<Uint8Array, void> {
+  const levelOf = (path: string): number =>
+    COMPRESSIBLE.test(impliedType(path)) ? constants.Z_BEST_SPEED : constants.Z_NO_COMPRESSION;
+  return writeZip(files, levelOf, start);
 }

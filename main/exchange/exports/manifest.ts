@@ -7,7 +7,7 @@ import * as valid from '../../data/columns/validation.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { isFileType } from '../../base/formats/manifest.ts';
 import { typeOfName } from '../../base/formats/name-type.ts';
-import { bucket, contentType, integer, key, list, optional, userBucket } from '../../base/formats/schemas.ts';
+import { contentType, integer, key, list, optional, userBucket } from '../../base/formats/schemas.ts';
 import { DEFAULT_CONTENT_TYPE } from '../../base/formats/values.ts';
 import { parseRecordId } from '../../shared/record-id.ts';
 import { t } from '../../shared/messages/exports.ts';

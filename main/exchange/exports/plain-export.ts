@@ -10,9 +10,10 @@ import { createHash } from 'node:crypto';
 import type { ExportReport, KeyName, TableSchema } from '../../contract/index.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
 import { groupsOf } from '../../base/engine/groups.ts';
-import { hashOfBytes } from '../../base/formats/content-hash.ts';
+import { hashed, hashOfBytes } from '../../base/formats/content-hash.ts';
 import { parseJson } from '../../base/formats/json.ts';
 import { extensionOfType, splitExtension } from '../../base/formats/name-type.ts';
+import type { ZipFile } from '../../base/formats/zip-writer.ts';
 import { itemsIn, type ChecklistItem } from '../../data/records/summaries.ts';
 import { essenceOf, languageOf } from '../../shared/content-type.ts';
 import { inChunks } from '../sheets/chunks.ts';
@@ -22,13 +23,8 @@ import { withVaultLinks } from './relink.ts';
 import type { Content, ExportSource, ListedKey, Version } from './source.ts';
 import { keyId } from '../../shared/same-key.ts';
 
-export interface ExportedFile {
-  /** Relative, with `/` between segments, and distinct from all others under case folding. */
-  readonly path: string;
-  readonly modifiedMs: number;
-  /** A stream must be read to its end before the next file is requested. */
-  readonly content: Content;
-}
+/** Its path is distinct from all others under case folding. */
+export type ExportedFile = ZipFile;
 
 type Files = AsyncGenerator<ExportedFile, void>;
 
@@ -253,10 +249,7 @@ export class PlainExport {
 
   async *#derivedStream(path: string, chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void> {
     const hash = createHash('sha256');
-    for await (const chunk of chunks) {
-      hash.update(chunk);
-      yield chunk;
-    }
+    yield* hashed(chunks, hash);
     this.#listed.push({ path, role: 'derived', hash: hash.digest('base64url') });
   }
 }

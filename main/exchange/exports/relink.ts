@@ -48,7 +48,8 @@ export function replaceLinks(
   // Several reference links may share one definition.
   const placed = new Map(scanNote(text).links.map((link) => [link.from, link]));
   const links: Splice[] = [];
-  let [result, at] = ['', 0];
+  let result = '';
+  let at = 0;
   for (const link of [...placed.values()].sort((a, b) => a.from - b.from)) {
     const replacement = replacementOf(link);
     if (replacement === undefined || replacement.from < at) continue;
@@ -63,7 +64,8 @@ export function replaceLinks(
 
 /** Undoes `withVaultLinks`. Returns `undefined` if the splices do not fit the text. */
 export function restored(text: string, links: readonly Splice[]): string | undefined {
-  let [result, at] = ['', 0];
+  let result = '';
+  let at = 0;
   for (const [from, now, was] of links) {
     if (from < at || !text.startsWith(now, from)) return undefined;
     result += text.slice(at, from) + was;

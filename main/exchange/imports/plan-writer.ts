@@ -63,9 +63,14 @@ export class PlanWriter {
   #contentBytes = 0;
 
   constructor(scratch: Scratch, target: Pick<ReadContext, 'bucket' | 'prefix'>, onProgress: () => void) {
-    [this.#scratch, this.#target, this.#onProgress] = [scratch, target, onProgress];
-    const [plan, content] = [join(scratch.folder, PLAN_FILE), join(scratch.folder, CONTENT_FILE)];
-    [this.#plan, this.#content, this.#needed] = [openSync(plan, 'w'), openSync(content, 'w'), new Set([plan, content])];
+    this.#scratch = scratch;
+    this.#target = target;
+    this.#onProgress = onProgress;
+    const plan = join(scratch.folder, PLAN_FILE);
+    const content = join(scratch.folder, CONTENT_FILE);
+    this.#plan = openSync(plan, 'w');
+    this.#content = openSync(content, 'w');
+    this.#needed = new Set([plan, content]);
   }
 
   get steps(): number {
@@ -98,7 +103,9 @@ export class PlanWriter {
       this.#onProgress();
     }
     await syncFolder(this.#scratch.folder);
-    const [total, counts, tables] = [this.#steps, this.#counts, [...this.#tables]];
+    const total = this.#steps;
+    const counts = this.#counts;
+    const tables = [...this.#tables];
     const otherBuckets = [...this.#buckets].filter((one) => one !== this.#target.bucket && !this.#tables.has(one));
     return { app, total, counts, tables, otherBuckets, leftOut: this.#leftOut, leftOutCounts: this.#leftOutCounts };
   }

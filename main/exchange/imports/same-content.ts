@@ -25,7 +25,9 @@ async function matchesParts(
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   { parts }: Manifest,
 ): Promise<boolean> {
-  let [index, filled, hash] = [0, 0, createHash('sha256')];
+  let index = 0;
+  let filled = 0;
+  let hash = createHash('sha256');
   for await (const chunk of chunks)
     for (let at = 0; at < chunk.length;) {
       const part = parts[index];
@@ -36,7 +38,9 @@ async function matchesParts(
       filled += piece.length;
       if (filled < part.size) continue;
       if (!hash.digest().equals(part.hash)) return false;
-      [index, filled, hash] = [index + 1, 0, createHash('sha256')];
+      index = index + 1;
+      filled = 0;
+      hash = createHash('sha256');
     }
   return index === parts.length;
 }

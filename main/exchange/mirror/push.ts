@@ -18,7 +18,7 @@ import { covering, dotOf, hashOf } from '../../data/moves/marks.ts';
 import { isLive } from '../../data/moves/writes.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { HISTORY_KEYS } from '../../base/engine/groups.ts';
-import { hashOfBytes, hashOfChunks } from '../../base/formats/content-hash.ts';
+import { hashed, hashOfBytes, hashOfChunks } from '../../base/formats/content-hash.ts';
 import type { Change, Entry } from './ledger.ts';
 import type { Stat } from './ports.ts';
 import { exactStat } from './tree.ts';
@@ -53,7 +53,8 @@ export function newEntry(path: string, key: string): Entry {
 export async function push(space: Workspace, saves: readonly Save[]): Promise<void> {
   const { bucket, team, ledger, unstored, changed } = space;
   for (const { entry } of saves) changed.add(entry.key);
-  const [writes, changes]: [Write[], Change[]] = [[], []];
+  const writes: Write[] = [];
+  const changes: Change[] = [];
   await Promise.all(
     saves.map(async ({ entry, stat }) => {
       try {
@@ -151,14 +152,9 @@ async function prepare(space: Workspace, entry: Entry, { stamp, id, size }: Stat
 async function upload({ bucket, disk, team, ledger }: Workspace, file: Entry): Promise<EncodedManifest | undefined> {
   const { path, key, contentType, size, stamp, hash } = file;
   const uploaded = createHash('sha256');
-  async function* chunks(): AsyncGenerator<Buffer, void> {
-    for await (const chunk of disk.read(path)) {
-      uploaded.update(chunk);
-      yield chunk;
-    }
-  }
+  const chunks = hashed(disk.read(path), uploaded);
   const uploadId = hashOf(ledger.settings.id, stamp, hash);
-  const manifest = await team.files.uploads.store({ bucket, key, contentType, size, uploadId, w: 'any' }, chunks());
+  const manifest = await team.files.uploads.store({ bucket, key, contentType, size, uploadId, w: 'any' }, chunks);
   return uploaded.digest('base64url') === hash ? manifest : undefined;
 }
 

@@ -8,6 +8,7 @@
  */
 import { createHash } from 'node:crypto';
 import { ApiError } from '../../contract/api-error.ts';
+import { hashed } from '../../base/formats/content-hash.ts';
 import { decodeManifest } from '../../base/formats/manifest.ts';
 import { t } from '../../shared/messages/mirror.ts';
 import type { Change, Entry, Swap } from './ledger.ts';
@@ -43,17 +44,12 @@ export async function stage(
   const path = pathIn(space, STAGED + name);
   const manifest = decodeManifest(version.value, version.contentType);
   const hash = createHash('sha256');
-  async function* chunks(): AsyncGenerator<Uint8Array, void> {
-    for await (const chunk of manifest === undefined ? [version.value] : team.files.read(manifest)) {
-      hash.update(chunk);
-      yield chunk;
-    }
-  }
-  if (manifest === undefined) await disk.create(path, chunks(), old?.path);
+  const chunks = hashed(manifest === undefined ? [version.value] : team.files.read(manifest), hash);
+  if (manifest === undefined) await disk.create(path, chunks, old?.path);
   else
     await space.downloads.take(async () => {
       if (manifest.size > (await disk.roomBytes())) throw new ApiError('STORE_READ_ONLY', t.phrase('noRoom'));
-      await disk.create(path, chunks(), old?.path);
+      await disk.create(path, chunks, old?.path);
     });
   const { id = '', modified = '' } = (await disk.stat(path)) ?? {};
   return { name, old, modified, next: { ...next, ...factsOf(version), hash: hash.digest('base64url'), stamp: '', id } };
@@ -118,7 +114,8 @@ async function run(space: Workspace, swap: Staged, outcome: Outcome): Promise<vo
 
 async function changeOf(space: Workspace, swap: Staged, { isAside, isPlaced, isOvertaken }: Outcome): Promise<Change> {
   const { name, old, next, modified } = swap;
-  const [drop, set]: [string[], Entry[]] = [[], []];
+  const drop: string[] = [];
+  const set: Entry[] = [];
   if (old !== undefined) {
     await look(space, old.path, swap);
     if (isAside && isOvertaken !== true) drop.push(old.path);

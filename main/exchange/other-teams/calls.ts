@@ -5,7 +5,6 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { LocalTeam, Params, Result, TeamList } from '../../contract/index.ts';
 import { defineCalls, type EngineHost } from '../../base/engine/call.ts';
 import {
-  bucket,
   flag,
   hexId,
   key,

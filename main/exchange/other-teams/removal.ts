@@ -59,7 +59,8 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
   const { source, target, folder, signal, onResults } = init;
   const journal = new UndoJournal(folder);
   const engine = inBatches(source.engine);
-  const [here, there] = [movePortsOf(engine).keys, movePortsOf(inBatches(target.engine)).keys];
+  const here = movePortsOf(engine).keys;
+  const there = movePortsOf(inBatches(target.engine)).keys;
 
   const prepare = async ({ role, ...name }: CopiedKey): Promise<Deletion | Removal> => {
     const read = await here.read(name);
@@ -140,9 +141,11 @@ export async function onlyInTarget(
   keys: readonly KeyName[],
   taken: ReadonlySet<string>,
 ): Promise<readonly KeyName[]> {
-  const [here, there] = [movePortsOf(inBatches(source.engine)).keys, movePortsOf(inBatches(target.engine)).keys];
+  const here = movePortsOf(inBatches(source.engine)).keys;
+  const there = movePortsOf(inBatches(target.engine)).keys;
   const ifLacking = async ({ bucket, key }: KeyName): Promise<KeyName | []> => {
-    const [name, copy] = [{ bucket, key }, targetOf({ bucket, key })];
+    const name = { bucket, key };
+    const copy = targetOf({ bucket, key });
     const read = await here.read(name);
     const isHere = taken.has(keyId(name))
       ? await isHeld(source, await withCounts(source.engine, name, read), await there.read(copy))

@@ -38,7 +38,9 @@ export class Selection {
   #hasRecords = false;
 
   constructor(team: CopyTeam, selected: Selected, signal: AbortSignal) {
-    [this.#team, this.#selected, this.#signal] = [team, selected, signal];
+    this.#team = team;
+    this.#selected = selected;
+    this.#signal = signal;
     this.#source = new TeamSource(team, true, signal);
   }
 

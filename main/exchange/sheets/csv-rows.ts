@@ -35,7 +35,8 @@ export function* csvRows(text: string, separator: string, isSpaced = false): Gen
     at = cell.end + (text.startsWith('\r\n', cell.end) ? 2 : 1);
     if (text[cell.end] === separator) continue;
     yield { cells, hasStrayQuote };
-    [cells, hasStrayQuote] = [[], false];
+    cells = [];
+    hasStrayQuote = false;
   }
 }
 

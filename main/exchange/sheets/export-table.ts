@@ -69,7 +69,10 @@ export async function exportTable(
   const away = new OfflineDevices();
   const records = new PackedRows();
   const columns = new Set<string>();
-  let [count, leftOut, inConflict, bytes] = [0, 0, 0, 0];
+  let count = 0;
+  let leftOut = 0;
+  let inConflict = 0;
+  let bytes = 0;
   const batched = inBatches(engine);
   const reach = new BulkAccess(batched, isHereEnough);
 

@@ -2,7 +2,7 @@
  * Writes the rows of a table as records. Each write carries the causal context of the preceding read, so a concurrent
  * change is not overwritten: the record gets two versions instead.
  */
-import { ApiError, errorBody } from '../../contract/api-error.ts';
+import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
 import type { SheetReport } from '../../contract/index.ts';
 import type { Phrase } from '../../contract/phrase.ts';
@@ -136,8 +136,7 @@ export async function importTable(
 }
 
 function failureOf({ number, key }: KeyedRow, error: unknown): RowFailure {
-  const { code, message } = errorBody(error);
-  const phrase = error instanceof ApiError ? error.phrase : undefined;
+  const { code, message, phrase } = errorWithPhrase(error);
   return { row: number, key: typeof key === 'string' ? key : '', code, message, ...(phrase && { phrase }) };
 }
 

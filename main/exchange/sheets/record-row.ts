@@ -34,9 +34,8 @@ export function newRecord(columns: readonly Column[], cells: readonly Cell[]): s
 
 /** Applies a row to the JSON of a record. Returns `undefined` if `text` is not a record. */
 export function changedRecord(text: string, columns: readonly Column[], cells: readonly Cell[]): string | undefined {
-  const object = recordIn(text);
-  if (object === undefined) return undefined;
-  const members = membersOf(object);
+  const members = membersIn(text);
+  if (members === undefined) return undefined;
   const replaced: Edit[] = [];
   const added: Member[] = [];
   for (const column of columns) {
@@ -67,8 +66,7 @@ function valueIn(members: ReadonlyMap<string, SourceNode>, column: Column): Sour
 
 /** Uses the trimmed heading as the field name wherever this record does. */
 export function withFieldNamesOf(text: string, columns: readonly Column[]): readonly Column[] {
-  const object = recordIn(text);
-  const members = object && membersOf(object);
+  const members = membersIn(text);
   return columns.map((column) =>
     column.spec === undefined &&
     column.isMatched !== true &&
@@ -82,8 +80,7 @@ export function withFieldNamesOf(text: string, columns: readonly Column[]): read
 
 /** Infers the order of day and month from a record: if it has 2 March, then 3/2/2026 is month-first. */
 export function withDayOrderOf(text: string, columns: readonly Column[], cells: readonly Cell[]): readonly Column[] {
-  const object = recordIn(text);
-  const members = object && membersOf(object);
+  const members = membersIn(text);
   return columns.map((column) => {
     const stored = members && column.hasEitherDates === true ? valueIn(members, column) : undefined;
     if (stored?.kind !== 'string') return column;
@@ -108,8 +105,9 @@ function withMembers(text: string, added: readonly Member[]): string {
     : withMembers(insertMember(text, object, 0, ...first), others);
 }
 
-function membersOf({ parts }: SourceObject): ReadonlyMap<string, SourceNode> {
-  return new Map(parts.map(({ name, value }) => [name, value]));
+function membersIn(text: string): ReadonlyMap<string, SourceNode> | undefined {
+  const object = recordIn(text);
+  return object && new Map(object.parts.map(({ name, value }) => [name, value]));
 }
 
 /** The columns in which the row differs from the record, or `undefined` if `text` is not a record. */
@@ -118,8 +116,7 @@ export function differingColumns(
   columns: readonly Column[],
   cells: readonly Cell[],
 ): readonly Column[] | undefined {
-  const object = recordIn(text);
-  const members = object && membersOf(object);
+  const members = membersIn(text);
   return (
     members && columns.filter((column) => !isEquivalent(valueIn(members, column), text, cells[column.index], column))
   );
@@ -127,8 +124,8 @@ export function differingColumns(
 
 /** The cell of a record's field, or `undefined` if the record lacks the field. */
 export function storedCell(text: string, column: Column): Cell | undefined {
-  const object = recordIn(text);
-  const node = object && valueIn(membersOf(object), column);
+  const members = membersIn(text);
+  const node = members && valueIn(members, column);
   return node && cellOf(node, text);
 }
 

@@ -7,7 +7,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import { toKey } from '../../base/formats/names.ts';
 import { isEmpty, cellToText } from '../../shared/fields/cell.ts';
 import type { TableRow } from './sheet.ts';
-import type { Column, Table } from './table.ts';
+import { type Column, repeatedIn, type Table } from './table.ts';
 import { t } from '../../shared/messages/sheets.ts';
 
 /** The column that an export puts first. */
@@ -92,8 +92,7 @@ function deriveKeys({ columns, rows }: Table): readonly KeyedRow[] {
   const names = rows.map(
     ({ cells, number }, at) => keyFromText(cellToText(cells[naming[at]?.index ?? 0])) || `Row ${number}`,
   );
-  const [once, repeated] = [new Set<string>(), new Set<string>()];
-  for (const name of names) (once.has(name) ? repeated : once).add(name);
+  const repeated = repeatedIn(names);
   const used = new Set<string>();
   const nextOf = new Map<string, number>();
   return rows.map((row, at) => {

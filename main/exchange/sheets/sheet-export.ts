@@ -1,10 +1,8 @@
 /** Exports a spreadsheet to the window, in parts that report progress. */
 import type { ExportPart } from '../../contract/index.ts';
+import { ChunkExport } from '../../base/engine/chunk-export.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { PART_MS, withinPart, type Transfer } from '../../base/engine/open-transfers.ts';
-import type { Clock } from '../../base/runtime/clock.ts';
-
-const PART_BYTES = 768 * 1024;
+import type { Export } from '../../base/engine/open-transfers.ts';
 
 export interface SheetExportOptions {
   readonly bucket: string;
@@ -13,63 +11,24 @@ export interface SheetExportOptions {
   readonly keys: readonly string[] | undefined;
 }
 
-export class SheetExport implements Transfer {
-  readonly #clock: Clock;
-  readonly #reading: Promise<void>;
-  /** `undefined` until all records are read. */
-  #chunks: AsyncIterator<Uint8Array, void> | undefined;
-  #keys = 0;
-  #missed: Pick<ExportPart, 'maybeStale' | 'away'> = {};
-  #isStopped = false;
-
-  constructor(engine: Engine, options: SheetExportOptions) {
-    this.#clock = engine.clock;
-    this.#reading = this.#read(engine, options);
-    // The next call of `next()` throws the error.
-    this.#reading.catch(() => undefined);
-  }
-
-  async next(): Promise<ExportPart> {
-    await withinPart(this.#clock, this.#reading);
-    const chunks: Uint8Array[] = [];
-    let isDone = false;
-    const dueMs = this.#clock.nowMs() + PART_MS;
-    for (let bytes = 0; this.#chunks !== undefined && bytes < PART_BYTES && this.#clock.nowMs() < dueMs;) {
-      const next = await this.#chunks.next();
-      if (next.done === true) {
-        isDone = true;
-        break;
-      }
-      chunks.push(next.value);
-      bytes += next.value.length;
-    }
-    return {
-      text: Buffer.concat(chunks).toString('base64'),
-      isBase64: true,
-      keys: this.#keys,
-      isDone,
-      ...this.#missed,
-    };
-  }
-
-  async stop(): Promise<void> {
-    this.#isStopped = true;
-    await this.#reading.catch(() => undefined);
-  }
-
-  async #read(engine: Engine, { bucket, format, keys }: SheetExportOptions): Promise<void> {
+export function sheetExport(engine: Engine, { bucket, format, keys: only }: SheetExportOptions): Export {
+  let keys = 0;
+  let missed: Pick<ExportPart, 'maybeStale' | 'away'> = {};
+  async function* open(signal: AbortSignal): AsyncGenerator<Uint8Array, void> {
     // Loaded on first use, so that the member starts faster.
     const { exportTable, withoutKeys, writeTable } = await import('./index.ts');
-    const table = await exportTable(engine, bucket, {
-      ...(keys !== undefined && { only: keys }),
+    const onRecord = (): boolean => {
+      keys += 1;
+      return !signal.aborted;
+    };
+    const { rows, away, isMaybeStale } = await exportTable(engine, bucket, {
+      ...(only && { only }),
       isHereEnough: true,
-      onRecord: () => {
-        this.#keys += 1;
-        return !this.#isStopped;
-      },
+      onRecord,
     });
-    if (table.away !== undefined || table.isMaybeStale === true)
-      this.#missed = { maybeStale: true, ...(table.away && { away: table.away }) };
-    this.#chunks = writeTable(await withoutKeys(table.rows), format);
+    signal.throwIfAborted();
+    if (away !== undefined || isMaybeStale === true) missed = { maybeStale: true, ...(away && { away }) };
+    yield* writeTable(await withoutKeys(rows), format);
   }
+  return new ChunkExport(engine.clock, open, () => ({ keys, ...missed }));
 }

@@ -81,8 +81,7 @@ export async function readTable(sheet: Sheet, options: TableOptions = {}): Promi
     used.map((index) => columnLetters(sheet.columns?.[index] ?? index)),
   );
   const headings = used.map((index) => cellToText(head?.cells[index]));
-  const [once, repeated] = [new Set<string>(), new Set<string>()];
-  for (const heading of headings) (once.has(heading) ? repeated : once).add(heading);
+  const repeated = repeatedIn(headings);
   const giveWay = createYielder();
   const columns: Column[] = [];
   for (const [at, index] of used.entries()) {
@@ -131,6 +130,12 @@ async function usedColumns(rows: readonly TableRow[]): Promise<readonly number[]
       if (!used.has(index) && !isEmpty(cells[index])) used.add(index);
   }
   return [...used].sort((a, b) => a - b);
+}
+
+/** The texts that occur more than once. */
+export function repeatedIn(texts: readonly string[]): ReadonlySet<string> {
+  const seen = new Set<string>();
+  return new Set(texts.filter((text) => seen.size === seen.add(text).size));
 }
 
 /** A column without a name gets its letters; a repeated name gets a number. */

@@ -1,4 +1,4 @@
-/** What an import has done so far, and what it has learned about its folder. A resumed import needs both. */
+/** The saved progress of an import, and the state of its folder before the first write. A resumed import needs both. */
 import * as v from 'valibot';
 import type { ColumnSpec, SheetReport } from '../../contract/index.ts';
 import type { SheetWarning } from '../../contract/sheet-report.ts';

@@ -1,7 +1,7 @@
 /** Calls for editing files in place. Phones have none of the first three, which concern this computer's disk. */
 import * as v from 'valibot';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
-import { bucket, dataBucket, dot, key, list, noParams, optional, timeoutMs } from '../../base/formats/schemas.ts';
+import { dataBucket, dot, key, list, noParams, optional, timeoutMs } from '../../base/formats/schemas.ts';
 import { withoutPhrases } from '../../data/jobs/calls.ts';
 import type { MovePorts } from '../../data/moves/move-log.ts';
 import type { Editing } from './editing.ts';

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { ReadOutcome } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
+import { hashed } from '../../base/formats/content-hash.ts';
 import { decodeManifest } from '../../base/formats/manifest.ts';
 import { covering } from '../../data/moves/marks.ts';
 import { t } from '../../shared/messages/editing.ts';
@@ -43,17 +44,11 @@ export async function checkOut(checkout: Checkout): Promise<{ readonly folder: s
   const file = fileNameOf(name.key, contentType);
   const path = join(folder + INCOMPLETE, file);
   const hash = createHash('sha256');
-  async function* chunks(): AsyncGenerator<Uint8Array, void> {
-    for await (const chunk of manifest === undefined ? [version.value] : team.files.read(manifest)) {
-      hash.update(chunk);
-      checkout.onBytes(chunk.length);
-      yield chunk;
-    }
-  }
+  const chunks = hashed(manifest === undefined ? [version.value] : team.files.read(manifest), hash, checkout.onBytes);
   try {
     await mkdir(folder + INCOMPLETE, { recursive: true, mode: 0o700 });
     // Without the sync, a power loss could leave a damaged copy that looks like a save.
-    await writeFile(path, chunks(), { signal, flush: true, mode: 0o600 });
+    await writeFile(path, chunks, { signal, flush: true, mode: 0o600 });
     await utimes(path, new Date(wallMs), new Date(wallMs - BACKDATE_MS));
     const record: CopyRecord = {
       file,

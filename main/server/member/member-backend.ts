@@ -21,12 +21,12 @@ import type {
 import { memberWords } from '../../base/formats/member-words.ts';
 import { Editing } from '../../exchange/working-copies/editing.ts';
 import { WindowTransfers } from '../../base/engine/open-transfers.ts';
-import { ZipTransfer } from '../../exchange/exports/zip-transfer.ts';
+import { zipExport } from '../../exchange/exports/zip-transfer.ts';
 import { roomForFiles } from '../../data/files/disk-room.ts';
 import { FileLinks } from '../../data/files/file-links.ts';
 import type { Manifest } from '../../base/formats/manifest.ts';
 import type { Text } from '../../shared/phrases.ts';
-import { SheetExport } from '../../exchange/sheets/sheet-export.ts';
+import { sheetExport } from '../../exchange/sheets/sheet-export.ts';
 import type { ActivityLog } from '../status/activity.ts';
 import { fileMode, httpTokenFile } from '../../base/device/data-dir.ts';
 import type { TeamCredentials, Engine } from '../../base/engine/engine.ts';
@@ -91,9 +91,9 @@ class LocalBackend implements MemberBackend {
   readonly version: string;
   readonly dataDir: string;
   readonly setAside: ArchivedStores;
-  readonly exportSheet: Backend['exportSheet'] = (engine, selection) => new SheetExport(engine, selection);
+  readonly exportSheet: Backend['exportSheet'] = sheetExport;
   readonly exportZip: Backend['exportZip'] = (engine, selection) =>
-    new ZipTransfer({ engine, files: this.session.files }, selection);
+    zipExport({ engine, files: this.session.files }, selection);
   readonly #init: BackendInit;
   readonly #pairingGuest: PairingGuest;
   readonly #lifecycle: TeamLifecycle;

@@ -56,9 +56,9 @@ export class ChunkedSweeper implements Sweeper {
   readonly #init: SweeperInit;
   readonly #parts: Parts;
 
-  constructor(parts: Parts, init: SweeperInit) {
+  constructor(init: SweeperInit) {
     this.#init = init;
-    this.#parts = parts;
+    this.#parts = init.parts;
   }
 
   files(): AsyncIterable<string> {

@@ -11,9 +11,10 @@
  */
 import * as v from 'valibot';
 import type { KeyName } from '../../../contract/index.ts';
+import { hashOfBytes } from '../../../base/formats/content-hash.ts';
 import { validated } from '../../../base/formats/json.ts';
 import type { Manifest } from '../../../base/formats/manifest.ts';
-import { hashOfName, type Parts, sha256 } from '../parts.ts';
+import { hashOfName, type Parts } from '../parts.ts';
 
 export type NoteKind = 'key' | 'hold' | 'broke' | 'scarce' | 'unused' | 'going';
 
@@ -87,5 +88,5 @@ export async function firstGoing(
 }
 
 export function fingerprint(text: string): string {
-  return sha256(Buffer.from(text)).toString('base64url').slice(0, FINGERPRINT_LENGTH);
+  return hashOfBytes(Buffer.from(text)).slice(0, FINGERPRINT_LENGTH);
 }

@@ -53,28 +53,23 @@ export class Claims {
     return ownerIn(await this.#parts.reachableNote(ownerKey(id, name)));
   }
 
-  /** Finds the id of the file that an upload has claimed for a key. @param start The id's prefix. */
-  async inUse(name: KeyName, start: string): Promise<string | undefined> {
-    for (const { key } of (await this.#parts.list(`file/${start}`)).entries) {
-      const [, id = ''] = key.split('/');
-      if (key !== ownerKey(id, name)) continue;
-      const owner = await this.claimOf(id, name);
-      if (owner !== undefined && owner.state !== 'unused') return id;
-    }
-    return undefined;
-  }
-
   /** True if the file definitely has no claims or other metadata, so that no collector will delete its parts. */
   async isUnknown(id: string): Promise<boolean> {
     const { entries, isWhole } = await this.#parts.list(`file/${id}/`);
     return entries.length === 0 && isWhole;
   }
 
-  /** Finds the id of a file that is in use. @param start The id or its prefix. */
-  async anyInUse(start: string): Promise<string | undefined> {
+  /**
+   * Finds the id of a file that is in use.
+   * @param start The id or its prefix.
+   * @param user Counts only the claim of this key.
+   */
+  async inUse(start: string, user?: KeyName): Promise<string | undefined> {
     for (const { key } of (await this.#parts.list(`file/${start}`)).entries) {
+      const [, id = ''] = key.split('/');
+      if (user !== undefined && key !== ownerKey(id, user)) continue;
       const owner = ownerIn(await this.#parts.reachableNote(key));
-      if (owner !== undefined && owner.state !== 'unused') return key.split('/')[1];
+      if (owner !== undefined && owner.state !== 'unused') return id;
     }
     return undefined;
   }

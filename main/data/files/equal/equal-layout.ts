@@ -23,7 +23,7 @@ export class EqualLayout implements Layout {
    * @param start The prefix of the upload's ids.
    */
   async resume(name: KeyName, start: string): Promise<Upload | undefined> {
-    const id = await this.claims.inUse(name, start);
+    const id = await this.claims.inUse(start, name);
     return id === undefined
       ? undefined
       : { id, stored: asUploaded((await this.#parts.known(id, 1)).parts).stored, shared: [] };

@@ -16,22 +16,21 @@ import {
   versionsUnder,
 } from '../key-versions.ts';
 import type { Sweeper, Verdict } from '../layout.ts';
-import type { Parts } from '../parts.ts';
 import { Claims, type Owner } from './claims.ts';
 
 export class EqualSweeper implements Sweeper {
   readonly #init: SweeperInit;
-  readonly #parts: Parts;
+
   readonly #claims: Claims;
 
-  constructor(parts: Parts, init: SweeperInit) {
+  constructor(init: SweeperInit) {
     this.#init = init;
-    this.#parts = parts;
-    this.#claims = new Claims(parts);
+
+    this.#claims = new Claims(init.parts);
   }
 
   files(): AsyncIterable<string> {
-    return this.#parts.idsBelow('file/');
+    return this.#init.parts.idsBelow('file/');
   }
 
   async check(id: string, isUrgent: boolean): Promise<Verdict> {

@@ -16,7 +16,10 @@ export async function presenceOf(
   kept: LocalFile['kept'],
 ): Promise<LocalFile> {
   const values = (await own.valuesOf(name)) ?? (await copies.readKey(name))?.siblings ?? [];
-  let [size, bytesHere, isKnown, isOpened] = [0, 0, false, false];
+  let size = 0;
+  let bytesHere = 0;
+  let isKnown = false;
+  let isOpened = false;
   for (const { value, contentType } of values) {
     if (value === undefined) continue;
     isKnown = true;

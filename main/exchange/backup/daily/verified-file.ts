@@ -1,10 +1,11 @@
 /** Writes a file that gets its name only after it was synced, read back and compared. */
-import { createHash, type Hash } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import { rename, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { ApiError } from '../../../contract/api-error.ts';
 import { temporaryIn } from '../../../base/disk/durable.ts';
 import { chunksOf } from '../../../base/disk/local-file.ts';
+import { hashed } from '../../../base/formats/content-hash.ts';
 import { t } from '../../../shared/messages/backups.ts';
 import type { Chunks, Cipher } from './cipher.ts';
 
@@ -29,7 +30,9 @@ export async function writeVerified(
   beforeRename?: (file: Verified) => Promise<void>,
 ): Promise<Verified> {
   const temporary = temporaryIn(dirname(path));
-  const [written, read, stored] = [createHash('sha256'), createHash('sha256'), createHash('sha256')];
+  const written = createHash('sha256');
+  const read = createHash('sha256');
+  const stored = createHash('sha256');
   try {
     const chunks = cipher.encrypt(hashed(plain, written, onBytes));
     await writeFile(temporary, chunks, { flush: true, flag: 'wx', mode: 0o600, signal });
@@ -52,12 +55,4 @@ export async function writeVerified(
 
 function notVerified(): ApiError {
   return new ApiError('INTERNAL', t.phrase('notVerified'));
-}
-
-async function* hashed(chunks: Chunks, hash: Hash, onBytes: Writing['onBytes']): AsyncGenerator<Uint8Array, void> {
-  for await (const chunk of chunks) {
-    onBytes(chunk.length);
-    hash.update(chunk);
-    yield chunk;
-  }
 }

@@ -84,7 +84,8 @@ class BackupLines {
 
   /** Valid after `chunks()` has been read. */
   get gaps(): Pick<LastBackup, 'complete' | 'away' | 'withoutContents'> {
-    const [away, withoutContents] = [this.#away, this.#withoutContents];
+    const away = this.#away;
+    const withoutContents = this.#withoutContents;
     return {
       complete: away === undefined && withoutContents === 0,
       ...(away !== undefined && { away }),

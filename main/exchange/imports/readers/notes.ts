@@ -97,7 +97,8 @@ export class Titles {
   claim(folder: string, title: string, extension: string): string {
     const stem = (folder === '' || folder.endsWith('/') ? folder : `${folder}/`) + safeTitle(title);
     const first = (stem + extension).toLowerCase();
-    let [key, number] = [stem + extension, this.#next.get(first) ?? 2];
+    let key = stem + extension;
+    let number = this.#next.get(first) ?? 2;
     for (; this.#next.has(key.toLowerCase()); number += 1) key = `${stem} (${number})${extension}`;
     this.#next.set(key.toLowerCase(), 2).set(first, number);
     return key;

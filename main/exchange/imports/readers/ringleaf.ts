@@ -54,7 +54,8 @@ export const ringleafReader: Reader = {
       if (columns.length + views.length > 0)
         yield { kind: 'table', bucket: manifest.scope === 'team' ? bucket : context.bucket, columns, views };
     const links = new ReturningLinks(placed.map((one) => ({ path: one.path, name: linkedName(one, context) })));
-    const [seen, taken] = [new Set<string>(), new Set<string>()];
+    const seen = new Set<string>();
+    const taken = new Set<string>();
     for (const one of placed) {
       const { path, listed, bucket, key, role } = one;
       if (role === 'derived') continue;

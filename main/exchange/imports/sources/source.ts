@@ -54,7 +54,9 @@ export async function listSource(given: Given, ports: Ports): Promise<Listing> {
   const entries: Entry[] = [];
   for (const path of given.paths)
     try {
-      const [found, real, name] = [await stat(path), await realpath(path), basename(path)];
+      const found = await stat(path);
+      const real = await realpath(path);
+      const name = basename(path);
       if (isPrivate(real)) entries.push({ path: name, leftOut: 'system' });
       else if (found.isDirectory()) {
         const folder = given.paths.length === 1 ? '' : `${name}/`;

@@ -71,8 +71,10 @@ export class Styles implements XmlVisitor {
   #openPart(name: string, attributes: Attributes): void {
     const style = this.#style;
     if (name === 'map') style.first ??= attributes['style:apply-style-name'];
-    else if (name === 'number') [this.#number, this.#embedded] = [attributes, new Map<number, string>()];
-    else if (name === 'scientific-number') style.code += '0E+0';
+    else if (name === 'number') {
+      this.#number = attributes;
+      this.#embedded = new Map<number, string>();
+    } else if (name === 'scientific-number') style.code += '0E+0';
     else if (name === 'fraction') style.code += '?/?';
     else if (name === 'hours' || name === 'minutes' || name === 'seconds') {
       const letter = name.charAt(0);

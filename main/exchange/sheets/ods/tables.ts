@@ -85,7 +85,7 @@ export class TableReader implements XmlVisitor {
   }
 
   #openTable(attributes: Attributes): void {
-    const [name = '', style] = [attributes['table:name'], attributes['table:style-name']];
+    const { 'table:name': name = '', 'table:style-name': style } = attributes;
     this.#table = { name, isHidden: this.#styles.hides(style), rows: [], merges: [], omitted: new Omissions() };
     this.#columns = [];
     this.#row = { row: 1, count: 0, cells: [] };
@@ -127,7 +127,8 @@ export class TableReader implements XmlVisitor {
   }
 
   #closeCell({ merges, omitted }: OdsTable, { attributes, addresses, shown }: OpenCell): void {
-    const [{ row, cells }, column] = [this.#row, this.#column];
+    const { row, cells } = this.#row;
+    const column = this.#column;
     const count = countOf(attributes['table:number-columns-repeated']);
     const style = attributes['table:style-name'] ?? this.#rowStyle ?? this.#columnStyle() ?? 'Default';
     const cell = cellValue(attributes, shown, this.#styles.formatOf(style, attributes['office:currency']));
@@ -144,7 +145,8 @@ export class TableReader implements XmlVisitor {
   }
 
   #columnStyle(): string | undefined {
-    let [low, high] = [0, this.#columns.length];
+    let low = 0;
+    let high = this.#columns.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
       if ((this.#columns[middle]?.end ?? 0) > this.#column) high = middle;

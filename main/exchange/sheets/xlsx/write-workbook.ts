@@ -1,8 +1,8 @@
 /** Writes a table as a streamed XLSX file. Strings are inline, because a shared string table would hold all of them in memory. */
-import { constants, deflateRawSync } from 'node:zlib';
-import { Zip, ZipPassThrough } from 'fflate';
+import { constants } from 'node:zlib';
 import { ApiError } from '../../../contract/api-error.ts';
 import { createYielder } from '../../../base/engine/backoff.ts';
+import { writeZip, type ZipFile } from '../../../base/formats/zip-writer.ts';
 import { inChunks } from '../chunks.ts';
 import { escapeInWorkbook } from '../formula-escape.ts';
 import { CalendarDate, cellToText, type Cell } from '../../../shared/fields/cell.ts';
@@ -15,8 +15,8 @@ const CELL_CHARS_MAX = 32_767;
 const FIRST_DATE = '1900-03-01';
 const SERIAL_ZERO_MS = Date.UTC(1899, 11, 30);
 const DAY_MS = 86_400_000;
-/** The compression method in a zip header. */
-const ZIP_DEFLATE = 8;
+/** The earliest date of a zip archive. Equal tables thus give equal files. */
+const MODIFIED_MS = Date.UTC(1980, 0, 1);
 
 const DECLARATION = '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>\n';
 const SCHEMAS = 'http://schemas.openxmlformats.org';
@@ -56,42 +56,14 @@ const FROZEN_HEADING =
 /** @throws ApiError `VALUE_TOO_LARGE`, before the first chunk. */
 export async function* writeWorkbook(rows: Rows): AsyncGenerator<Uint8Array, void> {
   const range = await checkedRange(rows);
-  const chunks: Uint8Array[] = [];
-  const zip = new Zip((error, chunk) => {
-    if (error !== null) throw error;
-    chunks.push(chunk);
-  });
-  const addPart = (name: string): DeflatedPart => {
-    const part = new DeflatedPart(name);
-    zip.add(part);
-    return part;
-  };
   const byColumn = (rows.formats ?? []).map((format) => format && amountCode(format));
   const codes = [...new Set(byColumn.filter((code) => code !== undefined))];
   const styles = byColumn.map((code) => (code === undefined ? undefined : FIRST_AMOUNT_STYLE + codes.indexOf(code)));
   const parts = { ...FIXED_PARTS, 'xl/styles.xml': stylesXml(codes) };
-  for (const [name, xml] of Object.entries(parts)) addPart(name).push(Buffer.from(DECLARATION + xml), true);
-  const sheet = addPart(SHEET_PART);
-  for await (const xml of inChunks(sheetXml(rows, range, styles))) {
-    sheet.push(xml);
-    yield* chunks.splice(0);
-  }
-  sheet.push(new Uint8Array(), true);
-  zip.end();
-  yield* chunks;
-}
-
-/** A zip entry compressed by zlib, which is faster than fflate. Each chunk ends on a byte boundary, so the chunks form one deflate stream. */
-class DeflatedPart extends ZipPassThrough {
-  override compression = ZIP_DEFLATE;
-
-  protected override process(chunk: Uint8Array, isLast: boolean): void {
-    this.ondata(
-      null,
-      deflateRawSync(chunk, { finishFlush: isLast ? constants.Z_FINISH : constants.Z_SYNC_FLUSH }),
-      isLast,
-    );
-  }
+  const partAt = (path: string, content: ZipFile['content']): ZipFile => ({ path, modifiedMs: MODIFIED_MS, content });
+  const files = Object.entries(parts).map(([path, xml]) => partAt(path, Buffer.from(DECLARATION + xml)));
+  files.push(partAt(SHEET_PART, inChunks(sheetXml(rows, range, styles))));
+  yield* writeZip(files, () => constants.Z_DEFAULT_COMPRESSION);
 }
 
 /** @param codes The number formats of the styles from `FIRST_AMOUNT_STYLE` on. */

@@ -121,7 +121,8 @@ function decoded(xml: string): string {
 }
 
 async function* fromBase64(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer, void> {
-  let [digits, markup] = ['', ''];
+  let digits = '';
+  let markup = '';
   for await (const chunk of chunks) {
     const text = markup + chunk.toString('latin1');
     markup = MARKUP_START.exec(text.slice(-CDATA.open.length - 1))?.[0] ?? '';

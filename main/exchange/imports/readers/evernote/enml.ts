@@ -88,7 +88,8 @@ class Converter {
   }
 
   #link(node: HtmlNode): HtmlNode {
-    const [address = '', text] = [node.attributes['href'], plain(node.children)];
+    const address = node.attributes['href'] ?? '';
+    const text = plain(node.children);
     const markdown = this.#hooks.link(address, text);
     if (markdown === undefined)
       return node.children.length === 0 && /^https?:/i.test(address) ? { ...node, children: [address] } : node;

@@ -11,7 +11,8 @@ export class Truncated extends Error {}
 
 const TAG_BYTES_MAX = 4_096;
 const TAG_NAME = /^(\/?)([^\s/>]+)/;
-const [GREATER, SPACE] = [0x3e, 0x20];
+const GREATER = 0x3e;
+const SPACE = 0x20;
 /** Enough for the XML declaration. */
 const HEAD_BYTES = 200;
 

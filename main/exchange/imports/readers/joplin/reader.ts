@@ -56,7 +56,8 @@ function layoutOf({ files }: Source) {
   const root = folderOf(
     files.find(({ path }) => ITEM.test(path) && !/(?:^|\/)resources\/[^/]+$/.test(path))?.path ?? '',
   );
-  const [items, resources] = [new Map<string, SourceFile>(), new Map<string, SourceFile>()];
+  const items = new Map<string, SourceFile>();
+  const resources = new Map<string, SourceFile>();
   const others: SourceFile[] = [];
   for (const file of files) {
     const item = folderOf(file.path) === root ? ITEM.exec(file.path)?.[1] : undefined;

@@ -84,7 +84,8 @@ function valueOf(cell: HtmlNode): string {
 }
 
 function partOf(node: HtmlNode): string {
-  const [words, href] = [nameOf(node), node.attributes['href']];
+  const words = nameOf(node);
+  const href = node.attributes['href'];
   if (href === undefined || href.replace(/^(?:mailto:|tel:|https?:\/\/)/, '') === words) return words;
   const target = href.replaceAll(' ', '%20');
   if (href === words || (!isUrl(href) && idIn(href) === undefined)) return target;

@@ -83,7 +83,8 @@ function withCallouts(body: string): string {
 
 function relinked(body: string, targets: Targets): string {
   return mapProse(body, (line, isCode) => {
-    let [result, from] = ['', 0];
+    let result = '';
+    let from = 0;
     const pattern = new RegExp(TARGET);
     for (let match = pattern.exec(line); match !== null; match = pattern.exec(line)) {
       pattern.lastIndex = match.index + 2;

@@ -128,7 +128,8 @@ export class Workspace {
 
   /** A link to a row leads to its text, or to its record if it has none. */
   #blockWith(id: string): { place: Place; title: string } | undefined {
-    const [note, of] = [this.notes.get(id), this.rows.get(id)];
+    const note = this.notes.get(id);
+    const of = this.rows.get(id);
     const place = of?.hasText === false ? of.database.records.get(of.row) : note && { key: note.key };
     return place && note && { place, title: note.title || posix.basename(note.key, '.md') };
   }

@@ -3,7 +3,7 @@
  * nothing, so only the export uses the heap.
  */
 import { parentPort, workerData } from 'node:worker_threads';
-import { SheetExport } from '../../../../../main/exchange/sheets/sheet-export.ts';
+import { sheetExport } from '../../../../../main/exchange/sheets/sheet-export.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import type { Command, Outcome } from '../../../../../p2p/index.ts';
 import { entryOf, siblingOf } from './one-bucket.ts';
@@ -50,7 +50,7 @@ const engine = {
   clock: systemClock,
   execute: (command: Command) => Promise.resolve(execute(command)),
 } as unknown as Engine;
-const transfer = new SheetExport(engine, { bucket: 'b', format: 'xlsx', keys: undefined });
+const transfer = sheetExport(engine, { bucket: 'b', format: 'xlsx', keys: undefined });
 const pieces: Buffer[] = [];
 for (let isDone = false; !isDone;) {
   const part = await transfer.next();

@@ -5,7 +5,7 @@ import type { BackupHost } from '../../../../../main/exchange/backup/calls.ts';
 import type { CallName, Result } from '../../../../../main/contract/index.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { WindowTransfers } from '../../../../../main/base/engine/open-transfers.ts';
-import { SheetExport } from '../../../../../main/exchange/sheets/sheet-export.ts';
+import { sheetExport } from '../../../../../main/exchange/sheets/sheet-export.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
 type TransferCall = Extract<CallName, `${string}${'Export' | 'Import' | 'Sheet'}`>;
@@ -24,7 +24,7 @@ export function transferCalls(engine: () => Engine): TransferCalls {
       jobs: {} as never,
       kept: { keys: async function* () {}, settings: () => Promise.resolve([]) },
     },
-    exportSheet: (...args) => new SheetExport(...args),
+    exportSheet: sheetExport,
     exportZip: () => assert.fail('A zip needs the member’s files.'),
   };
   const bound = Object.entries(CALLS).map(([name, { handle }]) => [

@@ -6,9 +6,15 @@
  * 20.11 has no other access to zlib's checksum.
  */
 import { pipeline, Readable } from 'node:stream';
-import { constants, createGzip, gzipSync } from 'node:zlib';
-import { impliedType } from './manifest.ts';
-import type { ExportedFile } from './plain-export.ts';
+import { createGzip, gzipSync } from 'node:zlib';
+
+export interface ZipFile {
+  /** Relative, with `/` between segments. */
+  readonly path: string;
+  readonly modifiedMs: number;
+  /** A stream is read to its end before the next file is requested. */
+  readonly content: Uint8Array | AsyncIterable<Uint8Array>;
+}
 
 const GZIP_HEADER_BYTES = 10;
 const GZIP_TRAILER_BYTES = 8;
@@ -19,7 +25,6 @@ const VERSION = { deflate: 20, zip64: 45, madeOnUnix: 0x0300 } as const;
 const FLAG = { hasDescriptor: 0x0008, isUtf8: 0x0800 } as const;
 const DEFLATE = 8;
 const REGULAR_FILE = 0o100644 * 0x1_0000;
-const COMPRESSIBLE = /^text\/|^message\/|json$|xml$|yaml$|bmp$/;
 
 interface Sums {
   readonly crc: number;
@@ -27,14 +32,21 @@ interface Sums {
   readonly size: number;
 }
 
-/** @param start The archive's position in its file. */
-export async function* zipOf(files: AsyncIterable<ExportedFile>, start = 0): AsyncGenerator<Uint8Array, void> {
+/**
+ * @param levelOf Returns zlib's compression level for a path.
+ * @param start The archive's position in its file.
+ */
+export async function* writeZip(
+  files: AsyncIterable<ZipFile> | Iterable<ZipFile>,
+  levelOf: (path: string) => number,
+  start = 0,
+): AsyncGenerator<Uint8Array, void> {
   const directory = new Chunks();
   const out = new Chunks();
   let entries = 0;
   for await (const file of files) {
     const offset = start + out.length;
-    const level = COMPRESSIBLE.test(impliedType(file.path)) ? constants.Z_BEST_SPEED : constants.Z_NO_COMPRESSION;
+    const level = levelOf(file.path);
     let sums: Sums;
     if (file.content instanceof Uint8Array) {
       const gzip = gzipSync(file.content, { level });
@@ -45,7 +57,8 @@ export async function* zipOf(files: AsyncIterable<ExportedFile>, start = 0): Asy
     } else {
       out.add(localHeader(file, { crc: 0, compressed: 0, size: 0 }));
       const bodyAt = out.length;
-      let [held, skipped] = [Buffer.alloc(0), 0];
+      let held = Buffer.alloc(0);
+      let skipped = 0;
       const gzip = pipeline(
         Readable.from(file.content, { objectMode: false }),
         createGzip({ level, chunkSize: CHUNK_BYTES }),
@@ -104,8 +117,9 @@ function sumsOf(trailer: Buffer, compressed: number): Sums {
   return { crc: trailer.readUInt32LE(0), compressed, size: trailer.readUInt32LE(4) };
 }
 
-function localHeader(file: ExportedFile, sums: Sums): Buffer {
-  const [name, extra] = [Buffer.from(file.path), timeField(file)];
+function localHeader(file: ZipFile, sums: Sums): Buffer {
+  const name = Buffer.from(file.path);
+  const extra = timeField(file);
   return Buffer.concat([
     fields([4, 0x0403_4b50], [2, VERSION.deflate], ...sharedFields(file, sums), [2, name.length], [2, extra.length]),
     name,
@@ -113,7 +127,7 @@ function localHeader(file: ExportedFile, sums: Sums): Buffer {
   ]);
 }
 
-function centralHeader(file: ExportedFile, sums: Sums, offset: number): Buffer {
+function centralHeader(file: ZipFile, sums: Sums, offset: number): Buffer {
   const isFar = offset >= MAX_32;
   const name = Buffer.from(file.path);
   const extra = Buffer.concat([...(isFar ? [fields([2, 0x0001], [2, 8], [8, offset])] : []), timeField(file)]);
@@ -132,7 +146,7 @@ function centralHeader(file: ExportedFile, sums: Sums, offset: number): Buffer {
   return Buffer.concat([header, name, extra]);
 }
 
-function sharedFields({ content, modifiedMs }: ExportedFile, { crc, compressed, size }: Sums): readonly Field[] {
+function sharedFields({ content, modifiedMs }: ZipFile, { crc, compressed, size }: Sums): readonly Field[] {
   const flags = FLAG.isUtf8 + (content instanceof Uint8Array ? 0 : FLAG.hasDescriptor);
   return [
     [2, flags],
@@ -158,7 +172,7 @@ function endRecords(entries: number, size: number, offset: number): Buffer {
 }
 
 /** The "extended timestamp" has seconds in UTC, which the DOS time lacks. */
-function timeField({ modifiedMs }: ExportedFile): Buffer {
+function timeField({ modifiedMs }: ZipFile): Buffer {
   return fields([2, 0x5455], [2, 5], [1, 1], [4, Math.min(Math.max(0, Math.floor(modifiedMs / 1_000)), MAX_32)]);
 }
 
