@@ -10,3 +10,12 @@ export function parseOrNull<Output>(schema: v.GenericSchema<unknown, Output>, in
 export function parseJsonOrNull<Output>(schema: v.GenericSchema<unknown, Output>, text: string): Output | null {
   return parseOrNull(v.pipe(v.string(), v.parseJson(), schema), text);
 }
+
+/** Returns `undefined` if the text is not JSON. */
+export function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}

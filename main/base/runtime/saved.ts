@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import type { Mutation, Store } from '../../../p2p/index.ts';
 import { writeDurably, type WriteOptions } from '../disk/durable.ts';
 import { isMissing } from '../disk/local-file.ts';
-import { parseJson } from '../formats/json.ts';
+import { parseJson } from '../formats/parse.ts';
 
 /** `cause` is the error of the file system, if the bytes could not be read. */
 export type Read<T> =

@@ -10,8 +10,8 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { FolderFiles, KeyName } from '../../contract/index.ts';
 import { listPages } from '../../base/engine/every-key.ts';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
-import { validated } from '../../base/formats/json.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
+import { parseOrNull } from '../../base/formats/parse.ts';
 import type { Parts, PartsEngine } from './parts.ts';
 import { t } from '../../shared/messages/errors.ts';
 
@@ -58,7 +58,7 @@ export class FolderQuota {
   }
 
   async #limitOf(bucket: string): Promise<number | null> {
-    return validated(LIMIT, (await this.#parts.reachableNote(noteOf(bucket)))?.facts)?.bytesMax ?? null;
+    return parseOrNull(LIMIT, (await this.#parts.reachableNote(noteOf(bucket)))?.facts)?.bytesMax ?? null;
   }
 
   /** Sums the sizes of the bucket's files, except the one under `key`. */

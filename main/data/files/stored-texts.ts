@@ -5,8 +5,8 @@
  */
 import * as v from 'valibot';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
-import { validated } from '../../base/formats/json.ts';
 import type { Manifest } from '../../base/formats/manifest.ts';
+import { parseOrNull } from '../../base/formats/parse.ts';
 import type { Sweeper, Verdict } from './layout.ts';
 import type { Parts } from './parts.ts';
 
@@ -15,7 +15,7 @@ const FORMAT = 1;
 const STORED = v.object({ version: v.literal(FORMAT), text: v.string() });
 
 export async function readStoredText(parts: Parts, manifest: Manifest): Promise<string | undefined> {
-  return validated(STORED, (await parts.reachableNote(keyOf(manifest)))?.facts)?.text;
+  return parseOrNull(STORED, (await parts.reachableNote(keyOf(manifest)))?.facts)?.text;
 }
 
 export function storeText(parts: Parts, manifest: Manifest, text: string): Promise<void> {

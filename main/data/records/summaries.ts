@@ -6,7 +6,7 @@ import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { unlessRefused } from '../../base/engine/outcomes.ts';
 import { essenceOf, readText } from '../../base/formats/charset.ts';
-import { parseJson } from '../../base/formats/json.ts';
+import { parseJson } from '../../base/formats/parse.ts';
 import { frontMatterEnd } from '../../shared/links/front-matter.ts';
 import { picturesIn } from '../../shared/links/pictures-in.ts';
 import type { Summary } from '../../contract/summary.ts';

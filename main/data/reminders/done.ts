@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Api, DoneResult, Occurrence } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { parseJson, validated } from '../../base/formats/json.ts';
+import { parseJsonOrNull } from '../../base/formats/parse.ts';
 import { changeSchema, readSchema } from '../columns/schemas.ts';
 import { parseRecord, patch } from '../records/patch.ts';
 import { t } from '../../shared/messages/errors.ts';
@@ -84,5 +84,5 @@ export async function applyToOccurrence(
 }
 
 function textOf(written: string | undefined): string | undefined {
-  return validated(v.string(), parseJson(written ?? ''));
+  return parseJsonOrNull(v.string(), written ?? '') ?? undefined;
 }

@@ -9,7 +9,7 @@
  */
 import { PERSON_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
-import { parseJson } from '../../base/formats/json.ts';
+import { parseJson } from '../../base/formats/parse.ts';
 import type { Sql } from './link-tables.ts';
 import type { DatedRow, DateQuery } from './protocol.ts';
 import type { Decoded } from './texts.ts';

@@ -16,7 +16,7 @@ import {
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { storedRows } from '../../base/engine/every-key.ts';
-import { parseJson, validated } from '../../base/formats/json.ts';
+import { parseJsonOrNull } from '../../base/formats/parse.ts';
 import { storedContext, withContexts } from '../moves/move-log.ts';
 
 export type TrashEngine = Pick<Engine, 'execute' | 'clock' | 'earliestMs'>;
@@ -67,7 +67,7 @@ function decode<Schema extends v.GenericSchema>(
   schema: Schema,
   bytes: Uint8Array | undefined,
 ): v.InferOutput<Schema> | undefined {
-  return bytes && validated(schema, parseJson(Buffer.from(bytes).toString()));
+  return (bytes && parseJsonOrNull(schema, Buffer.from(bytes).toString())) ?? undefined;
 }
 
 /** Reads this device's copy of the bucket, and writes without waiting for other devices. */

@@ -11,8 +11,8 @@ import type { ExportReport, KeyName, TableSchema } from '../../contract/index.ts
 import { createYielder } from '../../base/engine/backoff.ts';
 import { groupsOf } from '../../base/engine/groups.ts';
 import { hashed, hashOfBytes } from '../../base/formats/content-hash.ts';
-import { parseJson } from '../../base/formats/json.ts';
 import { extensionOfType, splitExtension } from '../../base/formats/name-type.ts';
+import { parseJson } from '../../base/formats/parse.ts';
 import type { ZipFile } from '../../base/formats/zip-writer.ts';
 import { itemsIn, type ChecklistItem } from '../../data/records/summaries.ts';
 import { essenceOf, languageOf } from '../../shared/content-type.ts';

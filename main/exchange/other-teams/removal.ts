@@ -11,7 +11,7 @@ import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
-import { parseJson, validated } from '../../base/formats/json.ts';
+import { parseJsonOrNull } from '../../base/formats/parse.ts';
 import { isOneOffline } from '../exports/source.ts';
 import { decodeManifest } from '../../base/formats/manifest.ts';
 import { isSameContent } from '../imports/same-content.ts';
@@ -192,9 +192,9 @@ const earlierLine = v.object({ bucket: v.string(), key: v.string(), dots: v.arra
 async function removedKeys(folder: string): Promise<readonly Removed[]> {
   const removed = new Map<string, Removed>();
   for await (const { bytes } of linesOf(join(folder, 'removed.jsonl'))) {
-    const line = validated(earlierLine, parseJson(bytes.toString()));
+    const line = parseJsonOrNull(earlierLine, bytes.toString());
     // The key of a torn line was never deleted.
-    if (line !== undefined) removed.set(keyId(line), line);
+    if (line !== null) removed.set(keyId(line), line);
   }
   for await (const entry of new UndoJournal(folder).entries())
     if (entry.kind === 'write')

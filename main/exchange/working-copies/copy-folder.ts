@@ -14,7 +14,7 @@ import type { Cancel } from '../../base/runtime/clock.ts';
 import { Copy, SETTLE_MS, type CopyPorts } from './copy.ts';
 import { isDisposable, isDocument } from './file-names.ts';
 import { journalOf, writeJournal, type Journal } from './journal.ts';
-import { stateOf, unless } from '../../base/disk/local-file.ts';
+import { stateOf, unlessMissing } from '../../base/disk/local-file.ts';
 import { folded } from '../../base/disk/paths.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { EditingPorts } from './ports.ts';
@@ -160,7 +160,7 @@ export class CopyFolder {
   }
 
   async #names(): Promise<readonly string[]> {
-    return (await readdir(this.#ports.folder).catch(unless('ENOENT'))) ?? [];
+    return (await unlessMissing(readdir(this.#ports.folder))) ?? [];
   }
 
   #persist(): Promise<void> {

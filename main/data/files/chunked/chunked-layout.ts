@@ -11,8 +11,8 @@
 import { ApiError } from '../../../contract/api-error.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { unlessUnreachable } from '../../../base/engine/outcomes.ts';
-import { validated } from '../../../base/formats/json.ts';
 import { type Manifest, type Part, partNameOf, type StoredPart } from '../../../base/formats/manifest.ts';
+import { parseOrNull } from '../../../base/formats/parse.ts';
 import { t } from '../../../shared/messages/errors.ts';
 import { newId } from '../file-ids.ts';
 import { HOUR_MS, versionsUnder } from '../key-versions.ts';
@@ -162,8 +162,9 @@ export class ChunkedLayout implements Layout {
     usable: readonly StoredPart[],
   ): Promise<{ readonly shared: readonly Part[]; readonly rest?: string | undefined }> {
     const [newest] = notes.toSorted((a, b) => b.writtenAt - a.writtenAt);
-    const broke = newest && validated(BROKE_NOTE, (await this.#parts.reachableNote(newest.key))?.facts);
-    if (broke === undefined) return { shared: [] };
+    const broke =
+      newest === undefined ? null : parseOrNull(BROKE_NOTE, (await this.#parts.reachableNote(newest.key))?.facts);
+    if (broke === null) return { shared: [] };
     const parts = new Map(usable.map((part) => [fingerprint(part.key), part]));
     const shared = broke.shared.flatMap(([offset, name]) => {
       const part = parts.get(name);
@@ -197,7 +198,7 @@ export class ChunkedLayout implements Layout {
     const holds = notes.filter(({ kind }) => kind === 'hold');
     const read = await Promise.all(holds.map(({ key }) => this.#parts.reachableNote(key)));
     const result = resultOf(manifest);
-    return holds.filter((_, at) => validated(HOLD_NOTE, read[at]?.facts)?.result === result);
+    return holds.filter((_, at) => parseOrNull(HOLD_NOTE, read[at]?.facts)?.result === result);
   }
 
   /** Ends the uploads. Later versions count the copies of their parts only if a scarce note tells them to. */

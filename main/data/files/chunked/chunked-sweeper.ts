@@ -8,7 +8,7 @@
  * A file has one `unused` note. Parts that become unused meanwhile wait for the next one.
  */
 import type { KeyName } from '../../../contract/index.ts';
-import { validated } from '../../../base/formats/json.ts';
+import { parseOrNull } from '../../../base/formats/parse.ts';
 import {
   HOUR_MS,
   offlineMembers,
@@ -103,10 +103,10 @@ export class ChunkedSweeper implements Sweeper {
     if (absent.size > UNHEARD_MAX) return 'waiting';
 
     const note = await this.#parts.quorumNote(key);
-    const noted = validated(PARTS_NOTE, note?.facts);
+    const noted = parseOrNull(PARTS_NOTE, note?.facts);
     const listed = new Set(noted?.parts);
     const stillUnused = unused.filter((part) => listed.has(fingerprint(part)));
-    if (note === undefined || noted === undefined || (stillUnused.length === 0 && unused.length + listed.size > 0)) {
+    if (note === undefined || noted === null || (stillUnused.length === 0 && unused.length + listed.size > 0)) {
       await this.#parts.note(key, { parts: unused.slice(0, NOTED_PARTS_MAX).map(fingerprint), unheard: [...absent] });
       return 'waiting';
     }
@@ -131,12 +131,12 @@ export class ChunkedSweeper implements Sweeper {
     const holds = notes.filter((note) => note.kind === 'hold' && !this.#isOlder(note, RESUMABLE_MS));
     if (!isWhole) return undefined;
     for (const { key } of holds.filter((hold) => !this.#isOlder(hold, HOUR_MS)))
-      if (validated(HOLD_NOTE, (await this.#parts.quorumNote(key))?.facts)?.isPaused !== true) return undefined;
+      if (parseOrNull(HOLD_NOTE, (await this.#parts.quorumNote(key))?.facts)?.isPaused !== true) return undefined;
     const absent = offlineMembers(this.#init);
     const used = new Set<string>();
     for (const { key } of notes.filter(({ kind }) => kind === 'key')) {
-      const user = validated(KEY_NOTE, (await this.#parts.quorumNote(key))?.facts);
-      if (user === undefined) continue;
+      const user = parseOrNull(KEY_NOTE, (await this.#parts.quorumNote(key))?.facts);
+      if (user === null) continue;
       const versions = await versionsUnder(this.#init.engine, user, 'quorum');
       if (!versions.isWhole) return undefined;
       for (const member of versions.silent) absent.add(member);

@@ -10,7 +10,6 @@ import { PARTS_BUCKET } from '../../../../p2p/index.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { unlessUnreachable } from '../../../base/engine/outcomes.ts';
-import { validated } from '../../../base/formats/json.ts';
 import {
   type Manifest,
   manifestWith,
@@ -18,6 +17,7 @@ import {
   type PartName,
   type StoredPart,
 } from '../../../base/formats/manifest.ts';
+import { parseOrNull } from '../../../base/formats/parse.ts';
 import { t } from '../../../shared/messages/errors.ts';
 import { newId } from '../file-ids.ts';
 import { versionsUnder } from '../key-versions.ts';
@@ -140,8 +140,8 @@ export class ImportedChunks {
 
   /** Unreachable versions only cost the sharing of their parts. */
   async #versionsOfUser(note: string): Promise<readonly Manifest[]> {
-    const user = validated(KEY_NOTE, (await this.#init.parts.reachableNote(note))?.facts);
-    if (user === undefined) return [];
+    const user = parseOrNull(KEY_NOTE, (await this.#init.parts.reachableNote(note))?.facts);
+    if (user === null) return [];
     return (await unlessUnreachable(versionsUnder(this.#init.engine, user, 'one')))?.manifests ?? [];
   }
 }

@@ -12,8 +12,8 @@
 import * as v from 'valibot';
 import type { KeyName } from '../../../contract/index.ts';
 import { hashOfBytes } from '../../../base/formats/content-hash.ts';
-import { validated } from '../../../base/formats/json.ts';
 import type { Manifest } from '../../../base/formats/manifest.ts';
+import { parseOrNull } from '../../../base/formats/parse.ts';
 import { hashOfName, type Parts } from '../parts.ts';
 
 export type NoteKind = 'key' | 'hold' | 'broke' | 'scarce' | 'unused' | 'going';
@@ -74,7 +74,7 @@ export async function notedParts(
   const read = await Promise.all(
     notes.filter(({ kind }) => kinds.includes(kind)).map(({ key }) => parts.reachableNote(key)),
   );
-  return new Set(read.flatMap((note) => validated(PARTS_NOTE, note?.facts)?.parts ?? []));
+  return new Set(read.flatMap((note) => parseOrNull(PARTS_NOTE, note?.facts)?.parts ?? []));
 }
 
 /** Returns the index of the manifest's first part that is being deleted, or -1. */

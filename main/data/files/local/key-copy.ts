@@ -7,8 +7,8 @@ import { createHash } from 'node:crypto';
 import * as v from 'valibot';
 import type { CausalContext, IndexEntry, ReadOutcome, ReadSibling } from '../../../../p2p/index.ts';
 import type { KeyName } from '../../../contract/index.ts';
-import { parseJson, validated } from '../../../base/formats/json.ts';
 import { HASH_BYTES } from '../../../base/formats/manifest.ts';
+import { parseJsonOrNull } from '../../../base/formats/parse.ts';
 
 export interface KeyCopy extends KeyName, Pick<ReadOutcome, 'context' | 'siblings'> {
   /** The clock hash, in hex, of a list row that this copy is at least as new as. */
@@ -89,7 +89,7 @@ export function headLength(start: Buffer): number {
 
 /** Does not verify the checksum. */
 export function decodeHead(bytes: Buffer): KeyHead | undefined {
-  return validated(HEAD, parseJson(bytes.toString('utf8', LENGTH_BYTES, headLength(bytes))));
+  return parseJsonOrNull(HEAD, bytes.toString('utf8', LENGTH_BYTES, headLength(bytes))) ?? undefined;
 }
 
 /** Builds the row that a list shows. It has no clock hash. */

@@ -3,7 +3,7 @@ import { createReadStream } from 'node:fs';
 import { readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { syncFolder } from '../../../base/disk/durable.ts';
-import { hashOfFile, unless } from '../../../base/disk/local-file.ts';
+import { hashOfFile, unlessMissing } from '../../../base/disk/local-file.ts';
 import { splitLines } from '../../../base/formats/json-lines.ts';
 import { backupsIn, type StoredBackup } from './backup-set.ts';
 import type { Cipher } from './cipher.ts';
@@ -85,5 +85,5 @@ async function removeFrom(folder: string, isUnused: (name: string) => boolean): 
 }
 
 async function namesIn(folder: string): Promise<readonly string[]> {
-  return (await readdir(folder).catch(unless('ENOENT'))) ?? [];
+  return (await unlessMissing(readdir(folder))) ?? [];
 }

@@ -1,7 +1,7 @@
 /** Reads Google Keep's folder in a Takeout archive: a JSON file and an HTML copy for each note, and the attachments. */
 import { posix } from 'node:path';
 import * as v from 'valibot';
-import { parseJson, validated } from '../../../base/formats/json.ts';
+import { parseJsonOrNull } from '../../../base/formats/parse.ts';
 import { destinationOf, escaped, escapeLineStarts } from '../../../shared/html/escape.ts';
 import { htmlToMarkdown } from '../../../shared/html/to-markdown.ts';
 import { folderOf } from '../../../shared/links/resolve.ts';
@@ -105,7 +105,7 @@ function isJson({ path }: SourceFile): boolean {
 }
 
 function parseNote(json: string): Note | undefined {
-  return validated(NOTE, parseJson(json));
+  return parseJsonOrNull(NOTE, json) ?? undefined;
 }
 
 class Conversion {

@@ -1,6 +1,6 @@
 /** Reads and writes the cells whose meaning depends on their column's declaration. */
 import type { ColumnSpec, DeclaredKind } from '../../../contract/index.ts';
-import { parseJson } from '../../../base/formats/json.ts';
+import { parseJson } from '../../../base/formats/parse.ts';
 import { cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
 import { typeOf } from '../../../shared/fields/column-types.ts';
 import type { ColumnKindName } from '../../../shared/fields/kinds.ts';
