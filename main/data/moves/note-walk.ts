@@ -56,7 +56,7 @@ interface Lead {
   readonly isListed: boolean;
 }
 
-/** What the moves that brought a note to its key say about it. */
+/** The result of following a note back through its moves. */
 interface Source {
   /** The last move, if nobody has edited its copy. */
   readonly copyOf: Move | undefined;

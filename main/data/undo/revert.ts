@@ -51,7 +51,7 @@ export interface UndoOptions {
   readonly writeId?: string;
 }
 
-/** What the job did to one key, in one entry or in several. */
+/** All changes of the job to one key, from one entry or several. */
 interface Change {
   /** The position of the entry that holds the earlier values. */
   readonly first: number;
