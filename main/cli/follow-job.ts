@@ -1,9 +1,12 @@
 /** Waits for a job of the member, and shows its progress on a terminal. */
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Job } from '../contract/index.ts';
 import { isRunning, type JobOf } from '../shared/jobs.ts';
 import { CliError } from './exit-codes.ts';
 import type { Invocation } from './invocation.ts';
 import { ConnectionLost } from './member-client.ts';
+
+const POLL_MS = 300;
 
 /** @param stop Runs at the first Ctrl+C. Without it, Ctrl+C ends the command, and the job goes on. */
 export async function followJob<Kind extends Job['kind'] = Job['kind']>(
@@ -41,6 +44,29 @@ export async function followJob<Kind extends Job['kind'] = Job['kind']>(
     process.off('SIGINT', interrupt);
     showProgress('');
   }
+}
+
+/**
+ * Awaits a request that was just sent, and that waits for the job which it starts. Only the response has the job's id,
+ * so the progress is that of the first job of this kind that starts meanwhile.
+ */
+export async function withProgress<Report>(
+  call: Invocation,
+  kind: Job['kind'],
+  request: Promise<Report>,
+): Promise<Report> {
+  const sentAt = new Date().toISOString();
+  const follow = async (): Promise<unknown> => {
+    while ((await Promise.race([request, sleep(POLL_MS, 'waiting', { ref: false })])) === 'waiting') {
+      const { jobs } = await call.api.jobs({ all: true });
+      const job = jobs.findLast((one) => one.kind === kind && one.startedAt >= sentAt);
+      if (job !== undefined) return followJob(call, job.id);
+    }
+    return undefined;
+  };
+  // The request reports its own errors.
+  if (process.stderr.isTTY && !call.dryRun) await follow().catch(() => undefined);
+  return request;
 }
 
 /** A restart forgets a job that is still reading. */

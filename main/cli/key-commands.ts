@@ -17,6 +17,7 @@ import { memberNames, refusedWithNames, warnOfAbsent } from './absent.ts';
 import { decodeManifest, encodeManifest, storedTypeOf } from '../base/formats/manifest.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
 import { saveTo } from './files.ts';
+import { withProgress } from './follow-job.ts';
 import { keyNamed, type Invocation } from './invocation.ts';
 import { givenBody, receiveLarge, sendLarge, type LargeBody } from './large-files.ts';
 import { at, ConnectionLost, type MemberRequest, orAdvice } from './member-client.ts';
@@ -214,7 +215,8 @@ async function restoreBucket(call: Invocation, time: string): Promise<ExitCode> 
   for (const option of call.given.filter((name) => OF_ONE_KEY.includes(name)))
     call.warn(`--${option} is for one key: --at goes on without it`);
   const query = { at: time, prefix: call.option('prefix'), dryRun: call.dryRun };
-  const report = await orAdvice(call.api.restoreBucket({ bucket, ...query }), call.dryRun, HALF_RESTORED);
+  const request = withProgress(call, 'restore', call.api.restoreBucket({ bucket, ...query }));
+  const report = await orAdvice(request, call.dryRun, HALF_RESTORED);
   if (report.restored + report.unchanged + report.unknowns === 0) await warnOfNoBucket(call, bucket);
   if (call.json) call.out(`${JSON.stringify(report)}\n`);
   else {

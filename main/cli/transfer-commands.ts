@@ -11,6 +11,7 @@ import { backupOf } from './backup-of.ts';
 import { CliError, failureCode, type ExitCode } from './exit-codes.ts';
 import { openFile, saveTo } from './files.ts';
 import { exportFolder, USE_REACHABLE, warnOfMissing } from './folder-export.ts';
+import { withProgress } from './follow-job.ts';
 import { holdsFiles, importFiles, printReport, undoImport } from './import-files.ts';
 import type { Invocation } from './invocation.ts';
 import { at, type MemberRequest, orAdvice } from './member-client.ts';
@@ -177,7 +178,7 @@ async function importBackup(call: Invocation, body: Readable): Promise<ExitCode>
 }
 
 async function showImport(call: Invocation, request: Promise<ImportReport>): Promise<ExitCode> {
-  const report = await orAdvice(request, call.dryRun, HALF_IMPORTED);
+  const report = await orAdvice(withProgress(call, 'backup-restore', request), call.dryRun, HALF_IMPORTED);
   call.print(report, ({ lines, written, present, superseded, broughtBack, settings, failures, changed, job }) => {
     const counts = summaryTable([
       ['lines', lines],
@@ -217,7 +218,8 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
     body,
   };
   const before = new Date().toISOString();
-  const report = await orAdvice(call.client.json<SheetReport | FileImportReport>(ask), call.dryRun, HALF_IMPORTED);
+  const request = withProgress(call, 'sheet-import', call.client.json<SheetReport | FileImportReport>(ask));
+  const report = await orAdvice(request, call.dryRun, HALF_IMPORTED);
   // Standard input may have been an archive.
   if ('app' in report) return printReport(call, report);
   call.print(report, ({ columns, rows, written, unchanged, failed, failures }) => {
