@@ -1,17 +1,18 @@
 /** Calls that list, await, stop and undo jobs of any kind. */
 import * as v from 'valibot';
-import { DISK_REFUSES_WRITES } from '../../contract/api-error.ts';
+import { ApiError, DISK_REFUSES_WRITES } from '../../contract/api-error.ts';
 import type { Job } from '../../contract/index.ts';
 import { defineCalls } from '../../base/engine/call.ts';
 import { flag } from '../../base/formats/schemas.ts';
 import type { Jobs } from '../../base/runtime/jobs.ts';
 import { isMoveOrDeletion } from '../../shared/jobs.ts';
+import { t } from '../../shared/messages/errors.ts';
 
 export interface JobsHost {
   readonly session: { readonly jobs: Jobs };
 }
 
-/** A phone never learns the ids of other jobs, whose details may name paths on this device. */
+/** The kinds that a phone can start. The details of other jobs may name paths on this device. */
 const ON_PHONES: readonly Job['kind'][] = ['move', 'deletion', 'undeletion', 'table-change'];
 /** The ended jobs in a list without `all`. */
 const ENDED_MAX = 21;
@@ -44,7 +45,10 @@ export const JOB_CALLS = defineCalls<JobsHost>()({
       errors: ['NOT_FOUND'],
       body: withoutPhrases,
     },
-    phone: withoutPaths,
+    phone(found) {
+      if (!isForPhones(found)) throw new ApiError('NOT_FOUND', t.phrase('noSuchJob'));
+      return withoutPaths(found);
+    },
     handle: (host, { id, wait = false }) => host.session.jobs.use(id, (found) => (wait ? found.progress() : found)),
   },
   awaitJob: {

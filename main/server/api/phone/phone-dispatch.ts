@@ -38,12 +38,14 @@ export function phoneDispatch(
   const checkKey = (): void => {
     if (!isLetIn()) throw new ApiError('UNAUTHORIZED', t.phrase('phoneRemoved'));
   };
-  return {
+  const phone: SessionDispatch = {
     async call<C extends CallName>(call: C, params: unknown): Promise<Result<C>> {
       checkKey();
       const access = isCallName(call) ? CALLS[call].phone : undefined;
       if (access === undefined) throw new ApiError('FORBIDDEN', t.phrase('notOnPhones'));
       if (isReadOnly() && !onlyReads(call, params)) throw new ApiError('FORBIDDEN', accessText.phrase('phoneReadOnly'));
+      // A phone may change only the jobs that it may read.
+      if (call === 'stopJob' || call === 'undoJob') await phone.call('job', params);
       const result = await dispatch.call(call, params).catch((error: unknown) => {
         throw withoutPath(error);
       });
@@ -62,6 +64,7 @@ export function phoneDispatch(
       });
     },
   };
+  return phone;
 }
 
 function onlyReads<C extends CallName>(name: C, params: unknown): boolean {

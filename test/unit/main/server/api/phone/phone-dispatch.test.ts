@@ -26,7 +26,7 @@ function fakeDispatch(answers: Readonly<Partial<Record<CallName, unknown>>> = {}
   const dispatch = {
     call: (name: CallName) => {
       asked.push(name);
-      return Promise.resolve(answers[name] ?? { failures: [], jobs: [] });
+      return Promise.resolve(answers[name] ?? { kind: 'move', failures: [], jobs: [] });
     },
     onEvent: (handler: (event: ApiEvent) => void) => {
       handlers.push(handler);
@@ -48,7 +48,7 @@ test('a phone can make only the calls declared for phones', async () => {
   for (const call of CALL_NAMES)
     await phone.call(call, {}).catch(({ code }: { code: string }) => refused.push(`${call} ${code}`));
   assert.deepEqual(
-    asked,
+    [...new Set(asked)],
     CALL_NAMES.filter((call) => PHONE_CALL_NAMES.includes(call)),
   );
   assert.deepEqual(
@@ -164,6 +164,19 @@ test('a job’s disk errors do not reveal the file’s path', async () => {
   tell({ type: 'job', job });
   for (const call of Object.keys(calls)) received.push(await phone.call(call as CallName, {}));
   assert.equal(JSON.stringify(received).match(/"the disk refuses writes"/g)?.length, 6);
+});
+
+test('a phone can neither read, stop nor undo a kind of job that it cannot start', async () => {
+  const { dispatch, asked } = fakeDispatch({ job: { kind: 'backup-restore', failures: [] } });
+  const phone = phoneDispatch(
+    dispatch,
+    'Ada’s phone',
+    () => true,
+    () => false,
+  );
+  for (const call of ['job', 'stopJob', 'undoJob'] as const)
+    await assert.rejects(phone.call(call, {}), { code: 'NOT_FOUND' }, call);
+  assert.deepEqual(asked, ['job', 'job', 'job']);
 });
 
 test('a key revoked during a call gets no result', async () => {
