@@ -50,8 +50,11 @@ export type JobSubject =
   | {
       readonly kind: 'table-change';
       readonly items: readonly DeletionItem[];
-      /** `changed` is the number of records that were written or deleted. */
-      readonly details: { readonly changed: number };
+      /**
+       * `changed` is the number of records that were written or deleted. Of these, `hereOnly` reached fewer devices than
+       * their quorum, and `conflicted` kept a concurrent version.
+       */
+      readonly details: { readonly changed: number; readonly hereOnly: number; readonly conflicted: number };
     }
   | { readonly kind: 'copy'; readonly items: readonly DeletionItem[]; readonly details: TeamCopy }
   | { readonly kind: 'export'; readonly items: readonly DeletionItem[]; readonly details: FolderExport };

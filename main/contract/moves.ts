@@ -1,6 +1,6 @@
 /** Moving, duplicating and deleting keys and folders, and changing many records. */
 import type { DeletionItem, Job, MoveItem } from './jobs.ts';
-import type { FieldPatch, KeyName } from './records.ts';
+import type { Encoding, FieldPatch, KeyName } from './records.ts';
 
 export interface MoveCalls {
   /** Like `startMove`, but for one item, and returns when the job has ended. */
@@ -11,7 +11,7 @@ export interface MoveCalls {
    */
   startMove: (params: { readonly items: readonly MoveItem[] }) => Job;
   startDeletion: (params: { readonly items: readonly DeletionItem[] }) => Job;
-  /** Changes, creates and deletes records of one bucket. A record that is left as it was is among the job's `failures`. */
+  /** Changes, creates, deletes and merges records. A record that is left as it was is among the job's `failures`. */
   startTableChange: (params: {
     readonly bucket: string;
     /** Each key only once. */
@@ -33,7 +33,18 @@ export type RecordChange =
   /** `create` is the JSON text of the record. The key must have no value. */
   | { readonly key: string; readonly create: string }
   /** With a `context`, versions that it does not cover survive. */
-  | { readonly key: string; readonly delete: true; readonly context?: string };
+  | { readonly key: string; readonly delete: true; readonly context?: string }
+  | RecordMerge;
+
+/** Replaces the siblings that `context` covers. Fails with `CHANGED_MEANWHILE` if fewer than two of them are left. */
+export interface RecordMerge {
+  readonly key: string;
+  /** Defaults to the bucket of the request. */
+  readonly bucket?: string;
+  readonly context: string;
+  /** `null` is a deletion. */
+  readonly merge: { readonly value: string; readonly encoding: Encoding; readonly contentType: string } | null;
+}
 
 export interface MoveReport extends Pick<Job, 'relinked' | 'linksIncomplete' | 'failures'> {
   readonly moved: number;

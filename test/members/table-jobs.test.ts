@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import * as v from 'valibot';
 import { BulkAccess } from '../../main/base/engine/offline-fallback.ts';
-import type { Job, Params, RecordChange } from '../../main/contract/index.ts';
+import type { Job, KeyName, Params, RecordChange } from '../../main/contract/index.ts';
 import { Steps } from '../../main/data/undo/steps.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
@@ -46,7 +46,8 @@ async function crashDuring(team: VirtualTeam, device: Device, start: () => Promi
   const crashed = Promise.withResolvers<string>();
   let writes = 0;
   device.member.dispatch.onEvent((event) => {
-    if (event.type === 'put' && event.bucket === bucket && (writes += 1) === 150)
+    const isWrite = event.type === 'put' || event.type === 'conflict' || event.type === 'resolved';
+    if (isWrite && event.bucket === bucket && (writes += 1) === 150)
       setImmediate(() => crashed.resolve(device.crash().then(() => event.key)));
   });
   const started = start();
@@ -188,7 +189,12 @@ test('a resumed step is not written over a later edit in a bucket without histor
   const { team, ada } = await formTeam(t, ['ada']);
   await ada.call('setBucket', { bucket, historyVersions: 0 });
   const keys = new BulkAccess(ada.member.dispatch.engine(), false);
-  const job = { folder: team.dir, startedAt: team.clock.wallMs(), checkpoint: () => Promise.resolve() };
+  const job = {
+    folder: team.dir,
+    startedAt: team.clock.wallMs(),
+    isResumed: true,
+    checkpoint: () => Promise.resolve(),
+  };
   const open = () => Steps.open(job, v.object({ done: v.number() }));
   const record = { bucket, key: 'a', value: Buffer.from('{"n":1}'), contentType: 'application/json' };
   await team.run((await open()).write(keys, 0, { ...record, read: { context: '', siblings: [] } }));
@@ -196,4 +202,67 @@ test('a resumed step is not written over a later edit in a bucket without histor
   await team.pass(1_000);
   await set(ada, 'a', 'n', '2');
   await assert.rejects(team.run((await open()).wasWritten(keys, 0)), { code: 'CHANGED_MEANWHILE' });
+});
+
+const JSON_VALUE = { encoding: 'utf8', contentType: 'application/json' } as const;
+const [BASE, MERGED] = ['{"a":1,"b":1}', '{"a":2,"b":2}'];
+const APART = ['{"a":1,"b":2}', '{"a":2,"b":1}'];
+
+/** Gives a key two siblings, and returns the record that merges them. `edit` adds a further sibling. */
+async function conflictAt(device: Device, name: KeyName) {
+  const { context } = await device.call('put', { ...name, ...JSON_VALUE, value: BASE });
+  const edit = (value: string) => device.call('put', { ...name, ...JSON_VALUE, value, context });
+  for (const value of APART) await edit(value);
+  const shown = await device.call('get', name);
+  return { edit, record: { ...name, context: shown.context, merge: { ...JSON_VALUE, value: MERGED } } };
+}
+
+async function versions(device: Device, key: string, inBucket = bucket) {
+  const { siblings } = await device.call('get', { bucket: inBucket, key });
+  return siblings.map(({ value }) => value ?? '').sort();
+}
+
+test('a bulk merge replaces exactly the shown siblings, and its undo spares later work', TIMEOUT, async (t) => {
+  const { ada } = await formTeam(t, ['ada']);
+  const other = await conflictAt(ada, { bucket: 'other', key: 'intruded' });
+  const intruded = await conflictAt(ada, { bucket, key: 'intruded' });
+  const edited = await conflictAt(ada, { bucket, key: 'edited' });
+  const resolved = await conflictAt(ada, { bucket, key: 'resolved' });
+  await intruded.edit('{"c":1}');
+  await ada.call('put', { bucket, key: 'resolved', context: resolved.record.context, ...JSON_VALUE, value: '{}' });
+  const job = await change(ada, [intruded.record, other.record, edited.record, resolved.record]);
+  assert.partialDeepStrictEqual(job, {
+    details: { changed: 3, conflicted: 1, hereOnly: 0 },
+    failures: [{ key: 'resolved', code: 'CHANGED_MEANWHILE' }],
+  });
+  assert.deepEqual(await versions(ada, 'intruded'), [MERGED, '{"c":1}']);
+  assert.deepEqual([await versions(ada, 'intruded', 'other'), await versions(ada, 'resolved')], [[MERGED], ['{}']]);
+
+  await set(ada, 'edited', 'a', '3');
+  assert.partialDeepStrictEqual(await undo(ada, job), { state: 'undone', kept: 1, failed: 0 });
+  assert.deepEqual(await versions(ada, 'intruded'), [...APART, '{"c":1}']);
+  assert.deepEqual(
+    [await versions(ada, 'intruded', 'other'), await versions(ada, 'edited')],
+    [APART, ['{"a":3,"b":2}']],
+  );
+});
+
+test('a killed bulk merge and its killed undo both continue, and the base returns', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  const keys = KEYS.slice(0, 180);
+  const merges: RecordChange[] = [];
+  for (const key of keys) merges.push((await conflictAt(ada, { bucket, key })).record);
+  const { id } = await crashDuring(team, ada, () => ada.call('startTableChange', { bucket, records: merges }));
+  await ada.start();
+  assert.partialDeepStrictEqual(await ada.call('awaitJob', { id }), { failed: 0, details: { changed: keys.length } });
+  assert.deepEqual(Object.values(await records(ada)), Array(keys.length).fill(JSON.parse(MERGED)));
+
+  await crashDuring(team, ada, () => ada.call('undoJob', { id }));
+  await ada.start();
+  assert.partialDeepStrictEqual(await ada.call('awaitJob', { id }), { state: 'undone', kept: 0, failed: 0 });
+  for (const key of keys) {
+    const { siblings, base, baseIsOld } = await ada.call('get', { bucket, key });
+    const found = [siblings.map(({ origin, value }) => `${origin} ${value}`).sort(), base?.value, baseIsOld];
+    assert.deepEqual(found, [APART.map((value) => `apart ${value}`), BASE, undefined], key);
+  }
 });

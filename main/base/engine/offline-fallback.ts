@@ -3,7 +3,7 @@
  * is handed off when the offline devices return. The window always uses the fallback; other clients must opt in.
  */
 import { randomUUID } from 'node:crypto';
-import type { Command, ExportOutcome, HistoryOutcome, Outcome, ReadOutcome } from '../../../p2p/index.ts';
+import type { Command, ExportOutcome, HistoryOutcome, Outcome, ReadOutcome, WriteOutcome } from '../../../p2p/index.ts';
 import type { KeyName, WriteOptions } from '../../contract/index.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { expectWithRetry } from './backoff.ts';
@@ -36,6 +36,8 @@ async function orWithoutQuorum<T>(withQuorum: () => Promise<T>, withoutQuorum: (
 /** After a failed quorum, the next requests skip it for this long. Waiting for each of thousands of keys would take hours. */
 const SKIP_QUORUM_MS = 5_000;
 
+type BulkPut = Omit<Extract<Command, { readonly kind: 'put' }>, 'kind' | 'w'>;
+
 /** Reads and writes the many keys of one bulk operation, such as an import or a restore. */
 export class BulkAccess {
   readonly #engine: Pick<Engine, 'execute' | 'clock'>;
@@ -65,9 +67,13 @@ export class BulkAccess {
   }
 
   /** Returns the context of the write. */
-  async write(put: Omit<Extract<Command, { readonly kind: 'put' }>, 'kind' | 'w'>): Promise<string> {
+  async write(put: BulkPut): Promise<string> {
+    return (await this.put(put)).context;
+  }
+
+  put(put: BulkPut): Promise<WriteOutcome> {
     const write: Command = { kind: 'put', ...(this.#fallback && { writeId: randomUUID() }), ...put };
-    return (await this.#execute(write, { ...write, w: 'any' }, 'written')).context;
+    return this.#execute(write, { ...write, w: 'any' }, 'written');
   }
 
   #execute<Kind extends Outcome['kind']>(

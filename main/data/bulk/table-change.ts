@@ -1,27 +1,31 @@
-/** The job that changes, creates or deletes many records of one bucket. Its input is a file with one record a line. */
+/** The job that changes, creates, deletes or merges many records. Its input is a file with one record a line. */
 import { appendFile, mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
+import { contextOfToken, covers, difference, type ReadOutcome, type WriteOutcome } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { FieldPatch, Params, RecordChange } from '../../contract/index.ts';
+import type { FieldPatch, KeyName, Params, RecordChange, RecordMerge } from '../../contract/index.ts';
 import { syncFolder } from '../../base/disk/durable.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
 import { inBatches } from '../../base/engine/batches.ts';
-import type { Engine } from '../../base/engine/engine.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
-import { context, key, optional } from '../../base/formats/schemas.ts';
+import { bucket as bucketName, contentType, context, key, optional } from '../../base/formats/schemas.ts';
+import { decodeValue } from '../../base/formats/values.ts';
 import { type KeyFailure, NO_PROGRESS, PROGRESS, withGroup } from '../../base/runtime/job-progress.ts';
 import type { Job, JobKind } from '../../base/runtime/job.ts';
 import type { JobRunner } from '../../base/runtime/jobs.ts';
 import { withField } from '../../shared/fields/record.ts';
 import { t } from '../../shared/messages/errors.ts';
+import { keyId } from '../../shared/same-key.ts';
+import { keepingFiles } from '../files/keeping-files.ts';
+import { dotOf } from '../moves/marks.ts';
 import { withCounts } from '../moves/reads.ts';
 import { isLive } from '../moves/writes.ts';
 import { fieldPatches, parseRecord, recordOf } from '../records/patch.ts';
-import { DELETION, linesOf } from '../undo/journal.ts';
+import { DELETION, linesOf, storedOf } from '../undo/journal.ts';
 import { revertJournal, type UndoPorts } from '../undo/revert.ts';
-import { Steps, type StepWrite } from '../undo/steps.ts';
+import { refuseLater, Steps, type StepWrite } from '../undo/steps.ts';
 
 export const recordChange = v.union([
   v.strictObject({ key, fields: fieldPatches }),
@@ -33,9 +37,17 @@ export const recordChange = v.union([
     ),
   }),
   v.strictObject({ key, delete: v.literal(true), context: optional(context) }),
+  v.strictObject({
+    key,
+    bucket: optional(bucketName),
+    context,
+    merge: v.nullable(v.strictObject({ value: v.string(), encoding: v.picklist(['utf8', 'base64']), contentType })),
+  }),
 ]);
 
-const tally = v.object({ ...PROGRESS, changed: v.number() });
+/** Version 1 lacks `hereOnly` and `conflicted`. */
+const count = v.optional(v.number(), 0);
+const tally = v.object({ ...PROGRESS, changed: count, hereOnly: count, conflicted: count });
 const state = v.object({ ...tally.entries, bucket: v.string(), hasWritten: v.boolean() });
 const inputLine = v.pipe(v.string(), v.parseJson(), recordChange);
 
@@ -48,16 +60,17 @@ interface Plan {
 }
 
 const INPUT_FILE = 'records.jsonl';
+const NO_TALLY = { ...NO_PROGRESS, changed: 0, hereOnly: 0, conflicted: 0 };
 
 export function tableChangeKind(ports: UndoPorts): JobKind<TableChangeState> {
   return {
     name: 'table-change',
-    version: 1,
+    version: 2,
     schema: state,
-    describe: ({ state: { bucket, changed } }) => ({
+    describe: ({ state: { bucket, changed, hereOnly, conflicted } }) => ({
       kind: 'table-change',
       items: [{ bucket, key: '', folder: true }],
-      details: { changed },
+      details: { changed, hereOnly, conflicted },
     }),
     run: (job) => changeRecords(ports, job),
     hasChanged: ({ hasWritten }) => hasWritten,
@@ -69,8 +82,7 @@ export async function startTableChange(
   runner: JobRunner<TableChangeState>,
   { bucket, records, id, more = false }: Params<'startTableChange'>,
 ): Promise<Job<TableChangeState>> {
-  const job =
-    id === undefined ? runner.create({ ...NO_PROGRESS, bucket, changed: 0, hasWritten: false }) : runner.get(id);
+  const job = id === undefined ? runner.create({ ...NO_TALLY, bucket, hasWritten: false }) : runner.get(id);
   if (job.status !== 'open' || job.state.bucket !== bucket)
     throw new ApiError('BAD_REQUEST', 'id: this job does not wait for records of this bucket');
   await mkdir(job.scratch, { recursive: true, mode: 0o700 });
@@ -80,70 +92,95 @@ export async function startTableChange(
   return more ? job : job.begin(() => syncFolder(job.scratch));
 }
 
-async function changeRecords({ engine, log }: UndoPorts, job: Job<TableChangeState>): Promise<void> {
+async function changeRecords({ engine, files, log }: UndoPorts, job: Job<TableChangeState>): Promise<void> {
   const { bucket, total } = job.state;
   const batched = inBatches(engine);
-  const keys = new BulkAccess(batched, true);
+  const keys = new BulkAccess(keepingFiles(batched, files), true);
   const steps = await Steps.open(job, tally);
   const giveWay = createYielder();
-  let progress = steps.resumed ?? { ...NO_PROGRESS, total, changed: 0 };
+  let progress = steps.resumed ?? { ...NO_TALLY, total };
   job.report(progress);
 
-  const apply = async ({ change, isRepeated }: Input, at: number): Promise<Plan & { isWritten: boolean }> => {
+  const apply = async ({ name, change, isRepeated }: Input, at: number): Promise<Applied> => {
     if (isRepeated) throw new ApiError('BAD_REQUEST', 'records: each key only once');
     if (await steps.wasWritten(keys, at)) return { isWritten: true };
-    const planned = await plan(batched, keys, bucket, change);
-    // A job may continue days later. A deletion without a context would then take the edits of that time.
-    if (job.isResumed && 'delete' in change && change.context === undefined)
-      steps.refuseLater(planned.write?.read.siblings ?? []);
-    if (planned.write !== undefined) await steps.write(keys, at, { bucket, key: change.key, ...planned.write });
-    return { ...planned, isWritten: planned.write !== undefined };
+    const read = await withCounts(batched, name, await keys.read(name));
+    const planned = 'merge' in change ? planMerge(name, read, change, `bulk-${job.id}`) : plan(read, change);
+    if ('delete' in change && change.context === undefined) refuseLater(job, planned.write?.read.siblings ?? []);
+    const outcome = planned.write && (await steps.write(keys, at, { ...name, ...planned.write }));
+    return { ...planned, isWritten: outcome !== undefined, outcome };
   };
-  for await (const group of groupsIn(join(job.scratch, INPUT_FILE), progress.done)) {
+  for await (const group of groupsIn(join(job.scratch, INPUT_FILE), bucket, progress.done)) {
     await giveWay();
     job.signal.throwIfAborted();
     steps.reach(progress);
-    let { changed } = progress;
+    let { changed, hereOnly, conflicted } = progress;
     const attempts = group.map(async (input, index): Promise<'done' | KeyFailure> => {
       try {
-        const { isWritten, error } = await apply(input, progress.done + index);
+        const { isWritten, outcome, error } = await apply(input, progress.done + index);
         changed += Number(isWritten);
-        return error === undefined ? 'done' : { key: input.change.key, error };
+        hereOnly += Number(outcome?.hereOnly === true);
+        conflicted += Number(outcome !== undefined && outcome.siblings > 1);
+        return error === undefined ? 'done' : { ...input.name, error };
       } catch (error) {
-        return { key: input.change.key, error };
+        return { ...input.name, error };
       }
     });
     const failures = withGroup(progress, await Promise.all(attempts), log);
-    progress = { ...progress, ...failures, done: progress.done + group.length, changed };
+    progress = { ...progress, ...failures, done: progress.done + group.length, changed, hereOnly, conflicted };
     job.report(progress);
   }
   if (progress.done < total) throw new ApiError('NOT_FOUND', t.phrase('jobInputLost'));
 }
 
+interface Applied extends Plan {
+  readonly isWritten: boolean;
+  /** Absent if the write was made before a restart. */
+  readonly outcome?: WriteOutcome | undefined;
+}
+
 interface Input {
+  readonly name: KeyName;
   readonly change: RecordChange;
   /** Two writes of one key would become siblings. */
   readonly isRepeated: boolean;
 }
 
-async function* groupsIn(path: string, from: number): AsyncGenerator<readonly Input[], void> {
+async function* groupsIn(path: string, bucket: string, from: number): AsyncGenerator<readonly Input[], void> {
   const seen = new Set<string>();
   const group: Input[] = [];
   let at = 0;
   for await (const { bytes } of linesOf(path)) {
     if (bytes.length === 0) continue;
     const change = v.parse(inputLine, bytes.toString());
-    if (at >= from) group.push({ change, isRepeated: seen.has(change.key) });
-    seen.add(change.key);
+    const name = { bucket: ('merge' in change ? change.bucket : undefined) ?? bucket, key: change.key };
+    if (at >= from) group.push({ name, change, isRepeated: seen.has(keyId(name)) });
+    seen.add(keyId(name));
     at += 1;
     if (group.length === UNSIZED_KEYS) yield group.splice(0);
   }
   if (group.length > 0) yield group;
 }
 
-async function plan(engine: Engine, keys: BulkAccess, bucket: string, change: RecordChange): Promise<Plan> {
-  const name = { bucket, key: change.key };
-  const read = await withCounts(engine, name, await keys.read(name));
+function planMerge(
+  { bucket, key }: KeyName,
+  read: ReadOutcome,
+  { context, merge }: RecordMerge,
+  writeId: string,
+): Plan {
+  const shown = contextOfToken(bucket, key, context);
+  // The undo could not restore a shown sibling that this read lacks.
+  if (difference(shown, contextOfToken(bucket, key, read.context)).upper.size > 0)
+    return { error: new ApiError('QUORUM_UNREACHABLE', t.phrase('recordOffline')) };
+  const replaced = read.siblings.filter(({ dot }) => covers(shown, dotOf(dot)));
+  if (replaced.length < 2) return { error: new ApiError('CHANGED_MEANWHILE', t.phrase('changedMeanwhile')) };
+  const [base] = storedOf(read.base === undefined || read.isBaseOld === true ? [] : [read.base]);
+  const notes = { before: storedOf(replaced), merge: { writeId, hasDeletion: !replaced.every(isLive), base } };
+  const version = merge && { value: decodeValue(merge.value, merge.encoding), contentType: merge.contentType };
+  return { write: { read: { ...read, context }, ...(version ?? DELETION), writeId, notes } };
+}
+
+function plan(read: ReadOutcome, change: Exclude<RecordChange, RecordMerge>): Plan {
   const exists = read.siblings.some(isLive);
   if ('create' in change) {
     if (exists) return { error: new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken')) };
@@ -163,7 +200,9 @@ async function plan(engine: Engine, keys: BulkAccess, bucket: string, change: Re
   const text = applied.reduce((source, { field, to }) => withField(source, field, to ?? undefined), record.text);
   const fields = applied.map(({ field, to }) => ({ field, to }));
   return {
-    ...(applied.length > 0 && { write: { read, value: Buffer.from(text), contentType: record.contentType, fields } }),
+    ...(applied.length > 0 && {
+      write: { read, value: Buffer.from(text), contentType: record.contentType, notes: { fields } },
+    }),
     ...(applied.length < differing.length && {
       error: new ApiError('CHANGED_MEANWHILE', t.phrase('changedMeanwhile')),
     }),

@@ -42,6 +42,8 @@ const writeEntry = v.object({
   isSibling: v.exactOptional(v.literal(true)),
   /** The write changes only these fields of a record, to this JSON. An undo then keeps later edits of the others. */
   fields: v.exactOptional(v.array(v.object({ field: v.string(), to: v.nullable(v.string()) }))),
+  /** The write merges the siblings in `before`, and a deletion if `hasDeletion`. `base` is their common ancestor. */
+  merge: v.exactOptional(v.object({ writeId: v.string(), hasDeletion: v.boolean(), base: v.optional(stored) })),
 });
 /** Columns and views that the bucket did not have. */
 const schemaEntry = v.object({
@@ -90,15 +92,23 @@ export function dotsOf(siblings: readonly Pick<ReadSibling, 'dot'>[]): string {
 
 /** The entry for writing `version` to a key that has `siblings`. */
 export function entryOf({ bucket, key }: KeyName, siblings: readonly ReadSibling[], version: Version): WriteEntry {
-  const before = siblings.flatMap(({ value, contentType }) =>
-    value === undefined ? [] : { value: Buffer.from(value).toString('base64'), contentType },
-  );
   const hash = hashOfVersion(isLive(version) || isDeparture(version) ? version : DELETION);
-  return { kind: 'write', bucket, key, hash, dots: dotsOf(siblings), before };
+  return { kind: 'write', bucket, key, hash, dots: dotsOf(siblings), before: storedOf(siblings) };
 }
 
 export function versionsBefore({ before }: WriteEntry): readonly Version[] {
-  return before.map(({ value, contentType }) => ({ value: Buffer.from(value, 'base64'), contentType }));
+  return before.map(versionOf);
+}
+
+/** Omits deletions. */
+export function storedOf(versions: readonly Version[]): WriteEntry['before'] {
+  return versions.flatMap(({ value, contentType }) =>
+    value === undefined ? [] : { value: Buffer.from(value).toString('base64'), contentType },
+  );
+}
+
+export function versionOf({ value, contentType }: WriteEntry['before'][number]): Version {
+  return { value: Buffer.from(value, 'base64'), contentType };
 }
 
 export class UndoJournal {

@@ -1,7 +1,6 @@
 /**
  * Reverts the changes in an undo journal. A key is reverted only while it holds exactly what the job wrote, unless the
- * journal names the fields that changed. Files and
- * columns that the job added stay while later work uses them.
+ * journal names the fields that changed. Files and columns that the job added stay while later work uses them.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { KeyName } from '../../contract/index.ts';
@@ -34,6 +33,7 @@ import {
   versionsBefore,
   type WriteEntry,
 } from './journal.ts';
+import { revertMerge } from './revert-merge.ts';
 
 export interface UndoPorts {
   readonly engine: Engine;
@@ -80,6 +80,7 @@ export async function revertJournal(ports: UndoPorts, job: Reverted, options: Un
   const isUsed = async ({ bucket, key }: KeyName): Promise<boolean> =>
     (await ports.links.links({ bucket, key })).backlinks.some((source) => !reverted.has(keyId(source)));
   const revert = async (entry: WriteEntry, areFilesDue: boolean): Promise<Result | 'postponed'> => {
+    if (entry.merge !== undefined) return revertMerge(keys, entry, entry.merge, writeId);
     const { bucket, key } = entry;
     const { siblings, context } = await keys.read({ bucket, key });
     const { before = [], written = [] } = changes.get(keyId(entry)) ?? {};
@@ -109,7 +110,7 @@ export async function revertJournal(ports: UndoPorts, job: Reverted, options: Un
     const attempts = group.map(async (entry): Promise<Result | []> => {
       const result = await revert(entry, areFilesDue)
         .then((whole) => (whole === 'kept' ? revertFields(ports.engine, keys, entry) : whole))
-        .catch((error: unknown) => ({ key: entry.key, error }));
+        .catch((error: unknown) => ({ ...(entry.merge && { bucket: entry.bucket }), key: entry.key, error }));
       if (result === 'reverted') reverted.add(keyId(entry));
       if (result !== 'postponed') return result;
       addedFiles.push(entry);

@@ -4,23 +4,37 @@
  * written before the crash; repeating them would overwrite what others have written since.
  */
 import * as v from 'valibot';
-import type { ReadOutcome } from '../../../p2p/index.ts';
+import type { ReadOutcome, WriteOutcome } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { t } from '../../shared/messages/errors.ts';
+import { keyId } from '../../shared/same-key.ts';
 import { dotsOf, entryOf, hashOfVersion, UndoJournal, type Version, type WriteEntry } from './journal.ts';
 
 export interface SteppedJob {
   readonly folder: string;
   /** Wall time in ms. */
   readonly startedAt: number;
+  readonly isResumed: boolean;
   checkpoint(change: { hasWritten: true }): Promise<void>;
 }
 
-export interface StepWrite extends KeyName, Version, Pick<WriteEntry, 'fields'> {
+export interface StepWrite extends KeyName, Version {
+  readonly writeId?: string;
+  /** Goes into the write's journal entry. */
+  readonly notes?: Partial<Pick<WriteEntry, 'fields' | 'merge' | 'before'>>;
   /** The key's versions, and the context that the write replaces. */
   readonly read: Pick<ReadOutcome, 'context' | 'siblings'>;
+}
+
+/**
+ * A job may continue days after it began, and must not replace the work of that time.
+ * @throws ApiError `CHANGED_MEANWHILE` if the job was resumed, and one of the versions was written after it began.
+ */
+export function refuseLater(job: Pick<SteppedJob, 'startedAt' | 'isResumed'>, siblings: ReadOutcome['siblings']): void {
+  if (job.isResumed && siblings.some(({ writtenAt }) => writtenAt > job.startedAt))
+    throw new ApiError('CHANGED_MEANWHILE', t.phrase('changedMeanwhile'));
 }
 
 export class Steps<Tally extends { readonly done: number }> {
@@ -30,6 +44,8 @@ export class Steps<Tally extends { readonly done: number }> {
   readonly #job: SteppedJob;
   /** The positions of the writes before the interruption. Those after `resumed` have their entry. */
   readonly #earlier = new Map<number, Omit<WriteEntry, 'before'> | undefined>();
+  /** Identifies the job's own versions, since several steps may write one key. */
+  readonly #written = new Set<string>();
   #unsaved: Tally | undefined;
   #begun: Promise<void> | undefined;
 
@@ -48,6 +64,7 @@ export class Steps<Tally extends { readonly done: number }> {
       if (entry.kind === 'write' && entry.at !== undefined) {
         const { before: _, ...write } = entry;
         steps.#earlier.set(entry.at, write);
+        steps.#written.add(keyId(entry) + entry.hash);
         open.add(entry.at);
       }
       if (entry.kind !== 'progress') continue;
@@ -72,14 +89,15 @@ export class Steps<Tally extends { readonly done: number }> {
     const { siblings, versions } = await keys.history({ bucket: entry.bucket, key: entry.key });
     if (dotsOf(siblings) === entry.dots) return false;
     if ([...siblings, ...versions].some((version) => hashOfVersion(version) === entry.hash)) return true;
-    this.refuseLater(siblings);
+    refuseLater(this.#job, siblings);
     return false;
   }
 
-  /** @throws ApiError `CHANGED_MEANWHILE` if one of the versions was written after the job began. */
-  refuseLater(siblings: ReadOutcome['siblings']): void {
-    if (siblings.some(({ writtenAt }) => writtenAt > this.#job.startedAt))
-      throw new ApiError('CHANGED_MEANWHILE', t.phrase('changedMeanwhile'));
+  /** Like `refuseLater`, but accepts what the job itself has written. */
+  refuseOthers(name: KeyName, siblings: ReadOutcome['siblings']): void {
+    if (!this.#job.isResumed) return;
+    const others = siblings.filter((one) => !this.#written.has(keyId(name) + hashOfVersion(one)));
+    refuseLater(this.#job, others);
   }
 
   /** Call this before each group of steps. The steps before `tally.done` are complete. */
@@ -92,11 +110,13 @@ export class Steps<Tally extends { readonly done: number }> {
     return (this.#begun ??= this.#job.checkpoint({ hasWritten: true }));
   }
 
-  async write(keys: BulkAccess, at: number, { read, fields, ...put }: StepWrite): Promise<void> {
+  async write(keys: BulkAccess, at: number, { read, notes, ...put }: StepWrite): Promise<WriteOutcome> {
     await this.begin();
     const progress = this.#unsaved === undefined ? [] : [{ kind: 'progress', tally: this.#unsaved } as const];
     this.#unsaved = undefined;
-    await this.journal.append([...progress, { ...entryOf(put, read.siblings, put), at, ...(fields && { fields }) }]);
-    await keys.write({ ...put, ...(read.context !== '' && { context: read.context }) });
+    const entry = { ...entryOf(put, read.siblings, put), at, ...notes };
+    if (this.#job.isResumed) this.#written.add(keyId(put) + entry.hash);
+    await this.journal.append([...progress, entry]);
+    return keys.put({ ...put, ...(read.context !== '' && { context: read.context }) });
   }
 }

@@ -250,7 +250,7 @@ async function recordsOf(
 ): Promise<Pick<StoredRecords, 'lacksSome' | 'close'> & { readonly lines: AsyncIterable<Buffer> }> {
   const { source } = job.state;
   if (source.kind === 'upload') {
-    if (source.isPartial === true && job.isResumed) throw new ApiError('NOT_FOUND', t.phrase('jobInputLost'));
+    if (source.isPartial === true && job.isResumed) throw new ApiError('NOT_FOUND', t.phrase('backupNotSaved'));
     return { lines: uploadOf(job), lacksSome: () => false, close: () => Promise.resolve() };
   }
   const records = await (source.kind === 'archive'

@@ -117,9 +117,9 @@ export class ImportJob {
   }
 
   runPlan(dryRun: boolean): Promise<void> {
-    const { id, folder, signal, state, isResumed } = this.job;
+    const { folder, signal, state, isResumed } = this.job;
     return runPlan({
-      id,
+      job: this.job,
       team: this.#team,
       journal: new UndoJournal(folder),
       // After a restart, other devices may not have been found yet, and no client is waiting for a quorum.

@@ -15,6 +15,7 @@ import { GROUP_BYTES, groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.t
 import { NewKeys } from '../../base/engine/new-keys.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { checkParams } from '../../base/formats/schemas.ts';
+import type { Job } from '../../base/runtime/job.ts';
 import * as valid from '../../data/columns/validation.ts';
 import { keepingFiles } from '../../data/files/keeping-files.ts';
 import type { EncodedManifest } from '../../data/files/uploads.ts';
@@ -22,6 +23,7 @@ import { Ids } from '../../data/ids/ids.ts';
 import { beginBucket } from '../../data/records/everywhere.ts';
 import { dotsOf, entryOf, type JournalEntry, type UndoJournal, type WriteEntry } from '../../data/undo/journal.ts';
 import { declareColumns } from '../../data/undo/journaling.ts';
+import { refuseLater } from '../../data/undo/steps.ts';
 import { t } from '../../shared/messages/imports.ts';
 import { t as teams } from '../../shared/messages/teams.ts';
 import type { Plan, TableStep, ValueStep } from './plan.ts';
@@ -30,7 +32,7 @@ import { isSameContent } from './same-content.ts';
 import { NO_TALLY, SAVED_TALLY, tallied, type Result, type Tally } from './tally.ts';
 
 interface RunOptions {
-  readonly id: string;
+  readonly job: Pick<Job, 'id' | 'startedAt' | 'isResumed'>;
   readonly team: ImportTeam;
   readonly journal: UndoJournal;
   /** Uses the offline fallback. */
@@ -194,6 +196,7 @@ class Run {
       for (const earlier of withValues((await this.#keys.history({ bucket, key })).versions))
         if (await isSameContent(imported, earlier)) return 'superseded';
     if (live.length > 1 && !isSibling) throw new ApiError('HAS_SIBLINGS', t.phrase('inConflict', { key }));
+    if (!isSibling) refuseLater(this.#options.job, siblings);
     if (dryRun) return live.length === 0 || isSibling ? 'added' : 'changed';
     const version =
       bytes === undefined ? await this.#storeParts(step) : { value: bytes, contentType: step.contentType };
@@ -207,15 +210,15 @@ class Run {
 
   /** The upload's id lets a later attempt use the parts that are stored already. */
   #storeParts(step: ValueStep): Promise<EncodedManifest> {
-    const { id, plan, team, fallback, signal } = this.#options;
+    const { job, plan, team, fallback, signal } = this.#options;
     const { at, bucket, key, size, contentType } = step;
-    const file = { bucket, key, size, contentType, uploadId: `import-${id}-${at}` };
+    const file = { bucket, key, size, contentType, uploadId: `import-${job.id}-${at}` };
     return team.files.uploads.store({ ...file, ...(fallback && { w: 'any' }) }, plan.chunksOf(step, signal));
   }
 
   async #write({ entry, value, contentType, context }: Write): Promise<Result> {
     const { bucket, key } = entry;
-    const writeId = writeIdOf(this.#options.id, entry.hash);
+    const writeId = writeIdOf(this.#options.job.id, entry.hash);
     try {
       await this.#keys.write({ bucket, key, value, contentType, writeId, ...(context !== '' && { context }) });
       return resultOf(entry);

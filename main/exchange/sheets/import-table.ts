@@ -292,6 +292,7 @@ async function importRow(
   const after = before === undefined ? newRecord(columns, cells) : changedRecord(before, own, cells);
   if (after === undefined) throw new ApiError('BAD_REQUEST', t.phrase('notARecord', { key }));
   if (after === before) return { is: 'unchanged', isLater };
+  steps?.refuseOthers({ bucket, key }, siblings);
   if (isNumbered === true && before !== undefined)
     throw new ApiError('BAD_REQUEST', t.phrase('ambiguousName', { key }));
   columnsKeptAsText(before, after, own, cells).forEach(({ name, index }) =>

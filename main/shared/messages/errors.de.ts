@@ -88,6 +88,8 @@ export default {
     changedMeanwhile: 'Es wurde inzwischen geändert oder verschoben.',
     noEarlierVersion: 'Von diesem Eintrag wird keine frühere Version aufbewahrt.',
     jobInputLost: 'Die Eingabe dieses Auftrags liegt nicht mehr auf diesem Gerät.',
+    backupNotSaved:
+      'Für diese Sicherung war kein Platz auf dem Datenträger, daher hat der Neustart ihre Wiederherstellung beendet. Importieren Sie sie erneut.',
     previewExpired: 'Diese Vorschau ist abgelaufen. Beginnen Sie von vorn.',
     noSuchJob: 'Dieser Auftrag ist unbekannt. Beendete Aufträge werden nach sieben Tagen vergessen.',
     jobHasNoUndo: 'Dieser Auftrag hat nichts geändert, was sich rückgängig machen ließe.',

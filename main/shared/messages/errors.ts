@@ -86,6 +86,7 @@ export const t = translator('memberErrors', {
   changedMeanwhile: 'It has been changed or moved since.',
   noEarlierVersion: 'No earlier version of this key is kept.',
   jobInputLost: 'The input of this job is no longer on this device.',
+  backupNotSaved: 'The disk had no room to save this backup, so the restart has ended its restore. Import it again.',
   previewExpired: 'This preview has expired. Start again.',
   noSuchJob: 'This job is unknown. Jobs that have ended are forgotten after seven days.',
   jobHasNoUndo: 'This job has changed nothing that could be undone.',

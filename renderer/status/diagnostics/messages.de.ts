@@ -14,7 +14,7 @@ export default {
       [deletion] Löschen
       [import] Import
       [sheet-import] Import einer Tabellendatei
-      [table-change] Änderung einer Tabelle
+      [table-change] Änderung vieler Einträge
       [restore] Rückkehr zu einem früheren Zeitpunkt
       [backup-restore] Wiederherstellen einer Sicherung
       [copy] Kopie in ein anderes Team

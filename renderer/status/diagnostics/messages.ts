@@ -12,7 +12,7 @@ export const t = translator('diagnostics', {
     [deletion] Deletion
     [import] Import
     [sheet-import] Import of a spreadsheet
-    [table-change] Change of a table
+    [table-change] Change of many records
     [restore] Return to an earlier time
     [backup-restore] Restore of a backup
     [copy] Copy to another team

@@ -1,8 +1,12 @@
 <script lang="ts">
   /** The bulk merge dialog: a preview before saving, then the outcome and Undo. */
   import { Undo2 } from '@lucide/svelte';
+  import type { Job } from '../../../main/contract/index.ts';
+  import { action } from '../../client/action.svelte.ts';
+  import { errorText } from '../../client/error-text.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
+  import ErrorText from '../../ui/ErrorText.svelte';
   import { rowId } from './model/conflict-summary.ts';
   import type { Bulk } from './bulk-merge.svelte.ts';
   import SafeItem from './BulkMergeItem.svelte';
@@ -14,8 +18,15 @@
   }
   let { bulk, onClose }: Props = $props();
 
+  const NO_COUNTS = { changed: 0, hereOnly: 0, conflicted: 0 };
+
   const busy = $derived(bulk.phase === 'saving' || bulk.phase === 'undoing');
-  const total = $derived(bulk.phase === 'undoing' ? bulk.saved : bulk.chosen.length);
+  const hasEnded = $derived(bulk.phase === 'done' || bulk.phase === 'undone');
+  const { done = 0, failures = [], kept = 0, error }: Partial<Job> = $derived(bulk.job ?? {});
+  const total = $derived(bulk.job?.total ?? bulk.chosen.length);
+  const { changed, hereOnly, conflicted } = $derived(bulk.job?.kind === 'table-change' ? bulk.job.details : NO_COUNTS);
+  const change = action((step: 'save' | 'undo') => bulk[step]());
+  const stop = action(() => bulk.stop());
   const description = $derived.by(() => {
     switch (bulk.phase) {
       case 'looking':
@@ -26,28 +37,28 @@
       case 'saving':
         return t('bulkSaving');
       case 'done':
-        return t('bulkMerged', { count: bulk.saved });
+        return t('bulkMerged', { count: changed });
       case 'undoing':
         return t('bulkUndoing');
       case 'undone':
-        return bulk.unfinished === 0 ? t('bulkUndone') : t('bulkUndoFailed', { count: bulk.unfinished });
+        return bulk.job?.canUndo ? t('bulkUndoFailed', { count: bulk.job.failed || changed - done }) : t('bulkUndone');
     }
   });
 </script>
 
 <Dialog open title={t('bulkTitle')} {description} testid="safe-dialog" onClose={() => (busy ? undefined : onClose())}>
   {#if busy}
-    <progress max={Math.max(1, total)} value={bulk.progress} aria-label={t('progressLabel')}></progress>
-    <p role="status">{t('progress', { done: bulk.progress, total })}</p>
-  {:else if bulk.phase === 'done' || bulk.phase === 'undone'}
+    <progress max={Math.max(1, total)} value={done} aria-label={t('progressLabel')}></progress>
+    <p role="status">{t('progress', { done, total })}</p>
+  {:else if hasEnded}
     <div class="ends" role="status" data-testid="safe-done">
-      {#if bulk.hereOnly > 0}<p>
-          {t('bulkSavedLocally', { count: bulk.hereOnly })}
-        </p>{/if}
-      {#if bulk.conflictedAgain > 0}<p>
-          {t('bulkNewVersions', { count: bulk.conflictedAgain })}
-        </p>{/if}
-      {#if bulk.failed.length > 0}<p class="failed">{t('bulkFailed', { names: bulk.failed.join(', ') })}</p>{/if}
+      {#if hereOnly > 0}<p>{t('bulkSavedLocally', { count: hereOnly })}</p>{/if}
+      {#if conflicted > 0}<p>{t('bulkNewVersions', { count: conflicted })}</p>{/if}
+      {#if bulk.phase === 'undone' && kept > 0}<p>{t('bulkKept', { count: kept })}</p>{/if}
+      {#if failures.length > 0}
+        <p class="failed">{t('bulkFailed', { names: failures.map(({ key }) => key).join(', ') })}</p>
+      {/if}
+      {#if error}<p class="failed">{errorText(error)}</p>{/if}
       <p>{t('bulkRestorable')}</p>
     </div>
   {:else if bulk.mergeable.length > 0}
@@ -56,17 +67,17 @@
       {#each bulk.mergeable as look (rowId(look.row))}<SafeItem {look} {bulk} />{/each}
     </ul>
   {/if}
+  <ErrorText error={change.error ?? stop.error} />
   {#snippet footer()}
-    {#if bulk.phase === 'done'}
-      <Button data-testid="safe-undo" disabled={bulk.saved === 0} onclick={() => void bulk.undo()}>
-        <Undo2 aria-hidden="true" />{t('bulkUndo')}
-      </Button>
+    {#if hasEnded}
+      {#if bulk.job?.canUndo}
+        <Button data-testid="safe-undo" onclick={() => void change.run('undo')}>
+          <Undo2 aria-hidden="true" />{t(bulk.phase === 'done' ? 'bulkUndo' : 'tryAgain')}
+        </Button>
+      {/if}
       <Button variant="primary" data-testid="safe-close" onclick={onClose}>{t('done')}</Button>
-    {:else if bulk.phase === 'undone'}
-      {#if bulk.unfinished > 0}<Button data-testid="safe-undo" onclick={() => void bulk.undo()}>
-          <Undo2 aria-hidden="true" />{t('tryAgain')}
-        </Button>{/if}
-      <Button variant="primary" data-testid="safe-close" onclick={onClose}>{t('done')}</Button>
+    {:else if bulk.job?.state === 'running'}
+      <Button data-testid="safe-stop" busy={stop.isBusy} onclick={() => void stop.run()}>{t('stop')}</Button>
     {:else}
       <Button variant="ghost" disabled={busy} onclick={onClose}>{t('notNow')}</Button>
       <Button
@@ -74,7 +85,7 @@
         data-testid="safe-apply"
         busy={busy || bulk.phase === 'looking'}
         disabled={bulk.chosen.length === 0 || bulk.phase === 'looking'}
-        onclick={() => void bulk.save()}
+        onclick={() => void change.run('save')}
       >
         {t('bulkSave', { count: bulk.chosen.length })}
       </Button>

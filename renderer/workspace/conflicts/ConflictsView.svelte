@@ -6,6 +6,7 @@
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import Kbd from '../../ui/Kbd.svelte';
+  import { followJob } from '../../client/follow-job.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { provideFieldLabels } from '../../content/columns/field-labels.ts';
   import { Bulk } from './bulk-merge.svelte.ts';
@@ -29,7 +30,7 @@
   let bulk = $state.raw<Bulk | null>(null);
 
   function applyAllSafe(): void {
-    bulk = new Bulk(inbox);
+    bulk = new Bulk(inbox, app.client, (job, onChange) => followJob(app, job.id, onChange));
     void bulk.scan();
   }
 

@@ -1,47 +1,46 @@
 /**
- * Bulk merge: scans the conflict list for keys that need no decision, previews them, saves the selected keys, and can
- * undo the save.
+ * Bulk merge: scans the conflict list for keys that need no decision, previews them, and starts a job of the member
+ * that saves the selected keys.
  *
  *   looking ─▶ review ─▶ saving ─▶ done ─▶ undoing ─▶ undone
  *
  * Invariant: each key is saved with the context of the read that its preview was built from.
  */
 import { SvelteSet } from 'svelte/reactivity';
+import type { Api, Job, RecordMerge } from '../../../main/contract/index.ts';
+import { CALL_CHARS, startInPieces } from '../../../main/shared/table-change.ts';
+import type { FollowJob } from '../../client/follow-job.ts';
 import { rowId, type ConflictSummary } from './model/conflict-summary.ts';
-import { isUndone, savePlan, undoOf, undoStep, type Undo } from './model/saving.ts';
 import { isAutoMergeable, type Inbox } from './inbox.svelte.ts';
 
 export type BulkPhase = 'looking' | 'review' | 'saving' | 'done' | 'undoing' | 'undone';
 
-/** Keys per run. It bounds the run's duration and memory, since every read is kept until the end. */
+type JobApi = Pick<Api, 'startTableChange' | 'stopJob' | 'undoJob'>;
+
+/** Keys per run. It bounds the scan's duration and memory, since every read is kept until the end. */
 const SAFE_MAX = 500;
 
 export class Bulk {
   readonly #inbox: Inbox;
-  #undos: Undo[] = [];
-  /** The number of keys whose undo failed and can be retried. */
-  unfinished = $state(0);
+  readonly #jobs: JobApi;
+  readonly #follow: FollowJob;
   #closed = false;
   readonly #deselected = new SvelteSet<string>();
 
   phase = $state<BulkPhase>('looking');
   scanned = $state(0);
-  /** The number of keys saved or undone so far. */
-  progress = $state(0);
   mergeable = $state.raw<readonly ConflictSummary[]>([]);
-  /** Keys whose save or undo failed. */
-  failed = $state.raw<readonly string[]>([]);
-  /** The number of saved keys that got another version during the merge. */
-  conflictedAgain = $state(0);
-  hereOnly = $state(0);
+  /** `null` until the member has all selected keys. */
+  job = $state.raw<Job | null>(null);
   /** The scan stopped at `SAFE_MAX`. */
   hasMore = $state(false);
 
   readonly chosen = $derived(this.mergeable.filter(({ row }) => !this.#deselected.has(rowId(row))));
-  readonly saved = $derived(this.chosen.length - this.failed.length);
 
-  constructor(inbox: Inbox) {
+  constructor(inbox: Inbox, jobs: JobApi, follow: FollowJob) {
     this.#inbox = inbox;
+    this.#jobs = jobs;
+    this.#follow = follow;
   }
 
   close(): void {
@@ -80,50 +79,38 @@ export class Bulk {
   }
 
   async save(): Promise<void> {
-    if (this.phase !== 'review') return;
-    const { chosen } = this;
-    this.phase = 'saving';
-    this.progress = 0;
-    for (const look of chosen) {
-      await this.#save(look);
-      this.progress += 1;
-    }
-    this.phase = 'done';
+    const [first] = this.chosen;
+    if (this.phase !== 'review' || first === undefined) return;
+    const request = { bucket: first.row.bucket, records: this.chosen.flatMap(mergeOf) };
+    await this.#run('saving', 'done', () => startInPieces(this.#jobs, request, CALL_CHARS));
+    for (const { row } of this.chosen) this.#inbox.forget(row);
   }
 
-  /** Restores the replaced versions. Keys that fail are listed in `failed`; calling again retries them. */
+  /** Keys that are already merged stay merged. */
+  async stop(): Promise<void> {
+    if (this.job !== null) await this.#jobs.stopJob({ id: this.job.id });
+  }
+
+  /** Restores the replaced versions. Calling it again retries the keys that failed. */
   async undo(): Promise<void> {
-    if (this.phase !== 'done' && this.unfinished === 0) return;
-    this.phase = 'undoing';
-    this.progress = 0;
-    this.failed = [];
-    const unfinished: Undo[] = [];
-    for (const undo of this.#undos) {
-      let left = undo;
-      try {
-        while (!isUndone(left)) left = await undoStep(this.#inbox.api, left);
-      } catch {
-        this.failed = [...this.failed, undo.name.key];
-        unfinished.push(left);
-      }
-      this.progress += 1;
-    }
-    this.#undos = unfinished;
-    this.unfinished = unfinished.length;
-    this.phase = 'undone';
+    const { job } = this;
+    if (job?.canUndo === true) await this.#run('undoing', 'undone', () => this.#jobs.undoJob({ id: job.id }));
   }
 
-  async #save({ row, read, plan }: ConflictSummary): Promise<void> {
-    const name = { bucket: row.bucket, key: row.key };
-    if (plan === null) return;
+  async #run(during: BulkPhase, after: BulkPhase, start: () => Promise<Job>): Promise<void> {
+    let next = this.phase;
+    this.phase = during;
     try {
-      const saved = await savePlan(this.#inbox.api, name, read.context, plan);
-      this.#undos.push(undoOf(name, read, saved));
-      if (saved.hereOnly) this.hereOnly += 1;
-      if (saved.others > 0) this.conflictedAgain += 1;
-      this.#inbox.forget(row);
-    } catch {
-      this.failed = [...this.failed, row.key];
+      await this.#follow(await start(), (job) => (this.job = job));
+      next = after;
+    } finally {
+      this.phase = next;
     }
   }
+}
+
+function mergeOf({ row: { bucket, key }, read: { context }, plan }: ConflictSummary): readonly RecordMerge[] {
+  if (plan?.do !== 'put') return plan?.do === 'delete' ? [{ bucket, key, context, merge: null }] : [];
+  const { value, encoding, contentType } = plan;
+  return [{ bucket, key, context, merge: { value, encoding, contentType } }];
 }

@@ -4,10 +4,9 @@ import type { Api, ApiEvent, ConflictPage, ConflictRow } from '../../../main/con
 import { keyId } from '../../../main/shared/same-key.ts';
 import { summarizeConflict, rowId, type ConflictSummary } from './model/conflict-summary.ts';
 import { withColumns } from './model/merge-model.ts';
-import type { WriteApi } from './model/saving.ts';
 
 export interface InboxPorts {
-  readonly api: WriteApi & Pick<Api, 'conflicts' | 'schema'>;
+  readonly api: Pick<Api, 'get' | 'conflicts' | 'schema'>;
   readonly onEvent: (handler: (event: ApiEvent) => void) => () => void;
   /** The first page, which the app keeps up to date; `null` until it is loaded. */
   readonly first: () => ConflictPage | null;
@@ -49,10 +48,6 @@ export class Inbox {
   close(): void {
     this.#unsubscribe();
     this.#queue.length = 0;
-  }
-
-  get api(): WriteApi {
-    return this.#ports.api;
   }
 
   /** The cached summary; `undefined` if it has not been fetched. */

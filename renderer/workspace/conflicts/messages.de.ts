@@ -84,6 +84,11 @@ export default {
     bulkUndo: 'Alles rückgängig',
     bulkUndoing: 'Die früheren Versionen werden wiederhergestellt.',
     bulkUndone: 'Rückgängig gemacht: Die früheren Versionen stehen wieder unter „Konflikte“.',
+    bulkKept: `{ $count ->
+      [one] { $count } Eintrag wurde inzwischen geändert und bleibt, wie er ist.
+     *[other] { $count } Einträge wurden inzwischen geändert und bleiben, wie sie sind.
+    }`,
+    stop: 'Anhalten',
     bulkUndoFailed: `{ $count ->
       [one] Bei { $count } Eintrag ließ sich das noch nicht rückgängig machen.
      *[other] Bei { $count } Einträgen ließ sich das noch nicht rückgängig machen.

@@ -81,6 +81,11 @@ export const t = translator('conflicts', {
   bulkUndo: 'Undo all',
   bulkUndoing: 'Writing the former versions again.',
   bulkUndone: 'Taken back: the former versions wait to be merged again.',
+  bulkKept: `{ $count ->
+    [one] { $count } record was changed since, and stays as it is.
+   *[other] { $count } records were changed since, and stay as they are.
+  }`,
+  stop: 'Stop',
   bulkUndoFailed: `{ $count ->
     [one] { $count } record could not be taken back yet.
    *[other] { $count } records could not be taken back yet.

@@ -1,6 +1,6 @@
 /** One undo step for many records. It is a job of the member, so it goes on when the window closes. */
 import type { Api, FieldPatch, Job, RecordChange } from '../../../../main/contract/index.ts';
-import { startInPieces } from '../../../../main/shared/table-change.ts';
+import { CALL_CHARS, startInPieces } from '../../../../main/shared/table-change.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import { messageOf } from '../../../client/client.ts';
 import { errorText } from '../../../client/error-text.ts';
@@ -26,9 +26,6 @@ export interface JobPlan {
 }
 
 type JobTable = Pick<RecordTable, 'bucket' | 'showUnsaved' | 'settle' | 'refresh'>;
-
-/** A call holds at most 8 MiB, and one character may take three bytes. */
-const CALL_CHARS = 1024 * 1024;
 
 export class JobStep implements RecordStep {
   readonly #table: JobTable;

@@ -38,6 +38,11 @@ export class HeldDevice {
     this.#holds.delete(bucket);
   }
 
+  /** Lets later commands pass. The held ones never return. */
+  abandon(bucket: string): void {
+    this.#holds.delete(bucket);
+  }
+
   /** The held commands never return, so their jobs save nothing more, as in a process that is killed. */
   crash(): Promise<void> {
     this.#holds.clear();
@@ -71,6 +76,7 @@ export class HeldDevice {
 
   #waitFor(command: Command): Promise<void> | undefined {
     if (command.kind !== 'get' && command.kind !== 'put' && command.kind !== 'import') return undefined;
+    if (command.kind === 'import' && command.dryRun) return undefined;
     const hold = this.#holds.get(command.bucket.replace(/-to$/, ''));
     if (hold?.kind !== (command.kind === 'get' ? 'get' : 'put') || (hold.passes -= 1) >= 0) return undefined;
     hold.reached.resolve();

@@ -159,7 +159,8 @@ test('columns, views and further versions are imported and undone', async (t) =>
   for (const item of items) await writer.add(item);
   assert.deepEqual((await writer.finish('files')).leftOutCounts, { name: 2 });
   const [journal, { signal }] = [new UndoJournal(folder), new AbortController()];
-  const pass = { id: 'one', team, journal, signal, fallback: false, onTally: () => undefined };
+  const job = { id: 'one', startedAt: 0, isResumed: false };
+  const pass = { job, team, journal, signal, fallback: false, onTally: () => undefined };
   const state = async () => {
     const schema = await readSchema(team.engine, 'b');
     return [schema.columns.map(({ field, kind }) => `${field} ${kind}`), schema.views.length, await texts('a.md')];
@@ -167,7 +168,7 @@ test('columns, views and further versions are imported and undone', async (t) =>
   await runPlan({ ...pass, plan: new Plan(folder), dryRun: false, makesFolders: false });
   assert.deepEqual(await state(), [['own number', 'new text', 'edited text'], 1, ['x,y']]);
   await changeSchema(team.engine, 'b', [{ column: 'edited', set: { kind: 'date' } }]);
-  await revertJournal(team, { id: 'one', startedAt: 0, folder, signal, report: () => undefined });
+  await revertJournal(team, { ...job, folder, signal, report: () => undefined });
   assert.deepEqual(await state(), [['own number', 'edited date'], 0, ['(deleted)']]);
 });
 

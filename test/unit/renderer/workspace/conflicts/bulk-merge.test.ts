@@ -2,7 +2,7 @@
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ApiEvent, ConflictPage, ConflictRow, Params } from '../../../../../main/contract/index.ts';
+import type { ApiEvent, ConflictPage, ConflictRow, Job, Params } from '../../../../../main/contract/index.ts';
 import { FakeApi } from './fake-api.ts';
 import { json } from './support.ts';
 
@@ -36,8 +36,6 @@ function setUp(fakes: Readonly<Record<string, FakeApi>>) {
   const at = (key: string): FakeApi => fakes[key] ?? assert.fail(key);
   const api = {
     get: (params: Params<'get'>) => at(params.key).get({ ...params, key: 'k' }),
-    put: (params: Params<'put'>) => at(params.key).put({ ...params, key: 'k' }),
-    delete: (params: Params<'delete'>) => at(params.key).delete({ ...params, key: 'k' }),
     schema: () => Promise.resolve({ columns: [], views: [] }),
     conflicts: ({ after = '0' }: Params<'conflicts'>) => Promise.resolve(page(Number(after))),
   };
@@ -49,70 +47,45 @@ function setUp(fakes: Readonly<Record<string, FakeApi>>) {
       return () => handlers.delete(handler);
     },
   });
-  return { inbox, bulk: new Bulk(inbox), handlers };
+  const calls: unknown[] = [];
+  const answer = (params: unknown): Promise<Job> => {
+    calls.push(params);
+    return Promise.resolve({ id: 'job', canUndo: true } as Job);
+  };
+  const jobs = { startTableChange: answer, stopJob: answer, undoJob: answer };
+  const bulk = new Bulk(inbox, jobs, (job, onChange) => {
+    onChange(job);
+    return Promise.resolve(job);
+  });
+  return { inbox, bulk, jobs, calls, handlers };
 }
 
 test('a bulk merge saves only safe, selected keys from all pages', async () => {
   const fakes = { a: safe(), b: clash(), c: safe(), d: clash(), e: safe() };
-  const { inbox, bulk } = setUp(fakes);
+  const { inbox, bulk, calls } = setUp(fakes);
   await bulk.scan();
   assert.deepEqual([bulk.phase, bulk.scanned, inbox.rows.length], ['review', 5, 5]);
   assert.deepEqual(
     bulk.mergeable.map(({ row }) => row.key),
     ['a', 'c', 'e'],
   );
-  assert.deepEqual(
-    Object.values(fakes).map(({ writes }) => writes.length),
-    [0, 0, 0, 0, 0],
-    'a preview writes nothing',
-  );
+  assert.deepEqual(calls, [], 'a preview writes nothing');
   bulk.toggle(bulk.mergeable[1] ?? assert.fail());
-  await bulk.save();
-  assert.deepEqual([bulk.phase, bulk.saved], ['done', 2]);
-  assert.deepEqual(
-    Object.values(fakes).map((fake) => fake.values().length),
-    [1, 2, 2, 2, 1],
-  );
-  assert.deepEqual(fakes.a.values(), ['{"a":2,"b":5}']);
-});
-
-test('undo brings all siblings back', async () => {
-  const fakes = { a: safe(), b: safe() };
-  const { bulk } = setUp(fakes);
-  await bulk.scan();
-  await bulk.save();
-  await bulk.undo();
-  assert.equal(bulk.phase, 'undone');
-  for (const fake of Object.values(fakes)) assert.deepEqual(fake.values(), ['{"a":2,"b":1}', '{"a":1,"b":5}']);
-});
-
-test('an interrupted undo resumes at the failed step', async () => {
-  const fakes = { a: safe() };
-  const { bulk } = setUp(fakes);
-  await bulk.scan();
-  await bulk.save();
-  // Rewriting the base succeeds; rewriting the first sibling fails.
-  fakes.a.failures = [undefined, { code: 'STORE_READ_ONLY', message: 'The disk is full.' }];
-  await bulk.undo();
-  assert.deepEqual(
-    [bulk.unfinished, fakes.a.values()],
-    [1, ['{"a":2,"b":5}', '{"a":1,"b":1}']],
-    'what was merged still stands',
-  );
-  await bulk.undo();
-  assert.deepEqual([bulk.unfinished, bulk.failed, fakes.a.values()], [0, [], ['{"a":2,"b":1}', '{"a":1,"b":5}']]);
-});
-
-test('a concurrent version is kept, and one failure does not stop the rest', async () => {
-  const fakes = { a: safe(), b: safe(), c: safe() };
-  const { bulk } = setUp(fakes);
-  await bulk.scan();
   fakes.a.intrude('{"a":9}');
-  fakes.b.failures = [{ code: 'OVERLOADED', message: 'busy' }];
   await bulk.save();
-  assert.deepEqual([bulk.conflictedAgain, bulk.failed, bulk.saved], [1, ['b'], 2]);
-  assert.ok(fakes.a.values().includes('{"a":9}'));
-  assert.equal(fakes.b.values().length, 2);
+  const merge = { value: '{"a":2,"b":5}', encoding: 'utf8', contentType: 'application/json' };
+  const records = ['a', 'e'].map((key) => ({ bucket: 'b', key, context: 'c0', merge }));
+  assert.deepEqual([bulk.phase, calls], ['done', [{ bucket: 'b', records }]], 'the contexts are those of the preview');
+  await bulk.undo();
+  assert.deepEqual([bulk.phase, calls.at(-1)], ['undone', { id: 'job' }]);
+});
+
+test('a bulk merge whose job is refused returns to its preview', async () => {
+  const { bulk, jobs } = setUp({ a: safe() });
+  await bulk.scan();
+  jobs.startTableChange = () => Promise.reject(new Error('busy'));
+  await assert.rejects(bulk.save(), /busy/);
+  assert.equal(bulk.phase, 'review');
 });
 
 test('a key resolved elsewhere is removed from the later pages', async () => {

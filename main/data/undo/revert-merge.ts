@@ -1,0 +1,43 @@
+/**
+ * Reverts a merge M of the siblings S1 and S2. Dots cannot be revived, so their contents are written again, and the base
+ * B before them. Without it, M would become their base, and each would appear to have reverted the other's edit.
+ *
+ *     M ─► M ∥ B' ─► M ∥ S1' ─► S1' ∥ S2'
+ *
+ * M is replaced last, so an interrupted undo loses no edit, and the key's siblings show how far it has come.
+ */
+import { contextOfToken, type ReadSibling, union, unionOf } from '../../../p2p/index.ts';
+import { APART } from '../../../p2p/write-id.ts';
+import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { covering } from '../moves/marks.ts';
+import { DELETION, dotsOf, hashOfVersion, versionOf, versionsBefore, type WriteEntry } from './journal.ts';
+
+/** Versions that others have written beside the merge stay. If one has replaced it, the key is `kept`. */
+export async function revertMerge(
+  keys: BulkAccess,
+  entry: WriteEntry,
+  merge: NonNullable<WriteEntry['merge']>,
+  undoId: string,
+): Promise<'reverted' | 'kept'> {
+  const name = { bucket: entry.bucket, key: entry.key };
+  const { siblings } = await keys.read(name);
+  const merged = siblings.filter(({ writeId }) => writeId === merge.writeId);
+  const own = siblings.filter(({ writeId }) => writeId.includes(undoId));
+  if (merged.length === 0) return own.length > 0 || dotsOf(siblings) === entry.dots ? 'reverted' : 'kept';
+
+  const before = [...versionsBefore(entry), ...(merge.hasDeletion ? [DELETION] : [])];
+  const versions = [...new Map(before.map((version) => [hashOfVersion(version), version])).values()];
+  const idOf = (part: number | 'base'): string => `${versions.length > 1 ? APART : ''}${undoId}-${part}`;
+  const pastOf = (one: ReadSibling) => (one.writeId === idOf('base') ? covering([one]) : one.past);
+  let past = unionOf([...merged, ...own].map(pastOf));
+  if (merge.base !== undefined && versions.length > 1 && own.length === 0) {
+    const context = await keys.write({ ...name, ...versionOf(merge.base), past, writeId: idOf('base') });
+    past = contextOfToken(name.bucket, name.key, context);
+  }
+  for (const [at, version] of versions.entries()) {
+    if (at === versions.length - 1) past = union(past, covering(merged));
+    if (!own.some(({ writeId }) => writeId === idOf(at)))
+      await keys.write({ ...name, ...version, past, writeId: idOf(at) });
+  }
+  return 'reverted';
+}
