@@ -96,8 +96,18 @@ test('every message is used in the source', () => {
     const templates = [...code.matchAll(/(?:\bt|\.rich|\.phrase)\(`([^`]+)`/g)].map(
       ([, id = '']) => new RegExp(`^${id.replaceAll(/\$\{[^}]*\}/g, '.+')}$`),
     );
+    // `textsOf` names a finding's other two messages by its title.
+    const isOfUsedTitle = (id: string): boolean => {
+      const title = id.replace(/(Seen|Todo)$/, '');
+      return (
+        name === 'findings' &&
+        [title, `${title}Seen`, `${title}Todo`].every((one) => one in english) &&
+        code.includes(`'${title}'`)
+      );
+    };
     return Object.keys(english)
-      .filter((id) => !code.includes(`'${id}'`) && !templates.some((template) => template.test(id)))
+      .filter((id) => !code.includes(`'${id}'`) && !isOfUsedTitle(id))
+      .filter((id) => !templates.some((template) => template.test(id)))
       .map((id) => `${name}.${id}`);
   });
   assert.deepEqual(unused, []);
@@ -109,7 +119,9 @@ function codeThatCanName(catalogue: string): string {
   const contract = [...sources.keys()].filter((file) => dirname(file) === join(ROOT, 'main/contract'));
   const files = new Set([...users, ...users.flatMap(importsOf), ...contract]);
   const isCatalogue = (file: string): boolean => file.endsWith('.de.ts') || catalogues.some((one) => one.file === file);
-  return [...files].flatMap((file) => (isCatalogue(file) ? [] : (sources.get(file) ?? []))).join('\n');
+  const texts = [...files].flatMap((file) => (isCatalogue(file) ? [] : (sources.get(file) ?? [])));
+  // The contract takes the outcomes of a dial from the network layer.
+  return [...texts, readFileSync(join(ROOT, 'p2p/libp2p/dialling/facts.ts'), 'utf8')].join('\n');
 }
 
 function importsOf(file: string): readonly string[] {
