@@ -153,7 +153,7 @@ function appAt(route: Route, over: Partial<CommandApp> = {}) {
 /** The ids of the actions that views register. */
 function offered(): readonly string[] {
   return [...sources.values()]
-    .flatMap((text) => [...text.matchAll(/actions\.offer\(\[([^]*?[}\s])\]\)/g)])
+    .flatMap((text) => [...text.matchAll(/actions\.offer(?:\(|Group\(.*, )\[([^]*?[}\s])\]\)/g)])
     .flatMap(([, body]) => [...(body ?? '').matchAll(/\bid: '([\w-]+)'/g)].map(([, id]) => id ?? ''));
 }
 
