@@ -64,6 +64,10 @@ export const COUNTS_BUCKET = '.ringleaf-counts';
 export const COLUMNS_BUCKET = '.ringleaf-columns';
 /** The bucket that records where the records with permanent ids are. */
 export const IDS_BUCKET = '.ringleaf-ids';
+/** The bucket that holds the titles of top-level folders. */
+export const TITLES_BUCKET = '.ringleaf-titles';
+/** The bucket that records where prefixes were moved to. */
+export const FOLDER_MOVES_BUCKET = '.ringleaf-folder-moves';
 /** The prefix of the empty buckets whose settings record the levels of the team and its members. */
 export const LEVEL_BUCKETS = '.ringleaf-level-';
 /** Prefix of the buckets whose settings say whether an empty folder exists. Editors may change them. */

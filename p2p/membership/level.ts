@@ -3,9 +3,18 @@
  *
  *     0   releases up to 0.2
  *     1   0.3: files cut by content, emptying the Trash, counts, access
+ *     2   0.4: origins of records, titles of folders, moves of prefixes
  */
-export const LEVEL = 1;
+export const LEVEL = 2;
 
 /** The level that introduced each feature. A later `LEVEL` does not change what a feature needs. */
-export const FEATURE_LEVELS = { access: 1, chunkedFiles: 1, counts: 1, trash: 1 } as const;
+export const FEATURE_LEVELS = {
+  access: 1,
+  chunkedFiles: 1,
+  counts: 1,
+  trash: 1,
+  folderMoves: 2,
+  origins: 2,
+  titles: 2,
+} as const;
 export type Feature = keyof typeof FEATURE_LEVELS;

@@ -3,10 +3,12 @@ import { BUCKET_BYTES_MAX, KEY_BYTES_MAX, PERSON_BYTES_MAX } from '../../../p2p/
 import {
   COLUMNS_BUCKET,
   COUNTS_BUCKET,
+  FOLDER_MOVES_BUCKET,
   IDS_BUCKET,
   LEVEL_BUCKETS,
   MOVES_BUCKET,
   PARTS_BUCKET,
+  TITLES_BUCKET,
   TRASH_BUCKET,
 } from '../../../p2p/ports.ts';
 import { ApiError } from '../../contract/api-error.ts';
@@ -22,7 +24,16 @@ const LONE_SURROGATE = /\p{Cs}/u;
  * internal names, as release 0.3 did, so that users can move their keys out of such a bucket.
  */
 export function isBucketInUse(name: string): boolean {
-  return [COLUMNS_BUCKET, COUNTS_BUCKET, IDS_BUCKET, MOVES_BUCKET, PARTS_BUCKET, TRASH_BUCKET].includes(name);
+  return [
+    COLUMNS_BUCKET,
+    COUNTS_BUCKET,
+    FOLDER_MOVES_BUCKET,
+    IDS_BUCKET,
+    MOVES_BUCKET,
+    PARTS_BUCKET,
+    TITLES_BUCKET,
+    TRASH_BUCKET,
+  ].includes(name);
 }
 
 /** @throws ApiError `BAD_REQUEST`, also for the internal buckets of file parts, the Trash and levels. */
