@@ -39,7 +39,12 @@ export interface HistoryCalls {
    * Restores the last value of a deleted key and its attachments, with the offline fallback. `undeleted` is empty if
    * the key is not deleted. Fails with `NOT_FOUND` if no value is kept.
    */
-  undelete: (params: KeyName) => {
+  undelete: (
+    params: KeyName & {
+      /** The dot of the version to restore. If another record has the key now, this one gets a free key. */
+      readonly version?: string;
+    },
+  ) => {
     readonly undeleted: readonly UndeletedKey[];
     /** Offline members that may have a newer value than the restored one. */
     readonly maybeNewerOn?: readonly string[];

@@ -72,14 +72,19 @@ export class TeamLevel {
     return this.#levels().get(undefined) ?? 0;
   }
 
+  /** Whether the team has reached the feature's level. Raises nothing. */
+  isAt(feature: Feature): boolean {
+    if (this.#reached < FEATURE_LEVELS[feature]) this.#reached = this.current();
+    return this.#reached >= FEATURE_LEVELS[feature];
+  }
+
   /**
    * Returns true if the team is at the feature's level. Raises the level first if all members are known to understand
    * it. Call this before writing a format that older releases would damage.
    */
   async reach(feature: Feature): Promise<boolean> {
     const level = FEATURE_LEVELS[feature];
-    if (this.#reached < level) this.#reached = this.current();
-    if (this.#reached >= level) return true;
+    if (this.isAt(feature)) return true;
     if (!this.isWithinReach(feature)) return false;
     const raising = this.#raising.get(level) ?? this.#mark(undefined, level).finally(() => this.#raising.delete(level));
     this.#raising.set(level, raising);

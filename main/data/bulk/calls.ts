@@ -13,7 +13,7 @@ import { t } from '../../shared/messages/errors.ts';
 import { withoutPaths, withoutPhrases } from '../jobs/calls.ts';
 import type { Bulk } from './bulk.ts';
 import { recordChange, startTableChange, type TableChangeState } from './table-change.ts';
-import { unusedKey } from './unused-key.ts';
+import { unusedKey } from '../moves/unused-key.ts';
 
 export interface BulkHost {
   readonly session: {

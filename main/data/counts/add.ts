@@ -18,20 +18,12 @@ import {
   parseDecimal,
   withMovements,
 } from '../../base/formats/movements.ts';
-import {
-  alignedRead,
-  counted,
-  type Counted,
-  isSameRecord,
-  lineageSeenBy,
-  marksIn,
-  staysOf,
-  textOf,
-} from '../moves/counted.ts';
+import { alignedRead, counted, type Counted, isSameRecord, marksIn, textOf } from '../moves/counted.ts';
 import { type Followed, followMoves, needsFollowing } from '../moves/follow.ts';
 import { homeAfter, lineageOf, partsOf } from '../moves/lineage.ts';
 import { covering, hashOf } from '../moves/marks.ts';
 import { isFollowedIn, type MovePorts } from '../moves/move-log.ts';
+import { lineageSeenBy, staysOf } from '../moves/origin.ts';
 import { movedTo } from '../moves/trail.ts';
 import { isLive } from '../moves/writes.ts';
 import { t } from '../../shared/messages/errors.ts';

@@ -1,6 +1,7 @@
 /** Calls that read earlier versions and restore a bucket to an earlier time. */
 import * as v from 'valibot';
 import { readHistory } from '../moves/reads.ts';
+import type { MovePorts } from '../moves/move-log.ts';
 import { defineCalls, engineOf } from '../../base/engine/call.ts';
 import {
   bucket,
@@ -23,10 +24,10 @@ import type { RestoreRequest, Restores } from './restore.ts';
 import type { WriteHost } from '../files/calls.ts';
 import type { LinksHost } from '../links/calls.ts';
 import { putParams, recordApi } from '../records/calls.ts';
-import { deleteRecord, restoreVersion, undelete } from './deletion.ts';
+import { deleteRecord, restoreVersion, undelete, undeleteVersion } from './deletion.ts';
 
 export interface RestoresHost {
-  readonly session: { readonly restores: Restores; readonly jobs: Pick<Jobs, 'use'> };
+  readonly session: { readonly restores: Restores; readonly jobs: Pick<Jobs, 'use'>; readonly moves: MovePorts };
 }
 
 const timestamp = parsed(parseTimestamp);
@@ -62,19 +63,22 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost & RestoresHost>()
   },
   undelete: {
     needs: 'editor',
-    params: v.strictObject(keyName),
+    params: v.strictObject({ ...keyName, version: optional(dot) }),
     http: {
       method: 'POST',
       path: '/v1/buckets/:bucket/keys/:key/undelete',
       summary: 'Restore the last value of a deleted key',
       errors: ['NOT_FOUND'],
-      query: {},
+      query: { version: 'text' },
       accepted: {
         when: ({ undeleted }) => undeleted.some(({ hereOnly }) => hereOnly),
         description: 'Only this device has the restored value so far.',
       },
     },
-    handle: (host, name) => undelete({ ...recordApi(host), links: host.session.links }, name),
+    handle(host, { version, ...name }) {
+      const api = { ...recordApi(host), links: host.session.links };
+      return version === undefined ? undelete(api, name) : undeleteVersion(api, host.session.moves, name, version);
+    },
   },
   restoreVersion: {
     needs: 'editor',

@@ -1,7 +1,17 @@
 /** Deletes and undeletes records. Undeleting or restoring a note also undeletes the files that it links to. */
+import { randomUUID } from 'node:crypto';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Api, KeyName, Params, ReadResult, Result, Sibling, UndeletedKey } from '../../contract/index.ts';
 import type { Links } from '../links/links.ts';
+import { alignedDeleted } from '../moves/counted.ts';
+import { locate } from '../moves/locate.ts';
+import { hashOf } from '../moves/marks.ts';
+import type { MovePorts } from '../moves/move-log.ts';
+import { originOf } from '../moves/origin.ts';
+import { ARRIVING } from '../moves/sightings.ts';
+import { revive } from '../moves/revive.ts';
+import { REVIVED } from '../moves/writes.ts';
+import { encodeValue } from '../../base/formats/values.ts';
 import { isFile } from '../../shared/content-type.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { readHistory, readKey } from '../../shared/reads.ts';
@@ -47,12 +57,35 @@ export async function undelete(api: RecordsAndLinks, { bucket, key }: KeyName): 
   return { undeleted, ...(history.gap === true && { maybeNewerOn: history.partial?.silent ?? [] }) };
 }
 
+/**
+ * Undeletes the record of one version, also if another record has its key now.
+ * @throws ApiError `NOT_FOUND` if the key's history lacks the version.
+ */
+export async function undeleteVersion(
+  api: RecordsAndLinks,
+  ports: MovePorts,
+  name: KeyName,
+  dot: string,
+): Promise<Result<'undelete'>> {
+  const version = (await alignedDeleted(ports, name, await ports.keys.history(name))).find((one) => one.dot === dot);
+  if (version?.value === undefined) throw new ApiError('NOT_FOUND', t.phrase('noEarlierVersion'));
+  const origin = await originOf(ports, name, version);
+  const found = origin === undefined ? ARRIVING : await locate(ports, { ...name, origin });
+  if (origin === undefined || found === ARRIVING)
+    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+  if (found.state === 'live') return { undeleted: [] };
+  const to = await revive(ports, found.state === 'unknown' ? name : found.name, origin, [version]);
+  const { context } = await ports.keys.read(to);
+  const shown = { ...encodeValue(version.value), contentType: version.contentType };
+  return { undeleted: [{ ...to, context }, ...(await undeleteAttachments(api, to, shown))] };
+}
+
 /** Writes an earlier version again, like `put`. */
 export async function restoreVersion(
   api: RecordsAndLinks,
   { text, ...put }: Params<'restoreVersion'>,
 ): Promise<Result<'restoreVersion'>> {
-  const write = await api.put(put);
+  const write = await api.put({ ...put, writeId: REVIVED + hashOf(put.writeId ?? randomUUID()) });
   const version = text === undefined ? put : ({ ...put, value: text, encoding: 'utf8' } as const);
   return { write, undeleted: await undeleteAttachments(api, { bucket: put.bucket, key: put.key }, version) };
 }
@@ -84,7 +117,7 @@ async function writeOver(api: Records, name: KeyName, version: Version, current:
   const { value, encoding, contentType } = version;
   const replaced = current.context === '' ? {} : { context: current.context };
   const put = { bucket, key, value: value ?? '', encoding, contentType, ...replaced, fallback: true };
-  const { context, hereOnly } = await api.put(put);
+  const { context, hereOnly } = await api.put({ ...put, writeId: REVIVED + randomUUID() });
   return { bucket, key, context, ...(hereOnly === true && { hereOnly }) };
 }
 

@@ -2,15 +2,19 @@
  * Restores one key to its state at a given time. The old value is written as a new version, so the history keeps
  * the replaced one. If the history no longer covers that time, the result is `unknown`.
  */
-import type { BucketSettings, HistoryOutcome, ReadOutcome } from '../../../p2p/index.ts';
+import { EMPTY_CONTEXT } from '../../../p2p/index.ts';
+import type { BucketSettings, CausalContext, HistoryOutcome, ReadOutcome } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
 import type { KeyName, RestoreChange } from '../../contract/index.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
+import { locate } from '../moves/locate.ts';
+import { closingMarks, contextOf } from '../moves/marks.ts';
+import { marksToRestore, originOf } from '../moves/origin.ts';
 import { movePortsOf } from '../moves/reads.ts';
-import { trailOf, type Trail } from '../moves/trail.ts';
+import { trailOf, type Trail, type TrailVersion } from '../moves/trail.ts';
 import { isDeparture, isLive, RELINKED } from '../moves/writes.ts';
 
 /** `skipped`: somebody wrote the key after it was planned. `restored`: the job wrote it before a restart. */
@@ -30,7 +34,7 @@ export interface KeyPlan {
 }
 
 type Version = ReadOutcome['siblings'][number];
-type Then = Version | 'absent' | 'unknown';
+type Then = TrailVersion | 'absent' | 'unknown';
 
 const DAY_MS = 24 * 3_600_000;
 const NOTHING = { value: undefined, contentType: '' } as const;
@@ -77,15 +81,36 @@ export class KeyRestorer {
       return { is: 'unknown' };
     }
     if (isSame(now.siblings, then)) return { is: 'unchanged' };
-    return { is: 'changed', change: await this.#change(name, now, then, dryRun, writeId) };
+    const past = then === 'absent' ? EMPTY_CONTEXT : await this.#marksFor(name, now, then);
+    if (typeof past === 'string') return { is: past };
+    return { is: 'changed', change: await this.#change(name, now, then, { dryRun, past, writeId }) };
+  }
+
+  /** The marks that give the write the origin of `then`. A record that has moved to another team does not return. */
+  async #marksFor(
+    name: KeyName,
+    now: ReadOutcome,
+    then: TrailVersion,
+  ): Promise<CausalContext | 'unchanged' | 'unknown'> {
+    if (then.isOtherNote !== true && now.siblings.some(isLive)) return EMPTY_CONTEXT;
+    const ports = movePortsOf(this.#engine);
+    const origin = await originOf(ports, then.at ?? name, then);
+    if (origin === undefined) return 'unknown';
+    const { state } = await locate(ports, { ...name, origin });
+    if (state === 'departed') return 'unchanged';
+    if (then.isOtherNote !== true) return closingMarks(contextOf(now));
+    return state === 'live' ? 'unknown' : marksToRestore(ports, name, contextOf(now), origin, then.dot);
   }
 
   async #change(
     name: KeyName,
     now: ReadOutcome,
     then: Version | 'absent',
-    dryRun: boolean,
-    writeId: string | undefined,
+    {
+      dryRun,
+      past,
+      writeId,
+    }: { readonly dryRun: boolean; readonly past: CausalContext; readonly writeId: string | undefined },
   ): Promise<Omit<RestoreChange, 'key'>> {
     const { value, contentType } = then === 'absent' ? NOTHING : then;
     const wasGone = !now.siblings.some(isLive);
@@ -93,6 +118,7 @@ export class KeyRestorer {
       await this.#reach.write({
         ...name,
         context: now.context,
+        past,
         value,
         contentType,
         ...(writeId !== undefined && { writeId }),
@@ -103,7 +129,11 @@ export class KeyRestorer {
 
   /** A key in conflict is `unknown`: a timestamp cannot choose between siblings. */
   #stateAt(at: number, siblings: readonly Version[], history: Trail, settings: BucketSettings): Then {
-    const versions = history.versions.filter(({ isOtherNote }) => isOtherNote !== true);
+    // Records that were created at one key in turn never need it at the same time.
+    const versions =
+      history.hasMoved !== true && history.versions.some(({ isOtherNote }) => isOtherNote === true)
+        ? history.versions.toSorted((a, b) => b.writtenAt - a.writtenAt)
+        : history.versions.filter(({ isOtherNote }) => isOtherNote !== true);
     const [now, ...others] = siblings;
     if (others.length > 0) return 'unknown';
     if (now !== undefined && now.writtenAt <= at) return now;

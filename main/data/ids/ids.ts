@@ -2,6 +2,8 @@
 import { randomBytes } from 'node:crypto';
 import type { ReadSibling } from '../../../p2p/index.ts';
 import type { FoundRecord, KeyName } from '../../contract/index.ts';
+import { locate, type Located } from '../moves/locate.ts';
+import { sightingOf } from '../moves/sightings.ts';
 import { logOf } from '../moves/marks.ts';
 import { movedTo } from '../moves/trail.ts';
 import { isLive } from '../moves/writes.ts';
@@ -9,7 +11,6 @@ import { mapLimit } from '../../shared/each-limit.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { parseRecordId, RANDOM_LETTERS, spellRecordId } from '../../shared/record-id.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { locate, sightingOf } from './locate.ts';
 import { type IdEngine, Registry } from './registry.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { groupsOf, UNSIZED_BYTES, UNSIZED_KEYS } from '../../base/engine/groups.ts';
@@ -107,16 +108,24 @@ export async function updateIdsAt(engine: IdEngine, names: readonly KeyName[]): 
 export async function updateId(registry: Registry, id: string): Promise<FoundRecord> {
   const sighting = await registry.read(id);
   if (sighting === undefined) return UNKNOWN;
-  const { record, update } = await locate(registry.ports, sighting);
+  const located = await locate(registry.ports, sighting);
+  const update = located.state === 'unknown' ? undefined : located.update;
   // Concurrent writes of a key's list may have lost the id.
   await (update === undefined ? registry.list(id, sighting) : registry.write(id, update));
-  return record;
+  return toFoundRecord(sighting, located);
+}
+
+/** An id outlives the tombstone of its record, so a label without a trace reports its last key as deleted. */
+function toFoundRecord({ bucket, key }: KeyName, located: Located): FoundRecord {
+  if (located.state === 'unknown')
+    return located.isArriving ? { state: 'arriving' } : { state: 'deleted', bucket, key };
+  return { state: located.state === 'live' ? 'found' : 'deleted', ...located.name };
 }
 
 async function find(registry: Registry, text: string): Promise<FoundRecord> {
   const id = parseRecordId(text);
   const sighting = id === undefined || !registry.exists ? undefined : await registry.read(id);
-  return sighting === undefined ? UNKNOWN : (await locate(registry.ports, sighting)).record;
+  return sighting === undefined ? UNKNOWN : toFoundRecord(sighting, await locate(registry.ports, sighting));
 }
 
 async function idOf(registry: Registry, name: KeyName): Promise<string | null> {

@@ -1,32 +1,23 @@
 /**
- * The registry of permanent ids, in a last-writer-wins bucket. docs/design/moves.md explains the design.
+ * The registry of permanent ids, in a last-writer-wins bucket. docs/design/identity.md explains the design.
  *
  *     id/ID           {version: 1, bucket, key, context, dot, isReplaced?}: where the record was last seen
  *     at/HASH         the ids at the key with this hash, separated by spaces
  */
 import * as v from 'valibot';
 import { contextOfToken, DEFAULT_SETTINGS, IDS_BUCKET, parseDot } from '../../../p2p/index.ts';
-import type { BucketSettings, CausalContext } from '../../../p2p/index.ts';
+import type { BucketSettings } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { execute } from '../../base/engine/outcomes.ts';
 import { logOf } from '../moves/marks.ts';
 import { type MovePorts, storedContext, withContexts } from '../moves/move-log.ts';
+import type { Sighting } from '../moves/sightings.ts';
 import { isRecordId } from '../../shared/record-id.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 
 export type IdEngine = Pick<Engine, 'execute' | 'clock' | 'bucketSettings'>;
-
-/** A record at a key. */
-export interface Sighting extends KeyName {
-  /** The context of the key at that time. */
-  readonly context: CausalContext;
-  /** A version that the key had then. */
-  readonly dot: string;
-  /** The record was deleted, and another record has been moved to its key. */
-  readonly isReplaced?: true;
-}
 
 /** Every device has the registry, so that ids work offline. */
 export const REGISTRY_SETTINGS: BucketSettings = {

@@ -4,11 +4,12 @@ import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import { autoMerge } from '../../shared/merge/auto-merge.ts';
 import { mergeVersionOf } from '../../base/formats/values.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { aligned, counted, type Counted, isSameRecord, marksIn, stayOf } from './counted.ts';
+import { aligned, counted, type Counted, isSameRecord, marksIn } from './counted.ts';
 import { homeAfter, type Home } from './lineage.ts';
 import { arrivalMark, carriedMark, covering, dotOf, hasMark, logOf, questionMark } from './marks.ts';
 import { isFollowedIn, type Move, type MovePorts } from './move-log.ts';
-import { isLive, writeStep, type Content } from './writes.ts';
+import { stayOf } from './origin.ts';
+import { DELETED, isLive, writeStep, type Content } from './writes.ts';
 
 /**
  * @param earlier The history of the old key, newest first.
@@ -26,17 +27,27 @@ export async function carry(
   if (hasMark(home.passed, carried)) return 'there';
   const base = await baseOf(ports, move, edit, { earlier, home });
   const holders = holdersOf(home, move, edit, base);
-  const isDisputed = move.fork !== undefined && !isSameKey(move.from, home.name);
+  const isDisputed = move.fork !== undefined && move.folder === undefined && !isSameKey(move.from, home.name);
   const late = await counted(ports, move.from, edit);
   const shared =
     base && (await counted(ports, earlier.includes(base) ? move.from : (move.fork?.at ?? move.from), base));
+  const record = union(arrivalMark(home.arrival), marksIn(stayOf(home.arrival), late));
   const marks = unionOf([
-    arrivalMark(home.arrival),
-    marksIn(stayOf(home.arrival), late),
+    record,
     carried,
     ...(isDisputed ? [questionMark({ log: logOf(move.from), id: move.id })] : []),
   ]);
   const id = [...carried.upper.keys()];
+  const deletion = home.read.siblings.find((one) => !isLive(one) && home.lineage.hasArrival(one.past, home.arrival));
+  if (home.isDeleted && deletion !== undefined) {
+    const context = await writeStep(ports, home.name, edit, { id, past: record });
+    await writeStep(ports, home.name, DELETED, {
+      id: [...id, context],
+      context,
+      past: union(covering([deletion]), carried),
+    });
+    return 'written';
+  }
   const mayMerge = isFollowedIn(ports, home.name.bucket);
   for (const holder of holders) {
     const held = await counted(ports, home.name, holder);

@@ -2,13 +2,11 @@
  * Decides which movements of counts (`formats/movements.ts`) a version includes, and brings concurrent versions to the
  * same movements.
  *
- * A key's context also has the marks of the records that were there before. Each mark therefore names a *stay*: the
- * time that one record spends at one key. A move marks the record's movements again, for its stay at the new key,
- * and adds a mark that names the record by its first stay.
+ * A key's context also has the marks of the records that were there before. Each mark therefore names a stay
+ * (`origin.ts`). A move marks the record's movements again, for its stay at the new key.
  */
 import { covers, difference, EMPTY_CONTEXT, unionOf } from '../../../p2p/index.ts';
 import type { CausalContext, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
-import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import {
   fieldsOf,
@@ -18,73 +16,30 @@ import {
   movementsIn,
   withMovements,
 } from '../../base/formats/movements.ts';
-import { isJsonType } from '../../base/formats/charset.ts';
 import { encodeValue, mergeVersionOf } from '../../base/formats/values.ts';
 import { groupEqual, kindOf } from '../../shared/merge/versions.ts';
-import { t } from '../../shared/messages/errors.ts';
-import { Lineage } from './lineage.ts';
-import {
-  departureMark,
-  departuresIn,
-  dotOf,
-  hashOf,
-  hasMark,
-  logOf,
-  type MoveRef,
-  originMark,
-  originsIn,
-} from './marks.ts';
-import { EMPTY_LOG, readLog, type MovePorts } from './move-log.ts';
+import { dotOf, originMark } from './marks.ts';
+import type { MovePorts } from './move-log.ts';
+import { lineageSeenBy, originsOf, staysOf } from './origin.ts';
 import { type Content, isLive } from './writes.ts';
 
 export interface Counted<V extends Content = ReadSibling> {
   readonly version: V;
   readonly movements: Movements;
-  /** Identifies the record across moves, the usual name first. Empty if the version is no record. */
+  /** Identifies the record across moves, the usual name first. Empty while the key's move log is arriving. */
   readonly origins: readonly string[];
 }
 
-const STAY_CHARS = 8;
-const OPENING_BRACE = 0x7b;
-
-export function stayOf({ id }: Pick<MoveRef, 'id'>): string {
-  return id.slice(0, STAY_CHARS);
-}
-
-/**
- * The names of the stay of the record that has this context; new marks use the first. A stay is named after the move
- * that brought the record, or else the move that vacated the key. Concurrent moves give it several names.
- */
-export function staysOf(lineage: Lineage, context: CausalContext): readonly [string, ...string[]] {
-  const arrivals = lineage.arrivalsOf(context);
-  const seen = lineage.seenBy(context);
-  const last = seen.filter((move) => !seen.some((later) => hasMark(later.context, departureMark(move))));
-  const [first = '', ...others] = (arrivals.length > 0 ? arrivals : last).map(stayOf);
-  return [first, ...others];
-}
-
-/** The moves away from a key that a context has seen. @throws ApiError `QUORUM_UNREACHABLE` if one has not arrived. */
-export async function lineageSeenBy(ports: MovePorts, name: KeyName, context: CausalContext): Promise<Lineage> {
-  const log = departuresIn(context).length === 0 ? EMPTY_LOG : await readLog(ports, logOf(name));
-  const lineage = new Lineage(context, log);
-  if (!lineage.isComplete) throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
-  return lineage;
-}
-
-/** Reads the move log only for a record at a key that a record has left. */
+/** Reads the move log only for a key that a record has left. */
 export async function counted(ports: MovePorts, name: KeyName, version: ReadSibling): Promise<Counted> {
-  const { past, contentType, value } = version;
-  const isRecord = isJsonType(contentType) || value?.[0] === OPENING_BRACE;
-  if (!isRecord && !hasMovements(past)) return { version, movements: EMPTY_CONTEXT, origins: [] };
+  const { past } = version;
   // A record without movements does not have to wait for the log.
   const lineage = await lineageSeenBy(ports, name, past).catch((error: unknown) => {
     if (hasMovements(past)) throw error;
   });
   if (lineage === undefined) return { version, movements: EMPTY_CONTEXT, origins: [] };
   const stays = staysOf(lineage, past);
-  const marked = stays.flatMap((stay) => originsIn(past, stay)).toSorted();
-  const origins = marked.length > 0 ? marked : stays.map((stay) => hashOf(logOf(name), stay));
-  return { version, movements: movementsIn(past, stays), origins };
+  return { version, movements: movementsIn(past, stays), origins: originsOf(name, past, stays) };
 }
 
 /** The marks that give a write during `stay` the movements and the origin of a record. */

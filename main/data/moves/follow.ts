@@ -1,14 +1,24 @@
 /**
  * Resolves the conflicts that a move leaves at its old key. A late edit of the moved note is carried to the new key and
- * then removed. A late deletion is dropped: the move wins. A new note at the old key stays.
+ * then removed. A late deletion is dropped, unless it beats the move (`deleted.ts`). A new note at the old key stays,
+ * and a late edit of the deleted note that it has replaced goes to the Trash.
  */
-import { union, unionOf, type CausalContext, type ReadOutcome, type ReadSibling } from '../../../p2p/index.ts';
+import {
+  EMPTY_CONTEXT,
+  union,
+  unionOf,
+  type CausalContext,
+  type ReadOutcome,
+  type ReadSibling,
+} from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { carry } from './carry.ts';
 import { aligned, counted, marksFor } from './counted.ts';
+import { carryDeletions, isOtherDeletion, moveDeleted } from './deleted.ts';
 import { lineageOf, type Lineage } from './lineage.ts';
-import { arrivalsIn, covering, departureMark, departuresIn } from './marks.ts';
+import { arrivalsIn, covering, departureMark, departuresIn, hasOpenDeletion, isEnded } from './marks.ts';
 import type { Move, MovePorts } from './move-log.ts';
+import { isDisplaced, marksToKeep } from './origin.ts';
 import { type Content, DEPARTED, isDeparture, isLive, writeStep } from './writes.ts';
 
 export interface Followed {
@@ -23,15 +33,16 @@ export interface Followed {
   readonly marks?: CausalContext;
 }
 
-/** Two rounds are enough unless edits keep arriving. */
-const ROUNDS_MAX = 6;
+/** Four rounds are enough unless edits keep arriving. */
+const ROUNDS_MAX = 8;
 
 /** Whether a move may have caused the key's conflict. This needs no reads. */
 export function needsFollowing(read: ReadOutcome): boolean {
   const { siblings } = read;
-  if (siblings.length < 2 || !siblings.some(isLive)) return false;
+  if (siblings.length < 2) return false;
+  if (!siblings.some(isLive)) return siblings.some(isDeparture) && siblings.some(({ past }) => hasOpenDeletion(past));
   const moves = ({ past }: ReadSibling): string =>
-    idsOf([...arrivalsIn(past).map(({ id }) => id), ...departuresIn(past)]);
+    idsOf([...arrivalsIn(past).map((one) => `${one.id} ${isEnded(past, one)}`), ...departuresIn(past)]);
   return siblings.some(isDeparture) || new Set([...siblings, ...basesOf(read)].map(moves)).size > 1;
 }
 
@@ -55,12 +66,19 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
     const move = isDeparture(sibling) ? undefined : lineage.departureOf(sibling);
     if (move !== undefined) late.set(sibling, move);
   }
+  if (!(await carryDeletions(ports, lineage, siblings, versions))) return 'waiting';
+  const displaced = siblings.find((one) => !late.has(one) && isDisplaced(lineage, one, siblings));
+  if (displaced !== undefined) {
+    await moveDeleted(ports, name, await counted(ports, name, displaced), displaced.past);
+    return 'changed';
+  }
   const results = new Set<string>();
   for (const [edit, move] of late) if (isLive(edit)) results.add(await carry(ports, move, edit, versions));
   if (results.has('waiting')) return 'waiting';
   // A note that was moved back is carried to this very key, so `siblings` may be out of date.
   if (results.has('written')) return 'changed';
-  const gone = siblings.filter((sibling) => isDeparture(sibling) || late.has(sibling));
+  const live = siblings.filter((one) => isLive(one) && !late.has(one));
+  const gone = siblings.filter((one) => isDeparture(one) || late.has(one) || isOtherDeletion(lineage, one, live));
   const staying = siblings.filter((sibling) => !gone.includes(sibling));
   if (gone.length === 0) return isOneNote(lineage, read) ? 'one-note' : 'several-notes';
   // A deletion beside a value would be a conflict, so a sibling that stays is written again to replace the others.
@@ -70,7 +88,10 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
     covering(replaced),
     ...[...late.values()].flatMap((move) => [move.context, departureMark(move)]),
   ]);
-  const next = keeper === undefined ? { content: DEPARTED, past } : await rewritten(ports, name, keeper, past);
+  const own =
+    keeper && hasOpenDeletion(past) ? marksToKeep(lineage, past, lineage.arrivalsOf(keeper.past)) : EMPTY_CONTEXT;
+  const next =
+    keeper === undefined ? { content: DEPARTED, past } : await rewritten(ports, name, keeper, union(past, own));
   await writeStep(ports, name, next.content, { id: replaced.map(({ dot }) => dot), past: next.past });
   return 'changed';
 }

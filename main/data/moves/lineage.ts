@@ -10,8 +10,9 @@ import {
   departureMark,
   departuresIn,
   dotOf,
-  endedMark,
   hasMark,
+  isBirth,
+  isEnded,
   logOf,
   type Arrival,
 } from './marks.ts';
@@ -21,7 +22,7 @@ import { EMPTY_LOG, readLog, type Move, type MoveLog, type MovePorts } from './m
 export const HOPS_MAX = 256;
 
 export class Lineage {
-  /** The moves away from the key that have taken effect, highest rank first. */
+  /** The moves away from the key that have taken effect, highest rank first, and those of deleted notes last. */
   readonly moves: readonly Move[];
   /** False if the context has a departure whose log entry has not arrived yet. */
   readonly isComplete: boolean;
@@ -38,7 +39,7 @@ export class Lineage {
   constructor(context: CausalContext, log: MoveLog, versions: readonly ReadSibling[] = []) {
     this.moves = log.moves
       .filter((move) => hasMark(context, departureMark(move)))
-      .toSorted((a, b) => byRank(a.arrival, b.arrival));
+      .toSorted((a, b) => Number(a.isDeleted ?? 0) - Number(b.isDeleted ?? 0) || byRank(a.arrival, b.arrival));
     // The log drops its oldest entries, but later entries cover them.
     const known = new Set(this.moves.flatMap((move) => departuresIn(move.context)));
     const unlogged = departuresIn(context).filter((id) => !this.moves.some((move) => move.id === id));
@@ -66,17 +67,27 @@ export class Lineage {
     return seen;
   }
 
-  /** The arrivals of the note that has this context, highest rank first. Empty if it was created at this key. */
+  /** The arrivals of the note that has this context, highest rank first. Empty if it has neither a move nor a birth. */
   arrivalsOf(context: CausalContext): readonly Arrival[] {
     const known = this.#arrivals.get(context);
     if (known !== undefined) return known;
-    const gone = new Set(this.seenBy(context).flatMap((move) => arrivalsIn(move.context).map(({ id }) => id)));
-    const arrivals = arrivalsIn(context)
-      .filter((arrival) => !hasMark(context, endedMark(arrival)))
+    const gone = new Set(
+      this.seenBy(context).flatMap((move) =>
+        partsOf(move)
+          .flatMap(openArrivals)
+          .map(({ id }) => id),
+      ),
+    );
+    const arrivals = openArrivals(context)
       .filter(({ id }) => !gone.has(id))
       .toSorted(byRank);
     this.#arrivals.set(context, arrivals);
     return arrivals;
+  }
+
+  /** The move that brought the note to this key, if one did. */
+  lastArrivalOf(context: CausalContext): Arrival | undefined {
+    return this.arrivalsOf(context).find((arrival) => !isBirth(arrival));
   }
 
   hasArrival(context: CausalContext, { id }: Arrival): boolean {
@@ -117,6 +128,10 @@ export class Lineage {
   }
 }
 
+function openArrivals(context: CausalContext): readonly Arrival[] {
+  return arrivalsIn(context).filter((arrival) => !isEnded(context, arrival));
+}
+
 export function partsOf({ parts, context }: Move): readonly CausalContext[] {
   return parts ?? [context];
 }
@@ -143,6 +158,8 @@ export interface Home {
   readonly passed: CausalContext;
   /** Every move on the way copied a single version, so the copy here descends from the first one. */
   readonly isDirect: boolean;
+  /** The note was deleted when it came to this key. */
+  readonly isDeleted: boolean;
 }
 
 /** Follows a move and all later moves of its note. Returns `undefined` if one of their writes has not arrived yet. */
@@ -158,8 +175,9 @@ export async function homeAfter(ports: MovePorts, first: Move): Promise<Home | u
     if (!hasMark(context, arrivalMark(arrival)) || !lineage.isComplete) return undefined;
     contexts.push(context);
     isDirect &&= move.versions.length === 1;
-    const next = lineage.moves.find((later) => lineage.hasArrival(later.context, arrival));
-    if (next === undefined) return { name, arrival, read, lineage, passed: unionOf(contexts), isDirect };
+    const next = lineage.moves.find((later) => partsOf(later).some((part) => lineage.hasArrival(part, arrival)));
+    if (next === undefined)
+      return { name, arrival, read, lineage, passed: unionOf(contexts), isDirect, isDeleted: move.isDeleted === true };
     move = next;
   }
   return undefined;

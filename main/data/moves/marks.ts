@@ -1,17 +1,20 @@
 /**
- * The marks that moves leave in causal contexts. A version carries the marks of every write that its writer had seen,
- * so its context tells exactly which side of a move it is on. docs/design/moves.md explains the design.
+ * The marks that moves, creations and deletions leave in causal contexts. A version carries the marks of every write that its writer had seen,
+ * so its context tells exactly which side of a move it is on. docs/design/identity.md explains the design.
  *
- *     @<  log id   arrival: the note came to this key. The counter is the note's number of moves.
+ *     @<  log id   arrival: the note came to this key. The counter is the note's number of moves. A *birth* is an
+ *                  arrival without a move, and has dots for its log.
  *     @>  id       departure: the note left this key
- *     @-  id       the note of this arrival was deleted, and another note has taken its key
+ *     @-  id       the note of this arrival was deleted, and another note has taken its key; while the counter is odd
+ *     @x  stay     the record of this stay was deleted. The next value raises the odd counter to an even one.
+ *     @/  stay     the record's nth deletion moved it to another team
  *     @+  hash     a move carried this version here
  *     @?  log id   the note was also given another title
  *     @!  id       a user has chosen between the two titles
- *     @=  origin stay   the record of this stay began at `origin` (`counted.ts`)
+ *     @=  origin stay   the record of this stay began at `origin` (`origin.ts`)
  */
 import { createHash } from 'node:crypto';
-import { MARK_PREFIX, only, parseDot, union, unionOf } from '../../../p2p/index.ts';
+import { EMPTY_CONTEXT, MARK_PREFIX, only, parseDot, union, unionOf } from '../../../p2p/index.ts';
 import type { CausalContext, Dot, KeyState, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 
@@ -29,12 +32,17 @@ export interface Arrival extends MoveRef {
 const ARRIVAL = `${MARK_PREFIX}<`;
 const DEPARTURE = `${MARK_PREFIX}>`;
 const ENDED = `${MARK_PREFIX}-`;
+const DELETION = `${MARK_PREFIX}x`;
+const OTHER_TEAM = `${MARK_PREFIX}/`;
 const CARRIED = `${MARK_PREFIX}+`;
 const QUESTION = `${MARK_PREFIX}?`;
 const ANSWER = `${MARK_PREFIX}!`;
 const ORIGIN = `${MARK_PREFIX}=`;
 /** 84 bits. Two hashes and a prefix must fit into an actor's 32 bytes. */
 const HASH_CHARS = 14;
+const BIRTH_LOG = '.'.repeat(HASH_CHARS);
+/** Stands for the stay in the deletion mark of a move. */
+export const VACATED = '>';
 
 export function hashOf(...parts: readonly (string | Uint8Array | undefined)[]): string {
   const hash = createHash('sha256');
@@ -54,8 +62,60 @@ export function departureMark({ id }: Pick<MoveRef, 'id'>): CausalContext {
   return mark(DEPARTURE + id);
 }
 
-export function endedMark({ id }: Arrival): CausalContext {
-  return mark(ENDED + id);
+export function birthOf(id: string): Arrival {
+  return { log: BIRTH_LOG, id, depth: 1 };
+}
+
+export function isBirth({ log }: MoveRef): boolean {
+  return log === BIRTH_LOG;
+}
+
+export function endedMark(over: CausalContext, { id }: Arrival): CausalContext {
+  return mark(ENDED + id, openCounter(over, ENDED + id));
+}
+
+/** Reverts `endedMark`. */
+export function resumedMark(over: CausalContext, { id }: Arrival): CausalContext {
+  return closingMark(over, ENDED + id);
+}
+
+export function isEnded(context: CausalContext, { id }: Arrival): boolean {
+  return isOpen(context, ENDED + id);
+}
+
+export function deletionMark(over: CausalContext, stay: string): CausalContext {
+  return mark(DELETION + stay, openCounter(over, DELETION + stay));
+}
+
+/** How often the record of a stay was deleted. */
+export function deletionsOf({ upper }: CausalContext, stay: string): number {
+  return Math.ceil((upper.get(DELETION + stay) ?? 0) / 2);
+}
+
+/** Whether the context has a deletion that no value has replaced. Cheap enough for every write. */
+export function hasOpenDeletion({ upper }: CausalContext): boolean {
+  for (const [actor, counter] of upper) if (counter % 2 === 1 && actor.startsWith(DELETION)) return true;
+  return false;
+}
+
+export function isVacated(context: CausalContext): boolean {
+  return isOpen(context, DELETION + VACATED);
+}
+
+/** The marks of a value that replaces the deletions in `over`. */
+export function closingMarks(over: CausalContext): CausalContext {
+  return unionOf(marksIn(over, DELETION).map(([stay]) => closingMark(over, DELETION + stay)));
+}
+
+/** Includes the `deletionMark`. */
+export function otherTeamMark(over: CausalContext, stay: string): CausalContext {
+  const deletion = deletionMark(over, stay);
+  return union(deletion, mark(OTHER_TEAM + stay, deletionsOf(deletion, stay)));
+}
+
+/** Whether the last deletion of a stay moved its record to another team. */
+export function hasLeftTeam(context: CausalContext, stay: string): boolean {
+  return context.upper.get(OTHER_TEAM + stay) === deletionsOf(context, stay);
 }
 
 /** Retries of a write have different dots but get the same mark. */
@@ -129,6 +189,19 @@ export function dotOf(name: string): Dot {
 
 function mark(actor: string, counter = 1): CausalContext {
   return { upper: new Map([[actor, counter]]), except: [] };
+}
+
+function isOpen({ upper }: CausalContext, actor: string): boolean {
+  return (upper.get(actor) ?? 0) % 2 === 1;
+}
+
+/** The lowest odd counter that is not below the actor's. */
+function openCounter(context: CausalContext, actor: string): number {
+  return (context.upper.get(actor) ?? 0) + (isOpen(context, actor) ? 0 : 1);
+}
+
+function closingMark(context: CausalContext, actor: string): CausalContext {
+  return isOpen(context, actor) ? mark(actor, openCounter(context, actor) + 1) : EMPTY_CONTEXT;
 }
 
 function marksIn({ upper }: CausalContext, prefix: string): readonly (readonly [string, number])[] {

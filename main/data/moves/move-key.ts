@@ -2,12 +2,13 @@
  * Moves one key in three writes: the log entry, the copy at the new key, and the deletion at the old key. Each can be
  * repeated. A move that was interrupted is recognized by its arrival mark and finished.
  */
-import { covers, EMPTY_CONTEXT, union, unionOf, type ReadOutcome, type ReadSibling } from '../../../p2p/index.ts';
+import { covers, EMPTY_CONTEXT, union, unionOf } from '../../../p2p/index.ts';
+import type { CausalContext, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { MOVED } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { t } from '../../shared/messages/errors.ts';
-import { counted, marksIn, stayOf } from './counted.ts';
+import { counted, marksIn } from './counted.ts';
 import { followMoves, needsFollowing } from './follow.ts';
 import { lineageOf } from './lineage.ts';
 import {
@@ -24,10 +25,23 @@ import {
   logOf,
 } from './marks.ts';
 import { addMove, isFollowedIn, readMoves, type Move, type MovePorts } from './move-log.ts';
-import { DEPARTED, isDeparture, isLive, writeStep, type Step } from './writes.ts';
+import { stayOf } from './origin.ts';
+import { DEPARTED, isLive, writeStep, type Step } from './writes.ts';
+
+export interface MoveOptions {
+  /** The id of the move of a prefix. A concurrent deletion beats such a move, and rival moves ask no question. */
+  readonly folder?: string;
+  /** Further marks for the copy. */
+  readonly marks?: CausalContext;
+}
 
 /** @throws ApiError `NOT_FOUND`, `KEY_EXISTS`, `HAS_SIBLINGS`, or the error of a read or write. */
-export async function moveKey(ports: MovePorts, from: KeyName, to: KeyName): Promise<void> {
+export async function moveKey(
+  ports: MovePorts,
+  from: KeyName,
+  to: KeyName,
+  { folder, marks = EMPTY_CONTEXT }: MoveOptions = {},
+): Promise<void> {
   const [source, target] = await Promise.all([readSource(ports, from), ports.keys.read(to)]);
   const begun = await unfinished(ports, from, source, target);
   if (begun !== undefined) return finish(ports, begun, source, target);
@@ -54,10 +68,11 @@ export async function moveKey(ports: MovePorts, from: KeyName, to: KeyName): Pro
     versions,
     ...parts,
     ...by,
+    ...(folder !== undefined && { folder }),
     at: ports.clock.wallMs(),
   };
   await addMove(ports, move);
-  await arrive(ports, move, live, { base: source.isBaseOld === true ? undefined : source.base, target });
+  await arrive(ports, move, live, { base: source.isBaseOld === true ? undefined : source.base, target, marks });
   await depart(ports, move, source.context);
   if (ports.settingsOf(from.bucket).resolution === 'lww') await copyOverwritten(ports, move, live[0]?.writtenAt ?? 0);
 }
@@ -137,12 +152,17 @@ async function arrive(
   ports: MovePorts,
   move: Move,
   versions: readonly ReadSibling[],
-  { base, target }: { readonly base: ReadSibling | undefined; readonly target: ReadOutcome },
+  {
+    base,
+    target,
+    marks,
+  }: { readonly marks: CausalContext; readonly base: ReadSibling | undefined; readonly target: ReadOutcome },
 ): Promise<void> {
   const hasBase = versions.length > 1 && base?.value !== undefined;
-  const deleted = target.siblings.every(isDeparture) ? [] : arrivalsIn(contextOf(target));
-  const ended = unionOf(deleted.filter(({ id }) => id !== move.id).map(endedMark));
-  const over = { context: target.context, past: ended };
+  const there = contextOf(target);
+  const deleted = (await lineageOf(ports, move.to, target)).arrivalsOf(there);
+  const ended = unionOf(deleted.filter(({ id }) => id !== move.id).map((one) => endedMark(there, one)));
+  const over = { context: target.context, past: union(ended, marks) };
   const parent = hasBase ? { ...over, context: await copy(ports, move, base, over) } : over;
   for (const version of versions) await copy(ports, move, version, parent);
 }

@@ -41,6 +41,10 @@ export interface Move {
    * `from` follow like late edits. The field names the old key and the history that both copies share.
    */
   readonly fork?: { readonly at: KeyName; readonly context: CausalContext };
+  /** The id of the move of a prefix that this move is part of. */
+  readonly folder?: string;
+  /** The note was deleted, and has left its key to another note. The move copies nothing itself. */
+  readonly isDeleted?: true;
 }
 
 export interface MoveLog {
@@ -68,6 +72,9 @@ export const LOG_SETTINGS: BucketSettings = {
   historyVersions: 0,
   merging: 'auto',
 };
+
+/** A move whose write is still missing after this long was abandoned, or that write's key has been collected. */
+export const ABANDONED_MS = 30 * 24 * 3_600_000;
 
 const FORMAT = 1;
 /** Entries kept for one key. Each contains a context that grows with every move. */
@@ -106,6 +113,8 @@ const stored = v.pipe(
         by: v.exactOptional(v.string()),
         at: v.number(),
         fork: v.exactOptional(v.object({ at: name, context: storedContext })),
+        folder: v.exactOptional(v.string()),
+        isDeleted: v.exactOptional(v.literal(true)),
       }),
     ),
     lost: v.exactOptional(v.array(v.string())),

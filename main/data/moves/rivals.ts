@@ -6,11 +6,8 @@ import { EMPTY_CONTEXT, intersection, union, type ReadOutcome } from '../../../p
 import { homeAfter, Lineage, partsOf } from './lineage.ts';
 import { arrivalMark, byRank, contextOf, departureMark, hashOf } from './marks.ts';
 import { finishIfArrived } from './move-key.ts';
-import { addMove, isFollowedIn, logIn, writeLog, type Move, type MovePorts } from './move-log.ts';
+import { ABANDONED_MS, addMove, isFollowedIn, logIn, writeLog, type Move, type MovePorts } from './move-log.ts';
 import { DEPARTED, writeStep } from './writes.ts';
-
-/** An entry whose departure is still missing after this long was abandoned, or its deletion has been collected. */
-const ABANDONED_MS = 30 * 24 * 3_600_000;
 
 /** Returns false if the conflict has to remain until more writes have arrived. It is the only reminder to try again. */
 export async function resolveLog(ports: MovePorts, log: string, read: ReadOutcome): Promise<boolean> {
@@ -24,8 +21,10 @@ export async function resolveLog(ports: MovePorts, log: string, read: ReadOutcom
   const open = moves.filter((move) => !lineage.moves.includes(move));
   for (const move of open) await finishIfArrived(ports, move);
   let isDone = open.every((move) => ports.clock.wallMs() - move.at > ABANDONED_MS);
-  for (const [index, a] of lineage.moves.entries())
-    for (const b of lineage.moves.slice(index + 1))
+  // A join would take a late edit out of the Trash, or put a note into it.
+  const rivals = lineage.moves.filter(({ isDeleted }) => isDeleted !== true);
+  for (const [index, a] of rivals.entries())
+    for (const b of rivals.slice(index + 1))
       if (partsOf(b).some((part) => lineage.hasTaken(a, part)) && !(await join(ports, a, b))) isDone = false;
   if (!isDone || !isWhole) return false;
   // This device's copy of the key may lack a departure that another device has recorded as lost.
@@ -51,6 +50,7 @@ async function join(ports: MovePorts, a: Move, b: Move): Promise<boolean> {
     versions: [],
     at: ports.clock.wallMs(),
     fork: { at: a.from, context: loser.isDirect ? intersection(a.context, b.context) : EMPTY_CONTEXT },
+    ...(a.folder !== undefined && b.folder !== undefined && { folder: a.folder }),
   };
   await addMove(ports, move);
   // This deletion replaces nothing. It turns the versions at the key into late edits, which then follow.

@@ -9,6 +9,7 @@ import {
   covering,
   departuresIn,
   dotOf,
+  isBirth,
   logOf,
   openQuestionsIn,
   type Arrival,
@@ -41,6 +42,8 @@ export interface TrailVersion extends EarlierVersion {
 
 export interface Trail extends HistoryOutcome {
   readonly versions: readonly TrailVersion[];
+  /** The note came to this key by a move. */
+  readonly hasMoved?: boolean;
 }
 
 /** A key's history, without the notes that have left it, and with the note's versions under its earlier keys. */
@@ -53,7 +56,8 @@ export async function trailOf(ports: MovePorts, name: KeyName, history: HistoryO
   const lineage = await lineageOf(ports, name, history, history.versions);
   const silent = new Set(history.silent);
   let { isWhole } = history;
-  let [arrival] = lineage.arrivalsOf(context);
+  let arrival = lineage.lastArrivalOf(context);
+  const hasMoved = arrival !== undefined;
   const here = splitVersions(lineage, context, history.versions);
   const versions = [...here.own];
   // A note that moves back and forth passes the same keys again.
@@ -72,10 +76,10 @@ export async function trailOf(ports: MovePorts, name: KeyName, history: HistoryO
     for (const member of old.silent) silent.add(member);
     // Later notes at the old key push this note's versions out of that key's history.
     isWhole &&= old.isWhole && (own.length > 0 || old.versions.length === 0);
-    [arrival] = before.arrivalsOf(move.context);
+    arrival = before.lastArrivalOf(move.context);
   }
   const unbroken = Math.min(history.unbroken, versions.length);
-  return { ...history, versions: [...versions, ...here.others], unbroken, silent: [...silent], isWhole };
+  return { ...history, versions: [...versions, ...here.others], unbroken, silent: [...silent], isWhole, hasMoved };
 }
 
 /**
@@ -92,7 +96,9 @@ export function splitVersions(
     gone.some((move) => covers(move.context, dotOf(dot)) || lineage.hasTaken(move, past));
   const arrivals = lineage.arrivalsOf(context);
   const isOwn = ({ past }: ReadSibling): boolean =>
-    arrivals.length === 0 || arrivals.some((arrival) => lineage.hasArrival(past, arrival));
+    arrivals.length === 0
+      ? !lineage.arrivalsOf(past).some(isBirth)
+      : arrivals.some((arrival) => lineage.hasArrival(past, arrival));
   const kept = versions.filter((version) => isLive(version) && !hasLeft(version));
   return {
     own: kept.filter(isOwn),
@@ -122,5 +128,5 @@ export async function keepTitle(ports: MovePorts, name: KeyName): Promise<void> 
 }
 
 export async function findMove(ports: MovePorts, { log, id }: MoveRef): Promise<Move | undefined> {
-  return (await readMoves(ports, log)).find((move) => move.id === id);
+  return isBirth({ log, id }) ? undefined : (await readMoves(ports, log)).find((move) => move.id === id);
 }

@@ -1,18 +1,21 @@
 /** The writes of moves. Each id is derived from the write, so that members that repeat a step make one write. */
-import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
+import { contextOfToken, union, type CausalContext, type ReadSibling } from '../../../p2p/index.ts';
 import { APART, MOVED } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { MOVED_TYPE } from '../../base/formats/values.ts';
-import { hashOf } from './marks.ts';
+import { closingMarks, hashOf } from './marks.ts';
 import type { MovePorts } from './move-log.ts';
 
 export type Content = Pick<ReadSibling, 'value' | 'contentType' | 'origin'>;
 
 export const DEPARTED: Content = { value: undefined, contentType: MOVED_TYPE };
+export const DELETED: Content = { value: undefined, contentType: '' };
 
 const FOLLOWED = 'followed-';
 /** Prefix of a write that changed only links. */
 export const RELINKED = 'relinked-';
+/** Prefix of a write that brings back an earlier version, and with it that version's record. */
+export const REVIVED = 'revived-';
 
 export interface Step {
   /** Names the step and its inputs. */
@@ -20,8 +23,8 @@ export interface Step {
   readonly past: CausalContext;
   /** A token that the write also covers. */
   readonly context?: string;
-  /** The prefix of the write id, if the write is an arrival or changes only links. */
-  readonly prefix?: typeof MOVED | typeof RELINKED;
+  /** The prefix of the write id, if the write is an arrival or an undelete, or changes only links. */
+  readonly prefix?: typeof MOVED | typeof RELINKED | typeof REVIVED;
 }
 
 /** Returns the token of the write. */
@@ -29,12 +32,15 @@ export function writeStep(
   { keys }: MovePorts,
   { bucket, key }: KeyName,
   { value, contentType, origin }: Content,
-  { id, prefix, ...causality }: Step,
+  { id, prefix, past, context = '' }: Step,
 ): Promise<string> {
   const usual = prefix ?? (contentType === MOVED_TYPE ? MOVED : FOLLOWED);
   // A version that a user took out of a merge must not be merged automatically at another key either.
   const writeId = (origin === 'apart' ? APART : usual) + hashOf(...id, contentType, value);
-  return keys.write({ bucket, key, value, contentType, writeId, ...causality });
+  // The step's own marks say which record it writes, so it must not count as a creation over a deletion.
+  const seen = context === '' ? past : union(past, contextOfToken(bucket, key, context));
+  const marked = value === undefined ? past : union(past, closingMarks(seen));
+  return keys.write({ bucket, key, value, contentType, writeId, context, past: marked });
 }
 
 export function isLive({ value }: Content): boolean {

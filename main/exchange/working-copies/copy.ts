@@ -11,7 +11,7 @@ import { EMPTY_CONTEXT } from '../../../p2p/index.ts';
 import { ApiError, fromDiskError } from '../../contract/api-error.ts';
 import type { ErrorCode, WorkingCopy } from '../../contract/index.ts';
 import { checkFileSize } from '../../data/files/uploads.ts';
-import { unusedKey } from '../../data/bulk/unused-key.ts';
+import { unusedKey } from '../../data/moves/unused-key.ts';
 import { hashOf } from '../../data/moves/marks.ts';
 import { t } from '../../shared/messages/editing.ts';
 import { hasCode } from '../../shared/reads.ts';

@@ -4,7 +4,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
-import { unusedKey } from '../../data/bulk/unused-key.ts';
+import { unusedKey } from '../../data/moves/unused-key.ts';
 import { alignedRead, needsAligning } from '../../data/moves/counted.ts';
 import { covering } from '../../data/moves/marks.ts';
 import { isFollowedIn, type MovePorts } from '../../data/moves/move-log.ts';

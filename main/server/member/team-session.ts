@@ -18,6 +18,8 @@ import { type Imports, startImports } from '../../exchange/imports/imports.ts';
 import { type Bulk, startBulk } from '../../data/bulk/bulk.ts';
 import { Mirrors } from '../../exchange/mirror/mirrors.ts';
 import { sharedFollowing } from '../../base/engine/shared-following.ts';
+import { withOrigins } from '../../data/moves/births.ts';
+import { followLateDeletions } from '../../data/moves/late-deletions.ts';
 import type { MovePorts } from '../../data/moves/move-log.ts';
 import { movePortsOf } from '../../data/moves/reads.ts';
 import { LocalFiles } from '../../data/files/local/local-files.ts';
@@ -79,7 +81,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   const self = init.identity.signer.member;
   const team = await openTeam(scope, init);
   const { membership, network, level } = team;
-  const { engine } = membership;
+  const engine = withOrigins(membership.engine, level);
   const received = await ReceivedMarkers.open(engine, store, dataDir);
   network.start();
 
@@ -109,6 +111,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   const portsOf = (one: Engine) => ({ ...movePortsOf(keepingFiles(one, files)), self });
   const moves = portsOf(engine);
   const merging = new AutoMerge(scope, { engine, moves, isPaused, self });
+  await followLateDeletions(scope, { engine, store, moves, self });
   const links = new Links({ engine, search });
   const jobs = new Jobs(scope, {
     dataDir,

@@ -4,7 +4,7 @@
  */
 import { prepareAddition } from '../../../main/data/counts/add.ts';
 import type { KeyName } from '../../../main/contract/index.ts';
-import { lineageSeenBy, staysOf } from '../../../main/data/moves/counted.ts';
+import { lineageSeenBy, staysOf } from '../../../main/data/moves/origin.ts';
 import { covering } from '../../../main/data/moves/marks.ts';
 import { moveKey } from '../../../main/data/moves/move-key.ts';
 import { isLive } from '../../../main/data/moves/writes.ts';

@@ -3,7 +3,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';
 import { toKey } from '../../base/formats/names.ts';
-import type { MovePorts } from '../moves/move-log.ts';
+import type { MovePorts } from './move-log.ts';
 import { t } from '../../shared/messages/errors.ts';
 
 const NUMBER_MAX = 1_000;
@@ -17,12 +17,12 @@ const NUMBER_MAX = 1_000;
 export async function unusedKey(
   { keys }: MovePorts,
   { bucket, key }: KeyName,
-  isUsable = (siblings: readonly ReadSibling[]): boolean => siblings.length === 0,
+  isUsable: (siblings: readonly ReadSibling[], name: KeyName) => boolean = (siblings) => siblings.length === 0,
 ): Promise<KeyName> {
   const [stem, extension] = splitExtension(key);
   for (let number = 1; number <= NUMBER_MAX; number += 1) {
     const name = { bucket, key: toKey(number === 1 ? key : `${stem} ${number}${extension}`) };
-    if (isUsable((await keys.read(name)).siblings)) return name;
+    if (isUsable((await keys.read(name)).siblings, name)) return name;
   }
   throw new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken'));
 }

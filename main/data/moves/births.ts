@@ -1,0 +1,136 @@
+/**
+ * Ends a record at its deletion, and begins one at each creation, in buckets that merge automatically. A deletion leaves
+ * an open mark in its context. Only a write that has such a mark, or no context, needs a read; an edit passes unchanged.
+ */
+import { randomUUID } from 'node:crypto';
+import { contextOfToken, covers, EMPTY_CONTEXT, isInternalBucket, MOVES_BUCKET } from '../../../p2p/index.ts';
+import { union, withoutMarks } from '../../../p2p/index.ts';
+import type { CausalContext, KeyCommand, Outcome, ReadSibling } from '../../../p2p/index.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { hasSameValue } from '../../base/formats/values.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { TeamLevel } from '../../team/level.ts';
+import { alignedDeleted } from './counted.ts';
+import type { Lineage } from './lineage.ts';
+import {
+  arrivalsIn,
+  closingMarks,
+  contextOf,
+  deletionMark,
+  dotOf,
+  hasMark,
+  hasOpenDeletion,
+  isBirth,
+  isVacated,
+  VACATED,
+} from './marks.ts';
+import { isFollowedIn, LOG_SETTINGS, type MovePorts } from './move-log.ts';
+import { birthMarks, knownLineage, marksToDelete, marksToKeep, marksToRestore, originOf } from './origin.ts';
+import { movePortsOf } from './reads.ts';
+import { splitVersions } from './trail.ts';
+import { isDeparture, isLive, REVIVED } from './writes.ts';
+
+type Put = Extract<KeyCommand, { readonly kind: 'put' }>;
+type Executor = Pick<Engine, 'execute' | 'clock' | 'bucketSettings'>;
+
+/** Each birth and deletion adds about 60 bytes to the key's context. Beyond this, a creation continues the last record. */
+const BIRTHS_MAX = 64;
+
+export function withOrigins<E extends Executor>(engine: E, level: Pick<TeamLevel, 'isAt' | 'reach'>): E {
+  const settings = movePortsOf(engine);
+
+  function write(put: Put): Promise<Outcome> {
+    const { bucket, key, context = '', past = EMPTY_CONTEXT } = put;
+    if (bucket === MOVES_BUCKET && engine.bucketSettings(bucket).n !== LOG_SETTINGS.n) return beginLog(put);
+    if (!isFollowedIn(settings, bucket) || isInternalBucket(bucket)) return engine.execute(put);
+    const seen = context === '' ? past : union(past, contextOfToken(bucket, key, context));
+    const isBlind = withoutMarks(seen).upper.size === 0 && arrivalsIn(seen).length === 0;
+    if (isBlind) return isLive(put) && level.isAt('origins') ? marked(put, seen, blindMarks) : engine.execute(put);
+    if (!isLive(put)) return marked(put, seen, deletionMarks);
+    return hasOpenDeletion(seen) ? marked(put, seen, marksOverDeletion) : engine.execute(put);
+  }
+
+  async function marked(put: Put, seen: CausalContext, marksOf: typeof deletionMarks): Promise<Outcome> {
+    if (!(await level.reach('origins'))) return engine.execute(put);
+    // If reads are refused, the write's own outcome tells the caller why.
+    const marks = await marksOf(readerFor(engine, put), put, seen).catch((error: unknown) => {
+      if (error instanceof ApiError) return EMPTY_CONTEXT;
+      throw error;
+    });
+    return engine.execute({ ...put, past: union(put.past ?? EMPTY_CONTEXT, marks) });
+  }
+
+  async function beginLog(put: Put): Promise<Outcome> {
+    await engine.execute({ kind: 'import-bucket', bucket: MOVES_BUCKET, settings: LOG_SETTINGS, dryRun: false });
+    return engine.execute(put);
+  }
+
+  const execute: Engine['execute'] = (command) => (command.kind === 'put' ? write(command) : engine.execute(command));
+  return { ...engine, execute };
+}
+
+/** The reads share the write's batch and time limit, and wait for no quorum. */
+function readerFor(engine: Executor, { batch, timeoutMs }: Put): MovePorts {
+  const options = { r: 'one', ...(batch && { batch }), ...(timeoutMs !== undefined && { timeoutMs }) } as const;
+  return movePortsOf({ ...engine, execute: (command) => engine.execute({ ...command, ...options }) });
+}
+
+async function deletionMarks(ports: MovePorts, put: Put, seen: CausalContext): Promise<CausalContext> {
+  return isDeparture(put) ? deletionMark(seen, VACATED) : marksToDelete(await knownLineage(ports, put, seen), seen);
+}
+
+/** A write beside a value gets no birth, so the user who merges the two continues the record that was there. */
+async function blindMarks(ports: MovePorts, put: Put): Promise<CausalContext> {
+  const read = await ports.keys.read({ bucket: put.bucket, key: put.key });
+  const birth = birthMarks(put, put.writeId ?? randomUUID());
+  const context = contextOf(read);
+  const isRetry = hasMark(context, birth);
+  return isRetry || (!read.siblings.some(isLive) && hasRoom(context)) ? birth : EMPTY_CONTEXT;
+}
+
+async function marksOverDeletion(ports: MovePorts, put: Put, seen: CausalContext): Promise<CausalContext> {
+  const { siblings, versions } = await ports.keys.history({ bucket: put.bucket, key: put.key });
+  const isSeen = ({ dot }: ReadSibling): boolean => covers(seen, dotOf(dot));
+  const attempt = [...siblings, ...versions].find(
+    (one) => one.writeId === put.writeId && !isSeen(one) && hasSameValue(one, put),
+  );
+  // The answer to a retry must have the marks of the first attempt.
+  if (attempt !== undefined) return attempt.past;
+  const lineage = await knownLineage(ports, put, seen);
+  const merged = siblings.filter((one) => isLive(one) && isSeen(one));
+  if (merged.length > 0)
+    return marksToKeep(
+      lineage,
+      seen,
+      merged.flatMap(({ past }) => lineage.arrivalsOf(past)),
+    );
+  const restoring = await restoringMarks(ports, put, { lineage, seen }, versions.filter(isSeen));
+  if (restoring !== undefined || !hasRoom(seen)) return restoring ?? closingMarks(seen);
+  // Creations over one deletion are one record. Those at a vacated key are as unrelated as those at a new key.
+  const seed = isVacated(seen) ? (put.writeId ?? randomUUID()) : '';
+  const deletion = [...withoutMarks(seen).upper].map(String).toSorted().join();
+  return union(marksToKeep(lineage, seen, []), birthMarks(put, seed + deletion));
+}
+
+/** Returns `undefined` unless the write is an undelete, or has the bytes that were deleted. */
+async function restoringMarks(
+  ports: MovePorts,
+  put: Put,
+  { lineage, seen }: { readonly lineage: Lineage; readonly seen: CausalContext },
+  versions: readonly ReadSibling[],
+): Promise<CausalContext | undefined> {
+  const { own, others } = splitVersions(lineage, seen, versions);
+  const isSame = (version: ReadSibling): boolean => hasSameValue(version, put);
+  if (put.writeId?.startsWith(REVIVED) === true) {
+    const other = own.some(isSame) ? undefined : others.find(isSame);
+    const origin = other && (await originOf(ports, put, other));
+    return origin === undefined ? closingMarks(seen) : marksToRestore(ports, put, seen, origin, put.writeId);
+  }
+  const last = own.filter(({ dot }) => !own.some(({ past }) => covers(past, dotOf(dot))));
+  const sums = await alignedDeleted(ports, put, { siblings: [], versions: last });
+  return [...last, ...sums].some(isSame) ? closingMarks(seen) : undefined;
+}
+
+function hasRoom(context: CausalContext): boolean {
+  return arrivalsIn(context).filter(isBirth).length < BIRTHS_MAX;
+}

@@ -1,0 +1,135 @@
+/** The moves of deleted records: out of a key that another record has taken, and after a copy that lost to the deletion. */
+import { covers, EMPTY_CONTEXT, union, unionOf, type CausalContext, type ReadSibling } from '../../../p2p/index.ts';
+import { hasSameValue } from '../../base/formats/values.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { counted, type Counted, marksIn } from './counted.ts';
+import { type Lineage, lineageOf, partsOf } from './lineage.ts';
+import {
+  arrivalMark,
+  carriedMark,
+  contextOf,
+  covering,
+  departureMark,
+  dotOf,
+  hashOf,
+  hasLeftTeam,
+  hasMark,
+  hasOpenDeletion,
+  logOf,
+  otherTeamMark,
+} from './marks.ts';
+import { addMove, isFollowedIn, type Move, type MovePorts } from './move-log.ts';
+import { hasDeleted, sharesStay, stayOf, staysOf } from './origin.ts';
+import { unusedKey } from './unused-key.ts';
+import { DELETED, DEPARTED, isDeparture, isLive, RELINKED, writeStep } from './writes.ts';
+
+/**
+ * Gives a deleted record a key of its own, where the Trash lists it. Its late edits follow it there.
+ * @param context Covers versions of the record, but none of the key's siblings.
+ */
+export async function moveDeleted(
+  ports: MovePorts,
+  from: KeyName,
+  record: Omit<Counted, 'version'>,
+  context: CausalContext,
+): Promise<KeyName> {
+  const log = logOf(from);
+  const arrivalAt = (to: KeyName) => ({ log, id: hashOf(log, logOf(to), record.origins[0]), depth: 1 });
+  const source = contextOf(await ports.keys.read(from));
+  const isBegun = (siblings: readonly ReadSibling[], name: KeyName): boolean =>
+    hasMark(covering(siblings), arrivalMark(arrivalAt(name))) && !hasMark(source, departureMark(arrivalAt(name)));
+  const to = await unusedKey(ports, from, (siblings, name) => siblings.length === 0 || isBegun(siblings, name));
+  const arrival = arrivalAt(to);
+  const { id } = arrival;
+  await addMove(ports, { id, from, to, arrival, context, versions: [], at: ports.clock.wallMs(), isDeleted: true });
+  await writeStep(ports, to, DELETED, {
+    id: [id],
+    past: union(arrivalMark(arrival), marksIn(stayOf(arrival), record)),
+  });
+  await writeStep(ports, from, DEPARTED, { id: [id], past: union(context, departureMark(arrival)) });
+  return to;
+}
+
+/**
+ * Deletes the copies of a record that was deleted apart from its move. A deletion beats the move of a folder, and a
+ * move to another team beats every move.
+ * @param earlier The history of the old key, newest first.
+ * @returns False if a copy has not arrived yet.
+ */
+export async function carryDeletions(
+  ports: MovePorts,
+  lineage: Lineage,
+  siblings: readonly ReadSibling[],
+  earlier: readonly ReadSibling[],
+): Promise<boolean> {
+  for (const move of lineage.moves)
+    for (const sibling of siblings) {
+      const { past } = sibling;
+      if (hasMark(past, departureMark(move)) || !isFollowedIn(ports, move.to.bucket)) continue;
+      const hasMovedIt = (part: CausalContext): boolean =>
+        lineage.seenBy(past).some((one) => !one.isDeleted && lineage.hasTaken(one, part));
+      const parts = partsOf(move).filter((part) => hasDeleted(lineage, sibling, part) && !hasMovedIt(part));
+      const hasLeft = parts.some((part) => staysOf(lineage, part).some((stay) => hasLeftTeam(past, stay)));
+      if (parts.length === 0 || (move.folder === undefined && !hasLeft)) continue;
+      const seen = earlier.filter(
+        (one) => covers(past, dotOf(one.dot)) && parts.some((part) => sharesStay(lineage, one.past, part)),
+      );
+      if (!(await deleteCopy(ports, move, { sibling, seen, hasLeft }))) return false;
+    }
+  return true;
+}
+
+interface LateDeletion {
+  /** The deletion, or a later write at the old key. */
+  readonly sibling: ReadSibling;
+  /** The versions that it deleted, and their ancestors, newest first. */
+  readonly seen: readonly ReadSibling[];
+  /** The record went to another team. */
+  readonly hasLeft: boolean;
+}
+
+/** The deletion replaces only what its writer had seen. An edit at the new key conflicts with it, as at the old one. */
+async function deleteCopy(ports: MovePorts, move: Move, { sibling, seen, hasLeft }: LateDeletion): Promise<boolean> {
+  const history = await ports.keys.history(move.to);
+  const lineage = await lineageOf(ports, move.to, history);
+  const carried = carriedMark(move, { ...sibling, value: undefined });
+  if (hasMark(contextOf(history), carried)) return true;
+  if (!hasMark(contextOf(history), arrivalMark(move.arrival)) || !lineage.isComplete) return false;
+  const own = [...history.siblings, ...history.versions].filter(
+    (one) => isLive(one) && lineage.hasArrival(one.past, move.arrival),
+  );
+  const sawMoved = move.versions.length > 0 && move.versions.every((dot) => covers(sibling.past, dotOf(dot)));
+  const edits = own.filter(
+    (one) =>
+      !(sawMoved && one.origin === 'moved') &&
+      !one.writeId.startsWith(RELINKED) &&
+      !seen.some((other) => hasSameValue(one, other)),
+  );
+  const copies = own.filter((one) => !edits.some(({ dot }) => covers(covering([one]), dotOf(dot))));
+  if (copies.length === 0) return true;
+  const id = [...carried.upper.keys(), ...copies.map(({ dot }) => dot).toSorted()];
+  const past = covering(copies);
+  const stay = stayOf(move.arrival);
+  // The Trash offers the value that was deleted, which may be newer than the copy.
+  const [last] = seen;
+  const isNewer = last !== undefined && !hasLeft && !own.some((one) => hasSameValue(one, last));
+  const context = isNewer
+    ? await writeStep(ports, move.to, last, {
+        id,
+        past: union(past, marksIn(stay, await counted(ports, move.from, last))),
+      })
+    : '';
+  const marks = unionOf([past, carried, hasLeft ? otherTeamMark(past, stay) : EMPTY_CONTEXT]);
+  await writeStep(ports, move.to, DELETED, { id, context, past: marks });
+  return true;
+}
+
+/** Whether `deletion` has ended another record than those that have a value at its key, so that it is no conflict. */
+export function isOtherDeletion(lineage: Lineage, deletion: ReadSibling, live: readonly ReadSibling[]): boolean {
+  const isMarked = !isLive(deletion) && !isDeparture(deletion) && hasOpenDeletion(deletion.past);
+  return (
+    isMarked &&
+    live.length > 0 &&
+    live.every(({ past }) => lineage.arrivalsOf(past).length > 0 && !sharesStay(lineage, past, deletion.past))
+  );
+}

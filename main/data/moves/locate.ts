@@ -1,0 +1,134 @@
+/** Finds a record from any key that it has had. Every feature that remembers a record asks here. */
+import { contextOfToken, union, type CausalContext, type ReadOutcome } from '../../../p2p/index.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { HOPS_MAX, Lineage, partsOf } from './lineage.ts';
+import {
+  arrivalMark,
+  arrivalsIn,
+  byRank,
+  contextOf,
+  deletionsOf,
+  departureMark,
+  departuresIn,
+  hashOf,
+  hasLeftTeam,
+  hasMark,
+  isEnded,
+  logOf,
+} from './marks.ts';
+import { ABANDONED_MS, EMPTY_LOG, isFollowedIn, readLog, type Move, type MoveLog, type MovePorts } from './move-log.ts';
+import { isDisplaced, originOf, originsOf, stayOf, staysOf } from './origin.ts';
+import { ARRIVING, followSighting, type Located, NO_TRACE, type Sighted, sightingOf } from './sightings.ts';
+import { isDeparture, isLive } from './writes.ts';
+
+export type { Located };
+
+/** Names a record by its origin, or by the context that it had at the key, as releases up to 0.3 stored it. */
+export type RecordRef = (KeyName & { readonly origin: string }) | Sighted;
+
+export async function locate(ports: MovePorts, ref: RecordRef): Promise<Located> {
+  const name = { bucket: ref.bucket, key: ref.key };
+  if ('origin' in ref) return followOrigin(ports, name, ref.origin);
+  const sighted = await followSighting(ports, ref);
+  if (sighted.state === 'live' || sighted === ARRIVING) return sighted;
+  // Without a birth or a move, the origin is a hash of the key, which recurs once the key's deletion is collected.
+  if (sighted === NO_TRACE && arrivalsIn(ref.context).length === 0) return sighted;
+  const origin = await originOf(ports, name, { past: ref.context });
+  const found = origin === undefined ? NO_TRACE : await followOrigin(ports, name, origin);
+  if (found.state === 'unknown') return sighted;
+  // Only a restore brings a record back in a way that its sighting does not show, and it marks an arrival.
+  const restored = found.siblings.find((one) => isLive(one) && arrivalsIn(one.past).length > 0);
+  if (restored !== undefined && isFollowedIn(ports, found.name.bucket))
+    return { ...found, update: sightingOf(found.name, found.read, restored) };
+  return found.state === 'departed' || (found.state === 'deleted' && sighted === NO_TRACE) ? found : sighted;
+}
+
+/** Follows the log even where a key lacks the departure, whose tombstone may be collected or come from another team. */
+async function followOrigin(ports: MovePorts, first: KeyName, origin: string): Promise<Located> {
+  const origins = new Set([origin]);
+  const keys = new Map<string, KeyNow>();
+  const followed = new Set<string>();
+  const queue: { readonly name: KeyName; readonly awaited?: Move }[] = [{ name: first }];
+  let result = NO_TRACE;
+  for (const { name, awaited } of queue) {
+    const now = keys.get(logOf(name)) ?? (await readKey(ports, name, origins));
+    keys.set(logOf(name), now);
+    const { found, moves } = search(ports, now, origins);
+    if (found.state === 'live') return found;
+    if (awaited !== undefined && !hasMark(now.context, arrivalMark(awaited.arrival))) result = ARRIVING;
+    if (found === ARRIVING || result === NO_TRACE) result = found;
+    for (const move of moves) {
+      if (followed.has(move.id) || followed.size >= HOPS_MAX) continue;
+      followed.add(move.id);
+      // Releases up to 0.3 did not mark the origin of a note or file that they moved.
+      origins.add(hashOf(logOf(move.to), stayOf(move.arrival)));
+      const isDue = hasMark(now.context, departureMark(move)) && ports.clock.wallMs() - move.at < ABANDONED_MS;
+      queue.push({ name: move.to, ...(isDue && { awaited: move }) });
+    }
+  }
+  return result;
+}
+
+interface KeyNow {
+  readonly name: KeyName;
+  readonly read: ReadOutcome;
+  /** Has every mark of the key. */
+  readonly context: CausalContext;
+  readonly log: MoveLog;
+}
+
+/** A record that is still at a key that nothing has left costs one read. */
+async function readKey(ports: MovePorts, name: KeyName, origins: Set<string>): Promise<KeyNow> {
+  const read = await ports.keys.read(name);
+  const context = union(contextOf(read), contextOfToken(name.bucket, name.key, read.context));
+  const now = { name, read, context, log: EMPTY_LOG };
+  return search(ports, now, origins).found.state === 'live' ? now : { ...now, log: await readLog(ports, logOf(name)) };
+}
+
+/** Finds the record at one key, and its moves away from there. Adds the origins of records merged with it to `origins`. */
+function search(
+  ports: MovePorts,
+  { name, read, context, log }: KeyNow,
+  origins: Set<string>,
+): { readonly found: Located; readonly moves: readonly Move[] } {
+  const lineage = new Lineage(context, log);
+  if (!lineage.isComplete) return { found: ARRIVING, moves: [] };
+  const isOwn = (marks: CausalContext, stays: readonly string[]): boolean =>
+    originsOf(name, marks, stays).some((one) => origins.has(one));
+  const moves: Move[] = [];
+  const left = new Set<string>();
+  for (const move of log.moves.toSorted((a, b) => byRank(a.arrival, b.arrival)))
+    for (const part of partsOf(move)) {
+      const stays = staysOf(new Lineage(part, log), part);
+      const marks = move.versions.length === 0 ? union(part, context) : part;
+      if (!isOwn(marks, stays)) continue;
+      moves.push(move);
+      for (const one of originsOf(name, marks, stays)) origins.add(one);
+      if (hasMark(context, departureMark(move))) for (const stay of stays) left.add(stay);
+    }
+  // In a last-writer-wins bucket, a write without a context replaces the record, yet lacks its marks.
+  const ofKey = ports.settingsOf(name.bucket).resolution === 'lww' ? [context] : [];
+  const isHere = (past: CausalContext): boolean => {
+    const stays = staysOf(lineage, past);
+    return isOwn(past, stays) && !stays.some((stay) => left.has(stay));
+  };
+  const siblings = read.siblings.filter(
+    (one) => !isDeparture(one) && [one.past, ...ofKey].some(isHere) && !isDisplaced(lineage, one, read.siblings),
+  );
+  if (siblings.some(isLive)) return { found: { state: 'live', name, read, siblings }, moves };
+  const ended = endedStays(context).filter((stay) => isOwn(context, [stay]) && !left.has(stay));
+  // An undo deletes a record at a vacated key by writing the departure again.
+  const isUndone = read.siblings.some((one) => isDeparture(one) && isHere(one.past));
+  if (siblings.length + ended.length === 0 && !isUndone) return { found: NO_TRACE, moves };
+  const state = ended.some((stay) => hasLeftTeam(context, stay)) ? 'departed' : 'deleted';
+  return { found: { state, name, read, siblings }, moves };
+}
+
+function endedStays(context: CausalContext): readonly string[] {
+  const arrivals = arrivalsIn(context);
+  const all = ['', ...arrivals.map(stayOf), ...departuresIn(context).map((id) => stayOf({ id }))];
+  return [
+    ...all.filter((stay) => deletionsOf(context, stay) > 0),
+    ...arrivals.filter((arrival) => isEnded(context, arrival)).map(stayOf),
+  ];
+}

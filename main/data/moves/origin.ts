@@ -1,0 +1,155 @@
+/**
+ * A record's identity. A *stay* is the time that one record spends at one key. The record's *origin* is a hash of its
+ * first key and stay, and a mark names it in every later stay. docs/design/identity.md explains the design.
+ */
+import { EMPTY_CONTEXT, union, unionOf, type CausalContext, type ReadSibling } from '../../../p2p/index.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { Lineage } from './lineage.ts';
+import {
+  type Arrival,
+  arrivalMark,
+  arrivalsIn,
+  birthOf,
+  closingMarks,
+  deletionMark,
+  deletionsOf,
+  departureMark,
+  departuresIn,
+  endedMark,
+  hashOf,
+  hasMark,
+  logOf,
+  type MoveRef,
+  originMark,
+  originsIn,
+  otherTeamMark,
+  resumedMark,
+} from './marks.ts';
+import { EMPTY_LOG, isFollowedIn, readLog, type MovePorts } from './move-log.ts';
+import { isLive } from './writes.ts';
+
+const STAY_CHARS = 8;
+
+export function stayOf({ id }: Pick<MoveRef, 'id'>): string {
+  return id.slice(0, STAY_CHARS);
+}
+
+/**
+ * The names of the stay of the record that has this context; new marks use the first. A stay is named after the record's
+ * birth or the move that brought it, or else the move that vacated the key. Concurrent moves give it several names.
+ */
+export function staysOf(lineage: Lineage, context: CausalContext): readonly [string, ...string[]] {
+  const arrivals = lineage.arrivalsOf(context);
+  const seen = lineage.seenBy(context);
+  const last = seen.filter((move) => !seen.some((later) => hasMark(later.context, departureMark(move))));
+  const [first = '', ...others] = (arrivals.length > 0 ? arrivals : last).map(stayOf);
+  return [first, ...others];
+}
+
+/** The origins of the record with these stays, the usual one first. Records that a user has merged have several. */
+export function originsOf(name: KeyName, context: CausalContext, stays: readonly string[]): readonly string[] {
+  const marked = stays.flatMap((stay) => originsIn(context, stay)).toSorted();
+  const unmarked = stays.filter((stay) => originsIn(context, stay).length === 0);
+  return [...marked, ...unmarked.map((stay) => hashOf(logOf(name), stay))];
+}
+
+/** Returns `undefined` while the log entry of a move that the version has seen is still arriving. */
+export async function originOf(
+  ports: MovePorts,
+  name: KeyName,
+  { past }: Pick<ReadSibling, 'past'>,
+): Promise<string | undefined> {
+  const lineage = await knownLineage(ports, name, past);
+  return lineage.isComplete ? originsOf(name, past, staysOf(lineage, past))[0] : undefined;
+}
+
+/** The moves away from a key that a context has seen, as far as their log entries have arrived. */
+export async function knownLineage(ports: MovePorts, name: KeyName, context: CausalContext): Promise<Lineage> {
+  return new Lineage(context, departuresIn(context).length === 0 ? EMPTY_LOG : await readLog(ports, logOf(name)));
+}
+
+/** Like `knownLineage`. @throws ApiError `QUORUM_UNREACHABLE` if an entry has not arrived. */
+export async function lineageSeenBy(ports: MovePorts, name: KeyName, context: CausalContext): Promise<Lineage> {
+  const lineage = await knownLineage(ports, name, context);
+  if (!lineage.isComplete) throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+  return lineage;
+}
+
+/** The marks that begin a stay without a move. Equal seeds give one stay. Without `origin`, the record is new. */
+export function birthMarks(name: KeyName, seed: string, origin?: string): CausalContext {
+  const birth = birthOf(hashOf(logOf(name), seed, origin));
+  return union(arrivalMark(birth), origin === undefined ? EMPTY_CONTEXT : originMark(origin, stayOf(birth)));
+}
+
+/** The marks that leave a write over `over` with exactly these arrivals. */
+export function marksToKeep(lineage: Lineage, over: CausalContext, kept: readonly Arrival[]): CausalContext {
+  const others = lineage.arrivalsOf(over).filter(({ id }) => !kept.some((one) => one.id === id));
+  return unionOf([
+    closingMarks(over),
+    ...others.map((arrival) => endedMark(over, arrival)),
+    ...kept.map((arrival) => resumedMark(over, arrival)),
+  ]);
+}
+
+/**
+ * The marks that make a write over `over` a version of the record `origin`. Any other record at the key ends.
+ * @param seed Equal for repetitions of the write.
+ */
+export async function marksToRestore(
+  ports: MovePorts,
+  name: KeyName,
+  over: CausalContext,
+  origin: string,
+  seed: string,
+): Promise<CausalContext> {
+  if (!isFollowedIn(ports, name.bucket)) return EMPTY_CONTEXT;
+  const lineage = await lineageSeenBy(ports, name, over);
+  const isOwn = (stay: string): boolean => originsOf(name, over, [stay]).includes(origin);
+  // The member would take a write without any context for a new record.
+  if (over.upper.size === 0) return birthMarks(name, seed, origin);
+  if (staysOf(lineage, over).some(isOwn)) return closingMarks(over);
+  const ended = union(over, marksToDelete(lineage, over));
+  // A record that was deleted here resumes its stay, and with it its history and its counts.
+  const isResumable = (stay: string): boolean => isOwn(stay) && deletionsOf(over, stay) > 0;
+  const own = arrivalsIn(over).filter((arrival) => isResumable(stayOf(arrival)));
+  const resumed = marksToKeep(lineage, ended, own);
+  if (staysOf(lineage, union(over, resumed)).some(isResumable)) return resumed;
+  const unused = hashOf(
+    seed,
+    ...arrivalsIn(over)
+      .map(({ id }) => id)
+      .toSorted(),
+  );
+  return union(marksToKeep(lineage, ended, []), birthMarks(name, unused, origin));
+}
+
+export function marksToDelete(lineage: Lineage, past: CausalContext): CausalContext {
+  return unionOf(staysOf(lineage, past).map((stay) => deletionMark(past, stay)));
+}
+
+/** The marks of a deletion that moves its record to another team. */
+export async function marksToDepart(ports: MovePorts, name: KeyName, past: CausalContext): Promise<CausalContext> {
+  return unionOf(staysOf(await lineageSeenBy(ports, name, past), past).map((stay) => otherTeamMark(past, stay)));
+}
+
+/** Whether `later` is or has seen a deletion that the record with context `past` has not seen, and did not revert it. */
+export function hasDeleted(lineage: Lineage, later: ReadSibling, past: CausalContext): boolean {
+  const living: readonly string[] = isLive(later) ? staysOf(lineage, later.past) : [];
+  return staysOf(lineage, past).every(
+    (stay) => deletionsOf(later.past, stay) > deletionsOf(past, stay) && !living.includes(stay),
+  );
+}
+
+/** Whether `edit` is a late edit of a deleted record whose key another record has taken since. */
+export function isDisplaced(lineage: Lineage, edit: ReadSibling, siblings: readonly ReadSibling[]): boolean {
+  // A write without a context or a birth belongs to no earlier record.
+  if (!isLive(edit) || (edit.isFirst === true && arrivalsIn(edit.past).length === 0)) return false;
+  return siblings.some((other) => hasDeleted(lineage, other, edit.past) && !sharesStay(lineage, other.past, edit.past));
+}
+
+export function sharesStay(lineage: Lineage, a: CausalContext, b: CausalContext): boolean {
+  const stays = staysOf(lineage, b);
+  return staysOf(lineage, a).some((stay) => stays.includes(stay));
+}

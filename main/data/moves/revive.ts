@@ -1,0 +1,60 @@
+/** Undeletes a record by its origin. */
+import { type CausalContext, union, unionOf } from '../../../p2p/index.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { counted } from './counted.ts';
+import { moveDeleted } from './deleted.ts';
+import { followMoves } from './follow.ts';
+import { arrivalMark, arrivalsIn, contextOf, covering } from './marks.ts';
+import { isFollowedIn, type MovePorts } from './move-log.ts';
+import { marksToRestore, originsOf, stayOf } from './origin.ts';
+import { unusedKey } from './unused-key.ts';
+import { type Content, isLive, REVIVED, writeStep } from './writes.ts';
+
+/**
+ * Writes `contents` as siblings. If another record has the key, the deleted one moves to a free key first.
+ * @param name The key at which the record is deleted.
+ * @returns The record's key.
+ */
+export async function revive(
+  ports: MovePorts,
+  { bucket, key }: KeyName,
+  origin: string,
+  contents: readonly Content[],
+): Promise<KeyName> {
+  const name = { bucket, key };
+  const first = await ports.keys.read(name);
+  const to = first.siblings.some(isLive) ? await freeKey(ports, name, origin) : name;
+  if (to === undefined) return name;
+  const read = to === name ? first : await ports.keys.read(to);
+  const id = [origin, ...read.siblings.map(({ dot }) => dot)];
+  const over = contextOf(read);
+  const past = union(over, await marksToRestore(ports, to, over, origin, id.join()));
+  for (const content of contents)
+    await writeStep(ports, to, content, { id, context: read.context, past, prefix: REVIVED });
+  return to;
+}
+
+/** Returns `undefined` if the value at the key is the record itself. */
+async function freeKey(ports: MovePorts, name: KeyName, origin: string): Promise<KeyName | undefined> {
+  const { siblings, versions } = await ports.keys.history(name);
+  const all = await Promise.all([...siblings.filter(isLive), ...versions].map((one) => counted(ports, name, one)));
+  const own = all.filter(({ origins }) => origins.includes(origin));
+  if (own.some(({ version }) => siblings.includes(version))) return undefined;
+  if (!isFollowedIn(ports, name.bucket)) return unusedKey(ports, name);
+  const [last] = own;
+  const context = last === undefined ? marksOfStay(name, covering(siblings), origin) : covering([last.version]);
+  const to = await moveDeleted(
+    ports,
+    name,
+    { origins: [origin], movements: unionOf(own.map(({ movements }) => movements)) },
+    context,
+  );
+  await followMoves(ports, name, await ports.keys.read(name));
+  return to;
+}
+
+/** Identifies a record of which the history has no version left. */
+function marksOfStay(name: KeyName, context: CausalContext, origin: string): CausalContext {
+  const arrivals = arrivalsIn(context).filter((one) => originsOf(name, context, [stayOf(one)]).includes(origin));
+  return unionOf(arrivals.map(arrivalMark));
+}

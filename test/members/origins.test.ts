@@ -1,0 +1,198 @@
+import assert from 'node:assert/strict';
+import { test, type TestContext } from 'node:test';
+import { locate } from '../../main/data/moves/locate.ts';
+import { contextOf } from '../../main/data/moves/marks.ts';
+import { moveKey } from '../../main/data/moves/move-key.ts';
+import { marksToDepart, originOf } from '../../main/data/moves/origin.ts';
+import { TIMEOUT } from '../patience.ts';
+import { type Device, formTeam } from './virtual-team.ts';
+
+const bucket = 'shop';
+const JSON_VALUE = { encoding: 'utf8', contentType: 'application/json', fallback: true } as const;
+
+const nameOf = (key: string) => ({ bucket, key });
+const portsOf = (device: Device) => device.member.backend.session.moves;
+const read = (device: Device, key: string) => device.call('get', { bucket, key, r: 'one' });
+const remove = (device: Device, key: string) => device.call('deleteRecord', { bucket, key });
+const move = (device: Device, from: string, to: string) => device.call('move', { from: nameOf(from), to: nameOf(to) });
+
+async function save(device: Device, key: string, n: number) {
+  const { context } = await read(device, key);
+  return device.call('put', {
+    bucket,
+    key,
+    value: JSON.stringify({ n }),
+    ...JSON_VALUE,
+    ...(context !== '' && { context }),
+  });
+}
+
+function take(device: Device, key: string, amount: number) {
+  return device.call('patch', { bucket, key, fields: [], add: [{ field: 'n', amount: `-${amount}` }], fallback: true });
+}
+
+/** The numbers of each listed key's siblings; `null` for a deletion. */
+async function stockAt(device: Device) {
+  const stock: Record<string, (number | null)[]> = {};
+  for (const { key } of (await device.call('keys', { bucket })).keys)
+    stock[key] = (await read(device, key)).siblings.map(({ value }) =>
+      value === null ? null : (JSON.parse(value) as { n: number }).n,
+    );
+  return stock;
+}
+
+for (const age of ['from before level 2', 'created at level 2', 'that was moved'] as const) {
+  /** A team with a labelled record "Drill" of 100. */
+  async function setUp(t: TestContext) {
+    const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo']);
+    await ada.call('beginBucket', { bucket });
+    if (age !== 'from before level 2') {
+      await save(ada, 'Scrap', 0);
+      await remove(ada, 'Scrap');
+    }
+    await save(ada, age === 'that was moved' ? 'Draft' : 'Drill', 100);
+    if (age === 'that was moved') await move(ada, 'Draft', 'Drill');
+    const id = (await ada.call('recordIds', { bucket, keys: ['Drill'] })).ids[0]!;
+    await team.pass(5_000);
+    const [first] = (await team.run(portsOf(ada).keys.read(nameOf('Drill')))).siblings;
+    const origin = (await team.run(originOf(portsOf(ada), nameOf('Drill'), first!)))!;
+    /** Heals the team, and waits until every device shows this stock, and finds the first record in this state. */
+    async function expect(stock: object, state: 'live' | 'deleted' | 'departed', key: string): Promise<void> {
+      await team.heal();
+      await team.pass(30_000);
+      await team.until(async () => {
+        for (const device of team.devices) {
+          assert.deepEqual(await stockAt(device), stock);
+          const found = await team.run(locate(portsOf(device), { ...nameOf('Drill'), origin }));
+          assert.deepEqual([found.state, 'name' in found && found.name.key], [state, key]);
+          const label = await device.call('findRecord', { id });
+          assert.deepEqual(label, { state: state === 'live' ? 'found' : 'deleted', bucket, key });
+          assert.deepEqual(device.errors, []);
+        }
+      }, 30_000);
+    }
+    return { team, ada, ben, cleo, expect, version: first!.dot };
+  }
+
+  test(`a record ${age}`, TIMEOUT, async (suite) => {
+    await suite.test('keeps late takings when a new record has its title', async (t) => {
+      const { team, ada, ben, cleo, expect } = await setUp(t);
+      await team.separate([ada], [ben]);
+      await remove(ada, 'Drill');
+      await save(ada, 'Drill', 2);
+      await take(ben, 'Drill', 30);
+      await take(cleo, 'Drill', 5);
+      await expect({ Drill: [2] }, 'deleted', 'Drill 2');
+      await ben.call('undelete', nameOf('Drill 2'));
+      await take(ben, 'Drill', 1);
+      await expect({ Drill: [1], 'Drill 2': [65] }, 'live', 'Drill 2');
+      const { movements } = await ada.call('movements', nameOf('Drill'));
+      assert.deepEqual(
+        movements.map(({ amount }) => amount),
+        [-1],
+      );
+    });
+
+    await suite.test('is archived beside the record that replaced it apart', async (t) => {
+      const { team, ada, ben, expect } = await setUp(t);
+      await team.separate([ben]);
+      await move(ada, 'Drill', 'Archive/Drill');
+      await remove(ben, 'Drill');
+      await save(ben, 'Drill', 2);
+      await expect({ 'Archive/Drill': [100], Drill: [2] }, 'live', 'Archive/Drill');
+    });
+
+    await suite.test('returns with its deleted bytes, but not with a blind write', async (t) => {
+      const { ada, expect } = await setUp(t);
+      await remove(ada, 'Drill');
+      await save(ada, 'Drill', 100);
+      await expect({ Drill: [100] }, 'live', 'Drill');
+      await remove(ada, 'Drill');
+      await ada.call('put', { ...nameOf('Drill'), value: '{"n":3}', ...JSON_VALUE });
+      await expect({ Drill: [3] }, 'deleted', 'Drill');
+    });
+
+    await suite.test('continues when a user resolves an edit against its deletion', async (t) => {
+      const { team, ada, ben, expect } = await setUp(t);
+      await team.separate([ben]);
+      await remove(ada, 'Drill');
+      await save(ben, 'Drill', 7);
+      await team.heal();
+      await team.until(async () => assert.equal((await read(ada, 'Drill')).siblings.length, 2));
+      await save(ada, 'Drill', 8);
+      await expect({ Drill: [8] }, 'live', 'Drill');
+    });
+
+    await suite.test('is undeleted beside the record that has its title', async (t) => {
+      const { ada, expect, version } = await setUp(t);
+      await remove(ada, 'Drill');
+      await save(ada, 'Drill', 2);
+      await expect({ Drill: [2] }, 'deleted', 'Drill');
+      await ada.call('undelete', { ...nameOf('Drill'), version });
+      await expect({ Drill: [2], 'Drill 2': [100] }, 'live', 'Drill 2');
+    });
+
+    await suite.test('takes its title back in a restore to an earlier time', async (t) => {
+      const { team, ada, expect } = await setUp(t);
+      const at = new Date(team.clock.wallMs()).toISOString();
+      await team.pass(5_000);
+      await remove(ada, 'Drill');
+      await save(ada, 'Drill', 2);
+      const [id] = (await ada.call('recordIds', { bucket, keys: ['Drill'] })).ids;
+      await expect({ Drill: [2] }, 'deleted', 'Drill');
+      await ada.call('restoreBucket', { bucket, at });
+      await expect({ Drill: [100] }, 'live', 'Drill');
+      assert.equal((await ada.call('findRecord', { id: id! })).state, 'deleted');
+    });
+
+    await suite.test('stays deleted, with its last value, when its folder moves apart', async (t) => {
+      const { team, ada, ben, expect } = await setUp(t);
+      await team.separate([ben]);
+      await team.run(moveKey(portsOf(ada), nameOf('Drill'), nameOf('Tools/Drill'), { folder: 'f' }));
+      await take(ben, 'Drill', 10);
+      await remove(ben, 'Drill');
+      await expect({}, 'deleted', 'Tools/Drill');
+      await ada.call('undelete', nameOf('Tools/Drill'));
+      await expect({ 'Tools/Drill': [90] }, 'live', 'Tools/Drill');
+    });
+
+    await suite.test('does not return from another team by a rename or a restore', async (t) => {
+      const { team, ada, ben, expect } = await setUp(t);
+      const at = new Date(team.clock.wallMs()).toISOString();
+      await team.separate([ben]);
+      await team.pass(5_000);
+      await move(ben, 'Drill', 'Saw');
+      const ports = portsOf(ada);
+      const seen = await team.run(ports.keys.read(nameOf('Drill')));
+      const past = await team.run(marksToDepart(ports, nameOf('Drill'), contextOf(seen)));
+      await team.run(
+        ports.keys.write({ ...nameOf('Drill'), value: undefined, contentType: '', context: seen.context, past }),
+      );
+      await expect({}, 'departed', 'Saw');
+      await ada.call('restoreBucket', { bucket, at });
+      await expect({}, 'departed', 'Saw');
+    });
+  });
+}
+
+test('the context of a title that is reused again and again stops growing', TIMEOUT, async (t) => {
+  const { ada } = await formTeam(t, ['ada']);
+  await ada.call('beginBucket', { bucket });
+  const lengths: number[] = [];
+  for (let n = 0; n < 120; n += 1) {
+    lengths.push((await save(ada, 'Today', n)).context.length);
+    await remove(ada, 'Today');
+  }
+  assert.ok(lengths[119]! < 8_000 && lengths[119]! - lengths[80]! < 40, lengths.join());
+});
+
+test('a retried creation answers with the context of its first attempt', TIMEOUT, async (t) => {
+  const { ada } = await formTeam(t, ['ada']);
+  await ada.call('beginBucket', { bucket });
+  await save(ada, 'Used', 1);
+  const { context } = (await remove(ada, 'Used')).write;
+  for (const place of [{ key: 'New' }, { key: 'Used', context }]) {
+    const put = { bucket, ...place, value: '{"n":2}', ...JSON_VALUE, writeId: 'once' };
+    assert.equal((await ada.call('put', put)).context, (await ada.call('put', put)).context);
+  }
+});
