@@ -17,6 +17,7 @@ export type { CausalContext } from './causality/causal-context.ts';
 export { copyWithHeadroom } from './bytes/headroom.ts';
 export { compareText } from './bytes/text-order.ts';
 export { parseDot } from './causality/dot.ts';
+export { asLastChanged, withLastChange } from './causality/last-change.ts';
 export { MARK_PREFIX, withoutMarks } from './causality/marks.ts';
 export { STAMP_MAX } from './causality/stamp.ts';
 export { storedBackups } from './replica/stored-backup.ts';

@@ -68,6 +68,8 @@ export const IDS_BUCKET = '.ringleaf-ids';
 export const TITLES_BUCKET = '.ringleaf-titles';
 /** The bucket that records where prefixes were moved to. */
 export const FOLDER_MOVES_BUCKET = '.ringleaf-folder-moves';
+/** The bucket that records what imports have written. */
+export const IMPORTS_BUCKET = '.ringleaf-imports';
 /** The prefix of the empty buckets whose settings record the levels of the team and its members. */
 export const LEVEL_BUCKETS = '.ringleaf-level-';
 /** Prefix of the buckets whose settings say whether an empty folder exists. Editors may change them. */
@@ -128,7 +130,7 @@ export interface KeySummary {
   /** Bytes of the newest live value. */
   readonly size: number;
   readonly writtenBy: MemberId;
-  /** Wall ms. */
+  /** Wall ms. Like `writtenBy`, it describes the last real change (`causality/last-change.ts`). */
   readonly writtenAt: number;
   /** The object's clock hash: replicas with equal hashes hold equal siblings. */
   readonly hash: Uint8Array;

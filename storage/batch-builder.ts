@@ -3,7 +3,9 @@
  * are processed one at a time, so the database reflects all earlier groups. `Draft.pending` reflects the earlier
  * mutations of the current group.
  */
+import { dotName } from '../p2p/causality/dot.ts';
 import { retained, withAdded } from '../p2p/causality/retention.ts';
+import { type VersionFacts, versionFacts } from '../p2p/causality/stays.ts';
 import { type AddedVersion, INTERNAL_BUCKETS, PARTS_BUCKET } from '../p2p/ports.ts';
 import type { KeyRef, MemberId } from '../p2p/types.ts';
 import { type Counters, CountersDraft, decodeCounters, encodeCounters, NO_COUNTERS } from './rows/counters.ts';
@@ -55,6 +57,8 @@ import {
 } from './recovery/recount.ts';
 
 const COUNTERS_KEY = systemKey('counters');
+/** Enough for the full histories of a dozen keys that are being edited. */
+const CACHED_FACTS_MAX = 4_096;
 
 type Prepared<Kind extends PreparedMutation['kind']> = Extract<PreparedMutation, { readonly kind: Kind }>;
 
@@ -82,6 +86,8 @@ export class BatchBuilder {
   #isUnsaved = false;
   /** Whether any conflict row may exist. While false, writes skip the conflict row lookup. */
   #conflictRows = false;
+  /** By key id and dot. A version never changes, so only the first save of a reused key reads its history. */
+  readonly #facts = new Map<string, VersionFacts>();
 
   constructor(rows: WholeRows) {
     this.#database = rows.database;
@@ -334,7 +340,7 @@ export class BatchBuilder {
     const row = this.#get(draft, key);
     const before: readonly SlotMark[] = row === undefined ? [] : decodeMarks(row);
     const all = withAdded<SlotMark, AddedVersion>(before, added, keptAt);
-    const kept = retained(all, retention, keptAt);
+    const kept = retained(all, retention, keptAt, (mark) => this.#factsOf(draft, ref, mark));
     const freed = new Set(before.map(({ slot }) => slot));
     for (const mark of kept) if ('slot' in mark) freed.delete(mark.slot);
     const slots = new FreeSlots(before, freed);
@@ -347,6 +353,23 @@ export class BatchBuilder {
     for (const slot of slots.left()) draft.operations.push(deleteOperation(versionKey(ref.id, slot)));
     if (all.length === before.length && marks.length === before.length) return;
     push(draft, marks.length === 0 ? deleteOperation(key) : putOperation(key, encodeMarks(marks)));
+  }
+
+  #factsOf(draft: Draft, { id }: KeyRef, mark: SlotMark | AddedVersion): VersionFacts | undefined {
+    const name = `${id}\0${dotName(mark.dot)}`;
+    const known = this.#facts.get(name);
+    if (known !== undefined) return known;
+    const sibling = 'slot' in mark ? this.#version(draft, versionKey(id, mark.slot)) : mark.sibling;
+    const facts = sibling && versionFacts(sibling);
+    if (this.#facts.size === CACHED_FACTS_MAX) this.#facts.clear();
+    if (facts !== undefined) this.#facts.set(name, facts);
+    return facts;
+  }
+
+  /** Searches the group's operations, because indexing versions in `Draft.pending` would slow every write. */
+  #version({ operations }: Draft, key: Buffer): Buffer | undefined {
+    const written = operations.findLast((operation) => operation.key.equals(key))?.value;
+    return written === undefined ? this.#database.get(key) : unseal(key, written);
   }
 
   #dropHistory(draft: Draft, id: KeyRef['id']): void {

@@ -20,11 +20,14 @@
  *
  * Versions are ordered by when this device saw them replaced. That order respects causality, because a version is
  * replaced before its successor is, and it does not depend on any clock.
+ *
+ * If a key has held several records, these rules also apply to each stay (`stays.ts`) alone, within a shared budget.
  */
 import type { Dot } from '../types.ts';
 import type { CausalContext } from './causal-context.ts';
 import { covers } from './causal-context.ts';
 import { sameDot } from './dot.ts';
+import type { VersionFacts } from './stays.ts';
 
 /** Metadata stored with each earlier version. */
 export interface VersionMark {
@@ -44,6 +47,8 @@ export interface Retention {
   readonly parted: readonly number[];
   /** Covers the versions that were emptied from the Trash. Only a merge base is kept among them. */
   readonly forgotten?: CausalContext | undefined;
+  /** The key may have held several records, and each keeps its own versions. */
+  readonly byStay?: boolean;
 }
 
 /** A version with a shorter gap cannot be a landmark. */
@@ -55,8 +60,15 @@ export const LANDMARKS_MAX = 13;
  * Most versions kept for disconnections, newest first. Disconnections with no write between them share their versions.
  */
 const DISCONNECTION_VERSIONS_MAX = 16;
-/** Most versions that a key retains in addition to its newest ones. */
+/** Most versions that a key retains in addition to its newest ones, apart from those for its stays. */
 export const EXTRAS_MAX = LANDMARKS_MAX + DISCONNECTION_VERSIONS_MAX + 1;
+/**
+ * Most further versions for all stays of a key. A request for versions lists those of three replicas, of up to 330
+ * each, and must stay within `VERSIONS_IN_REPLY`.
+ */
+export const STAY_VERSIONS_MAX = 200;
+/** Their total size. With the default ten of the largest values and the oldest, they fit into `HISTORY_REPLY_BYTES`. */
+export const STAY_BYTES_MAX = 4 * 1024 * 1024;
 
 /** A version to add to a key's history. */
 interface NewVersion {
@@ -100,9 +112,39 @@ function placeOf({ seen, keptAt }: NewVersion, marks: readonly VersionMark[]): n
 /**
  * @param marks Oldest first.
  * @param nowMs Local wall time, from which ages are measured.
+ * @param factsOf Reads a version. It is called only with `byStay`, and only if a version would be dropped.
  * @returns The retained marks, in the same order.
  */
 export function retained<Mark extends VersionMark>(
+  marks: readonly Mark[],
+  retention: Retention,
+  nowMs: number,
+  factsOf: (mark: Mark) => VersionFacts | undefined = () => undefined,
+): readonly Mark[] {
+  const usual = retainedTogether(marks, retention, nowMs);
+  if (retention.byStay !== true || usual.length === marks.length) return usual;
+  const stays = new Map<string, (VersionMark & VersionFacts & { readonly mark: Mark })[]>();
+  for (const mark of marks) {
+    const facts = factsOf(mark);
+    if (facts !== undefined) stays.set(facts.stay, [...(stays.get(facts.stay) ?? []), { ...mark, ...facts, mark }]);
+  }
+  // The budget goes to the last version of each stay first, then to the one before it. Later stays win a tie.
+  const ranked = [...stays.values()].toReversed().flatMap((stay) =>
+    retainedTogether(stay, { ...retention, siblings: [] }, nowMs)
+      .toReversed()
+      .map(({ mark, bytes }, rank) => ({ mark, bytes, rank })),
+  );
+  const kept = new Set(usual);
+  let bytesLeft = STAY_BYTES_MAX;
+  for (const { mark, bytes } of ranked.toSorted((a, b) => a.rank - b.rank)) {
+    if (kept.has(mark) || bytes > bytesLeft || kept.size === usual.length + STAY_VERSIONS_MAX) continue;
+    kept.add(mark);
+    bytesLeft -= bytes;
+  }
+  return marks.filter((mark) => kept.has(mark));
+}
+
+function retainedTogether<Mark extends VersionMark>(
   marks: readonly Mark[],
   retention: Retention,
   nowMs: number,

@@ -162,7 +162,9 @@ export class VersionGathering {
     const keys = refs.map(({ bucket, key, id }) => ({
       bucket,
       key,
-      known: [...(all.known.get(id) ?? []), ...(all.found.get(id) ?? []).map(({ dot }) => dot)],
+      known: [...(all.known.get(id) ?? []), ...(all.found.get(id) ?? []).map(({ dot }) => dot)].slice(
+        -VERSIONS_IN_REPLY,
+      ),
     }));
     requestWithRetry(this.#kernel, source, { kind: 'versions', keys }, (reply) => {
       if (reply?.kind !== 'versions-reply') {

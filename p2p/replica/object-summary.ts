@@ -2,6 +2,7 @@
 import { MalformedError } from '../bytes/byte-reader.ts';
 import { contextToken } from '../causality/context-token.ts';
 import { isLive, latestOnly, liveSiblings } from '../causality/key-object.ts';
+import { asLastChanged } from '../causality/last-change.ts';
 import { decodeObject } from '../causality/object-codec.ts';
 import { distinctWrites, replacedBy } from '../causality/replaced-writes.ts';
 import type { KeyObject, StoredSibling } from '../causality/sibling.ts';
@@ -42,18 +43,27 @@ export function tokenOf(team: TeamState, ref: KeyRef, { context, siblings }: Key
 export function summarize(object: KeyObject, hash: Uint8Array): KeySummary {
   const [first, ...others] = object.siblings;
   if (others.length === 0)
-    return rowOf(first, { live: Number(first?.value !== undefined), siblings: object.siblings.length, hash });
+    return rowOf(first && asLastChanged(first), {
+      live: Number(first?.value !== undefined),
+      siblings: object.siblings.length,
+      hash,
+    });
   const writes = distinctWrites(object.siblings);
   const live = liveSiblings({ ...object, siblings: writes });
-  const newest = (live.length > 0 ? live : writes).reduce<(typeof writes)[number] | undefined>(
-    (best, next) => (best === undefined || next.writtenAt > best.writtenAt ? next : best),
-    undefined,
-  );
-  return rowOf(newest, {
+  return rowOf(newestWrite(writes.map(asLastChanged)), {
     live: live.length,
     siblings: live.length === 0 ? Math.min(1, writes.length) : writes.length,
     hash,
   });
+}
+
+/** The newest value, or else the newest deletion. */
+export function newestWrite(writes: readonly StoredSibling[]): StoredSibling | undefined {
+  const live = writes.filter(({ value }) => value !== undefined);
+  return (live.length > 0 ? live : writes).reduce<StoredSibling | undefined>(
+    (best, next) => (best === undefined || next.writtenAt > best.writtenAt ? next : best),
+    undefined,
+  );
 }
 
 function rowOf(

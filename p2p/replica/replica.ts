@@ -10,9 +10,10 @@ import { type CausalContext, covers } from '../causality/causal-context.ts';
 import { EMPTY_OBJECT, liveSiblings, merge, superseded } from '../causality/key-object.ts';
 import { withoutMarks } from '../causality/marks.ts';
 import { clockHash, decodeObject, encodeObject, encodeSibling, HASH_BYTES } from '../causality/object-codec.ts';
-import { onePerWrite } from '../causality/replaced-writes.ts';
+import { distinctWrites, onePerWrite } from '../causality/replaced-writes.ts';
 import type { KeyObject, StoredSibling } from '../causality/sibling.ts';
 import { latestStamp } from '../causality/stamp.ts';
+import { hasEndedStay } from '../causality/stays.ts';
 import type { Fencing } from '../fencing/fencing.ts';
 import { forEachLimit } from '../kernel/for-each-limit.ts';
 import type { CommitResult, Kernel } from '../kernel/kernel.ts';
@@ -23,7 +24,7 @@ import { PARTS_BUCKET } from '../ports.ts';
 import type { KeyRef, MemberId, PartitionId } from '../types.ts';
 import type { DiskReserve } from './disk-reserve.ts';
 import { ForgottenVersions } from './forgotten-versions.ts';
-import { decodeStored, summarize, tokenOf, visibleSiblings } from './object-summary.ts';
+import { decodeStored, newestWrite, summarize, tokenOf, visibleSiblings } from './object-summary.ts';
 import { originOf, type WriteOrigin } from '../write-id.ts';
 
 export interface Change {
@@ -443,7 +444,7 @@ export class Replica {
   }
 
   #historyOf(ref: KeyRef, after: KeyObject, added: readonly AddedVersion[]): Mutation {
-    const { historyVersions, historyDays } = this.#team.buckets.settings(ref.bucket);
+    const { historyVersions, historyDays, merging } = this.#team.buckets.settings(ref.bucket);
     const { latestMs: keptAt, earliestMs } = this.#kernel.calendar;
     const isConflict = summarize(after, NO_HASH).siblings > 1;
     return {
@@ -457,6 +458,7 @@ export class Replica {
         siblings: isConflict ? after.siblings.map(({ seen }) => seen) : [],
         parted: this.#team.partings.times,
         forgotten: this.forgotten.of(ref, after),
+        ...(merging === 'auto' && hasEndedStay(after.context) && { byStay: true }),
       },
     };
   }
@@ -469,14 +471,15 @@ export class Replica {
       const isBy = (origin: WriteOrigin): boolean =>
         is.siblings === 1 && visible.siblings.every(({ writeId }) => originOf(writeId) === origin);
       const { bucket, key } = ref;
+      const { writtenBy, writtenAt } = newestWrite(distinctWrites(visible.siblings)) ?? is;
       const kind = is.siblings > 1 ? 'conflict' : was.siblings > 1 ? 'resolved' : is.live === 0 ? 'delete' : 'put';
       return {
         kind,
         bucket,
         key,
         context: () => tokenOf(this.#team, ref, after),
-        by: is.writtenBy,
-        writtenAt: is.writtenAt,
+        by: writtenBy,
+        writtenAt,
         ...(isBy('merged') && { isMergedByItself: true }),
         ...(isBy('moved') && { isMove: true }),
       };

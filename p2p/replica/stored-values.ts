@@ -1,5 +1,6 @@
 /** The values of a stored object, for direct readers of the local store such as search. */
 import { latestOnly, liveSiblings } from '../causality/key-object.ts';
+import { asLastChanged } from '../causality/last-change.ts';
 import { clockHash } from '../causality/object-codec.ts';
 import type { KeyObject } from '../causality/sibling.ts';
 import type { KeyRef } from '../types.ts';
@@ -9,7 +10,7 @@ export interface StoredValue {
   readonly value: Uint8Array;
   readonly contentType: string;
   readonly writtenBy: string;
-  /** The writer's wall time, in ms. */
+  /** The wall time of the last real change, in ms. */
   readonly writtenAt: number;
 }
 
@@ -35,8 +36,9 @@ export function storedKey(ref: KeyRef, bytes: Uint8Array, showsLatest: boolean):
 }
 
 function valuesOf(object: KeyObject, showsLatest: boolean): readonly StoredValue[] {
-  return liveSiblings(showsLatest ? latestOnly(object) : object).flatMap(
-    ({ value, contentType, writtenBy, writtenAt }) =>
+  return liveSiblings(showsLatest ? latestOnly(object) : object)
+    .map(asLastChanged)
+    .flatMap(({ value, contentType, writtenBy, writtenAt }) =>
       value === undefined ? [] : [{ value, contentType, writtenBy, writtenAt }],
-  );
+    );
 }

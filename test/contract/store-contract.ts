@@ -5,6 +5,7 @@ import fc from 'fast-check';
 import { type BucketLeaves, LEAVES_PER_PARTITION, type Mutation, type Store } from '../../p2p/ports.ts';
 import type { KeyRef } from '../../p2p/types.ts';
 import { compareText } from '../../p2p/bytes/text-order.ts';
+import { encodeSibling } from '../../p2p/causality/object-codec.ts';
 import { bytesOf, hint, keyRef, objectMutation, version } from './store-samples.ts';
 
 export interface StoreUnderTest {
@@ -370,6 +371,23 @@ export function storeContract(name: string, factory: () => Promise<StoreUnderTes
       store = await subject.reopen();
       await store.commit([version(ref, 26), version(ref, 27)]);
       assert.deepEqual(await kept(ref), ['27', '26']);
+    });
+
+    it('keeps the versions of each stay, within a batch and after a restart', async () => {
+      const ref = keyRef('history', 'reused');
+      const save = (counter: number): Mutation => {
+        const dot = { actor: 'x', counter };
+        const seen = { upper: new Map(counter > 4 ? [['@>move', 1]] : []), except: [] };
+        const facts = { contentType: '', writtenBy: 'ada', writtenAt: 0, writeId: '' };
+        const sibling = encodeSibling({ dot, seen, value: bytesOf('text'), ...facts });
+        const retention = { versions: 2, keptSince: 0, siblings: [], parted: [], byStay: counter > 4 };
+        return { kind: 'history', ref, added: [{ dot, sibling }], keptAt: counter, retention };
+      };
+      await store.commit([1, 2, 3, 4, 5, 6].map(save));
+      store = await subject.reopen();
+      for (const counter of [7, 8, 9]) await store.commit([save(counter)]);
+      assert.deepEqual((await store.history(ref, Infinity)).keptAt, [9, 8, 5, 4, 3, 1]);
+      await store.commit([{ kind: 'history', ref, added: [], keptAt: 10, retention: DROP }]);
     });
 
     it('drops versions that were replaced too long ago', async () => {

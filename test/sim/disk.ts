@@ -15,6 +15,7 @@
 import { bytesEqual } from '../../p2p/bytes/bytes.ts';
 import { sameDot } from '../../p2p/causality/dot.ts';
 import { retained, withAdded } from '../../p2p/causality/retention.ts';
+import { versionFacts } from '../../p2p/causality/stays.ts';
 import type { StoreAnswer, StoreFailure, StoreQuery } from '../../p2p/kernel/events.ts';
 import { decodeStored } from '../../p2p/replica/object-summary.ts';
 import type { BucketLeaves, Mutation, StoreIdentity, StoredHint } from '../../p2p/ports.ts';
@@ -411,6 +412,7 @@ export class Disk {
           ),
           retention,
           keptAt,
+          ({ bytes }) => versionFacts(bytes),
         );
         if (before.some(({ dot }) => !versions.some((version) => sameDot(version.dot, dot))))
           this.#thinned.set(ref.id, this.timesThinned(ref.id) + 1);

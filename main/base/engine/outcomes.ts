@@ -1,5 +1,5 @@
 /** Converts the engine's outcomes to the contract's types, and its refusals to `ApiError`s. */
-import { isActive, isInternalBucket, isRelayMark } from '../../../p2p/index.ts';
+import { asLastChanged, isActive, isInternalBucket, isRelayMark } from '../../../p2p/index.ts';
 import type {
   Command,
   ConflictsOutcome,
@@ -131,8 +131,8 @@ export function toReadResult(outcome: ReadOutcome, whoIs: WhoIs): ReadResult {
   const { context, siblings, base, isBaseOld, replies, needed, acks, isMaybeStale, away } = outcome;
   return {
     context,
-    siblings: siblings.map((sibling) => toSibling(sibling, whoIs)),
-    ...(base === undefined ? {} : { base: toSibling(base, whoIs) }),
+    siblings: siblings.map((sibling) => toSibling(asLastChanged(sibling), whoIs)),
+    ...(base === undefined ? {} : { base: toSibling(asLastChanged(base), whoIs) }),
     ...(isBaseOld === true && { baseIsOld: true }),
     replies: replies.map(({ member, role }) => ({ member, role })),
     needed,

@@ -4,7 +4,13 @@ import fc from 'fast-check';
 import type { CausalContext } from '../../../../p2p/causality/causal-context.ts';
 import { EMPTY_CONTEXT } from '../../../../p2p/causality/causal-context.ts';
 import type { Retention, VersionMark } from '../../../../p2p/causality/retention.ts';
-import { LANDMARKS_MAX, retained, withAdded } from '../../../../p2p/causality/retention.ts';
+import {
+  LANDMARKS_MAX,
+  retained,
+  STAY_BYTES_MAX,
+  STAY_VERSIONS_MAX,
+  withAdded,
+} from '../../../../p2p/causality/retention.ts';
 
 const mark = (counter: number, keptAt = counter): VersionMark => ({ dot: { actor: 'x', counter }, keptAt });
 const upTo = (counter: number): CausalContext => ({ upper: new Map([['x', counter]]), except: [] });
@@ -171,4 +177,28 @@ test('CV-13 within a minute only the oldest, the base and the newest stay', () =
       },
     ),
   );
+});
+
+/** Saves `count` versions one by one. Each stay has 20 of them. */
+function keptByStay(count: number, bytes: number, change: Partial<Retention> = {}): number[] {
+  const retention = { versions: 3, keptSince: 0, siblings: [], parted: [], byStay: true, ...change };
+  const factsOf = ({ dot }: VersionMark) => ({ stay: String(Math.ceil(dot.counter / 20)), bytes });
+  let marks: readonly VersionMark[] = [];
+  for (let at = 1; at <= count; at += 1) marks = retained([...marks, mark(at)], retention, at, factsOf);
+  return marks.map(({ dot }) => dot.counter);
+}
+
+test('CV-13 each stay keeps its versions until they expire', () => {
+  assert.deepEqual(keptByStay(40, 1), [1, 18, 19, 20, 21, 38, 39, 40]);
+  assert.deepEqual(keptByStay(40, 1, { keptSince: 20 }), [20, 21, 38, 39, 40]);
+  assert.deepEqual(keptByStay(40, 1, { forgotten: upTo(20) }), [21, 38, 39, 40]);
+  assert.deepEqual(keptByStay(40, 1, { versions: 0 }), []);
+  assert.deepEqual(keptByStay(40, 1, { byStay: false }), [1, 38, 39, 40]);
+});
+
+test('CV-13 stays share a budget, last versions first', () => {
+  assert.deepEqual(keptByStay(80, STAY_BYTES_MAX / 4), [1, 20, 40, 59, 60, 78, 79, 80]);
+  const many = keptByStay(20 * 55, 1);
+  assert.equal(many.length, 4 + STAY_VERSIONS_MAX);
+  assert.equal(many.filter((counter) => counter % 20 === 0).length, 55);
 });

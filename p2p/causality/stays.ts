@@ -1,0 +1,37 @@
+/**
+ * One key may hold several records in turn. Versions that have seen the same arrivals and departures
+ * (`main/data/moves/marks.ts`) belong to one *stay*, whose versions `retention.ts` counts separately.
+ */
+import { MalformedError } from '../bytes/byte-reader.ts';
+import { shortHash } from '../bytes/short-hash.ts';
+import { utf8Encode } from '../bytes/utf8.ts';
+import type { CausalContext } from './causal-context.ts';
+import { decodeSibling, HASH_BYTES } from './object-codec.ts';
+
+export interface VersionFacts {
+  readonly stay: string;
+  /** The size of the stored version. */
+  readonly bytes: number;
+}
+
+/** A departure, a deletion, or the end of an arrival. */
+const ENDING = /^@[>x-]/;
+/** An arrival, a departure, or the end of an arrival. An undelete continues the stay. */
+const BOUNDARY = /^@[<>-]/;
+
+/** Whether a record has left the key with this context, or was deleted there. */
+export function hasEndedStay({ upper }: CausalContext): boolean {
+  for (const actor of upper.keys()) if (ENDING.test(actor)) return true;
+  return false;
+}
+
+/** Returns `undefined` if the stored version is undecodable. */
+export function versionFacts(sibling: Uint8Array): VersionFacts | undefined {
+  try {
+    const marks = [...decodeSibling(sibling).seen.upper].filter(([actor]) => BOUNDARY.test(actor));
+    return { stay: shortHash(utf8Encode(marks.join()), HASH_BYTES).join(), bytes: sibling.length };
+  } catch (error) {
+    if (error instanceof MalformedError) return undefined;
+    throw error;
+  }
+}
