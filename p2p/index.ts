@@ -53,4 +53,4 @@ export { keyRef } from './ring/position.ts';
 export { TOKENS_PER_WEIGHT } from './ring/virtual-nodes.ts';
 export type { CollectionSnapshot as ReapingSnapshot } from './tombstones/tombstone-collector.ts';
 export type { WritesSnapshot } from './writes/confirmations.ts';
-export { contextOfToken, foreignActor } from './writes/client-context.ts';
+export { contextOfToken, foreignActor, foreignContext } from './writes/client-context.ts';

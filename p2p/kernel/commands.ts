@@ -125,7 +125,8 @@ export type Command =
       readonly key: string;
       /** The backup's context token, which covers `siblings`. */
       readonly context: string;
-      readonly siblings: readonly BackupSibling[];
+      /** A sibling's `past` has marks and local writes that it counts as having seen. They are never renamed. */
+      readonly siblings: readonly (BackupSibling & { readonly past?: CausalContext })[];
       /** Report what would be written, without writing. */
       readonly dryRun: boolean;
       /** If too few owners are online, compare with and write to the available replicas. */
@@ -369,6 +370,8 @@ export interface ExportOutcome {
 /** Counts the backup's siblings by result. */
 export interface ImportOutcome {
   readonly kind: 'imported';
+  /** Only in a dry run: the backup comes from another team. */
+  readonly isForeign?: true;
   readonly written: number;
   readonly present: number;
   /** The number of backed-up siblings that later writes have replaced. */

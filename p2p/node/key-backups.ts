@@ -11,7 +11,7 @@
  * With `acceptsStale`, an import proceeds without a majority. Imported siblings keep their write ids, so one that peers
  * already have, or have replaced, appears once or not at all.
  */
-import { covers } from '../causality/causal-context.ts';
+import { covers, EMPTY_CONTEXT, union } from '../causality/causal-context.ts';
 import { compareDots, parseDot } from '../causality/dot.ts';
 import type { ImportPlan, PlannedWrite } from '../causality/import-plan.ts';
 import { planImport } from '../causality/import-plan.ts';
@@ -96,8 +96,8 @@ export class KeyBackups {
     const { acceptsStale = false } = command;
     const found = ({ object: now, away }: Pick<Reading, 'object' | 'away'>): void => {
       const plan = planImport(now, backup, isLww);
-      const outcome: Outcome = { ...outcomeOf(plan), ...(away.length > 0 && { away }) };
-      if (command.dryRun) respond(outcome);
+      const outcome: ImportOutcome = { ...outcomeOf(plan), ...(away.length > 0 && { away }) };
+      if (command.dryRun) respond({ ...outcome, ...(backup.isForeign && { isForeign: true }) });
       else this.#writeAll(ref, plan.writes, { w: this.#copiesFor(ref, acceptsStale), outcome, respond });
     };
     // Treat a permanently lost record as empty, so that the backup can restore it. The write checks the key's state
@@ -182,25 +182,26 @@ export class KeyBackups {
   }
 
   /** Validates an import command and converts it to an object. */
-  #backupOf(ref: KeyRef, command: CommandOf<'import'>): KeyObject | Refusal {
+  #backupOf(ref: KeyRef, command: CommandOf<'import'>): (KeyObject & { readonly isForeign: boolean }) | Refusal {
     const reader = { seal: this.#team.seal, dotAllocator: this.#parts.dotAllocator };
     const given = parseBackupContext(reader, ref, command.context);
     if (isRefused(given)) return given;
-    const context = given.seen;
+    let context = given.seen;
     const siblings: StoredSibling[] = [];
-    for (const { dot: name, seen: token, ...sibling } of command.siblings) {
+    for (const { dot: name, seen: token, past = EMPTY_CONTEXT, ...sibling } of command.siblings) {
       const named = parseDot(name);
       const dot = named && given.known(named);
       const origin = parseBackupContext(reader, ref, token);
       if (isRefused(origin)) return origin;
-      if (dot === undefined || !covers(context, dot)) return refused('the context does not cover the siblings');
-      siblings.push({ ...sibling, dot, seen: origin.seen });
+      if (dot === undefined || !covers(given.seen, dot)) return refused('the context does not cover the siblings');
+      siblings.push({ ...sibling, dot, seen: union(origin.seen, past) });
+      context = union(context, past);
     }
     siblings.sort((a, b) => compareDots(a.dot, b.dot));
     const isTwice = siblings.some(
       ({ dot }, index) => index > 0 && compareDots(siblings[index - 1]?.dot ?? dot, dot) === 0,
     );
-    return isTwice ? refused('two siblings have one dot') : { context, siblings };
+    return isTwice ? refused('two siblings have one dot') : { context, siblings, isForeign: given.isForeign === true };
   }
 
   /** Performs the writes in sequence, and stops at the first failure. */

@@ -33,6 +33,7 @@ export interface Seen {
 export interface SeenInFile extends Seen {
   /** Maps a dot from the file to its local name. */
   readonly known: (dot: Dot) => Dot;
+  readonly isForeign?: true;
 }
 
 interface Reader {
@@ -71,12 +72,11 @@ export function parseBackupContext(reader: Reader, ref: KeyRef, token: string): 
   if ('kind' in reading) return reading;
   const { seen, seenStamp, seenWrites, isSealed } = reading;
   if (isSealed) return { seen, seenStamp, seenWrites, known: (dot) => dot };
-  const upper = new Map([...seen.upper].map(([actor, counter]) => [foreignActor(actor), counter]));
-  const except = seen.except.map((range) => ({ ...range, actor: foreignActor(range.actor) })).sort(compareRanges);
   return {
-    seen: { upper, except },
+    seen: foreignContext(seen),
     seenStamp,
     seenWrites: [],
+    isForeign: true,
     known: ({ actor, counter }) => ({ actor: foreignActor(actor), counter }),
   };
 }
@@ -105,6 +105,12 @@ function sealedOrNot(
   if (isSealed && !dotAllocator.mayKnow(context.upper))
     return refused('the context speaks of writes that were never made');
   return { seen: context, seenStamp: stamp, seenWrites: writes, isSealed };
+}
+
+export function foreignContext(seen: CausalContext): CausalContext {
+  const upper = new Map([...seen.upper].map(([actor, counter]) => [foreignActor(actor), counter]));
+  const except = seen.except.map((range) => ({ ...range, actor: foreignActor(range.actor) })).sort(compareRanges);
+  return { upper, except };
 }
 
 /** The name that an actor has after a backup was imported into another team. */
