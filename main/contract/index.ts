@@ -11,6 +11,7 @@ import type { EditingCalls } from './editing.ts';
 import type { ApiErrorBody } from './error-code.ts';
 import type { FolderExportCalls } from './exports.ts';
 import type { FileCalls } from './files.ts';
+import type { FolderCalls } from './folders.ts';
 import type { HistoryCalls } from './history.ts';
 import type { IdCalls } from './ids.ts';
 import type { FileImportCalls } from './imports.ts';
@@ -42,6 +43,7 @@ export type * from './editing.ts';
 export type * from './error-code.ts';
 export type * from './exports.ts';
 export type * from './files.ts';
+export type * from './folders.ts';
 export type * from './history.ts';
 export type * from './http.ts';
 export type * from './ids.ts';
@@ -73,6 +75,7 @@ export type { DialResult, DoctorReport, Finding, Layer, Severity } from './docto
 export type Calls = RecordCalls &
   CountCalls &
   TableCalls &
+  FolderCalls &
   ReminderCalls &
   HistoryCalls &
   TrashCalls &
@@ -130,6 +133,8 @@ export type ApiEvent =
   | { readonly type: 'mirrors' }
   /** The bucket's columns or views changed. */
   | { readonly type: 'schema'; readonly bucket: string }
+  /** The folder's title changed. */
+  | { readonly type: 'title'; readonly bucket: string }
   /** The results of `due` or `takeReminders` may have changed. Sent at most once a second. */
   | { readonly type: 'due' }
   /** A job made progress or ended. */

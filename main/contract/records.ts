@@ -345,6 +345,8 @@ export interface KeyCopies {
 
 export interface BucketPage {
   readonly buckets: readonly string[];
+  /** The titles of folders by bucket name. A bucket without an entry has its name as its title. */
+  readonly titles?: Readonly<Record<string, string>>;
   /** Partitions with no reachable owner. Buckets may be missing. */
   readonly partial?: readonly number[];
 }

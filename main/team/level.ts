@@ -32,7 +32,12 @@ const RETRY_MS = 2_000;
 const ARRIVAL_MS = 60_000;
 /** How long the status reports a refused device. */
 const REFUSAL_SHOWN_MS = 15 * 60_000;
-const REFUSALS = { access: 'accessNeedsUpdate', counts: 'countsNeedUpdate', trash: 'trashNeedsUpdate' } as const;
+const REFUSALS = {
+  access: 'accessNeedsUpdate',
+  counts: 'countsNeedUpdate',
+  titles: 'titlesNeedUpdate',
+  trash: 'trashNeedsUpdate',
+} as const;
 
 export class TeamLevel {
   readonly #scope: Scope;

@@ -57,11 +57,13 @@ function measureMove(): void {
   const moves = [...texts.keys()]
     .slice(0, MOVED)
     .map((key) => ({ from: { bucket: BUCKET, key }, to: { bucket: BUCKET, key: key.replace('folder 0', 'archive') } }));
-  const sources = timed(`plan the move of ${MOVED} notes`, () => index.planRelink(moves, []));
+  const sources = timed(`plan the move of ${MOVED} notes`, () => index.planRelink(moves, { keys: [], folders: [] }));
   timed(`rewrite ${sources.length} notes`, () =>
     sources.map(({ key, rewrites }) => relinked(texts.get(key) ?? '', 'text/markdown', rewrites)),
   );
-  timed('backlinks of one note', () => index.backlinks({ bucket: BUCKET, key: `${pathOf(7)}.md` }, []));
+  timed('backlinks of one note', () =>
+    index.backlinks({ bucket: BUCKET, key: `${pathOf(7)}.md` }, { keys: [], folders: [] }),
+  );
   timed('all tags', () => index.tags(BUCKET));
   timed('the 100 latest titles', () => index.changed({ bucket: BUCKET, limit: 100 }));
 }
@@ -80,7 +82,7 @@ function countLinks(root: string): void {
   const counts = { links: 0, linksFound: 0, embeds: 0, embedsFound: 0, sections: 0, sectionsFound: 0 };
   for (const [key, text] of texts) {
     const links = scanNote(text).links.filter((link) => !isExternal(link));
-    const resolved = index.resolve({ bucket: BUCKET, key }, links, []);
+    const resolved = index.resolve({ bucket: BUCKET, key }, links, { keys: [], folders: [] });
     for (const [at, { embed, target }] of links.entries()) {
       const found = resolved[at] ?? undefined;
       const count = (kind: 'links' | 'embeds' | 'sections', isFound: boolean): void => {

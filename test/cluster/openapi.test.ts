@@ -217,6 +217,11 @@ test('responses fit the document: records, columns and spreadsheets', TIMEOUT, a
   await send(`PUT ${STOCK}/views`, { body: { views: [{ name: 'Dear', filters, sort: { field: 'price' } }] } });
   await send(`GET ${STOCK}/columns`);
   await send(`GET ${STOCK}/views`);
+  await send(`PUT ${STOCK}/title`, { body: { title: 'Tools' } });
+  await send(`GET ${STOCK}/title`);
+  await send('GET /v1/folder-titles');
+  await send('GET /v1/folder-titles/Tools');
+  await send('PUT /v1/folder-titles/Tools');
   await send(`PATCH ${saw}`, { body: { set: { price: 12 } }, status: 404 });
   await send(`PUT ${saw}`, { body: { count: 1, check: '2020-04-03', old: true } });
   await send(`PATCH ${saw}`, { body: { set: { price: 12 }, unset: ['old'], add: { count: 2 } } });

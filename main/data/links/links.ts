@@ -17,7 +17,7 @@ import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { toKeyRow, unlessRefused } from '../../base/engine/outcomes.ts';
 import { toBucket, toKey } from '../../base/formats/names.ts';
-import type { ChangedQuery } from '../search/protocol.ts';
+import type { ChangedQuery, Known } from '../search/protocol.ts';
 import type { Search } from '../search/search.ts';
 import type { Value } from '../search/texts.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
@@ -27,6 +27,8 @@ import { exactNamesOf } from '../../shared/links/resolve.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { keyId } from '../../shared/same-key.ts';
+import { listTitles } from '../folders/titles.ts';
+import type { FolderTitles } from '../../shared/folder-titles.ts';
 
 export interface LinksInit {
   readonly engine: Engine;
@@ -65,7 +67,8 @@ export class Links {
     const scanned = await index.scan(values);
     const complete = await index.catchUp(WAIT_MS);
     const entry = { ...name, ...scanned };
-    const known = [entry, ...(await this.#unindexed(namesIn(entry), complete))];
+    const folders = await listTitles(this.#engine);
+    const known = { keys: [entry, ...(await this.#unindexed(namesIn(entry, folders), complete))], folders };
     const [resolved, backlinks] = await Promise.all([
       index.resolve(name, scanned.links, known),
       index.backlinks(name, known),
@@ -79,10 +82,11 @@ export class Links {
 
   async resolve({ note, targets, deleted }: Params<'resolveLinks'>): Promise<Result<'resolveLinks'>> {
     const index = this.#search.linkIndex();
+    const folders = await listTitles(this.#engine);
     const attempt = async (waitMs: number): Promise<Result<'resolveLinks'>> => {
       const complete = await index.catchUp(waitMs);
-      const known = await this.#unindexed(namesIn({ ...note, links: targets }), complete);
-      return { resolved: await index.resolve(note, targets, known, deleted), complete };
+      const keys = await this.#unindexed(namesIn({ ...note, links: targets }, folders), complete);
+      return { resolved: await index.resolve(note, targets, { keys, folders }, deleted), complete };
     };
     const first = await attempt(0);
     return first.complete || !first.resolved.includes(null) ? first : attempt(WAIT_MS);
@@ -96,8 +100,9 @@ export class Links {
     const { links } = await index.scan([{ bytes: Buffer.from(source), contentType }]);
     if (links.length === 0) return [];
     const complete = await index.catchUp(WAIT_MS);
-    const unindexed = namesIn({ ...note, links }).filter(({ bucket }) => !complete || !this.#holdsAll(bucket));
-    return distinctNames([...(await index.deletedTargets(note, links)), ...unindexed]);
+    const folders = await listTitles(this.#engine);
+    const unindexed = namesIn({ ...note, links }, folders).filter(({ bucket }) => !complete || !this.#holdsAll(bucket));
+    return distinctNames([...(await index.deletedTargets(note, links, folders)), ...unindexed]);
   }
 
   /** Call this after the keys have moved, and before any link is rewritten. */
@@ -161,11 +166,14 @@ export class Links {
   }
 
   /** Reads the keys that the index may lack, and likewise the keys that they link to. */
-  async #withTargets(names: readonly KeyName[], isCaughtUp: boolean): Promise<readonly KnownKey[]> {
+  async #withTargets(names: readonly KeyName[], isCaughtUp: boolean): Promise<Known> {
+    const folders = await listTitles(this.#engine);
     const sources = await this.#unindexed(names, isCaughtUp);
     const read = new Set(names.map(keyId));
-    const targets = distinctNames(sources.flatMap(namesIn)).filter((name) => !read.has(keyId(name)));
-    return [...sources, ...(await this.#unindexed(targets, isCaughtUp))];
+    const targets = distinctNames(sources.flatMap((source) => namesIn(source, folders))).filter(
+      (name) => !read.has(keyId(name)),
+    );
+    return { keys: [...sources, ...(await this.#unindexed(targets, isCaughtUp))], folders };
   }
 
   /** Reads the keys that the index may lack. A key that is missing or unreachable is left out. */
@@ -189,8 +197,11 @@ export class Links {
 }
 
 /** The valid keys that a note's links name by their full path. */
-function namesIn(note: KeyName & { readonly links: readonly WrittenTarget[] }): readonly KeyName[] {
-  return distinctNames(note.links.flatMap((link) => exactNamesOf(link, note))).flatMap(({ bucket, key }) => {
+function namesIn(
+  note: KeyName & { readonly links: readonly WrittenTarget[] },
+  folders: FolderTitles,
+): readonly KeyName[] {
+  return distinctNames(note.links.flatMap((link) => exactNamesOf(link, note, folders))).flatMap(({ bucket, key }) => {
     try {
       return [{ bucket: toBucket(bucket), key: toKey(key) }];
     } catch {

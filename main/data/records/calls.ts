@@ -46,6 +46,7 @@ import { readSummaries } from './summaries.ts';
 import { inKeyOrder } from '../../base/engine/key-order.ts';
 import { fieldPatches, patch } from './patch.ts';
 import { inBatches } from '../../base/engine/batches.ts';
+import { listTitles } from '../folders/titles.ts';
 
 export type RecordsHost = WriteHost &
   CountsHost & {
@@ -261,7 +262,12 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     phone: true,
     async handle(host) {
       const { buckets, partial } = await execute(engineOf(host), { kind: 'buckets' }, 'buckets');
-      return { buckets: buckets.filter((name) => !isInternalBucket(name)), ...(partial.length > 0 && { partial }) };
+      const titles = (await listTitles(engineOf(host))).map(({ bucket, title }) => [bucket, title] as const);
+      return {
+        buckets: buckets.filter((name) => !isInternalBucket(name)),
+        ...(titles.length > 0 && { titles: Object.fromEntries(titles) }),
+        ...(partial.length > 0 && { partial }),
+      };
     },
   },
   getBucket: {

@@ -10,12 +10,23 @@ import { expect } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { beginBucket } from './everywhere.ts';
 
-const NAME_BYTES_MAX = BUCKET_BYTES_MAX - MARK.length;
+export const MADE_NAME_BYTES_MAX = BUCKET_BYTES_MAX - MARK.length;
 
 export function madeFolders(engine: Pick<Engine, 'bucketsWithSettings'>): readonly string[] {
+  return markedFolders(engine, true);
+}
+
+/** The folders that were deleted or moved away in a window. They may have gained keys since. */
+export function removedFolders(engine: Pick<Engine, 'bucketsWithSettings'>): readonly string[] {
+  return markedFolders(engine, false);
+}
+
+function markedFolders(engine: Pick<Engine, 'bucketsWithSettings'>, isKept: boolean): readonly string[] {
   return engine
     .bucketsWithSettings()
-    .flatMap(({ bucket, settings }) => (bucket.startsWith(MARK) && settings.sloppy ? [bucket.slice(MARK.length)] : []));
+    .flatMap(({ bucket, settings }) =>
+      bucket.startsWith(MARK) && settings.sloppy === isKept ? [bucket.slice(MARK.length)] : [],
+    );
 }
 
 /** @throws ApiError `BAD_REQUEST` if the name is too long for the marker's prefix, or `STORE_READ_ONLY`. */
@@ -24,10 +35,10 @@ export async function keepFolder(
   bucket: string,
   isKept: boolean,
 ): Promise<void> {
-  if (Buffer.byteLength(bucket) > NAME_BYTES_MAX)
+  if (Buffer.byteLength(bucket) > MADE_NAME_BYTES_MAX)
     throw new ApiError(
       'BAD_REQUEST',
-      `The name of a folder without notes has at most ${NAME_BYTES_MAX} bytes of UTF-8.`,
+      `The name of a folder without notes has at most ${MADE_NAME_BYTES_MAX} bytes of UTF-8.`,
     );
   if (isKept) await beginBucket(engine, bucket);
   expect(await engine.execute({ kind: 'set-bucket', bucket: MARK + bucket, settings: { sloppy: isKept } }), 'settings');

@@ -25,7 +25,7 @@ import {
 import { planRelinkAfter } from '../../shared/links/plan.ts';
 import { folded, resolve, titleKey, type Title } from '../../shared/links/resolve.ts';
 import { mayHaveLinks, scan, tagKey, type Scanned } from '../../shared/links/scan.ts';
-import type { Changed, ChangedQuery, Document, LinkIndexCalls } from './protocol.ts';
+import type { Changed, ChangedQuery, Document, Known, LinkIndexCalls } from './protocol.ts';
 import { decode, type Decoded, type Value } from './texts.ts';
 
 export const LINK_TABLES = `
@@ -88,19 +88,20 @@ export class LinkTables {
   }
 
   calls(): LinkIndexCalls {
-    const graphWith = (known: readonly KnownKey[]): Graph => withKnown(this.#graph(), known);
+    const graphWith = ({ keys, folders }: Known, withDeleted = false): Graph =>
+      withKnown({ ...this.#graph({ withDeleted }), folders }, keys);
     return {
       scan: (values) => ({ ...scanValues(values.map(decode)), isFile: holdsFile(values) }),
       resolve: (note, targets, known, withDeleted = false) => {
-        const graph = withKnown(this.#graph({ withDeleted }), known);
+        const graph = graphWith(known, withDeleted);
         return targets.map((target) => {
           const found = resolve(target, note, graph);
           return found === undefined ? null : { bucket: found.bucket, key: found.key, fragment: found.fragment };
         });
       },
-      deletedTargets: (note, targets) => {
+      deletedTargets: (note, targets, folders) => {
         const live = this.#graph();
-        const all = this.#graph({ withDeleted: true });
+        const all = graphWith({ keys: [], folders }, true);
         const names = distinctNames(targets.flatMap((target) => resolve(target, note, all) ?? []));
         return names.filter((name) => live.entryOf(name) === undefined);
       },

@@ -6,6 +6,7 @@ import type { Scanned } from '../../shared/links/scan.ts';
 import type { LooseQuery } from '../../shared/search/loose.ts';
 import type { Found, Value } from './texts.ts';
 import type { QueryWord } from '../../shared/search/words.ts';
+import type { FolderTitles } from '../../shared/folder-titles.ts';
 
 /** A key with its Merkle leaf, and the hash of its siblings' clocks. */
 export interface Entry extends KeyName {
@@ -83,21 +84,31 @@ export interface DatedRow {
   readonly texts: readonly (string | undefined)[];
 }
 
-/** `known` names keys that were read from other devices. They take the place of the index's own entries. */
+/** The facts that a link query needs and the index lacks. */
+export interface Known {
+  /** Keys that were read from other devices. They take the place of the index's own entries. */
+  readonly keys: readonly KnownKey[];
+  readonly folders: FolderTitles;
+}
+
 export interface LinkIndexCalls {
   /** Scans the siblings of one key. */
   readonly scan: (values: readonly Value[]) => Scanned & Pick<KnownKey, 'isFile'>;
   readonly resolve: (
     note: KeyName,
     targets: readonly WrittenTarget[],
-    known: readonly KnownKey[],
+    known: Known,
     withDeleted?: boolean,
   ) => readonly (ResolvedLink | null)[];
   /** Returns the deleted keys that the targets would lead to if they still existed. */
-  readonly deletedTargets: (note: KeyName, targets: readonly WrittenTarget[]) => readonly KeyName[];
-  readonly backlinks: (name: KeyName, known: readonly KnownKey[]) => readonly KeyName[];
-  readonly planRelink: (moves: readonly Move[], known: readonly KnownKey[]) => readonly RelinkSource[];
-  readonly attachments: (notes: readonly KeyName[], known: readonly KnownKey[]) => readonly (readonly KeyName[])[];
+  readonly deletedTargets: (
+    note: KeyName,
+    targets: readonly WrittenTarget[],
+    folders: FolderTitles,
+  ) => readonly KeyName[];
+  readonly backlinks: (name: KeyName, known: Known) => readonly KeyName[];
+  readonly planRelink: (moves: readonly Move[], known: Known) => readonly RelinkSource[];
+  readonly attachments: (notes: readonly KeyName[], known: Known) => readonly (readonly KeyName[])[];
   readonly tags: (bucket: string | undefined) => readonly TagCount[];
   /** Lists keys, most recently changed first. */
   readonly changed: (query: ChangedQuery) => readonly Changed[];

@@ -11,6 +11,7 @@ import type { Call } from '../../base/engine/call.ts';
 import { EXPORT_CALLS, type ExportsHost } from '../../exchange/exports/calls.ts';
 import { FILE_CALLS, type FilesHost } from '../../data/files/calls.ts';
 import { LOCAL_CALLS, type LocalHost } from '../../data/files/local/calls.ts';
+import { FOLDER_CALLS, type FoldersHost } from '../../data/folders/calls.ts';
 import { HISTORY_CALLS, type RestoresHost } from '../../data/history/calls.ts';
 import { ID_CALLS } from '../../data/ids/calls.ts';
 import { IMPORT_CALLS, type ImportsHost } from '../../exchange/imports/calls.ts';
@@ -35,6 +36,7 @@ export type CallHost = AccessHost &
   EditingHost &
   ExportsHost &
   FilesHost &
+  FoldersHost &
   ImportsHost &
   LinksHost &
   LocalHost &
@@ -55,6 +57,7 @@ const DECLARED = {
   ...RECORD_CALLS,
   ...COUNT_CALLS,
   ...COLUMN_CALLS,
+  ...FOLDER_CALLS,
   ...REMINDER_CALLS,
   ...HISTORY_CALLS,
   ...TRASH_CALLS,

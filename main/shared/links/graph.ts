@@ -3,6 +3,7 @@ import type { KeyName } from '../../contract/index.ts';
 import { attemptsOf, catalogueOf, folderOf, resolve, titleKey, type Catalogue } from './resolve.ts';
 import type { Scanned } from './scan.ts';
 import { keyId } from '../same-key.ts';
+import { namesOfBucket } from '../folder-titles.ts';
 
 export interface KnownKey extends KeyName, Pick<Scanned, 'links' | 'aliases'> {
   /** False for a note, a checklist or a record. */
@@ -16,7 +17,7 @@ export interface Graph extends Catalogue {
   mentioning(bucket: string, title: string): readonly KeyName[];
 }
 
-/** The buckets and titles that a key's links are looked up by. */
+/** The folders, as written, and the titles that a key's links are looked up by. */
 export function mentionsOf(source: KeyName & Pick<KnownKey, 'links'>): readonly KeyName[] {
   return distinctNames(
     source.links
@@ -31,6 +32,7 @@ export function changedCatalogue(base: Catalogue, removed: readonly KeyName[], a
   const hidden = new Set([...removed, ...added].map(keyId));
   const others = catalogueOf(added);
   return {
+    folders: base.folders,
     titled: memoized((bucket, title) => [
       ...base.titled(bucket, title).filter(({ key }) => !hidden.has(keyId({ bucket, key }))),
       ...others.titled(bucket, title),
@@ -62,7 +64,9 @@ export function withKnown(base: Graph, known: readonly KnownKey[]): Graph {
 /** Returns the keys with a link that could lead to one of these keys, by its name or an alias. */
 export function mentioningAny(graph: Graph, keys: readonly KnownKey[]): readonly KeyName[] {
   const titles = keys.flatMap(({ bucket, key, aliases }) =>
-    [key, ...aliases].map((name) => ({ bucket, key: titleKey(name) })),
+    namesOfBucket(graph.folders ?? [], bucket).flatMap((folder) =>
+      [key, ...aliases].map((name) => ({ bucket: folder, key: titleKey(name) })),
+    ),
   );
   return distinctNames(distinctNames(titles).flatMap(({ bucket, key }) => graph.mentioning(bucket, key)));
 }

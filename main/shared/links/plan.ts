@@ -5,6 +5,7 @@ import { changedCatalogue, distinctNames, mentioningAny, withKnown, type Graph, 
 import { resolve, splitsOf, type Catalogue, type Resolved } from './resolve.ts';
 import type { Rewrite } from './rewrites.ts';
 import { addressTo, encodedPart, fromHere, titleOf } from './targets.ts';
+import { titleOfBucket } from '../folder-titles.ts';
 
 export interface Move {
   readonly from: KeyName;
@@ -116,7 +117,8 @@ function rewritesOf(source: KeyName, links: readonly WrittenTarget[], change: Ch
         const now = resolve(next, note, after);
         return now?.written === path && now.isUnique && isSameKey(now, name);
       });
-    const short = kind === 'name' ? namesFor(name, note, was).find((path) => fits(kind, path)) : undefined;
+    const folders = [...new Set([titleOfBucket(after.folders ?? [], name.bucket), name.bucket])];
+    const short = kind === 'name' ? namesFor(name, note, was, folders).find((path) => fits(kind, path)) : undefined;
     if (short !== undefined) return [{ kind, from, to: short }];
     const to = addressesFor(name, note, was).find((path) => fits('address', path));
     return to === undefined ? [] : [{ kind, from, to, ...(kind === 'name' && { label: titleOf(name.key) }) }];
@@ -133,19 +135,27 @@ function pathId({ kind }: Pick<WrittenTarget, 'kind'>, written: string): string 
   return `${kind} ${written}`;
 }
 
-/** Lists the ways to write a `[[link]]` to a key, beginning with the style of the old link. */
-function namesFor(name: KeyName, note: KeyName, { written, step }: Resolved): readonly string[] {
+/**
+ * Lists the ways to write a `[[link]]` to a key, beginning with the style of the old link.
+ * @param folders The spellings of the key's top-level folder.
+ */
+function namesFor(
+  name: KeyName,
+  note: KeyName,
+  { written, step }: Resolved,
+  folders: readonly string[],
+): readonly string[] {
   const parts = name.key.split('/');
-  const absolute = `/${name.bucket}/${name.key}`;
+  const absolute = folders.map((folder) => `/${folder}/${name.key}`);
   const endings = parts.map((_, at) => parts.slice(-1 - at).join('/'));
   const isFullPath = step === 'exact' && written.includes('/');
   const paths =
     written.startsWith('/') || name.bucket !== note.bucket
-      ? [absolute]
+      ? absolute
       : [
           ...(/^\.\.?\//.test(written) ? [dotted(relativeParts(note, name).join('/'))] : []),
           ...(isFullPath ? [name.key] : endings.slice(Math.min(written.split('/').length, parts.length) - 1)),
-          absolute,
+          ...absolute,
         ];
   return spellings(paths, written).filter((path) => !UNWRITABLE.test(path));
 }

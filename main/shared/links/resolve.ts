@@ -8,6 +8,7 @@
 import type { KeyName, ResolvedLink, WrittenTarget } from '../../contract/index.ts';
 import { decoded, isExternal, joined } from './targets.ts';
 import { keyId } from '../same-key.ts';
+import { bucketsCalled, type FolderTitles } from '../folder-titles.ts';
 
 export interface Title {
   readonly key: string;
@@ -17,6 +18,8 @@ export interface Title {
 }
 
 export interface Catalogue {
+  /** Without it, an absolute link finds a folder only by its bucket name. */
+  readonly folders?: FolderTitles | undefined;
   /** Returns at least the bucket's keys and aliases whose `titleKey` is `title`. */
   titled(bucket: string, title: string): readonly Title[];
 }
@@ -47,7 +50,7 @@ export interface Resolved extends ResolvedLink {
 const SPLITS_MAX = 8;
 
 export function resolve(link: WrittenTarget, note: KeyName, catalogue: Catalogue): Resolved | undefined {
-  for (const attempt of attemptsOf(link, note)) {
+  for (const attempt of attemptsOf(link, note, catalogue.folders)) {
     const { step, bucket, path, written } = attempt;
     const fragment = fragmentOf(link, attempt);
     if (written === '') return { bucket, key: path, fragment, step, written, isUnique: true };
@@ -62,16 +65,17 @@ export function resolve(link: WrittenTarget, note: KeyName, catalogue: Catalogue
 }
 
 /** Lists the look-ups for a link in order. The list is empty for a web or mail address. */
-export function attemptsOf(link: WrittenTarget, note: KeyName): readonly Attempt[] {
+export function attemptsOf(link: WrittenTarget, note: KeyName, folders: FolderTitles = []): readonly Attempt[] {
   if (isExternal(link)) return [];
   return splitsOf(link).flatMap((split): readonly Attempt[] => {
     const at = (step: Step, path: string, bucket = note.bucket): Attempt => ({ ...split, step, bucket, path });
     if (split.written === '') return [at('exact', note.key)];
     const path = (link.kind === 'address' ? decoded(split.written) : split.written).normalize('NFC');
     if (path.startsWith('/')) {
-      const [, bucket, key] = /^\/([^/]+)\/(.+)$/s.exec(path) ?? [];
+      const [, name, key = path] = /^\/([^/]+)\/(.+)$/s.exec(path) ?? [];
+      const buckets = name === undefined ? [note.bucket] : bucketsCalled(folders, name);
       // Other programs write a leading slash for the top of their own folder.
-      return [at('exact', key ?? path, bucket), at('exact', path.slice(1))];
+      return [...buckets.map((bucket) => at('exact', key, bucket)), at('exact', path.slice(1))];
     }
     const exact = at('exact', path);
     const folder = at('folder', joined(note.key, path));
@@ -91,8 +95,8 @@ export function splitsOf({ target }: WrittenTarget): readonly Split[] {
 }
 
 /** The keys that a link names by their full path. They can be read without a catalogue. */
-export function exactNamesOf(link: WrittenTarget, note: KeyName): readonly ResolvedLink[] {
-  const names = attemptsOf(link, note)
+export function exactNamesOf(link: WrittenTarget, note: KeyName, folders?: FolderTitles): readonly ResolvedLink[] {
+  const names = attemptsOf(link, note, folders)
     .filter(({ step, path }) => (step === 'exact' || step === 'folder') && path !== '')
     .flatMap((attempt) => {
       const { bucket, path } = attempt;

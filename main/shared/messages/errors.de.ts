@@ -82,6 +82,10 @@ export default {
     [0] Zähler lassen sich nicht ändern, während ein Gerät mit einem älteren Ringleaf beitritt.
    *[other] Zähler würden noch nicht stimmen. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.
   }`,
+    titlesNeedUpdate: `{ $count ->
+    [0] Ordner können keinen Titel erhalten, während ein Gerät mit einem älteren Ringleaf beitritt.
+   *[other] Noch kann nicht jedes Gerät die Titel von Ordnern anzeigen. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.
+  }`,
     moveToItself: 'Der alte und der neue Name sind gleich.',
     moveIntoItself: 'Ein Ordner lässt sich nicht in sich selbst verschieben.',
     folderEmpty: 'In diesem Ordner ist nichts.',

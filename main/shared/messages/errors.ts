@@ -80,6 +80,10 @@ export const t = translator('memberErrors', {
     [0] Counts cannot be changed while a device with an older Ringleaf is joining.
    *[other] Counts would not add up yet. Update Ringleaf on { $names }, and go online there once.
   }`,
+  titlesNeedUpdate: `{ $count ->
+    [0] Folders cannot get a title while a device with an older Ringleaf is joining.
+   *[other] Not every device can show the titles of folders yet. Update Ringleaf on { $names }, and go online there once.
+  }`,
   moveToItself: 'The old and the new name are the same.',
   moveIntoItself: 'A folder cannot be moved into itself.',
   folderEmpty: 'There is nothing in this folder.',

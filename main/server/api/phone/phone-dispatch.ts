@@ -19,6 +19,7 @@ const PHONE_EVENTS: ReadonlySet<ApiEvent['type']> = new Set([
   'job',
   'due',
   'schema',
+  'title',
   'members',
   'team',
   'missed',

@@ -21,7 +21,7 @@ function documentOf(name: string, text: string | null, writtenAt = 1): Document 
 test('links, aliases and tags follow changes and deletions, and survive a restart', () => {
   let index = open('changes');
   const state = () => ({
-    backlinks: index.backlinks(nameOf('a/Tools.md'), []).map(shown),
+    backlinks: index.backlinks(nameOf('a/Tools.md'), { keys: [], folders: [] }).map(shown),
     tags: index.tags('shed').map(({ tag, count }) => `${tag} ${count}`),
   });
   index.add([
@@ -42,7 +42,7 @@ test('links, aliases and tags follow changes and deletions, and survive a restar
   for (const text of ['#elm', 'Nothing.']) index.add([documentOf('last', text)]);
   assert.deepEqual(state(), { backlinks: [], tags: [] });
   const link = { kind: 'name', target: 'Two' } as const;
-  assert.deepEqual(index.resolve(nameOf('one'), [link], []), [null]);
+  assert.deepEqual(index.resolve(nameOf('one'), [link], { keys: [], folders: [] }), [null]);
   assert.deepEqual(index.deletedTargets(nameOf('one'), [link]).map(shown), ['two']);
   index.close();
 });

@@ -1,0 +1,35 @@
+/** The titles of top-level folders. A folder's bucket name is its permanent id, and its title by default. */
+
+export interface FolderCalls {
+  folderTitle: (params: { readonly bucket: string }) => FolderTitle;
+  /** Renames a folder with one write. No key moves. Fails with `NEEDS_UPDATE` below level 2. */
+  setFolderTitle: (params: FolderTitle) => FolderTitle;
+  /** Lists the folders that were given a title, from this device's copy. */
+  folderTitles: (params: Record<string, never>) => { readonly folders: readonly TitledFolder[] };
+  /** Finds the folders that have a title now. Writes nothing. */
+  findFolder: (params: { readonly title: string }) => FoundFolder;
+  /**
+   * Like `findFolder`, but if no folder has the title, `bucket` gets it. The new folder is listed once it has a key, or
+   * after `keepFolder`.
+   */
+  claimFolder: (params: { readonly title: string }) => FoundFolder;
+}
+
+export interface FolderTitle {
+  readonly bucket: string;
+  readonly title: string;
+}
+
+export interface TitledFolder extends FolderTitle {
+  /** Newest first. Links may still use them. */
+  readonly formerTitles: readonly string[];
+}
+
+export interface FoundFolder {
+  /** The buckets with this title that have keys, or were created in a window and not deleted. */
+  readonly existing: readonly string[];
+  /** The first of `existing`, or the bucket for a new folder: the title, with a generation if it was used before. */
+  readonly bucket: string;
+  /** The title is also the name of a bucket that has keys, deleted keys, settings or a title. */
+  readonly isBucketName: boolean;
+}
