@@ -2,6 +2,7 @@
 import { pipeline } from 'node:stream/promises';
 import type { InviteInfo, KeyPage, MemberInfo, Status } from '../contract/index.ts';
 import { formatAuthor } from '../base/formats/author.ts';
+import { outdatedDevices } from '../shared/outdated-devices.ts';
 import { namesOf } from './absent.ts';
 import type { MemberApi } from './api.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
@@ -120,13 +121,21 @@ function accessRows({ teamAccess }: Partial<Status>): readonly (readonly [string
 
 function levelRows({ level, version }: Status): readonly (readonly [string, string | number])[] {
   if (level === undefined) return [];
-  const effect =
-    level.current >= level.understood
-      ? 'it cannot open newer large files'
-      : 'sending only the changes of files and emptying the Trash wait for it';
+  const tooOld = {
+    files: 'it cannot open newer large files',
+    identity: 'it can confuse records that have had one key',
+  };
+  const awaited = {
+    files: 'sending only the changes of files and emptying the Trash wait for it',
+    identity: 'titles of folders and origins of records wait for it',
+  };
   return [
     ['level', level.current],
-    ...level.behind.map(({ name }) => ['needs an update', `${name}, to ${version}: ${effect}`] as const),
+    ...outdatedDevices(level).flatMap(({ devices, isTooOld, lacks }) =>
+      devices.map(
+        ({ name }) => ['needs an update', `${name}, to ${version}: ${(isTooOld ? tooOld : awaited)[lacks]}`] as const,
+      ),
+    ),
     ...(level.refusedAt === null ? [] : [['refused a device', `${level.refusedAt}: its release is too old`] as const]),
   ];
 }

@@ -5,7 +5,12 @@ export interface LevelInfo {
   /** The level of this release. */
   readonly understood: number;
   /** The members that are not known to understand this release's level. */
-  readonly behind: readonly { readonly memberId: string; readonly name: string }[];
+  readonly behind: readonly {
+    readonly memberId: string;
+    readonly name: string;
+    /** The level that the member is known to understand. Release 0.3 omits it, and lists only members of level 0. */
+    readonly understood?: number;
+  }[];
   /** ISO 8601. When this device refused a joiner with an older release; `null` after 15 minutes, or once it joins. */
   readonly refusedAt: string | null;
 }

@@ -146,6 +146,7 @@ export class TeamLevel {
 
   info(): LevelInfo {
     const behind = new Set(this.behind());
+    const levels = this.#levels();
     const refusedMs = this.#refused?.wallMs ?? Number.NEGATIVE_INFINITY;
     return {
       current: this.current(),
@@ -156,7 +157,11 @@ export class TeamLevel {
         .filter(
           ({ record, liveness }) => behind.has(record.member) && (record.status !== 'joining' || liveness !== 'alive'),
         )
-        .map(({ record }) => ({ memberId: record.member, name: record.name })),
+        .map(({ record }) => ({
+          memberId: record.member,
+          name: record.name,
+          understood: levels.get(record.member) ?? 0,
+        })),
       refusedAt: this.#scope.clock.wallMs() - refusedMs < REFUSAL_SHOWN_MS ? toIso(refusedMs) : null,
     };
   }

@@ -86,6 +86,12 @@ export default {
       [one] Das Team nutzt ein neueres Format für große Dateien, das dieses Gerät weder öffnen noch sichern kann.
      *[other] Das Team nutzt ein neueres Format für große Dateien, das diese Geräte weder öffnen noch sichern können.
     }`,
+    identityAwaited:
+      'Bis dahin wird beim Umbenennen eines Ordners jedes Element verschoben, und ein neues Element mit dem Titel eines gelöschten setzt dieses fort.',
+    tooOldForIdentity: `{ $count ->
+      [one] Dieses Gerät zeigt umbenannte Ordner unter ihrem alten Namen und kann Elemente verwechseln, die denselben Titel hatten.
+     *[other] Diese Geräte zeigen umbenannte Ordner unter ihrem alten Namen und können Elemente verwechseln, die denselben Titel hatten.
+    }`,
     updateNeededTodo:
       'Installieren Sie dort Ringleaf { $release }, und lassen Sie es einmal verbinden. Entfernen Sie ein Gerät, das es nicht mehr gibt.',
     joinerTooOld: 'Ein Gerät konnte nicht beitreten',

@@ -85,6 +85,12 @@ export const t = translator('findings', {
     [one] The team uses a newer format for large files, which that device cannot open or back up.
    *[other] The team uses a newer format for large files, which those devices cannot open or back up.
   }`,
+  identityAwaited:
+    'Until then, renaming a folder moves each item, and a new item under a deleted title continues the deleted one.',
+  tooOldForIdentity: `{ $count ->
+    [one] That device shows renamed folders under their old names, and can confuse items that have had the same title.
+   *[other] Those devices show renamed folders under their old names, and can confuse items that have had the same title.
+  }`,
   updateNeededTodo:
     'Install Ringleaf { $release } there, and let it connect once. Remove a device that is gone for good.',
   joinerTooOld: 'A device could not join',

@@ -1,8 +1,12 @@
 <script lang="ts">
   /** Names the devices that need an update, and reports a device that was too old to join. */
+  import { outdatedDevices } from '../../../main/shared/outdated-devices.ts';
   import Banner from '../../ui/Banner.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { t } from './messages.ts';
+
+  const TOO_OLD = { files: 'devicesTooOld', identity: 'tooOldForIdentity' } as const;
+  const AWAITED = { files: 'updateAwaited', identity: 'identityAwaited' } as const;
 
   const app = getApp();
   const level = $derived(app.status?.level);
@@ -12,14 +16,13 @@
 {#if level !== undefined && level.refusedAt !== null}
   <div><Banner tone="warn" testid="joiner-too-old">{t('joinerTooOld', { release })}</Banner></div>
 {/if}
-{#if level !== undefined && level.behind.length > 0}
-  {@const isRaised = level.current >= level.understood}
+{#each level === undefined ? [] : outdatedDevices(level) as { devices, isTooOld, lacks } (isTooOld)}
   <div>
-    <Banner tone={isRaised ? 'warn' : 'info'} testid="update-needed">
-      {t(isRaised ? 'devicesTooOld' : 'updateAwaited', { count: level.behind.length, release })}
+    <Banner tone={isTooOld ? 'warn' : 'info'} testid="update-needed">
+      {t((isTooOld ? TOO_OLD : AWAITED)[lacks], { count: devices.length, release })}
     </Banner>
   </div>
-{/if}
+{/each}
 
 <style>
   div {

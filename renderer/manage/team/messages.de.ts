@@ -167,6 +167,14 @@ export default {
       [one] Ein Gerät braucht Ringleaf { $release }. Bis zum Update kann es die neueren großen Dateien des Teams weder öffnen noch sichern.
      *[other] { $count } Geräte brauchen Ringleaf { $release }. Bis zum Update können sie die neueren großen Dateien des Teams weder öffnen noch sichern.
     }`,
+    identityAwaited: `{ $count ->
+      [one] Ein Gerät braucht Ringleaf { $release } und muss damit einmal online sein. Bis dahin wird beim Umbenennen eines Ordners jedes Element verschoben, und ein neues Element mit dem Titel eines gelöschten setzt dieses fort.
+     *[other] { $count } Geräte brauchen Ringleaf { $release } und müssen damit einmal online sein. Bis dahin wird beim Umbenennen eines Ordners jedes Element verschoben, und ein neues Element mit dem Titel eines gelöschten setzt dieses fort.
+    }`,
+    tooOldForIdentity: `{ $count ->
+      [one] Ein Gerät braucht Ringleaf { $release }. Es zeigt umbenannte Ordner unter ihrem alten Namen und kann Elemente verwechseln, die denselben Titel hatten.
+     *[other] { $count } Geräte brauchen Ringleaf { $release }. Sie zeigen umbenannte Ordner unter ihrem alten Namen und können Elemente verwechseln, die denselben Titel hatten.
+    }`,
     joinerTooOld:
       'Ein Gerät konnte nicht beitreten, weil sein Ringleaf zu alt für dieses Team ist. Installieren Sie dort Ringleaf { $release }, und versuchen Sie es erneut.',
     inviteNeedsRelease:

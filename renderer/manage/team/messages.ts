@@ -164,6 +164,14 @@ export const t = translator('team', {
     [one] One device needs Ringleaf { $release }. Until it is updated, it cannot open or back up the team’s newer large files.
    *[other] { $count } devices need Ringleaf { $release }. Until they are updated, they cannot open or back up the team’s newer large files.
   }`,
+  identityAwaited: `{ $count ->
+    [one] One device needs Ringleaf { $release }, and has to be online once with it. Until then, renaming a folder moves each item, and a new item under a deleted title continues the deleted one.
+   *[other] { $count } devices need Ringleaf { $release }, and have to be online once with it. Until then, renaming a folder moves each item, and a new item under a deleted title continues the deleted one.
+  }`,
+  tooOldForIdentity: `{ $count ->
+    [one] One device needs Ringleaf { $release }. It shows renamed folders under their old names, and can confuse items that have had the same title.
+   *[other] { $count } devices need Ringleaf { $release }. They show renamed folders under their old names, and can confuse items that have had the same title.
+  }`,
   joinerTooOld:
     'A device could not join, because its Ringleaf is too old for this team. Install Ringleaf { $release } there and try again.',
   inviteNeedsRelease:

@@ -13,7 +13,12 @@
   let { onEnabled }: Props = $props();
 
   const app = getApp();
-  const behind = $derived(app.status?.level?.behind.map(({ memberId }) => app.nameOf(memberId)) ?? []);
+  /** Access needs only level 1. */
+  const behind = $derived(
+    app.status?.level?.behind
+      .filter(({ understood }) => understood === 0)
+      .map(({ memberId }) => app.nameOf(memberId)) ?? [],
+  );
   const enable = action(async () => {
     const done = onEnabled;
     await app.client.enableAccess({ enabled: true });

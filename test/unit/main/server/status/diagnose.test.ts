@@ -335,7 +335,7 @@ const CASES: readonly Case[] = [
   },
   {
     facts: changed({
-      level: { current: 0, understood: 1, behind: [{ memberId: 'ben', name: 'BEN' }], refusedAt: null },
+      level: { current: 0, understood: 2, behind: [{ memberId: 'ben', name: 'BEN', understood: 0 }], refusedAt: null },
     }),
     id: 'update-awaited',
     severity: 'note',
@@ -344,12 +344,30 @@ const CASES: readonly Case[] = [
   },
   {
     facts: changed({
-      level: { current: 1, understood: 1, behind: [{ memberId: 'ben', name: 'BEN' }], refusedAt: null },
+      level: { current: 1, understood: 2, behind: [{ memberId: 'ben', name: 'BEN', understood: 0 }], refusedAt: null },
     }),
     id: 'too-old',
     severity: 'warning',
     layer: 'release',
     says: /cannot open/,
+  },
+  {
+    facts: changed({
+      level: { current: 1, understood: 2, behind: [{ memberId: 'ben', name: 'BEN', understood: 1 }], refusedAt: null },
+    }),
+    id: 'update-awaited',
+    severity: 'note',
+    layer: 'release',
+    says: /renaming a folder/,
+  },
+  {
+    facts: changed({
+      level: { current: 2, understood: 2, behind: [{ memberId: 'ben', name: 'BEN', understood: 1 }], refusedAt: null },
+    }),
+    id: 'too-old',
+    severity: 'warning',
+    layer: 'release',
+    says: /old names/,
   },
   {
     facts: changed({ level: { current: 1, understood: 1, behind: [], refusedAt: '2026-01-01T00:00:00.000Z' } }),
