@@ -45,6 +45,12 @@ Each key succeeds or fails on its own. --json prints the values in full.`,
     does: 'list who added to or took from the numbers of a record',
     load: async () => (await import('./key-commands.ts')).movements,
   }),
+  defineCommand('title', {
+    words: 'BUCKET [TITLE]',
+    does: 'show or change the title of a folder; no key moves',
+    more: 'Commands take a title for BUCKET if no bucket has that name, and only one folder has that title.',
+    load: async () => (await import('./folder-commands.ts')).title,
+  }),
   defineCommand('columns', {
     words: 'BUCKET [FILE|-]',
     does: "list a bucket's columns, or replace them from a file",
@@ -68,6 +74,7 @@ Each key succeeds or fails on its own. --json prints the values in full.`,
   defineCommand('undelete', {
     words: 'BUCKET KEY',
     does: 'restore a deleted key and the files that it links to',
+    options: ['version'],
     load: async () => (await import('./key-commands.ts')).undelete,
   }),
   defineCommand('trash', {

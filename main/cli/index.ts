@@ -24,17 +24,18 @@ async function main([name = '', ...rest]: readonly string[]): Promise<number> {
   const command = commandNamed(name);
   if (command === undefined) return noCommand(name);
   try {
-    const [run, { invocationOf }, { checkStrayOptions }] = await Promise.all([
+    const [run, { invocationOf }, { checkStrayOptions }, { withBucketNames }] = await Promise.all([
       command.load(),
       import('./arguments.ts'),
       import('./stray-options.ts'),
+      import('./titled-buckets.ts'),
     ]);
     const call = await inChosenTeam(invocationOf(command, rest, process.env));
     const surplus = call.words[wordsMax(command)];
     if (surplus !== undefined)
       throw new CliError(1, `"${surplus}" is one word too many. A name or value of several words stands in quotes`);
     checkStrayOptions(command, call);
-    return await run(call);
+    return await run(await withBucketNames(command, call));
   } catch (error) {
     return report(error, command, rest);
   }

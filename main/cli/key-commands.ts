@@ -111,7 +111,7 @@ function jsonOrText(value: string): string {
 }
 
 export async function undelete(call: Invocation): Promise<ExitCode> {
-  const result = await call.api.undelete(keyNamed(call));
+  const result = await call.api.undelete({ ...keyNamed(call), version: call.option('version') });
   call.print(result, () =>
     textOfLines(result.undeleted.map(({ bucket, key }) => `undeleted ${show(bucket)} ${show(key)}`)),
   );

@@ -18,14 +18,11 @@ const ROWS = 100;
 export async function ls(call: Invocation): Promise<ExitCode> {
   const bucket = call.words[0];
   if (bucket === undefined) {
-    return call.print(
-      await call.api.buckets({}),
-      ({ buckets, partial }) =>
-        table(
-          ['bucket'],
-          buckets.map((name) => [showName(name)]),
-        ) + missing(partial),
-    );
+    return call.print(await call.api.buckets({}), ({ buckets, titles = {}, partial }) => {
+      const titled = new Map(Object.entries(titles));
+      const rows = buckets.map((name) => (titled.size > 0 ? [name, titled.get(name) ?? name] : [name]).map(showName));
+      return table(titled.size > 0 ? ['bucket', 'title'] : ['bucket'], rows) + missing(partial);
+    });
   }
   const prefix = call.either(call.option('prefix'), call.words[1]);
   const page = await filledPage(call, { bucket, prefix, ...pageOf(call), deleted: call.has('deleted') });

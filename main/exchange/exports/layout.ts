@@ -10,6 +10,7 @@ import type { LinkTargets } from './relink.ts';
 import type { ListedKey } from './source.ts';
 import { Vault } from './vault.ts';
 import { keyId } from '../../shared/same-key.ts';
+import { titleOfBucket, type FolderTitles } from '../../shared/folder-titles.ts';
 
 export interface PlacedKey extends ListedKey {
   readonly path: string;
@@ -24,6 +25,7 @@ export interface PlacedBucket {
 
 export class Layout implements LinkTargets {
   readonly buckets: PlacedBucket[] = [];
+  readonly folders: FolderTitles;
   readonly vault = new Vault();
   readonly #paths = new UniquePaths();
   readonly #roots = new UniquePaths();
@@ -32,25 +34,38 @@ export class Layout implements LinkTargets {
   readonly #verbatim = new Set<string>();
   #catalogue: Catalogue | undefined;
 
-  private constructor(isTeam: boolean) {
+  private constructor(isTeam: boolean, folders: FolderTitles) {
+    this.folders = folders;
     this.#isTeam = isTeam;
   }
 
-  static async of(listed: ReadonlyMap<string, readonly ListedKey[]>, isTeam: boolean): Promise<Layout> {
-    const layout = new Layout(isTeam);
-    for (const [bucket, keys] of listed) await layout.#place(layout.#addBucket(bucket), keys);
+  static async of(
+    listed: ReadonlyMap<string, readonly ListedKey[]>,
+    isTeam: boolean,
+    folders: FolderTitles,
+  ): Promise<Layout> {
+    const layout = new Layout(isTeam, folders);
+    // A deleted folder must not take the directory of a new folder with its title.
+    const filledFirst = [...listed].sort(([, a], [, b]) => Number(a.length === 0) - Number(b.length === 0));
+    for (const [bucket, keys] of filledFirst) await layout.#place(layout.#addBucket(bucket), keys);
     return layout;
   }
 
   /** Built on first use, because an export without links needs none. */
   get catalogue(): Catalogue {
-    this.#catalogue ??= catalogueOf(
-      this.buckets.flatMap(({ bucket, keys }) => keys.map(({ key }) => ({ bucket, key }))),
-    );
+    this.#catalogue ??= {
+      folders: this.folders,
+      ...catalogueOf(this.buckets.flatMap(({ bucket, keys }) => keys.map(({ key }) => ({ bucket, key })))),
+    };
     return this.#catalogue;
   }
 
   readonly isVerbatim = (path: string): boolean => this.#verbatim.has(path);
+
+  /** A folder's title as one segment of a path. */
+  nameOf(bucket: string): string {
+    return linkablePath(titleOfBucket(this.folders, bucket).replaceAll('/', '∕'), DEFAULT_CONTENT_TYPE);
+  }
 
   pathOf(name: KeyName): string | undefined {
     return this.#linked.get(keyId(name));
@@ -75,7 +90,7 @@ export class Layout implements LinkTargets {
   }
 
   #addBucket(bucket: string): PlacedBucket {
-    const placed = { bucket, root: this.#isTeam ? `${this.#roots.claim(nameOfBucket(bucket))}/` : '', keys: [] };
+    const placed = { bucket, root: this.#isTeam ? `${this.#roots.claim(this.nameOf(bucket))}/` : '', keys: [] };
     this.buckets.push(placed);
     return placed;
   }
@@ -98,11 +113,6 @@ export class Layout implements LinkTargets {
         if ((wanted === one.key) === isFirst) this.#addKey(placed, one, wanted);
       }
   }
-}
-
-/** A bucket's name as one segment of a path. */
-export function nameOfBucket(bucket: string): string {
-  return linkablePath(bucket.replaceAll('/', '∕'), DEFAULT_CONTENT_TYPE);
 }
 
 /** Obsidian cannot link to a file that has a `#` in its path, or no extension. */

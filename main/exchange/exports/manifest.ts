@@ -12,6 +12,7 @@ import { DEFAULT_CONTENT_TYPE } from '../../base/formats/values.ts';
 import { parseRecordId } from '../../shared/record-id.ts';
 import { t } from '../../shared/messages/exports.ts';
 import { messageOf } from '../../shared/message-of.ts';
+import { folderTitle } from '../../data/folders/validation.ts';
 
 export const MANIFEST_NAME = '.ringleaf-export.json';
 export const MANIFEST_BYTES_MAX = 128 * 1024 * 1024;
@@ -58,6 +59,8 @@ const fileSchema = v.object({
 
 const folderSchema = v.object({
   bucket: userBucket,
+  title: optional(folderTitle),
+  formerTitles: optional(v.array(folderTitle)),
   /** The bucket's directory in the export of a team. */
   path: optional(v.string()),
   columns: optional(valid.columns),

@@ -17,7 +17,7 @@ import type { ZipFile } from '../../base/formats/zip-writer.ts';
 import { itemsIn, type ChecklistItem } from '../../data/records/summaries.ts';
 import { essenceOf, languageOf } from '../../shared/content-type.ts';
 import { inChunks } from '../sheets/chunks.ts';
-import { Layout, nameOfBucket, type PlacedBucket, type PlacedKey } from './layout.ts';
+import { Layout, type PlacedBucket, type PlacedKey } from './layout.ts';
 import { impliedType, MANIFEST_NAME, manifestLines, mayBeMistaken, type ManifestFile } from './manifest.ts';
 import { withVaultLinks } from './relink.ts';
 import type { Content, ExportSource, ListedKey, Version } from './source.ts';
@@ -103,11 +103,11 @@ export class PlainExport {
       this.#signal.throwIfAborted();
       if (listed.has(name.bucket)) this.#ids.set(keyId(name), [...(this.#ids.get(keyId(name)) ?? []), id]);
     }
-    return Layout.of(listed, this.#bucket === undefined);
+    return Layout.of(listed, this.#bucket === undefined, await this.#source.titles());
   }
 
   async *#all(layout: Layout): Files {
-    // A rename takes the columns away from the listed bucket, so they are read first.
+    // A move takes the columns away from the listed bucket, so they are read first.
     const schemas = new Map<string, TableSchema>();
     for (const { bucket } of layout.buckets) schemas.set(bucket, await this.#source.schema(bucket));
     for (const areNotes of [false, true])
@@ -123,6 +123,7 @@ export class PlainExport {
       this.#needsManifest ||= columns.length + views.length > 0;
       described.push({
         bucket,
+        ...layout.folders.find((folder) => folder.bucket === bucket),
         ...(root !== '' && { path: root.slice(0, -1) }),
         ...(columns.length > 0 && { columns }),
         ...(views.length > 0 && { views }),
@@ -179,7 +180,7 @@ export class PlainExport {
     // A few JSON files among notes are attachments.
     const areRows = records.length === keys.length || records.some((key) => !/\.json$/i.test(key));
     if (columns.length === 0 && (records.length === 0 || !areRows)) return;
-    const path = layout.claim(`${root}${nameOfBucket(bucket)}.csv`);
+    const path = layout.claim(`${root}${layout.nameOf(bucket)}.csv`);
     const table = await this.#source.table(bucket, records.sort());
     if (typeof table === 'string') this.#missing.push(`${path}: ${REASONS[table]}`);
     else

@@ -21,6 +21,8 @@ import { withCounts } from '../../data/moves/reads.ts';
 import { isLive } from '../../data/moves/writes.ts';
 import { hasCode } from '../../shared/reads.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
+import { listTitles } from '../../data/folders/titles.ts';
+import type { FolderTitles } from '../../shared/folder-titles.ts';
 
 export type Content = Uint8Array | AsyncIterable<Uint8Array>;
 
@@ -52,6 +54,7 @@ export interface ExportSource {
   readonly clock: Clock;
   readonly gaps: Pick<ExportReport, 'maybeStale' | 'away'>;
   buckets(): Promise<readonly string[]>;
+  titles(): Promise<FolderTitles>;
   list(bucket: string): AsyncIterable<ListedKey>;
   /**
    * The live siblings, newest first. `undefined` if they are on offline devices. Empty if the note was already read
@@ -122,6 +125,10 @@ export class TeamSource implements ExportSource {
     // A table may have columns and no records yet.
     const declared = (await listSchemas(this.#team.engine)).map(({ bucket }) => bucket);
     return [...new Set([...found.buckets, ...declared])].filter((bucket) => !isInternalBucket(bucket)).sort();
+  }
+
+  titles(): Promise<FolderTitles> {
+    return listTitles(this.#team.engine);
   }
 
   async *list(bucket: string, prefix = ''): AsyncGenerator<ListedKey, void> {

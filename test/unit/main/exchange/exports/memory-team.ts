@@ -28,6 +28,7 @@ export async function exported(
   schemas: Readonly<Record<string, TableSchema>> = {},
 ): Promise<Tree> {
   const source: ExportSource = {
+    titles: async () => [],
     clock: systemClock,
     gaps: {},
     buckets: () => Promise.resolve([...new Set(values.map((one) => one.bucket))]),
