@@ -49,6 +49,11 @@ export function hasMovements({ upper }: CausalContext): boolean {
   return false;
 }
 
+export function hasMovementsOf({ upper }: CausalContext, field: string): boolean {
+  const id = digest(field, FIELD_CHARS);
+  return [...upper.keys()].some((actor) => actor.startsWith(PREFIX) && actor.startsWith(id, PREFIX.length + 1));
+}
+
 /** The beginning that all lines for this field, sign and number of decimals share. */
 export function kindOfLine(field: string, { units, scale }: Decimal): string {
   return PREFIX + UNITS.charAt(scale + (units < 0n ? SCALE_MAX + 1 : 0)) + digest(field, FIELD_CHARS);

@@ -2,7 +2,11 @@
 import { unionOf } from '../../../p2p/index.ts';
 import { GROUP_KEYS } from '../../base/engine/groups.ts';
 import { alignedDeleted } from '../../data/moves/counted.ts';
-import { isDeparture, isLive } from '../../data/moves/writes.ts';
+import { locate } from '../../data/moves/locate.ts';
+import { covering } from '../../data/moves/marks.ts';
+import { isLive } from '../../data/moves/writes.ts';
+import { isSameKey } from '../../shared/same-key.ts';
+import { hasDeparted } from '../other-teams/departure.ts';
 import type { Change, Entry } from './ledger.ts';
 import { push } from './push.ts';
 import type { MirrorSettings } from './settings.ts';
@@ -92,10 +96,11 @@ export async function undeleteRecent(space: Workspace): Promise<void> {
     const name = { bucket, key };
     const history = await team.moves.keys.history(name);
     const { siblings, context } = history;
-    if (siblings.some(isLive) || siblings.every(isDeparture)) continue;
     const last = (await alignedDeleted(team.moves, name, history)).find(isLive);
-    if (last !== undefined)
-      await team.moves.keys.write({ ...name, value: last.value, contentType: last.contentType, context });
+    if (last === undefined || siblings.some(isLive)) continue;
+    const found = await locate(team.moves, { ...name, context: covering([last]), dot: last.dot });
+    if (found.state !== 'deleted' || hasDeparted(found) || !isSameKey(found.name, name)) continue;
+    await team.moves.keys.write({ ...name, value: last.value, contentType: last.contentType, context });
     changed.add(key);
   }
 }

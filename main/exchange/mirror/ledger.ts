@@ -34,7 +34,14 @@ const ENTRY = v.object({
   pending: v.optional(v.object({ writeId: v.string(), hash: v.string() })),
   /** The file was renamed, and its key has yet to follow. */
   movesTo: v.optional(v.string()),
+  /** The numbers that the mirror has changed in the file since its last save, each as a field and its JSON. */
+  newNumbers: v.optional(v.array(v.tuple([v.string(), v.string()]))),
+  /** The record was moved to another team, so no save is stored. */
+  hasDeparted: v.optional(v.literal(true)),
 });
+
+/** The last file of a path that is no longer linked. `past` is its whole context, and `at` a wall time in ms. */
+const GONE = v.object({ ...v.pick(ENTRY, ['path', 'key', 'hash', 'past', 'hasDeparted']).entries, at: v.number() });
 
 /** A change on disk that may have begun. `swaps.ts` describes it. */
 const SWAP = v.object({
@@ -47,12 +54,16 @@ const SWAP = v.object({
 
 export type Origin = Readonly<v.InferOutput<typeof ORIGIN>>;
 export type Entry = Readonly<v.InferOutput<typeof ENTRY>>;
+export type Gone = Readonly<v.InferOutput<typeof GONE>>;
 export type Swap = Readonly<v.InferOutput<typeof SWAP>>;
 
 export interface Change {
   /** Paths. They are dropped before `set` is applied. */
   readonly drop?: readonly string[];
   readonly set?: readonly Entry[];
+  readonly gone?: readonly Gone[];
+  /** Paths whose `gone` is deleted. Linking a path to a version deletes it too. */
+  readonly forget?: readonly string[];
   readonly begun?: readonly Swap[];
   readonly ended?: readonly Swap[];
   readonly settings?: MirrorSettings;
@@ -64,6 +75,8 @@ export class Ledger {
   readonly #store: Pick<Store, 'meta' | 'commit'>;
   readonly #entryRows: SavedRows<Entry>;
   readonly #swapRows: SavedRows<Swap>;
+  readonly #goneRows: SavedRows<Gone>;
+  readonly #gone = new Map<string, Gone>();
   readonly #byPath = new Map<string, Entry>();
   readonly #byKey = new Map<string, readonly Entry[]>();
   readonly #swaps = new Map<string, Swap>();
@@ -75,10 +88,12 @@ export class Ledger {
     // The numbers are the formats of the rows.
     this.#entryRows = savedRows(store, `mirror-file/1/${settings.id}/`, { schema: ENTRY });
     this.#swapRows = savedRows(store, `mirror-swap/1/${settings.id}/`, { schema: SWAP });
+    this.#goneRows = savedRows(store, `mirror-gone/1/${settings.id}/`, { schema: GONE });
   }
 
   async load(): Promise<void> {
     for (const entry of await readAll(this.#entryRows)) this.#set(entry);
+    for (const gone of await readAll(this.#goneRows)) this.#gone.set(gone.path, gone);
     for (const swap of await readAll(this.#swapRows)) this.#swaps.set(swap.name, swap);
   }
 
@@ -94,6 +109,14 @@ export class Ledger {
     return [...this.#swaps.values()];
   }
 
+  get gone(): readonly Gone[] {
+    return [...this.#gone.values()];
+  }
+
+  goneFrom(path: string): Gone | undefined {
+    return this.#gone.get(path);
+  }
+
   at(path: string): Entry | undefined {
     return this.#byPath.get(path);
   }
@@ -107,21 +130,30 @@ export class Ledger {
   async commit(...changes: readonly Change[]): Promise<void> {
     const rows = new Map<string, Mutation>();
     const put = (row: ReturnType<SavedRows<unknown>['mutation']>): void => void rows.set(row.name, row);
-    for (const { drop = [], set = [], begun = [], ended = [], settings } of changes) {
+    const paths = new Map<string, Gone | undefined>();
+    for (const { drop = [], set = [], gone = [], forget = [], begun = [], ended = [], settings } of changes) {
+      for (const one of gone) paths.set(one.path, one);
+      for (const path of [...forget, ...set.flatMap((entry) => (entry.base === '' ? [] : entry.path))])
+        if (this.#gone.has(path) || paths.has(path)) paths.set(path, undefined);
       for (const path of drop) put(this.#entryRows.mutation(hashOf(path), undefined));
       for (const entry of set) put(this.#entryRows.mutation(hashOf(entry.path), entry));
       for (const swap of begun) put(this.#swapRows.mutation(swap.name, swap));
       for (const swap of ended) put(this.#swapRows.mutation(swap.name, undefined));
       if (settings !== undefined) put(savedSettings(this.#store).mutation(settings.id, settings));
     }
+    for (const [path, gone] of paths) put(this.#goneRows.mutation(hashOf(path), gone));
     if (rows.size > 0) await this.#store.commit([...rows.values()]);
     for (const change of changes) this.#apply(change);
+    for (const [path, gone] of paths) {
+      if (gone === undefined) this.#gone.delete(path);
+      else this.#gone.set(path, gone);
+    }
   }
 
   /** Deletes all rows of the mirror. */
   async erase(): Promise<void> {
     const gone = [savedSettings(this.#store).mutation(this.#settings.id, undefined)];
-    for (const rows of [this.#entryRows, this.#swapRows])
+    for (const rows of [this.#entryRows, this.#swapRows, this.#goneRows])
       for (const id of (await rows.all()).keys()) gone.push(rows.mutation(id, undefined));
     await this.#store.commit(gone);
   }

@@ -52,6 +52,8 @@ export interface Team {
   merge(name: KeyName): Promise<unknown>;
   /** Moves keys with their links. Returns the error of each key that stayed, by that key. */
   move(items: readonly MoveItem[]): Promise<ReadonlyMap<string, unknown>>;
+  /** The fields whose columns are declared as counts. */
+  countsOf(bucket: string): Promise<readonly string[]>;
   /** The name of a member's user or device. */
   writerOf(member: string): string;
 }

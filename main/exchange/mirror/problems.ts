@@ -56,6 +56,10 @@ export class Failures {
   }
 }
 
+export function departedError(): ApiError {
+  return new ApiError('NOT_FOUND', t.phrase('departed'));
+}
+
 export function toApiError(thrown: unknown): ApiError {
   const error = fromDiskError(thrown);
   if (error instanceof ApiError) return error;

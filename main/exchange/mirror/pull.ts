@@ -2,14 +2,17 @@
 import { covers, type IndexEntry, type ReadOutcome } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
-import { arrivalsIn, byRank, covering, dotOf } from '../../data/moves/marks.ts';
-import { findMove, movedTo } from '../../data/moves/trail.ts';
+import { arrivalsIn, byRank, dotOf } from '../../data/moves/marks.ts';
+import { findMove } from '../../data/moves/trail.ts';
 import { t as errors } from '../../shared/messages/errors.ts';
 import { t } from '../../shared/messages/mirror.ts';
+import { hasDeparted } from '../other-teams/departure.ts';
 import type { Entry } from './ledger.ts';
 import { copyPathOf, type Names } from './names.ts';
+import { movedEntry, recordOf } from './records.ts';
+import { newNumbersOf } from './stale-counts.ts';
 import { perform, stage, type Staged } from './swaps.ts';
-import { encodePast, factsOf, isBehind, isVersion, originOf, seenBy } from './versions.ts';
+import { factsOf, isBehind, isVersion, originOf, seenBy } from './versions.ts';
 import { withAllAdditions, type Version } from './versions.ts';
 import type { Workspace } from './workspace.ts';
 
@@ -80,8 +83,7 @@ async function planOf(space: Workspace, key: string, pulling: Pulling): Promise<
   const shown = shownIn(await withAllAdditions(team.moves, name, read));
   if (shown.length > 0) return planFiles(space, key, { read, shown, listed: listedAs(row, read) }, pulling.names);
   const swaps: Staged[] = [];
-  for (const old of entries)
-    swaps.push((old.role === 'main' && (await planRename(space, old, read, pulling))) || { name: space.newId(), old });
+  for (const old of entries) swaps.push(await planLeaving(space, old, pulling));
   return { swaps, kept: [] };
 }
 
@@ -114,7 +116,8 @@ async function planFiles(
     }
     const path =
       at === 0 ? mainPath : names().claimPath(copyPathOf(mainPath, space.team.writerOf(first.writtenBy), base));
-    plan.swaps.push(await stage(space, first, { ...origin, key, path, role }, old));
+    const newNumbers = at === 0 ? await newNumbersOf(space, entries, first) : undefined;
+    plan.swaps.push(await stage(space, first, { ...origin, key, path, role, newNumbers }, old));
   }
   for (const old of unused) plan.swaps.push({ name: space.newId(), old });
   return plan;
@@ -131,17 +134,19 @@ async function planFiles(
   }
 }
 
-/** Renames the file of a key that has moved within the bucket. A later pull brings any change of its content. */
-async function planRename(space: Workspace, old: Entry, read: ReadOutcome, pulling: Pulling): Promise<Staged | false> {
-  const { bucket, team, ledger, tree } = space;
-  const to = await movedTo(team.moves, { bucket, key: old.key }, read);
-  if (to?.bucket !== bucket) return false;
-  const arrival = await arrivalAt(space, old, to.key);
-  if (arrival === undefined || ledger.of(to.key).length > 0 || pulling.busy.has(to.key)) return false;
-  pulling.busy.add(to.key);
-  space.changed.add(to.key);
-  space.unfetched.delete(to.key);
-  const next = { ...arrival, path: pulling.names().claim(to.key, old.contentType) };
+/** Removes a file, or renames it if its record has moved within the bucket. A later pull brings any new content. */
+async function planLeaving(space: Workspace, old: Entry, pulling: Pulling): Promise<Staged> {
+  const { ledger, tree } = space;
+  const found = await recordOf(space, old);
+  if (found.state === 'unknown' && found.isArriving)
+    throw new ApiError('QUORUM_UNREACHABLE', errors.phrase('moveStillArriving'));
+  const moved = old.role === 'main' && found.state === 'live' ? await movedEntry(space, old, found) : undefined;
+  if (moved === undefined || ledger.of(moved.key).length > 0 || pulling.busy.has(moved.key))
+    return { name: space.newId(), old: { ...old, ...(hasDeparted(found) && { hasDeparted: true }) } };
+  pulling.busy.add(moved.key);
+  space.changed.add(moved.key);
+  space.unfetched.delete(moved.key);
+  const next = { ...moved, path: pulling.names().claim(moved.key, old.contentType) };
   return { name: space.newId(), old, next, modified: tree.found.get(old.path)?.modified ?? '' };
 }
 
@@ -153,15 +158,6 @@ async function comesFromFile({ bucket, team, ledger }: Workspace, { siblings }: 
     from?.bucket === bucket &&
     ledger.of(from.key).some(({ base }) => base === hashOfBytes(arrived?.value ?? Buffer.of()))
   );
-}
-
-/** The entry of a file under the key that it has moved to. `undefined` if the move took another version. */
-export async function arrivalAt({ bucket, team }: Workspace, entry: Entry, key: string): Promise<Entry | undefined> {
-  const { siblings, versions } = await team.moves.keys.history({ bucket, key });
-  const isBase = (one: Version): boolean => one.origin === 'moved' && hashOfBytes(one.value) === entry.base;
-  const arrived = [...siblings, ...versions].filter(isVersion).find(isBase);
-  if (arrived === undefined) return undefined;
-  return { ...entry, key, context: '', past: encodePast(covering([arrived])), listed: undefined, movesTo: undefined };
 }
 
 /** Newest first. */

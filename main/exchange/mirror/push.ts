@@ -10,7 +10,8 @@ import { isUtf8 } from 'node:buffer';
 import { createHash } from 'node:crypto';
 import { buffer } from 'node:stream/consumers';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
-import { covers, union, unionOf, type CausalContext, type ReadOutcome } from '../../../p2p/index.ts';
+import { covers, EMPTY_CONTEXT, union, unionOf, type CausalContext, type ReadOutcome } from '../../../p2p/index.ts';
+import { APART } from '../../../p2p/write-id.ts';
 import { checkFileSize, type EncodedManifest } from '../../data/files/uploads.ts';
 import { typeOfName } from '../../base/formats/name-type.ts';
 import { toKey } from '../../base/formats/names.ts';
@@ -19,8 +20,13 @@ import { isLive } from '../../data/moves/writes.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { HISTORY_KEYS } from '../../base/engine/groups.ts';
 import { hashed, hashOfBytes, hashOfChunks } from '../../base/formats/content-hash.ts';
+import { unlessUnreachable } from '../../base/engine/outcomes.ts';
+import { hasDeparted } from '../other-teams/departure.ts';
 import type { Change, Entry } from './ledger.ts';
 import type { Stat } from './ports.ts';
+import { departedError } from './problems.ts';
+import { marksOfReturn, recordOf, unlinked } from './records.ts';
+import { withCurrentCounts } from './stale-counts.ts';
 import { exactStat } from './tree.ts';
 import { encodePast, factsOf, holds, isBehind, isVersion } from './versions.ts';
 import { hasUnseenAddition, originOf, pastOf, seenBy, type Version } from './versions.ts';
@@ -41,6 +47,8 @@ interface Write {
     readonly past: CausalContext;
     readonly writeId: string;
   };
+  /** A value that is written as a sibling of `put`, for the user to choose. */
+  readonly alternative?: Uint8Array;
   /** The entry after the write, apart from its context. `undefined` for a deletion. */
   readonly next: Entry | undefined;
 }
@@ -74,11 +82,14 @@ export async function push(space: Workspace, saves: readonly Save[]): Promise<vo
   }));
   await ledger.commit(...changes, { set: pending });
   const written = await Promise.all(
-    writes.map(async ({ entry: { path, key }, put, next }): Promise<Change> => {
+    writes.map(async ({ entry, put, alternative, next }): Promise<Change> => {
+      const { path, key } = entry;
       try {
+        if (alternative !== undefined)
+          await team.moves.keys.write({ bucket, key, ...put, value: alternative, writeId: `${put.writeId}-2` });
         const context = await team.moves.keys.write({ bucket, key, ...put });
         unstored.delete(path);
-        return next === undefined ? { drop: [path] } : { set: [{ ...next, context }] };
+        return next === undefined ? unlinked(space, entry) : { set: [{ ...next, context }] };
       } catch (error) {
         unstored.add(path, error);
         return {};
@@ -100,11 +111,11 @@ export async function recoverWrites(space: Workspace): Promise<void> {
     const [version] = found;
     changed.add(entry.key);
     if (version === undefined) changes.push(entry.base === '' ? { drop: [entry.path] } : { set: [entry] });
-    else if (!isVersion(version)) changes.push({ drop: [entry.path] });
+    else if (!isVersion(version)) changes.push(unlinked(space, entry));
     else {
       const past = encodePast(union(pastOf(entry), covering(found)));
       const origin = { past, base: hashOfBytes(version.value), hash: pending?.hash ?? '' };
-      changes.push({ set: [{ ...entry, ...origin, ...factsOf(version), stamp: '' }] });
+      changes.push({ set: [{ ...entry, ...origin, ...factsOf(version), stamp: '', newNumbers: undefined }] });
     }
   });
   await ledger.commit(...changes);
@@ -125,9 +136,11 @@ async function prepare(space: Workspace, entry: Entry, { stamp, id, size }: Stat
   if (await hasChanged()) return {};
   if (hash === entry.hash) return { set: [{ ...entry, stamp, id, size }] };
   const contentType = entry.contentType || (typeOfName(path, bytes) ?? typeOfContent(bytes));
-  const file = { ...entry, hash, stamp, id, size, contentType, listed: undefined };
+  const file = { ...entry, hash, stamp, id, size, contentType, listed: undefined, newNumbers: undefined };
 
   const read = await readIfReachable(space, key);
+  const marks = (await unlessUnreachable(marksOfSave(space, file, read))) ?? EMPTY_CONTEXT;
+  if (marks === 'departed') return refuse(space, entry);
   const same: Version[] = [];
   for (const version of read?.siblings.filter(isVersion) ?? [])
     if (!hasUnseenAddition(bucket, entry, version) && (await holds(disk, file, version))) same.push(version);
@@ -143,9 +156,28 @@ async function prepare(space: Workspace, entry: Entry, { stamp, id, size }: Stat
     await hasChanged();
     return {};
   }
-  const past = unionOf([pastOf(entry), covering(same), alsoReplaced(entry, read)]);
-  const put = { ...stored, context: entry.context, past, writeId: writeIdOf(space, entry, stamp, stored.value) };
-  return { entry, put, next: { ...file, past: undefined, base: hashOfBytes(stored.value) } };
+  const alternative = await withCurrentCounts(space, entry, bytes);
+  const writeId = writeIdOf(space, entry, stamp, stored.value);
+  const put = { ...stored, context: entry.context, past: union(pastOf(entry), covering(same)) };
+  const next = { ...file, past: undefined, base: hashOfBytes(stored.value) };
+  if (alternative !== undefined) return { entry, put: { ...put, writeId: APART + writeId }, alternative, next };
+  return { entry, put: { ...put, past: unionOf([put.past, alsoReplaced(entry, read), marks]), writeId }, next };
+}
+
+/** Looks for the file's record only if the key no longer has the file's version. */
+async function marksOfSave(space: Workspace, file: Entry, read?: ReadOutcome): Promise<CausalContext | 'departed'> {
+  if (file.hasDeparted) return 'departed';
+  if (file.base === '') return marksOfReturn(space, file);
+  const seen = seenBy(space.bucket, file);
+  const isCurrent = read?.siblings.some((one) => isLive(one) && covers(seen, dotOf(one.dot))) ?? true;
+  return !isCurrent && hasDeparted(await recordOf(space, file)) ? 'departed' : EMPTY_CONTEXT;
+}
+
+/** Leaves a save on the disk. A replaced file keeps its entry, without which no scan would find it. */
+function refuse(space: Workspace, entry: Entry): Change {
+  if (entry.role !== 'aside') return unlinked(space, { ...entry, hasDeparted: true });
+  if (entry.hasDeparted) throw departedError();
+  return { set: [{ ...entry, hasDeparted: true }] };
 }
 
 /** Stores the parts of a large file, and returns its manifest. `undefined` if the file has changed meanwhile. */
@@ -165,7 +197,7 @@ async function prepareDeletion(space: Workspace, entry: Entry): Promise<Write | 
     return {};
   }
   if (read !== undefined && !read.siblings.some(isLive) && !isBehind(space.bucket, entry, read))
-    return { drop: [entry.path] };
+    return unlinked(space, entry);
   const past = union(pastOf(entry), alsoReplaced(entry, read));
   const writeId = writeIdOf(space, entry, entry.stamp, undefined);
   return { entry, put: { value: undefined, contentType: '', context: entry.context, past, writeId }, next: undefined };

@@ -6,7 +6,7 @@ import { hasCode } from '../../shared/reads.ts';
 import type { Change, Entry } from './ledger.ts';
 import { isCopyName, type Names } from './names.ts';
 import type { Stat } from './ports.ts';
-import { arrivalAt } from './pull.ts';
+import { movedEntry, recordOf, unrelatedEntry } from './records.ts';
 import type { Workspace } from './workspace.ts';
 
 /** A move that fails with one of these codes would fail again. */
@@ -63,9 +63,11 @@ export async function moveKeys(space: Workspace, entries: readonly Entry[]): Pro
     changed.add(key).add(movesTo);
     // After a refusal the file counts as new, and joins whatever has its key.
     if (error !== undefined) return void changes.push({ drop: [path] });
-    // If the move took a teammate's later version, a save must not replace that version.
-    const unrelated = { ...entry, key: movesTo, context: '', past: undefined, listed: undefined, movesTo: undefined };
-    changes.push({ set: [(await arrivalAt(space, entry, movesTo).catch(() => undefined)) ?? unrelated] });
+    const moved = await recordOf(space, entry)
+      .then((found) => movedEntry(space, entry, found))
+      .catch(() => undefined);
+    const next = moved?.key === movesTo ? moved : unrelatedEntry(entry, movesTo);
+    changes.push({ set: [{ ...next, movesTo: undefined }] });
   });
   await ledger.commit(...changes);
 }

@@ -6,8 +6,10 @@ import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
+import { Ledger } from './ledger.ts';
 import { nodeDisk } from './node-disk.ts';
 import { describe, toApiError } from './problems.ts';
+import { changeBucket } from './records.ts';
 import type { MirrorSettings } from './settings.ts';
 import { SETTLE_MS, Sync } from './sync.ts';
 import { teamOf, type MirrorServices } from './team.ts';
@@ -36,6 +38,13 @@ export async function prepare(
     throw new ApiError('BAD_REQUEST', toApiError(error).phrase ?? toApiError(error).message);
   });
   return settings;
+}
+
+/** Lets a mirror that is not running continue with the bucket that its keys have moved to, and saves `to`. */
+export async function moveLedger(services: MirrorServices, from: MirrorSettings, to: MirrorSettings): Promise<void> {
+  const ledger = new Ledger(services.store, from);
+  await ledger.load();
+  await changeBucket(services.portsOf(services.engine), ledger, to);
 }
 
 export class Runner {
@@ -113,9 +122,13 @@ export class Runner {
     await this.syncNow();
   }
 
+  stop(): Promise<void> {
+    return this.#scope.stop();
+  }
+
   /** Stops the mirror for good. */
   async erase(): Promise<void> {
-    await this.#scope.stop();
+    await this.stop();
     await this.#newSync(this.#sync.settings, new AbortController().signal).erase();
   }
 

@@ -14,6 +14,7 @@ import { t } from '../../shared/messages/mirror.ts';
 import type { Change, Entry, Swap } from './ledger.ts';
 import { parentOf } from './names.ts';
 import type { Stat } from './ports.ts';
+import { unlinked } from './records.ts';
 import { factsOf, type Version } from './versions.ts';
 import { markerPath, type Workspace } from './workspace.ts';
 
@@ -127,7 +128,8 @@ async function changeOf(space: Workspace, swap: Staged, { isAside, isPlaced, isO
     const isIntact = stat?.size === next.size && stat.modified === modified && stat.id === next.id;
     if (isPlaced) set.push({ ...next, stamp: isIntact ? stat.stamp : '' });
   }
-  return { drop, set, ended: [swap] };
+  const isRemoved = old !== undefined && next === undefined && isAside;
+  return { ...(isRemoved && unlinked(space, old)), drop, set, ended: [swap] };
 }
 
 /** Without the sync, a power failure could bring back an old file, which would look like a save. */

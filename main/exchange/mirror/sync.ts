@@ -17,9 +17,10 @@ import { Ledger, type Change, type Entry } from './ledger.ts';
 import { compareListing, type Listing } from './listing.ts';
 import { isCopyName, isTemporary, nameOf, Names } from './names.ts';
 import type { SyncPorts } from './ports.ts';
-import { describe, Failures } from './problems.ts';
+import { departedError, describe, Failures } from './problems.ts';
 import { pull } from './pull.ts';
 import { newEntry, push, recoverWrites, type Save } from './push.ts';
+import { forgetOldPaths } from './records.ts';
 import { findRenames, moveKeys, renamed } from './renames.ts';
 import type { MirrorSettings } from './settings.ts';
 import { recoverSwaps, removeStaged } from './swaps.ts';
@@ -233,6 +234,7 @@ export class Sync {
     this.#needsListing = false;
     try {
       this.#listing = await compareListing(this.#space);
+      await forgetOldPaths(this.#space);
     } catch (error) {
       this.#needsListing = true;
       throw error;
@@ -316,6 +318,7 @@ export class Sync {
       signal.throwIfAborted();
       await push(space, group);
     }
+    if (saves.some(({ entry }) => ledger.goneFrom(entry.path)?.hasDeparted)) this.#dueMs = 0;
     const renames = ledger.entries.filter((entry) => entry.movesTo !== undefined && !unstored.isWaiting(entry.path));
     await moveKeys(
       space,
@@ -327,8 +330,10 @@ export class Sync {
 
   /** The key of a file without an entry, which is added to `taken`. `undefined` if the file stays out of the team. */
   #newKeyOf(path: string, taken: Set<string>): string | undefined {
-    const { ledger } = this.#space;
-    const joined = this.#listing?.joins.get(path);
+    const { ledger, unstored } = this.#space;
+    const gone = ledger.goneFrom(path);
+    if (gone?.hasDeparted) return unstored.all.has(path) ? undefined : void unstored.add(path, departedError());
+    const joined = this.#listing?.joins.get(path) ?? (isCopyName(path) ? undefined : gone?.key);
     const key = joined !== undefined && ledger.of(joined).length === 0 ? joined : this.#currentNames().keyOf(path);
     const isListed = this.#listing?.rows.has(key) === true;
     if (isTemporary(path) && !isListed) return undefined;

@@ -4,6 +4,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName, MoveItem } from '../../contract/index.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import { readSchema } from '../../data/columns/schemas.ts';
 import { pagesOf } from '../../data/files/local/pages.ts';
 import type { Bulk } from '../../data/bulk/bulk.ts';
 import type { MovePorts } from '../../data/moves/move-log.ts';
@@ -28,6 +29,10 @@ export function teamOf({ engine, portsOf, files, jobs, merge }: MirrorServices, 
     merge,
     list: (bucket) => pagesOf(engine, { bucket, prefix: '' }),
     writerOf: (member) => engine.personOf(member) ?? engine.nameOf(member),
+    async countsOf(bucket) {
+      const { columns } = await readSchema(engine, bucket);
+      return columns.filter(({ kind }) => kind === 'count').map(({ field }) => field);
+    },
     async move(items) {
       const errors = new Map<string, unknown>();
       for (let at = 0; at < items.length; at += MOVES_MAX) {

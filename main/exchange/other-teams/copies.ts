@@ -173,13 +173,13 @@ async function write(ports: CopyPorts, job: CopyJob): Promise<void> {
 async function revert(ports: CopyPorts, job: CopyJob): Promise<void> {
   const { folder, signal } = job;
   const source = await ports.team(ports.id);
-  const taken = await restoreRemoved(source, folder, signal);
+  const places = await restoreRemoved(source, folder, signal);
   job.report({ removed: 0 });
   const { target, imported } = await importOf(ports, job);
   await imported.job.stop();
   const { selected, copied } = await readKeys(folder);
   await imported.undo(
-    await onlyInTarget({ source, target, targetOf: (name) => targetOf(name, selected), signal }, copied, taken),
+    await onlyInTarget({ source, target, targetOf: (name) => targetOf(name, selected), signal }, copied, places),
   );
   const { failures, failed, kept = 0 } = await follow(job, imported);
   job.report({ failures, failed, kept });

@@ -3,6 +3,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import type { Files } from '../../data/files/files.ts';
 import type { Imports } from '../imports/imports.ts';
 import type { Links } from '../../data/links/links.ts';
+import type { TeamLevel } from '../../team/level.ts';
 
 export interface CopyTeam {
   readonly teamId: string;
@@ -11,6 +12,7 @@ export interface CopyTeam {
   readonly engine: Engine;
   readonly files: Pick<Files, 'read' | 'keep'>;
   readonly links: Pick<Links, 'links'>;
+  readonly level: Pick<TeamLevel, 'reach'>;
   readonly imports: Imports;
 }
 

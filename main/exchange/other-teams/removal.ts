@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import * as v from 'valibot';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
-import type { ReadOutcome } from '../../../p2p/index.ts';
+import { EMPTY_CONTEXT, type CausalContext, type ReadOutcome } from '../../../p2p/index.ts';
 import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { inBatches } from '../../base/engine/batches.ts';
@@ -19,11 +19,17 @@ import { streamed } from '../imports/sources/entry.ts';
 import type { KeyFailure } from '../../base/runtime/job-progress.ts';
 import { undelete } from '../../data/bulk/key-steps.ts';
 import { keepingFiles } from '../../data/files/keeping-files.ts';
+import { locate } from '../../data/moves/locate.ts';
+import { contextOf, covering, hashOf } from '../../data/moves/marks.ts';
+import { isFollowedIn, type MovePorts } from '../../data/moves/move-log.ts';
+import { marksToDepart, originOf } from '../../data/moves/origin.ts';
 import { movePortsOf, withCounts } from '../../data/moves/reads.ts';
+import { revive } from '../../data/moves/revive.ts';
 import { isDeparture, isLive } from '../../data/moves/writes.ts';
 import { DELETION, dotsOf, entryOf, linesOf, UndoJournal, type WriteEntry } from '../../data/undo/journal.ts';
-import { keyId } from '../../shared/same-key.ts';
+import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { t } from '../../shared/messages/teams.ts';
+import { DEPARTING } from './departure.ts';
 import type { CopyTeam } from './ports.ts';
 import type { CopiedKey } from './selection.ts';
 
@@ -53,13 +59,15 @@ interface Removed extends KeyName {
 interface Deletion extends KeyName {
   readonly entry: WriteEntry;
   readonly context: string;
+  readonly past: CausalContext;
 }
 
 export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]): Promise<void> {
   const { source, target, folder, signal, onResults } = init;
   const journal = new UndoJournal(folder);
   const engine = inBatches(source.engine);
-  const here = movePortsOf(engine).keys;
+  const ports = movePortsOf(engine);
+  const here = ports.keys;
   const there = movePortsOf(inBatches(target.engine)).keys;
 
   const prepare = async ({ role, ...name }: CopiedKey): Promise<Deletion | Removal> => {
@@ -73,14 +81,16 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
     if (!(await isHeld(source, counted, await withCounts(target.engine, copy, await there.read(copy)))))
       return init.hasFailed(name) ? 'uncopied' : { key: name.key, error: changed() };
     if (role !== 'note' && (await isNeeded(init, { ...name, role }))) return 'shared';
+    const hasOrigins = isFollowedIn(ports, name.bucket) && (await source.level.reach('origins'));
     return {
       ...name,
       entry: { ...entryOf(name, counted.siblings, DELETION), dots: dotsOf(read.siblings.filter(isLive)) },
       context: read.context,
+      past: hasOrigins ? await marksToDepart(ports, name, contextOf(read)) : EMPTY_CONTEXT,
     };
   };
-  const remove = async ({ bucket, key, context }: Deletion): Promise<Removal> => {
-    await here.write({ bucket, key, context, ...DELETION });
+  const remove = async ({ bucket, key, context, past }: Deletion): Promise<Removal> => {
+    await here.write({ bucket, key, context, past, writeId: DEPARTING + hashOf(context), ...DELETION });
     return 'removed';
   };
 
@@ -102,22 +112,22 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
 
 /**
  * Undeletes the keys in the journal.
- * @returns The ids of those that had a value already, which may be another note's.
+ * @returns For each key that had a value already or whose record is elsewhere now, the key that may have its content.
  * @throws ApiError if a key cannot be restored.
  */
 export async function restoreRemoved(
   { engine, files }: CopyTeam,
   folder: string,
   signal: AbortSignal,
-): Promise<ReadonlySet<string>> {
+): Promise<ReadonlyMap<string, KeyName>> {
   // The journal may have a file whose parts were collected since.
   const ports = movePortsOf(keepingFiles(inBatches(engine), files));
   const journal = new UndoJournal(folder);
-  const taken = new Set<string>();
+  const places = new Map<string, KeyName>();
   const restore = async ({ dots, ...name }: Removed): Promise<void> => {
     try {
-      if ((await ports.keys.read(name)).siblings.some(isLive)) taken.add(keyId(name));
-      else await undelete({ ports, journal, isResumed: false }, name, dots);
+      const place = await restoreKey(ports, journal, name, dots);
+      if (place !== undefined) places.set(keyId(name), place);
     } catch (error) {
       const { code, message, phrase } = errorWithPhrase(error);
       throw new ApiError(code, t.phrase('notRestored', { key: name.key, reason: phrase ?? message }));
@@ -128,26 +138,49 @@ export async function restoreRemoved(
     const failed = (await Promise.allSettled(group.map(restore))).find((one) => one.status === 'rejected');
     if (failed !== undefined) throw failed.reason;
   }
-  return taken;
+  return places;
+}
+
+/** Returns `undefined` if it has undeleted the record at `name`. */
+async function restoreKey(
+  ports: MovePorts,
+  journal: UndoJournal,
+  name: KeyName,
+  dots: readonly string[],
+): Promise<KeyName | undefined> {
+  const { siblings, versions } = await ports.keys.history(name);
+  const version =
+    versions.find(({ dot }) => dots.includes(dot)) ?? siblings.find(({ writeId }) => writeId.startsWith(DEPARTING));
+  const found = version && (await locate(ports, { ...name, context: covering([version]), dot: version.dot }));
+  if (found?.state === 'live') return found.name;
+  const origin = version && (await originOf(ports, name, version));
+  if (found?.state === 'departed' && origin !== undefined) {
+    const revived = await revive(ports, found.name, origin, await journal.replaced(name));
+    return isSameKey(revived, name) ? undefined : revived;
+  }
+  if (siblings.some(isLive)) return name;
+  await undelete({ ports, journal, isResumed: false }, name, dots);
+  return undefined;
 }
 
 /**
  * Returns the target's names of the copied keys that the source lacks, for example after a later move. An undo must not
  * delete them in the target too.
- * @param taken The result of `restoreRemoved`.
+ * @param places The result of `restoreRemoved`.
  */
 export async function onlyInTarget(
   { source, target, targetOf, signal }: Pick<RemovalInit, 'source' | 'target' | 'targetOf' | 'signal'>,
   keys: readonly KeyName[],
-  taken: ReadonlySet<string>,
+  places: ReadonlyMap<string, KeyName>,
 ): Promise<readonly KeyName[]> {
   const here = movePortsOf(inBatches(source.engine)).keys;
   const there = movePortsOf(inBatches(target.engine)).keys;
   const ifLacking = async ({ bucket, key }: KeyName): Promise<KeyName | []> => {
-    const name = { bucket, key };
+    const place = places.get(keyId({ bucket, key }));
+    const name = place ?? { bucket, key };
     const copy = targetOf({ bucket, key });
     const read = await here.read(name);
-    const isHere = taken.has(keyId(name))
+    const isHere = place
       ? await isHeld(source, await withCounts(source.engine, name, read), await there.read(copy))
       : read.siblings.some(isLive);
     return isHere ? [] : copy;

@@ -43,6 +43,7 @@ export class CopyFolder {
       ...ports,
       folder,
       team: () => (ports.team()?.id === team ? ports.team() : undefined),
+      opened: () => this.#copies[0],
       persist: () => this.#persist(),
     };
     this.#copies = copies.map((record) => new Copy(this.#ports, record));
@@ -86,7 +87,7 @@ export class CopyFolder {
       await this.refresh();
       for (const copy of this.#copies) {
         await copy.store();
-        if (copy.info.open !== 'no') await copy.follow();
+        if (copy.isStored && copy.info.open !== 'no') await copy.follow();
       }
       if (this.#copies.some(({ info }) => info.state === 'saving')) this.#scanIn(SETTLE_MS / 4);
       await this.#deleteIf(
@@ -94,6 +95,13 @@ export class CopyFolder {
       );
     });
     return this.#queued;
+  }
+
+  /** Follows the moves of all copies, because a program without a lock file may keep its copy open for days. */
+  follow(): Promise<void> {
+    return this.#inTurn(async () => {
+      for (const copy of this.#copies) await copy.follow();
+    });
   }
 
   /** Deletes the folder if the user is done with every copy, and no program has one open. */

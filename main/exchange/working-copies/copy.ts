@@ -12,6 +12,8 @@ import { ApiError, fromDiskError } from '../../contract/api-error.ts';
 import type { ErrorCode, WorkingCopy } from '../../contract/index.ts';
 import { checkFileSize } from '../../data/files/uploads.ts';
 import { unusedKey } from '../../data/moves/unused-key.ts';
+import { unlessUnreachable } from '../../base/engine/outcomes.ts';
+import { locate } from '../../data/moves/locate.ts';
 import { hashOf } from '../../data/moves/marks.ts';
 import { t } from '../../shared/messages/editing.ts';
 import { hasCode } from '../../shared/reads.ts';
@@ -43,6 +45,8 @@ const REFUSED: readonly ErrorCode[] = ['BAD_REQUEST', 'NOT_FOUND', 'VALUE_TOO_LA
 
 export interface CopyPorts extends EditingPorts {
   readonly folder: string;
+  /** The copy that was opened. The folder's other files were saved from it. */
+  readonly opened: () => Copy | undefined;
   /** Writes the folder's journal. */
   readonly persist: () => Promise<void>;
 }
@@ -92,7 +96,7 @@ export class Copy {
   /** Records that the user opens the copy again. */
   reopen(): Promise<void> {
     const lock = this.#record.lock === 'held' ? 'held' : 'none';
-    return this.#note({ lock, isDone: false, usedAt: this.#ports.clock.wallMs() });
+    return this.#note({ lock, isDone: false, hasDeparted: false, usedAt: this.#ports.clock.wallMs() });
   }
 
   markDone(): Promise<void> {
@@ -132,12 +136,20 @@ export class Copy {
     return !this.#exists || (await hashOfFile(this.path, this.#ports.signal)) === this.#record.stored.hash;
   }
 
-  /** Updates the copy's key if the file was moved. */
+  /** Whether the team has the record again, with the value that the copy continues. */
+  async hasReturned(): Promise<boolean> {
+    const { name, seen, base } = this.#record;
+    const found = await unlessUnreachable(locate(this.#team().moves, { ...name, context: seen }));
+    return found?.state === 'live' && found.siblings.some(({ value }) => value && hashOfValue(value) === base);
+  }
+
+  /** Updates the copy's key if the file was moved, and records a move to another team. */
   async follow(): Promise<void> {
     const team = this.#ports.team();
-    if (team === undefined || !this.isStored || this.#record.base === '') return;
+    if (team === undefined || this.#record.hasDeparted === true || this.#record.base === '') return;
     const target = await targetOf(team.moves, this.#record).catch(() => undefined);
-    if (target === undefined || isSameKey(target.name, this.#record.name)) return;
+    if (target === 'departed') return this.#note({ hasDeparted: true });
+    if (target === undefined || !this.isStored || isSameKey(target.name, this.#record.name)) return;
     const { name, context, seen } = target;
     await this.#note({ name, context, seen });
   }
@@ -174,10 +186,13 @@ export class Copy {
     }
     checkFileSize(size);
     const { moves } = this.#team();
-    const { past, ...target }: Target =
+    await this.#requireInTeam();
+    const found =
       base === ''
         ? { name: await unusedKey(moves, this.#record.name), context: '', seen: EMPTY_CONTEXT, past: EMPTY_CONTEXT }
         : await targetOf(moves, this.#record);
+    if (found === 'departed') throw departed();
+    const { past, ...target } = found;
     const { value, contentType, hash } = await this.#read(target, change);
     if (!(await this.#isStill(change))) return;
     const pending = { content: { hash, size, stamp }, value: value.toString('base64'), contentType, past };
@@ -221,6 +236,7 @@ export class Copy {
     const { content, contentType, past } = pending;
     const value = Buffer.from(pending.value, 'base64');
     const writeId = `edit-${hashOf(basename(this.#ports.folder), file, String(saves), context, value)}`;
+    await this.#requireInTeam();
     await this.#ports.persist();
     const written = await moves.keys
       .write({ ...name, value, contentType, context, past, writeId })
@@ -241,6 +257,13 @@ export class Copy {
     await this.refresh();
   }
 
+  /** A file that is saved under a new name has the content of the opened one, and leaves the team with it. */
+  async #requireInTeam(): Promise<void> {
+    const source = this.#record.base === '' ? this.#ports.opened() : this;
+    await source?.follow();
+    if (source?.record.hasDeparted === true) throw departed();
+  }
+
   /** Changes the record. If the journal cannot be written, its earlier state still leads to the same versions. */
   async #note(change: Partial<CopyRecord>): Promise<void> {
     this.#record = { ...this.#record, ...change };
@@ -256,6 +279,10 @@ export class Copy {
     if (team === undefined) throw new ApiError('NO_TEAM', t.phrase('otherTeam'));
     return team;
   }
+}
+
+function departed(): ApiError {
+  return new ApiError('NOT_FOUND', t.phrase('departed'));
 }
 
 function toApiError(thrown: unknown): ApiError {

@@ -136,7 +136,10 @@ export class Editing {
     const team = this.#ports.team();
     if (team === undefined) throw noTeam();
     for (const folder of this.#foldersOf(name)) await folder.refresh();
-    const existing = (): readonly Copy[] => this.#copiesOf(name).filter(({ exists }) => exists);
+    const departed = new Set<Copy>();
+    for (const copy of this.#copiesOf(name))
+      if (copy.record.hasDeparted === true && !(await copy.hasReturned())) departed.add(copy);
+    const existing = (): readonly Copy[] => this.#copiesOf(name).filter((copy) => copy.exists && !departed.has(copy));
     const changed = existing().find(({ isStored }) => !isStored);
     if (changed !== undefined) return reopened(changed);
     const read = await readToOpen(team, name);
@@ -182,7 +185,7 @@ export class Editing {
     if (this.#folders.size === 0 || this.#notices?.engine === team.engine) return;
     this.#notices?.stop();
     const stop = team.engine.onNotice((notice) => {
-      if (notice.kind === 'delete') for (const folder of this.#foldersOf(notice)) void folder.scan();
+      if (notice.kind === 'delete') for (const folder of this.#foldersOf(notice)) void folder.follow();
     });
     this.#notices = { engine: team.engine, stop };
   }

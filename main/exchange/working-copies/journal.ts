@@ -25,6 +25,8 @@ const copyRecord = v.object({
   usedAt: v.number(),
   lock: v.picklist(['none', 'held', 'released']),
   isDone: v.boolean(),
+  /** The file was moved to another team. No save is stored until it is back and the user opens it again. */
+  hasDeparted: v.optional(v.boolean()),
   /** A write that may have happened. It is repeated exactly, so that its context is known before the next save. */
   pending: v.optional(v.object({ content, value: v.string(), contentType: v.string(), past: storedContext })),
 });

@@ -7,6 +7,8 @@ export default {
     cancelled: 'Das Öffnen der Datei wurde abgebrochen.',
     noRoom: 'Auf dem Datenträger ist kein Platz für eine Kopie dieser Datei ({ $size } MiB).',
     otherTeam: 'Dieses Gerät ist nicht mehr in dem Team, dem die Datei gehört.',
+    departed:
+      'Die Datei wurde nach dem Öffnen in ein anderes Team verschoben, daher bekommt dieses Team die Änderung nicht.',
     incomplete: 'Das Programm hat die Datei nicht fertig geschrieben. Speichern Sie sie erneut.',
     notAFile: 'Nur Dateien werden gespeichert, keine Ordner oder Verknüpfungen. Verschieben Sie das Element.',
     unreadable: 'Die Arbeitskopie lässt sich nicht lesen: { $reason }',

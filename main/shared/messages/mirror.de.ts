@@ -16,6 +16,10 @@ export default {
     strayCopy: 'Das ist eine Kopie aus einem früheren Konflikt. Benennen Sie sie um, damit das Team sie bekommt.',
     unknownToTeam:
       'Die erreichbaren Geräte haben diese Version nicht. Speichern Sie die Datei erneut, um sie hinzuzufügen.',
+    departed:
+      'Das wurde in ein anderes Team verschoben, daher bleibt die Änderung auf diesem Computer. Nehmen Sie die Datei aus dem Ordner, oder benennen Sie sie um, damit dieses Team sie bekommt.',
+    bucketMoved:
+      'Der Ordner wird oder wurde nach { $to } verschoben. Die Dateien bleiben unverändert. Ein erneuter Start des Abgleichs setzt ihn mit dem alten Ordner fort.',
     notReadable: 'Die Geräte, die das haben, sind offline.',
     listIncomplete: 'Einige Dateien fehlen vielleicht, weil die Geräte, die sie haben, offline sind.',
     notUnicode: 'Der Name enthält unlesbare Zeichen. Benennen Sie das Element um.',

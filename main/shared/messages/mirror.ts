@@ -12,6 +12,10 @@ export const t = translator('mirroring', {
   notAFile: 'Links and special files are left out.',
   strayCopy: 'This is a copy from an earlier conflict. Rename it to add it to the team.',
   unknownToTeam: 'The devices that are online do not have this version. Save the file again to add it.',
+  departed:
+    'This was moved to another team, so the save stays on this computer. Move the file out of the folder, or rename it to share it with this team.',
+  bucketMoved:
+    'The folder is moving or has moved to { $to }. The files stay as they are. Start the mirror again to continue with the old folder.',
   notReadable: 'The devices that have this are offline.',
   listIncomplete: 'Some files may be missing, because the devices that have them are offline.',
   notUnicode: 'The name has characters that cannot be read. Rename it.',

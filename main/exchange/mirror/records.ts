@@ -1,0 +1,90 @@
+/** Finds the records of files, and recognizes a file that returns to its path. */
+import { EMPTY_CONTEXT, type CausalContext, type ReadSibling } from '../../../p2p/index.ts';
+import { HISTORY_KEYS } from '../../base/engine/groups.ts';
+import { hashOfBytes } from '../../base/formats/content-hash.ts';
+import { locate, type Located } from '../../data/moves/locate.ts';
+import { closingMarks, contextOf } from '../../data/moves/marks.ts';
+import type { MovePorts } from '../../data/moves/move-log.ts';
+import { eachLimit } from '../../shared/each-limit.ts';
+import { isSameKey } from '../../shared/same-key.ts';
+import { hasDeparted } from '../other-teams/departure.ts';
+import { afterMove } from '../working-copies/moved-record.ts';
+import type { Change, Entry, Gone, Ledger, Swap } from './ledger.ts';
+import type { MirrorSettings } from './settings.ts';
+import { encodePast, isVersion, pastOf, seenBy } from './versions.ts';
+import type { Workspace } from './workspace.ts';
+
+/** Any file that takes the path of a deleted one within this time continues its record. */
+export const RETURN_MS = 5 * 60_000;
+/** A file with the deleted content does so for this long. No tombstone is collected earlier. */
+const REMEMBERED_MS = 30 * 24 * 60 * 60_000;
+
+interface Place {
+  readonly bucket: string;
+  readonly team: { readonly moves: MovePorts };
+}
+
+export function recordOf({ bucket, team }: Place, entry: Entry): Promise<Located> {
+  return locate(team.moves, { bucket, key: entry.key, context: seenBy(bucket, entry) });
+}
+
+/** The entry of a file under its record's new key. `undefined` unless the record has moved to a key of `toBucket`. */
+export async function movedEntry(
+  { bucket, team }: Place,
+  entry: Entry,
+  found: Located,
+  toBucket = bucket,
+): Promise<Entry | undefined> {
+  if (found.state === 'unknown' || found.name.bucket !== toBucket) return undefined;
+  const isBase = (one: ReadSibling): boolean => isVersion(one) && hashOfBytes(one.value) === entry.base;
+  const moved = await afterMove(team.moves, { bucket, key: entry.key, context: seenBy(bucket, entry), isBase }, found);
+  return moved && { ...unrelatedEntry(entry, moved.name.key), past: encodePast(moved.past) };
+}
+
+/** An entry whose next save replaces no version. */
+export function unrelatedEntry(entry: Entry, key: string): Entry {
+  return { ...entry, key, context: '', past: undefined, listed: undefined };
+}
+
+/** Links all files to the bucket that their records have moved to, in one commit. It touches no file. */
+export async function changeBucket(moves: MovePorts, ledger: Ledger, settings: MirrorSettings): Promise<void> {
+  const place = { bucket: ledger.settings.bucket, team: { moves } };
+  const follow = async (entry: Entry): Promise<Entry> => {
+    const found = await recordOf(place, entry);
+    const moved = (await movedEntry(place, entry, found, settings.bucket)) ?? unrelatedEntry(entry, entry.key);
+    return { ...moved, ...(hasDeparted(found) && { hasDeparted: true }) };
+  };
+  const set: Entry[] = [];
+  const begun: Swap[] = [];
+  await eachLimit(ledger.entries, HISTORY_KEYS, async (entry) => void set.push(await follow(entry)));
+  for (const { name, old, next } of ledger.swaps)
+    begun.push({ name, old: old && (await follow(old)), next: next && (await follow(next)) });
+  await ledger.commit({ set, begun, settings });
+}
+
+/** Unlinks a path, and remembers the record that it has shown. */
+export function unlinked({ bucket, team }: Place, entry: Entry): Change {
+  const { path, key, hash, hasDeparted } = entry;
+  const past = encodePast(seenBy(bucket, entry));
+  return { drop: [path], gone: [{ path, key, hash, past, hasDeparted, at: team.moves.clock.wallMs() }] };
+}
+
+export function forgetOldPaths({ ledger, team }: Workspace): Promise<void> {
+  const isOld = ({ at, hasDeparted }: Gone): boolean => !hasDeparted && team.moves.clock.wallMs() - at > REMEMBERED_MS;
+  return ledger.commit({ forget: ledger.gone.filter(isOld).map(({ path }) => path) });
+}
+
+/** The marks with which a new file continues the deleted record of its path. Empty if the file is a new record. */
+export async function marksOfReturn(
+  { bucket, team, ledger }: Workspace,
+  { path, key, hash }: Entry,
+): Promise<CausalContext | 'departed'> {
+  const gone = ledger.goneFrom(path);
+  if (gone === undefined) return EMPTY_CONTEXT;
+  const found = await locate(team.moves, { bucket, key: gone.key, context: pastOf(gone) });
+  if (hasDeparted(found)) return 'departed';
+  const isDeletedHere =
+    found.state === 'deleted' && found.siblings.length > 0 && isSameKey(found.name, { bucket, key });
+  const isSame = hash === gone.hash || team.moves.clock.wallMs() - gone.at <= RETURN_MS;
+  return isDeletedHere && isSame ? closingMarks(contextOf(found.read)) : EMPTY_CONTEXT;
+}
