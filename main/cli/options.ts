@@ -39,6 +39,7 @@ export const OPTIONS = {
   days: { value: 'N', help: 'how far to look ahead; 30 by default' },
   'bytes-max': { value: 'N', help: 'the limit for local copies that are not kept' },
   bucket: { value: 'B', help: 'the bucket that it is about' },
+  version: { value: 'DOT', help: 'the deleted version, if the key has held several records' },
   keep: { value: 'N', help: 'how many backups to keep; 30 at first' },
   encrypt: { value: 'true|false', help: 'encrypt backups with a passphrase' },
   'expires-in-s': { value: 'N', help: 'how long the invite is good' },
