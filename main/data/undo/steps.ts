@@ -79,6 +79,11 @@ export class Steps<Tally extends { readonly done: number }> {
     return this.#earlier.has(at);
   }
 
+  /** The step's journaled write, unless the tally counts it already. */
+  entryAt(at: number): Omit<WriteEntry, 'before'> | undefined {
+    return this.#earlier.get(at);
+  }
+
   /**
    * Whether the step's write arrived before the interruption.
    * @throws ApiError `CHANGED_MEANWHILE` if the key was written since, and its history does not show the job's write.
