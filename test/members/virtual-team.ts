@@ -12,9 +12,13 @@ import { join } from 'node:path';
 import type { TestContext } from 'node:test';
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { parseStartOptions } from '../../main/base/device/options.ts';
+import { isReader } from '../../main/base/engine/access.ts';
 import type { Parts } from '../../main/base/engine/engine.ts';
 import type { Log } from '../../main/base/runtime/scope.ts';
 import type { ApiEvent, CallName, Params, Result } from '../../main/contract/index.ts';
+import type { Teams } from '../../main/exchange/other-teams/calls.ts';
+import { type Copies, startCopies } from '../../main/exchange/other-teams/copies.ts';
+import type { TeamDispatches } from '../../main/server/api/team-dispatch.ts';
 import { openMember } from '../../main/server/member/member.ts';
 import { partsWith } from '../../main/server/member/parts.ts';
 import { DEFAULT_CONFIG, type NodeConfig, type Store } from '../../p2p/index.ts';
@@ -26,6 +30,8 @@ import { MemoryDisks } from './memory-store.ts';
 export interface TeamOptions {
   readonly partitions?: number;
   readonly config?: Partial<NodeConfig>;
+  /** Replaces or wraps the parts of a device. */
+  readonly adapt?: (parts: Parts, device: string) => Parts;
 }
 
 const MINUTE_MS = 60_000;
@@ -45,14 +51,17 @@ export class VirtualTeam {
   readonly devices: Device[] = [];
   readonly #disks = new MemoryDisks();
   readonly #parts: Parts;
+  readonly #adapt: TeamOptions['adapt'];
   /** The calls of `run` whose work has not settled. */
   #waits = 0;
   /** Work in the thread pool that Node does not list. */
   #unlisted = 0;
   #step: Promise<void> | undefined;
+  #idle: Promise<void> | undefined;
 
   /** The team ends with the test. */
-  constructor(t: Pick<TestContext, 'after'>, config: TeamOptions['config'] = {}) {
+  constructor(t: Pick<TestContext, 'after'>, config: TeamOptions['config'] = {}, adapt?: TeamOptions['adapt']) {
+    this.#adapt = adapt;
     this.#parts = partsWith({ ...DEFAULT_CONFIG, ...config }, this.clock);
     t.after(async () => {
       for (const device of this.devices) if (device.isRunning) await device.stop();
@@ -63,13 +72,14 @@ export class VirtualTeam {
   /** Starts a device that is in no team. */
   async add(name: string): Promise<Device> {
     const { openKey, newIdentity } = this.#parts;
-    const device = new Device(this, name, {
+    const parts: Parts = {
       ...this.#parts,
       ...this.network.partsFor(name),
       openStore: async (dir) => this.#disks.open(dir),
       openKey: (...args) => this.#track(openKey(...args)),
       newIdentity: () => this.#track(newIdentity()),
-    });
+    };
+    const device = new Device(this, name, this.#adapt?.(parts, name) ?? parts);
     this.devices.push(device);
     await device.start();
     return device;
@@ -94,13 +104,18 @@ export class VirtualTeam {
   }
 
   /** Resolves when the members only wait for timers. No time passes. */
-  async idle(): Promise<void> {
-    const deadlineMs = performance.now() + PATIENCE_MS;
+  idle(): Promise<void> {
+    // Two loops would each take the other's turn for work.
+    return (this.#idle ??= this.#awaitIdle().finally(() => (this.#idle = undefined)));
+  }
+
+  async #awaitIdle(): Promise<void> {
+    const deadlineMs = Date.now() + PATIENCE_MS;
     for (;;) {
       await nextTurn();
       const work = process.getActiveResourcesInfo().filter((name) => WORK.test(name));
       if (work.length + this.#unlisted === 0) return;
-      if (performance.now() > deadlineMs) assert.fail(`still busy: ${work.join()}`);
+      if (Date.now() > deadlineMs) assert.fail(`still busy: ${work.join()}`);
       // A thread that starts needs the processor more than this loop does.
       if (work.every((name) => name === 'MessagePort')) await sleep(1);
     }
@@ -180,6 +195,7 @@ export class Device {
   readonly #parts: Parts;
   #member: Awaited<ReturnType<typeof openMember>> | undefined;
   #store: Store | undefined;
+  #copies: Promise<Copies> | undefined;
   #isCrashing = false;
 
   constructor(team: VirtualTeam, name: string, parts: Parts) {
@@ -207,7 +223,10 @@ export class Device {
     const options = { ...parseStartOptions(argv, {}), listen: [] };
     const log: Log = (level, message) => void (level === 'error' && !this.#isCrashing && this.errors.push(message));
     const keys = { passphrase: () => assert.fail('the key has no passphrase'), keychain: undefined };
-    this.#member = await this.#team.run(openMember(options, log, keys, this.#parts));
+    const teamsFor = (): Partial<Teams> => ({ copies: () => (this.#copies ??= this.#startCopies()) });
+    const teams = { id: this.name, all: { teamsFor } as unknown as TeamDispatches };
+    this.#copies = undefined;
+    this.#member = await this.#team.run(openMember(options, log, keys, this.#parts, teams));
     this.#member.dispatch.onEvent((event) => this.#isCrashing || this.events.push(event));
   }
 
@@ -233,15 +252,28 @@ export class Device {
     renameSync(copy, this.dataDir);
     this.#isCrashing = false;
   }
+
+  /** A copy to another team names a device of that team. After a restart, the first call about copies resumes them. */
+  #startCopies(): Promise<Copies> {
+    return startCopies(this.member.backend.session.jobs, {
+      id: this.name,
+      dataDir: this.dataDir,
+      idOf: (name) => name,
+      team: async (name) => {
+        const session = this.#team.devices.find((device) => device.name === name)!.member.backend.session;
+        return { ...session, teamId: session.credentials.team.id, name, isReader: isReader(session.engine) };
+      },
+    });
+  }
 }
 
 /** Starts a team whose members all see each other as `up`. The first name founds it. */
 export async function formTeam<const Names extends readonly [string, ...string[]]>(
   t: Pick<TestContext, 'after'>,
   names: Names,
-  { partitions = 16, config }: TeamOptions = {},
+  { partitions = 16, config, adapt }: TeamOptions = {},
 ): Promise<{ readonly team: VirtualTeam } & Readonly<Record<Names[number], Device>>> {
-  const team = new VirtualTeam(t, config);
+  const team = new VirtualTeam(t, config, adapt);
   const founder = await team.add(names[0]);
   await founder.call('createTeam', { name: 'Test', partitions });
   for (const name of names.slice(1)) await team.join(name, founder);

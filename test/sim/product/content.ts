@@ -1,0 +1,48 @@
+/** The texts that people write. Each names its thing, such as `t3`, and has the tokens of its writes, such as `w17`. */
+import type { Content } from './model.ts';
+
+export type Kind = 'note' | 'row' | 'picture';
+
+export const EXTENSIONS = { note: '.md', row: '.json', picture: '.png' } as const;
+const TYPES = { note: 'text/markdown', row: 'application/json', picture: 'image/png' } as const;
+/** Edits of different slots merge. An edit replaces the token that its slot had. */
+const SLOTS = 7;
+export const DUE = '2026-01-06';
+
+export function kindOf(place: string): Kind {
+  return place.endsWith('.md') ? 'note' : place.endsWith('.png') ? 'picture' : 'row';
+}
+
+export function valueOf(place: string, value: string) {
+  return { value, encoding: 'utf8', contentType: TYPES[kindOf(place)] } as const;
+}
+
+export function firstText(kind: Kind, thing: string): string {
+  if (kind === 'row') return JSON.stringify({ thing, stock: 0, due: DUE });
+  return [`thing ${thing}`, ...Array.from({ length: SLOTS }, (_, slot) => `slot ${slot}\n\nend ${slot}`)].join('\n\n');
+}
+
+/** Writes the token of `step` into a slot. */
+export function edited(text: string, step: number, suffix = ''): string {
+  const slot = step % SLOTS;
+  if (text.startsWith('{')) return JSON.stringify({ ...(JSON.parse(text) as object), [`slot${slot}`]: `w${step}` });
+  return text.replace(new RegExp(`^slot ${slot}.*$`, 'm'), `slot ${slot} w${step}${suffix}`);
+}
+
+export function thingIn(text: string): string | undefined {
+  return /thing\W+(t\d+)/.exec(text)?.[1];
+}
+
+export function contentOf(texts: readonly string[]): Content {
+  const tokens = [...new Set(texts.join().match(/\bw\d+\b/g))].sort();
+  return { tokens, count: Number(/"stock":\s*(-?\d+)/.exec(texts[0] ?? '')?.[1] ?? 0) };
+}
+
+/** The links of a note, each with the step that wrote it and the thing that it means. */
+export function linksIn(text: string): { step: number; thing: string; target: string }[] {
+  return [...text.matchAll(/w(\d+) to (t\d+) !?\[\[(.*?)\]\]/g)].map(([, step, thing, target]) => ({
+    step: Number(step),
+    thing: thing!,
+    target: target!,
+  }));
+}

@@ -1,0 +1,150 @@
+/**
+ * Makes whole members deterministic, by replacing parts of Node for the rest of the process: randomness comes from a
+ * seed, and file operations and worker threads run on the main thread.
+ */
+import crypto from 'node:crypto';
+import { EventEmitter } from 'node:events';
+import fs from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import threads from 'node:worker_threads';
+import { serveThread } from '../../../main/base/runtime/thread.ts';
+import { openIndex } from '../../../main/data/search/index-file.ts';
+import { SeededRandom } from '../random.ts';
+
+type Call = (...args: unknown[]) => unknown;
+type Listener = (message: { readonly id: unknown }) => void;
+
+const EXCHANGE = new URL('../../../main/exchange/', import.meta.url);
+/** Members load these on first use, which would delay only the first run of a process. */
+const LAZY_MODULES = [
+  'backup/daily/restore.ts',
+  'backup/daily/run.ts',
+  'backup/daily/set-up.ts',
+  'exports/index.ts',
+  'imports/plan-writer.ts',
+  'mirror/runner.ts',
+  'sheets/index.ts',
+];
+const STATELESS_WORKERS = ['imports/read-worker.ts', 'sheets/workbook-worker.ts'];
+const PATH_CALLS =
+  'access appendFile chmod copyFile link lstat mkdir mkdtemp readFile readdir realpath rename rmdir stat statfs truncate unlink utimes rm';
+const STREAM_CALLS = ['open', 'read', 'close'];
+
+let random = new SeededRandom(0, 'members');
+
+export function seedMembers(seed: number): void {
+  random = new SeededRandom(seed, 'members');
+}
+
+export async function makeDeterministic(): Promise<void> {
+  for (const path of LAZY_MODULES) await import(new URL(path, EXCHANGE).href);
+  await inlineThreads();
+  inlineFiles();
+  replaceRandomness();
+  // Long loops yield according to this clock.
+  performance.now = () => 0;
+  syncBuiltinESMExports();
+}
+
+async function inlineThreads(): Promise<void> {
+  const listeners = new Map<string, Listener>();
+  let lastListener: Listener;
+  class Worker extends EventEmitter {
+    readonly #listener: Listener;
+
+    constructor(script: URL, { workerData }: { readonly workerData: { readonly file: string } }) {
+      super();
+      if (!listeners.has(script.href)) serveThread(openIndex(workerData.file));
+      this.#listener = listeners.get(script.href) ?? lastListener;
+    }
+
+    /** All workers share one port, so a call's id carries the worker that gets the reply. */
+    postMessage(message: { readonly id: number }): void {
+      setImmediate(this.#listener, { ...structuredClone(message), id: [this, message.id] });
+    }
+
+    ref(): void {}
+    unref(): void {}
+    async terminate(): Promise<void> {}
+  }
+  const parentPort = {
+    on: (_: string, listener: Listener) => (lastListener = listener),
+    postMessage: ({ id: [worker, id], ...reply }: { readonly id: [Worker, number] }) =>
+      worker.emit('message', { ...structuredClone(reply), id }),
+  };
+  Object.assign(threads, { Worker, parentPort });
+  syncBuiltinESMExports();
+  for (const { href } of STATELESS_WORKERS.map((path) => new URL(path, EXCHANGE))) {
+    await import(href);
+    listeners.set(href, lastListener!);
+  }
+}
+
+function inlineFiles(): void {
+  for (const name of PATH_CALLS.split(' '))
+    Object.assign(fs.promises, { [name]: (...args: unknown[]) => inTurn(name, ...args) });
+  for (const name of STREAM_CALLS) {
+    const withCallback: Call = (...args) => {
+      const done = args.pop() as Call;
+      inTurn(name, ...args).then((result) => done(null, result, args[1]), done);
+    };
+    Object.assign(fs, { [name]: withCallback });
+  }
+  Object.assign(fs.promises, { open, writeFile });
+  Object.assign(fs, { fsyncSync: () => undefined });
+}
+
+/** Calls the synchronous form of a function of `fs` in the next turn. */
+async function inTurn(name: string, ...args: unknown[]): Promise<unknown> {
+  await nextTurn();
+  return (fs as unknown as Record<string, Call>)[`${name}Sync`]!(...args);
+}
+
+async function open(path: string, flags: string | number = 'r', mode?: number) {
+  let fd = (await inTurn('open', path, flags, mode)) as number;
+  const call =
+    (name: string) =>
+    (...args: unknown[]) =>
+      inTurn(name, fd, ...args);
+  return {
+    read: async (...args: unknown[]) => ({ bytesRead: await call('read')(...args), buffer: args[0] }),
+    write: async (...args: unknown[]) => ({ bytesWritten: await call('write')(...args) }),
+    appendFile: call('writeFile'),
+    stat: call('fstat'),
+    chmod: call('fchmod'),
+    utimes: call('futimes'),
+    truncate: call('ftruncate'),
+    sync: () => nextTurn(),
+    async close() {
+      const closing = fd;
+      fd = -1;
+      if (closing >= 0) await inTurn('close', closing);
+    },
+  };
+}
+
+async function writeFile(
+  target: string | Awaited<ReturnType<typeof open>>,
+  content: string | Uint8Array | AsyncIterable<Uint8Array>,
+  { flag = 'w', mode }: { readonly flag?: string; readonly mode?: number } = {},
+): Promise<void> {
+  const file = typeof target === 'string' ? await open(target, flag, mode) : target;
+  try {
+    if (typeof content === 'string' || content instanceof Uint8Array) await file.appendFile(content);
+    else for await (const chunk of content) await file.appendFile(chunk);
+  } finally {
+    if (file !== target) await file.close();
+  }
+}
+
+function replaceRandomness(): void {
+  const fill = <View extends Uint8Array | Uint32Array>(view: View): View => {
+    for (let at = 0; at < view.length; at += 1) view[at] = random.uint32();
+    return view;
+  };
+  const randomBytes = (size: number): Buffer => fill(Buffer.alloc(size));
+  const randomUUID = (): string => [4, 2, 2, 2, 6].map((size) => randomBytes(size).toString('hex')).join('-');
+  Object.assign(crypto, { randomBytes, randomUUID, randomFillSync: fill });
+  Object.assign(globalThis.crypto, { getRandomValues: fill });
+}

@@ -1,0 +1,237 @@
+/** What holds whenever all devices are connected and have stopped writing. */
+import { join } from 'node:path';
+import type { Api } from '../../../main/contract/index.ts';
+import { readHistory, readKey } from '../../../main/shared/reads.ts';
+import type { Device } from '../../members/virtual-team.ts';
+import { demand } from '../violation.ts';
+import { contentOf, kindOf, linksIn, thingIn } from './content.ts';
+import { areConcurrent, folderOf, latest, type Model, saw } from './model.ts';
+import { apiOf, describe, filesIn, itemOf, nameOf, placeOf, textsOf, trashOf, type View, viewOf } from './view.ts';
+import type { World } from './world.ts';
+
+interface State {
+  readonly world: World;
+  readonly model: Model;
+  readonly api: Api;
+  readonly view: View;
+  readonly trash: View;
+}
+
+/** The default of a bucket's `historyVersions`. */
+const VERSIONS_KEPT = 10;
+/** Members look for conflicts that they have missed at this interval. */
+const SCAN_MS = 10 * 60_000;
+
+/** Each law yields its violations. */
+const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | AsyncIterable<string>>> = {
+  async *agreement({ world, view }) {
+    for (const device of world.devices.slice(1))
+      yield* differences(device.name, (await viewOf(apiOf(device))).map(describe), view.map(describe));
+  },
+
+  *kept({ model, view, trash }) {
+    for (const thing of model.things.keys()) {
+      const fate = model.fate(thing);
+      if (fate !== 'live' && fate !== 'recoverable') continue;
+      const items = [...view, ...(model.sharesTitle(thing) ? trash : [])].filter((item) => item.thing === thing);
+      if (itemOf(fate === 'live' ? view : items, thing) === undefined) yield `${thing} is lost`;
+      for (const token of model.requiredTokens(thing))
+        if (!items.some(({ content }) => content.tokens.includes(token))) yield `${thing} has lost ${token}`;
+    }
+  },
+
+  *private({ model, view, trash }) {
+    for (const item of [...view, ...trash])
+      if (item.content.tokens.some((token) => model.secrets.has(token))) yield `the team has ${describe(item)}`;
+  },
+
+  *once({ view }) {
+    for (const [thing, items] of Map.groupBy(view, (item) => item.thing))
+      if (items.length > 1) yield `${thing} is at ${items.map(({ place }) => place).join(' and ')}`;
+  },
+
+  *gone({ model, view }) {
+    for (const { thing, place, content, isConflict } of view) {
+      if (model.fate(thing) === 'gone') yield `${thing} is back at ${place}`;
+      for (const token of isConflict ? [] : content.tokens)
+        if (!model.allowsToken(thing, token)) yield `${thing} has ${token}, which is replaced or foreign`;
+    }
+  },
+
+  *place({ model, view }) {
+    for (const { thing, place, isConflict } of view) {
+      if (model.hasTwin(thing)) continue;
+      const places = [...model.places(thing)];
+      // One of two things with the same title may get a free title beside it.
+      const part = model.sharesTitle(thing) ? folderOf : String;
+      if (!places.map(part).includes(part(place))) yield `${thing} is at ${place}, not ${places.join(' or ')}`;
+      if (isConflict && model.isSequential(thing) && !model.sharesTitle(thing))
+        yield `${thing} has a conflict without a cause`;
+    }
+  },
+
+  *folders({ model, view }) {
+    for (const things of model.neighbours()) {
+      const items = view.filter(({ thing }) => things.includes(thing) && !model.hasTwin(thing));
+      if (new Set(items.map(({ place }) => folderOf(place))).size > 1)
+        yield `a folder is split: ${items.map(describe).join(', ')}`;
+    }
+  },
+
+  *counts({ model, view }) {
+    for (const { thing, texts } of view)
+      for (const { count } of model.hasTwin(thing) ? [] : texts.map((text) => contentOf([text])))
+        if (!model.counts(thing).includes(count))
+          yield `${thing} counts ${count}, not ${model.counts(thing).join(' or ')}`;
+  },
+
+  *trash({ model, trash }) {
+    for (const thing of model.things.keys()) {
+      if (model.fate(thing) !== 'gone' || model.events(thing, 'depart').length > 0) continue;
+      if (model.isRetained(thing) && !model.sharesTitle(thing) && !itemOf(trash, thing))
+        yield `${thing} is not in the Trash`;
+    }
+  },
+
+  labels: wrongLabels,
+
+  async *links({ model, api, view }) {
+    for (const note of view.filter(({ isConflict }) => !isConflict))
+      for (const { thing, target } of linksIn(note.texts[0]!)) {
+        const place = itemOf(view, thing)?.place;
+        // A link is a name, so it leads to whatever has taken the name.
+        if (place === undefined || model.sharesTitle(thing)) continue;
+        const query = { note: nameOf(note.place), targets: [{ kind: 'name', target }], deleted: true } as const;
+        const [to] = (await api.resolveLinks(query)).resolved;
+        const found = to && placeOf((await readKey(api, { bucket: to.bucket, key: to.key })).movedTo ?? to);
+        if (found !== place) yield `[[${target}]] in ${note.place} leads to ${found}, not ${place}`;
+      }
+  },
+
+  async *columns({ api, view }) {
+    const due = (await api.due({ for: 'all' })).items.map(placeOf);
+    for (const { place, texts } of view.filter((item) => kindOf(item.place) === 'row')) {
+      const { columns } = await api.schema({ bucket: nameOf(place).bucket });
+      for (const field of texts.join().match(/stock|price\d+/g) ?? []) {
+        const kind = field === 'stock' ? 'count' : 'money';
+        if (!columns.some((one) => one.field === field && one.kind === kind))
+          yield `${place} lacks its column ${field}`;
+      }
+      if (!due.includes(place)) yield `${place} lacks its reminder`;
+    }
+  },
+
+  async *history({ model, api, view }) {
+    for (const { thing, place, texts } of view) {
+      if (!model.isRetained(thing) || model.events(thing).length > VERSIONS_KEPT / 2 + 2) continue;
+      const versions = [...texts, ...textsOf((await readHistory(api, nameOf(place))).versions)];
+      const kept = versions.filter((text) => thingIn(text) === thing).map((text) => contentOf([text]).tokens.join());
+      const ends = model.events(thing, 'delete', 'depart');
+      for (const event of model.events(thing, 'create', 'write')) {
+        const { step, after } = event;
+        if (!model.isSequential(thing) && ends.some((end) => saw(end, event))) continue;
+        const isKept = kept.some((tokens) => tokens === after!.tokens.join() || tokens.split(',').includes(`w${step}`));
+        if (!isKept) yield `${thing} at ${place} lacks the version of step ${step}`;
+      }
+    }
+  },
+
+  async *registers({ world }) {
+    for (const [name, { read, writes }] of world.registers) {
+      const values = new Set(await Promise.all(world.devices.map(read)));
+      if (values.size > 1 || !latest(writes).some(({ value }) => values.has(value)))
+        yield `${name} is ${[...values].join(' and ')}`;
+    }
+  },
+
+  async *mirrors({ world, model, view }) {
+    for (const [device, started] of world.mirrors) {
+      const [mirror] = (await apiOf(device).mirrors({})).mirrors;
+      if (mirror?.state !== 'synced')
+        yield `the mirror of ${device.name} is ${mirror?.state}: ${mirror?.error?.message}`;
+      const items = view.filter(({ place }) => nameOf(place).bucket === mirror?.bucket);
+      demandFiles('mirrors', started.dir, items);
+      const [move, ...others] = model.folderMoves.filter((one) => !saw(started, one));
+      const isRenamed = move?.from === `${started.bucket}/` && move.isRename && !model.undone.has(move.step);
+      if (
+        isRenamed &&
+        others.length === 0 &&
+        !areConcurrent(move, started) &&
+        !model.hasRival(move) &&
+        move.to !== `${mirror?.bucket}/`
+      )
+        yield `the mirror of ${device.name} has stayed at ${mirror?.bucket}`;
+    }
+  },
+
+  *errors({ world }) {
+    for (const { name, errors } of world.team.devices) for (const error of errors) yield `${name} logged: ${error}`;
+  },
+};
+
+/** Ends all faults, and checks the laws. */
+export async function checkAtRest(world: World): Promise<void> {
+  await world.reunite();
+  world.team.clock.jump(SCAN_MS);
+  await world.settle();
+  const api = apiOf(world.devices[0]!);
+  const state = { world, model: world.model, api, view: await viewOf(api), trash: await trashOf(api) };
+  for (const [name, law] of Object.entries(LAWS))
+    for await (const message of law(state)) demand(false, name, () => message);
+}
+
+/** A new team that restores an earlier backup and then a current one has the same things, with their labels. */
+export async function checkBackup(world: World): Promise<void> {
+  const { model, devices } = world;
+  const view = await viewOf(apiOf(devices[0]!));
+  const earlier = [...world.backups.values()].find(({ step }) => step > model.expiredAt);
+  const api = apiOf(await world.otherTeam('restored'));
+  for (const file of [...(earlier ? [earlier.file] : []), await backUp(world, devices[0]!, 0)]) {
+    const { failed } = await api.restoreBackup({ file });
+    demand(failed.length === 0, 'backup', () => `a line fails: ${failed[0]?.error.message}`);
+    await world.team.pass(5_000);
+  }
+  demandSame('backup', 'the new team', (await viewOf(api)).map(describe), view.map(describe));
+  for await (const message of wrongLabels({ world, api, view })) demand(false, 'backup', () => message);
+}
+
+/** Returns the backup's file. */
+export async function backUp(world: World, device: Device, step: number): Promise<string> {
+  const api = apiOf(device);
+  await api.setBackups({ dir: join(world.team.dir, `backup-${step}`) });
+  const { last, error } = await api.runBackup({});
+  await api.stopBackups({});
+  demand(last !== null && (last.complete || !world.isWhole), 'backup', () => error?.message ?? 'it is incomplete');
+  return last.file;
+}
+
+/** Demands one file for each version of each thing. */
+export function demandFiles(law: string, dir: string, view: View): void {
+  const spell = (text: string): string => [thingIn(text), ...Object.values(contentOf([text])).flat()].join(' ');
+  demandSame(
+    law,
+    'the disk',
+    filesIn(dir).map(({ text }) => spell(text)),
+    view.flatMap(({ texts }) => texts.map(spell)),
+  );
+}
+
+export function demandSame(law: string, subject: string, actual: readonly string[], expected: readonly string[]): void {
+  for (const message of differences(subject, actual, expected)) demand(false, law, () => message);
+}
+
+function* differences(subject: string, actual: readonly string[], expected: readonly string[]): Iterable<string> {
+  const missing = [...expected];
+  const extra = actual.filter((one) => !missing.includes(one) || missing.splice(missing.indexOf(one), 1).length === 0);
+  if (missing.length + extra.length > 0)
+    yield `${subject} has [${extra.join(', ')}] instead of [${missing.join(', ')}]`;
+}
+
+async function* wrongLabels({ world, api, view }: Pick<State, 'world' | 'api' | 'view'>): AsyncIterable<string> {
+  for (const [id, thing] of world.labels) {
+    const record = await api.findRecord({ id });
+    const found = record.state === 'found' ? placeOf(record) : record.state;
+    const expected = itemOf(view, thing)?.place ?? 'deleted';
+    if (found !== expected && !world.model.hasTwin(thing)) yield `the label of ${thing} says ${found}, not ${expected}`;
+  }
+}

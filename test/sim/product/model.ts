@@ -1,0 +1,225 @@
+/**
+ * What people did to which thing, what they had seen, and what follows from that. The model imports nothing. A thing
+ * is a note, row or picture, wherever it is; a place is a path such as `shop/tools/Drill.json`.
+ */
+
+/** A step, and the steps whose effects its device had received. */
+export interface Moment {
+  readonly step: number;
+  readonly seen: ReadonlySet<number>;
+}
+
+export interface Content {
+  readonly tokens: readonly string[];
+  readonly count: number;
+}
+
+export interface Change {
+  /** `carry`: a move of the thing's folder. `relink`: a move of something else rewrote a link in it. */
+  readonly kind: 'create' | 'write' | 'count' | 'revive' | 'relink' | 'move' | 'carry' | 'delete' | 'depart' | 'purge';
+  /** The place after the change. */
+  readonly place: string;
+  /** Absent while the thing is deleted. */
+  readonly before?: Content | undefined;
+  readonly after?: Content | undefined;
+}
+
+export type Event = Change & Moment;
+
+export interface FolderMove extends Moment {
+  readonly from: string;
+  readonly to: string;
+  /** A top-level folder got a name that no folder has had. */
+  readonly isRename: boolean;
+}
+
+export const saw = (later: Moment, earlier: Moment): boolean => later.seen.has(earlier.step);
+export const areConcurrent = (a: Moment, b: Moment): boolean => a.step !== b.step && !saw(a, b) && !saw(b, a);
+export const folderOf = (place: string): string => place.slice(0, place.lastIndexOf('/') + 1);
+export const titleOf = (place: string): string => place.slice(place.lastIndexOf('/') + 1);
+
+/** The moments that no other one has seen. */
+export function latest<T extends Moment>(moments: readonly T[]): T[] {
+  return moments.filter((one) => !moments.some((other) => saw(other, one)));
+}
+
+export class Model {
+  readonly things = new Map<string, Event[]>();
+  readonly folderMoves: FolderMove[] = [];
+  readonly folderDeletions: (Moment & { readonly folder: string })[] = [];
+  readonly undone = new Set<number>();
+  /** Jobs whose device crashed and came back alone. The others have received an unknown part of them. */
+  readonly torn = new Set<number>();
+  /** Tokens that were written after their thing had left the team. */
+  readonly secrets = new Set<string>();
+  /** The last step in which history expired and tombstones were collected. */
+  expiredAt = 0;
+
+  record(thing: string, event: Event): void {
+    this.things.set(thing, [...this.events(thing), event]);
+  }
+
+  events(thing: string, ...kinds: Change['kind'][]): Event[] {
+    return (this.things.get(thing) ?? []).filter(({ kind }) => kinds.length === 0 || kinds.includes(kind));
+  }
+
+  /** Whether everybody who changed the thing had seen all earlier changes. */
+  isSequential(thing: string, now?: Moment): boolean {
+    const moments = [...this.events(thing), ...(now ? [now] : [])];
+    return moments.every((one) => !moments.some((other) => areConcurrent(one, other)));
+  }
+
+  /**
+   * A deletion removes what it has seen, and beats a move of the folder. A departure to another team also beats a move
+   * of the thing. A `recoverable` thing is live or in the Trash: it was edited, deleted and replaced at the same time.
+   */
+  fate(thing: string): 'live' | 'recoverable' | 'gone' | 'either' {
+    const ends = this.events(thing, 'delete', 'depart');
+    const survivors = this.#unseenByDeletions(thing).filter(
+      (event) => event.kind !== 'move' || !ends.some((end) => end.kind === 'depart' && areConcurrent(end, event)),
+    );
+    const certain = survivors.filter(
+      (event) => event.kind !== 'relink' && !(this.torn.has(event.step) && ends.some(({ step }) => step > event.step)),
+    );
+    if (certain.length === 0) return survivors.length === 0 ? 'gone' : 'either';
+    const isDisputed = ends.some((end) => certain.some((event) => areConcurrent(end, event)));
+    if (!isDisputed || !this.sharesTitle(thing)) return 'live';
+    return this.isRetained(thing) ? 'recoverable' : 'either';
+  }
+
+  /** Whether the thing's versions have neither expired nor been emptied from the Trash. */
+  isRetained(thing: string): boolean {
+    return this.events(thing).every(({ kind, step }) => kind !== 'purge' && step > this.expiredAt);
+  }
+
+  /** Whether another thing has had one of this thing's titles. */
+  sharesTitle(thing: string): boolean {
+    const titles = new Set(this.events(thing).map(({ place }) => titleOf(place)));
+    return [...this.things].some(
+      ([other, all]) => other !== thing && all.some(({ place }) => titles.has(titleOf(place))),
+    );
+  }
+
+  /** Things that are created apart at one place are versions of one record, which share their count and label. */
+  hasTwin(thing: string): boolean {
+    const first = this.events(thing)[0]!;
+    return [...this.things.values()].some(([other]) => other!.place === first.place && areConcurrent(first, other!));
+  }
+
+  /** The tokens that nobody has replaced or deleted. */
+  requiredTokens(thing: string): string[] {
+    const events = this.events(thing);
+    const isDropped = (token: string): boolean => events.some((event) => drops(event, token));
+    const isKept = (token: string, event: Event): boolean =>
+      event.before?.tokens.includes(token) === true
+        ? !isDropped(token)
+        : !events.some((other) => !saw(event, other) && drops(other, token));
+    return this.#unseenByDeletions(thing)
+      .filter(({ kind }) => kind !== 'move' && kind !== 'relink')
+      .flatMap((event) => event.after?.tokens.filter((token) => isKept(token, event)) ?? []);
+  }
+
+  /** Whether a token may be in the thing's only version. */
+  allowsToken(thing: string, token: string): boolean {
+    const events = this.events(thing);
+    const replacements = this.#unseenByDeletions(thing).filter((event) => drops(event, token));
+    return events.some((event) => adds(event, token) && !replacements.some((other) => saw(other, event)));
+  }
+
+  /**
+   * The counts that the thing may show. A restore is a stocktaking, to which the takings that it has not seen apply.
+   * A taking that was deleted with the thing may be missing from a concurrent version.
+   */
+  counts(thing: string): number[] {
+    const survivors = this.#unseenByDeletions(thing);
+    const stocktakings = this.events(thing, 'create', 'write', 'revive').filter(
+      ({ before, after }) => before?.count !== after?.count,
+    );
+    const isReplaced = (one: Event): boolean =>
+      stocktakings.some((other) => saw(other, one) && other.kind !== 'revive' && survivors.includes(other));
+    const bases = this.isSequential(thing) ? latest(stocktakings) : stocktakings.filter((one) => !isReplaced(one));
+    return bases.flatMap((base) => {
+      let sums = [base.after!.count];
+      for (const taking of this.events(thing, 'count').filter((one) => !saw(base, one))) {
+        const taken = sums.map((sum) => sum + taking.after!.count - taking.before!.count);
+        sums = survivors.some((one) => one === taking || saw(one, taking)) ? taken : [...sums, ...taken];
+      }
+      return sums;
+    });
+  }
+
+  /** The places where people last put the thing, and those to which concurrent moves of folders lead from there. */
+  places(thing: string): Set<string> {
+    const placings = this.events(thing, 'create', 'move', 'carry', 'revive');
+    // Rival moves have one winner, and the loser's later moves may lose with it.
+    const candidates = placings.filter(
+      (one) => latest(placings).includes(one) || this.events(thing).some((other) => areConcurrent(one, other)),
+    );
+    const places = new Set(candidates.map(({ place }) => place));
+    const moves = this.folderMoves.filter((move) => candidates.some((one) => !saw(one, move)) || this.hasRival(move));
+    for (let round = 0; round < 3; round += 1)
+      for (const move of moves)
+        for (const place of Array.from(places)) {
+          const { from, to } = move;
+          if (place.startsWith(from)) places.add(to + place.slice(from.length));
+          const mayReturn = this.hasRival(move) || this.undone.has(move.step);
+          if (mayReturn && place.startsWith(to)) places.add(from + place.slice(to.length));
+        }
+    return places;
+  }
+
+  hasRival(move: FolderMove): boolean {
+    return this.folderMoves.some((other) => areConcurrent(move, other) && overlap(move.from, other.from));
+  }
+
+  /** Groups of things that were in one folder when it moved, or were added to it apart. Each group stays together. */
+  neighbours(): string[][] {
+    return this.folderMoves.flatMap((move) => {
+      const others = this.folderMoves.filter((other) => !saw(move, other));
+      if (others.some(({ step }) => this.undone.has(step))) return [];
+      const isEnded = this.folderDeletions.some(
+        (deletion) => !saw(move, deletion) && others.some(({ to }) => overlap(to, deletion.folder)),
+      );
+      const folderAtMove = (thing: string): string => {
+        const placings = this.events(thing, 'create', 'move', 'carry');
+        if (isEnded || placings.some((one) => one.kind === 'move' && !saw(move, one))) return '';
+        const first = placings[0]!;
+        const carried = placings.find(({ step }) => step === move.step);
+        // A thing that is created after a move of its folder is under the old name on purpose.
+        if (others.some((other) => saw(first, other) || (this.torn.has(other.step) && other.step < first.step)))
+          return '';
+        if (carried !== undefined) {
+          const isSettled = placings.every(
+            (one) => !saw(move, one) || one === first || others.every((other) => saw(other, one)),
+          );
+          return isSettled ? folderOf(move.from + carried.place.slice(move.to.length)) : '';
+        }
+        const isLate =
+          areConcurrent(first, move) && this.folderMoves.every((one) => saw(first, one) === saw(move, one));
+        return isLate && first.place.startsWith(move.from) ? folderOf(first.place) : '';
+      };
+      const groups = Map.groupBy(this.things.keys(), folderAtMove);
+      groups.delete('');
+      return [...groups.values()];
+    });
+  }
+
+  #unseenByDeletions(thing: string): Event[] {
+    const ends = this.events(thing, 'delete', 'depart');
+    return this.events(thing, 'create', 'write', 'count', 'revive', 'move', 'relink').filter(
+      (event) => !ends.some((end) => saw(end, event)),
+    );
+  }
+}
+
+function adds({ before, after }: Change, token: string): boolean {
+  return after?.tokens.includes(token) === true && before?.tokens.includes(token) !== true;
+}
+
+function drops({ before, after }: Change, token: string): boolean {
+  return before?.tokens.includes(token) === true && after?.tokens.includes(token) === false;
+}
+
+function overlap(a: string, b: string): boolean {
+  return a.startsWith(b) || b.startsWith(a);
+}

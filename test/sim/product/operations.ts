@@ -1,0 +1,513 @@
+/** Everything that people and their devices do. A new feature adds an entry here, and a law if it needs one. */
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { readKey } from '../../../main/shared/reads.ts';
+import { demand } from '../violation.ts';
+import type { Choices } from './choices.ts';
+import { contentOf, DUE, edited, firstText, kindOf, thingIn } from './content.ts';
+import { backUp, checkAtRest, demandFiles, demandSame } from './laws.ts';
+import { folderOf, latest, saw } from './model.ts';
+import { type Allowed, type Person, skip } from './person.ts';
+import { apiOf, filesIn, type Item, itemOf, nameOf, placeOf, textsOf, trashOf, viewOf } from './view.ts';
+
+export interface Operation {
+  /** The relative frequency. */
+  readonly weight: number;
+  /** Every seed draws it. Each seed leaves out about half of the others. */
+  readonly isBasic?: true;
+  /** It runs a job, in which the device may crash. */
+  readonly isJob?: true;
+  /** It also applies to a device that is off, or a reader. */
+  readonly isForAll?: true;
+  /** Chooses the arguments, without calling a member. */
+  readonly draw?: (choose: Choices) => readonly string[];
+  /** Makes the calls, and tells the model what was acknowledged. */
+  readonly run: (person: Person, ...args: string[]) => Promise<unknown>;
+}
+
+const MINUTE_MS = 60_000;
+const RETENTION_MS = 32 * 24 * 60 * MINUTE_MS;
+/** Covers the time for which a saved file must stay unchanged. */
+const SAVE_MS = 4_000;
+/** An amount has at most 15 digits. */
+const TAKINGS_MAX = 30;
+
+export const OPERATIONS: Readonly<Record<string, Operation>> = {
+  create: {
+    weight: 5,
+    isBasic: true,
+    draw: (choose) => [choose.newPlace()],
+    run: (person, place) => person.create(place),
+  },
+  'reuse-title': { weight: 4, draw: (choose) => [choose.formerPlace()], run: (person, place) => person.create(place) },
+  edit: { weight: 8, isBasic: true, draw: (choose) => [choose.thing()], run: (person, thing) => edit(person, thing) },
+  resolve: {
+    weight: 4,
+    draw: (choose) => [choose.among(choose.person.view.filter((item) => item.isConflict).map(({ thing }) => thing))],
+    run(person, thing) {
+      const item = person.find(thing);
+      return person.at(item.place).length > 1 ? skip() : person.save(item, edited(item.texts[0]!, person.now.step));
+    },
+  },
+  take: {
+    weight: 6,
+    isBasic: true,
+    draw: (choose) => [choose.thing('row')],
+    async run(person, thing) {
+      const { place, content } = person.open(thing);
+      // The n-th taking is 3^n, so no lost, doubled or foreign taking can hide in a sum.
+      const takings = [...person.model.things.values()].flat().filter(({ kind }) => kind === 'count').length;
+      const amount = takings < TAKINGS_MAX ? -(3 ** takings) : skip();
+      await person.api.patch({
+        ...nameOf(place),
+        fields: [],
+        add: [{ field: 'stock', amount: `${amount}` }],
+        fallback: true,
+      });
+      person.record(thing, {
+        kind: 'count',
+        place,
+        before: content,
+        after: { ...content, count: content.count + amount },
+      });
+    },
+  },
+  link: {
+    weight: 4,
+    draw: (choose) => [choose.thing('note'), choose.thing()],
+    run: (person, note, thing) =>
+      edit(person, note, ` to ${thing} ${link(person.open(note).place, person.open(thing).place)}`),
+  },
+  attach: {
+    weight: 2,
+    draw: (choose) => [choose.thing('note')],
+    async run(person, note) {
+      const { place } = person.open(note);
+      const picture = `${folderOf(place)}N${person.now.step}.png`;
+      await edit(person, note, ` to ${await person.create(picture)} !${link(place, picture)}`);
+    },
+  },
+  label: {
+    weight: 4,
+    draw: (choose) => [choose.thing()],
+    async run(person, thing) {
+      const { bucket, key } = nameOf(person.open(thing).place);
+      const [id] = (await person.api.recordIds({ bucket, keys: [key] })).ids;
+      demand(typeof id === 'string', 'labels', () => `${thing} gets no label`);
+      const owner = person.world.labels.get(id) ?? thing;
+      demand(owner === thing || person.model.hasTwin(thing), 'labels', () => `${thing} gets the label of ${owner}`);
+      person.world.labels.set(id, thing);
+    },
+  },
+  'add-column': {
+    weight: 3,
+    draw: (choose) => [choose.thing('row')],
+    async run(person, thing) {
+      const item = person.open(thing);
+      const column = `price${person.now.step}`;
+      const changes = [{ column, set: { label: column, kind: 'money', currency: 'EUR' } }] as const;
+      await person.api.changeSchema({ bucket: nameOf(item.place).bucket, changes });
+      await person.save(item, edited(item.texts[0]!, person.now.step).replace(/}$/, `,"${column}":45}`));
+    },
+  },
+  'rename-column': {
+    weight: 1,
+    async run(person) {
+      const [bucket, label] = ['registers', `w${person.now.step}`];
+      await person.api.changeSchema({ bucket, changes: [{ column: 'name', set: { label, kind: 'text' } }] });
+      person.wrote('the column', label, async (device) => (await apiOf(device).schema({ bucket })).columns[0]?.label);
+    },
+  },
+  'put-lww': {
+    weight: 1,
+    async run(person) {
+      const [name, value] = [nameOf('lww/state.md'), `w${person.now.step}`];
+      await person.put(placeOf(name), value, '');
+      person.wrote('the lww key', value, async (device) =>
+        textsOf((await readKey(apiOf(device), name)).siblings).join(),
+      );
+    },
+  },
+  move: {
+    weight: 6,
+    isBasic: true,
+    isJob: true,
+    draw(choose) {
+      const thing = choose.thing();
+      return [thing, choose.destination(thing)];
+    },
+    run: (person, thing, to) => (person.at(to).length > 0 ? skip() : move(person, person.find(thing).place, to)),
+  },
+  /** This and the next operation join two folders if the destination exists. */
+  'move-bucket': {
+    weight: 4,
+    isJob: true,
+    draw: (choose) => [`${choose.bucket()}/`, `${choose.anyBucket()}/`],
+    run: move,
+  },
+  'move-folder': { weight: 4, isJob: true, draw: (choose) => [choose.usedFolder(), choose.subfolder()], run: move },
+  delete: {
+    weight: 5,
+    draw: (choose) => [choose.thing()],
+    run: (person, thing) => remove(person, person.find(thing).place),
+  },
+  'delete-folder': { weight: 1, isJob: true, draw: (choose) => [choose.usedFolder()], run: remove },
+  /** Deletes a thing, and starts another under its title. */
+  replace: {
+    weight: 2,
+    draw: (choose) => [choose.thing()],
+    async run(person, thing) {
+      const { place } = person.find(thing);
+      await remove(person, place);
+      await person.create(place);
+    },
+  },
+  undelete: {
+    weight: 5,
+    draw: (choose) => [choose.deletedThing()],
+    async run(person, thing) {
+      if (itemOf(person.view, thing) !== undefined) skip();
+      const { place, content } = itemOf(await trashOf(person.api), thing) ?? skip();
+      await person.api.undelete(nameOf(place));
+      await person.review((other) => (other === thing ? [content] : asAttachment(person, other)));
+    },
+  },
+  'empty-trash': {
+    weight: 1,
+    async run(person) {
+      await person.api.emptyTrash({});
+      for (const thing of person.model.things.keys()) {
+        const end = person.model.events(thing, 'delete', 'depart').findLast((event) => saw(person.now, event));
+        if (end !== undefined && !itemOf(person.view, thing)) person.record(thing, { kind: 'purge', place: end.place });
+      }
+      demandSame(
+        'trash',
+        'the emptied Trash',
+        (await trashOf(person.api)).map(({ place }) => place),
+        [],
+      );
+    },
+  },
+  'go-back': {
+    weight: 2,
+    isJob: true,
+    draw: (choose) => [choose.bucket(), choose.among([...choose.person.world.times.keys()].slice(-12))],
+    async run(person, bucket, step) {
+      const { api, model, world, now } = person;
+      const { id } = await api.previewRestore({ bucket, at: world.times.get(Number(step)) ?? skip() });
+      await api.awaitJob({ id });
+      const job = await person.finish(await api.runRestore({ id }));
+      const left = job.kind === 'restore' ? [...job.details.unknown, ...job.details.skipped] : [];
+      await person.review((thing, item) => {
+        if (item === undefined ? hasLeft(person, thing) : nameOf(item.place).bucket !== bucket) return undefined;
+        if (!model.isSequential(thing, now) || !model.isRetained(thing)) return 'any';
+        const then = model.events(thing).findLast((event) => event.step <= Number(step))?.after;
+        const last = nameOf(item?.place ?? model.events(thing).at(-1)!.place);
+        const isDue = last.bucket === bucket && !left.includes(last.key) && !model.sharesTitle(thing);
+        return asAttachment(person, thing) ?? (isDue ? [then] : [then, item?.content]);
+      });
+    },
+  },
+  'back-up': {
+    weight: 2,
+    isBasic: true,
+    async run({ world, device, now, view }) {
+      world.backups.set(now.step, { ...now, view, file: await backUp(world, device, now.step) });
+    },
+  },
+  restore: {
+    weight: 2,
+    isJob: true,
+    draw: (choose) => [choose.among(choose.person.world.backups.keys())],
+    run: (person, step) => restore(person, Number(step), false),
+  },
+  'bring-back': {
+    weight: 3,
+    isJob: true,
+    draw: (choose) => [choose.among(choose.person.world.backups.keys())],
+    run: (person, step) => restore(person, Number(step), true),
+  },
+  import: {
+    weight: 3,
+    isJob: true,
+    draw: (choose) => [choose.random.chance(0.3) ? `${choose.bucket()}/N${choose.person.now.step}` : choose.newPlace()],
+    async run(person, place) {
+      await person.create(place, () => importFile(person, person.now.step, place));
+      person.world.imports.set(person.now.step, place);
+    },
+  },
+  'import-again': {
+    weight: 3,
+    isBasic: true,
+    draw: (choose) => [choose.among(choose.person.world.imports.keys())],
+    async run(person, step) {
+      person.find(`t${step}`);
+      await importFile(person, Number(step), person.world.imports.get(Number(step)) ?? skip());
+      const view = await person.review(() => undefined);
+      demandSame(
+        'effect',
+        'the team after the import',
+        view.map(({ place }) => place),
+        person.view.map(({ place }) => place),
+      );
+    },
+  },
+  export: {
+    weight: 1,
+    async run(person) {
+      const dir = join(person.world.team.dir, `export-${person.now.step}`);
+      await person.finish(await person.api.startFolderExport({ dir, reachable: true }));
+      demandFiles('export', dir, person.view);
+    },
+  },
+  mirror: {
+    weight: 3,
+    draw: (choose) => [choose.bucket()],
+    async run({ world, device, api, now }, bucket) {
+      if (world.mirrors.has(device)) skip();
+      const dir = join(world.team.dir, `mirror-${device.name}`);
+      await api.startMirror({ bucket, dir });
+      world.mirrors.set(device, { ...now, dir, bucket });
+    },
+  },
+  'save-in-mirror': {
+    weight: 5,
+    isBasic: true,
+    draw: (choose) => (choose.person.world.mirrors.has(choose.person.device) ? [choose.thing()] : skip()),
+    async run(person, thing) {
+      const { dir } = person.world.mirrors.get(person.device) ?? skip();
+      const { place, content } = person.open(thing);
+      await person.world.team.pass(SAVE_MS);
+      const { path } = filesIn(dir).find((file) => file.thing === thing) ?? skip();
+      const after = contentOf([await saveFile(person, join(dir, path))]);
+      person.record(thing, { kind: 'write', place, before: content, after });
+    },
+  },
+  'open-file': {
+    weight: 2,
+    draw: (choose) => [choose.thing()],
+    async run(person, thing) {
+      const copy = await person.api.edit(nameOf(person.open(thing).place));
+      const { world, device, now } = person;
+      if (copy.state !== 'fetching') world.workingCopies.set(now.step, { ...now, device, path: copy.path });
+    },
+  },
+  'save-file': {
+    weight: 5,
+    isBasic: true,
+    draw: (choose) => [choose.own(choose.person.world.workingCopies)],
+    async run(person, step) {
+      const { model, world, now } = person;
+      const copy = world.workingCopies.get(Number(step)) ?? skip();
+      const text = existsSync(copy.path) ? readFileSync(copy.path, 'utf8') : skip();
+      const thing = thingIn(text)!;
+      const item = itemOf(person.view, thing);
+      const after = contentOf([await saveFile(person, copy.path)]);
+      await world.settle();
+      if (item === undefined && hasLeft(person, thing)) return model.secrets.add(`w${now.step}`);
+      // The program has seen only what it loaded and saved itself.
+      const { place } = item ?? model.events(thing).at(-1)!;
+      model.record(thing, { kind: 'write', step: now.step, seen: copy.seen, place, before: contentOf([text]), after });
+      return world.workingCopies.set(Number(step), { ...copy, seen: new Set([...copy.seen, now.step]) });
+    },
+  },
+  'move-to-team': {
+    weight: 2,
+    isJob: true,
+    draw: (choose) => [choose.thing()],
+    async run(person, thing) {
+      const { place, content } = person.open(thing);
+      const { bucket, key } = nameOf(place);
+      const other = await person.world.otherTeam('private');
+      const copy = { team: other.name, bucket, keys: [key], toBucket: `from-${person.now.step}`, move: true };
+      await person.finish(await person.api.startTeamCopy(copy));
+      await person.review((one) => (one === thing ? [undefined] : asAttachment(person, one)), { end: 'depart' });
+      const arrived = (await viewOf(apiOf(other))).find((item) => item.place === `${copy.toBucket}/${key}`);
+      demandSame('effect', 'the other team', [JSON.stringify(arrived?.content)], [JSON.stringify(content)]);
+    },
+  },
+  undo: {
+    weight: 4,
+    isJob: true,
+    draw: (choose) => [choose.own(choose.person.world.jobs)],
+    async run(person, number) {
+      const { api, model, world, now } = person;
+      const step = Number(number);
+      const { id } = world.jobs.get(step) ?? skip();
+      await api.teamCopies({});
+      await person.finish(await api.undoJob({ id }));
+      for (const ended of [step, now.step]) world.jobs.delete(ended);
+      model.undone.add(step);
+      const isFolderMove = model.folderMoves.some((one) => one.step === step);
+      const allowed = (thing: string, item: Item | undefined): Allowed | undefined => {
+        const done = model.events(thing).find((event) => event.step === step);
+        if (done === undefined) return asAttachment(person, thing);
+        if (['move', 'carry', 'relink'].includes(done.kind)) return undefined;
+        if (!model.isSequential(thing, now) || model.sharesTitle(thing)) return 'any';
+        if (!isDeepStrictEqual(item?.content, done.after)) return undefined;
+        const isLast = model.events(thing).at(-1)?.step === step && done.after === undefined;
+        return isLast ? [done.before] : item === undefined ? 'any' : [done.before, item.content];
+      };
+      await person.review(allowed, { move: isFolderMove ? 'carry' : 'move' });
+    },
+  },
+  demote: { weight: 1, run: (person) => grant(person, 'reader') },
+  promote: { weight: 5, isBasic: true, isForAll: true, run: (person) => grant(person, 'editor') },
+  /** The device, and perhaps a second one, lose contact with the others. */
+  separate: {
+    weight: 6,
+    isBasic: true,
+    isForAll: true,
+    draw: (choose) =>
+      choose.random.chance(0.3) ? [choose.among(choose.person.world.devices.map(({ name }) => name))] : [],
+    async run({ world, device }, ...others) {
+      await world.regroup(world.devices.filter((one) => one === device || others.includes(one.name)));
+      if (others.length > 0) await world.settle();
+    },
+  },
+  heal: { weight: 2, isBasic: true, isForAll: true, run: ({ world }) => (world.isWhole ? skip() : checkAtRest(world)) },
+  crash: { weight: 2, run: ({ device }) => device.crash() },
+  start: {
+    weight: 10,
+    isBasic: true,
+    isForAll: true,
+    async run({ world, device }) {
+      await (device.isRunning ? skip() : device.start());
+      await world.settle();
+    },
+  },
+  /** A month passes with all devices on, so that history expires and tombstones are collected. */
+  collect: {
+    weight: 1,
+    async run({ world, model, now }) {
+      if (model.expiredAt > 0) skip();
+      await checkAtRest(world);
+      for (let round = 0; round < 8; round += 1) {
+        world.team.clock.jump(round === 0 ? RETENTION_MS : 20 * MINUTE_MS);
+        await world.team.pass(11_000);
+      }
+      await world.settle();
+      model.expiredAt = now.step;
+      world.jobs.clear();
+    },
+  },
+};
+
+function edit(person: Person, thing: string, suffix?: string): Promise<void> {
+  const item = person.open(thing);
+  return person.save(item, edited(item.texts[0]!, person.now.step, suffix));
+}
+
+function link(from: string, to: string): string {
+  return nameOf(from).bucket === nameOf(to).bucket ? `[[${nameOf(to).key}]]` : `[[/${to}]]`;
+}
+
+/** Pictures are deleted and undeleted with the notes that show them. */
+function asAttachment({ model }: Person, thing: string): Allowed | undefined {
+  return kindOf(model.events(thing)[0]!.place) === 'picture' ? 'any' : undefined;
+}
+
+/** Whether the person's device knows that the thing has gone to another team. */
+function hasLeft({ model, now }: Person, thing: string): boolean {
+  const known = model.events(thing, 'depart', 'revive', 'delete').filter((event) => saw(now, event));
+  return latest(known).some(({ kind }) => kind === 'depart');
+}
+
+async function move(person: Person, from: string, to: string): Promise<void> {
+  const { api, model, now } = person;
+  const folder = from.endsWith('/');
+  const items = person.at(from);
+  const moved = (place: string): string => to + place.slice(from.length);
+  const isTaken = (place: string): boolean => person.at(moved(place)).length > 0;
+  if (items.length === 0 || to.startsWith(from) || items.some(({ place }) => isTaken(place))) skip();
+  const isRename =
+    nameOf(to).key === '' && ![...model.things.values()].flat().some(({ place }) => place.startsWith(to));
+  const job = await person.finish(await api.startMove({ items: [{ from: nameOf(from), to: nameOf(to), folder }] }));
+  const view = await person.review(() => undefined, { move: folder ? 'carry' : 'move' });
+  for (const { thing, place } of items) {
+    const found = itemOf(view, thing)?.place;
+    demand(found === moved(place), 'effect', () => `${thing} is at ${found}. ${job.failures[0]?.message ?? ''}`);
+  }
+  if (!folder) return;
+  model.folderMoves.push({ ...now, from, to, isRename });
+  // The Trash moves with its folder.
+  for (const [thing, events] of model.things) {
+    const { place } = events.at(-1)!;
+    if (
+      !itemOf(view, thing) &&
+      model.isSequential(thing, now) &&
+      place.startsWith(from) &&
+      model.places(thing).size <= 2
+    )
+      person.record(thing, { kind: 'carry', place: moved(place) });
+  }
+}
+
+async function remove(person: Person, place: string): Promise<void> {
+  const items = person.at(place);
+  if (items.length === 0) skip();
+  if (place.endsWith('/')) {
+    await person.finish(await person.api.startDeletion({ items: [{ ...nameOf(place), folder: true }] }));
+    person.model.folderDeletions.push({ ...person.now, folder: place });
+  } else await person.api.deleteRecord(nameOf(place));
+  person.view = await person.review((thing) => (itemOf(items, thing) ? [undefined] : undefined));
+}
+
+async function restore(person: Person, step: number, bringBack: boolean): Promise<void> {
+  const { api, model, world, now } = person;
+  const backup = world.backups.get(step) ?? skip();
+  const bringsNews = [...backup.seen].some((one) => !now.seen.has(one));
+  if (bringsNews && bringBack) skip();
+  const { id } = await api.openBackupRestore({ name: 'backup', backup: { file: backup.file } });
+  await api.previewBackupRestore({ id, bringBack });
+  await api.awaitJob({ id });
+  await person.finish(await api.runBackupRestore({ id }));
+  if (bringsNews) {
+    // The backup delivers the writes of an unreachable device, as the network would.
+    world.spread(person.device, [...backup.seen]);
+    world.jobs.delete(now.step);
+    return world.settle();
+  }
+  await person.review((thing, item) => {
+    const saved = itemOf(backup.view, thing);
+    if (saved === undefined) return undefined;
+    // Without its tombstone, a deleted thing is merely missing.
+    if (item === undefined && step < model.expiredAt) return 'any';
+    if (!bringBack || (item === undefined && hasLeft(person, thing))) return undefined;
+    return saved.isConflict || item?.isConflict === true ? 'any' : [saved.content];
+  });
+}
+
+/** Imports the file that `step` has made. A place without an extension is a row of a spreadsheet. */
+async function importFile(person: Person, step: number, place: string): Promise<unknown> {
+  const { api, world } = person;
+  const { bucket, key } = nameOf(place);
+  if (!key.includes('.')) {
+    const { id } = await api.openSheetImport({ name: `${key}.csv`, bucket, key: 'title', dryRun: false });
+    const bytes = btoa(`title,thing,stock,due\n${key},t${step},0,${DUE}\n`);
+    return person.finish(await api.uploadSheet({ id, bytes, isLast: true }));
+  }
+  const dir = join(world.team.dir, `import-${step}`);
+  mkdirSync(join(dir, folderOf(key)), { recursive: true });
+  writeFileSync(join(dir, key), firstText(kindOf(place), `t${step}`));
+  return person.finish(await api.startFileImport({ bucket, paths: [dir], fallback: true }));
+}
+
+async function saveFile({ world, now }: Person, path: string): Promise<string> {
+  const text = edited(readFileSync(path, 'utf8'), now.step);
+  writeFileSync(path, text);
+  await world.team.pass(SAVE_MS);
+  return text;
+}
+
+/** The founder changes the access of the person's device. */
+async function grant({ world, device }: Person, access: 'reader' | 'editor'): Promise<void> {
+  const founder = world.devices[0]!;
+  if (device === founder || !world.isWhole || world.readers.has(device) === (access === 'reader')) skip();
+  await apiOf(founder).enableAccess({ enabled: true });
+  await apiOf(founder).setAccess({ memberId: device.member.backend.memberId, access });
+  world.readers[access === 'reader' ? 'add' : 'delete'](device);
+  await world.team.pass(MINUTE_MS);
+  await world.settle();
+}

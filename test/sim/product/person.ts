@@ -1,0 +1,161 @@
+/** A person at a device, during one step. */
+import type { Api, Job } from '../../../main/contract/index.ts';
+import { readKey } from '../../../main/shared/reads.ts';
+import type { Device } from '../../members/virtual-team.ts';
+import { demand } from '../violation.ts';
+import { contentOf, firstText, kindOf, valueOf } from './content.ts';
+import type { Change, Content, Model, Moment } from './model.ts';
+import type { Step } from './step.ts';
+import { apiOf, type Item, itemOf, nameOf, type View, viewOf } from './view.ts';
+import type { Register, World } from './world.ts';
+
+/** The step does not apply, as when shrinking has dropped the creation of its thing. */
+export class Skip extends Error {}
+
+export function skip(): never {
+  throw new Skip();
+}
+
+/** The states that a step may leave a thing in. `undefined` stands for deleted. */
+export type Allowed = readonly (Content | undefined)[] | 'any';
+
+export class Person {
+  readonly world: World;
+  readonly model: Model;
+  readonly device: Device;
+  readonly api: Api;
+  readonly now: Moment;
+  /** What the device showed before the step. */
+  view: View;
+  crash: Step['crash'];
+
+  constructor(world: World, device: Device, step: number, view: View) {
+    this.world = world;
+    this.model = world.model;
+    this.device = device;
+    this.api = apiOf(device);
+    this.now = { step, seen: world.seenBy(device) };
+    this.view = view;
+  }
+
+  find(thing: string): Item {
+    return itemOf(this.view, thing) ?? skip();
+  }
+
+  /** Finds a thing that has no open conflict. */
+  open(thing: string): Item {
+    const item = this.find(thing);
+    return item.isConflict ? skip() : item;
+  }
+
+  /** The things at a place, or below it if it ends with a slash. */
+  at(place: string): View {
+    return this.view.filter((item) => (place.endsWith('/') ? item.place.startsWith(place) : item.place === place));
+  }
+
+  record(thing: string, change: Change): void {
+    this.model.record(thing, { ...change, ...this.now });
+  }
+
+  /** @param write Stores the first text. By default, it does what the window does. */
+  async create(place: string, write?: (text: string) => Promise<unknown>): Promise<string> {
+    if (this.at(place).length > 0) skip();
+    const thing = `t${this.now.step}`;
+    const text = firstText(kindOf(place), thing);
+    await this.#prepareFolder(place);
+    await (write?.(text) ?? this.put(place, text, (await readKey(this.api, nameOf(place))).context));
+    this.record(thing, { kind: 'create', place, after: contentOf([text]) });
+    return thing;
+  }
+
+  async save({ thing, place, content, context }: Item, text: string): Promise<void> {
+    await this.put(place, text, context);
+    this.record(thing, { kind: 'write', place, before: content, after: contentOf([text]) });
+  }
+
+  put(place: string, text: string, context: string): Promise<unknown> {
+    return this.api.put({
+      ...nameOf(place),
+      ...valueOf(place, text),
+      ...(context !== '' && { context }),
+      fallback: true,
+    });
+  }
+
+  wrote(register: string, value: string, read: Register['read']): void {
+    const writes = this.world.registers.get(register)?.writes ?? [];
+    this.world.registers.set(register, { read, writes: [...writes, { ...this.now, value }] });
+  }
+
+  /** Waits for a job, through the crash that the step asks for. */
+  async finish({ id }: { readonly id: string }): Promise<Job> {
+    const { world, device, api, crash } = this;
+    const isDue = Promise.withResolvers<true>();
+    let writes = 0;
+    world.onWrite = (name) =>
+      void (name === device.name && (writes += 1) === crash?.afterWrites && isDue.resolve(true));
+    if ((await Promise.race([isDue.promise, api.awaitJob({ id })])) === true) {
+      await device.crash();
+      if (crash?.isAlone === true) {
+        this.model.torn.add(this.now.step);
+        await world.regroup([device]);
+      }
+      await world.team.pass(10_000);
+      await device.start();
+      await api.teamCopies({});
+      await world.settle();
+    }
+    const job = await api.awaitJob({ id });
+    demand(job.state !== 'failed', 'calls', () => `the job failed: ${job.error?.message}`);
+    if (job.canUndo) world.jobs.set(this.now.step, { device, id });
+    return job;
+  }
+
+  /**
+   * Checks and records the effects of a step that changes several things.
+   * @param allowed Returns nothing for a thing that must stay as it is.
+   * @param kinds Names the step's moves and deletions.
+   */
+  async review(
+    allowed: (thing: string, before: Item | undefined) => Allowed | undefined,
+    { move = 'move', end = 'delete' }: { move?: 'move' | 'carry'; end?: 'delete' | 'depart' } = {},
+  ): Promise<View> {
+    await this.world.team.pass(100);
+    const view = await viewOf(this.api);
+    for (const thing of this.model.things.keys()) {
+      const [old, item] = [itemOf(this.view, thing), itemOf(view, thing)];
+      const [before, after] = [old?.content, item?.content];
+      const states = allowed(thing, old) ?? [before];
+      demand(
+        states === 'any' || states.some((state) => spell(state) === spell(after)),
+        'effect',
+        () => `${thing} was ${spell(before)} and is ${spell(after)}, not ${[states].flat().map(spell).join(' or ')}`,
+      );
+      const record = (kind: Change['kind']): void =>
+        this.record(thing, { kind, place: (item ?? old)!.place, before, after });
+      if (old === undefined || item === undefined) {
+        if (old !== item) record(item === undefined ? end : 'revive');
+        continue;
+      }
+      if (old.place !== item.place) record(move);
+      if (spell(before) !== spell(after)) record('write');
+      else if (old.texts.toSorted().join() !== item.texts.toSorted().join()) record('relink');
+    }
+    return view;
+  }
+
+  async #prepareFolder(place: string): Promise<void> {
+    const { bucket } = nameOf(place);
+    await this.api.beginBucket({ bucket });
+    if (kindOf(place) !== 'row' || (await this.api.schema({ bucket })).columns.some(({ reminder }) => reminder)) return;
+    const changes = [
+      { column: 'stock', set: { label: 'stock', kind: 'count' } },
+      { column: 'due', set: { label: 'due', kind: 'date', reminder: {} } },
+    ] as const;
+    await this.api.changeSchema({ bucket, changes });
+  }
+}
+
+function spell(state: Content | 'any' | undefined): string {
+  return typeof state === 'object' ? `[${[...state.tokens, state.count].join(' ')}]` : (state ?? 'absent');
+}

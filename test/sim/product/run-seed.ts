@@ -1,0 +1,170 @@
+/** Draws or replays the steps of a run, and shrinks a run that fails. */
+import { ApiError } from '../../../main/contract/api-error.ts';
+import { SeededRandom } from '../random.ts';
+import { Violation } from '../violation.ts';
+import { Choices } from './choices.ts';
+import { seedMembers } from './determinism.ts';
+import { checkAtRest, checkBackup } from './laws.ts';
+import { type Model, titleOf } from './model.ts';
+import { OPERATIONS } from './operations.ts';
+import { Person, Skip } from './person.ts';
+import { formatStep, type Step } from './step.ts';
+import { apiOf, describe, trashOf, viewOf } from './view.ts';
+import { World } from './world.ts';
+
+export interface Plan {
+  /** Decides the team's size, the members' randomness and, without `steps`, the steps. */
+  readonly seed: number;
+  readonly steps?: readonly Step[];
+  /** The operations to draw. */
+  readonly only?: readonly string[] | undefined;
+  /** The law that is expected to fail. */
+  readonly law?: string;
+  readonly trace?: boolean;
+  readonly shrink?: boolean;
+}
+
+export interface Run {
+  readonly seed: number;
+  readonly steps: readonly Step[];
+  readonly failure?: {
+    readonly law: string;
+    readonly message: string;
+    /** The steps without those that changed only things that the message does not name. */
+    readonly suspects: readonly Step[];
+  };
+}
+
+/** The steps up to this one create things, before the team reaches the current level. */
+const OLD_STEPS = 3;
+const STEPS = 40;
+const DRAWS_MAX = 50;
+const STEP_MS = 500;
+const RUN_MS_MAX = 365 * 86_400_000;
+
+export async function runPlan(plan: Plan): Promise<Run> {
+  const run = await runOnce(plan);
+  return plan.shrink === true && run.failure !== undefined ? shrink(run) : run;
+}
+
+async function runOnce(plan: Plan): Promise<Run> {
+  const { seed, trace = false } = plan;
+  seedMembers(seed);
+  const world = new World(seed);
+  const steps: Step[] = [];
+  try {
+    await world.open();
+    await world.team.run(play(world, plan, steps), RUN_MS_MAX);
+    return { seed, steps };
+  } catch (error) {
+    if (trace) console.log(error);
+    const law = error instanceof Violation ? error.invariant : error instanceof ApiError ? error.code : 'exception';
+    const message = error instanceof Violation ? error.message : `${law}: ${String(error)}`;
+    return { seed, steps, failure: { law, message, suspects: suspectsOf(world.model, steps, message) } };
+  } finally {
+    if (trace) await world.team.run(printEnd(world));
+    await world.close();
+  }
+}
+
+/** Appends each step to `done` before it runs. */
+async function play(world: World, { seed, steps, trace, only, law }: Plan, done: Step[]): Promise<void> {
+  const random = new SeededRandom(seed, 'product');
+  const operations = Object.entries(OPERATIONS)
+    .filter(([name, { isBasic }]) => only?.includes(name) ?? isBasic ?? new SeededRandom(seed, name).chance(0.55))
+    .flatMap(([name, { weight }]) => Array<string>(weight).fill(name));
+  for (let number = 1; number <= (steps?.at(-1)?.number ?? STEPS); number += 1) {
+    if (number === OLD_STEPS + 1) await raiseLevel(world);
+    const given = steps?.find((step) => step.number === number);
+    const device = steps ? world.devices.find(({ name }) => name === given?.device) : random.pick(world.devices);
+    if (device === undefined) continue;
+    const canWrite = device.isRunning && !world.readers.has(device);
+    const person = new Person(world, device, number, canWrite ? await viewOf(apiOf(device)) : []);
+    for (let draws = given ? 1 : DRAWS_MAX; draws > 0; draws -= 1) {
+      const name = given?.operation ?? (number <= OLD_STEPS + 1 ? 'create' : random.pick(operations));
+      const operation = OPERATIONS[name];
+      if (operation === undefined) throw new Error(`there is no operation ${name}`);
+      if (!canWrite && operation.isForAll !== true) continue;
+      const { length } = done;
+      try {
+        const step = given ?? drawStep(name, person, random);
+        done.push(step);
+        person.crash = step.crash;
+        await operation.run(person, ...step.args);
+        if (trace === true) printStep(step, person);
+        break;
+      } catch (error) {
+        if (!(error instanceof Skip)) throw error;
+        done.length = length;
+      }
+    }
+    world.spread(device, [number]);
+    await world.team.pass(STEP_MS);
+    world.times.set(number, new Date(world.team.clock.wallMs() - 1).toISOString());
+  }
+  await checkAtRest(world);
+  if (law === undefined || law === 'backup') await checkBackup(world);
+}
+
+/** The first deletion raises the team's level. All devices learn of it before any are separated. */
+async function raiseLevel(world: World): Promise<void> {
+  const api = apiOf(world.devices[0]!);
+  const name = { bucket: 'lww', key: 'first' };
+  await api.beginBucket({ bucket: name.bucket });
+  await api.put({ ...name, value: '', encoding: 'utf8', contentType: 'text/plain' });
+  await api.deleteRecord(name);
+  await api.setBucket({ bucket: name.bucket, resolution: 'lww' });
+  await world.settle();
+}
+
+function drawStep(operation: string, person: Person, random: SeededRandom): Step {
+  const { draw, isJob } = OPERATIONS[operation]!;
+  const args = draw?.(new Choices(person, random)) ?? [];
+  const crashes = isJob === true && random.chance(0.25);
+  const crash = crashes ? { afterWrites: random.between(1, 5), isAlone: random.chance(0.3) } : undefined;
+  return { number: person.now.step, device: person.device.name, operation, args, crash };
+}
+
+function suspectsOf(model: Model, steps: readonly Step[], message: string): readonly Step[] {
+  const all = [...model.things].flatMap(([thing, events]) => events.map((event) => ({ ...event, thing })));
+  const named = all.filter(({ thing, place }) => message.split(/\W/).includes(thing) || message.includes(place));
+  const things = new Set(
+    all.filter((one) => named.some(({ place }) => titleOf(place) === titleOf(one.place))).map(({ thing }) => thing),
+  );
+  return steps.filter(({ number, args }) => {
+    const changed = all.filter(({ step }) => step === number);
+    const isForFolder = args.some((arg) => arg.endsWith('/'));
+    return things.size === 0 || isForFolder || changed.length === 0 || changed.some(({ thing }) => things.has(thing));
+  });
+}
+
+/** Drops ever shorter ranges of steps, and then crashes, as long as the same law fails. */
+async function shrink(failed: Run): Promise<Run> {
+  let best = failed;
+  const attempt = async (steps: readonly Step[]): Promise<void> => {
+    const run = await runOnce({ seed: failed.seed, steps, law: failed.failure!.law });
+    if (run.failure?.law === failed.failure?.law) best = run;
+  };
+  await attempt(failed.failure!.suspects);
+  for (const size of [6, 2, 1])
+    for (let end = best.steps.length; end > 0; end = Math.min(end - size, best.steps.length))
+      await attempt(best.steps.filter((_, at) => at < end - size || at >= end));
+  for (const { number } of best.steps.filter(({ crash }) => crash))
+    await attempt(best.steps.map((step) => (step.number === number ? { ...step, crash: undefined } : step)));
+  return best;
+}
+
+/** Prints without calling a member, so that the trace does not change the run. */
+function printStep(step: Step, { view, model }: Person): void {
+  console.log(`${formatStep(step)}\n     sees ${view.map(describe).join(', ')}`);
+  for (const [thing, events] of model.things)
+    for (const { kind, place } of events.filter((event) => event.step === step.number))
+      console.log(`     ${kind} ${thing} ${place}`);
+}
+
+async function printEnd({ devices }: World): Promise<void> {
+  for (const device of devices.filter(({ isRunning }) => isRunning)) {
+    const [view, trash] = [await viewOf(apiOf(device)), await trashOf(apiOf(device))];
+    console.log(`${device.name} has ${view.map(describe).join(', ')}; Trash: ${trash.map(describe).join(', ')}`);
+  }
+}

@@ -1,0 +1,90 @@
+/** What a device shows: its things, and its Trash. */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import type { Api, CallName, KeyName, ReadResult, Sibling } from '../../../main/contract/index.ts';
+import { readHistory, readKey } from '../../../main/shared/reads.ts';
+import type { Device } from '../../members/virtual-team.ts';
+import { contentOf, thingIn } from './content.ts';
+import type { Content } from './model.ts';
+
+export interface Item {
+  readonly thing: string;
+  readonly place: string;
+  /** The thing's versions at this place. */
+  readonly texts: readonly string[];
+  readonly content: Content;
+  /** The key also has another version, a deletion or another thing. */
+  readonly isConflict: boolean;
+  readonly context: string;
+}
+
+export type View = readonly Item[];
+
+export const placeOf = ({ bucket, key }: KeyName): string => `${bucket}/${key}`;
+
+export function nameOf(place: string): KeyName {
+  const [bucket = '', ...path] = place.split('/');
+  return { bucket, key: path.join('/') };
+}
+
+export function itemOf(view: View, thing: string): Item | undefined {
+  return view.find((item) => item.thing === thing);
+}
+
+/** The calls of a device, as a window has them. They do not move the clock. */
+export function apiOf(device: Device): Api {
+  const get = (_: Api, name: CallName) => (params: unknown) => device.member.dispatch.call(name, params);
+  return new Proxy({} as Api, { get });
+}
+
+/** Reads the device's own copies, so that looking repairs nothing. */
+export async function viewOf(api: Api): Promise<View> {
+  const names = await namesOf(api, false);
+  const reads = await Promise.all(names.map((name) => readKey(api, name, { here: true })));
+  return reads.flatMap((read, at) => itemsOf(names[at]!, read));
+}
+
+/** The version that undeleting would restore, for each key in the Trash. */
+export async function trashOf(api: Api): Promise<View> {
+  const names = await namesOf(api, true);
+  const histories = await Promise.all(names.map((name) => readHistory(api, name)));
+  return histories.flatMap(({ context, versions }, at) =>
+    itemsOf(names[at]!, { context, siblings: versions.filter(({ deleted }) => !deleted).slice(0, 1) }),
+  );
+}
+
+/** The things in a mirror or an export. */
+export function filesIn(dir: string): { thing: string; path: string; text: string }[] {
+  return (existsSync(dir) ? readdirSync(dir, { recursive: true, withFileTypes: true }) : []).flatMap((entry) => {
+    const path = relative(dir, join(entry.parentPath, entry.name));
+    if (!entry.isFile() || /ringleaf|\.(csv|xlsx)$/i.test(path)) return [];
+    const text = readFileSync(join(dir, path), 'utf8');
+    const thing = thingIn(text);
+    return thing === undefined ? [] : [{ thing, path, text }];
+  });
+}
+
+export function textsOf(siblings: readonly Sibling[]): string[] {
+  return siblings.flatMap(({ value, encoding }) => (value === null ? [] : [Buffer.from(value, encoding).toString()]));
+}
+
+export function describe({ thing, place, content, isConflict }: Item): string {
+  return [thing, place, ...content.tokens, content.count, isConflict && 'conflict'].filter(Boolean).join(' ');
+}
+
+async function namesOf(api: Api, deleted: boolean): Promise<KeyName[]> {
+  const names: KeyName[] = [];
+  for (const bucket of (await api.buckets({})).buckets) {
+    const { keys } = await api.keys({ bucket, deleted, here: true, limit: 1_000 });
+    for (const row of keys)
+      if ((row.deleted === true) === deleted && row.moved !== true) names.push({ bucket, key: row.key });
+  }
+  return names;
+}
+
+function itemsOf(name: KeyName, { siblings, context }: Pick<ReadResult, 'siblings' | 'context'>): Item[] {
+  const shared = { place: placeOf(name), isConflict: siblings.length > 1, context };
+  return [...Map.groupBy(textsOf(siblings), thingIn)].flatMap(([thing, texts]) =>
+    thing === undefined ? [] : [{ ...shared, thing, texts, content: contentOf(texts) }],
+  );
+}

@@ -1,0 +1,155 @@
+/** The devices of a run, what each has received, and what people keep outside the team. */
+import { createHash } from 'node:crypto';
+import { generateKeyPairFromSeed } from '@libp2p/crypto/keys';
+import type { Parts } from '../../../main/base/engine/engine.ts';
+import { identityOf } from '../../../p2p/libp2p/keys/identity.ts';
+import { type Device, formTeam, type VirtualTeam } from '../../members/virtual-team.ts';
+import { fakeSigner } from '../fake-signer.ts';
+import { demand } from '../violation.ts';
+import { Model, type Moment } from './model.ts';
+import { apiOf, type View } from './view.ts';
+
+export const NAMES = ['ada', 'ben', 'cleo', 'dan', 'eve'] as const;
+const PARTITIONS = 8;
+/** Idle members cost most of a run, so they gossip and scan less often than by default. */
+const CONFIG = {
+  gossipIntervalMs: 10_000,
+  suspectAfterMs: 50_000,
+  downAfterMs: 100_000,
+  exchangeIntervalMs: 60_000,
+  scrubIntervalMs: 600_000,
+};
+/** Longer than the turns that all members take at a conflict. */
+const QUIET_MS = 18_000;
+const ROUNDS_MAX = 20;
+
+export interface Register {
+  readonly read: (device: Device) => Promise<unknown>;
+  readonly writes: (Moment & { readonly value: string })[];
+}
+
+export class World {
+  readonly model = new Model();
+  team!: VirtualTeam;
+  devices: readonly Device[] = [];
+  readonly readers = new Set<Device>();
+  /** The time at the end of each step. */
+  readonly times = new Map<number, string>();
+  /** The following four are listed by the step that made them. */
+  readonly jobs = new Map<number, { readonly device: Device; readonly id: string }>();
+  readonly backups = new Map<number, Moment & { readonly file: string; readonly view: View }>();
+  readonly imports = new Map<number, string>();
+  readonly workingCopies = new Map<number, Moment & { readonly device: Device; readonly path: string }>();
+  readonly mirrors = new Map<Device, Moment & { readonly dir: string; readonly bucket: string }>();
+  /** The thing of each permanent id. */
+  readonly labels = new Map<string, string>();
+  readonly registers = new Map<string, Register>();
+  /** Called before a device stores a change of a key. */
+  onWrite: ((device: string) => void) | undefined;
+  readonly #seed: number;
+  readonly #seen = new Map<Device, ReadonlySet<number>>();
+  #groups: readonly (readonly Device[])[] = [];
+  #writes = 0;
+  #close: (() => unknown) | undefined;
+
+  constructor(seed: number) {
+    this.#seed = seed;
+  }
+
+  async open(): Promise<void> {
+    const after = (close: unknown): void => void (this.#close = close as () => unknown);
+    const names = ['ada', ...NAMES.slice(1, [3, 3, 4, 5][this.#seed % 4])] as const;
+    const adapt = (parts: Parts, name: string): Parts => this.#adapt(parts, name);
+    this.team = (await formTeam({ after }, names, { partitions: PARTITIONS, config: CONFIG, adapt })).team;
+    this.devices = [...this.team.devices];
+    this.#groups = [this.devices];
+  }
+
+  async close(): Promise<void> {
+    await this.#close?.();
+  }
+
+  get isWhole(): boolean {
+    return this.#reachedBy(this.devices[0]!).length === this.devices.length;
+  }
+
+  seenBy(device: Device): ReadonlySet<number> {
+    return this.#seen.get(device) ?? new Set();
+  }
+
+  /** Records that the device, and those that it reaches, have the effects of these steps. */
+  spread(device: Device, steps: readonly number[]): void {
+    for (const one of this.#reachedBy(device)) this.#seen.set(one, new Set([...this.seenBy(one), ...steps]));
+  }
+
+  /** Makes the devices a group of their own. */
+  async regroup(group: readonly Device[]): Promise<void> {
+    this.#groups = [group, ...this.#groups.map((old) => old.filter((device) => !group.includes(device)))];
+    await this.team.separate(...this.#groups);
+  }
+
+  /** Waits until the devices of each group have exchanged everything, and have stopped writing. */
+  async settle(): Promise<void> {
+    const writers = this.devices.filter((device) => device.isRunning && !this.readers.has(device));
+    await this.team.pass(1_000);
+    for (const device of writers) await apiOf(device).repair({});
+    for (let round = 0, writes = -1; writes !== this.#writes; round += 1) {
+      demand(round < ROUNDS_MAX, 'rest', () => 'the members keep writing');
+      writes = this.#writes;
+      await this.team.pass(QUIET_MS);
+    }
+    for (const device of writers) this.spread(device, [...this.seenBy(device)]);
+  }
+
+  /** Starts and connects all devices. */
+  async reunite(): Promise<void> {
+    for (const device of this.devices) if (!device.isRunning) await device.start();
+    await this.regroup(this.devices);
+    await this.settle();
+  }
+
+  /** The only device of another team, which is founded on first use. */
+  async otherTeam(name: string): Promise<Device> {
+    const known = this.team.devices.find((device) => device.name === name);
+    if (known !== undefined) return known;
+    const device = await this.team.add(name);
+    await device.call('createTeam', { name, partitions: PARTITIONS });
+    return device;
+  }
+
+  #reachedBy(device: Device): readonly Device[] {
+    return this.#groups.find((group) => group.includes(device))!.filter(({ isRunning }) => isRunning);
+  }
+
+  #adapt(parts: Parts, name: string): Parts {
+    const refuse = () => Promise.reject(new Error('the key comes from the seed'));
+    return {
+      ...parts,
+      openKey: async () => {
+        const key = await generateKeyPairFromSeed(
+          'Ed25519',
+          createHash('sha256').update(`${this.#seed} ${name}`).digest(),
+        );
+        return {
+          identity: { signer: fakeSigner(identityOf(key).peerId) },
+          protectedBy: null,
+          protect: refuse,
+          replace: refuse,
+        };
+      },
+      openStore: async (dir) => {
+        const store = await parts.openStore(dir);
+        return {
+          ...store,
+          commit: (batch) => {
+            if (batch.some(({ kind }) => kind === 'object')) {
+              this.#writes += 1;
+              this.onWrite?.(name);
+            }
+            return store.commit(batch);
+          },
+        };
+      },
+    };
+  }
+}
