@@ -125,6 +125,8 @@ export interface Sibling {
   readonly origin?: 'merged' | 'apart' | 'moved';
   /** In a history: the key that the version was written under, if the record has moved since. */
   readonly at?: KeyName;
+  /** In a history: the version belongs to a deleted record that had this key before. Such versions come last. */
+  readonly otherRecord?: true;
   /**
    * Present for a file. `value` and `contentType` then describe its manifest; writing these to another key copies the
    * file.

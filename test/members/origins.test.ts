@@ -128,6 +128,8 @@ for (const age of ['from before level 2', 'created at level 2', 'that was moved'
       await remove(ada, 'Drill');
       await save(ada, 'Drill', 2);
       await expect({ Drill: [2] }, 'deleted', 'Drill');
+      const [earlier] = (await ada.call('history', nameOf('Drill'))).versions;
+      assert.deepEqual([earlier?.dot, earlier?.otherRecord], [version, true]);
       await ada.call('undelete', { ...nameOf('Drill'), version });
       await expect({ Drill: [2], 'Drill 2': [100] }, 'live', 'Drill 2');
     });

@@ -166,8 +166,8 @@ type ShownValue = Pick<Sibling, 'value' | 'encoding' | 'text'>;
 
 const NO_VALUE: ShownValue = { value: null, encoding: 'utf8' };
 
-function toSibling(sibling: ReadSibling & Pick<Sibling, 'at'>, whoIs: WhoIs): Sibling {
-  const { value, contentType, dot, writtenBy, writtenAt, origin, at } = sibling;
+function toSibling(sibling: ReadSibling & Pick<Sibling, 'at' | 'otherRecord'>, whoIs: WhoIs): Sibling {
+  const { value, contentType, dot, writtenBy, writtenAt, origin, at, otherRecord } = sibling;
   const { name, person } = whoIs(writtenBy);
   const file = value && decodeManifest(value, contentType);
   const shown = value === undefined ? NO_VALUE : shownValue(value, contentType);
@@ -184,6 +184,7 @@ function toSibling(sibling: ReadSibling & Pick<Sibling, 'at'>, whoIs: WhoIs): Si
     ...(shown.text && { text: shown.text }),
     ...(origin && { origin }),
     ...(at && { at }),
+    ...(otherRecord && { otherRecord }),
     ...(file && { file: { size: file.size, contentType: file.contentType } }),
   };
 }

@@ -75,6 +75,7 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost & RestoresHost>()
         description: 'Only this device has the restored value so far.',
       },
     },
+    phone: true,
     handle(host, { version, ...name }) {
       const api = { ...recordApi(host), links: host.session.links };
       return version === undefined ? undelete(api, name) : undeleteVersion(api, host.session.moves, name, version);

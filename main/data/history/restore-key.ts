@@ -92,13 +92,13 @@ export class KeyRestorer {
     now: ReadOutcome,
     then: TrailVersion,
   ): Promise<CausalContext | 'unchanged' | 'unknown'> {
-    if (then.isOtherNote !== true && now.siblings.some(isLive)) return EMPTY_CONTEXT;
+    if (then.otherRecord !== true && now.siblings.some(isLive)) return EMPTY_CONTEXT;
     const ports = movePortsOf(this.#engine);
     const origin = await originOf(ports, then.at ?? name, then);
     if (origin === undefined) return 'unknown';
     const { state } = await locate(ports, { ...name, origin });
     if (state === 'departed') return 'unchanged';
-    if (then.isOtherNote !== true) return closingMarks(contextOf(now));
+    if (then.otherRecord !== true) return closingMarks(contextOf(now));
     return state === 'live' ? 'unknown' : marksToRestore(ports, name, contextOf(now), origin, then.dot);
   }
 
@@ -131,16 +131,16 @@ export class KeyRestorer {
   #stateAt(at: number, siblings: readonly Version[], history: Trail, settings: BucketSettings): Then {
     // Records that were created at one key in turn never need it at the same time.
     const versions =
-      history.hasMoved !== true && history.versions.some(({ isOtherNote }) => isOtherNote === true)
+      history.hasMoved !== true && history.versions.some(({ otherRecord }) => otherRecord === true)
         ? history.versions.toSorted((a, b) => b.writtenAt - a.writtenAt)
-        : history.versions.filter(({ isOtherNote }) => isOtherNote !== true);
+        : history.versions.filter(({ otherRecord }) => otherRecord !== true);
     const [now, ...others] = siblings;
     if (others.length > 0) return 'unknown';
     if (now !== undefined && now.writtenAt <= at) return now;
     const then = versions.find(({ writtenAt }) => writtenAt <= at);
     // Two notes would need this key: the one that had it then, and the one that has moved here since.
     const wasElsewhere = then === undefined || then.at !== undefined;
-    if (wasElsewhere && history.versions.some((one) => one.isOtherNote === true && one.writtenAt <= at))
+    if (wasElsewhere && history.versions.some((one) => one.otherRecord === true && one.writtenAt <= at))
       return 'unknown';
     // The history is thinned, so other versions or a deletion may have existed between two retained versions.
     if (then !== undefined) return then.until !== undefined && at < then.until ? then : 'unknown';

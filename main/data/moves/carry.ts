@@ -6,7 +6,7 @@ import { mergeVersionOf } from '../../base/formats/values.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { aligned, counted, type Counted, isSameRecord, marksIn } from './counted.ts';
 import { homeAfter, type Home } from './lineage.ts';
-import { arrivalMark, carriedMark, covering, dotOf, hasMark, logOf, questionMark } from './marks.ts';
+import { arrivalMark, carriedMark, covering, dotOf, hasLeftTeam, hasMark, logOf, questionMark } from './marks.ts';
 import { isFollowedIn, type Move, type MovePorts } from './move-log.ts';
 import { stayOf } from './origin.ts';
 import { DELETED, isLive, writeStep, type Content } from './writes.ts';
@@ -48,6 +48,9 @@ export async function carry(
     });
     return 'written';
   }
+  // A rival move has only copied the record that was deleted here.
+  const isBeaten = move.folder !== undefined || (deletion && hasLeftTeam(deletion.past, stayOf(home.arrival)));
+  if (deletion !== undefined && move.fork !== undefined && isBeaten === true && isSame(edit, base)) return 'there';
   const mayMerge = isFollowedIn(ports, home.name.bucket);
   for (const holder of holders) {
     const held = await counted(ports, home.name, holder);

@@ -56,7 +56,7 @@ async function followOrigin(ports: MovePorts, first: KeyName, origin: string): P
     const { found, moves } = search(ports, now, origins);
     if (found.state === 'live') return found;
     if (awaited !== undefined && !hasMark(now.context, arrivalMark(awaited.arrival))) result = ARRIVING;
-    if (found === ARRIVING || result === NO_TRACE) result = found;
+    if (weightOf(found) > weightOf(result)) result = found;
     for (const move of moves) {
       if (followed.has(move.id) || followed.size >= HOPS_MAX) continue;
       followed.add(move.id);
@@ -67,6 +67,12 @@ async function followOrigin(ports: MovePorts, first: KeyName, origin: string): P
     }
   }
   return result;
+}
+
+/** The record's own tombstone says more than a key that it may have left by a move of another team. */
+function weightOf(found: Located): number {
+  if (found.state === 'unknown') return found.isArriving ? 4 : 0;
+  return found.state === 'departed' ? 3 : found.siblings.length > 0 ? 2 : 1;
 }
 
 interface KeyNow {

@@ -12,6 +12,8 @@
  *     @?  log id   the note was also given another title
  *     @!  id       a user has chosen between the two titles
  *     @=  origin stay   the record of this stay began at `origin` (`origin.ts`)
+ *
+ * Counts use `@#`, moves of prefixes `@~`, and imports of backups `@i`.
  */
 import { createHash } from 'node:crypto';
 import { EMPTY_CONTEXT, MARK_PREFIX, only, parseDot, union, unionOf } from '../../../p2p/index.ts';

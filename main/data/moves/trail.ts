@@ -37,7 +37,7 @@ export interface TrailVersion extends EarlierVersion {
   /** The key that stores this version, if the note has moved since. */
   readonly at?: KeyName;
   /** The version belongs to a note that had the key when this one arrived. Such versions come last. */
-  readonly isOtherNote?: true;
+  readonly otherRecord?: true;
 }
 
 export interface Trail extends HistoryOutcome {
@@ -102,7 +102,7 @@ export function splitVersions(
   const kept = versions.filter((version) => isLive(version) && !hasLeft(version));
   return {
     own: kept.filter(isOwn),
-    others: kept.filter((version) => !isOwn(version)).map((version) => ({ ...version, isOtherNote: true })),
+    others: kept.filter((version) => !isOwn(version)).map((version) => ({ ...version, otherRecord: true })),
   };
 }
 

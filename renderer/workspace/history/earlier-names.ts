@@ -5,7 +5,7 @@ import { visible, visibleKey } from '../../../main/shared/visible.ts';
 import { t } from './messages.ts';
 
 /**
- * Returns, by dot, a label for the first version under each later key.
+ * Returns, by dot, a label for the first version under each later key, and for the versions of other records.
  * @param versions The current version, then the earlier ones, newest first.
  */
 export function moveLabels(name: KeyName, versions: readonly Sibling[]): ReadonlyMap<string, string> {
@@ -13,6 +13,7 @@ export function moveLabels(name: KeyName, versions: readonly Sibling[]): Readonl
   for (const [index, version] of versions.entries()) {
     const [from, to] = [versions[index + 1]?.at, version.at ?? name];
     if (from !== undefined && !isSameKey(from, to)) labels.set(version.dot, labelOf(partsOf(from), partsOf(to)));
+    if (version.otherRecord === true) labels.set(version.dot, t('otherRecord'));
   }
   return labels;
 }

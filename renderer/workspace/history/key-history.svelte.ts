@@ -23,7 +23,7 @@ import { NOTHING_READ, readHistory, readKey } from '../../../main/shared/reads.t
 import { keyId, isSameKey } from '../../../main/shared/same-key.ts';
 
 export interface HistoryPorts extends QueryEvents {
-  readonly api: UndoApi & Pick<Api, 'history' | 'getBucket' | 'restoreVersion'>;
+  readonly api: UndoApi & Pick<Api, 'history' | 'getBucket' | 'restoreVersion' | 'undelete'>;
   /** Called after a restore or its undo has written the key. */
   readonly onWritten: () => void;
   readonly announce: (kind: 'success' | 'error', words: string, undo?: () => void) => void;
@@ -183,6 +183,20 @@ export class KeyHistory {
     }
   }
 
+  /** A deleted record returns beside the one that has its title now. */
+  async #undelete({ dot }: Sibling): Promise<boolean> {
+    const { api, announce, onWritten } = this.#ports;
+    const { undeleted } = await api.undelete({ ...this.name, version: dot });
+    const name = visible((undeleted[0] ?? this.name).key);
+    announce('success', t(undeleted.length === 0 ? 'alreadyBack' : 'undeleted', { name }), () => {
+      deleteAgain(api, undeleted).catch((error: unknown) =>
+        announce('error', t('undoFailed', { reason: messageOf(error) })),
+      );
+    });
+    onWritten();
+    return undeleted.length > 0;
+  }
+
   /** Writes the selected version over the versions shown as current. Returns false if nothing was written. */
   async restore(): Promise<boolean> {
     const { chosen, loaded } = this;
@@ -193,6 +207,7 @@ export class KeyHistory {
     const name = visible(this.name.key);
     this.restoring = true;
     try {
+      if (chosen.otherRecord === true) return await this.#undelete(chosen);
       const { write, undeleted } = await api.restoreVersion({
         ...this.name,
         ...content,

@@ -199,6 +199,7 @@ export default {
     undoFailed: 'Rückgängig fehlgeschlagen: { $reason }',
     nothingBack: 'Nichts wurde wiederhergestellt: { $reason }',
     partlyBack: 'Nicht alle Versionen sind zurück: { $reason }',
+    otherRecord: 'Gelöschter Eintrag mit demselben Titel',
     restoredBeside:
       '{ $name } neben einer neueren Version wiederhergestellt: Beide bleiben zum Zusammenführen erhalten',
     restored: '{ $name } auf den Stand von { $time } zurückgesetzt',

@@ -191,6 +191,7 @@ export const t = translator('history', {
   undoFailed: 'Could not take it back: { $reason }',
   nothingBack: 'Nothing was brought back: { $reason }',
   partlyBack: 'Not all versions are back: { $reason }',
+  otherRecord: 'Deleted item with the same title',
   restoredBeside: 'Restored { $name } beside a newer version: both are kept to be merged',
   restored: 'Restored { $name } as of { $time }',
   notRestored: 'Not restored: { $reason }',

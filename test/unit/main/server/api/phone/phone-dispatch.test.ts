@@ -112,6 +112,7 @@ test('a phone can make only the calls declared for phones', async () => {
     'tags',
     'titles',
     'undoDone',
+    'undelete',
     'undoJob',
   ]);
 });
