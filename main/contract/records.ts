@@ -73,8 +73,11 @@ export interface RecordCalls {
   setBucket: (params: { readonly bucket: string } & Partial<Omit<BucketInfo, 'bucket'>>) => BucketInfo;
   /** Call before a window's first write to a bucket. A new bucket gets a copy on every device and automatic merging. */
   beginBucket: (params: { readonly bucket: string }) => BucketInfo;
-  /** Lists the buckets created in a window, which are shown even when empty. */
-  madeFolders: (params: Record<string, never>) => { readonly folders: readonly string[] };
+  /** Lists the buckets created in a window, which are shown even when empty, and those deleted in one. */
+  madeFolders: (params: Record<string, never>) => {
+    readonly folders: readonly string[];
+    readonly removed?: readonly string[];
+  };
   /** Adds a bucket to `madeFolders`, or removes it with `isKept: false`. */
   keepFolder: (params: { readonly bucket: string; readonly isKept: boolean }) => Record<string, never>;
   /** Offers to replicate buckets to every device. `null` if there are none, or if the team has already decided. */

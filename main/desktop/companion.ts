@@ -54,8 +54,9 @@ export class Companion {
       connect: parts.connect,
       partsOf: (team) => ({
         onFacts: () => this.#drawTray(),
-        onConflicts: (keys) => this.#notify(team, notificationText(keys, this.#settings.now.keyNames)),
-        onUnstored: (name) => this.#notify(team, unstoredText(name, this.#settings.now.keyNames)),
+        onConflicts: (keys, folders) =>
+          this.#notify(team, notificationText(keys, this.#settings.now.keyNames, folders)),
+        onUnstored: (name, folders) => this.#notify(team, unstoredText(name, this.#settings.now.keyNames, folders)),
         canNotify: () => this.#canNotify(),
         onReminders: (reminders) => this.#notify(team, reminderText(reminders, this.#settings.now.keyNames)),
       }),

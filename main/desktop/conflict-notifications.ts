@@ -9,6 +9,7 @@
 import type { KeyName } from '../contract/index.ts';
 import { isSameKey } from '../shared/same-key.ts';
 import { t } from './messages.ts';
+import { titleOfBucket, type FolderTitles } from '../shared/folder-titles.ts';
 
 /** Gives auto-merge time to resolve conflicts before the user is notified. */
 export const GATHER_MS = 10_000;
@@ -94,7 +95,11 @@ export interface NotificationText {
 }
 
 /** Clicking opens the conflict if there is only one, and the list of conflicts otherwise. */
-export function notificationText(keys: readonly KeyName[], showNames: boolean): NotificationText {
+export function notificationText(
+  keys: readonly KeyName[],
+  showNames: boolean,
+  folders: FolderTitles = [],
+): NotificationText {
   const [first] = keys;
   const isOne = first !== undefined && keys.length === 1;
   const route = isOne
@@ -102,16 +107,22 @@ export function notificationText(keys: readonly KeyName[], showNames: boolean): 
     : '#/conflicts';
   const title = t('conflictTitle', { count: keys.length });
   if (!showNames) return { title, body: t('conflictBody'), route };
-  const named = keys.slice(0, NAMED_MAX).map(({ bucket, key }) => shortened(`${bucket} / ${key}`));
+  const named = keys
+    .slice(0, NAMED_MAX)
+    .map(({ bucket, key }) => shortened(`${titleOfBucket(folders, bucket)} / ${key}`));
   const more = keys.length > NAMED_MAX ? [t('conflictMore', { count: keys.length - NAMED_MAX })] : [];
   return { title, body: [...named, ...more].join('\n'), route };
 }
 
 /** Reports a save that could not be stored. The user is in another program and would not see the window. */
-export function unstoredText({ bucket, key }: KeyName, showNames: boolean): NotificationText {
+export function unstoredText(
+  { bucket, key }: KeyName,
+  showNames: boolean,
+  folders: FolderTitles = [],
+): NotificationText {
   return {
     title: t('unstoredTitle'),
-    body: showNames ? shortened(`${bucket} / ${key}`) : t('unstoredBody'),
+    body: showNames ? shortened(`${titleOfBucket(folders, bucket)} / ${key}`) : t('unstoredBody'),
     route: `#/keys/${encodeURIComponent(bucket)}/${encodeURIComponent(key)}`,
   };
 }

@@ -8,6 +8,7 @@ import { t } from './messages.ts';
 import type { NewReminders } from '../contract/index.ts';
 import type { Phrase } from '../contract/phrase.ts';
 import { closingText } from '../shared/phrases.ts';
+import type { FolderTitles } from '../shared/folder-titles.ts';
 
 const count = v.pipe(v.number(), v.minValue(0));
 const phraseSchema: v.GenericSchema<Phrase> = v.object({
@@ -39,6 +40,14 @@ export type ParsedStatus = v.InferOutput<typeof statusSchema>;
 /** Returns `null` if the response does not match the schema. */
 export function parseStatus(answer: unknown): ParsedStatus | null {
   return parseOrNull(statusSchema, answer);
+}
+
+const titlesSchema = v.object({
+  folders: v.array(v.object({ bucket: v.string(), title: v.string(), formerTitles: v.array(v.string()) })),
+});
+
+export function parseFolderTitles(answer: unknown): FolderTitles | null {
+  return parseOrNull(titlesSchema, answer)?.folders ?? null;
 }
 
 export interface MemberSnapshot {

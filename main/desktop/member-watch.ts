@@ -12,6 +12,7 @@ import {
   parseConflictCount,
   factsOf,
   isAutoMergeOn,
+  parseFolderTitles,
   parseReminders,
   parseSiblings,
   parseStatus,
@@ -23,6 +24,7 @@ import type { Waiting } from './quit-plan.ts';
 import type { ReadPart } from './team-files.ts';
 import type { DesktopFacts, MemberPhase } from './tray-model.ts';
 import { t } from './messages.ts';
+import type { FolderTitles } from '../shared/folder-titles.ts';
 
 const POLL_MS = 10_000;
 /** Events within this time trigger a single refresh. */
@@ -37,9 +39,9 @@ const LOOKUPS_MAX = 16;
 
 export interface MemberWatchParts {
   readonly onFacts: (facts: DesktopFacts) => void;
-  readonly onConflicts: (keys: readonly KeyName[]) => void;
+  readonly onConflicts: (keys: readonly KeyName[], folders: FolderTitles) => void;
   /** Called when the member could not store a save of a working copy. */
-  readonly onUnstored: (key: KeyName) => void;
+  readonly onUnstored: (key: KeyName, folders: FolderTitles) => void;
   /** Reminders wait in the member while this is false. */
   readonly canNotify: () => boolean;
   readonly onReminders: (reminders: NewReminders) => void;
@@ -52,6 +54,7 @@ export class MemberWatch {
   #phase: MemberPhase = 'starting';
   #status: ParsedStatus | null = null;
   #conflicts = 0;
+  #folders: FolderTitles = [];
   #safeModeReason: string | null = null;
   #notifications: NotificationState = INITIAL_NOTIFICATION_STATE;
   #notificationTimer: NodeJS.Timeout | undefined;
@@ -78,6 +81,7 @@ export class MemberWatch {
     this.#refreshSoon();
     this.#publishFacts();
     void this.checkReminders();
+    void this.#refreshTitles();
   }
 
   /** Call when the member has exited. */
@@ -99,8 +103,9 @@ export class MemberWatch {
   onEvent(event: ApiEvent): void {
     if (['copies', 'activity', 'merging', 'typing', 'put', 'delete'].includes(event.type)) return;
     if (event.type === 'due' || event.type === 'team' || event.type === 'missed') void this.checkReminders();
+    if (['title', 'team', 'missed'].includes(event.type)) void this.#refreshTitles();
     if (event.type === 'conflict') void this.#onConflict(event);
-    if (event.type === 'edits') for (const name of event.failed) this.#parts.onUnstored(name);
+    if (event.type === 'edits') for (const name of event.failed) this.#parts.onUnstored(name, this.#folders);
     if (event.type === 'resolved') this.#step({ type: 'resolved', bucket: event.bucket, key: event.key });
     this.#refreshSoon();
   }
@@ -184,7 +189,11 @@ export class MemberWatch {
         break;
       }
     }
-    if (questions.length > 0) this.#parts.onConflicts(questions);
+    if (questions.length > 0) this.#parts.onConflicts(questions, this.#folders);
+  }
+
+  async #refreshTitles(): Promise<void> {
+    this.#folders = parseFolderTitles(await this.#link?.call('folderTitles', {}).catch(() => null)) ?? this.#folders;
   }
 
   #refreshSoon(): void {

@@ -19,6 +19,7 @@
   import { getIsolation } from '../status/copies/isolated.svelte.ts';
   import { getFirstSync } from '../manage/team/first-sync.svelte.ts';
   import { t } from './messages.ts';
+  import { folderName } from '../client/folder-names.ts';
 
   const app = getApp();
   const firstSync = getFirstSync();
@@ -159,7 +160,7 @@
   <Banner tone="warn" testid="left-drafts">
     <strong>
       {t(app.isReader ? 'readerDrafts' : 'unsavedDrafts', {
-        title: visible(firstUnsaved.key || firstUnsaved.bucket),
+        title: visible(firstUnsaved.key || folderName(firstUnsaved.bucket)),
         others: unsaved.length - 1,
       })}
     </strong>

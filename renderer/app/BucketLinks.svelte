@@ -1,6 +1,5 @@
 <script lang="ts">
   import { Folder } from '@lucide/svelte';
-  import { visible } from '../../main/shared/visible.ts';
   import { getApp } from '../context/app.svelte.ts';
   import { dropInto } from '../workspace/folders/dragging.ts';
   import { folderActions } from '../workspace/folders/folder-actions.ts';
@@ -8,6 +7,7 @@
   import KeyMenu, { type MenuItem } from '../workspace/folders/KeyMenu.svelte';
   import NavLink from './NavLink.svelte';
   import { t } from './messages.ts';
+  import { visibleFolder } from '../client/folder-names.ts';
 
   const app = getApp();
   let list = $state<HTMLElement>();
@@ -43,7 +43,7 @@
     {#each app.buckets ?? [] as bucket (bucket)}
       <NavLink
         href={hrefOf({ screen: 'keys', bucket })}
-        label={visible(bucket)}
+        label={visibleFolder(bucket)}
         current={bucket === open}
         quiet
         testid="bucket"

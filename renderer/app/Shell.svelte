@@ -48,6 +48,7 @@
 
   /** These dialogs are rarely opened, so they load lazily. */
   const moving = () => import('../workspace/folders/MoveDialog.svelte');
+  const renaming = () => import('../workspace/folders/RenameFolderDialog.svelte');
   const deleting = () => import('../workspace/folders/DeleteItemsDialog.svelte');
   const toTeam = () => import('../exchange/other-teams/CopyDialog.svelte');
   const importing = () => import('../exchange/transfer/imports/ImportDialog.svelte');
@@ -89,7 +90,7 @@
 
 {#if app.moves.dialog !== null}
   {@const { kind, items } = app.moves.dialog}
-  <Later load={{ move: moving, deletion: deleting, team: toTeam }[kind]}>
+  <Later load={{ move: items[0]?.key === '' ? renaming : moving, deletion: deleting, team: toTeam }[kind]}>
     {#snippet children(ItemsDialog)}<ItemsDialog {items} />{/snippet}
   </Later>
 {/if}

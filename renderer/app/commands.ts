@@ -9,6 +9,7 @@ import type { ThemeChoice } from '../ui/theme.svelte.ts';
 import { visible } from '../../main/shared/visible.ts';
 import type { PairingHost } from '../manage/team/pairing-host.svelte.ts';
 import { t } from './messages.ts';
+import { visibleFolder } from '../client/folder-names.ts';
 
 export interface Command extends Restricted {
   readonly id: string;
@@ -83,7 +84,7 @@ function globalActions(
     action('export', t('exportFile'), t('exportFileDetail'), () => overlays.show('export')),
     ...(bucket === ''
       ? []
-      : [writing('go-back', t('restoreToTime'), visible(bucket), () => overlays.showRestore(bucket, null))]),
+      : [writing('go-back', t('restoreToTime'), visibleFolder(bucket), () => overlays.showRestore(bucket, null))]),
     writing('import', t('importFile'), t('importFileDetail'), () => overlays.show('import')),
     action('backups', t('backups'), t('backupsDetail'), () => router.go({ screen: 'settings' })),
     writing('restore-backup', t('restoreBackup'), t('backups'), () => overlays.show('restore-backup')),
@@ -109,7 +110,7 @@ function globalActions(
 function folders({ buckets, router }: CommandApp): readonly Command[] {
   return (buckets ?? []).map((bucket) => ({
     id: `bucket:${bucket}`,
-    label: visible(bucket),
+    label: visibleFolder(bucket),
     detail: t('folderGroup'),
     kind: 'screen',
     run: () => router.go({ screen: 'keys', bucket }),
@@ -119,7 +120,7 @@ function folders({ buckets, router }: CommandApp): readonly Command[] {
 function folderSettings({ buckets, router }: CommandApp): readonly Command[] {
   return (buckets ?? []).map((bucket) => ({
     id: `settings:${bucket}`,
-    label: t('folderSettings', { folder: visible(bucket) }),
+    label: t('folderSettings', { folder: visibleFolder(bucket) }),
     detail: t('advancedGroup'),
     kind: 'screen',
     run: () => router.go({ screen: 'folder', bucket }),

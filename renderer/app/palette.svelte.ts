@@ -12,6 +12,7 @@ import { bucketIn } from '../context/screens.ts';
 import { findTemplates } from '../content/templates/find-templates.ts';
 import type { Features } from './features.ts';
 import { t } from './messages.ts';
+import { folderName, visibleFolder } from '../client/folder-names.ts';
 
 const DEBOUNCE_MS = 120;
 /** How long to wait before repeating a search while the index is incomplete. */
@@ -228,7 +229,8 @@ export class Palette {
     const buckets = typed === '' ? [] : (this.#app.buckets ?? []).slice(0, BUCKETS_MAX);
     const found = await Promise.all(
       buckets.map(async (bucket) => {
-        const prefix = typed.startsWith(`${bucket}/`) ? typed.slice(bucket.length + 1) : typed;
+        const path = `${folderName(bucket)}/`;
+        const prefix = typed.startsWith(path) ? typed.slice(path.length) : typed;
         const page = await this.#app.client
           .keys({ bucket, prefix, limit: KEYS_PER_BUCKET })
           .catch((): KeyPage => ({ keys: [] }));
@@ -249,7 +251,7 @@ export class Palette {
     return {
       id: `key:${JSON.stringify([bucket, key])}`,
       label: visible(key),
-      detail: visible(bucket),
+      detail: visibleFolder(bucket),
       kind: 'key',
       thing,
       isLoose,

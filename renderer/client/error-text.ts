@@ -1,7 +1,8 @@
-import type { ApiErrorBody, ErrorCode } from '../../main/contract/index.ts';
+import type { ApiErrorBody, ErrorCode, Phrase } from '../../main/contract/index.ts';
 import { languageTag, translate } from '../../main/shared/i18n/translator.ts';
 import { visible } from '../../main/shared/visible.ts';
 import { t } from './messages.ts';
+import { folderName } from './folder-names.ts';
 
 /** Error codes with many possible causes. Only the member's English message identifies the cause. */
 const VAGUE_CODES: ReadonlySet<ErrorCode> = new Set([
@@ -17,7 +18,14 @@ const VAGUE_CODES: ReadonlySet<ErrorCode> = new Set([
 
 /** Describes an error of the member in the window's language. */
 export function errorText({ code, message, phrase }: ApiErrorBody): string {
-  if (phrase !== undefined) return visible(translate(phrase));
+  if (phrase !== undefined) return visible(translate(withFolderName(phrase)));
   if (languageTag() === 'en') return visible(message);
   return VAGUE_CODES.has(code) ? `${t(code)} ${visible(message)}` : t(code);
+}
+
+/** The member names a folder by its bucket. */
+function withFolderName(phrase: Phrase): Phrase {
+  const field = phrase.id === 'fileExceedsQuota' ? 'folder' : 'bucket';
+  const bucket = phrase.values[field];
+  return typeof bucket === 'string' ? { ...phrase, values: { ...phrase.values, [field]: folderName(bucket) } } : phrase;
 }

@@ -1,7 +1,8 @@
 import type { KeyName } from '../../main/contract/index.ts';
 import { visible } from '../../main/shared/visible.ts';
+import { folderName } from './folder-names.ts';
 
 /** The bucket and the folders of a key, for display: `Shed/Tools`. */
 export function placeOf({ bucket, key }: KeyName): string {
-  return visible([bucket, ...key.split('/').slice(0, -1)].join('/'));
+  return visible([folderName(bucket), ...key.split('/').slice(0, -1)].join('/'));
 }

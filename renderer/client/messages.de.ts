@@ -51,6 +51,8 @@ export default {
       [bucket] Geben Sie dem Ordner einen Namen.
      *[key] Geben Sie einen Titel ein.
     }`,
+    earlierFolder: '{ $name } (früher)',
+    ambiguousFolder: 'Mehrere Ordner heißen so. Geben Sie einen davon ein: { $names }.',
     nameHasSpace: 'Am Anfang oder Ende steht ein Leerzeichen.',
     nameTooLong: 'Das sind { $bytes } Bytes; höchstens { $max } passen.',
 

@@ -48,6 +48,8 @@ export const t = translator('client', {
     [bucket] Give the bucket a name.
    *[key] Give the key a name.
   }`,
+  earlierFolder: '{ $name } (earlier)',
+  ambiguousFolder: 'Several folders have that name. Type one of these: { $names }.',
   nameHasSpace: 'It begins or ends with a space.',
   nameTooLong: 'That is { $bytes } bytes; at most { $max } fit.',
 

@@ -2,6 +2,7 @@
 import type { ErrorCode, ImportReport } from '../../main/contract/index.ts';
 import { errorText } from './error-text.ts';
 import { t } from './messages.ts';
+import { folderName } from './folder-names.ts';
 
 export interface TransferError {
   readonly title: string;
@@ -91,7 +92,7 @@ export function formatLineCount(lines: number): string {
 
 /** A file name that is valid on every file system. @param day An ISO 8601 timestamp; only the date is used. */
 export function exportName(bucket: string | null, day: string, ending = 'jsonl'): string {
-  const of = (bucket ?? 'team')
+  const of = (bucket === null ? 'team' : folderName(bucket))
     .normalize('NFC')
     .replace(/[^\p{L}\p{N}_-]+/gu, '-')
     .slice(0, NAME_CHARS_MAX);

@@ -31,6 +31,8 @@ import { Theme } from '../ui/theme.svelte.ts';
 import { UnsavedTyping } from './unsaved-typing.svelte.ts';
 import { WindowPresence } from '../client/window-presence.ts';
 import { t } from './messages.ts';
+import type { FolderTitles } from '../../main/shared/folder-titles.ts';
+import { folderName, folderNamesOf, provideFolderNames, type FolderNames } from '../client/folder-names.ts';
 
 export const [getApp, setApp] = createContext<App>();
 
@@ -98,10 +100,13 @@ export class App {
   isTeamDown = $state(false);
   #withNotes = $state.raw<readonly string[] | null>(null);
   readonly createdFolders: CreatedFolders;
-  /** Folders that have content or were created explicitly. `null` until loaded. */
-  readonly buckets = $derived.by(
-    () => this.#withNotes && [...new Set([...this.#withNotes, ...this.createdFolders.all])].toSorted(compareNames),
+  #titles = $state.raw<FolderTitles>([]);
+  readonly #listed = $derived.by(
+    () => this.#withNotes && [...new Set([...this.#withNotes, ...this.createdFolders.all])],
   );
+  readonly #names: FolderNames = $derived.by(() => folderNamesOf(this.#titles, this.#listed ?? [], this.allBuckets));
+  /** Folders that have content or were created explicitly, sorted by title. `null` until loaded. */
+  readonly buckets = $derived(this.#listed?.toSorted((a, b) => compareNames(folderName(a), folderName(b))) ?? null);
   /** Includes folders whose keys are all deleted, because the trash lists them. */
   allBuckets = $state.raw<readonly string[]>([]);
   /** The first page of the conflict inbox. `null` until loaded. */
@@ -142,10 +147,16 @@ export class App {
   /** Coalesced, because an import can write thousands of records before their folder is listed. */
   readonly #findNewFolder = oneAtATime(() => this.refreshBuckets());
 
+  /** Keeps the old titles on failure. */
+  readonly refreshTitles = oneAtATime(async () => {
+    this.#titles = (await this.client.folderTitles({}).catch(() => null))?.folders ?? this.#titles;
+  });
+
   constructor(client: Client) {
+    provideFolderNames(() => this.#names);
     this.client = client;
     this.createdFolders = new CreatedFolders(client);
-    this.#folders = new FoldersWithNotes(client);
+    this.#folders = new FoldersWithNotes(client, (bucket) => this.createdFolders.wasRemoved(bucket));
     client.setLossMessage(() => this.connectionLostText);
     client.onConnection((state) => {
       this.connection = state;
@@ -257,7 +268,8 @@ export class App {
 
   async refreshBuckets(): Promise<void> {
     await this.#attempt('buckets', async () => {
-      const { buckets, partial = [] } = await this.client.buckets({});
+      const { buckets, titles, partial = [] } = await this.client.buckets({});
+      if (titles !== undefined || this.#titles.length > 0) await this.refreshTitles();
       this.#areFoldersPartial = partial.length > 0;
       // An empty partial listing does not prove that there are no folders. Wait, but only briefly: peers may be offline
       // for days.
@@ -312,6 +324,11 @@ export class App {
       case 'members':
         void this.refreshTeam();
         return;
+      case 'title':
+        this.#pinOpenFolder();
+        void this.refreshTitles();
+        void this.#findNewFolder();
+        return;
       case 'conflict':
       case 'resolved':
         void this.refreshConflicts();
@@ -332,6 +349,20 @@ export class App {
       default:
         return;
     }
+  }
+
+  /** A route without a bucket shows the first folder, and a rename may change which one that is. */
+  #pinOpenFolder(): void {
+    const { route } = this.router;
+    const [bucket] = this.buckets ?? [];
+    // A change of the route would cancel the page for a new note.
+    if (
+      route.screen === 'keys' &&
+      route.bucket === undefined &&
+      bucket !== undefined &&
+      this.overlays.open !== 'new-key'
+    )
+      this.router.replace({ screen: 'keys', bucket });
   }
 
   #scheduleStatusRefresh(): void {

@@ -15,6 +15,11 @@ export class CreatedFolders {
     if (found !== null && String(found.folders) !== String(this.all)) this.all = found.folders;
   }
 
+  /** Whether somebody has deleted the folder in a window. False on failure. */
+  async wasRemoved(bucket: string): Promise<boolean> {
+    return (await this.#client.madeFolders({}).catch(() => null))?.removed?.includes(bucket) === true;
+  }
+
   async create(bucket: string): Promise<void> {
     await this.#client.keepFolder({ bucket, isKept: true });
     if (!this.all.includes(bucket)) this.all = [...this.all, bucket];

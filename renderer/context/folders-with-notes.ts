@@ -9,10 +9,12 @@ const CONCURRENCY = 4;
 
 export class FoldersWithNotes {
   readonly #api: Pick<Api, 'keys'>;
+  readonly #wasRemoved: (folder: string) => Promise<boolean>;
   /** Whether each folder has content. An unchecked folder is assumed to have some. */
   readonly #hasContent = new Map<string, boolean>();
 
-  constructor(api: Pick<Api, 'keys'>) {
+  constructor(api: Pick<Api, 'keys'>, wasRemoved: (folder: string) => Promise<boolean>) {
+    this.#wasRemoved = wasRemoved;
     this.#api = api;
   }
 
@@ -38,12 +40,12 @@ export class FoldersWithNotes {
       async (folder) => {
         const page = await this.#api.keys({ bucket: folder, limit: 1 }).catch(() => null);
         // An offline device may hold the folder's keys, so only a complete listing proves it empty. Otherwise the
-        // folder stays visible and is checked again next time.
+        // folder stays visible and is checked again next time, unless somebody has deleted it.
         const isComplete =
           page !== null &&
           (page.partial ?? []).length === 0 &&
-          page.maybeStale !== true &&
-          (page.away ?? []).length === 0;
+          ((page.maybeStale !== true && (page.away ?? []).length === 0) ||
+            (page.keys.length === 0 && (await this.#wasRemoved(folder))));
         const isEmpty = isComplete && page.keys.length === 0 && page.next === undefined;
         if (page !== null && (isComplete || page.keys.length > 0)) this.#hasContent.set(folder, !isEmpty);
         foundEmpty ||= isEmpty;

@@ -5,6 +5,7 @@ import { errorText } from '../client/error-text.ts';
 import { parentOf } from '../client/key-tree.ts';
 import { pathOf, titleOf } from './movable.ts';
 import { t } from './messages.ts';
+import { folderName } from '../client/folder-names.ts';
 
 export function isComplete({ state, failed }: Job): boolean {
   return state === 'done' && failed === 0;
@@ -46,5 +47,8 @@ function movedText(items: readonly MoveItem[]): string {
   const folder = visible(pathOf({ bucket: to.bucket, key: parentOf(to.key) }));
   if (items.length > 1) return t('movedMany', { count: items.length, folder });
   if (to.key !== '' && titleOf(from) === titleOf(to)) return t('movedOne', { title: visible(titleOf(to)), folder });
-  return t('renamed', { from: visible(from.key || from.bucket), to: visible(to.key || to.bucket) });
+  return t('renamed', {
+    from: visible(from.key || folderName(from.bucket)),
+    to: visible(to.key || folderName(to.bucket)),
+  });
 }

@@ -1,6 +1,7 @@
 /** The items that can be moved or deleted together, and the names they get in another folder. */
 import type { KeyName } from '../../main/contract/index.ts';
 import { parentOf } from '../client/key-tree.ts';
+import { folderName } from '../client/folder-names.ts';
 
 /** A key or, with `isFolder`, all keys that start with `key`. An empty `key` then means the whole bucket. */
 export interface Movable extends KeyName {
@@ -26,10 +27,10 @@ export function canMoveInto(items: readonly Movable[], folder: KeyName): boolean
 
 /** The last segment of the key, or the name of a whole bucket. */
 export function titleOf({ bucket, key }: KeyName): string {
-  return key === '' ? bucket : key.slice(parentOf(key).length).replace(/\/$/, '');
+  return key === '' ? folderName(bucket) : key.slice(parentOf(key).length).replace(/\/$/, '');
 }
 
 /** A folder's bucket and prefix, for display. */
 export function pathOf({ bucket, key }: KeyName): string {
-  return `${bucket}/${key}`.replace(/\/$/, '');
+  return `${folderName(bucket)}/${key}`.replace(/\/$/, '');
 }

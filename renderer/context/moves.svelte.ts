@@ -15,6 +15,7 @@ import { Jobs } from './jobs.svelte.ts';
 import { contains, nameIn, type Movable } from './movable.ts';
 import type { Router } from './router.svelte.ts';
 import { t } from './messages.ts';
+import { visibleFolder } from '../client/folder-names.ts';
 
 /** A text that is open, or was closed with unsaved changes. */
 export interface OpenText extends KeyName {
@@ -132,7 +133,7 @@ export class Moves {
         const [first] = items;
         if (first?.key !== '' || !this.#isEmptyFolder(first.bucket, error)) throw error;
         await this.#afterDeletion(first.bucket);
-        this.#announce('success', t('deletedOne', { title: visible(first.bucket) }), () => {
+        this.#announce('success', t('deletedOne', { title: visibleFolder(first.bucket) }), () => {
           this.#afterUndeletion(first.bucket).catch((why: unknown) => this.#announce('error', undoError(why)));
         });
         return null;
@@ -173,22 +174,22 @@ export class Moves {
     const { from, to } = first;
     return this.#attempt(sources, async () => {
       await this.#saveBeforeMove(sources);
-      if (from.key === '') return this.#renameBucket(first);
+      if (from.key === '') return this.#moveBucket(first);
       if (from.bucket !== to.bucket) await this.#app.beginBucket(to.bucket);
       return this.#app.client.startMove({ items });
     });
   }
 
   /** Returns `null` for an explicitly created folder that is empty, which needs no job. */
-  async #renameBucket(item: MoveItem): Promise<Job | null> {
+  async #moveBucket(item: MoveItem): Promise<Job | null> {
     const { client } = this.#app;
     const [from, to] = [item.from.bucket, item.to.bucket];
-    if ((await client.keys({ bucket: to, limit: 1 })).keys.length > 0) throw new Error(t('folderExists'));
     try {
       return await client.startMove({ items: [item] });
     } catch (error) {
       if (!this.#isEmptyFolder(from, error)) throw error;
     }
+    if ((await client.keys({ bucket: to, limit: 1 })).keys.length > 0) throw new Error(t('folderExists'));
     const { n, r, w, sloppy, resolution, historyVersions, historyDays, merging } = await client.getBucket({
       bucket: from,
     });
@@ -291,6 +292,9 @@ export class Moves {
     if (createdFolders.all.includes(bucket)) {
       await createdFolders.forget(bucket);
       this.#deletedFolders.add(bucket);
+    } else {
+      // The marker keeps a new folder from reusing the bucket once its tombstones are gone. A very long name has none.
+      await createdFolders.forget(bucket).catch(() => undefined);
     }
     await this.#app.refreshBuckets();
     this.#leave(bucket);
@@ -338,7 +342,7 @@ export class Moves {
     if (!this.#isOpen(from)) return false;
     this.#followed = { id: idOf(to), place: this.editorIdOf(from) };
     this.#app.router.replace({ screen: 'keys', ...to });
-    const names = { person: by, from: visible(from.key), to: visible(to.key), folder: visible(to.bucket) };
+    const names = { person: by, from: visible(from.key), to: visible(to.key), folder: visibleFolder(to.bucket) };
     this.#announce('info', t(from.bucket === to.bucket ? 'renamedByOther' : 'movedByOther', names));
     return true;
   }

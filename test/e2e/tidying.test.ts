@@ -155,6 +155,7 @@ test('an empty folder is renamed, filled and deleted, each with an undo', TIMEOU
   await page.keyboard.press('Enter');
   await folder('Ideas').and(page.locator('[aria-current]')).waitFor();
   await folder('Drafts').waitFor({ state: 'detached' });
+  assert.equal((await stage.member().ask('GET', '/v1/buckets/Drafts/title')).json().title, 'Ideas');
   await undo('Drafts is now Ideas');
   await folder('Ideas').waitFor({ state: 'detached' });
   await runCommand(page, 'Delete this folder');
@@ -169,5 +170,58 @@ test('an empty folder is renamed, filled and deleted, each with an undo', TIMEOU
   await folder('Drafts').waitFor({ state: 'detached' });
   await undo('Deleted Drafts');
   await holds('Drafts', ['a', 'b']);
+  await close(opened);
+});
+
+const listed = (page: Page, name: string) => page.getByTestId('bucket').getByText(name, { exact: true });
+
+async function rename(page: Page, from: string, to: string): Promise<void> {
+  await listed(page, from).click({ button: 'right' });
+  await page.getByTestId('menu-rename-folder').click();
+  await page.getByTestId('move-folder').fill(to);
+  await page.keyboard.press('Enter');
+}
+
+test('a renamed folder keeps its keys, and every screen shows its title', TIMEOUT, async () => {
+  await write('zq7', ['drill', 'saw']);
+  await write('yard', ['rake']);
+  const opened = await stage.open('#/keys/zq7');
+  const { page } = opened;
+  await rename(page, 'zq7', 'Workshop');
+  await page.getByRole('heading', { name: 'Workshop' }).waitFor();
+  await holds('zq7', ['drill', 'saw']);
+  await page.reload();
+  for (const route of ['keys/zq7/drill', 'trash/zq7', 'settings/zq7', 'activity', 'ring/zq7/saw', 'keys/zq7']) {
+    await page.evaluate(`location.hash = '#/${route}'`);
+    await soon(async () => assert.match(await page.getByRole('main').innerText(), /Workshop/, route));
+    assert.doesNotMatch(await page.locator('body').innerText(), /zq7/, route);
+  }
+  await rename(page, 'yard', 'Workshop');
+  await page.getByTestId('join-folders').waitFor();
+  await screenshotThemes(page, 'join-folders');
+  await page.getByTestId('join-folders').click();
+  await holds('zq7', ['drill', 'rake', 'saw']);
+  await close(opened);
+});
+
+test('a folder with a deleted folder’s name is new, and namesakes differ', TIMEOUT, async () => {
+  await write('Stock', ['old']);
+  await write('cellar', ['wine']);
+  const opened = await stage.open('#/keys/Stock');
+  const { page } = opened;
+  await row(page, 'old').waitFor();
+  await runCommand(page, 'Delete this folder');
+  await page.getByTestId('confirm-delete').click();
+  await listed(page, 'Stock').waitFor({ state: 'detached' });
+  await page.getByTestId('new-bucket').click();
+  await page.getByTestId('new-folder-name').fill('Stock');
+  await page.keyboard.press('Enter');
+  await page.waitForURL(/Stock~2$/);
+  await listed(page, 'Stock').waitFor();
+  await stage.member().ask('PUT', '/v1/buckets/cellar/title', { body: '{"title":"Stock"}' });
+  await listed(page, 'Stock (cellar)').waitFor();
+  await page.evaluate("location.hash = '#/trash'");
+  await page.getByText('Stock (earlier) ·').waitFor();
+  await screenshotThemes(page, 'namesakes');
   await close(opened);
 });

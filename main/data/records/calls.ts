@@ -40,7 +40,7 @@ import { runBatch } from './batch.ts';
 import { readCopies } from './copies.ts';
 import { contextRequired, deleteKey } from './delete-key.ts';
 import { answerEverywhere, beginBucket, everywhereOffer, isNewBucket } from './everywhere.ts';
-import { keepFolder, madeFolders } from './made-folders.ts';
+import { keepFolder, madeFolders, removedFolders } from './made-folders.ts';
 import { readRows, recordPage } from './record-rows.ts';
 import { readSummaries } from './summaries.ts';
 import { inKeyOrder } from '../../base/engine/key-order.ts';
@@ -308,7 +308,10 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     needs: 'reader',
     params: noParams,
     phone: true,
-    handle: (host) => ({ folders: madeFolders(engineOf(host)) }),
+    handle(host) {
+      const removed = removedFolders(engineOf(host));
+      return { folders: madeFolders(engineOf(host)), ...(removed.length > 0 && { removed }) };
+    },
   },
   keepFolder: {
     needs: 'editor',

@@ -107,12 +107,16 @@ export function exactNamesOf(link: WrittenTarget, note: KeyName, folders?: Folde
 }
 
 /** The key to create for a link that leads nowhere. A `#` next to a space is part of the title, as in `C# notes`. */
-export function newNameOf({ kind, target }: WrittenTarget, note: KeyName): KeyName | undefined {
+export function newNameOf(
+  { kind, target }: WrittenTarget,
+  note: KeyName,
+  bucketOf = (folder: string) => folder,
+): KeyName | undefined {
   const attempts = attemptsOf({ kind, target: target.replace(/(?<!\s)#\S.*/s, '') }, note);
   const first = attempts.find(({ path }) => !/^\.\.?\//.test(path));
   return first === undefined || first.written === '' || first.path === ''
     ? undefined
-    : { bucket: first.bucket, key: first.path };
+    : { bucket: /^\/[^/]+\/./.test(first.written) ? bucketOf(first.bucket) : first.bucket, key: first.path };
 }
 
 export function catalogueOf(keys: readonly (KeyName & { readonly aliases?: readonly string[] })[]): Catalogue {

@@ -1,7 +1,6 @@
 <script lang="ts">
   /** The Due screen: the reminders of all folders. */
   import { CalendarCheck } from '@lucide/svelte';
-  import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import LoadingState from '../../context/LoadingState.svelte';
   import { hrefOf } from '../../context/router.svelte.ts';
@@ -13,6 +12,7 @@
   import { DAYS_AHEAD, DueScreen, ROWS_MAX } from './due-screen.svelte.ts';
   import DueRow from './DueRow.svelte';
   import { t } from './messages.ts';
+  import { visibleFolder } from '../../client/folder-names.ts';
 
   const app = getApp();
   const screen = new DueScreen(app);
@@ -60,7 +60,7 @@
 
     {#each query.value?.partial ?? [] as bucket (bucket)}
       <Banner tone="warn" testid="due-partial">
-        {t('partial', { folder: visible(bucket) })}
+        {t('partial', { folder: visibleFolder(bucket) })}
         {#if !app.isPhone}<a href={hrefOf({ screen: 'folder', bucket })}>{t('partialLink')}</a>{/if}
       </Banner>
     {/each}

@@ -8,12 +8,12 @@
   import { titleOf } from './file-title.ts';
   import { isSpreadsheet } from './kinds.ts';
   import { pastedSheet } from './pasted-sheet.ts';
-  import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import type { Picked } from '../../context/overlays.svelte.ts';
   import { notify } from '../../ui/notices.ts';
   import { getUploads, type Place } from './uploads.svelte.ts';
   import { t } from './messages.ts';
+  import { folderTitle, visibleFolder } from '../../client/folder-names.ts';
 
   const app = getApp();
   const uploads = getUploads();
@@ -74,7 +74,7 @@
     if (event.defaultPrevented || event.clipboardData === null || isBlockedByDialog() || (asked === null && isTyping))
       return;
     // Check for cells first: some spreadsheet apps also put a picture of them on the clipboard.
-    const sheet = app.isPhone ? null : pastedSheet(event.clipboardData, app.allBuckets);
+    const sheet = app.isPhone ? null : pastedSheet(event.clipboardData, app.allBuckets.map(folderTitle));
     if (sheet === null && (asked !== null || place === null || !hasFiles(event.clipboardData))) return;
     event.preventDefault();
     if (sheet !== null) return app.overlays.showSheet(asked?.folder ?? '', sheet);
@@ -133,7 +133,7 @@
         ? t('closeDialogFirst')
         : hovered === null
           ? t('dropImport')
-          : t('dropInto', { folder: visible(hovered.bucket) })}
+          : t('dropInto', { folder: visibleFolder(hovered.bucket) })}
     </p>
   </div>
 {/if}

@@ -3,6 +3,7 @@ import type { KeyName, ResolvedLink, WrittenTarget } from '../../../main/contrac
 import { exactNamesOf } from '../../../main/shared/links/resolve.ts';
 import { hasCode, readKey } from '../../../main/shared/reads.ts';
 import type { Client } from '../../client/client.ts';
+import { folderTitles } from '../../client/folder-names.ts';
 
 type FindClient = Pick<Client, 'resolveLinks' | 'get'>;
 
@@ -20,7 +21,7 @@ export async function findTarget(
   if (found) return found;
   // The key may not have reached this device yet, or the link was written while its target moved.
   const [deleted] = answer?.complete === true ? ((await resolve(true))?.resolved ?? []) : [];
-  for (const { fragment, ...name } of [...exactNamesOf(link, note), ...(deleted ? [deleted] : [])]) {
+  for (const { fragment, ...name } of [...exactNamesOf(link, note, folderTitles()), ...(deleted ? [deleted] : [])]) {
     const current = await currentName(client, name);
     if (current !== undefined) return { ...current, fragment };
   }

@@ -12,11 +12,11 @@ import {
 import { retryUntilReachable } from './retry-until-reachable.ts';
 import { sendFile } from './send-file.ts';
 import { newWriteId } from '../../../main/shared/write-id.ts';
-import { visible } from '../../../main/shared/visible.ts';
 import { messageOf, type Client } from '../../client/client.ts';
 import { FIRST_FOLDER } from '../../client/key-name.ts';
 import { createContext } from 'svelte';
 import { t } from './messages.ts';
+import { visibleFolder } from '../../client/folder-names.ts';
 
 /** `stopped`: paused by the user. `lost`: left by a closed window, so the user has to pick the file again. */
 export type UploadStage = 'waiting' | 'sending' | 'stopped' | 'failed' | 'lost' | 'done';
@@ -37,9 +37,11 @@ export interface Place {
   readonly bucket: string;
   /** Ends with a slash, or is empty. */
   readonly folder: string;
+  /** `bucket` is the title of a folder that the upload creates. */
+  readonly isNew?: true;
 }
 
-const FIRST_PLACE: Place = { bucket: FIRST_FOLDER, folder: '' };
+const FIRST_PLACE: Place = { bucket: FIRST_FOLDER, folder: '', isNew: true };
 
 interface Job extends Place {
   readonly id: number;
@@ -94,12 +96,12 @@ export class Uploads {
     };
   }
 
-  add({ bucket, folder }: Place, files: readonly DroppedFile[]): void {
+  add(place: Place, files: readonly DroppedFile[]): void {
     for (const dropped of files) {
       const again = [...this.#lost].find(([, { title, size }]) => title === dropped.path && size === dropped.file.size);
       if (again !== undefined) this.dismiss(again[0]);
       const id = ++this.#lastId;
-      this.#jobs.set(id, { id, bucket, folder, dropped, writeId: newWriteId(), stop: new AbortController() });
+      this.#jobs.set(id, { ...place, id, dropped, writeId: newWriteId(), stop: new AbortController() });
       this.all = [
         ...this.all,
         { id, title: dropped.path, size: dropped.file.size, sent: 0, stage: 'waiting', name: null, error: '' },
@@ -155,7 +157,7 @@ export class Uploads {
   #adoptUnfinished(): void {
     for (const left of this.#init.left?.take(Date.now()) ?? []) {
       const { title, size, bucket } = left;
-      const trouble = t('uploadLost', { folder: visible(bucket) });
+      const trouble = t('uploadLost', { folder: visibleFolder(bucket) });
       const id = ++this.#lastId;
       this.#lost.set(id, left);
       this.all = [...this.all, { id, title, size, sent: 0, stage: 'lost', name: null, error: trouble }];
@@ -192,13 +194,17 @@ export class Uploads {
     return waiting && this.#jobs.get(waiting.id);
   }
 
-  async #send({ id, bucket, folder, dropped: { file, path }, writeId, stop }: Job): Promise<void> {
+  async #send({ id, folder, dropped: { file, path }, writeId, stop, ...place }: Job): Promise<void> {
     const { client, beginBucket } = this.#init;
     const change = (to: Partial<Upload>): void => {
       if (!stop.signal.aborted) this.#change(id, to);
     };
     change({ stage: 'sending' });
     try {
+      const { bucket } =
+        place.isNew === true
+          ? await retryUntilReachable(() => client.claimFolder({ title: place.bucket }), stop.signal)
+          : place;
       await retryUntilReachable(() => beginBucket(bucket), stop.signal).catch(() => undefined);
       const known = this.all.find((upload) => upload.id === id)?.name;
       const name = known ?? {

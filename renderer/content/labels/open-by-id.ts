@@ -3,6 +3,7 @@ import { messageOf } from '../../client/client.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { notify } from '../../ui/notices.ts';
 import { t } from './messages.ts';
+import { visibleFolder } from '../../client/folder-names.ts';
 
 /** Counts the scans, so that a slow answer does not replace the record of a later scan. */
 let scans = 0;
@@ -16,7 +17,11 @@ export async function openById({ client, router, isPhone }: App, id: string): Pr
     const { bucket, key } = record;
     if (record.state === 'deleted') {
       const trash = { label: t('showTrash'), onClick: () => router.go({ screen: 'trash', bucket }) };
-      notify('error', t('deleted', { title: visible(key), folder: visible(bucket) }), isPhone ? undefined : trash);
+      notify(
+        'error',
+        t('deleted', { title: visible(key), folder: visibleFolder(bucket) }),
+        isPhone ? undefined : trash,
+      );
     } else if (scan === scans) router.go({ screen: 'keys', bucket, key });
   } catch (error) {
     notify('error', t('lookupFailed', { reason: messageOf(error) }));

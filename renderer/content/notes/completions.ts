@@ -14,6 +14,7 @@ import { insertCode, insertTable, setLines } from './commands.ts';
 import { lineSyntaxOf } from './line-syntax.ts';
 import { linkTo, titleOf } from '../../../main/shared/links/targets.ts';
 import { t } from './messages.ts';
+import { asLinked, folderName } from '../../client/folder-names.ts';
 
 export interface CompletionParts {
   readonly note: KeyName;
@@ -47,7 +48,9 @@ export function completions({ note, notesFor }: CompletionParts): Extension {
     const isNew =
       typed.trim() !== '' && !names.some(({ key }) => titleOf(key).toLowerCase() === typed.trim().toLowerCase());
     const options = [
-      ...names.map((name) => offer(visible(titleOf(name.key)), placeOf(name, note), linkTo(name, note))),
+      ...names.map((name) =>
+        offer(visible(titleOf(name.key)), placeOf(name, note), linkTo(asLinked(name, note.bucket), note)),
+      ),
       ...(isNew ? [offer(t('newNote', { name: visible(typed.trim()) }), '', `[[${typed.trim()}]]`)] : []),
     ];
     return { from: found.from, to: context.pos + (behind === ']]' ? 2 : 0), options, filter: false };
@@ -92,7 +95,7 @@ function offer(label: string, detail: string, link: string): Completion {
 /** The folder path of a note, prefixed with its bucket if that differs from the current note's. */
 function placeOf({ bucket, key }: KeyName, note: KeyName): string {
   const folder = key.slice(0, key.lastIndexOf('/') + 1);
-  return visible((bucket === note.bucket ? '' : `${bucket}/`) + folder);
+  return visible((bucket === note.bucket ? '' : `${folderName(bucket)}/`) + folder);
 }
 
 /** Runs a slash command on Enter, even if it was typed before the completion list could open. */

@@ -11,10 +11,12 @@ import { findTarget } from '../files/find-target.ts';
 import { Pictures } from '../files/picture-store.ts';
 import type { EmbedParts } from './embedded-note.ts';
 import { t } from './messages.ts';
+import { bucketsCalled } from '../../../main/shared/folder-titles.ts';
+import { folderTitle, folderTitles } from '../../client/folder-names.ts';
 
 const OFFERED_MAX = 12;
 
-type LinkApp = Pick<App, 'client' | 'router' | 'overlays' | 'isReader'>;
+type LinkApp = Pick<App, 'client' | 'router' | 'overlays' | 'isReader' | 'buckets'>;
 
 /**
  * Opens a web link in the browser and a note in this window. A missing note opens empty, and is not saved until the
@@ -26,11 +28,17 @@ export async function followLink(app: LinkApp, link: WrittenTarget, note: KeyNam
   const found = isExternal(link) ? 'missing' : await findTarget(app.client, link, note);
   if (found === 'indexing') return notify('info', t('stillIndexing', { name: visible(link.target) }));
   if (found !== 'missing') return openTarget(app, found);
-  const name = newNameOf(link, note);
+  const name = newNameOf(link, note, (folder) => listedBucket(app, folder));
   if (name === undefined || app.isReader) return notify('info', t('deadLink'));
   app.overlays.offerNote(name);
   notify('info', t('noteMissing', { name: visible(name.key) }));
   app.router.go({ screen: 'keys', ...name });
+}
+
+/** A new note goes to the folder that has the title now, rather than to one that had it. */
+function listedBucket({ buckets }: LinkApp, folder: string): string {
+  const listed = bucketsCalled(folderTitles(), folder).filter((bucket) => buckets?.includes(bucket));
+  return listed.find((bucket) => folderTitle(bucket) === folder) ?? listed[0] ?? folder;
 }
 
 function openTarget(app: LinkApp, found: ResolvedLink): void {

@@ -7,6 +7,7 @@ import { addressTo, targetTo, titleOf } from '../../../main/shared/links/targets
 import { readKey } from '../../../main/shared/reads.ts';
 import { isSameKey } from '../../../main/shared/same-key.ts';
 import { asText, newest } from '../../client/sibling.ts';
+import { folderTitles } from '../../client/folder-names.ts';
 
 const MARKDOWN = 'text/markdown';
 /** The limit of `resolveLinks`. */
@@ -46,7 +47,8 @@ export async function fillTemplate(
 function rewriteOf(link: WrittenTarget, was: ResolvedLink, template: KeyName, note: KeyName): readonly Rewrite[] {
   // Resolving the link again tells its path from its fragment. The path may be an alias.
   const aliases = [link.target.replace(/#.*/s, '').trim()];
-  const from = resolve(link, template, catalogueOf([{ ...was, aliases }]))?.written ?? '';
+  const from =
+    resolve(link, template, { ...catalogueOf([{ ...was, aliases }]), folders: folderTitles() })?.written ?? '';
   // A link to one of the template's own headings leads to that heading in the new note.
   if (from === '') return [];
   const { kind } = link;

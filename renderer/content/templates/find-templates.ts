@@ -1,7 +1,8 @@
-/** Templates are the notes in a bucket named "Templates", or in such a folder at the top of the current bucket. */
+/** Templates are the notes in a top-level folder titled "Templates", or in such a folder at the top of the current bucket. */
 import type { Api, KeyName, KeyRow } from '../../../main/contract/index.ts';
 import { languageOf } from '../../../main/shared/content-type.ts';
 import { compareNames } from '../../ui/name-order.ts';
+import { folderTitle } from '../../client/folder-names.ts';
 
 export interface NoteTemplate extends KeyName {
   /** The path below the templates' folder, without `.md`. */
@@ -21,7 +22,7 @@ export async function findTemplates(
   buckets: readonly string[],
   current: string,
 ): Promise<readonly NoteTemplate[]> {
-  const homes = buckets.filter((bucket) => FOLDER_NAMES.includes(bucket.toLowerCase()));
+  const homes = buckets.filter((bucket) => FOLDER_NAMES.includes(folderTitle(bucket).toLowerCase()));
   const folders = current === '' || homes.includes(current) ? [] : FOLDER_NAMES.map((name) => `${name}/`);
   const found = await Promise.allSettled([
     ...folders.map(async (folder) => templatesAmong(await keysBelow(api, current, folder, ''), current, folder)),

@@ -27,6 +27,7 @@
   import FolderExportDialog from './FolderExportDialog.svelte';
   import { bucketIn } from '../../context/screens.ts';
   import { t } from './messages.ts';
+  import { visibleFolder } from '../../client/folder-names.ts';
 
   const app = getApp();
   const bucket = bucketIn(app);
@@ -57,7 +58,7 @@
     failed: 'notExported',
   } as const;
   const choices = $derived([
-    ...(bucket === '' ? [] : [{ whole: false, words: visible(bucket), detail: t('openFolder') }]),
+    ...(bucket === '' ? [] : [{ whole: false, words: visibleFolder(bucket), detail: t('openFolder') }]),
     { whole: true, words: t('wholeTeam'), detail: t('wholeTeamDetail') },
   ]);
   // These are functions, because `saveTable` can read them after the dialog has closed.

@@ -5,6 +5,7 @@
   import { LINK_OPTION, type SheetImport } from './sheet-import.svelte.ts';
   import { DECLARED_KINDS } from '../../../main/shared/fields/column-types.ts';
   import { t } from './messages.ts';
+  import { visibleFolder } from '../../client/folder-names.ts';
 
   interface Props {
     sheet: SheetImport;
@@ -103,7 +104,7 @@
             {/if}
           {/each}
           {#each linkable as folder (folder)}
-            <option value={LINK_OPTION + folder}>{t('linkTo', { folder: visible(folder) })}</option>
+            <option value={LINK_OPTION + folder}>{t('linkTo', { folder: visibleFolder(folder) })}</option>
           {/each}
         </select>
       {/if}

@@ -21,6 +21,7 @@
   import { t } from './messages.ts';
   import { translate } from '../../../main/shared/i18n/translator.ts';
   import type { RowMessage } from '../../../main/contract/sheet-report.ts';
+  import { visibleFolder } from '../../client/folder-names.ts';
 
   const app = getApp();
   const uploads = getUploads();
@@ -254,7 +255,7 @@
       {#if place !== null && (sheet.stage === 'preview' || sheet.stage === 'failed')}
         <Button
           data-testid="sheet-keep"
-          title={t('keepFileTitle', { folder: visible(place.bucket) })}
+          title={t('keepFileTitle', { folder: visibleFolder(place.bucket) })}
           onclick={keepFile}
         >
           {t('keepFile')}

@@ -19,10 +19,11 @@ import type { FollowJob } from '../../client/follow-job.ts';
 import { validateName } from '../../client/key-name.ts';
 import { DECLARED_KINDS } from '../../../main/shared/fields/column-types.ts';
 import { t } from './messages.ts';
+import { bucketOfTyped, folderName } from '../../client/folder-names.ts';
 
 export type SheetStage = 'choose' | 'preview' | 'importing' | 'done' | 'stopped' | 'failed';
 
-type SheetApi = Pick<Api, 'openSheetImport' | 'uploadSheet' | 'stopJob'>;
+type SheetApi = Pick<Api, 'openSheetImport' | 'uploadSheet' | 'stopJob' | 'findFolder' | 'claimFolder'>;
 type Source = Pick<Params<'openSheetImport'>, 'sheet' | 'headerRow' | 'headings'>;
 
 const PIECE_BYTES = 512 * 1024;
@@ -41,6 +42,10 @@ export class SheetImport {
   #run = 0;
   /** The folder name that was derived from the file name. */
   #folderOfFile = '';
+  /** The folder that the dialog was opened for, which may have no keys yet. */
+  readonly #opened: { readonly bucket: string; readonly name: string };
+  /** The bucket of the latest run. */
+  #bucket = '';
 
   stage = $state<SheetStage>('choose');
   name = $state('');
@@ -77,10 +82,11 @@ export class SheetImport {
   readonly isChecking = $derived(this.stage === 'preview' && this.report === null && this.trouble === null);
   readonly folderError = $derived(validateName('bucket', this.folder));
 
-  constructor(api: SheetApi, follow: FollowJob, folder: string) {
+  constructor(api: SheetApi, follow: FollowJob, bucket: string) {
     this.#api = api;
     this.#follow = follow;
-    this.folder = folder;
+    this.folder = folderName(bucket);
+    this.#opened = { bucket, name: folderName(bucket) };
   }
 
   /** `null` until a file is chosen. */
@@ -163,10 +169,8 @@ export class SheetImport {
 
   /** Returns `null` unless the import ran to completion. */
   async importNow(): Promise<{ readonly folder: string; readonly job: Job } | null> {
-    // macOS reports file names in NFD, and members store names in NFC.
-    const folder = this.folder.normalize('NFC');
     const job = await this.#send('importing');
-    return job && { folder, job };
+    return job && { folder: this.#bucket, job };
   }
 
   /** Stops the run. Records that were already written remain, and can be undone. */
@@ -211,13 +215,17 @@ export class SheetImport {
 
   /** Returns `null` if the run was stopped or superseded. */
   async #upload(file: File, run: number, dryRun: boolean): Promise<Job | null> {
+    const ask = dryRun ? this.#api.findFolder : this.#api.claimFolder;
+    const bucket = this.folder === this.#opened.name ? this.#opened.bucket : await bucketOfTyped(this.folder, ask);
+    if (run !== this.#run) return null;
+    this.#bucket = bucket;
     const columns = [...this.choices].map(([name, option]) => choiceOf(name, option));
     // Pins the heading row that the user saw when choosing the key column.
     const key = this.key === '' ? {} : { key: this.key, headerRow: this.headerRow };
     const contentType = this.charset === '' ? file.type : `text/csv; charset=${this.charset}`;
     const { id } = await this.#api.openSheetImport({
       name: file.name,
-      bucket: this.folder,
+      bucket,
       dryRun,
       columns,
       overwrites: this.overwrites,

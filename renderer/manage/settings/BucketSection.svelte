@@ -3,7 +3,6 @@
   import { Info, TriangleAlert } from '@lucide/svelte';
   import { onDestroy, untrack } from 'svelte';
   import Button from '../../ui/Button.svelte';
-  import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { whomToAsk } from '../../status/access/access-text.ts';
   import { BucketSettingsForm } from './bucket-settings.svelte.ts';
@@ -14,6 +13,7 @@
   import Unanswered from '../../context/LoadingState.svelte';
   import ErrorText from '../../ui/ErrorText.svelte';
   import { t } from './messages.ts';
+  import { visibleFolder } from '../../client/folder-names.ts';
 
   interface Props {
     bucket: string;
@@ -23,7 +23,7 @@
   const app = getApp();
   const form = new BucketSettingsForm({
     api: app.client,
-    onSaved: (saved) => notify('success', t('folderSettingsSaved', { folder: visible(saved) })),
+    onSaved: (saved) => notify('success', t('folderSettingsSaved', { folder: visibleFolder(saved) })),
   });
   onDestroy(app.onReconnect(() => void form.refresh()));
   // The route selects the bucket.
@@ -61,7 +61,7 @@
         bind:value={() => bucket, (name) => app.router.go({ screen: 'folder', bucket: name })}
         data-testid="settings-bucket-select"
       >
-        {#each names as name (name)}<option value={name}>{visible(name)}</option>{/each}
+        {#each names as name (name)}<option value={name}>{visibleFolder(name)}</option>{/each}
       </select>
     </label>
   </header>

@@ -4,7 +4,6 @@
   import type { MemberInfo } from '../../../main/contract/index.ts';
   import IconButton from '../../ui/IconButton.svelte';
   import Spinner from '../../ui/Spinner.svelte';
-  import { visibleKey } from '../../../main/shared/visible.ts';
   import { replicasOf } from './ownership.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
@@ -13,6 +12,7 @@
   import { colourOf } from './member-labels.ts';
   import Message from '../../ui/Message.svelte';
   import { t } from './messages.ts';
+  import { visiblePlace } from '../../client/folder-names.ts';
 
   interface Props {
     screen: RingScreen;
@@ -34,7 +34,7 @@
   <section aria-labelledby="looked-up" aria-live="polite" data-testid="ring-answer" data-state={lookup.state}>
     <header>
       <h2 id="looked-up">
-        <a href={hrefOf({ screen: 'keys', ...lookup.name })}>{visibleKey(lookup.name.bucket, lookup.name.key)}</a>
+        <a href={hrefOf({ screen: 'keys', ...lookup.name })}>{visiblePlace(lookup.name.bucket, lookup.name.key)}</a>
       </h2>
       <IconButton
         label={t('lookupClear')}

@@ -5,6 +5,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { isForScreen } from '../../context/shortcuts.ts';
   import { t } from './messages.ts';
+  import { folderName } from '../../client/folder-names.ts';
 
   interface Props {
     bucket: string | undefined;
@@ -13,20 +14,20 @@
   let { bucket, entryKey }: Props = $props();
 
   const app = getApp();
-  const shown = $derived(bucket === undefined || entryKey === undefined ? '' : `${bucket}/${entryKey}`);
+  const shown = $derived(bucket === undefined || entryKey === undefined ? '' : `${folderName(bucket)}/${entryKey}`);
   let typed = $derived(shown);
   let error = $state<string | null>(null);
   let field = $state<HTMLInputElement>();
 
   /**
-   * Bucket names may contain slashes. Uses the longest known bucket that matches, or else splits at the first slash.
+   * Titles may contain slashes. Uses the longest known title that matches, or else splits at the first slash.
    */
   function nameOf(text: string): { bucket: string; key: string } | null {
     const known = (app.buckets ?? [])
-      .filter((one) => text.startsWith(`${one}/`))
-      .sort((a, b) => b.length - a.length)[0];
-    const end = known?.length ?? text.indexOf('/');
-    const name = { bucket: text.slice(0, Math.max(0, end)), key: text.slice(end + 1) };
+      .filter((one) => text.startsWith(`${folderName(one)}/`))
+      .sort((a, b) => folderName(b).length - folderName(a).length)[0];
+    const end = known === undefined ? text.indexOf('/') : folderName(known).length;
+    const name = { bucket: known ?? text.slice(0, Math.max(0, end)), key: text.slice(end + 1) };
     return name.bucket === '' || name.key === '' ? null : name;
   }
 

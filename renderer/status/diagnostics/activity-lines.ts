@@ -4,9 +4,9 @@
  */
 import type { ActivityEntry } from '../../../main/contract/index.ts';
 import { dateFormat } from '../../ui/date-format.ts';
-import { visible, visibleKey } from '../../../main/shared/visible.ts';
 import { t } from './messages.ts';
 import { isDeparture, isSameBatch, movesOnce, moveText } from './move-lines.ts';
+import { folderName, visibleFolder, visiblePlace } from '../../client/folder-names.ts';
 
 export type Topic = 'writes' | 'conflicts' | 'members' | 'copies' | 'trouble';
 
@@ -90,7 +90,7 @@ export function linesOf(
     .map((bundle) => lineOf(bundle, names))
     .filter((line) => {
       const text =
-        `${line.words} ${line.detail} ${line.keys.map(({ bucket, key }) => `${bucket}/${key}`).join(' ')}`.toLowerCase();
+        `${line.words} ${line.detail} ${line.keys.map(({ bucket, key }) => `${folderName(bucket)}/${key}`).join(' ')}`.toLowerCase();
       return words.every((word) => text.includes(word));
     });
 }
@@ -225,11 +225,11 @@ type Write = Extract<ActivityEntry, { readonly by: string }>;
 
 function writeText(entry: Write, bundle: Bundle, names: Names): LineText {
   const { kind, by } = entry;
-  const key = visibleKey(entry.bucket, entry.key);
+  const key = visiblePlace(entry.bucket, entry.key);
   if (isMerged(entry))
     return { words: t('autoMerged', { key, count: countAutoMerged(bundle) }), detail: t('autoMergedDetail') };
   const count = new Set(bundle.flatMap((part) => ('key' in part ? [part.key] : []))).size;
-  const what = count === 1 ? key : t('recordsIn', { count, folder: visible(entry.bucket) });
+  const what = count === 1 ? key : t('recordsIn', { count, folder: visibleFolder(entry.bucket) });
   const name = writerName(by, names);
   if (kind === 'conflict') return { words: t('conflict', { what }), detail: t('conflictDetail', { name }) };
   if (kind !== 'resolved' && isLate(entry))

@@ -1,7 +1,8 @@
 /** Describes moves in the list of changes. A move is logged as a write and a deletion, but shown once. */
 import type { ActivityEntry, KeyName } from '../../../main/contract/index.ts';
-import { visible, visibleKey } from '../../../main/shared/visible.ts';
+import { visible } from '../../../main/shared/visible.ts';
 import { t } from './messages.ts';
+import { folderName, visibleFolder, visiblePlace } from '../../client/folder-names.ts';
 
 /** The deletion that a move left at the old key. */
 export type Departure = Extract<ActivityEntry, { readonly by: string }> & { readonly moved: true };
@@ -51,18 +52,18 @@ export function moveText(
   const mover = move === undefined ? (entry.kind === 'delete' ? entry.by : undefined) : move.by;
   const name = mover === undefined ? t('somebody') : writerOf(mover);
   const by = { who: name === null ? 'you' : 'other', name: name ?? '' };
-  const from = visibleKey(entry.bucket, entry.key);
+  const from = visiblePlace(entry.bucket, entry.key);
   const count = bundle.reduce((sum, part) => sum + part.count, 0);
   if (count > 1) {
     const [route, ...others] = bundle.filter((part) => part.move !== undefined).map(routeOf);
     const isOneRoute = route !== undefined && others.every((other) => JSON.stringify(other) === JSON.stringify(route));
     const words = isOneRoute
       ? t('movedFolder', { ...by, count, ...route })
-      : t('movedMany', { ...by, count, folder: visible(entry.bucket) });
+      : t('movedMany', { ...by, count, folder: visibleFolder(entry.bucket) });
     return { words, detail: '' };
   }
   if (move === undefined) return { words: t('movedAway', { ...by, from }), detail: '' };
-  const to = visibleKey(move.to.bucket, move.to.key);
+  const to = visiblePlace(move.to.bucket, move.to.key);
   if (move.joins === true) return { words: t('renamedTwice', { from, to }), detail: t('renamedTwiceDetail') };
   const isRenamed = JSON.stringify(pathOf(entry).slice(0, -1)) === JSON.stringify(pathOf(move.to).slice(0, -1));
   const title = visible(pathOf(move.to).at(-1) ?? '');
@@ -82,5 +83,5 @@ function routeOf(entry: Departure): { readonly from: string; readonly to: string
 }
 
 function pathOf({ bucket, key }: KeyName): string[] {
-  return [bucket, ...key.split('/')];
+  return [folderName(bucket), ...key.split('/')];
 }

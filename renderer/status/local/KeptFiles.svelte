@@ -8,6 +8,7 @@
   import { localFilesOf, movableOfPlace } from './local-files.svelte.ts';
   import { blockedText } from './state-text.ts';
   import { t } from './messages.ts';
+  import { folderName } from '../../client/folder-names.ts';
 
   const GIGABYTE = 1_000_000_000;
   const id = $props.id();
@@ -51,7 +52,7 @@
     {:else}
       <ul>
         {#each report.kept.map(movableOfPlace) as item (JSON.stringify(item))}
-          {@const name = visible(item.key === '' ? item.bucket : `${item.bucket}/${item.key}`)}
+          {@const name = visible(item.key === '' ? folderName(item.bucket) : `${folderName(item.bucket)}/${item.key}`)}
           {@const Icon = item.isFolder ? Folder : File}
           <li data-testid="kept-place">
             <Icon size={16} aria-hidden="true" /><span>{name}</span>

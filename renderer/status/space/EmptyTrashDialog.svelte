@@ -10,6 +10,7 @@
   import { notify } from '../../ui/notices.ts';
   import { formatSize } from '../../ui/size.ts';
   import { t } from './messages.ts';
+  import { visibleFolder } from '../../client/folder-names.ts';
 
   interface Props {
     scope: TrashScope;
@@ -20,7 +21,9 @@
   const app = getApp();
   const title = $derived.by(() => {
     if (scope.key !== undefined) return t('deleteItemTitle', { name: visible(scope.key) });
-    return scope.bucket === undefined ? t('emptyAllTitle') : t('emptyFolderTitle', { folder: visible(scope.bucket) });
+    return scope.bucket === undefined
+      ? t('emptyAllTitle')
+      : t('emptyFolderTitle', { folder: visibleFolder(scope.bucket) });
   });
 
   let contents = $state.raw<TrashContents | null>(null);

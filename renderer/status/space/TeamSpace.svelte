@@ -8,6 +8,7 @@
   import Button from '../../ui/Button.svelte';
   import { formatSize } from '../../ui/size.ts';
   import { t } from './messages.ts';
+  import { visibleFolder } from '../../client/folder-names.ts';
 
   interface Props {
     report: SpaceReport;
@@ -41,7 +42,7 @@
       <tbody>
         {#each report.folders as { bucket, current, earlier, trash, trashItems } (bucket)}
           <tr data-testid="space-folder">
-            <th scope="row"><a href={hrefOf({ screen: 'keys', bucket })}>{visible(bucket)}</a></th>
+            <th scope="row"><a href={hrefOf({ screen: 'keys', bucket })}>{visibleFolder(bucket)}</a></th>
             <td>{formatSize(current)}</td>
             <td>{formatSize(earlier)}</td>
             <td>
@@ -74,7 +75,7 @@
           <tr data-testid="space-file">
             <th scope="row">
               <a href={hrefOf({ screen: 'keys', bucket, key })}>{visible(key)}</a>
-              <span class="hint">{visible(bucket)}</span>
+              <span class="hint">{visibleFolder(bucket)}</span>
             </th>
             <td>{formatSize(size)}</td>
           </tr>

@@ -6,6 +6,7 @@
   import ValueText from './ValueText.svelte';
   import { verdictText } from './labels.ts';
   import { t } from './messages.ts';
+  import { visibleFolder } from '../../client/folder-names.ts';
 
   interface Props {
     look: ConflictSummary;
@@ -23,7 +24,7 @@
     <input type="checkbox" checked={bulk.isChosen(look)} onchange={() => bulk.toggle(look)} />
     <span class="key">{visible(look.row.key)}</span>
     <span class="quiet" title={look.authorsFull}>
-      {visible(look.row.bucket)} · {t('versionsBy', { count: look.row.siblings, names: look.authors })}
+      {visibleFolder(look.row.bucket)} · {t('versionsBy', { count: look.row.siblings, names: look.authors })}
     </span>
   </label>
   {#if look.plan?.do === 'delete'}

@@ -14,6 +14,7 @@
   import { hrefOf } from '../../context/router.svelte.ts';
   import { getMergePresence } from './merge-presence.svelte.ts';
   import { t } from './messages.ts';
+  import { visibleFolder } from '../../client/folder-names.ts';
 
   interface Props {
     row: ConflictRow;
@@ -45,7 +46,7 @@
 >
   <span class="name">
     <span class="key truncate">{visible(row.key)}</span><span class="small-print truncate">
-      {visible(row.bucket)}{#if merging.length > 0}
+      {visibleFolder(row.bucket)}{#if merging.length > 0}
         · <span class="merging" data-testid="conflict-merging">
           {t('beingMergedBy', { names: writersShort(merging, 2) })}
         </span>{/if}

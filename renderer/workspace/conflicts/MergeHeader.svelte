@@ -8,6 +8,7 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { getMerge } from './merge.svelte.ts';
   import { t } from './messages.ts';
+  import { visibleFolder } from '../../client/folder-names.ts';
 
   interface Props {
     /** Position in the conflict list, from 1; 0 if the key is not listed. */
@@ -26,7 +27,9 @@
 
 <header class="one-column">
   <nav class="fine-print" aria-label={t('breadcrumb')}>
-    <a href="#/conflicts">{t('title')}</a><span aria-hidden="true">›</span><span>{visible(merge.name.bucket)}</span>
+    <a href="#/conflicts">{t('title')}</a><span aria-hidden="true">›</span><span>
+      {visibleFolder(merge.name.bucket)}
+    </span>
   </nav>
   <div class="line inline">
     <h1 class="truncate" data-testid="merge-key">{visible(merge.name.key)}</h1>

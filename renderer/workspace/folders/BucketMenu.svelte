@@ -18,12 +18,12 @@
   import { DropdownMenu } from 'bits-ui';
   import type { Snippet } from 'svelte';
   import Kbd from '../../ui/Kbd.svelte';
-  import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { folderActions, type FolderAction } from './folder-actions.ts';
   import { getUploads } from '../../content/files/uploads.svelte.ts';
   import { loadLocal, localParts } from '../../status/local/lazy.svelte.ts';
   import { t } from './messages.ts';
+  import { visibleFolder } from '../../client/folder-names.ts';
 
   interface Props {
     bucket: string;
@@ -45,7 +45,7 @@
 
   $effect(() => {
     const whole = { bucket, key: '', isFolder: true };
-    const detail = visible(bucket);
+    const detail = visibleFolder(bucket);
     const remove = (): void => app.moves.askFor('deletion', [whole]);
     return app.actions.offer([
       {

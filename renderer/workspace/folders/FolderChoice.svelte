@@ -6,6 +6,7 @@
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { t } from './messages.ts';
+  import { folderName } from '../../client/folder-names.ts';
 
   interface Props {
     bucket: string;
@@ -24,7 +25,7 @@
     data-testid="folder-choice"
   >
     {#each [...new Set([...(app.buckets ?? []), bucket])] as name (name)}<option value={name}>
-        {visible(name === bucket && path !== '' ? `${name}/${path}` : name)}
+        {visible(name === bucket && path !== '' ? `${folderName(name)}/${path}` : folderName(name))}
       </option>{/each}
   </select>
 </label>

@@ -1,7 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import type { KeyName } from '../../../main/contract/index.ts';
-  import { visible } from '../../../main/shared/visible.ts';
   import { linkTo } from '../../../main/shared/links/targets.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { BucketBrowser } from './bucket-browser.svelte.ts';
@@ -26,6 +25,7 @@
   import { getUploads } from '../../content/files/uploads.svelte.ts';
   import { loadLocal, localParts } from '../../status/local/lazy.svelte.ts';
   import { t } from './messages.ts';
+  import { asLinked, visibleFolder } from '../../client/folder-names.ts';
 
   interface Props {
     bucket: string;
@@ -190,7 +190,7 @@
 
   /** Copies an absolute link, which works in any note. */
   function copyLink(name: KeyName): void {
-    void copyAndNotify(linkTo(name, { bucket: '', key: '' }), t('linkCopied'), t('linkNotCopied'));
+    void copyAndNotify(linkTo(asLinked(name, ''), { bucket: '', key: '' }), t('linkCopied'), t('linkNotCopied'));
   }
 
   /** Files dropped anywhere in the window go to the open folder. */
@@ -291,7 +291,7 @@
 <section
   bind:this={section}
   class="key-list"
-  aria-label={t('notesIn', { folder: visible(bucket) })}
+  aria-label={t('notesIn', { folder: visibleFolder(bucket) })}
   data-testid="key-list"
 >
   <KeyListHeader {browser} {selection} {folder} onSort={sortBy} bind:searchField />

@@ -20,6 +20,7 @@
   import { getUploads } from '../../content/files/uploads.svelte.ts';
   import { focusAfterScan, handleScan } from '../../content/labels/scan.ts';
   import { t } from './messages.ts';
+  import { visibleFolder } from '../../client/folder-names.ts';
 
   interface Props {
     browser: BucketBrowser;
@@ -57,7 +58,7 @@
     {/if}
     <FolderChoice bucket={browser.bucket} path={browser.folder} />
     <h2 class="truncate">
-      {visible(browser.bucket)}{#if browser.folder !== ''}<span class="folder" data-testid="folder">
+      {visibleFolder(browser.bucket)}{#if browser.folder !== ''}<span class="folder" data-testid="folder">
           /{visible(browser.folder)}
         </span>{/if}
     </h2>

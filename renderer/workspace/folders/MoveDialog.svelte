@@ -1,10 +1,8 @@
 <script lang="ts">
-  /** Renames or moves a record, several records, or a folder with its contents. */
+  /** Renames or moves a record, several records, or a subfolder with its contents. */
   import { untrack } from 'svelte';
-  import type { KeyName } from '../../../main/contract/index.ts';
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
-  import { visible } from '../../../main/shared/visible.ts';
   import { action } from '../../client/action.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { validateName } from '../../client/key-name.ts';
@@ -12,6 +10,7 @@
   import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
   import SelectField from '../../ui/SelectField.svelte';
   import { t } from './messages.ts';
+  import { bucketOfTyped, folderName, visibleFolder } from '../../client/folder-names.ts';
 
   interface Props {
     items: readonly Movable[];
@@ -24,35 +23,35 @@
   const items = untrack(() => given);
   const [what = { bucket: '', key: '', isFolder: false }] = items;
   const isMany = items.length > 1;
-  const isWhole = what.isFolder && what.key === '';
-  let bucket = $state(isMany ? '' : what.bucket);
+  let bucket = $state(what.bucket);
+  /** The typed name of the folder that several items go into. */
+  let folder = $state('');
   /** The new title or, for several items, the subfolder that they go into. */
   let title = $state(isMany ? '' : what.isFolder ? what.key.replace(/\/$/, '') : what.key);
   let tried = $state(false);
-  const move = action((to: KeyName) => (isMany ? moves.moveInto(items, to) : moves.move(what, to)));
+  const move = action(async (key: string) => {
+    if (!isMany) return moves.move(what, { bucket, key });
+    const to = { bucket: await bucketOfTyped(folder, app.client.claimFolder), key };
+    if (!canMoveInto(items, to)) throw new Error(t('sameFolder'));
+    return moves.moveInto(items, to);
+  });
   const prefix = $derived(title === '' ? '' : `${title.replace(/\/+$/, '')}/`);
-  const bucketError = $derived(
-    validateName('bucket', bucket) ?? (isMany && !canMoveInto(items, { bucket, key: prefix }) ? t('sameFolder') : null),
-  );
-  const titleError = $derived(isWhole || (isMany && title === '') ? null : validateName('key', title));
+  const bucketError = $derived(isMany ? validateName('bucket', folder) : null);
+  const titleError = $derived(isMany && title === '' ? null : validateName('key', title));
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
     tried = true;
     if (bucketError !== null || titleError !== null) return;
-    void move.run({ bucket, key: isMany || what.isFolder ? prefix : title });
+    void move.run(isMany || what.isFolder ? prefix : title);
   }
 </script>
 
 <ConfirmDialog
-  title={isMany
-    ? t('moveManyTitle', { count: items.length })
-    : isWhole
-      ? t('renameFolderTitle', { folder: visible(what.bucket) })
-      : t('moveTitle')}
+  title={isMany ? t('moveManyTitle', { count: items.length }) : t('moveTitle')}
   description={isMany ? t('moveManyText') : what.isFolder ? t('moveFolderText') : t('moveOneText')}
   testid="rename-dialog"
-  label={isWhole ? t('rename') : t('move')}
+  label={t('move')}
   confirmTestid="confirm-rename"
   form="move"
   busy={move.isBusy}
@@ -63,26 +62,20 @@
     {#if isMany}
       <Field
         label={t('moveTo')}
-        bind:value={bucket}
+        bind:value={folder}
+        oninput={() => move.clearError()}
         list={`${uid}-folders`}
-        error={moves.error ?? (tried ? bucketError : null)}
+        error={move.error ?? moves.error ?? (tried ? bucketError : null)}
         data-testid="move-to"
       />
       <datalist id={`${uid}-folders`}>
-        {#each app.buckets ?? [] as name (name)}<option value={name}></option>{/each}
+        {#each app.buckets ?? [] as name (name)}<option value={folderName(name)}></option>{/each}
       </datalist>
       <Field
         label={t('moveToSubfolder')}
         bind:value={title}
         error={tried ? titleError : null}
         data-testid="move-subfolder"
-      />
-    {:else if isWhole}
-      <Field
-        label={t('folder')}
-        bind:value={bucket}
-        error={moves.error ?? (tried ? bucketError : null)}
-        data-testid="move-folder"
       />
     {:else}
       <Field
@@ -92,7 +85,7 @@
         data-testid="rename-key"
       />
       <SelectField label={t('moveIn')} bind:value={bucket} data-testid="rename-bucket">
-        {#each app.buckets ?? [] as name (name)}<option value={name}>{visible(name)}</option>{/each}
+        {#each app.buckets ?? [] as name (name)}<option value={name}>{visibleFolder(name)}</option>{/each}
       </SelectField>
     {/if}
   </form>

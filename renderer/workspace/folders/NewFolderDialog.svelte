@@ -6,12 +6,14 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { validateName } from '../../client/key-name.ts';
   import { t } from './messages.ts';
+  import { bucketOfTyped } from '../../client/folder-names.ts';
 
   const app = getApp();
   let name = $state('');
   let tried = $state(false);
   const fault = $derived(validateName('bucket', name));
-  const make = action(async (bucket: string) => {
+  const make = action(async () => {
+    const bucket = await bucketOfTyped(name, app.client.claimFolder);
     // If the folder exists, just open it.
     if (app.buckets?.includes(bucket) !== true) await app.createdFolders.create(bucket);
     app.overlays.close();
@@ -21,7 +23,7 @@
   function onsubmit(event: SubmitEvent): void {
     event.preventDefault();
     tried = true;
-    if (fault === null) void make.run(name.normalize('NFC'));
+    if (fault === null) void make.run();
   }
 </script>
 

@@ -23,6 +23,7 @@
   import type { KeyKind } from '../../context/overlays.svelte.ts';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
+  import { bucketOfTyped, visibleFolder } from '../../client/folder-names.ts';
 
   const app = getApp();
   const typedAhead = getTypedAhead();
@@ -104,17 +105,22 @@
   async function begin(): Promise<void> {
     tried = true;
     if (bucketFault !== null || titleFault !== null || isBeginning) return;
-    const wanted = title === '' ? { ...asked, key: asked.key + UNTITLED } : asked;
+    const typed = title === '' ? { ...asked, key: asked.key + UNTITLED } : asked;
     // The page may close while this waits, and its derived state with it.
     const picked = chosen;
     isBeginning = true;
-    typedAhead.begin(wanted);
+    typedAhead.begin(typed);
+    const wanted = inBucket === '' ? await inTypedFolder(typed) : typed;
+    if (wanted === null) {
+      isBeginning = false;
+      return typedAhead.end();
+    }
     const key = await freeKey(
       { keys: (params) => app.client.keys({ ...params, here: true }) },
       wanted.bucket,
       wanted.key,
     ).catch(() => wanted.key);
-    const isRefused = title !== '' && key !== wanted.key && !(await continueUnderFreeTitle(wanted, key));
+    const isRefused = title !== '' && key !== wanted.key && !(await continueUnderFreeTitle(typed, key));
     const name = { bucket: wanted.bucket, key };
     const firstKind = kindOf(picked, overlays.newKeyTemplate);
     const text = isRefused ? null : await firstText(name, firstKind);
@@ -124,6 +130,16 @@
     overlays.close();
     overlays.beginKey(name, firstKind, text);
     app.router.go({ screen: 'keys', ...name });
+  }
+
+  /** Replaces the typed name of a folder by its bucket. Returns `null` after reporting an error. */
+  async function inTypedFolder({ bucket: folder, key }: KeyName): Promise<KeyName | null> {
+    try {
+      return { bucket: await bucketOfTyped(folder, app.client.claimFolder), key };
+    } catch (error) {
+      notify('error', messageOf(error));
+      return null;
+    }
   }
 
   /** `undefined` starts with the blank text of the kind. `null` if the template cannot be read. */
@@ -207,7 +223,7 @@
     <ErrorText error={tried ? bucketFault : null} small />
   {:else}
     <p class="folder">
-      {visible(inBucket)}{#if overlays.newKeyPath !== ''}/{visible(overlays.newKeyPath)}{/if}
+      {visibleFolder(inBucket)}{#if overlays.newKeyPath !== ''}/{visible(overlays.newKeyPath)}{/if}
     </p>
   {/if}
   <input

@@ -1,11 +1,11 @@
 <script lang="ts">
   /** A button that removes an empty folder. It is shown only for folders that were created explicitly. */
   import Button from '../../ui/Button.svelte';
-  import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { messageOf } from '../../client/client.ts';
   import { notify } from '../../ui/notices.ts';
   import { t } from './messages.ts';
+  import { visibleFolder } from '../../client/folder-names.ts';
 
   interface Props {
     bucket: string;
@@ -18,12 +18,12 @@
     try {
       await app.createdFolders.forget(removed);
       app.router.replace({ screen: 'keys' });
-      notify('success', t('folderRemoved', { folder: visible(removed) }), {
+      notify('success', t('folderRemoved', { folder: visibleFolder(removed) }), {
         label: t('undo'),
         onClick: () => void remake(removed),
       });
     } catch (error) {
-      notify('error', t('folderNotRemoved', { folder: visible(removed), reason: messageOf(error) }));
+      notify('error', t('folderNotRemoved', { folder: visibleFolder(removed), reason: messageOf(error) }));
     }
   }
 
@@ -32,7 +32,7 @@
       await app.createdFolders.create(removed);
       app.router.go({ screen: 'keys', bucket: removed });
     } catch (error) {
-      notify('error', t('folderNotRestored', { folder: visible(removed), reason: messageOf(error) }));
+      notify('error', t('folderNotRestored', { folder: visibleFolder(removed), reason: messageOf(error) }));
     }
   }
 </script>

@@ -7,6 +7,7 @@ import { isPicture } from '../../content/files/kinds.ts';
 import { catalogueOf, resolve } from '../../../main/shared/links/resolve.ts';
 import { recordKindOf } from '../../../main/shared/content-type.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
+import { folderTitles } from '../../client/folder-names.ts';
 
 type Row = Pick<KeyRow, 'key' | 'contentType' | 'writtenAt'>;
 
@@ -101,7 +102,7 @@ export class NotePictures {
 
   #settle(): void {
     const { bucket } = this.#init;
-    const pictures = catalogueOf([...this.#pictures].map((key) => ({ bucket, key })));
+    const pictures = { ...catalogueOf([...this.#pictures].map((key) => ({ bucket, key }))), folders: folderTitles() };
     const embedded = this.#notes.flatMap(({ key }) =>
       (this.#shown.get(key)?.targets ?? []).flatMap((target) => resolve(target, { bucket, key }, pictures) ?? []),
     );

@@ -18,6 +18,7 @@
   import ErrorText from '../../ui/ErrorText.svelte';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
+  import { visibleFolder } from '../../client/folder-names.ts';
 
   interface Props {
     bucket: string;
@@ -40,7 +41,11 @@
   const BECOMES = { earlier: t('becomesEarlier'), back: t('becomesBack'), deleted: t('becomesDeleted') } as const;
   const COUNTS = { earlier: 'countEarlier', back: 'countBack', deleted: 'countDeleted' } as const;
   const what = $derived(
-    keys === null ? visible(bucket) : keys.length === 1 ? visible(keys[0] ?? '') : t('records', { count: keys.length }),
+    keys === null
+      ? visibleFolder(bucket)
+      : keys.length === 1
+        ? visible(keys[0] ?? '')
+        : t('records', { count: keys.length }),
   );
   const TITLES: Readonly<Record<RestorePhase, string>> = {
     choose: t('titleChoose'),
@@ -178,7 +183,7 @@
     <p role="status" data-testid="back-done">
       {t('restoredRecords', {
         count: restored,
-        folder: visible(bucket),
+        folder: visibleFolder(bucket),
         time: wordsAt(back.at, formatTimestampInline),
       })}
     </p>

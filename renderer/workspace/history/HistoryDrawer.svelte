@@ -19,6 +19,7 @@
   import VersionList from './VersionList.svelte';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
+  import { visibleFolder } from '../../client/folder-names.ts';
 
   interface Props {
     bucket: string;
@@ -47,8 +48,8 @@
   const count = $derived(history.versions.length);
   const description = $derived(
     loaded === null || count === 0
-      ? t('inFolder', { folder: visible(bucket) })
-      : t('versionCount', { count, folder: visible(bucket) }),
+      ? t('inFolder', { folder: visibleFolder(bucket) })
+      : t('versionCount', { count, folder: visibleFolder(bucket) }),
   );
 
   async function restore(): Promise<void> {

@@ -11,6 +11,7 @@
   import { t as tSpace } from '../../status/space/messages.ts';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
+  import { visibleFolder } from '../../client/folder-names.ts';
 
   interface Props {
     row: DeletedRow;
@@ -42,7 +43,7 @@
   <div class="words">
     <span class="name truncate">{visible(row.key)}</span>
     <span class="by fine-print">
-      {showsFolder ? `${visible(row.bucket)} · ` : ''}{by} · <RelativeTime at={row.writtenAt} />
+      {showsFolder ? `${visibleFolder(row.bucket)} · ` : ''}{by} · <RelativeTime at={row.writtenAt} />
     </span>
   </div>
   <Button variant="ghost" data-testid="trash-history" onclick={onLook}>

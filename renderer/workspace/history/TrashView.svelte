@@ -6,7 +6,6 @@
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import Kbd from '../../ui/Kbd.svelte';
-  import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import type { Route } from '../../context/screens.ts';
@@ -21,6 +20,7 @@
   import Unanswered from '../../context/LoadingState.svelte';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
+  import { visibleFolder } from '../../client/folder-names.ts';
 
   interface Props {
     /** `undefined` for all folders. */
@@ -106,7 +106,7 @@
     {#if bucket !== undefined}
       <a
         href={hrefOf(back)}
-        aria-label={t('backToFolder', { folder: visible(bucket) })}
+        aria-label={t('backToFolder', { folder: visibleFolder(bucket) })}
         title={t('backShortcut')}
         data-testid="trash-back"
       >
@@ -127,7 +127,7 @@
           data-testid="trash-folder"
         >
           <option value="">{t('allFolders')}</option>
-          {#each folders as folder (folder)}<option value={folder}>{visible(folder)}</option>{/each}
+          {#each folders as folder (folder)}<option value={folder}>{visibleFolder(folder)}</option>{/each}
         </select>
       </label>
     {/if}

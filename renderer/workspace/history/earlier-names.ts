@@ -1,8 +1,9 @@
 /** Finds the places in a history where the note was renamed or moved. */
 import type { KeyName, Sibling } from '../../../main/contract/index.ts';
 import { isSameKey } from '../../../main/shared/same-key.ts';
-import { visible, visibleKey } from '../../../main/shared/visible.ts';
+import { visible } from '../../../main/shared/visible.ts';
 import { t } from './messages.ts';
+import { visibleFolder, visiblePlace } from '../../client/folder-names.ts';
 
 /**
  * Returns, by dot, a label for the first version under each later key, and for the versions of other records.
@@ -31,7 +32,7 @@ function labelOf(from: Parts, to: Parts): string {
 function partsOf({ bucket, key }: KeyName): Parts {
   const slash = key.lastIndexOf('/');
   return {
-    folder: slash < 0 ? visible(bucket) : visibleKey(bucket, key.slice(0, slash)),
+    folder: slash < 0 ? visibleFolder(bucket) : visiblePlace(bucket, key.slice(0, slash)),
     title: visible(key.slice(slash + 1)),
   };
 }

@@ -9,6 +9,7 @@
   import { isGroup, linesOf } from './views/groups/grid-lines.ts';
   import { sumText } from './views/groups/sums.ts';
   import { t } from './messages.ts';
+  import { visibleFolder } from '../../client/folder-names.ts';
 
   interface Props {
     table: RecordTable;
@@ -87,8 +88,8 @@
     if (groups.length > 0) addSums(t('total'), shown);
     return printSheet(
       shown.length < rows.length
-        ? t('printedPart', { folder: bucket, shown: String(shown.length), count: String(rows.length) })
-        : bucket,
+        ? t('printedPart', { folder: visibleFolder(bucket), shown: String(shown.length), count: String(rows.length) })
+        : visibleFolder(bucket),
       [element],
     );
   }

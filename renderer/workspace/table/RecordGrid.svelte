@@ -21,6 +21,7 @@
   import SumRow from './views/groups/SumRow.svelte';
   import { InputMethod } from './cells/input-method.ts';
   import { t } from './messages.ts';
+  import { visibleFolder } from '../../client/folder-names.ts';
 
   interface Props {
     session: TableSession;
@@ -319,7 +320,7 @@
     tabindex="0"
     aria-multiselectable="true"
     aria-readonly={app.isReader || undefined}
-    aria-label={t('recordsIn', { folder: visible(bucket) })}
+    aria-label={t('recordsIn', { folder: visibleFolder(bucket) })}
     aria-rowcount={isGrouped ? lines.length + 3 : lines.length + 1}
     aria-colcount={table.columns.length}
     aria-activedescendant={mark.index < 0 ? undefined : idOf(mark.index, mark.column)}

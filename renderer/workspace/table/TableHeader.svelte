@@ -2,7 +2,6 @@
   import { Plus } from '@lucide/svelte';
   import Button from '../../ui/Button.svelte';
   import SearchField from '../../ui/SearchField.svelte';
-  import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import type { FolderView } from './folder-view.svelte.ts';
   import type { RecordTable } from './record-table.svelte.ts';
@@ -13,6 +12,7 @@
   import ViewOptions from './views/ViewOptions.svelte';
   import { focusAfterScan, handleScan } from '../../content/labels/scan.ts';
   import { t } from './messages.ts';
+  import { visibleFolder } from '../../client/folder-names.ts';
 
   interface Props {
     table: RecordTable;
@@ -37,7 +37,7 @@
 
 <header class="inline-s">
   <FolderChoice bucket={table.bucket} />
-  <h2 class="truncate">{visible(table.bucket)}</h2>
+  <h2 class="truncate">{visibleFolder(table.bucket)}</h2>
   <div class="filter">
     <SearchField
       label={t('searchLabel')}

@@ -7,7 +7,6 @@
   import { writeBlock } from '../../ui/clipboard-cells.ts';
   import IconButton from '../../ui/IconButton.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
-  import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { ColumnCommands, setColumnCommands } from './heading/column-commands.svelte.ts';
   import ColumnDialogs from './heading/ColumnDialogs.svelte';
@@ -35,6 +34,7 @@
   import ViewNameDialog from './views/ViewNameDialog.svelte';
   import { getUploads } from '../../content/files/uploads.svelte.ts';
   import { t } from './messages.ts';
+  import { folderName, visibleFolder } from '../../client/folder-names.ts';
 
   interface Props {
     bucket: string;
@@ -158,7 +158,7 @@
 <section
   bind:this={section}
   class="records pane-column"
-  aria-label={t('recordsIn', { folder: visible(bucket) })}
+  aria-label={t('recordsIn', { folder: visibleFolder(bucket) })}
   data-testid="record-table"
 >
   <TableHeader {table} {views} {folder} bind:filterField onLeave={focusRecords} />
@@ -196,7 +196,7 @@
   {/if}
   {#if editing.failed > 0 && app.isReader}
     {#await import('../../status/access/UnsavedText.svelte') then { default: UnsavedText }}
-      <UnsavedText name="{bucket}.tsv" text={unsavedCells} onDiscard={() => editing.discard()} />
+      <UnsavedText name="{folderName(bucket)}.tsv" text={unsavedCells} onDiscard={() => editing.discard()} />
     {/await}
   {:else if editing.failed > 0}
     <Banner tone="danger" testid="table-unsaved">

@@ -6,6 +6,7 @@
   import { t } from './messages.ts';
   import OptionList from './OptionList.svelte';
   import { RECORDS_MAX, recordsAmong, type Commit } from './options.ts';
+  import { visibleFolder } from '../../../client/folder-names.ts';
 
   interface Props {
     folder: string;
@@ -32,7 +33,7 @@
 </script>
 
 <OptionList
-  label={t('findRecord', { folder: visible(folder) })}
+  label={t('findRecord', { folder: visibleFolder(folder) })}
   bind:text
   {options}
   {hint}

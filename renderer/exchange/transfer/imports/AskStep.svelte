@@ -1,6 +1,5 @@
 <script lang="ts">
   /** Asks whether dropped archives or Word documents are imported or stored unchanged. */
-  import { visible } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import type { Picked } from '../../../context/overlays.svelte.ts';
   import Button from '../../../ui/Button.svelte';
@@ -9,6 +8,7 @@
   import { getUploads, type Place } from '../../../content/files/uploads.svelte.ts';
   import { t } from './messages.ts';
   import SourceLine from './SourceLine.svelte';
+  import { visibleFolder } from '../../../client/folder-names.ts';
 
   let { items, place, onImport }: { items: readonly Picked[]; place: Place; onImport: () => void } = $props();
   const { overlays } = getApp();
@@ -30,7 +30,7 @@
   <SourceLine {items} />
   <div class="stack-s" id="import-question">
     <p>{t(isWord ? 'askWord' : 'askArchive')}</p>
-    <p>{t('askKeep', { folder: visible(place.bucket) })}</p>
+    <p>{t('askKeep', { folder: visibleFolder(place.bucket) })}</p>
   </div>
   {#snippet footer()}
     <Button data-testid="import-keep" onclick={keep}>{t('keepFiles', { count: items.length })}</Button>

@@ -5,6 +5,7 @@
   import { visible } from '../../../../main/shared/visible.ts';
   import { formatSize } from '../../../ui/size.ts';
   import { t } from './messages.ts';
+  import { folderName } from '../../../client/folder-names.ts';
 
   const FOLDERS_NAMED = 5;
   const ICONS = { notes: FileText, pictures: Image, files: File, records: Rows3, tables: Table2 };
@@ -33,7 +34,7 @@
   </ul>
   {#if counts.tables > 0}
     <p class="muted small-print" data-testid="import-tables">
-      {t('tableFolders', { count: counts.tables, names: namesOf(of.tables) })}
+      {t('tableFolders', { count: counts.tables, names: namesOf(of.tables.map(folderName)) })}
     </p>
   {/if}
   {#if others.length > 0}

@@ -15,6 +15,7 @@
   import { t } from './messages.ts';
   import { destinationText } from './run-text.ts';
   import SourceLine from './SourceLine.svelte';
+  import { folderName } from '../../../client/folder-names.ts';
 
   interface Props {
     draft: ImportDraft;
@@ -29,7 +30,7 @@
     return error === null ? 'lookingThrough' : 'notImported';
   });
   const isIdle = $derived(draft.isCurrent && preview?.written === 0);
-  const exists = $derived(app.buckets?.includes(draft.name.normalize('NFC')) === true);
+  const exists = $derived(app.buckets?.map(folderName).includes(draft.name.normalize('NFC')) === true);
   const close = (): void => app.overlays.close();
 
   $effect(() => (step === 'lookingThrough' ? app.overlays.hold() : app.overlays.allowFileDrop()));

@@ -10,10 +10,18 @@ import type { Place } from '../../../content/files/uploads.svelte.ts';
 import { t } from './messages.ts';
 import { filesOf, folderNameOf, isCollection, sizeOf, UnreadableError } from './source.ts';
 import { upload, type Sent } from './upload.ts';
+import { bucketOfTyped } from '../../../client/folder-names.ts';
 
 export type DraftApi = Pick<
   Api,
-  'openFileImport' | 'uploadFileImport' | 'previewFileImport' | 'awaitFileImport' | 'runFileImport' | 'stopFileImport'
+  | 'openFileImport'
+  | 'uploadFileImport'
+  | 'previewFileImport'
+  | 'awaitFileImport'
+  | 'runFileImport'
+  | 'stopFileImport'
+  | 'findFolder'
+  | 'claimFolder'
 >;
 
 interface Target {
@@ -27,6 +35,8 @@ export class ImportDraft {
   #id: string | undefined;
   /** Previews run one after another. */
   #queue: Promise<void> = Promise.resolve();
+  /** The typed name that was looked up last, and its bucket. */
+  #found = $state.raw({ name: '', bucket: '' });
   readonly items: readonly Picked[];
   /** `null` if the size is unknown. */
   readonly size: number | null;
@@ -97,6 +107,9 @@ export class ImportDraft {
     let started: FileImport | null = null;
     await this.#enqueue(async () => {
       if (this.#id === undefined) return;
+      if (this.#target() !== this.inOpenFolder) await this.#findFolder(this.#api.claimFolder);
+      // A teammate has created or renamed a folder since the preview.
+      if (!this.isCurrent) return this.#read(this.#id);
       started = await this.#api.runFileImport({ id: this.#id });
       this.#id = undefined;
     });
@@ -114,13 +127,19 @@ export class ImportDraft {
   }
 
   #target(): Target {
-    // macOS reports file names in NFD, and members store names in NFC.
-    return (this.into === 'open' && this.inOpenFolder) || { bucket: this.name.normalize('NFC'), prefix: '' };
+    const bucket = this.#found.name === this.name ? this.#found.bucket : this.name;
+    return (this.into === 'open' && this.inOpenFolder) || { bucket, prefix: '' };
+  }
+
+  async #findFolder(ask: Api['findFolder']): Promise<void> {
+    const { name } = this;
+    this.#found = { name, bucket: await bucketOfTyped(name, ask) };
   }
 
   async #read(id: string): Promise<void> {
     this.error = null;
     try {
+      if (this.#target() !== this.inOpenFolder) await this.#findFolder(this.#api.findFolder);
       this.reading = await this.#api.previewFileImport({ id, ...this.#target() });
       while (this.reading.state === 'reading') {
         this.#discarded.signal.throwIfAborted();

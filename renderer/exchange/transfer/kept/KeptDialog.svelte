@@ -1,7 +1,6 @@
 <script lang="ts">
   /** Lists the kept changes, and saves them as a file or discards them. */
   import type { KeptChanges } from '../../../../main/contract/index.ts';
-  import { visibleKey } from '../../../../main/shared/visible.ts';
   import { action } from '../../../client/action.svelte.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import RelativeTime from '../../../context/RelativeTime.svelte';
@@ -13,6 +12,7 @@
   import Spinner from '../../../ui/Spinner.svelte';
   import { FileExport } from '../file-export.svelte.ts';
   import { t } from './messages.ts';
+  import { visiblePlace } from '../../../client/folder-names.ts';
 
   interface Props {
     onClose: () => void;
@@ -41,7 +41,7 @@
     <ul tabindex="0" aria-label={t('title')}>
       {#each kept.changes as { bucket, key, deleted, writtenAt }, index (index)}
         <li data-testid="kept-change">
-          <strong>{visibleKey(bucket, key)}</strong>
+          <strong>{visiblePlace(bucket, key)}</strong>
           <span>
             {#if deleted}{t('deleted')} ·{/if}
             <RelativeTime at={writtenAt} />

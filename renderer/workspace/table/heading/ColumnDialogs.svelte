@@ -1,7 +1,6 @@
 <script lang="ts">
   /** Shows the open dialog of the column commands, and offers the commands in the palette. */
   import { tick } from 'svelte';
-  import { visible } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import { messageOf } from '../../../client/client.ts';
   import { chunk } from '../../../ui/lazy-import.ts';
@@ -9,6 +8,7 @@
   import { NAME_COLUMN } from '../rows.ts';
   import { getColumnCommands } from './column-commands.svelte.ts';
   import { t } from './messages.ts';
+  import { visibleFolder } from '../../../client/folder-names.ts';
 
   interface Props {
     /** Focuses the grid. */
@@ -41,7 +41,7 @@
   }
 
   $effect(() =>
-    app.actions.offerGroup(visible(table.bucket), [
+    app.actions.offerGroup(visibleFolder(table.bucket), [
       { id: 'add-column', label: t('add'), run: () => commands.open({ name: 'add' }) },
       {
         id: 'edit-column',

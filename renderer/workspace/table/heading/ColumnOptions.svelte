@@ -1,7 +1,6 @@
 <script lang="ts">
   /** The options of the kind that a column's dialog has chosen. */
   import type { ColumnSpec } from '../../../../main/contract/index.ts';
-  import { visible } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import FormulaEditor from '../../../content/columns/formula/FormulaEditor.svelte';
   import ReminderFields from '../../../content/columns/reminder/ReminderFields.svelte';
@@ -10,6 +9,7 @@
   import ChoiceList from './ChoiceList.svelte';
   import { CHOICES_PROPOSED_MAX, type ColumnDraft } from './column-draft.svelte.ts';
   import { t } from './messages.ts';
+  import { visibleFolder } from '../../../client/folder-names.ts';
 
   interface Props {
     draft: ColumnDraft;
@@ -45,7 +45,7 @@
 {:else if draft.kind === 'link'}
   <SelectField label={t('linkedFolder')} bind:value={draft.folder} data-testid="column-folder">
     {#each withValue(app.buckets ?? [], draft.folder) as bucket (bucket)}
-      <option value={bucket}>{visible(bucket)}</option>
+      <option value={bucket}>{visibleFolder(bucket)}</option>
     {/each}
   </SelectField>
 {:else if draft.kind === 'date'}

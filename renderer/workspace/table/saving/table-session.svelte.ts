@@ -3,7 +3,6 @@
  * user finds them again on returning.
  */
 import { untrack } from 'svelte';
-import { visible } from '../../../../main/shared/visible.ts';
 import { newWriteId } from '../../../../main/shared/write-id.ts';
 import { followJob } from '../../../client/follow-job.ts';
 import type { App } from '../../../context/app.svelte.ts';
@@ -17,6 +16,7 @@ import { CellEditing, type StepNotice } from './cell-editing.svelte.ts';
 import { CellSelection } from './cell-selection.svelte.ts';
 import { t } from './messages.ts';
 import { TableSaving } from './table-saving.svelte.ts';
+import { visibleFolder } from '../../../client/folder-names.ts';
 
 export interface SessionOptions {
   readonly look: ViewSettings;
@@ -123,7 +123,7 @@ export class TableSession {
       if (!hasFailed) return;
       untrack(() => {
         const reason = editing.unsaved[0]?.error ?? '';
-        onUnsaved(t('unsavedInFolder', { folder: visible(bucket), count: editing.failed, reason }), () =>
+        onUnsaved(t('unsavedInFolder', { folder: visibleFolder(bucket), count: editing.failed, reason }), () =>
           editing.retry(),
         );
       });

@@ -12,9 +12,10 @@ test('empty folders are left out, and rechecked only after changes', async () =>
     away: { keys: [], partial: [3] },
     stale: { keys: [], maybeStale: true },
   };
-  const folders = new FoldersWithNotes({
-    keys: ({ bucket }: Params<'keys'>) => (asked.push(bucket), Promise.resolve(pages[bucket] as KeyPage)),
-  });
+  const folders = new FoldersWithNotes(
+    { keys: ({ bucket }: Params<'keys'>) => (asked.push(bucket), Promise.resolve(pages[bucket] as KeyPage)) },
+    async () => false,
+  );
   const all = ['full', 'empty', 'away', 'stale'];
   assert.deepEqual(
     [folders.of(all), await folders.check(all), folders.of(all)],
@@ -32,4 +33,13 @@ test('empty folders are left out, and rechecked only after changes', async () =>
   assert.deepEqual([await folders.check(all), folders.of(all)], [true, ['empty', 'away', 'stale']]);
   pages['stale'] = { keys: [] };
   assert.deepEqual([await folders.check(all), folders.of(all)], [true, ['empty', 'away']], 'the others are back');
+});
+
+test('a deleted folder is not listed although devices are offline', async () => {
+  const folders = new FoldersWithNotes(
+    { keys: async () => ({ keys: [], maybeStale: true }) },
+    async (folder) => folder === 'deleted',
+  );
+  await folders.check(['deleted', 'other']);
+  assert.deepEqual(folders.of(['deleted', 'other']), ['other']);
 });

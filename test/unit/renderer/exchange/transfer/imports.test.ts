@@ -53,7 +53,10 @@ function member() {
     calls.push(`${call} ${current.bucket}/${current.prefix}`);
     return Promise.resolve(current);
   };
+  const findFolder = async ({ title }: Params<'findFolder'>) => ({ existing: [], bucket: title, isBucketName: false });
   const api = {
+    findFolder,
+    claimFolder: findFolder,
     openFileImport: ({ bucket, prefix = '' }: Params<'openFileImport'>) => answer('open', { bucket, prefix }),
     uploadFileImport: ({ files }: Params<'uploadFileImport'>) => (uploads.push(files), Promise.resolve({})),
     previewFileImport: (target: Params<'previewFileImport'>) => answer('preview', { ...target, state: 'reading' }),

@@ -31,6 +31,8 @@ const member = await loneMember();
 function importInto(folder: string) {
   const api = {
     openSheetImport: (params: Params<'openSheetImport'>) => member.call('openSheetImport', params),
+    findFolder: (params: Params<'findFolder'>) => member.call('findFolder', params),
+    claimFolder: (params: Params<'claimFolder'>) => member.call('claimFolder', params),
     uploadSheet: (params: Params<'uploadSheet'>) => member.call('uploadSheet', params),
     stopJob: (params: Params<'stopJob'>) => member.call('stopJob', params),
   };

@@ -1,0 +1,115 @@
+<script lang="ts">
+  /** Changes the title of a top-level folder, or joins the folder with the one that has that title. */
+  import { untrack } from 'svelte';
+  import { hasCode } from '../../../main/shared/reads.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { action } from '../../client/action.svelte.ts';
+  import { messageOf } from '../../client/client.ts';
+  import { folderName, folderTitle, folderTitles, visibleFolder } from '../../client/folder-names.ts';
+  import { validateName } from '../../client/key-name.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import { t as common } from '../../context/messages.ts';
+  import Button from '../../ui/Button.svelte';
+  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
+  import Field from '../../ui/Field.svelte';
+  import { notify } from '../../ui/notices.ts';
+  import { t } from './messages.ts';
+  import type { Movable } from '../../context/movable.ts';
+
+  let { items }: { items: readonly Movable[] } = $props();
+  const app = getApp();
+  const { client, moves } = app;
+  const bucket = untrack(() => items[0]?.bucket ?? '');
+  const whole = { bucket, key: '', isFolder: true };
+  const heading = t('renameFolderTitle', { folder: visibleFolder(bucket) });
+
+  let typed = $state(folderTitle(bucket));
+  let tried = $state(false);
+  /** The folder that has the typed title. `null` also if this folder has nothing to move there. */
+  let joinable = $state<string | null>(null);
+  const nameError = $derived(validateName('bucket', typed));
+
+  const join = action((to: string) => moves.move(whole, { bucket: to, key: '' }));
+  const rename = action(async (title: string) => {
+    const before = folderTitle(bucket);
+    await refuseTaken(title);
+    if (title === before) return moves.cancel();
+    try {
+      await setTitle(title);
+    } catch (error) {
+      // A team with older devices has no titles, and renames a folder by moving its keys.
+      if (!hasCode(error, 'NEEDS_UPDATE') || folderTitles().length > 0) throw error;
+      await moves.move(whole, { bucket: title, key: '' });
+      return;
+    }
+    moves.cancel();
+    notify('success', common('renamed', { from: visible(before), to: visible(title) }), {
+      label: t('undo'),
+      onClick: () =>
+        void setTitle(before).catch((error: unknown) =>
+          notify('error', `${common('undoFailed')}: ${messageOf(error)}`),
+        ),
+    });
+  });
+
+  async function refuseTaken(title: string): Promise<void> {
+    const { existing } = await client.findFolder({ title });
+    const shown = (app.buckets ?? []).filter((one) => folderName(one) === title && folderTitle(one) !== title);
+    const [other, ...more] = [...shown, ...existing].filter((one) => one !== bucket);
+    if (other === undefined) return;
+    if (more.length === 0 && (await client.keys({ bucket, limit: 1 })).keys.length > 0) joinable = other;
+    throw new Error(common('folderExists'));
+  }
+
+  async function setTitle(title: string): Promise<void> {
+    await client.setFolderTitle({ bucket, title });
+    await app.refreshTitles();
+  }
+
+  function onsubmit(event: SubmitEvent): void {
+    event.preventDefault();
+    tried = true;
+    if (nameError === null) void rename.run(typed.normalize('NFC'));
+  }
+
+  function oninput(): void {
+    joinable = null;
+    moves.error = null;
+    rename.clearError();
+  }
+</script>
+
+<ConfirmDialog
+  title={heading}
+  description={t('renameFolderText')}
+  testid="rename-dialog"
+  label={t('rename')}
+  confirmTestid="confirm-rename"
+  form="rename-folder"
+  busy={rename.isBusy}
+  canCancel={!rename.isBusy && !join.isBusy}
+  onClose={() => moves.cancel()}
+>
+  <form class="stack" id="rename-folder" {onsubmit}>
+    <Field
+      label={t('folder')}
+      bind:value={typed}
+      error={moves.error ?? rename.error ?? (tried ? nameError : null)}
+      {oninput}
+      data-testid="move-folder"
+    />
+    {#if joinable !== null}<p class="muted">{t('joinFoldersText', { folder: visibleFolder(joinable) })}</p>{/if}
+  </form>
+  {#snippet alternative()}
+    {#if joinable !== null}
+      {@const to = joinable}
+      <Button busy={join.isBusy} data-testid="join-folders" onclick={() => void join.run(to)}>
+        {t('joinFolders')}
+      </Button>
+    {:else if app.copyTargets.length > 0}
+      <Button variant="ghost" data-testid="move-to-team" onclick={() => moves.askFor('team', [whole])}>
+        {t('toTeam')}
+      </Button>
+    {/if}
+  {/snippet}
+</ConfirmDialog>
