@@ -2,7 +2,7 @@
  * Restores one key to its state at a given time. The old value is written as a new version, so the history keeps
  * the replaced one. If the history no longer covers that time, the result is `unknown`.
  */
-import { EMPTY_CONTEXT } from '../../../p2p/index.ts';
+import { asLastChanged, EMPTY_CONTEXT } from '../../../p2p/index.ts';
 import type { BucketSettings, CausalContext, HistoryOutcome, ReadOutcome } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
@@ -143,7 +143,8 @@ export class KeyRestorer {
     if (wasElsewhere && history.versions.some((one) => one.otherRecord === true && one.writtenAt <= at))
       return 'unknown';
     // The history is thinned, so other versions or a deletion may have existed between two retained versions.
-    if (then !== undefined) return then.until !== undefined && at < then.until ? then : 'unknown';
+    if (then !== undefined)
+      return then.until !== undefined && at < then.until ? lastCopyOf(then, [...siblings, ...versions]) : 'unknown';
     const first = versions.at(-1) ?? now;
     return first?.isFirst === true && this.#isAll(at, history, settings) ? 'absent' : 'unknown';
   }
@@ -187,6 +188,18 @@ function isOnlyRelinkedSince(
   const isMechanical = (version: Version): boolean =>
     isLive(version) && (isRelinked(version) || version.origin === 'moved');
   return count > 0 && count <= historyVersions && since.some(isRelinked) && since.every(isMechanical);
+}
+
+/** A later copy of a version has the links that moves have rewritten. */
+function lastCopyOf(version: TrailVersion, newestFirst: readonly TrailVersion[]): TrailVersion {
+  const { writtenAt, writtenBy } = asLastChanged(version);
+  const isCopy = (one: TrailVersion): boolean => {
+    const change = asLastChanged(one);
+    return change !== one && change.writtenAt === writtenAt && change.writtenBy === writtenBy;
+  };
+  return (
+    newestFirst.find((one) => one === version || (one.otherRecord === version.otherRecord && isCopy(one))) ?? version
+  );
 }
 
 function isSame(siblings: readonly Version[], then: Pick<Version, 'value' | 'contentType'> | 'absent'): boolean {

@@ -58,7 +58,8 @@ export async function carry(
     const align = (one: Counted): ReadSibling => aligned(one, [held, late]).version;
     const merged = mergedOf(align(held), align(late), shared && align(shared), mayMerge);
     if (merged === undefined) continue;
-    await writeStep(ports, home.name, merged, { id: [...id, holder.dot], past: union(covering([holder]), marks) });
+    const step = { id: [...id, holder.dot], past: union(covering([holder]), marks), isCopy: merged === holder };
+    await writeStep(ports, home.name, merged, step);
     return 'written';
   }
   // A sibling would replace the note there, so the conflict stays at the old key.
@@ -139,6 +140,11 @@ async function graft(
 ): Promise<string> {
   const step = { id: [...id, 'base'], past: union(arrivalMark(arrival), marksIn(stayOf(arrival), base)) };
   const context = await writeStep(ports, name, { value, contentType }, step);
-  await writeStep(ports, name, holder, { id: [...id, 'over base', holder.dot], context, past: covering([holder]) });
+  await writeStep(ports, name, holder, {
+    id: [...id, 'over base', holder.dot],
+    context,
+    past: covering([holder]),
+    isCopy: true,
+  });
   return context;
 }

@@ -92,7 +92,11 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
     keeper && hasOpenDeletion(past) ? marksToKeep(lineage, past, lineage.arrivalsOf(keeper.past)) : EMPTY_CONTEXT;
   const next =
     keeper === undefined ? { content: DEPARTED, past } : await rewritten(ports, name, keeper, union(past, own));
-  await writeStep(ports, name, next.content, { id: replaced.map(({ dot }) => dot), past: next.past });
+  await writeStep(ports, name, next.content, {
+    id: replaced.map(({ dot }) => dot),
+    past: next.past,
+    isCopy: next.content === keeper,
+  });
   return 'changed';
 }
 

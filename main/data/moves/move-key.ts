@@ -83,7 +83,7 @@ async function copyOverwritten(ports: MovePorts, move: Move, movedAt: number): P
   if (last === undefined || covers(move.context, dotOf(last.dot)) || last.writtenAt < movedAt) return;
   const { siblings } = await ports.keys.read(move.to);
   const past = union(covering(siblings.filter(({ origin }) => origin === 'moved')), arrivalMark(move.arrival));
-  await writeStep(ports, move.to, last, { id: [move.id, last.dot], past });
+  await writeStep(ports, move.to, last, { id: [move.id, last.dot], past, isCopy: true });
 }
 
 /** Finishes a move that has reached its new key, on behalf of a member that may have given up. */

@@ -124,7 +124,11 @@ export async function keepTitle(ports: MovePorts, name: KeyName): Promise<void> 
   const answers = openQuestionsIn(covering(siblings)).map(answerMark);
   const note = siblings.find(isLive);
   if (answers.length === 0 || note === undefined) return;
-  await writeStep(ports, name, note, { id: ['title', note.dot], past: unionOf([covering([note]), ...answers]) });
+  await writeStep(ports, name, note, {
+    id: ['title', note.dot],
+    past: unionOf([covering([note]), ...answers]),
+    isCopy: true,
+  });
 }
 
 export async function findMove(ports: MovePorts, { log, id }: MoveRef): Promise<Move | undefined> {

@@ -1,5 +1,5 @@
 /** The writes of moves. Each id is derived from the write, so that members that repeat a step make one write. */
-import { contextOfToken, union, type CausalContext, type ReadSibling } from '../../../p2p/index.ts';
+import { contextOfToken, union, withLastChange, type CausalContext, type ReadSibling } from '../../../p2p/index.ts';
 import { APART, MOVED } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { MOVED_TYPE } from '../../base/formats/values.ts';
@@ -25,18 +25,22 @@ export interface Step {
   readonly context?: string;
   /** The prefix of the write id, if the write is an arrival or an undelete, or changes only links. */
   readonly prefix?: typeof MOVED | typeof RELINKED | typeof REVIVED;
+  /** The write repeats a version, and does not count as its last change. So do an arrival and a change of links. */
+  readonly isCopy?: boolean;
 }
 
 /** Returns the token of the write. */
 export function writeStep(
   { keys }: MovePorts,
   { bucket, key }: KeyName,
-  { value, contentType, origin }: Content,
-  { id, prefix, past, context = '' }: Step,
+  content: Content | ReadSibling,
+  { id, prefix, past, context = '', isCopy = prefix === MOVED || prefix === RELINKED }: Step,
 ): Promise<string> {
+  const { value, contentType, origin } = content;
   const usual = prefix ?? (contentType === MOVED_TYPE ? MOVED : FOLLOWED);
   // A version that a user took out of a merge must not be merged automatically at another key either.
-  const writeId = (origin === 'apart' ? APART : usual) + hashOf(...id, contentType, value);
+  const own = (origin === 'apart' ? APART : usual) + hashOf(...id, contentType, value);
+  const writeId = isCopy && isLive(content) && 'writeId' in content ? withLastChange(own, content) : own;
   // The step's own marks say which record it writes, so it must not count as a creation over a deletion.
   const seen = context === '' ? past : union(past, contextOfToken(bucket, key, context));
   const marked = value === undefined ? past : union(past, closingMarks(seen));
