@@ -139,6 +139,30 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
     },
     run: (person, thing, to) => (person.at(to).length > 0 ? skip() : move(person, person.find(thing).place, to)),
   },
+  'rename-folder': {
+    weight: 2,
+    draw: (choose) => [choose.bucket()],
+    async run(person, bucket) {
+      const title = `Title ${person.now.step}`;
+      await person.api.setFolderTitle({ bucket, title });
+      person.wrote(
+        `the title of ${bucket}`,
+        title,
+        async (device) => (await apiOf(device).folderTitle({ bucket })).title,
+      );
+    },
+  },
+  /** The title may be that of a folder that was deleted, renamed or moved. */
+  'new-folder': {
+    weight: 1,
+    draw: (choose) => [choose.anyBucket()],
+    async run(person, title) {
+      const { bucket, existing } = await person.api.claimFolder({ title });
+      const { columns } = await person.api.schema({ bucket });
+      demand(existing.length > 0 || columns.length === 0, 'effect', () => `the new folder ${bucket} has columns`);
+      await person.create(`${bucket}/N${person.now.step}.json`);
+    },
+  },
   /** This and the next operation join two folders if the destination exists. */
   'move-bucket': {
     weight: 4,
