@@ -44,7 +44,9 @@ export const OPTIONS = {
   encrypt: { value: 'true|false', help: 'encrypt backups with a passphrase' },
   'expires-in-s': { value: 'N', help: 'how long the invite is good' },
   'dry-run': { help: 'say what would be written, and write nothing' },
-  'bring-back': { help: 'also write back what was changed or deleted since the backup' },
+  'bring-back': {
+    help: 'also write back what was changed or deleted since the backup, or since the last import of a spreadsheet',
+  },
   amounts: { help: 'read a new column of amounts such as 1.249,50 € as money, not as text' },
   respelled: { help: 'a row called 7 is about the record 007, as spreadsheets write such names' },
   reachable: { help: 'export what can be read now, also while few devices are there' },

@@ -199,7 +199,6 @@ async function showImport(call: Invocation, request: Promise<ImportReport>): Pro
 }
 
 async function importSheet(call: Invocation, body: Readable, bucket: string): Promise<ExitCode> {
-  if (call.has('bring-back')) call.warn('--bring-back is for backups: a spreadsheet always writes what it says');
   const query = {
     key: call.option('key'),
     sheet: call.option('sheet'),
@@ -207,6 +206,7 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
     dryRun: call.dryRun,
     respelled: call.has('respelled'),
     amounts: call.has('amounts'),
+    ...(call.has('bring-back') && { bringBack: true }),
     prefix: call.option('prefix'),
     fallback: call.has('fallback'),
   };
@@ -249,6 +249,7 @@ function remarksOn({
   respelled = [],
   warnings = [],
   warned,
+  later,
 }: SheetReport): readonly string[] {
   const { above = [], totalRow, sheets = [], columns = [], links, comments } = leftOut;
   return [
@@ -263,6 +264,7 @@ function remarksOn({
     ...columns.map((name) => `column ${printable(name)} is deleted in the bucket, and left out`),
     ...(links === undefined ? [] : [`link addresses are left out: ${printable(links.join(', '))}`]),
     ...(comments === undefined ? [] : [`comments are left out: ${printable(comments.join(', '))}`]),
+    ...(later === undefined ? [] : [`records that keep later changes: ${later} (--bring-back overwrites them)`]),
     ...warnings.map(({ row, code, message }) => `row ${row}: ${code} ${printable(message)}`),
     ...(warned > warnings.length ? [`${warned - warnings.length} more warnings`] : []),
     ...respelled.map(

@@ -119,7 +119,7 @@ export interface Sibling {
   readonly writtenByName: string;
   /** The writing device's current user name; `null` if unset or unknown. */
   readonly writtenByPerson: string | null;
-  /** ISO 8601, by the writer's clock. */
+  /** ISO 8601, by the writer's clock. Outside a history, a move or a rewritten link keeps the earlier time and author. */
   readonly writtenAt: string;
   /**
    * `merged`: written by an automatic merge. `apart`: an automatic merge was undone, and people must merge by hand.

@@ -1,4 +1,5 @@
 /** Finds a record by its permanent id. This needs no index. */
+import { asLastChanged } from '../../../p2p/index.ts';
 import type { SearchHit } from '../../contract/index.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
@@ -19,7 +20,10 @@ export async function hitOfId(
   const { bucket, key } = record;
   if (bucket !== (scope.bucket ?? bucket) || !key.startsWith(scope.folder ?? '')) return undefined;
   const { siblings } = await movePortsOf(engine).keys.read({ bucket, key });
-  const [newest] = siblings.filter(isLive).toSorted((a, b) => b.writtenAt - a.writtenAt);
+  const [newest] = siblings
+    .filter(isLive)
+    .map(asLastChanged)
+    .toSorted((a, b) => b.writtenAt - a.writtenAt);
   if (newest === undefined) return undefined;
   const contentType = fileFactsOf(newest.contentType)?.contentType ?? newest.contentType;
   return { bucket, key, contentType, where: 'id', snippet: id, writtenAt: toIso(newest.writtenAt) };

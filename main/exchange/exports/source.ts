@@ -1,6 +1,6 @@
 /** Reads what an export needs from the team, and notes which devices were offline. */
 import { buffer } from 'node:stream/consumers';
-import { isInternalBucket } from '../../../p2p/index.ts';
+import { asLastChanged, isInternalBucket } from '../../../p2p/index.ts';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
 import type { ReadOutcome } from '../../../p2p/index.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
@@ -175,6 +175,7 @@ export class TeamSource implements ExportSource {
     this.#away.note(found);
     const { siblings } = await withCounts(this.#batched, name, found);
     return siblings
+      .map(asLastChanged)
       .toSorted((a, b) => b.writtenAt - a.writtenAt)
       .flatMap(({ value, contentType, writtenAt }): readonly Version[] => {
         if (value === undefined) return [];

@@ -9,6 +9,7 @@
   import { isFolder, type ListEntry } from '../../client/key-tree.ts';
   import { copyAndNotify } from '../../ui/notices.ts';
   import { ListCopies } from '../../status/copies/list-copies.svelte.ts';
+  import { isChange } from '../../client/client.ts';
   import { RowSummaries } from './row-summaries.svelte.ts';
   import { isForScreen } from '../../context/shortcuts.ts';
   import { prefetchEditors } from '../editor/chunks.ts';
@@ -44,6 +45,11 @@
   const commands = untrack(() => new ListCommands({ app, bucket, selection, deletion, favourites }));
   const lines = untrack(() => new RowSummaries(app.client, bucket));
   onDestroy(() => lines.close());
+  onDestroy(
+    app.onEvent((event) => {
+      if (isChange(event) && event.bucket === bucket) lines.invalidate(event.key);
+    }),
+  );
   const copies = untrack(
     () =>
       new ListCopies(

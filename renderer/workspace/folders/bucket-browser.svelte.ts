@@ -368,6 +368,7 @@ export class BucketBrowser {
     if (event.type === 'members' && (this.partial.length > 0 || this.#read.isMaybeOld)) void this.#fillIn();
     if (!isChange(event)) return;
     if (event.bucket !== this.bucket) return;
+    this.#pictures.invalidate(event.key);
     if (this.#found.some(({ key }) => key === event.key)) void this.#findWords();
     if (!event.key.startsWith(this.#prefix)) return;
     this.#changed.add(event.key);

@@ -71,6 +71,12 @@ export class NotePictures {
     this.#after(NEW_PICTURE_MS, () => this.#new.delete(key));
   }
 
+  /** Call it for each write, because rewriting a note's links leaves the time in its row unchanged. */
+  invalidate(key: string): void {
+    const shown = this.#shown.get(key);
+    if (shown !== undefined) this.#shown.set(key, { ...shown, writtenAt: '' });
+  }
+
   /** Updates the state from the rows directly in the folder. A folder without pictures causes no requests. */
   update(rows: readonly Row[]): void {
     const pictures = new Set(rows.filter(({ contentType }) => isPicture(contentType)).map(({ key }) => key));

@@ -20,6 +20,8 @@ export class RowSummaries {
   readonly #api: Pick<Api, 'summaries'>;
   readonly #lines = new SvelteMap<string, Summary>();
   readonly #wanted = new Map<string, Row>();
+  /** The keys that were not written since their summary was requested. */
+  readonly #current = new Set<string>();
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(api: Pick<Api, 'summaries'>, bucket: string) {
@@ -44,10 +46,15 @@ export class RowSummaries {
     return this.#lines.get(idOf(row))?.isChecklist === true;
   }
 
+  /** Call it for each write, because rewriting a note's links leaves the time in its row unchanged. */
+  invalidate(key: string): void {
+    this.#current.delete(key);
+  }
+
   /** Requests the summary of a visible row. The returned function withdraws the request. */
   watch(row: Row): () => void {
     const id = idOf(row);
-    if (this.#lines.has(id)) return () => undefined;
+    if (this.#lines.has(id) && this.#current.has(row.key)) return () => undefined;
     this.#wanted.set(id, row);
     this.#timer ??= setTimeout(() => void this.#fetch(), GATHER_MS);
     return () => void this.#wanted.delete(id);
@@ -60,6 +67,7 @@ export class RowSummaries {
     if (this.#wanted.size > 0) this.#timer = setTimeout(() => void this.#fetch(), GATHER_MS);
     if (asked.length === 0) return;
     const keys = asked.map(([, { key }]) => key);
+    for (const key of keys) this.#current.add(key);
     const found = await this.#api.summaries({ bucket: this.#bucket, keys }).catch(() => ({ summaries: [] }));
     const lines = new Map(found.summaries.map((summary) => [summary.key, summary]));
     for (const [id, { key }] of asked) this.#keep(id, lines.get(key));
@@ -68,7 +76,10 @@ export class RowSummaries {
   #keep(id: string, summary: Summary | undefined): void {
     if (summary === undefined) return;
     const tooMany = Math.max(0, this.#lines.size - KEPT_MAX + 1);
-    for (const old of [...this.#lines.keys()].slice(0, tooMany)) this.#lines.delete(old);
+    for (const [old, { key }] of [...this.#lines].slice(0, tooMany)) {
+      this.#lines.delete(old);
+      this.#current.delete(key);
+    }
     this.#lines.set(id, { ...summary, line: visible(summary.line) });
   }
 }

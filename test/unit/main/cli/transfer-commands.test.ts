@@ -158,16 +158,21 @@ test('an option for the other file format causes a warning', async () => {
       [0, 'ringleaf: --respelled is for spreadsheets: a backup has the names as they are\n'],
     );
   });
+});
+
+test('--bring-back asks for every cell of a spreadsheet', async () => {
   const report = { dryRun: false, rows: 1, written: 1, unchanged: 0, columns: [], failures: [], failed: 0 };
+  const urls: unknown[] = [];
   await withMember(
-    (request, response) => void request.resume().on('end', () => response.end(JSON.stringify(report))),
+    (request, response) => {
+      urls.push(request.url);
+      request.resume().on('end', () => response.end(JSON.stringify(report)));
+    },
     async (dir) => {
       await writeFile(join(dir, 'tools.csv'), 'Name\nSaw\n');
       const sheet = await run(dir, 'import', join(dir, 'tools.csv'), '--bucket', 'tools', '--bring-back');
-      assert.deepEqual(
-        [sheet.code, sheet.err],
-        [0, 'ringleaf: --bring-back is for backups: a spreadsheet always writes what it says\n'],
-      );
+      assert.deepEqual([sheet.code, sheet.err], [0, '']);
+      assert.match(urls.join(), /bringBack=true/);
     },
   );
 });

@@ -1,7 +1,7 @@
 /** HTTP routes for single keys. Values are raw bytes unless the client asks for JSON. */
 import { VALUE_BYTES_MAX } from '../../../../../p2p/bounds.ts';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { ReadOutcome } from '../../../../../p2p/index.ts';
+import { asLastChanged, type ReadOutcome } from '../../../../../p2p/index.ts';
 import { isFileType } from '../../../../base/formats/manifest.ts';
 import { toIso } from '../../../../base/engine/outcomes.ts';
 import { ApiError } from '../../../../contract/api-error.ts';
@@ -272,6 +272,7 @@ function sendPlain(
     headers['if-none-match'] === undefined &&
     !wantsJson(headers.accept);
   if (!isAsked || only?.value === undefined || others.length > 0 || isFileType(only.contentType)) return false;
+  const changed = asLastChanged(only);
   sendWhole(
     response,
     200,
@@ -281,7 +282,7 @@ function sendPlain(
       'Vary',
       'Accept',
       ...(isMaybeStale ? staleHeaders({ away }) : []),
-      ...versionHeaders({ ...only, writtenAt: toIso(only.writtenAt) }),
+      ...versionHeaders({ ...changed, writtenAt: toIso(changed.writtenAt) }),
       'Content-Type',
       only.contentType,
     ],

@@ -23,6 +23,7 @@ const IMPORT_QUERY = {
   dryRun: 'boolean',
   respelled: 'boolean',
   amounts: 'boolean',
+  bringBack: 'boolean',
   prefix: 'text',
   name: 'text',
   fallback: 'boolean',
@@ -52,6 +53,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           headerRow: { description: 'The number of the heading row, or 0 for none. Default: detected.' },
           respelled: { description: 'Matches rows to keys that a spreadsheet has reformatted, such as `7` for `007`.' },
           amounts: { description: 'Imports amounts of one currency as a money column.' },
+          bringBack: { description: 'Also writes the cells that are unchanged since their last import, over edits.' },
           prefix: { description: 'The folder inside the bucket for the keys of an archive or a document.' },
           name: { description: 'The file name of a document, which becomes the title of its note.' },
           fallback: { description: 'Stores the keys on this device if no quorum answers.' },
@@ -68,13 +70,17 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
         errors: ['NEEDS_UPDATE'],
       },
       async handle({ request, query, response }, { bucket = '' }) {
-        const { key, sheet, headerRow, dryRun, respelled, amounts, prefix, name, fallback } = pick(query, IMPORT_QUERY);
+        const { key, sheet, headerRow, dryRun, respelled, amounts, bringBack, prefix, name, fallback } = pick(
+          query,
+          IMPORT_QUERY,
+        );
         const options = {
           bucket: toBucket(bucket),
           contentType: request.headers['content-type'] ?? '',
           dryRun: dryRun === true,
           readsAmounts: amounts === true,
           isHereEnough: fallback === true,
+          ...(bringBack === true && { keepsLater: false }),
           ...(typeof respelled === 'boolean' && { findsRespelled: respelled }),
           ...(typeof key === 'string' && { keyColumn: key }),
           ...(typeof sheet === 'string' && { sheet }),
