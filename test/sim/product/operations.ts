@@ -314,7 +314,9 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
     async run(person, thing) {
       const copy = await person.api.edit(nameOf(person.open(thing).place));
       const { world, device, now } = person;
-      if (copy.state !== 'fetching') world.workingCopies.set(now.step, { ...now, device, path: copy.path });
+      if (copy.state === 'fetching') return;
+      for (const [step, { path }] of world.workingCopies) if (path === copy.path) world.workingCopies.delete(step);
+      world.workingCopies.set(now.step, { ...now, device, path: copy.path });
     },
   },
   'save-file': {

@@ -125,6 +125,8 @@ export class Person {
     for (const thing of this.model.things.keys()) {
       const [old, item] = [itemOf(this.view, thing), itemOf(view, thing)];
       const [before, after] = [old?.content, item?.content];
+      const places = view.filter((one) => one.thing === thing).map(({ place }) => place);
+      demand(places.length <= 1, 'once', () => `${thing} is at ${places.join(' and ')}`);
       const states = allowed(thing, old) ?? [before];
       demand(
         states === 'any' || states.some((state) => spell(state) === spell(after)),
