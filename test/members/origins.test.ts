@@ -134,6 +134,17 @@ for (const age of ['from before level 2', 'created at level 2', 'that was moved'
       await expect({ Drill: [2], 'Drill 2': [100] }, 'live', 'Drill 2');
     });
 
+    await suite.test('has its history when it returns to a title that its successor has left', async (t) => {
+      const { ada, expect, version } = await setUp(t);
+      await remove(ada, 'Drill');
+      await save(ada, 'Drill', 2);
+      await move(ada, 'Drill', 'Saw');
+      await ada.call('undelete', { ...nameOf('Drill'), version });
+      await expect({ Drill: [100], Saw: [2] }, 'live', 'Drill');
+      const [earlier] = (await ada.call('history', nameOf('Drill'))).versions;
+      assert.deepEqual([earlier?.dot, earlier?.otherRecord], [version, undefined]);
+    });
+
     await suite.test('takes its title back in a restore to an earlier time', async (t) => {
       const { team, ada, expect } = await setUp(t);
       const at = new Date(team.clock.wallMs()).toISOString();

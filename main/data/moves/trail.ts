@@ -7,6 +7,7 @@ import {
   answerMark,
   arrivalsIn,
   covering,
+  deletionsOf,
   departuresIn,
   dotOf,
   isBirth,
@@ -16,6 +17,7 @@ import {
   type MoveRef,
 } from './marks.ts';
 import { isFollowedIn, readMoves, type Move, type MovePorts } from './move-log.ts';
+import { originsOf, sharesStay, staysOf } from './origin.ts';
 import { isDeparture, isLive, writeStep } from './writes.ts';
 
 /**
@@ -58,7 +60,7 @@ export async function trailOf(ports: MovePorts, name: KeyName, history: HistoryO
   let { isWhole } = history;
   let arrival = lineage.lastArrivalOf(context);
   const hasMoved = arrival !== undefined;
-  const here = splitVersions(lineage, context, history.versions);
+  const here = splitByOrigin(name, lineage, context, history.versions);
   const versions = [...here.own];
   // A note that moves back and forth passes the same keys again.
   const keys = new Map([[logOf(name), { history, lineage }]]);
@@ -71,7 +73,7 @@ export async function trailOf(ports: MovePorts, name: KeyName, history: HistoryO
     const before = keys.get(log)?.lineage ?? (await lineageOf(ports, move.from, old, old.versions));
     keys.set(log, { history: old, lineage: before });
     const moved = [...old.siblings, ...old.versions].filter(({ dot }) => covers(move.context, dotOf(dot)));
-    const { own } = splitVersions(before, move.context, moved);
+    const { own } = splitByOrigin(move.from, before, move.context, moved);
     versions.push(...own.map((version) => ({ ...version, at: move.from })));
     for (const member of old.silent) silent.add(member);
     // Later notes at the old key push this note's versions out of that key's history.
@@ -104,6 +106,26 @@ export function splitVersions(
     own: kept.filter(isOwn),
     others: kept.filter((version) => !isOwn(version)).map((version) => ({ ...version, otherRecord: true })),
   };
+}
+
+/** Like `splitVersions`, with the versions that a restored note had before it was deleted and others took its key. */
+function splitByOrigin(
+  name: KeyName,
+  lineage: Lineage,
+  context: CausalContext,
+  versions: readonly EarlierVersion[],
+): ReturnType<typeof splitVersions> {
+  const { own, others } = splitVersions(lineage, context, versions);
+  const origins = originsOf(name, context, staysOf(lineage, context));
+  const wasDeleted = ({ past }: ReadSibling): boolean => {
+    const stays = staysOf(lineage, past).filter((stay) => deletionsOf(context, stay) > 0);
+    return (
+      originsOf(name, past, stays).some((origin) => origins.includes(origin)) &&
+      !lineage.seenBy(context).some((move) => sharesStay(lineage, move.context, past))
+    );
+  };
+  const all = versions.filter((version) => own.includes(version) || wasDeleted(version));
+  return { own: all, others: others.filter(({ dot }) => !all.some((one) => one.dot === dot)) };
 }
 
 /** The other key that the note was moved to at the same time, until a user has chosen between the two. */
