@@ -147,6 +147,11 @@ const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | AsyncIt
   async *mirrors({ world, model, view }) {
     for (const [device, started] of world.mirrors) {
       const [mirror] = (await apiOf(device).mirrors({})).mirrors;
+      // A mirror cannot follow its folder into a subfolder. It keeps its files, and reports that.
+      const isStranded = model.folderMoves.some(
+        ({ from, to }) => from === `${mirror?.bucket}/` && nameOf(to).key !== '',
+      );
+      if (isStranded && mirror?.state === 'failed') continue;
       if (mirror?.state !== 'synced')
         yield `the mirror of ${device.name} is ${mirror?.state}: ${mirror?.error?.message}`;
       const items = view.filter(({ place }) => nameOf(place).bucket === mirror?.bucket);
@@ -205,14 +210,16 @@ export async function backUp(world: World, device: Device, step: number): Promis
   return last.file;
 }
 
-/** Demands one file for each version of each thing. */
+/** Demands one file for each version of each thing. Equal versions may share a file. */
 export function demandFiles(law: string, dir: string, view: View): void {
   const spell = (text: string): string => [thingIn(text), ...Object.values(contentOf([text])).flat()].join(' ');
+  for (const [thing, { length }] of Map.groupBy(filesIn(dir), (file) => file.thing))
+    demand(length <= (itemOf(view, thing)?.texts.length ?? 0), law, () => `the disk has ${length} files of ${thing}`);
   demandSame(
     law,
     'the disk',
-    filesIn(dir).map(({ text }) => spell(text)),
-    view.flatMap(({ texts }) => texts.map(spell)),
+    [...new Set(filesIn(dir).map(({ text }) => spell(text)))],
+    [...new Set(view.flatMap(({ texts }) => texts.map(spell)))],
   );
 }
 
