@@ -39,7 +39,7 @@ export class Person {
   }
 
   find(thing: string): Item {
-    return itemOf(this.view, thing) ?? skip();
+    return this.#isHalfMoved(thing) ? skip() : (itemOf(this.view, thing) ?? skip());
   }
 
   /** Finds a thing that has no open conflict. */
@@ -50,7 +50,10 @@ export class Person {
 
   /** The things at a place, or below it if it ends with a slash. */
   at(place: string): View {
-    return this.view.filter((item) => (place.endsWith('/') ? item.place.startsWith(place) : item.place === place));
+    const items = this.view.filter((item) =>
+      place.endsWith('/') ? item.place.startsWith(place) : item.place === place,
+    );
+    return items.some(({ thing }) => this.#isHalfMoved(thing)) ? skip() : items;
   }
 
   record(thing: string, change: Change): void {
@@ -123,6 +126,7 @@ export class Person {
     await this.world.team.pass(100);
     const view = await viewOf(this.api);
     for (const thing of this.model.things.keys()) {
+      if (this.#isHalfMoved(thing)) continue;
       const [old, item] = [itemOf(this.view, thing), itemOf(view, thing)];
       const [before, after] = [old?.content, item?.content];
       const places = view.filter((one) => one.thing === thing).map(({ place }) => place);
@@ -144,6 +148,12 @@ export class Person {
       else if (old.texts.toSorted().join() !== item.texts.toSorted().join()) record('relink');
     }
     return view;
+  }
+
+  /** A thing is at two places while the device that crashed in its move is unreachable. People leave it alone. */
+  #isHalfMoved(thing: string): boolean {
+    const isTorn = [...this.model.torn].some((step) => !this.now.seen.has(step));
+    return isTorn && this.view.filter((item) => item.thing === thing).length > 1;
   }
 
   async #prepareFolder(place: string): Promise<void> {
