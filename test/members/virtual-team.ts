@@ -260,7 +260,7 @@ export class Device {
       dataDir: this.dataDir,
       idOf: (name) => name,
       team: async (name) => {
-        const session = this.#team.devices.find((device) => device.name === name)!.member.backend.session;
+        const session = this.#team.devices.find((device) => device.name === name)!.member.backend.activeSession;
         return { ...session, teamId: session.credentials.team.id, name, isReader: isReader(session.engine) };
       },
     });

@@ -5,7 +5,7 @@ import { readHistory, readKey } from '../../../main/shared/reads.ts';
 import type { Device } from '../../members/virtual-team.ts';
 import { demand } from '../violation.ts';
 import { contentOf, kindOf, linksIn, thingIn } from './content.ts';
-import { areConcurrent, folderOf, latest, type Model, saw } from './model.ts';
+import { areConcurrent, folderOf, groupBy, latest, type Model, saw } from './model.ts';
 import { apiOf, describe, filesIn, itemOf, nameOf, placeOf, textsOf, trashOf, type View, viewOf } from './view.ts';
 import type { World } from './world.ts';
 
@@ -46,7 +46,7 @@ const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | AsyncIt
   },
 
   *once({ view }) {
-    for (const [thing, items] of Map.groupBy(view, (item) => item.thing))
+    for (const [thing, items] of groupBy(view, (item) => item.thing))
       if (items.length > 1) yield `${thing} is at ${items.map(({ place }) => place).join(' and ')}`;
   },
 
@@ -213,7 +213,7 @@ export async function backUp(world: World, device: Device, step: number): Promis
 /** Demands one file for each version of each thing. Equal versions may share a file. */
 export function demandFiles(law: string, dir: string, view: View): void {
   const spell = (text: string): string => [thingIn(text), ...Object.values(contentOf([text])).flat()].join(' ');
-  for (const [thing, { length }] of Map.groupBy(filesIn(dir), (file) => file.thing))
+  for (const [thing, { length }] of groupBy(filesIn(dir), (file) => file.thing))
     demand(length <= (itemOf(view, thing)?.texts.length ?? 0), law, () => `the disk has ${length} files of ${thing}`);
   demandSame(
     law,

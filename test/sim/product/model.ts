@@ -43,6 +43,15 @@ export function latest<T extends Moment>(moments: readonly T[]): T[] {
   return moments.filter((one) => !moments.some((other) => saw(other, one)));
 }
 
+export function groupBy<T, Key>(values: Iterable<T>, keyOf: (value: T) => Key): Map<Key, T[]> {
+  const groups = new Map<Key, T[]>();
+  for (const value of values) {
+    const key = keyOf(value);
+    groups.set(key, [...(groups.get(key) ?? []), value]);
+  }
+  return groups;
+}
+
 export class Model {
   readonly things = new Map<string, Event[]>();
   readonly folderMoves: FolderMove[] = [];
@@ -198,7 +207,7 @@ export class Model {
           areConcurrent(first, move) && this.folderMoves.every((one) => saw(first, one) === saw(move, one));
         return isLate && first.place.startsWith(move.from) ? folderOf(first.place) : '';
       };
-      const groups = Map.groupBy(this.things.keys(), folderAtMove);
+      const groups = groupBy(this.things.keys(), folderAtMove);
       groups.delete('');
       return [...groups.values()];
     });

@@ -1,7 +1,7 @@
 /** Draws or replays the steps of a run, and shrinks a run that fails. */
 import { ApiError } from '../../../main/contract/api-error.ts';
 import { SeededRandom } from '../random.ts';
-import { Violation } from '../violation.ts';
+import { demand, Violation } from '../violation.ts';
 import { Choices } from './choices.ts';
 import { seedMembers } from './determinism.ts';
 import { checkAtRest, checkBackup } from './laws.ts';
@@ -115,6 +115,8 @@ async function raiseLevel(world: World): Promise<void> {
   await api.deleteRecord(name);
   await api.setBucket({ bucket: name.bucket, resolution: 'lww' });
   await world.settle();
+  for (const device of world.devices)
+    demand(device.member.backend.activeSession.level.isAt('origins'), 'level', () => `${device.name} is below level 2`);
 }
 
 function drawStep(operation: string, person: Person, random: SeededRandom): Step {

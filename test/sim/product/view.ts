@@ -5,7 +5,7 @@ import type { Api, CallName, KeyName, ReadResult, Sibling } from '../../../main/
 import { readHistory, readKey } from '../../../main/shared/reads.ts';
 import type { Device } from '../../members/virtual-team.ts';
 import { contentOf, thingIn } from './content.ts';
-import type { Content } from './model.ts';
+import { type Content, groupBy } from './model.ts';
 
 export interface Item {
   readonly thing: string;
@@ -84,7 +84,7 @@ async function namesOf(api: Api, deleted: boolean): Promise<KeyName[]> {
 
 function itemsOf(name: KeyName, { siblings, context }: Pick<ReadResult, 'siblings' | 'context'>): Item[] {
   const shared = { place: placeOf(name), isConflict: siblings.length > 1, context };
-  return [...Map.groupBy(textsOf(siblings), thingIn)].flatMap(([thing, texts]) =>
+  return [...groupBy(textsOf(siblings), thingIn)].flatMap(([thing, texts]) =>
     thing === undefined ? [] : [{ ...shared, thing, texts, content: contentOf(texts) }],
   );
 }
