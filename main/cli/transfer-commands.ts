@@ -194,8 +194,15 @@ async function showImport(call: Invocation, request: Promise<ImportReport>): Pro
     const failed = report.failed.map(({ line, error }) => `line ${line}: ${error.code} ${printable(error.message)}`);
     return counts + textOfLines(failed);
   });
+  // Scripts read the last line of stdout as the counts.
+  if (report.records !== undefined && !call.has('json')) call.warn(changesOf(report.records));
   await warnOfAbsent(call, 'later versions may stand beside what was written', report.away);
   return failureCode(report.failed.map(({ error }) => error.code));
+}
+
+function changesOf({ count, first }: NonNullable<ImportReport['records']>): string {
+  const names = first.map(({ bucket, key, becomes }) => `${showName(bucket)}/${showName(key)} (${becomes})`);
+  return `would change ${names.join(', ')}${count > first.length ? ` and ${count - first.length} more` : ''}`;
 }
 
 async function importSheet(call: Invocation, body: Readable, bucket: string): Promise<ExitCode> {

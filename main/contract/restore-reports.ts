@@ -73,6 +73,8 @@ export interface ImportReport {
    * Siblings of a last-write-wins bucket whose value was edited in the file. They are skipped and listed in `failed`.
    */
   readonly changed: number;
+  /** Only in a dry run: the number of records that would change, if any, and the first 100 of them. */
+  readonly records?: { readonly count: number; readonly first: readonly ImportedRecord[] };
   /** Buckets whose settings were imported, and buckets that kept their existing settings. */
   readonly settings: { readonly written: number; readonly kept: number };
   /** The first 100 lines that failed completely or in part. */
@@ -82,6 +84,15 @@ export interface ImportReport {
   readonly away?: readonly string[];
   /** The id of the job, which can be undone. Absent for a dry run. */
   readonly job?: string;
+}
+
+export interface ImportedRecord {
+  readonly bucket: string;
+  readonly key: string;
+  /** `earlier` and `back` are the overwritten and the undeleted records of `bringBack`. */
+  readonly becomes: 'added' | 'changed' | 'renamed' | 'deleted' | 'earlier' | 'back';
+  /** The present key of a record that is renamed. */
+  readonly from?: { readonly bucket: string; readonly key: string };
 }
 
 export interface BackupRestoreDetails {

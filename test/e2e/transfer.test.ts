@@ -234,6 +234,7 @@ test('an isolated device can import, export and restore', TIMEOUT, async () => {
   await choose(page, 'import-choose', file);
   await page.getByTestId('import-now').waitFor(STEP);
   await soon(async () => assert.deepEqual(await figures(page), { written: 1, present: 5 }));
+  assert.match(await page.getByTestId('import-record').innerText(), /stick\.md\s+is added/);
   await page.getByTestId('import-beside').filter({ hasText: 'is not known here' }).waitFor(STEP);
   await screenshotThemes(page, 'import-alone');
   await page.getByTestId('import-now').press('Enter');

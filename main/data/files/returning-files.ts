@@ -41,8 +41,8 @@ export interface ImportedFilesInit {
 }
 
 export interface ImportLevel {
-  reach(feature: 'chunkedFiles'): Promise<boolean>;
-  isWithinReach(feature: 'chunkedFiles'): boolean;
+  reach(feature: 'chunkedFiles' | 'origins' | 'titles'): Promise<boolean>;
+  isWithinReach(feature: 'chunkedFiles' | 'origins' | 'titles'): boolean;
   behind(feature: 'chunkedFiles'): readonly MemberId[];
 }
 
@@ -178,7 +178,7 @@ export class ImportedFiles {
   }
 }
 
-function isSameFile(a: Manifest, b: Manifest): boolean {
+export function isSameFile(a: Manifest, b: Manifest): boolean {
   return (
     a.format === b.format &&
     a.id === b.id &&

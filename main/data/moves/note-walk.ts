@@ -5,9 +5,9 @@
  *     old key read before the move, new key after it     the second read is dropped
  *     old key read after the move, new key not after it  `catchUp` reads the key that has the note now
  *
- * docs/design/moves.md explains the design.
+ * docs/design/identity.md explains the design.
  */
-import { contextOfToken, covers, EMPTY_CONTEXT, MOVES_BUCKET, union } from '../../../p2p/index.ts';
+import { contextOfToken, covers, EMPTY_CONTEXT, MOVES_BUCKET } from '../../../p2p/index.ts';
 import type { CausalContext, ExportOutcome, ReadOutcome } from '../../../p2p/index.ts';
 import { MOVED } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
@@ -19,9 +19,19 @@ import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { isBucketInUse } from '../../base/formats/names.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { hasCode } from '../../shared/reads.ts';
-import { homeAfter, HOPS_MAX, Lineage } from './lineage.ts';
-import { arrivalMark, arrivalsIn, contextOf, departureMark, departuresIn, dotOf, hasMark, logOf } from './marks.ts';
-import type { Arrival } from './marks.ts';
+import { movesUpTo } from './earlier.ts';
+import { homeAfter, Lineage } from './lineage.ts';
+import {
+  arrivalMark,
+  arrivalsIn,
+  contextOf,
+  departureMark,
+  departuresIn,
+  dotOf,
+  hasMark,
+  isBirth,
+  logOf,
+} from './marks.ts';
 import { EMPTY_LOG, logIn, readLog, type Move, type MoveLog, type MovePorts } from './move-log.ts';
 import { movePortsOf } from './reads.ts';
 import { ReturnedKeys } from './returned-keys.ts';
@@ -193,7 +203,7 @@ export class NoteWalk<T extends Found> {
     if (!isRepeated && this.#init.replacesEarlier === true && this.#returned.delete(log)) this.#followed.clear();
     for (const id of departuresIn(context)) if (!this.#followed.has(id)) this.#departures.set(id, name);
     if (isRepeated) return false;
-    for (const { id } of arrivalsIn(context)) this.#arrived.add(id);
+    for (const arrival of arrivalsIn(context)) if (!isBirth(arrival)) this.#arrived.add(arrival.id);
     if (live.length === 0) return true;
     const dots = siblings.map(({ dot }) => dot);
     this.#returned.add(log, { dots, marks: marksIn(context) });
@@ -211,21 +221,17 @@ export class NoteWalk<T extends Found> {
   /** Follows a note back through the move log. A key with several notes has no source. */
   async #sourceOf(name: KeyName, { siblings }: T, context: CausalContext): Promise<Source> {
     const live = siblings.filter(isLive);
-    if (live.length === 0 || arrivalsIn(context).length === 0) return NO_SOURCE;
+    if (live.length === 0 || arrivalsIn(context).every(isBirth)) return NO_SOURCE;
     const [last, other] = new Lineage(context, await this.#log(logOf(name), context)).arrivalsOf(context);
     const pasts = live.map((one) => ('past' in one ? one.past : contextOfToken(name.bucket, name.key, one.seen)));
-    if (last === undefined || other !== undefined || !pasts.every((past) => hasMark(past, arrivalMark(last))))
+    if (
+      last === undefined ||
+      isBirth(last) ||
+      other !== undefined ||
+      !pasts.every((past) => hasMark(past, arrivalMark(last)))
+    )
       return NO_SOURCE;
-    const moves: Move[] = [];
-    let arrival: Arrival | undefined = last;
-    while (arrival !== undefined && moves.length < HOPS_MAX) {
-      const id: string = arrival.id;
-      const log: MoveLog = await this.#log(arrival.log, departureMark(arrival));
-      const move: Move | undefined = log.moves.find((one) => one.id === id);
-      if (move === undefined) break;
-      moves.push(move);
-      [arrival] = new Lineage(union(move.context, departureMark(move)), log).arrivalsOf(move.context);
-    }
+    const moves = await movesUpTo(last, (log, departure) => this.#log(log, departure));
     const copyOf = live.every(({ writeId }) => writeId.startsWith(MOVED)) ? moves[0] : undefined;
     // After an interrupted move, people see the note under both keys. A copy that they have edited is a note of its own.
     const taking = moves.find((move) => move !== copyOf && this.#hasTakenReturned(move));

@@ -9,10 +9,18 @@ import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import * as v from 'valibot';
-import { type CausalContext, covers, parseDot, type ReadSibling } from '../../../p2p/index.ts';
+import {
+  type CausalContext,
+  covers,
+  EMPTY_CONTEXT,
+  MARK_PREFIX,
+  parseDot,
+  type ReadSibling,
+} from '../../../p2p/index.ts';
 import type { KeyName, TableSchema } from '../../contract/index.ts';
 import { syncFolder } from '../../base/disk/durable.ts';
 import { isMissing } from '../../base/disk/local-file.ts';
+import { hasMovements } from '../../base/formats/movements.ts';
 import { reported } from '../../base/runtime/job-progress.ts';
 import { JOBS_DIR } from '../../base/runtime/jobs.ts';
 import { keyId } from '../../shared/same-key.ts';
@@ -36,6 +44,10 @@ const writeEntry = v.object({
     v.optional(v.union([v.array(stored), stored]), []),
     v.transform((before) => [before].flat()),
   ),
+  /** The `identityMarks` of the values in `before`, from which their origin follows. Release 0.3.0 saved none. */
+  marks: v.exactOptional(v.array(v.tuple([v.string(), v.number()]))),
+  /** The origin of the record that the job writes or deletes, if the job knows it. */
+  origin: v.exactOptional(v.string()),
   /** The step's position in the job's plan, if the job needs it to continue. */
   at: v.exactOptional(v.number()),
   /** The version is written beside the key's others. */
@@ -93,7 +105,15 @@ export function dotsOf(siblings: readonly Pick<ReadSibling, 'dot'>[]): string {
 /** The entry for writing `version` to a key that has `siblings`. */
 export function entryOf({ bucket, key }: KeyName, siblings: readonly ReadSibling[], version: Version): WriteEntry {
   const hash = hashOfVersion(isLive(version) || isDeparture(version) ? version : DELETION);
-  return { kind: 'write', bucket, key, hash, dots: dotsOf(siblings), before: storedOf(siblings) };
+  const marks = [...identityMarks(siblings.find(isLive)?.past ?? EMPTY_CONTEXT).upper];
+  return { kind: 'write', bucket, key, hash, dots: dotsOf(siblings), before: storedOf(siblings), marks };
+}
+
+/** The marks of a context, without the movements of counts. They say which record a version belongs to. */
+export function identityMarks({ upper }: CausalContext): CausalContext {
+  const isKept = (mark: readonly [string, number]): boolean =>
+    mark[0].startsWith(MARK_PREFIX) && !hasMovements({ upper: new Map([mark]), except: [] });
+  return { upper: new Map([...upper].filter(isKept)), except: [] };
 }
 
 export function versionsBefore({ before }: WriteEntry): readonly Version[] {

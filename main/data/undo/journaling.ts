@@ -5,7 +5,6 @@ import type { ColumnSpec, KeyName, SchemaChange, TableSchema } from '../../contr
 import type { Engine } from '../../base/engine/engine.ts';
 import { GROUP_KEYS } from '../../base/engine/groups.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
-import { hasCode } from '../../shared/reads.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { applyChanges } from '../../shared/columns/changes.ts';
 import { storedFields } from '../columns/contents.ts';
@@ -14,39 +13,26 @@ import { withCounts } from '../moves/reads.ts';
 import { entryOf, type UndoJournal, type Version } from './journal.ts';
 
 /**
- * Returns an engine that journals each `put` and `import` before it is made, except in the product's own buckets. It
+ * Returns an engine that journals each `put` before it is made, except in the product's own buckets. It
  * remembers the latest reads, and reads a key itself if a write does not follow such a read.
  */
 export function journaling(engine: Engine, journal: UndoJournal): Engine {
   const keys = new BulkAccess(engine, true);
   const reads = new Map<string, ReadOutcome>();
 
-  const record = async ({ bucket, key }: KeyName, versions: readonly Version[], context?: string): Promise<void> => {
+  const record = async ({ bucket, key }: KeyName, version: Version, context?: string): Promise<void> => {
     const name = { bucket, key };
     const known = reads.get(keyId(name));
     reads.delete(keyId(name));
     const read = known !== undefined && known.context === (context ?? '') ? known : await keys.read(name);
     // Concurrent presses of a count are one value, and must not return as a conflict.
     const { siblings } = await withCounts(engine, name, read);
-    await journal.append(versions.map((version, at) => entryOf(name, at === 0 ? siblings : [], version)));
+    await journal.append([entryOf(name, siblings, version)]);
   };
   const execute = async (command: Command): Promise<Outcome> => {
     if (!('bucket' in command) || command.bucket === undefined || isInternalBucket(command.bucket))
       return engine.execute(command);
-    if (command.kind === 'put') await record(command, [command], command.context);
-    else if (command.kind === 'import' && !command.dryRun) {
-      if (command.isNew === true)
-        await journal.append(command.siblings.map((version) => entryOf(command, [], version)));
-      else {
-        // Most keys of a backup are unchanged. An entry would copy their values, and let the undo revert a later job's write.
-        const planned = await engine.execute({ ...command, dryRun: true });
-        if (planned.kind !== 'imported' || planned.written === 0) return planned;
-        await record(command, command.siblings).catch((error: unknown) => {
-          // Only a backup can replace a damaged record that no other device has. It has no earlier value to return to.
-          if (!hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
-        });
-      }
-    }
+    if (command.kind === 'put') await record(command, command, command.context);
     const outcome = await engine.execute(command);
     if (command.kind === 'get' && outcome.kind === 'read') {
       reads.set(keyId(command), outcome);

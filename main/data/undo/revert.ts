@@ -1,6 +1,7 @@
 /**
- * Reverts the changes in an undo journal. A key is reverted only while it holds exactly what the job wrote, unless the
- * journal names the fields that changed. Files and columns that the job added stay while later work uses them.
+ * Reverts the changes in an undo journal. A record is reverted under the key that it has now, and only while it holds
+ * exactly what the job wrote, unless the journal names the fields that changed. Files and columns that the job added
+ * stay while later work uses them.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { KeyName } from '../../contract/index.ts';
@@ -13,14 +14,17 @@ import { essenceOf, isJsonType } from '../../base/formats/charset.ts';
 import { type JobProgress, type KeyFailure, NO_PROGRESS, withGroup } from '../../base/runtime/job-progress.ts';
 import type { Job } from '../../base/runtime/job.ts';
 import type { Log } from '../../base/runtime/scope.ts';
-import { keyId } from '../../shared/same-key.ts';
+import { eachLimit } from '../../shared/each-limit.ts';
+import type { Move } from '../../shared/links/plan.ts';
+import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { withField } from '../../shared/fields/record.ts';
 import { storedFields } from '../columns/contents.ts';
 import { changeSchema, readSchema, updateSchema } from '../columns/schemas.ts';
 import type { Files } from '../files/files.ts';
 import { keepingFiles } from '../files/keeping-files.ts';
 import type { Links } from '../links/links.ts';
-import { withCounts } from '../moves/reads.ts';
+import { beforeRelinking } from '../moves/earlier.ts';
+import { movePortsOf, withCounts } from '../moves/reads.ts';
 import { DEPARTED, isDeparture, isLive } from '../moves/writes.ts';
 import { recordOf } from '../records/patch.ts';
 import {
@@ -33,12 +37,16 @@ import {
   versionsBefore,
   type WriteEntry,
 } from './journal.ts';
+import { findTarget, logReturn, type Target, writeBack } from './target.ts';
+import { relinkRestored } from './relink.ts';
 import { revertMerge } from './revert-merge.ts';
 
 export interface UndoPorts {
   readonly engine: Engine;
   readonly files: Pick<Files, 'keep'>;
-  readonly links: Pick<Links, 'links'>;
+  readonly links: Pick<Links, 'links' | 'planRelink'>;
+  /** Without it, an undo gives no record a birth, as below the level of origins. */
+  readonly level?: { reach(feature: 'origins'): Promise<boolean> };
   readonly log: Log;
 }
 
@@ -70,6 +78,12 @@ export async function revertJournal(ports: UndoPorts, job: Reverted, options: Un
   const { fallback = true, writeId = `undo-${job.id}` } = options;
   const journal = new UndoJournal(job.folder);
   const keys = new BulkAccess(keepingFiles(inBatches(ports.engine), ports.files), fallback);
+  const moves = { ...movePortsOf(ports.engine), keys };
+  const undo = { ports: moves, writeId, hasOrigins: async () => (await ports.level?.reach('origins')) ?? false };
+  const moved: Move[] = [];
+  const rewritten = new Set<string>();
+  /** By origin, the keys to which the job had written records, and those to which records have returned. */
+  const [left, returned] = [new Map<string, KeyName>(), new Map<string, KeyName>()];
   const { changes, schemas } = await survey(journal);
   const keeps = new Set(options.keeps?.map(keyId));
   const reverted = new Set<string>();
@@ -81,37 +95,62 @@ export async function revertJournal(ports: UndoPorts, job: Reverted, options: Un
     (await ports.links.links({ bucket, key })).backlinks.some((source) => !reverted.has(keyId(source)));
   const revert = async (entry: WriteEntry, areFilesDue: boolean): Promise<Result | 'postponed'> => {
     if (entry.merge !== undefined) return revertMerge(keys, entry, entry.merge, writeId);
-    const { bucket, key } = entry;
-    const { siblings, context } = await keys.read({ bucket, key });
-    const { before = [], written = [] } = changes.get(keyId(entry)) ?? {};
+    const from = { bucket: entry.bucket, key: entry.key };
+    const read = await keys.read(from);
+    // The write was never made.
+    if (dotsOf(read.siblings) === entry.dots) {
+      reverted.add(keyId(from));
+      return 'reverted';
+    }
+    const change = changes.get(keyId(entry)) ?? { before: [], written: [] };
+    const target = await findTarget(undo, entry, change.written, read);
+    if (target === undefined) return 'kept';
+    const { name } = target;
+    if (!areFilesDue && !isSameKey(from, name)) moved.push({ from, to: name });
+    const whole = await revertWhole(entry, change, target, areFilesDue);
+    const result =
+      whole === 'kept' && !target.isShared ? await revertFields(ports.engine, keys, { ...entry, ...name }) : whole;
+    if (result !== 'reverted') return result;
+    if (!target.isShared) reverted.add(keyId(name));
+    if (entry.origin !== undefined && entry.origin !== target.origin && entry.hash !== MOVED_AWAY)
+      left.set(entry.origin, name);
+    if (target.origin !== undefined) returned.set(target.origin, name);
+    return result;
+  };
+  const revertWhole = async (
+    entry: WriteEntry,
+    change: Pick<Change, 'before' | 'written'>,
+    target: Target,
+    areFilesDue: boolean,
+  ): Promise<Result | 'postponed'> => {
+    const { name, siblings } = target;
     const values = siblings.filter(isLive);
     const hashes = values.map(hashOfVersion);
-    // The write was never made.
-    if (dotsOf(siblings) === entry.dots) return 'reverted';
     // A crash came between the writes that restore a conflict.
-    const isHalfDone = values.length > 0 && values.every((one) => one.writeId.startsWith(writeId));
-    const held = heldBy({ before, written }, hashes, siblings.some(isDeparture), isHalfDone);
+    const isHalfDone = values.length > 0 && values.every((one) => one.writeId.includes(writeId));
+    let held = heldBy(change, hashes, siblings.some(isDeparture), isHalfDone);
+    if (held === 'other')
+      for (const version of await beforeRelinking(moves, name, values))
+        if (held === 'other') held = heldBy(change, [hashOfVersion(version)], false, false);
     if (held === 'earlier') return 'reverted';
     if (held === 'other' || keeps.has(keyId(entry))) return 'kept';
-    if (before.length === 0 && values.some(isFile)) {
+    if (change.before.length === 0 && values.some(isFile)) {
       if (!areFilesDue) return 'postponed';
-      if (await isUsed(entry)) return 'kept';
+      if (await isUsed(name)) return 'kept';
     }
-    for (const [at, version] of (before.length === 0 ? [DELETION] : versionsBefore(entry)).entries())
-      if (!isHalfDone || !hashes.includes(hashOfVersion(version))) {
-        const causality = { writeId: at === 0 ? writeId : `${writeId}-${at}`, ...(!isHalfDone && { context }) };
-        await keys.write({ bucket, key, ...version, ...causality });
-      }
-    return 'reverted';
+    const to = await writeBack(undo, entry, target, isHalfDone);
+    if (to !== undefined && change.before.length > 0) rewritten.add(keyId(to));
+    return to === undefined ? 'kept' : 'reverted';
   };
   const revertGroup = async (group: readonly WriteEntry[], areFilesDue = false): Promise<void> => {
     await giveWay();
     job.signal.throwIfAborted();
     const attempts = group.map(async (entry): Promise<Result | []> => {
-      const result = await revert(entry, areFilesDue)
-        .then((whole) => (whole === 'kept' ? revertFields(ports.engine, keys, entry) : whole))
-        .catch((error: unknown) => ({ ...(entry.merge && { bucket: entry.bucket }), key: entry.key, error }));
-      if (result === 'reverted') reverted.add(keyId(entry));
+      const result = await revert(entry, areFilesDue).catch((error: unknown) => ({
+        ...(entry.merge && { bucket: entry.bucket }),
+        key: entry.key,
+        error,
+      }));
       if (result !== 'postponed') return result;
       addedFiles.push(entry);
       return [];
@@ -130,6 +169,10 @@ export async function revertJournal(ports: UndoPorts, job: Reverted, options: Un
     if (group.push(entry) === UNSIZED_KEYS) await revertGroup(group.splice(0));
   }
   await revertGroup(group);
+  await eachLimit([...left], UNSIZED_KEYS, ([origin, from]) =>
+    logReturn(undo, origin, from, returned.get(origin) ?? from),
+  );
+  await relinkRestored(moves, ports.links, moved, rewritten);
   // Files and columns come last, because only the records that remain can need them.
   while (addedFiles.length > 0) await revertGroup(addedFiles.splice(0, UNSIZED_KEYS), true);
   const isLater = (name: KeyName, writtenAt: number): boolean =>

@@ -4,21 +4,26 @@
  *
  *     {"bucket", "settings": {"n","r","w","sloppy","resolution","historyVersions","historyDays"}, "merging"?}
  *     {"bucket", "key", "context", "siblings": [{"value","encoding","contentType","deleted","dot",
- *      "writtenBy","writtenAt","writeId","seen","stamp"?}]}
+ *      "writtenBy","writtenAt","writeId","seen","stamp"?,"record"?}], "related"?}
  *
  * `seen` is the writer's causal context, which later merges use to find their base. `writeId` identifies retries of one
- * write. Both are optional on import.
+ * write. `record` is the origin of the sibling's record. All three are optional on import.
  *
  * In the backup of one bucket, the first line of that bucket also has `"schema": {"settings", "merging", "context",
  * "siblings"}`, its key in the bucket of the columns. Earlier releases ignore the field, but refuse another bucket's line.
+ * For the same reason, `related` has the lines of the folder's title, and of a key's move logs and permanent ids.
  */
 import * as v from 'valibot';
 import { ACTOR_BYTES_MAX, MEMBER_BYTES_MAX, TOKEN_CHARS_MAX, WRITE_ID_BYTES_MAX } from '../../../p2p/bounds.ts';
-import type { BackupSibling, BucketSettings, Command, ExportOutcome } from '../../../p2p/index.ts';
+import type { BucketSettings, Command, ExportOutcome } from '../../../p2p/index.ts';
 import { COLUMNS_BUCKET, DEFAULT_SETTINGS, LEVEL_BUCKETS, STAMP_MAX, TRASH_BUCKET } from '../../../p2p/index.ts';
+import { FOLDER_MOVES_BUCKET, IDS_BUCKET, MOVES_BUCKET, TITLES_BUCKET } from '../../../p2p/index.ts';
+import { REGISTER_SETTINGS } from '../../data/columns/register-keys.ts';
+import { REGISTRY_SETTINGS } from '../../data/ids/registry.ts';
+import { LOG_SETTINGS } from '../../data/moves/move-log.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { Encoding } from '../../contract/index.ts';
+import type { Encoding, KeyName } from '../../contract/index.ts';
 import { isWellFormed, toKey, toStoredBucket } from '../../base/formats/names.ts';
 import { checkParams, SETTINGS } from '../../base/formats/schemas.ts';
 import type { FileLine } from '../../base/formats/json-lines.ts';
@@ -37,7 +42,24 @@ export interface ExportLine {
   readonly isWithoutContents?: true;
 }
 
-export type ImportCommand = Extract<Command, { readonly kind: 'import' | 'import-bucket' }> | RecordLine;
+type EngineImport = Extract<Command, { readonly kind: 'import' }>;
+
+export type LineSibling = EngineImport['siblings'][number] & { readonly record?: string };
+export type KeyLine = Omit<EngineImport, 'siblings'> & { readonly siblings: readonly LineSibling[] };
+export type ImportCommand = KeyLine | Extract<Command, { readonly kind: 'import-bucket' }> | RecordLine;
+export type RelatedKey = KeyName & ExportOutcome;
+
+export interface ExportedKey extends ExportOutcome {
+  readonly siblings: readonly LineSibling[];
+  readonly related?: readonly RelatedKey[];
+}
+
+/** The buckets of related keys. An import ignores others, which a later release may add. */
+export const RELATED_SETTINGS: ReadonlyMap<string, BucketSettings> = new Map([
+  [MOVES_BUCKET, LOG_SETTINGS],
+  [IDS_BUCKET, REGISTRY_SETTINGS],
+  [TITLES_BUCKET, REGISTER_SETTINGS],
+]);
 
 /** Fits the largest object that members exchange (64 MiB) when expanded by `ESCAPED_MAX`. */
 export const LINE_BYTES_MAX = 136 * 1024 * 1024;
@@ -51,7 +73,7 @@ const ESCAPED_MAX = 2;
  */
 const CHUNKED_ENCODING = 'base64-needs-ringleaf-0.3';
 const SIBLINGS_MAX = 10_000;
-/** A sibling has 9 fields; the rest is room for future ones. The depth allows for nested hand-written records. */
+/** A sibling has 11 fields; the rest is room for future ones. The depth allows for nested hand-written records. */
 export const LINE_STRUCTURE = { depthMax: 100, tokensMax: 16 * SIBLINGS_MAX };
 /** An actor, a colon and a counter. */
 const DOT_CHARS_MAX = ACTOR_BYTES_MAX + 17;
@@ -78,6 +100,7 @@ const sibling = v.pipe(
       ),
     ),
     seen: v.exactOptional(token),
+    record: v.exactOptional(v.pipe(v.string(), v.regex(/^[\w-]{14}$/, 'not an origin'))),
     stamp: v.exactOptional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(STAMP_MAX))),
   }),
   v.check(({ value, deleted }) => deleted === (value === null), 'a deletion has no value, anything else has one'),
@@ -101,15 +124,19 @@ const SETTINGS_LINE = v.object({
   merging: v.exactOptional(merging),
 });
 
-const SCHEMA_FIELD = v.object({
+const INNER_LINES = v.object({
+  related: v.optional(v.array(KEY_LINE), []),
   schema: v.exactOptional(
     v.object({ ...v.omit(SETTINGS_LINE, ['bucket']).entries, ...v.omit(KEY_LINE, ['bucket', 'key']).entries }),
   ),
 });
 
-/** Whether a bucket belongs in a backup. Markers that describe the team's devices do not. */
+/**
+ * Whether a bucket belongs in a backup. Markers that describe the team's devices do not. Nor do the moves of
+ * folders: every device has them, and another team must forward nothing.
+ */
 export function isBackedUp(bucket: string): boolean {
-  return bucket !== ASKED_BUCKET && bucket !== TRASH_BUCKET && !bucket.startsWith(LEVEL_BUCKETS);
+  return ![ASKED_BUCKET, TRASH_BUCKET, FOLDER_MOVES_BUCKET].includes(bucket) && !bucket.startsWith(LEVEL_BUCKETS);
 }
 
 /** Includes the line feed. */
@@ -140,13 +167,22 @@ export function schemaField(settings: BucketSettings, { context, siblings }: Exp
   return `"schema":${JSON.stringify({ ...settingsJson(settings), context, siblings: siblings.map(siblingJson) })}`;
 }
 
+/** Adds related keys to a line that has none. */
+export function withRelated(line: string, related: readonly RelatedKey[] = []): string {
+  const lines = related.map((one) => keyLine(one.bucket, one.key, one).trimEnd());
+  return lines.length === 0 ? line : withField(line, `"related":[${lines.join()}]`);
+}
+
 /** Appends a field to a line. */
 export function withField(line: string, field: string): string {
   return `${line.slice(0, -'}\n'.length)},${field}}\n`;
 }
 
 /** `schema` has the commands that restore the bucket's columns and views, if the line carries them. */
-export type LineCommand = ImportCommand & { readonly schema?: readonly ImportCommand[] };
+export type LineCommand = ImportCommand & {
+  readonly schema?: readonly ImportCommand[];
+  readonly related?: readonly KeyLine[];
+};
 
 /** Parses a line into an import command. @throws ApiError `BAD_REQUEST`, `VALUE_TOO_LARGE`. */
 export function importCommand(line: FileLine, dryRun: boolean): LineCommand {
@@ -166,7 +202,7 @@ export function importCommand(line: FileLine, dryRun: boolean): LineCommand {
       bucket,
       settings: { ...settings, ...others },
       dryRun,
-      ...schemaIn(parsed, bucket, dryRun),
+      ...innerLines(parsed, bucket, dryRun),
     };
   }
   if (!Object.hasOwn(parsed, 'siblings') && !Object.hasOwn(parsed, 'context'))
@@ -179,15 +215,23 @@ export function importCommand(line: FileLine, dryRun: boolean): LineCommand {
     context,
     siblings: siblings.map(fromJson),
     dryRun,
-    ...schemaIn(parsed, bucket, dryRun),
+    ...innerLines(parsed, bucket, dryRun),
   };
 }
 
-function schemaIn(parsed: object, key: string, dryRun: boolean): Pick<LineCommand, 'schema'> {
-  const { schema } = checkParams(SCHEMA_FIELD, parsed);
-  if (schema === undefined) return {};
+function innerLines(parsed: object, key: string, dryRun: boolean): Pick<LineCommand, 'schema' | 'related'> {
+  const { schema, related } = checkParams(INNER_LINES, parsed);
+  const lines = related.map((one): KeyLine => ({
+    ...one,
+    kind: 'import',
+    siblings: one.siblings.map(fromJson),
+    dryRun,
+  }));
+  const inner = lines.length === 0 ? {} : { related: lines };
+  if (schema === undefined) return inner;
   const { settings, context, siblings, ...others } = schema;
   return {
+    ...inner,
     schema: [
       { kind: 'import-bucket', bucket: COLUMNS_BUCKET, settings: { ...settings, ...others }, dryRun },
       { kind: 'import', bucket: COLUMNS_BUCKET, key, context, siblings: siblings.map(fromJson), dryRun },
@@ -204,7 +248,8 @@ export function siblingJson({
   writeId,
   seen,
   stamp,
-}: BackupSibling): object {
+  record,
+}: LineSibling): object {
   return {
     ...encoded(value),
     ...(value && decodeManifest(value, contentType)?.format === 2 && { encoding: CHUNKED_ENCODING }),
@@ -216,6 +261,7 @@ export function siblingJson({
     writeId,
     seen,
     stamp,
+    record,
   };
 }
 
@@ -236,8 +282,17 @@ function fromJson({
   writeId = '',
   seen = '',
   stamp,
-}: v.InferOutput<typeof sibling>): BackupSibling {
-  const known = { dot, writtenBy, writtenAt, writeId, seen, ...(stamp !== undefined && { stamp }) };
+  record,
+}: v.InferOutput<typeof sibling>): LineSibling {
+  const known = {
+    dot,
+    writtenBy,
+    writtenAt,
+    writeId,
+    seen,
+    ...(stamp !== undefined && { stamp }),
+    ...(record !== undefined && { record }),
+  };
   if (value === null) return { ...known, value: undefined, contentType: contentType === MOVED_TYPE ? contentType : '' };
   const bytes = decodeValue(value, encoding === CHUNKED_ENCODING ? 'base64' : encoding);
   return { ...known, value: bytes, contentType: toContentType(contentType) };

@@ -23,6 +23,7 @@ import { Scratch, syncFile } from '../imports/scratch.ts';
 import type { ArchivedStores } from './archive.ts';
 import { LINE_BYTES_MAX } from './backup-line.ts';
 import type { DailyBackups } from './daily/daily-backups.ts';
+import { repairLinks } from './restored-links.ts';
 import type { StoredRecords } from './stored-records.ts';
 import { type ImportChoice, importLines, noLines } from './transfer-import.ts';
 
@@ -224,12 +225,13 @@ export class BackupRestores {
 async function importSource(ports: BackupRestorePorts, job: Job<State>, dryRun: boolean): Promise<void> {
   const { source, bringBack, fallback, line, report: soFar } = job.state;
   const records = await recordsOf(ports, job);
+  const journal = new UndoJournal(job.folder);
   const report = await importLines(ports.engine, records.lines, {
     // After a restart, the other devices may not have connected yet.
     ...importChoice(ports, { bringBack, fallback: fallback || job.isResumed }, dryRun),
     contentType: source.kind === 'upload' ? source.contentType : undefined,
     signal: job.signal,
-    ...(!dryRun && { journal: new UndoJournal(job.folder) }),
+    ...(!dryRun && { journal }),
     ...(job.isResumed && { resumed: { line, report: soFar, startedAt: job.state.runAt } }),
     async onProgress(progress) {
       const change = { ...progress, done: progress.report.lines };
@@ -239,6 +241,7 @@ async function importSource(ports: BackupRestorePorts, job: Job<State>, dryRun: 
   }).finally(() => records.close());
   const whole = records.lacksSome() ? withDamaged(report) : report;
   job.report({ report: whole, done: whole.lines, total: whole.lines, isComplete: !job.isResumed });
+  if (!dryRun) await repairLinks(ports, journal);
   // A damaged disk may yield other lines each time, so only an uninterrupted job shows that the team has every record.
   if (source.kind === 'archive' && !job.isResumed && whole.failures === 0 && (!dryRun || whole.written === 0))
     await ports.archives.settle(source.folder).catch(() => undefined);
@@ -271,6 +274,7 @@ function importChoice(
     dryRun,
     bringBack,
     level,
+    files,
     ...(fallback && { alone: files.unreplicated ?? { note: () => Promise.resolve() } }),
   };
 }

@@ -11,6 +11,7 @@
 import {
   COLUMNS_BUCKET,
   DEFAULT_SETTINGS,
+  MOVES_BUCKET,
   PARTS_BUCKET,
   type BucketSettings,
   type ExportOutcome,
@@ -22,7 +23,17 @@ import { expect, unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
 import { keptLines, type KeptSource } from './kept-lines.ts';
-import { type ExportLine, isBackedUp, keyLine, schemaField, settingsLine, withField } from './backup-line.ts';
+import {
+  type ExportedKey,
+  type ExportLine,
+  isBackedUp,
+  keyLine,
+  schemaField,
+  settingsLine,
+  withField,
+  withRelated,
+} from './backup-line.ts';
+import { LineIdentity } from './line-identity.ts';
 import { everyKey, requireCompleteListing } from '../../base/engine/every-key.ts';
 import { executeRequiringAllOwners, executeWithRetry, expectWithRetry } from '../../base/engine/backoff.ts';
 import { t } from '../../shared/messages/errors.ts';
@@ -58,6 +69,8 @@ export async function* exportLines(
     configured.filter(({ bucket }) => isBackedUp(bucket)).map((one) => [one.bucket, one.settings]),
   );
   const names = only === undefined ? [...new Set([...buckets.filter(isBackedUp), ...settings.keys()])] : [only];
+  // An import needs the move log to identify the records of later lines.
+  names.sort((a, b) => Number(b === MOVES_BUCKET) - Number(a === MOVES_BUCKET));
   const reading = await readingOf(
     engine,
     { names, settings, unasked: only === undefined ? partial : [], isMaybeStale },
@@ -81,9 +94,10 @@ async function* bucketLines(
     expect(await ask(batched, { kind: 'export', ...name, acceptsStale }), 'exported');
   const includes = ({ bucket }: KeyName): boolean => isTeam || names.includes(bucket);
   const notes = new NoteWalk(engine, { read, includes, acceptsStale, replacesEarlier: true });
+  const identity = new LineIdentity(batched, settings);
   const ofParts = settings.get(PARTS_BUCKET);
   let isSaid = ofParts === undefined;
-  async function* linesOf(name: KeyName, found: ExportOutcome): AsyncGenerator<ExportLine, void> {
+  async function* linesOf(name: KeyName, found: ExportedKey): AsyncGenerator<ExportLine, void> {
     for await (const line of keyLines(name, found, read, reading)) {
       // Only an export with files includes the settings of the parts bucket.
       if (line.kind === 'part' && !isSaid && ofParts !== undefined)
@@ -94,14 +108,20 @@ async function* bucketLines(
   }
   for (const bucket of names.filter((name) => name !== PARTS_BUCKET)) {
     const own = settings.get(bucket);
-    if (own !== undefined) yield { text: settingsLine(bucket, own), kind: 'settings' };
+    const title = isTeam ? [] : await identity.titleOf(bucket);
+    if (own !== undefined || title.length > 0)
+      yield { text: withRelated(settingsLine(bucket, own ?? DEFAULT_SETTINGS), title), kind: 'settings' };
     for await (const { key, found } of everyKey(engine, {
       bucket,
       withDeleted: true,
       acceptsStale,
       requiresAllOwners: !isTold,
       listsFirst: !isTeam,
-      read: (listed, isLive) => notes.read({ bucket, key: listed }, isLive),
+      async read(listed, isLive) {
+        const name = { bucket, key: listed };
+        const note = await notes.read(name, isLive);
+        return note && identity.of(name, note, !isTeam);
+      },
     }))
       if (found !== undefined) yield* linesOf({ bucket, key }, found);
   }
@@ -109,7 +129,7 @@ async function* bucketLines(
   for await (const { name, found } of notes.catchUp()) {
     if (!begun.has(name.bucket)) yield* furtherBucket(engine, name.bucket);
     begun.add(name.bucket);
-    yield* linesOf(name, found);
+    yield* linesOf(name, await identity.of(name, found, true));
   }
 }
 
@@ -181,7 +201,7 @@ async function readingOf(
 /** The line of a key, after those of its parts. */
 async function* keyLines(
   { bucket, key }: KeyName,
-  found: ExportOutcome,
+  found: ExportedKey,
   read: (name: KeyName) => Promise<ExportOutcome>,
   { acceptsStale, partLine, keyLine: ownLine }: Reading,
 ): AsyncGenerator<ExportLine, void> {
@@ -198,7 +218,7 @@ async function* keyLines(
   }
   if (found.siblings.length === 0) return;
   const text = ownLine === undefined ? keyLine(bucket, key, found) : await ownLine(bucket, key, found);
-  yield { text, kind: 'key', ...(isWithoutContents && { isWithoutContents }) };
+  yield { text: withRelated(text, found.related), kind: 'key', ...(isWithoutContents && { isWithoutContents }) };
 }
 
 async function lineWithContents(

@@ -1,5 +1,5 @@
 /**
- * Imports a backup as causal writes, never as a rollback. `p2p/causality/import-plan.ts` decides what happens to each
+ * Imports a backup as causal writes, never as a rollback. `key-import.ts` decides what happens to each
  * sibling. Different keys are imported in batches, and lines for the same key in order. Settings are applied before
  * later lines, because they determine placement.
  *
@@ -7,22 +7,31 @@
  *                           └─► find the new keys, read the others, then write all
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { isInternalBucket, PARTS_BUCKET, type Outcome } from '../../../p2p/index.ts';
+import { contextOfToken, isInternalBucket, PARTS_BUCKET, TITLES_BUCKET, type Outcome } from '../../../p2p/index.ts';
 import { type Manifest, manifestsIn } from '../../base/formats/manifest.ts';
 import { ImportedFiles, type ImportedFilesInit } from '../../data/files/returning-files.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { expect } from '../../base/engine/outcomes.ts';
 import { ApiError, errorBody } from '../../contract/api-error.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
-import type { ImportCommand, LineCommand } from './backup-line.ts';
-import { importCommand, isBackedUp, LINE_BYTES_MAX } from './backup-line.ts';
+import type { ImportCommand, KeyLine, LineCommand } from './backup-line.ts';
+import { importCommand, isBackedUp, LINE_BYTES_MAX, RELATED_SETTINGS } from './backup-line.ts';
+import { BackupRecords } from './backup-records.ts';
+import { bringBack, type BringBackInit } from './bring-back.ts';
+import { type Defer, importKey } from './key-import.ts';
+import { noteMove } from './restored-links.ts';
+import type { Files } from '../../data/files/files.ts';
+import { keepingFiles } from '../../data/files/keeping-files.ts';
+import { isFollowedIn, type MovePorts } from '../../data/moves/move-log.ts';
+import { movePortsOf, withCounts } from '../../data/moves/reads.ts';
+import { eachLimit } from '../../shared/each-limit.ts';
 import { overwriteFromBackup } from './overwrite.ts';
 import { beginBucket } from '../../data/records/everywhere.ts';
-import type { ApiErrorBody, ImportReport } from '../../contract/index.ts';
+import type { ApiErrorBody, ImportedRecord, ImportReport } from '../../contract/index.ts';
 import type { FileLine } from '../../base/formats/json-lines.ts';
 import { splitLines } from '../../base/formats/json-lines.ts';
 import { NewKeys } from '../../base/engine/new-keys.ts';
-import { executeWithRetry } from '../../base/engine/backoff.ts';
+import { expectWithRetry } from '../../base/engine/backoff.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { importRecord } from './record-line.ts';
 import { toUtf8 } from '../../base/formats/utf8-body.ts';
@@ -30,13 +39,14 @@ import { inBatches } from '../../base/engine/batches.ts';
 import { STOPPED } from '../../base/runtime/job.ts';
 import type { UndoJournal } from '../../data/undo/journal.ts';
 import { journaling } from '../../data/undo/journaling.ts';
-import { GROUP_BYTES, GROUP_KEYS, groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
+import { GROUP_BYTES, GROUP_KEYS, groupsOf, UNSIZED_BYTES, UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { keyId } from '../../shared/same-key.ts';
 
 /** An edited line keeps its original timestamp, so it cannot win in a last-write-wins bucket. */
 const CHANGED =
   'The value was changed in the file, and not written: in this bucket the latest write counts, and the line has the time of the one that is there. A line with bucket, key and value alone is a new write.';
 const FAILURES_MAX = 100;
+const RECORDS_MAX = 100;
 /** Lines finish out of order, so more failures are kept than reported. */
 const FAILURES_KEPT = 2 * FAILURES_MAX;
 /** How long lines wait for unresponsive devices, which may only be busy. */
@@ -67,6 +77,8 @@ export interface ImportChoice extends ImportedFilesInit {
   readonly contentType?: string | undefined;
   readonly signal?: AbortSignal;
   readonly journal?: UndoJournal;
+  /** Protects the parts of a file that is restored under another key than in the backup. */
+  readonly files?: Pick<Files, 'keep'>;
   /** Continues an import of the same lines that began at the wall time `startedAt`. */
   readonly resumed?: Progress & { readonly startedAt: number };
   /** Called twice a second, and when the import breaks off. The import waits for it. */
@@ -79,9 +91,9 @@ export async function importLines(
   body: AsyncIterable<Buffer>,
   choice: ImportChoice,
 ): Promise<ImportReport> {
-  const { contentType, signal, journal, resumed, onProgress } = choice;
+  const { contentType, signal, resumed, onProgress } = choice;
   const { clock } = engine;
-  const run = new ImportRun(journal ? journaling(inBatches(engine), journal) : inBatches(engine), choice);
+  const run = new ImportRun(inBatches(engine), choice);
   let taken = resumed?.line ?? 0;
   let reportedMs = clock.nowMs();
   const report = async (): Promise<void> => {
@@ -116,7 +128,14 @@ export function noLines(dryRun: boolean): ImportReport {
 class ImportRun {
   readonly #engine: Engine;
   readonly #isHereEnough: boolean;
-  readonly #reach: BulkAccess;
+  readonly #choice: ImportChoice;
+  readonly #keys: KeyPorts;
+  readonly #deferred: { readonly line: FileLine; readonly work: () => Promise<void> }[] = [];
+  /** Related keys are not counted in the report. */
+  readonly #related = new WeakSet<ImportCommand>();
+  readonly #relatedBuckets = new Set<string>();
+  readonly #records: ImportedRecord[] = [];
+  #recordCount = 0;
   readonly #dryRun: boolean;
   readonly #bringsBack: boolean;
   readonly #resumed: ImportChoice['resumed'];
@@ -148,7 +167,8 @@ class ImportRun {
     this.#away.note({ away });
     this.#engine = engine;
     this.#isHereEnough = alone !== undefined;
-    this.#reach = new BulkAccess(engine, this.#isHereEnough);
+    this.#choice = choice;
+    this.#keys = keyPorts(engine, choice);
     this.#returning = new ImportedFiles(engine, choice);
     this.#newKeys = new NewKeys(engine, (page) => this.#away.note(page));
     this.#dryRun = dryRun;
@@ -166,10 +186,26 @@ class ImportRun {
       this.#fail(line, error);
       return;
     }
+    const { schema = [], related = [], ...own } = parsed;
+    for (const command of [...related, own]) if (command.kind === 'import') this.#keys.records.note(command);
     // The manifest of a file may come much later than its parts, and `ImportedFiles` must have seen them.
     if (isDone && (parsed.kind !== 'import' || parsed.bucket !== PARTS_BUCKET)) return;
-    const { schema = [], ...own } = parsed;
+    for (const command of related) await this.#takeRelated(line, command);
     for (const command of [...schema, own]) await this.#takeCommand(line, command);
+  }
+
+  async #takeRelated(line: FileLine, command: KeyLine): Promise<void> {
+    const { bucket, dryRun } = command;
+    const settings = RELATED_SETTINGS.get(bucket);
+    if (settings === undefined || dryRun) return;
+    const setUp = this.#relatedBuckets.has(bucket)
+      ? []
+      : [{ kind: 'import-bucket', bucket, settings, dryRun } as const];
+    this.#relatedBuckets.add(bucket);
+    for (const one of [...setUp, command]) {
+      this.#related.add(one);
+      await this.#takeCommand(line, one);
+    }
   }
 
   #isDone({ number }: FileLine): boolean {
@@ -179,6 +215,8 @@ class ImportRun {
   async #takeCommand(line: FileLine, command: ImportCommand): Promise<void> {
     // Older releases export markers like any other settings.
     if (!isBackedUp(command.bucket)) return;
+    // Below the level, folders show their bucket names.
+    if (command.bucket === TITLES_BUCKET && !(await mayUse(this.#choice, 'titles'))) return;
     if (command.kind === 'import-bucket') {
       await this.#idle();
       await this.#importLine(line, command);
@@ -197,6 +235,9 @@ class ImportRun {
 
   async settled(): Promise<ImportReport> {
     await this.#idle();
+    await eachLimit(this.#deferred.splice(0), UNSIZED_KEYS, ({ line, work }) =>
+      work().catch((error: unknown) => this.#fail(line, error)),
+    );
     return this.#soFar();
   }
 
@@ -214,6 +255,9 @@ class ImportRun {
       settings: { ...this.#settings },
       failed,
       ...(this.#bringsBack && { broughtBack: this.#broughtBack }),
+      ...(this.#recordCount > 0 && {
+        records: { count: this.#recordCount, first: this.#records.toSorted((a, b) => (keyId(a) < keyId(b) ? -1 : 1)) },
+      }),
       ...this.#away.field,
     };
   }
@@ -263,9 +307,17 @@ class ImportRun {
     if (asked.kind === 'record') await this.#begin(asked.bucket);
     const command = await this.#renamed(asked);
     if (command.kind !== 'import-bucket' && !this.#dryRun) await this.#claimFiles(command);
-    const outcome =
-      command.kind === 'record' ? importRecord(this.#reach, command, isNew) : this.#import(command, isNew);
-    this.#count(line, command, await this.#broughtBackOf(command, await outcome));
+    // The siblings of a line are one change.
+    const changes = new Map<string, ImportedRecord>();
+    const keys = { ...this.#keys, onChange: (change: ImportedRecord) => void changes.set(keyId(change), change) };
+    const works: (() => Promise<void>)[] = [];
+    const imported = await importOne(this.#engine, keys, command, { isNew, defer: (work) => void works.push(work) });
+    if (works.length > 0) this.#deferred.push({ line, work: () => eachLimit(works, 1, (work) => work()) });
+    if (this.#related.has(asked)) return;
+    this.#count(line, command, await this.#broughtBackOf(keys, command, imported));
+    if (!this.#dryRun) return;
+    this.#recordCount += changes.size;
+    this.#records.push(...[...changes.values()].slice(0, RECORDS_MAX - this.#records.length));
   }
 
   /** A folder created from a window is replicated to every device. Backups carry their own settings instead. */
@@ -276,15 +328,6 @@ class ImportRun {
     // Let a later line retry.
     begun.catch(() => this.#begun.delete(bucket));
     await begun;
-  }
-
-  #import(command: Exclude<ImportCommand, { readonly kind: 'record' }>, isNew: boolean): Promise<Outcome> {
-    if (command.kind === 'import-bucket') return executeWithRetry(this.#engine, command);
-    return executeWithRetry(this.#engine, {
-      ...command,
-      ...(this.#isHereEnough && { acceptsStale: true }),
-      ...(isNew && { isNew }),
-    });
   }
 
   /** An import from a window does not wait for devices that are known to be offline. */
@@ -313,7 +356,7 @@ class ImportRun {
    * With `bringBack`, writes the values that the import skipped as superseded or changed. Internal buckets only merge,
    * because other keys rely on their later entries.
    */
-  async #broughtBackOf(command: ImportCommand, outcome: Outcome): Promise<Outcome> {
+  async #broughtBackOf(keys: BringBackInit, command: ImportCommand, outcome: Outcome): Promise<Outcome> {
     if (
       !this.#bringsBack ||
       command.kind === 'import-bucket' ||
@@ -323,14 +366,11 @@ class ImportRun {
     )
       return outcome;
     const { bucket, key } = command;
-    const brought = await overwriteFromBackup(
-      this.#reach,
-      { bucket, key },
-      command.kind === 'record' ? [command] : command.siblings,
-      this.#dryRun,
-      this.#resumed?.startedAt,
-    );
+    const brought = await (command.kind === 'record'
+      ? overwriteFromBackup(keys.reach, { bucket, key }, [command], keys)
+      : bringBack(keys, command, outcome.isForeign === true));
     if (brought === 0) return outcome;
+    if (command.kind === 'record') keys.onChange({ bucket, key, becomes: 'earlier' });
     this.#broughtBack += Math.max(0, brought - outcome.written);
     return { ...outcome, superseded: 0, changed: 0 };
   }
@@ -380,6 +420,56 @@ class ImportRun {
     this.#counts.failures += 1;
     if (this.#failed.length < FAILURES_KEPT) this.#failed.push({ line: line.number, error: errorBody(error) });
   }
+}
+
+type KeyPorts = Omit<BringBackInit, 'onChange'>;
+
+function keyPorts(engine: Engine, choice: ImportChoice): KeyPorts {
+  const { dryRun, alone, journal, files, resumed } = choice;
+  const fallback = alone !== undefined;
+  const keeping = files === undefined ? engine : keepingFiles(engine, files);
+  const writer = new BulkAccess(keeping, fallback);
+  const reader = movePortsOf(engine);
+  const ports: MovePorts = {
+    ...reader,
+    keys: {
+      async read({ bucket, key }) {
+        const read = await reader.keys.read({ bucket, key });
+        return { ...read, withHidden: contextOfToken(bucket, key, read.context) };
+      },
+      history: (name) => reader.keys.history(name),
+      write: (put) => writer.write(put),
+    },
+  };
+  return {
+    ports,
+    journal,
+    dryRun,
+    keepsAfter: resumed?.startedAt ?? Infinity,
+    records: new BackupRecords(ports),
+    reach: journal === undefined ? writer : new BulkAccess(journaling(keeping, journal), fallback),
+    execute: (line) => expectWithRetry(engine, { ...line, ...(fallback && { acceptsStale: true }) }, 'imported'),
+    readCounted: async (name) => withCounts(engine, name, await ports.keys.read(name)),
+    hasOrigins: async (bucket) => !isInternalBucket(bucket) && isFollowedIn(ports, bucket) && mayUse(choice, 'origins'),
+    onMoved: (from, to) => noteMove(journal, from, to),
+  };
+}
+
+async function mayUse({ level, dryRun }: ImportChoice, feature: 'origins' | 'titles'): Promise<boolean> {
+  return level !== undefined && (dryRun ? level.isWithinReach(feature) : level.reach(feature));
+}
+
+async function importOne(
+  engine: Engine,
+  keys: BringBackInit,
+  command: ImportCommand,
+  { isNew, defer }: { readonly isNew: boolean; readonly defer: Defer },
+): Promise<Outcome> {
+  if (command.kind === 'import-bucket') return expectWithRetry(engine, command, 'bucket-imported');
+  if (command.kind === 'import') return importKey(keys, { ...command, ...(isNew && { isNew }) }, defer);
+  const outcome = await importRecord(keys.reach, command, isNew);
+  if (outcome.written > 0) keys.onChange({ bucket: command.bucket, key: command.key, becomes: 'added' });
+  return outcome;
 }
 
 /** The file manifests among a line's values. */

@@ -1,8 +1,9 @@
 <script lang="ts">
-  /** The counts of an import or its dry run, and the lines that failed. */
+  /** The counts of an import, the records that its dry run would change, and the lines that failed. */
   import { CircleAlert } from '@lucide/svelte';
   import type { ImportReport } from '../../../main/contract/index.ts';
   import { getApp } from '../../context/app.svelte.ts';
+  import { visiblePlace } from '../../client/folder-names.ts';
   import { notComparedText, failedLineText } from '../../client/offline-text.ts';
   import { figuresOf, formatLineCount } from '../../client/transfer-text.ts';
   import { t } from './messages.ts';
@@ -16,12 +17,39 @@
   let { id: reportId, report, stopped }: Props = $props();
   const figures = $derived(figuresOf(report));
   const lines = $derived(formatLineCount(report.lines));
+  const BECOMES = {
+    added: 'recordAdded',
+    changed: 'recordChanged',
+    renamed: 'recordRenamed',
+    deleted: 'recordDeleted',
+    earlier: 'recordEarlier',
+    back: 'recordBack',
+  } as const;
   const app = getApp();
   const beside = $derived(notComparedText(report.away, (member) => app.nameOf(member)));
 </script>
 
 <div class="report stack-s" data-testid="import-report" data-dry={report.dryRun}>
-  <p class="small-print">{stopped ? t('linesUntilStopped', { lines }) : lines}</p>
+  {#if stopped}<p class="small-print">{t('linesUntilStopped', { lines })}</p>{/if}
+  {#if report.records !== undefined}
+    {@const { count, first } = report.records}
+    <p id="{reportId}-records" class="strong">{t('recordsToChange', { count })}</p>
+    <!-- A scrollable region must be focusable. -->
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+    <div class="list records" role="group" tabindex="0" aria-labelledby="{reportId}-records">
+      <ol>
+        {#each first as { bucket, key, becomes, from }, at (at)}
+          <li data-testid="import-record">
+            <span class="why">{visiblePlace(bucket, key)}</span>
+            <span class="number why">
+              {t(BECOMES[becomes], { name: from ? visiblePlace(from.bucket, from.key) : '' })}
+            </span>
+          </li>
+        {/each}
+      </ol>
+      {#if count > first.length}<p class="small-print">{t('andMore', { count: count - first.length })}</p>{/if}
+    </div>
+  {/if}
   <ul id={reportId}>
     {#each figures as { id, count, label: words } (id)}
       <li class={{ strong: id === 'written', bad: id === 'failures' }} data-testid="import-figure" data-figure={id}>
@@ -36,7 +64,7 @@
   {#if report.failed.length > 0}
     <!-- A scrollable region must be focusable. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <div class="faults" role="group" tabindex="0" aria-label={t('failedLines')} data-testid="import-faults">
+    <div class="list" role="group" tabindex="0" aria-label={t('failedLines')} data-testid="import-faults">
       <ol>
         {#each report.failed as { line, error } (line)}
           <li>
@@ -78,7 +106,7 @@
   .bad {
     color: var(--danger);
   }
-  .faults {
+  .list {
     max-height: 11rem;
     padding: var(--space-2) var(--space-3);
     overflow: auto;
@@ -92,6 +120,9 @@
     grid-template-columns: 5rem minmax(0, 1fr);
     gap: var(--space-2);
     padding: 0.125rem 0;
+  }
+  .records li {
+    grid-template-columns: repeat(2, minmax(0, 1fr));
   }
   .number {
     color: var(--text-muted);

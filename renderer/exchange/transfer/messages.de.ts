@@ -98,6 +98,16 @@ export default {
     notImported: 'Nicht importiert',
     partlyImported: 'Nur teilweise importiert',
     linesUntilStopped: '{ $lines } bis zum Anhalten',
+    recordsToChange: `{ $count ->
+      [one] Ein Eintrag ändert sich
+     *[other] { $count } Einträge ändern sich
+    }`,
+    recordAdded: 'kommt hinzu',
+    recordChanged: 'erhält die Änderungen aus der Sicherung',
+    recordRenamed: 'wird von { $name } hierher verschoben',
+    recordDeleted: 'wird gelöscht, wie in der Sicherung',
+    recordEarlier: 'erhält wieder den gesicherten Stand',
+    recordBack: 'kehrt zurück',
     failedLines: 'Unbrauchbare Zeilen',
     line: 'Zeile { $line }',
     unreadableTitle: 'Die Datei lässt sich nicht lesen',

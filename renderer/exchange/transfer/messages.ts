@@ -94,6 +94,16 @@ export const t = translator('transfer', {
   notImported: 'Not imported',
   partlyImported: 'Not wholly imported',
   linesUntilStopped: '{ $lines } until it was stopped',
+  recordsToChange: `{ $count ->
+    [one] One item will change
+   *[other] { $count } items will change
+  }`,
+  recordAdded: 'is added',
+  recordChanged: 'gets the changes in the backup',
+  recordRenamed: 'is moved here from { $name }',
+  recordDeleted: 'is deleted, as in the backup',
+  recordEarlier: 'goes back to its backed-up version',
+  recordBack: 'returns',
   failedLines: 'Lines that cannot be used',
   line: 'Line { $line }',
   unreadableTitle: 'The file cannot be read',

@@ -26,6 +26,7 @@ const STORED_LINE = v.object({
   bucket: v.string(),
   key: v.string(),
   context: v.optional(v.string()),
+  related: v.optional(v.unknown()),
   siblings: v.optional(v.array(v.looseObject({ value: v.nullable(v.string()), encoding: v.string() }))),
 });
 /** An import takes only the value and the type from the line of a part. */

@@ -52,17 +52,19 @@ test('a restore overwrites no internal bucket', async () => {
     await team.restore(backup, bringBack);
     assert.deepEqual(await internal(), before);
   }
-  assert.equal(await take('stock/Drill'), 8);
-  await team.move('stock/', 'stock-4/');
+  assert.equal(await take('stock-3/Drill'), 8);
+  await team.move('stock-3/', 'stock-4/');
 });
 
 test('a key whose log was overwritten by an earlier release can be counted and moved', async () => {
   const backup = await backupBetweenRenames('tools');
-  await team.restore(backup, true);
+  // Such a release also brought the record back at its old key.
+  const drill = [{ value: Buffer.from('{"n":9}'), contentType: 'application/json' }];
+  await overwriteFromBackup(access, nameOf('tools/Drill'), drill, { dryRun: false });
   const log = logOf(nameOf('tools/Drill'));
   const { siblings } = backup.map((line) => JSON.parse(line)).find(({ key }) => key === log);
   const old = [{ value: Buffer.from(siblings[0].value), contentType: 'application/json' }];
-  await overwriteFromBackup(access, { bucket: MOVES_BUCKET, key: log }, old, false);
+  await overwriteFromBackup(access, { bucket: MOVES_BUCKET, key: log }, old, { dryRun: false });
 
   assert.deepEqual([await take('tools/Drill'), await take('tools/Drill'), await take('tools-3/Drill')], [8, 7, 8]);
   await team.move('tools/', 'tools-4/');

@@ -7,15 +7,20 @@ import { test } from 'node:test';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 import { keyLine } from '../../../../../main/exchange/backup/backup-line.ts';
-import type { Command, Outcome } from '../../../../../p2p/index.ts';
+import { contextToken } from '../../../../../p2p/causality/context-token.ts';
+import { type Command, DEFAULT_SETTINGS, only, type Outcome } from '../../../../../p2p/index.ts';
+import { keyRef } from '../../../../../p2p/ring/position.ts';
 import { restoresOn } from '../../data/history/restoring.ts';
 
 const CHOICE = { name: 'backup.jsonl', bringBack: false, fallback: false };
 const SIBLING = { dot: 'a:1', contentType: 't/x', writtenBy: 'm1', writtenAt: 1_000, writeId: 'w', seen: '' };
 
 function fileOf(count: number): Buffer {
-  const found = { kind: 'exported', context: 'ctx', siblings: [{ ...SIBLING, value: Buffer.from('🍃') }] } as const;
-  return Buffer.from(Array.from({ length: count }, (_, at) => keyLine('b', `k${at}`, found)).join(''));
+  const lineOf = (key: string): string => {
+    const context = contextToken(keyRef('b', key, 1), only({ actor: 'a', counter: 1 }), () => new Uint8Array(8));
+    return keyLine('b', key, { kind: 'exported', context, siblings: [{ ...SIBLING, value: Buffer.from('🍃') }] });
+  };
+  return Buffer.from(Array.from({ length: count }, (_, at) => lineOf(`k${at}`)).join(''));
 }
 
 /** An empty team that accepts every key. */
@@ -40,7 +45,11 @@ async function emptyTeam(onWrite?: () => void) {
     }
     return { kind: 'imported', written: 1, present: 0, superseded: 0, changed: 0 };
   };
-  const engine = { clock: systemClock, execute: (command: Command) => Promise.resolve(answer(command)) };
+  const engine = {
+    clock: systemClock,
+    bucketSettings: () => DEFAULT_SETTINGS,
+    execute: (command: Command) => Promise.resolve(answer(command)),
+  };
   return { ...(await restoresOn(engine as unknown as Engine)), keys };
 }
 

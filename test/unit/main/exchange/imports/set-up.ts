@@ -18,7 +18,10 @@ export async function setUp(t: TestContext) {
   const team: ImportTeam = {
     engine: office.ada.engine as Engine,
     files: office.ada.files,
-    links: { links: () => Promise.resolve({ links: [], backlinks: [], tags: [], complete: true }) },
+    links: {
+      links: () => Promise.resolve({ links: [], backlinks: [], tags: [], complete: true }),
+      planRelink: () => Promise.resolve({ sources: [], complete: true }),
+    },
     log: assert.fail,
   };
   const open = async (dataDir = office.dataDir) => {

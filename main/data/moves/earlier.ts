@@ -1,0 +1,42 @@
+/** Looks back from a version: at the moves that brought its record, and at the versions that only moves have changed. */
+import { type CausalContext, type ReadSibling, union } from '../../../p2p/index.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { HOPS_MAX, Lineage } from './lineage.ts';
+import { type Arrival, departureMark } from './marks.ts';
+import type { Move, MoveLog, MovePorts } from './move-log.ts';
+import { trailOf } from './trail.ts';
+import { RELINKED } from './writes.ts';
+
+/** The move of an arrival and its record's earlier moves, newest first, as far as the log has them. */
+export async function movesUpTo(
+  last: Arrival | undefined,
+  readLog: (log: string, departure: CausalContext) => Promise<MoveLog>,
+): Promise<readonly Move[]> {
+  const moves: Move[] = [];
+  for (let arrival = last; arrival !== undefined && moves.length < HOPS_MAX;) {
+    const { id } = arrival;
+    const log = await readLog(arrival.log, departureMark(arrival));
+    const move = log.moves.find((one) => one.id === id);
+    if (move === undefined) break;
+    moves.push(move);
+    arrival = new Lineage(union(move.context, departureMark(move)), log).lastArrivalOf(move.context);
+  }
+  return moves;
+}
+
+/** The earlier versions from which a key's only sibling differs in nothing but rewritten links, newest first. */
+export async function beforeRelinking(
+  ports: MovePorts,
+  name: KeyName,
+  siblings: readonly ReadSibling[],
+): Promise<readonly ReadSibling[]> {
+  const isEdit = ({ writeId, origin }: ReadSibling): boolean => origin !== 'moved' && !writeId.startsWith(RELINKED);
+  if (siblings.length !== 1 || siblings.some(isEdit)) return [];
+  const { versions } = await trailOf(ports, name, await ports.keys.history(name));
+  // Older versions are thinned, so an edit may be missing among them.
+  const newest = versions
+    .filter((one) => one.otherRecord === undefined)
+    .slice(0, ports.settingsOf(name.bucket).historyVersions);
+  const edit = newest.findIndex(isEdit);
+  return edit < 0 ? newest : newest.slice(0, edit + 1);
+}

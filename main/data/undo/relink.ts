@@ -1,0 +1,25 @@
+import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
+import { eachLimit } from '../../shared/each-limit.ts';
+import type { Move } from '../../shared/links/plan.ts';
+import { keyId } from '../../shared/same-key.ts';
+import { relink } from '../bulk/key-steps.ts';
+import type { Links } from '../links/links.ts';
+import type { MovePorts } from '../moves/move-log.ts';
+
+/**
+ * Rewrites the links in texts that date from before these moves.
+ * @param restored The `keyId` of the present key of each such text.
+ */
+export async function relinkRestored(
+  ports: MovePorts,
+  links: Pick<Links, 'planRelink'>,
+  moves: readonly Move[],
+  restored: ReadonlySet<string>,
+): Promise<void> {
+  if (moves.length === 0 || restored.size === 0) return;
+  const names = new Map(moves.map(({ from, to }) => [keyId(from), to]));
+  await eachLimit((await links.planRelink(moves)).sources, UNSIZED_KEYS, async ({ rewrites, ...source }) => {
+    const name = names.get(keyId(source)) ?? source;
+    if (restored.has(keyId(name))) await relink(ports, name, rewrites);
+  });
+}

@@ -1,0 +1,196 @@
+/** Finds the record that a journal entry has changed, and writes its earlier values back. */
+import {
+  type CausalContext,
+  covers,
+  EMPTY_CONTEXT,
+  type ReadOutcome,
+  type ReadSibling,
+  union,
+  unionOf,
+} from '../../../p2p/index.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { isSameKey } from '../../shared/same-key.ts';
+import { locate } from '../moves/locate.ts';
+import {
+  arrivalsIn,
+  contextOf,
+  covering,
+  departureMark,
+  departuresIn,
+  dotOf,
+  hashOf,
+  hasMark,
+  logOf,
+} from '../moves/marks.ts';
+import { addMove, isFollowedIn, type Move, type MovePorts, readMoves } from '../moves/move-log.ts';
+import {
+  birthMarks,
+  knownLineage,
+  marksToDelete,
+  marksToKeep,
+  marksToRestore,
+  originOf,
+  sharesStay,
+} from '../moves/origin.ts';
+import { revive } from '../moves/revive.ts';
+import { DEPARTED, isLive, REVIVED } from '../moves/writes.ts';
+import { DELETION, hashOfVersion, versionsBefore, type WriteEntry } from './journal.ts';
+
+interface Undo {
+  readonly ports: MovePorts;
+  readonly writeId: string;
+  readonly hasOrigins: () => Promise<boolean>;
+}
+
+export interface Target {
+  readonly name: KeyName;
+  readonly read: ReadOutcome;
+  /** The record's own siblings. */
+  readonly siblings: readonly ReadSibling[];
+  /** Another record has a value at the key. */
+  readonly isShared: boolean;
+  /** The origin of the entry's earlier values. */
+  readonly origin: string | undefined;
+}
+
+/**
+ * @param written The hashes of the job's writes to the entry's key.
+ * @param read The state of that key.
+ * @returns `undefined` if the record must be left alone, for example after a move to another team.
+ * @throws ApiError `QUORUM_UNREACHABLE` while a move of the record is arriving.
+ */
+export async function findTarget(
+  { ports, writeId }: Undo,
+  entry: WriteEntry,
+  written: readonly string[],
+  read: ReadOutcome,
+): Promise<Target | undefined> {
+  const name = { bucket: entry.bucket, key: entry.key };
+  const { siblings } = read;
+  const marks = marksOf(entry);
+  const context = contextOf(read);
+  const origin = entry.marks && entry.before.length > 0 ? await originOf(ports, name, { past: marks }) : undefined;
+  const here = { name, read, siblings, isShared: false, origin };
+  const hasHeldOneRecord = siblings.length > 0 && arrivalsIn(context).length + departuresIn(context).length === 0;
+  const isUndone = siblings.length > 0 && siblings.every((one) => one.writeId.includes(writeId));
+  if (entry.marks === undefined || hasHeldOneRecord || isUndone || written.includes(hashOfVersion(DEPARTED)))
+    return here;
+  const own = entry.origin ?? origin ?? (await createdOrigin(ports, entry, written, read));
+  if (own === undefined) return here;
+  const found = await locate(ports, { ...name, origin: own });
+  if (found.state === 'departed') return undefined;
+  if (found.state === 'unknown') {
+    if (found.isArriving) throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+    return { ...here, siblings: [], isShared: siblings.some(isLive) };
+  }
+  if (!isSameKey(found.name, name)) {
+    // The origin of a record without a birth is also that of an earlier one that had left the key before the job.
+    const hasLeft = (move: Move): boolean =>
+      entry.dots === '' ? hasMark(context, departureMark(move)) : hasSeen(move.context, entry);
+    if (own === hashOf(logOf(name), '') && !(await readMoves(ports, logOf(name))).some(hasLeft)) return here;
+    // The job has replaced another record, whose values do not belong to this one.
+    if (origin !== undefined && origin !== own) return undefined;
+  }
+  const before = versionsBefore(entry).map(hashOfVersion);
+  // Records that the job has found or left in conflict are reverted together.
+  const isJobs = (one: ReadSibling): boolean =>
+    found.siblings.includes(one) || (found.state === 'live' && [...before, ...written].includes(hashOfVersion(one)));
+  const isShared = found.read.siblings.some((one) => isLive(one) && !isJobs(one));
+  return { name: found.name, read: found.read, siblings: found.read.siblings.filter(isJobs), isShared, origin };
+}
+
+/** A creation gets its origin after it is journaled. The oldest version with the job's value shows it. */
+async function createdOrigin(
+  ports: MovePorts,
+  entry: WriteEntry,
+  written: readonly string[],
+  read: ReadOutcome,
+): Promise<string | undefined> {
+  const name = { bucket: entry.bucket, key: entry.key };
+  const context = contextOf(read);
+  // Most keys still have their first version, and need no further read.
+  if (departuresIn(context).length === 0 && read.siblings.every((one) => one.isFirst === true)) return undefined;
+  const { versions } = await ports.keys.history(name);
+  const first = [...read.siblings, ...versions].findLast(
+    (one) => written.includes(hashOfVersion(one)) && hasSeen(one.past, entry),
+  );
+  return first && originOf(ports, name, first);
+}
+
+/**
+ * @param isHalfDone The key has some of the earlier values from an interrupted undo.
+ * @returns The record's key, or `undefined` if its title is taken and it cannot get another.
+ */
+export async function writeBack(
+  { ports, writeId, hasOrigins }: Undo,
+  entry: WriteEntry,
+  target: Target,
+  isHalfDone: boolean,
+): Promise<KeyName | undefined> {
+  const { name, read, siblings, isShared, origin } = target;
+  const versions = entry.before.length === 0 ? [DELETION] : versionsBefore(entry);
+  const isDeleted = !siblings.some(isLive);
+  const keepsOrigin = origin !== undefined && isFollowedIn(ports, name.bucket) && (await hasOrigins());
+  if (isDeleted && isShared) return keepsOrigin ? revive(ports, name, origin, versions) : undefined;
+  const id = isDeleted ? REVIVED + writeId : writeId;
+  const over = isShared ? covering(siblings) : contextOf(read);
+  const past = keepsOrigin
+    ? ((await marksToSeparate(ports, entry, target)) ?? (await marksToRestore(ports, name, over, origin, writeId)))
+    : EMPTY_CONTEXT;
+  const replacing = isShared ? { past: union(over, past) } : { context: read.context, past };
+  const causality = isHalfDone ? { past: unionOf(siblings.map((one) => one.past)) } : replacing;
+  const done = isHalfDone ? siblings.map(hashOfVersion) : [];
+  for (const [at, version] of versions.entries())
+    if (!done.includes(hashOfVersion(version)))
+      await ports.keys.write({ ...name, ...version, ...causality, writeId: at === 0 ? id : `${id}-${at}` });
+  return name;
+}
+
+/** Ends a record that the job has added beside another. A plain write over both would join the two. */
+async function marksToSeparate(
+  ports: MovePorts,
+  entry: WriteEntry,
+  { name, siblings }: Target,
+): Promise<CausalContext | undefined> {
+  const earlier = siblings.filter(({ dot }) => entry.dots.split(',').includes(dot));
+  if (earlier.length === 0) return undefined;
+  const over = covering(siblings);
+  const lineage = await knownLineage(ports, name, over);
+  const added = siblings.filter(({ past }) => !earlier.some((one) => sharesStay(lineage, past, one.past)));
+  const ended = unionOf([over, ...added.map(({ past }) => marksToDelete(lineage, past))]);
+  return marksToKeep(lineage, ended, lineage.arrivalsOf(covering(earlier)));
+}
+
+/**
+ * Lets labels find a record that a restore had moved without the log, and that is back at `to`. The entry has no
+ * departure, so only `locate` follows it. Its time of 0 keeps members from waiting for one.
+ */
+export async function logReturn(
+  { ports, hasOrigins }: Undo,
+  origin: string,
+  from: KeyName,
+  to: KeyName,
+): Promise<void> {
+  if (isSameKey(from, to) || !isFollowedIn(ports, to.bucket) || !(await hasOrigins())) return;
+  const arrival = { log: logOf(from), id: hashOf(logOf(from), logOf(to), origin, 'undo'), depth: 1 };
+  await addMove(ports, {
+    id: arrival.id,
+    from,
+    to,
+    arrival,
+    context: birthMarks(from, '', origin),
+    versions: [],
+    at: 0,
+  });
+}
+
+function marksOf({ marks }: WriteEntry): CausalContext {
+  return { upper: new Map(marks), except: [] };
+}
+
+/** Whether a context covers the versions that the key had before the job's write. */
+function hasSeen(context: CausalContext, { dots }: WriteEntry): boolean {
+  return dots === '' || dots.split(',').every((dot) => covers(context, dotOf(dot)));
+}

@@ -1,0 +1,165 @@
+/** Identifies the records in a backup's lines, and finds them in the team. */
+import { contextOfToken, covers, foreignActor, foreignContext, MOVES_BUCKET } from '../../../p2p/index.ts';
+import type { CausalContext, Dot, ReadOutcome } from '../../../p2p/index.ts';
+import { type Movements, movementsIn } from '../../base/formats/movements.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { movesUpTo } from '../../data/moves/earlier.ts';
+import { HOPS_MAX, Lineage } from '../../data/moves/lineage.ts';
+import { locate, type Located } from '../../data/moves/locate.ts';
+import {
+  arrivalMark,
+  arrivalsIn,
+  contextOf,
+  departuresIn,
+  dotOf,
+  hasLeftTeam,
+  hasMark,
+  logOf,
+} from '../../data/moves/marks.ts';
+import { EMPTY_LOG, isFollowedIn, LOG_SETTINGS, logIn, readLog } from '../../data/moves/move-log.ts';
+import type { Move, MoveLog, MovePorts } from '../../data/moves/move-log.ts';
+import { originsOf, staysOf } from '../../data/moves/origin.ts';
+import { NO_TRACE } from '../../data/moves/sightings.ts';
+import { isSameKey } from '../../shared/same-key.ts';
+import type { KeyLine, LineSibling } from './backup-line.ts';
+
+/** A sibling of a line. Its contexts and moves name the actors of the team that made the backup. */
+export interface BackedUp {
+  readonly name: KeyName;
+  readonly sibling: LineSibling;
+  readonly isForeign: boolean;
+  /** The sibling's dot, as this team names it. */
+  readonly dot: Dot;
+  readonly past: CausalContext;
+  /** `undefined` if an earlier release has exported one bucket, and this team lacks the key's move log. */
+  readonly origin: string | undefined;
+  /** The record's stay at the key, and the movements of counts that the version includes. */
+  readonly stay: string;
+  readonly movements: Movements;
+  /** The moves that brought the record to its key, newest first. */
+  readonly moves: readonly Move[];
+  /** The record's last deletion moved it to another team. */
+  readonly hasDeparted: boolean;
+}
+
+/** About 100,000 moves. Further logs are read from the team, once they are imported. */
+const LOG_BYTES_MAX = 64 * 1024 * 1024;
+
+export class BackupRecords {
+  readonly #ports: MovePorts;
+  /** The backup's move log, which a dry run does not write. */
+  readonly #logs = new Map<string, KeyLine['siblings']>();
+  #logBytes = 0;
+
+  /** @param ports The `withHidden` of their reads is the key's whole context, which has the dots of imported versions. */
+  constructor(ports: MovePorts) {
+    this.#ports = ports;
+  }
+
+  /** Call this for each line, in the order of the file. */
+  note({ bucket, key, siblings }: KeyLine): void {
+    if (bucket !== MOVES_BUCKET || this.#logBytes > LOG_BYTES_MAX) return;
+    for (const { value } of siblings) this.#logBytes += value?.length ?? 0;
+    this.#logs.set(key, siblings);
+  }
+
+  async identify(
+    { bucket, key, context, siblings }: KeyLine,
+    sibling: LineSibling,
+    isForeign: boolean,
+  ): Promise<BackedUp> {
+    const name = { bucket, key };
+    const past = contextOfToken(bucket, key, siblings.length === 1 ? context : sibling.seen);
+    const lineage = await this.#lineageOf(name, past);
+    const stays = staysOf(lineage, past);
+    const dot = dotOf(sibling.dot);
+    return {
+      name,
+      sibling,
+      isForeign,
+      dot: isForeign ? { ...dot, actor: foreignActor(dot.actor) } : dot,
+      past,
+      origin: sibling.record ?? (lineage.isComplete ? originsOf(name, past, stays)[0] : undefined),
+      moves: isForeign ? await movesUpTo(lineage.lastArrivalOf(past), (log) => this.#log(log)) : [],
+      stay: stays[0],
+      movements: movementsIn(past, stays),
+      hasDeparted: stays.some((stay) => hasLeftTeam(past, stay)),
+    };
+  }
+
+  /** @param read The state of the version's key. */
+  async find(version: BackedUp, read: Pick<ReadOutcome, 'siblings' | 'withHidden'>): Promise<Located> {
+    const isUnused = read.siblings.length === 0 && (await this.#teamLog(logOf(version.name))).moves.length === 0;
+    let found = isUnused ? NO_TRACE : await this.#fromOwnKey(version, contextOf(read));
+    for (const move of version.moves) {
+      if (found.state === 'live' || found.state === 'departed') break;
+      const earlier = await this.#before(move);
+      if (earlier.state === 'live' || earlier.state === 'departed') found = earlier;
+    }
+    return found;
+  }
+
+  /** The first move that has seen the version, if its record has left the key since the backup. */
+  async moveAfter({ name, sibling, dot }: BackedUp): Promise<Move | undefined> {
+    const { moves } = await this.#teamLog(logOf(name));
+    return moves.find(({ context }) => covers(context, dotOf(sibling.dot)) || covers(context, dot));
+  }
+
+  isBackedUp({ id, from }: Move): boolean {
+    return logIn({ siblings: this.#logs.get(logOf(from)) ?? [] }).moves.some((move) => move.id === id);
+  }
+
+  async #fromOwnKey(version: BackedUp, now: CausalContext): Promise<Located> {
+    const { name, sibling, past, origin, isForeign } = version;
+    // The origin of a record with neither a birth nor a move is a hash of its key, which earlier records there share.
+    const isUnique = arrivalsIn(past).length > 0;
+    const sighted = { ...name, context: past, dot: sibling.dot };
+    const refs = origin === undefined ? [sighted] : [{ ...name, origin }, sighted];
+    let found = NO_TRACE;
+    for (const ref of isUnique ? refs : refs.toReversed())
+      if (found === NO_TRACE) found = await locate(this.#ports, ref);
+    const isElsewhere = found.state !== 'unknown' && !isSameKey(found.name, name);
+    if (isElsewhere) {
+      const hasLeft = departuresIn(now).some((id) => !departuresIn(past).includes(id));
+      return isUnique || hasLeft || (await this.moveAfter(version)) !== undefined ? found : NO_TRACE;
+    }
+    const mayHaveMoved = found.state !== 'live' || !isFollowedIn(this.#ports, name.bucket);
+    return (isForeign && mayHaveMoved ? await this.#withoutOrigin(await this.moveAfter(version)) : undefined) ?? found;
+  }
+
+  /** Follows the other team's moves of a record that was imported without its origin, as in a plain bucket. */
+  async #withoutOrigin(first: Move | undefined): Promise<Located | undefined> {
+    let last = first;
+    for (let hop = 0; last !== undefined && hop < HOPS_MAX; hop += 1) {
+      const arrival = arrivalMark(last.arrival);
+      const next = (await this.#teamLog(logOf(last.to))).moves.find(({ context }) => hasMark(context, arrival));
+      if (next === undefined) {
+        const found = await locate(this.#ports, { ...last.to, context: foreignContext(arrival) });
+        return found.state !== 'unknown' && found.siblings.length > 0 ? found : undefined;
+      }
+      last = next;
+    }
+    return undefined;
+  }
+
+  /** Finds the record that an earlier backup has left at the key from which it moved. */
+  async #before({ from, context }: Move): Promise<Located> {
+    const [origin = ''] = originsOf(from, context, staysOf(await this.#lineageOf(from, context), context));
+    const found = await locate(this.#ports, { ...from, origin });
+    return found === NO_TRACE ? locate(this.#ports, { ...from, context: foreignContext(context) }) : found;
+  }
+
+  async #lineageOf(name: KeyName, context: CausalContext): Promise<Lineage> {
+    return new Lineage(context, departuresIn(context).length === 0 ? EMPTY_LOG : await this.#log(logOf(name)));
+  }
+
+  async #log(log: string): Promise<MoveLog> {
+    const siblings = this.#logs.get(log);
+    return siblings === undefined ? this.#teamLog(log) : logIn({ siblings });
+  }
+
+  /** A team that has never moved a key has not set up the bucket, and needs no read. */
+  async #teamLog(log: string): Promise<MoveLog> {
+    return this.#ports.settingsOf(MOVES_BUCKET).n === LOG_SETTINGS.n ? readLog(this.#ports, log) : EMPTY_LOG;
+  }
+}

@@ -1,0 +1,129 @@
+/** Gives each record of a line its backed-up values again, under the key that it has now. */
+import { EMPTY_CONTEXT } from '../../../p2p/index.ts';
+import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { moveDeleted } from '../../data/moves/deleted.ts';
+import { beforeRelinking } from '../../data/moves/earlier.ts';
+import { followMoves } from '../../data/moves/follow.ts';
+import { locate, type Located } from '../../data/moves/locate.ts';
+import { covering } from '../../data/moves/marks.ts';
+import { isFollowedIn, type MovePorts } from '../../data/moves/move-log.ts';
+import { birthMarks } from '../../data/moves/origin.ts';
+import { revive } from '../../data/moves/revive.ts';
+import { unusedKey } from '../../data/moves/unused-key.ts';
+import { isLive, REVIVED } from '../../data/moves/writes.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { keyId } from '../../shared/same-key.ts';
+import type { KeyLine } from './backup-line.ts';
+import type { BackedUp } from './backup-records.ts';
+import type { KeyImportInit } from './key-import.ts';
+import { isSameContent, overwriteFromBackup } from './overwrite.ts';
+
+export interface BringBackInit extends KeyImportInit {
+  /** Journals its writes. */
+  readonly reach: BulkAccess;
+  readonly dryRun: boolean;
+  /** A wall time. A record that somebody else has written since is left as it is. */
+  readonly keepsAfter: number;
+}
+
+interface Wanted {
+  readonly version: BackedUp;
+  readonly found: Located;
+}
+
+/**
+ * @returns The number of values that were written, or that a dry run would write.
+ * @throws ApiError if a record cannot be found or written now.
+ */
+export async function bringBack(init: BringBackInit, line: KeyLine, isForeign: boolean): Promise<number> {
+  const { ports, records } = init;
+  const now = await ports.keys.read({ bucket: line.bucket, key: line.key });
+  const wanted = new Map<string, readonly Wanted[]>();
+  for (const sibling of line.siblings.filter(isLive)) {
+    const version = await records.identify(line, sibling, isForeign);
+    const found = await records.find(version, now);
+    if (found.state === 'unknown' && found.isArriving)
+      throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+    const id = `${found.state === 'live'} ${keyId(nameOf({ version, found }))}`;
+    if (found.state !== 'departed') wanted.set(id, [...(wanted.get(id) ?? []), { version, found }]);
+  }
+  let written = 0;
+  for (const group of wanted.values()) {
+    const [first] = group;
+    if (first !== undefined) written += await (first.found.state === 'live' ? overwrite : undelete)(init, first, group);
+  }
+  return written;
+}
+
+async function overwrite(init: BringBackInit, first: Wanted, group: readonly Wanted[]): Promise<number> {
+  const { ports, reach, dryRun, keepsAfter } = init;
+  const name = nameOf(first);
+  const values = group.map(({ version }) => version.sibling);
+  const own = group.flatMap(({ found }) => (found.state === 'unknown' ? [] : found.siblings));
+  const isSame = (one: (typeof own)[number]): boolean => isSameContent(one, first.version.sibling);
+  if (own.length === 1 && (own.some(isSame) || (await beforeRelinking(ports, name, own)).some(isSame))) return 0;
+  const all = first.found.state === 'unknown' ? [] : first.found.read.siblings;
+  const isShared =
+    isFollowedIn(ports, name.bucket) && all.some((one) => isLive(one) && !own.some(({ dot }) => dot === one.dot));
+  const written = await overwriteFromBackup(reach, name, values, {
+    dryRun,
+    keepsAfter,
+    ...(isShared && { only: covering(own) }),
+  });
+  if (written > 0) init.onChange({ ...name, becomes: 'earlier' });
+  return written;
+}
+
+/** The record returns under a free key if another record has its title. */
+async function undelete(init: BringBackInit, first: Wanted, group: readonly Wanted[]): Promise<number> {
+  const { ports, reach, dryRun, keepsAfter } = init;
+  const { version, found } = first;
+  const values = group.map((one) => one.version.sibling);
+  if (found.state !== 'unknown' && found.siblings.some(({ writtenAt }) => writtenAt > keepsAfter)) return 0;
+  let name = nameOf(first);
+  const isTaken = (await ports.keys.read(name)).siblings.some(isLive);
+  if (version.origin !== undefined && (await init.hasOrigins(name.bucket))) {
+    if (!dryRun) name = await reviveAt(init, { ...name, origin: version.origin }, isTaken, group);
+    else if (isTaken) name = await unusedKey(ports, name);
+  } else {
+    // Without origins, a key is the only identity of a record that has left no trace.
+    if (isTaken && found.state === 'unknown') return overwrite(init, first, group);
+    if (isTaken)
+      name = await unusedKey(ports, name, (held) =>
+        held.every((one) => values.some((value) => isSameContent(one, value))),
+      );
+    if ((await overwriteFromBackup(reach, name, values, { dryRun, keepsAfter })) === 0) return 0;
+  }
+  init.onChange({ ...name, becomes: 'back' });
+  await init.onMoved(version.name, name);
+  return values.length;
+}
+
+async function reviveAt(
+  { ports, reach }: BringBackInit,
+  { origin, ...name }: KeyName & { readonly origin: string },
+  isTaken: boolean,
+  group: readonly Wanted[],
+): Promise<KeyName> {
+  let to: KeyName = name;
+  if (isTaken && (await locate(ports, { ...name, origin })).state === 'unknown') {
+    // The log entry lets labels and later imports find a record of which the key has no marks.
+    to = await moveDeleted(ports, name, { origins: [origin], movements: EMPTY_CONTEXT }, birthMarks(name, '', origin));
+    await followMoves(ports, name, await ports.keys.read(name));
+  }
+  // An undo deletes the record again, and leaves the writes that gave it a free key.
+  const write: MovePorts['keys']['write'] = (put) =>
+    put.writeId?.startsWith(REVIVED) === true ? reach.write(put) : ports.keys.write(put);
+  return revive(
+    { ...ports, keys: { ...ports.keys, write } },
+    to,
+    origin,
+    group.map(({ version }) => version.sibling),
+  );
+}
+
+function nameOf({ version, found }: Wanted): KeyName {
+  return found.state === 'unknown' ? version.name : found.name;
+}

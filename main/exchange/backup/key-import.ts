@@ -1,0 +1,350 @@
+/**
+ * Imports the line of one key. The engine compares it with that key alone; this module compares it with its records,
+ * wherever they are now. For a version that the key has not seen:
+ *
+ *     the record has moved on with it, or has left the team    → superseded
+ *     an earlier backup has left the record at an earlier key  → written, and that key is vacated
+ *     the team has edited or moved that record since           → written over their common ancestor, as a late edit
+ *     otherwise                                                → written over the copies of its ancestors
+ */
+import { contextOfToken, covers, EMPTY_CONTEXT, foreignContext, isInternalBucket, union } from '../../../p2p/index.ts';
+import type { CausalContext, ImportOutcome, KeyState, ReadSibling } from '../../../p2p/index.ts';
+import { MOVED } from '../../../p2p/write-id.ts';
+import { unlessUnreachable } from '../../base/engine/outcomes.ts';
+import { marksOf } from '../../base/formats/movements.ts';
+import type { ImportedRecord, KeyName } from '../../contract/index.ts';
+import type { Located } from '../../data/moves/locate.ts';
+import {
+  contextOf,
+  covering,
+  deletionMark,
+  departuresIn,
+  dotOf,
+  hashOf,
+  hasMark,
+  VACATED,
+} from '../../data/moves/marks.ts';
+import { moveKey } from '../../data/moves/move-key.ts';
+import { isFollowedIn, type MovePorts } from '../../data/moves/move-log.ts';
+import {
+  birthMarks,
+  knownLineage,
+  marksToDelete,
+  marksToDepart,
+  marksToKeep,
+  marksToRestore,
+  originOf,
+  staysOf,
+} from '../../data/moves/origin.ts';
+import { NO_TRACE } from '../../data/moves/sightings.ts';
+import { trailOf } from '../../data/moves/trail.ts';
+import { DEPARTED, isDeparture, isLive } from '../../data/moves/writes.ts';
+import { entryOf, identityMarks, type UndoJournal, type WriteEntry } from '../../data/undo/journal.ts';
+import { isSameKey } from '../../shared/same-key.ts';
+import type { KeyLine } from './backup-line.ts';
+import type { BackedUp, BackupRecords } from './backup-records.ts';
+import { copyMark, holdsUnmarkedCopy, originalOf } from './copies.ts';
+import { isSameContent } from './overwrite.ts';
+
+export interface KeyImportInit {
+  /** Their writes are not journaled. */
+  readonly ports: MovePorts;
+  readonly records: BackupRecords;
+  readonly journal: UndoJournal | undefined;
+  /** Runs the engine's import. */
+  readonly execute: (line: KeyLine) => Promise<ImportOutcome>;
+  /** Reads a key with concurrent presses of a count added up, so that an undo does not return them as a conflict. */
+  readonly readCounted: (name: KeyName) => Promise<KeyState>;
+  /** Whether records in the bucket may be given origins. */
+  readonly hasOrigins: (bucket: string) => Promise<boolean>;
+  readonly onChange: (change: ImportedRecord) => void;
+  /** Receives each record that has another key in the team than in the backup. */
+  readonly onMoved: (from: KeyName, to: KeyName) => Promise<void>;
+}
+
+/** Queues a write to another key than the line's, until no line is in flight. */
+export type Defer = (work: () => Promise<void>) => void;
+type Found = Exclude<Located, { readonly state: 'unknown' }>;
+
+/** A sibling for the engine, or the count of one that needs no import at its key. */
+type Plan =
+  | { readonly sibling: KeyLine['siblings'][number]; readonly entry?: () => Promise<WriteEntry> }
+  | 'written'
+  | 'superseded';
+
+interface Line {
+  readonly command: KeyLine;
+  readonly now: KeyState;
+  readonly defer: Defer;
+}
+
+const NO_STATE: KeyState = { siblings: [] };
+/** Prefix of the deletion with which an import vacates a key. */
+const VACATING = `${MOVED}import-`;
+
+/** @throws ApiError if the line is invalid, or a key cannot be read or written now. */
+export async function importKey(init: KeyImportInit, command: KeyLine, defer: Defer): Promise<ImportOutcome> {
+  const { ports, records, execute, journal } = init;
+  const { bucket, key, context, dryRun } = command;
+  // The engine says what is wrong with the token.
+  if (contextOfToken(bucket, key, context).upper.size === 0) return execute(command);
+  const planned = await execute({ ...command, dryRun: true });
+  if (planned.written + planned.superseded === 0 || (isInternalBucket(bucket) && planned.written === 0)) return planned;
+  const now = command.isNew === true ? NO_STATE : await unlessUnreachable(ports.keys.read({ bucket, key }));
+  // Only a backup can replace a damaged record that no other device has. It has no earlier value to return to.
+  if (now === undefined) return execute(command);
+  const plans: Plan[] = [];
+  for (const sibling of command.siblings) {
+    const version = await records.identify(command, sibling, planned.isForeign === true);
+    if (planned.written > 0) plans.push(await planOf(init, { command, now, defer }, version));
+    else await reportMove(init, version, now);
+  }
+  if (planned.written === 0) return planned;
+  const imports = plans.filter((plan) => typeof plan !== 'string');
+  const entries = journal === undefined ? [] : await Promise.all(imports.flatMap(({ entry }) => entry?.() ?? []));
+  if (entries.length > 0) await journal?.append(entries);
+  if (dryRun && imports.length === plans.length) return planned;
+  const outcome =
+    imports.length === 0
+      ? { written: 0, present: 0, superseded: 0, changed: 0 }
+      : await execute({ ...command, siblings: imports.map(({ sibling }) => sibling) });
+  const total = (count: 'written' | 'superseded'): number =>
+    outcome[count] + plans.filter((plan) => plan === count).length;
+  return { ...planned, ...outcome, written: total('written'), superseded: total('superseded') };
+}
+
+/** Other lines may restore notes that link to a superseded version's key. */
+async function reportMove(
+  { records, journal, onMoved }: KeyImportInit,
+  version: BackedUp,
+  now: KeyState,
+): Promise<void> {
+  if (journal === undefined || !isLive(version.sibling) || (await records.moveAfter(version)) === undefined) return;
+  const found = await unlessUnreachable(records.find(version, now));
+  if (found?.state === 'live') await onMoved(version.name, found.name);
+}
+
+async function planOf(init: KeyImportInit, line: Line, version: BackedUp): Promise<Plan> {
+  const { name, sibling, isForeign } = version;
+  const { now } = line;
+  if (covers(contextOf(now), version.dot)) {
+    // The engine writes such a version only if its value was edited in the file.
+    const same = now.siblings.find(({ dot, writeId }) => dot === sibling.dot || writeId === sibling.writeId);
+    if (same === undefined || isSameContent(same, sibling) || isInternalBucket(name.bucket)) return { sibling };
+    init.onChange({ ...name, becomes: 'changed' });
+    return { sibling, entry: () => entryFor(init, name, now, version) };
+  }
+  if (isInternalBucket(name.bucket)) return { sibling: await copyOf(init, line, version, NO_TRACE) };
+  // What the team has written at the key stays, or moves when the line of the record's new key is imported.
+  if (isForeign && isDeparture(sibling) && replacedIn(now, version).length < now.siblings.length) return 'superseded';
+  const found = isDeparture(sibling) ? NO_TRACE : await init.records.find(version, now);
+  if (found.state === 'departed') return 'superseded';
+  if (found.state !== 'unknown' && !isSameKey(found.name, name)) {
+    const plan = await planElsewhere(init, line, version, found);
+    if (plan !== undefined) return plan;
+  }
+  const wasLive = now.siblings.some(isLive);
+  if (isLive(sibling)) init.onChange({ ...name, becomes: wasLive ? 'changed' : 'added' });
+  else if (wasLive && !isDeparture(sibling)) init.onChange({ ...name, becomes: 'deleted' });
+  return planHere(init, line, version, found);
+}
+
+async function planHere(init: KeyImportInit, line: Line, version: BackedUp, found: Located): Promise<Plan> {
+  const { name, origin, isForeign } = version;
+  const entry = async (): Promise<WriteEntry> => ({
+    ...(await entryFor(init, name, line.now, version)),
+    ...(origin !== undefined && (!isForeign || (await init.hasOrigins(name.bucket))) && { origin }),
+  });
+  return { sibling: await copyOf(init, line, version, found), entry };
+}
+
+/** Returns `undefined` if the version is imported at its own key, whatever the other key holds. */
+async function planElsewhere(
+  init: KeyImportInit,
+  line: Line,
+  version: BackedUp,
+  found: Found,
+): Promise<Plan | undefined> {
+  const { name, sibling } = version;
+  const move = isLive(sibling) ? await init.records.moveAfter(version) : undefined;
+  if (move !== undefined) {
+    // The move was interrupted before the backup, and somebody has deleted its copy instead of this version.
+    if (found.state === 'deleted' && init.records.isBackedUp(move)) return undefined;
+    await init.onMoved(name, found.name);
+    return 'superseded';
+  }
+  if (found.state !== 'live') return undefined;
+  const { context } = version.moves.find(({ from }) => isSameKey(from, found.name)) ?? {};
+  const isUnchanged =
+    context !== undefined &&
+    (found.siblings.every((one) => isAncestor(one, version)) || holdsUnmarkedCopy(found.read, foreignContext(context)));
+  if (isUnchanged) {
+    init.onChange(
+      isLive(sibling) ? { ...name, becomes: 'renamed', from: found.name } : { ...found.name, becomes: 'deleted' },
+    );
+    if (!line.command.dryRun) line.defer(() => vacate(init, found));
+    return planHere(init, line, version, NO_TRACE);
+  }
+  // Two records of one backup may share an origin if they predate births.
+  const isImported = found.siblings.every((one) => originalOf(found.name, one) !== undefined);
+  if (!isLive(sibling) || isImported) return undefined;
+  if (!version.isForeign) {
+    const isLate = departuresIn(contextOf(line.now)).some((id) => !departuresIn(version.past).includes(id));
+    if (!isLate || !isFollowedIn(init.ports, name.bucket)) return undefined;
+    // Members carry this late edit to the record, so an undo finds it there.
+    init.onChange({ ...found.name, becomes: 'changed' });
+    return { sibling, entry: () => entryFor(init, found.name, found.read, version) };
+  }
+  return (await init.hasOrigins(found.name.bucket)) ? joinEdits(init, line, version, found) : undefined;
+}
+
+/** Adds a version to a record that the team has changed, and repeats the backup's move unless the team has moved it. */
+async function joinEdits(init: KeyImportInit, line: Line, version: BackedUp, found: Found): Promise<Plan> {
+  const { ports } = init;
+  const { name, sibling } = version;
+  const { versions } = await trailOf(ports, found.name, await ports.keys.history(found.name));
+  const own: typeof versions = [...found.siblings, ...versions.filter((one) => one.otherRecord === undefined)];
+  const bases = own.filter((one) => isAncestor(one, version));
+  const base = bases.find((one) => !bases.some(({ past }) => covers(past, dotOf(one.dot))));
+  const isKnown = [...found.siblings, ...(base ? [base] : [])].some((one) => isSameContent(one, sibling));
+  const shallMove = version.moves.some(({ from }) => isSameKey(from, found.name)) && !line.now.siblings.some(isLive);
+  if (!shallMove) await init.onMoved(name, found.name);
+  if (isKnown && !shallMove) return 'superseded';
+  init.onChange(shallMove ? { ...name, becomes: 'renamed', from: found.name } : { ...found.name, becomes: 'changed' });
+  if (line.command.dryRun) return 'written';
+  if (!isKnown) {
+    const writeId = hashOf(name.bucket, name.key, sibling.dot, sibling.value);
+    const over = base === undefined ? identityMarks(covering(found.siblings)) : covering([base]);
+    const past = union(
+      base ? await withMovements(ports, base.at ?? found.name, version, over) : over,
+      copyMark(name, writeId, version.dot),
+    );
+    await init.journal?.append([await entryFor(init, found.name, found.read, version)]);
+    await ports.keys.write({
+      ...(base?.at ?? found.name),
+      value: sibling.value,
+      contentType: sibling.contentType,
+      writeId,
+      past,
+    });
+  }
+  if (shallMove) line.defer(() => repeatMove(init, line.command, found));
+  return 'written';
+}
+
+/** The line's context goes to the new key, where it supersedes earlier backups. */
+async function repeatMove(
+  { ports, onMoved }: KeyImportInit,
+  { bucket, key, context }: KeyLine,
+  found: Found,
+): Promise<void> {
+  const to = { bucket, key };
+  const [source, target] = await Promise.all([ports.keys.read(found.name), ports.keys.read(to)]);
+  const origins = await Promise.all(
+    [...found.siblings, ...source.siblings].map((one) => originOf(ports, found.name, one)),
+  );
+  if (!source.siblings.some(isLive)) return;
+  if (new Set(origins).size > 1 || target.siblings.some(isLive)) await onMoved(to, found.name);
+  else await moveKey(ports, found.name, to, { marks: foreignContext(contextOfToken(bucket, key, context)) });
+}
+
+/** The backup lacks the line of that key if its deletion was collected, or if it is in another bucket. */
+async function vacate({ ports, journal }: KeyImportInit, { name, siblings: copies }: Found): Promise<void> {
+  const { siblings } = await ports.keys.read(name);
+  if (!copies.every(({ dot }) => siblings.some((one) => one.dot === dot))) return;
+  await journal?.append([entryOf(name, siblings, DEPARTED)]);
+  const writeId = VACATING + hashOf(...copies.map(({ dot }) => dot));
+  await ports.keys.write({ ...name, ...DEPARTED, writeId, past: covering(copies) });
+}
+
+async function entryFor(
+  init: KeyImportInit,
+  name: KeyName,
+  state: KeyState,
+  { sibling }: BackedUp,
+): Promise<WriteEntry> {
+  return entryOf(name, (state.siblings.length > 1 ? await init.readCounted(name) : state).siblings, sibling);
+}
+
+/** Gives a sibling the past that it needs in this team. */
+async function copyOf(
+  init: KeyImportInit,
+  { command, now }: Line,
+  version: BackedUp,
+  found: Located,
+): Promise<KeyLine['siblings'][number]> {
+  const { ports } = init;
+  const { name, sibling, isForeign } = version;
+  if (command.dryRun || (isInternalBucket(name.bucket) && ports.settingsOf(name.bucket).resolution === 'lww'))
+    return sibling;
+  const replaced = replacedIn(now, version);
+  const own = found.state !== 'unknown' && isSameKey(found.name, name) ? found.siblings : [];
+  const edits = own.filter((one) => !replaced.includes(one));
+  let over = covering(replaced);
+  if (edits.length > 0 && isFollowedIn(ports, name.bucket)) {
+    const { versions } = await ports.keys.history(name);
+    over = union(over, covering(versions.filter((one) => isAncestor(one, version))));
+  }
+  if (isForeign && (await init.hasOrigins(name.bucket))) {
+    const live = edits.filter((one) => isLive(one) && originalOf(name, one) === undefined);
+    // Without a common ancestor, nothing says which of the backup's movements the team's version includes.
+    if (over.upper.size === 0 && live.length > 0) over = identityMarks(covering(live));
+    else
+      over = await withMovements(ports, name, version, union(over, await originMarks(ports, command, version, over)));
+    over = union(over, await deletionMarks(ports, version, over));
+  }
+  const writeId = sibling.writeId || hashOf(sibling.dot, sibling.value);
+  return { ...sibling, writeId, past: union(over, copyMark(name, writeId, version.dot)) };
+}
+
+/** The stay in the backup is the seed of the birth, so all imports of a record give it one stay at its key. */
+async function originMarks(
+  ports: MovePorts,
+  { siblings }: KeyLine,
+  { name, sibling, origin, stay }: BackedUp,
+  over: CausalContext,
+): Promise<CausalContext> {
+  if (origin === undefined || isDeparture(sibling)) return EMPTY_CONTEXT;
+  const birth = birthMarks(name, stay, origin);
+  // Another record of the line may end this record's earlier stay, which would send this version to the Trash.
+  const isShared = siblings.some(({ record }) => record !== sibling.record);
+  if (isShared && !hasMark(over, birth))
+    return union(marksToKeep(await knownLineage(ports, name, over), over, []), birth);
+  return marksToRestore(ports, name, over, origin, stay);
+}
+
+/** Siblings show each other's takings only if their contexts name them. */
+async function withMovements(
+  ports: MovePorts,
+  name: KeyName,
+  { movements }: BackedUp,
+  past: CausalContext,
+): Promise<CausalContext> {
+  if (movements.upper.size === 0) return past;
+  return union(past, marksOf(movements, staysOf(await knownLineage(ports, name, past), past)[0]));
+}
+
+async function deletionMarks(
+  ports: MovePorts,
+  { name, sibling, hasDeparted }: BackedUp,
+  past: CausalContext,
+): Promise<CausalContext> {
+  if (isLive(sibling)) return EMPTY_CONTEXT;
+  if (isDeparture(sibling)) return deletionMark(past, VACATED);
+  return hasDeparted ? marksToDepart(ports, name, past) : marksToDelete(await knownLineage(ports, name, past), past);
+}
+
+/** The key's siblings that earlier imports have written, and that the version has seen. */
+function replacedIn(now: KeyState, version: BackedUp): readonly ReadSibling[] {
+  if (now.siblings.length === 0) return [];
+  if (version.isForeign && holdsUnmarkedCopy(now, foreignContext(version.past))) return now.siblings;
+  return now.siblings.filter((one) => one.writeId.startsWith(VACATING) || isAncestor(one, version));
+}
+
+/** Whether `local` is the copy of a version that `version` has seen, at its key or an earlier one. */
+function isAncestor(local: ReadSibling, { name, past, moves, isForeign }: BackedUp): boolean {
+  return [{ from: name, context: past }, ...moves].some(({ from, context }) => {
+    const original = originalOf(from, local);
+    return original !== undefined && covers(isForeign ? foreignContext(context) : context, original);
+  });
+}

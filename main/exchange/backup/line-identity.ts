@@ -1,0 +1,82 @@
+/** Reads what a line needs so that another team can identify its records. */
+import {
+  contextOfToken,
+  type ExportOutcome,
+  IDS_BUCKET,
+  isInternalBucket,
+  MOVES_BUCKET,
+  TITLES_BUCKET,
+} from '../../../p2p/index.ts';
+import type { BucketSettings } from '../../../p2p/index.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { movesUpTo } from '../../data/moves/earlier.ts';
+import { departuresIn, logOf } from '../../data/moves/marks.ts';
+import { isFollowedIn, type MovePorts, readLog } from '../../data/moves/move-log.ts';
+import { knownLineage, originOf } from '../../data/moves/origin.ts';
+import { movePortsOf } from '../../data/moves/reads.ts';
+import { isDeparture } from '../../data/moves/writes.ts';
+import { isRecordId } from '../../shared/record-id.ts';
+import type { ExportedKey, RelatedKey } from './backup-line.ts';
+
+export class LineIdentity {
+  readonly #ports: MovePorts;
+  readonly #access: BulkAccess;
+  readonly #settings: ReadonlyMap<string, BucketSettings>;
+
+  /** @param settings Those of the buckets that had any when the export began. */
+  constructor(engine: Engine, settings: ReadonlyMap<string, BucketSettings>) {
+    this.#ports = movePortsOf(engine);
+    this.#access = new BulkAccess(engine, true);
+    this.#settings = settings;
+  }
+
+  /**
+   * Adds the origins. A key of a plain bucket needs no read unless it has been moved.
+   * @param withRelated Also adds the records' move logs and permanent ids, which the backup would otherwise lack.
+   */
+  async of(name: KeyName, found: ExportOutcome, withRelated: boolean): Promise<ExportedKey> {
+    const { bucket, key } = name;
+    if (isInternalBucket(bucket)) return found;
+    const hasOrigins = this.#settings.get(bucket)?.merging === 'auto' && isFollowedIn(this.#ports, bucket);
+    const siblings = found.siblings.map(async (sibling) => {
+      if (!hasOrigins || isDeparture(sibling)) return sibling;
+      const record = await originOf(this.#ports, name, { past: contextOfToken(bucket, key, sibling.seen) });
+      return { ...sibling, ...(record !== undefined && { record }) };
+    });
+    const line = { ...found, siblings: await Promise.all(siblings) };
+    return withRelated ? { ...line, related: await this.#related(name, found, hasOrigins) } : line;
+  }
+
+  async titleOf(bucket: string): Promise<readonly RelatedKey[]> {
+    return this.#settings.has(TITLES_BUCKET) ? this.#read(TITLES_BUCKET, [bucket]) : [];
+  }
+
+  async #related(name: KeyName, found: ExportOutcome, withIds: boolean): Promise<readonly RelatedKey[]> {
+    const context = contextOfToken(name.bucket, name.key, found.context);
+    const arrival = (await knownLineage(this.#ports, name, context)).lastArrivalOf(context);
+    const moves = await movesUpTo(arrival, (log) => readLog(this.#ports, log));
+    const left = [...moves.map(({ from }) => from), ...(departuresIn(context).length > 0 ? [name] : [])];
+    const logs = await this.#read(MOVES_BUCKET, left.map(logOf));
+    if (!withIds || !this.#settings.has(IDS_BUCKET)) return logs;
+    // `ids/registry.ts` describes these keys.
+    const lists = await this.#read(IDS_BUCKET, [`at/${logOf(name)}`]);
+    const ids = lists.flatMap(({ siblings }) =>
+      siblings.flatMap(({ value = [] }) => Buffer.from(value).toString().split(' ')),
+    );
+    return [
+      ...logs,
+      ...lists,
+      ...(await this.#read(
+        IDS_BUCKET,
+        ids.filter(isRecordId).map((id) => `id/${id}`),
+      )),
+    ];
+  }
+
+  async #read(bucket: string, keys: readonly string[]): Promise<readonly RelatedKey[]> {
+    const read = async (key: string) => ({ bucket, key, ...(await this.#access.export({ bucket, key })) });
+    return (await Promise.all([...new Set(keys)].map(read))).filter(({ siblings }) => siblings.length > 0);
+  }
+}

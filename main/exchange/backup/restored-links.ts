@@ -1,0 +1,32 @@
+/** Rewrites the links in restored notes to the keys that their targets have now. The journal keeps both lists. */
+import * as v from 'valibot';
+import { inBatches } from '../../base/engine/batches.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { keepingFiles } from '../../data/files/keeping-files.ts';
+import { movePortsOf } from '../../data/moves/reads.ts';
+import type { UndoJournal } from '../../data/undo/journal.ts';
+import { journaling } from '../../data/undo/journaling.ts';
+import { relinkRestored } from '../../data/undo/relink.ts';
+import type { UndoPorts } from '../../data/undo/revert.ts';
+import type { Move } from '../../shared/links/plan.ts';
+import { isSameKey, keyId } from '../../shared/same-key.ts';
+
+const name = v.object({ bucket: v.string(), key: v.string() });
+const MOVE = v.object({ from: name, to: name });
+
+/** Notes that the record which the backup has at `from` is at `to`. */
+export async function noteMove(journal: UndoJournal | undefined, from: KeyName, to: KeyName): Promise<void> {
+  if (!isSameKey(from, to)) await journal?.append([{ kind: 'progress', tally: { from, to } }]);
+}
+
+/** Can be repeated. */
+export async function repairLinks({ engine, files, links }: UndoPorts, journal: UndoJournal): Promise<void> {
+  const moves = new Map<string, Move>();
+  for await (const entry of journal.entries())
+    if (entry.kind === 'progress' && v.is(MOVE, entry.tally)) moves.set(keyId(entry.tally.from), entry.tally);
+  if (moves.size === 0) return;
+  const written = new Set<string>();
+  for await (const entry of journal.entries()) if (entry.kind === 'write') written.add(keyId(entry));
+  const ports = movePortsOf(journaling(keepingFiles(inBatches(engine), files), journal));
+  await relinkRestored(ports, links, [...moves.values()], written);
+}
