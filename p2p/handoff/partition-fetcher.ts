@@ -156,6 +156,11 @@ export class PartitionFetcher {
     return { members, needed: sourcesNeeded(debt, partition, members) };
   }
 
+  /** Whether the key is pending only because its bucket's `n` increased, in a store that is complete otherwise. */
+  isGainingCopy(ref: KeyRef): boolean {
+    return this.formerOwners(ref) !== undefined && this.#debts.every(({ scope }) => scope.bucket !== undefined);
+  }
+
   /** Whether no transfer is pending. */
   get isSettled(): boolean {
     this.#refresh();

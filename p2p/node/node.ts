@@ -283,6 +283,7 @@ export class Node {
       readRepair: new ReadRepair(kernel, team, replica),
       replicaServer: this.#replicaServer,
       isSettled: (member) => this.#gossip.liveness.isSettled(member),
+      isGainingCopy: (ref) => this.partitionFetcher.isGainingCopy(ref),
     });
     const isLost = (ref: KeyRef): boolean => this.corruptionRepair.isLost(ref);
     this.#histories = new HistoryReader(kernel, team, gets, isLost, replica.forgotten);

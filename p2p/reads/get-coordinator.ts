@@ -38,7 +38,7 @@ import { chooseTargets } from '../quorum/targets.ts';
 import type { ReadRepair } from '../repair/read-repair.ts';
 import { showsValue, visibleSiblings } from '../replica/object-summary.ts';
 import type { ReplicaServer } from '../replica/replica-server.ts';
-import type { MemberId } from '../types.ts';
+import type { KeyRef, MemberId } from '../types.ts';
 import type { GetRequest } from './get-request.ts';
 import { withReadersCopy } from './own-copy.ts';
 import type { StrayCopy } from './stray-copies.ts';
@@ -49,6 +49,7 @@ export interface GetParts {
   readonly replicaServer: ReplicaServer;
   /** Whether the member has been online long enough to have received all its hints. */
   readonly isSettled: (member: MemberId) => boolean;
+  readonly isGainingCopy: (ref: KeyRef) => boolean;
 }
 
 /** One in this many reads queries all owners. */
@@ -86,6 +87,11 @@ interface Get {
   readEpoch: number;
   /** The local copy, if this device has one that does not count towards the quorum. */
   own: KeyObject | undefined;
+  /**
+   * One reply suffices, and this device owns the key only since its bucket gained copies. A folder that was made offline
+   * is such a bucket, and must be usable before its former owners can confirm that they have nothing.
+   */
+  isOwnEnough: boolean;
   /** Progress of the check for a local copy. Already `over` if this device is a target. */
   localCheck: 'not begun' | 'under way' | 'over';
   strays: readonly StrayCopy[];
@@ -146,6 +152,7 @@ export class GetCoordinator {
       isHedged: false,
       readEpoch: this.#fencing.epoch.readEpoch,
       own: undefined,
+      isOwnEnough: false,
       localCheck: isCopyOnly || tally.isOutstanding(this.#team.self) ? 'over' : 'not begun',
       strays: [],
       search: 'not begun',
@@ -216,7 +223,10 @@ export class GetCoordinator {
             this.#replied(get, member, undefined, held?.object);
             return;
           }
-          if (typeof held !== 'string') get.own = held?.object;
+          if (typeof held !== 'string') {
+            get.own = held?.object;
+            get.isOwnEnough = get.tally.needed === 1 && !this.#fencing.isQuarantined && this.#parts.isGainingCopy(ref);
+          }
           this.#refused(get, member);
         });
       if (this.#fencing.isQuarantined || !asPrimary) answer(!this.#fencing.isQuarantined);
@@ -491,7 +501,7 @@ export class GetCoordinator {
       get.isAnswered = true;
       return;
     }
-    const { acceptsStale, acceptsMiss, isThorough } = get.request;
+    const { acceptsStale, isThorough } = get.request;
     const isAnsweredByOthers = get.tally.answered().some(({ member }) => member !== this.#team.self);
     if (acceptsStale && (get.isRefused || isAnsweredByOthers)) {
       // An owner is online but still fetching. Its partial data is better than nothing.
@@ -505,10 +515,13 @@ export class GetCoordinator {
         return;
       }
     }
-    if (this.#awaitsLateOwner(get)) {
-      this.#waitForOwners(get);
-      return;
-    }
+    if (this.#awaitsLateOwner(get)) this.#waitForOwners(get);
+    else if (acceptsStale && get.isOwnEnough) this.#answer(get, this.#withStrays(get, this.#merged(get)));
+    else this.#refuse(get);
+  }
+
+  #refuse(get: Get): void {
+    const { acceptsMiss } = get.request;
     get.isAnswered = true;
     const acks = this.#evidence(get);
     // Only "not found" needs replies that overlap every write quorum. A value is returned with R replies.

@@ -37,3 +37,18 @@ for (const others of [[], ['ben'], ['ben', 'cleo', 'dan'], ['ben', 'cleo', 'dan'
     }
   });
 }
+
+test('TR-111 an isolated device reads a bucket that it has just made', () => {
+  const others = ['ben', 'cleo', 'dan', 'eve'];
+  const lab = new Lab({ up: ['ada', ...others] });
+  lab.run(5_000);
+  for (const name of others) lab.member(name).crash();
+  lab.run(30_000);
+  lab.ask('ada', { kind: 'set-bucket', bucket: 'notes', settings: { n: 'all', w: 2 } });
+  for (let at = 0; at < KEYS; at += 1) {
+    const get = { kind: 'get', bucket: 'notes', key: `k${at}` } as const;
+    assert.partialDeepStrictEqual(lab.ask('ada', { ...get, r: 'one' }), { context: '', isMaybeStale: true });
+    assert.equal(lab.ask('ada', get)?.kind, 'unreachable');
+  }
+  assert.notEqual(lab.member('ada').node?.partitionFetcher.owed, 0);
+});
