@@ -4,6 +4,8 @@ import type { KeyName } from './records.ts';
 export interface TrashCalls {
   /** Counts what `emptyTrash` would remove. */
   trashContents: (params: TrashScope) => TrashContents;
+  /** The buckets whose deleted keys form a bucket's Trash: itself, and those that have moved into it. */
+  trashBuckets: (params: { readonly bucket: string }) => { readonly buckets: readonly string[] };
   /**
    * Removes deleted records and their versions for good. Returns once this device has stored the request; `emptying`
    * reports the progress.

@@ -16,9 +16,10 @@ import type { MovePorts } from '../moves/move-log.ts';
 import { isLive } from '../moves/writes.ts';
 import { JobRun, type RunInit } from './job-run.ts';
 import { BULK_STATE, type BulkPlan, type BulkState, EARLIER_ROW, EARLIER_ROWS, planFile, readPlan } from './plan.ts';
-import { deletionSteps, moveSteps, prepareBuckets } from './steps.ts';
+import { deletionSteps, moveSteps, prepareBuckets, type Quotas } from './steps.ts';
 
-export interface BulkInit {
+export interface BulkInit extends Pick<RunInit, 'folderMoves' | 'forwarder' | 'onUnrecorded'> {
+  readonly quotas: Quotas;
   readonly engine: Engine;
   readonly portsOf: (engine: Engine) => MovePorts;
   readonly store: Pick<Store, 'meta' | 'commit'>;
@@ -37,9 +38,10 @@ export interface Bulk {
 
 type BulkJob = Job<BulkState>;
 
-export async function startBulk(scope: Scope, { engine, portsOf, store, links, jobs }: BulkInit): Promise<Bulk> {
+export async function startBulk(scope: Scope, init: BulkInit): Promise<Bulk> {
+  const { engine, portsOf, store, links, jobs, folderMoves } = init;
   const batched = inBatches(engine);
-  const runInit: RunInit = { scope, engine: batched, ports: portsOf(batched), links };
+  const runInit: RunInit = { ...init, scope, engine: batched, ports: portsOf(batched) };
   const firstErrors = new WeakMap<BulkJob, unknown>();
   const undos = new SerialQueue();
 
@@ -89,7 +91,8 @@ export async function startBulk(scope: Scope, { engine, portsOf, store, links, j
         : { kind: request.kind === 'deletion' ? 'undeletion' : 'deletion', items: request.items };
     const { reverts = [], schemas } = await readPlan(job);
     const carried = schemas?.undo && { schemas: { steps: schemas.undo, undo: schemas.steps } };
-    const undo = await start(reverse, { steps: reverts.toReversed(), ...carried }, job.id);
+    const folders = reverse.kind === 'move' ? await folderMoves.plan(reverse.items, job.id) : [];
+    const undo = await start(reverse, { steps: reverts.toReversed(), folders, ...carried }, job.id);
     await job.checkpoint({ undoneBy: undo.id, isUnfinished: false });
     return undo;
   }
@@ -129,10 +132,11 @@ export async function startBulk(scope: Scope, { engine, portsOf, store, links, j
       // A move that finds nothing must not create its target bucket.
       const isMissing =
         steps.length === 1 && only !== undefined && !(await runInit.ports.keys.read(only.from)).siblings.some(isLive);
-      if (!isMissing) await prepareBuckets(engine, items);
+      const emptyTargets = await findEmptyTargets(engine, items);
+      if (!isMissing) await prepareBuckets(init, items, emptyTargets);
       const { id } = await start(
         { kind: 'move', items },
-        { steps, emptyTargets: await findEmptyTargets(engine, items) },
+        { steps, emptyTargets, folders: await folderMoves.plan(items) },
       );
       return items.length === 1 && items[0]?.folder !== true ? resultOf(id) : jobs.use(id);
     },

@@ -1,20 +1,26 @@
 /** Runs one move or deletion: its steps, several at a time, and then the rewriting of links. */
 import { dirname, join } from 'node:path';
-import { carry, planCarry, type Moved } from '../columns/carry.ts';
+import { carry, planCarry, type Moved, unlessSchemaRefused } from '../columns/carry.ts';
+import { clearCarried } from '../columns/late-columns.ts';
 import type { SchemaEngine } from '../columns/schemas.ts';
 import { ApiError, errorBody, fromDiskError } from '../../contract/api-error.ts';
-import type { JobFailure, MoveItem } from '../../contract/index.ts';
+import type { JobFailure, KeyName, MoveItem } from '../../contract/index.ts';
 import { HISTORY_KEYS, UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { type Job, STOPPED } from '../../base/runtime/job.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
+import type { FolderMoves } from '../folder-moves/folder-moves.ts';
+import type { Forwarder } from '../folder-moves/forwarder.ts';
+import { asContext, CARRIED, contains, moved } from '../folder-moves/routes.ts';
 import type { IdEngine } from '../ids/registry.ts';
 import type { Links } from '../links/links.ts';
+import { relink } from '../links/relink.ts';
+import { isLive } from '../moves/writes.ts';
 import type { MovePorts } from '../moves/move-log.ts';
 import { UndoJournal } from '../undo/journal.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { hasCode } from '../../shared/reads.ts';
-import { keyId } from '../../shared/same-key.ts';
-import { findStep, relink, runStep, type StepContext } from './key-steps.ts';
+import { isSameKey, keyId } from '../../shared/same-key.ts';
+import { findStep, runStep, type StepContext } from './key-steps.ts';
 import { type BulkPlan, type BulkState, type JobStep, planFile } from './plan.ts';
 
 export interface RunInit {
@@ -22,6 +28,10 @@ export interface RunInit {
   readonly engine: IdEngine & SchemaEngine;
   readonly ports: MovePorts;
   readonly links: Pick<Links, 'planRelink'>;
+  readonly folderMoves: FolderMoves;
+  readonly forwarder: Pick<Forwarder, 'follow'>;
+  /** Receives the folders that have moved without an entry, because the team is below the level. */
+  readonly onUnrecorded: (folder: MoveItem) => Promise<void>;
 }
 
 const FAILURES_MAX = 1_000;
@@ -36,6 +46,7 @@ export class JobRun {
   readonly #done = new Map<JobStep, JobStep>();
   readonly #errors = new Map<JobStep, unknown>();
   #plan: BulkPlan;
+  #begun: Promise<void> | undefined;
 
   constructor(init: RunInit, job: Job<BulkState>, plan: BulkPlan) {
     const { request, undoes } = job.state;
@@ -46,6 +57,12 @@ export class JobRun {
       ...init,
       kind: request.kind,
       isUndo: undoes !== undefined,
+      optionsFor: (from, to) =>
+        plan.folders?.some(
+          (folder) => contains(folder.from, from) && isSameKey(moved(from, folder), to) && folder.forwards,
+        ) === true
+          ? { folder: job.id, marks: asContext({ [job.id]: CARRIED }) }
+          : {},
       isResumed: job.isResumed,
       startedAt: plan.startedAt,
       journal: new UndoJournal(request.kind === 'undeletion' ? join(dirname(job.folder), undoes ?? '') : job.folder),
@@ -67,10 +84,13 @@ export class JobRun {
     if (planned !== undefined) this.#job.report({ done: steps.length });
     try {
       closing.throwIfAborted();
+      if (request.kind === 'move' && planned === undefined)
+        this.#plan = { ...this.#plan, stayed: await this.#stayed() };
       if (request.kind === 'move' && this.#done.size > 0) {
         if (planned === undefined) await this.#carrySchemas(request.items);
         await this.#relink();
       }
+      await this.#finishFolders();
     } catch (error) {
       if (!closing.aborted) log('warn', 'A job did not end. It continues at the next start.', { err: error });
       this.#job.report({ areLinksIncomplete: true, isUnfinished: true });
@@ -78,6 +98,40 @@ export class JobRun {
     closing.throwIfAborted();
     if (this.#done.size > 0) await this.#save({ reverts: [...this.#done.values()] });
     if (this.#done.size + this.#errors.size < steps.length) throw STOPPED;
+  }
+
+  async #stayed(): Promise<readonly KeyName[] | 'all'> {
+    const { steps, folders = [] } = this.#plan;
+    if (this.#done.size === 0 || this.#done.size + this.#errors.size < steps.length) return 'all';
+    const stayed: KeyName[] = [];
+    await eachLimit([...this.#errors], UNSIZED_KEYS, async ([{ from }, error]) => {
+      // Forwarding takes an unreachable key later. A teammate's job may have taken any other.
+      const follows =
+        folders.length > 0 &&
+        (hasCode(error, 'QUORUM_UNREACHABLE') || !(await this.#init.ports.keys.read(from)).siblings.some(isLive));
+      if (!follows) stayed.push(from);
+    });
+    return stayed;
+  }
+
+  async #finishFolders(): Promise<void> {
+    const { folderMoves, forwarder, onUnrecorded } = this.#init;
+    const {
+      id,
+      state: { request },
+    } = this.#job;
+    const { steps, folders = [], stayed = [] } = this.#plan;
+    if (request.kind === 'move') {
+      await (stayed === 'all' ? folderMoves.end(id) : folderMoves.finish(id, stayed));
+      if (folders.length > 0 || stayed === 'all' || stayed.length > 0) return;
+      for (const item of request.items) if (item.folder === true) await onUnrecorded(item);
+    } else if (request.kind === 'undeletion') {
+      const done = [...this.#done];
+      const names = await forwarder.follow(done.map(([, { from }]) => from));
+      for (const [at, [step, revert]] of done.entries())
+        this.#done.set(step, { ...revert, from: names[at] ?? revert.from });
+    } else if (this.#done.size + this.#failedWith('NOT_FOUND').length === steps.length)
+      await folderMoves.endInto(request.items.filter(({ folder }) => folder === true));
   }
 
   #save(change: Partial<BulkPlan>): Promise<void> {
@@ -92,6 +146,7 @@ export class JobRun {
       const unreachable = this.#failedWith('QUORUM_UNREACHABLE');
       if (unreachable.length === 0) break;
       await this.#init.scope.clock.sleep(ms, this.#job.signal);
+      this.#begun = undefined;
       await this.#attempt(unreachable);
     }
     // A key may be taken by another key that this job has moved away since.
@@ -112,7 +167,7 @@ export class JobRun {
     await this.#attempt(attachments, this.#init.scope.signal);
   }
 
-  #failedWith(code: 'KEY_EXISTS' | 'QUORUM_UNREACHABLE'): readonly JobStep[] {
+  #failedWith(code: 'KEY_EXISTS' | 'NOT_FOUND' | 'QUORUM_UNREACHABLE'): readonly JobStep[] {
     return [...this.#errors].flatMap(([step, error]) => (hasCode(error, code) ? [step] : []));
   }
 
@@ -121,6 +176,7 @@ export class JobRun {
     await eachLimit(steps, this.#context.kind === 'undeletion' ? HISTORY_KEYS : UNSIZED_KEYS, async (step) => {
       if (closing.aborted || (stop.aborted && !this.#job.isResumed)) return;
       try {
+        await (this.#begun ??= this.#init.folderMoves.begin(this.#job.id, this.#plan.folders ?? []));
         const revert = await (stop.aborted ? findStep : runStep)(this.#context, step);
         if (revert === undefined) return;
         this.#done.set(step, revert);
@@ -150,10 +206,9 @@ export class JobRun {
     this.#plan = { ...this.#plan, schemas };
     if (schemas.steps.length === 0) return;
     await this.#save({});
-    await carry(engine, schemas.steps).catch((error: unknown) => {
-      if (!hasCode(error, 'BAD_REQUEST') && !hasCode(error, 'NEEDS_UPDATE')) throw error;
-      scope.log('warn', 'The columns of a bucket could not follow its keys.', { err: error });
-    });
+    await unlessSchemaRefused(scope.log, carry(engine, schemas.steps));
+    for (const { from, forwards } of this.#plan.folders ?? [])
+      if (forwards && from.key === '') await unlessSchemaRefused(scope.log, clearCarried(engine, from.bucket));
   }
 
   #moves(): Moved['keys'] {

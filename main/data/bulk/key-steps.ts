@@ -1,29 +1,30 @@
 /** The work of a job on one key. Each function can be repeated after a restart. */
-import { isAscii, isUtf8 } from 'node:buffer';
 import { ApiError } from '../../contract/api-error.ts';
 import type { JobRequest, KeyName } from '../../contract/index.ts';
 import { updateIdsAt } from '../ids/ids.ts';
 import type { IdEngine } from '../ids/registry.ts';
 import { alignedDeleted } from '../moves/counted.ts';
-import { covering } from '../moves/marks.ts';
-import { hasArrived, moveKey } from '../moves/move-key.ts';
+import { locate } from '../moves/locate.ts';
+import { contextOf } from '../moves/marks.ts';
+import { hasArrived, moveKey, type MoveOptions } from '../moves/move-key.ts';
 import type { MovePorts } from '../moves/move-log.ts';
-import { isDeparture, isLive, RELINKED, writeStep } from '../moves/writes.ts';
+import { originOf } from '../moves/origin.ts';
+import { revive } from '../moves/revive.ts';
+import { ARRIVING } from '../moves/sightings.ts';
+import { isLive } from '../moves/writes.ts';
 import { inKeyOrder } from '../../base/engine/key-order.ts';
 import { keyId } from '../../shared/same-key.ts';
-import { relinked, type Rewrite } from '../../shared/links/rewrites.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { DELETION, entryOf, hashOfVersion, type UndoJournal } from '../undo/journal.ts';
 import type { JobStep } from './plan.ts';
-
-const OTHER_CHARSET = /;\s*charset=(?!"?utf-?8\b)/i;
 
 export interface StepContext {
   readonly engine: IdEngine;
   readonly ports: MovePorts;
   readonly kind: JobRequest['kind'];
   readonly isUndo: boolean;
+  readonly optionsFor: (from: KeyName, to: KeyName) => MoveOptions;
   /** Wall time in ms. */
   readonly startedAt: number;
   /** A deletion's journal, which its undeletion reads. */
@@ -36,15 +37,18 @@ export interface StepContext {
  * @returns The step that reverts this one.
  * @throws ApiError if the key is left as it was.
  */
-export async function runStep(context: StepContext, { from, to, versions = [], restored }: JobStep): Promise<JobStep> {
+export async function runStep(
+  context: StepContext,
+  { from, to, versions = [], origin, restored }: JobStep,
+): Promise<JobStep> {
   if (to !== undefined) {
     // Two moves onto one key would both find it free. A fixed order of the locks rules out a deadlock.
     const [first, second] = keyId(from) < keyId(to) ? [from, to] : [to, from];
     await inKeyOrder(context.ports, first, () => inKeyOrder(context.ports, second, () => move(context, from, to)));
     return { from: to, to: from };
   }
-  if (context.kind === 'deletion') return { from, versions: await remove(context, from, restored) };
-  return { from, restored: await undelete(context, from, versions) };
+  if (context.kind === 'deletion') return remove(context, from, restored);
+  return undelete(context, from, versions, origin);
 }
 
 /** Returns the step that reverts this one, if this one was made before a restart. */
@@ -58,14 +62,18 @@ export async function findStep(
   return live.length === 0 && (await journal.replaced(from)).length > 0 ? { from } : undefined;
 }
 
-async function move({ engine, ports, isUndo, isResumed }: StepContext, from: KeyName, to: KeyName): Promise<void> {
+async function move(
+  { engine, ports, isUndo, isResumed, optionsFor }: StepContext,
+  from: KeyName,
+  to: KeyName,
+): Promise<void> {
   // After a failure, `IdUpdater` makes the update.
   const updateIds = (...names: KeyName[]): Promise<void> => updateIdsAt(engine, names).catch(() => undefined);
   await updateIds(from);
   try {
     // An undo must not take along another note that has the title now.
     if (isUndo && !(await hasArrived(ports, to, from))) throw changed();
-    await moveKey(ports, from, to);
+    await moveKey(ports, from, to, optionsFor(from, to));
   } catch (error) {
     const mayBeDone = (['NOT_FOUND', 'KEY_EXISTS', 'CHANGED_MEANWHILE'] as const).some((code) => hasCode(error, code));
     if (!isResumed || !mayBeDone || !(await hasArrived(ports, from, to))) throw error;
@@ -73,71 +81,53 @@ async function move({ engine, ports, isUndo, isResumed }: StepContext, from: Key
   await updateIds(to, from);
 }
 
-/** Returns the dots of the deleted versions; none if the key was deleted before a restart. */
+/** The returned step names no versions if the key was deleted before a restart. */
 async function remove(
-  { ports: { keys }, journal, startedAt, isResumed }: StepContext,
+  { ports, journal, startedAt, isResumed }: StepContext,
   name: KeyName,
   restored: readonly string[] | undefined,
-): Promise<readonly string[]> {
+): Promise<JobStep> {
+  const { keys } = ports;
   const { siblings, context } = await keys.read(name);
   const live = siblings.filter(isLive);
   if (isResumed && live.some(({ writtenAt }) => writtenAt > startedAt)) throw changed();
   if (restored !== undefined && live.some((one) => !restored.includes(hashOfVersion(one)))) throw changed();
+  const [version] = [...live, ...siblings];
+  const origin = version && (await originOf(ports, name, version));
   if (live.length > 0) await journal.append([entryOf(name, siblings, DELETION)]);
   if (live.length > 0) await keys.write({ ...name, ...DELETION, context });
   else if (!isResumed) throw new ApiError('NOT_FOUND', t.phrase('moveSourceMissing'));
-  return live.map(({ dot }) => dot);
+  return { from: name, versions: live.map(({ dot }) => dot), ...(origin !== undefined && { origin }) };
 }
 
 /**
  * Restores the given versions, so that an open conflict returns whole. It prefers the history, which has the presses of
  * counts, to the journal. Without either, it restores the last version.
- * @returns The hashes of the restored versions.
+ * If another record has taken the key, both are kept.
+ * @param known The record's origin, if the deletion has saved it. Such a record does not return from another team.
+ * @returns The step that deletes the record again.
  */
 export async function undelete(
   { ports, isResumed, journal }: Pick<StepContext, 'ports' | 'isResumed' | 'journal'>,
   name: KeyName,
   dots: readonly string[],
-): Promise<readonly string[]> {
-  const { keys } = ports;
-  const history = await keys.history(name);
-  const { siblings, context } = history;
-  if (siblings.some(isLive) && isResumed) return siblings.filter(isLive).map(hashOfVersion);
-  if (siblings.some(isLive) || (siblings.length > 0 && siblings.every(isDeparture))) throw changed();
+  known?: string,
+): Promise<JobStep> {
+  const history = await ports.keys.history(name);
   const versions = await alignedDeleted(ports, name, history);
   const deleted = versions.filter(({ dot }) => dots.includes(dot));
+  const origin = known ?? (await originOf(ports, name, deleted[0] ?? { past: contextOf(history) }));
+  const found = origin === undefined ? ARRIVING : await locate(ports, { ...name, origin });
+  if (origin === undefined || found === ARRIVING)
+    throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+  if (found.state === 'live' && isResumed)
+    return { from: found.name, restored: found.siblings.filter(isLive).map(hashOfVersion) };
+  if (found.state === 'live' || (found.state === 'departed' && known !== undefined)) throw changed();
   const saved = deleted.length > 0 && deleted.length === dots.length ? deleted : await journal.replaced(name);
   const restored = [saved, deleted, versions.slice(0, 1)].find(({ length }) => length > 0) ?? [];
   if (restored.length === 0) throw new ApiError('NOT_FOUND', t.phrase('noEarlierVersion'));
-  for (const { value, contentType } of restored) await keys.write({ ...name, value, contentType, context });
-  return restored.map(hashOfVersion);
-}
-
-/** Rewrites the links in each sibling of a key. `skipped` means that this would have changed a text's charset. */
-export async function relink(
-  ports: MovePorts,
-  name: KeyName,
-  rewrites: readonly Rewrite[],
-): Promise<'changed' | 'same' | 'skipped'> {
-  const results = new Set<'changed' | 'skipped'>();
-  for (const sibling of (await ports.keys.read(name)).siblings) {
-    const bytes = Buffer.from(sibling.value ?? []);
-    // In other charsets, Latin-1 maps each byte to itself. Only links in ASCII are then found and written.
-    const isUnicode = isUtf8(bytes) && !OTHER_CHARSET.test(sibling.contentType);
-    const charset = isUnicode ? 'utf8' : 'latin1';
-    const usable = rewrites.filter(({ from, to, label = '' }) => isUnicode || isAscii(Buffer.from(from + to + label)));
-    if (usable.length < rewrites.length || bytes.includes(0)) results.add('skipped');
-    const value = Buffer.from(relinked(bytes.toString(charset), sibling.contentType, usable), charset);
-    if (value.equals(bytes)) continue;
-    await writeStep(
-      ports,
-      name,
-      { ...sibling, value },
-      { id: [sibling.dot], past: covering([sibling]), prefix: RELINKED },
-    );
-    results.add('changed');
-  }
-  return results.has('skipped') ? 'skipped' : results.has('changed') ? 'changed' : 'same';
+  const from = await revive(ports, found.state === 'unknown' ? name : found.name, origin, restored);
+  return { from, restored: restored.map(hashOfVersion) };
 }
 
 function changed(): ApiError {

@@ -5,6 +5,7 @@ import type { JobRequest, KeyName } from '../../contract/index.ts';
 import { type JobProgress, PROGRESS, reported } from '../../base/runtime/job-progress.ts';
 import { savedFile, type SavedFile } from '../../base/runtime/saved.ts';
 import type { CarryPlan } from '../columns/carry.ts';
+import { FOLDER_MOVE, type FolderMove } from '../folder-moves/entries.ts';
 import type { RelinkPlan } from '../links/links.ts';
 
 export interface JobStep {
@@ -15,6 +16,8 @@ export interface JobStep {
   readonly note?: number;
   /** For an undeletion, the dots of the versions to restore. */
   readonly versions?: readonly string[];
+  /** For an undeletion, the origin of the record. */
+  readonly origin?: string;
   /** For a deletion that reverts an undeletion, the hashes of the versions that it may delete. */
   readonly restored?: readonly string[];
 }
@@ -33,6 +36,10 @@ export interface BulkPlan {
   /** Wall time in ms. */
   readonly startedAt: number;
   readonly steps: readonly JobStep[];
+  /** The moves of prefixes that the job records. */
+  readonly folders?: readonly FolderMove[];
+  /** Present once the keys have moved: the keys that cannot follow those prefixes, or `all` after a stop. */
+  readonly stayed?: readonly KeyName[] | 'all';
   /** The target buckets that had no keys when the job started. */
   readonly emptyTargets?: readonly string[];
   /** The changes of columns and views. They are planned once the keys have moved, or by the job that this one undoes. */
@@ -52,6 +59,7 @@ const steps = v.array(
     to: v.exactOptional(name),
     note: v.exactOptional(v.number()),
     versions: texts,
+    origin: v.exactOptional(v.string()),
     restored: texts,
   }),
 );
@@ -62,6 +70,8 @@ const request = v.variant('kind', [
 const plan = v.object({
   startedAt: v.number(),
   steps,
+  folders: v.exactOptional(v.array(FOLDER_MOVE)),
+  stayed: v.exactOptional(v.union([v.array(name), v.literal('all')])),
   emptyTargets: texts,
   schemas: v.exactOptional(reported<CarryPlan>({ steps: v.array(v.unknown()) })),
   relink: v.exactOptional(reported<RelinkPlan>({ sources: v.array(name), complete: v.boolean() })),

@@ -7,12 +7,16 @@ import { everyKey, requireCompleteListing } from '../../base/engine/every-key.ts
 import { execute } from '../../base/engine/outcomes.ts';
 import { KEY_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { toKey } from '../../base/formats/names.ts';
+import type { FolderQuota } from '../files/folder-quota.ts';
+import type { FolderMoves } from '../folder-moves/folder-moves.ts';
 import type { Links } from '../links/links.ts';
 import { LOG_SETTINGS } from '../moves/move-log.ts';
 import { folderOf } from '../../shared/links/resolve.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import type { JobStep } from './plan.ts';
+
+export type Quotas = Pick<FolderQuota, 'inherit'>;
 
 type MoveStep = JobStep & { readonly to: KeyName };
 
@@ -57,8 +61,19 @@ export async function deletionSteps(engine: Engine, items: readonly DeletionItem
   return requireSome([...steps.values()]);
 }
 
-/** Sets up the move log. A bucket that the move creates gets the settings of the bucket that its keys come from. */
-export async function prepareBuckets(engine: Engine, items: readonly MoveItem[]): Promise<void> {
+/**
+ * Sets up the move log. A bucket that the move creates gets the settings of the bucket that its keys come from. A
+ * renamed bucket also keeps its quota, and its settings replace those that an earlier rename has left behind.
+ */
+export async function prepareBuckets(
+  {
+    engine,
+    folderMoves,
+    quotas,
+  }: { readonly engine: Engine; readonly folderMoves: FolderMoves; readonly quotas: Quotas },
+  items: readonly MoveItem[],
+  emptyTargets: readonly string[],
+): Promise<void> {
   const configured = new Set(engine.bucketsWithSettings().map(({ bucket }) => bucket));
   const wanted = new Map(configured.has(MOVES_BUCKET) ? [] : [[MOVES_BUCKET, LOG_SETTINGS]]);
   const unset = items.filter(({ from, to }) => configured.has(from.bucket) && !configured.has(to.bucket));
@@ -67,6 +82,14 @@ export async function prepareBuckets(engine: Engine, items: readonly MoveItem[])
     if (!used.includes(to.bucket)) wanted.set(to.bucket, engine.bucketSettings(from.bucket));
   for (const [bucket, settings] of wanted)
     await execute(engine, { kind: 'import-bucket', bucket, settings, dryRun: false }, 'bucket-imported');
+  for (const bucket of emptyTargets) {
+    const from = items.find((item) => item.from.key === '' && item.to.bucket === bucket)?.from.bucket ?? bucket;
+    const settings = engine.bucketSettings(from);
+    // Only an administrator may change settings or lift a quota.
+    const isReplaced = folderMoves.hasLeftoverSettings(bucket) && engine.standing().access === 'admin';
+    if (isReplaced && configured.has(from)) await execute(engine, { kind: 'set-bucket', bucket, settings }, 'settings');
+    await quotas.inherit(from, bucket, isReplaced);
+  }
 }
 
 async function keysOf(engine: Engine, { bucket, key, folder }: DeletionItem): Promise<readonly KeyName[]> {

@@ -1,7 +1,9 @@
-/** Plans how the columns and views of buckets follow a move of all their keys. */
-import type { KeyName, MoveItem, SchemaChange, TableSchema } from '../../contract/index.ts';
+/** Plans how the columns and views of buckets follow their keys. */
+import type { Log } from '../../base/runtime/scope.ts';
+import type { ColumnSpec, KeyName, MoveItem, SchemaChange, TableSchema } from '../../contract/index.ts';
 import { applyChanges, EMPTY_SCHEMA } from '../../shared/columns/changes.ts';
-import { isEmpty, storedFields } from './contents.ts';
+import { hasCode } from '../../shared/reads.ts';
+import { fieldsAt, isEmpty, storedFields } from './contents.ts';
 import { changeSchema, listSchemas, type SchemaEngine } from './schemas.ts';
 
 export interface BucketChanges {
@@ -44,12 +46,16 @@ export async function findEmptyTargets(engine: SchemaEngine, items: readonly Mov
 
 /**
  * The target gains the columns and views that it lacks. If it had no keys, those of the source also replace its own. If
- * the source is empty now, it loses its own, and link columns that name it name the target.
+ * the source is empty now, it loses its own, and link columns that name it name the target. Keys that move
+ * without their whole bucket bring only the columns that they use.
  */
 export async function planCarry(engine: SchemaEngine, { items, keys, emptyTargets }: Moved): Promise<CarryPlan> {
   const left = new Set(keys.map(({ from }) => from.bucket));
   const whole = items.filter((item) => isWhole(item) && left.has(item.from.bucket));
-  if (whole.length === 0) return { steps: [], undo: [] };
+  const rows = keys.filter(
+    ({ from, to }) => from.bucket !== to.bucket && !whole.some((item) => item.from.bucket === from.bucket),
+  );
+  if (whole.length + rows.length === 0) return { steps: [], undo: [] };
   const before = new Map((await listSchemas(engine)).map(({ bucket, schema }) => [bucket, schema]));
   const carried: Carried[] = [];
   for (const item of whole) {
@@ -69,6 +75,16 @@ export async function planCarry(engine: SchemaEngine, { items, keys, emptyTarget
       ...(emptyTargets.includes(to) && { covered: await storedFields(engine, to, coveringFields(target)) }),
     });
   }
+  for (const [from, leaving] of Map.groupBy(rows, (row) => row.from.bucket))
+    for (const [to, arrived] of Map.groupBy(leaving, (row) => row.to.bucket)) {
+      const columns = await usedColumns(
+        engine,
+        before.get(from) ?? EMPTY_SCHEMA,
+        to,
+        arrived.map((row) => row.to.key),
+      );
+      carried.push({ from, to, isEmptied: false, schema: { columns, views: [] } });
+    }
   const { steps, undo } = plan(before, carried);
   const linked = new Set([...before.values()].flatMap(({ columns }) => columns.map(({ folder }) => folder)));
   const isRename =
@@ -88,6 +104,38 @@ export async function planCarry(engine: SchemaEngine, { items, keys, emptyTarget
 /** Repeating the steps after an interruption does no harm. */
 export async function carry(engine: SchemaEngine, steps: readonly BucketChanges[]): Promise<void> {
   for (const { bucket, changes } of steps) await changeSchema(engine, bucket, changes);
+}
+
+/** A schema that would exceed a bound, or that has a later format, stays as it is. */
+export function unlessSchemaRefused(log: Log, change: Promise<void>): Promise<void> {
+  return change.catch((error: unknown) => {
+    if (!hasCode(error, 'BAD_REQUEST') && !hasCode(error, 'NEEDS_UPDATE')) throw error;
+    log('warn', 'The columns of a bucket could not follow its keys.', { err: error });
+  });
+}
+
+/** The columns of the records' fields. Formulas come along if all that they could refer to does. */
+async function usedColumns(
+  engine: SchemaEngine,
+  source: TableSchema,
+  bucket: string,
+  keys: readonly string[],
+): Promise<readonly ColumnSpec[]> {
+  const shown = source.columns.filter(({ deleted }) => deleted !== true);
+  const stored = shown.filter(({ kind }) => kind !== 'formula');
+  const fields = new Set(stored.length === 0 ? [] : await fieldsAt(engine, bucket, keys));
+  for (const { field, reminder } of stored)
+    if (fields.has(field) && reminder?.person !== undefined) fields.add(reminder.person);
+  const used = stored.filter(({ field }) => fields.has(field));
+  if (used.length === 0 || used.length < stored.length) return used;
+  const arrived = new Set(keys);
+  const foreign = await storedFields(
+    engine,
+    bucket,
+    coveringFields({ columns: shown, views: [] }),
+    (key) => !arrived.has(key),
+  );
+  return shown.filter(({ field }) => !foreign.has(field));
 }
 
 function plan(before: ReadonlyMap<string, TableSchema>, carried: readonly Carried[]): Required<CarryPlan> {
@@ -126,7 +174,10 @@ function plan(before: ReadonlyMap<string, TableSchema>, carried: readonly Carrie
   return { steps, undo };
 }
 
-/** A column that both have keeps the target's properties, and gains the source's choices. */
+/**
+ * A column that both have keeps the target's properties, and gains the source's choices and reminder. A kind that an
+ * import has inferred yields to one that somebody chose.
+ */
 function additions(source: TableSchema, target: TableSchema): SchemaChange[] {
   const columns = new Map(target.columns.map((column) => [column.field, column]));
   const views = new Set(target.views.map(({ id }) => id));
@@ -134,11 +185,19 @@ function additions(source: TableSchema, target: TableSchema): SchemaChange[] {
     ...source.columns.flatMap(({ field, ...set }): SchemaChange[] => {
       const present = columns.get(field);
       if (present === undefined) return [{ column: field, set }];
+      if (present.kind === present.inferredKind && set.kind !== present.kind && isChosen(set))
+        return [{ column: field, set: { ...set, label: present.label } }];
+      if (present.kind === set.kind && present.reminder === undefined && set.reminder !== undefined)
+        return [{ column: field, set: { reminder: set.reminder } }];
       if (present.choices === undefined || set.choices === undefined) return [];
       return [{ column: field, set: { choices: [...new Set([...present.choices, ...set.choices])] } }];
     }),
     ...source.views.filter(({ id }) => !views.has(id)).map(({ id, ...set }) => ({ view: id, set })),
   ];
+}
+
+function isChosen({ kind, inferredKind, deleted }: Omit<ColumnSpec, 'field'>): boolean {
+  return kind !== inferredKind && kind !== 'text' && kind !== 'formula' && deleted !== true;
 }
 
 /** The source's columns and views replace those that both have. The target's other columns follow, unless `covered`. */
@@ -156,7 +215,7 @@ function replacements(source: TableSchema, target: TableSchema, covered: Readonl
 }
 
 /** The fields whose stored values a table does not show. */
-function coveringFields({ columns }: TableSchema): readonly string[] {
+export function coveringFields({ columns }: TableSchema): readonly string[] {
   return columns.filter(({ deleted, kind }) => deleted === true || kind === 'formula').map(({ field }) => field);
 }
 

@@ -5,9 +5,9 @@ import { parseSource } from '../../shared/merge/json-source.ts';
 import type { SchemaEngine } from './schemas.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 
-export async function isEmpty(engine: SchemaEngine, bucket: string): Promise<boolean> {
+export async function isEmpty(engine: SchemaEngine, bucket: string, prefix = ''): Promise<boolean> {
   // A page of deleted keys has no entries.
-  for await (const { entries } of listPages(engine, { bucket, prefix: '' })) if (entries.length > 0) return false;
+  for await (const { entries } of listPages(engine, { bucket, prefix })) if (entries.length > 0) return false;
   return true;
 }
 
@@ -35,6 +35,19 @@ export async function storedFields(
       if (stored.size === wanted.size) return stored;
     }
   return stored;
+}
+
+/** The fields that the records at these keys have. */
+export async function fieldsAt(
+  engine: SchemaEngine,
+  bucket: string,
+  keys: readonly string[],
+): Promise<ReadonlySet<string>> {
+  const fields = new Set<string>();
+  const access = new BulkAccess(inBatches(engine), true);
+  for await (const { found } of readKeys(keys, (key) => access.read({ bucket, key })))
+    for (const field of found.siblings.flatMap(({ value }) => fieldsIn(value))) fields.add(field);
+  return fields;
 }
 
 function fieldsIn(value: Uint8Array | undefined): readonly string[] {

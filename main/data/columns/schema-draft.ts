@@ -57,6 +57,24 @@ export class SchemaDraft {
     this.#become({ ...this.#schema, ...lists }, undefined);
   }
 
+  /** Takes over the values of another schema's registers. */
+  adopt(registers: readonly Register[]): void {
+    for (const { path, stamp, value } of registers)
+      if (JSON.stringify(this.#registers.get(pathKey(path))?.value) !== JSON.stringify(value))
+        this.#write(path, value, stamp === 0);
+    this.#schema = schemaOf(this.#registers);
+  }
+
+  /** Removes exactly these values. The lowest possible stamp lets every change that is made apart survive. */
+  clear(registers: readonly Register[]): void {
+    for (const { path, stamp, value } of registers) {
+      if (value === null || this.#registers.get(pathKey(path))?.stamp !== stamp) continue;
+      this.#registers.set(pathKey(path), { path, stamp: stamp + 1, value: null });
+      this.#isChanged = true;
+    }
+    this.#schema = schemaOf(this.#registers);
+  }
+
   #become(target: TableSchema, moved: string | undefined): void {
     this.#writeList('column', this.#schema.columns, target.columns, moved);
     this.#writeList('view', this.#schema.views, target.views, moved);

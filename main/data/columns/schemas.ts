@@ -43,7 +43,11 @@ interface Stored {
 }
 
 export async function readSchema(engine: SchemaEngine, bucket: string, access: Access = {}): Promise<TableSchema> {
-  return schemaOf((await read(engine, bucket, access)).registers);
+  return schemaOf(await readRegisters(engine, bucket, access));
+}
+
+export async function readRegisters(engine: SchemaEngine, bucket: string, access: Access): Promise<Registers> {
+  return (await read(engine, bucket, access)).registers;
 }
 
 /**

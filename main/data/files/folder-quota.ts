@@ -36,6 +36,12 @@ export class FolderQuota {
     await this.#parts.note(noteOf(bucket), bytesMax === null ? undefined : { bucket, bytesMax });
   }
 
+  /** Gives a bucket the quota of the one that is renamed to it. @param isReplaced Also if it has a quota. */
+  async inherit(from: string, to: string, isReplaced: boolean): Promise<void> {
+    const [source, target] = await Promise.all([this.#limitOf(from), this.#limitOf(to)]);
+    if (source !== target && (target === null || isReplaced)) await this.limit(to, source);
+  }
+
   /**
    * Returns the space available for a file that replaces the one under this key.
    * @throws ApiError `VALUE_TOO_LARGE` if `size` exceeds it.

@@ -6,18 +6,25 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
-import type { RestoreChange, RestoreReport } from '../../contract/index.ts';
+import type { KeyName, RestoreChange, RestoreReport } from '../../contract/index.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
 import { inBatches } from '../../base/engine/batches.ts';
-import { pagesOf } from '../../base/engine/every-key.ts';
+import { everyKey, pagesOf } from '../../base/engine/every-key.ts';
 import { groupsOf, HISTORY_BYTES } from '../../base/engine/groups.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
+import { MOVED_TYPE } from '../../base/formats/values.ts';
 import { NO_PROGRESS, PROGRESS } from '../../base/runtime/job-progress.ts';
 import type { Job } from '../../base/runtime/job.ts';
 import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
 import { savedFile, type SavedFile, valueOf } from '../../base/runtime/saved.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { keepingFiles } from '../files/keeping-files.ts';
+import type { FolderMoves } from '../folder-moves/folder-moves.ts';
+import type { Forwarder } from '../folder-moves/forwarder.ts';
+import { contains, marksIn } from '../folder-moves/routes.ts';
+import { contextOf } from '../moves/marks.ts';
+import { movePortsOf } from '../moves/reads.ts';
+import { isDeparture, REVIVED } from '../moves/writes.ts';
 import { UndoJournal } from '../undo/journal.ts';
 import { journaling } from '../undo/journaling.ts';
 import { revertJournal, type UndoPorts } from '../undo/revert.ts';
@@ -28,6 +35,11 @@ export interface RestoreRequest {
   readonly prefix: string;
   /** Wall-clock time in milliseconds. */
   readonly at: number;
+}
+
+export interface RestorePorts extends UndoPorts {
+  readonly folderMoves: Pick<FolderMoves, 'routes' | 'sourcesOf'>;
+  readonly forwarder: Pick<Forwarder, 'follow'>;
 }
 
 const names = v.array(v.string());
@@ -52,6 +64,8 @@ const STATE = v.object({
 });
 const STEP = v.object({
   key: v.string(),
+  /** The key at which the record was deleted, before its folder moved. */
+  former: v.exactOptional(v.object({ bucket: v.string(), key: v.string() })),
   /** The key's row in the listing. */
   listed: v.exactOptional(v.object({ isLive: v.boolean(), writtenAt: v.number() })),
   /** The change that the preview has shown. `was` is the dot of the version that the key had then. */
@@ -74,15 +88,15 @@ const DESCRIBED_MAX = 20;
 const CHECKPOINT_MS = 500;
 
 export class Restores {
-  readonly #ports: UndoPorts;
+  readonly #ports: RestorePorts;
   readonly #runner: JobRunner<State>;
 
-  private constructor(ports: UndoPorts, runner: JobRunner<State>) {
+  private constructor(ports: RestorePorts, runner: JobRunner<State>) {
     this.#ports = ports;
     this.#runner = runner;
   }
 
-  static async open(jobs: Jobs, ports: UndoPorts): Promise<Restores> {
+  static async open(jobs: Jobs, ports: RestorePorts): Promise<Restores> {
     const runner = await jobs.open<State>({
       name: 'restore',
       version: 1,
@@ -198,6 +212,38 @@ export class Restores {
       }
       job.report({ unchanged, undoAt, total: steps.length, ...offline.field });
     }
+    return [...steps, ...(await this.#listFormer(job, new Set(steps.map(({ key }) => key))))];
+  }
+
+  /** Lists the records that were deleted since the time, in folders that have then moved into the range. */
+  async #listFormer(
+    { state: { bucket, prefix, at, fallback } }: Job<State>,
+    taken: Set<string>,
+  ): Promise<readonly Step[]> {
+    const { engine, folderMoves } = this.#ports;
+    const { keys } = movePortsOf(inBatches(engine));
+    const range = { bucket, key: prefix };
+    const steps: Step[] = [];
+    for (const source of folderMoves.sourcesOf(bucket).filter((one) => !contains(range, one))) {
+      const deleted = everyKey(engine, {
+        bucket: source.bucket,
+        prefix: source.key,
+        withDeleted: true,
+        acceptsStale: fallback,
+        requiresAllOwners: false,
+        only: ({ live, contentType, writtenAt }) => live === 0 && contentType !== MOVED_TYPE && writtenAt > at,
+        read: (key) => keys.read({ ...source, key }),
+      });
+      for await (const { key: old, found } of deleted) {
+        const former = { ...source, key: old };
+        const { to } = folderMoves.routes.ofKey(former, marksIn(contextOf(found)));
+        if (contains(range, former) || !contains(range, to) || found.siblings.some(isDeparture)) continue;
+        // Previews and reports name each record once.
+        const key = taken.has(to.key) ? `/${former.bucket}/${old}` : to.key;
+        taken.add(key);
+        steps.push({ key, former, listed: { isLive: false, writtenAt: found.siblings[0]?.writtenAt ?? 0 } });
+      }
+    }
     return steps;
   }
 }
@@ -208,7 +254,7 @@ export class Restores {
  * @throws ApiError after the first group in which a key cannot be read or written.
  */
 async function restoreSteps(
-  { engine, files }: UndoPorts,
+  { engine, files, forwarder }: RestorePorts,
   job: Job<State>,
   steps: readonly Step[],
   dryRun: boolean,
@@ -220,11 +266,12 @@ async function restoreSteps(
   // After a restart, the other devices may not have connected yet.
   const restorer = new KeyRestorer(writer, fallback || job.isResumed);
   restorer.away.note({ away });
+  const nameOf = ({ key, former }: Step): KeyName => former ?? { bucket, key };
   const restore = async (step: Step) => {
-    const { key, listed, shown } = step;
-    const found = await restorer.restore({ bucket, key }, at, dryRun, {
+    const { listed, shown } = step;
+    const found = await restorer.restore(nameOf(step), at, dryRun, {
       isListedLive: listed?.isLive === true,
-      writeId: `restore-${job.id}`,
+      writeId: `${REVIVED}restore-${job.id}`,
       // A preview may be open for long, and a job may continue days later. Work of that time must stay.
       isPlanned: ({ dot, writtenAt }) =>
         shown ? dot === shown.was : !job.isResumed || writtenAt === listed?.writtenAt,
@@ -232,6 +279,8 @@ async function restoreSteps(
     return { step, found };
   };
   const changes: Step[] = [];
+  // The keys before the checkpoint may have been written.
+  const written = steps.slice(0, done).map(nameOf);
   let savedMs = engine.clock.nowMs();
   job.report({ total: steps.length });
   for (const group of groupsOf(steps.slice(done), () => HISTORY_BYTES)) {
@@ -240,6 +289,7 @@ async function restoreSteps(
     let { state } = job;
     for (const { step, found } of results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []))) {
       state = counted(state, step, found, job.startedAt);
+      if (found.is === 'changed' || found.is === 'restored') written.push(nameOf(step));
       if (dryRun && found.is === 'changed') changes.push({ ...step, shown: found.change });
     }
     job.report({ ...state, ...restorer.away.field });
@@ -248,6 +298,7 @@ async function restoreSteps(
     await job.checkpoint();
     savedMs = engine.clock.nowMs();
   }
+  if (!dryRun) await forwarder.follow(written);
   return changes;
 }
 

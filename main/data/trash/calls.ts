@@ -8,6 +8,7 @@ import { dataBucket, key, noParams, optional } from '../../base/formats/schemas.
 import { t } from '../../shared/messages/errors.ts';
 import type { TeamLevel } from '../../team/level.ts';
 import type { LocalFiles } from '../files/local/local-files.ts';
+import type { FolderMoves } from '../folder-moves/folder-moves.ts';
 import { deviceSpace } from './device-space.ts';
 import type { Emptyings } from './emptyings.ts';
 import { contentsOf, markersOf } from './markers.ts';
@@ -19,6 +20,7 @@ export interface TrashHost extends EngineHost {
   counts(): StoreCounts;
   readonly session: {
     readonly emptyings: Emptyings;
+    readonly folderMoves: Pick<FolderMoves, 'formerBuckets' | 'routes'>;
     readonly local: Pick<LocalFiles, 'report'>;
     readonly level: Pick<TeamLevel, 'require'>;
   };
@@ -32,6 +34,13 @@ export const TRASH_CALLS = defineCalls<TrashHost>()({
     params: v.strictObject(scope),
     http: { method: 'GET', path: '/v1/trash', summary: 'Measure the Trash', query: { bucket: 'text', key: 'text' } },
     handle: async (host, params) => contentsOf(await itemsIn(host, params)),
+  },
+  trashBuckets: {
+    needs: 'reader',
+    params: v.strictObject({ bucket: dataBucket }),
+    handle: async (host, { bucket }) => ({
+      buckets: [bucket, ...(await host.session.folderMoves.formerBuckets(bucket))],
+    }),
   },
   emptyTrash: {
     needs: 'editor',
@@ -77,5 +86,15 @@ export const TRASH_CALLS = defineCalls<TrashHost>()({
 async function itemsIn(host: TrashHost, params: TrashScope): Promise<readonly TrashItem[]> {
   if (params.key !== undefined && params.bucket === undefined)
     throw new ApiError('BAD_REQUEST', 'A key needs its bucket.');
-  return trashItems(engineOf(host), await host.session.emptyings.isEmptied(), params);
+  const { emptyings, folderMoves } = host.session;
+  const isEmptied = await emptyings.isEmptied();
+  let items = await trashItems(engineOf(host), isEmptied, params);
+  if (params.bucket === undefined || params.key !== undefined) return items;
+  for (const bucket of await folderMoves.formerBuckets(params.bucket)) {
+    const former = await trashItems(engineOf(host), isEmptied, { bucket });
+    items = items.concat(
+      former.filter((item) => folderMoves.routes.ofKey(item, item.marks).to.bucket === params.bucket),
+    );
+  }
+  return items;
 }

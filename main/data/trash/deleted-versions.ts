@@ -2,9 +2,12 @@
 import { covers, difference, EMPTY_CONTEXT, only, union, unionOf } from '../../../p2p/index.ts';
 import type { CausalContext, HistoryOutcome, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
+import { isSameKey } from '../../shared/same-key.ts';
 import { HOPS_MAX, lineageOf, type Lineage } from '../moves/lineage.ts';
+import { locate } from '../moves/locate.ts';
 import { covering, departureMark, dotOf, logOf, type Arrival } from '../moves/marks.ts';
 import type { Move, MovePorts } from '../moves/move-log.ts';
+import { originOf } from '../moves/origin.ts';
 import { findMove, splitVersions } from '../moves/trail.ts';
 import { isLive } from '../moves/writes.ts';
 
@@ -22,21 +25,48 @@ export async function staysOf(ports: MovePorts, name: KeyName, history: HistoryO
   const lineage = await lineageOf(ports, name, history, history.versions);
   const { own, others } = splitVersions(lineage, context, history.versions);
   // A deleted note that this one replaced at the key can only be reached through the same row of the Trash.
-  const stays = [stayAt(name, history, ownPart(ports, name, { lineage, context }, history, [...own, ...others]))];
+  const erased = [...own, ...(await unlisted(ports, name, others))];
+  const stays = [stayAt(name, history, ownPart(ports, name, { lineage, context }, history, erased))];
   const keys = new Map([[logOf(name), { history, lineage }]]);
-  let [arrival] = lineage.arrivalsOf(context);
-  for (let hop = 0; arrival !== undefined && hop < HOPS_MAX; hop += 1) {
-    const { log }: Arrival = arrival;
+  const arrivals = new Map<string, Arrival>();
+  const trace = (at: Lineage, last: CausalContext, versions: readonly ReadSibling[]): void => {
+    for (const past of [last, ...versions.map((version) => version.past)]) {
+      const arrival = at.lastArrivalOf(past);
+      if (arrival !== undefined && arrivals.size < HOPS_MAX) arrivals.set(arrival.id, arrival);
+    }
+  };
+  trace(lineage, context, erased);
+  for (const arrival of arrivals.values()) {
+    const { log } = arrival;
     const move = await findMove(ports, arrival);
-    if (move === undefined) break;
+    if (move === undefined) continue;
     const old = keys.get(log)?.history ?? (await ports.keys.history(move.from));
     const before = keys.get(log)?.lineage ?? (await lineageOf(ports, move.from, old, old.versions));
     keys.set(log, { history: old, lineage: before });
-    if (!hasLeftOnce(before, move)) break;
-    stays.push(stayAt(move.from, old, leftBehind(ports, move, before, old)));
-    [arrival] = before.arrivalsOf(move.context);
+    if (!hasLeftOnce(before, move)) continue;
+    const stay = stayAt(move.from, old, await leftBehind(ports, move, before, old));
+    stays.push(stay);
+    trace(before, move.context, stay.versions);
   }
   return stays;
+}
+
+/** Selects the versions of the deleted records that have no row of their own in the Trash. */
+async function unlisted(
+  ports: MovePorts,
+  name: KeyName,
+  versions: readonly ReadSibling[],
+): Promise<readonly ReadSibling[]> {
+  const origins = await Promise.all(versions.map((version) => originOf(ports, name, version)));
+  const selected: ReadSibling[] = [];
+  for (const [origin, own] of Map.groupBy(versions, (_, at) => origins[at])) {
+    if (origin === undefined) continue;
+    const found = await locate(ports, { ...name, origin });
+    const isUnlisted =
+      found.state === 'unknown' ? !found.isArriving : isSameKey(found.name, name) && found.siblings.length === 0;
+    if (isUnlisted) selected.push(...own);
+  }
+  return selected;
 }
 
 /** False while the move is unfinished, and if the note was also moved to another key, which shares its versions. */
@@ -46,14 +76,21 @@ function hasLeftOnce(lineage: Lineage, move: Move): boolean {
 }
 
 /** Covers the versions that a move left at its old key, and the late edits that have followed it since. */
-function leftBehind(ports: MovePorts, move: Move, lineage: Lineage, history: HistoryOutcome): CausalContext {
+async function leftBehind(
+  ports: MovePorts,
+  move: Move,
+  lineage: Lineage,
+  history: HistoryOutcome,
+): Promise<CausalContext> {
   const { context, from } = move;
   const moved = history.versions.filter(({ dot }) => covers(context, dotOf(dot)));
-  const { own } = splitVersions(lineage, context, moved);
+  const { own, others } = splitVersions(lineage, context, moved);
   const followed = history.versions.filter((version) => lineage.departureOf(version)?.id === move.id);
   // A note that was moved onto a deleted one has seen that note's versions, which stay.
-  const replaced = lineage.arrivalsOf(context).length === 0 ? EMPTY_CONTEXT : (own.at(-1)?.past ?? context);
-  const part = difference(ownPart(ports, from, { lineage, context }, history, own), replaced);
+  const isCreated = lineage.lastArrivalOf(context) === undefined;
+  const erased = isCreated ? [...own, ...(await unlisted(ports, from, others))] : own;
+  const replaced = isCreated ? EMPTY_CONTEXT : (own.at(-1)?.past ?? context);
+  const part = difference(ownPart(ports, from, { lineage, context }, history, erased), replaced);
   return unionOf([part, dotsOf(followed), departureMark(move)]);
 }
 

@@ -5,6 +5,8 @@ import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { everyKey } from '../../base/engine/every-key.ts';
 import { MOVED_TYPE } from '../../base/formats/values.ts';
+import { type Marks, marksIn } from '../folder-moves/routes.ts';
+import { covering } from '../moves/marks.ts';
 import type { MovePorts } from '../moves/move-log.ts';
 import { movePortsOf } from '../moves/reads.ts';
 import { isLive } from '../moves/writes.ts';
@@ -16,6 +18,7 @@ import { inBatches } from '../../base/engine/batches.ts';
 
 export interface TrashItem extends KeyName {
   readonly deletedAt: number;
+  readonly marks: Marks;
   readonly versions: Marker['versions'];
   readonly footprint: Footprint;
 }
@@ -59,6 +62,7 @@ async function itemOf(ports: MovePorts, name: KeyName, deletedAt: number): Promi
   return {
     ...name,
     deletedAt,
+    marks: marksIn(covering(siblings)),
     versions: stays.map(({ bucket, key, context }) => ({ bucket, key, context })),
     footprint: footprintOf(stays.flatMap(({ versions }) => versions)),
   };

@@ -1,13 +1,18 @@
 /** Starts, resumes and stops the mirrors of a member. The code that runs a mirror is loaded only if there is one. */
 import { ApiError } from '../../contract/api-error.ts';
-import type { Mirror, MirrorAnswer } from '../../contract/index.ts';
+import type { KeyName, Mirror, MirrorAnswer } from '../../contract/index.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Ownership } from '../../base/engine/engine.ts';
+import type { KnownMoves } from '../../data/folder-moves/folder-moves.ts';
+import type { Route } from '../../data/folder-moves/routes.ts';
 import { beginBucket } from '../../data/records/everywhere.ts';
 import { t } from '../../shared/messages/mirror.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import { within } from '../../base/runtime/clock.ts';
+import { valueOf } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
+import { WorkQueue } from '../../base/runtime/work-queue.ts';
+import { describe } from './problems.ts';
 import { requireApart, resolveRoot } from './roots.ts';
 import type { Runner } from './runner.ts';
 import { savedSettings, type MirrorSettings } from './settings.ts';
@@ -15,6 +20,7 @@ import type { MirrorServices } from './team.ts';
 
 export interface MirrorsInit extends MirrorServices {
   readonly ownership: Pick<Ownership, 'ownsAll' | 'follow'>;
+  readonly folderMoves: KnownMoves;
   readonly team: string;
   readonly dataDir: string;
 }
@@ -25,6 +31,9 @@ const ofAllTeams = new Set<Mirrors>();
 export class Mirrors {
   readonly #init: MirrorsInit;
   readonly #runners = new Map<string, Runner>();
+  /** The mirrors whose bucket is moving, or has moved to where they cannot follow. A pass would remove their files. */
+  readonly #halted = new Map<string, { readonly settings: MirrorSettings; readonly to: KeyName }>();
+  readonly #moves: WorkQueue;
   readonly #scope: Scope;
   readonly #resumed: Promise<void>;
   /** Starting and stopping take turns. */
@@ -44,6 +53,11 @@ export class Mirrors {
         if (kind === 'members') for (const runner of this.#runners.values()) runner.retryNow();
       }),
     );
+    this.#moves = new WorkQueue(scope, {
+      run: () => this.#queue.run(() => this.#followMoves()).then(() => 'done'),
+      failure: 'A mirror could not follow its folder; it is tried again.',
+    });
+    scope.onStop(init.folderMoves.onChange(() => this.#moves.add()));
     this.#resumed = this.#resume().catch((error: unknown) =>
       scope.log('error', 'The mirrors could not be resumed.', { err: error }),
     );
@@ -52,7 +66,13 @@ export class Mirrors {
 
   async list(): Promise<readonly Mirror[]> {
     await this.#resumed;
-    return [...this.#runners.values()].map(({ info }) => info);
+    const halted = [...this.#halted.values()].map(({ settings: { bucket, dir }, to }): Mirror => {
+      const error = describe(
+        new ApiError('CHANGED_MEANWHILE', t.phrase('bucketMoved', { to: `${to.bucket}/${to.key}` })),
+      );
+      return { bucket, dir, state: 'failed', files: 0, conflicts: 0, problems: [], problemCount: 0, error };
+    });
+    return [...[...this.#runners.values()].map(({ info }) => info), ...halted];
   }
 
   /** @throws ApiError `BAD_REQUEST`. */
@@ -73,9 +93,11 @@ export class Mirrors {
   /** @throws ApiError `NOT_FOUND`. */
   end(bucket: string): Promise<void> {
     return this.#queue.run(async () => {
-      await this.#find(bucket).erase();
-      this.#runners.delete(bucket);
-      this.#follow();
+      const halted = this.#halted.get(bucket);
+      const runner = halted === undefined ? this.#find(bucket) : await this.#run(halted.settings);
+      await runner.erase();
+      await this.#stop(runner);
+      this.#moves.add();
     });
   }
 
@@ -83,29 +105,73 @@ export class Mirrors {
     for (const [id, read] of await savedSettings(this.#init.store).all())
       if ('problem' in read)
         this.#scope.log('error', 'A mirror was not resumed, because its settings are unreadable.', { id });
-      else if (read.value.team === this.#init.team) await this.#run(read.value);
+      else if (read.value.team === this.#init.team && !this.#haltIfMoved(read.value)) await this.#run(read.value);
+    this.#moves.add();
+  }
+
+  async #followMoves(): Promise<void> {
+    const { engine, store } = this.#init;
+    for (const runner of this.#runners.values()) if (this.#haltIfMoved(runner.settings)) await this.#stop(runner);
+    for (const [bucket, halted] of this.#halted) {
+      // A runner saves changes to its settings.
+      const settings = valueOf(await savedSettings(store).read(halted.settings.id)) ?? halted.settings;
+      const { to, marks, rules, next } = this.#routeOf(settings);
+      this.#halted.set(bucket, { settings, to: next ?? to });
+      const isTaken = this.#runners.has(to.bucket) || this.#halted.has(to.bucket);
+      const isRefused = to.bucket !== bucket && (isTaken || engine.bucketSettings(to.bucket).resolution === 'lww');
+      if (next !== undefined || to.key !== '' || isRefused) continue;
+      const moved = { ...settings, bucket: to.bucket, marks };
+      if (rules.length > 0) await (await import('./runner.ts')).moveLedger(this.#init, settings, moved);
+      await this.#run(moved, bucket);
+    }
+  }
+
+  #haltIfMoved(settings: MirrorSettings): boolean {
+    const { to, rules, next } = this.#routeOf(settings);
+    if (rules.length === 0 && next === undefined) return false;
+    this.#halted.set(settings.bucket, { settings, to: next ?? to });
+    return true;
+  }
+
+  #routeOf({ bucket, marks = {} }: MirrorSettings): Route {
+    return this.#init.folderMoves.routes.ofPlace({ bucket, key: '' }, marks);
+  }
+
+  async #stop(runner: Runner): Promise<void> {
+    this.#runners.delete(runner.settings.bucket);
+    this.#follow();
+    await runner.stop();
   }
 
   async #start(bucket: string, given: string): Promise<Runner> {
-    const { engine, store, team, dataDir } = this.#init;
+    const { engine, team, dataDir } = this.#init;
     const dir = await resolveRoot(given);
     const running = this.#runners.get(bucket);
     if (running?.settings.dir === dir) return running;
-    if (running !== undefined)
-      throw new ApiError('BAD_REQUEST', t.phrase('hasOther', { bucket, dir: running.settings.dir }));
+    const other = (running ?? this.#halted.get(bucket))?.settings;
+    if (other?.dir === dir) return this.#begin(other);
+    if (other !== undefined) throw new ApiError('BAD_REQUEST', t.phrase('hasOther', { bucket, dir: other.dir }));
     const roots = (await Promise.all([...ofAllTeams].map((mirrors) => mirrors.list()))).flat().map((one) => one.dir);
     await requireApart(dir, dataDir, roots);
     if (engine.bucketSettings(bucket).resolution === 'lww')
       throw new ApiError('BAD_REQUEST', t.phrase('lastWriterWins', { bucket }));
     const settings = await (await import('./runner.ts')).prepare(this.#scope.clock, { bucket, dir, team });
     if (!isReader(engine)) await beginBucket(engine, bucket);
+    return this.#begin(settings);
+  }
+
+  /** The mirror follows none of the moves that are known now. */
+  async #begin(given: MirrorSettings): Promise<Runner> {
+    const { store, folderMoves } = this.#init;
+    const settings = { ...given, marks: folderMoves.routes.marksAt({ bucket: given.bucket, key: '' }) };
     await savedSettings(store).put(settings.id, settings);
     return this.#run(settings);
   }
 
-  async #run(settings: MirrorSettings): Promise<Runner> {
+  async #run(settings: MirrorSettings, formerBucket = settings.bucket): Promise<Runner> {
     const { Runner } = await import('./runner.ts');
     const runner = new Runner(this.#scope, this.#init, settings);
+    this.#halted.delete(formerBucket);
     this.#runners.set(settings.bucket, runner);
     this.#follow();
     return runner;

@@ -2,9 +2,12 @@
 import * as v from 'valibot';
 import type { Store } from '../../../p2p/index.ts';
 import { savedRows, type SavedRows } from '../../base/runtime/saved.ts';
+import { storedMarks } from '../../data/folder-moves/routes.ts';
 
 const schema = v.object({
   bucket: v.string(),
+  /** The moves of the bucket that the mirror has followed, or that came before it. */
+  marks: v.optional(storedMarks),
   /** Absolute, without links. */
   dir: v.string(),
   team: v.string(),

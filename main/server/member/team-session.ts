@@ -9,6 +9,9 @@ import { Collector } from '../../data/files/collector.ts';
 import { roomForFiles } from '../../data/files/disk-room.ts';
 import { Files } from '../../data/files/files.ts';
 import { keepingFiles } from '../../data/files/keeping-files.ts';
+import { FolderMoves } from '../../data/folder-moves/folder-moves.ts';
+import { Forwarder } from '../../data/folder-moves/forwarder.ts';
+import { withFolderMarks } from '../../data/folder-moves/marking.ts';
 import { updateIds } from '../../data/ids/updater.ts';
 import { type JobRunner, Jobs } from '../../base/runtime/jobs.ts';
 import { tableChangeKind, type TableChangeState } from '../../data/bulk/table-change.ts';
@@ -48,6 +51,8 @@ export interface TeamSession extends OpenTeam {
   readonly local: LocalFiles;
   readonly merging: Pick<AutoMerge, 'merge'>;
   readonly moves: MovePorts;
+  readonly folderMoves: FolderMoves;
+  readonly forwarder: Pick<Forwarder, 'follow'>;
   readonly jobs: Jobs;
   readonly bulk: Bulk;
   readonly tableChanges: JobRunner<TableChangeState>;
@@ -81,7 +86,13 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   const self = init.identity.signer.member;
   const team = await openTeam(scope, init);
   const { membership, network, level } = team;
-  const engine = withOrigins(membership.engine, level);
+  const folderMoves = await FolderMoves.open(scope, {
+    engine: membership.engine,
+    store,
+    team: credentials.team,
+    level,
+  });
+  const engine = withFolderMarks(withOrigins(membership.engine, level), () => folderMoves.routes);
   const received = await ReceivedMarkers.open(engine, store, dataDir);
   network.start();
 
@@ -89,6 +100,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   const newFollower = sharedFollowing(membership.ownership);
   const local = await LocalFiles.open(scope, {
     engine,
+    folderMoves,
     ownership: newFollower(),
     store,
     dataDir,
@@ -96,7 +108,8 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     self,
     roomBytes,
   });
-  keepJoined(scope, local.engine);
+  // A join declares no column, so it must not get the marks of a moved bucket.
+  keepJoined(scope, membership.engine);
   const unreplicated = await UnreplicatedFiles.open(scope, { store, parts: new FileParts(engine) });
   const files = new Files({ engine, roomBytes, local: local.copies, unreplicated, level });
   const search = openSearch(scope, {
@@ -121,17 +134,38 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     hasLeft: () => engine.standing().status === 'left',
     earliestMs: () => engine.earliestMs(),
   });
-  const bulk = await startBulk(scope, { engine, portsOf, store, links, jobs });
-  const undoPorts = { engine: local.engine, files, links, log: scope.log };
+  const forwarder = await Forwarder.open(scope, {
+    engine,
+    portsOf,
+    store,
+    links,
+    search,
+    moves: folderMoves,
+    level,
+    self,
+  });
+  const bulk = await startBulk(scope, {
+    engine,
+    portsOf,
+    store,
+    links,
+    jobs,
+    folderMoves,
+    forwarder,
+    quotas: files.folders,
+    onUnrecorded: (folder) => local.folderMoved(folder),
+  });
+  const undoPorts = { engine: local.engine, files, links, level, log: scope.log };
   const tableChanges = await jobs.open(tableChangeKind(undoPorts));
   const sheets = await jobs.open(sheetImportKind(undoPorts));
-  const restores = await Restores.open(jobs, undoPorts);
-  const backupRestores = await BackupRestores.open(jobs, { ...undoPorts, ...init.backups, level, roomBytes });
+  const restores = await Restores.open(jobs, { ...undoPorts, folderMoves, forwarder });
+  const backupRestores = await BackupRestores.open(jobs, { ...undoPorts, ...init.backups, roomBytes });
   const imports = await startImports(jobs, undoPorts);
   const folderExports = await startFolderExports(jobs, { engine: local.engine, files });
 
   const mirrors = new Mirrors(scope, {
     engine,
+    folderMoves,
     ownership: newFollower(),
     portsOf,
     files,
@@ -159,6 +193,8 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     links,
     merging,
     moves,
+    folderMoves,
+    forwarder,
     jobs,
     bulk,
     tableChanges,

@@ -2,9 +2,11 @@
 import * as v from 'valibot';
 import { StoreReadOnlyError, type Store } from '../../../../p2p/index.ts';
 import { ApiError } from '../../../contract/api-error.ts';
-import type { KeptPlace, KeyName, LocalFile } from '../../../contract/index.ts';
+import type { KeptPlace, KeyName, LocalFile, MoveItem } from '../../../contract/index.ts';
 import { t } from '../../../shared/messages/errors.ts';
 import { savedRows, type SavedRows, valueOf } from '../../../base/runtime/saved.ts';
+import type { KnownMoves } from '../../folder-moves/folder-moves.ts';
+import { contains, type Marks, moved, type Routes, storedMarks } from '../../folder-moves/routes.ts';
 
 const ROWS = 'local-copies/';
 const LIMIT_ROW = 'limit';
@@ -14,22 +16,29 @@ const PLACES_MAX = 1_000;
 const schema = v.union([
   v.number(),
   v.object({ bucket: v.string(), key: v.string() }),
-  v.object({ bucket: v.string(), prefix: v.string() }),
+  v.object({ bucket: v.string(), prefix: v.string(), marks: v.exactOptional(storedMarks) }),
 ]);
 
+type Row = KeptPlace & { readonly marks?: Marks };
+
 export class Choices {
-  readonly #rows: SavedRows<KeptPlace | number>;
+  readonly #rows: SavedRows<Row | number>;
+  readonly #moves: Pick<KnownMoves, 'routes'>;
   /** By row id. */
-  readonly #places = new Map<string, KeptPlace>();
+  readonly #places = new Map<string, Row>();
   readonly #prefixes = new Map<string, readonly string[]>();
   #bytesMax = BYTES_MAX_DEFAULT;
+  #followed: Routes | undefined;
+  /** The destinations of the kept folders that are moving. */
+  #arriving: readonly KeyName[] = [];
 
-  private constructor(store: Pick<Store, 'meta' | 'commit'>) {
+  private constructor(store: Pick<Store, 'meta' | 'commit'>, moves: Pick<KnownMoves, 'routes'>) {
+    this.#moves = moves;
     this.#rows = savedRows(store, ROWS, { schema });
   }
 
-  static async open(store: Pick<Store, 'meta' | 'commit'>): Promise<Choices> {
-    const choices = new Choices(store);
+  static async open(store: Pick<Store, 'meta' | 'commit'>, moves: Pick<KnownMoves, 'routes'>): Promise<Choices> {
+    const choices = new Choices(store, moves);
     for (const [id, read] of await choices.#rows.all()) {
       const row = valueOf(read);
       if (typeof row === 'number') choices.#bytesMax = row;
@@ -44,18 +53,34 @@ export class Choices {
   }
 
   get places(): readonly KeptPlace[] {
-    return [...this.#places.values()];
+    return [...this.#places.values()].map(({ marks: _, ...place }) => place);
   }
 
   keptAs({ bucket, key }: KeyName): LocalFile['kept'] {
     if (this.#places.size === 0) return null;
     if (this.#places.has(rowOf({ bucket, key }))) return 'file';
-    return this.prefixesOf({ bucket, key }).length > 0 ? 'folder' : null;
+    return this.#prefixes.get(bucket)?.some((prefix) => key.startsWith(prefix)) === true ? 'folder' : null;
   }
 
-  /** The kept prefixes that contain a key. */
-  prefixesOf({ bucket, key }: KeyName): readonly string[] {
-    return this.#prefixes.get(bucket)?.filter((prefix) => key.startsWith(prefix)) ?? [];
+  isArriving(name: KeyName): boolean {
+    return this.#arriving.some((place) => contains(place, name));
+  }
+
+  /** Lets the kept folders follow the moves of prefixes. Returns true if the kept keys have changed. */
+  async followMoves(): Promise<boolean> {
+    const { routes } = this.#moves;
+    if (routes === this.#followed) return false;
+    const moves = this.#folders().map(({ marks, ...from }) => ({ from, ...routes.ofPlace(from, marks) }));
+    const hasChanged = (await this.#move(moves.filter(({ rules }) => rules.length > 0))) || this.#arriving.length > 0;
+    this.#arriving = moves.flatMap(({ next }) => next ?? []);
+    this.#followed = routes;
+    return hasChanged || this.#arriving.length > 0;
+  }
+
+  /** Like `followMoves`, for a move that has no entry. */
+  follow(folder: MoveItem): Promise<boolean> {
+    const inside = this.#folders().filter((from) => contains(folder.from, from));
+    return this.#move(inside.map((from) => ({ from, to: moved(from, folder), marks: {} })));
   }
 
   /** @throws ApiError `BAD_REQUEST` if too many places are kept, `STORE_READ_ONLY`. */
@@ -64,16 +89,43 @@ export class Choices {
     if (isKept === this.#places.has(name)) return;
     if (isKept && this.#places.size >= PLACES_MAX)
       throw new ApiError('BAD_REQUEST', t.phrase('tooManyKept', { max: String(PLACES_MAX) }));
-    await this.#save(name, isKept ? place : undefined);
-    if (isKept) this.#places.set(name, place);
-    else this.#places.delete(name);
-    this.#indexPrefixes();
+    const marks = 'prefix' in place && { marks: this.#moves.routes.marksAt({ ...place, key: place.prefix }) };
+    await this.#put(name, isKept ? { ...place, ...marks } : undefined);
   }
 
   /** @throws ApiError `STORE_READ_ONLY`. */
   async limit(bytesMax: number): Promise<void> {
     await this.#save(LIMIT_ROW, bytesMax);
     this.#bytesMax = bytesMax;
+  }
+
+  #folders(): readonly (KeyName & { readonly marks: Marks })[] {
+    return [...this.#places.values()].flatMap((row) =>
+      'prefix' in row ? { bucket: row.bucket, key: row.prefix, marks: row.marks ?? {} } : [],
+    );
+  }
+
+  async #move(moves: readonly (MoveItem & { readonly marks: Marks })[]): Promise<boolean> {
+    const placeOf = ({ bucket, key }: KeyName) => ({ bucket, prefix: key });
+    const left = new Map(moves.map(({ from }) => [rowOf(placeOf(from)), from]));
+    for (const { to, marks } of moves) {
+      const name = rowOf(placeOf(to));
+      if (left.delete(name) || !this.#places.has(name)) await this.#put(name, { ...placeOf(to), marks });
+    }
+    // A bucket may exist without keys, so it stays kept.
+    for (const [name, from] of left)
+      await this.#put(
+        name,
+        from.key === '' ? { ...placeOf(from), marks: this.#moves.routes.marksAt(from) } : undefined,
+      );
+    return moves.length > 0;
+  }
+
+  async #put(name: string, row: Row | undefined): Promise<void> {
+    await this.#save(name, row);
+    if (row === undefined) this.#places.delete(name);
+    else this.#places.set(name, row);
+    this.#indexPrefixes();
   }
 
   #indexPrefixes(): void {
@@ -83,7 +135,7 @@ export class Choices {
         this.#prefixes.set(place.bucket, [...(this.#prefixes.get(place.bucket) ?? []), place.prefix]);
   }
 
-  async #save(name: string, value: KeptPlace | number | undefined): Promise<void> {
+  async #save(name: string, value: Row | number | undefined): Promise<void> {
     await (value === undefined ? this.#rows.remove(name) : this.#rows.put(name, value)).catch((error: unknown) => {
       if (!(error instanceof StoreReadOnlyError)) throw error;
       throw new ApiError('STORE_READ_ONLY', t.phrase('diskReadOnly', { reason: error.message }));

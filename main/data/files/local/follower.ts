@@ -18,14 +18,12 @@ import type { Choices } from './choices.ts';
 import { headOf, rowOf } from './key-copy.ts';
 import type { LocalCopies } from './local-copies.ts';
 import { type Folder, pagesOf } from './pages.ts';
-import type { Renames } from './renames.ts';
 
 export interface FollowerInit {
   readonly engine: Pick<Engine, 'execute' | 'clock' | 'bucketSettings'>;
   readonly ownership: Ownership;
   readonly copies: LocalCopies;
   readonly choices: Choices;
-  readonly renames: Renames;
   /** Called when the copy of a kept key is current. */
   readonly onKept: (name: KeyName) => void;
   /** Called when changes may have been missed. */
@@ -182,11 +180,10 @@ export class Follower {
 
   /** Copies the key that a record has moved to, so that its parts stay. A kept file stays kept. */
   async #followMove({ bucket, key, isWanted }: Refresh, read: ReadOutcome, movesLeft: number): Promise<Progress> {
-    const { engine, copies, choices, renames } = this.#init;
+    const { engine, copies, choices } = this.#init;
     const from = { bucket, key };
     const to = await movedTo(movePortsOf(engine), from, read);
     if (to === undefined) return 'done';
-    renames.moved(from, to);
     if (choices.keptAs(from) === 'file') {
       await choices.set({ bucket: to.bucket, key: to.key }, true);
       await choices.set(from, false);

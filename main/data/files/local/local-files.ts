@@ -1,9 +1,10 @@
 /** Assembles the local copies of files, and runs their background work. docs/design/local-copies.md has the design. */
 import { PARTS_BUCKET, type Store } from '../../../../p2p/index.ts';
 import { ApiError } from '../../../contract/api-error.ts';
-import type { KeptPlace, KeyName, LocalCopies as Report, LocalFile } from '../../../contract/index.ts';
+import type { KeptPlace, KeyName, LocalCopies as Report, LocalFile, MoveItem } from '../../../contract/index.ts';
 import type { Engine, Ownership } from '../../../base/engine/engine.ts';
 import type { Scope } from '../../../base/runtime/scope.ts';
+import type { KnownMoves } from '../../folder-moves/folder-moves.ts';
 import { Parts } from '../parts.ts';
 import { keyId } from '../../../shared/same-key.ts';
 import { OBSTACLES, UPDATE_FAILED } from './key-queue.ts';
@@ -15,10 +16,10 @@ import { LocalCopies } from './local-copies.ts';
 import { withLocalCopies } from './offline-engine.ts';
 import { OwnStore } from './own-store.ts';
 import { presenceOf } from './presence.ts';
-import { Renames } from './renames.ts';
 
 export interface LocalFilesInit {
   readonly engine: Engine;
+  readonly folderMoves: KnownMoves;
   readonly ownership: Ownership;
   readonly store: Pick<Store, 'read' | 'list' | 'meta' | 'commit'>;
   readonly dataDir: string;
@@ -44,7 +45,6 @@ export class LocalFiles {
   readonly #choices: Choices;
   readonly #folder: CopyFolder;
   readonly #own: OwnStore;
-  readonly #renames: Renames;
   readonly #follower: Follower;
   readonly #fetcher: Fetcher;
   #isEventDue = false;
@@ -63,7 +63,6 @@ export class LocalFiles {
     this.#choices = choices;
     this.#folder = new CopyFolder(init.dataDir, team.id);
     const own = new OwnStore({ store, partitions: team.partitions, engine });
-    const renames = new Renames(engine, choices);
     const onChange = (): void => this.#changed();
     const copies = new LocalCopies({
       folder: this.#folder,
@@ -72,7 +71,7 @@ export class LocalFiles {
       self,
       roomBytes,
       onChange,
-      isKept: (name) => choices.keptAs(name) !== null || renames.holds(name),
+      isKept: (name) => choices.keptAs(name) !== null || choices.isArriving(name),
       bytesMax: () => choices.bytesMax,
       clock: scope.clock,
     });
@@ -93,13 +92,11 @@ export class LocalFiles {
       ...shared,
       engine,
       choices,
-      renames,
       onKept: (name) => this.#fetcher.queue.add(name),
       onGap: () => void (this.#due ??= 'elsewhere'),
     });
     this.copies = copies;
     this.#own = own;
-    this.#renames = renames;
     this.engine = withLocalCopies({ engine, copies, follower: this.#follower, partitions: team.partitions });
     scope.onStop(
       engine.onNotice((notice) => {
@@ -112,7 +109,7 @@ export class LocalFiles {
 
   /** The folder of copies is read in the background. */
   static async open(scope: Scope, init: LocalFilesInit): Promise<LocalFiles> {
-    return new LocalFiles(scope, init, await Choices.open(init.store));
+    return new LocalFiles(scope, init, await Choices.open(init.store, init.folderMoves));
   }
 
   /** Takes constant time, apart from listing the kept places. */
@@ -157,6 +154,11 @@ export class LocalFiles {
     this.#changed();
   }
 
+  /** Lets the kept folders follow a move that has no entry. */
+  async folderMoved(folder: MoveItem): Promise<void> {
+    if (await this.#choices.follow(folder)) this.#placesMoved();
+  }
+
   #tick(): void {
     const placement = this.#init.ownership.placementId();
     if (placement !== this.#placement) {
@@ -175,9 +177,12 @@ export class LocalFiles {
   }
 
   async #maintain(): Promise<void> {
+    if (await this.#choices.followMoves()) this.#placesMoved();
     await this.copies.prune();
     await this.copies.shrink();
-    if (!(await this.#renames.settle())) return;
+  }
+
+  #placesMoved(): void {
     this.#choicesChanged();
     this.#compareNow();
   }

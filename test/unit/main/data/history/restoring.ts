@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { Jobs } from '../../../../../main/base/runtime/jobs.ts';
 import type { RestoreReport } from '../../../../../main/contract/index.ts';
+import { Routes } from '../../../../../main/data/folder-moves/routes.ts';
 import { type RestoreRequest, Restores } from '../../../../../main/data/history/restore.ts';
 import { BackupRestores } from '../../../../../main/exchange/backup/restores.ts';
 import { testScope } from '../../../../virtual-time.ts';
@@ -29,7 +30,11 @@ export async function restoresOn(engine: Engine) {
     earliestMs: Date.now,
   });
   const ports = { engine, files: { keep: unused, unreplicated: undefined }, links: { links: unused }, log: scope.log };
-  const restores = await Restores.open(jobs, ports);
+  const restores = await Restores.open(jobs, {
+    ...ports,
+    folderMoves: { routes: new Routes([]), sourcesOf: () => [] },
+    forwarder: { follow: (names) => Promise.resolve(names) },
+  });
   const backups = await BackupRestores.open(jobs, {
     roomBytes: () => Promise.resolve(Infinity),
     ...ports,

@@ -25,6 +25,7 @@ async function mirrored(t: TestContext, bucket: string) {
       team: bucket,
       dataDir: mkdtempSync(join(root, 'data-')),
       files: member.session().files,
+      folderMoves: member.session().folderMoves,
       portsOf: movePortsOf,
       ownership: { ownsAll: () => true, follow: () => undefined },
       jobs: { startMove: () => assert.fail(), ended: () => assert.fail() },

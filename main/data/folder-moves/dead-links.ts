@@ -1,0 +1,100 @@
+/**
+ * Rewrites the links that the job of a folder's move could not see: those in late, undeleted and restored notes, and
+ * those to the destination of a rival that has lost. A link that leads somewhere is left alone.
+ */
+import { KEY_BYTES_MAX } from '../../../p2p/bounds.ts';
+import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
+import type { KeyName, WrittenTarget } from '../../contract/index.ts';
+import { eachLimit } from '../../shared/each-limit.ts';
+import { distinctNames } from '../../shared/links/graph.ts';
+import type { Move, RelinkSource } from '../../shared/links/plan.ts';
+import { exactNamesOf, splitsOf, titleKey } from '../../shared/links/resolve.ts';
+import { isSameKey, keyId } from '../../shared/same-key.ts';
+import type { Links } from '../links/links.ts';
+import { lineageOf } from '../moves/lineage.ts';
+import { covering } from '../moves/marks.ts';
+import { isFollowedIn, type MovePorts } from '../moves/move-log.ts';
+import { findMove, movedTo } from '../moves/trail.ts';
+import { isLive } from '../moves/writes.ts';
+import type { Search } from '../search/search.ts';
+import { relink } from '../links/relink.ts';
+import type { Routes } from './routes.ts';
+
+export interface LinkPorts {
+  readonly ports: MovePorts;
+  readonly routes: Routes;
+  readonly links: Pick<Links, 'planRelink' | 'resolve'>;
+  readonly search: Pick<Search, 'linkIndex'>;
+}
+
+const INDEX_WAIT_MS = 60_000;
+
+/** Rewrites the links to and from keys that have just moved. */
+export async function relinkMoved(init: LinkPorts, moves: readonly Move[]): Promise<void> {
+  await eachLimit(await notesLinkingTo(init, moves), UNSIZED_KEYS, async ({ rewrites, ...note }) => {
+    await relink(init.ports, note, rewrites);
+  });
+}
+
+/** The notes whose links these moves break, by their present keys. */
+export async function notesLinkingTo({ links }: LinkPorts, moves: readonly Move[]): Promise<readonly RelinkSource[]> {
+  if (moves.length === 0) return [];
+  const now = new Map(moves.map(({ from, to }) => [keyId(from), to]));
+  return (await links.planRelink(moves)).sources.map((source) => ({ ...source, ...now.get(keyId(source)) }));
+}
+
+/** @param vacated Keys that a link may name by the end of their path. */
+export async function repairLinks(
+  init: LinkPorts,
+  notes: readonly KeyName[],
+  vacated: readonly KeyName[],
+): Promise<void> {
+  const { ports, routes } = init;
+  const byTitle = Map.groupBy(vacated, ({ key }) => titleKey(key));
+  const dead = new Map<string, readonly WrittenTarget[]>();
+  const moves = new Map<string, Move>();
+  const targets: KeyName[] = [];
+  const merging = distinctNames(notes).filter(({ bucket }) => isFollowedIn(ports, bucket));
+  await eachLimit(merging, UNSIZED_KEYS, async (note) => {
+    const { links, former } = await deadLinksOf(init, note);
+    dead.set(keyId(note), links);
+    if (former !== undefined) moves.set(keyId(former), { from: former, to: note });
+    for (const name of links.flatMap((link) => exactNamesOf(link, former ?? note)))
+      targets.push(name, ...(byTitle.get(titleKey(name.key)) ?? []));
+  });
+  await eachLimit(distinctNames(targets), UNSIZED_KEYS, async (from) => {
+    if (routes.rulesAt(from).length === 0 || Buffer.byteLength(from.key) > KEY_BYTES_MAX) return;
+    const read = await ports.keys.read(from);
+    // Once the deletion at the old key is collected, only the entries tell where the key went.
+    const to = read.siblings.length === 0 ? routes.ofKey(from, {}).to : await movedTo(ports, from, read);
+    if (to === undefined || isSameKey(from, to) || Buffer.byteLength(to.key) > KEY_BYTES_MAX) return;
+    if ((await ports.keys.read(to)).siblings.some(isLive)) moves.set(keyId(from), { from, to });
+  });
+  for (const { rewrites, ...note } of await notesLinkingTo(init, [...moves.values()])) {
+    const links = dead.get(keyId(note)) ?? [];
+    const needed = rewrites.filter(
+      ({ kind, from, to }) =>
+        from === to ||
+        links.some((link) => link.kind === kind && splitsOf(link).some(({ written }) => written === from)),
+    );
+    if (needed.length > 0) await relink(ports, note, needed);
+  }
+}
+
+/** `former` is the key from which a folder's move took the note. Relative links were written there. */
+async function deadLinksOf(
+  { ports, links, search }: LinkPorts,
+  note: KeyName,
+): Promise<{ readonly links: readonly WrittenTarget[]; readonly former?: KeyName }> {
+  const read = await ports.keys.read(note);
+  const values = read.siblings.flatMap(({ value, contentType }) => (value ? { bytes: value, contentType } : []));
+  const targets = (await search.linkIndex().scan(values)).links;
+  if (targets.length === 0) return { links: [] };
+  await search.linkIndex().catchUp(INDEX_WAIT_MS);
+  const { resolved } = await links.resolve({ note, targets });
+  const dead = targets.filter((_, at) => resolved[at] === null);
+  if (dead.length === 0) return { links: [] };
+  const arrival = (await lineageOf(ports, note, read)).lastArrivalOf(covering(read.siblings));
+  const move = arrival && (await findMove(ports, arrival));
+  return { links: dead, ...(move?.folder !== undefined && { former: move.from }) };
+}

@@ -1,0 +1,136 @@
+/** The moves of prefixes that this device knows, and the records that a job writes about its own. */
+import { FOLDER_MOVES_BUCKET } from '../../../p2p/index.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
+import { WorkQueue } from '../../base/runtime/work-queue.ts';
+import type { KeyName, MoveItem } from '../../contract/index.ts';
+import type { TeamLevel } from '../../team/level.ts';
+import { isEmpty } from '../columns/contents.ts';
+import { hashOf } from '../moves/marks.ts';
+import { isFollowedIn } from '../moves/move-log.ts';
+import { movePortsOf } from '../moves/reads.ts';
+import { Entries, type EntriesInit, type FolderMove } from './entries.ts';
+import { CARRIED, contains, Routes } from './routes.ts';
+
+export interface FolderMovesInit extends EntriesInit {
+  readonly level: Pick<TeamLevel, 'reach'>;
+}
+
+export type KnownMoves = Pick<FolderMoves, 'routes' | 'onChange'>;
+
+/** Keeps a record below the size of a value. A move that leaves more keys behind forwards nothing. */
+const STAYED_MAX = 400;
+
+export class FolderMoves {
+  readonly #init: FolderMovesInit;
+  readonly #entries: Entries;
+  readonly #handlers = new Set<() => void>();
+  #routes: Routes | undefined;
+
+  private constructor(init: FolderMovesInit) {
+    this.#init = init;
+    this.#entries = new Entries(init, () => {
+      this.#routes = undefined;
+      for (const handler of this.#handlers) handler();
+    });
+  }
+
+  /** Resolves when the stored entries are known, because every creation depends on them. */
+  static async open(scope: Scope, init: FolderMovesInit): Promise<FolderMoves> {
+    const moves = new FolderMoves(init);
+    const loads = new WorkQueue(scope, {
+      run: () => moves.#entries.load().then(() => 'done'),
+      failure: 'The moves of folders could not be read.',
+    });
+    scope.onStop(init.engine.onKeyChange(FOLDER_MOVES_BUCKET, () => loads.add()));
+    loads.add();
+    await loads.idle();
+    return moves;
+  }
+
+  get routes(): Routes {
+    return (this.#routes ??= new Routes(this.#entries.all));
+  }
+
+  /** Calls the handler whenever `routes` has changed. */
+  onChange(handler: () => void): () => void {
+    this.#handlers.add(handler);
+    return () => void this.#handlers.delete(handler);
+  }
+
+  /** Describes the folders among a job's items. Returns none while the team is below the level. */
+  async plan(items: readonly MoveItem[], undoes?: string): Promise<readonly FolderMove[]> {
+    const { engine, level } = this.#init;
+    const folders = items.filter(({ folder }) => folder === true);
+    if (folders.length === 0 || !(await level.reach('folderMoves'))) return [];
+    const seen = this.routes.latest;
+    const moves: FolderMove[] = [];
+    for (const { from, to } of folders)
+      moves.push({
+        from,
+        to,
+        seen,
+        isRename: await isEmpty(engine, to.bucket, to.key),
+        forwards: isFollowedIn(movePortsOf(engine), from.bucket),
+        settings: this.#settingsHash(from.bucket),
+        ...(undoes !== undefined && { undoes }),
+      });
+    return moves;
+  }
+
+  async begin(job: string, moves: readonly FolderMove[]): Promise<void> {
+    for (const [at, move] of moves.entries()) await this.#entries.begin(`${job}/${at}`, move);
+  }
+
+  /** @param failed The keys that stay under their old prefix. */
+  async finish(job: string, failed: readonly KeyName[]): Promise<void> {
+    for (const { id, from, undoes } of this.routes.entries.filter((entry) => entry.job === job)) {
+      const stayed = failed.filter((name) => contains(from, name)).map(({ key }) => key);
+      if (undoes !== undefined) await this.end(undoes);
+      if (stayed.length > STAYED_MAX) await this.#entries.end(id);
+      else await this.#entries.finish(id, { stayed, at: this.#init.engine.clock.wallMs() });
+    }
+  }
+
+  async end(job: string): Promise<void> {
+    for (const entry of this.routes.entries) if (entry.job === job) await this.#entries.end(entry.id);
+  }
+
+  /** Ends the moves that lead into folders that were deleted. */
+  async endInto(folders: readonly KeyName[]): Promise<void> {
+    const { routes } = this;
+    for (const { id, job, to, isEnded } of folders.length === 0 ? [] : routes.entries) {
+      const now = routes.ofPlace(to, { [job]: CARRIED }).to;
+      if (!isEnded && folders.some((folder) => contains(folder, now))) await this.#entries.end(id);
+    }
+  }
+
+  /** Whether all keys of the bucket were moved away once, and nobody has changed its settings since. */
+  hasLeftoverSettings(bucket: string): boolean {
+    const last = this.routes.entries.findLast(({ from }) => from.bucket === bucket && from.key === '');
+    return last?.settings === this.#settingsHash(bucket);
+  }
+
+  /** The empty buckets that have moved into this one. Their deleted records belong to its Trash. */
+  async formerBuckets(bucket: string): Promise<readonly string[]> {
+    const former: string[] = [];
+    for (const one of this.sourcesOf(bucket))
+      if (one.key === '' && one.bucket !== bucket && (await isEmpty(this.#init.engine, one.bucket)))
+        former.push(one.bucket);
+    return former;
+  }
+
+  /** The prefixes that forward keys into a bucket. None contains another. */
+  sourcesOf(bucket: string): readonly KeyName[] {
+    const { routes } = this;
+    const sources: KeyName[] = [];
+    for (const { from, to, job, forwards } of routes.rules.toSorted((a, b) => a.from.key.length - b.from.key.length)) {
+      if (!forwards || sources.some((one) => contains(one, from))) continue;
+      if (routes.ofKey(to, { [job]: CARRIED }).to.bucket === bucket) sources.push(from);
+    }
+    return sources;
+  }
+
+  #settingsHash(bucket: string): string {
+    return hashOf(...Object.entries(this.#init.engine.bucketSettings(bucket)).map(String).toSorted());
+  }
+}

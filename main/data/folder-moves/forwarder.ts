@@ -1,0 +1,269 @@
+/**
+ * Forwards the keys, columns and links that a move of a prefix has missed. A device sweeps the prefix when the move is
+ * done, and whenever it stores a write there that does not name the move. Owners take turns; two that sweep at once
+ * make the same writes.
+ */
+import * as v from 'valibot';
+import { KEY_BYTES_MAX } from '../../../p2p/bounds.ts';
+import { COLUMNS_BUCKET, contextOfToken, type ReadSibling, type Store, union } from '../../../p2p/index.ts';
+import { isReader } from '../../base/engine/access.ts';
+import { inBatches } from '../../base/engine/batches.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { listPages } from '../../base/engine/every-key.ts';
+import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
+import { MOVED_TYPE } from '../../base/formats/values.ts';
+import { savedRows, type SavedRows, valueOf } from '../../base/runtime/saved.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
+import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { eachLimit } from '../../shared/each-limit.ts';
+import type { Move } from '../../shared/links/plan.ts';
+import { hasCode } from '../../shared/reads.ts';
+import { isSameKey, keyId } from '../../shared/same-key.ts';
+import { SerialQueue } from '../../shared/serial-queue.ts';
+import type { TeamLevel } from '../../team/level.ts';
+import { carry, planCarry, unlessSchemaRefused } from '../columns/carry.ts';
+import { isEmpty } from '../columns/contents.ts';
+import { forwardColumns } from '../columns/late-columns.ts';
+import { updateIdsAt } from '../ids/ids.ts';
+import { followMoves } from '../moves/follow.ts';
+import { contextOf, covering, hashOf } from '../moves/marks.ts';
+import { moveKey } from '../moves/move-key.ts';
+import { isFollowedIn, type MovePorts } from '../moves/move-log.ts';
+import { originOf } from '../moves/origin.ts';
+import { unusedKey } from '../moves/unused-key.ts';
+import { isLive, RELINKED, writeStep } from '../moves/writes.ts';
+import { type LinkPorts, notesLinkingTo, relinkMoved, repairLinks } from './dead-links.ts';
+import type { KnownMoves } from './folder-moves.ts';
+import { asContext, CARRIED, marksIn, moved, type Rule } from './routes.ts';
+
+export interface ForwarderInit extends Pick<LinkPorts, 'links' | 'search'> {
+  readonly engine: Engine;
+  readonly portsOf: (engine: Engine) => MovePorts;
+  readonly store: Pick<Store, 'meta' | 'commit'>;
+  readonly moves: KnownMoves;
+  readonly level: Pick<TeamLevel, 'behind'>;
+  readonly self: string;
+}
+
+/** Collects the writes of a returning device into one sweep. */
+const FIRST_MS = 2_000;
+const TURN_MS = 3_000;
+/** A forward that fails with one of these codes would fail again. */
+const REFUSED = ['BAD_REQUEST', 'NOT_FOUND', 'HAS_SIBLINGS'] as const;
+
+export class Forwarder {
+  readonly #scope: Scope;
+  readonly #init: ForwarderInit;
+  readonly #ports: MovePorts;
+  readonly #sweeps: WorkQueue<KeyName>;
+  readonly #turns = new SerialQueue();
+  /** For each prefix, a hash of the rules of its last sweep. The row is missing while a sweep is due. */
+  readonly #rows: SavedRows<string>;
+  readonly #swept = new Map<string, string>();
+  /** The prefixes that were written since their last sweep began. */
+  readonly #written = new Set<string>();
+
+  private constructor(scope: Scope, init: ForwarderInit) {
+    this.#scope = scope;
+    this.#init = init;
+    this.#ports = init.portsOf(inBatches(init.engine));
+    this.#rows = savedRows(init.store, 'folder-sweep/1/', { schema: v.string() });
+    this.#sweeps = new WorkQueue(scope, {
+      idOf,
+      run: (place) => this.#sweep(place),
+      backoff: { firstMs: FIRST_MS, maxMs: 300_000 },
+      failure: 'Keys could not follow their folder; it is tried again.',
+      isDetached: true,
+    });
+  }
+
+  static async open(scope: Scope, init: ForwarderInit): Promise<Forwarder> {
+    const { engine, moves } = init;
+    const forwarder = new Forwarder(scope, init);
+    for (const [id, row] of await forwarder.#rows.all()) forwarder.#swept.set(id, valueOf(row) ?? '');
+    scope.onStop(moves.onChange(() => forwarder.#rulesChanged()));
+    scope.onStop(
+      engine.onNotice((notice) => {
+        if (!('writtenAt' in notice) || !moves.routes.rulesAt(notice).some(isForwarding)) return;
+        const marks = marksIn(contextOfToken(notice.bucket, notice.key, notice.context()));
+        const { to, rules } = moves.routes.ofKey(notice, marks);
+        if (rules[0] !== undefined && !isSameKey(to, notice)) forwarder.#schedule(rules[0].from);
+      }),
+    );
+    scope.onStop(
+      engine.onKeyChange(COLUMNS_BUCKET, (bucket) => {
+        if (moves.routes.rulesAt({ bucket, key: '' }).some(isForwarding)) forwarder.#schedule({ bucket, key: '' });
+      }),
+    );
+    forwarder.#rulesChanged();
+    return forwarder;
+  }
+
+  /**
+   * Takes keys that were undeleted or restored to where their folder is now, and repairs their links.
+   * @returns Their keys, in the same order. A key that cannot move yet follows later.
+   */
+  async follow(names: readonly KeyName[]): Promise<readonly KeyName[]> {
+    if (!this.#init.moves.routes.rules.some(isForwarding)) return names;
+    const { moves } = await this.#forward(names);
+    const now = new Map(moves.map(({ from, to }) => [keyId(from), to]));
+    const keys = names.map((name) => now.get(keyId(name)) ?? name);
+    await repairLinks(this.#linkPorts(), keys, []);
+    return keys;
+  }
+
+  #rulesChanged(): void {
+    for (const [id, { place, hash }] of this.#places()) if (this.#swept.get(id) !== hash) this.#schedule(place);
+  }
+
+  #places(): ReadonlyMap<string, { readonly place: KeyName; readonly hash: string }> {
+    const places = new Map<string, { place: KeyName; hash: string }>();
+    for (const { from, id } of this.#init.moves.routes.rules.filter(isForwarding))
+      places.set(idOf(from), { place: from, hash: hashOf(places.get(idOf(from))?.hash, id) });
+    return places;
+  }
+
+  #schedule(place: KeyName): void {
+    const { engine, self } = this.#init;
+    const id = idOf(place);
+    if (this.#written.has(id)) return;
+    this.#written.add(id);
+    // If the row stays, only a restart before the sweep leaves the work to the other owners.
+    if (this.#swept.delete(id)) this.#rows.remove(id).catch(() => undefined);
+    const owners = engine.ownersOf(place.bucket, id);
+    this.#sweeps.add(place, FIRST_MS + TURN_MS * (owners.includes(self) ? owners.indexOf(self) : owners.length));
+  }
+
+  async #sweep(place: KeyName): Promise<Progress> {
+    const { engine, moves } = this.#init;
+    const id = idOf(place);
+    const hash = this.#places().get(id)?.hash;
+    this.#written.delete(id);
+    if (hash === undefined || isReader(engine)) return 'done';
+    const live: KeyName[] = [];
+    const vacated: KeyName[] = [];
+    let isWhole = true;
+    const { bucket } = place;
+    for await (const { entries, partial } of listPages(engine, { bucket, prefix: place.key, withDeleted: true })) {
+      isWhole &&= partial.length === 0;
+      for (const row of entries)
+        if (row.live > 0) live.push({ bucket, key: row.key });
+        else if (row.contentType === MOVED_TYPE) vacated.push({ bucket, key: row.key });
+    }
+    const forwarded = await this.#forward(live);
+    if (place.key === '') await this.#forwardColumns(place);
+    const rule = moves.routes.rulesAt(place).findLast(({ from }) => isSameKey(from, place));
+    const presumed = vacated.flatMap((from) =>
+      rule === undefined ? [] : { from, to: moves.routes.ofKey(moved(from, rule), { [rule.job]: CARRIED }).to },
+    );
+    const notes = [...forwarded.moves.map(({ to }) => to), ...(await notesLinkingTo(this.#linkPorts(), presumed))];
+    await repairLinks(this.#linkPorts(), notes, vacated);
+    if (!isWhole || forwarded.isWaiting) return 'retry';
+    if (this.#written.has(id)) return 'done';
+    this.#swept.set(id, hash);
+    await this.#rows.put(id, hash);
+    return 'done';
+  }
+
+  #forward(names: readonly KeyName[]): Promise<{ readonly moves: readonly Move[]; readonly isWaiting: boolean }> {
+    return this.#turns.run(async () => {
+      const { engine } = this.#init;
+      const moves: Move[] = [];
+      const taken: KeyName[] = [];
+      let isWaiting = false;
+      const attempt = async (from: KeyName, mayNumber: boolean): Promise<void> => {
+        this.#scope.signal.throwIfAborted();
+        const to = await this.#forwardKey(from, mayNumber).catch((error: unknown) => {
+          if (!(error instanceof ApiError)) throw error;
+          if (hasCode(error, 'KEY_EXISTS') && !mayNumber) return void taken.push(from);
+          return REFUSED.some((code) => hasCode(error, code)) ? undefined : ('waiting' as const);
+        });
+        if (to === 'waiting') isWaiting = true;
+        else if (to !== undefined) moves.push({ from, to });
+      };
+      await eachLimit(names, UNSIZED_KEYS, (name) => attempt(name, false));
+      // A numbered key may be the destination of another key, so these come last, one at a time.
+      for (const name of taken) await attempt(name, true);
+      const { steps } = await planCarry(engine, { items: [], keys: moves, emptyTargets: [] });
+      await unlessSchemaRefused(this.#scope.log, carry(engine, steps));
+      await relinkMoved(this.#linkPorts(), moves);
+      return { moves, isWaiting };
+    });
+  }
+
+  /** Returns `undefined` if the key stays. */
+  async #forwardKey(from: KeyName, mayNumber: boolean): Promise<KeyName | 'waiting' | undefined> {
+    const { engine, moves, level } = this.#init;
+    const ports = this.#ports;
+    if (!isFollowedIn(ports, from.bucket) || moves.routes.rulesAt(from).length === 0) return undefined;
+    const { state, read } = await followMoves(ports, from, await ports.keys.read(from));
+    if (state === 'waiting') return state;
+    const live = read.siblings.filter(isLive);
+    const { to: wanted, marks, rules } = moves.routes.ofKey(from, marksIn(covering(live)));
+    const folder = rules.at(-1)?.job;
+    if (live.length === 0 || folder === undefined || isSameKey(wanted, from)) return undefined;
+    if (Buffer.byteLength(wanted.key) > KEY_BYTES_MAX) return undefined;
+    const behind = level.behind('folderMoves');
+    const unmarked = live.find(({ writtenBy }) => behind.includes(writtenBy) || engine.nameOf(writtenBy) === '');
+    if (unmarked !== undefined) return this.#pin(from, unmarked).then(() => undefined);
+    const to = mayNumber ? await this.#freeKey(from, live, wanted) : wanted;
+    await moveKey(ports, from, to, { folder, marks: asContext(marks) });
+    // After a failure, `IdUpdater` makes the update.
+    await updateIdsAt(engine, [to, from]).catch(() => undefined);
+    return to;
+  }
+
+  /** Older releases and other teams mark nothing, so their keys may be here on purpose. Later edits inherit this mark. */
+  #pin(name: KeyName, version: ReadSibling): Promise<unknown> {
+    const past = union(covering([version]), asContext(this.#init.moves.routes.marksAt(name)));
+    return writeStep(this.#ports, name, version, { id: ['pin', version.dot], past, prefix: RELINKED });
+  }
+
+  /** A key that has a copy of the same record counts as free. The move there then fails until the copies are joined. */
+  async #freeKey(from: KeyName, live: readonly ReadSibling[], wanted: KeyName): Promise<KeyName> {
+    const ports = this.#ports;
+    const originsAt = (name: KeyName, siblings: readonly ReadSibling[]) =>
+      Promise.all(siblings.filter(isLive).map((one) => originOf(ports, name, one)));
+    const own = await originsAt(from, live);
+    const taken: [KeyName, readonly ReadSibling[]][] = [];
+    const free = await unusedKey(ports, wanted, (siblings, name) => {
+      taken.push([name, siblings]);
+      return siblings.length === 0 || (isSameKey(name, wanted) && !siblings.some(isLive));
+    });
+    for (const [name, siblings] of taken)
+      if ((await originsAt(name, siblings)).some((one) => one === undefined || own.includes(one))) return name;
+    return free;
+  }
+
+  async #forwardColumns(place: KeyName): Promise<void> {
+    const { engine, moves } = this.#init;
+    const isVacated = await isEmpty(engine, place.bucket);
+    const marks = { ...marksIn(contextOf(await this.#ports.keys.read({ bucket: COLUMNS_BUCKET, key: place.bucket }))) };
+    // The columns of a bucket that a losing rename has made came with that rename.
+    for (const { loser } of moves.routes.rulesAt(place))
+      if (isVacated && loser?.isRename === true) marks[loser.job] = CARRIED;
+    const { to, rules } = moves.routes.ofPlace(place, marks);
+    if (to.bucket === place.bucket || !rules.every(isForwarding)) return;
+    const move = {
+      isVacated,
+      isRename: to.key === '' && rules.every(({ isRename }) => isRename),
+      at: rules[0]?.done?.at ?? 0,
+    };
+    await unlessSchemaRefused(this.#scope.log, forwardColumns(engine, place.bucket, to.bucket, move));
+  }
+
+  #linkPorts(): LinkPorts {
+    const { links, search, moves } = this.#init;
+    return { links, search, ports: this.#ports, routes: moves.routes };
+  }
+}
+
+function isForwarding({ forwards, done }: Rule): boolean {
+  return forwards && done !== undefined;
+}
+
+function idOf({ bucket, key }: KeyName): string {
+  return hashOf(bucket, key);
+}

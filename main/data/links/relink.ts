@@ -1,0 +1,35 @@
+import { isAscii, isUtf8 } from 'node:buffer';
+import type { KeyName } from '../../contract/index.ts';
+import { relinked, type Rewrite } from '../../shared/links/rewrites.ts';
+import { covering } from '../moves/marks.ts';
+import type { MovePorts } from '../moves/move-log.ts';
+import { RELINKED, writeStep } from '../moves/writes.ts';
+
+const OTHER_CHARSET = /;\s*charset=(?!"?utf-?8\b)/i;
+
+/** Rewrites the links in each sibling of a key. `skipped` means that this would have changed a text's charset. */
+export async function relink(
+  ports: MovePorts,
+  name: KeyName,
+  rewrites: readonly Rewrite[],
+): Promise<'changed' | 'same' | 'skipped'> {
+  const results = new Set<'changed' | 'skipped'>();
+  for (const sibling of (await ports.keys.read(name)).siblings) {
+    const bytes = Buffer.from(sibling.value ?? []);
+    // In other charsets, Latin-1 maps each byte to itself. Only links in ASCII are then found and written.
+    const isUnicode = isUtf8(bytes) && !OTHER_CHARSET.test(sibling.contentType);
+    const charset = isUnicode ? 'utf8' : 'latin1';
+    const usable = rewrites.filter(({ from, to, label = '' }) => isUnicode || isAscii(Buffer.from(from + to + label)));
+    if (usable.length < rewrites.length || bytes.includes(0)) results.add('skipped');
+    const value = Buffer.from(relinked(bytes.toString(charset), sibling.contentType, usable), charset);
+    if (value.equals(bytes)) continue;
+    await writeStep(
+      ports,
+      name,
+      { ...sibling, value },
+      { id: [sibling.dot], past: covering([sibling]), prefix: RELINKED },
+    );
+    results.add('changed');
+  }
+  return results.has('skipped') ? 'skipped' : results.has('changed') ? 'changed' : 'same';
+}

@@ -1,0 +1,309 @@
+/** Moves of prefixes among whole members. */
+import assert from 'node:assert/strict';
+import { test, type TestContext } from 'node:test';
+import type { ColumnSpec, KeyName } from '../../main/contract/index.ts';
+import { TIMEOUT } from '../patience.ts';
+import { type Device, formTeam } from './virtual-team.ts';
+
+const PRICE: ColumnSpec = { field: 'price', label: 'Price', kind: 'money', currency: 'EUR' };
+const DUE: ColumnSpec = { field: 'due', label: 'Due', kind: 'date', reminder: { daysBefore: 1 } };
+const MAKER: ColumnSpec = { field: 'maker', label: 'Maker', kind: 'link', folder: 'makers' };
+
+/** A path is a bucket, a slash and a key. */
+function at(path: string): KeyName {
+  return { bucket: path.slice(0, path.indexOf('/')), key: path.slice(path.indexOf('/') + 1) };
+}
+
+const read = (device: Device, path: string) => device.call('get', { ...at(path), r: 'one' });
+const remove = (device: Device, path: string) => device.call('deleteRecord', at(path));
+const move = (device: Device, from: string, to: string) =>
+  device.call('move', { from: at(from), to: at(to), folder: from.endsWith('/') });
+const columnsOf = async (device: Device, path: string) =>
+  (await device.call('schema', { bucket: at(path).bucket })).columns;
+const undo = async (device: Device, id: string) =>
+  device.call('awaitJob', { id: (await device.call('undoJob', { id })).id });
+
+async function deleteInJob(device: Device, path: string) {
+  const { id } = await device.call('startDeletion', { items: [{ ...at(path), folder: path.endsWith('/') }] });
+  return device.call('awaitJob', { id });
+}
+
+function declare(device: Device, path: string, ...columns: ColumnSpec[]) {
+  const changes = columns.map(({ field, ...set }) => ({ column: field, set }));
+  return device.call('changeSchema', { bucket: at(path).bucket, changes });
+}
+
+async function save(device: Device, values: Record<string, string>): Promise<void> {
+  for (const [path, value] of Object.entries(values)) {
+    const { context } = await read(device, path);
+    const contentType = path.endsWith('.png')
+      ? 'image/png'
+      : value.startsWith('{')
+        ? 'application/json'
+        : 'text/markdown';
+    await device.call('put', {
+      ...at(path),
+      value,
+      encoding: 'utf8',
+      contentType,
+      fallback: true,
+      ...(context !== '' && { context }),
+    });
+  }
+}
+
+async function contentsOf(device: Device): Promise<Record<string, string>> {
+  const contents: Record<string, string> = {};
+  for (const bucket of ['a', 'b', 'c', 'home'])
+    for (const { key } of (await device.call('keys', { bucket })).keys) {
+      const { siblings, otherTitle } = await read(device, `${bucket}/${key}`);
+      assert.equal(otherTitle, undefined);
+      contents[`${bucket}/${key}`] = siblings
+        .map(({ value, encoding }) => Buffer.from(value ?? '', encoding).toString())
+        .join(' | ');
+    }
+  return contents;
+}
+
+async function setUp(t: TestContext, values: Record<string, string>) {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben'], { partitions: 4 });
+  for (const bucket of new Set(Object.keys(values).map((path) => at(path).bucket)))
+    await ada.call('beginBucket', { bucket });
+  await save(ada, values);
+  await team.pass(2_000);
+  /** Heals the team, and waits until every device has one of these contents, also after the turn of each to forward. */
+  async function expect(...allowed: Record<string, string>[]): Promise<void> {
+    await team.heal();
+    const check = async (): Promise<void> => {
+      await team.pass(10_000);
+      for (const device of team.devices) {
+        const contents = await contentsOf(device);
+        assert.deepEqual(
+          contents,
+          allowed.find((one) => Object.keys(one).every((path) => path in contents)) ?? allowed[0],
+        );
+        assert.deepEqual(device.errors, []);
+      }
+    };
+    await team.until(check, 180_000);
+    await check();
+  }
+  return { team, ada, ben, expect, separate: () => team.separate([ada], [ben]) };
+}
+
+const KINDS: readonly { kind: string; old: string; now: string; rival: string; others: Record<string, string> }[] = [
+  { kind: 'a renamed subfolder', old: 'a/Old/', now: 'a/New/', rival: 'a/Other/', others: {} },
+  { kind: 'a renamed bucket', old: 'a/', now: 'b/', rival: 'c/', others: {} },
+  { kind: 'a joined bucket', old: 'a/', now: 'b/', rival: 'c/', others: { 'b/own': 'b', 'c/own': 'c' } },
+];
+
+for (const { kind, old, now, rival, others } of KINDS) {
+  test(`additions and deletions made apart follow ${kind}`, TIMEOUT, async (t) => {
+    const { ada, ben, expect, separate } = await setUp(t, {
+      ...others,
+      [`${old}kept`]: 'k',
+      [`${old}gone`]: 'g',
+      'home/index': '',
+    });
+    await declare(ada, old, PRICE);
+    await separate();
+    const late = (folder: string) => ({
+      [`${folder}row`]: '{"due":"2020-01-01"}',
+      [`${folder}saw.png`]: 'picture',
+      [`${folder}note`]: `![](saw.png) [[/${folder}kept]]`,
+      'home/index': `[[/${folder}kept]] [[/${folder}note]]`,
+    });
+    await move(ada, old, now);
+    await save(ben, late(old));
+    await declare(ben, old, DUE, MAKER);
+    await remove(ben, `${old}gone`);
+    await expect({ ...others, [`${now}kept`]: 'k', ...late(now) });
+    assert.deepEqual(new Set(await columnsOf(ada, now)), new Set([PRICE, DUE, MAKER]));
+    assert.deepEqual((await read(ada, `${old}row`)).movedTo, at(`${now}row`));
+    assert.deepEqual(
+      (await ada.call('due', { for: 'all' })).items.map(({ bucket, key }) => ({ bucket, key })),
+      [at(`${now}row`)],
+    );
+  });
+
+  test(`rival moves of ${kind} have one winner`, TIMEOUT, async (t) => {
+    const notes = (folder: string) => ({
+      ...others,
+      ...Object.fromEntries([0, 1, 2, 3, 4, 5].map((n) => [`${folder}n${n}`, `[[/${folder}n${(n + 1) % 6}]]`])),
+      'home/index': `[[/${folder}n0]] [[/${folder}n1]] [[/${folder}n2]]`,
+    });
+    const { ada, ben, expect, separate } = await setUp(t, notes(old));
+    await separate();
+    await move(ada, old, now);
+    await save(ben, { [`${old}late`]: 'l' });
+    await move(ben, old, rival);
+    await expect(...[now, rival].map((folder) => ({ ...notes(folder), [`${folder}late`]: 'l' })));
+  });
+
+  test(`deleted notes return into ${kind}, with working links`, TIMEOUT, async (t) => {
+    const notes = (folder: string) => ({
+      ...others,
+      [`${folder}target`]: 't',
+      ...Object.fromEntries(
+        ['undeleted', 'undone', 'restored', 'edited'].map((key) => [folder + key, `[[/${folder}target]]`]),
+      ),
+    });
+    const { team, ada, expect } = await setUp(t, notes(old));
+    await remove(ada, `${old}undeleted`);
+    const deletion = await deleteInJob(ada, `${old}undone`);
+    await team.pass(1_000);
+    const time = new Date(team.clock.wallMs()).toISOString();
+    await team.pass(1_000);
+    await remove(ada, `${old}restored`);
+    await save(ada, { [`${old}edited`]: 'spoiled' });
+    await move(ada, old, now);
+    await team.pass(10_000);
+    const { bucket, key: prefix } = at(now);
+    assert.equal((await ada.call('trashContents', { bucket })).items, 3);
+    assert.equal((await ada.call('restoreBucket', { bucket, prefix, at: time })).restored, 2);
+    await ada.call('undelete', at(`${old}undeleted`));
+    await undo(ada, deletion.id);
+    await expect(notes(now));
+  });
+
+  test(`a teammate's kept place follows ${kind}`, TIMEOUT, async (t) => {
+    const { team, ada, ben } = await setUp(t, { ...others, [`${old}Plans/x`]: 'x' });
+    const placeIn = (folder: string) => ({ bucket: at(folder).bucket, prefix: `${at(folder).key}Plans/` });
+    const isKept = (folder: string) => async () =>
+      assert.deepEqual((await ben.call('localCopies', {})).kept, [placeIn(folder)]);
+    await ben.call('keepLocal', { ...placeIn(old), isKept: true });
+    const { job } = await move(ada, old, now);
+    await team.until(isKept(now));
+    await undo(ada, job);
+    await team.until(isKept(old));
+  });
+}
+
+test('keys and columns made on purpose under the old name stay', TIMEOUT, async (t) => {
+  const { team, ada, ben, expect } = await setUp(t, { 'a/x': 'x', 'a/deleted': 'd', 'a/back': 'b' });
+  await remove(ada, 'a/deleted');
+  await move(ada, 'a/', 'b/');
+  await ben.crash();
+  await ben.start();
+  await save(ben, { 'a/x': 'second', 'a/deleted': 'second' });
+  await declare(ben, 'a/', PRICE);
+  await move(ada, 'b/back', 'a/back');
+  await save(await team.join('cleo', ada), { 'a/new': 'n' });
+  await expect({ 'b/x': 'x', 'a/x': 'second', 'a/deleted': 'second', 'a/back': 'b', 'a/new': 'n' });
+  assert.deepEqual([await columnsOf(ada, 'a/'), await columnsOf(ada, 'b/')], [[PRICE], []]);
+});
+
+test('a late key follows a chain of moves, and a collision keeps both', TIMEOUT, async (t) => {
+  const { ada, ben, expect, separate } = await setUp(t, { 'a/1/x': 'x' });
+  await separate();
+  await move(ada, 'a/1/', 'a/2/');
+  await move(ada, 'a/2/', 'a/1/');
+  await move(ada, 'a/1/', 'a/3/');
+  await save(ada, { 'a/3/p.png': 'ada' });
+  await save(ben, { 'a/1/p.png': 'ben', 'a/1/note': '![](p.png)' });
+  await expect({ 'a/3/x': 'x', 'a/3/p.png': 'ada', 'a/3/p 2.png': 'ben', 'a/3/note': '![](p%202.png)' });
+});
+
+test('undoing a move, or deleting its destination, ends forwarding', TIMEOUT, async (t) => {
+  const { ada, ben, expect, separate } = await setUp(t, { 'a/1/x': 'x', 'a/3/y': 'y' });
+  await separate();
+  await undo(ada, (await move(ada, 'a/1/', 'a/2/')).job);
+  await move(ada, 'a/3/', 'a/4/');
+  await deleteInJob(ada, 'a/4/');
+  await save(ben, { 'a/1/late': 'l', 'a/3/late': 'l' });
+  await expect({ 'a/1/x': 'x', 'a/1/late': 'l', 'a/3/late': 'l' });
+});
+
+test('a stopped move forwards nothing', TIMEOUT, async (t) => {
+  const { ada, expect } = await setUp(t, Object.fromEntries(Array.from({ length: 80 }, (_, n) => [`a/${n}`, 'x'])));
+  const { dispatch } = ada.member;
+  const stop = dispatch.onEvent((event) => {
+    if (event.type !== 'put' || event.bucket !== 'b') return;
+    stop();
+    void dispatch.call('stopJob', { id });
+  });
+  const { id } = await ada.call('startMove', { items: [{ from: at('a/'), to: at('b/'), folder: true }] });
+  assert.equal((await ada.call('awaitJob', { id })).state, 'stopped');
+  await expect(await contentsOf(ada));
+});
+
+test('failed keys of a join, and late keys of a plain bucket, stay', TIMEOUT, async (t) => {
+  const { ada, ben, expect, separate } = await setUp(t, { 'a/x': 'a', 'a/y': 'y', 'b/x': 'b' });
+  await save(ada, { 'c/1/x': 'x' });
+  await separate();
+  assert.equal((await move(ada, 'a/', 'b/')).failures.length, 1);
+  await move(ada, 'c/1/', 'c/2/');
+  await save(ben, { 'a/late': 'l', 'c/1/late': 'l' });
+  await expect({ 'a/x': 'a', 'b/x': 'b', 'b/y': 'y', 'b/late': 'l', 'c/2/x': 'x', 'c/1/late': 'l' });
+});
+
+test('a renamed bucket keeps its settings, its limit and late changes of columns', TIMEOUT, async (t) => {
+  const { ada, ben, expect, separate } = await setUp(t, { 'a/x': 'x' });
+  await declare(ada, 'a/', PRICE);
+  await ada.call('limitFiles', { bucket: 'a', bytesMax: 5_000 });
+  await expect({ 'a/x': 'x' });
+  await separate();
+  await declare(ben, 'a/', { ...PRICE, label: 'Cost' });
+  await move(ada, 'a/', 'b/');
+  await expect({ 'b/x': 'x' });
+  assert.deepEqual(await columnsOf(ben, 'b/'), [{ ...PRICE, label: 'Cost' }]);
+  assert.equal((await ada.call('folderFiles', { bucket: 'b' })).bytesMax, 5_000);
+  await ada.call('setBucket', { bucket: 'b', historyVersions: 33 });
+  await ada.call('limitFiles', { bucket: 'b', bytesMax: 7_000 });
+  await move(ada, 'b/', 'a/');
+  assert.equal((await ada.call('getBucket', { bucket: 'a' })).historyVersions, 33);
+  assert.equal((await ada.call('folderFiles', { bucket: 'a' })).bytesMax, 7_000);
+});
+
+test("a moved row's columns come along", TIMEOUT, async (t) => {
+  const row = '{"price":45,"due":"2020-01-01","maker":"BCDFGHJKLNPRSTVX"}';
+  const { ada } = await setUp(t, { 'a/row': row, 'b/own': '{}', 'c/own': '{"price":1}' });
+  await declare(ada, 'a/', PRICE, DUE, MAKER, { field: 'unused', label: 'Unused', kind: 'count' });
+  const { job } = await move(ada, 'a/row', 'b/row');
+  assert.deepEqual(await columnsOf(ada, 'b/'), [PRICE, DUE, MAKER]);
+  assert.equal((await columnsOf(ada, 'a/')).length, 4);
+  await undo(ada, job);
+  assert.deepEqual(await columnsOf(ada, 'b/'), []);
+  await declare(
+    ada,
+    'c/',
+    { field: 'price', label: 'Price', kind: 'number', inferredKind: 'number' },
+    { field: 'due', label: 'Due', kind: 'date' },
+  );
+  await move(ada, 'a/', 'c/');
+  assert.deepEqual(
+    (await columnsOf(ada, 'c/')).slice(0, 3).map(({ inferredKind: _, ...column }) => column),
+    [PRICE, DUE, MAKER],
+  );
+});
+
+test('undoing a deletion keeps a new record with the same title', TIMEOUT, async (t) => {
+  const { ada, expect } = await setUp(t, { 'a/x': 'first' });
+  const { id } = await deleteInJob(ada, 'a/x');
+  await save(ada, { 'a/x': 'second' });
+  await undo(ada, id);
+  await expect({ 'a/x': 'second', 'a/x 2': 'first' });
+});
+
+test('emptying the Trash erases earlier records of a title, but no live one', TIMEOUT, async (t) => {
+  const { team, ada } = await setUp(t, { 'a/draft': 'secret 1', 'a/y': 'alive 1' });
+  await move(ada, 'a/draft', 'a/x');
+  await remove(ada, 'a/x');
+  await save(ada, { 'a/x': 'secret 2', 'a/y': 'alive 2', 'a/z': 'secret 3' });
+  await remove(ada, 'a/x');
+  await remove(ada, 'a/z');
+  const { id } = await deleteInJob(ada, 'a/y');
+  await save(ada, { 'a/y': 'secret 4', 'a/z': 'secret 5' });
+  await move(ada, 'a/z', 'a/last');
+  await undo(ada, id);
+  await remove(ada, 'a/y');
+  await remove(ada, 'a/last');
+  await ada.call('emptyTrash', {});
+  await team.until(async () => assert.equal((await ada.call('emptying', {})).emptying, null));
+  const stored: string[] = [];
+  for (const key of ['draft', 'x', 'y', 'z', 'last']) {
+    const { versions } = await team.run(ada.member.backend.session.moves.keys.history({ bucket: 'a', key }));
+    stored.push(...versions.map(({ value }) => new TextDecoder().decode(value)));
+  }
+  assert.deepEqual(stored, ['alive 2', 'alive 1']);
+});
