@@ -1,7 +1,12 @@
 /** Moves of prefixes among whole members. */
 import assert from 'node:assert/strict';
+import { readdirSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Readable } from 'node:stream';
 import { test, type TestContext } from 'node:test';
 import type { ColumnSpec, KeyName } from '../../main/contract/index.ts';
+import type { ExportLine } from '../../main/exchange/backup/backup-line.ts';
+import { exportLines } from '../../main/exchange/backup/transfer-export.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
@@ -275,6 +280,59 @@ test("a moved row's columns come along", TIMEOUT, async (t) => {
     (await columnsOf(ada, 'c/')).slice(0, 3).map(({ inferredKind: _, ...column }) => column),
     [PRICE, DUE, MAKER],
   );
+});
+
+test('a mirror follows its bucket, or else keeps its files and fails', TIMEOUT, async (t) => {
+  const { team, ada, ben, expect } = await setUp(t, { 'a/x.md': 'x', 'a/y.md': 'y', 'c/own.md': 'c' });
+  const dir = join(team.dir, 'mirror');
+  const shows = (bucket: string, state: string, files: string[]) =>
+    team.until(async () => {
+      assert.deepEqual(
+        (await ben.call('mirrors', {})).mirrors.map((one) => [one.bucket, one.state]),
+        [[bucket, state]],
+      );
+      assert.deepEqual(
+        readdirSync(dir).filter((name) => !name.startsWith('.')),
+        files,
+      );
+    }, 60_000);
+  await ben.call('startMirror', { bucket: 'a', dir });
+  const { ctimeMs } = statSync(join(dir, 'x.md'));
+  writeFileSync(join(dir, 'y.md'), 'saved');
+  await move(ada, 'a/', 'b/');
+  await expect({ 'b/x.md': 'x', 'b/y.md': 'saved', 'c/own.md': 'c' });
+  await shows('b', 'synced', ['x.md', 'y.md']);
+  await move(ada, 'b/', 'c/');
+  await shows('c', 'synced', ['own.md', 'x.md', 'y.md']);
+  await move(ada, 'c/', 'a/Inside/');
+  await ben.stop();
+  await ben.start();
+  await team.pass(5_000);
+  await shows('c', 'failed', ['own.md', 'x.md', 'y.md']);
+  assert.equal(statSync(join(dir, 'x.md')).ctimeMs, ctimeMs);
+  await ben.call('startMirror', { bucket: 'c', dir });
+  await shows('c', 'synced', []);
+});
+
+test('restores forward no key that belongs under an old name', TIMEOUT, async (t) => {
+  const first = await setUp(t, { 'a/1/x': 'x' });
+  await move(first.ada, 'a/1/', 'a/2/');
+  await save(first.ada, { 'a/1/own': 'o' });
+  const lines = Readable.from(exportLines(first.ada.member.dispatch.engine(), undefined, { isReachable: true }));
+  const backup = (await first.team.run(lines.map(({ text }: ExportLine) => text).toArray())).join('');
+  await remove(first.ada, 'a/1/own');
+  const second = await setUp(t, { 'a/1/y': 'y' });
+  await move(second.ada, 'a/1/', 'a/3/');
+  for (const { ada } of [first, second]) {
+    const { id } = await ada.call('openBackupRestore', { name: 'backup.jsonl' });
+    await ada.call('uploadBackup', { id, bytes: Buffer.from(backup).toString('base64') });
+    await ada.call('previewBackupRestore', { id, bringBack: ada === first.ada });
+    await ada.call('awaitJob', { id });
+    await ada.call('runBackupRestore', { id });
+    await ada.call('awaitJob', { id });
+  }
+  await first.expect({ 'a/1/own': 'o', 'a/2/x': 'x' });
+  await second.expect({ 'a/1/own': 'o', 'a/2/x': 'x', 'a/3/y': 'y' });
 });
 
 test('undoing a deletion keeps a new record with the same title', TIMEOUT, async (t) => {

@@ -2,11 +2,13 @@
  * Forwards the changes of columns and views that a device made without knowing that their bucket had moved. The move
  * clears the registers that it has carried, so every register that has a value afterwards is such a change.
  */
+import { COLUMNS_BUCKET } from '../../../p2p/index.ts';
 import { coveringFields } from './carry.ts';
 import { storedFields } from './contents.ts';
+import { readRegisters } from './register-keys.ts';
 import { decode, pathKey, type Register, type Registers } from './registers.ts';
 import { schemaOf } from './schema-draft.ts';
-import { changeSchema, listSchemas, readRegisters, type SchemaEngine, updateSchema } from './schemas.ts';
+import { changeSchema, listSchemas, type SchemaEngine, updateSchema } from './schemas.ts';
 
 interface BucketMove {
   /** The target has no columns of its own. */
@@ -20,7 +22,7 @@ interface BucketMove {
 const QUORUM = { withQuorum: true };
 
 export async function forwardColumns(engine: SchemaEngine, from: string, to: string, move: BucketMove): Promise<void> {
-  const source = await readRegisters(engine, from, QUORUM);
+  const { registers: source } = await readRegisters(engine, { bucket: COLUMNS_BUCKET, key: from }, QUORUM);
   const late = [...source.values()].filter(({ value }) => value !== null);
   const covered = await storedFields(engine, to, move.isRename ? [] : coveringFields(schemaOf(source)));
   const isWanted = ({ path, stamp }: Register, target: Registers): boolean => {

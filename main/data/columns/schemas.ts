@@ -1,53 +1,24 @@
-/**
- * Reads and writes the schemas in the bucket `.ringleaf-columns`, whose keys are the names of folders. A read joins the
- * key's siblings, and a write replaces the siblings that it joined, so a conflict never reaches a user.
- */
-import { createHash, randomUUID } from 'node:crypto';
-import {
-  COLUMNS_BUCKET,
-  DEFAULT_SETTINGS,
-  type BucketSettings,
-  type ReadOutcome,
-  type Store,
-} from '../../../p2p/index.ts';
+/** Reads and writes the schemas in the bucket `.ringleaf-columns`, whose keys are the names of folders. */
+import { COLUMNS_BUCKET, type Store } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { SchemaChange, TableSchema } from '../../contract/index.ts';
-import { isReader } from '../../base/engine/access.ts';
-import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listPages } from '../../base/engine/every-key.ts';
-import type { Scope } from '../../base/runtime/scope.ts';
 import { inKeyOrder } from '../../base/engine/key-order.ts';
-import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { EMPTY_SCHEMA } from '../../shared/columns/changes.ts';
-import { decode, encode, join, withoutRemoved, type Registers } from './registers.ts';
+import { type Access, readRegisters, writeRegisters } from './register-keys.ts';
+import { encode, withoutRemoved, type Registers } from './registers.ts';
 import { SchemaDraft, schemaOf } from './schema-draft.ts';
 import { COLUMNS_MAX, VIEWS_MAX } from './validation.ts';
 
 export type SchemaEngine = Pick<Engine, 'execute' | 'clock'>;
 
-export interface Access {
-  /** Uses a quorum if one is reachable. By default, only this device is waited for. */
-  readonly withQuorum?: boolean;
-}
+export { REGISTER_SETTINGS as COLUMNS_SETTINGS } from './register-keys.ts';
 
-/** With `merging: 'people'`, older releases leave siblings alone instead of merging them as text. */
-export const COLUMNS_SETTINGS: BucketSettings = { ...DEFAULT_SETTINGS, n: 'all', w: 2, merging: 'people' };
 const BYTES_MAX = 512 * 1_024;
 
-interface Stored {
-  readonly registers: Registers;
-  readonly context: string;
-  readonly siblings: ReadOutcome['siblings'];
-  readonly hasLaterFormat: boolean;
-}
-
 export async function readSchema(engine: SchemaEngine, bucket: string, access: Access = {}): Promise<TableSchema> {
-  return schemaOf(await readRegisters(engine, bucket, access));
-}
-
-export async function readRegisters(engine: SchemaEngine, bucket: string, access: Access): Promise<Registers> {
-  return (await read(engine, bucket, access)).registers;
+  return schemaOf((await readRegisters(engine, { bucket: COLUMNS_BUCKET, key: bucket }, access)).registers);
 }
 
 /**
@@ -93,42 +64,18 @@ export function updateSchema(
   update: (draft: SchemaDraft) => void,
   access: Access = {},
 ): Promise<TableSchema> {
-  return inKeyOrder(engine, { bucket: COLUMNS_BUCKET, key: bucket }, async () => {
-    const stored = await read(engine, bucket, access);
+  const name = { bucket: COLUMNS_BUCKET, key: bucket };
+  return inKeyOrder(engine, name, async () => {
+    const stored = await readRegisters(engine, name, access);
     if (stored.hasLaterFormat)
       throw new ApiError('NEEDS_UPDATE', 'A later release of Ringleaf wrote these columns. Update this device.');
     const draft = new SchemaDraft(stored.registers, engine.clock.wallMs());
     update(draft);
     if (draft.isChanged) {
       const text = withinBounds(draft, stored.registers);
-      const setUp = { bucket: COLUMNS_BUCKET, settings: COLUMNS_SETTINGS, dryRun: false };
-      await expectWithRetry(engine, { kind: 'import-bucket', ...setUp }, 'bucket-imported');
-      await write(engine, { bucket, text, context: stored.context, writeId: randomUUID() }, access);
+      await writeRegisters(engine, { ...name, text, context: stored.context }, access);
     }
     return schemaOf(draft.registers);
-  });
-}
-
-/** Joins siblings as soon as they meet, because older releases would ask their users to choose one. */
-export function keepJoined(scope: Scope, engine: SchemaEngine & Pick<Engine, 'onConflict' | 'standing'>): void {
-  const unsubscribe = engine.onConflict(({ bucket, key }) => {
-    if (bucket !== COLUMNS_BUCKET || isReader(engine)) return;
-    joinSiblings(engine, key).catch((error: unknown) =>
-      scope.log('warn', 'Columns could not be merged.', { err: error }),
-    );
-  });
-  scope.onStop(unsubscribe);
-}
-
-/** Members that do this simultaneously make the same write. */
-function joinSiblings(engine: SchemaEngine, bucket: string): Promise<void> {
-  return inKeyOrder(engine, { bucket: COLUMNS_BUCKET, key: bucket }, async () => {
-    const { registers, siblings, context, hasLaterFormat } = await read(engine, bucket, {});
-    if (siblings.length < 2 || hasLaterFormat) return;
-    const text = encode(registers);
-    const dots = siblings.map(({ dot }) => dot).sort();
-    const writeId = createHash('sha256').update(`${dots.join()}\0${text}`).digest('base64url');
-    await write(engine, { bucket, text, context, writeId }, {});
   });
 }
 
@@ -145,31 +92,4 @@ function withinBounds({ schema, registers }: SchemaDraft, before: Registers): st
   if (Buffer.byteLength(pruned) > Math.max(BYTES_MAX, Buffer.byteLength(encode(withoutRemoved(before)))))
     throw new ApiError('BAD_REQUEST', `A folder's columns and views take at most ${BYTES_MAX / 1_024} KiB.`);
   return pruned;
-}
-
-async function read(engine: SchemaEngine, bucket: string, { withQuorum = false }: Access): Promise<Stored> {
-  const name = { bucket: COLUMNS_BUCKET, key: bucket };
-  const { siblings, context } = withQuorum
-    ? await new BulkAccess(engine, true).read(name)
-    : await expectWithRetry(engine, { kind: 'get', ...name, r: 'one', isHere: true, acceptsMiss: true }, 'read');
-  const versions = siblings.map(({ value }) => value && decode(Buffer.from(value).toString()));
-  const registers = join(versions.filter((version) => typeof version === 'object'));
-  return { registers, context, siblings, hasLaterFormat: versions.includes('later') };
-}
-
-async function write(
-  engine: SchemaEngine,
-  { bucket, text, context, writeId }: { bucket: string; text: string; context: string; writeId: string },
-  { withQuorum = false }: Access,
-): Promise<void> {
-  const put = {
-    bucket: COLUMNS_BUCKET,
-    key: bucket,
-    value: Buffer.from(text),
-    contentType: 'application/json',
-    writeId,
-    ...(context !== '' && { context }),
-  };
-  if (withQuorum) await new BulkAccess(engine, true).write(put);
-  else await expectWithRetry(engine, { kind: 'put', ...put, w: 'any' }, 'written');
 }

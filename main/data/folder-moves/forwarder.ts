@@ -206,7 +206,7 @@ export class Forwarder {
     if (live.length === 0 || folder === undefined || isSameKey(wanted, from)) return undefined;
     if (Buffer.byteLength(wanted.key) > KEY_BYTES_MAX) return undefined;
     const behind = level.behind('folderMoves');
-    const unmarked = live.find(({ writtenBy }) => behind.includes(writtenBy) || engine.nameOf(writtenBy) === '');
+    const unmarked = live.find(({ writtenBy }) => behind.includes(writtenBy));
     if (unmarked !== undefined) return this.#pin(from, unmarked).then(() => undefined);
     const to = mayNumber ? await this.#freeKey(from, live, wanted) : wanted;
     await moveKey(ports, from, to, { folder, marks: asContext(marks) });
@@ -215,7 +215,7 @@ export class Forwarder {
     return to;
   }
 
-  /** Older releases and other teams mark nothing, so their keys may be here on purpose. Later edits inherit this mark. */
+  /** Older releases mark nothing, so their keys may be here on purpose. Later edits inherit this mark. */
   #pin(name: KeyName, version: ReadSibling): Promise<unknown> {
     const past = union(covering([version]), asContext(this.#init.moves.routes.marksAt(name)));
     return writeStep(this.#ports, name, version, { id: ['pin', version.dot], past, prefix: RELINKED });

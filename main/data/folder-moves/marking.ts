@@ -8,6 +8,7 @@ import { isLive, REVIVED } from '../moves/writes.ts';
 import { asContext, CARRIED, marksIn, type Routes } from './routes.ts';
 
 type Put = Extract<KeyCommand, { readonly kind: 'put' }>;
+type Import = Extract<KeyCommand, { readonly kind: 'import' }>;
 
 const FOLLOWED = 'followed-';
 
@@ -21,14 +22,24 @@ export function withFolderMarks(engine: Engine, routes: () => Routes): Engine {
     return engine.execute(isMarked ? { ...put, past: union(past, marks) } : put);
   }
 
+  /** A backup of this team has the marks of its keys. */
+  async function restore(command: Import, marks: CausalContext): Promise<Outcome> {
+    const trial = await engine.execute({ ...command, dryRun: true, isNew: true });
+    if (trial.kind !== 'imported') return trial;
+    if (trial.isForeign !== true) return engine.execute(command);
+    const siblings = command.siblings.map((one) => ({ ...one, past: union(one.past ?? EMPTY_CONTEXT, marks) }));
+    return engine.execute({ ...command, siblings });
+  }
+
   return {
     ...engine,
     execute(command) {
-      if (command.kind !== 'put' || command.value === undefined) return engine.execute(command);
+      if (command.kind !== 'import' && (command.kind !== 'put' || !isLive(command))) return engine.execute(command);
       const name = command.bucket === COLUMNS_BUCKET ? { bucket: command.key, key: '' } : command;
       const known = routes();
       if (!known.rulesAt(name).some(({ forwards }) => forwards)) return engine.execute(command);
-      return write(command, asContext(known.marksAt(name)));
+      const marks = asContext(known.marksAt(name));
+      return command.kind === 'put' ? write(command, marks) : restore(command, marks);
     },
   };
 }

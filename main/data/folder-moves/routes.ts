@@ -83,12 +83,14 @@ export class Routes {
     for (;;) {
       const { to: at, marks, rules } = route;
       const isNamed = (job: string): boolean => Object.keys(marks).some((one) => this.#knows(one, job));
-      const rule = this.rulesAt(at).find(
+      const open = this.rulesAt(at).filter(
         (one) =>
           (one.carrier === undefined || marks[one.carrier] === CARRIED) &&
           ![one.job, ...one.rivals].some(isNamed) &&
           applies(one, at),
       );
+      // A job may never finish, and must not hold up a later move of the same prefix.
+      const rule = open.find(({ done }) => done !== undefined) ?? open[0];
       if (rule === undefined) return route;
       if (rule.done === undefined) return { ...route, next: moved(at, rule) };
       const known = this.#marksOf([...Object.keys(marks), rule.job]);

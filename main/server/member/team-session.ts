@@ -2,7 +2,8 @@
 import { COLUMNS_BUCKET } from '../../../p2p/index.ts';
 import { isReader, whenWritable } from '../../base/engine/access.ts';
 import type { TableSchema } from '../../contract/index.ts';
-import { keepJoined, readLocalSchema } from '../../data/columns/schemas.ts';
+import { keepRegistersJoined } from '../../data/columns/register-keys.ts';
+import { readLocalSchema } from '../../data/columns/schemas.ts';
 import { Counts } from '../../data/counts/counts.ts';
 import { FileTexts } from '../../exchange/file-text/file-texts.ts';
 import { Collector } from '../../data/files/collector.ts';
@@ -12,6 +13,7 @@ import { keepingFiles } from '../../data/files/keeping-files.ts';
 import { FolderMoves } from '../../data/folder-moves/folder-moves.ts';
 import { Forwarder } from '../../data/folder-moves/forwarder.ts';
 import { withFolderMarks } from '../../data/folder-moves/marking.ts';
+import { followTitles } from '../../data/folders/titles.ts';
 import { updateIds } from '../../data/ids/updater.ts';
 import { type JobRunner, Jobs } from '../../base/runtime/jobs.ts';
 import { tableChangeKind, type TableChangeState } from '../../data/bulk/table-change.ts';
@@ -109,7 +111,8 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     roomBytes,
   });
   // A join declares no column, so it must not get the marks of a moved bucket.
-  keepJoined(scope, membership.engine);
+  keepRegistersJoined(scope, membership.engine, COLUMNS_BUCKET);
+  followTitles(scope, local.engine);
   const unreplicated = await UnreplicatedFiles.open(scope, { store, parts: new FileParts(engine) });
   const files = new Files({ engine, roomBytes, local: local.copies, unreplicated, level });
   const search = openSearch(scope, {

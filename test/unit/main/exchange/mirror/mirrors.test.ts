@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { movePortsOf } from '../../../../../main/data/moves/reads.ts';
+import { Routes } from '../../../../../main/data/folder-moves/routes.ts';
 import { Mirrors } from '../../../../../main/exchange/mirror/mirrors.ts';
 import { soon } from '../../../../cluster/member-harness.ts';
 import { testScope, VirtualClock } from '../../../../virtual-time.ts';
@@ -25,7 +26,7 @@ async function mirrored(t: TestContext, bucket: string) {
       team: bucket,
       dataDir: mkdtempSync(join(root, 'data-')),
       files: member.session().files,
-      folderMoves: member.session().folderMoves,
+      folderMoves: { routes: new Routes([]), onChange: () => () => undefined },
       portsOf: movePortsOf,
       ownership: { ownsAll: () => true, follow: () => undefined },
       jobs: { startMove: () => assert.fail(), ended: () => assert.fail() },

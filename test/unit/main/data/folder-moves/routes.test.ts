@@ -1,0 +1,76 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Entry } from '../../../../../main/data/folder-moves/entries.ts';
+import { CARRIED, type Marks, Routes } from '../../../../../main/data/folder-moves/routes.ts';
+
+const at = (key: string) => ({ bucket: 'b', key });
+
+function entry(job: string, from: string, to: string, ...seen: string[]): Entry {
+  const state = { isRename: true, forwards: true, settings: '', done: { stayed: [], at: 0 }, isEnded: false };
+  return { id: `${job}/${from}`, job, from: at(from), to: at(to), seen, ...state };
+}
+
+/** Also checks that the order of arrival does not matter, and that the key rests at its destination. */
+function destination(entries: readonly Entry[], key: string, marks: Marks = {}): string {
+  const routes = new Routes(entries);
+  const route = routes.ofKey(at(key), marks);
+  assert.deepEqual(new Routes(entries.toReversed()).ofKey(at(key), marks).to, route.to);
+  assert.deepEqual(routes.ofKey(route.to, route.marks).rules, []);
+  return route.to.key;
+}
+
+test('a prefix that is moved daily costs a new key one mark', () => {
+  const days = Array.from({ length: 1_000 }, (_, n) => entry(`j${n}`, 'In/', `${n}/`, ...(n > 0 ? [`j${n - 1}`] : [])));
+  assert.deepEqual(new Routes(days).marksAt(at('In/x')), { j999: 1 });
+  assert.equal(destination(days, 'In/x', { j500: 1 }), '501/x');
+});
+
+test('a key follows no move that came before its arrival', () => {
+  assert.equal(destination([entry('1', 'B/', 'C/'), entry('2', 'A/', 'B/', '1')], 'A/x'), 'B/x');
+  assert.equal(destination([entry('1', 'B/', 'A/'), entry('1', 'A/', 'B/')], 'A/x'), 'B/x');
+});
+
+test('a key waits for the entries that it names', () => {
+  assert.equal(destination([entry('1', 'A/', 'B/')], 'A/x', { 2: 1 }), 'A/x');
+});
+
+test('a running job forwards nothing, and blocks no later move', () => {
+  const running = { ...entry('1', 'A/', 'B/'), done: undefined };
+  assert.equal(destination([running], 'A/x'), 'A/x');
+  assert.equal(destination([running, entry('2', 'A/', 'C/', '1')], 'A/x'), 'C/x');
+});
+
+const RIVALS = {
+  'three renames': [
+    [entry('1', 'A/', 'B/'), entry('2', 'A/', 'C/'), entry('3', 'A/', 'D/')],
+    { 1: 'B/s/x', 2: 'C/s/x', 3: 'D/s/x' },
+    'D/s/x',
+  ],
+  'a rename and two in a row': [
+    [entry('1', 'A/', 'B/'), entry('2', 'B/', 'C/', '1'), entry('3', 'A/', 'D/')],
+    { 2: 'C/s/x', 3: 'D/s/x' },
+    'C/s/x',
+  ],
+  'a rename and one there and back': [
+    [entry('1', 'A/', 'B/'), entry('2', 'B/', 'A/', '1'), entry('3', 'A/', 'D/')],
+    { 2: 'A/s/x', 3: 'D/s/x' },
+    'A/s/x',
+  ],
+  'renames of a folder and its subfolder': [
+    [entry('1', 'A/', 'B/'), entry('2', 'A/s/', 'A/t/')],
+    { 1: 'B/s/x', 2: 'A/t/x' },
+    'B/t/x',
+  ],
+  'a rename and the move of a subfolder': [
+    [entry('2', 'A/', 'B/'), entry('1', 'A/s/', 'C/')],
+    { 2: 'B/s/x', 1: 'C/x' },
+    'C/x',
+  ],
+} as const;
+
+for (const [name, [entries, copies, winner]] of Object.entries(RIVALS))
+  test(`${name} made apart have one destination`, () => {
+    assert.equal(destination(entries, 'A/s/x'), winner);
+    for (const [job, key] of Object.entries(copies))
+      assert.equal(destination(entries, key, { [job]: CARRIED }), winner);
+  });
