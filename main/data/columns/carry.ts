@@ -1,6 +1,7 @@
 /** Plans how the columns and views of buckets follow their keys. */
 import type { Log } from '../../base/runtime/scope.ts';
 import type { ColumnSpec, KeyName, MoveItem, SchemaChange, TableSchema } from '../../contract/index.ts';
+import { groupBy } from '../../shared/group-by.ts';
 import { applyChanges, EMPTY_SCHEMA } from '../../shared/columns/changes.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { fieldsAt, isEmpty, storedFields } from './contents.ts';
@@ -75,8 +76,8 @@ export async function planCarry(engine: SchemaEngine, { items, keys, emptyTarget
       ...(emptyTargets.includes(to) && { covered: await storedFields(engine, to, coveringFields(target)) }),
     });
   }
-  for (const [from, leaving] of Map.groupBy(rows, (row) => row.from.bucket))
-    for (const [to, arrived] of Map.groupBy(leaving, (row) => row.to.bucket)) {
+  for (const [from, leaving] of groupBy(rows, (row) => row.from.bucket))
+    for (const [to, arrived] of groupBy(leaving, (row) => row.to.bucket)) {
       const columns = await usedColumns(
         engine,
         before.get(from) ?? EMPTY_SCHEMA,

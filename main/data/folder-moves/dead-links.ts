@@ -5,6 +5,7 @@
 import { KEY_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import type { KeyName, WrittenTarget } from '../../contract/index.ts';
+import { groupBy } from '../../shared/group-by.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { distinctNames } from '../../shared/links/graph.ts';
 import type { Move, RelinkSource } from '../../shared/links/plan.ts';
@@ -50,7 +51,7 @@ export async function repairLinks(
   vacated: readonly KeyName[],
 ): Promise<void> {
   const { ports, routes } = init;
-  const byTitle = Map.groupBy(vacated, ({ key }) => titleKey(key));
+  const byTitle = groupBy(vacated, ({ key }) => titleKey(key));
   const dead = new Map<string, readonly WrittenTarget[]>();
   const moves = new Map<string, Move>();
   const targets: KeyName[] = [];

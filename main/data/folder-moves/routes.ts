@@ -8,6 +8,7 @@
 import * as v from 'valibot';
 import { type CausalContext, MARK_PREFIX } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
+import { groupBy } from '../../shared/group-by.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import type { Entry } from './entries.ts';
 
@@ -49,7 +50,7 @@ export class Routes {
   constructor(entries: readonly Entry[]) {
     this.entries = this.#inCausalOrder(entries);
     this.rules = this.#rulesOf(this.entries.filter(({ isEnded }) => !isEnded));
-    this.#byBucket = Map.groupBy(this.rules, ({ from }) => from.bucket);
+    this.#byBucket = groupBy(this.rules, ({ from }) => from.bucket);
   }
 
   /** The jobs that no other job has seen. */
@@ -100,7 +101,7 @@ export class Routes {
 
   #inCausalOrder(entries: readonly Entry[]): readonly Entry[] {
     const sorted = entries.toSorted((a, b) => b.from.key.length - a.from.key.length || (a.id < b.id ? -1 : 1));
-    const later = Map.groupBy(
+    const later = groupBy(
       sorted.flatMap((entry) => entry.seen.map((job) => ({ job, entry }))),
       ({ job }) => job,
     );

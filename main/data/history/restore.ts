@@ -5,6 +5,7 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
+import { asLastChanged, MOVES_BUCKET } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName, RestoreChange, RestoreReport } from '../../contract/index.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
@@ -23,6 +24,7 @@ import type { FolderMoves } from '../folder-moves/folder-moves.ts';
 import type { Forwarder } from '../folder-moves/forwarder.ts';
 import { contains, marksIn } from '../folder-moves/routes.ts';
 import { contextOf } from '../moves/marks.ts';
+import { LOG_SETTINGS, readMoves } from '../moves/move-log.ts';
 import { movePortsOf } from '../moves/reads.ts';
 import { isDeparture, REVIVED } from '../moves/writes.ts';
 import { UndoJournal } from '../undo/journal.ts';
@@ -202,17 +204,36 @@ export class Restores {
     const steps: Step[] = [];
     const walk = { bucket, prefix, withDeleted: true, acceptsStale: fallback, requiresAllOwners: false };
     const offline = new OfflineDevices();
+    const arrived = await this.#arrivedSince(bucket, at);
     for await (const entries of pagesOf(this.#ports.engine, { ...walk, onAway: (page) => offline.note(page) })) {
       job.signal.throwIfAborted();
       let { unchanged, undoAt } = job.state;
       for (const { key, live, writtenAt } of entries) {
         if (writtenAt <= job.startedAt) undoAt = Math.max(undoAt, writtenAt);
-        if (writtenAt <= at) unchanged += 1;
+        if (writtenAt <= at && !arrived.has(key)) unchanged += 1;
         else steps.push({ key, listed: { isLive: live > 0, writtenAt } });
       }
       job.report({ unchanged, undoAt, total: steps.length, ...offline.field });
     }
     return [...steps, ...(await this.#listFormer(job, new Set(steps.map(({ key }) => key))))];
+  }
+
+  /** The keys that records were moved to. Their rows show an earlier change, when another record may have been there. */
+  async #arrivedSince(bucket: string, at: number): Promise<ReadonlySet<string>> {
+    const { engine } = this.#ports;
+    const arrived = new Set<string>();
+    if (engine.bucketSettings(MOVES_BUCKET).n !== LOG_SETTINGS.n) return arrived;
+    const ports = movePortsOf(inBatches(engine));
+    const logs = everyKey(engine, {
+      bucket: MOVES_BUCKET,
+      withDeleted: false,
+      acceptsStale: true,
+      requiresAllOwners: false,
+      only: ({ writtenAt }) => writtenAt > at,
+      read: (log) => readMoves(ports, log),
+    });
+    for await (const { found } of logs) for (const { to } of found) if (to.bucket === bucket) arrived.add(to.key);
+    return arrived;
   }
 
   /** Lists the records that were deleted since the time, in folders that have then moved into the range. */
@@ -273,8 +294,8 @@ async function restoreSteps(
       isListedLive: listed?.isLive === true,
       writeId: `${REVIVED}restore-${job.id}`,
       // A preview may be open for long, and a job may continue days later. Work of that time must stay.
-      isPlanned: ({ dot, writtenAt }) =>
-        shown ? dot === shown.was : !job.isResumed || writtenAt === listed?.writtenAt,
+      isPlanned: (now) =>
+        shown ? now.dot === shown.was : !job.isResumed || asLastChanged(now).writtenAt === listed?.writtenAt,
     });
     return { step, found };
   };

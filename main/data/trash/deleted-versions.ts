@@ -2,6 +2,7 @@
 import { covers, difference, EMPTY_CONTEXT, only, union, unionOf } from '../../../p2p/index.ts';
 import type { CausalContext, HistoryOutcome, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
+import { groupBy } from '../../shared/group-by.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { HOPS_MAX, lineageOf, type Lineage } from '../moves/lineage.ts';
 import { locate } from '../moves/locate.ts';
@@ -59,7 +60,7 @@ async function unlisted(
 ): Promise<readonly ReadSibling[]> {
   const origins = await Promise.all(versions.map((version) => originOf(ports, name, version)));
   const selected: ReadSibling[] = [];
-  for (const [origin, own] of Map.groupBy(versions, (_, at) => origins[at])) {
+  for (const [origin, own] of groupBy(versions, (_, at) => origins[at])) {
     if (origin === undefined) continue;
     const found = await locate(ports, { ...name, origin });
     const isUnlisted =

@@ -2,7 +2,7 @@ import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import type { Move } from '../../shared/links/plan.ts';
 import { keyId } from '../../shared/same-key.ts';
-import { relink } from '../bulk/key-steps.ts';
+import { relink } from '../links/relink.ts';
 import type { Links } from '../links/links.ts';
 import type { MovePorts } from '../moves/move-log.ts';
 

@@ -12,6 +12,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { isSameKey } from '../../shared/same-key.ts';
+import { folderMarksIn } from '../folder-moves/routes.ts';
 import { locate } from '../moves/locate.ts';
 import {
   arrivalsIn,
@@ -136,9 +137,10 @@ export async function writeBack(
   if (isDeleted && isShared) return keepsOrigin ? revive(ports, name, origin, versions) : undefined;
   const id = isDeleted ? REVIVED + writeId : writeId;
   const over = isShared ? covering(siblings) : contextOf(read);
-  const past = keepsOrigin
+  const marks = keepsOrigin
     ? ((await marksToSeparate(ports, entry, target)) ?? (await marksToRestore(ports, name, over, origin, writeId)))
     : EMPTY_CONTEXT;
+  const past = read.siblings.length === 0 ? union(marks, folderMarksIn(marksOf(entry))) : marks;
   const replacing = isShared ? { past: union(over, past) } : { context: read.context, past };
   const causality = isHalfDone ? { past: unionOf(siblings.map((one) => one.past)) } : replacing;
   const done = isHalfDone ? siblings.map(hashOfVersion) : [];

@@ -1,8 +1,9 @@
 /** Gives each record of a line its backed-up values again, under the key that it has now. */
-import { EMPTY_CONTEXT } from '../../../p2p/index.ts';
+import { EMPTY_CONTEXT, union, unionOf } from '../../../p2p/index.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
+import { folderMarksIn } from '../../data/folder-moves/routes.ts';
 import { moveDeleted } from '../../data/moves/deleted.ts';
 import { beforeRelinking } from '../../data/moves/earlier.ts';
 import { followMoves } from '../../data/moves/follow.ts';
@@ -113,9 +114,12 @@ async function reviveAt(
     to = await moveDeleted(ports, name, { origins: [origin], movements: EMPTY_CONTEXT }, birthMarks(name, '', origin));
     await followMoves(ports, name, await ports.keys.read(name));
   }
+  const marks = unionOf(group.flatMap(({ version }) => (version.isForeign ? [] : folderMarksIn(version.past))));
   // An undo deletes the record again, and leaves the writes that gave it a free key.
   const write: MovePorts['keys']['write'] = (put) =>
-    put.writeId?.startsWith(REVIVED) === true ? reach.write(put) : ports.keys.write(put);
+    put.writeId?.startsWith(REVIVED) === true
+      ? reach.write({ ...put, past: union(put.past ?? EMPTY_CONTEXT, marks) })
+      : ports.keys.write(put);
   return revive(
     { ...ports, keys: { ...ports.keys, write } },
     to,

@@ -5,6 +5,7 @@
  */
 import { createHash } from 'node:crypto';
 import * as v from 'valibot';
+import { asLastChanged } from '../../../../p2p/index.ts';
 import type { CausalContext, IndexEntry, ReadOutcome, ReadSibling } from '../../../../p2p/index.ts';
 import type { KeyName } from '../../../contract/index.ts';
 import { HASH_BYTES } from '../../../base/formats/manifest.ts';
@@ -94,7 +95,10 @@ export function decodeHead(bytes: Buffer): KeyHead | undefined {
 
 /** Builds the row that a list shows. It has no clock hash. */
 export function rowOf({ key, siblings }: KeyHead): IndexEntry {
-  const live = siblings.filter(({ size }) => size !== null).toSorted((a, b) => b.writtenAt - a.writtenAt);
+  const live = siblings
+    .filter(({ size }) => size !== null)
+    .map(asLastChanged)
+    .toSorted((a, b) => b.writtenAt - a.writtenAt);
   const { contentType = '', size, writtenBy = '', writtenAt = 0 } = live[0] ?? {};
   const counts = { live: live.length, siblings: siblings.length, size: size ?? 0 };
   return { key, ...counts, contentType, writtenBy, writtenAt, hash: NO_HASH };

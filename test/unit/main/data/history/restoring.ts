@@ -29,7 +29,12 @@ export async function restoresOn(engine: Engine) {
     hasLeft: () => false,
     earliestMs: Date.now,
   });
-  const ports = { engine, files: { keep: unused, unreplicated: undefined }, links: { links: unused }, log: scope.log };
+  const ports = {
+    engine,
+    files: { keep: unused, unreplicated: undefined },
+    links: { links: unused, planRelink: unused },
+    log: scope.log,
+  };
   const restores = await Restores.open(jobs, {
     ...ports,
     folderMoves: { routes: new Routes([]), sourcesOf: () => [] },
