@@ -2,14 +2,12 @@
 import * as v from 'valibot';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
 import { noParams, userBucket as bucket } from '../../base/formats/schemas.ts';
-import { findFolder } from './find-folder.ts';
+import { findFolder, type FindPorts } from './find-folder.ts';
 import { initializeTitle, listTitles, readTitle, setTitle } from './titles.ts';
 import { folderTitle as title } from './validation.ts';
 
 export interface FoldersHost extends EngineHost {
-  readonly session: {
-    readonly level: { isWithinReach(feature: 'titles'): boolean; require(feature: 'titles'): Promise<void> };
-  };
+  readonly session: FindPorts & { readonly level: { require(feature: 'titles'): Promise<void> } };
 }
 
 const QUORUM = { withQuorum: true };
@@ -52,7 +50,7 @@ export const FOLDER_CALLS = defineCalls<FoldersHost>()({
     params: v.strictObject({ title }),
     http: { method: 'GET', path: '/v1/folder-titles/:title', summary: 'Find the buckets that have a title' },
     phone: true,
-    handle: (host, params) => findFolder(engineOf(host), params.title, host.session.level.isWithinReach('titles')),
+    handle: (host, params) => findFolder(engineOf(host), host.session, params.title),
   },
   claimFolder: {
     needs: 'editor',
@@ -64,10 +62,9 @@ export const FOLDER_CALLS = defineCalls<FoldersHost>()({
     },
     phone: true,
     async handle(host, params) {
-      const { level } = host.session;
-      const found = await findFolder(engineOf(host), params.title, level.isWithinReach('titles'));
+      const found = await findFolder(engineOf(host), host.session, params.title);
       if (found.existing.length === 0 && found.bucket !== params.title) {
-        await level.require('titles');
+        await host.session.level.require('titles');
         await initializeTitle(engineOf(host), { ...params, bucket: found.bucket, formerTitles: [] });
       }
       return found;

@@ -11,9 +11,19 @@ import { bucketsCalled, titleOfBucket } from '../../shared/folder-titles.ts';
 import { readSchema } from '../columns/schemas.ts';
 import { MADE_NAME_BYTES_MAX, madeFolders, removedFolders } from '../records/made-folders.ts';
 import { listTitles } from './titles.ts';
+import type { KnownMoves } from '../folder-moves/folder-moves.ts';
 
-/** @param hasGenerations False below the level of titles, where a new folder takes over the bucket of its name. */
-export async function findFolder(engine: Engine, title: string, hasGenerations: boolean): Promise<FoundFolder> {
+export interface FindPorts {
+  readonly level: { isWithinReach(feature: 'titles'): boolean };
+  readonly folderMoves: KnownMoves;
+}
+
+/** Below the level of titles, a new folder takes over the bucket of its name. */
+export async function findFolder(
+  engine: Engine,
+  { level, folderMoves }: FindPorts,
+  title: string,
+): Promise<FoundFolder> {
   const [folders, { buckets, configured }] = await Promise.all([
     listTitles(engine),
     execute(engine, { kind: 'buckets' }, 'buckets'),
@@ -24,12 +34,14 @@ export async function findFolder(engine: Engine, title: string, hasGenerations: 
     if (made.includes(bucket) || (buckets.includes(bucket) && (await mayHaveKeys(engine, bucket))))
       existing.push(bucket);
   const isBucketName = buckets.includes(title) || [...configured, ...folders].some(({ bucket }) => bucket === title);
-  if (existing.length > 0 || !hasGenerations) return { existing, bucket: existing[0] ?? title, isBucketName };
+  if (existing.length > 0 || !level.isWithinReach('titles'))
+    return { existing, bucket: existing[0] ?? title, isBucketName };
 
   const used = new Set([
     ...buckets,
     ...made,
     ...removedFolders(engine),
+    ...folderMoves.routes.rules.flatMap(({ from }) => (from.key === '' ? from.bucket : [])),
     ...folders.filter((folder) => folder.title !== title).map(({ bucket }) => bucket),
     // A bucket of this name would capture the links that use the title for another folder.
     ...folders.flatMap((folder) => [folder.title, ...folder.formerTitles]),

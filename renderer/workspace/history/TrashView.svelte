@@ -21,6 +21,7 @@
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
   import { visibleFolder } from '../../client/folder-names.ts';
+  import { liveQuery } from '../../client/live-query.svelte.ts';
 
   interface Props {
     /** `undefined` for all folders. */
@@ -31,6 +32,10 @@
   const app = getApp();
   const trash = untrack(() => new TeamTrash(historyPorts(app), bucket === undefined ? app.allBuckets : [bucket]));
   onDestroy(() => trash.close());
+  // A folder's Trash includes those of the folders that moved into it.
+  liveQuery(app, async () => (bucket === undefined ? [] : (await app.client.trashBuckets({ bucket })).buckets), {
+    onValue: (buckets) => trash.include(buckets),
+  });
   /** The row whose history drawer is open. */
   let looking = $state.raw<DeletedRow | null>(null);
   /** The part of the Trash that the confirmation dialog is about. */

@@ -7,7 +7,8 @@ export interface DeletedRow extends KeyRow {
 }
 
 export class TeamTrash {
-  readonly #folders: readonly Trash[];
+  readonly #ports: TrashPorts;
+  #folders = $state.raw<readonly Trash[]>([]);
   #selected = $state(0);
 
   readonly rows: readonly DeletedRow[] = $derived.by(() =>
@@ -17,7 +18,14 @@ export class TeamTrash {
   );
 
   constructor(ports: TrashPorts, buckets: readonly string[]) {
-    this.#folders = buckets.map((bucket) => new Trash(ports, bucket));
+    this.#ports = ports;
+    this.include(buckets);
+  }
+
+  /** Adds the buckets that are not listed yet. */
+  include(buckets: readonly string[]): void {
+    const added = buckets.filter((bucket) => this.#of(bucket) === undefined);
+    this.#folders = [...this.#folders, ...added.map((bucket) => new Trash(this.#ports, bucket))];
   }
 
   close(): void {
