@@ -23,9 +23,12 @@ export function errorText({ code, message, phrase }: ApiErrorBody): string {
   return VAGUE_CODES.has(code) ? `${t(code)} ${visible(message)}` : t(code);
 }
 
-/** The member names a folder by its bucket. */
+/** The member names a folder by its bucket, in quotes. In English, the window shows the member's own sentence. */
 function withFolderName(phrase: Phrase): Phrase {
   const field = phrase.id === 'fileExceedsQuota' ? 'folder' : 'bucket';
   const bucket = phrase.values[field];
-  return typeof bucket === 'string' ? { ...phrase, values: { ...phrase.values, [field]: folderName(bucket) } } : phrase;
+  if (typeof bucket !== 'string') return phrase;
+  const name = folderName(bucket);
+  const text = phrase.text.replace(`“${bucket}”`, () => `“${name}”`).replace(`"${bucket}"`, () => `"${name}"`);
+  return { ...phrase, text, values: { ...phrase.values, [field]: name } };
 }

@@ -98,7 +98,7 @@
       {oninput}
       data-testid="move-folder"
     />
-    {#if joinable !== null}<p class="muted">{t('joinFoldersText', { folder: visibleFolder(joinable) })}</p>{/if}
+    {#if joinable !== null}<p>{t('joinFoldersText', { folder: visibleFolder(joinable) })}</p>{/if}
   </form>
   {#snippet alternative()}
     {#if joinable !== null}

@@ -111,8 +111,8 @@ test('a phone can make only the calls declared for phones', async () => {
     'tagged',
     'tags',
     'titles',
-    'undoDone',
     'undelete',
+    'undoDone',
     'undoJob',
   ]);
 });
