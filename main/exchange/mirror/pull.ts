@@ -1,5 +1,5 @@
 /** Brings the team's changes to the disk. It runs only for keys whose files have no unstored change. */
-import { covers, type IndexEntry, type ReadOutcome } from '../../../p2p/index.ts';
+import { asLastChanged, covers, type IndexEntry, type ReadOutcome } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
 import { arrivalsIn, byRank, dotOf } from '../../data/moves/marks.ts';
@@ -163,7 +163,10 @@ async function comesFromFile({ bucket, team, ledger }: Workspace, { siblings }: 
 /** Newest first. */
 function shownIn({ siblings }: ReadOutcome): readonly Shown[] {
   const shown = new Map<string, Shown>();
-  for (const first of siblings.filter(isVersion).toSorted((a, b) => b.writtenAt - a.writtenAt)) {
+  for (const first of siblings
+    .filter(isVersion)
+    .map(asLastChanged)
+    .toSorted((a, b) => b.writtenAt - a.writtenAt)) {
     const base = hashOfBytes(first.value);
     const same = shown.get(base) ?? { base, first, versions: [] };
     same.versions.push(first);
@@ -174,7 +177,8 @@ function shownIn({ siblings }: ReadOutcome): readonly Shown[] {
 
 /** The row's hash, if the row describes the state that was read. */
 function listedAs(row: IndexEntry | undefined, { siblings }: ReadOutcome): string | undefined {
-  const isSame = row?.siblings === siblings.length && siblings.some(({ writtenAt }) => writtenAt === row.writtenAt);
+  const isSame =
+    row?.siblings === siblings.length && siblings.some((one) => asLastChanged(one).writtenAt === row.writtenAt);
   return isSame ? hashOfRow(row) : undefined;
 }
 

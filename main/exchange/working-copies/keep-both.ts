@@ -1,5 +1,5 @@
 /** Resolves a conflict by giving versions keys of their own. A large file's new key refers to the same parts. */
-import { EMPTY_CONTEXT, type ReadSibling } from '../../../p2p/index.ts';
+import { asLastChanged, EMPTY_CONTEXT, type ReadSibling } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';
@@ -41,7 +41,7 @@ export async function keepBoth(
   for (const version of rest.filter(isLive)) {
     if (copied.some((one) => hasSameValue(one, version))) continue;
     copied.push(version);
-    const writer = writerOf(version.writtenBy).replaceAll('/', '-');
+    const writer = writerOf(asLastChanged(version).writtenBy).replaceAll('/', '-');
     const wanted = { bucket: name.bucket, key: writer === '' ? name.key : `${stem} (${writer})${extension}` };
     const isCopy = (found: readonly ReadSibling[]): boolean => found.every((one) => hasSameValue(one, version));
     const copy = await unusedKey(ports, wanted, isCopy);
