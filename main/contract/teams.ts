@@ -33,6 +33,8 @@ export interface TeamsCalls {
     readonly keys?: readonly string[];
     readonly folders?: readonly string[];
     readonly toBucket?: string;
+    /** Names the target folder by its title instead. A folder is created if none has it. */
+    readonly toTitle?: string;
     readonly move?: boolean;
     readonly dryRun?: boolean;
   }) => TeamCopy;
@@ -86,6 +88,8 @@ export interface TeamCopy {
   readonly teamName: string;
   readonly bucket: string;
   readonly toBucket: string;
+  /** Present if the request named the target folder by its title. */
+  readonly toTitle?: string;
   readonly move: boolean;
   /** A move is `removing` while it deletes the copied keys here. */
   readonly state: 'reading' | 'preview' | 'copying' | 'removing' | 'done' | 'stopped' | 'undoing' | 'undone' | 'failed';

@@ -16,6 +16,7 @@ import {
   title,
   userBucket,
 } from '../../base/formats/schemas.ts';
+import { folderTitle } from '../../data/folders/validation.ts';
 import { withoutPhrases } from '../../data/jobs/calls.ts';
 import { t } from '../../shared/messages/teams.ts';
 import { invite } from '../../team/calls.ts';
@@ -137,10 +138,12 @@ export const TEAM_COPY_CALLS = defineCalls<TeamsHost>()({
         keys: optional(list(key, KEYS_MAX)),
         folders: optional(list(prefix, KEYS_MAX)),
         toBucket: optional(userBucket),
+        toTitle: optional(folderTitle),
         move: flag,
         dryRun: flag,
       }),
       v.check(({ keys = [], folders = [] }) => keys.length + folders.length > 0, 'at least one of keys or folders'),
+      v.check((given) => given.toBucket === undefined || given.toTitle === undefined, 'either toBucket or toTitle'),
     ),
     http: {
       method: 'POST',

@@ -10,6 +10,8 @@ import type { FileImport, KeyName, Params, TeamCopy } from '../../contract/index
 import { NO_PROGRESS, withFailures } from '../../base/runtime/job-progress.ts';
 import { type Job, STOPPED } from '../../base/runtime/job.ts';
 import type { Jobs } from '../../base/runtime/jobs.ts';
+import { findFolder } from '../../data/folders/find-folder.ts';
+import { initializeTitle } from '../../data/folders/titles.ts';
 import { COPIES_DIR } from '../../data/undo/journal.ts';
 import type { ImportJob } from '../imports/import-job.ts';
 import { t } from '../../shared/messages/teams.ts';
@@ -72,7 +74,7 @@ export async function startCopies(jobs: Jobs, ports: CopyPorts): Promise<Copies>
 
   return {
     async start(params) {
-      const { bucket, toBucket = bucket, keys = [], folders = [], move = false, dryRun = false } = params;
+      const { bucket, toTitle, keys = [], folders = [], move = false, dryRun = false } = params;
       const team = ports.idOf(params.team);
       const source = await ports.team(ports.id);
       const target = await ports.team(team);
@@ -80,6 +82,7 @@ export async function startCopies(jobs: Jobs, ports: CopyPorts): Promise<Copies>
       if (source.teamId === target.teamId) throw new ApiError('BAD_REQUEST', t.phrase('sameTeam'));
       const readOnly = (move ? [target, source] : [target]).find(({ isReader }) => isReader);
       if (readOnly !== undefined) throw new ApiError('FORBIDDEN', t.phrase('readOnly', { team: readOnly.name }));
+      const toBucket = toTitle === undefined ? (params.toBucket ?? bucket) : await bucketTitled(target, toTitle);
       runner.checkRoom();
       const selected = { bucket, toBucket, keys, folders };
       const reading = new AbortController();
@@ -98,6 +101,7 @@ export async function startCopies(jobs: Jobs, ports: CopyPorts): Promise<Copies>
         teamName: target.name,
         bucket,
         toBucket,
+        ...(toTitle !== undefined && { toTitle }),
         move,
         ...tally,
         ...references,
@@ -134,6 +138,12 @@ export async function startCopies(jobs: Jobs, ports: CopyPorts): Promise<Copies>
   };
 }
 
+async function bucketTitled({ engine, level, name }: CopyTeam, title: string): Promise<string> {
+  const { existing, bucket } = await findFolder(engine, title, level.isWithinReach('titles'));
+  if (existing.length > 1) throw new ApiError('BAD_REQUEST', t.phrase('ambiguousTitle', { team: name, title }));
+  return bucket;
+}
+
 function infoOf({ id, status, error, isSaved, state: all }: CopyJob): TeamCopy {
   const { phase, targetTeamId: _, importId: __, unread: ___, ...info } = all;
   const isRunning = status === 'open' || status === 'previewing' || status === 'running';
@@ -143,6 +153,9 @@ function infoOf({ id, status, error, isSaved, state: all }: CopyJob): TeamCopy {
 
 async function write(ports: CopyPorts, job: CopyJob): Promise<void> {
   const { target, imported } = await importOf(ports, job);
+  const { toBucket, toTitle: title = toBucket } = job.state;
+  if (title !== toBucket && (await target.level.reach('titles')))
+    await initializeTitle(target.engine, { bucket: toBucket, title, formerTitles: [] });
   if (imported.job.status === 'preview') imported.run();
   const result = await follow(job, imported);
   if (!job.state.move) return;

@@ -12,7 +12,7 @@ export interface CopyTeam {
   readonly engine: Engine;
   readonly files: Pick<Files, 'read' | 'keep'>;
   readonly links: Pick<Links, 'links'>;
-  readonly level: Pick<TeamLevel, 'reach'>;
+  readonly level: Pick<TeamLevel, 'reach' | 'isWithinReach'>;
   readonly imports: Imports;
 }
 

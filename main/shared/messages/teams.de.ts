@@ -13,6 +13,7 @@ export default {
     wrongPassphrase: 'Das ist nicht die Passphrase.',
     firstStays: 'Das erste Team bleibt in der Liste, ebenso das Team, mit dem Ringleaf gestartet wurde.',
     leaveFirst: 'Dieses Gerät ist noch im Team „{ $team }“. Verlassen Sie es zuerst.',
+    ambiguousTitle: 'Mehrere Ordner von { $team } heißen „{ $title }“. Benennen Sie zuerst einen davon um.',
     sameTeam: 'Wählen Sie ein anderes Team als dieses.',
     readOnly: 'Dieses Gerät darf in „{ $team }“ nur lesen. Nichts wurde geändert.',
     unknownCopy:

@@ -11,6 +11,7 @@ export const t = translator('teams', {
   wrongPassphrase: 'That is not the passphrase.',
   firstStays: 'The first team stays on the list, as does the team that Ringleaf was started with.',
   leaveFirst: 'This device is still in the team “{ $team }”. Leave it first.',
+  ambiguousTitle: 'Several folders of { $team } are called “{ $title }”. Rename one of them first.',
   sameTeam: 'Choose another team than this one.',
   readOnly: 'This device may only read in “{ $team }”. Nothing was changed.',
   unknownCopy: 'There is no such copy. Ringleaf may have started anew, or the copy is more than a week old.',

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Warns on every screen of a mirror that is paused or has failed. */
-  import { visible } from '../../../main/shared/visible.ts';
+  import { visibleFolder } from '../../client/folder-names.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Banner from '../../ui/Banner.svelte';
   import Button from '../../ui/Button.svelte';
@@ -21,7 +21,7 @@
         <strong>{title}</strong>
         {hint}
       {:else if error !== undefined}
-        <strong>{t('failedBanner', { folder: visible(bucket), dir })}</strong>
+        <strong>{t('failedBanner', { folder: visibleFolder(bucket), dir })}</strong>
         {errorText(error)}
       {/if}
       {#snippet actions()}

@@ -2,6 +2,7 @@
   /** Starts a folder's mirror, shows its state, takes the answer to its question, and stops it. */
   import type { MirrorAnswer } from '../../../main/contract/index.ts';
   import { visible } from '../../../main/shared/visible.ts';
+  import { visibleFolder } from '../../client/folder-names.ts';
   import { action } from '../../client/action.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import DiskFolderField from '../../context/DiskFolderField.svelte';
@@ -20,7 +21,7 @@
 
   const app = getApp();
   const bucket = app.overlays.mirrorBucket;
-  const folder = visible(bucket);
+  const folder = $derived(visibleFolder(bucket));
   const mirrors = liveMirrors(app);
   const mirror = $derived(mirrors.value?.find((one) => one.bucket === bucket));
   let dir = $state('');
@@ -83,7 +84,7 @@
         {#if problemCount > 0}
           <ul aria-label={t('problems')}>
             {#each problems.slice(0, PROBLEMS_SHOWN) as problem, index (index)}
-              <li><strong>{visible(problem.name || bucket)}</strong><br />{errorText(problem)}</li>
+              <li><strong>{visible(problem.name) || folder}</strong><br />{errorText(problem)}</li>
             {/each}
             {#if problemCount > PROBLEMS_SHOWN}<li>{t('more', { count: problemCount - PROBLEMS_SHOWN })}</li>{/if}
           </ul>

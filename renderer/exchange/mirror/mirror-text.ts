@@ -1,6 +1,7 @@
 import type { Mirror, MirrorError, MirrorQuestion } from '../../../main/contract/index.ts';
 import { translated } from '../../../main/shared/phrases.ts';
 import { visible } from '../../../main/shared/visible.ts';
+import { visibleFolder } from '../../client/folder-names.ts';
 import { t } from './messages.ts';
 
 export function stateText({ state, problemCount }: Mirror): string {
@@ -15,7 +16,7 @@ export function questionText(
   { bucket, dir }: Mirror,
   { reason, files }: MirrorQuestion,
 ): { readonly title: string; readonly hint: string } {
-  const folder = visible(bucket);
+  const folder = visibleFolder(bucket);
   return reason === 'folder-missing'
     ? { title: t('folderMissing', { dir }), hint: t('folderMissingHint', { folder }) }
     : { title: t('manyDeleted', { dir, count: files }), hint: t('manyDeletedHint', { folder }) };

@@ -4,6 +4,7 @@
   import type { TeamCopy } from '../../../main/contract/index.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { messageOf } from '../../client/client.ts';
+  import { folderTitle } from '../../client/folder-names.ts';
   import { validateName } from '../../client/key-name.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { titleOf, type Movable } from '../../context/movable.ts';
@@ -29,13 +30,13 @@
   const ways = app.isReader ? (['copy'] as const) : (['copy', 'move'] as const);
 
   let team = $state(targets[0]?.id ?? '');
-  let toBucket = $state(first.bucket);
+  let toTitle = $state(folderTitle(first.bucket));
   let move = $state(false);
   let copy = $state.raw<TeamCopy | null>(null);
   let isBusy = $state(false);
   let error = $state<string | null>(null);
   let isOpen = true;
-  const bucketError = $derived(validateName('bucket', toBucket));
+  const bucketError = $derived(validateName('bucket', toTitle));
   const step = $derived(copy === null ? 'choice' : isRunning(copy) ? 'running' : copy.state);
 
   /** A preview is discarded with the dialog. A running copy goes on, and reports its end in a toast. */
@@ -71,7 +72,7 @@
     const keysOf = (areFolders: boolean): string[] =>
       items.filter(({ isFolder }) => isFolder === areFolders).map(({ key }) => key);
     const selected = { bucket: first.bucket, keys: keysOf(false), folders: keysOf(true) };
-    void run(() => client.startTeamCopy({ team, ...selected, toBucket, move, dryRun: true }));
+    void run(() => client.startTeamCopy({ team, ...selected, toTitle, move, dryRun: true }));
   }
 
   function back(): void {
@@ -94,7 +95,7 @@
       <SelectField label={t('toTeam')} bind:value={team} data-testid="team-copy-team">
         {#each targets as target (target.id)}<option value={target.id}>{nameOf(target)}</option>{/each}
       </SelectField>
-      <Field label={t('toFolder')} bind:value={toBucket} error={bucketError} data-testid="team-copy-folder" />
+      <Field label={t('toFolder')} bind:value={toTitle} error={bucketError} data-testid="team-copy-folder" />
       <fieldset class="stack">
         <legend class="visually-hidden">{t('how')}</legend>
         {#each ways as way (way)}

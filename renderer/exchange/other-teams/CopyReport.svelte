@@ -25,7 +25,9 @@
     {#if copy.state !== 'reading'}<p class="small-print">{t('goesOn')}</p>{/if}
   {:else}
     {#if copy.state === 'preview'}
-      <p role="status">{t('willGo', { team, folder: visible(copy.toBucket), size: formatSize(copy.counts.bytes) })}</p>
+      <p role="status">
+        {t('willGo', { team, folder: visible(copy.toTitle ?? copy.toBucket), size: formatSize(copy.counts.bytes) })}
+      </p>
       <ul>
         {#each KINDS.filter((kind) => copy.counts[kind] > 0) as kind (kind)}
           <li>{t(kind, { count: copy.counts[kind] })}</li>
