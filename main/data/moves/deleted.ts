@@ -62,7 +62,7 @@ export async function carryDeletions(
   siblings: readonly ReadSibling[],
   earlier: readonly ReadSibling[],
 ): Promise<boolean> {
-  for (const move of lineage.moves)
+  for (const move of lineage.moves.filter(({ isDeleted }) => isDeleted !== true))
     for (const sibling of siblings) {
       const { past } = sibling;
       if (hasMark(past, departureMark(move)) || !isFollowedIn(ports, move.to.bucket)) continue;
@@ -99,11 +99,12 @@ async function deleteCopy(ports: MovePorts, move: Move, { sibling, seen, hasLeft
     (one) => isLive(one) && lineage.hasArrival(one.past, move.arrival),
   );
   const sawMoved = move.versions.length > 0 && move.versions.every((dot) => covers(sibling.past, dotOf(dot)));
+  const known = [...seen, ...(await sharedVersions(ports, move))];
   const edits = own.filter(
     (one) =>
       !(sawMoved && one.origin === 'moved') &&
       !one.writeId.startsWith(RELINKED) &&
-      !seen.some((other) => hasSameValue(one, other)),
+      !known.some((other) => hasSameValue(one, other)),
   );
   const copies = own.filter((one) => !edits.some(({ dot }) => covers(covering([one]), dotOf(dot))));
   if (copies.length === 0) return true;
@@ -122,6 +123,12 @@ async function deleteCopy(ports: MovePorts, move: Move, { sibling, seen, hasLeft
   const marks = unionOf([past, carried, hasLeft ? otherTeamMark(past, stay) : EMPTY_CONTEXT]);
   await writeStep(ports, move.to, DELETED, { id, context, past: marks });
   return true;
+}
+
+/** The versions that both copies of a record had before rival moves parted them. */
+async function sharedVersions(ports: MovePorts, { fork }: Move): Promise<readonly ReadSibling[]> {
+  if (fork === undefined) return [];
+  return (await ports.keys.history(fork.at)).versions.filter(({ dot }) => covers(fork.context, dotOf(dot)));
 }
 
 /** Whether `deletion` has ended another record than those that have a value at its key, so that it is no conflict. */

@@ -1,6 +1,7 @@
 /** Finds a record from any key that it has had. Every feature that remembers a record asks here. */
 import { contextOfToken, union, type CausalContext, type ReadOutcome } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
+import { movesUpTo } from './earlier.ts';
 import { HOPS_MAX, Lineage, partsOf } from './lineage.ts';
 import {
   arrivalMark,
@@ -17,7 +18,7 @@ import {
   logOf,
 } from './marks.ts';
 import { ABANDONED_MS, EMPTY_LOG, isFollowedIn, readLog, type Move, type MoveLog, type MovePorts } from './move-log.ts';
-import { isDisplaced, originOf, originsOf, stayOf, staysOf } from './origin.ts';
+import { isDisplaced, knownLineage, originOf, originsOf, stayOf, staysOf } from './origin.ts';
 import { ARRIVING, followSighting, type Located, NO_TRACE, type Sighted, sightingOf } from './sightings.ts';
 import { isDeparture, isLive } from './writes.ts';
 
@@ -28,13 +29,13 @@ export type RecordRef = (KeyName & { readonly origin: string }) | Sighted;
 
 export async function locate(ports: MovePorts, ref: RecordRef): Promise<Located> {
   const name = { bucket: ref.bucket, key: ref.key };
-  if ('origin' in ref) return followOrigin(ports, name, ref.origin);
+  if ('origin' in ref) return followOrigin(ports, [name], ref.origin);
   const sighted = await followSighting(ports, ref);
   if (sighted.state === 'live' || sighted === ARRIVING) return sighted;
   // Without a birth or a move, the origin is a hash of the key, which recurs once the key's deletion is collected.
   if (sighted === NO_TRACE && arrivalsIn(ref.context).length === 0) return sighted;
   const origin = await originOf(ports, name, { past: ref.context });
-  const found = origin === undefined ? NO_TRACE : await followOrigin(ports, name, origin);
+  const found = origin === undefined ? NO_TRACE : await followOrigin(ports, await keysUpTo(ports, ref), origin);
   if (found.state === 'unknown') return sighted;
   // Only a restore brings a record back in a way that its sighting does not show, and it marks an arrival.
   const restored = found.siblings.find((one) => isLive(one) && arrivalsIn(one.past).length > 0);
@@ -43,12 +44,19 @@ export async function locate(ports: MovePorts, ref: RecordRef): Promise<Located>
   return found.state === 'departed' || (found.state === 'deleted' && sighted === NO_TRACE) ? found : sighted;
 }
 
+/** The sighted key and the record's earlier ones. A backup restores a record without a trace at the key that it knows. */
+async function keysUpTo(ports: MovePorts, { bucket, key, context }: Sighted): Promise<readonly KeyName[]> {
+  const arrival = (await knownLineage(ports, { bucket, key }, context)).lastArrivalOf(context);
+  const moves = await movesUpTo(arrival, (log) => readLog(ports, log));
+  return [{ bucket, key }, ...moves.map(({ from }) => from)];
+}
+
 /** Follows the log even where a key lacks the departure, whose tombstone may be collected or come from another team. */
-async function followOrigin(ports: MovePorts, first: KeyName, origin: string): Promise<Located> {
+async function followOrigin(ports: MovePorts, names: readonly KeyName[], origin: string): Promise<Located> {
   const origins = new Set([origin]);
   const keys = new Map<string, KeyNow>();
   const followed = new Set<string>();
-  const queue: { readonly name: KeyName; readonly awaited?: Move }[] = [{ name: first }];
+  const queue: { readonly name: KeyName; readonly awaited?: Move }[] = names.map((name) => ({ name }));
   let result = NO_TRACE;
   for (const { name, awaited } of queue) {
     const now = keys.get(logOf(name)) ?? (await readKey(ports, name, origins));

@@ -3,11 +3,12 @@
  * is moved into the other, and the note then asks which title it should keep.
  */
 import { EMPTY_CONTEXT, intersection, union, type ReadOutcome } from '../../../p2p/index.ts';
+import { carryDeletions } from './deleted.ts';
 import { homeAfter, Lineage, partsOf } from './lineage.ts';
 import { arrivalMark, byRank, contextOf, departureMark, hashOf } from './marks.ts';
 import { finishIfArrived } from './move-key.ts';
 import { ABANDONED_MS, addMove, isFollowedIn, logIn, writeLog, type Move, type MovePorts } from './move-log.ts';
-import { DEPARTED, writeStep } from './writes.ts';
+import { DEPARTED, isLive, writeStep } from './writes.ts';
 
 /** Returns false if the conflict has to remain until more writes have arrived. It is the only reminder to try again. */
 export async function resolveLog(ports: MovePorts, log: string, read: ReadOutcome): Promise<boolean> {
@@ -21,10 +22,10 @@ export async function resolveLog(ports: MovePorts, log: string, read: ReadOutcom
   const open = moves.filter((move) => !lineage.moves.includes(move));
   for (const move of open) await finishIfArrived(ports, move);
   let isDone = open.every((move) => ports.clock.wallMs() - move.at > ABANDONED_MS);
-  // A join would take a late edit out of the Trash, or put a note into it.
-  const rivals = lineage.moves.filter(({ isDeleted }) => isDeleted !== true);
-  for (const [index, a] of rivals.entries())
-    for (const b of rivals.slice(index + 1))
+  // Two departures raise no conflict at their key, but one of them may have seen a deletion.
+  if (isFollowedIn(ports, from.bucket) && !(await carryDeletions(ports, lineage, history.siblings, history.versions))) isDone = false;
+  for (const [index, a] of lineage.moves.entries())
+    for (const b of lineage.moves.slice(index + 1))
       if (partsOf(b).some((part) => lineage.hasTaken(a, part)) && !(await join(ports, a, b))) isDone = false;
   if (!isDone || !isWhole) return false;
   // This device's copy of the key may lack a departure that another device has recorded as lost.
@@ -40,6 +41,8 @@ async function join(ports: MovePorts, a: Move, b: Move): Promise<boolean> {
   if (one === undefined || other === undefined) return false;
   if (one.arrival.id === other.arrival.id) return true;
   if (![one, other].every(({ name }) => isFollowedIn(ports, name.bucket))) return true;
+  // A join would take a late edit out of the Trash, or put a note into it.
+  if ([one, other].some(({ isDeleted, read }) => isDeleted && !read.siblings.some(isLive))) return true;
   const [winner, loser] = byRank(one.arrival, other.arrival) < 0 ? [one, other] : [other, one];
   const move: Move = {
     id: hashOf(loser.arrival.id, winner.arrival.id),
