@@ -234,11 +234,19 @@ export class LocalMember {
           apply: () => {
             kept = buckets.merge(record) ? record : undefined;
             if (kept !== undefined) this.#persister.replaced(row);
+            if (kept?.settings.merging === 'auto') this.#sendBucket(kept);
           },
         }
       );
     };
     this.#durable.change(make, (refusal) => done(refusal ?? kept));
+  }
+
+  /** Members mark their writes according to this setting, so it should reach them before the bucket's first key does. */
+  #sendBucket(record: BucketRecord): void {
+    const delta = { root: this.#team.facts.root(), records: [], buckets: [encodeBucketRecord(record)], wanted: [] };
+    for (const member of this.#team.detector.connectedMembers())
+      if (this.#team.isPeer(member)) this.#kernel.send(member, 'quorum', { kind: 'gossip-delta', ...delta });
   }
 
   /** Moves settings that the team lacks out of this reader's view. The team's own then arrive by gossip. */
