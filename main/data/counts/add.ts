@@ -5,7 +5,15 @@
  *
  * The last step can be repeated by any member that has the entry.
  */
-import { COUNTS_BUCKET, difference, union, unionOf } from '../../../p2p/index.ts';
+import {
+  contextOfToken,
+  COUNTS_BUCKET,
+  difference,
+  EMPTY_CONTEXT,
+  union,
+  unionOf,
+  withoutMarks,
+} from '../../../p2p/index.ts';
 import type { CausalContext, Command, ReadOutcome } from '../../../p2p/index.ts';
 import { APART, WRITE_ID_REUSED } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
@@ -146,7 +154,12 @@ async function targetIn(ports: MovePorts, name: KeyName, first: ReadOutcome, ori
   const seen = read === first ? [record] : await Promise.all(first.siblings.map((one) => counted(ports, name, one)));
   if (!seen.some((one) => isLive(one.version) && isSameRecord(one, record)))
     throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
-  const past = covering(sum === undefined ? [record.version] : read.siblings);
+  // A gap below the replaced dot would later make this version look like an outdated merge base.
+  const gapless = withoutMarks(contextOfToken(name.bucket, name.key, read.context));
+  const past =
+    sum === undefined
+      ? covering([record.version])
+      : union(covering(read.siblings), read.withHidden ? EMPTY_CONTEXT : gapless);
   return { ...record, text, past, stay: staysOf(await lineageSeenBy(ports, name, past), past)[0] };
 }
 

@@ -2,6 +2,10 @@
 import * as v from 'valibot';
 import { readHistory } from '../moves/reads.ts';
 import type { MovePorts } from '../moves/move-log.ts';
+import type { UndeletedKey } from '../../contract/index.ts';
+import type { Forwarder } from '../folder-moves/forwarder.ts';
+import { isSameKey } from '../../shared/same-key.ts';
+import { RELINKED } from '../moves/writes.ts';
 import { defineCalls, engineOf } from '../../base/engine/call.ts';
 import {
   bucket,
@@ -27,7 +31,12 @@ import { putParams, recordApi } from '../records/calls.ts';
 import { deleteRecord, restoreVersion, undelete, undeleteVersion } from './deletion.ts';
 
 export interface RestoresHost {
-  readonly session: { readonly restores: Restores; readonly jobs: Pick<Jobs, 'use'>; readonly moves: MovePorts };
+  readonly session: {
+    readonly restores: Restores;
+    readonly jobs: Pick<Jobs, 'use'>;
+    readonly moves: MovePorts;
+    readonly forwarder: Pick<Forwarder, 'follow'>;
+  };
 }
 
 const timestamp = parsed(parseTimestamp);
@@ -41,6 +50,22 @@ function requestOf(host: WriteHost, request: Omit<RestoreRequest, 'prefix'>): Re
   );
   checkParams(v.object({ at }), request);
   return { prefix: '', ...request };
+}
+
+/** Takes undeleted keys to where their folder is now. */
+async function inTheirFolders(
+  { session }: RestoresHost,
+  undeleted: readonly UndeletedKey[],
+): Promise<readonly UndeletedKey[]> {
+  const names = await session.forwarder.follow(undeleted.map(({ bucket, key }) => ({ bucket, key })));
+  return Promise.all(
+    undeleted.map(async (one, at) => {
+      const name = names[at] ?? one;
+      const { siblings, context } = await session.moves.keys.read(name);
+      const isRewritten = !isSameKey(name, one) || siblings.every(({ writeId }) => writeId.startsWith(RELINKED));
+      return isRewritten ? { ...one, ...name, context } : one;
+    }),
+  );
 }
 
 export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost & RestoresHost>()({
@@ -76,16 +101,22 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost & RestoresHost>()
       },
     },
     phone: true,
-    handle(host, { version, ...name }) {
+    async handle(host, { version, ...name }) {
       const api = { ...recordApi(host), links: host.session.links };
-      return version === undefined ? undelete(api, name) : undeleteVersion(api, host.session.moves, name, version);
+      const result = await (version === undefined
+        ? undelete(api, name)
+        : undeleteVersion(api, host.session.moves, name, version));
+      return { ...result, undeleted: await inTheirFolders(host, result.undeleted) };
     },
   },
   restoreVersion: {
     needs: 'editor',
     params: v.strictObject({ ...putParams.entries, text: optional(v.string()) }),
     phone: true,
-    handle: (host, params) => restoreVersion({ ...recordApi(host), links: host.session.links }, params),
+    async handle(host, params) {
+      const { write, undeleted } = await restoreVersion({ ...recordApi(host), links: host.session.links }, params);
+      return { write, undeleted: await inTheirFolders(host, undeleted) };
+    },
   },
   restoreBucket: {
     needs: 'editor',

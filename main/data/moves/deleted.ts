@@ -11,6 +11,7 @@ import {
   covering,
   departureMark,
   dotOf,
+  folderMarksIn,
   hashOf,
   hasLeftTeam,
   hasMark,
@@ -44,7 +45,7 @@ export async function moveDeleted(
   await addMove(ports, { id, from, to, arrival, context, versions: [], at: ports.clock.wallMs(), isDeleted: true });
   await writeStep(ports, to, DELETED, {
     id: [id],
-    past: union(arrivalMark(arrival), marksIn(stayOf(arrival), record)),
+    past: unionOf([arrivalMark(arrival), marksIn(stayOf(arrival), record), folderMarksIn(context)]),
   });
   await writeStep(ports, from, DEPARTED, { id: [id], past: union(context, departureMark(arrival)) });
   return to;

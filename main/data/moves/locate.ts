@@ -15,6 +15,7 @@ import {
   hasLeftTeam,
   hasMark,
   isEnded,
+  isImported,
   logOf,
 } from './marks.ts';
 import { ABANDONED_MS, EMPTY_LOG, isFollowedIn, readLog, type Move, type MoveLog, type MovePorts } from './move-log.ts';
@@ -37,8 +38,10 @@ export async function locate(ports: MovePorts, ref: RecordRef): Promise<Located>
   const origin = await originOf(ports, name, { past: ref.context });
   const found = origin === undefined ? NO_TRACE : await followOrigin(ports, await keysUpTo(ports, ref), origin);
   if (found.state === 'unknown') return sighted;
-  // Only a restore brings a record back in a way that its sighting does not show, and it marks an arrival.
-  const restored = found.siblings.find((one) => isLive(one) && arrivalsIn(one.past).length > 0);
+  // Only a restore brings a record back in a way that its sighting does not show, and it leaves a mark.
+  const restored = found.siblings.find(
+    (one) => isLive(one) && (arrivalsIn(one.past).length > 0 || isImported(one.past)),
+  );
   if (restored !== undefined && isFollowedIn(ports, found.name.bucket))
     return { ...found, update: sightingOf(found.name, found.read, restored) };
   return found.state === 'departed' || (found.state === 'deleted' && sighted === NO_TRACE) ? found : sighted;

@@ -40,6 +40,10 @@ const CARRIED = `${MARK_PREFIX}+`;
 const QUESTION = `${MARK_PREFIX}?`;
 const ANSWER = `${MARK_PREFIX}!`;
 const ORIGIN = `${MARK_PREFIX}=`;
+/** The prefix of the marks that the import of a backup leaves. */
+export const IMPORTED = `${MARK_PREFIX}i`;
+/** The prefix of the marks that name moves of prefixes. */
+export const FOLDER_MOVE = `${MARK_PREFIX}~`;
 /** 84 bits. Two hashes and a prefix must fit into an actor's 32 bytes. */
 const HASH_CHARS = 14;
 const BIRTH_LOG = '.'.repeat(HASH_CHARS);
@@ -154,6 +158,14 @@ export function arrivalsIn(context: CausalContext): readonly Arrival[] {
 /** The ids of the moves that took a note away from the key. */
 export function departuresIn(context: CausalContext): readonly string[] {
   return marksIn(context, DEPARTURE).map(([id]) => id);
+}
+
+export function isImported(context: CausalContext): boolean {
+  return marksIn(context, IMPORTED).length > 0;
+}
+
+export function folderMarksIn({ upper }: CausalContext): CausalContext {
+  return { upper: new Map([...upper].filter(([actor]) => actor.startsWith(FOLDER_MOVE))), except: [] };
 }
 
 /** Includes the questions that were answered. Cheap enough for every read. */

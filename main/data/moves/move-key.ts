@@ -8,7 +8,7 @@ import { MOVED } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { t } from '../../shared/messages/errors.ts';
-import { counted, marksIn } from './counted.ts';
+import { aligned, counted, type Counted, marksIn } from './counted.ts';
 import { followMoves, needsFollowing } from './follow.ts';
 import { lineageOf } from './lineage.ts';
 import {
@@ -72,7 +72,12 @@ export async function moveKey(
     at: ports.clock.wallMs(),
   };
   await addMove(ports, move);
-  await arrive(ports, move, live, { base: source.isBaseOld === true ? undefined : source.base, target, marks });
+  await arrive(ports, move, live, {
+    base: source.isBaseOld === true ? undefined : source.base,
+    target,
+    marks,
+    deletions: source.siblings.filter((one) => !isLive(one)),
+  });
   await depart(ports, move, source.context);
   if (ports.settingsOf(from.bucket).resolution === 'lww') await copyOverwritten(ports, move, live[0]?.writtenAt ?? 0);
 }
@@ -156,13 +161,22 @@ async function arrive(
     base,
     target,
     marks,
-  }: { readonly marks: CausalContext; readonly base: ReadSibling | undefined; readonly target: ReadOutcome },
+    deletions,
+  }: {
+    readonly deletions: readonly ReadSibling[];
+    readonly marks: CausalContext;
+    readonly base: ReadSibling | undefined;
+    readonly target: ReadOutcome;
+  },
 ): Promise<void> {
   const hasBase = versions.length > 1 && base?.value !== undefined;
   const there = contextOf(target);
   const deleted = (await lineageOf(ports, move.to, target)).arrivalsOf(there);
   const ended = unionOf(deleted.filter(({ id }) => id !== move.id).map((one) => endedMark(there, one)));
-  const over = { context: target.context, past: union(ended, marks) };
+  // Reads show a value with the movements of a deletion beside it, and the deletion does not move.
+  const beside = isFollowedIn(ports, move.from.bucket) ? deletions : [];
+  const others = await Promise.all(beside.map((one) => counted(ports, move.from, one)));
+  const over = { context: target.context, past: union(ended, marks), others };
   const parent = hasBase ? { ...over, context: await copy(ports, move, base, over) } : over;
   for (const version of versions) await copy(ports, move, version, parent);
 }
@@ -171,12 +185,16 @@ async function copy(
   ports: MovePorts,
   move: Move,
   version: ReadSibling,
-  { context, past: over }: Required<Pick<Step, 'context' | 'past'>>,
+  {
+    context,
+    past: over,
+    others = [],
+  }: Required<Pick<Step, 'context' | 'past'>> & { readonly others?: readonly Counted[] },
 ): Promise<string> {
-  const record = await counted(ports, move.from, version);
+  const record = aligned(await counted(ports, move.from, version), others);
   const arrival = unionOf([over, arrivalMark(move.arrival), marksIn(stayOf(move), record)]);
   const past = move.versions.length > 1 ? union(arrival, carriedMark(move, version)) : arrival;
-  return writeStep(ports, move.to, version, { id: [move.id, version.dot], context, past, prefix: MOVED });
+  return writeStep(ports, move.to, record.version, { id: [move.id, version.dot], context, past, prefix: MOVED });
 }
 
 async function depart(ports: MovePorts, move: Move, context: string): Promise<void> {

@@ -11,7 +11,8 @@ export type Content = Pick<ReadSibling, 'value' | 'contentType' | 'origin'>;
 export const DEPARTED: Content = { value: undefined, contentType: MOVED_TYPE };
 export const DELETED: Content = { value: undefined, contentType: '' };
 
-const FOLLOWED = 'followed-';
+/** Prefix of the other writes of moves. */
+export const FOLLOWED = 'followed-';
 /** Prefix of a write that changed only links. */
 export const RELINKED = 'relinked-';
 /** Prefix of a write that brings back an earlier version, and with it that version's record. */
