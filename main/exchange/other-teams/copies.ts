@@ -138,9 +138,9 @@ export async function startCopies(jobs: Jobs, ports: CopyPorts): Promise<Copies>
   };
 }
 
-async function bucketTitled({ engine, level, name }: CopyTeam, title: string): Promise<string> {
-  const { existing, bucket } = await findFolder(engine, title, level.isWithinReach('titles'));
-  if (existing.length > 1) throw new ApiError('BAD_REQUEST', t.phrase('ambiguousTitle', { team: name, title }));
+async function bucketTitled(team: CopyTeam, title: string): Promise<string> {
+  const { existing, bucket } = await findFolder(team.engine, team, title);
+  if (existing.length > 1) throw new ApiError('BAD_REQUEST', t.phrase('ambiguousTitle', { team: team.name, title }));
   return bucket;
 }
 

@@ -1,6 +1,7 @@
 /** The parts of two members that a copy uses. */
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Files } from '../../data/files/files.ts';
+import type { KnownMoves } from '../../';
 import type { Imports } from '../imports/imports.ts';
 import type { Links } from '../../data/links/links.ts';
 import type { TeamLevel } from '../../team/level.ts';
@@ -13,6 +14,7 @@ export interface CopyTeam {
   readonly files: Pick<Files, 'read' | 'keep'>;
   readonly links: Pick<Links, 'links'>;
   readonly level: Pick<TeamLevel, 'reach' | 'isWithinReach'>;
+  readonly folderMoves: KnownMoves;
   readonly imports: Imports;
 }
 

@@ -98,8 +98,9 @@ export class TeamSlot implements ListedTeam {
     const { backend, dispatch, online } = await this.running();
     await online.catch(() => undefined);
     const isReader = (await dispatch.call('status', {})).teamAccess.own === 'reader';
-    const { credentials, engine, files, links, level, imports } = backend.activeSession;
-    return { teamId: credentials.team.id, name: credentials.team.name, isReader, engine, files, links, level, imports };
+    const session = backend.activeSession;
+    const { id: teamId, name } = session.credentials.team;
+    return { ...session, teamId, name, isReader };
   }
 
   /** @throws ApiError `TEAM_UNAVAILABLE`, `NO_TEAM`. */
