@@ -127,9 +127,11 @@ export class ImportJob {
       signal,
       onTally: (tally) => this.job.report(tally),
       plan: new Plan(this.#planFolder),
+      bucket: state.bucket,
       dryRun,
       makesFolders: state.makesFolders,
       keepsExisting: state.isCopy === true,
+      isExport: state.app === 'ringleaf',
     });
   }
 

@@ -3,8 +3,8 @@ import type { FileImport } from '../../contract/index.ts';
 import type { Job } from '../../base/runtime/job.ts';
 import type { Jobs } from '../../base/runtime/jobs.ts';
 import { IMPORTS_DIR } from '../../data/undo/journal.ts';
-import { revertJournal } from '../../data/undo/revert.ts';
 import { t } from '../../shared/messages/imports.ts';
+import { undoImport } from './bases.ts';
 import { asFolder, ImportJob, type ImportSource } from './import-job.ts';
 import type { ImportTeam } from './ports.ts';
 import { EARLIER_RECORD, IMPORT_STATE, type ImportState } from './record.ts';
@@ -57,11 +57,7 @@ export async function startImports(jobs: Jobs, team: ImportTeam): Promise<Import
     run: (job) => importOf(job).runPlan(false),
     undo(job) {
       const { fallback, keeps = [] } = job.state;
-      return revertJournal(team, job, {
-        fallback: fallback || job.isResumed,
-        keeps,
-        writeId: writeIdOf(job.id, 'undo'),
-      });
+      return undoImport(team, job, { fallback: fallback || job.isResumed, keeps, writeId: writeIdOf(job.id, 'undo') });
     },
   });
   return {

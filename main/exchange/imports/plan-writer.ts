@@ -113,7 +113,8 @@ export class PlanWriter {
   async #addTable(item: TableItem): Promise<void> {
     const bucket = this.#nameOf({ bucket: item.bucket, key: item.bucket })?.bucket;
     if (bucket === undefined) return this.leaveOut({ name: item.bucket, reason: 'name' });
-    this.#tables.add(bucket);
+    const isOnlyTitled = item.titles !== undefined && item.columns.length + (item.views?.length ?? 0) === 0;
+    (isOnlyTitled ? this.#buckets : this.#tables).add(bucket);
     await this.#write({ ...item, bucket, at: this.#steps });
   }
 

@@ -56,6 +56,8 @@ export interface TableItem {
   readonly columns: readonly ColumnSpec[];
   /** Views that the bucket has already are kept too. */
   readonly views?: readonly SavedView[];
+  /** The folder's title, then its former ones. A folder that has a title keeps it. */
+  readonly titles?: readonly string[];
 }
 
 export interface LeftOutItem {

@@ -1,7 +1,7 @@
 /**
  * Compares a plan with the team's data, and writes what differs. Each group of keys goes through
  *
- *     read ─► compare ─► store the parts of a large file ─► journal ─► write
+ *     read ─► compare ─► store the parts of a large file ─► journal ─► write ─► save the bases
  *
  * A write carries the context of its read, so a concurrent edit is not overwritten: the key gets two versions.
  */
@@ -9,6 +9,7 @@ import * as v from 'valibot';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
 import type { ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
+import type { KeyName } from '../../contract/index.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { GROUP_BYTES, groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
@@ -19,16 +20,21 @@ import type { Job } from '../../base/runtime/job.ts';
 import * as valid from '../../data/columns/validation.ts';
 import { keepingFiles } from '../../data/files/keeping-files.ts';
 import type { EncodedManifest } from '../../data/files/uploads.ts';
+import { initializeTitle, readTitle } from '../../data/folders/titles.ts';
 import { Ids } from '../../data/ids/ids.ts';
+import { isLive } from '../../data/moves/writes.ts';
 import { beginBucket } from '../../data/records/everywhere.ts';
 import { dotsOf, entryOf, type JournalEntry, type UndoJournal, type WriteEntry } from '../../data/undo/journal.ts';
 import { declareColumns } from '../../data/undo/journaling.ts';
 import { refuseLater } from '../../data/undo/steps.ts';
 import { t } from '../../shared/messages/imports.ts';
 import { t as teams } from '../../shared/messages/teams.ts';
+import { isSameKey } from '../../shared/same-key.ts';
+import type { Base } from './base-pages.ts';
+import { ImportBases, type Sighting } from './bases.ts';
+import { ImportedFile } from './imported-file.ts';
 import type { Plan, TableStep, ValueStep } from './plan.ts';
 import type { ImportTeam } from './ports.ts';
-import { isSameContent } from './same-content.ts';
 import { NO_TALLY, SAVED_TALLY, tallied, type Result, type Tally } from './tally.ts';
 
 interface RunOptions {
@@ -40,14 +46,26 @@ interface RunOptions {
   readonly signal: AbortSignal;
   readonly onTally: (tally: Tally) => void;
   readonly plan: Plan;
+  /** The bucket that the user chose. */
+  readonly bucket: string;
   readonly dryRun: boolean;
   /** Gives new buckets the settings of a folder that was made in a window. */
   readonly makesFolders: boolean;
   /** A key with another value fails with `KEY_EXISTS`. */
   readonly keepsExisting?: boolean;
+  /** The files are an export of Ringleaf. */
+  readonly isExport?: boolean;
+}
+
+/** The key that a file is imported to. */
+interface Target {
+  readonly name: KeyName;
+  readonly read: Pick<ReadOutcome, 'context' | 'siblings'>;
+  readonly base?: Base;
 }
 
 interface Write {
+  readonly file: ImportedFile;
   readonly entry: WriteEntry & { readonly at: number };
   readonly value: Buffer;
   readonly contentType: string;
@@ -78,6 +96,12 @@ export function runPlan(options: RunOptions): Promise<void> {
 class Run {
   readonly #options: RunOptions;
   readonly #keys: BulkAccess;
+  /** A copy from another team has no bases. */
+  readonly #bases: ImportBases | undefined;
+  /** The columns of vacated buckets. They are declared only if a record is written there. */
+  readonly #postponed = new Map<string, TableStep>();
+  /** Steps whose record is no longer at their key. Another record there must not get their ids. */
+  readonly #elsewhere = new WeakSet<ValueStep>();
   readonly #begunBuckets = new Set<string>();
   /** Journalled writes that an interrupted run may or may not have made, by position. */
   readonly #pending = new Map<number, WriteEntry>();
@@ -85,7 +109,10 @@ class Run {
 
   constructor(options: RunOptions) {
     this.#options = options;
-    const { team, fallback } = options;
+    const { team, job, fallback, dryRun, keepsExisting, isExport } = options;
+    const writer = dryRun ? undefined : { job: job.id, level: team.level };
+    const source = isExport ? 'exported-files' : 'files';
+    this.#bases = keepsExisting ? undefined : new ImportBases(team.engine, { source, fallback, writer });
     this.#keys = new BulkAccess(keepingFiles(inBatches(team.engine), team.files), fallback);
   }
 
@@ -98,7 +125,8 @@ class Run {
       for await (const page of plan.pages(this.#tally.done)) {
         signal.throwIfAborted();
         if ('kind' in page) {
-          this.#count([await this.#declare(page)]);
+          if (await this.#bases?.isVacated(page.bucket)) this.#postponed.set(page.bucket, page);
+          this.#count([this.#postponed.has(page.bucket) ? 'declared' : await this.#declare(page)]);
           continue;
         }
         const added = await newKeys.among(page);
@@ -135,6 +163,7 @@ class Run {
     try {
       if (this.#options.dryRun) return 'declared';
       await this.#begin(step.bucket);
+      await this.#giveTitle(step);
       const columns = checkParams(valid.columns, step.columns, 'columns');
       const views = checkParams(valid.views, step.views ?? [], 'views');
       await declareColumns(this.#options.team.engine, this.#options.journal, step.bucket, { columns, views });
@@ -144,12 +173,26 @@ class Run {
     }
   }
 
+  /** A table whose bucket is named after the import's bucket gets its title from that folder's title. */
+  async #giveTitle({ bucket, titles = [] }: TableStep): Promise<void> {
+    const { team, bucket: chosen } = this.#options;
+    const derived = bucket.startsWith(`${chosen} - `)
+      ? (await readTitle(team.engine, chosen)).title + bucket.slice(chosen.length)
+      : bucket;
+    const [title = derived, ...formerTitles] = titles;
+    if ((title !== bucket || formerTitles.length > 0) && (await team.level.reach('titles')))
+      await initializeTitle(team.engine, { bucket, title, formerTitles });
+  }
+
   async #importGroup(steps: readonly ValueStep[], added: ReadonlySet<unknown>): Promise<readonly Result[]> {
     const { plan, journal, signal } = this.#options;
     const contents = await plan.bytesOf(steps.filter((step) => !isLarge(step)));
     const prepared = await Promise.all(
       steps.map((step) =>
-        this.#prepare(step, contents.get(step), added.has(step)).catch((error: unknown) => ({ key: step.key, error })),
+        this.#prepare(
+          new ImportedFile(step, contents.get(step), () => plan.chunksOf(step, signal)),
+          added.has(step),
+        ).catch((error: unknown) => ({ key: step.key, error })),
       ),
     );
     signal.throwIfAborted();
@@ -160,6 +203,7 @@ class Run {
       for (const { bucket } of entries) await this.#begin(bucket);
     }
     const results = await Promise.all(prepared.map(async (one) => (isWrite(one) ? this.#write(one) : one)));
+    await this.#bases?.save();
     return this.#options.dryRun ? results : this.#withIds(steps, results);
   }
 
@@ -169,7 +213,7 @@ class Run {
     return Promise.all(
       results.map(async (result, at): Promise<Result> => {
         const step = steps[at];
-        if (step?.ids === undefined || typeof result === 'object') return result;
+        if (step?.ids === undefined || typeof result === 'object' || this.#elsewhere.has(step)) return result;
         try {
           for (const id of step.ids) await registry.adopt(id, { bucket: step.bucket, key: step.key }, isImported);
           return result;
@@ -180,32 +224,60 @@ class Run {
     );
   }
 
-  async #prepare(step: ValueStep, bytes: Buffer | undefined, isNew: boolean): Promise<Write | Result> {
-    const { plan, signal, dryRun } = this.#options;
-    const { at, bucket, key, isSibling = false } = step;
-    const { context, siblings } = isNew ? NEVER_WRITTEN : await this.#keys.read({ bucket, key });
-    const pending = this.#pending.get(at);
+  async #prepare(file: ImportedFile, isNew: boolean): Promise<Write | Result> {
+    const { step } = file;
+    const pending = step.isSibling ? undefined : this.#pending.get(step.at);
     // The interrupted run made this write, or somebody has edited the key since. Neither is replaced.
-    if (pending !== undefined && pending.dots !== dotsOf(siblings) && !isSibling) return resultOf(pending);
-    const live = withValues(siblings);
-    const imported = { ...step, bytes, chunks: () => plan.chunksOf(step, signal) };
-    for (const stored of live) if (await isSameContent(imported, stored)) return 'unchanged';
-    this.#refuseTaken(live);
-    // An import does not roll an edit back to a value that the key had before.
-    if (!live.every(isImported))
-      for (const earlier of withValues((await this.#keys.history({ bucket, key })).versions))
-        if (await isSameContent(imported, earlier)) return 'superseded';
-    if (live.length > 1 && !isSibling) throw new ApiError('HAS_SIBLINGS', t.phrase('inConflict', { key }));
-    if (!isSibling) refuseLater(this.#options.job, siblings);
-    if (dryRun) return live.length === 0 || isSibling ? 'added' : 'changed';
-    const version =
-      bytes === undefined ? await this.#storeParts(step) : { value: bytes, contentType: step.contentType };
-    const entry = { ...entryOf(step, siblings, version), at, ...(isSibling && { isSibling }) };
-    return { entry, ...version, context: isSibling ? '' : context };
+    if (pending !== undefined && pending.dots !== dotsOf((await this.#keys.read(nameOf(pending))).siblings)) {
+      await this.#bases?.setWritten(step, pending, (base) => file.hashesAfter(base));
+      return resultOf(pending);
+    }
+    const earlier = await this.#bases?.find(step, file);
+    if (earlier?.state === 'live') {
+      if (!isSameKey(earlier.name, step)) this.#elsewhere.add(step);
+      return this.#compare(file, earlier);
+    }
+    if (earlier?.state === 'gone') {
+      this.#elsewhere.add(step);
+      return 'superseded';
+    }
+    const name = nameOf(step);
+    return this.#compare(file, { name, read: isNew ? NEVER_WRITTEN : await this.#keys.read(name) });
   }
 
-  #refuseTaken(live: readonly ReadSibling[]): void {
-    if (this.#options.keepsExisting && live.length > 0) throw new ApiError('KEY_EXISTS', teams.phrase('taken'));
+  async #compare(file: ImportedFile, target: Target): Promise<Write | Result> {
+    const { name, read, base } = target;
+    const { at, contentType, isSibling = false } = file.step;
+    const live = read.siblings.filter(isLive);
+    const [stored] = live;
+    const skipped = stored && (await this.#reasonToSkip(file, live, target));
+    if (stored !== undefined && skipped !== undefined) {
+      await this.#setBase(file, { ...name, past: stored.past });
+      return skipped;
+    }
+    if (live.length > 1 && !isSibling) throw new ApiError('HAS_SIBLINGS', t.phrase('inConflict', { key: name.key }));
+    if (!isSibling) refuseLater(this.#options.job, read.siblings);
+    if (this.#options.dryRun) return live.length === 0 || isSibling ? 'added' : 'changed';
+    const value = file.appliedTo(live, base);
+    const version = value === undefined ? await this.#storeParts({ ...file.step, ...name }) : { value, contentType };
+    const entry = { ...entryOf(name, read.siblings, version), at, ...(isSibling && { isSibling }) };
+    return { file, entry, ...version, context: isSibling ? '' : read.context };
+  }
+
+  async #reasonToSkip(
+    file: ImportedFile,
+    live: readonly ReadSibling[],
+    { name, base }: Target,
+  ): Promise<'unchanged' | 'superseded' | undefined> {
+    if (await file.matchesValue(live)) return 'unchanged';
+    if (this.#options.keepsExisting) throw new ApiError('KEY_EXISTS', teams.phrase('taken'));
+    if (base !== undefined) {
+      if (await file.matchesBase(base)) return 'superseded';
+      if (!this.#options.isExport) return undefined;
+    }
+    // Only the history shows that an export, or a file without a base, is older than an edit.
+    if (live.every(isImported)) return undefined;
+    return (await file.matchesValue((await this.#keys.history(name)).versions)) ? 'superseded' : undefined;
   }
 
   /** The upload's id lets a later attempt use the parts that are stored already. */
@@ -216,26 +288,43 @@ class Run {
     return team.files.uploads.store({ ...file, ...(fallback && { w: 'any' }) }, plan.chunksOf(step, signal));
   }
 
-  async #write({ entry, value, contentType, context }: Write): Promise<Result> {
+  async #write({ file, entry, value, contentType, context }: Write): Promise<Result> {
     const { bucket, key } = entry;
     const writeId = writeIdOf(this.#options.job.id, entry.hash);
     try {
-      await this.#keys.write({ bucket, key, value, contentType, writeId, ...(context !== '' && { context }) });
+      // A stop interrupts the hashing of a large file, which must not leave a write without its base.
+      if (await this.#bases?.areKeptIn(file.step.bucket)) await file.hash();
+      const past = await this.#keys.write({
+        bucket,
+        key,
+        value,
+        contentType,
+        writeId,
+        ...(context !== '' && { context }),
+      });
+      await this.#setBase(file, { bucket, key, past });
       return resultOf(entry);
     } catch (error) {
       return { key, error };
     }
   }
 
+  async #setBase(file: ImportedFile, record: Sighting): Promise<void> {
+    await this.#bases?.set(file.step, record, (base) => file.hashesAfter(base));
+  }
+
   async #begin(bucket: string): Promise<void> {
+    const table = this.#postponed.get(bucket);
+    this.#postponed.delete(bucket);
+    if (table !== undefined) await this.#declare(table);
     if (!this.#options.makesFolders || this.#begunBuckets.has(bucket)) return;
     await beginBucket(this.#options.team.engine, bucket);
     this.#begunBuckets.add(bucket);
   }
 }
 
-function withValues(versions: readonly ReadSibling[]): readonly (ReadSibling & { readonly value: Uint8Array })[] {
-  return versions.flatMap(({ value, ...facts }) => (value === undefined ? [] : { ...facts, value }));
+function nameOf({ bucket, key }: KeyName): KeyName {
+  return { bucket, key };
 }
 
 function isLarge({ size }: ValueStep): boolean {

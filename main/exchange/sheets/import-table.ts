@@ -4,7 +4,7 @@
  */
 import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
-import type { SheetReport } from '../../contract/index.ts';
+import type { KeyName, SheetReport } from '../../contract/index.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import type { SheetWarning } from '../../contract/sheet-report.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
@@ -12,7 +12,10 @@ import { encodeValue } from '../../base/formats/values.ts';
 import type { ReadOutcome } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
-import { matchesDeleted, ownChanges } from './later-changes.ts';
+import { isLive } from '../../data/moves/writes.ts';
+import type { Hashes, ImportBases } from '../imports/bases.ts';
+import { ImportedRow } from './imported-row.ts';
+import { earlierValues, matchesDeleted } from './later-changes.ts';
 import { readNamed } from './padded-names.ts';
 import { LinkCells, type LinkOptions } from './columns/link-cells.ts';
 import { withCounts } from '../../data/moves/reads.ts';
@@ -21,6 +24,7 @@ import {
   withFieldNamesOf,
   changedRecord,
   columnsKeptAsText,
+  differingColumns,
   withDayOrderOf,
   newRecord,
   storedCell,
@@ -36,7 +40,7 @@ import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { NewKeys } from '../../base/engine/new-keys.ts';
 
 /** The number of rows whose existing records are sampled for field names and the order of day and month. */
-const SAMPLE_ROWS = 20;
+export const SAMPLE_ROWS = 20;
 const JSON_TYPE = 'application/json';
 
 interface Imported {
@@ -48,7 +52,7 @@ interface Imported {
 interface ImportOptions extends Omit<LinkOptions, 'onMissingLink'> {
   /** Falls back to the local copy if other devices are offline. */
   readonly isHereEnough?: boolean;
-  /** Keeps changes and deletions that were made after the file was saved. */
+  /** See `SheetImport`. */
   readonly keepsLater?: boolean;
   /** Called before the first row, with the columns as adjusted to the existing records. */
   readonly onColumns?: (columns: readonly Column[]) => void;
@@ -57,6 +61,7 @@ interface ImportOptions extends Omit<LinkOptions, 'onMissingLink'> {
   /** Called after each group of rows. */
   readonly onTally?: (tally: SheetTally) => void;
   readonly declarations: ColumnDeclarations;
+  readonly bases: ImportBases;
   /** Absent unless the import is a job. */
   readonly steps: Steps<SheetTally> | undefined;
 }
@@ -88,7 +93,7 @@ export async function importTable(
   const table = { ...keyed, columns: await adjustToExisting(reach, keyed, bucket) };
   onColumns?.(table.columns);
   const links = new LinkCells(engine, table, { bucket, dryRun, onMissingLink });
-  const context = { keepsLater: false, ...options, engine: batched, away, links, onWarning };
+  const context = { ...options, engine: batched, away, links, onWarning };
 
   let position = 0;
   const rounds = links.rounds().map((round) => round.map((row): Step => ({ row, at: position++ })));
@@ -114,6 +119,7 @@ export async function importTable(
           ),
         ),
       );
+      await options.bases.save();
       tally = tallied(tally, results, warnings.splice(0));
       onTally?.(tally);
     }
@@ -244,26 +250,33 @@ function keptCounts(
 }
 
 interface RowContext extends ImportOptions {
-  readonly keepsLater: boolean;
   readonly engine: Engine;
   readonly away: OfflineDevices;
   readonly links: LinkCells;
   readonly onWarning: (row: number, code: SheetWarning['code'], phrase: Phrase) => void;
 }
 
+/** The key that a row is imported to. */
+interface Target {
+  readonly name: KeyName;
+  readonly read: Pick<ReadOutcome, 'context' | 'siblings'>;
+  readonly base?: Hashes;
+}
+
 async function readRecord(
   reach: BulkAccess,
   { key, plainKey, isNew }: { readonly key: string; readonly plainKey: string | undefined; readonly isNew: boolean },
   { engine, bucket, away }: RowContext,
-): Promise<{ readonly key: string; readonly read: Pick<ReadOutcome, 'context' | 'siblings'> }> {
-  if (isNew) return { key, read: { context: '', siblings: [] } };
+): Promise<Target> {
+  if (isNew) return { name: { bucket, key }, read: { context: '', siblings: [] } };
   const readKey = async (name: string): Promise<ReadOutcome> => {
     const read = await reach.read({ bucket, key: name });
     away.note(read);
     // Versions that differ only in their counts are one record, as in an export.
     return read.siblings.length > 1 ? withCounts(engine, { bucket, key: name }, read) : read;
   };
-  return readNamed(readKey, key, plainKey);
+  const found = await readNamed(readKey, key, plainKey);
+  return { name: { bucket, key: found.key }, read: found.read };
 }
 
 async function importRow(
@@ -272,36 +285,76 @@ async function importRow(
   { row, at, isNew }: Step & { readonly isNew: boolean },
   options: RowContext,
 ): Promise<Imported> {
-  const { bucket, dryRun, keepsLater, links, declarations, steps, onWarning } = options;
-  const { isNumbered } = row;
+  const { bucket, keepsLater, bases, steps, away } = options;
   if (row.key instanceof ApiError) throw row.key;
-  if (steps !== undefined && (await steps.wasWritten(reach, at))) return { is: 'written', isLater: false };
-  const { key, read } = await readRecord(reach, { key: row.key, plainKey: row.plainKey, isNew }, options);
+  const name = { bucket, key: row.key };
+  const imported = new ImportedRow(table.columns, row.cells);
+  const begun = steps?.entryAt(at);
+  if (begun !== undefined && (await steps?.wasWritten(reach, at))) {
+    await bases.setWritten(name, begun, (base) => imported.hashesAfter(base));
+    return { is: 'written', isLater: false };
+  }
+  const earlier = await bases.find(name, imported);
+  if (earlier?.state === 'live') away.note(earlier.read);
+  else if (earlier !== undefined && (keepsLater ?? earlier.state === 'gone')) return { is: 'unchanged', isLater: true };
+  const target =
+    earlier?.state === 'live'
+      ? earlier
+      : await readRecord(reach, { key: row.key, plainKey: row.plainKey, isNew }, options);
+  const { token, ...result } = await applyRow(reach, table, { row, at, imported, ...target }, options);
+  const past = token ?? target.read.siblings.find(isLive)?.past;
+  if (past !== undefined) await bases.set(name, { ...target.name, past }, (base) => imported.hashesAfter(base));
+  return result;
+}
+
+/** Also returns the token of the write, if there was one. */
+async function applyRow(
+  reach: BulkAccess,
+  table: KeyedTable,
+  step: Step & Target & { readonly imported: ImportedRow },
+  options: RowContext,
+): Promise<Imported & { readonly token?: string }> {
+  const { bucket, dryRun, keepsLater, links, declarations, bases, steps, onWarning } = options;
+  const { row, at, name, read } = step;
+  const { key } = name;
   const { context, siblings } = read;
   const before = storedText(key, siblings);
   const cells = await links.resolve(row, before);
   const columns = before === undefined ? table.columns : columnsFor(row, key, table);
   const isDeleted = before === undefined && context !== '';
-  if (isDeleted && keepsLater && (await matchesDeleted(reach, { bucket, key }, columns, cells)))
+  if (isDeleted && keepsLater === true && (await matchesDeleted(reach, name, columns, cells)))
     return { is: 'unchanged', isLater: true };
-  const all = { own: columns, outdated: [] };
-  const { own, outdated } =
-    before !== undefined && keepsLater ? await ownChanges(reach, { bucket, key }, before, columns, cells) : all;
+  const outdated = await outdatedColumns(reach, step, { before, columns, cells }, options);
+  const own = columns.filter((column) => !outdated.includes(column));
   const isLater = outdated.length > 0;
   keptCounts(before, outdated, cells).forEach((phrase) => onWarning(row.number, 'COUNT_KEPT', phrase));
   const after = before === undefined ? newRecord(columns, cells) : changedRecord(before, own, cells);
   if (after === undefined) throw new ApiError('BAD_REQUEST', t.phrase('notARecord', { key }));
   if (after === before) return { is: 'unchanged', isLater };
-  steps?.refuseOthers({ bucket, key }, siblings);
-  if (isNumbered === true && before !== undefined)
+  steps?.refuseOthers(name, siblings);
+  if (row.isNumbered === true && before !== undefined)
     throw new ApiError('BAD_REQUEST', t.phrase('ambiguousName', { key }));
-  columnsKeptAsText(before, after, own, cells).forEach(({ name, index }) =>
-    onWarning(row.number, 'NOT_A_NUMBER', t.phrase('keptAsText', { column: name, cell: cellToText(cells[index]) })),
+  columnsKeptAsText(before, after, own, cells).forEach(({ name: column, index }) =>
+    onWarning(row.number, 'NOT_A_NUMBER', t.phrase('keptAsText', { column, cell: cellToText(cells[index]) })),
   );
   if (dryRun) return { is: 'written', isLater };
-  await declarations.beforeWrite(cells);
-  const put = { bucket, key, value: Buffer.from(after), contentType: JSON_TYPE };
-  if (steps === undefined) await reach.write({ ...put, ...(context !== '' && { context }) });
-  else await steps.write(reach, at, { ...put, read });
-  return { is: 'written', isLater };
+  await Promise.all([declarations.beforeWrite(cells), bases.areKeptIn(bucket)]);
+  const put = { ...name, value: Buffer.from(after), contentType: JSON_TYPE };
+  const written = await (steps?.write(reach, at, { ...put, read }) ??
+    reach.put({ ...put, ...(context !== '' && { context }) }));
+  return { is: 'written', isLater, token: written.context };
+}
+
+/** The columns in which the record has changed since the file got its cell. */
+async function outdatedColumns(
+  reach: BulkAccess,
+  { name, base, imported }: Target & { readonly imported: ImportedRow },
+  { before, columns, cells }: { before: string | undefined; columns: readonly Column[]; cells: readonly Cell[] },
+  { keepsLater, bases }: RowContext,
+): Promise<readonly Column[]> {
+  if (before === undefined || keepsLater === false) return [];
+  const known = base ? imported.outdated(base, before, differingColumns(before, columns, cells) ?? []) : [];
+  // Only the history shows that an export, or a row without a base, is older than an edit.
+  if (keepsLater !== true || (base !== undefined && !bases.isExport)) return known;
+  return [...new Set([...known, ...(await earlierValues(reach, name, before, columns, cells))])];
 }

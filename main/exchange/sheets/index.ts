@@ -8,10 +8,11 @@ import { changeColumns } from '../../data/undo/journaling.ts';
 import { type SteppedJob, Steps } from '../../data/undo/steps.ts';
 import { firstRows, sheetBasis, sheetTally, type SheetTally } from './tally.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import { type BaseWriter, ImportBases } from '../imports/bases.ts';
 import { inChunks } from './chunks.ts';
 import { type Folder, planColumns } from './columns/column-plan.ts';
 import { ColumnDeclarations, readFolder } from './columns/import-columns.ts';
-import { importTable } from './import-table.ts';
+import { importTable, SAMPLE_ROWS } from './import-table.ts';
 import { withPlainKeys } from './padded-names.ts';
 import { readCsv } from './read-csv.ts';
 import { KEY_COLUMN, keyRows, type KeyedTable } from './row-keys.ts';
@@ -44,7 +45,10 @@ export interface SheetImport extends TableOptions {
   readonly dryRun: boolean;
   /** Falls back to the local copy if other devices are offline. */
   readonly isHereEnough?: boolean;
-  /** Keeps changes and deletions that were made after the file was saved. */
+  /**
+   * If `true`, changes and deletions that were made after the file was saved stay. If absent, only the changes since
+   * the last import of a cell stay. If `false`, every cell is written.
+   */
   readonly keepsLater?: boolean;
   /**
    * If `true`, a row named `7` updates the record `007`, provided that is the only match. If absent, such rows are only
@@ -63,6 +67,7 @@ export interface SheetImport extends TableOptions {
   readonly signal?: AbortSignal;
   /** The job whose journal gets the changes, and from which an interrupted import continues. */
   readonly job?: SteppedJob & { readonly scratch: string };
+  readonly writer?: BaseWriter | undefined;
 }
 
 /**
@@ -70,7 +75,7 @@ export interface SheetImport extends TableOptions {
  * @throws ApiError if the file is not a table, or the signal's reason.
  */
 export async function importSheet(engine: Engine, bytes: Uint8Array, request: SheetImport): Promise<SheetReport> {
-  const { bucket, keyColumn, findsRespelled, job, onTable } = request;
+  const { keyColumn, findsRespelled, job, writer, isHereEnough = false, onTable } = request;
   const sheet = await readSheet(bytes, request);
   const whole = await readTable(sheet, request);
   // With a key column, every row is a record, even one named "Total".
@@ -83,7 +88,16 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
   if (table.columns.length === 0) throw new ApiError('BAD_REQUEST', t.phrase('tableEmpty'));
   const source = { ...sheet.workbook, headerRow: table.head?.number ?? 0 };
   const named = withPlainKeys(keyRows(table, keyColumn));
-  const { folder, respelled: known, save } = await basisOf(engine, request);
+  const isExport = isNamed && (keyColumn ?? KEY_COLUMN) === KEY_COLUMN;
+  const bases = new ImportBases(engine, {
+    source: isExport ? 'exported-sheet' : 'sheet',
+    fallback: isHereEnough,
+    writer,
+  });
+  const sample = named.rows.slice(0, SAMPLE_ROWS).flatMap(({ key }) => (typeof key === 'string' ? key : []));
+  // The columns have moved with the records.
+  const bucket = await bases.homeOf(request.bucket, sample);
+  const { folder, respelled: known, save } = await basisOf(engine, { ...request, bucket });
   const plan = await planColumns(named, folder, {
     choices: new Map(table.columns.map(({ index, name }) => [index, request.choices?.get(name)])),
     formats: sheet.formats ?? [],
@@ -108,6 +122,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     ...request,
     onColumns,
     declarations,
+    bases,
     steps,
   }).finally(() => declarations.finish());
   const warnings = warningsOf(sheet, table, report);

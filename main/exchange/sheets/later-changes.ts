@@ -11,35 +11,33 @@
  * Deliberately restoring an old value in the file looks the same, so the window shows how many records are affected.
  * A stocktaking can also equal an earlier count, so each skipped count gets a warning.
  */
+import type { HistoryOutcome, ReadSibling } from '../../../p2p/index.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { encodeValue } from '../../base/formats/values.ts';
 import { differingColumns } from './record-row.ts';
 import type { Cell } from '../../shared/fields/cell.ts';
+import { UNDO_PREFIX } from './sheet.ts';
 import type { Column } from './table.ts';
 
-/**
- * Returns the columns that the row changes in the record `text`. In the `outdated` columns, the row has an earlier
- * value, which is not written.
- */
-export async function ownChanges(
+/** The columns in which the row has an earlier value of the record `text`. */
+export async function earlierValues(
   reach: Pick<BulkAccess, 'history'>,
   name: KeyName,
   text: string,
   columns: readonly Column[],
   cells: readonly Cell[],
-): Promise<{ readonly own: readonly Column[]; readonly outdated: readonly Column[] }> {
+): Promise<readonly Column[]> {
   const now = differingColumns(text, columns, cells) ?? [];
-  if (now.length === 0) return { own: now, outdated: [] };
-  const { versions } = await reach.history(name);
+  if (now.length === 0) return [];
+  const versions = withoutUndone(await reach.history(name));
   let changes = now;
   for (const { value } of versions) {
     const earlier = value && encodeValue(value);
     const then = earlier?.encoding === 'utf8' ? differingColumns(earlier.value, columns, cells) : undefined;
     if (then !== undefined && then.length < changes.length) changes = then;
   }
-  const own = now.filter((column) => changes.includes(column));
-  return { own, outdated: now.filter((column) => !own.includes(column)) };
+  return now.filter((column) => !changes.includes(column));
 }
 
 /** Whether the row equals an earlier version of a deleted record. */
@@ -49,9 +47,19 @@ export async function matchesDeleted(
   columns: readonly Column[],
   cells: readonly Cell[],
 ): Promise<boolean> {
-  const { versions } = await reach.history(name);
+  const history = await reach.history(name);
+  const versions = history.siblings.some(isUndo) ? [] : history.versions;
   return versions.some(({ value }) => {
     const earlier = value && encodeValue(value);
     return earlier?.encoding === 'utf8' && differingColumns(earlier.value, columns, cells)?.length === 0;
   });
+}
+
+/** Omits the versions that the undo of an import has replaced, so that the file can be imported again. */
+function withoutUndone({ siblings, versions }: HistoryOutcome): readonly ReadSibling[] {
+  return versions.filter((_, at) => !(at === 0 ? siblings : versions.slice(at - 1, at)).some(isUndo));
+}
+
+function isUndo({ writeId }: ReadSibling): boolean {
+  return writeId.startsWith(UNDO_PREFIX);
 }

@@ -129,6 +129,11 @@ export function storedCell(text: string, column: Column): Cell | undefined {
   return node && cellOf(node, text);
 }
 
+/** The text of a cell as a new record would store it. */
+export function importedText(cell: Cell | undefined, column: Column): string {
+  return String(valueOf(cell, column) ?? '');
+}
+
 /** The declared numeric columns in which the write from `before` to `after` stores the row's cell as text. */
 export function columnsKeptAsText(
   before: string | undefined,

@@ -11,11 +11,12 @@ import { type Job, type JobKind, STOPPED } from '../../base/runtime/job.ts';
 import type { JobRunner } from '../../base/runtime/jobs.ts';
 import { STORED_KINDS } from '../../data/columns/validation.ts';
 import { beginBucket } from '../../data/records/everywhere.ts';
-import { revertJournal, type UndoPorts } from '../../data/undo/revert.ts';
+import type { UndoPorts } from '../../data/undo/revert.ts';
 import { cellToText } from '../../shared/fields/cell.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { t as sheetText } from '../../shared/messages/sheets.ts';
-import type { TableRow } from './sheet.ts';
+import { type BaseWriter, undoImport } from '../imports/bases.ts';
+import { type TableRow, UNDO_PREFIX } from './sheet.ts';
 
 /** Limits memory use: an import holds the file several times, as rows, cells and records. */
 export const SHEET_BYTES_MAX = 32 * 1024 * 1024;
@@ -67,7 +68,7 @@ const state = v.object({
 export type SheetState = v.InferOutput<typeof state>;
 type SheetPorts = Pick<UndoPorts, 'engine'>;
 
-export function sheetImportKind(ports: UndoPorts): JobKind<SheetState> {
+export function sheetImportKind(ports: UndoPorts & Pick<BaseWriter, 'level'>): JobKind<SheetState> {
   return {
     name: 'sheet-import',
     version: 1,
@@ -80,9 +81,10 @@ export function sheetImportKind(ports: UndoPorts): JobKind<SheetState> {
         details,
       },
     }) => ({ kind: 'sheet-import', items: [{ bucket, key: '', folder: true }], details }),
-    run: (job) => runImport(ports, job),
+    run: (job) => runImport(ports, job, { job: job.id, level: ports.level }),
     hasChanged: ({ hasWritten }) => hasWritten,
-    undo: (job) => revertJournal(ports, job, { fallback: job.state.request.isHereEnough === true }),
+    undo: (job) =>
+      undoImport(ports, job, { fallback: job.state.request.isHereEnough === true, writeId: UNDO_PREFIX + job.id }),
   };
 }
 
@@ -137,7 +139,7 @@ export async function importNow(
   throw new ApiError(code, message, facts);
 }
 
-async function runImport({ engine }: SheetPorts, job: Job<SheetState>): Promise<void> {
+async function runImport({ engine }: SheetPorts, job: Job<SheetState>, writer?: BaseWriter): Promise<void> {
   const { importSheet } = await sheets();
   const { columns = [], makesFolder, ...options } = job.state.request;
   const bytes = await readFile(join(job.scratch, INPUT_FILE)).catch((error: unknown) => {
@@ -151,7 +153,7 @@ async function runImport({ engine }: SheetPorts, job: Job<SheetState>): Promise<
     ...options,
     choices: new Map(columns.map(({ name, ...choice }) => [name, choice])),
     signal: job.signal,
-    ...(!options.dryRun && { job }),
+    ...(!options.dryRun && { job, writer }),
     onTable({ columns: found, rows }, source) {
       job.report({ total: rows.length });
       if (!options.dryRun) return;

@@ -3,6 +3,7 @@ import type { KeyName } from '../../../contract/index.ts';
 import type { Splice } from '../../exports/manifest.ts';
 import { replaceLinks, type ExportedNote, type Replacement } from '../../exports/relink.ts';
 import { Vault, writtenPathOf } from '../../exports/vault.ts';
+import type { FolderTitles } from '../../../shared/folder-titles.ts';
 import { catalogueOf, resolve, type Catalogue } from '../../../shared/links/resolve.ts';
 import { spliceOf, type Rewrite } from '../../../shared/links/rewrites.ts';
 import type { PlacedLink } from '../../../shared/links/scan.ts';
@@ -12,9 +13,11 @@ import { isSameKey } from '../../../shared/same-key.ts';
 export class ReturningLinks {
   readonly #vault = new Vault();
   readonly #names = new Map<string, KeyName>();
+  readonly #folders: FolderTitles;
   #catalogue: Catalogue | undefined;
 
-  constructor(files: readonly { readonly path: string; readonly name: KeyName | undefined }[]) {
+  constructor(files: readonly { readonly path: string; readonly name: KeyName | undefined }[], folders: FolderTitles) {
+    this.#folders = folders;
     for (const { path, name } of files) {
       this.#vault.add(path);
       if (name !== undefined) this.#names.set(path, name);
@@ -36,7 +39,7 @@ export class ReturningLinks {
     const meant = this.#vault.find(link, note.path).flatMap((path) => this.#names.get(path) ?? []);
     const [name] = meant;
     if (name === undefined) return undefined;
-    const catalogue = (this.#catalogue ??= catalogueOf([...this.#names.values()]));
+    const catalogue = (this.#catalogue ??= { ...catalogueOf([...this.#names.values()]), folders: this.#folders });
     const now = resolve(link, note, catalogue);
     if (now !== undefined && meant.some((one) => isSameKey(one, now))) return undefined;
     const from = writtenPathOf(link);

@@ -47,13 +47,11 @@ export const ringleafReader: Reader = {
     const manifest = parseManifest((await bytesOf(file, MANIFEST_BYTES_MAX)).toString());
     const others = source.files.filter((one) => one !== file);
     const placed = await placeAll(others, file.path.length - MANIFEST_NAME.length, manifest);
-    for (const { bucket, columns = [], views = [] } of manifest.buckets.slice(
-      0,
-      manifest.scope === 'team' ? undefined : 1,
-    ))
-      if (columns.length + views.length > 0)
-        yield { kind: 'table', bucket: manifest.scope === 'team' ? bucket : context.bucket, columns, views };
-    const links = new ReturningLinks(placed.map((one) => ({ path: one.path, name: linkedName(one, context) })));
+    yield* tablesOf(manifest, context);
+    const links = new ReturningLinks(
+      placed.map((one) => ({ path: one.path, name: linkedName(one, context) })),
+      manifest.buckets.map(({ bucket, title = bucket, formerTitles = [] }) => ({ bucket, title, formerTitles })),
+    );
     const seen = new Set<string>();
     const taken = new Set<string>();
     for (const one of placed) {
@@ -79,6 +77,16 @@ export const ringleafReader: Reader = {
     }
   },
 };
+
+/** Only the export of a team names its folders. */
+function* tablesOf({ scope, buckets }: ExportManifest, context: ReadContext): Generator<Item, void> {
+  const isTeam = scope === 'team';
+  for (const { bucket, title, formerTitles = [], columns = [], views = [] } of isTeam ? buckets : buckets.slice(0, 1)) {
+    const titled = isTeam && title !== undefined && { titles: [title, ...formerTitles] };
+    if (titled !== false || columns.length + views.length > 0)
+      yield { kind: 'table', bucket: isTeam ? bucket : context.bucket, columns, views, ...titled };
+  }
+}
 
 /** The manifest lies at the top, or in a directory that holds all other files. */
 function manifestIn({ files }: Source): SourceFile | undefined {

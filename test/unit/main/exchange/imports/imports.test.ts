@@ -165,7 +165,7 @@ test('columns, views and further versions are imported and undone', async (t) =>
     const schema = await readSchema(team.engine, 'b');
     return [schema.columns.map(({ field, kind }) => `${field} ${kind}`), schema.views.length, await texts('a.md')];
   };
-  await runPlan({ ...pass, plan: new Plan(folder), dryRun: false, makesFolders: false });
+  await runPlan({ ...pass, plan: new Plan(folder), bucket: 'b', dryRun: false, makesFolders: false });
   assert.deepEqual(await state(), [['own number', 'new text', 'edited text'], 1, ['x,y']]);
   await changeSchema(team.engine, 'b', [{ column: 'edited', set: { kind: 'date' } }]);
   await revertJournal(team, { ...job, folder, signal, report: () => undefined });

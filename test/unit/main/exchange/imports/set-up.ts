@@ -22,6 +22,7 @@ export async function setUp(t: TestContext) {
       links: () => Promise.resolve({ links: [], backlinks: [], tags: [], complete: true }),
       planRelink: () => Promise.resolve({ sources: [], complete: true }),
     },
+    level: { reach: () => Promise.resolve(false) },
     log: assert.fail,
   };
   const open = async (dataDir = office.dataDir) => {

@@ -1,0 +1,134 @@
+/**
+ * Stores the bases of imports in `.ringleaf-imports`, one page for each group of keys:
+ *
+ *     BUCKET-HASH/SOURCE/JOB/PAGE-HASH    {version: 1, bucket, rank, at, bases}
+ *
+ * A key's base is the one in the page with the highest rank. A page is written once and then only loses bases, so
+ * concurrent imports and restored backups need no merging.
+ */
+import * as v from 'valibot';
+import { type BucketSettings, DEFAULT_SETTINGS, IMPORTS_BUCKET } from '../../../p2p/index.ts';
+import { expectWithRetry } from '../../base/engine/backoff.ts';
+import { inBatches } from '../../base/engine/batches.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { everyKey } from '../../base/engine/every-key.ts';
+import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { parseJsonOrNull } from '../../base/formats/parse.ts';
+import { hashOf } from '../../data/moves/marks.ts';
+
+/** Each source has its own bases, so that importing an export does not make the original files look changed. */
+export type Source = 'files' | 'exported-files' | 'sheet' | 'exported-sheet';
+
+const FORMAT = 1;
+const SETTINGS: BucketSettings = { ...DEFAULT_SETTINGS, n: 'all', w: 2, resolution: 'lww', historyVersions: 0 };
+/** A page ends with the base that passes this size. Together they fit into a value. */
+const PAGE_BYTES = 256 * 1024;
+
+const BASE = v.object({
+  /** The key that the source names. */
+  key: v.string(),
+  origin: v.string(),
+  /** The key that the record had instead. */
+  movedTo: v.exactOptional(v.object({ bucket: v.string(), key: v.string() })),
+  /** The hash of the file, and those of its siblings. */
+  files: v.exactOptional(v.array(v.string())),
+  /** See `field-hashes.ts`. */
+  fields: v.exactOptional(v.string()),
+});
+const PAGE = v.object({
+  version: v.literal(FORMAT),
+  bucket: v.string(),
+  rank: v.number(),
+  /** The importer's wall time in ms. */
+  at: v.number(),
+  bases: v.array(BASE),
+});
+
+export type Base = v.InferOutput<typeof BASE>;
+export type Page = Stored<v.InferOutput<typeof PAGE>>;
+
+interface Stored<T> {
+  readonly key: string;
+  readonly context: string;
+  readonly value: T;
+}
+
+export class BasePages {
+  readonly #engine: Engine;
+  readonly #keys: BulkAccess;
+
+  constructor(engine: Engine) {
+    this.#engine = engine;
+    this.#keys = new BulkAccess(engine, true);
+  }
+
+  get exist(): boolean {
+    return this.#engine.bucketSettings(IMPORTS_BUCKET).resolution === SETTINGS.resolution;
+  }
+
+  /** Lowest rank first. */
+  async ofBucket(bucket: string, source: Source): Promise<readonly Page[]> {
+    const pages = this.exist
+      ? await readAll(this.#engine, IMPORTS_BUCKET, PAGE, { prefix: prefixOf(bucket, source) })
+      : [];
+    return pages.toSorted(({ value: a }, { value: b }) => a.rank - b.rank || a.at - b.at);
+  }
+
+  async ofJob(job: string): Promise<readonly Page[]> {
+    return this.exist ? readAll(this.#engine, IMPORTS_BUCKET, PAGE, { part: `/${job}/` }) : [];
+  }
+
+  async add(
+    { bucket, source, job, rank }: { bucket: string; source: Source; job: string; rank: number },
+    all: readonly Base[],
+  ): Promise<void> {
+    const setUp = { kind: 'import-bucket', bucket: IMPORTS_BUCKET, settings: SETTINGS, dryRun: false } as const;
+    if (!this.exist) await expectWithRetry(this.#engine, setUp, 'bucket-imported');
+    const facts = { version: FORMAT, bucket, rank, at: this.#engine.clock.wallMs() } as const;
+    const bases: Base[] = [];
+    let bytes = 0;
+    for (const base of all) {
+      bases.push(base);
+      bytes += Buffer.byteLength(JSON.stringify(base));
+      if (bytes < PAGE_BYTES && base !== all.at(-1)) continue;
+      const key = `${prefixOf(bucket, source)}${job}/${hashOf(String(rank), base.key)}`;
+      await this.write({ key, context: '', value: { ...facts, bases: bases.splice(0) } });
+      bytes = 0;
+    }
+  }
+
+  /** Deletes a page that has no bases. */
+  async write({ key, context, value: page }: Page, bases = page.bases): Promise<void> {
+    const value = bases.length === 0 ? undefined : Buffer.from(JSON.stringify({ ...page, bases }));
+    await this.#keys.write({ bucket: IMPORTS_BUCKET, key, context, value, contentType: 'application/json' });
+  }
+}
+
+function prefixOf(bucket: string, source: Source): string {
+  return `${hashOf(bucket)}/${source}/`;
+}
+
+/** Reads the keys that begin with `prefix` and contain `part` from the reachable devices. Skips other formats. */
+export async function readAll<T>(
+  engine: Engine,
+  bucket: string,
+  schema: v.GenericSchema<unknown, T>,
+  { prefix = '', part = '' } = {},
+): Promise<readonly Stored<T>[]> {
+  const keys = new BulkAccess(inBatches(engine), true);
+  const all: Stored<T>[] = [];
+  const walk = everyKey(engine, {
+    bucket,
+    prefix,
+    withDeleted: false,
+    acceptsStale: true,
+    requiresAllOwners: false,
+    only: ({ key }) => key.includes(part),
+    read: (key) => keys.read({ bucket, key }),
+  });
+  for await (const { key, found } of walk) {
+    const value = parseJsonOrNull(schema, Buffer.from(found.siblings[0]?.value ?? []).toString());
+    if (value !== null) all.push({ key, context: found.context, value });
+  }
+  return all;
+}

@@ -1,0 +1,249 @@
+/**
+ * A *base* records which record an import made of a file or a row, and hashes of what it imported. The next import
+ * writes only what differs from the base, at the record's present key. Only buckets that merge automatically have bases.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import * as v from 'valibot';
+import { type CausalContext, contextOfToken, FOLDER_MOVES_BUCKET } from '../../../p2p/index.ts';
+import type { ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { inBatches } from '../../base/engine/batches.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { UNDO_MS } from '../../base/runtime/jobs.ts';
+import { isEmpty } from '../../data/columns/contents.ts';
+import { FOLDER_MOVE, type FolderMove } from '../../data/folder-moves/entries.ts';
+import { contains, moved } from '../../data/folder-moves/routes.ts';
+import { locate, type Located } from '../../data/moves/locate.ts';
+import { isFollowedIn, type MovePorts } from '../../data/moves/move-log.ts';
+import { originOf } from '../../data/moves/origin.ts';
+import { movePortsOf, withCounts } from '../../data/moves/reads.ts';
+import { isLive } from '../../data/moves/writes.ts';
+import { hashOfVersion, type WriteEntry } from '../../data/undo/journal.ts';
+import { revertJournal, type UndoOptions, type UndoPorts } from '../../data/undo/revert.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { isSameKey, keyId } from '../../shared/same-key.ts';
+import type { TeamLevel } from '../../team/level.ts';
+import { type Base, BasePages, type Page, readAll, type Source } from './base-pages.ts';
+
+export type Hashes = Pick<Base, 'files' | 'fields'>;
+
+export interface BaseWriter {
+  readonly job: string;
+  readonly level: Pick<TeamLevel, 'reach'>;
+}
+
+interface BasesOptions {
+  readonly source: Source;
+  /** Uses the offline fallback. */
+  readonly fallback: boolean;
+  /** Absent in a dry run. */
+  readonly writer: BaseWriter | undefined;
+}
+
+/** A file or a row. */
+interface Incoming {
+  matchesBase(base: Base): boolean | Promise<boolean>;
+  matchesValue(values: readonly ReadSibling[]): boolean | Promise<boolean>;
+}
+
+export type Earlier =
+  | { readonly state: 'live'; readonly base: Base; readonly name: KeyName; readonly read: ReadOutcome }
+  /** The source is unchanged. `gone`: the record has left the team, or was deleted and another has its key. */
+  | { readonly state: 'deleted' | 'gone' };
+
+/** A version of a record: its key, and its context or the token of its write. */
+export type Sighting = KeyName & { readonly past: CausalContext | string };
+
+interface BucketBases {
+  readonly pages: readonly Page[];
+  readonly bases: Map<string, Base>;
+  readonly unsaved: Base[];
+  rank: number;
+}
+
+/** A folder that was moved into itself gives a key endlessly many former names. */
+const FORMER_NAMES_MAX = 64;
+
+export class ImportBases {
+  readonly #engine: Engine;
+  readonly #options: BasesOptions;
+  readonly #ports: MovePorts;
+  readonly #pages: BasePages;
+  readonly #buckets = new Map<string, Promise<BucketBases>>();
+  #folderMoves: Promise<readonly FolderMove[]> | undefined;
+
+  constructor(engine: Engine, options: BasesOptions) {
+    this.#engine = engine;
+    this.#options = options;
+    this.#ports = { ...movePortsOf(engine), keys: new BulkAccess(inBatches(engine), options.fallback) };
+    this.#pages = new BasePages(engine);
+  }
+
+  /** An export names records by the keys that they had when it was made. */
+  get isExport(): boolean {
+    return this.#options.source.startsWith('exported');
+  }
+
+  /** Whether this import stores bases. Ask before a creation, which gets its own origin only at the team's level. */
+  async areKeptIn(bucket: string): Promise<boolean> {
+    const { writer } = this.#options;
+    return writer !== undefined && isFollowedIn(this.#ports, bucket) && writer.level.reach('origins');
+  }
+
+  /** Whether a bucket was imported into, and all its records have moved away or were deleted since. */
+  async isVacated(bucket: string): Promise<boolean> {
+    return (await this.#of(bucket)).bases.size > 0 && isEmpty(this.#engine, bucket);
+  }
+
+  /** The bucket to which the first of these imported records has moved, if its own is vacated. */
+  async homeOf(bucket: string, keys: readonly string[]): Promise<string> {
+    for (const key of (await this.isVacated(bucket)) ? keys : []) {
+      const found = (await this.#locate({ bucket, key }))?.found;
+      if (found?.state === 'live') return found.name.bucket;
+    }
+    return bucket;
+  }
+
+  /**
+   * Finds the record that an earlier import made of a file or row. Returns `undefined` if its key alone decides.
+   * @throws ApiError `QUORUM_UNREACHABLE`, also while a move of the record is arriving.
+   */
+  async find(name: KeyName, incoming: Incoming): Promise<Earlier | undefined> {
+    if (!isFollowedIn(this.#ports, name.bucket) || !this.#pages.exist) return undefined;
+    const earlier = (await this.#locate(name)) ?? (await this.#locateFormer(name));
+    if (earlier === undefined) return undefined;
+    const { base, found } = earlier;
+    if (found.state === 'unknown') {
+      if (found.isArriving) throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+      return undefined;
+    }
+    const isUnchanged = await incoming.matchesBase(base);
+    if (found.state !== 'live') {
+      if (!isUnchanged) return undefined;
+      return { state: found.state === 'departed' || (await this.#valuesAt(name)).length > 0 ? 'gone' : 'deleted' };
+    }
+    const others = isUnchanged || isSameKey(found.name, name) ? [] : await this.#valuesAt(name);
+    if (others.length > 0 && (this.isExport || (await incoming.matchesValue(others)))) return undefined;
+    return { state: 'live', base, name: found.name, read: await withCounts(this.#engine, found.name, found.read) };
+  }
+
+  /** Sets the base of the file or row `name`. `hashesOf` gets the record's present base, if it has one. */
+  async set(name: KeyName, record: Sighting, hashesOf: (base: Hashes) => Hashes | Promise<Hashes>): Promise<void> {
+    if (!(await this.areKeptIn(name.bucket))) return;
+    const { bucket, key } = record;
+    const past = typeof record.past === 'string' ? contextOfToken(bucket, key, record.past) : record.past;
+    const origin = await originOf(this.#ports, record, { past });
+    if (origin === undefined) return;
+    const { bases, unsaved } = await this.#of(name.bucket);
+    const known = bases.get(name.key);
+    const hashes = await hashesOf(known?.origin === origin ? known : {});
+    if (isDeepStrictEqual(known, { ...known, origin, ...hashes })) return;
+    const base = { key: name.key, origin, ...(!isSameKey(name, record) && { movedTo: { bucket, key } }), ...hashes };
+    bases.set(name.key, base);
+    unsaved.push(base);
+  }
+
+  /** Like `set`, for a write that an interrupted run has journaled. */
+  async setWritten(
+    name: KeyName,
+    { bucket, key, hash }: Pick<WriteEntry, 'bucket' | 'key' | 'hash'>,
+    hashesOf: (base: Hashes) => Hashes | Promise<Hashes>,
+  ): Promise<void> {
+    if (!(await this.areKeptIn(name.bucket))) return;
+    const { siblings, versions } = await this.#ports.keys.history({ bucket, key });
+    const written = [...siblings, ...versions].find((version) => hashOfVersion(version) === hash);
+    if (written !== undefined) await this.set(name, { bucket, key, past: written.past }, hashesOf);
+  }
+
+  /** Call this after each group of keys, before the job counts them as done. */
+  async save(): Promise<void> {
+    const { source, writer } = this.#options;
+    for (const [bucket, loading] of this.#buckets) {
+      const known = await loading;
+      if (writer === undefined || known.unsaved.length === 0) continue;
+      if (known.rank === known.pages.at(-1)?.value.rank) await this.#prune(known.pages);
+      known.rank += 1;
+      await this.#pages.add({ bucket, source, job: writer.job, rank: known.rank }, known.unsaved.splice(0));
+    }
+  }
+
+  /** Drops the bases that no undo can bring back, from the pages where they are at least half. */
+  async #prune(pages: readonly Page[]): Promise<void> {
+    const replaced = new Set<string>();
+    for (const page of pages.toReversed()) {
+      const { bases, at } = page.value;
+      const needed = bases.filter(({ key }) => !replaced.has(key));
+      if (2 * needed.length <= bases.length) await this.#pages.write(page, needed);
+      if (at < this.#engine.earliestMs() - UNDO_MS) for (const { key } of needed) replaced.add(key);
+    }
+  }
+
+  async #locate(name: KeyName): Promise<{ readonly base: Base; readonly found: Located } | undefined> {
+    const base = (await this.#of(name.bucket)).bases.get(name.key);
+    return base && { base, found: await locateBase(this.#ports, name.bucket, base) };
+  }
+
+  /** Finds a record that was imported under a former name of its folder, and is still in that folder. */
+  async #locateFormer(name: KeyName): Promise<{ readonly base: Base; readonly found: Located } | undefined> {
+    const moves = await (this.#folderMoves ??= readFolderMoves(this.#engine));
+    const names = new Map<string, KeyName & { readonly folder?: KeyName }>([[keyId(name), name]]);
+    for (const later of names.values())
+      for (const { from, to } of moves.filter((move) => contains(move.to, later))) {
+        const former = { ...moved(later, { from: to, to: from }), folder: later.folder ?? to };
+        if (names.has(keyId(former)) || names.size === FORMER_NAMES_MAX) continue;
+        names.set(keyId(former), former);
+        const earlier = await this.#locate(former);
+        if (earlier?.found.state === 'live' && contains(former.folder, earlier.found.name)) return earlier;
+      }
+    return undefined;
+  }
+
+  async #valuesAt({ bucket, key }: KeyName): Promise<readonly ReadSibling[]> {
+    return (await this.#ports.keys.read({ bucket, key })).siblings.filter(isLive);
+  }
+
+  #of(bucket: string): Promise<BucketBases> {
+    const loading = this.#buckets.get(bucket) ?? this.#load(bucket);
+    this.#buckets.set(bucket, loading);
+    return loading;
+  }
+
+  async #load(bucket: string): Promise<BucketBases> {
+    const pages = isFollowedIn(this.#ports, bucket) ? await this.#pages.ofBucket(bucket, this.#options.source) : [];
+    const bases = new Map(pages.flatMap(({ value }) => value.bases.map((base) => [base.key, base])));
+    return { pages, bases, unsaved: [], rank: pages.at(-1)?.value.rank ?? 0 };
+  }
+}
+
+/** Reverts an import, and drops its bases except for the records that keep its changes. Can be repeated. */
+export async function undoImport(
+  team: UndoPorts,
+  job: Parameters<typeof revertJournal>[1],
+  options: UndoOptions & { readonly writeId: string },
+): Promise<void> {
+  await revertJournal(team, job, options);
+  const pages = new BasePages(team.engine);
+  const ports = movePortsOf(inBatches(team.engine));
+  const isReverted = (found: Located): boolean =>
+    found.state === 'deleted' ||
+    (found.state === 'live' && found.siblings.some(({ writeId }) => writeId.includes(options.writeId)));
+  for (const page of await pages.ofJob(job.id)) {
+    job.signal.throwIfAborted();
+    const { bucket, bases } = page.value;
+    const reverted = await Promise.all(bases.map((base) => locateBase(ports, bucket, base).then(isReverted)));
+    const kept = bases.filter((_, at) => reverted[at] !== true);
+    if (kept.length < bases.length) await pages.write(page, kept);
+  }
+}
+
+function locateBase(ports: MovePorts, bucket: string, { key, movedTo, origin }: Base): Promise<Located> {
+  return locate(ports, { bucket, key, ...movedTo, origin });
+}
+
+/** Includes the moves in a team that was restored into this one. */
+async function readFolderMoves(engine: Engine): Promise<readonly FolderMove[]> {
+  const records = await readAll(engine, FOLDER_MOVES_BUCKET, v.object({ move: FOLDER_MOVE }));
+  return records.map(({ value }) => value.move);
+}

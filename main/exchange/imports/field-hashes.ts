@@ -1,0 +1,26 @@
+/** The hashes of a record's fields in a base. Each field is the hash of its name and of its value, and a space ends it. */
+import { hash } from 'node:crypto';
+
+/** Hashes of values, by the hash of their field's name. */
+export type FieldHashes = ReadonlyMap<string, string>;
+
+/** 36 bits. A value is only compared with the same field's earlier value. */
+const HASH_CHARS = 6;
+/** The columns of the widest spreadsheet. Further fields have no base. */
+const FIELDS_MAX = 16_384;
+
+export function fieldHash(text: string): string {
+  return hash('sha256', text, 'base64url').slice(0, HASH_CHARS);
+}
+
+export function encodeFields(fields: FieldHashes): string {
+  return [...fields]
+    .slice(-FIELDS_MAX)
+    .map(([name, value]) => `${name}${value} `)
+    .join('');
+}
+
+export function decodeFields(text = ''): FieldHashes {
+  const fields = text.split(' ').slice(0, -1);
+  return new Map(fields.map((field) => [field.slice(0, HASH_CHARS), field.slice(HASH_CHARS)]));
+}

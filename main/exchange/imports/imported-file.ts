@@ -1,0 +1,83 @@
+/** Compares an imported file with stored versions and with its base. */
+import { createHash } from 'node:crypto';
+import { essenceOf, isJsonType } from '../../base/formats/charset.ts';
+import { recordOf } from '../../data/records/patch.ts';
+import type { Version } from '../../data/undo/journal.ts';
+import { withField } from '../../shared/fields/record.ts';
+import type { Hashes } from './bases.ts';
+import { decodeFields, encodeFields, fieldHash, type FieldHashes } from './field-hashes.ts';
+import type { ValueStep } from './plan.ts';
+import { isSameContent } from './same-content.ts';
+
+/** 96 bits. */
+const HASH_CHARS = 16;
+/** Bounds the base of a key whose exports have ever new siblings. */
+const SIBLINGS_MAX = 1_000;
+
+export class ImportedFile {
+  readonly step: ValueStep;
+  /** `undefined` for a large file. */
+  readonly bytes: Buffer | undefined;
+  readonly #chunks: () => AsyncIterable<Uint8Array>;
+  #hashing: Promise<string> | undefined;
+
+  constructor(step: ValueStep, bytes: Buffer | undefined, chunks: () => AsyncIterable<Uint8Array>) {
+    this.step = step;
+    this.bytes = bytes;
+    this.#chunks = chunks;
+  }
+
+  async matchesValue(versions: readonly Version[]): Promise<boolean> {
+    const imported = { ...this.step, bytes: this.bytes, chunks: this.#chunks };
+    for (const { value, contentType } of versions)
+      if (value !== undefined && (await isSameContent(imported, { value, contentType }))) return true;
+    return false;
+  }
+
+  async matchesBase({ files = [] }: Hashes): Promise<boolean> {
+    return files.includes(await this.hash());
+  }
+
+  /** The hashes that follow `base` once the file is imported. */
+  async hashesAfter({ files = [] }: Hashes): Promise<Hashes> {
+    const hash = await this.hash();
+    if (files.includes(hash)) return { files };
+    if (this.step.isSibling) return { files: [...files, hash].slice(-SIBLINGS_MAX) };
+    const record = this.#record();
+    return { files: [hash], ...(record && { fields: encodeFields(hashesOf(record.fields)) }) };
+  }
+
+  /** The bytes that replace `stored`. A record that was edited gets only the fields that differ from the base. */
+  appliedTo(stored: readonly Version[], base: Hashes | undefined): Buffer | undefined {
+    if (base?.fields === undefined || this.step.isSibling) return this.bytes;
+    const record = this.#record();
+    const now = recordOf(stored);
+    if (record === undefined || now === undefined || encodeFields(hashesOf(now.fields)) === base.fields)
+      return this.bytes;
+    const before = decodeFields(base.fields);
+    const after = hashesOf(record.fields);
+    const changed = [...new Set([...record.fields.keys(), ...now.fields.keys()])].filter(
+      (name) => before.get(fieldHash(name)) !== after.get(fieldHash(name)),
+    );
+    return Buffer.from(changed.reduce((text, name) => withField(text, name, record.fields.get(name)), now.text));
+  }
+
+  hash(): Promise<string> {
+    return (this.#hashing ??= this.#digest());
+  }
+
+  async #digest(): Promise<string> {
+    const hash = createHash('sha256').update(`${essenceOf(this.step.contentType)}\n`);
+    for await (const chunk of this.bytes === undefined ? this.#chunks() : [this.bytes]) hash.update(chunk);
+    return hash.digest('base64url').slice(0, HASH_CHARS);
+  }
+
+  #record(): ReturnType<typeof recordOf> {
+    const { contentType } = this.step;
+    return isJsonType(contentType) ? recordOf([{ value: this.bytes, contentType }]) : undefined;
+  }
+}
+
+function hashesOf(fields: ReadonlyMap<string, string>): FieldHashes {
+  return new Map([...fields].map(([name, json]) => [fieldHash(name), fieldHash(json)]));
+}

@@ -1,0 +1,67 @@
+/**
+ * Compares a row with its base (`imports/bases.ts`). The base has a hash of each cell's text, followed by a hash of the
+ * imported value if that differs. A cell is unchanged if either matches, so saving a file in another format is no edit.
+ */
+import type { ReadSibling } from '../../../p2p/index.ts';
+import { type Cell, cellToText } from '../../shared/fields/cell.ts';
+import type { Hashes } from '../imports/bases.ts';
+import { decodeFields, encodeFields, fieldHash } from '../imports/field-hashes.ts';
+import { differingColumns, importedText, storedCell } from './record-row.ts';
+import type { Column } from './table.ts';
+
+export class ImportedRow {
+  readonly #columns: readonly Column[];
+  readonly #cells: readonly Cell[];
+
+  /** @param cells Link cells hold titles. */
+  constructor(columns: readonly Column[], cells: readonly Cell[]) {
+    this.#columns = columns;
+    this.#cells = cells;
+  }
+
+  matchesBase(base: Hashes): boolean {
+    const fields = decodeFields(base.fields);
+    return this.#columns.every((column) => this.#isUnchanged(column, fields.get(idOf(column))));
+  }
+
+  matchesValue(values: readonly ReadSibling[]): boolean {
+    return values.some(
+      ({ value = [] }) => differingColumns(Buffer.from(value).toString(), this.#columns, this.#cells)?.length === 0,
+    );
+  }
+
+  /**
+   * The columns whose cell is unchanged, while the record `text` has been edited there. A field that nobody edited is
+   * written again if its cell is now read differently.
+   */
+  outdated(base: Hashes, text: string, columns: readonly Column[]): readonly Column[] {
+    const fields = decodeFields(base.fields);
+    return columns.filter((column) => {
+      const hashes = fields.get(idOf(column)) ?? '';
+      return this.#isUnchanged(column, hashes) && !hashes.endsWith(fieldHash(cellToText(storedCell(text, column))));
+    });
+  }
+
+  /** The hashes that follow `base` once the row is imported. Columns that the file lacks keep theirs. */
+  hashesAfter(base: Hashes): Hashes {
+    const fields = new Map(decodeFields(base.fields));
+    for (const column of this.#columns) {
+      const cell = this.#cells[column.index];
+      fields.set(idOf(column), [...new Set([cellToText(cell), importedText(cell, column)])].map(fieldHash).join(''));
+    }
+    return { fields: encodeFields(fields) };
+  }
+
+  #isUnchanged(column: Column, hashes = ''): boolean {
+    const cell = this.#cells[column.index];
+    return hashes.startsWith(fieldHash(cellToText(cell))) || hashes.endsWith(fieldHash(importedText(cell, column)));
+  }
+}
+
+const ids = new WeakMap<Column, string>();
+
+function idOf(column: Column): string {
+  const id = ids.get(column) ?? fieldHash(column.name);
+  ids.set(column, id);
+  return id;
+}
