@@ -118,7 +118,7 @@ export function onePerWrite<T extends Attempt>(versions: readonly T[]): readonly
 }
 
 /** Indexes the tags by id to avoid quadratic time: a key may have a thousand siblings. */
-function withoutReplaced(siblings: readonly StoredSibling[]): readonly StoredSibling[] {
+export function withoutReplaced(siblings: readonly StoredSibling[]): readonly StoredSibling[] {
   const remembered = new Map<number, Remembered[]>();
   for (const by of siblings) {
     for (const { tag } of by.replaced ?? [])

@@ -2,6 +2,7 @@
 import { type CausalContext, difference, only, unionOf } from '../causality/causal-context.ts';
 import { contextToken, type Seal, sealOf } from '../causality/context-token.ts';
 import { dotName } from '../causality/dot.ts';
+import { withoutReplaced } from '../causality/replaced-writes.ts';
 import type { KeyObject } from '../causality/sibling.ts';
 import type { ExportOutcome } from '../kernel/commands.ts';
 import type { Dot, KeyRef, Team, WritesOfActor } from '../types.ts';
@@ -43,11 +44,13 @@ function partOf({ context, siblings }: KeyObject, isPart: (dot: Dot) => boolean)
   };
 }
 
+/** Omits retries of replaced writes. A backup lacks the tags that hide them, so an import would revive them. */
 export function backupOf(ref: KeyRef, { context, siblings }: KeyObject, seal: Seal): ExportOutcome {
+  const kept = siblings.length > 1 ? withoutReplaced(siblings) : siblings;
   return {
     kind: 'exported',
     context: backupToken(ref, context, seal),
-    siblings: siblings.map(({ dot, value, contentType, writtenBy, writtenAt, writeId, seen, stamp }) => {
+    siblings: kept.map(({ dot, value, contentType, writtenBy, writtenAt, writeId, seen, stamp }) => {
       const known = {
         dot: dotName(dot),
         value,
