@@ -1,7 +1,7 @@
 /** The parts of two members that a copy uses. */
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Files } from '../../data/files/files.ts';
-import type { KnownMoves } from '../../';
+import type { KnownMoves } from '../../data/folder-moves/folder-moves.ts';
 import type { Imports } from '../imports/imports.ts';
 import type { Links } from '../../data/links/links.ts';
 import type { TeamLevel } from '../../team/level.ts';
