@@ -102,10 +102,13 @@ for (const age of ['from before level 2', 'created at level 2', 'that was moved'
       await expect({ 'Archive/Drill': [100], Drill: [2] }, 'live', 'Archive/Drill');
     });
 
-    await suite.test('returns with its deleted bytes, but not with a blind write', async (t) => {
+    await suite.test('returns with its deleted bytes, but not with others', async (t) => {
       const { ada, expect } = await setUp(t);
       await remove(ada, 'Drill');
       await save(ada, 'Drill', 100);
+      await expect({ Drill: [100] }, 'live', 'Drill');
+      await remove(ada, 'Drill');
+      await ada.call('put', { ...nameOf('Drill'), value: '{"n":100}', ...JSON_VALUE });
       await expect({ Drill: [100] }, 'live', 'Drill');
       await remove(ada, 'Drill');
       await ada.call('put', { ...nameOf('Drill'), value: '{"n":3}', ...JSON_VALUE });
@@ -121,6 +124,33 @@ for (const age of ['from before level 2', 'created at level 2', 'that was moved'
       await team.until(async () => assert.equal((await read(ada, 'Drill')).siblings.length, 2));
       await save(ada, 'Drill', 8);
       await expect({ Drill: [8] }, 'live', 'Drill');
+    });
+
+    await suite.test('continues when the edit in that conflict was replaced meanwhile', async (t) => {
+      const { team, ada, ben, expect } = await setUp(t);
+      await team.separate([ben]);
+      await remove(ada, 'Drill');
+      const own = await save(ben, 'Drill', 7);
+      await team.heal();
+      await team.until(async () => assert.equal((await read(ada, 'Drill')).siblings.length, 2));
+      const { context } = await read(ada, 'Drill');
+      await ben.call('put', { ...nameOf('Drill'), value: '{"n":9}', ...JSON_VALUE, context: own.context });
+      await ada.call('put', { ...nameOf('Drill'), value: '{"n":7,"m":1}', ...JSON_VALUE, context });
+      await expect({ Drill: [9] }, 'live', 'Drill');
+    });
+
+    await suite.test('keeps an edit back to an earlier value against a late deletion', async (t) => {
+      const { team, ada, ben } = await setUp(t);
+      await save(ada, 'Drill', 99);
+      await team.separate([ben]);
+      await remove(ben, 'Drill');
+      await team.run(moveKey(portsOf(ada), nameOf('Drill'), nameOf('Tools/Drill'), { folder: 'f' }));
+      await save(ada, 'Tools/Drill', 100);
+      await team.heal();
+      await team.until(
+        async () => assert.deepEqual(new Set((await stockAt(ben))['Tools/Drill']), new Set([100, null])),
+        60_000,
+      );
     });
 
     await suite.test('is undeleted beside the record that has its title', async (t) => {

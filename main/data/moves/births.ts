@@ -5,8 +5,9 @@
 import { randomUUID } from 'node:crypto';
 import { contextOfToken, covers, EMPTY_CONTEXT, isInternalBucket, MOVES_BUCKET } from '../../../p2p/index.ts';
 import { union, withoutMarks } from '../../../p2p/index.ts';
-import type { CausalContext, KeyCommand, Outcome, ReadSibling } from '../../../p2p/index.ts';
+import type { CausalContext, HistoryOutcome, KeyCommand, Outcome, ReadSibling } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { TeamLevel } from '../../team/level.ts';
@@ -84,20 +85,38 @@ async function blindMarks(ports: MovePorts, put: Put): Promise<CausalContext> {
   const read = await ports.keys.read({ bucket: put.bucket, key: put.key });
   const birth = birthMarks(put, put.writeId ?? randomUUID());
   const context = contextOf(read);
-  const isRetry = hasMark(context, birth);
-  return isRetry || (!read.siblings.some(isLive) && hasRoom(context)) ? birth : EMPTY_CONTEXT;
+  if (hasMark(context, birth)) return birth;
+  if (read.siblings.some(isLive)) return attemptOf(put, read.siblings)?.past ?? EMPTY_CONTEXT;
+  if (hasOpenDeletion(context) && !isVacated(context)) {
+    const lineage = await knownLineage(ports, put, context);
+    const restoring = await restoringMarks(
+      ports,
+      put,
+      { lineage, seen: context },
+      (await historyOf(ports, put)).versions,
+    );
+    if (restoring !== undefined) return union(context, restoring);
+  }
+  return hasRoom(context) ? birth : EMPTY_CONTEXT;
 }
 
 async function marksOverDeletion(ports: MovePorts, put: Put, seen: CausalContext): Promise<CausalContext> {
-  const { siblings, versions } = await ports.keys.history({ bucket: put.bucket, key: put.key });
+  const { siblings, versions } = await historyOf(ports, put);
   const isSeen = ({ dot }: ReadSibling): boolean => covers(seen, dotOf(dot));
-  const attempt = [...siblings, ...versions].find(
-    (one) => one.writeId === put.writeId && !isSeen(one) && hasSameValue(one, put),
+  const attempt = attemptOf(
+    put,
+    [...siblings, ...versions].filter((one) => !isSeen(one)),
   );
   // The answer to a retry must have the marks of the first attempt.
   if (attempt !== undefined) return attempt.past;
   const lineage = await knownLineage(ports, put, seen);
-  const merged = siblings.filter((one) => isLive(one) && isSeen(one));
+  const deletions = siblings.filter((one) => !isLive(one) && !isDeparture(one) && isSeen(one));
+  // The writer may have seen a value beside the deletion that somebody has replaced since.
+  const wasBeside = ({ dot }: ReadSibling): boolean =>
+    deletions.length > 0 &&
+    !deletions.some(({ past }) => covers(past, dotOf(dot))) &&
+    siblings.some((one) => !isSeen(one) && covers(one.past, dotOf(dot)));
+  const merged = [...siblings.filter(isLive), ...versions.filter(wasBeside)].filter(isSeen);
   if (merged.length > 0)
     return marksToKeep(
       lineage,
@@ -129,6 +148,18 @@ async function restoringMarks(
   const last = own.filter(({ dot }) => !own.some(({ past }) => covers(past, dotOf(dot))));
   const sums = await alignedDeleted(ports, put, { siblings: [], versions: last });
   return [...last, ...sums].some(isSame) ? closingMarks(seen) : undefined;
+}
+
+/** Without a history, a write over a deletion begins a new record. */
+async function historyOf(
+  { keys }: MovePorts,
+  { bucket, key }: Put,
+): Promise<Pick<HistoryOutcome, 'siblings' | 'versions'>> {
+  return (await unlessUnreachable(keys.history({ bucket, key }))) ?? { siblings: [], versions: [] };
+}
+
+function attemptOf(put: Put, versions: readonly ReadSibling[]): ReadSibling | undefined {
+  return versions.find((one) => one.writeId === put.writeId && hasSameValue(one, put));
 }
 
 function hasRoom(context: CausalContext): boolean {

@@ -22,7 +22,7 @@ import {
 import { addMove, isFollowedIn, type Move, type MovePorts } from './move-log.ts';
 import { hasDeleted, sharesStay, stayOf, staysOf } from './origin.ts';
 import { unusedKey } from './unused-key.ts';
-import { DELETED, DEPARTED, isDeparture, isLive, RELINKED, writeStep } from './writes.ts';
+import { DELETED, DEPARTED, FOLLOWED, isDeparture, isLive, RELINKED, writeStep } from './writes.ts';
 
 /**
  * Gives a deleted record a key of its own, where the Trash lists it. Its late edits follow it there.
@@ -105,7 +105,10 @@ async function deleteCopy(ports: MovePorts, move: Move, { sibling, seen, hasLeft
     (one) =>
       !(sawMoved && one.origin === 'moved') &&
       !one.writeId.startsWith(RELINKED) &&
-      !known.some((other) => hasSameValue(one, other)),
+      !(
+        (one.origin === 'moved' || one.writeId.startsWith(FOLLOWED)) &&
+        known.some((other) => hasSameValue(one, other))
+      ),
   );
   const copies = own.filter((one) => !edits.some(({ dot }) => covers(covering([one]), dotOf(dot))));
   if (copies.length === 0) return true;

@@ -104,6 +104,10 @@ export function hasOpenDeletion({ upper }: CausalContext): boolean {
   return false;
 }
 
+export function hasDeletion(context: CausalContext): boolean {
+  return marksIn(context, DELETION).length > 0;
+}
+
 export function isVacated(context: CausalContext): boolean {
   return isOpen(context, DELETION + VACATED);
 }

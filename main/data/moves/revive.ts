@@ -4,7 +4,7 @@ import type { KeyName } from '../../contract/index.ts';
 import { counted } from './counted.ts';
 import { moveDeleted } from './deleted.ts';
 import { followMoves } from './follow.ts';
-import { arrivalMark, arrivalsIn, contextOf, covering } from './marks.ts';
+import { arrivalMark, arrivalsIn, contextOf, covering, hasDeletion } from './marks.ts';
 import { isFollowedIn, type MovePorts } from './move-log.ts';
 import { marksToRestore, originsOf, stayOf } from './origin.ts';
 import { unusedKey } from './unused-key.ts';
@@ -40,7 +40,8 @@ async function freeKey(ports: MovePorts, name: KeyName, origin: string): Promise
   const all = await Promise.all([...siblings.filter(isLive), ...versions].map((one) => counted(ports, name, one)));
   const own = all.filter(({ origins }) => origins.includes(origin));
   if (own.some(({ version }) => siblings.includes(version))) return undefined;
-  if (!isFollowedIn(ports, name.bucket)) return unusedKey(ports, name);
+  // Without a marked deletion, the team may be below the level that moves deleted records.
+  if (!isFollowedIn(ports, name.bucket) || !hasDeletion(covering(siblings))) return unusedKey(ports, name);
   const [last] = own;
   const context = last === undefined ? marksOfStay(name, covering(siblings), origin) : covering([last.version]);
   const to = await moveDeleted(

@@ -1,3 +1,4 @@
+import { KEY_BYTES_MAX } from '../../../p2p/bounds.ts';
 import type { ReadSibling } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
@@ -21,8 +22,14 @@ export async function unusedKey(
 ): Promise<KeyName> {
   const [stem, extension] = splitExtension(key);
   for (let number = 1; number <= NUMBER_MAX; number += 1) {
-    const name = { bucket, key: toKey(number === 1 ? key : `${stem} ${number}${extension}`) };
+    const name = { bucket, key: toKey(number === 1 ? key : fitted(stem, ` ${number}${extension}`)) };
     if (isUsable((await keys.read(name)).siblings, name)) return name;
   }
   throw new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken'));
+}
+
+/** Shortens the stem by whole characters until the key fits. */
+function fitted(stem: string, ending: string): string {
+  const room = new Uint8Array(Math.max(0, KEY_BYTES_MAX - Buffer.byteLength(ending)));
+  return stem.slice(0, new TextEncoder().encodeInto(stem, room).read) + ending;
 }
