@@ -112,10 +112,18 @@ test('a save that a departure has refused waits for the user, even after an undo
   writeFileSync(path, PRIVATE);
   await expectRefused(1);
   await undo();
-  await team.pass(30_000);
+  await team.pass(15_000);
   await expect({ [KEY]: [record(100)] });
   assert.equal(await open(), path);
   await expect({ [KEY]: [PRIVATE] });
+});
+
+test('a working copy that is first saved after the undo of a departure is stored', TIMEOUT, async (t) => {
+  const { open, depart, expect } = await setUp(t);
+  const path = await open();
+  await (await depart()).undo();
+  writeFileSync(path, record(100, 'oiled'));
+  await expect({ [KEY]: [record(100, 'oiled')] });
 });
 
 test('a working copy follows its record past a taking and a new record under its title', TIMEOUT, async (t) => {

@@ -12,8 +12,6 @@ import { ApiError, fromDiskError } from '../../contract/api-error.ts';
 import type { ErrorCode, WorkingCopy } from '../../contract/index.ts';
 import { checkFileSize } from '../../data/files/uploads.ts';
 import { unusedKey } from '../../data/moves/unused-key.ts';
-import { unlessUnreachable } from '../../base/engine/outcomes.ts';
-import { locate } from '../../data/moves/locate.ts';
 import { hashOf } from '../../data/moves/marks.ts';
 import { t } from '../../shared/messages/editing.ts';
 import { hasCode } from '../../shared/reads.ts';
@@ -31,7 +29,7 @@ import {
   type FileState,
 } from '../../base/disk/local-file.ts';
 import type { EditingPorts, EditingTeam } from './ports.ts';
-import { contextOfWrite, hashOfValue, targetOf, type Target } from './target.ts';
+import { contextOfWrite, hashOfValue, hasReturned, targetOf, type Target } from './target.ts';
 
 /** A save has settled when the file has not changed for this long. */
 export const SETTLE_MS = 1_000;
@@ -96,7 +94,7 @@ export class Copy {
   /** Records that the user opens the copy again. */
   reopen(): Promise<void> {
     const lock = this.#record.lock === 'held' ? 'held' : 'none';
-    return this.#note({ lock, isDone: false, hasDeparted: false, usedAt: this.#ports.clock.wallMs() });
+    return this.#note({ lock, isDone: false, isWithheld: false, usedAt: this.#ports.clock.wallMs() });
   }
 
   markDone(): Promise<void> {
@@ -136,17 +134,18 @@ export class Copy {
     return !this.#exists || (await hashOfFile(this.path, this.#ports.signal)) === this.#record.stored.hash;
   }
 
-  /** Whether the team has the record again, with the value that the copy continues. */
-  async hasReturned(): Promise<boolean> {
-    const { name, seen, base } = this.#record;
-    const found = await unlessUnreachable(locate(this.#team().moves, { ...name, context: seen }));
-    return found?.state === 'live' && found.siblings.some(({ value }) => value && hashOfValue(value) === base);
+  hasReturned(): Promise<boolean> {
+    return hasReturned(this.#team().moves, this.#record).catch(() => false);
   }
 
   /** Updates the copy's key if the file was moved, and records a move to another team. */
   async follow(): Promise<void> {
     const team = this.#ports.team();
-    if (team === undefined || this.#record.hasDeparted === true || this.#record.base === '') return;
+    if (team === undefined || this.#record.isWithheld === true || this.#record.base === '') return;
+    if (this.#record.hasDeparted === true) {
+      if (!(await this.hasReturned())) return;
+      await this.#note({ hasDeparted: false });
+    }
     const target = await targetOf(team.moves, this.#record).catch(() => undefined);
     if (target === 'departed') return this.#note({ hasDeparted: true });
     if (target === undefined || !this.isStored || isSameKey(target.name, this.#record.name)) return;
@@ -261,7 +260,9 @@ export class Copy {
   async #requireInTeam(): Promise<void> {
     const source = this.#record.base === '' ? this.#ports.opened() : this;
     await source?.follow();
-    if (source?.record.hasDeparted === true) throw departed();
+    if (source?.record.hasDeparted !== true) return;
+    await source.#note({ isWithheld: true });
+    throw departed();
   }
 
   /** Changes the record. If the journal cannot be written, its earlier state still leads to the same versions. */

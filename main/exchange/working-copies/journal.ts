@@ -25,8 +25,10 @@ const copyRecord = v.object({
   usedAt: v.number(),
   lock: v.picklist(['none', 'held', 'released']),
   isDone: v.boolean(),
-  /** The file was moved to another team. No save is stored until it is back and the user opens it again. */
+  /** The file was moved to another team. No save is stored until it is back. */
   hasDeparted: v.optional(v.boolean()),
+  /** A save was made meanwhile. It may be private, so it also waits until the user opens the file again. */
+  isWithheld: v.optional(v.boolean()),
   /** A write that may have happened. It is repeated exactly, so that its context is known before the next save. */
   pending: v.optional(v.object({ content, value: v.string(), contentType: v.string(), past: storedContext })),
 });

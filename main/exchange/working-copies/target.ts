@@ -12,6 +12,7 @@ import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { locate } from '../../data/moves/locate.ts';
 import { covering, dotOf } from '../../data/moves/marks.ts';
 import type { MovePorts } from '../../data/moves/move-log.ts';
+import { REVIVED } from '../../data/moves/writes.ts';
 import { hasDeparted } from '../other-teams/departure.ts';
 import type { CopyRecord } from './journal.ts';
 import { afterMove } from './moved-record.ts';
@@ -41,6 +42,18 @@ export async function targetOf(ports: MovePorts, { name, context, seen, base }: 
     (one) => isBase(one) && covers(ref.context, dotOf(one.dot)),
   );
   return isLate ? here : { ...moved, context: '', seen: moved.past };
+}
+
+/** Whether a record that had departed is back. Without origins, a new record at its key is `live` too. */
+export async function hasReturned(ports: MovePorts, { name, context, seen, base }: Origin): Promise<boolean> {
+  const known = union(seen, contextOfToken(name.bucket, name.key, context));
+  const found = await locate(ports, { ...name, context: known });
+  if (found.state !== 'live') return false;
+  const { versions } = await ports.keys.history(found.name);
+  return [...found.siblings, ...versions].some(
+    ({ value, dot, writeId }) =>
+      !covers(known, dotOf(dot)) && (writeId.startsWith(REVIVED) || (value && hashOfValue(value) === base)),
+  );
 }
 
 /** The context of a write that is still a sibling; empty otherwise. */
