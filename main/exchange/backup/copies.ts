@@ -4,10 +4,10 @@
  *
  *     @i  tag actor   the counter is the original's. Edits inherit the mark, but the tag fits only the copy's write id.
  */
-import { difference, MARK_PREFIX } from '../../../p2p/index.ts';
+import { difference } from '../../../p2p/index.ts';
 import type { CausalContext, Dot, KeyState, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
-import { contextOf, dotOf, hashOf } from '../../data/moves/marks.ts';
+import { contextOf, dotOf, hashOf, IMPORTED } from '../../data/moves/marks.ts';
 
 const TAG_CHARS = 8;
 
@@ -33,5 +33,5 @@ export function holdsUnmarkedCopy(state: KeyState, foreign: CausalContext): bool
 }
 
 function prefixOf({ bucket, key }: KeyName, writeId: string): string {
-  return `${MARK_PREFIX}i${hashOf(bucket, key, writeId).slice(0, TAG_CHARS)}`;
+  return `${IMPORTED}${hashOf(bucket, key, writeId).slice(0, TAG_CHARS)}`;
 }
