@@ -9,6 +9,7 @@ import { contextOf } from '../../main/data/moves/marks.ts';
 import { marksToDepart, originOf } from '../../main/data/moves/origin.ts';
 import type { ExportLine } from '../../main/exchange/backup/backup-line.ts';
 import { exportLines } from '../../main/exchange/backup/transfer-export.ts';
+import { DEPARTING } from '../../main/exchange/other-teams/departure.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam, VirtualTeam } from './virtual-team.ts';
 
@@ -411,6 +412,18 @@ test("a folder's backup has its title, and brings back no earlier one", TIMEOUT,
   }
 });
 
+test('a backup omits the retry of a write that was replaced', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
+  const put = { ...nameOf('shop/Plan.md'), encoding: 'utf8', contentType: 'text/markdown', fallback: true } as const;
+  await team.separate([ada], [ben]);
+  await ben.call('put', { ...put, value: 'old', writeId: 'twice' });
+  const { context } = await ada.call('put', { ...put, value: 'old', writeId: 'twice' });
+  await ada.call('put', { ...put, value: 'new', context });
+  await team.heal();
+  const shop = new Office(team, ada);
+  assert.deepEqual((await team.until(() => shop.export('shop'))).match(/"value":"\w+"/g), ['"value":"new"']);
+});
+
 test('an undo separates a restored record from the one that it met', TIMEOUT, async (t) => {
   const { world, shop } = await shopOnMonday(t);
   const monday = await shop.export();
@@ -442,4 +455,26 @@ test('a new team gets conflicts with all their takings and records', TIMEOUT, as
   const fresh = await Office.open(team);
   for (const backup of [monday, await shop.export()]) await fresh.restore(backup);
   for (const office of [shop, fresh]) await office.holds({ 'shop/Drill': [65, null], 'shop/Saw': [100, 2] });
+});
+
+test("an unrelated team's backup follows no local move, and its title can be undone", TIMEOUT, async (t) => {
+  const { world, shop } = await shopOnMonday(t, 'from before births');
+  await shop.device.call('setFolderTitle', { bucket: 'shop', title: 'Junk' });
+  const other = await Office.open(world);
+  await other.device.call('beginBucket', { bucket: 'shop' });
+  await other.save('shop/Saw', 2);
+  await other.move('shop/Saw', 'shop/Own');
+  const job = await other.restore(await shop.export('shop'), BRING_BACK);
+  await other.holds({ ...MONDAY, 'shop/Own': 2 });
+  await other.undo(job);
+  await other.holds({ 'shop/Own': 2 });
+  assert.equal((await other.device.call('folderTitle', { bucket: 'shop' })).title, 'shop');
+});
+
+test('a record that has left a plain bucket for another team is not brought back', TIMEOUT, async (t) => {
+  const { shop } = await shopOnMonday(t, 'in a plain bucket');
+  const monday = await shop.export();
+  const { context } = await shop.device.call('get', nameOf('shop/Saw'));
+  await shop.device.call('delete', { ...nameOf('shop/Saw'), context, writeId: `${DEPARTING}1` });
+  assert.equal((await shop.restore(monday, BRING_BACK)).broughtBack, 0);
 });

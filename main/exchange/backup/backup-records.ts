@@ -1,5 +1,12 @@
 /** Identifies the records in a backup's lines, and finds them in the team. */
-import { contextOfToken, covers, foreignActor, foreignContext, MOVES_BUCKET } from '../../../p2p/index.ts';
+import {
+  contextOfToken,
+  covers,
+  foreignActor,
+  foreignContext,
+  intersection,
+  MOVES_BUCKET,
+} from '../../../p2p/index.ts';
 import type { CausalContext, Dot, ReadOutcome } from '../../../p2p/index.ts';
 import { type Movements, movementsIn } from '../../base/formats/movements.ts';
 import type { KeyName } from '../../contract/index.ts';
@@ -21,6 +28,7 @@ import type { Move, MoveLog, MovePorts } from '../../data/moves/move-log.ts';
 import { originsOf, staysOf } from '../../data/moves/origin.ts';
 import { NO_TRACE } from '../../data/moves/sightings.ts';
 import { isSameKey } from '../../shared/same-key.ts';
+import { hasDeparted } from '../other-teams/departure.ts';
 import type { KeyLine, LineSibling } from './backup-line.ts';
 
 /** A sibling of a line. Its contexts and moves name the actors of the team that made the backup. */
@@ -96,7 +104,7 @@ export class BackupRecords {
       const earlier = await this.#before(move);
       if (earlier.state === 'live' || earlier.state === 'departed') found = earlier;
     }
-    return found;
+    return found.state === 'deleted' && hasDeparted(found) ? { ...found, state: 'departed' } : found;
   }
 
   /** The first move that has seen the version, if its record has left the key since the backup. */
@@ -113,6 +121,9 @@ export class BackupRecords {
     const { name, sibling, past, origin, isForeign } = version;
     // The origin of a record with neither a birth nor a move is a hash of its key, which earlier records there share.
     const isUnique = arrivalsIn(past).length > 0;
+    // So do the records of unrelated teams.
+    const isStranger = isForeign && !isUnique && intersection(now, foreignContext(past)).upper.size === 0;
+    if (isStranger && (await this.moveAfter(version)) === undefined) return NO_TRACE;
     const sighted = { ...name, context: past, dot: sibling.dot };
     const refs = origin === undefined ? [sighted] : [{ ...name, origin }, sighted];
     let found = NO_TRACE;
@@ -145,6 +156,9 @@ export class BackupRecords {
   /** Finds the record that an earlier backup has left at the key from which it moved. */
   async #before({ from, context }: Move): Promise<Located> {
     const [origin = ''] = originsOf(from, context, staysOf(await this.#lineageOf(from, context), context));
+    const now = contextOf(await this.#ports.keys.read(from));
+    if (arrivalsIn(context).length === 0 && intersection(now, foreignContext(context)).upper.size === 0)
+      return NO_TRACE;
     const found = await locate(this.#ports, { ...from, origin });
     return found === NO_TRACE ? locate(this.#ports, { ...from, context: foreignContext(context) }) : found;
   }

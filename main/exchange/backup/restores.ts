@@ -24,6 +24,7 @@ import type { ArchivedStores } from './archive.ts';
 import { LINE_BYTES_MAX } from './backup-line.ts';
 import type { DailyBackups } from './daily/daily-backups.ts';
 import { repairLinks } from './restored-links.ts';
+import { revertTitles } from './restored-titles.ts';
 import type { StoredRecords } from './stored-records.ts';
 import { type ImportChoice, importLines, noLines } from './transfer-import.ts';
 
@@ -103,6 +104,7 @@ export class BackupRestores {
         // The archive may again have the only copy of some records.
         if (source.kind === 'archive') await ports.archives.settle(source.folder, false).catch(() => undefined);
         await revertJournal(ports, job);
+        await revertTitles(ports.engine, new UndoJournal(job.folder));
       },
     });
     return new BackupRestores(ports, runner);

@@ -19,6 +19,7 @@ import { importCommand, isBackedUp, LINE_BYTES_MAX, RELATED_SETTINGS } from './b
 import { BackupRecords } from './backup-records.ts';
 import { bringBack, type BringBackInit } from './bring-back.ts';
 import { type Defer, importKey } from './key-import.ts';
+import { journalingTitle } from './restored-titles.ts';
 import { noteMove } from './restored-links.ts';
 import type { Files } from '../../data/files/files.ts';
 import { keepingFiles } from '../../data/files/keeping-files.ts';
@@ -283,7 +284,10 @@ class ImportRun {
   /** Never rejects. An error is recorded as the line's failure. */
   async #importLine(line: FileLine, asked: ImportCommand, isNew = false, hasWaited = false): Promise<void> {
     try {
-      await this.#write(line, asked, isNew);
+      const { journal } = this.#choice;
+      const write = (): Promise<void> => this.#write(line, asked, isNew);
+      const isTitle = asked.kind === 'import' && asked.bucket === TITLES_BUCKET;
+      await (isTitle && journal ? journalingTitle(this.#engine, journal, asked.key, write) : write());
       // Reset the outage timer only if this line had to wait. Other lines may have different owners, so their success
       // does not prove that the offline devices are back.
       if (hasWaited) this.#silentMs = undefined;

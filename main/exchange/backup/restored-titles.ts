@@ -1,0 +1,32 @@
+/** Lets an undo give a folder back the title that a restore has replaced. */
+import * as v from 'valibot';
+import { expectWithRetry } from '../../base/engine/backoff.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { readTitle, setTitle } from '../../data/folders/titles.ts';
+import type { UndoJournal } from '../../data/undo/journal.ts';
+
+const RENAME = v.object({ bucket: v.string(), before: v.string(), after: v.string() });
+
+/** Runs the import of a title. A folder that the restore creates keeps its title. */
+export async function journalingTitle(
+  engine: Engine,
+  journal: UndoJournal,
+  bucket: string,
+  write: () => Promise<void>,
+): Promise<void> {
+  const { entries } = await expectWithRetry(engine, { kind: 'list', bucket, prefix: '', limit: 1 }, 'listed');
+  const { title: before } = await readTitle(engine, bucket);
+  await write();
+  const { title: after } = await readTitle(engine, bucket);
+  if (entries.length > 0 && after !== before)
+    await journal.append([{ kind: 'progress', tally: { bucket, before, after } }]);
+}
+
+/** A later rename stays. */
+export async function revertTitles(engine: Engine, journal: UndoJournal): Promise<void> {
+  for await (const entry of journal.entries()) {
+    if (entry.kind !== 'progress' || !v.is(RENAME, entry.tally)) continue;
+    const { bucket, before, after } = entry.tally;
+    if ((await readTitle(engine, bucket)).title === after) await setTitle(engine, { bucket, title: before }, {});
+  }
+}
