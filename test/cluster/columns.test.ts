@@ -92,3 +92,24 @@ test('changes made apart meet at a member of 8983cfe2, and then merge everywhere
   });
   assert.notEqual((await at(2).ask('GET', '/v1/buckets/.ringleaf-columns')).json().merging, 'auto');
 });
+
+test('the command line takes a bucket name first, and then an unambiguous title', TIMEOUT, async (t) => {
+  // Titles need a team without the older release.
+  const [ada = assert.fail()] = await startTeam(join(dir, 'titles'), 1);
+  t.after(() => ada.kill());
+  const cli = (...words: readonly string[]) =>
+    spawnSync(process.execPath, [LAUNCHER, '--data-dir', ada.dataDir, ...words], { encoding: 'utf8' });
+  for (const bucket of ['one', 'two'])
+    await answered(() => ada.ask('PUT', `/v1/buckets/${bucket}/keys/k`, { body: `in ${bucket}` }));
+  assert.equal(cli('title', 'one', 'First').stdout, 'First\n');
+  assert.deepEqual((await ada.ask('GET', '/v1/buckets/one/title')).json(), { bucket: 'one', title: 'First' });
+  assert.match(cli('ls').stdout, /\none +First\n/);
+  assert.match(cli('titles', '--bucket', 'First').stdout, /\none +k /);
+  assert.equal(cli('title', 'First', 'two').status, 0);
+  const named = cli('get', 'two', 'k');
+  assert.deepEqual([named.stdout.trim(), /also the title of "one"/.test(named.stderr)], ['in two', true]);
+  for (const bucket of ['one', 'two'])
+    await ada.ask('PUT', `/v1/buckets/${bucket}/title`, { body: '{"title":"Both"}' });
+  const ambiguous = cli('put', 'Both', 'k', 'text');
+  assert.deepEqual([ambiguous.status, /title of "one", "two"/.test(ambiguous.stderr)], [1, true]);
+});

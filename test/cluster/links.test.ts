@@ -83,18 +83,3 @@ test('undeleting a note restores a picture that it names by its title', TIMEOUT,
   const answer = await answered(() => ada().ask('POST', `${pathOf('trash', 'notes/Door.md')}/undelete`));
   assert.match(answer.text, /Attachments\/green\.png/);
 });
-
-test('the command line takes a bucket name first, and then an unambiguous title', TIMEOUT, async () => {
-  for (const bucket of ['one', 'two']) await write(bucket, 'k', `in ${bucket}`);
-  assert.equal(cli('title', 'one', 'First').stdout, 'First\n');
-  assert.deepEqual(await read('/v1/buckets/one/title'), { bucket: 'one', title: 'First' });
-  assert.match(cli('ls').stdout, /\none +First\n/);
-  assert.match(cli('titles', '--bucket', 'First').stdout, /\none +k /);
-  assert.equal(cli('title', 'First', 'two').status, 0);
-  const named = cli('get', 'two', 'k');
-  assert.deepEqual([named.stdout.trim(), /also the title of "one"/.test(named.stderr)], ['in two', true]);
-  for (const bucket of ['one', 'two'])
-    await ada().ask('PUT', `/v1/buckets/${bucket}/title`, { body: '{"title":"Both"}' });
-  const ambiguous = cli('put', 'Both', 'k', 'text');
-  assert.deepEqual([ambiguous.status, /title of "one", "two"/.test(ambiguous.stderr)], [1, true]);
-});

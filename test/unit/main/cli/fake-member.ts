@@ -21,7 +21,12 @@ export async function run(dir: string, ...args: string[]): Promise<{ code: numbe
 
 export async function withMember(answer: RequestListener, use: (dir: string) => Promise<void>): Promise<void> {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-cli-'));
-  const server = createServer(answer);
+  // Like a member of an earlier release, it has no route for titles.
+  const server = createServer((request, response) =>
+    request.url?.split('?')[0] === '/v1/folder-titles'
+      ? response.writeHead(404).end('{"code":"NOT_FOUND","message":"no route"}')
+      : answer(request, response),
+  );
   await new Promise<void>((resolve) => server.listen(join(dir, 'ringleaf.sock'), resolve));
   try {
     await use(dir);

@@ -41,7 +41,10 @@ test('files are uploaded one at a time, under unused names', async () => {
 
 test('a team’s first file creates a folder', () => {
   const put = () => Promise.resolve(WRITTEN);
-  assert.deepEqual([uploadsWith(put, true).place, uploadsWith(put).place], [{ bucket: 'Notes', folder: '' }, null]);
+  assert.deepEqual(
+    [uploadsWith(put, true).place, uploadsWith(put).place],
+    [{ bucket: 'Notes', folder: '', isNew: true }, null],
+  );
   const uploads = uploadsWith(put, true);
   const leave = uploads.setDropTarget(PLACE);
   assert.equal(uploads.place, PLACE);
