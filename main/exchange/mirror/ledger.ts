@@ -130,11 +130,8 @@ export class Ledger {
   async commit(...changes: readonly Change[]): Promise<void> {
     const rows = new Map<string, Mutation>();
     const put = (row: ReturnType<SavedRows<unknown>['mutation']>): void => void rows.set(row.name, row);
-    const paths = new Map<string, Gone | undefined>();
-    for (const { drop = [], set = [], gone = [], forget = [], begun = [], ended = [], settings } of changes) {
-      for (const one of gone) paths.set(one.path, one);
-      for (const path of [...forget, ...set.flatMap((entry) => (entry.base === '' ? [] : entry.path))])
-        if (this.#gone.has(path) || paths.has(path)) paths.set(path, undefined);
+    const paths = this.#goneAfter(changes);
+    for (const { drop = [], set = [], begun = [], ended = [], settings } of changes) {
       for (const path of drop) put(this.#entryRows.mutation(hashOf(path), undefined));
       for (const entry of set) put(this.#entryRows.mutation(hashOf(entry.path), entry));
       for (const swap of begun) put(this.#swapRows.mutation(swap.name, swap));
@@ -156,6 +153,17 @@ export class Ledger {
     for (const rows of [this.#entryRows, this.#swapRows, this.#goneRows])
       for (const id of (await rows.all()).keys()) gone.push(rows.mutation(id, undefined));
     await this.#store.commit(gone);
+  }
+
+  /** The paths whose `gone` the changes set or delete. */
+  #goneAfter(changes: readonly Change[]): ReadonlyMap<string, Gone | undefined> {
+    const paths = new Map<string, Gone | undefined>();
+    for (const { set = [], gone = [], forget = [] } of changes) {
+      for (const one of gone) paths.set(one.path, one);
+      for (const path of [...forget, ...set.flatMap((entry) => (entry.base === '' ? [] : entry.path))])
+        if (this.#gone.has(path) || paths.has(path)) paths.set(path, undefined);
+    }
+    return paths;
   }
 
   #apply({ drop = [], set = [], begun = [], ended = [], settings }: Change): void {

@@ -141,9 +141,7 @@ async function prepare(space: Workspace, entry: Entry, { stamp, id, size }: Stat
   const read = await readIfReachable(space, key);
   const marks = (await unlessUnreachable(marksOfSave(space, file, read))) ?? EMPTY_CONTEXT;
   if (marks === 'departed') return refuse(space, entry);
-  const same: Version[] = [];
-  for (const version of read?.siblings.filter(isVersion) ?? [])
-    if (!hasUnseenAddition(bucket, entry, version) && (await holds(disk, file, version))) same.push(version);
+  const same = await siblingsHeldBy(space, file, read);
   const seen = seenBy(bucket, entry);
   const isReplacing = read?.siblings.some(
     (one) => covers(seen, dotOf(one.dot)) && !same.some(({ dot }) => dot === one.dot),
@@ -162,6 +160,13 @@ async function prepare(space: Workspace, entry: Entry, { stamp, id, size }: Stat
   const next = { ...file, past: undefined, base: hashOfBytes(stored.value) };
   if (alternative !== undefined) return { entry, put: { ...put, writeId: APART + writeId }, alternative, next };
   return { entry, put: { ...put, past: unionOf([put.past, alsoReplaced(entry, read), marks]), writeId }, next };
+}
+
+async function siblingsHeldBy({ bucket, disk }: Workspace, file: Entry, read?: ReadOutcome): Promise<Version[]> {
+  const same: Version[] = [];
+  for (const version of read?.siblings.filter(isVersion) ?? [])
+    if (!hasUnseenAddition(bucket, file, version) && (await holds(disk, file, version))) same.push(version);
+  return same;
 }
 
 /** Looks for the file's record only if the key no longer has the file's version. */
