@@ -219,6 +219,30 @@ test('undoing a move, or deleting its destination, ends forwarding', TIMEOUT, as
   await expect({ 'a/1/x': 'x', 'a/1/late': 'l', 'a/3/late': 'l' });
 });
 
+test('keys of an older release stay, also after its update', TIMEOUT, async (t) => {
+  const { ada, ben, expect, separate } = await setUp(t, { 'a/1/x': 'x' });
+  await separate();
+  await move(ada, 'a/1/', 'a/2/');
+  await save(ben, { 'a/1/old': 'o' });
+  const writers = (await read(ben, 'a/1/old')).siblings.map(({ writtenBy }) => writtenBy);
+  for (const { member } of [ada, ben]) t.mock.method(member.backend.session.level, 'behind', () => writers);
+  await expect({ 'a/2/x': 'x', 'a/1/old': 'o' });
+  t.mock.restoreAll();
+  await save(ada, { 'a/1/old': 'edited' });
+  await expect({ 'a/2/x': 'x', 'a/1/old': 'edited' });
+});
+
+test("below the level, only the mover's kept places follow", TIMEOUT, async (t) => {
+  const { ada, ben, expect, separate } = await setUp(t, { 'a/1/x': 'x' });
+  t.mock.method(ada.member.backend.session.level, 'reach', () => Promise.resolve(false));
+  await ada.call('keepLocal', { bucket: 'a', prefix: '1/', isKept: true });
+  await separate();
+  await move(ada, 'a/1/', 'a/2/');
+  await save(ben, { 'a/1/late': 'l' });
+  await expect({ 'a/2/x': 'x', 'a/1/late': 'l' });
+  assert.deepEqual((await ada.call('localCopies', {})).kept, [{ bucket: 'a', prefix: '2/' }]);
+});
+
 test('a stopped move forwards nothing', TIMEOUT, async (t) => {
   const { ada, expect } = await setUp(t, Object.fromEntries(Array.from({ length: 80 }, (_, n) => [`a/${n}`, 'x'])));
   const { dispatch } = ada.member;
@@ -280,6 +304,21 @@ test("a moved row's columns come along", TIMEOUT, async (t) => {
     (await columnsOf(ada, 'c/')).slice(0, 3).map(({ inferredKind: _, ...column }) => column),
     [PRICE, DUE, MAKER],
   );
+});
+
+test('columns follow a late edit, and an undo keeps those in use', TIMEOUT, async (t) => {
+  const { team, ada, ben, expect, separate } = await setUp(t, { 'a/row': '{"price":1}' });
+  await declare(ada, 'a/', PRICE);
+  await separate();
+  const { job } = await move(ada, 'a/row', 'b/row');
+  await declare(ben, 'a/', DUE);
+  await save(ben, { 'a/row': '{"price":1,"due":"2020-01-01"}' });
+  await expect({ 'b/row': '{"price":1,"due":"2020-01-01"}' });
+  await team.until(async () => assert.deepEqual(await columnsOf(ada, 'b/'), [PRICE, DUE]), 60_000);
+  await declare(ada, 'b/', MAKER);
+  await save(ada, { 'b/row': '{"maker":"BCDFGHJKLNPRSTVX"}', 'b/other': '{"price":2}' });
+  await undo(ada, job);
+  for (const path of ['a/', 'b/']) assert.deepEqual(new Set(await columnsOf(ada, path)), new Set([PRICE, DUE, MAKER]));
 });
 
 test('a mirror follows its bucket, or else keeps its files and fails', TIMEOUT, async (t) => {

@@ -1,6 +1,6 @@
 /** Runs one move or deletion: its steps, several at a time, and then the rewriting of links. */
 import { dirname, join } from 'node:path';
-import { carry, planCarry, type Moved, unlessSchemaRefused } from '../columns/carry.ts';
+import { adaptUndo, carry, planCarry, type Moved, unlessSchemaRefused } from '../columns/carry.ts';
 import { clearCarried } from '../columns/late-columns.ts';
 import type { SchemaEngine } from '../columns/schemas.ts';
 import { ApiError, errorBody, fromDiskError } from '../../contract/api-error.ts';
@@ -202,7 +202,10 @@ export class JobRun {
   async #carrySchemas(items: readonly MoveItem[]): Promise<void> {
     const { engine, scope } = this.#init;
     const { emptyTargets = [] } = this.#plan;
-    const schemas = this.#plan.schemas ?? (await planCarry(engine, { items, keys: this.#moves(), emptyTargets }));
+    const keys = this.#moves();
+    const planned = this.#plan.schemas ?? (await planCarry(engine, { items, keys, emptyTargets }));
+    const isRevert = this.#context.isUndo && this.#plan.schemas !== undefined;
+    const schemas = isRevert ? { ...planned, steps: await adaptUndo(engine, planned.steps, keys) } : planned;
     this.#plan = { ...this.#plan, schemas };
     if (schemas.steps.length === 0) return;
     await this.#save({});

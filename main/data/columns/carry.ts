@@ -4,12 +4,15 @@ import type { ColumnSpec, KeyName, MoveItem, SchemaChange, TableSchema } from '.
 import { groupBy } from '../../shared/group-by.ts';
 import { applyChanges, EMPTY_SCHEMA } from '../../shared/columns/changes.ts';
 import { hasCode } from '../../shared/reads.ts';
+import { keyId } from '../../shared/same-key.ts';
 import { fieldsAt, isEmpty, storedFields } from './contents.ts';
-import { changeSchema, listSchemas, type SchemaEngine } from './schemas.ts';
+import { changeSchema, listSchemas, readSchema, type SchemaEngine } from './schemas.ts';
 
 export interface BucketChanges {
   readonly bucket: string;
   readonly changes: readonly SchemaChange[];
+  /** In an undo: the fields to remove that the bucket's records had before the move, without a column. */
+  readonly undeclared?: readonly string[];
 }
 
 export interface CarryPlan {
@@ -76,16 +79,7 @@ export async function planCarry(engine: SchemaEngine, { items, keys, emptyTarget
       ...(emptyTargets.includes(to) && { covered: await storedFields(engine, to, coveringFields(target)) }),
     });
   }
-  for (const [from, leaving] of groupBy(rows, (row) => row.from.bucket))
-    for (const [to, arrived] of groupBy(leaving, (row) => row.to.bucket)) {
-      const columns = await usedColumns(
-        engine,
-        before.get(from) ?? EMPTY_SCHEMA,
-        to,
-        arrived.map((row) => row.to.key),
-      );
-      carried.push({ from, to, isEmptied: false, schema: { columns, views: [] } });
-    }
+  carried.push(...(await carriedByRows(engine, rows)));
   const { steps, undo } = plan(before, carried);
   const linked = new Set([...before.values()].flatMap(({ columns }) => columns.map(({ folder }) => folder)));
   const isRename =
@@ -99,7 +93,52 @@ export async function planCarry(engine: SchemaEngine, { items, keys, emptyTarget
         !before.has(to) &&
         !linked.has(to),
     );
-  return isRename ? { steps } : { steps, undo };
+  if (isRename) return { steps };
+  const moved = new Set(keys.map(({ to }) => keyId(to)));
+  const noted: BucketChanges[] = [];
+  for (const { bucket, changes } of undo) {
+    const stored = await storedFields(engine, bucket, removedBy(changes), (key) => !moved.has(keyId({ bucket, key })));
+    noted.push({ bucket, changes, undeclared: [...stored] });
+  }
+  return { steps, undo: noted };
+}
+
+/**
+ * Adapts the steps that revert a plan to the records as they are now. A column stays while a record uses it, and the
+ * records that have moved back bring the columns that they have gained.
+ */
+export async function adaptUndo(
+  engine: SchemaEngine,
+  steps: readonly BucketChanges[],
+  keys: Moved['keys'],
+): Promise<readonly BucketChanges[]> {
+  const adapted: BucketChanges[] = [];
+  const declared = (bucket: string): readonly string[] =>
+    steps
+      .flatMap((step) => (step.bucket === bucket ? step.changes : []))
+      .flatMap((one) => ('column' in one && 'set' in one ? one.column : []));
+  for (const { bucket, changes, undeclared = [] } of steps) {
+    const exempt = [...undeclared, ...declared(bucket), ...coveringFields(await readSchema(engine, bucket))];
+    const removed = removedBy(changes).filter((field) => !exempt.includes(field));
+    adapted.push({ bucket, changes: without(changes, await storedFields(engine, bucket, removed)) });
+  }
+  for (const { bucket, changes } of await missingColumns(engine, keys))
+    adapted.push({ bucket, changes: without(changes, new Set(declared(bucket))) });
+  return adapted;
+}
+
+/** The steps that declare the columns which moved records use, and which their new bucket lacks. */
+export async function missingColumns(engine: SchemaEngine, keys: Moved['keys']): Promise<readonly BucketChanges[]> {
+  const steps: BucketChanges[] = [];
+  for (const { to, schema } of await carriedByRows(
+    engine,
+    keys.filter(({ from, to }) => from.bucket !== to.bucket),
+  )) {
+    const present = new Set((await readSchema(engine, to)).columns.map(({ field }) => field));
+    const changes = without(additions(schema, EMPTY_SCHEMA), present);
+    if (changes.length > 0) steps.push({ bucket: to, changes });
+  }
+  return steps;
 }
 
 /** Repeating the steps after an interruption does no harm. */
@@ -113,6 +152,25 @@ export function unlessSchemaRefused(log: Log, change: Promise<void>): Promise<vo
     if (!hasCode(error, 'BAD_REQUEST') && !hasCode(error, 'NEEDS_UPDATE')) throw error;
     log('warn', 'The columns of a bucket could not follow its keys.', { err: error });
   });
+}
+
+function removedBy(changes: readonly SchemaChange[]): readonly string[] {
+  return changes.flatMap((change) => ('column' in change && 'remove' in change ? change.column : []));
+}
+
+function without(changes: readonly SchemaChange[], fields: ReadonlySet<string>): readonly SchemaChange[] {
+  return changes.filter((change) => !('column' in change && fields.has(change.column)));
+}
+
+async function carriedByRows(engine: SchemaEngine, rows: Moved['keys']): Promise<readonly Carried[]> {
+  const carried: Carried[] = [];
+  for (const [from, leaving] of groupBy(rows, (row) => row.from.bucket))
+    for (const [to, arrived] of groupBy(leaving, (row) => row.to.bucket)) {
+      const keys = arrived.map((row) => row.to.key);
+      const columns = await usedColumns(engine, await readSchema(engine, from), to, keys);
+      carried.push({ from, to, isEmptied: false, schema: { columns, views: [] } });
+    }
+  return carried;
 }
 
 /** The columns of the records' fields. Formulas come along if all that they could refer to does. */

@@ -4,13 +4,11 @@ import type { CausalContext, KeyCommand, Outcome } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { declaresAnything } from '../columns/late-columns.ts';
 import { arrivalsIn, dotOf, hasMark, hasOpenDeletion } from '../moves/marks.ts';
-import { isLive, REVIVED } from '../moves/writes.ts';
+import { FOLLOWED, isLive, REVIVED } from '../moves/writes.ts';
 import { asContext, CARRIED, marksIn, type Routes } from './routes.ts';
 
 type Put = Extract<KeyCommand, { readonly kind: 'put' }>;
 type Import = Extract<KeyCommand, { readonly kind: 'import' }>;
-
-const FOLLOWED = 'followed-';
 
 export function withFolderMarks(engine: Engine, routes: () => Routes): Engine {
   async function write(put: Put, marks: CausalContext): Promise<Outcome> {

@@ -6,10 +6,11 @@
  *     @~ job   counter 1: the key was created after this job.   counter 2: the job carried the key here.
  */
 import * as v from 'valibot';
-import { type CausalContext, MARK_PREFIX } from '../../../p2p/index.ts';
+import type { CausalContext } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { groupBy } from '../../shared/group-by.ts';
 import { isSameKey } from '../../shared/same-key.ts';
+import { FOLDER_MOVE as MARK } from '../moves/marks.ts';
 import type { Entry } from './entries.ts';
 
 /** Counters by job. */
@@ -35,7 +36,6 @@ export interface Route {
   readonly next?: KeyName;
 }
 
-const MARK = `${MARK_PREFIX}~`;
 const KNOWN = 1;
 export const CARRIED = 2;
 
@@ -204,8 +204,4 @@ export function marksIn({ upper }: CausalContext): Marks {
 
 export function asContext(marks: Marks): CausalContext {
   return { upper: new Map(Object.entries(marks).map(([job, counter]) => [MARK + job, counter])), except: [] };
-}
-
-export function folderMarksIn(context: CausalContext): CausalContext {
-  return asContext(marksIn(context));
 }

@@ -12,7 +12,6 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { folderMarksIn } from '../folder-moves/routes.ts';
 import { locate } from '../moves/locate.ts';
 import {
   arrivalsIn,
@@ -24,6 +23,7 @@ import {
   hashOf,
   hasMark,
   logOf,
+  folderMarksIn,
 } from '../moves/marks.ts';
 import { addMove, isFollowedIn, type Move, type MovePorts, readMoves } from '../moves/move-log.ts';
 import {

@@ -2,6 +2,7 @@
 import { COLUMNS_BUCKET } from '../../../p2p/index.ts';
 import { isReader, whenWritable } from '../../base/engine/access.ts';
 import type { TableSchema } from '../../contract/index.ts';
+import { carryColumnsOfLateEdits } from '../../data/columns/late-edits.ts';
 import { keepRegistersJoined } from '../../data/columns/register-keys.ts';
 import { readLocalSchema } from '../../data/columns/schemas.ts';
 import { Counts } from '../../data/counts/counts.ts';
@@ -128,6 +129,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   const moves = portsOf(engine);
   const merging = new AutoMerge(scope, { engine, moves, isPaused, self });
   await followLateDeletions(scope, { engine, store, moves, self });
+  carryColumnsOfLateEdits(scope, engine, moves);
   const links = new Links({ engine, search });
   const jobs = new Jobs(scope, {
     dataDir,
