@@ -7,6 +7,7 @@ import { test, type TestContext } from 'node:test';
 import type { ColumnSpec, KeyName } from '../../main/contract/index.ts';
 import type { ExportLine } from '../../main/exchange/backup/backup-line.ts';
 import { exportLines } from '../../main/exchange/backup/transfer-export.ts';
+import { TeamLevel } from '../../main/team/level.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
@@ -204,9 +205,16 @@ test('a late key follows a chain of moves, and a collision keeps both', TIMEOUT,
   await move(ada, 'a/1/', 'a/2/');
   await move(ada, 'a/2/', 'a/1/');
   await move(ada, 'a/1/', 'a/3/');
-  await save(ada, { 'a/3/p.png': 'ada' });
-  await save(ben, { 'a/1/p.png': 'ben', 'a/1/note': '![](p.png)' });
-  await expect({ 'a/3/x': 'x', 'a/3/p.png': 'ada', 'a/3/p 2.png': 'ben', 'a/3/note': '![](p%202.png)' });
+  await save(ada, { 'a/3/p.png': 'ada', 'a/3/y': 'ada' });
+  await remove(ada, 'a/3/y');
+  await save(ben, { 'a/1/y': 'ben', 'a/1/p.png': 'ben', 'a/1/note': '![](p.png)' });
+  await expect({
+    'a/3/x': 'x',
+    'a/3/p.png': 'ada',
+    'a/3/y 2': 'ben',
+    'a/3/p 2.png': 'ben',
+    'a/3/note': '![](p%202.png)',
+  });
 });
 
 test('undoing a move, or deleting its destination, ends forwarding', TIMEOUT, async (t) => {
@@ -225,7 +233,7 @@ test('keys of an older release stay, also after its update', TIMEOUT, async (t) 
   await move(ada, 'a/1/', 'a/2/');
   await save(ben, { 'a/1/old': 'o' });
   const writers = (await read(ben, 'a/1/old')).siblings.map(({ writtenBy }) => writtenBy);
-  for (const { member } of [ada, ben]) t.mock.method(member.backend.session.level, 'behind', () => writers);
+  t.mock.method(TeamLevel.prototype, 'behind', () => writers);
   await expect({ 'a/2/x': 'x', 'a/1/old': 'o' });
   t.mock.restoreAll();
   await save(ada, { 'a/1/old': 'edited' });
@@ -234,7 +242,7 @@ test('keys of an older release stay, also after its update', TIMEOUT, async (t) 
 
 test("below the level, only the mover's kept places follow", TIMEOUT, async (t) => {
   const { ada, ben, expect, separate } = await setUp(t, { 'a/1/x': 'x' });
-  t.mock.method(ada.member.backend.session.level, 'reach', () => Promise.resolve(false));
+  t.mock.method(TeamLevel.prototype, 'reach', () => Promise.resolve(false));
   await ada.call('keepLocal', { bucket: 'a', prefix: '1/', isKept: true });
   await separate();
   await move(ada, 'a/1/', 'a/2/');

@@ -19,6 +19,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import type { Move } from '../../shared/links/plan.ts';
+import { t } from '../../shared/messages/errors.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
@@ -33,7 +34,7 @@ import { moveKey } from '../moves/move-key.ts';
 import { isFollowedIn, type MovePorts } from '../moves/move-log.ts';
 import { originOf } from '../moves/origin.ts';
 import { unusedKey } from '../moves/unused-key.ts';
-import { isLive, RELINKED, writeStep } from '../moves/writes.ts';
+import { isDeparture, isLive, RELINKED, writeStep } from '../moves/writes.ts';
 import { type LinkPorts, notesLinkingTo, relinkMoved, repairLinks } from './dead-links.ts';
 import type { KnownMoves } from './folder-moves.ts';
 import { asContext, CARRIED, marksIn, moved, type Rule } from './routes.ts';
@@ -208,6 +209,9 @@ export class Forwarder {
     const behind = level.behind('folderMoves');
     const unmarked = live.find(({ writtenBy }) => behind.includes(writtenBy));
     if (unmarked !== undefined) return this.#pin(from, unmarked).then(() => undefined);
+    // A move onto a deleted record would take that record's row in the Trash.
+    if (!mayNumber && !(await ports.keys.read(wanted)).siblings.every(isDeparture))
+      throw new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken'));
     const to = mayNumber ? await this.#freeKey(from, live, wanted) : wanted;
     await moveKey(ports, from, to, { folder, marks: asContext(marks) });
     // After a failure, `IdUpdater` makes the update.
@@ -225,12 +229,12 @@ export class Forwarder {
   async #freeKey(from: KeyName, live: readonly ReadSibling[], wanted: KeyName): Promise<KeyName> {
     const ports = this.#ports;
     const originsAt = (name: KeyName, siblings: readonly ReadSibling[]) =>
-      Promise.all(siblings.filter(isLive).map((one) => originOf(ports, name, one)));
+      Promise.all(siblings.filter((one) => !isDeparture(one)).map((one) => originOf(ports, name, one)));
     const own = await originsAt(from, live);
     const taken: [KeyName, readonly ReadSibling[]][] = [];
     const free = await unusedKey(ports, wanted, (siblings, name) => {
       taken.push([name, siblings]);
-      return siblings.length === 0 || (isSameKey(name, wanted) && !siblings.some(isLive));
+      return siblings.length === 0 || (isSameKey(name, wanted) && siblings.every(isDeparture));
     });
     for (const [name, siblings] of taken)
       if ((await originsAt(name, siblings)).some((one) => one === undefined || own.includes(one))) return name;
