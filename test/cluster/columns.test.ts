@@ -104,7 +104,7 @@ test('the command line takes a bucket name first, and then an unambiguous title'
   assert.equal(cli('title', 'one', 'First').stdout, 'First\n');
   assert.deepEqual((await ada.ask('GET', '/v1/buckets/one/title')).json(), { bucket: 'one', title: 'First' });
   assert.match(cli('ls').stdout, /\none +First\n/);
-  assert.match(cli('titles', '--bucket', 'First').stdout, /\none +k /);
+  await soon(async () => assert.match(cli('titles', '--bucket', 'First').stdout, /\none +k /));
   assert.equal(cli('title', 'First', 'two').status, 0);
   const named = cli('get', 'two', 'k');
   assert.deepEqual([named.stdout.trim(), /also the title of "one"/.test(named.stderr)], ['in two', true]);
