@@ -9,7 +9,13 @@
  * An import into another team renames the marks that keep keys in place, so that team ignores the records.
  */
 import * as v from 'valibot';
-import { type BucketSettings, DEFAULT_SETTINGS, FOLDER_MOVES_BUCKET, type Store } from '../../../p2p/index.ts';
+import {
+  type BucketSettings,
+  DEFAULT_SETTINGS,
+  FOLDER_MOVES_BUCKET,
+  IMPORTS_BUCKET,
+  type Store,
+} from '../../../p2p/index.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { storedRows } from '../../base/engine/every-key.ts';
@@ -104,6 +110,9 @@ export class Entries {
   async begin(id: string, move: FolderMove): Promise<void> {
     const setUp = { kind: 'import-bucket', bucket: FOLDER_MOVES_BUCKET, settings: SETTINGS, dryRun: false } as const;
     await expectWithRetry(this.#init.engine, setUp, 'bucket-imported');
+    // Imports need a folder's former names in a restored team too, and backups omit this bucket.
+    if (this.#init.engine.bucketSettings(IMPORTS_BUCKET).n === 'all')
+      await this.#write(IMPORTS_BUCKET, `moves/${id}`, { move });
     await this.#add(id, { move });
   }
 
@@ -115,14 +124,14 @@ export class Entries {
     return this.#add(`${id}/ended`, {});
   }
 
+  async #write(bucket: string, key: string, record: Stored): Promise<void> {
+    const value = Buffer.from(JSON.stringify({ version: FORMAT, ...record }));
+    await new BulkAccess(this.#init.engine, true).write({ bucket, key, value, contentType: 'application/json' });
+  }
+
   async #add(id: string, record: Stored): Promise<void> {
     if (this.#records.has(id)) return;
-    await new BulkAccess(this.#init.engine, true).write({
-      bucket: FOLDER_MOVES_BUCKET,
-      key: this.#prefix + id,
-      value: Buffer.from(JSON.stringify({ version: FORMAT, ...record })),
-      contentType: 'application/json',
-    });
+    await this.#write(FOLDER_MOVES_BUCKET, this.#prefix + id, record);
     this.#records.set(id, record);
     this.#onChange();
   }
