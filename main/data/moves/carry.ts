@@ -39,18 +39,38 @@ export async function carry(
   ]);
   const id = [...carried.upper.keys()];
   const deletion = home.read.siblings.find((one) => !isLive(one) && home.lineage.hasArrival(one.past, home.arrival));
-  if (home.isDeleted && deletion !== undefined) {
-    const context = await writeStep(ports, home.name, edit, { id, past: record });
-    await writeStep(ports, home.name, DELETED, {
-      id: [...id, context],
-      context,
-      past: union(covering([deletion]), carried),
-    });
-    return 'written';
+  if (deletion !== undefined) {
+    if (home.isDeleted) {
+      const context = await writeStep(ports, home.name, edit, { id, past: record });
+      const past = union(covering([deletion]), carried);
+      await writeStep(ports, home.name, DELETED, { id: [...id, context], context, past });
+      return 'written';
+    }
+    if (beatsRival(deletion, move, home) && isSame(edit, base)) return 'there';
   }
-  // A rival move has only copied the record that was deleted here.
-  const isBeaten = move.folder !== undefined || (deletion && hasLeftTeam(deletion.past, stayOf(home.arrival)));
-  if (deletion !== undefined && move.fork !== undefined && isBeaten === true && isSame(edit, base)) return 'there';
+  if (await mergeInto(ports, home, holders, { late, shared, id, marks })) return 'written';
+  // A sibling would replace the note there, so the conflict stays at the old key.
+  if (ports.settingsOf(home.name.bucket).resolution === 'lww') return 'waiting';
+  const [holder] = holders;
+  const context = shared === undefined || holder === undefined ? '' : await graft(ports, home, holder, shared, id);
+  await writeStep(ports, home.name, edit, { id, context, past: marks });
+  return 'written';
+}
+
+interface Carried {
+  readonly late: Counted;
+  readonly shared: Counted | undefined;
+  readonly id: readonly string[];
+  readonly marks: CausalContext;
+}
+
+/** Returns false if the edit clashes with every holder. */
+async function mergeInto(
+  ports: MovePorts,
+  home: Home,
+  holders: readonly ReadSibling[],
+  { late, shared, id, marks }: Carried,
+): Promise<boolean> {
   const mayMerge = isFollowedIn(ports, home.name.bucket);
   for (const holder of holders) {
     const held = await counted(ports, home.name, holder);
@@ -60,14 +80,14 @@ export async function carry(
     if (merged === undefined) continue;
     const step = { id: [...id, holder.dot], past: union(covering([holder]), marks), isCopy: merged === holder };
     await writeStep(ports, home.name, merged, step);
-    return 'written';
+    return true;
   }
-  // A sibling would replace the note there, so the conflict stays at the old key.
-  if (ports.settingsOf(home.name.bucket).resolution === 'lww') return 'waiting';
-  const [holder] = holders;
-  const context = shared === undefined || holder === undefined ? '' : await graft(ports, home, holder, shared, id);
-  await writeStep(ports, home.name, edit, { id, context, past: marks });
-  return 'written';
+  return false;
+}
+
+/** Whether a deletion also applies to the unchanged copy that a rival move has made. */
+function beatsRival({ past }: ReadSibling, { fork, folder }: Move, { arrival }: Home): boolean {
+  return fork !== undefined && (folder !== undefined || hasLeftTeam(past, stayOf(arrival)));
 }
 
 /** The latest ancestor of the edit that the new key already contains; `undefined` unless it is certain. */
