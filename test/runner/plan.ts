@@ -118,6 +118,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/cluster/batches.test.ts',
       'test/cluster/columns.test.ts',
       'test/cluster/ids.test.ts',
+      'test/cluster/mixed-identity.test.ts',
       'test/cluster/released-member.test.ts',
     ],
   },
