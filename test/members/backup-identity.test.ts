@@ -9,7 +9,7 @@ import { contextOf } from '../../main/data/moves/marks.ts';
 import { marksToDepart, originOf } from '../../main/data/moves/origin.ts';
 import type { ExportLine } from '../../main/exchange/backup/backup-line.ts';
 import { exportLines } from '../../main/exchange/backup/transfer-export.ts';
-import { DEPARTING } from '../../main/exchange/other-teams/departure.ts';
+import { DEPARTING } from '../../main/data/moves/departing.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam, VirtualTeam } from './virtual-team.ts';
 

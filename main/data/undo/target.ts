@@ -12,6 +12,11 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { isSameKey } from '../../shared/same-key.ts';
+<<<<<<< ours
+=======
+import { folderMarksIn } from '../folder-moves/routes.ts';
+import { DEPARTING, hasDeparted } from '../moves/departing.ts';
+>>>>>>> theirs
 import { locate } from '../moves/locate.ts';
 import {
   arrivalsIn,
@@ -70,6 +75,8 @@ export async function findTarget(
 ): Promise<Target | undefined> {
   const name = { bucket: entry.bucket, key: entry.key };
   const { siblings } = read;
+  if (siblings.some((one) => one.writeId.startsWith(DEPARTING)) && departuresIn(contextOf(read)).length === 0)
+    return undefined;
   const marks = marksOf(entry);
   const context = contextOf(read);
   const origin = entry.marks && entry.before.length > 0 ? await originOf(ports, name, { past: marks }) : undefined;
@@ -81,7 +88,7 @@ export async function findTarget(
   const own = entry.origin ?? origin ?? (await createdOrigin(ports, entry, written, read));
   if (own === undefined) return here;
   const found = await locate(ports, { ...name, origin: own });
-  if (found.state === 'departed') return undefined;
+  if (hasDeparted(found)) return undefined;
   if (found.state === 'unknown') {
     if (found.isArriving) throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
     return { ...here, siblings: [], isShared: siblings.some(isLive) };

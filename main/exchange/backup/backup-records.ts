@@ -28,7 +28,7 @@ import type { Move, MoveLog, MovePorts } from '../../data/moves/move-log.ts';
 import { originsOf, staysOf } from '../../data/moves/origin.ts';
 import { NO_TRACE } from '../../data/moves/sightings.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { hasDeparted } from '../other-teams/departure.ts';
+import { hasDeparted } from '../../data/moves/departing.ts';
 import type { KeyLine, LineSibling } from './backup-line.ts';
 
 /** A sibling of a line. Its contexts and moves name the actors of the team that made the backup. */

@@ -6,7 +6,7 @@ import { locate } from '../../data/moves/locate.ts';
 import { covering } from '../../data/moves/marks.ts';
 import { isLive } from '../../data/moves/writes.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { hasDeparted } from '../other-teams/departure.ts';
+import { hasDeparted } from '../../data/moves/departing.ts';
 import type { Change, Entry } from './ledger.ts';
 import { push } from './push.ts';
 import type { MirrorSettings } from './settings.ts';

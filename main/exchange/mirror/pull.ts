@@ -6,7 +6,7 @@ import { arrivalsIn, byRank, dotOf } from '../../data/moves/marks.ts';
 import { findMove } from '../../data/moves/trail.ts';
 import { t as errors } from '../../shared/messages/errors.ts';
 import { t } from '../../shared/messages/mirror.ts';
-import { hasDeparted } from '../other-teams/departure.ts';
+import { hasDeparted } from '../../data/moves/departing.ts';
 import type { Entry } from './ledger.ts';
 import { copyPathOf, type Names } from './names.ts';
 import { movedEntry, recordOf } from './records.ts';

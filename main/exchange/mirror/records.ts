@@ -7,7 +7,7 @@ import { closingMarks, contextOf } from '../../data/moves/marks.ts';
 import type { MovePorts } from '../../data/moves/move-log.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { hasDeparted } from '../other-teams/departure.ts';
+import { hasDeparted } from '../../data/moves/departing.ts';
 import { afterMove } from '../working-copies/moved-record.ts';
 import type { Change, Entry, Gone, Ledger, Swap } from './ledger.ts';
 import type { MirrorSettings } from './settings.ts';

@@ -29,7 +29,7 @@ import { isDeparture, isLive } from '../../data/moves/writes.ts';
 import { DELETION, dotsOf, entryOf, linesOf, UndoJournal, type WriteEntry } from '../../data/undo/journal.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { t } from '../../shared/messages/teams.ts';
-import { DEPARTING } from './departure.ts';
+import { DEPARTING } from '../../data/moves/departing.ts';
 import type { CopyTeam } from './ports.ts';
 import type { CopiedKey } from './selection.ts';
 

@@ -13,7 +13,7 @@ import { locate } from '../../data/moves/locate.ts';
 import { covering, dotOf } from '../../data/moves/marks.ts';
 import type { MovePorts } from '../../data/moves/move-log.ts';
 import { REVIVED } from '../../data/moves/writes.ts';
-import { hasDeparted } from '../other-teams/departure.ts';
+import { hasDeparted } from '../../data/moves/departing.ts';
 import type { CopyRecord } from './journal.ts';
 import { afterMove } from './moved-record.ts';
 

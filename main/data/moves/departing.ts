@@ -1,4 +1,4 @@
-import type { Located } from '../../data/moves/locate.ts';
+import type { Located } from './locate.ts';
 
 /** Prefix of the write id of a deletion that moves its record to another team. */
 export const DEPARTING = 'departing-';
