@@ -84,7 +84,7 @@ async function namesOf(api: Api, deleted: boolean): Promise<KeyName[]> {
 
 function itemsOf(name: KeyName, { siblings, context }: Pick<ReadResult, 'siblings' | 'context'>): Item[] {
   const shared = { place: placeOf(name), isConflict: siblings.length > 1, context };
-  return [...groupBy(textsOf(siblings), thingIn)].flatMap(([thing, texts]) =>
+  return [...groupBy(textsOf(siblings).sort(), thingIn)].flatMap(([thing, texts]) =>
     thing === undefined ? [] : [{ ...shared, thing, texts, content: contentOf(texts) }],
   );
 }
