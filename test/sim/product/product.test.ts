@@ -1,0 +1,32 @@
+/** Whole members against the model. `npm run sim -- product --seed N --shrink` shortens a seed that fails. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { REGRESSIONS } from './regressions.ts';
+import type { Plan, Run } from './run-seed.ts';
+import { parseSteps } from './step.ts';
+import { replayOf, runPlans } from './workers.ts';
+
+const SEEDS = 5;
+
+async function runsOf(plans: readonly Plan[]): Promise<Run[]> {
+  const runs: Run[] = [];
+  await runPlans(plans, 1, (run) => runs.push(run));
+  return runs;
+}
+
+test('lists of steps that once failed keep every law', async (t) => {
+  const plans = REGRESSIONS.map(([, seed, steps]) => ({ seed, steps: parseSteps(steps) }));
+  for (const [at, run] of (await runsOf(plans)).entries())
+    await t.test(REGRESSIONS[at]![0], () => {
+      assert.ok(run.failure === undefined, `${run.failure?.message}\n${replayOf(run)}`);
+      assert.equal(run.steps.length, plans[at]!.steps.length, 'a step was skipped');
+    });
+});
+
+test(`seeds 1 to ${SEEDS} keep every law`, async () => {
+  const runs = await runsOf(Array.from({ length: SEEDS }, (_, at) => ({ seed: at + 1 })));
+  assert.deepEqual(
+    runs.flatMap(({ seed, failure }) => (failure ? [`seed ${seed}: ${failure.message}`] : [])),
+    [],
+  );
+});

@@ -1,0 +1,94 @@
+/** Lists of steps that once failed. The seed decides the team's size and the members' randomness. */
+export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps: string])[] = [
+  [
+    'a late row follows its folder',
+    1,
+    '1 ada create shop/N1.md; 5 ben separate; 6 ada move-bucket shop/ yard/; 7 ben create shop/N7.json',
+  ],
+  [
+    'a deletion beats the move of its folder',
+    8,
+    '4 cleo create office/a/N4.md; 9 ben separate; 12 ada move-folder office/a/ shop/b/; 16 ben delete-folder office/a/',
+  ],
+  [
+    'rival moves leave one folder',
+    1,
+    '1 ada create shop/N1.md; 2 ada create shop/N2.md; 3 ada create shop/N3.json; 4 ada create shop/N4.md; 5 ben separate; 6 ada move-bucket shop/ yard/; 7 ben move-bucket shop/ attic/',
+  ],
+  [
+    'a taking stays with the deleted row',
+    1,
+    '1 ada create shop/N1.json; 5 ben separate; 6 ada replace t1; 7 ben take t1',
+  ],
+  [
+    'a backup brings a renamed note back once',
+    1,
+    '1 ada create shop/N1.md; 5 ada back-up; 6 ada move t1 shop/N6.md; 7 ada bring-back 5',
+  ],
+  [
+    'a repeated import finds its moved row',
+    1,
+    '19 ben import shop/a/N19.json; 23 cleo move-bucket shop/ attic/; 29 ada import-again 19',
+  ],
+  [
+    'a late edit of a departed row stays out of its successor',
+    12,
+    '3 cleo create office/a/N3.json; 4 ada create shop/N4.json; 6 cleo separate; 7 cleo move-to-team t4; 11 cleo reuse-title shop/N4.json; 15 ada edit t4',
+  ],
+  [
+    'a late stocktaking follows a move',
+    41,
+    '1 cleo create office/N1.json; 9 ada go-back office 1; 17 ada back-up; 20 ada take t1; 22 cleo separate; 23 ben bring-back 17; 27 cleo move t1 office/N4.json',
+  ],
+  [
+    'a revived row joins its moved copy',
+    49,
+    '1 ada create shop/a/N1.json; 6 ben back-up; 14 ben separate; 25 cleo move-bucket shop/ office/; 28 ben replace t1; 30 cleo take t1; 36 ben bring-back 6',
+  ],
+  [
+    'a deletion beats rival moves of its folder',
+    53,
+    '2 cleo create shop/N2.json; 5 cleo separate ada; 8 ben move-folder shop/ yard/a/; 12 cleo take t2; 18 ada move-folder shop/ attic/b/; 19 cleo delete-folder attic/b/',
+  ],
+  [
+    'a deletion counts after its successor has moved too',
+    60,
+    '3 ada create shop/a/N3.md; 23 ben separate; 33 cleo move-folder shop/a/ shop/c/; 34 ben replace t3; 37 ben move-folder shop/a/ shop/c/',
+  ],
+  [
+    'a label finds a row that is restored after collection',
+    33,
+    '2 ben create office/a/N2.json; 13 ada back-up; 14 ada move-folder office/a/ yard/c/; 19 ben label t2; 28 ada delete-folder yard/c/; 34 ada collect; 35 cleo bring-back 13',
+  ],
+  [
+    'a late edit stays out of the note that took its title',
+    181,
+    '4 cleo create office/N4.md; 7 ben separate; 15 ben replace t4; 17 ada attach t4',
+  ],
+  [
+    'a restored count survives a concurrent edit',
+    96,
+    '2 ben create office/N2.json; 15 cleo back-up; 16 cleo take t2; 17 ben separate cleo; 19 ada bring-back 15; 34 cleo edit t2',
+  ],
+  [
+    'a move keeps the takings of a deleted sibling',
+    161,
+    '1 ada create office/N1.json; 7 ben separate; 9 ada take t1; 11 cleo delete-folder office/; 18 ben move-bucket office/ shop/; 29 ben take t1; 32 ada heal; 36 ben move-bucket shop/ yard/',
+  ],
+  [
+    'a deletion counts after its successor was renamed',
+    185,
+    '1 cleo create office/a/N1.md; 7 cleo separate; 11 ada replace t1; 14 ada move t11 office/a/N14.md; 16 cleo move-folder office/a/ office/b/',
+  ],
+  [
+    'a backup keeps two notes at one key',
+    45,
+    '3 ada create shop/a/N3.md; 5 ada back-up; 10 ben separate; 19 ben replace t3; 20 ada move-folder shop/a/ office/a/; 21 ada edit t3; 24 ada undo 20',
+  ],
+  [
+    'a backup keeps the takings of a row in conflict',
+    1,
+    '1 ada create shop/N1.json; 5 ben separate; 6 ben take t1; 7 ben edit t1; 8 ada take t1; 14 ada edit t1',
+  ],
+  ['an isolated device issues the first label', 18, '2 cleo create office/a/N2.md; 5 ben separate; 8 ben label t2'],
+];
