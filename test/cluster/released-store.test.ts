@@ -74,7 +74,11 @@ async function opensWithoutLoss(release: string): Promise<void> {
       const lines = (await member.ask('GET', '/v1/export')).text.trimEnd().split('\n');
       assert.deepEqual(
         lines
-          .map((line) => JSON.parse(line) as { bucket: string })
+          // Those releases did not export origins.
+          .map(
+            (line) =>
+              JSON.parse(line, (name, value: unknown) => (name === 'record' ? undefined : value)) as { bucket: string },
+          )
           .filter(({ bucket }) => !bucket.startsWith('.ringleaf-') && !FILE_BUCKETS.has(bucket)),
         expected.export,
       );
