@@ -12,11 +12,7 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-<<<<<<< ours
-=======
-import { folderMarksIn } from '../folder-moves/routes.ts';
 import { DEPARTING, hasDeparted } from '../moves/departing.ts';
->>>>>>> theirs
 import { locate } from '../moves/locate.ts';
 import {
   arrivalsIn,
