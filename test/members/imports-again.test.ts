@@ -187,7 +187,7 @@ test('a team that was restored from a backup knows what was imported', TIMEOUT, 
   await take(ada, 'Saw.json');
   await move(ada, 'Drill.json', 'Hammer.json');
   const lines = Readable.from(exportLines(ada.member.dispatch.engine(), undefined, { isReachable: true }));
-  const backup = (await team.run(lines.map(({ text }: ExportLine) => text).toArray())).join('');
+  const backup = (await team.run(lines.map(({ text }: { text: string }) => text).toArray())).join('');
   const ben = await team.add('ben');
   await ben.call('createTeam', { name: 'New', partitions: 16 });
   const { id } = await ben.call('openBackupRestore', { name: 'backup.jsonl' });
@@ -206,4 +206,20 @@ test('the export of a team brings the titles of its folders', TIMEOUT, async (t)
   const manifest = { version: 1, scope: 'team', buckets: [{ ...folder, path: 'Plans' }], files: [] };
   await importFiles(t, ada, { 'Plans/a.md': 'text', '.ringleaf-export.json': JSON.stringify(manifest) });
   assert.deepEqual((await ada.call('folderTitles', {})).folders, [folder]);
+});
+
+test('a killed import stores the bases of the rows that it had written', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  const crashed = Promise.withResolvers<void>();
+  ada.member.dispatch.onEvent((event) => {
+    if (event.type === 'put' && event.key === 'Drill.json') crashed.resolve(ada.crash());
+  });
+  const { id } = await ada.call('openSheetImport', { name: 'a.csv', bucket, dryRun: false });
+  await ada.call('uploadSheet', { id, bytes: csvOf(ROWS).toString('base64'), isLast: true });
+  await team.run(crashed.promise);
+  await ada.start();
+  await ended(ada, id);
+  await move(ada, 'Drill.json', 'Hammer.json');
+  await importCsv(ada, csvOf({ 'Drill.json': { ...DRILL, n: 7 } }));
+  assert.deepEqual(await stock(ada), ['Hammer.json 7 hall', 'Saw.json 5 shed']);
 });
