@@ -156,8 +156,9 @@ export class PartitionFetcher {
     return { members, needed: sourcesNeeded(debt, partition, members) };
   }
 
-  /** Whether the key is pending only because its bucket's `n` increased, in a store that is complete otherwise. */
+  /** Whether the key is pending only because its bucket adopted its first settings, in an otherwise complete store. */
   isGainingCopy(ref: KeyRef): boolean {
+    if (this.#team.buckets.get(ref.bucket)?.version !== 0) return false;
     return this.formerOwners(ref) !== undefined && this.#debts.every(({ scope }) => scope.bucket !== undefined);
   }
 

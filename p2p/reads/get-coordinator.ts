@@ -88,8 +88,8 @@ interface Get {
   /** The local copy, if this device has one that does not count towards the quorum. */
   own: KeyObject | undefined;
   /**
-   * One reply suffices, and this device owns the key only since its bucket gained copies. A folder that was made offline
-   * is such a bucket, and must be usable before its former owners can confirm that they have nothing.
+   * One reply suffices, and this device owns the key only since its bucket got its first settings. A folder that
+   * was made offline must be usable before its former owners can confirm that they have nothing.
    */
   isOwnEnough: boolean;
   /** Progress of the check for a local copy. Already `over` if this device is a target. */
@@ -437,6 +437,7 @@ export class GetCoordinator {
     get.isAnswered = true;
     const object = visibleSiblings(this.#team, get.request.ref, kept);
     const { needed } = get.tally;
+    const away = this.#offlineOwners(get);
     get.request.respond({
       kind: 'reading',
       object,
@@ -444,7 +445,7 @@ export class GetCoordinator {
       replies: this.#replies(get),
       needed,
       evidence: this.#evidence(get),
-      away: this.#offlineOwners(get),
+      away: get.isOwnEnough ? away.filter((member) => member !== this.#team.self) : away,
     });
   }
 

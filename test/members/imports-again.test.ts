@@ -186,6 +186,7 @@ test('a team that was restored from a backup knows what was imported', TIMEOUT, 
   await importCsv(ada, csvOf(ROWS));
   await take(ada, 'Saw.json');
   await move(ada, 'Drill.json', 'Hammer.json');
+  await ada.call('move', { from: { bucket, key: '' }, to: { bucket: 'store', key: '' }, folder: true });
   const lines = Readable.from(exportLines(ada.member.dispatch.engine(), undefined, { isReachable: true }));
   const backup = (await team.run(lines.map(({ text }: { text: string }) => text).toArray())).join('');
   const ben = await team.add('ben');
@@ -196,8 +197,9 @@ test('a team that was restored from a backup knows what was imported', TIMEOUT, 
   await ben.call('awaitJob', { id });
   await ben.call('runBackupRestore', { id });
   await ben.call('awaitJob', { id });
+  assert.equal((await importCsv(ben, csvOf(ROWS), { bucket: 'store' })).written, 0);
   assert.equal((await importCsv(ben, csvOf({ ...ROWS, 'Drill.json': { ...DRILL, n: 7 } }))).written, 1);
-  assert.deepEqual(await stock(ben), ['Hammer.json 7 hall', 'Saw.json 4 shed']);
+  assert.deepEqual(await stock(ben, 'store'), ['Hammer.json 7 hall', 'Saw.json 4 shed']);
 });
 
 test('the export of a team brings the titles of its folders', TIMEOUT, async (t) => {
@@ -222,4 +224,19 @@ test('a killed import stores the bases of the rows that it had written', TIMEOUT
   await move(ada, 'Drill.json', 'Hammer.json');
   await importCsv(ada, csvOf({ 'Drill.json': { ...DRILL, n: 7 } }));
   assert.deepEqual(await stock(ada), ['Hammer.json 7 hall', 'Saw.json 5 shed']);
+});
+
+test('a row that names a renamed record takes it over, unless titles were swapped', TIMEOUT, async (t) => {
+  const { ada } = await formTeam(t, ['ada']);
+  const rows = { A: DRILL, B: { n: 5, place: 'shed' } };
+  await importCsv(ada, csvOf(rows));
+  await move(ada, 'A', 'C');
+  await move(ada, 'B', 'A');
+  assert.equal((await importCsv(ada, csvOf(rows))).written, 0);
+  await move(ada, 'A', 'B');
+  await importCsv(ada, csvOf({ C: DRILL, A: { n: 2, place: 'van' } }));
+  assert.deepEqual(await stock(ada), ['A 2 van', 'B 5 shed', 'C 100 hall']);
+  await ada.call('move', { from: { bucket, key: '' }, to: { bucket: 'store', key: '' }, folder: true });
+  await importCsv(ada, csvOf({ C: DRILL, D: DRILL }));
+  assert.equal((await stock(ada, 'store')).at(-1), 'D 100 hall', 'a new row joins the others');
 });

@@ -1,6 +1,7 @@
 /** TR-111: a bucket stays readable and listable while its replication factor increases. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { DEFAULT_SETTINGS } from '../../p2p/index.ts';
 import { Lab } from './lab.ts';
 
 const KEYS = 20;
@@ -38,17 +39,22 @@ for (const others of [[], ['ben'], ['ben', 'cleo', 'dan'], ['ben', 'cleo', 'dan'
   });
 }
 
-test('TR-111 an isolated device reads a bucket that it has just made', () => {
+test('TR-111 an isolated device misses keys only in a bucket that it has just made', () => {
   const others = ['ben', 'cleo', 'dan', 'eve'];
   const lab = new Lab({ up: ['ada', ...others] });
+  lab.fill('old', KEYS);
   lab.run(5_000);
   for (const name of others) lab.member(name).crash();
   lab.run(30_000);
-  lab.ask('ada', { kind: 'set-bucket', bucket: 'notes', settings: { n: 'all', w: 2 } });
+  const settings = { ...DEFAULT_SETTINGS, n: 'all', w: 2 } as const;
+  lab.ask('ada', { kind: 'import-bucket', bucket: 'new', settings, dryRun: false });
+  lab.ask('ada', { kind: 'set-bucket', bucket: 'old', settings });
   for (let at = 0; at < KEYS; at += 1) {
-    const get = { kind: 'get', bucket: 'notes', key: `k${at}` } as const;
+    const get = { kind: 'get', bucket: 'new', key: `k${at}` } as const;
     assert.partialDeepStrictEqual(lab.ask('ada', { ...get, r: 'one' }), { context: '', isMaybeStale: true });
     assert.equal(lab.ask('ada', get)?.kind, 'unreachable');
+    const old = lab.ask('ada', { ...get, bucket: 'old', r: 'one' });
+    assert.ok(old?.kind === 'unreachable' || (old?.kind === 'read' && old.siblings.length === 1));
   }
   assert.notEqual(lab.member('ada').node?.partitionFetcher.owed, 0);
 });

@@ -2,6 +2,7 @@
  * Stores the bases of imports in `.ringleaf-imports`, one page for each group of keys:
  *
  *     BUCKET-HASH/SOURCE/JOB/PAGE-HASH    {version: 1, bucket, rank, at, bases}
+ *     moves/ID                            a copy of a folder's move (`folder-moves/entries.ts`), for backups
  *
  * A key's base is the one in the page with the highest rank. A page is written once and then only loses bases, so
  * concurrent imports and restored backups need no merging.

@@ -4,7 +4,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
-import { type CausalContext, contextOfToken, FOLDER_MOVES_BUCKET } from '../../../p2p/index.ts';
+import { type CausalContext, contextOfToken, FOLDER_MOVES_BUCKET, IMPORTS_BUCKET } from '../../../p2p/index.ts';
 import type { ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
@@ -38,6 +38,8 @@ interface BasesOptions {
   readonly source: Source;
   /** Uses the offline fallback. */
   readonly fallback: boolean;
+  /** The `keyId` of every file or row. It is called only if a record has moved. */
+  readonly names: () => Promise<ReadonlySet<string>>;
   /** Absent in a dry run. */
   readonly writer: BaseWriter | undefined;
 }
@@ -72,6 +74,7 @@ export class ImportBases {
   readonly #ports: MovePorts;
   readonly #pages: BasePages;
   readonly #buckets = new Map<string, Promise<BucketBases>>();
+  #names: Promise<ReadonlySet<string>> | undefined;
   #folderMoves: Promise<readonly FolderMove[]> | undefined;
 
   constructor(engine: Engine, options: BasesOptions) {
@@ -124,8 +127,11 @@ export class ImportBases {
       if (!isUnchanged) return undefined;
       return { state: found.state === 'departed' || (await this.#valuesAt(name)).length > 0 ? 'gone' : 'deleted' };
     }
-    const others = isUnchanged || isSameKey(found.name, name) ? [] : await this.#valuesAt(name);
-    if (others.length > 0 && (this.isExport || (await incoming.matchesValue(others)))) return undefined;
+    if (!isSameKey(found.name, name)) {
+      if (await this.#isClaimed(found.name, base)) return undefined;
+      const others = isUnchanged ? [] : await this.#valuesAt(name);
+      if (others.length > 0 && (this.isExport || (await incoming.matchesValue(others)))) return undefined;
+    }
     return { state: 'live', base, name: found.name, read: await withCounts(this.#engine, found.name, found.read) };
   }
 
@@ -200,6 +206,13 @@ export class ImportBases {
     return undefined;
   }
 
+  /** Whether another file or row names a moved record by its present key, and stands for no other record. */
+  async #isClaimed(name: KeyName, { origin }: Base): Promise<boolean> {
+    if (!(await (this.#names ??= this.#options.names())).has(keyId(name))) return false;
+    const other = (await this.#locate(name)) ?? (await this.#locateFormer(name));
+    return other === undefined || other.base.origin === origin;
+  }
+
   async #valuesAt({ bucket, key }: KeyName): Promise<readonly ReadSibling[]> {
     return (await this.#ports.keys.read({ bucket, key })).siblings.filter(isLive);
   }
@@ -244,6 +257,8 @@ function locateBase(ports: MovePorts, bucket: string, { key, movedTo, origin }: 
 
 /** Includes the moves in a team that was restored into this one. */
 async function readFolderMoves(engine: Engine): Promise<readonly FolderMove[]> {
-  const records = await readAll(engine, FOLDER_MOVES_BUCKET, v.object({ move: FOLDER_MOVE }));
-  return records.map(({ value }) => value.move);
+  const schema = v.object({ move: FOLDER_MOVE });
+  const own = await readAll(engine, FOLDER_MOVES_BUCKET, schema);
+  const backedUp = await readAll(engine, IMPORTS_BUCKET, schema, { prefix: 'moves/' });
+  return [...own, ...backedUp].map(({ value }) => value.move);
 }

@@ -1,5 +1,5 @@
 /** The hashes of a record's fields in a base. Each field is the hash of its name and of its value, and a space ends it. */
-import { hash } from 'node:crypto';
+import { createHash } from 'node:crypto';
 
 /** Hashes of values, by the hash of their field's name. */
 export type FieldHashes = ReadonlyMap<string, string>;
@@ -10,7 +10,7 @@ const HASH_CHARS = 6;
 const FIELDS_MAX = 16_384;
 
 export function fieldHash(text: string): string {
-  return hash('sha256', text, 'base64url').slice(0, HASH_CHARS);
+  return createHash('sha256').update(text).digest('base64url').slice(0, HASH_CHARS);
 }
 
 export function encodeFields(fields: FieldHashes): string {

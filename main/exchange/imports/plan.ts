@@ -13,7 +13,7 @@ import type { FileImport, KeyName } from '../../contract/index.ts';
 import { stateOf } from '../../base/disk/local-file.ts';
 import { GROUP_KEYS } from '../../base/engine/groups.ts';
 import { t } from '../../shared/messages/imports.ts';
-import { isSameKey } from '../../shared/same-key.ts';
+import { isSameKey, keyId } from '../../shared/same-key.ts';
 import type { TableItem } from './reader.ts';
 
 export type Step = ValueStep | TableStep;
@@ -79,6 +79,13 @@ export class Plan {
       else page.push(step);
     }
     if (page.length > 0) yield page;
+  }
+
+  /** The `keyId` of every value. */
+  async names(): Promise<ReadonlySet<string>> {
+    const names = new Set<string>();
+    for await (const page of this.pages(0)) for (const step of 'kind' in page ? [] : page) names.add(keyId(step));
+    return names;
   }
 
   /** Reads the content of consecutive small steps in one request. */

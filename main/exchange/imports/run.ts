@@ -112,7 +112,8 @@ class Run {
     const { team, job, fallback, dryRun, keepsExisting, isExport } = options;
     const writer = dryRun ? undefined : { job: job.id, level: team.level };
     const source = isExport ? 'exported-files' : 'files';
-    this.#bases = keepsExisting ? undefined : new ImportBases(team.engine, { source, fallback, writer });
+    const names = () => options.plan.names();
+    this.#bases = keepsExisting ? undefined : new ImportBases(team.engine, { source, fallback, names, writer });
     this.#keys = new BulkAccess(keepingFiles(inBatches(team.engine), team.files), fallback);
   }
 

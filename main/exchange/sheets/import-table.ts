@@ -62,6 +62,8 @@ interface ImportOptions extends Omit<LinkOptions, 'onMissingLink'> {
   readonly onTally?: (tally: SheetTally) => void;
   readonly declarations: ColumnDeclarations;
   readonly bases: ImportBases;
+  /** The bucket that the user chose. Its records may have moved to `bucket`. */
+  readonly namedBucket: string;
   /** Absent unless the import is a job. */
   readonly steps: Steps<SheetTally> | undefined;
 }
@@ -285,7 +287,7 @@ async function importRow(
   { row, at, isNew }: Step & { readonly isNew: boolean },
   options: RowContext,
 ): Promise<Imported> {
-  const { bucket, keepsLater, bases, steps, away } = options;
+  const { namedBucket: bucket, keepsLater, bases, steps, away } = options;
   if (row.key instanceof ApiError) throw row.key;
   const name = { bucket, key: row.key };
   const imported = new ImportedRow(table.columns, row.cells);

@@ -26,6 +26,7 @@ import { writeWorkbook } from './xlsx/write-workbook.ts';
 import { t } from '../../shared/messages/sheets.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import type { SheetWarning } from '../../contract/sheet-report.ts';
+import { keyId } from '../../shared/same-key.ts';
 import { isEmpty } from '../../shared/fields/cell.ts';
 
 export { exportTable, withoutKeys } from './export-table.ts';
@@ -75,7 +76,7 @@ export interface SheetImport extends TableOptions {
  * @throws ApiError if the file is not a table, or the signal's reason.
  */
 export async function importSheet(engine: Engine, bytes: Uint8Array, request: SheetImport): Promise<SheetReport> {
-  const { keyColumn, findsRespelled, job, writer, isHereEnough = false, onTable } = request;
+  const { keyColumn, findsRespelled, job, onTable } = request;
   const sheet = await readSheet(bytes, request);
   const whole = await readTable(sheet, request);
   // With a key column, every row is a record, even one named "Total".
@@ -88,15 +89,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
   if (table.columns.length === 0) throw new ApiError('BAD_REQUEST', t.phrase('tableEmpty'));
   const source = { ...sheet.workbook, headerRow: table.head?.number ?? 0 };
   const named = withPlainKeys(keyRows(table, keyColumn));
-  const isExport = isNamed && (keyColumn ?? KEY_COLUMN) === KEY_COLUMN;
-  const bases = new ImportBases(engine, {
-    source: isExport ? 'exported-sheet' : 'sheet',
-    fallback: isHereEnough,
-    writer,
-  });
-  const sample = named.rows.slice(0, SAMPLE_ROWS).flatMap(({ key }) => (typeof key === 'string' ? key : []));
-  // The columns have moved with the records.
-  const bucket = await bases.homeOf(request.bucket, sample);
+  const { bases, bucket } = await basesOf(engine, named, isNamed, request);
   const { folder, respelled: known, save } = await basisOf(engine, { ...request, bucket });
   const plan = await planColumns(named, folder, {
     choices: new Map(table.columns.map(({ index, name }) => [index, request.choices?.get(name)])),
@@ -122,6 +115,8 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     ...request,
     onColumns,
     declarations,
+    bucket,
+    namedBucket: request.bucket,
     bases,
     steps,
   }).finally(() => declarations.finish());
@@ -144,6 +139,23 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
 /** Streams a table as a file. @throws ApiError `VALUE_TOO_LARGE`, before the first chunk. */
 export function writeTable(rows: Rows, format: 'csv' | 'xlsx'): AsyncGenerator<Uint8Array, void> {
   return format === 'csv' ? inChunks(writeCsv(rows)) : writeWorkbook(rows);
+}
+
+/** Also returns the bucket for columns and new rows, which follow if all records have moved to another one. */
+async function basesOf(
+  engine: Engine,
+  { rows }: KeyedTable,
+  isNamed: boolean,
+  { bucket, keyColumn = KEY_COLUMN, isHereEnough = false, writer }: SheetImport,
+): Promise<{ readonly bases: ImportBases; readonly bucket: string }> {
+  const keys = rows.flatMap(({ key }) => (typeof key === 'string' ? key : []));
+  const bases = new ImportBases(engine, {
+    source: isNamed && keyColumn === KEY_COLUMN ? 'exported-sheet' : 'sheet',
+    fallback: isHereEnough,
+    names: () => Promise.resolve(new Set(keys.map((key) => keyId({ bucket, key })))),
+    writer,
+  });
+  return { bases, bucket: await bases.homeOf(bucket, keys.slice(0, SAMPLE_ROWS)) };
 }
 
 interface Basis {
