@@ -39,8 +39,11 @@ export async function locate(ports: MovePorts, ref: RecordRef): Promise<Located>
   const found = origin === undefined ? NO_TRACE : await followOrigin(ports, await keysUpTo(ports, ref), origin);
   if (found.state === 'unknown') return sighted;
   // Only a restore brings a record back in a way that its sighting does not show, and it leaves a mark.
+  // Below level 2, the record that replaced it has the same origin after an import into another team.
   const restored = found.siblings.find(
-    (one) => isLive(one) && (arrivalsIn(one.past).length > 0 || isImported(one.past)),
+    (one) =>
+      isLive(one) &&
+      (arrivalsIn(one.past).length > 0 || (isImported(one.past) && !(ref.isReplaced && sighted !== NO_TRACE))),
   );
   if (restored !== undefined && isFollowedIn(ports, found.name.bucket))
     return { ...found, update: sightingOf(found.name, found.read, restored) };
