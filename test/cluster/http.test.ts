@@ -436,7 +436,9 @@ describe('other endpoints', () => {
       await other.stop();
       await removeDir(elsewhere);
     });
-    const dry = (await other.ask('POST', '/v1/import?dryRun=true', { body: backup })).json();
+    const { records, ...dry } = (await other.ask('POST', '/v1/import?dryRun=true', { body: backup })).json();
+    const first = ['bytes', 'two'].map((key) => ({ bucket: 'whole', key, becomes: 'added' }));
+    assert.deepEqual(records, { count: 2, first });
     assert.deepEqual([dry.written, dry.failures, dry.settings.written], [4, 0, 1]);
     assert.deepEqual((await other.ask('GET', '/v1/buckets')).json().buckets, []);
     const done = (await other.ask('POST', '/v1/import', { body: backup })).json();
