@@ -11,7 +11,13 @@ function hostWith(bytes: Buffer): FilesHost {
     ),
     'text/plain',
   );
-  const version = { dot: 'a:1', value: encodeManifest(facts), contentType: storedTypeOf(facts), writtenAt: 0 };
+  const version = {
+    dot: 'a:1',
+    writeId: '',
+    value: encodeManifest(facts),
+    contentType: storedTypeOf(facts),
+    writtenAt: 0,
+  };
   const files = { readRange: (_record: object, from: number, to: number) => bytes.subarray(from, to) };
   const engine = {
     execute: () => ({ kind: 'read', siblings: [version], replies: [] }),
