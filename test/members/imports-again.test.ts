@@ -118,7 +118,7 @@ for (const source of ['files', 'rows'] as const) {
   });
 }
 
-test('a large file is replaced in its moved folder only if it has changed', TIMEOUT, async (t) => {
+test('a file that was moved is neither doubled, nor replaced by another with its path', TIMEOUT, async (t) => {
   const { ada } = await formTeam(t, ['ada']);
   const run = (size: number) => importFiles(t, ada, { 'plans/roof.bin': 'x'.repeat(size) });
   await run(1_100_000);
@@ -127,7 +127,10 @@ test('a large file is replaced in its moved folder only if it has changed', TIME
   const { keys } = await ada.call('keys', { bucket });
   assert.deepEqual(
     keys.map(({ key, size }) => [key, size]),
-    [['done/roof.bin', 1_100_001]],
+    [
+      ['done/roof.bin', 1_100_000],
+      ['plans/roof.bin', 1_100_001],
+    ],
   );
 });
 

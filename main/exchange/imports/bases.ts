@@ -128,6 +128,8 @@ export class ImportBases {
       return { state: found.state === 'departed' || (await this.#valuesAt(name)).length > 0 ? 'gone' : 'deleted' };
     }
     if (!isSameKey(found.name, name)) {
+      // Only its path relates such a file to the record, as with a scanner's next `scan.pdf` after the last was filed.
+      if (!isUnchanged && base.fields === undefined) return undefined;
       if (await this.#isClaimed(found.name, base)) return undefined;
       const others = isUnchanged ? [] : await this.#valuesAt(name);
       if (others.length > 0 && (this.isExport || (await incoming.matchesValue(others)))) return undefined;
