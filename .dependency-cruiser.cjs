@@ -135,7 +135,7 @@ module.exports = {
       { path: '^storage/' },
       {
         path: '^(p2p|main|renderer)/',
-        pathNot: '^p2p/(ports\\.ts|types\\.ts|bytes/|causality/(retention|object-pieces)\\.ts)',
+        pathNot: '^p2p/(ports\\.ts|types\\.ts|bytes/|causality/(retention|stays|object-pieces)\\.ts)',
       },
     ),
 

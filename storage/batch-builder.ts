@@ -3,7 +3,6 @@
  * are processed one at a time, so the database reflects all earlier groups. `Draft.pending` reflects the earlier
  * mutations of the current group.
  */
-import { dotName } from '../p2p/causality/dot.ts';
 import { retained, withAdded } from '../p2p/causality/retention.ts';
 import { type VersionFacts, versionFacts } from '../p2p/causality/stays.ts';
 import { type AddedVersion, INTERNAL_BUCKETS, PARTS_BUCKET } from '../p2p/ports.ts';
@@ -356,7 +355,7 @@ export class BatchBuilder {
   }
 
   #factsOf(draft: Draft, { id }: KeyRef, mark: SlotMark | AddedVersion): VersionFacts | undefined {
-    const name = `${id}\0${dotName(mark.dot)}`;
+    const name = `${id}\0${mark.dot.actor}:${mark.dot.counter}`;
     const known = this.#facts.get(name);
     if (known !== undefined) return known;
     const sibling = 'slot' in mark ? this.#version(draft, versionKey(id, mark.slot)) : mark.sibling;
