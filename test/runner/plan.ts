@@ -207,6 +207,17 @@ export const SHORTENED: Readonly<Record<string, Shortening>> = {
   'test/cluster/counts.test.ts': mainPath('additions at both members at once all count'),
   'test/cluster/moves.test.ts': mainPath('a moved note keeps its history, and links'),
   'test/e2e/transfer.test.ts': mainPath('a bucket reaches another team by file'),
+  'test/members/backup-identity.test.ts': mainPath(
+    'are brought back under their new titles',
+    'a later backup is previewed by title',
+  ),
+  'test/members/disks.test.ts': mainPath('a working copy of a departed record', 'a save that may not have seen'),
+  'test/members/folder-moves.test.ts': mainPath(
+    'additions and deletions made apart follow',
+    'a mirror follows its bucket',
+    "a moved row's columns come along",
+  ),
+  'test/members/imports-again.test.ts': mainPath('change only what changed in them'),
   'test/members/origins.test.ts': mainPath('a record from before level 2', 'a retried creation'),
   'test/cluster/file-text.test.ts': mainPath('every member finds the words of a PDF'),
   'test/cluster/relay.test.ts': mainPath(
