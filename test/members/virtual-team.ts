@@ -24,6 +24,7 @@ import { partsWith } from '../../main/server/member/parts.ts';
 import { DEFAULT_CONFIG, type NodeConfig, type Store } from '../../p2p/index.ts';
 import { PATIENCE_MS } from '../patience.ts';
 import { VirtualClock } from '../virtual-time.ts';
+import { inlineSearch } from './inline-threads.ts';
 import { MemoryNetwork } from './memory-network.ts';
 import { MemoryDisks } from './memory-store.ts';
 
@@ -63,8 +64,10 @@ export class VirtualTeam {
   constructor(t: Pick<TestContext, 'after'>, config: TeamOptions['config'] = {}, adapt?: TeamOptions['adapt']) {
     this.#adapt = adapt;
     this.#parts = partsWith({ ...DEFAULT_CONFIG, ...config }, this.clock);
+    const restoreThreads = inlineSearch();
     t.after(async () => {
       for (const device of this.devices) if (device.isRunning) await device.stop();
+      restoreThreads();
       rmSync(this.dir, { recursive: true });
     });
   }

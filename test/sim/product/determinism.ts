@@ -3,17 +3,13 @@
  * seed, and file operations and worker threads run on the main thread.
  */
 import crypto from 'node:crypto';
-import { EventEmitter } from 'node:events';
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import threads from 'node:worker_threads';
-import { serveThread } from '../../../main/base/runtime/thread.ts';
-import { openIndex } from '../../../main/data/search/index-file.ts';
+import { inlineWorker } from '../../members/inline-threads.ts';
 import { SeededRandom } from '../random.ts';
 
 type Call = (...args: unknown[]) => unknown;
-type Listener = (message: { readonly id: unknown }) => void;
 
 const EXCHANGE = new URL('../../../main/exchange/', import.meta.url);
 /** Members load these on first use, which would delay only the first run of a process. */
@@ -39,46 +35,12 @@ export function seedMembers(seed: number): void {
 
 export async function makeDeterministic(): Promise<void> {
   for (const path of LAZY_MODULES) await import(new URL(path, EXCHANGE).href);
-  await inlineThreads();
+  for (const path of STATELESS_WORKERS) await inlineWorker(new URL(path, EXCHANGE));
   inlineFiles();
   replaceRandomness();
   // Long loops yield according to this clock.
   performance.now = () => 0;
   syncBuiltinESMExports();
-}
-
-async function inlineThreads(): Promise<void> {
-  const listeners = new Map<string, Listener>();
-  let lastListener: Listener;
-  class Worker extends EventEmitter {
-    readonly #listener: Listener;
-
-    constructor(script: URL, { workerData }: { readonly workerData: { readonly file: string } }) {
-      super();
-      if (!listeners.has(script.href)) serveThread(openIndex(workerData.file));
-      this.#listener = listeners.get(script.href) ?? lastListener;
-    }
-
-    /** All workers share one port, so a call's id carries the worker that gets the reply. */
-    postMessage(message: { readonly id: number }): void {
-      setImmediate(this.#listener, { ...structuredClone(message), id: [this, message.id] });
-    }
-
-    ref(): void {}
-    unref(): void {}
-    async terminate(): Promise<void> {}
-  }
-  const parentPort = {
-    on: (_: string, listener: Listener) => (lastListener = listener),
-    postMessage: ({ id: [worker, id], ...reply }: { readonly id: [Worker, number] }) =>
-      worker.emit('message', { ...structuredClone(reply), id }),
-  };
-  Object.assign(threads, { Worker, parentPort });
-  syncBuiltinESMExports();
-  for (const { href } of STATELESS_WORKERS.map((path) => new URL(path, EXCHANGE))) {
-    await import(href);
-    listeners.set(href, lastListener!);
-  }
 }
 
 function inlineFiles(): void {

@@ -1,0 +1,65 @@
+/** Runs the search index on the main thread. Starting its worker costs more than the rest of a member. */
+import { EventEmitter } from 'node:events';
+import { syncBuiltinESMExports } from 'node:module';
+import threads, { type WorkerOptions } from 'node:worker_threads';
+import { serveThread } from '../../main/base/runtime/thread.ts';
+import { openIndex } from '../../main/data/search/index-file.ts';
+
+type Listener = (message: { readonly id: unknown }) => void;
+
+const SEARCH = new URL('../../main/data/search/worker.ts', import.meta.url).href;
+const REAL = { Worker: threads.Worker, parentPort: threads.parentPort };
+const listeners = new Map<string, Listener>();
+let lastListener: Listener;
+let users = 0;
+
+class InlineWorker extends EventEmitter {
+  readonly #listener: Listener;
+
+  constructor(listener: Listener) {
+    super();
+    this.#listener = listener;
+  }
+
+  /** All workers share one port, so a call's id carries the worker that gets the reply. */
+  postMessage(message: { readonly id: number }): void {
+    setImmediate(this.#listener, { ...structuredClone(message), id: [this, message.id] });
+  }
+
+  ref(): void {}
+  unref(): void {}
+  async terminate(): Promise<void> {}
+}
+
+const INLINE = {
+  Worker: new Proxy(REAL.Worker, {
+    construct(Worker, [script, options]: [URL, WorkerOptions]) {
+      if (script.href === SEARCH) serveThread(openIndex((options.workerData as { readonly file: string }).file));
+      const listener = script.href === SEARCH ? lastListener : listeners.get(script.href);
+      return listener === undefined ? new Worker(script, options) : new InlineWorker(listener);
+    },
+  }),
+  parentPort: {
+    on: (_: string, listener: Listener) => (lastListener = listener),
+    postMessage: ({ id: [worker, id], ...reply }: { readonly id: [InlineWorker, number] }) =>
+      worker.emit('message', { ...structuredClone(reply), id }),
+  },
+};
+
+/** Returns a function that restores real threads, once all callers have called theirs. */
+export function inlineSearch(): () => void {
+  const count = (change: number): void => {
+    users += change;
+    Object.assign(threads, users > 0 ? INLINE : REAL);
+    syncBuiltinESMExports();
+  };
+  count(1);
+  return () => count(-1);
+}
+
+/** Also runs a worker without state on the main thread, for the rest of the process. */
+export async function inlineWorker({ href }: URL): Promise<void> {
+  inlineSearch();
+  await import(href);
+  listeners.set(href, lastListener);
+}
