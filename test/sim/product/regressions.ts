@@ -90,5 +90,25 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     1,
     '1 ada create shop/N1.json; 5 ben separate; 6 ben take t1; 7 ben edit t1; 8 ada take t1; 14 ada edit t1',
   ],
+  [
+    'an undone move takes new columns back',
+    97,
+    '1 ben create shop/N1.json; 27 ben move-folder shop/ yard/c/; 30 cleo add-column t1; 33 ben undo 27',
+  ],
+  [
+    'an undone move leaves the columns that other rows use',
+    132,
+    '4 ada create shop/N4.json; 20 ada move t4 office/a/N4.json; 24 ben import office/N24; 28 ada undo 20',
+  ],
+  [
+    'a column follows an interrupted move',
+    92,
+    '3 ada create office/a/N3.json; 13 ada move-bucket office/ yard/ crash-alone=3; 17 ben add-column t3',
+  ],
+  [
+    'columns follow the winner of rival moves',
+    156,
+    '1 ada create shop/N1.md; 2 cleo create shop/N2.json; 5 ben link t1 t1; 6 ben separate ada; 7 ben link t1 t1; 8 ada separate; 10 ben add-column t2; 11 cleo rename-folder shop; 14 ada move-bucket shop/ office/; 29 ben new-folder attic; 30 cleo create shop/a/N30.md; 32 cleo edit t2; 35 cleo crash; 38 ben move-bucket shop/ attic/',
+  ],
   ['an isolated device issues the first label', 18, '2 cleo create office/a/N2.md; 5 ben separate; 8 ben label t2'],
 ];
