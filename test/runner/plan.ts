@@ -87,6 +87,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
   {
     reason: 'the longest directed simulations; the random seeds check the same invariants',
     files: [
+      'test/sim/moves/moves.test.ts',
       'test/sim/pending-owners.test.ts',
       'test/sim/raise-proofs.test.ts',
       'test/sim/reaping-damage.test.ts',
@@ -94,6 +95,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/sim/ring-change.test.ts',
       'test/sim/shrink.test.ts',
       'test/sim/slow-links.test.ts',
+      'test/sim/stock/stock.test.ts',
       'test/sim/version-transfer.test.ts',
     ],
   },
@@ -292,14 +294,6 @@ export const SHORTENED: Readonly<Record<string, Shortening>> = {
   },
   'test/sim/sim.test.ts': { reason: 'the first 20 random seeds, and all regression seeds', env: { SIM_SEEDS: '20' } },
   'test/sim/access/seeds.test.ts': { reason: 'the first 8 random seeds', env: { SIM_SEEDS: '8' } },
-  'test/sim/moves/moves.test.ts': {
-    reason: 'the first 15 random seeds, and all regression seeds',
-    env: { SIM_SEEDS: '60' },
-  },
-  'test/sim/stock/stock.test.ts': {
-    reason: 'the first 10 random seeds, and all regression seeds',
-    env: { SIM_SEEDS: '40' },
-  },
   'test/sim/mutants.test.ts': {
     reason: 'one quickly caught mutant for each invariant but A2 to A5',
     only: [

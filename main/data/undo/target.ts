@@ -71,15 +71,12 @@ export async function findTarget(
 ): Promise<Target | undefined> {
   const name = { bucket: entry.bucket, key: entry.key };
   const { siblings } = read;
-  if (siblings.some((one) => one.writeId.startsWith(DEPARTING)) && departuresIn(contextOf(read)).length === 0)
-    return undefined;
+  if (hasOnlyLeftTeam(read)) return undefined;
   const marks = marksOf(entry);
-  const context = contextOf(read);
   const origin = entry.marks && entry.before.length > 0 ? await originOf(ports, name, { past: marks }) : undefined;
   const here = { name, read, siblings, isShared: false, origin };
-  const hasHeldOneRecord = siblings.length > 0 && arrivalsIn(context).length + departuresIn(context).length === 0;
   const isUndone = siblings.length > 0 && siblings.every((one) => one.writeId.includes(writeId));
-  if (entry.marks === undefined || hasHeldOneRecord || isUndone || written.includes(hashOfVersion(DEPARTED)))
+  if (entry.marks === undefined || hasHeldOneRecord(read) || isUndone || written.includes(hashOfVersion(DEPARTED)))
     return here;
   const own = entry.origin ?? origin ?? (await createdOrigin(ports, entry, written, read));
   if (own === undefined) return here;
@@ -198,4 +195,16 @@ function marksOf({ marks }: WriteEntry): CausalContext {
 /** Whether a context covers the versions that the key had before the job's write. */
 function hasSeen(context: CausalContext, { dots }: WriteEntry): boolean {
   return dots === '' || dots.split(',').every((dot) => covers(context, dotOf(dot)));
+}
+
+/** Whether the key's record went to another team, and no record has moved from here to another key. */
+function hasOnlyLeftTeam(read: ReadOutcome): boolean {
+  return (
+    read.siblings.some(({ writeId }) => writeId.startsWith(DEPARTING)) && departuresIn(contextOf(read)).length === 0
+  );
+}
+
+function hasHeldOneRecord(read: ReadOutcome): boolean {
+  const context = contextOf(read);
+  return read.siblings.length > 0 && arrivalsIn(context).length + departuresIn(context).length === 0;
 }

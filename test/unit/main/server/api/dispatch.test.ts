@@ -227,6 +227,7 @@ test('CQ-7 names of writers are looked up one by one', async () => {
     past: { upper: new Map(), except: [] },
     writtenBy,
     writtenAt: 0,
+    writeId: '',
   });
   const read = {
     kind: 'read',
