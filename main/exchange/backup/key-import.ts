@@ -138,7 +138,7 @@ async function planOf(init: KeyImportInit, line: Line, version: BackedUp): Promi
   // What the team has written at the key stays, or moves when the line of the record's new key is imported.
   if (isForeign && isDeparture(sibling) && replacedIn(now, version).length < now.siblings.length) return 'superseded';
   const found = isDeparture(sibling) ? NO_TRACE : await init.records.find(version, now);
-  if (found.state === 'departed') return 'superseded';
+  if (found.state === 'departed' && !mayFollowDeparture(version, found)) return 'superseded';
   if (found.state !== 'unknown' && !isSameKey(found.name, name)) {
     const plan = await planElsewhere(init, line, version, found);
     if (plan !== undefined) return plan;
@@ -147,6 +147,11 @@ async function planOf(init: KeyImportInit, line: Line, version: BackedUp): Promi
   if (isLive(sibling)) init.onChange({ ...name, becomes: wasLive ? 'changed' : 'added' });
   else if (wasLive && !isDeparture(sibling)) init.onChange({ ...name, becomes: 'deleted' });
   return planHere(init, line, version, found);
+}
+
+/** A version may have undone a departure. One that an earlier backup brought is compared like any other deletion. */
+function mayFollowDeparture({ past }: BackedUp, { name, read }: Found): boolean {
+  return read.siblings.every((one) => originalOf(name, one) !== undefined || covers(past, dotOf(one.dot)));
 }
 
 async function planHere(init: KeyImportInit, line: Line, version: BackedUp, found: Located): Promise<Plan> {

@@ -111,4 +111,9 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     '1 ada create shop/N1.md; 2 cleo create shop/N2.json; 5 ben link t1 t1; 6 ben separate ada; 7 ben link t1 t1; 8 ada separate; 10 ben add-column t2; 11 cleo rename-folder shop; 14 ada move-bucket shop/ office/; 29 ben new-folder attic; 30 cleo create shop/a/N30.md; 32 cleo edit t2; 35 cleo crash; 38 ben move-bucket shop/ attic/',
   ],
   ['an isolated device issues the first label', 18, '2 cleo create office/a/N2.md; 5 ben separate; 8 ben label t2'],
+  [
+    'a later backup undoes a move to another team',
+    70,
+    '2 cleo create shop/a/N2.md; 19 ada move-to-team t2; 21 ben back-up; 26 ada undo 19',
+  ],
 ];
