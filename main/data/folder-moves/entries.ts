@@ -21,7 +21,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { storedRows } from '../../base/engine/every-key.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { parseJsonOrNull } from '../../base/formats/parse.ts';
-import { OwnStore } from '../files/local/own-store.ts';
+import { OwnStore } from '../../base/engine/own-store.ts';
 
 const FORMAT = 1;
 const SETTINGS: BucketSettings = { ...DEFAULT_SETTINGS, n: 'all', r: 1, w: 2, resolution: 'lww', historyVersions: 0 };

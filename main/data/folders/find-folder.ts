@@ -3,19 +3,18 @@
  * `Stock`, `Stock~2`, `Stock~3`. The choice depends only on replicated state, so devices that create the folder apart
  * choose the same bucket.
  */
-import type { FoundFolder } from '../../contract/index.ts';
+import type { FoundFolder, KeyName } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listPages } from '../../base/engine/every-key.ts';
 import { execute } from '../../base/engine/outcomes.ts';
 import { bucketsCalled, titleOfBucket } from '../../shared/folder-titles.ts';
 import { readSchema } from '../columns/schemas.ts';
-import { MADE_NAME_BYTES_MAX, madeFolders, removedFolders } from '../records/made-folders.ts';
+import { MADE_NAME_BYTES_MAX, madeFolders, removedFolders } from './made-folders.ts';
 import { listTitles } from './titles.ts';
-import type { KnownMoves } from '../folder-moves/folder-moves.ts';
 
 export interface FindPorts {
   readonly level: { isWithinReach(feature: 'titles'): boolean };
-  readonly folderMoves: KnownMoves;
+  readonly folderMoves: { readonly routes: { readonly rules: readonly { readonly from: KeyName }[] } };
 }
 
 /** Below the level of titles, a new folder takes over the bucket of its name. */

@@ -28,7 +28,7 @@ import { isWellFormed, toKey, toStoredBucket } from '../../base/formats/names.ts
 import { checkParams, SETTINGS } from '../../base/formats/schemas.ts';
 import type { FileLine } from '../../base/formats/json-lines.ts';
 import { parseLine } from '../../base/formats/json-lines.ts';
-import { ASKED_BUCKET } from '../../data/records/everywhere.ts';
+import { ASKED_BUCKET } from '../../data/folders/everywhere.ts';
 import { decodeManifest } from '../../base/formats/manifest.ts';
 import { recordLine, type RecordLine } from './record-line.ts';
 import { decodeValue, encodeValue, MOVED_TYPE, toContentType } from '../../base/formats/values.ts';

@@ -27,7 +27,7 @@ import { isFollowedIn, type MovePorts } from '../../data/moves/move-log.ts';
 import { movePortsOf, withCounts } from '../../data/moves/reads.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { overwriteFromBackup } from './overwrite.ts';
-import { beginBucket } from '../../data/records/everywhere.ts';
+import { beginBucket } from '../../data/folders/everywhere.ts';
 import type { ApiErrorBody, ImportedRecord, ImportReport } from '../../contract/index.ts';
 import type { FileLine } from '../../base/formats/json-lines.ts';
 import { splitLines } from '../../base/formats/json-lines.ts';

@@ -4,8 +4,8 @@ import { essenceOf, isJsonType } from '../../base/formats/charset.ts';
 import { recordOf } from '../../data/records/patch.ts';
 import type { Version } from '../../data/undo/journal.ts';
 import { withField } from '../../shared/fields/record.ts';
-import type { Hashes } from './bases.ts';
-import { decodeFields, encodeFields, fieldHash, type FieldHashes } from './field-hashes.ts';
+import type { Hashes } from '../import-bases/bases.ts';
+import { decodeFields, encodeFields, fieldHash, type FieldHashes } from '../import-bases/field-hashes.ts';
 import type { ValueStep } from './plan.ts';
 import { isSameContent } from './same-content.ts';
 

@@ -4,7 +4,7 @@ import type { Job } from '../../base/runtime/job.ts';
 import type { Jobs } from '../../base/runtime/jobs.ts';
 import { IMPORTS_DIR } from '../../data/undo/journal.ts';
 import { t } from '../../shared/messages/imports.ts';
-import { undoImport } from './bases.ts';
+import { undoImport } from '../import-bases/bases.ts';
 import { asFolder, ImportJob, type ImportSource } from './import-job.ts';
 import type { ImportTeam } from './ports.ts';
 import { EARLIER_RECORD, IMPORT_STATE, type ImportState } from './record.ts';

@@ -5,7 +5,7 @@ import { isReader } from '../../base/engine/access.ts';
 import type { Ownership } from '../../base/engine/engine.ts';
 import type { KnownMoves } from '../../data/folder-moves/folder-moves.ts';
 import type { Route } from '../../data/folder-moves/routes.ts';
-import { beginBucket } from '../../data/records/everywhere.ts';
+import { beginBucket } from '../../data/folders/everywhere.ts';
 import { t } from '../../shared/messages/mirror.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import { within } from '../../base/runtime/clock.ts';

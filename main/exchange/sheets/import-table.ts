@@ -13,7 +13,7 @@ import type { ReadOutcome } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { isLive } from '../../data/moves/writes.ts';
-import type { Hashes, ImportBases } from '../imports/bases.ts';
+import type { Hashes, ImportBases } from '../import-bases/bases.ts';
 import { ImportedRow } from './imported-row.ts';
 import { earlierValues, matchesDeleted } from './later-changes.ts';
 import { readNamed } from './padded-names.ts';

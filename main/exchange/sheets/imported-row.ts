@@ -4,8 +4,8 @@
  */
 import type { ReadSibling } from '../../../p2p/index.ts';
 import { type Cell, cellToText } from '../../shared/fields/cell.ts';
-import type { Hashes } from '../imports/bases.ts';
-import { decodeFields, encodeFields, fieldHash } from '../imports/field-hashes.ts';
+import type { Hashes } from '../import-bases/bases.ts';
+import { decodeFields, encodeFields, fieldHash } from '../import-bases/field-hashes.ts';
 import { differingColumns, importedText, storedCell } from './record-row.ts';
 import type { Column } from './table.ts';
 

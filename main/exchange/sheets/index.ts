@@ -8,7 +8,7 @@ import { changeColumns } from '../../data/undo/journaling.ts';
 import { type SteppedJob, Steps } from '../../data/undo/steps.ts';
 import { firstRows, sheetBasis, sheetTally, type SheetTally } from './tally.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { type BaseWriter, ImportBases } from '../imports/bases.ts';
+import { type BaseWriter, ImportBases } from '../import-bases/bases.ts';
 import { inChunks } from './chunks.ts';
 import { type Folder, planColumns } from './columns/column-plan.ts';
 import { ColumnDeclarations, readFolder } from './columns/import-columns.ts';

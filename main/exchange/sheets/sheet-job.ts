@@ -10,12 +10,12 @@ import { NO_PROGRESS, PROGRESS, reported } from '../../base/runtime/job-progress
 import { type Job, type JobKind, STOPPED } from '../../base/runtime/job.ts';
 import type { JobRunner } from '../../base/runtime/jobs.ts';
 import { STORED_KINDS } from '../../data/columns/validation.ts';
-import { beginBucket } from '../../data/records/everywhere.ts';
+import { beginBucket } from '../../data/folders/everywhere.ts';
 import type { UndoPorts } from '../../data/undo/revert.ts';
 import { cellToText } from '../../shared/fields/cell.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { t as sheetText } from '../../shared/messages/sheets.ts';
-import { type BaseWriter, undoImport } from '../imports/bases.ts';
+import { type BaseWriter, undoImport } from '../import-bases/bases.ts';
 import { type TableRow, UNDO_PREFIX } from './sheet.ts';
 
 /** Limits memory use: an import holds the file several times, as rows, cells and records. */

@@ -9,7 +9,7 @@ import type { Parts } from '../parts.ts';
 import type { Scope } from '../../../base/runtime/scope.ts';
 import { partName } from './copy-folder.ts';
 import type { LocalCopies } from './local-copies.ts';
-import type { OwnStore } from './own-store.ts';
+import type { OwnStore } from '../../../base/engine/own-store.ts';
 import { type Obstacle, OBSTACLES, type Progress, KeyQueue } from './key-queue.ts';
 
 export interface FetcherInit {

@@ -13,7 +13,7 @@ import type { Clock } from '../../../base/runtime/clock.ts';
 import { type CopyFolder, fileItem, isKeyItem, keyItem, partName, sizeOfPart, UPLOAD_MARK } from './copy-folder.ts';
 import { encodeKeyCopy, headOf, type KeyCopy } from './key-copy.ts';
 import { Ledger } from './ledger.ts';
-import type { OwnStore } from './own-store.ts';
+import type { OwnStore } from '../../../base/engine/own-store.ts';
 
 export interface CopiesInit {
   readonly folder: CopyFolder;

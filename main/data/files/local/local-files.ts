@@ -14,7 +14,7 @@ import { Fetcher } from './fetcher.ts';
 import { Follower } from './follower.ts';
 import { LocalCopies } from './local-copies.ts';
 import { withLocalCopies } from './offline-engine.ts';
-import { OwnStore } from './own-store.ts';
+import { OwnStore } from '../../../base/engine/own-store.ts';
 import { presenceOf } from './presence.ts';
 
 export interface LocalFilesInit {

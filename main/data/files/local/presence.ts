@@ -3,7 +3,7 @@ import type { KeyName, LocalFile } from '../../../contract/index.ts';
 import { decodeManifest } from '../../../base/formats/manifest.ts';
 import { partName } from './copy-folder.ts';
 import type { LocalCopies } from './local-copies.ts';
-import type { OwnStore } from './own-store.ts';
+import type { OwnStore } from '../../../base/engine/own-store.ts';
 
 export interface PresenceSources {
   readonly copies: Pick<LocalCopies, 'readKey' | 'partsOf'>;

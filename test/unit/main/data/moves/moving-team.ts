@@ -6,7 +6,7 @@ import { importLines } from '../../../../../main/exchange/backup/transfer-import
 import type { KeyName } from '../../../../../main/contract/index.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { realParts } from '../../../../../main/server/member/parts.ts';
-import { beginBucket } from '../../../../../main/data/records/everywhere.ts';
+import { beginBucket } from '../../../../../main/data/folders/everywhere.ts';
 import { loneMember } from '../columns/lone-member.ts';
 
 /** Splits `bucket/key`. */

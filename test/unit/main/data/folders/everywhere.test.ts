@@ -6,7 +6,7 @@ import {
   ASKED_BUCKET,
   beginBucket,
   everywhereOffer,
-} from '../../../../../main/data/records/everywhere.ts';
+} from '../../../../../main/data/folders/everywhere.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import {
   DEFAULT_SETTINGS,

@@ -1,9 +1,9 @@
 /** Reads what this device stores for the team, without asking other devices. */
-import { keyRef, PARTS_BUCKET, storedValues, type Store, type StoredValue } from '../../../../p2p/index.ts';
-import type { KeyName } from '../../../contract/index.ts';
-import type { Engine } from '../../../base/engine/engine.ts';
-import { storedRows } from '../../../base/engine/every-key.ts';
-import type { Manifest } from '../../../base/formats/manifest.ts';
+import { keyRef, PARTS_BUCKET, storedValues, type Store, type StoredValue } from '../../../p2p/index.ts';
+import type { KeyName } from '../../contract/index.ts';
+import type { Engine } from './engine.ts';
+import { storedRows } from './every-key.ts';
+import type { Manifest } from '../formats/manifest.ts';
 
 export interface OwnStoreInit {
   readonly store: Pick<Store, 'read' | 'list'>;

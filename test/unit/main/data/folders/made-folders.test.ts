@@ -1,7 +1,7 @@
 /** Tests folders that exist without notes. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { keepFolder, madeFolders } from '../../../../../main/data/records/made-folders.ts';
+import { keepFolder, madeFolders } from '../../../../../main/data/folders/made-folders.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { DEFAULT_SETTINGS, type BucketSettings, type Command, type Outcome } from '../../../../../p2p/index.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
