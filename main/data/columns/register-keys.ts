@@ -40,14 +40,18 @@ export async function readRegisters(engine: RegisterEngine, name: KeyName, acces
   return { registers, context, siblings, hasLaterFormat: versions.includes('later') };
 }
 
+export async function setUpRegisters(engine: RegisterEngine, bucket: string): Promise<void> {
+  const setUp = { bucket, settings: REGISTER_SETTINGS, dryRun: false };
+  await expectWithRetry(engine, { kind: 'import-bucket', ...setUp }, 'bucket-imported');
+}
+
 /** Sets up the bucket, and replaces what `context` covers. Call this and the preceding read within `inKeyOrder`. */
 export async function writeRegisters(
   engine: RegisterEngine,
   update: KeyName & { readonly text: string; readonly context: string },
   access: Access = {},
 ): Promise<void> {
-  const setUp = { bucket: update.bucket, settings: REGISTER_SETTINGS, dryRun: false };
-  await expectWithRetry(engine, { kind: 'import-bucket', ...setUp }, 'bucket-imported');
+  await setUpRegisters(engine, update.bucket);
   await write(engine, { ...update, writeId: randomUUID() }, access);
 }
 

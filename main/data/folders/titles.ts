@@ -15,6 +15,7 @@ import {
   keepRegistersJoined,
   readRegisters,
   REGISTER_SETTINGS,
+  setUpRegisters,
   writeRegisters,
   type Access,
   type RegisterEngine,
@@ -73,6 +74,8 @@ function addTitles(
 ): Promise<void> {
   const name = { bucket: TITLES_BUCKET, key: bucket };
   return inKeyOrder(engine, name, async () => {
+    // Until the bucket has its settings, this device may not own the key, and could not read it alone.
+    await setUpRegisters(engine, TITLES_BUCKET);
     const { registers, context, hasLaterFormat } = await readRegisters(engine, name, access);
     if (hasLaterFormat)
       throw new ApiError('NEEDS_UPDATE', 'A later release of Ringleaf wrote this title. Update this device.');
