@@ -6,7 +6,17 @@ import { mergeVersionOf } from '../../base/formats/values.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { aligned, counted, type Counted, isSameRecord, marksIn } from './counted.ts';
 import { homeAfter, type Home } from './lineage.ts';
-import { arrivalMark, carriedMark, covering, dotOf, hasLeftTeam, hasMark, logOf, questionMark } from './marks.ts';
+import {
+  arrivalMark,
+  carriedMark,
+  covering,
+  dotOf,
+  hasLeftTeam,
+  hasMark,
+  logOf,
+  originsIn,
+  questionMark,
+} from './marks.ts';
 import { isFollowedIn, type Move, type MovePorts } from './move-log.ts';
 import { stayOf } from './origin.ts';
 import { DELETED, isLive, writeStep, type Content } from './writes.ts';
@@ -46,7 +56,7 @@ export async function carry(
       await writeStep(ports, home.name, DELETED, { id: [...id, context], context, past });
       return 'written';
     }
-    if (beatsRival(deletion, move, home) && isSame(edit, base)) return 'there';
+    if (beatsRival(deletion, move, home) && edit.origin === 'moved' && isSame(edit, base)) return 'there';
   }
   if (await mergeInto(ports, home, holders, { late, shared, id, marks })) return 'written';
   // A sibling would replace the note there, so the conflict stays at the old key.
@@ -74,7 +84,9 @@ async function mergeInto(
   const mayMerge = isFollowedIn(ports, home.name.bucket);
   for (const holder of holders) {
     const held = await counted(ports, home.name, holder);
-    if (held.origins.length > 0 && late.movements.upper.size > 0 && !isSameRecord(held, late)) continue;
+    // Siblings that moved together share their stay, so only a marked origin tells their records apart.
+    const isMarked = !home.isDirect && originsIn(holder.past, stayOf(home.arrival)).length > 0;
+    if (held.origins.length > 0 && (isMarked || late.movements.upper.size > 0) && !isSameRecord(held, late)) continue;
     const align = (one: Counted): ReadSibling => aligned(one, [held, late]).version;
     const merged = mergedOf(align(held), align(late), shared && align(shared), mayMerge);
     if (merged === undefined) continue;

@@ -20,7 +20,7 @@ import {
   otherTeamMark,
 } from './marks.ts';
 import { addMove, isFollowedIn, type Move, type MovePorts } from './move-log.ts';
-import { hasDeleted, sharesStay, stayOf, staysOf } from './origin.ts';
+import { hasDeleted, originsOf, sharesStay, stayOf, staysOf } from './origin.ts';
 import { unusedKey } from './unused-key.ts';
 import { DELETED, DEPARTED, FOLLOWED, isDeparture, isLive, RELINKED, writeStep } from './writes.ts';
 
@@ -136,11 +136,20 @@ async function sharedVersions(ports: MovePorts, { fork }: Move): Promise<readonl
 }
 
 /** Whether `deletion` has ended another record than those that have a value at its key, so that it is no conflict. */
-export function isOtherDeletion(lineage: Lineage, deletion: ReadSibling, live: readonly ReadSibling[]): boolean {
-  const isMarked = !isLive(deletion) && !isDeparture(deletion) && hasOpenDeletion(deletion.past);
-  return (
-    isMarked &&
-    live.length > 0 &&
-    live.every(({ past }) => lineage.arrivalsOf(past).length > 0 && !sharesStay(lineage, past, deletion.past))
+export function isOtherDeletion(
+  name: KeyName,
+  lineage: Lineage,
+  deletion: ReadSibling,
+  live: readonly ReadSibling[],
+): boolean {
+  if (isLive(deletion) || isDeparture(deletion) || !hasOpenDeletion(deletion.past) || live.length === 0) return false;
+  const originsAt = (past: CausalContext): readonly string[] => originsOf(name, past, staysOf(lineage, past));
+  const deleted = originsAt(deletion.past);
+  // Rival moves to one key give a record two stays there.
+  return live.every(
+    ({ past }) =>
+      lineage.arrivalsOf(past).length > 0 &&
+      !sharesStay(lineage, past, deletion.past) &&
+      !originsAt(past).some((origin) => deleted.includes(origin)),
   );
 }

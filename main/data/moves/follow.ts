@@ -78,7 +78,7 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
   // A note that was moved back is carried to this very key, so `siblings` may be out of date.
   if (results.has('written')) return 'changed';
   const live = siblings.filter((one) => isLive(one) && !late.has(one));
-  const gone = siblings.filter((one) => isDeparture(one) || late.has(one) || isOtherDeletion(lineage, one, live));
+  const gone = siblings.filter((one) => isDeparture(one) || late.has(one) || isOtherDeletion(name, lineage, one, live));
   const staying = siblings.filter((sibling) => !gone.includes(sibling));
   if (gone.length === 0) return isOneNote(lineage, read) ? 'one-note' : 'several-notes';
   // A deletion beside a value would be a conflict, so a sibling that stays is written again to replace the others.

@@ -116,4 +116,14 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     70,
     '2 cleo create shop/a/N2.md; 19 ada move-to-team t2; 21 ben back-up; 26 ada undo 19',
   ],
+  [
+    'a late edit stays out of a record that moved with its own',
+    175,
+    '4 ben create office/N4.md; 5 ben mirror office; 6 dan delete t4; 7 cleo separate eve; 8 dan undelete t4; 11 cleo reuse-title office/N4.md; 13 cleo separate ada; 15 ben separate; 18 ada move-folder office/ attic/a/; 23 dan delete t4; 25 ben save-in-mirror t4',
+  ],
+  [
+    'a deletion spares the edit that a rival move took to the same key',
+    202,
+    '4 cleo create office/N4.json; 6 ben separate; 7 ada move t4 shop/N4.json; 8 ada undo 7; 9 ben edit t4; 10 dan mirror office; 11 ada back-up; 12 ada move-bucket office/ attic/ crash=3; 13 ben move-bucket office/ attic/; 14 dan delete t4; 15 ben heal',
+  ],
 ];
