@@ -100,16 +100,16 @@ async function deleteCopy(ports: MovePorts, move: Move, { sibling, seen, hasLeft
     (one) => isLive(one) && lineage.hasArrival(one.past, move.arrival),
   );
   const sawMoved = move.versions.length > 0 && move.versions.every((dot) => covers(sibling.past, dotOf(dot)));
-  const known = [...seen, ...(await sharedVersions(ports, move))];
-  const edits = own.filter(
-    (one) =>
-      !(sawMoved && one.origin === 'moved') &&
-      !one.writeId.startsWith(RELINKED) &&
-      !(
-        (one.origin === 'moved' || one.writeId.startsWith(FOLLOWED)) &&
-        known.some((other) => hasSameValue(one, other))
-      ),
-  );
+  const shared = await sharedVersions(ports, move);
+  const isCopy = (one: ReadSibling): boolean => {
+    const isSame = (other: ReadSibling): boolean => hasSameValue(one, other);
+    if (one.origin === 'moved') return sawMoved || [...seen, ...shared].some(isSame);
+    const carriedHere = seen.filter((other) => hasMark(one.past, carriedMark(move, other)));
+    return one.writeId.startsWith(FOLLOWED)
+      ? [...carriedHere, ...shared].some(isSame)
+      : one.writeId.startsWith(RELINKED);
+  };
+  const edits = own.filter((one) => !isCopy(one));
   const copies = own.filter((one) => !edits.some(({ dot }) => covers(covering([one]), dotOf(dot))));
   if (copies.length === 0) return true;
   const id = [...carried.upper.keys(), ...copies.map(({ dot }) => dot).toSorted()];
@@ -121,7 +121,7 @@ async function deleteCopy(ports: MovePorts, move: Move, { sibling, seen, hasLeft
   const context = isNewer
     ? await writeStep(ports, move.to, last, {
         id,
-        past: union(past, marksIn(stay, await counted(ports, move.from, last))),
+        past: unionOf([past, carriedMark(move, last), marksIn(stay, await counted(ports, move.from, last))]),
       })
     : '';
   const marks = unionOf([past, carried, hasLeft ? otherTeamMark(past, stay) : EMPTY_CONTEXT]);

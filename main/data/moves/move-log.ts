@@ -8,6 +8,7 @@ import { DEFAULT_SETTINGS, MOVES_BUCKET, parseDot } from '../../../p2p/index.ts'
 import type { BucketSettings, CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
 import { hashOf, logOf, type Arrival } from './marks.ts';
 
@@ -121,8 +122,11 @@ const stored = v.pipe(
   }),
 );
 
-export async function readLog({ keys }: MovePorts, log: string): Promise<MoveLog> {
-  return logIn(await keys.read({ bucket: MOVES_BUCKET, key: log }));
+export async function readLog({ keys, settingsOf }: MovePorts, log: string): Promise<MoveLog> {
+  const reading = keys.read({ bucket: MOVES_BUCKET, key: log });
+  // Before the team's first move, the bucket has the default owners, which may all be offline.
+  const read = await (settingsOf(MOVES_BUCKET).n === LOG_SETTINGS.n ? reading : unlessUnreachable(reading));
+  return read === undefined ? EMPTY_LOG : logIn(read);
 }
 
 export async function readMoves(ports: MovePorts, log: string): Promise<readonly Move[]> {
