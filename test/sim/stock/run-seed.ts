@@ -70,7 +70,7 @@ export async function runStock(seed: number, options: Pick<TeamOptions, 'defect'
 }
 
 /** C1: a count includes each acknowledged change of its record once, each other one at most once, and nothing else. */
-async function wrongCount(team: MoveTeam, { changes }: StockUsers): Promise<string | undefined> {
+async function wrongCount(team: MoveTeam, { changes, created }: StockUsers): Promise<string | undefined> {
   const records = new Map<string, Counted[]>();
   for (const name of TITLES.map(nameOf)) {
     const siblings = (await team.readAll(name))?.siblings;
@@ -92,7 +92,17 @@ async function wrongCount(team: MoveTeam, { changes }: StockUsers): Promise<stri
   for (const [where, versions] of records) {
     for (const { id, stock } of versions.map((one) => recordIn(aligned(one, versions).version))) {
       ids.add(id);
-      const digits = digitsOf(stock, changes.length + 1);
+      // Records that were created apart stay two if one moves before they meet. Each change then counts in one of them.
+      const twins = [...records]
+        .filter(
+          ([other]) =>
+            other !== where && other.startsWith(`${id} at `) && created.indexOf(id) !== created.lastIndexOf(id),
+        )
+        .map(([, all]) => recordIn(aligned(all[0]!, all).version).stock);
+      const digits = digitsOf(
+        twins.reduce((sum, one) => sum + one, stock),
+        changes.length + 1,
+      );
       for (const [place, digit] of digits.entries()) {
         const change = changes[place];
         const times = digit * (change?.sign ?? 1);

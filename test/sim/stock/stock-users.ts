@@ -33,6 +33,8 @@ const RETRY_MS = 1_000;
 const TRIES_MAX = 300;
 
 export class StockUsers {
+  /** An id occurs twice if two members created it apart. */
+  readonly created: string[] = [];
   readonly changes: Change[] = [];
   retries = 0;
   /** The actions that have not ended. */
@@ -77,6 +79,7 @@ export class StockUsers {
     // Records that are created at one title at the same time are one record.
     const past = covering(siblings);
     const id = `${name.key}-${staysOf(await lineageSeenBy(ports, name, past), past)[0]}`;
+    this.created.push(id);
     await keys.write({ ...name, ...json({ id, stock: 0 }), context, writeId: `new-${(this.#serial += 1)}` });
   }
 
