@@ -187,16 +187,16 @@ test('a renamed folder keeps its keys, and every screen shows its title', TIMEOU
   await write('yard', ['rake']);
   const opened = await stage.open('#/keys/zq7');
   const { page } = opened;
-  await rename(page, 'zq7', 'Workshop');
-  await page.getByRole('heading', { name: 'Workshop' }).waitFor();
+  await rename(page, 'zq7', 'Joinery');
+  await page.getByRole('heading', { name: 'Joinery' }).waitFor();
   await holds('zq7', ['drill', 'saw']);
   await page.reload();
   for (const route of ['keys/zq7/drill', 'trash/zq7', 'settings/zq7', 'activity', 'ring/zq7/saw', 'keys/zq7']) {
     await page.evaluate(`location.hash = '#/${route}'`);
-    await soon(async () => assert.match(await page.getByRole('main').innerText(), /Workshop/, route));
+    await soon(async () => assert.match(await page.getByRole('main').innerText(), /Joinery/, route));
     assert.doesNotMatch(await page.locator('body').innerText(), /zq7/, route);
   }
-  await rename(page, 'yard', 'Workshop');
+  await rename(page, 'yard', 'Joinery');
   await page.getByTestId('join-folders').waitFor();
   await screenshotThemes(page, 'join-folders');
   await page.getByTestId('join-folders').click();
