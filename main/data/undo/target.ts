@@ -89,7 +89,7 @@ export async function findTarget(
   if (!isSameKey(found.name, name)) {
     // The origin of a record without a birth is also that of an earlier one that had left the key before the job.
     const hasLeft = (move: Move): boolean =>
-      entry.dots === '' ? hasMark(context, departureMark(move)) : hasSeen(move.context, entry);
+      entry.dots === '' ? hasMark(contextOf(read), departureMark(move)) : hasSeen(move.context, entry);
     if (own === hashOf(logOf(name), '') && !(await readMoves(ports, logOf(name))).some(hasLeft)) return here;
     // The job has replaced another record, whose values do not belong to this one.
     if (origin !== undefined && origin !== own) return undefined;
