@@ -146,7 +146,11 @@ export function hasDeleted(lineage: Lineage, later: ReadSibling, past: CausalCon
 export function isDisplaced(lineage: Lineage, edit: ReadSibling, siblings: readonly ReadSibling[]): boolean {
   // A write without a context or a birth belongs to no earlier record.
   if (!isLive(edit) || (edit.isFirst === true && arrivalsIn(edit.past).length === 0)) return false;
-  return siblings.some((other) => hasDeleted(lineage, other, edit.past) && !sharesStay(lineage, other.past, edit.past));
+  // If somebody has undeleted the record, all its values stay, and a user decides.
+  const own = siblings.filter((one) => isLive(one) && sharesStay(lineage, one.past, edit.past));
+  return siblings.some(
+    (other) => !sharesStay(lineage, other.past, edit.past) && own.every(({ past }) => hasDeleted(lineage, other, past)),
+  );
 }
 
 export function sharesStay(lineage: Lineage, a: CausalContext, b: CausalContext): boolean {

@@ -126,4 +126,9 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     202,
     '4 cleo create office/N4.json; 6 ben separate; 7 ada move t4 shop/N4.json; 8 ada undo 7; 9 ben edit t4; 10 dan mirror office; 11 ada back-up; 12 ada move-bucket office/ attic/ crash=3; 13 ben move-bucket office/ attic/; 14 dan delete t4; 15 ben heal',
   ],
+  [
+    'an undelete keeps a late edit out of the Trash',
+    337,
+    '4 ben create shop/a/N4.md; 5 cleo separate ben; 6 ada edit t4; 7 ben delete t4; 9 cleo separate; 12 ben reuse-title shop/a/N4.md; 15 cleo undelete t4',
+  ],
 ];
