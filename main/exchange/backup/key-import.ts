@@ -135,7 +135,7 @@ async function planOf(init: KeyImportInit, line: Line, version: BackedUp): Promi
     return { sibling, entry: () => entryFor(init, name, now, version) };
   }
   if (isInternalBucket(name.bucket)) return { sibling: await copyOf(init, line, version, NO_TRACE) };
-  // What the team has written at the key stays, or moves when the line of the record's new key is imported.
+  // The team's own versions at the key stay, or move when the line of the record's new key is imported.
   if (isForeign && isDeparture(sibling) && replacedIn(now, version).length < now.siblings.length) return 'superseded';
   const found = isDeparture(sibling) ? NO_TRACE : await init.records.find(version, now);
   if (found.state === 'departed' && !mayFollowDeparture(version, found)) return 'superseded';

@@ -1,4 +1,4 @@
-/** What holds whenever all devices are connected and have stopped writing. */
+/** The laws that hold whenever all devices are connected and have stopped writing. */
 import { join } from 'node:path';
 import type { Api } from '../../../main/contract/index.ts';
 import { readHistory, readKey } from '../../../main/shared/reads.ts';

@@ -1,5 +1,5 @@
 /**
- * What people did to which thing, what they had seen, and what follows from that. The model imports nothing. A thing
+ * Records the steps of people and what they had seen, and derives the allowed states. The model imports nothing. A thing
  * is a note, row or picture, wherever it is; a place is a path such as `shop/tools/Drill.json`.
  */
 

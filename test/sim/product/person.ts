@@ -25,7 +25,7 @@ export class Person {
   readonly device: Device;
   readonly api: Api;
   readonly now: Moment;
-  /** What the device showed before the step. */
+  /** The things that the device showed before the step. */
   view: View;
   crash: Step['crash'];
 

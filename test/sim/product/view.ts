@@ -1,4 +1,4 @@
-/** What a device shows: its things, and its Trash. */
+/** Reads the things and the Trash that a device shows. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Api, CallName, KeyName, ReadResult, Sibling } from '../../../main/contract/index.ts';
