@@ -292,7 +292,7 @@ export const SHORTENED: Readonly<Record<string, Shortening>> = {
     reason: 'only a rename and an edit made apart',
     only: ['a sentence typed apart follows a rename,'],
   },
-  'test/sim/sim.test.ts': { reason: 'the first 20 random seeds, and all regression seeds', env: { SIM_SEEDS: '20' } },
+  'test/sim/sim.test.ts': { reason: 'the first 60 random seeds, and all regression seeds', env: { SIM_SEEDS: '60' } },
   'test/sim/access/seeds.test.ts': { reason: 'the first 8 random seeds', env: { SIM_SEEDS: '8' } },
   'test/sim/mutants.test.ts': {
     reason: 'one quickly caught mutant for each invariant but A2 to A5',
