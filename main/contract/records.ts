@@ -73,8 +73,11 @@ export interface RecordCalls {
   setBucket: (params: { readonly bucket: string } & Partial<Omit<BucketInfo, 'bucket'>>) => BucketInfo;
   /** Call before a window's first write to a bucket. A new bucket gets a copy on every device and automatic merging. */
   beginBucket: (params: { readonly bucket: string }) => BucketInfo;
-  /** Lists the buckets created in a window, which are shown even when empty. */
-  madeFolders: (params: Record<string, never>) => { readonly folders: readonly string[] };
+  /** Lists the buckets created in a window, which are shown even when empty, and those deleted in one. */
+  madeFolders: (params: Record<string, never>) => {
+    readonly folders: readonly string[];
+    readonly removed?: readonly string[];
+  };
   /** Adds a bucket to `madeFolders`, or removes it with `isKept: false`. */
   keepFolder: (params: { readonly bucket: string; readonly isKept: boolean }) => Record<string, never>;
   /** Offers to replicate buckets to every device. `null` if there are none, or if the team has already decided. */
@@ -116,7 +119,7 @@ export interface Sibling {
   readonly writtenByName: string;
   /** The writing device's current user name; `null` if unset or unknown. */
   readonly writtenByPerson: string | null;
-  /** ISO 8601, by the writer's clock. */
+  /** ISO 8601, by the writer's clock. Outside a history, a move or a rewritten link keeps the earlier time and author. */
   readonly writtenAt: string;
   /**
    * `merged`: written by an automatic merge. `apart`: an automatic merge was undone, and people must merge by hand.
@@ -125,6 +128,8 @@ export interface Sibling {
   readonly origin?: 'merged' | 'apart' | 'moved';
   /** In a history: the key that the version was written under, if the record has moved since. */
   readonly at?: KeyName;
+  /** In a history: the version belongs to a deleted record that had this key before. Such versions come last. */
+  readonly otherRecord?: true;
   /**
    * Present for a file. `value` and `contentType` then describe its manifest; writing these to another key copies the
    * file.
@@ -345,6 +350,8 @@ export interface KeyCopies {
 
 export interface BucketPage {
   readonly buckets: readonly string[];
+  /** The titles of folders by bucket name. A bucket without an entry has its name as its title. */
+  readonly titles?: Readonly<Record<string, string>>;
   /** Partitions with no reachable owner. Buckets may be missing. */
   readonly partial?: readonly number[];
 }

@@ -32,7 +32,12 @@ const RETRY_MS = 2_000;
 const ARRIVAL_MS = 60_000;
 /** How long the status reports a refused device. */
 const REFUSAL_SHOWN_MS = 15 * 60_000;
-const REFUSALS = { access: 'accessNeedsUpdate', counts: 'countsNeedUpdate', trash: 'trashNeedsUpdate' } as const;
+const REFUSALS = {
+  access: 'accessNeedsUpdate',
+  counts: 'countsNeedUpdate',
+  titles: 'titlesNeedUpdate',
+  trash: 'trashNeedsUpdate',
+} as const;
 
 export class TeamLevel {
   readonly #scope: Scope;
@@ -72,14 +77,19 @@ export class TeamLevel {
     return this.#levels().get(undefined) ?? 0;
   }
 
+  /** Whether the team has reached the feature's level. Raises nothing. */
+  isAt(feature: Feature): boolean {
+    if (this.#reached < FEATURE_LEVELS[feature]) this.#reached = this.current();
+    return this.#reached >= FEATURE_LEVELS[feature];
+  }
+
   /**
    * Returns true if the team is at the feature's level. Raises the level first if all members are known to understand
    * it. Call this before writing a format that older releases would damage.
    */
   async reach(feature: Feature): Promise<boolean> {
     const level = FEATURE_LEVELS[feature];
-    if (this.#reached < level) this.#reached = this.current();
-    if (this.#reached >= level) return true;
+    if (this.isAt(feature)) return true;
     if (!this.isWithinReach(feature)) return false;
     const raising = this.#raising.get(level) ?? this.#mark(undefined, level).finally(() => this.#raising.delete(level));
     this.#raising.set(level, raising);
@@ -136,6 +146,7 @@ export class TeamLevel {
 
   info(): LevelInfo {
     const behind = new Set(this.behind());
+    const levels = this.#levels();
     const refusedMs = this.#refused?.wallMs ?? Number.NEGATIVE_INFINITY;
     return {
       current: this.current(),
@@ -146,7 +157,11 @@ export class TeamLevel {
         .filter(
           ({ record, liveness }) => behind.has(record.member) && (record.status !== 'joining' || liveness !== 'alive'),
         )
-        .map(({ record }) => ({ memberId: record.member, name: record.name })),
+        .map(({ record }) => ({
+          memberId: record.member,
+          name: record.name,
+          understood: levels.get(record.member) ?? 0,
+        })),
       refusedAt: this.#scope.clock.wallMs() - refusedMs < REFUSAL_SHOWN_MS ? toIso(refusedMs) : null,
     };
   }

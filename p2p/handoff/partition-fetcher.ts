@@ -156,6 +156,12 @@ export class PartitionFetcher {
     return { members, needed: sourcesNeeded(debt, partition, members) };
   }
 
+  /** Whether the key is pending only because its bucket adopted its first settings, in an otherwise complete store. */
+  isGainingCopy(ref: KeyRef): boolean {
+    if (this.#team.buckets.get(ref.bucket)?.version !== 0) return false;
+    return this.formerOwners(ref) !== undefined && this.#debts.every(({ scope }) => scope.bucket !== undefined);
+  }
+
   /** Whether no transfer is pending. */
   get isSettled(): boolean {
     this.#refresh();

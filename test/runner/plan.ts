@@ -43,8 +43,6 @@ export const SLOW: readonly string[] = [
   'test/cluster/departures.test.ts',
   'test/cluster/ring-change.test.ts',
   'test/cluster/copies.test.ts',
-  'test/cluster/moves.test.ts',
-  'test/cluster/counts.test.ts',
   'test/e2e/electron.test.ts',
   'test/e2e/languages.test.ts',
   'test/e2e/notes.test.ts',
@@ -69,7 +67,10 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
     reason: 'unit tests that start a process for each case, wait for real timeouts or search many inputs',
     files: [
       'test/property/mirror-laws.test.ts',
+      'test/unit/main/base/engine/many-keys.test.ts',
       'test/unit/main/cli/cli.test.ts',
+      'test/unit/main/exchange/backup/chunked-files.test.ts',
+      'test/unit/main/exchange/backup/daily/daily-backups.test.ts',
       'test/unit/main/data/search/loose.test.ts',
       'test/unit/main/exchange/file-text/extractor.test.ts',
       'test/unit/main/exchange/exports/zip.test.ts',
@@ -86,6 +87,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
   {
     reason: 'the longest directed simulations; the random seeds check the same invariants',
     files: [
+      'test/sim/moves/moves.test.ts',
       'test/sim/pending-owners.test.ts',
       'test/sim/raise-proofs.test.ts',
       'test/sim/reaping-damage.test.ts',
@@ -93,6 +95,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/sim/ring-change.test.ts',
       'test/sim/shrink.test.ts',
       'test/sim/slow-links.test.ts',
+      'test/sim/stock/stock.test.ts',
       'test/sim/version-transfer.test.ts',
     ],
   },
@@ -117,6 +120,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/cluster/batches.test.ts',
       'test/cluster/columns.test.ts',
       'test/cluster/ids.test.ts',
+      'test/cluster/mixed-identity.test.ts',
       'test/cluster/released-member.test.ts',
     ],
   },
@@ -125,10 +129,12 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
     files: [
       'test/cluster/address-kinds.test.ts',
       'test/cluster/damaged-parts.test.ts',
+      'test/cluster/damaged-table.test.ts',
       'test/cluster/doctor.test.ts',
       'test/cluster/evernote-memory.test.ts',
       'test/cluster/firewall.test.ts',
       'test/cluster/flooding-peer.test.ts',
+      'test/cluster/full-disk.test.ts',
       'test/cluster/key-protection.test.ts',
       'test/cluster/lan.test.ts',
       'test/cluster/large-team.test.ts',
@@ -200,6 +206,21 @@ export const SHORTENED: Readonly<Record<string, Shortening>> = {
     'a folder takes its columns, ids, counts',
     'a move goes on after a restart,',
   ),
+  'test/cluster/counts.test.ts': mainPath('additions at both members at once all count'),
+  'test/cluster/moves.test.ts': mainPath('a moved note keeps its history, and links'),
+  'test/e2e/transfer.test.ts': mainPath('a bucket reaches another team by file'),
+  'test/members/backup-identity.test.ts': mainPath(
+    'are brought back under their new titles',
+    'a later backup is previewed by title',
+  ),
+  'test/members/disks.test.ts': mainPath('a working copy of a departed record', 'a save that may not have seen'),
+  'test/members/folder-moves.test.ts': mainPath(
+    'additions and deletions made apart follow',
+    'a mirror follows its bucket',
+    "a moved row's columns come along",
+  ),
+  'test/members/imports-again.test.ts': mainPath('change only what changed in them'),
+  'test/members/origins.test.ts': mainPath('a record from before level 2', 'a retried creation'),
   'test/cluster/file-text.test.ts': mainPath('every member finds the words of a PDF'),
   'test/cluster/relay.test.ts': mainPath(
     'the switch makes a relay without a restart',
@@ -273,14 +294,6 @@ export const SHORTENED: Readonly<Record<string, Shortening>> = {
   },
   'test/sim/sim.test.ts': { reason: 'the first 60 random seeds, and all regression seeds', env: { SIM_SEEDS: '60' } },
   'test/sim/access/seeds.test.ts': { reason: 'the first 8 random seeds', env: { SIM_SEEDS: '8' } },
-  'test/sim/moves/moves.test.ts': {
-    reason: 'the first 15 random seeds, and all regression seeds',
-    env: { SIM_SEEDS: '60' },
-  },
-  'test/sim/stock/stock.test.ts': {
-    reason: 'the first 10 random seeds, and all regression seeds',
-    env: { SIM_SEEDS: '40' },
-  },
   'test/sim/mutants.test.ts': {
     reason: 'one quickly caught mutant for each invariant but A2 to A5',
     only: [

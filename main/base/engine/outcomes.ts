@@ -1,5 +1,5 @@
 /** Converts the engine's outcomes to the contract's types, and its refusals to `ApiError`s. */
-import { isActive, isInternalBucket, isRelayMark } from '../../../p2p/index.ts';
+import { asLastChanged, isActive, isInternalBucket, isRelayMark } from '../../../p2p/index.ts';
 import type {
   Command,
   ConflictsOutcome,
@@ -131,8 +131,8 @@ export function toReadResult(outcome: ReadOutcome, whoIs: WhoIs): ReadResult {
   const { context, siblings, base, isBaseOld, replies, needed, acks, isMaybeStale, away } = outcome;
   return {
     context,
-    siblings: siblings.map((sibling) => toSibling(sibling, whoIs)),
-    ...(base === undefined ? {} : { base: toSibling(base, whoIs) }),
+    siblings: siblings.map((sibling) => toSibling(asLastChanged(sibling), whoIs)),
+    ...(base === undefined ? {} : { base: toSibling(asLastChanged(base), whoIs) }),
     ...(isBaseOld === true && { baseIsOld: true }),
     replies: replies.map(({ member, role }) => ({ member, role })),
     needed,
@@ -166,8 +166,8 @@ type ShownValue = Pick<Sibling, 'value' | 'encoding' | 'text'>;
 
 const NO_VALUE: ShownValue = { value: null, encoding: 'utf8' };
 
-function toSibling(sibling: ReadSibling & Pick<Sibling, 'at'>, whoIs: WhoIs): Sibling {
-  const { value, contentType, dot, writtenBy, writtenAt, origin, at } = sibling;
+function toSibling(sibling: ReadSibling & Pick<Sibling, 'at' | 'otherRecord'>, whoIs: WhoIs): Sibling {
+  const { value, contentType, dot, writtenBy, writtenAt, origin, at, otherRecord } = sibling;
   const { name, person } = whoIs(writtenBy);
   const file = value && decodeManifest(value, contentType);
   const shown = value === undefined ? NO_VALUE : shownValue(value, contentType);
@@ -184,6 +184,7 @@ function toSibling(sibling: ReadSibling & Pick<Sibling, 'at'>, whoIs: WhoIs): Si
     ...(shown.text && { text: shown.text }),
     ...(origin && { origin }),
     ...(at && { at }),
+    ...(otherRecord && { otherRecord }),
     ...(file && { file: { size: file.size, contentType: file.contentType } }),
   };
 }

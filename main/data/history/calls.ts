@@ -1,6 +1,11 @@
 /** Calls that read earlier versions and restore a bucket to an earlier time. */
 import * as v from 'valibot';
 import { readHistory } from '../moves/reads.ts';
+import type { MovePorts } from '../moves/move-log.ts';
+import type { UndeletedKey } from '../../contract/index.ts';
+import type { Forwarder } from '../folder-moves/forwarder.ts';
+import { isSameKey } from '../../shared/same-key.ts';
+import { RELINKED } from '../moves/writes.ts';
 import { defineCalls, engineOf } from '../../base/engine/call.ts';
 import {
   bucket,
@@ -23,10 +28,15 @@ import type { RestoreRequest, Restores } from './restore.ts';
 import type { WriteHost } from '../files/calls.ts';
 import type { LinksHost } from '../links/calls.ts';
 import { putParams, recordApi } from '../records/calls.ts';
-import { deleteRecord, restoreVersion, undelete } from './deletion.ts';
+import { deleteRecord, restoreVersion, undelete, undeleteVersion } from './deletion.ts';
 
 export interface RestoresHost {
-  readonly session: { readonly restores: Restores; readonly jobs: Pick<Jobs, 'use'> };
+  readonly session: {
+    readonly restores: Restores;
+    readonly jobs: Pick<Jobs, 'use'>;
+    readonly moves: MovePorts;
+    readonly forwarder: Pick<Forwarder, 'follow'>;
+  };
 }
 
 const timestamp = parsed(parseTimestamp);
@@ -40,6 +50,22 @@ function requestOf(host: WriteHost, request: Omit<RestoreRequest, 'prefix'>): Re
   );
   checkParams(v.object({ at }), request);
   return { prefix: '', ...request };
+}
+
+/** Takes undeleted keys to where their folder is now. */
+async function inTheirFolders(
+  { session }: RestoresHost,
+  undeleted: readonly UndeletedKey[],
+): Promise<readonly UndeletedKey[]> {
+  const names = await session.forwarder.follow(undeleted.map(({ bucket, key }) => ({ bucket, key })));
+  return Promise.all(
+    undeleted.map(async (one, at) => {
+      const name = names[at] ?? one;
+      const { siblings, context } = await session.moves.keys.read(name);
+      const isRewritten = !isSameKey(name, one) || siblings.every(({ writeId }) => writeId.startsWith(RELINKED));
+      return isRewritten ? { ...one, ...name, context } : one;
+    }),
+  );
 }
 
 export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost & RestoresHost>()({
@@ -62,25 +88,35 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost & RestoresHost>()
   },
   undelete: {
     needs: 'editor',
-    params: v.strictObject(keyName),
+    params: v.strictObject({ ...keyName, version: optional(dot) }),
     http: {
       method: 'POST',
       path: '/v1/buckets/:bucket/keys/:key/undelete',
       summary: 'Restore the last value of a deleted key',
       errors: ['NOT_FOUND'],
-      query: {},
+      query: { version: 'text' },
       accepted: {
         when: ({ undeleted }) => undeleted.some(({ hereOnly }) => hereOnly),
         description: 'Only this device has the restored value so far.',
       },
     },
-    handle: (host, name) => undelete({ ...recordApi(host), links: host.session.links }, name),
+    phone: true,
+    async handle(host, { version, ...name }) {
+      const api = { ...recordApi(host), links: host.session.links };
+      const result = await (version === undefined
+        ? undelete(api, name)
+        : undeleteVersion(api, host.session.moves, name, version));
+      return { ...result, undeleted: await inTheirFolders(host, result.undeleted) };
+    },
   },
   restoreVersion: {
     needs: 'editor',
     params: v.strictObject({ ...putParams.entries, text: optional(v.string()) }),
     phone: true,
-    handle: (host, params) => restoreVersion({ ...recordApi(host), links: host.session.links }, params),
+    async handle(host, params) {
+      const { write, undeleted } = await restoreVersion({ ...recordApi(host), links: host.session.links }, params);
+      return { write, undeleted: await inTheirFolders(host, undeleted) };
+    },
   },
   restoreBucket: {
     needs: 'editor',

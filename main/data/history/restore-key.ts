@@ -2,15 +2,19 @@
  * Restores one key to its state at a given time. The old value is written as a new version, so the history keeps
  * the replaced one. If the history no longer covers that time, the result is `unknown`.
  */
-import type { BucketSettings, HistoryOutcome, ReadOutcome } from '../../../p2p/index.ts';
+import { asLastChanged, EMPTY_CONTEXT } from '../../../p2p/index.ts';
+import type { BucketSettings, CausalContext, HistoryOutcome, ReadOutcome } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
 import type { KeyName, RestoreChange } from '../../contract/index.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
+import { locate } from '../moves/locate.ts';
+import { closingMarks, contextOf } from '../moves/marks.ts';
+import { marksToRestore, originOf } from '../moves/origin.ts';
 import { movePortsOf } from '../moves/reads.ts';
-import { trailOf, type Trail } from '../moves/trail.ts';
+import { trailOf, type Trail, type TrailVersion } from '../moves/trail.ts';
 import { isDeparture, isLive, RELINKED } from '../moves/writes.ts';
 
 /** `skipped`: somebody wrote the key after it was planned. `restored`: the job wrote it before a restart. */
@@ -30,7 +34,7 @@ export interface KeyPlan {
 }
 
 type Version = ReadOutcome['siblings'][number];
-type Then = Version | 'absent' | 'unknown';
+type Then = TrailVersion | 'absent' | 'unknown';
 
 const DAY_MS = 24 * 3_600_000;
 const NOTHING = { value: undefined, contentType: '' } as const;
@@ -77,15 +81,36 @@ export class KeyRestorer {
       return { is: 'unknown' };
     }
     if (isSame(now.siblings, then)) return { is: 'unchanged' };
-    return { is: 'changed', change: await this.#change(name, now, then, dryRun, writeId) };
+    const past = then === 'absent' ? EMPTY_CONTEXT : await this.#marksFor(name, now, then);
+    if (typeof past === 'string') return { is: past };
+    return { is: 'changed', change: await this.#change(name, now, then, { dryRun, past, writeId }) };
+  }
+
+  /** The marks that give the write the origin of `then`. A record that has moved to another team does not return. */
+  async #marksFor(
+    name: KeyName,
+    now: ReadOutcome,
+    then: TrailVersion,
+  ): Promise<CausalContext | 'unchanged' | 'unknown'> {
+    if (then.otherRecord !== true && now.siblings.some(isLive)) return EMPTY_CONTEXT;
+    const ports = movePortsOf(this.#engine);
+    const origin = await originOf(ports, then.at ?? name, then);
+    if (origin === undefined) return 'unknown';
+    const { state } = await locate(ports, { ...name, origin });
+    if (state === 'departed') return 'unchanged';
+    if (then.otherRecord !== true) return closingMarks(contextOf(now));
+    return state === 'live' ? 'unknown' : marksToRestore(ports, name, contextOf(now), origin, then.dot);
   }
 
   async #change(
     name: KeyName,
     now: ReadOutcome,
     then: Version | 'absent',
-    dryRun: boolean,
-    writeId: string | undefined,
+    {
+      dryRun,
+      past,
+      writeId,
+    }: { readonly dryRun: boolean; readonly past: CausalContext; readonly writeId: string | undefined },
   ): Promise<Omit<RestoreChange, 'key'>> {
     const { value, contentType } = then === 'absent' ? NOTHING : then;
     const wasGone = !now.siblings.some(isLive);
@@ -93,6 +118,7 @@ export class KeyRestorer {
       await this.#reach.write({
         ...name,
         context: now.context,
+        past,
         value,
         contentType,
         ...(writeId !== undefined && { writeId }),
@@ -103,17 +129,22 @@ export class KeyRestorer {
 
   /** A key in conflict is `unknown`: a timestamp cannot choose between siblings. */
   #stateAt(at: number, siblings: readonly Version[], history: Trail, settings: BucketSettings): Then {
-    const versions = history.versions.filter(({ isOtherNote }) => isOtherNote !== true);
+    // Records that were created at one key in turn never need it at the same time.
+    const versions =
+      history.hasMoved !== true && history.versions.some(({ otherRecord }) => otherRecord === true)
+        ? history.versions.toSorted((a, b) => b.writtenAt - a.writtenAt)
+        : history.versions.filter(({ otherRecord }) => otherRecord !== true);
     const [now, ...others] = siblings;
     if (others.length > 0) return 'unknown';
     if (now !== undefined && now.writtenAt <= at) return now;
     const then = versions.find(({ writtenAt }) => writtenAt <= at);
     // Two notes would need this key: the one that had it then, and the one that has moved here since.
     const wasElsewhere = then === undefined || then.at !== undefined;
-    if (wasElsewhere && history.versions.some((one) => one.isOtherNote === true && one.writtenAt <= at))
+    if (wasElsewhere && history.versions.some((one) => one.otherRecord === true && one.writtenAt <= at))
       return 'unknown';
     // The history is thinned, so other versions or a deletion may have existed between two retained versions.
-    if (then !== undefined) return then.until !== undefined && at < then.until ? then : 'unknown';
+    if (then !== undefined)
+      return then.until !== undefined && at < then.until ? lastCopyOf(then, [...siblings, ...versions]) : 'unknown';
     const first = versions.at(-1) ?? now;
     return first?.isFirst === true && this.#isAll(at, history, settings) ? 'absent' : 'unknown';
   }
@@ -157,6 +188,18 @@ function isOnlyRelinkedSince(
   const isMechanical = (version: Version): boolean =>
     isLive(version) && (isRelinked(version) || version.origin === 'moved');
   return count > 0 && count <= historyVersions && since.some(isRelinked) && since.every(isMechanical);
+}
+
+/** A later copy of a version has the links that moves have rewritten. */
+function lastCopyOf(version: TrailVersion, newestFirst: readonly TrailVersion[]): TrailVersion {
+  const { writtenAt, writtenBy } = asLastChanged(version);
+  const isCopy = (one: TrailVersion): boolean => {
+    const change = asLastChanged(one);
+    return change !== one && change.writtenAt === writtenAt && change.writtenBy === writtenBy;
+  };
+  return (
+    newestFirst.find((one) => one === version || (one.otherRecord === version.otherRecord && isCopy(one))) ?? version
+  );
 }
 
 function isSame(siblings: readonly Version[], then: Pick<Version, 'value' | 'contentType'> | 'absent'): boolean {

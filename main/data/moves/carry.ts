@@ -4,11 +4,22 @@ import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import { autoMerge } from '../../shared/merge/auto-merge.ts';
 import { mergeVersionOf } from '../../base/formats/values.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { aligned, counted, type Counted, isSameRecord, marksIn, stayOf } from './counted.ts';
+import { aligned, counted, type Counted, isSameRecord, marksIn } from './counted.ts';
 import { homeAfter, type Home } from './lineage.ts';
-import { arrivalMark, carriedMark, covering, dotOf, hasMark, logOf, questionMark } from './marks.ts';
+import {
+  arrivalMark,
+  carriedMark,
+  covering,
+  dotOf,
+  hasLeftTeam,
+  hasMark,
+  logOf,
+  originsIn,
+  questionMark,
+} from './marks.ts';
 import { isFollowedIn, type Move, type MovePorts } from './move-log.ts';
-import { isLive, writeStep, type Content } from './writes.ts';
+import { stayOf } from './origin.ts';
+import { DELETED, isLive, writeStep, type Content } from './writes.ts';
 
 /**
  * @param earlier The history of the old key, newest first.
@@ -26,33 +37,69 @@ export async function carry(
   if (hasMark(home.passed, carried)) return 'there';
   const base = await baseOf(ports, move, edit, { earlier, home });
   const holders = holdersOf(home, move, edit, base);
-  const isDisputed = move.fork !== undefined && !isSameKey(move.from, home.name);
+  const isDisputed = move.fork !== undefined && move.folder === undefined && !isSameKey(move.from, home.name);
   const late = await counted(ports, move.from, edit);
   const shared =
     base && (await counted(ports, earlier.includes(base) ? move.from : (move.fork?.at ?? move.from), base));
+  const record = union(arrivalMark(home.arrival), marksIn(stayOf(home.arrival), late));
   const marks = unionOf([
-    arrivalMark(home.arrival),
-    marksIn(stayOf(home.arrival), late),
+    record,
     carried,
     ...(isDisputed ? [questionMark({ log: logOf(move.from), id: move.id })] : []),
   ]);
   const id = [...carried.upper.keys()];
-  const mayMerge = isFollowedIn(ports, home.name.bucket);
-  for (const holder of holders) {
-    const held = await counted(ports, home.name, holder);
-    if (held.origins.length > 0 && late.movements.upper.size > 0 && !isSameRecord(held, late)) continue;
-    const align = (one: Counted): ReadSibling => aligned(one, [held, late]).version;
-    const merged = mergedOf(align(held), align(late), shared && align(shared), mayMerge);
-    if (merged === undefined) continue;
-    await writeStep(ports, home.name, merged, { id: [...id, holder.dot], past: union(covering([holder]), marks) });
-    return 'written';
+  const deletion = home.read.siblings.find((one) => !isLive(one) && home.lineage.hasArrival(one.past, home.arrival));
+  if (deletion !== undefined) {
+    if (home.isDeleted) {
+      const context = await writeStep(ports, home.name, edit, { id, past: record });
+      const past = union(covering([deletion]), carried);
+      await writeStep(ports, home.name, DELETED, { id: [...id, context], context, past });
+      return 'written';
+    }
+    if (beatsRival(deletion, move, home) && edit.origin === 'moved' && isSame(edit, base)) return 'there';
   }
+  if (await mergeInto(ports, home, holders, { late, shared, id, marks })) return 'written';
   // A sibling would replace the note there, so the conflict stays at the old key.
   if (ports.settingsOf(home.name.bucket).resolution === 'lww') return 'waiting';
   const [holder] = holders;
   const context = shared === undefined || holder === undefined ? '' : await graft(ports, home, holder, shared, id);
   await writeStep(ports, home.name, edit, { id, context, past: marks });
   return 'written';
+}
+
+interface Carried {
+  readonly late: Counted;
+  readonly shared: Counted | undefined;
+  readonly id: readonly string[];
+  readonly marks: CausalContext;
+}
+
+/** Returns false if the edit clashes with every holder. */
+async function mergeInto(
+  ports: MovePorts,
+  home: Home,
+  holders: readonly ReadSibling[],
+  { late, shared, id, marks }: Carried,
+): Promise<boolean> {
+  const mayMerge = isFollowedIn(ports, home.name.bucket);
+  for (const holder of holders) {
+    const held = await counted(ports, home.name, holder);
+    // Siblings that moved together share their stay, so only a marked origin tells their records apart.
+    const isMarked = !home.isDirect && originsIn(holder.past, stayOf(home.arrival)).length > 0;
+    if (held.origins.length > 0 && (isMarked || late.movements.upper.size > 0) && !isSameRecord(held, late)) continue;
+    const align = (one: Counted): ReadSibling => aligned(one, [held, late]).version;
+    const merged = mergedOf(align(held), align(late), shared && align(shared), mayMerge);
+    if (merged === undefined) continue;
+    const step = { id: [...id, holder.dot], past: union(covering([holder]), marks), isCopy: merged === holder };
+    await writeStep(ports, home.name, merged, step);
+    return true;
+  }
+  return false;
+}
+
+/** Whether a deletion also applies to the unchanged copy that a rival move has made. */
+function beatsRival({ past }: ReadSibling, { fork, folder }: Move, { arrival }: Home): boolean {
+  return fork !== undefined && (folder !== undefined || hasLeftTeam(past, stayOf(arrival)));
 }
 
 /** The latest ancestor of the edit that the new key already contains; `undefined` unless it is certain. */
@@ -125,6 +172,11 @@ async function graft(
 ): Promise<string> {
   const step = { id: [...id, 'base'], past: union(arrivalMark(arrival), marksIn(stayOf(arrival), base)) };
   const context = await writeStep(ports, name, { value, contentType }, step);
-  await writeStep(ports, name, holder, { id: [...id, 'over base', holder.dot], context, past: covering([holder]) });
+  await writeStep(ports, name, holder, {
+    id: [...id, 'over base', holder.dot],
+    context,
+    past: covering([holder]),
+    isCopy: true,
+  });
   return context;
 }

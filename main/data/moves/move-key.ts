@@ -2,12 +2,13 @@
  * Moves one key in three writes: the log entry, the copy at the new key, and the deletion at the old key. Each can be
  * repeated. A move that was interrupted is recognized by its arrival mark and finished.
  */
-import { covers, EMPTY_CONTEXT, union, unionOf, type ReadOutcome, type ReadSibling } from '../../../p2p/index.ts';
+import { covers, EMPTY_CONTEXT, union, unionOf } from '../../../p2p/index.ts';
+import type { CausalContext, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { MOVED } from '../../../p2p/write-id.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { t } from '../../shared/messages/errors.ts';
-import { counted, marksIn, stayOf } from './counted.ts';
+import { aligned, counted, type Counted, marksIn } from './counted.ts';
 import { followMoves, needsFollowing } from './follow.ts';
 import { lineageOf } from './lineage.ts';
 import {
@@ -24,10 +25,23 @@ import {
   logOf,
 } from './marks.ts';
 import { addMove, isFollowedIn, readMoves, type Move, type MovePorts } from './move-log.ts';
-import { DEPARTED, isDeparture, isLive, writeStep, type Step } from './writes.ts';
+import { stayOf } from './origin.ts';
+import { DEPARTED, isLive, writeStep, type Step } from './writes.ts';
+
+export interface MoveOptions {
+  /** The id of the move of a prefix. A concurrent deletion beats such a move, and rival moves ask no question. */
+  readonly folder?: string;
+  /** Further marks for the copy. */
+  readonly marks?: CausalContext;
+}
 
 /** @throws ApiError `NOT_FOUND`, `KEY_EXISTS`, `HAS_SIBLINGS`, or the error of a read or write. */
-export async function moveKey(ports: MovePorts, from: KeyName, to: KeyName): Promise<void> {
+export async function moveKey(
+  ports: MovePorts,
+  from: KeyName,
+  to: KeyName,
+  { folder, marks = EMPTY_CONTEXT }: MoveOptions = {},
+): Promise<void> {
   const [source, target] = await Promise.all([readSource(ports, from), ports.keys.read(to)]);
   const begun = await unfinished(ports, from, source, target);
   if (begun !== undefined) return finish(ports, begun, source, target);
@@ -54,10 +68,16 @@ export async function moveKey(ports: MovePorts, from: KeyName, to: KeyName): Pro
     versions,
     ...parts,
     ...by,
+    ...(folder !== undefined && { folder }),
     at: ports.clock.wallMs(),
   };
   await addMove(ports, move);
-  await arrive(ports, move, live, { base: source.isBaseOld === true ? undefined : source.base, target });
+  await arrive(ports, move, live, {
+    base: source.isBaseOld === true ? undefined : source.base,
+    target,
+    marks,
+    deletions: source.siblings.filter((one) => !isLive(one)),
+  });
   await depart(ports, move, source.context);
   if (ports.settingsOf(from.bucket).resolution === 'lww') await copyOverwritten(ports, move, live[0]?.writtenAt ?? 0);
 }
@@ -68,7 +88,7 @@ async function copyOverwritten(ports: MovePorts, move: Move, movedAt: number): P
   if (last === undefined || covers(move.context, dotOf(last.dot)) || last.writtenAt < movedAt) return;
   const { siblings } = await ports.keys.read(move.to);
   const past = union(covering(siblings.filter(({ origin }) => origin === 'moved')), arrivalMark(move.arrival));
-  await writeStep(ports, move.to, last, { id: [move.id, last.dot], past });
+  await writeStep(ports, move.to, last, { id: [move.id, last.dot], past, isCopy: true });
 }
 
 /** Finishes a move that has reached its new key, on behalf of a member that may have given up. */
@@ -137,12 +157,26 @@ async function arrive(
   ports: MovePorts,
   move: Move,
   versions: readonly ReadSibling[],
-  { base, target }: { readonly base: ReadSibling | undefined; readonly target: ReadOutcome },
+  {
+    base,
+    target,
+    marks,
+    deletions,
+  }: {
+    readonly deletions: readonly ReadSibling[];
+    readonly marks: CausalContext;
+    readonly base: ReadSibling | undefined;
+    readonly target: ReadOutcome;
+  },
 ): Promise<void> {
   const hasBase = versions.length > 1 && base?.value !== undefined;
-  const deleted = target.siblings.every(isDeparture) ? [] : arrivalsIn(contextOf(target));
-  const ended = unionOf(deleted.filter(({ id }) => id !== move.id).map(endedMark));
-  const over = { context: target.context, past: ended };
+  const there = contextOf(target);
+  const deleted = (await lineageOf(ports, move.to, target)).arrivalsOf(there);
+  const ended = unionOf(deleted.filter(({ id }) => id !== move.id).map((one) => endedMark(there, one)));
+  // Reads show a value with the movements of a deletion beside it, and the deletion does not move.
+  const beside = isFollowedIn(ports, move.from.bucket) ? deletions : [];
+  const others = await Promise.all(beside.map((one) => counted(ports, move.from, one)));
+  const over = { context: target.context, past: union(ended, marks), others };
   const parent = hasBase ? { ...over, context: await copy(ports, move, base, over) } : over;
   for (const version of versions) await copy(ports, move, version, parent);
 }
@@ -151,12 +185,16 @@ async function copy(
   ports: MovePorts,
   move: Move,
   version: ReadSibling,
-  { context, past: over }: Required<Pick<Step, 'context' | 'past'>>,
+  {
+    context,
+    past: over,
+    others = [],
+  }: Required<Pick<Step, 'context' | 'past'>> & { readonly others?: readonly Counted[] },
 ): Promise<string> {
-  const record = await counted(ports, move.from, version);
+  const record = aligned(await counted(ports, move.from, version), others);
   const arrival = unionOf([over, arrivalMark(move.arrival), marksIn(stayOf(move), record)]);
   const past = move.versions.length > 1 ? union(arrival, carriedMark(move, version)) : arrival;
-  return writeStep(ports, move.to, version, { id: [move.id, version.dot], context, past, prefix: MOVED });
+  return writeStep(ports, move.to, record.version, { id: [move.id, version.dot], context, past, prefix: MOVED });
 }
 
 async function depart(ports: MovePorts, move: Move, context: string): Promise<void> {

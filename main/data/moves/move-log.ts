@@ -8,6 +8,7 @@ import { DEFAULT_SETTINGS, MOVES_BUCKET, parseDot } from '../../../p2p/index.ts'
 import type { BucketSettings, CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
 import { hashOf, logOf, type Arrival } from './marks.ts';
 
@@ -41,6 +42,10 @@ export interface Move {
    * `from` follow like late edits. The field names the old key and the history that both copies share.
    */
   readonly fork?: { readonly at: KeyName; readonly context: CausalContext };
+  /** The id of the move of a prefix that this move is part of. */
+  readonly folder?: string;
+  /** The note was deleted, and has left its key to another note. The move copies nothing itself. */
+  readonly isDeleted?: true;
 }
 
 export interface MoveLog {
@@ -68,6 +73,9 @@ export const LOG_SETTINGS: BucketSettings = {
   historyVersions: 0,
   merging: 'auto',
 };
+
+/** A move whose write is still missing after this long was abandoned, or that write's key has been collected. */
+export const ABANDONED_MS = 30 * 24 * 3_600_000;
 
 const FORMAT = 1;
 /** Entries kept for one key. Each contains a context that grows with every move. */
@@ -106,14 +114,19 @@ const stored = v.pipe(
         by: v.exactOptional(v.string()),
         at: v.number(),
         fork: v.exactOptional(v.object({ at: name, context: storedContext })),
+        folder: v.exactOptional(v.string()),
+        isDeleted: v.exactOptional(v.literal(true)),
       }),
     ),
     lost: v.exactOptional(v.array(v.string())),
   }),
 );
 
-export async function readLog({ keys }: MovePorts, log: string): Promise<MoveLog> {
-  return logIn(await keys.read({ bucket: MOVES_BUCKET, key: log }));
+export async function readLog({ keys, settingsOf }: MovePorts, log: string): Promise<MoveLog> {
+  const reading = keys.read({ bucket: MOVES_BUCKET, key: log });
+  // Before the team's first move, the bucket has the default owners, which may all be offline.
+  const read = await (settingsOf(MOVES_BUCKET).n === LOG_SETTINGS.n ? reading : unlessUnreachable(reading));
+  return read === undefined ? EMPTY_LOG : logIn(read);
 }
 
 export async function readMoves(ports: MovePorts, log: string): Promise<readonly Move[]> {

@@ -3,14 +3,12 @@
  * is moved into the other, and the note then asks which title it should keep.
  */
 import { EMPTY_CONTEXT, intersection, union, type ReadOutcome } from '../../../p2p/index.ts';
+import { carryDeletions } from './deleted.ts';
 import { homeAfter, Lineage, partsOf } from './lineage.ts';
 import { arrivalMark, byRank, contextOf, departureMark, hashOf } from './marks.ts';
 import { finishIfArrived } from './move-key.ts';
-import { addMove, isFollowedIn, logIn, writeLog, type Move, type MovePorts } from './move-log.ts';
-import { DEPARTED, writeStep } from './writes.ts';
-
-/** An entry whose departure is still missing after this long was abandoned, or its deletion has been collected. */
-const ABANDONED_MS = 30 * 24 * 3_600_000;
+import { ABANDONED_MS, addMove, isFollowedIn, logIn, writeLog, type Move, type MovePorts } from './move-log.ts';
+import { DEPARTED, isLive, writeStep } from './writes.ts';
 
 /** Returns false if the conflict has to remain until more writes have arrived. It is the only reminder to try again. */
 export async function resolveLog(ports: MovePorts, log: string, read: ReadOutcome): Promise<boolean> {
@@ -24,6 +22,9 @@ export async function resolveLog(ports: MovePorts, log: string, read: ReadOutcom
   const open = moves.filter((move) => !lineage.moves.includes(move));
   for (const move of open) await finishIfArrived(ports, move);
   let isDone = open.every((move) => ports.clock.wallMs() - move.at > ABANDONED_MS);
+  // Two departures raise no conflict at their key, but one of them may have seen a deletion.
+  if (isFollowedIn(ports, from.bucket) && !(await carryDeletions(ports, lineage, history.siblings, history.versions)))
+    isDone = false;
   for (const [index, a] of lineage.moves.entries())
     for (const b of lineage.moves.slice(index + 1))
       if (partsOf(b).some((part) => lineage.hasTaken(a, part)) && !(await join(ports, a, b))) isDone = false;
@@ -41,6 +42,8 @@ async function join(ports: MovePorts, a: Move, b: Move): Promise<boolean> {
   if (one === undefined || other === undefined) return false;
   if (one.arrival.id === other.arrival.id) return true;
   if (![one, other].every(({ name }) => isFollowedIn(ports, name.bucket))) return true;
+  // A join would take a late edit out of the Trash, or put a note into it.
+  if ([one, other].some(({ isDeleted, read }) => isDeleted && !read.siblings.some(isLive))) return true;
   const [winner, loser] = byRank(one.arrival, other.arrival) < 0 ? [one, other] : [other, one];
   const move: Move = {
     id: hashOf(loser.arrival.id, winner.arrival.id),
@@ -51,6 +54,7 @@ async function join(ports: MovePorts, a: Move, b: Move): Promise<boolean> {
     versions: [],
     at: ports.clock.wallMs(),
     fork: { at: a.from, context: loser.isDirect ? intersection(a.context, b.context) : EMPTY_CONTEXT },
+    ...(a.folder !== undefined && b.folder !== undefined && { folder: a.folder }),
   };
   await addMove(ports, move);
   // This deletion replaces nothing. It turns the versions at the key into late edits, which then follow.

@@ -7,14 +7,17 @@ import {
   answerMark,
   arrivalsIn,
   covering,
+  deletionsOf,
   departuresIn,
   dotOf,
+  isBirth,
   logOf,
   openQuestionsIn,
   type Arrival,
   type MoveRef,
 } from './marks.ts';
 import { isFollowedIn, readMoves, type Move, type MovePorts } from './move-log.ts';
+import { originsOf, sharesStay, staysOf } from './origin.ts';
 import { isDeparture, isLive, writeStep } from './writes.ts';
 
 /**
@@ -36,11 +39,13 @@ export interface TrailVersion extends EarlierVersion {
   /** The key that stores this version, if the note has moved since. */
   readonly at?: KeyName;
   /** The version belongs to a note that had the key when this one arrived. Such versions come last. */
-  readonly isOtherNote?: true;
+  readonly otherRecord?: true;
 }
 
 export interface Trail extends HistoryOutcome {
   readonly versions: readonly TrailVersion[];
+  /** The note came to this key by a move. */
+  readonly hasMoved?: boolean;
 }
 
 /** A key's history, without the notes that have left it, and with the note's versions under its earlier keys. */
@@ -53,8 +58,9 @@ export async function trailOf(ports: MovePorts, name: KeyName, history: HistoryO
   const lineage = await lineageOf(ports, name, history, history.versions);
   const silent = new Set(history.silent);
   let { isWhole } = history;
-  let [arrival] = lineage.arrivalsOf(context);
-  const here = splitVersions(lineage, context, history.versions);
+  let arrival = lineage.lastArrivalOf(context);
+  const hasMoved = arrival !== undefined;
+  const here = splitByOrigin(name, lineage, context, history.versions);
   const versions = [...here.own];
   // A note that moves back and forth passes the same keys again.
   const keys = new Map([[logOf(name), { history, lineage }]]);
@@ -67,15 +73,15 @@ export async function trailOf(ports: MovePorts, name: KeyName, history: HistoryO
     const before = keys.get(log)?.lineage ?? (await lineageOf(ports, move.from, old, old.versions));
     keys.set(log, { history: old, lineage: before });
     const moved = [...old.siblings, ...old.versions].filter(({ dot }) => covers(move.context, dotOf(dot)));
-    const { own } = splitVersions(before, move.context, moved);
+    const { own } = splitByOrigin(move.from, before, move.context, moved);
     versions.push(...own.map((version) => ({ ...version, at: move.from })));
     for (const member of old.silent) silent.add(member);
     // Later notes at the old key push this note's versions out of that key's history.
     isWhole &&= old.isWhole && (own.length > 0 || old.versions.length === 0);
-    [arrival] = before.arrivalsOf(move.context);
+    arrival = before.lastArrivalOf(move.context);
   }
   const unbroken = Math.min(history.unbroken, versions.length);
-  return { ...history, versions: [...versions, ...here.others], unbroken, silent: [...silent], isWhole };
+  return { ...history, versions: [...versions, ...here.others], unbroken, silent: [...silent], isWhole, hasMoved };
 }
 
 /**
@@ -92,12 +98,34 @@ export function splitVersions(
     gone.some((move) => covers(move.context, dotOf(dot)) || lineage.hasTaken(move, past));
   const arrivals = lineage.arrivalsOf(context);
   const isOwn = ({ past }: ReadSibling): boolean =>
-    arrivals.length === 0 || arrivals.some((arrival) => lineage.hasArrival(past, arrival));
+    arrivals.length === 0
+      ? !lineage.arrivalsOf(past).some(isBirth)
+      : arrivals.some((arrival) => lineage.hasArrival(past, arrival));
   const kept = versions.filter((version) => isLive(version) && !hasLeft(version));
   return {
     own: kept.filter(isOwn),
-    others: kept.filter((version) => !isOwn(version)).map((version) => ({ ...version, isOtherNote: true })),
+    others: kept.filter((version) => !isOwn(version)).map((version) => ({ ...version, otherRecord: true })),
   };
+}
+
+/** Like `splitVersions`, with the versions that a restored note had before it was deleted and others took its key. */
+function splitByOrigin(
+  name: KeyName,
+  lineage: Lineage,
+  context: CausalContext,
+  versions: readonly EarlierVersion[],
+): ReturnType<typeof splitVersions> {
+  const { own, others } = splitVersions(lineage, context, versions);
+  const origins = originsOf(name, context, staysOf(lineage, context));
+  const wasDeleted = ({ past }: ReadSibling): boolean => {
+    const stays = staysOf(lineage, past).filter((stay) => deletionsOf(context, stay) > 0);
+    return (
+      originsOf(name, past, stays).some((origin) => origins.includes(origin)) &&
+      !lineage.seenBy(context).some((move) => sharesStay(lineage, move.context, past))
+    );
+  };
+  const all = versions.filter((version) => own.includes(version) || wasDeleted(version));
+  return { own: all, others: others.filter(({ dot }) => !all.some((one) => one.dot === dot)) };
 }
 
 /** The other key that the note was moved to at the same time, until a user has chosen between the two. */
@@ -118,9 +146,13 @@ export async function keepTitle(ports: MovePorts, name: KeyName): Promise<void> 
   const answers = openQuestionsIn(covering(siblings)).map(answerMark);
   const note = siblings.find(isLive);
   if (answers.length === 0 || note === undefined) return;
-  await writeStep(ports, name, note, { id: ['title', note.dot], past: unionOf([covering([note]), ...answers]) });
+  await writeStep(ports, name, note, {
+    id: ['title', note.dot],
+    past: unionOf([covering([note]), ...answers]),
+    isCopy: true,
+  });
 }
 
 export async function findMove(ports: MovePorts, { log, id }: MoveRef): Promise<Move | undefined> {
-  return (await readMoves(ports, log)).find((move) => move.id === id);
+  return isBirth({ log, id }) ? undefined : (await readMoves(ports, log)).find((move) => move.id === id);
 }

@@ -39,13 +39,14 @@ import { batchParams, checkBatchSize } from './batch-params.ts';
 import { runBatch } from './batch.ts';
 import { readCopies } from './copies.ts';
 import { contextRequired, deleteKey } from './delete-key.ts';
-import { answerEverywhere, beginBucket, everywhereOffer, isNewBucket } from './everywhere.ts';
-import { keepFolder, madeFolders } from './made-folders.ts';
+import { answerEverywhere, beginBucket, everywhereOffer, isNewBucket } from '../folders/everywhere.ts';
+import { keepFolder, madeFolders, removedFolders } from '../folders/made-folders.ts';
 import { readRows, recordPage } from './record-rows.ts';
 import { readSummaries } from './summaries.ts';
 import { inKeyOrder } from '../../base/engine/key-order.ts';
 import { fieldPatches, patch } from './patch.ts';
 import { inBatches } from '../../base/engine/batches.ts';
+import { listTitles } from '../folders/titles.ts';
 
 export type RecordsHost = WriteHost &
   CountsHost & {
@@ -261,7 +262,12 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     phone: true,
     async handle(host) {
       const { buckets, partial } = await execute(engineOf(host), { kind: 'buckets' }, 'buckets');
-      return { buckets: buckets.filter((name) => !isInternalBucket(name)), ...(partial.length > 0 && { partial }) };
+      const titles = (await listTitles(engineOf(host))).map(({ bucket, title }) => [bucket, title] as const);
+      return {
+        buckets: buckets.filter((name) => !isInternalBucket(name)),
+        ...(titles.length > 0 && { titles: Object.fromEntries(titles) }),
+        ...(partial.length > 0 && { partial }),
+      };
     },
   },
   getBucket: {
@@ -302,7 +308,10 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     needs: 'reader',
     params: noParams,
     phone: true,
-    handle: (host) => ({ folders: madeFolders(engineOf(host)) }),
+    handle(host) {
+      const removed = removedFolders(engineOf(host));
+      return { folders: madeFolders(engineOf(host)), ...(removed.length > 0 && { removed }) };
+    },
   },
   keepFolder: {
     needs: 'editor',

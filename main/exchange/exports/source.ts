@@ -1,6 +1,6 @@
 /** Reads what an export needs from the team, and notes which devices were offline. */
 import { buffer } from 'node:stream/consumers';
-import { isInternalBucket } from '../../../p2p/index.ts';
+import { asLastChanged, isInternalBucket } from '../../../p2p/index.ts';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
 import type { ReadOutcome } from '../../../p2p/index.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
@@ -21,6 +21,8 @@ import { withCounts } from '../../data/moves/reads.ts';
 import { isLive } from '../../data/moves/writes.ts';
 import { hasCode } from '../../shared/reads.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
+import { listTitles } from '../../data/folders/titles.ts';
+import type { FolderTitles } from '../../shared/folder-titles.ts';
 
 export type Content = Uint8Array | AsyncIterable<Uint8Array>;
 
@@ -52,6 +54,7 @@ export interface ExportSource {
   readonly clock: Clock;
   readonly gaps: Pick<ExportReport, 'maybeStale' | 'away'>;
   buckets(): Promise<readonly string[]>;
+  titles(): Promise<FolderTitles>;
   list(bucket: string): AsyncIterable<ListedKey>;
   /**
    * The live siblings, newest first. `undefined` if they are on offline devices. Empty if the note was already read
@@ -124,6 +127,10 @@ export class TeamSource implements ExportSource {
     return [...new Set([...found.buckets, ...declared])].filter((bucket) => !isInternalBucket(bucket)).sort();
   }
 
+  titles(): Promise<FolderTitles> {
+    return listTitles(this.#team.engine);
+  }
+
   async *list(bucket: string, prefix = ''): AsyncGenerator<ListedKey, void> {
     this.#folders.push({ bucket, key: prefix });
     const walk = { bucket, prefix, withDeleted: true, acceptsStale: this.#isReachable, requiresAllOwners: false };
@@ -168,6 +175,7 @@ export class TeamSource implements ExportSource {
     this.#away.note(found);
     const { siblings } = await withCounts(this.#batched, name, found);
     return siblings
+      .map(asLastChanged)
       .toSorted((a, b) => b.writtenAt - a.writtenAt)
       .flatMap(({ value, contentType, writtenAt }): readonly Version[] => {
         if (value === undefined) return [];

@@ -1,8 +1,10 @@
 /** The parts of two members that a copy uses. */
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Files } from '../../data/files/files.ts';
+import type { KnownMoves } from '../../data/folder-moves/folder-moves.ts';
 import type { Imports } from '../imports/imports.ts';
 import type { Links } from '../../data/links/links.ts';
+import type { TeamLevel } from '../../team/level.ts';
 
 export interface CopyTeam {
   readonly teamId: string;
@@ -11,6 +13,8 @@ export interface CopyTeam {
   readonly engine: Engine;
   readonly files: Pick<Files, 'read' | 'keep'>;
   readonly links: Pick<Links, 'links'>;
+  readonly level: Pick<TeamLevel, 'reach' | 'isWithinReach'>;
+  readonly folderMoves: KnownMoves;
   readonly imports: Imports;
 }
 

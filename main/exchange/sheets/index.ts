@@ -8,10 +8,11 @@ import { changeColumns } from '../../data/undo/journaling.ts';
 import { type SteppedJob, Steps } from '../../data/undo/steps.ts';
 import { firstRows, sheetBasis, sheetTally, type SheetTally } from './tally.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import { type BaseWriter, ImportBases } from '../import-bases/bases.ts';
 import { inChunks } from './chunks.ts';
 import { type Folder, planColumns } from './columns/column-plan.ts';
 import { ColumnDeclarations, readFolder } from './columns/import-columns.ts';
-import { importTable } from './import-table.ts';
+import { importTable, SAMPLE_ROWS } from './import-table.ts';
 import { withPlainKeys } from './padded-names.ts';
 import { readCsv } from './read-csv.ts';
 import { KEY_COLUMN, keyRows, type KeyedTable } from './row-keys.ts';
@@ -25,6 +26,7 @@ import { writeWorkbook } from './xlsx/write-workbook.ts';
 import { t } from '../../shared/messages/sheets.ts';
 import type { Phrase } from '../../contract/phrase.ts';
 import type { SheetWarning } from '../../contract/sheet-report.ts';
+import { keyId } from '../../shared/same-key.ts';
 import { isEmpty } from '../../shared/fields/cell.ts';
 
 export { exportTable, withoutKeys } from './export-table.ts';
@@ -44,7 +46,10 @@ export interface SheetImport extends TableOptions {
   readonly dryRun: boolean;
   /** Falls back to the local copy if other devices are offline. */
   readonly isHereEnough?: boolean;
-  /** Keeps changes and deletions that were made after the file was saved. */
+  /**
+   * If `true`, changes and deletions that were made after the file was saved stay. If absent, only the changes since
+   * the last import of a cell stay. If `false`, every cell is written.
+   */
   readonly keepsLater?: boolean;
   /**
    * If `true`, a row named `7` updates the record `007`, provided that is the only match. If absent, such rows are only
@@ -63,6 +68,7 @@ export interface SheetImport extends TableOptions {
   readonly signal?: AbortSignal;
   /** The job whose journal gets the changes, and from which an interrupted import continues. */
   readonly job?: SteppedJob & { readonly scratch: string };
+  readonly writer?: BaseWriter | undefined;
 }
 
 /**
@@ -70,7 +76,7 @@ export interface SheetImport extends TableOptions {
  * @throws ApiError if the file is not a table, or the signal's reason.
  */
 export async function importSheet(engine: Engine, bytes: Uint8Array, request: SheetImport): Promise<SheetReport> {
-  const { bucket, keyColumn, findsRespelled, job, onTable } = request;
+  const { keyColumn, findsRespelled, job, onTable } = request;
   const sheet = await readSheet(bytes, request);
   const whole = await readTable(sheet, request);
   // With a key column, every row is a record, even one named "Total".
@@ -83,7 +89,8 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
   if (table.columns.length === 0) throw new ApiError('BAD_REQUEST', t.phrase('tableEmpty'));
   const source = { ...sheet.workbook, headerRow: table.head?.number ?? 0 };
   const named = withPlainKeys(keyRows(table, keyColumn));
-  const { folder, respelled: known, save } = await basisOf(engine, request);
+  const { bases, bucket } = await basesOf(engine, named, isNamed, request);
+  const { folder, respelled: known, save } = await basisOf(engine, { ...request, bucket });
   const plan = await planColumns(named, folder, {
     choices: new Map(table.columns.map(({ index, name }) => [index, request.choices?.get(name)])),
     formats: sheet.formats ?? [],
@@ -108,6 +115,9 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     ...request,
     onColumns,
     declarations,
+    bucket,
+    namedBucket: request.bucket,
+    bases,
     steps,
   }).finally(() => declarations.finish());
   const warnings = warningsOf(sheet, table, report);
@@ -129,6 +139,23 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
 /** Streams a table as a file. @throws ApiError `VALUE_TOO_LARGE`, before the first chunk. */
 export function writeTable(rows: Rows, format: 'csv' | 'xlsx'): AsyncGenerator<Uint8Array, void> {
   return format === 'csv' ? inChunks(writeCsv(rows)) : writeWorkbook(rows);
+}
+
+/** Also returns the bucket for columns and new rows, which follow if all records have moved to another one. */
+async function basesOf(
+  engine: Engine,
+  { rows }: KeyedTable,
+  isNamed: boolean,
+  { bucket, keyColumn = KEY_COLUMN, isHereEnough = false, writer }: SheetImport,
+): Promise<{ readonly bases: ImportBases; readonly bucket: string }> {
+  const keys = rows.flatMap(({ key }) => (typeof key === 'string' ? key : []));
+  const bases = new ImportBases(engine, {
+    source: isNamed && keyColumn === KEY_COLUMN ? 'exported-sheet' : 'sheet',
+    fallback: isHereEnough,
+    names: () => Promise.resolve(new Set(keys.map((key) => keyId({ bucket, key })))),
+    writer,
+  });
+  return { bases, bucket: await bases.homeOf(bucket, keys.slice(0, SAMPLE_ROWS)) };
 }
 
 interface Basis {

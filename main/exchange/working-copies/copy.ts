@@ -11,7 +11,7 @@ import { EMPTY_CONTEXT } from '../../../p2p/index.ts';
 import { ApiError, fromDiskError } from '../../contract/api-error.ts';
 import type { ErrorCode, WorkingCopy } from '../../contract/index.ts';
 import { checkFileSize } from '../../data/files/uploads.ts';
-import { unusedKey } from '../../data/bulk/unused-key.ts';
+import { unusedKey } from '../../data/moves/unused-key.ts';
 import { hashOf } from '../../data/moves/marks.ts';
 import { t } from '../../shared/messages/editing.ts';
 import { hasCode } from '../../shared/reads.ts';
@@ -29,7 +29,7 @@ import {
   type FileState,
 } from '../../base/disk/local-file.ts';
 import type { EditingPorts, EditingTeam } from './ports.ts';
-import { contextOfWrite, hashOfValue, targetOf, type Target } from './target.ts';
+import { contextOfWrite, hashOfValue, hasReturned, targetOf, type Target } from './target.ts';
 
 /** A save has settled when the file has not changed for this long. */
 export const SETTLE_MS = 1_000;
@@ -43,6 +43,8 @@ const REFUSED: readonly ErrorCode[] = ['BAD_REQUEST', 'NOT_FOUND', 'VALUE_TOO_LA
 
 export interface CopyPorts extends EditingPorts {
   readonly folder: string;
+  /** The copy that was opened. The folder's other files were saved from it. */
+  readonly opened: () => Copy | undefined;
   /** Writes the folder's journal. */
   readonly persist: () => Promise<void>;
 }
@@ -92,7 +94,7 @@ export class Copy {
   /** Records that the user opens the copy again. */
   reopen(): Promise<void> {
     const lock = this.#record.lock === 'held' ? 'held' : 'none';
-    return this.#note({ lock, isDone: false, usedAt: this.#ports.clock.wallMs() });
+    return this.#note({ lock, isDone: false, isWithheld: false, usedAt: this.#ports.clock.wallMs() });
   }
 
   markDone(): Promise<void> {
@@ -132,12 +134,21 @@ export class Copy {
     return !this.#exists || (await hashOfFile(this.path, this.#ports.signal)) === this.#record.stored.hash;
   }
 
-  /** Updates the copy's key if the file was moved. */
+  hasReturned(): Promise<boolean> {
+    return hasReturned(this.#team().moves, this.#record).catch(() => false);
+  }
+
+  /** Updates the copy's key if the file was moved, and records a move to another team. */
   async follow(): Promise<void> {
     const team = this.#ports.team();
-    if (team === undefined || !this.isStored || this.#record.base === '') return;
+    if (team === undefined || this.#record.isWithheld === true || this.#record.base === '') return;
+    if (this.#record.hasDeparted === true) {
+      if (!(await this.hasReturned())) return;
+      await this.#note({ hasDeparted: false });
+    }
     const target = await targetOf(team.moves, this.#record).catch(() => undefined);
-    if (target === undefined || isSameKey(target.name, this.#record.name)) return;
+    if (target === 'departed') return this.#note({ hasDeparted: true });
+    if (target === undefined || !this.isStored || isSameKey(target.name, this.#record.name)) return;
     const { name, context, seen } = target;
     await this.#note({ name, context, seen });
   }
@@ -174,10 +185,13 @@ export class Copy {
     }
     checkFileSize(size);
     const { moves } = this.#team();
-    const { past, ...target }: Target =
+    await this.#requireInTeam();
+    const found =
       base === ''
         ? { name: await unusedKey(moves, this.#record.name), context: '', seen: EMPTY_CONTEXT, past: EMPTY_CONTEXT }
         : await targetOf(moves, this.#record);
+    if (found === 'departed') throw departed();
+    const { past, ...target } = found;
     const { value, contentType, hash } = await this.#read(target, change);
     if (!(await this.#isStill(change))) return;
     const pending = { content: { hash, size, stamp }, value: value.toString('base64'), contentType, past };
@@ -221,6 +235,7 @@ export class Copy {
     const { content, contentType, past } = pending;
     const value = Buffer.from(pending.value, 'base64');
     const writeId = `edit-${hashOf(basename(this.#ports.folder), file, String(saves), context, value)}`;
+    await this.#requireInTeam();
     await this.#ports.persist();
     const written = await moves.keys
       .write({ ...name, value, contentType, context, past, writeId })
@@ -241,6 +256,15 @@ export class Copy {
     await this.refresh();
   }
 
+  /** A file that is saved under a new name has the content of the opened one, and leaves the team with it. */
+  async #requireInTeam(): Promise<void> {
+    const source = this.#record.base === '' ? this.#ports.opened() : this;
+    await source?.follow();
+    if (source?.record.hasDeparted !== true) return;
+    await source.#note({ isWithheld: true });
+    throw departed();
+  }
+
   /** Changes the record. If the journal cannot be written, its earlier state still leads to the same versions. */
   async #note(change: Partial<CopyRecord>): Promise<void> {
     this.#record = { ...this.#record, ...change };
@@ -256,6 +280,10 @@ export class Copy {
     if (team === undefined) throw new ApiError('NO_TEAM', t.phrase('otherTeam'));
     return team;
   }
+}
+
+function departed(): ApiError {
+  return new ApiError('NOT_FOUND', t.phrase('departed'));
 }
 
 function toApiError(thrown: unknown): ApiError {

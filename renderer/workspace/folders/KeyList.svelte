@@ -1,7 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import type { KeyName } from '../../../main/contract/index.ts';
-  import { visible } from '../../../main/shared/visible.ts';
   import { linkTo } from '../../../main/shared/links/targets.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { BucketBrowser } from './bucket-browser.svelte.ts';
@@ -10,6 +9,7 @@
   import { isFolder, type ListEntry } from '../../client/key-tree.ts';
   import { copyAndNotify } from '../../ui/notices.ts';
   import { ListCopies } from '../../status/copies/list-copies.svelte.ts';
+  import { isChange } from '../../client/client.ts';
   import { RowSummaries } from './row-summaries.svelte.ts';
   import { isForScreen } from '../../context/shortcuts.ts';
   import { prefetchEditors } from '../editor/chunks.ts';
@@ -26,6 +26,7 @@
   import { getUploads } from '../../content/files/uploads.svelte.ts';
   import { loadLocal, localParts } from '../../status/local/lazy.svelte.ts';
   import { t } from './messages.ts';
+  import { asLinked, visibleFolder } from '../../client/folder-names.ts';
 
   interface Props {
     bucket: string;
@@ -44,6 +45,11 @@
   const commands = untrack(() => new ListCommands({ app, bucket, selection, deletion, favourites }));
   const lines = untrack(() => new RowSummaries(app.client, bucket));
   onDestroy(() => lines.close());
+  onDestroy(
+    app.onEvent((event) => {
+      if (isChange(event) && event.bucket === bucket) lines.invalidate(event.key);
+    }),
+  );
   const copies = untrack(
     () =>
       new ListCopies(
@@ -190,7 +196,7 @@
 
   /** Copies an absolute link, which works in any note. */
   function copyLink(name: KeyName): void {
-    void copyAndNotify(linkTo(name, { bucket: '', key: '' }), t('linkCopied'), t('linkNotCopied'));
+    void copyAndNotify(linkTo(asLinked(name, ''), { bucket: '', key: '' }), t('linkCopied'), t('linkNotCopied'));
   }
 
   /** Files dropped anywhere in the window go to the open folder. */
@@ -291,7 +297,7 @@
 <section
   bind:this={section}
   class="key-list"
-  aria-label={t('notesIn', { folder: visible(bucket) })}
+  aria-label={t('notesIn', { folder: visibleFolder(bucket) })}
   data-testid="key-list"
 >
   <KeyListHeader {browser} {selection} {folder} onSort={sortBy} bind:searchField />

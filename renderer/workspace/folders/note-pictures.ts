@@ -7,6 +7,7 @@ import { isPicture } from '../../content/files/kinds.ts';
 import { catalogueOf, resolve } from '../../../main/shared/links/resolve.ts';
 import { recordKindOf } from '../../../main/shared/content-type.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
+import { folderTitles } from '../../client/folder-names.ts';
 
 type Row = Pick<KeyRow, 'key' | 'contentType' | 'writtenAt'>;
 
@@ -70,6 +71,12 @@ export class NotePictures {
     this.#after(NEW_PICTURE_MS, () => this.#new.delete(key));
   }
 
+  /** Call it for each write, because rewriting a note's links leaves the time in its row unchanged. */
+  invalidate(key: string): void {
+    const shown = this.#shown.get(key);
+    if (shown !== undefined) this.#shown.set(key, { ...shown, writtenAt: '' });
+  }
+
   /** Updates the state from the rows directly in the folder. A folder without pictures causes no requests. */
   update(rows: readonly Row[]): void {
     const pictures = new Set(rows.filter(({ contentType }) => isPicture(contentType)).map(({ key }) => key));
@@ -101,7 +108,7 @@ export class NotePictures {
 
   #settle(): void {
     const { bucket } = this.#init;
-    const pictures = catalogueOf([...this.#pictures].map((key) => ({ bucket, key })));
+    const pictures = { ...catalogueOf([...this.#pictures].map((key) => ({ bucket, key }))), folders: folderTitles() };
     const embedded = this.#notes.flatMap(({ key }) =>
       (this.#shown.get(key)?.targets ?? []).flatMap((target) => resolve(target, { bucket, key }, pictures) ?? []),
     );

@@ -6,7 +6,6 @@
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import Kbd from '../../ui/Kbd.svelte';
-  import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import type { Route } from '../../context/screens.ts';
@@ -21,6 +20,8 @@
   import Unanswered from '../../context/LoadingState.svelte';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
+  import { visibleFolder } from '../../client/folder-names.ts';
+  import { liveQuery } from '../../client/live-query.svelte.ts';
 
   interface Props {
     /** `undefined` for all folders. */
@@ -31,6 +32,10 @@
   const app = getApp();
   const trash = untrack(() => new TeamTrash(historyPorts(app), bucket === undefined ? app.allBuckets : [bucket]));
   onDestroy(() => trash.close());
+  // A folder's Trash includes those of the folders that moved into it.
+  liveQuery(app, async () => (bucket === undefined ? [] : (await app.client.trashBuckets({ bucket })).buckets), {
+    onValue: (buckets) => trash.include(buckets),
+  });
   /** The row whose history drawer is open. */
   let looking = $state.raw<DeletedRow | null>(null);
   /** The part of the Trash that the confirmation dialog is about. */
@@ -106,7 +111,7 @@
     {#if bucket !== undefined}
       <a
         href={hrefOf(back)}
-        aria-label={t('backToFolder', { folder: visible(bucket) })}
+        aria-label={t('backToFolder', { folder: visibleFolder(bucket) })}
         title={t('backShortcut')}
         data-testid="trash-back"
       >
@@ -127,7 +132,7 @@
           data-testid="trash-folder"
         >
           <option value="">{t('allFolders')}</option>
-          {#each folders as folder (folder)}<option value={folder}>{visible(folder)}</option>{/each}
+          {#each folders as folder (folder)}<option value={folder}>{visibleFolder(folder)}</option>{/each}
         </select>
       </label>
     {/if}

@@ -1,9 +1,10 @@
+import { KEY_BYTES_MAX } from '../../../p2p/bounds.ts';
 import type { ReadSibling } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';
 import { toKey } from '../../base/formats/names.ts';
-import type { MovePorts } from '../moves/move-log.ts';
+import type { MovePorts } from './move-log.ts';
 import { t } from '../../shared/messages/errors.ts';
 
 const NUMBER_MAX = 1_000;
@@ -17,12 +18,18 @@ const NUMBER_MAX = 1_000;
 export async function unusedKey(
   { keys }: MovePorts,
   { bucket, key }: KeyName,
-  isUsable = (siblings: readonly ReadSibling[]): boolean => siblings.length === 0,
+  isUsable: (siblings: readonly ReadSibling[], name: KeyName) => boolean = (siblings) => siblings.length === 0,
 ): Promise<KeyName> {
   const [stem, extension] = splitExtension(key);
   for (let number = 1; number <= NUMBER_MAX; number += 1) {
-    const name = { bucket, key: toKey(number === 1 ? key : `${stem} ${number}${extension}`) };
-    if (isUsable((await keys.read(name)).siblings)) return name;
+    const name = { bucket, key: toKey(number === 1 ? key : fitted(stem, ` ${number}${extension}`)) };
+    if (isUsable((await keys.read(name)).siblings, name)) return name;
   }
   throw new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken'));
+}
+
+/** Shortens the stem by whole characters until the key fits. */
+function fitted(stem: string, ending: string): string {
+  const room = new Uint8Array(Math.max(0, KEY_BYTES_MAX - Buffer.byteLength(ending)));
+  return stem.slice(0, new TextEncoder().encodeInto(stem, room).read) + ending;
 }
