@@ -5,7 +5,7 @@ import { build as viteBuild } from 'vite';
 import { withLock } from './build-lock.ts';
 import { writeDeclarations } from './declarations.ts';
 import { packageCollector, writeThirdParty } from './licences.ts';
-import { unindent } from './unindent.ts';
+import { stripSpaces } from './strip-spaces.ts';
 import { renameWithRetrySync } from '../base/disk/rename.ts';
 
 /**
@@ -170,7 +170,7 @@ export async function bundle({ entries, folder, outDir, format, packages }: Bund
   await viteBuild({
     configFile: false,
     publicDir: false,
-    plugins: [packageCollector(packages), unindent],
+    plugins: [packageCollector(packages), stripSpaces],
     logLevel: 'warn',
     ssr: { noExternal: true, external: [...EXTERNAL] },
     build: {
