@@ -4,7 +4,7 @@
   import EmptyState from '../ui/EmptyState.svelte';
   import Kbd from '../ui/Kbd.svelte';
   import { getApp } from '../context/app.svelte.ts';
-  import { Deletion } from '../workspace/history/deletion.svelte.ts';
+  import { Deletion } from '../workspace/history/deletion/deletion.svelte.ts';
   import { FolderView } from '../workspace/table/folder-view.svelte.ts';
   import EditorPane from '../workspace/editor/EditorPane.svelte';
   import { getPanes } from '../context/panes.svelte.ts';

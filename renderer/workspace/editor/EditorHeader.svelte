@@ -6,7 +6,7 @@
   import RelativeTime from '../../context/RelativeTime.svelte';
   import { placeOf } from '../../client/key-place.ts';
   import { writerOf, writerShort, writerText } from '../../client/writer.ts';
-  import type { Deletion } from '../history/deletion.svelte.ts';
+  import type { Deletion } from '../history/deletion/deletion.svelte.ts';
   import type { Entry } from './entry.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { languageOf } from '../../../main/shared/content-type.ts';

@@ -4,7 +4,7 @@
   import { DropdownMenu } from 'bits-ui';
   import { languageOf } from '../../../main/shared/content-type.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import type { Deletion } from '../history/deletion.svelte.ts';
+  import type { Deletion } from '../history/deletion/deletion.svelte.ts';
   import type { Entry } from './entry.svelte.ts';
   import { t } from './messages.ts';
   import { hasPathInTitle } from './row-title.ts';

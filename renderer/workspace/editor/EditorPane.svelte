@@ -5,7 +5,7 @@
   import { visibleTitle } from '../../../main/shared/titles.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import EmptyState from '../../ui/EmptyState.svelte';
-  import type { Deletion } from '../history/deletion.svelte.ts';
+  import type { Deletion } from '../history/deletion/deletion.svelte.ts';
   import { Entry } from './entry.svelte.ts';
   import { notify } from '../../ui/notices.ts';
   import WithSidePanel from '../../content/outline/WithSidePanel.svelte';

@@ -3,7 +3,7 @@
   import { visibleTitle } from '../../../main/shared/titles.ts';
   import Button from '../../ui/Button.svelte';
   import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
-  import type { Deletion } from '../history/deletion.svelte.ts';
+  import type { Deletion } from '../history/deletion/deletion.svelte.ts';
   import { t } from './messages.ts';
 
   interface Props {

@@ -6,7 +6,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { followPlace } from '../../context/follow-place.svelte.ts';
   import { BucketBrowser } from './bucket-browser.svelte.ts';
-  import type { Deletion } from '../history/deletion.svelte.ts';
+  import type { Deletion } from '../history/deletion/deletion.svelte.ts';
   import type { ViewChoice } from './view-choice.ts';
   import { isFolder, type ListEntry } from '../../client/key-tree.ts';
   import { copyAndNotify } from '../../ui/notices.ts';

@@ -2,7 +2,7 @@
 import { isFolder, type ListEntry } from '../../client/key-tree.ts';
 import type { App } from '../../context/app.svelte.ts';
 import type { Movable } from '../../context/movable.ts';
-import type { Deletion } from '../history/deletion.svelte.ts';
+import type { Deletion } from '../history/deletion/deletion.svelte.ts';
 import { duplicate } from './duplicate.ts';
 import type { Favourites } from './favourites.svelte.ts';
 import type { ListSelection } from './list-selection.svelte.ts';

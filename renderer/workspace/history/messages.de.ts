@@ -203,11 +203,5 @@ export default {
       '{ $name } neben einer neueren Version wiederhergestellt: Beide bleiben zum Zusammenführen erhalten',
     restored: '{ $name } auf den Stand von { $time } zurückgesetzt',
     notRestored: 'Nicht zurückgesetzt: { $reason }',
-    deleteOffline:
-      'Löschen ist gerade nicht möglich: Die Geräte, die es haben, sind aus oder nicht erreichbar. Versuchen Sie es erneut, wenn eines zurück ist.',
-    undeleteFailed: '{ $name } konnte nicht wiederhergestellt werden.',
-    recordStays: '{ $name } bleibt: { $reason }',
-    changedSince: 'Es wurde seitdem geändert.',
-    deleted: '{ $name } gelöscht',
   },
 } satisfies Translation<typeof t>;

@@ -194,10 +194,4 @@ export const t = translator('history', {
   restoredBeside: 'Restored { $name } beside a newer version: both are kept to be merged',
   restored: 'Restored { $name } as of { $time }',
   notRestored: 'Not restored: { $reason }',
-  deleteOffline:
-    'It cannot be deleted now: the devices that have it are off or out of reach. Try again when one of them is back.',
-  undeleteFailed: 'Could not bring { $name } back.',
-  recordStays: '{ $name } stays: { $reason }',
-  changedSince: 'it has been changed since.',
-  deleted: 'Deleted { $name }',
 });

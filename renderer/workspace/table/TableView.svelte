@@ -12,7 +12,7 @@
   import ColumnDialogs from './heading/ColumnDialogs.svelte';
   import { t as headingText } from './heading/messages.ts';
   import { SelectionCommands } from './selection-commands.svelte.ts';
-  import type { Deletion } from '../history/deletion.svelte.ts';
+  import type { Deletion } from '../history/deletion/deletion.svelte.ts';
   import type { FolderView } from './folder-view.svelte.ts';
   import { notify } from '../../ui/notices.ts';
   import { isForScreen } from '../../context/shortcuts.ts';

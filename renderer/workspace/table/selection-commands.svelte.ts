@@ -12,7 +12,7 @@ import { clipboardText, pasteConverter } from './pasted-values.ts';
 import { NAME_COLUMN, type TableRow } from '../../../main/shared/table/rows.ts';
 import type { App } from '../../context/app.svelte.ts';
 import type { StepNotice } from './saving/cell-editing.svelte.ts';
-import type { Deletion } from '../history/deletion.svelte.ts';
+import type { Deletion } from '../history/deletion/deletion.svelte.ts';
 import { RECORDS_AT_ONCE } from './saving/cell-writes.ts';
 import { addRecords, CreatedRecords, planRecords, type NewRecordPorts } from './saving/new-record.ts';
 import { notify } from '../../ui/notices.ts';

@@ -3,7 +3,7 @@ import type { ColumnSpec, SchemaChange } from '../../../../main/contract/index.t
 import { applyChanges } from '../../../../main/shared/columns/changes.ts';
 import { messageOf } from '../../../client/client.ts';
 import type { FolderSchema } from '../../../content/columns/folder-schema.svelte.ts';
-import type { RecordStep, StepResult } from '../../history/deleted-records.ts';
+import type { RecordStep, StepResult } from '../../history/deletion/deleted-records.ts';
 import { t } from './messages.ts';
 
 export interface StepTable {

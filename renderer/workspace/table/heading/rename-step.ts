@@ -3,7 +3,7 @@ import type { Api, Job, Params } from '../../../../main/contract/index.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import { errorText } from '../../../client/error-text.ts';
 import { followJob, type JobEvents } from '../../../client/follow-job.ts';
-import type { RecordStep, StepResult } from '../../history/deleted-records.ts';
+import type { RecordStep, StepResult } from '../../history/deletion/deleted-records.ts';
 import { failure, type StepTable } from './column-step.ts';
 import { t } from './messages.ts';
 

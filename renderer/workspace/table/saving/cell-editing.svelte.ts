@@ -29,7 +29,7 @@ import { JobStep, recordChanges, type JobPlan, type JobPorts } from './job-step.
 import { CountStep } from './count-step.svelte.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
 import type { EditedCell } from './table-typing.svelte.ts';
-import type { RecordStep, StepResult } from '../../history/deleted-records.ts';
+import type { RecordStep, StepResult } from '../../history/deletion/deleted-records.ts';
 import { newWriteId } from '../../../../main/shared/write-id.ts';
 import { t as cellText } from '../cells/messages.ts';
 import { t } from './messages.ts';

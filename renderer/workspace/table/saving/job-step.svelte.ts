@@ -5,7 +5,7 @@ import { visibleTitle } from '../../../../main/shared/titles.ts';
 import { messageOf } from '../../../client/client.ts';
 import { errorText } from '../../../client/error-text.ts';
 import type { FollowJob } from '../../../client/follow-job.ts';
-import type { RecordStep, StepResult } from '../../history/deleted-records.ts';
+import type { RecordStep, StepResult } from '../../history/deletion/deleted-records.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
 import type { CellWrites } from './cell-writes.ts';
 import { t } from './messages.ts';

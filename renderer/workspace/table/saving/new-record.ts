@@ -11,7 +11,7 @@ import { validateName } from '../../../client/key-name.ts';
 import { readKey } from '../../../../main/shared/reads.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
 import { deleteWithFallback } from '../../../client/writing.ts';
-import type { RecordStep, StepResult } from '../../history/deleted-records.ts';
+import type { RecordStep, StepResult } from '../../history/deletion/deleted-records.ts';
 import { t } from './messages.ts';
 import { shownTitle, storedTitle, visibleTitle } from '../../../../main/shared/titles.ts';
 import type { Preset } from '../adding/presets.ts';

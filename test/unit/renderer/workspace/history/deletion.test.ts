@@ -4,7 +4,7 @@ import { registerHooks } from 'node:module';
 import { test } from 'node:test';
 import type { Params } from '../../../../../main/contract/index.ts';
 import type { App } from '../../../../../renderer/context/app.svelte.ts';
-import type { DeletedRecord } from '../../../../../renderer/workspace/history/deleted-records.ts';
+import type { DeletedRecord } from '../../../../../renderer/workspace/history/deletion/deleted-records.ts';
 import { FakeApi } from '../conflicts/fake-api.ts';
 import { sibling } from '../conflicts/support.ts';
 import { withMemberCalls } from '../../member-calls.ts';
@@ -20,7 +20,7 @@ registerHooks({
       : next(name, context),
 });
 const { CallError } = await import('../../../../../renderer/client/client.ts');
-const { Deletion } = await import('../../../../../renderer/workspace/history/deletion.svelte.ts');
+const { Deletion } = await import('../../../../../renderer/workspace/history/deletion/deletion.svelte.ts');
 const { putWithFallback } = await import('../../../../../renderer/client/writing.ts');
 const { NAME, open } = await import('../editor/open-entry.ts');
 

@@ -2,11 +2,11 @@
  * State of the delete confirmation. It reads a record when it opens, so that a version written before the user confirms
  * survives the deletion.
  */
-import type { KeyName, ReadResult } from '../../../main/contract/index.ts';
-import type { App } from '../../context/app.svelte.ts';
+import type { KeyName, ReadResult } from '../../../../main/contract/index.ts';
+import type { App } from '../../../context/app.svelte.ts';
 import { DeletedRecord, deleteSeen, whyNotDeleted } from './deleted-records.ts';
-import { notify } from '../../ui/notices.ts';
-import { readKey } from '../../../main/shared/reads.ts';
+import { notify } from '../../../ui/notices.ts';
+import { readKey } from '../../../../main/shared/reads.ts';
 import { t } from './messages.ts';
 
 /** Options of the caller that opens the confirmation. */

@@ -1,14 +1,14 @@
 /** The undo step for a deleted record. A redo skips the record if it has changed in the meantime. */
-import type { KeyName, ReadResult, Sibling } from '../../../main/contract/index.ts';
-import { groupEqual, kindOf } from '../../../main/shared/merge/versions.ts';
-import { runUndo, undoOfWrite } from './undo.ts';
-import type { Undo } from '../conflicts/model/saving.ts';
-import { visibleTitle } from '../../../main/shared/titles.ts';
-import { messageOf, type Client } from '../../client/client.ts';
-import type { Moves } from '../../context/moves.svelte.ts';
+import type { KeyName, ReadResult, Sibling } from '../../../../main/contract/index.ts';
+import { groupEqual, kindOf } from '../../../../main/shared/merge/versions.ts';
+import { runUndo, undoOfWrite } from '../undo.ts';
+import type { Undo } from '../../conflicts/model/saving.ts';
+import { visibleTitle } from '../../../../main/shared/titles.ts';
+import { messageOf, type Client } from '../../../client/client.ts';
+import type { Moves } from '../../../context/moves.svelte.ts';
 import { t } from './messages.ts';
-import { lastWriteContext } from '../../client/writing.ts';
-import { NOTHING_READ, readKey, hasCode } from '../../../main/shared/reads.ts';
+import { lastWriteContext } from '../../../client/writing.ts';
+import { NOTHING_READ, readKey, hasCode } from '../../../../main/shared/reads.ts';
 
 interface Deleted {
   readonly name: KeyName;
