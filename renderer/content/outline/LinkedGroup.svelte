@@ -4,7 +4,7 @@
   import { add } from '../../../main/shared/formula/decimal.ts';
   import { compileFormulas } from '../../../main/shared/formula/formulas.ts';
   import { storedValue } from '../../../main/shared/formula/references.ts';
-  import { visible } from '../../../main/shared/visible.ts';
+  import { visible, visibleText } from '../../../main/shared/visible.ts';
   import { visibleFolder } from '../../client/folder-names.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import type { LinkedRecords } from '../columns/linked-records.svelte.ts';
@@ -59,7 +59,9 @@
       <li>
         <a class="line" href={hrefOf({ screen: 'keys', bucket, key })}>
           <bdi>{visible(title)}</bdi>
-          {#if column !== undefined}<span class="amount muted">{visible(typeOf(column).format(amounts[at]))}</span>{/if}
+          {#if column !== undefined}<span class="amount muted">
+              {visibleText(typeOf(column).format(amounts[at]))}
+            </span>{/if}
         </a>
       </li>
     {/each}
