@@ -1,7 +1,7 @@
 /** The job "see what a supplier delivers, and its sum". */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { TIMEOUT } from '../../patience.ts';
+import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
 import { assertUsable, close } from '../browser.ts';
 import { setStage } from '../stage.ts';
 import { screenshotThemes } from '../story.ts';
@@ -68,4 +68,35 @@ test('a supplier shows what it delivers, and its sum', TIMEOUT, async () => {
   await page.getByTestId('delete-key').click();
   await page.getByRole('alert').getByText('2 rows in Parts link to this: Chain, Pads.').waitFor();
   await close(opened);
+});
+
+test('a typo in a link creates no row, and choosing Create does', TIMEOUT, async () => {
+  const opened = await stage.open('#/keys/Stock');
+  const { page } = opened;
+  const cell = page.getByTestId('record').filter({ hasText: 'Bell' }).getByTestId('cell').nth(2);
+  const type = async (text: string): Promise<void> => {
+    await cell.click({ position: { x: 3, y: 3 } });
+    await page.keyboard.type(text);
+    await page.getByRole('option', { name: `Create “${text}”` }).waitFor();
+  };
+  for (const key of ['Enter', 'Tab']) {
+    await type(`Typo${key}`);
+    await page.keyboard.press(key);
+    await page.getByText(`“Typo${key}” was not linked`).waitFor();
+    await cell.getByText('North').waitFor();
+  }
+  await type('Acme');
+  await page.getByText('No row matches.').waitFor();
+  for (const key of ['ArrowDown', 'Enter']) await page.keyboard.press(key);
+  await cell.getByText('Acme').waitFor();
+  assert.doesNotMatch((await stage.member().ask('GET', '/v1/buckets/Suppliers/keys')).text, /Typo/);
+  await close(opened);
+});
+
+test('a German amount shows its no-break space as a space', TIMEOUT, async () => {
+  const { url, token } = stage.member();
+  const page = await stage.browser.newPage({ locale: 'de-DE' });
+  await page.goto(`${url}/?token=${token}#/keys/Suppliers/Trade`);
+  await page.getByTestId('linked-from').getByRole('link', { name: 'Pads 37,50 €' }).waitFor({ timeout: PATIENCE_MS });
+  await page.close();
 });

@@ -9,6 +9,8 @@
     text: string;
     options: readonly Option[];
     isMultiple?: boolean;
+    /** Typing never highlights the new option; the user must move to it or click it. */
+    skipsNew?: boolean;
     /** Shown below the options. */
     hint: string | undefined;
     isChosen: (value: string) => boolean;
@@ -22,6 +24,7 @@
     text = $bindable(),
     options,
     isMultiple = false,
+    skipsNew = false,
     hint,
     isChosen,
     option,
@@ -36,7 +39,7 @@
   let moved = $state<string>();
   const active = $derived.by(() => {
     if (moved !== undefined) return options.findIndex(({ value }) => value === moved);
-    if (text.trim() !== '') return options.length === 0 ? -1 : 0;
+    if (text.trim() !== '') return options.findIndex(({ isNew }) => !(skipsNew && isNew));
     return isMultiple ? -1 : options.findIndex(({ value }) => isChosen(value));
   });
 

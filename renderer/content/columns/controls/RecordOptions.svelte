@@ -24,6 +24,7 @@
   const options = $derived(query.error === null && query.value !== null ? withNewRow(query.value, text) : []);
   const hint = $derived.by(() => {
     if (query.error !== null || query.value === null) return query.error ?? t('searching');
+    if (options[0]?.isNew) return t('howToCreate');
     return options.length === 0 ? t('noRecords') : query.value.length === RECORDS_MAX ? t('moreRecords') : undefined;
   });
 
@@ -38,6 +39,7 @@
   bind:text
   {options}
   {hint}
+  skipsNew
   isChosen={(key) => key === linked}
   {onChoose}
   {onCommit}

@@ -12,6 +12,7 @@
   import { currentChoice, withCurrentChoices } from '../../../../main/shared/columns/choices.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { messageOf } from '../../../client/client.ts';
+  import { visibleFolder } from '../../../client/folder-names.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import Button from '../../../ui/Button.svelte';
   import { compareNames } from '../../../ui/name-order.ts';
@@ -29,7 +30,6 @@
     optionsAmong,
     peopleAmong,
     titledRecordsAmong,
-    withNewRow,
     withTicks,
     type Commit,
     type Option,
@@ -138,9 +138,11 @@
     else link(folder, keyOf(folder, option), event);
   }
 
+  /** A text without a match may be a typo, so it creates no row. */
   async function firstRecord(folder: string, title: string): Promise<string> {
-    const [first] = withNewRow(await titledRecordsAmong(app.client, folder, title), title);
-    return keyOf(folder, first ?? { value: title });
+    const [first] = await titledRecordsAmong(app.client, folder, title);
+    if (first !== undefined) return first.value;
+    throw new Error(t('noSuchRow', { text: visible(title.trim()), folder: visibleFolder(folder) }));
   }
 
   function keyOf(folder: string, option: Option): Promise<string> {

@@ -13,8 +13,11 @@ export default {
     done: 'Fertig',
     noChoices: 'Tippen fügt die erste Option hinzu.',
     noPeople: 'Im Team hat noch niemand einen Namen angegeben. Ein Name lässt sich eintippen.',
-    noRecords: 'Ein eingetippter Titel legt die erste Zeile an.',
+    noRecords: 'Tippen Sie einen Titel, um die erste Zeile anzulegen.',
     createRow: '„{ $text }“ anlegen',
+    howToCreate: 'Keine Zeile passt. Zum Anlegen oben klicken oder ↓ und Eingabe drücken.',
+    noSuchRow:
+      '„{ $text }“ wurde nicht verknüpft: In { $folder } fehlt diese Zeile. Wählen Sie in der Liste „anlegen“, um sie hinzuzufügen.',
     rowCreated: '„{ $text }“ in { $folder } angelegt',
     noFolder: 'Diese Spalte hat keinen verknüpften Ordner. Er lässt sich im Spaltenkopf wählen.',
     moreRecords: 'Ein Teil des Titels findet weitere.',

@@ -13,6 +13,8 @@ export const t = translator('columnControls', {
   noPeople: 'Nobody in the team has given a name yet. Type one.',
   noRecords: 'Type a title to create the first row.',
   createRow: 'Create “{ $text }”',
+  howToCreate: 'No row matches. To create it, click above, or press ↓ and Enter.',
+  noSuchRow: '“{ $text }” was not linked: { $folder } has no such row. To add it, choose “Create” in the list.',
   rowCreated: 'Created “{ $text }” in { $folder }',
   noFolder: 'This column has no linked folder. Choose one in its heading.',
   moreRecords: 'Type a part of the title to find others.',
