@@ -77,6 +77,8 @@ export class Overlays {
   sheetImports = $state(0);
   /** The folder of the last import. Its table takes the focus when it is mounted. */
   importedInto = $state<string | null>(null);
+  /** The table that New has just created. Its input for a new row takes the focus. */
+  createdTable = $state<string | null>(null);
   exportFormat = $state<'csv' | 'xlsx' | null>(null);
   /** The records to export as a spreadsheet, or `null` for the whole folder. */
   exportKeys = $state.raw<readonly string[] | null>(null);

@@ -16,7 +16,7 @@ export interface NewFolder {
 /** Opens the first folder. The others are the tables that it links to. */
 export async function createFolders(app: App, first: NewFolder, ...linked: readonly NewFolder[]): Promise<void> {
   const all = [...linked, first];
-  // Columns alone list no folder, so an interruption leaves no table without its columns.
+  // The columns come first, so an interruption leaves no table without its columns.
   for (const { bucket, schema } of all) {
     if (schema === undefined) continue;
     await declare(app, bucket, schema).catch(async (error: unknown) => {
@@ -32,6 +32,7 @@ export async function createFolders(app: App, first: NewFolder, ...linked: reado
     label: t('created', { name: visibleFolder(first.bucket) }),
     undo: () => removeIfEmpty(app, buckets),
   });
+  if (first.schema !== undefined) app.overlays.createdTable = first.bucket;
   app.overlays.close();
   app.router.go({ screen: 'keys', bucket: first.bucket });
 }

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The row below the last record. Typing a name in it creates a record. */
-  import { tick } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { visible } from '../../../main/shared/visible.ts';
@@ -11,6 +11,7 @@
   import { t } from './messages.ts';
 
   interface Props {
+    bucket: string;
     /** The heading of the name column. */
     title: string;
     /** Creates one record per row of `block`. Resolves to an error message, or to `null` on success. */
@@ -25,13 +26,25 @@
     cellReady: () => Promise<boolean>;
     field: HTMLInputElement | undefined;
   }
-  let { title, onAdd, meant, beyond, onLeave, cellReady, field = $bindable() }: Props = $props();
+  let { bucket, title, onAdd, meant, beyond, onLeave, cellReady, field = $bindable() }: Props = $props();
 
   const app = getApp();
 
   let keepsFocus = false;
   const row = new NewRowState({ add: (block) => onAdd(block, keepsFocus), beyond: (block) => beyond(block) });
   const typeAhead = new TypeAhead();
+
+  $effect(() => {
+    if (app.overlays.createdTable !== bucket) return;
+    app.overlays.createdTable = null;
+    // The dialog traps the focus until it is removed.
+    void tick().then(() => field?.focus());
+  });
+
+  /** Leaving the input saves the name, as in any cell. Switching to another window does not. */
+  function onblur(): void {
+    if (document.activeElement !== field && row.error === null) untrack(() => void row.create());
+  }
 
   /** Each pasted spreadsheet row becomes a record. */
   function onpaste(event: ClipboardEvent): void {
@@ -94,6 +107,7 @@
       bind:this={field}
       bind:value={row.name}
       {onfocus}
+      {onblur}
       {onkeydown}
       oninput={() => (row.error = null)}
       placeholder={`+ ${t('newRow')}`}

@@ -464,6 +464,7 @@
           </div>{/each}
       </div>
       {#if !app.isReader}<NewRow
+          bucket={table.bucket}
           title={table.titleColumn?.label ?? table.nameTitle}
           onAdd={add}
           meant={(block, data) => asRecords(block, pasteConverter(data, block), table)}
