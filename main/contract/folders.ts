@@ -6,6 +6,8 @@ export interface FolderCalls {
   setFolderTitle: (params: FolderTitle) => FolderTitle;
   /** Lists the folders that were given a title, from this device's copy. */
   folderTitles: (params: Record<string, never>) => { readonly folders: readonly TitledFolder[] };
+  /** Lists the buckets of programs that have columns, with or without rows, from this device's copy. */
+  declaredTables: (params: Record<string, never>) => { readonly tables: readonly string[] };
   /** Finds the folders that have a title now. Writes nothing. */
   findFolder: (params: { readonly title: string }) => FoundFolder;
   /**

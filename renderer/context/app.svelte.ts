@@ -145,6 +145,7 @@ export class App {
   /** When a partial bucket listing first came back empty. */
   #emptySinceMs: number | undefined;
   /** Coalesced, because an import can write thousands of records before their folder is listed. */
+  readonly #findDeclaredTables = oneAtATime(() => this.createdFolders.refreshDeclared());
   readonly #findNewFolder = oneAtATime(() => this.refreshBuckets());
 
   /** Keeps the old titles on failure. */
@@ -231,6 +232,7 @@ export class App {
     void team.then(() => this.#refreshed('all'));
     void this.moves.refresh();
     await Promise.all([team, this.refreshBuckets(), this.refreshConflicts()]);
+    void this.#findDeclaredTables();
   }
 
   async refreshTeam(): Promise<void> {
@@ -328,6 +330,9 @@ export class App {
         this.#pinOpenFolder();
         void this.refreshTitles();
         void this.#findNewFolder();
+        return;
+      case 'schema':
+        void this.#findDeclaredTables();
         return;
       case 'conflict':
       case 'resolved':

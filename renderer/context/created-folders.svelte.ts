@@ -1,18 +1,28 @@
-/** Explicitly created folders, which are listed even when empty. */
+/** Explicitly created folders and the tables that programs have declared, which are listed even when empty. */
 import type { Api } from '../../main/contract/index.ts';
 
 export class CreatedFolders {
-  readonly #client: Pick<Api, 'madeFolders' | 'keepFolder'>;
-  all = $state.raw<readonly string[]>([]);
+  readonly #client: Pick<Api, 'madeFolders' | 'keepFolder' | 'declaredTables'>;
+  #made = $state.raw<readonly string[]>([]);
+  #declared = $state.raw<readonly string[]>([]);
+  readonly all: readonly string[] = $derived([...new Set([...this.#made, ...this.#declared])]);
 
-  constructor(client: Pick<Api, 'madeFolders' | 'keepFolder'>) {
+  constructor(client: Pick<Api, 'madeFolders' | 'keepFolder' | 'declaredTables'>) {
     this.#client = client;
   }
 
   /** Fetches the list, which teammates change too. Keeps the old list on failure. */
   async refresh(): Promise<void> {
     const found = await this.#client.madeFolders({}).catch(() => null);
-    if (found !== null && String(found.folders) !== String(this.all)) this.all = found.folders;
+    if (found === null) return;
+    if (String(found.folders) !== String(this.#made)) this.#made = found.folders;
+    if (this.#declared.some((one) => found.removed?.includes(one))) await this.refreshDeclared();
+  }
+
+  /** Reads schemas, so call it only if columns may have changed. Keeps the old list on failure. */
+  async refreshDeclared(): Promise<void> {
+    const found = await this.#client.declaredTables({}).catch(() => null);
+    if (found !== null && String(found.tables) !== String(this.#declared)) this.#declared = found.tables;
   }
 
   /** Whether somebody has deleted the folder in a window. False on failure. */
@@ -22,13 +32,14 @@ export class CreatedFolders {
 
   async create(bucket: string): Promise<void> {
     await this.#client.keepFolder({ bucket, isKept: true });
-    if (!this.all.includes(bucket)) this.all = [...this.all, bucket];
+    if (!this.#made.includes(bucket)) this.#made = [...this.#made, bucket];
   }
 
   /** Stops listing the folder while it is empty. */
   async forget(bucket: string): Promise<void> {
     await this.#client.keepFolder({ bucket, isKept: false });
-    this.all = this.all.filter((one) => one !== bucket);
+    this.#made = this.#made.filter((one) => one !== bucket);
+    this.#declared = this.#declared.filter((one) => one !== bucket);
   }
 
   /** Does nothing unless `from` was created explicitly. */

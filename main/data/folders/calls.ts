@@ -1,7 +1,8 @@
-/** The calls that read and change the titles of top-level folders. */
+/** The calls that read and change the titles of top-level folders, and that find folders. */
 import * as v from 'valibot';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
 import { noParams, userBucket as bucket } from '../../base/formats/schemas.ts';
+import { declaredTables } from './declared-tables.ts';
 import { findFolder, type FindPorts } from './find-folder.ts';
 import { initializeTitle, listTitles, readTitle, setTitle } from './titles.ts';
 import { folderTitle as title } from './validation.ts';
@@ -44,6 +45,12 @@ export const FOLDER_CALLS = defineCalls<FoldersHost>()({
     http: { method: 'GET', path: '/v1/folder-titles', summary: 'List the current and former titles of folders' },
     phone: true,
     handle: async (host) => ({ folders: await listTitles(engineOf(host)) }),
+  },
+  declaredTables: {
+    needs: 'reader',
+    params: noParams,
+    phone: true,
+    handle: async (host) => ({ tables: await declaredTables(engineOf(host)) }),
   },
   findFolder: {
     needs: 'reader',

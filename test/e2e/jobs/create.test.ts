@@ -35,6 +35,7 @@ test('three clicks start a stock list with its suppliers', TIMEOUT, async () => 
   await screenshot(page, 'new-stock');
   await click(page, 'new-folder-make');
   await page.getByRole('columnheader', { name: 'Supplier' }).waitFor();
+  await focused(page, 'new-record-name');
   await close(opened);
 
   // Another window has none of the first one's view settings.
@@ -47,7 +48,7 @@ test("a folder's short menu imports and exports its rows", TIMEOUT, async () => 
   const opened = await stage.open('#/keys/Suppliers');
   const { page } = opened;
   await page.getByTestId('new-record-name').fill('Velo Trade');
-  await page.keyboard.press('Enter');
+  await page.getByRole('heading', { name: 'Suppliers' }).click();
   await stored('Suppliers', 'Velo Trade');
   await goTo(page, '#/keys/Stock');
   await page.getByRole('columnheader', { name: 'Minimum' }).waitFor();
@@ -89,6 +90,7 @@ test('the keyboard starts the other tables, and undoes one', TIMEOUT, async () =
     await focused(page, 'new-folder-name');
     await page.keyboard.press('Enter');
     await page.getByRole('columnheader', { name }).waitFor();
+    await focused(page, 'new-record-name');
   }
   await page.keyboard.press('Control+z');
   await page.getByTestId('bucket').getByText('Contacts').waitFor({ state: 'detached' });
@@ -201,6 +203,9 @@ test('a German window makes a German stock list', TIMEOUT, async () => {
   await click(page, 'new-folder-make');
   await page.getByTestId('view-tab').getByText('Unter Mindestbestand').waitFor();
   assert.match((await stage.member().ask('GET', '/v1/buckets/Lager/columns')).text, /"folder":"Suppliers"/);
+  await page
+    .getByTestId('linked-from')
+    .waitFor();
   await close(opened);
 });
 
@@ -220,5 +225,22 @@ test('another team is a destination of Move', TIMEOUT, async () => {
   await page.getByTestId('rename-bucket').selectOption({ label: 'Club' });
   await click(page, 'confirm-rename', 'team-copy-next', 'team-copy-run');
   await folder.waitFor({ state: 'detached' });
+  await close(opened);
+});
+
+test('an empty table that a program declares is in the tree until it is deleted', TIMEOUT, async () => {
+  const body = JSON.stringify({ columns: [{ field: 'Size' }] });
+  await stage.member().ask('PUT', '/v1/buckets/Rims/columns', { body });
+  const opened = await stage.open();
+  const { page } = opened;
+  const item = (name: string) => page.getByRole('treeitem', { name });
+  await item('Rims').click();
+  await page.getByRole('columnheader', { name: 'Size' }).waitFor();
+  await click(page, 'bucket-menu', 'delete-folder');
+  await page.getByTestId('delete-dialog').getByRole('button', { name: 'Delete' }).click();
+  await item('Rims').waitFor({ state: 'detached' });
+  await stage.member().ask('PUT', '/v1/buckets/Tyres/columns', { body });
+  await item('Tyres').waitFor();
+  assert.equal(await item('Rims').count(), 0);
   await close(opened);
 });

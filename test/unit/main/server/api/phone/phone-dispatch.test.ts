@@ -64,6 +64,7 @@ test('a phone can make only the calls declared for phones', async () => {
     'claimFolder',
     'conflicts',
     'copies',
+    'declaredTables',
     'delete',
     'deleteRecord',
     'due',

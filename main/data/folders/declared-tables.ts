@@ -1,0 +1,25 @@
+/**
+ * Tables that a program has declared. Windows list them even without rows. They are derived from the columns, because
+ * a marker would use up one of the team's bucket settings, and would be missing from the tables of earlier releases.
+ */
+import { COLUMNS_BUCKET } from '../../../p2p/index.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { listPages } from '../../base/engine/every-key.ts';
+import { COLUMNS_SETTINGS, readSchema } from '../columns/schemas.ts';
+import { MADE_NAME_BYTES_MAX, removedFolders } from './made-folders.ts';
+
+export async function declaredTables(engine: Engine): Promise<readonly string[]> {
+  if (engine.bucketSettings(COLUMNS_BUCKET).n !== COLUMNS_SETTINGS.n) return [];
+  const removed = new Set(removedFolders(engine));
+  const tables: string[] = [];
+  for await (const { entries } of listPages(engine, { bucket: COLUMNS_BUCKET, prefix: '', isHere: true }))
+    for (const { key } of entries) if (!removed.has(key) && (await isDeclared(engine, key))) tables.push(key);
+  return tables;
+}
+
+async function isDeclared(engine: Engine, bucket: string): Promise<boolean> {
+  // The columns of a window's folder outlast its deletion, and a longer name cannot be marked as removed.
+  if (engine.bucketSettings(bucket).merging === 'auto' || Buffer.byteLength(bucket) > MADE_NAME_BYTES_MAX) return false;
+  const { columns } = await readSchema(engine, bucket);
+  return columns.some(({ deleted, role }) => deleted !== true && role !== 'body');
+}
