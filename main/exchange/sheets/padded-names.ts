@@ -7,12 +7,12 @@
  *                               7, 0007           0007
  *                               neither           0007, a new record
  *
- * Likewise, a name with a slash matches a record whose title was typed in the window.
+ * Likewise, a real slash matches the U+2215 of a title that was typed in the window, and the reverse.
  */
 import type { ReadOutcome } from '../../../p2p/index.ts';
 import { keyFromText, type KeyedRow, type KeyedTable } from './row-keys.ts';
 import { cellToText } from '../../shared/fields/cell.ts';
-import { storedTitle } from '../../shared/titles.ts';
+import { storedTitle, TITLE_SLASH, withSlashes } from '../../shared/titles.ts';
 import { KEY_BYTES_MAX } from '../../../p2p/bounds.ts';
 
 /** Adds the unpadded key to each row, unless another row already uses that key. */
@@ -33,6 +33,7 @@ function plainKeyOf({ cells, key, namedBy, unpadded }: KeyedRow): string | undef
   const plain = unpadded?.get(namedBy.index);
   // Keeps the suffix of a numbered duplicate, such as " (2)".
   if (plain !== undefined) return plain + key.slice(keyFromText(cellToText(cells[namedBy.index])).length);
+  if (key.includes(TITLE_SLASH)) return withSlashes(key);
   const typed = key.includes('/') ? storedTitle(key) : undefined;
   return typed !== undefined && Buffer.byteLength(typed) <= KEY_BYTES_MAX ? typed : undefined;
 }
@@ -45,6 +46,8 @@ export async function readNamed(
 ): Promise<{ readonly key: string; readonly read: ReadOutcome }> {
   const read = await readKey(key);
   if (plainKey === undefined || isLive(read)) return { key, read };
+  // An exported row whose own record was deleted or renamed must not overwrite a namesake.
+  if (key.includes(TITLE_SLASH) && read.context !== '') return { key, read };
   const plain = await readKey(plainKey);
   return isLive(plain) || (read.context === '' && plain.context !== '')
     ? { key: plainKey, read: plain }

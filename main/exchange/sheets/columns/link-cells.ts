@@ -7,7 +7,7 @@ import { toKey } from '../../../base/formats/names.ts';
 import { Ids } from '../../../data/ids/ids.ts';
 import { cellToText, isEmpty, type Cell } from '../../../shared/fields/cell.ts';
 import { isRecordId } from '../../../shared/record-id.ts';
-import { storedTitle } from '../../../shared/titles.ts';
+import { storedTitle, withSlashes } from '../../../shared/titles.ts';
 import { recordIn } from '../record-row.ts';
 import type { KeyedRow, KeyedTable } from '../row-keys.ts';
 import type { Column } from '../table.ts';
@@ -101,7 +101,11 @@ export class LinkCells {
 
   /** A slash may separate folders, or belong to a title that was typed in the window. */
   async #idOfTitle(bucket: string | undefined, title: string): Promise<string | null> {
-    return (await this.#idOf(bucket, keyIn(title))) ?? this.#idOf(bucket, keyIn(storedTitle(title)));
+    return (
+      (await this.#idOf(bucket, keyIn(title))) ??
+      (await this.#idOf(bucket, keyIn(storedTitle(title)))) ??
+      this.#idOf(bucket, keyIn(withSlashes(title)))
+    );
   }
 
   async #idOf(bucket: string | undefined, key: string | undefined): Promise<string | null> {
