@@ -2,8 +2,8 @@
 import type { ColumnSpec, SavedView, TableSchema } from '../../contract/index.ts';
 import { formerNames, hasChoices, type Renames } from '../../shared/columns/choices.ts';
 import { findColumn } from '../../shared/formula/references.ts';
-import { functionName } from '../../shared/formula/functions/all.ts';
-import { isSymbol, tokenize, type Token } from '../../shared/formula/tokens.ts';
+import { comparedTextAt, renamedText } from '../../shared/formula/compared-texts.ts';
+import { tokenize } from '../../shared/formula/tokens.ts';
 
 /** The properties of columns and views that can name a choice. */
 export const REFERRING_PROPERTIES: readonly string[] = ['filters', 'formula', 'reminder'];
@@ -78,50 +78,10 @@ function renamedFormula(
 ): string {
   const tokens = tokenize(formula);
   return tokens.reduceRight((text, token, at) => {
-    if (token.kind !== 'text' || token.isOpen) return text;
-    const path = comparedPath(tokens, at) ?? (column.kind === 'choices' ? searchedPath(tokens, at) : undefined);
-    const name = path && isColumn(path) ? newName(token.text, column, renames) : undefined;
+    const compared = comparedTextAt(tokens, at);
+    const name = compared && isColumn(compared.path) ? renamedText(compared, column, renames) : undefined;
     return name === undefined
       ? text
       : `${text.slice(0, token.from)}"${name.replaceAll('"', '""')}"${text.slice(token.to)}`;
   }, formula);
-}
-
-/** Formulas compare texts in any letter case. */
-function newName(text: string, { choices = [] }: ColumnSpec, renames: Renames): string | undefined {
-  const names = [...choices, ...renames.keys()];
-  const meant = names.includes(text) ? text : names.find((name) => name.toLowerCase() === text.toLowerCase());
-  return meant === undefined ? undefined : renames.get(meant);
-}
-
-/** The column in `column = "text"` or `"text" <> column`, given the position of the text. */
-function comparedPath(tokens: readonly Token[], at: number): string[] | undefined {
-  const side = isBoundary(tokens[at - 1]) ? 1 : -1;
-  const isCompared = ['=', '<>'].some((symbol) => isSymbol(tokens[at + side], symbol));
-  return isCompared && isBoundary(tokens[at - side]) ? pathAt(tokens, at + 2 * side, side) : undefined;
-}
-
-/** The column in `SEARCH("text", column)`, which is how a formula tests for one of several choices. */
-function searchedPath(tokens: readonly Token[], at: number): string[] | undefined {
-  const name = isSymbol(tokens[at - 1], '(') ? functionName(tokens[at - 2]?.text ?? '') : undefined;
-  return (name === 'SEARCH' || name === 'FIND') && isBoundary(tokens[at + 1]) ? pathAt(tokens, at + 2, 1) : undefined;
-}
-
-/** Reads names that are joined by dots and form a whole operand, forwards or backwards. */
-function pathAt(tokens: readonly Token[], start: number, step: 1 | -1): string[] | undefined {
-  const names: string[] = [];
-  let at = start - step;
-  do {
-    const token = tokens[at + step];
-    if (token?.kind !== 'word' && token?.kind !== 'column') return undefined;
-    names.push(token.text);
-    at += 2 * step;
-  } while (isSymbol(tokens[at], '.'));
-  const isCall = step === 1 && isSymbol(tokens[at], '(');
-  if (isCall || !isBoundary(tokens[at])) return undefined;
-  return step === 1 ? names : names.reverse();
-}
-
-function isBoundary(token: Token | undefined): boolean {
-  return token === undefined || ['(', ')', ',', ';'].some((symbol) => isSymbol(token, symbol));
 }

@@ -1,5 +1,6 @@
 /** The state of evaluating one cell: the current record, the steps taken, and the formulas that wait for a result. */
 import type { ColumnSpec } from '../../contract/tables.ts';
+import type { ComparedText } from './compared-texts.ts';
 import { FormulaError } from './formula-error.ts';
 import type { Context, Evaluate } from './functions/definition.ts';
 import { CHAIN_MAX, CHARACTERS_PER_STEP } from './limits.ts';
@@ -33,6 +34,8 @@ export interface CompiledFormula {
 export interface Folder {
   read(name: string, record: FormulaRecord, evaluation: Evaluation): Value;
   follow(name: string, record: FormulaRecord, evaluation: Evaluation): LinkedRecord | FormulaError | null;
+  /** The text, or the choice's current name if the text is a former name in the last column of its path. */
+  currentText(compared: ComparedText): string;
   /** The field of a link column. */
   linkField(name: string): string | FormulaError;
 }

@@ -1,5 +1,7 @@
 /** Binds the names in a folder's formulas to its columns and to functions, and finds errors that need no record. */
 import type { ColumnSpec } from '../../contract/tables.ts';
+import { formerNames } from '../columns/choices.ts';
+import { renamedText, type ComparedText } from './compared-texts.ts';
 import type { CompiledFormula, Evaluation, Folder, LinkedRecord } from './evaluation.ts';
 import { FormulaError, type Span } from './formula-error.ts';
 import { functionName, functionNamed, signatureOf } from './functions/all.ts';
@@ -33,6 +35,7 @@ export class FolderFormulas implements Folder {
   readonly #readers = new Map<string, Reader>();
   readonly #bound = new Map<ColumnSpec, Findings & Pick<CompiledFormula, 'evaluate' | 'steps'>>();
   readonly #formulas = new Map<string, CompiledFormula>();
+  readonly #texts = new WeakMap<ComparedText, string>();
   readonly #bucket: string;
   #rollupCount: number | undefined;
 
@@ -66,6 +69,14 @@ export class FolderFormulas implements Folder {
     const linked = sources.linked(id);
     if (linked === null) return new FormulaError('deleted-record', () => t('deletedRecord', { name: column.label }));
     return linked ?? new FormulaError('unavailable-record', () => t('unavailableRecord', { name: column.label }));
+  }
+
+  currentText(compared: ComparedText): string {
+    const column = this.#column(compared.path.at(-1) ?? '');
+    if (column?.formerChoices === undefined) return compared.text;
+    const text = this.#texts.get(compared) ?? renamedText(compared, column, formerNames(column)) ?? compared.text;
+    this.#texts.set(compared, text);
+    return text;
   }
 
   linkField(name: string): string | FormulaError {
@@ -134,8 +145,14 @@ export class FolderFormulas implements Folder {
   #compile(expression: Expression, findings: Findings): Compiled {
     switch (expression.kind) {
       case 'constant': {
-        const { value } = expression;
-        return () => value;
+        const { value, compared } = expression;
+        // Reading the schema has already replaced the former names of this folder's own choices.
+        if (compared === undefined || compared.path.length === 1) return () => value;
+        const links = compared.path.slice(0, -1).map((text) => ({ text }));
+        return (evaluation) => {
+          const end = followAll(this, links, evaluation);
+          return end === null || end instanceof FormulaError ? value : end.folder.currentText(compared);
+        };
       }
       case 'column':
         return this.#compileColumn(expression.name, expression.linked, findings);
@@ -222,13 +239,24 @@ export class FolderFormulas implements Folder {
   }
 }
 
-/** Follows link columns from the current record, which is in `start`, and reads a column of the last record. */
+/** Reads a column of the record that the links lead to. */
 function readThrough(
   start: Folder,
   links: readonly Token[],
   name: string,
   evaluation: Evaluation,
 ): ReturnType<Compiled> {
+  const end = followAll(start, links, evaluation);
+  if (end === null || end instanceof FormulaError) return end;
+  return evaluation.charged(end.folder.read(name, end.record, evaluation));
+}
+
+/** Follows link columns from the current record, which is in `start`. Returns `null` at an empty link. */
+function followAll(
+  start: Folder,
+  links: readonly Pick<Token, 'text'>[],
+  evaluation: Evaluation,
+): { readonly folder: Folder; readonly record: FormulaRecord } | FormulaError | null {
   let folder = start;
   let { record } = evaluation;
   for (const link of links) {
@@ -237,7 +265,7 @@ function readThrough(
     record = linked;
     folder = evaluation.folderOf(linked.bucket);
   }
-  return evaluation.charged(folder.read(name, record, evaluation));
+  return { folder, record };
 }
 
 function compileCall(word: Token, args: readonly Compiled[], findings: Findings): Compiled {

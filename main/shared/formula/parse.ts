@@ -5,6 +5,7 @@
  * a hook in its global state, its nodes have no positions, and it accepts `SUM(1 2)`. The editor would still need a
  * tokenizer for unfinished formulas.
  */
+import { comparedTextAt, type ComparedText } from './compared-texts.ts';
 import { FormulaError, type FormulaErrorCode, type Span } from './formula-error.ts';
 import { DEPTH_MAX, LENGTH_MAX } from './limits.ts';
 import { t } from './messages.ts';
@@ -17,7 +18,11 @@ const PRECEDENCE = [['=', '<>', '<', '<=', '>', '>='], ['&'], ['+', '-'], ['*', 
 export type Operator = (typeof PRECEDENCE)[number][number];
 
 export type Expression =
-  | { readonly kind: 'constant'; readonly value: number | string | boolean }
+  | {
+      readonly kind: 'constant';
+      readonly value: number | string | boolean;
+      readonly compared?: ComparedText | undefined;
+    }
   /** Each name but the last is a link column. */
   | { readonly kind: 'column'; readonly name: Token; readonly linked: readonly Token[] }
   | { readonly kind: 'call'; readonly name: Token; readonly args: readonly Expression[] }
@@ -112,7 +117,8 @@ class Parser {
     if (isSymbol(token, '(')) return this.#inParentheses(() => this.#operations(0));
     if (token.kind === 'symbol') throw this.#unexpected();
     this.#takeClosed(token);
-    if (token.kind === 'text') return { kind: 'constant', value: token.text };
+    if (token.kind === 'text')
+      return { kind: 'constant', value: token.text, compared: comparedTextAt(this.#tokens, this.#at - 1) };
     if (token.kind === 'number') {
       if (!Number.isFinite(Number(token.text))) throw new ParseFailure(() => t('numberRange'), token, 'range');
       return { kind: 'constant', value: Number(token.text) };

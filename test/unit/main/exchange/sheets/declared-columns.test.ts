@@ -392,3 +392,58 @@ test('a name with a slash finds the row whose title was typed', async () => {
   await take('tubes', 'key,n,like\nTube 26/28,2,Tube 26/28\n');
   assert.deepEqual(await recordOf('tubes', key), { n: 2, like: await idOf('tubes', key) });
 });
+
+const TYPED = '26\u221528';
+const valuesIn = async (bucket: string) => (await csvOf(bucket)).slice(1);
+
+test('an exported typed slash finds the row with a real slash', async () => {
+  await putRecord(member, 'rims', '26/28', { n: 1 });
+  await declare('rims', [
+    { field: 'n', kind: 'number' },
+    { field: 'like', kind: 'link', folder: 'rims' },
+  ]);
+  await take('rims', `key,n,like\n${TYPED},2,${TYPED}\n`);
+  assert.deepEqual(await valuesIn('rims'), ['26/28,2,26/28']);
+});
+
+test('rows that differ only in their slash each keep their record', async () => {
+  const bucket = 'tyres';
+  await member.call('beginBucket', { bucket });
+  for (const key of ['26/28', TYPED]) await putRecord(member, bucket, key, { size: '26/28', n: 1 });
+  await assertRoundTrips(bucket);
+  await take(bucket, String(await fileOf(bucket, 'csv')).replace(/1\r\n$/, '2\r\n'), { findsRespelled: true });
+  assert.deepEqual(await valuesIn(bucket), ['26/28,26/28,1', `${TYPED},26/28,2`]);
+  const { context } = await member.call('get', { bucket, key: TYPED });
+  await member.call('delete', { bucket, key: TYPED, context });
+  await take(bucket, `key,n\n${TYPED},3\n`);
+  assert.deepEqual(await valuesIn(bucket), ['26/28,26/28,1', `${TYPED},,3`]);
+});
+
+test("a formula reads a linked table's former choice as the current one", async () => {
+  await declare('jobs', [
+    { field: 'state', kind: 'choice', choices: ['Open', 'Done'] },
+    { field: 'tags', kind: 'choices', choices: ['Done'] },
+  ]);
+  await putRecord(member, 'jobs', 'Paint', { state: 'Done', tags: ['Done'], note: 'Done' });
+  for (const [field, to] of Object.entries({ state: 'Closed', tags: 'Paid' })) {
+    const { id } = await member.call('renameChoices', { bucket: 'jobs', field, renames: [{ from: 'Done', to }] });
+    await member.call('awaitJob', { id });
+  }
+  await putRecord(member, 'clients', 'Miller', {});
+  await putRecord(member, 'bills', 'a', { job: await idOf('jobs', 'Paint'), to: await idOf('clients', 'Miller') });
+  await declare('clients', [{ field: 'sum', kind: 'formula', formula: 'SUM(bills[to].due)' }]);
+  for (const condition of [
+    'job.state = "Done"',
+    'NOT("done" <> job.state)',
+    'SEARCH("Done", job.tags) = 1',
+    'ISERROR(SEARCH("Done", job.state))',
+    'job.note = "Done"',
+  ]) {
+    await declare('bills', [
+      { field: 'job', kind: 'link', folder: 'jobs' },
+      { field: 'to', kind: 'link', folder: 'clients' },
+      { field: 'due', kind: 'formula', formula: `IF(${condition}, LEN("Done"), 0)` },
+    ]);
+    assert.deepEqual(await valuesIn('clients'), ['Miller,4'], condition);
+  }
+});
