@@ -5,6 +5,7 @@ export default {
   ui: {
     cancel: 'Abbrechen',
     close: 'Schließen',
+    currency: 'Währung',
 
     opening: 'Wird geöffnet',
     loadFailed: 'Diese Ansicht konnte nicht geladen werden',

@@ -3,6 +3,7 @@ import { translator } from '../../main/shared/i18n/translator.ts';
 export const t = translator('ui', {
   cancel: 'Cancel',
   close: 'Close',
+  currency: 'Currency',
 
   opening: 'Opening',
   loadFailed: 'This screen could not be loaded',

@@ -5,6 +5,7 @@
   import { folderTitle, visibleFolder } from '../../client/folder-names.ts';
   import { validateName } from '../../client/key-name.ts';
   import { getApp } from '../../context/app.svelte.ts';
+  import CurrencyField from '../../ui/CurrencyField.svelte';
   import Field from '../../ui/Field.svelte';
   import { localCurrency } from '../../ui/local-currency.ts';
   import SelectField from '../../ui/SelectField.svelte';
@@ -26,7 +27,6 @@
   const title = $derived(name.trim().normalize('NFC'));
   const suppliersTitle = $derived(freeTitle(t('suppliers'), [...titles, title]));
   const nameError = $derived(validateName('bucket', title));
-  const currencyNames = new Intl.DisplayNames([document.documentElement.lang || 'en'], { type: 'currency' });
 
   function freeTitle(wanted: string, taken: readonly string[]): string {
     let free = wanted;
@@ -37,7 +37,7 @@
   /** Refuses an existing folder, whose columns would be overwritten. */
   async function claim(wanted: string): Promise<string> {
     const { existing, bucket } = await app.client.claimFolder({ title: wanted });
-    if (existing.length > 0) throw new Error(t('taken', { name: visible(wanted) }));
+    if (existing.length > 0 || buckets.includes(bucket)) throw new Error(t('taken', { name: visible(wanted) }));
     return bucket;
   }
 
@@ -68,9 +68,5 @@
     <option value="">{t('newSuppliers', { name: suppliersTitle })}</option>
     {#each buckets as bucket (bucket)}<option value={bucket}>{visibleFolder(bucket)}</option>{/each}
   </SelectField>
-  <SelectField label={t('currency')} bind:value={currency} data-testid="new-currency">
-    {#each Intl.supportedValuesOf('currency') as code (code)}<option value={code}>
-        {code} · {currencyNames.of(code)}
-      </option>{/each}
-  </SelectField>
+  <CurrencyField bind:value={currency} data-testid="new-currency" />
 {/if}

@@ -35,7 +35,6 @@ export default {
     subfolderHint: 'Ein Unterordner entsteht mit seiner ersten Seite, die Sie gleich benennen',
     suppliersFrom: 'Mit den Lieferanten verknüpfen aus',
     newSuppliers: 'Neue Tabelle „{ $name }“',
-    currency: 'Währung',
     back: 'Zurück',
     makeFolder: 'Ordner anlegen',
     makeTable: 'Tabelle anlegen',

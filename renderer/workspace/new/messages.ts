@@ -32,7 +32,6 @@ export const t = translator('new', {
   subfolderHint: 'A subfolder appears with its first page, which you name next',
   suppliersFrom: 'Link to the suppliers in',
   newSuppliers: 'A new table “{ $name }”',
-  currency: 'Currency',
   back: 'Back',
   makeFolder: 'Make folder',
   makeTable: 'Make table',

@@ -5,6 +5,7 @@
   import FormulaEditor from '../../../content/columns/formula/FormulaEditor.svelte';
   import ReminderFields from '../../../content/columns/reminder/ReminderFields.svelte';
   import type { TableRow } from '../../../../main/shared/table/rows.ts';
+  import CurrencyField from '../../../ui/CurrencyField.svelte';
   import SelectField from '../../../ui/SelectField.svelte';
   import ChoiceList from './ChoiceList.svelte';
   import { CHOICES_PROPOSED_MAX, type ColumnDraft } from './column-draft.svelte.ts';
@@ -24,14 +25,6 @@
 
   const app = getApp();
   const DECIMALS = [0, 1, 2, 3, 4, 5, 6];
-
-  function currencies(): readonly (readonly [code: string, text: string])[] {
-    const names = new Intl.DisplayNames([document.documentElement.lang || 'en'], { type: 'currency' });
-    return withValue(Intl.supportedValuesOf('currency'), draft.currency).map((code) => [
-      code,
-      `${code} · ${names.of(code) ?? code}`,
-    ]);
-  }
 
   /** A stored value stays selectable, even if the list does not offer it. */
   function withValue<T>(offered: readonly T[], value: T | undefined): readonly T[] {
@@ -65,9 +58,7 @@
 {#if draft.hasDecimals}
   <div class="numbers stack">
     {#if draft.kind === 'money'}
-      <SelectField label={t('currency')} bind:value={draft.currency} data-testid="column-currency">
-        {#each currencies() as [code, text] (code)}<option value={code}>{text}</option>{/each}
-      </SelectField>
+      <CurrencyField bind:value={draft.currency} data-testid="column-currency" />
     {/if}
     <SelectField label={t('decimals')} bind:value={draft.decimals} data-testid="column-decimals">
       <option value={null}>{t('automatic')}</option>

@@ -67,7 +67,6 @@ export default {
     aboutFormula: 'Aus anderen Spalten berechnet, wie in einer Tabellenkalkulation.',
     decimals: 'Nachkommastellen',
     automatic: 'Automatisch',
-    currency: 'Währung',
     linkedFolder: 'Ordner der verknüpften Zeilen',
     choices: 'Auswahlwerte',
     newChoice: 'Neuer Auswahlwert',

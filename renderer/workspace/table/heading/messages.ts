@@ -65,7 +65,6 @@ export const t = translator('tableHeading', {
   aboutFormula: 'Computed from other columns, as in a spreadsheet.',
   decimals: 'Decimal places',
   automatic: 'Automatic',
-  currency: 'Currency',
   linkedFolder: 'Folder of the linked rows',
   choices: 'Choices',
   newChoice: 'New choice',
