@@ -10,7 +10,7 @@
   import { getFieldLabels } from '../../content/columns/field-labels.ts';
   import { today } from '../../content/forms/today.ts';
   import ErrorText from '../../ui/ErrorText.svelte';
-  import { editText, inputTypeOf, isEditedAsText, type Choice } from './model/resolution.ts';
+  import { editText, inputTypeOf, isAddition, isEditedAsText, type Choice } from './model/resolution.ts';
   import { getMerge } from './merge.svelte.ts';
   import { EditedText } from '../../content/text/edited-text.svelte.ts';
   import { undoCommandOf } from '../../ui/undo-command.ts';
@@ -47,6 +47,7 @@
   const choice = $derived(merge.choiceOf(decision));
   const text = $derived(choice?.take === 'edit' ? choice.text : editText(decision, cell));
   const invalid = $derived(merge.markOf(decision) === 'invalid');
+  const error = $derived(isAddition(decision, text) ? t('cannotAdd') : (column?.misfit() ?? t('invalidJson')));
   const rows = $derived(Math.min(12, Math.max(large ? 3 : 1, text.split('\n').length)));
 
   async function start(): Promise<void> {
@@ -130,7 +131,7 @@
       <CalendarButton bind:this={calendar} day={dayPart(date)} onPick={(day) => type(day && day + time)} />
     {/if}
   </div>
-  {#if invalid}<ErrorText {id} error={column?.misfit() ?? t('invalidJson')} />{/if}
+  {#if invalid}<ErrorText {id} {error} />{/if}
 {:else}
   <button
     bind:this={button}

@@ -223,6 +223,7 @@ export default {
     resultOf: 'Ergebnis für { $label }',
     resultOfAsJson: 'Ergebnis für { $label }, als JSON',
     editResult: 'Ergebnis für { $label } bearbeiten:',
+    cannotAdd: 'Beim Zusammenführen fehlt eine eindeutige Zahl zum Addieren. Geben Sie das Ergebnis ein.',
     invalidJson: 'Noch kein gültiges JSON. Text braucht "Anführungszeichen".',
     preview: 'Vorschau des Ergebnisses',
     previewUnsaved: 'wie es gespeichert wird',

@@ -216,6 +216,7 @@ export const t = translator('conflicts', {
   resultOf: 'Result of { $label }',
   resultOfAsJson: 'Result of { $label }, as JSON',
   editResult: 'Edit the result of { $label }:',
+  cannotAdd: 'A merge has no single number to add to. Type the result.',
   invalidJson: 'Not valid JSON yet. Text needs "quotes".',
   preview: 'Preview of the result',
   previewUnsaved: 'as it will be saved',

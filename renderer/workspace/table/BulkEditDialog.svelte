@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Previews a bulk edit, and starts it as a job. */
+  /** Previews a bulk edit, and starts it as a job. Additions to counts are movements instead. */
   import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
   import Field from '../../ui/Field.svelte';
   import { visible, visibleText } from '../../../main/shared/visible.ts';
@@ -7,8 +7,8 @@
   import SelectField from '../../ui/SelectField.svelte';
   import type { CellEditing, StepNotice } from './saving/cell-editing.svelte.ts';
   import type { RecordTable } from './record-table.svelte.ts';
-  import { controlOf, expandTyped, kindIn } from './cell-edit.ts';
-  import { planChanges, sharedValue, type CellTarget, type Changes } from './bulk-edit.ts';
+  import { kindIn } from './cell-edit.ts';
+  import { planChanges, planTyped, sharedValue, type CellTarget, type Changes } from './bulk-edit.ts';
   import { formatField, NAME_COLUMN, type TableRow } from '../../../main/shared/table/rows.ts';
   import { withFields } from './saving/save-field.ts';
   import { t } from './messages.ts';
@@ -17,7 +17,7 @@
     table: RecordTable;
     /** Runs the edit and records it for undo. */
     editing: CellEditing;
-    /** The records that all get the same value in one field. */
+    /** The records that all get the same input in one field. */
     rows?: readonly TableRow[];
     /** The initially selected field. */
     column?: string;
@@ -27,7 +27,7 @@
     beyond?: number;
     /** Changes that are already planned, such as the conversion of a column's values. */
     prepared?: { readonly title: string; readonly plan: Changes };
-    /** Called when the job starts, with its outcome. */
+    /** Called when the edit starts, with its outcome. */
     onDone: (notice: Promise<StepNotice | null>) => void;
     onClose: () => void;
   }
@@ -56,13 +56,13 @@
   const target = $derived(fields.find((one) => one.name === name));
   /** Starts with the value that all records share, if any. */
   let typed = $derived(sharedValue(rows, name, target?.spec));
-  const aims = $derived.by(() => {
+  const plan = $derived.by(() => {
+    const literal = prepared?.plan ?? (pasted && planChanges(pasted));
+    if (literal !== null) return { ...literal, additions: [] };
     const kind = kindIn(table, name);
-    const inputFor = (row: TableRow): string =>
-      controlOf(undefined, kind) === 'calendar' ? expandTyped(typed, row.fields.get(name), kind).text : typed;
-    return pasted ?? (name === '' ? [] : rows).map((row) => ({ row, column: name, kind, typed: inputFor(row) }));
+    return planTyped((name === '' ? [] : rows).map((row) => ({ row, column: name, kind, typed })));
   });
-  const plan = $derived(prepared?.plan ?? planChanges(aims));
+  const cells = $derived([...plan.changes, ...plan.additions]);
   /** The reason why the column would mark the typed value. */
   const misfit = $derived.by(() => {
     const written = plan.changes[0]?.written;
@@ -78,7 +78,10 @@
   function begin(event: SubmitEvent): void {
     event.preventDefault();
     isSubmitted = true;
-    if (plan.fault === null && plan.changes.length > 0) onDone(editing.changeInJob(plan.changes));
+    const { changes, additions, fault } = plan;
+    if (fault !== null || cells.length === 0) return;
+    editing.addToAll(additions);
+    onDone(changes.length === 0 ? Promise.resolve(null) : editing.changeInJob(changes));
   }
 
   /** The text that the cell shows for this record. A deleted column shows its stored value. */
@@ -93,10 +96,10 @@
 <ConfirmDialog
   {title}
   testid="many-dialog"
-  label={t('changeCells', { count: plan.changes.length })}
+  label={t('changeCells', { count: cells.length })}
   confirmTestid="many-run"
   form="many"
-  disabled={plan.changes.length === 0 && plan.fault === null}
+  disabled={cells.length === 0 && plan.fault === null}
   {onClose}
 >
   <form class="stack" id="many" onsubmit={begin}>
@@ -122,7 +125,7 @@
   </form>
   <div data-testid="many-preview">
     <ul>
-      {#each plan.changes.slice(0, SHOWN_MAX) as { seen, column: changed, written } (`${seen.key}\n${changed}`)}
+      {#each cells.slice(0, SHOWN_MAX) as { seen, column: changed, written } (`${seen.key}\n${changed}`)}
         <li>
           <span class="name truncate">{table.titleOf(seen)}</span><span class="value truncate">
             <del>{previewText(seen, changed)}</del> → {previewText(
@@ -133,10 +136,10 @@
         </li>
       {/each}
     </ul>
-    {#if plan.changes.length > SHOWN_MAX}<p class="small-print">
-        {t('andMore', { count: plan.changes.length - SHOWN_MAX })}
+    {#if cells.length > SHOWN_MAX}<p class="small-print">
+        {t('andMore', { count: cells.length - SHOWN_MAX })}
       </p>{/if}
-    {#if plan.changes.length === 0 && plan.fault === null}<p class="small-print">{t('nothingChanges')}</p>{/if}
+    {#if cells.length === 0 && plan.fault === null}<p class="small-print">{t('nothingChanges')}</p>{/if}
     {#if plan.leftOut > 0}<p class="small-print">{t('cellsSkipped', { count: plan.leftOut })}</p>{/if}
     {#if beyond > 0}<p class="small-print">{t('cellsOutside', { count: beyond })}</p>{/if}
   </div>

@@ -1,6 +1,9 @@
 /** Plans bulk edits: one value for many cells, a pasted block, or filling down. */
-import { fitsCell, parseCell, editorText, type CellKind } from './cell-edit.ts';
-import type { TableRow } from '../../../main/shared/table/rows.ts';
+import { expandTyped, fitsCell, isCount, parseCell, editorText, type CellKind, type Expanded } from './cell-edit.ts';
+import { t } from './cells/messages.ts';
+import { visibleTitle } from '../../../main/shared/titles.ts';
+import { plus } from '../../../main/shared/fields/typing.ts';
+import { valueIn, type TableRow } from '../../../main/shared/table/rows.ts';
 import { writtenIn, type FieldChange } from './saving/save-field.ts';
 
 export interface Changes {
@@ -16,6 +19,44 @@ export interface CellTarget {
   readonly column: string;
   readonly kind: CellKind;
   readonly typed: string;
+}
+
+/** A movement of a count. `written` is the expected sum. */
+export interface Addition extends Pick<FieldChange, 'seen' | 'column' | 'written'> {
+  readonly amount: number;
+}
+
+/** The most counts that one input adds to. Each addition is a request of its own. */
+const COUNTS_MAX = 100;
+
+/** Like `planChanges`, for typed input, in which `+5` adds to each cell. */
+export function planTyped(
+  aims: readonly CellTarget[],
+  expand = ({ row, column, kind, typed }: CellTarget): Expanded => expandTyped(typed, row?.fields.get(column), kind),
+): Changes & { readonly additions: readonly Addition[] } {
+  const values: CellTarget[] = [];
+  const additions: Addition[] = [];
+  let fault: string | undefined;
+  for (const aim of aims) {
+    const { row, column, kind } = aim;
+    const { text, amount } = expand(aim);
+    if (row?.text === undefined) values.push(aim);
+    else if (amount !== undefined && amount !== 0 && isCount(kind))
+      additions.push({ seen: row, column, amount, written: String(plus(valueIn(row, column), amount)) });
+    // The input would add to an empty cell, but would replace the value of this one.
+    else if (amount === undefined && holdsNoNumber(aim) && expand({ ...aim, row: undefined }).amount !== undefined)
+      fault ??= t('noNumberToAddTo', { name: visibleTitle(row.key) });
+    else values.push({ ...aim, typed: text });
+  }
+  if (additions.length > COUNTS_MAX) fault = t('tooManyCounts', { count: COUNTS_MAX });
+  const plan = planChanges(values);
+  return { ...plan, additions, fault: fault ?? plan.fault };
+}
+
+/** False for the cells that `planChanges` skips. */
+function holdsNoNumber({ row, column, kind }: CellTarget): boolean {
+  const field = row?.fields.get(column);
+  return row?.inConflict === false && field?.kind !== 'number' && fitsCell(field, kind);
 }
 
 export function planChanges(aims: readonly CellTarget[]): Changes {
@@ -50,5 +91,7 @@ export function filledDown([first, ...others]: readonly TableRow[], columns: rea
 /** The editor text that all rows share in this field, or `''` if they differ. */
 export function sharedValue(rows: readonly TableRow[], name: string, kind?: CellKind): string {
   const [first, ...others] = rows.map(({ fields }) => editorText(fields.get(name), kind));
-  return first !== undefined && others.every((typed) => typed === first) ? first : '';
+  if (first === undefined || others.some((typed) => typed !== first)) return '';
+  // Without the equals sign, a negative count would be taken from itself.
+  return kind !== undefined && isCount(kind) && /^-[\d.,]+$/.test(first) ? `=${first}` : first;
 }

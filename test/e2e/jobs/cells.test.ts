@@ -76,6 +76,11 @@ test('a row is merged, typed into, printed and listed with the values of its tab
   await page.getByTestId('picker-input').fill('glu');
   await page.keyboard.press('Enter');
   await page.locator('[data-label=Group] [data-testid=result-cell]:focus').waitFor();
+  await edit('Price');
+  await page.getByTestId('result-edit').fill('+5');
+  await page.getByText('A merge has no single number to add to.').waitFor();
+  await page.getByTestId('result-edit').fill('31');
+  await page.keyboard.press('Enter');
   await edit('Due');
   await page.getByTestId('result-edit').fill('tomorrow');
   await screenshotThemes(page, 'cells-own-value');
@@ -145,5 +150,55 @@ test('a sum continues a count, and a link creates its row', TIMEOUT, async () =>
   await page.keyboard.press('Control+z');
   await hasMakers(0);
   assert.deepEqual(JSON.parse((await stage.member().ask('GET', pathOf('parts', 'Tube'))).text), { f1: 2 });
+  await close(opened);
+});
+
+test('a bulk edit adds to each count and price', TIMEOUT, async () => {
+  await send('PUT', '/v1/buckets/bolts/columns', { columns: [COLUMNS[0], COLUMNS[2]] });
+  for (const f3 of [1, 2]) await send('PUT', pathOf('bolts', `M${f3}`), { f1: -3, f3 });
+  const read = async (key: string): Promise<unknown> =>
+    JSON.parse((await stage.member().ask('GET', pathOf('bolts', key))).text);
+  const holds = (f1: number, prices: readonly number[]) =>
+    soon(async () =>
+      assert.deepEqual(
+        [await read('M1'), await read('M2')],
+        prices.map((f3) => ({ f1, f3 })),
+      ),
+    );
+  const opened = await stage.open('#/keys/bolts');
+  const { page } = opened;
+  await page.getByTestId('cell').first().locator('.words').click();
+  await page.keyboard.press('Shift+ArrowDown');
+  await page.getByTestId('many-open').click();
+  await page.getByTestId('many-preview').getByText('Nothing changes').waitFor();
+  await page.getByTestId('many-value').fill('+5');
+  await screenshotThemes(page, 'cells-add-to-many');
+  await page.getByTestId('many-run').click();
+  await holds(2, [1, 2]);
+  await page.keyboard.press('Control+z');
+  await holds(-3, [1, 2]);
+  await page.getByTestId('many-open').click();
+  await page.getByTestId('many-field').selectOption('f3');
+  await page.getByTestId('many-value').fill('+5');
+  await page.getByTestId('many-run').click();
+  await holds(-3, [6, 7]);
+  await close(opened);
+});
+
+test("a formula follows the rename of a linked table's choice", TIMEOUT, async () => {
+  const formerChoices = [{ name: 'Tols', choice: 'Tools' }];
+  await send('PUT', '/v1/buckets/goods/columns', { columns: [{ ...COLUMNS[4], formerChoices }] });
+  await send('PUT', pathOf('goods', 'Saw'), { f5: 'Tools' });
+  const [f4] = (await send('POST', '/v1/buckets/goods/ids', { keys: ['Saw'] })).json().ids as string[];
+  await send('PUT', pathOf('loans', 'Monday'), { f4 });
+  const formula = 'IF(f4.f5 = "Tols", "A tool", "Other")';
+  await send('PUT', '/v1/buckets/loans/columns', {
+    columns: [
+      { ...COLUMNS[3], folder: 'goods' },
+      { ...COLUMNS[7], formula },
+    ],
+  });
+  const opened = await stage.open('#/keys/loans');
+  await opened.page.getByTestId('cell').getByText('A tool').waitFor();
   await close(opened);
 });

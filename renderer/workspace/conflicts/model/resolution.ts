@@ -131,13 +131,18 @@ export function editText(decision: Decision, cell: Cell | undefined): string {
 
 /** Returns `undefined` if the text does not fit the column, if it must be JSON and is not, or if the decision is not editable. */
 export function parseEdit(decision: Decision, text: string): Cell | undefined {
-  if (!isEditable(decision)) return undefined;
+  if (!isEditable(decision) || isAddition(decision, text)) return undefined;
   const type = inputTypeOf(decision);
   if (type === undefined && isEditedAsText(decision)) return cellOf(text);
   // Only a declared column limits the value. Any other field also takes JSON.
   const isOpen = type === undefined || decision.declared === undefined;
   const json = type?.parse(text, systemNotation()) ?? (isOpen ? text : undefined);
   return json === undefined ? undefined : jsonCell(json);
+}
+
+/** `+5` adds in a cell. A merge refuses it, because each version has another number. */
+export function isAddition(decision: Decision, text: string): boolean {
+  return inputTypeOf(decision)?.filter === 'numbers' && text.trimStart().startsWith('+');
 }
 
 function isPicked({ text, json }: Extract<Choice, { take: 'edit' }>): boolean {

@@ -7,6 +7,8 @@ export default {
     addOne: 'Eins hinzufügen',
     adds: '{ $amount } dazu, ergibt { $sum }',
     takes: '{ $amount } weniger, ergibt { $sum }',
+    noNumberToAddTo:
+      'Bei „{ $name }“ steht keine Zahl zum Addieren. Korrigieren Sie die Zelle oder lassen Sie sie aus.',
     tooManyCounts: 'Wählen Sie höchstens { $count } Bestände aus, um sie auf einmal zu ändern.',
     fileMissing: '„{ $name }“ wurde gelöscht oder hat dieses Gerät noch nicht erreicht.',
     computed: 'Eine Formel berechnet diese Spalte. Ändern Sie sie im Spaltenkopf.',

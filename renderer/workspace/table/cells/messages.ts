@@ -5,6 +5,7 @@ export const t = translator('tableCells', {
   addOne: 'Add one',
   adds: 'Adds { $amount }, makes { $sum }',
   takes: 'Takes { $amount }, leaves { $sum }',
+  noNumberToAddTo: '“{ $name }” has no number to add to. Correct that cell, or leave it out.',
   tooManyCounts: 'Select at most { $count } counts to add to them at once.',
   fileMissing: '“{ $name }” was deleted, or has not reached this device yet.',
   computed: 'A formula computes this column. Change it in the column’s heading.',

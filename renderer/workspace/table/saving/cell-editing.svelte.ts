@@ -18,7 +18,7 @@ import {
 } from '../cell-edit.ts';
 import { typeOf } from '../../../../main/shared/fields/column-types.ts';
 import { isToggle, withField } from '../../../../main/shared/fields/record.ts';
-import { planChanges, filledDown, type CellTarget, type Changes } from '../bulk-edit.ts';
+import { planChanges, planTyped, filledDown, type Addition, type CellTarget, type Changes } from '../bulk-edit.ts';
 import type { PasteConverter } from '../pasted-values.ts';
 import { NAME_COLUMN, valueIn, type TableRow } from '../../../../main/shared/table/rows.ts';
 import { writtenIn, type FieldChange } from './save-field.ts';
@@ -31,7 +31,6 @@ import type { RecordTable } from '../record-table.svelte.ts';
 import type { EditedCell } from './table-typing.svelte.ts';
 import type { RecordStep, StepResult } from '../../history/deletion/deleted-records.ts';
 import { newWriteId } from '../../../../main/shared/write-id.ts';
-import { t as cellText } from '../cells/messages.ts';
 import { t } from './messages.ts';
 
 export type StepNotice = StepResult<Step>;
@@ -66,8 +65,6 @@ interface EditingPorts extends CellPorts {
 }
 
 const UNDO_MAX = 200;
-/** The most counts that one input adds to. Each addition is a request of its own. */
-const COUNTS_MAX = 100;
 /** The most record names that one message lists. */
 const NAMED_MAX = 5;
 
@@ -276,18 +273,11 @@ export class CellEditing {
     const aims = this.#targetsWith(typed).map((aim) =>
       aim.row?.key === edited?.seen.key && aim.column === edited?.column ? { ...aim, row: edited?.seen } : aim,
     );
-    const values: CellTarget[] = [];
-    const counts: CountStep[] = [];
-    for (const aim of aims) {
-      const { text, amount = 0 } = this.#expand(aim);
-      if (amount === 0 || !isCount(aim.kind) || aim.row?.text === undefined) values.push({ ...aim, typed: text });
-      else counts.push(this.#countStep(aim.row, aim.column, amount));
-    }
-    const { changes, leftOut, fault } = planChanges(values);
-    this.validationError = counts.length > COUNTS_MAX ? cellText('tooManyCounts', { count: COUNTS_MAX }) : fault;
+    const { changes, additions, leftOut, fault } = planTyped(aims, (aim) => this.#expand(aim));
+    this.validationError = fault;
     if (this.validationError !== null) return null;
     this.cancel();
-    if (counts.length > 0) this.#addToAll(counts);
+    this.addToAll(additions);
     return this.changeMany({
       changes: changes.map((change) =>
         change.seen === edited?.seen && change.column === edited.column ? { ...change, isTyped: true } : change,
@@ -365,6 +355,18 @@ export class CellEditing {
     if (only !== undefined && others.length === 0 && leftOut === 0) this.#change(only);
     else if (only !== undefined || leftOut > 0) return this.run(this.stepOf(changes), leftOut);
     return Promise.resolve(null);
+  }
+
+  /** Runs additions as one undo step. */
+  addToAll(additions: readonly Addition[]): void {
+    if (additions.length === 0) return;
+    const steps = additions.map(({ seen, column, amount }) => this.#countStep(seen, column, amount));
+    const apply = async (way: 'run' | 'undo'): Promise<null> => {
+      await Promise.all(steps.map((step) => this.#awaitCountUndo(step, step[way]())));
+      return null;
+    };
+    this.add({ undo: () => apply('undo'), redo: () => apply('run') });
+    void apply('run');
   }
 
   /** Applies changes as one job of the member. */
@@ -606,16 +608,6 @@ export class CellEditing {
     const step = this.#countStep(seen, column, amount);
     this.#remember(step);
     void step.run(writeId);
-  }
-
-  /** Runs additions as one undo step. */
-  #addToAll(steps: readonly CountStep[]): void {
-    const apply = async (way: 'run' | 'undo'): Promise<null> => {
-      await Promise.all(steps.map((step) => this.#awaitCountUndo(step, step[way]())));
-      return null;
-    };
-    this.add({ undo: () => apply('undo'), redo: () => apply('run') });
-    void apply('run');
   }
 
   #countStep(seen: TableRow, column: string, amount: number): CountStep {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import { readBlock, writeBlock } from '../../../../../renderer/ui/clipboard-cells.ts';
-import { planChanges, sharedValue } from '../../../../../renderer/workspace/table/bulk-edit.ts';
+import { planChanges, planTyped, sharedValue } from '../../../../../renderer/workspace/table/bulk-edit.ts';
 import { rowOf, type TableRow } from '../../../../../main/shared/table/rows.ts';
 import { openTable } from './saving/open-table.ts';
 
@@ -72,4 +72,24 @@ test("a bulk edit starts with the records' shared value", () => {
     ['room', 'n', 'works', 'other'].map((name) => sharedValue(rows, name)),
     ['B12', '', 'yes', ''],
   );
+});
+
+test('a typed addition sums numbers, moves counts and spares text', () => {
+  const plan = (kind: 'number' | 'count', values: readonly unknown[]) =>
+    planTyped(
+      values.map((n, at) => ({
+        row: row(`r${at}`, { n }),
+        column: 'n',
+        kind: { field: 'n', label: 'N', kind },
+        typed: '+5',
+      })),
+    );
+  assert.deepEqual(
+    plan('number', [1, null]).changes.map(({ written }) => written),
+    ['6', '5'],
+  );
+  const { changes, additions } = plan('count', [1]);
+  assert.deepEqual([changes, additions[0]?.amount, additions[0]?.written], [[], 5, '6']);
+  assert.match(plan('number', [1, 'ask']).fault ?? '', /r1.*no number/);
+  assert.match(plan('count', Array(101).fill(1)).fault ?? '', /at most 100/);
 });
