@@ -9,7 +9,7 @@ import { allKept, allSeeAll, type Asked, writeUntilDead } from '../cluster/team-
 import { PATIENCE_MS, TIMEOUT } from '../patience.ts';
 import { goTo } from './browser.ts';
 import { type DesktopUnderTest, withDesktop } from './electron-harness.ts';
-import { HOSTILE_PDF } from './hostile-pdf.ts';
+import { hostilePdf } from './hostile-pdf.ts';
 import { assertMerged, makeConflicts, mergeNote, mergeRecord, screenshot, writeNote } from './story.ts';
 
 const WAIT = { timeout: PATIENCE_MS };
@@ -98,14 +98,14 @@ async function undoByMenu(desktop: DesktopUnderTest): Promise<void> {
   await isStored('Written in the window.');
 }
 
-test('opening an invite link joins only after confirmation', TIMEOUT, async () => {
+test('opening an invite link joins only after confirmation', TIMEOUT, async (t) => {
   const mate = await startMate('inviter', ['--create-team', 'Orchard', '--partitions', '16']);
   assert.equal((await mate.ask('PUT', WELCOME, { headers: TEXT, body: 'Written before you came.' })).status, 200);
   assert.equal(
     (
       await mate.ask('PUT', '/v1/buckets/notes/keys/Plan.pdf', {
         headers: { 'content-type': 'application/pdf' },
-        body: HOSTILE_PDF,
+        body: await hostilePdf(t),
       })
     ).status,
     200,

@@ -7,7 +7,7 @@ import { soon } from '../cluster/member-harness.ts';
 import { TIMEOUT } from '../patience.ts';
 import { writeApart } from './apart.ts';
 import { assertAccessible, close, goTo } from './browser.ts';
-import { HOSTILE_PDF } from './hostile-pdf.ts';
+import { hostilePdf } from './hostile-pdf.ts';
 import { bilevelPdf, scannedPdf } from './scanned-pdf.ts';
 import { ALONE, setStage } from './stage.ts';
 import { screenshotThemes } from './story.ts';
@@ -133,7 +133,7 @@ test('a 600 dpi scan is drawn; omitted pictures are reported', TIMEOUT, async ()
   await close(opened);
 });
 
-test('a PDF renders without a built-in viewer', TIMEOUT, async () => {
+test('a PDF renders without a built-in viewer', TIMEOUT, async (t) => {
   const opened = await stage.open('#/keys/garden');
   const { page } = opened;
   const asked: string[] = [];
@@ -143,7 +143,7 @@ test('a PDF renders without a built-in viewer', TIMEOUT, async () => {
   await page.getByTestId('key-row').first().waitFor();
   await page
     .getByTestId('add-files')
-    .setInputFiles([{ name: 'Plan.pdf', mimeType: 'application/pdf', buffer: Buffer.from(HOSTILE_PDF) }]);
+    .setInputFiles([{ name: 'Plan.pdf', mimeType: 'application/pdf', buffer: Buffer.from(await hostilePdf(t)) }]);
   await page.getByTestId('uploads').getByRole('link', { name: 'Plan.pdf' }).click();
   const canvas = page.getByTestId('pdf-pages').locator('canvas[data-state=drawn]');
   assert.deepEqual(await shadesOf(canvas), [0, 255]);

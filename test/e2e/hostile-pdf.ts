@@ -1,8 +1,30 @@
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import type { TestContext } from 'node:test';
+
+/** Starts a server for the test, and returns a PDF whose actions name it. Any request to it fails the test. */
+export async function hostilePdf(t: TestContext): Promise<string> {
+  const requests: unknown[] = [];
+  const server = createServer((request, response) => {
+    requests.push(request.url);
+    response.end();
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  t.after(() => {
+    server.close().closeAllConnections();
+    assert.deepEqual(requests, [], 'an action of the PDF ran');
+  });
+  return pdfNaming(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+}
+
 /** A 200 × 100 pt page with a black box and a Japanese word, plus actions that try to run a script and open URLs. */
-export const HOSTILE_PDF = `%PDF-1.4
-1 0 obj <</Type /Catalog /Pages 2 0 R /OpenAction <</S /JavaScript /JS (app.launchURL\\("http://127.0.0.1:9/ran"\\);)>> >> endobj
+function pdfNaming(origin: string): string {
+  return `%PDF-1.4
+1 0 obj <</Type /Catalog /Pages 2 0 R /OpenAction <</S /JavaScript /JS (app.launchURL\\("${origin}/ran"\\);)>> >> endobj
 2 0 obj <</Type /Pages /Kids [3 0 R] /Count 1>> endobj
-3 0 obj <</Type /Page /Parent 2 0 R /MediaBox [0 0 200 100] /Contents 4 0 R /Resources <</Font <</F 5 0 R>> >> /AA <</O <</S /URI /URI (http://127.0.0.1:9/page)>> >> >> endobj
+3 0 obj <</Type /Page /Parent 2 0 R /MediaBox [0 0 200 100] /Contents 4 0 R /Resources <</Font <</F 5 0 R>> >> /AA <</O <</S /URI /URI (${origin}/page)>> >> >> endobj
 4 0 obj <</Length 56>> stream
 0 0 100 100 re f BT /F 9 Tf 120 9 Td <65E5672C> Tj ET   
 endstream endobj
@@ -12,3 +34,4 @@ endstream endobj
 trailer <</Root 1 0 R>>
 %%EOF
 `;
+}

@@ -19,7 +19,7 @@ import { PATIENCE_MS } from '../patience.ts';
 import { teamMenu } from './browser.ts';
 import { type DesktopUnderTest, withDesktop } from './electron-harness.ts';
 import { zipWith } from '../unit/main/exchange/file-text/documents.ts';
-import { HOSTILE_PDF } from './hostile-pdf.ts';
+import { hostilePdf } from './hostile-pdf.ts';
 import { screenshot, writeNote } from './story.ts';
 
 const run = promisify(execFile);
@@ -145,11 +145,11 @@ describe('the packed app', { concurrency: false }, () => {
     });
   });
 
-  test('imports a zip, and finds the words of its PDF', async () => {
+  test('imports a zip, and finds the words of its PDF', async (t) => {
     await withDesktop({ executablePath: join(appDir, 'ringleaf') }, async (desktop) => {
       await makeTeam(desktop);
       const socket = join(desktop.dataDir, 'ringleaf.sock');
-      const body = zipWith({ 'Japan.pdf': HOSTILE_PDF, 'Note.md': 'Text' });
+      const body = zipWith({ 'Japan.pdf': await hostilePdf(t), 'Note.md': 'Text' });
       assert.equal((await ask(socket, 'POST', '/v1/buckets/manuals/import', { body })).json().written, 2);
       const search = `/v1/search?q=${encodeURIComponent('日本')}`;
       await soon(async () => assert.equal((await ask(socket, 'GET', search)).json().hits[0]?.key, 'Japan.pdf'));

@@ -4,7 +4,7 @@ import { after, test } from 'node:test';
 import { openExtractor } from '../../../../../main/exchange/file-text/extractor.ts';
 import { kindOf, TEXT_BYTES_MAX, type DocumentKind } from '../../../../../main/exchange/file-text/kinds.ts';
 import { writeWorkbook } from '../../../../../main/exchange/sheets/xlsx/write-workbook.ts';
-import { HOSTILE_PDF } from '../../../../e2e/hostile-pdf.ts';
+import { hostilePdf } from '../../../../e2e/hostile-pdf.ts';
 import { pdfWith, wordWith, zipWith } from './documents.ts';
 
 const extractor = openExtractor();
@@ -18,12 +18,12 @@ test('a document is recognized by its type, or else by its name', () => {
   assert.equal(kindOf('about.pdf', 'text/markdown'), undefined);
 });
 
-test('each page of a PDF is read, also with a Japanese font that is not embedded', async () => {
+test('each page of a PDF is read, also with a Japanese font that is not embedded', async (t) => {
   assert.equal(
     await textOf('pdf', pdfWith(['Check the counterweight', 'Größe 5'])),
     'Check the counterweight\nGröße 5\n',
   );
-  assert.equal(await textOf('pdf', Buffer.from(HOSTILE_PDF)), '日本\n');
+  assert.equal(await textOf('pdf', Buffer.from(await hostilePdf(t))), '日本\n');
 });
 
 test('the runs of a Word paragraph are joined, and deleted text and field codes are omitted', async () => {
