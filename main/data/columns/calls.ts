@@ -1,19 +1,13 @@
 /** The calls that read and change a folder's columns and views. */
 import * as v from 'valibot';
-import type { ColumnSpec, TableSchema } from '../../contract/index.ts';
+import type { TableSchema } from '../../contract/index.ts';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
-import { inKeyOrder } from '../../base/engine/key-order.ts';
 import { userBucket as bucket } from '../../base/formats/schemas.ts';
-import { applyChanges } from '../../shared/columns/changes.ts';
-import { conditionColumn, intervalColumn } from '../../shared/columns/reminder-rules.ts';
-import { changeSchema, readSchema, updateSchema } from './schemas.ts';
+import { changeSchema, readSchema, type SchemaLevel, updateSchema } from './schemas.ts';
 import * as valid from './validation.ts';
 
 export interface ColumnsHost extends EngineHost {
-  readonly session: {
-    localSchema(bucket: string): Promise<TableSchema>;
-    readonly level: { require(feature: 'reminderRules'): Promise<void> };
-  };
+  readonly session: { localSchema(bucket: string): Promise<TableSchema>; readonly level: SchemaLevel };
 }
 
 const QUORUM = { withQuorum: true };
@@ -30,10 +24,7 @@ export const COLUMN_CALLS = defineCalls<ColumnsHost>()({
     params: v.strictObject({ bucket, changes: valid.changes }),
     phone: true,
     handle: (host, params) =>
-      inOrder(host, params.bucket, async () => {
-        await requireLevel(host, params.bucket, (schema) => applyChanges(schema, params.changes).schema.columns);
-        return changeSchema(engineOf(host), params.bucket, params.changes);
-      }),
+      changeSchema(engineOf(host), params.bucket, params.changes, { level: host.session.level }),
   },
   columns: {
     needs: 'reader',
@@ -50,12 +41,11 @@ export const COLUMN_CALLS = defineCalls<ColumnsHost>()({
       summary: 'Replace the columns of a bucket',
       errors: ['NEEDS_UPDATE'],
     },
-    handle: (host, { bucket: name, ...list }) =>
-      inOrder(host, name, async () => {
-        await requireLevel(host, name, () => list.columns);
-        const { columns } = await updateSchema(engineOf(host), name, (draft) => draft.replace(list), QUORUM);
-        return { columns };
-      }),
+    async handle(host, { bucket: name, ...list }) {
+      const options = { ...QUORUM, level: host.session.level };
+      const { columns } = await updateSchema(engineOf(host), name, (draft) => draft.replace(list), options);
+      return { columns };
+    },
   },
   views: {
     needs: 'reader',
@@ -78,23 +68,3 @@ export const COLUMN_CALLS = defineCalls<ColumnsHost>()({
     },
   },
 });
-
-/** Changes apply in the order of their arrival, however long each takes to check the level. */
-function inOrder<T>({ session }: ColumnsHost, folder: string, change: () => Promise<T>): Promise<T> {
-  return inKeyOrder(session.level, { bucket: folder, key: '' }, change);
-}
-
-/** @throws ApiError `NEEDS_UPDATE` for a reminder that release 0.3 would repeat wrongly or strip of its condition. */
-async function requireLevel(
-  { session }: ColumnsHost,
-  folder: string,
-  change: (schema: TableSchema) => readonly ColumnSpec[],
-): Promise<void> {
-  const before = await session.localSchema(folder);
-  const after = change(before);
-  if (hasReminderRules(after) && !hasReminderRules(before.columns)) await session.level.require('reminderRules');
-}
-
-function hasReminderRules(columns: readonly ColumnSpec[]): boolean {
-  return columns.some(({ reminder }) => intervalColumn(columns, reminder) ?? conditionColumn(columns, reminder));
-}

@@ -1,17 +1,27 @@
 /** Reads and writes the schemas in the bucket `.ringleaf-columns`, whose keys are the names of folders. */
 import { COLUMNS_BUCKET, type Store } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { SchemaChange, TableSchema } from '../../contract/index.ts';
+import type { ColumnSpec, SchemaChange, TableSchema } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listPages } from '../../base/engine/every-key.ts';
 import { inKeyOrder } from '../../base/engine/key-order.ts';
 import { EMPTY_SCHEMA } from '../../shared/columns/changes.ts';
+import { conditionColumn, intervalColumn } from '../../shared/columns/reminder-rules.ts';
 import { type Access, readRegisters, writeRegisters } from './register-keys.ts';
 import { encode, withoutRemoved, type Registers } from './registers.ts';
 import { SchemaDraft, schemaOf } from './schema-draft.ts';
 import { COLUMNS_MAX, VIEWS_MAX } from './validation.ts';
 
 export type SchemaEngine = Pick<Engine, 'execute' | 'clock'>;
+
+export interface SchemaLevel {
+  require(feature: 'reminderRules'): Promise<void>;
+}
+
+interface UpdateOptions extends Access {
+  /** Checks the team's level. Moves and undos omit it, because they only write columns that the team already had. */
+  readonly level?: SchemaLevel;
+}
 
 export { REGISTER_SETTINGS as COLUMNS_SETTINGS } from './register-keys.ts';
 
@@ -48,21 +58,23 @@ export async function changeSchema(
   engine: SchemaEngine,
   bucket: string,
   changes: readonly SchemaChange[],
+  options: UpdateOptions = {},
 ): Promise<TableSchema & { readonly undo: SchemaChange[] }> {
   let undo: SchemaChange[] = [];
-  const schema = await updateSchema(engine, bucket, (draft) => void (undo = draft.change(changes)));
+  const schema = await updateSchema(engine, bucket, (draft) => void (undo = draft.change(changes)), options);
   return { ...schema, undo };
 }
 
 /**
- * Changes a schema in one write, or in none if nothing differs.
- * @throws ApiError `BAD_REQUEST` if the result exceeds a bound, and `NEEDS_UPDATE` for the format of a later release.
+ * Changes a schema in one write, or in none if nothing differs. Changes apply in the order of their calls.
+ * @throws ApiError `BAD_REQUEST` if the result exceeds a bound, and `NEEDS_UPDATE` for the format of a later release
+ * or for a reminder that release 0.3 would repeat wrongly or strip of its condition.
  */
 export function updateSchema(
   engine: SchemaEngine,
   bucket: string,
   update: (draft: SchemaDraft) => void,
-  access: Access = {},
+  { level, ...access }: UpdateOptions = {},
 ): Promise<TableSchema> {
   const name = { bucket: COLUMNS_BUCKET, key: bucket };
   return inKeyOrder(engine, name, async () => {
@@ -70,13 +82,19 @@ export function updateSchema(
     if (stored.hasLaterFormat)
       throw new ApiError('NEEDS_UPDATE', 'A later release of Ringleaf wrote these columns. Update this device.');
     const draft = new SchemaDraft(stored.registers, engine.clock.wallMs());
+    const hadRules = hasReminderRules(draft.schema.columns);
     update(draft);
     if (draft.isChanged) {
       const text = withinBounds(draft, stored.registers);
+      if (!hadRules && hasReminderRules(draft.schema.columns)) await level?.require('reminderRules');
       await writeRegisters(engine, { ...name, text, context: stored.context }, access);
     }
     return schemaOf(draft.registers);
   });
+}
+
+function hasReminderRules(columns: readonly ColumnSpec[]): boolean {
+  return columns.some(({ reminder }) => intervalColumn(columns, reminder) ?? conditionColumn(columns, reminder));
 }
 
 /** Encodes the draft. A merge can exceed a bound, so only a change that grows the schema is refused. */

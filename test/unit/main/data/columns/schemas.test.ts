@@ -196,3 +196,17 @@ test('a deleted or formula column does not follow a move if it would cover a fie
   await undo(job);
   assert.deepEqual([await schemaOf('coming'), await fieldsOf('own')], [source, []]);
 });
+
+test('changes of columns and views apply in order of arrival', async () => {
+  const bucket = 'ordered';
+  await Promise.all([
+    change(bucket, { column: 'sold', set: { kind: 'boolean' } }),
+    change(
+      bucket,
+      { column: 'due', set: { kind: 'date', reminder: { when: { field: 'sold', values: ['false'] } } } },
+      { view: 'all', set: { name: 'First' } },
+    ),
+    member.call('setViews', { bucket, views: [{ id: 'all', name: 'Second', layout: 'table' }] }),
+  ]);
+  assert.equal((await schemaOf(bucket)).views[0]?.name, 'Second');
+});
