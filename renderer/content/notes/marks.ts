@@ -18,6 +18,7 @@ import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
 import { t } from './messages.ts';
 import { altOf, isLineBreak } from './pieces.ts';
 import { propertiesOf, type Property } from './properties.ts';
+import { remeasure } from './remeasure.ts';
 import { TextWidget } from './text-widget.ts';
 
 const HIDDEN = Decoration.replace({});
@@ -401,7 +402,7 @@ class Picture extends WidgetType {
     frame.className = 'note-picture';
     frame.append(this.#picture(this.#target, this.#words) ?? this.#words);
     // The widget's height changes when the picture loads.
-    frame.addEventListener('load', () => view.requestMeasure(), { capture: true });
+    frame.addEventListener('load', () => remeasure(view), { capture: true });
     return frame;
   }
 

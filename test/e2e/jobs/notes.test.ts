@@ -55,6 +55,10 @@ test('an embedded view follows its rows and the title of its table', TIMEOUT, as
   const view = page.locator('.note-view');
   await view.getByText('€12.50').first().waitFor();
   assert.equal(await view.getByText('Bell').count(), 0);
+  await soon(async () => {
+    const [table, cursor] = await Promise.all([view.boundingBox(), page.locator('.cm-cursor').boundingBox()]);
+    assert.ok(cursor!.y >= table!.y + table!.height, 'the cursor is below the view');
+  });
   await view.getByRole('link', { name: 'Brake pads' }).focus();
   await put('/v1/buckets/Stock/title', { title: 'Parts' });
   await put(pathOf('Stock', 'Chain'), { stock: 1, price: 20 });
