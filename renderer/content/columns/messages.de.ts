@@ -5,6 +5,7 @@ export default {
   linkedRecords: {
     pageText: 'Seitentext',
     edited: 'bearbeitet',
+    namesake: '{ $place } von { $count }',
     linkGone: 'Eintrag nicht gefunden',
     linkGoneReason: 'Der verlinkte Eintrag wurde gelöscht oder hat dieses Gerät noch nicht erreicht.',
     recordGone: '„{ $key }“ wurde inzwischen gelöscht oder umbenannt.',

@@ -2,6 +2,7 @@
   /** The bulk merge dialog: a preview before saving, then the outcome and Undo. */
   import { Undo2 } from '@lucide/svelte';
   import type { Job } from '../../../main/contract/index.ts';
+  import { visibleTitle } from '../../../main/shared/titles.ts';
   import { action } from '../../client/action.svelte.ts';
   import { errorText } from '../../client/error-text.ts';
   import Button from '../../ui/Button.svelte';
@@ -56,7 +57,7 @@
       {#if conflicted > 0}<p>{t('bulkNewVersions', { count: conflicted })}</p>{/if}
       {#if bulk.phase === 'undone' && kept > 0}<p>{t('bulkKept', { count: kept })}</p>{/if}
       {#if failures.length > 0}
-        <p class="failed">{t('bulkFailed', { names: failures.map(({ key }) => key).join(', ') })}</p>
+        <p class="failed">{t('bulkFailed', { names: failures.map(({ key }) => visibleTitle(key)).join(', ') })}</p>
       {/if}
       {#if error}<p class="failed">{errorText(error)}</p>{/if}
       <p>{t('bulkRestorable')}</p>

@@ -3,9 +3,12 @@ import { typeOf } from '../../../main/shared/fields/column-types.ts';
 import { kindOf } from '../../../main/shared/fields/kinds.ts';
 import { systemNotation } from '../../../main/shared/fields/notation.ts';
 import { canonical, isArray, type Json } from '../../../main/shared/merge/json-value.ts';
-import { withSlashes } from '../../../main/shared/titles.ts';
+import type { LinkedRecord, LinkedRecords } from '../../content/columns/linked-records.svelte.ts';
+import { namesakeDetail } from '../../content/columns/namesakes.ts';
 import { valueView, type Links, type ValueView } from '../../content/columns/values/value-view.ts';
 import type { NamedDecision } from './model/merge-model.ts';
+
+type LinkedTables = Links & Pick<LinkedRecords, 'columnsOf'>;
 
 /** A field's value is shown as its table shows it. */
 export function variantView(value: Json, { kind, declared, itemNames }: NamedDecision, links: Links): ValueView {
@@ -16,9 +19,10 @@ export function variantView(value: Json, { kind, declared, itemNames }: NamedDec
 }
 
 /** The detail that tells a value from a variant that looks the same, such as another supplier with the same title. */
-export function variantDetail(value: Json, decision: NamedDecision, links: Links): string | undefined {
+export function variantDetail(value: Json, decision: NamedDecision, links: LinkedTables): string | undefined {
   if (decision.kind !== 'field') return undefined;
   const view = variantView(value, decision, links);
+  if (view.shape === 'link') return linkDetail(value, decision, links);
   const detail = detailOf(value, view, decision);
   const hasTwin = [decision.base, ...decision.cells].some((cell) => {
     if (cell?.is !== 'value' || cell.value === value) return false;
@@ -28,9 +32,17 @@ export function variantDetail(value: Json, decision: NamedDecision, links: Links
   return hasTwin && view.text !== '' && detail !== view.text ? detail : undefined;
 }
 
+function linkDetail(value: Json, { base, cells }: NamedDecision, links: LinkedTables): string | undefined {
+  const recordOf = (id: Json): LinkedRecord | null | undefined => (typeof id === 'string' ? links.get(id) : null);
+  const record = recordOf(value);
+  if (!record) return undefined;
+  const namesakes = [base, ...cells]
+    .flatMap((cell) => (cell?.is === 'value' ? (recordOf(cell.value) ?? []) : []))
+    .filter((other) => links.titleOf(other) === links.titleOf(record));
+  return namesakeDetail(record, namesakes, links.columnsOf(record.bucket) ?? []) || undefined;
+}
+
 function detailOf(value: Json, view: ValueView, { declared }: NamedDecision): string {
-  // The keys of equally titled rows may differ only in the suffix that titles hide.
-  if (view.shape === 'link') return withSlashes(view.record.key);
   if (view.shape === 'files') return view.files.map(({ target }) => target).join(', ');
   if (declared === undefined) return canonical(value);
   return view.shape === 'text' || view.shape === 'count'

@@ -6,6 +6,7 @@ import { shownTitle } from '../../../../main/shared/titles.ts';
 import { languageOf } from '../../../../main/shared/content-type.ts';
 import { withoutControls } from '../../../../main/shared/fields/text-field.ts';
 import { toSearchQuery } from '../../../../main/shared/search-query.ts';
+import { namesakeDetail } from '../namesakes.ts';
 
 export interface Option {
   /** A choice, a person's name, or a record's key. */
@@ -14,6 +15,8 @@ export interface Option {
   readonly isNew?: true;
   /** A record's text in its table's title column. */
   readonly title?: string | undefined;
+  /** Tells a record from other options with the same title. */
+  readonly detail?: string;
 }
 
 /** A key that ends the input of a picker. */
@@ -81,11 +84,20 @@ export async function titledRecordsAmong(
   const [found, { columns }] = await Promise.all([recordsAmong(client, bucket, typed), client.schema({ bucket })]);
   const only = found.map(({ value }) => value);
   const rows = only.length > 0 && titleColumn(columns) ? (await client.rows({ bucket, only })).rows : [];
-  const titles = new Map(rows.map((row) => [row.key, rowTitle(columns, rowOf(row)?.values ?? {})]));
+  const valuesByKey = new Map(rows.map((row) => [row.key, rowOf(row)?.values]));
+  const records = only.map((key) => {
+    const values = valuesByKey.get(key) ?? {};
+    return { key, values, title: rowTitle(columns, values) };
+  });
+  const options = records.map((record): Option => {
+    const { key, title } = record;
+    const namesakes = records.filter((other) => title !== undefined && other.title === title);
+    return { value: key, title, ...(namesakes.length > 1 && { detail: namesakeDetail(record, namesakes, columns) }) };
+  });
   const wanted = folded(typed.trim());
   const rank = ({ value, title = shownTitle(value) }: Option): number =>
     folded(title) === wanted ? 0 : folded(title).startsWith(wanted) ? 1 : 2;
-  return only.map((value) => ({ value, title: titles.get(value) })).toSorted((a, b) => rank(a) - rank(b));
+  return options.toSorted((a, b) => rank(a) - rank(b));
 }
 
 /** Adds the typed text as a new row, unless a record has it as its title. */

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { bytesOf, excerpt, firstDifference } from '../../../../../../renderer/client/hex-dump.ts';
+import { RANDOM_LETTERS, spellRecordId } from '../../../../../../main/shared/record-id.ts';
 import { variantDetail, variantView } from '../../../../../../renderer/workspace/conflicts/decision-view.ts';
 import { clockEvidence } from '../../../../../../renderer/workspace/conflicts/model/clock-evidence.ts';
 import { columnNames } from '../../../../../../renderer/workspace/conflicts/model/column-names.ts';
@@ -72,7 +73,27 @@ test('the conflict list counts automatic merges separately', () => {
   );
 });
 
-const NO_LINKS = { get: () => undefined, titleOf: () => '' };
+const NO_LINKS = { get: () => undefined, titleOf: () => '', columnsOf: () => [] };
+
+test('linked rows with one title are told apart without their keys', () => {
+  const ids = [0, 1, 2].map((at) => spellRecordId(new Uint8Array(RANDOM_LETTERS).fill(at)));
+  const records = ['Bonn', 'Ulm', 'Ulm'].map((town, at) => ({
+    bucket: 'b',
+    key: `Miller ~00000000000${at}`,
+    values: { town },
+  }));
+  const links = {
+    get: (id: string) => records[ids.indexOf(id)],
+    titleOf: () => 'Miller',
+    columnsOf: () => [{ field: 'town', label: 'Town', kind: 'text' } as const],
+  };
+  const reading = jsonReading({ s: ids[0]! }, [{ s: ids[1]! }, { s: ids[2]! }]);
+  const decision = mergeModel(reading, [{ field: 's', label: 'Supplier', kind: 'link' }]).decisions[0]!;
+  assert.deepEqual(
+    ids.map((id) => variantDetail(id, decision, links)),
+    ['Town: Bonn', 'Town: Ulm · 1 of 2', 'Town: Ulm · 2 of 2'],
+  );
+});
 
 test('prices that look the same get their exact amounts', () => {
   const price = { field: 'p', label: 'Price', kind: 'money' } as const;
