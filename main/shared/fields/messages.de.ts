@@ -12,7 +12,7 @@ export default {
     kindMoney: 'Geldbetrag',
     kindCount: 'Bestand',
     kindChoice: 'Auswahl',
-    kindChoices: 'Mehrfachauswahl',
+    kindChoices: 'Mehrfache Auswahl',
     kindPerson: 'Person',
     kindLink: 'Link zu einem Eintrag',
     kindFile: 'Datei',
