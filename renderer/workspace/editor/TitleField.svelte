@@ -5,11 +5,11 @@
   import { retitled, retitledRow, shownTitle } from '../../../main/shared/titles.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { isForScreen } from '../../context/shortcuts.ts';
   import type { Entry } from './entry.svelte.ts';
   import { validateName } from '../../client/key-name.ts';
   import { notify } from '../../ui/notices.ts';
   import { t } from './messages.ts';
+  import { isRenameKey } from './rename-key.ts';
   import { hasPathInTitle } from './row-title.ts';
 
   interface Props {
@@ -69,7 +69,7 @@
   }
 
   function onscreenkey(event: KeyboardEvent): void {
-    if (event.key !== 'F2' || !canRename || !isForScreen(app, event)) return;
+    if (!canRename || event.target === field || !isRenameKey(app, event)) return;
     event.preventDefault();
     void begin();
   }

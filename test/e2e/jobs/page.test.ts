@@ -48,7 +48,8 @@ test('a machine is described with a photo, and printed', TIMEOUT, async () => {
   await send(path, { name: 'Pump', stock: 1, price: 2.5, body: 'steel' });
   const opened = await stage.open('#/keys/Machines/m1');
   const { page } = opened;
-  await page.getByTestId('page-title').fill('Pump 2026/27');
+  await input(page, 'price').press('F2');
+  await page.locator('[data-testid=page-title]:focus').fill('Pump 2026/27');
   await enter(page, 'price', '1+0.5');
   await enter(page, 'price', '+11');
   await enter(page, 'stock', '1+1');
@@ -166,6 +167,7 @@ test('a service date is marked as done on its page', TIMEOUT, async () => {
   const state = page.getByTestId('reminder-state');
   await state.getByRole('button', { name: 'Done' }).press('Enter');
   await shows('2021-03-01');
+  await page.getByText('Done only moves this date.').waitFor();
   await screenshot(page, 'record-page-done');
   await assertUsable(page, 'a page with a reminder');
   await state.getByRole('button', { name: 'Undo' }).press('Enter');

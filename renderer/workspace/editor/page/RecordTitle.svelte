@@ -5,11 +5,11 @@
   import { visibleTitle } from '../../../../main/shared/titles.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import { isForScreen } from '../../../context/shortcuts.ts';
   import { undoCommandOf } from '../../../ui/undo-command.ts';
   import type { Entry } from '../entry.svelte.ts';
   import { syncText } from '../forms/sync-text.ts';
   import { t } from '../messages.ts';
+  import { isRenameKey } from '../rename-key.ts';
 
   interface Props {
     entry: Entry;
@@ -44,7 +44,7 @@
   }
 
   function onscreenkey(event: KeyboardEvent): void {
-    if (event.key !== 'F2' || entry.readOnly || !isForScreen(app, event)) return;
+    if (entry.readOnly || !isRenameKey(app, event)) return;
     event.preventDefault();
     begin();
   }
