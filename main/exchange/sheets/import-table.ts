@@ -91,7 +91,8 @@ export async function importTable(
   const away = new OfflineDevices();
   const batched = inBatches(engine);
   const reach = new BulkAccess(batched, isHereEnough);
-  const newKeys = new NewKeys(engine, (page) => away.note(page));
+  const listing = (): NewKeys => new NewKeys(engine, (page) => away.note(page));
+  const newKeys = { key: listing(), plainKey: listing() };
   const table = { ...keyed, columns: await adjustToExisting(reach, keyed, bucket) };
   onColumns?.(table.columns);
   const links = new LinkCells(engine, table, { bucket, dryRun, onMissingLink });
@@ -172,13 +173,25 @@ function bytesOf({ row: { cells } }: Step): number {
   return cells.reduce<number>((sum, cell) => sum + (typeof cell === 'string' ? cell.length : 0), 0);
 }
 
+/** A row's two possible keys sort far apart, so each has its own listing. */
+type Spelling = 'key' | 'plainKey';
+
 /** The rows whose keys were never written, as far as a listing shows. They need no read. */
-async function newRows(newKeys: NewKeys, bucket: string, rows: readonly Step[]): Promise<ReadonlySet<KeyedRow>> {
-  const names = rows.flatMap(({ row }) =>
-    typeof row.key === 'string' && row.plainKey === undefined ? [{ bucket, key: row.key, row }] : [],
-  );
-  const found = await newKeys.among(names);
-  return new Set(names.filter((name) => found.has(name)).map(({ row }) => row));
+async function newRows(
+  newKeys: Readonly<Record<Spelling, NewKeys>>,
+  bucket: string,
+  rows: readonly Step[],
+): Promise<ReadonlySet<KeyedRow>> {
+  const newBy = async (spelling: Spelling): Promise<readonly KeyedRow[]> => {
+    const names = rows.flatMap(({ row }) => {
+      const key = row[spelling];
+      return typeof key === 'string' ? [{ bucket, key, row }] : [];
+    });
+    const found = await newKeys[spelling].among(names);
+    return names.filter((name) => found.has(name)).map(({ row }) => row);
+  };
+  const newPlain = new Set(await newBy('plainKey'));
+  return new Set((await newBy('key')).filter((row) => row.plainKey === undefined || newPlain.has(row)));
 }
 
 /**
