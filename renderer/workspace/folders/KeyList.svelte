@@ -191,6 +191,8 @@
   }
 
   function pick(target: Element): boolean {
+    // A menu that is opened with the keyboard targets the list itself.
+    if (target.matches('[role=listbox]:focus-visible')) return browser.selected !== null;
     const row = target.closest<HTMLElement>('[role=option]');
     const index = browser.entries.findIndex(
       (entry) => (isFolder(entry) ? entry.path : entry.key) === row?.dataset['key'],

@@ -98,6 +98,7 @@
       bind:value={typed}
       error={moves.error ?? rename.error ?? (tried ? nameError : null)}
       {oninput}
+      onfocus={({ currentTarget }) => currentTarget.select()}
       data-testid="move-folder"
     />
     {#if joinable !== null}<p>{t('joinFoldersText', { folder: visibleFolder(joinable) })}</p>{/if}

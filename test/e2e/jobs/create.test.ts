@@ -121,7 +121,9 @@ test('a typed slash stays in the title of a page or subfolder', TIMEOUT, async (
   await page.getByTestId('title-edit').fill('Salaries 2026/27');
   await page.keyboard.press('Enter');
   const row = page.getByTestId('key-row').getByText('Salaries 2026/27');
-  await row.click({ button: 'right' });
+  await row.waitFor();
+  await page.getByTestId('key-rows').press('Home');
+  await page.keyboard.press('Shift+F10');
   await click(page, 'menu-rename');
   await page.getByTestId('move-subfolder').fill('In/out');
   await assertUsable(page, 'Move');
@@ -203,9 +205,7 @@ test('a German window makes a German stock list', TIMEOUT, async () => {
   await click(page, 'new-folder-make');
   await page.getByTestId('view-tab').getByText('Unter Mindestbestand').waitFor();
   assert.match((await stage.member().ask('GET', '/v1/buckets/Lager/columns')).text, /"folder":"Suppliers"/);
-  await page
-    .getByTestId('linked-from')
-    .waitFor();
+  await page.getByTestId('linked-from').waitFor();
   await close(opened);
 });
 

@@ -130,7 +130,9 @@ test('a title, a column, a view and Done are undone from another screen', TIMEOU
   await page.getByTestId('record').waitFor();
   for (const title of ['Gear', 'Machines']) {
     await folderMenu(page, 'rename-folder');
-    await page.getByTestId('move-folder').fill(title);
+    await page.locator('[data-testid=move-folder]:focus').waitFor();
+    await page.keyboard.type(title);
+    assert.equal(await page.getByTestId('move-folder').inputValue(), title);
     await page.getByTestId('confirm-rename').click();
     await page.getByTestId('rename-dialog').waitFor({ state: 'detached' });
   }

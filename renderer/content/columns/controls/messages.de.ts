@@ -15,7 +15,7 @@ export default {
     noPeople: 'Im Team hat noch niemand einen Namen angegeben. Ein Name lässt sich eintippen.',
     noRecords: 'Tippen Sie einen Titel, um die erste Zeile anzulegen.',
     createRow: '„{ $text }“ anlegen',
-    howToCreate: 'Keine Zeile passt. Zum Anlegen oben klicken oder ↓ und Eingabe drücken.',
+    howToCreate: 'Keine Zeile passt. Zum Anlegen oben klicken oder ↓ und Enter drücken.',
     noSuchRow:
       '„{ $text }“ wurde nicht verknüpft: In { $folder } fehlt diese Zeile. Wählen Sie in der Liste „anlegen“, um sie hinzuzufügen.',
     rowCreated: '„{ $text }“ in { $folder } angelegt',
