@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Searches the linked folder in the member, because it may have too many records to list. */
-  import { visible } from '../../../../main/shared/visible.ts';
+  import { visible, visibleText } from '../../../../main/shared/visible.ts';
   import { visibleTitle } from '../../../../main/shared/titles.ts';
   import { liveQuery } from '../../../client/live-query.svelte.ts';
   import { getApp } from '../../../context/app.svelte.ts';
@@ -44,12 +44,10 @@
   {onChoose}
   {onCommit}
 >
-  {#snippet option({ value, title, isNew })}
+  {#snippet option({ value, title, detail, isNew })}
     {#if isNew}{t('createRow', { text: visible(value) })}{:else}{title === undefined
         ? visibleTitle(value)
         : visible(title)}{/if}
-    {#if title !== undefined && title !== value && options.some((other) => other.title === title && other.value !== value)}
-      <span class="small-print">{visible(value)}</span>
-    {/if}
+    {#if detail !== undefined}<span class="small-print">{visibleText(detail)}</span>{/if}
   {/snippet}
 </OptionList>
