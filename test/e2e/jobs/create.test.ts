@@ -205,7 +205,14 @@ test('a German window makes a German stock list', TIMEOUT, async () => {
   await click(page, 'new-folder-make');
   await page.getByTestId('view-tab').getByText('Unter Mindestbestand').waitFor();
   assert.match((await stage.member().ask('GET', '/v1/buckets/Lager/columns')).text, /"folder":"Suppliers"/);
-  await page.getByTestId('linked-from').waitFor();
+  await focused(page, 'new-record-name');
+  await page.keyboard.type('Kette\n');
+  await page.getByRole('link', { name: 'Kette' }).click();
+  await page.setViewportSize({ width: 390, height: 760 });
+  const height = async (label: string) =>
+    (await page.getByTestId('form').getByText(label, { exact: true }).boundingBox())?.height;
+  await soon(async () => assert.equal(await height('Mindestbestand'), await height('Preis')));
+  await screenshot(page, 'row-german-narrow');
   await close(opened);
 });
 

@@ -126,7 +126,7 @@
 
 <style>
   .row {
-    grid-template-columns: min(30%, 11rem) minmax(0, 1fr) 5.5rem 1.5rem;
+    grid-template-columns: clamp(7.75rem, 30%, 11rem) minmax(0, 1fr) 5.5rem 1.5rem;
   }
   .row:not(:hover, :focus-within) select {
     opacity: 0;

@@ -128,7 +128,7 @@
 
 <style>
   .row {
-    grid-template-columns: min(30%, 11rem) minmax(0, 1fr);
+    grid-template-columns: clamp(7.75rem, 30%, 11rem) minmax(0, 1fr);
   }
   .label {
     display: flex;
@@ -136,6 +136,7 @@
     min-height: var(--control-height);
     padding-left: 0.4375rem;
     color: var(--text-muted);
+    font-size: min(1em, 0.875rem);
     overflow-wrap: anywhere;
   }
   .value {
