@@ -60,6 +60,7 @@ export default {
     responsible: 'Zuständig',
     due: 'Fällig',
     board: 'Board',
+    lastService: 'Letzte Wartung',
     nextService: 'Nächste Wartung',
     interval: 'Intervall in Monaten',
     location: 'Standort',

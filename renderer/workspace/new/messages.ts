@@ -57,6 +57,7 @@ export const t = translator('new', {
   responsible: 'Responsible',
   due: 'Due',
   board: 'Board',
+  lastService: 'Last service',
   nextService: 'Next service',
   interval: 'Interval in months',
   location: 'Location',
