@@ -91,6 +91,7 @@ function serviceTable(): TableSchema {
         },
       }),
       column(t('interval'), 'number'),
+      column(t('lastService'), 'date'),
       column(t('responsible'), 'person'),
       column(t('location'), 'text'),
     ],

@@ -6,7 +6,7 @@ test('with older devices, service dates have no interval column', () => {
   const { columns } = withPlainReminders(readyTable('service'));
   assert.deepEqual(
     columns.map(({ field }) => field),
-    ['Next service', 'Responsible', 'Location'],
+    ['Next service', 'Last service', 'Responsible', 'Location'],
   );
   assert.deepEqual(columns[0]?.reminder?.repeat, { every: 12, unit: 'month' });
 });
