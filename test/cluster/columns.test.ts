@@ -83,7 +83,9 @@ test('changes made apart meet at a member of 8983cfe2, and then merge everywhere
   const price = { field: 'price', label: 'Price', kind: 'money', currency: 'EUR' };
   await put(1, [{ ...NAME, label: 'Name' }, { ...PLACE, choices: ['Attic', 'Shed'] }, price]);
   members[2] = await startMember(at(2).dataDir, 'old', samePlace(at(2)), released);
-  const merged = [{ ...PLACE, choices: ['Attic', 'Shed', 'Van'] }, { ...NAME, label: 'Name' }, price];
+  // Each choice keeps the colour that its author saw.
+  const choiceColours = Object.entries({ Attic: 2, Shed: 1, Van: 2 }).map(([choice, colour]) => ({ choice, colour }));
+  const merged = [{ ...PLACE, choices: ['Attic', 'Shed', 'Van'], choiceColours }, { ...NAME, label: 'Name' }, price];
   await soon(async () => assert.deepEqual(await columnsAt(1), merged));
   await restart(0);
   await soon(async () => {
