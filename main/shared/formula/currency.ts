@@ -1,7 +1,8 @@
 /** Derives the currency of a formula's result from its operands, as units are derived in physics. It reads no record. */
 import type { ColumnSpec } from '../../contract/tables.ts';
 import { FormulaError } from './formula-error.ts';
-import { parseFormula, type Expression, type Operator } from './parse.ts';
+import type { Operator } from './operators.ts';
+import { parseFormula, type Expression } from './parse.ts';
 import { findColumn } from './references.ts';
 import type { Token } from './tokens.ts';
 

@@ -4,7 +4,6 @@ import { add, divide, multiply, significant } from './decimal.ts';
 import { FormulaError } from './formula-error.ts';
 import { TEXT_MAX } from './limits.ts';
 import { t } from './messages.ts';
-import type { Operator } from './parse.ts';
 import {
   DIVISION_BY_ZERO,
   excerpt,
@@ -19,6 +18,11 @@ import {
   type Value,
 } from './values.ts';
 import { DAY_MS } from '../time-of-day.ts';
+
+/** From the weakest to the strongest binding. All associate to the left, also `^`. */
+export const PRECEDENCE = [['=', '<>', '<', '<=', '>', '>='], ['&'], ['+', '-'], ['*', '/'], ['^']] as const;
+
+export type Operator = (typeof PRECEDENCE)[number][number];
 
 type Binary = (left: Value, right: Value) => Value;
 

@@ -9,13 +9,9 @@ import { comparedTextAt, type ComparedText } from './compared-texts.ts';
 import { FormulaError, type FormulaErrorCode, type Span } from './formula-error.ts';
 import { DEPTH_MAX, LENGTH_MAX } from './limits.ts';
 import { t } from './messages.ts';
+import { PRECEDENCE, type Operator } from './operators.ts';
 import { rollupAt, type RollupName } from './table-names.ts';
 import { booleanNamed, isSymbol, tokenize, type Token } from './tokens.ts';
-
-/** From the weakest to the strongest binding. All associate to the left, also `^`. */
-const PRECEDENCE = [['=', '<>', '<', '<=', '>', '>='], ['&'], ['+', '-'], ['*', '/'], ['^']] as const;
-
-export type Operator = (typeof PRECEDENCE)[number][number];
 
 export type Expression =
   | {
