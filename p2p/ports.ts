@@ -70,6 +70,10 @@ export const TITLES_BUCKET = '.ringleaf-titles';
 export const FOLDER_MOVES_BUCKET = '.ringleaf-folder-moves';
 /** The bucket that records what imports have written. */
 export const IMPORTS_BUCKET = '.ringleaf-imports';
+/** The bucket that holds people's former names. */
+export const PEOPLE_BUCKET = '.ringleaf-people';
+/** The bucket that holds comments, and who has read them. */
+export const COMMENTS_BUCKET = '.ringleaf-comments';
 /** The prefix of the empty buckets whose settings record the levels of the team and its members. */
 export const LEVEL_BUCKETS = '.ringleaf-level-';
 /** Prefix of the buckets whose settings say whether an empty folder exists. Editors may change them. */
