@@ -3,7 +3,8 @@
  *
  *     0   releases up to 0.2
  *     1   0.3: files cut by content, emptying the Trash, counts, access
- *     2   0.4: origins of records, titles of folders, moves of prefixes, packed contexts, reminders that read other columns
+ *     2   0.4: origins of records, titles of folders, moves of prefixes, packed contexts, reminders that read other
+ *              columns, former names of people, comments
  */
 export const LEVEL = 2;
 
@@ -13,10 +14,12 @@ export const FEATURE_LEVELS = {
   chunkedFiles: 1,
   counts: 1,
   trash: 1,
+  comments: 2,
   folderMoves: 2,
   homeNotes: 2,
   origins: 2,
   packedContexts: 2,
+  people: 2,
   reminderRules: 2,
   titles: 2,
 } as const;
