@@ -1,7 +1,7 @@
 /** Encodes a position in a listing of several buckets as an opaque cursor. */
 import { ApiError } from '../../contract/api-error.ts';
 import { BUCKET_BYTES_MAX, KEY_BYTES_MAX } from '../../../p2p/bounds.ts';
-import { toBucket, toKey } from './names.ts';
+import { toKey, toStoredBucket } from './names.ts';
 
 export interface RowName {
   readonly bucket: string;
@@ -21,7 +21,7 @@ export function fromCursor(text: string): RowName {
   if (text.length > CHARS_MAX) throw notOurs();
   const [bucket, key, ...more] = Buffer.from(text, 'base64url').toString('utf8').split(BETWEEN);
   if (bucket === undefined || key === undefined || more.length > 0) throw notOurs();
-  const name = { bucket: toBucket(bucket), key: toKey(key) };
+  const name = { bucket: toStoredBucket(bucket), key: toKey(key) };
   if (toCursor(name) !== text) throw notOurs();
   return name;
 }

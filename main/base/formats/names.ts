@@ -2,6 +2,7 @@
 import { BUCKET_BYTES_MAX, KEY_BYTES_MAX, PERSON_BYTES_MAX } from '../../../p2p/bounds.ts';
 import {
   COLUMNS_BUCKET,
+  COMMENTS_BUCKET,
   COUNTS_BUCKET,
   FOLDER_MOVES_BUCKET,
   IDS_BUCKET,
@@ -9,6 +10,7 @@ import {
   LEVEL_BUCKETS,
   MOVES_BUCKET,
   PARTS_BUCKET,
+  PEOPLE_BUCKET,
   TITLES_BUCKET,
   TRASH_BUCKET,
 } from '../../../p2p/ports.ts';
@@ -27,18 +29,20 @@ const LONE_SURROGATE = /\p{Cs}/u;
 export function isBucketInUse(name: string): boolean {
   return [
     COLUMNS_BUCKET,
+    COMMENTS_BUCKET,
     COUNTS_BUCKET,
     FOLDER_MOVES_BUCKET,
     IDS_BUCKET,
     IMPORTS_BUCKET,
     MOVES_BUCKET,
     PARTS_BUCKET,
+    PEOPLE_BUCKET,
     TITLES_BUCKET,
     TRASH_BUCKET,
   ].includes(name);
 }
 
-/** @throws ApiError `BAD_REQUEST`, also for the internal buckets of file parts, the Trash and levels. */
+/** @throws ApiError `BAD_REQUEST`, also for the internal buckets of file parts, the Trash, comments, people and levels. */
 export function toBucket(text: string): string {
   const bucket = toStoredBucket(text);
   if (bucket === PARTS_BUCKET)
@@ -46,14 +50,14 @@ export function toBucket(text: string): string {
       'BAD_REQUEST',
       `The bucket "${PARTS_BUCKET}" holds the parts of files: read or write the files.`,
     );
-  if (bucket === TRASH_BUCKET)
-    throw new ApiError('BAD_REQUEST', `The bucket "${TRASH_BUCKET}" is reserved for Ringleaf itself.`);
+  if (bucket === TRASH_BUCKET || bucket === COMMENTS_BUCKET || bucket === PEOPLE_BUCKET)
+    throw new ApiError('BAD_REQUEST', `The bucket "${bucket}" is reserved for Ringleaf itself.`);
   if (bucket.startsWith(LEVEL_BUCKETS))
     throw new ApiError('BAD_REQUEST', `Buckets that begin with "${LEVEL_BUCKETS}" are reserved for Ringleaf itself.`);
   return bucket;
 }
 
-/** Like `toBucket`, but allows the bucket of file parts, as backups need. @throws ApiError `BAD_REQUEST`. */
+/** Like `toBucket`, but allows all internal buckets, as backups need. @throws ApiError `BAD_REQUEST`. */
 export function toStoredBucket(text: string): string {
   return toName(text, 'bucket', 1, BUCKET_BYTES_MAX);
 }

@@ -43,7 +43,7 @@ export default {
     toFolder: 'In dessen Ordner',
     how: 'Kopieren oder verschieben',
     copy: 'Kopieren',
-    copyDetail: 'Beide Teams haben es. Spätere Änderungen bleiben in dem Team, in dem sie gemacht werden.',
+    copyDetail: 'Beide Teams haben es. Kommentare und spätere Änderungen bleiben in dem Team, in dem sie entstehen.',
     move: 'Verschieben',
     moveDetail: 'Es wird hier gelöscht, sobald das andere Team es hat.',
     historyStays:

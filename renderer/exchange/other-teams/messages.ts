@@ -41,7 +41,7 @@ export const t = translator('switcher', {
   toFolder: 'Into its folder',
   how: 'Copy or move',
   copy: 'Copy',
-  copyDetail: 'Both teams have it. Later changes stay in the team where they are made.',
+  copyDetail: 'Both teams have it. Comments and later changes stay in the team where they are made.',
   move: 'Move',
   moveDetail: 'It is deleted here once the other team has it.',
   historyStays:

@@ -24,7 +24,7 @@ export default {
     asFolderDetail: 'Gewöhnliche Dateien für Obsidian, Excel und andere Programme',
     exportInto: 'Neuen Ordner anlegen in',
     exportNeedsFolder: 'Geben Sie an, wohin der neue Ordner soll.',
-    plainHint: 'Frühere Versionen sind nicht dabei. Wer die Dateien hat, kann sie lesen.',
+    plainHint: 'Kommentare und frühere Versionen sind nicht dabei. Wer die Dateien hat, kann sie lesen.',
     exportShare: 'Bisher { $done } von { $total }, { $size }',
     exportGoesOn: 'Der Export läuft weiter, wenn Sie dies schließen.',
     exportFiles: `{ $count ->
@@ -43,7 +43,7 @@ export default {
       *[other] { $count } Dateien fehlen.
     } „Not exported.txt“ im Export sagt, welche und warum.`,
     exportHint:
-      'Eine Datei, die Ringleaf wieder einlesen kann, mit allen Konflikten und Löschungen. Frühere Versionen enthält sie nicht. Wer die Datei hat, kann sie lesen.',
+      'Eine Datei, die Ringleaf wieder einlesen kann, mit allen Kommentaren, Konflikten und Löschungen. Frühere Versionen enthält sie nicht. Wer die Datei hat, kann sie lesen.',
     export: 'Exportieren',
     exportAgain: 'Erneut exportieren',
     exporting: 'Export läuft',

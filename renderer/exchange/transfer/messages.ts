@@ -22,7 +22,7 @@ export const t = translator('transfer', {
   asFolderDetail: 'Ordinary files for Obsidian, Excel and other programs',
   exportInto: 'Make the new folder in',
   exportNeedsFolder: 'Say where the new folder should go.',
-  plainHint: 'Earlier versions are not in it. Whoever has the files can read them.',
+  plainHint: 'Comments and earlier versions are not in it. Whoever has the files can read them.',
   exportShare: '{ $done } of { $total }, { $size } so far',
   exportGoesOn: 'The export goes on if you close this.',
   exportFiles: `{ $count ->
@@ -41,7 +41,7 @@ export const t = translator('transfer', {
     *[other] { $count } files are missing.
   } “Not exported.txt” in the export says which, and why.`,
   exportHint:
-    'One file that Ringleaf can read again, with all that waits to be merged and every deletion. Earlier versions are not in it. Whoever has the file can read it.',
+    'One file that Ringleaf can read again, with comments, all that waits to be merged and every deletion. Earlier versions are not in it. Whoever has the file can read it.',
   export: 'Export',
   exportAgain: 'Export again',
   exporting: 'Exporting',
