@@ -5,6 +5,7 @@ import type { FoundRecord, KeyName, Result } from '../../contract/index.ts';
 import { locate, type Located } from '../moves/locate.ts';
 import { sightingOf } from '../moves/sightings.ts';
 import { logOf } from '../moves/marks.ts';
+import { knownLineage, originsOf, staysOf } from '../moves/origin.ts';
 import { movedTo } from '../moves/trail.ts';
 import { isLive } from '../moves/writes.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
@@ -19,6 +20,13 @@ const UNKNOWN: FoundRecord = { state: 'unknown' };
 
 /** The running requests of each member by key. Concurrent requests for one record share an id. */
 const issuing = new WeakMap<IdEngine, Map<string, Promise<string | null>>>();
+
+export interface RecordIdentity {
+  /** Records that were created apart at one key and then merged have several origins. */
+  readonly origins: readonly string[];
+  /** Sorted. Devices that were apart may each have issued an id. */
+  readonly ids: readonly string[];
+}
 
 /** The ids of one operation. Its concurrent requests form batches. */
 export class Ids {
@@ -56,6 +64,22 @@ export class Ids {
     if (live === undefined) return;
     await registry.create();
     await registry.write(id, sightingOf(name, read, live));
+  }
+
+  /** Finds the pinned and the listed ids of the key's record. Returns `undefined` if the key has no value. */
+  async identify(name: KeyName): Promise<RecordIdentity | undefined> {
+    const registry = this.#registry;
+    const origins = await originsAt(registry, name);
+    if (origins.length === 0) return undefined;
+    const lists = await Promise.all([registry.idsAt(name), ...origins.map((origin) => registry.pinnedTo(origin))]);
+    const ids: string[] = [];
+    for (const id of new Set(lists.flat())) if (await isAt(registry, id, name)) ids.push(id);
+    return { origins, ids: ids.sort() };
+  }
+
+  /** Makes `identify` find this id of the key's record immediately after any move or separation. */
+  async pin(id: string, name: KeyName): Promise<void> {
+    for (const origin of await originsAt(this.#registry, name)) await this.#registry.pin(id, origin);
   }
 
   /** The ids that may belong to the key's record. `resolve` decides. */
@@ -148,15 +172,24 @@ async function find(registry: Registry, text: string): Promise<FoundRecord> {
   return sighting === undefined ? UNKNOWN : toFoundRecord(sighting, await locate(registry.ports, sighting));
 }
 
+async function isAt(registry: Registry, id: string, name: KeyName): Promise<boolean> {
+  const record = await find(registry, id);
+  return record.state === 'found' && isSameKey(record, name);
+}
+
+async function originsAt({ ports }: Registry, name: KeyName): Promise<readonly string[]> {
+  const origins: string[] = [];
+  for (const { past } of (await ports.keys.read(name)).siblings.filter(isLive))
+    origins.push(...originsOf(name, past, staysOf(await knownLineage(ports, name, past), past)));
+  return [...new Set(origins)].sort();
+}
+
 async function idOf(registry: Registry, name: KeyName): Promise<string | null> {
   const read = await registry.ports.keys.read(name);
   const live = read.siblings.find(isLive);
   // A late edit is about to follow its record to another key.
   if (live === undefined || (await movedTo(registry.ports, name, read)) !== undefined) return null;
-  for (const id of await registry.idsAt(name)) {
-    const record = await find(registry, id);
-    if (record.state === 'found' && isSameKey(record, name)) return id;
-  }
+  for (const id of await registry.idsAt(name)) if (await isAt(registry, id, name)) return id;
   const id = spellRecordId(randomBytes(RANDOM_LETTERS));
   try {
     await registry.create();

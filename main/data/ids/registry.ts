@@ -3,12 +3,14 @@
  *
  *     id/ID           {version: 1, bucket, key, context, dot, isReplaced?}: where the record was last seen
  *     at/HASH         the ids at the key with this hash, separated by spaces
+ *     of/ORIGIN/ID    empty: the id is pinned to the record with this origin
  */
 import * as v from 'valibot';
 import { contextOfToken, DEFAULT_SETTINGS, IDS_BUCKET, parseDot } from '../../../p2p/index.ts';
 import type { BucketSettings } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import { listPages } from '../../base/engine/every-key.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { execute } from '../../base/engine/outcomes.ts';
 import { logOf } from '../moves/marks.ts';
@@ -32,7 +34,7 @@ export const REGISTRY_SETTINGS: BucketSettings = {
 const FORMAT = 1;
 const ENTRY = 'id/';
 const LIST = 'at/';
-const PAGE = 1_000;
+const PIN = 'of/';
 const stored = v.pipe(
   v.string(),
   v.parseJson(),
@@ -110,15 +112,25 @@ export class Registry {
     await this.#put(LIST + logOf(name), ids.sort().join(' '), 'text/plain');
   }
 
-  async *all(): AsyncGenerator<string, void> {
+  /** Unlike a key's list, a pin is neither outdated by a move nor lost in a concurrent write. */
+  async pin(id: string, origin: string): Promise<void> {
+    if (!(await this.pinnedTo(origin)).includes(id)) await this.#put(`${PIN}${origin}/${id}`, '', 'text/plain');
+  }
+
+  async pinnedTo(origin: string): Promise<readonly string[]> {
+    const ids: string[] = [];
+    for await (const id of this.#idsUnder(`${PIN}${origin}/`)) ids.push(id);
+    return ids;
+  }
+
+  all(): AsyncGenerator<string, void> {
+    return this.#idsUnder(ENTRY);
+  }
+
+  async *#idsUnder(prefix: string): AsyncGenerator<string, void> {
     if (!this.exists) return;
-    const list = { kind: 'list', bucket: IDS_BUCKET, prefix: ENTRY, limit: PAGE, isHere: true } as const;
-    let after: string | undefined;
-    do {
-      const page = await execute(this.#engine, { ...list, ...(after !== undefined && { after }) }, 'listed');
-      yield* page.entries.flatMap(({ key }) => idOfEntry(key) ?? []);
-      after = page.next;
-    } while (after !== undefined);
+    for await (const { entries } of listPages(this.#engine, { bucket: IDS_BUCKET, prefix, isHere: true }))
+      yield* entries.map(({ key }) => key.slice(prefix.length));
   }
 
   async #text(key: string): Promise<string> {

@@ -1,0 +1,95 @@
+/**
+ * The stored form of comments, in the bucket `.ringleaf-comments`. docs/design/comments.md explains the design.
+ *
+ *     RECORD-ID/COMMENT-ID    {version: 1, text, by, at, mentions, quote?, edited?, otherTexts?}
+ */
+import * as v from 'valibot';
+import { type BucketSettings, COMMENTS_BUCKET, DEFAULT_SETTINGS } from '../../../p2p/index.ts';
+import type { CommentContent, CommentName } from '../../contract/comments.ts';
+import { expectWithRetry } from '../../base/engine/backoff.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+
+/** Concurrent edits stay as siblings. Without a history, a deletion leaves no text. */
+export const COMMENT_SETTINGS: BucketSettings = {
+  ...DEFAULT_SETTINGS,
+  n: 'all',
+  r: 1,
+  w: 2,
+  merging: 'people',
+  historyVersions: 0,
+};
+
+const FORMAT = 1;
+const KEY = /^([A-Z]{16})\/([0-9a-f]{32})$/;
+
+/** Accepts only the output of `toISOString` for four-digit years, so that times sort as text. */
+export const commentTime = v.pipe(
+  v.string(),
+  v.check((text) => /^\d/.test(text) && new Date(text).toJSON() === text, 'a time such as 2026-01-31T09:30:00.000Z'),
+);
+const content = v.object({
+  text: v.string(),
+  by: v.string(),
+  at: commentTime,
+  mentions: v.array(v.string()),
+  quote: v.exactOptional(v.string()),
+  edited: v.exactOptional(v.object({ by: v.string(), at: commentTime })),
+  otherTexts: v.exactOptional(v.array(v.string())),
+});
+const stored = v.pipe(v.string(), v.parseJson(), v.object({ version: v.literal(FORMAT), ...content.entries }));
+
+export function commentKey({ record, id }: CommentName): string {
+  return `${record}/${id}`;
+}
+
+/** Returns `undefined` for the bucket's other keys, such as read marks. */
+export function parseCommentKey(key: string): CommentName | undefined {
+  const [, record, id] = KEY.exec(key) ?? [];
+  return record === undefined || id === undefined ? undefined : { record, id };
+}
+
+export function encodeComment(comment: CommentContent): Uint8Array {
+  return Buffer.from(JSON.stringify({ version: FORMAT, ...v.parse(content, comment) }));
+}
+
+/** Joins the values of a comment's siblings. Returns `undefined` if each is a deletion or has an unknown format. */
+export function decodeComment(values: readonly (Uint8Array | string | undefined)[]): CommentContent | undefined {
+  return joinComments(
+    values.flatMap((value = '') => {
+      const parsed = v.safeParse(stored, typeof value === 'string' ? value : Buffer.from(value).toString());
+      return parsed.success ? [v.parse(content, parsed.output)] : [];
+    }),
+  );
+}
+
+/** The latest version, with the texts and mentions of the others. The order of `versions` does not matter. */
+export function joinComments(versions: readonly CommentContent[]): CommentContent | undefined {
+  const rank = (one: CommentContent): string => JSON.stringify([one.edited?.at ?? '', one]);
+  const sorted = versions.toSorted((a, b) => (rank(a) < rank(b) ? 1 : -1));
+  const [latest] = sorted;
+  const mentions = [...new Set(sorted.flatMap((one) => one.mentions))];
+  return latest && withOtherTexts({ ...latest, mentions }, sorted.flatMap(textsOf));
+}
+
+export function textsOf({ text, otherTexts = [] }: CommentContent): readonly string[] {
+  return [text, ...otherTexts];
+}
+
+/** Replaces `otherTexts` with those of `texts` that differ from the comment's own. */
+export function withOtherTexts(comment: CommentContent, texts: readonly string[]): CommentContent {
+  const { otherTexts: _replaced, ...rest } = comment;
+  const otherTexts = [...new Set(texts)].filter((text) => text !== comment.text);
+  return { ...rest, ...(otherTexts.length > 0 && { otherTexts }) };
+}
+
+/** False until the team has written its first comment. */
+export function hasComments(engine: Pick<Engine, 'bucketSettings'>): boolean {
+  return engine.bucketSettings(COMMENTS_BUCKET).n === COMMENT_SETTINGS.n;
+}
+
+/** The team must have reached the level of comments. */
+export async function setUpComments(engine: Pick<Engine, 'execute' | 'clock' | 'bucketSettings'>): Promise<void> {
+  if (hasComments(engine)) return;
+  const setUp = { bucket: COMMENTS_BUCKET, settings: COMMENT_SETTINGS, dryRun: false };
+  await expectWithRetry(engine, { kind: 'import-bucket', ...setUp }, 'bucket-imported');
+}

@@ -1,0 +1,56 @@
+/** Reads comments from this device's copy. */
+import { COMMENTS_BUCKET, type ReadOutcome } from '../../../p2p/index.ts';
+import type { CommentName, CommentThread, RecordComment } from '../../contract/comments.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { expectWithRetry } from '../../base/engine/backoff.ts';
+import { inBatches } from '../../base/engine/batches.ts';
+import { listPages, readKeys } from '../../base/engine/every-key.ts';
+import { Ids } from '../ids/ids.ts';
+import type { IdEngine } from '../ids/registry.ts';
+import { commentKey, decodeComment, hasComments, parseCommentKey } from './format.ts';
+
+export async function readThread(engine: IdEngine, name: KeyName): Promise<CommentThread> {
+  const identity = await new Ids(engine).identify(name);
+  return { found: identity !== undefined, comments: await commentsUnder(engine, identity?.ids ?? []) };
+}
+
+/** The comments under the ids of one record, oldest first. A retry on another device may store one under two ids. */
+export async function commentsUnder(engine: IdEngine, records: readonly string[]): Promise<readonly RecordComment[]> {
+  if (!hasComments(engine)) return [];
+  const keys: string[] = [];
+  for (const record of records.toSorted())
+    for await (const { entries } of listPages(engine, { bucket: COMMENTS_BUCKET, prefix: `${record}/`, isHere: true }))
+      keys.push(...entries.map(({ key }) => key));
+  const batched = inBatches(engine);
+  const byId = new Map<string, StoredComment[]>();
+  for await (const { key, found } of readKeys(keys, (one) => readKey(batched, one))) {
+    const name = parseCommentKey(key);
+    if (name !== undefined) byId.set(name.id, [...(byId.get(name.id) ?? []), { name, read: found }]);
+  }
+  return [...byId.values()]
+    .flatMap((copies) => commentOf(copies) ?? [])
+    .sort((a, b) => (a.at + a.id < b.at + b.id ? -1 : 1));
+}
+
+export interface StoredComment {
+  readonly name: CommentName;
+  readonly read: ReadOutcome;
+}
+
+/** The keys that hold or have held one comment, among those under these record ids. */
+export async function copiesOf(engine: IdEngine, records: readonly string[], id: string): Promise<StoredComment[]> {
+  const names = hasComments(engine) ? records.toSorted().map((record) => ({ record, id })) : [];
+  const all = await Promise.all(names.map(async (name) => ({ name, read: await readKey(engine, commentKey(name)) })));
+  return all.filter(({ read }) => read.siblings.length > 0);
+}
+
+export function commentOf(copies: readonly StoredComment[]): RecordComment | undefined {
+  const [first] = copies;
+  const content = decodeComment(copies.flatMap(({ read }) => read.siblings.map(({ value }) => value)));
+  return first && content && { ...first.name, ...content };
+}
+
+function readKey(engine: IdEngine, key: string): Promise<ReadOutcome> {
+  const get = { kind: 'get', bucket: COMMENTS_BUCKET, key, r: 'one', isHere: true, acceptsMiss: true } as const;
+  return expectWithRetry(engine, get, 'read');
+}
