@@ -41,6 +41,7 @@ const ARRIVAL_MS = 60_000;
 const REFUSAL_SHOWN_MS = 15 * 60_000;
 const REFUSALS = {
   access: 'accessNeedsUpdate',
+  comments: 'commentsNeedUpdate',
   counts: 'countsNeedUpdate',
   reminderRules: 'reminderRulesNeedUpdate',
   titles: 'titlesNeedUpdate',

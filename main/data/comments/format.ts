@@ -63,7 +63,7 @@ export function decodeComment(values: readonly (Uint8Array | string | undefined)
 }
 
 /** The latest version, with the texts and mentions of the others. The order of `versions` does not matter. */
-export function joinComments(versions: readonly CommentContent[]): CommentContent | undefined {
+function joinComments(versions: readonly CommentContent[]): CommentContent | undefined {
   const rank = (one: CommentContent): string => JSON.stringify([one.edited?.at ?? '', one]);
   const sorted = versions.toSorted((a, b) => (rank(a) < rank(b) ? 1 : -1));
   const [latest] = sorted;

@@ -21,6 +21,14 @@ export default {
     [one] Die Rechte lassen sich noch nicht einschalten. Ringleaf muss auf { $names } aktualisiert werden, und das Gerät muss einmal online sein.
    *[other] Die Rechte lassen sich noch nicht einschalten. Ringleaf muss auf { $names } aktualisiert werden, und die Geräte müssen einmal online sein.
   }`,
+    commentsNeedUpdate: `{ $count ->
+    [0] Kommentare sind nicht möglich, während ein Gerät mit einem älteren Ringleaf beitritt.
+   *[other] Kommentare sind noch nicht möglich. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.
+  }`,
+    commentTooLong: 'Ein Kommentar kann bis zu { $max } Zeichen haben. Dieser hat { $length }.',
+    quoteTooLong: 'Ein Zitat kann bis zu { $max } Zeichen haben. Dieses hat { $length }.',
+    noSuchComment: 'Diesen Kommentar gibt es nicht. Vielleicht wurde er gelöscht.',
+    noRecordToComment: 'Den Eintrag zu diesem Kommentar gibt es nicht. Vielleicht wurde er verschoben oder gelöscht.',
     trashNeedsUpdate: `{ $count ->
     [0] Der Papierkorb lässt sich nicht leeren, während ein Gerät mit einem älteren Ringleaf beitritt.
     [one] Der Papierkorb lässt sich noch nicht leeren. Ringleaf muss auf { $names } aktualisiert werden, und das Gerät muss einmal online sein.

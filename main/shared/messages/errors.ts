@@ -23,6 +23,15 @@ export const t = translator('memberErrors', {
     [one] Access cannot be switched on yet. Update Ringleaf on { $names }, and let that device be online once.
    *[other] Access cannot be switched on yet. Update Ringleaf on { $names }, and let those devices be online once.
   }`,
+  commentsNeedUpdate: `{ $count ->
+    [0] Comments cannot be written while a device with an older Ringleaf is joining.
+    [one] Comments cannot be written yet. Update Ringleaf on { $names }, and let that device be online once.
+   *[other] Comments cannot be written yet. Update Ringleaf on { $names }, and let those devices be online once.
+  }`,
+  commentTooLong: 'A comment can have up to { $max } characters. This one has { $length }.',
+  quoteTooLong: 'A quote can have up to { $max } characters. This one has { $length }.',
+  noSuchComment: 'There is no such comment. It may have been deleted.',
+  noRecordToComment: 'There is no such record to comment on. It may have been moved or deleted.',
   trashNeedsUpdate: `{ $count ->
     [0] The Trash cannot be emptied while a device with an older Ringleaf is joining.
     [one] The Trash cannot be emptied yet. Update Ringleaf on { $names }, and let that device be online once.

@@ -1,0 +1,109 @@
+import * as v from 'valibot';
+import { ApiError } from '../../contract/api-error.ts';
+import { defineCalls, type EngineHost, engineOf } from '../../base/engine/call.ts';
+import { dataBucket, hexId, key, list, optional, parsed, title, writeId } from '../../base/formats/schemas.ts';
+import { COMMENT_CHARS_MAX, MENTIONS_MAX, QUOTE_CHARS_MAX } from '../../shared/comment-limits.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { parseRecordId } from '../../shared/record-id.ts';
+import { commentTime as at } from './format.ts';
+import { readThread } from './threads.ts';
+import { addComment, deleteComment, editComment, restoreComment } from './writes.ts';
+
+export interface CommentsHost extends EngineHost {
+  readonly memberId: string;
+  readonly session: { readonly level: { require(feature: 'comments'): Promise<void> } };
+}
+
+/** The concurrent edits that a request may name. Each adds a text and its mentions. */
+const VERSIONS_MAX = 100;
+const THREAD = '/v1/buckets/:bucket/keys/:key/comments';
+const COMMENT = '/v1/comments/:record/:id';
+
+const limited = (max: number, message: 'commentTooLong' | 'quoteTooLong') =>
+  parsed((given) => {
+    if (given.length <= max) return given;
+    throw new ApiError('VALUE_TOO_LARGE', t.phrase(message, { max: String(max), length: String(given.length) }));
+  });
+const text = v.pipe(limited(COMMENT_CHARS_MAX, 'commentTooLong'), v.regex(/\S/, 'must not be empty'));
+const texts = optional(list(text, VERSIONS_MAX));
+const quote = optional(limited(QUOTE_CHARS_MAX, 'quoteTooLong'));
+const by = title();
+const mentions = optional(
+  v.pipe(
+    list(by, MENTIONS_MAX),
+    v.transform((names) => [...new Set(names)]),
+  ),
+);
+const keyName = { bucket: dataBucket, key };
+const record = v.pipe(
+  parsed((given) => parseRecordId(given) ?? ''),
+  v.check((id) => id !== '', 'not a permanent id'),
+);
+const commentName = { record, id: hexId(32) };
+
+export const COMMENT_CALLS = defineCalls<CommentsHost>()({
+  comments: {
+    needs: 'reader',
+    params: v.strictObject(keyName),
+    http: { method: 'GET', path: THREAD, summary: 'List the comments on a record' },
+    phone: true,
+    handle: (host, name) => readThread(engineOf(host), name),
+  },
+  addComment: {
+    needs: 'editor',
+    params: v.strictObject({ ...keyName, text, mentions, quote, writeId: optional(writeId) }),
+    http: {
+      method: 'POST',
+      path: THREAD,
+      summary: 'Comment on a record',
+      errors: ['NOT_FOUND', 'NEEDS_UPDATE', 'VALUE_TOO_LARGE'],
+    },
+    phone: true,
+    async handle(host, params) {
+      await host.session.level.require('comments');
+      return addComment(engineOf(host), params, authorOf(host));
+    },
+  },
+  editComment: {
+    needs: 'editor',
+    params: v.strictObject({ ...commentName, text, mentions, replaces: texts }),
+    http: { method: 'PUT', path: COMMENT, summary: 'Edit a comment', errors: ['NOT_FOUND', 'VALUE_TOO_LARGE'] },
+    phone: true,
+    handle: (host, edit) => editComment(engineOf(host), edit, authorOf(host)),
+  },
+  deleteComment: {
+    needs: 'editor',
+    params: v.strictObject(commentName),
+    http: { method: 'DELETE', path: COMMENT, summary: 'Delete a comment', errors: ['NOT_FOUND'] },
+    phone: true,
+    handle: (host, name) => deleteComment(engineOf(host), name),
+  },
+  restoreComment: {
+    needs: 'editor',
+    params: v.strictObject({
+      ...commentName,
+      text,
+      by,
+      at,
+      mentions: list(by, MENTIONS_MAX * VERSIONS_MAX),
+      quote,
+      edited: optional(v.strictObject({ by, at })),
+      otherTexts: texts,
+    }),
+    http: {
+      method: 'POST',
+      path: '/v1/comments/restore',
+      summary: 'Restore a comment from the response to its deletion',
+      errors: ['NOT_FOUND', 'NEEDS_UPDATE', 'VALUE_TOO_LARGE'],
+    },
+    phone: true,
+    async handle(host, comment) {
+      await host.session.level.require('comments');
+      return restoreComment(engineOf(host), comment);
+    },
+  },
+});
+
+function authorOf(host: CommentsHost): string {
+  return engineOf(host).personOf(host.memberId) ?? engineOf(host).nameOf(host.memberId);
+}
