@@ -258,6 +258,35 @@ If the folder or many of its files are gone, the mirror pauses until --answer de
     does: 'revert "ringleaf done" with the same words',
     load: async () => (await import('./reminder-commands.ts')).undone,
   }),
+  defineCommand('comments', {
+    words: 'BUCKET KEY',
+    does: 'list the comments on a record',
+    load: async () => (await import('./comment-commands.ts')).comments,
+  }),
+  defineCommand('comment', {
+    words: 'BUCKET KEY TEXT',
+    does: 'comment on a record',
+    options: ['mention', 'quote', 'write-id'],
+    load: async () => (await import('./comment-commands.ts')).comment,
+  }),
+  defineCommand('edit-comment', {
+    words: 'COMMENT TEXT',
+    does: 'replace the text of a comment',
+    options: ['mention'],
+    more: 'COMMENT is RECORD/ID, as "ringleaf comments" prints it. --mention "" removes all mentions.',
+    load: async () => (await import('./comment-commands.ts')).editComment,
+  }),
+  defineCommand('delete-comment', {
+    words: 'COMMENT',
+    does: 'delete a comment, and print it',
+    load: async () => (await import('./comment-commands.ts')).deleteComment,
+  }),
+  defineCommand('restore-comment', {
+    does: 'restore a deleted comment',
+    options: ['file'],
+    more: 'Reads the output of "ringleaf delete-comment --json" from standard input or --file.',
+    load: async () => (await import('./comment-commands.ts')).restoreComment,
+  }),
   defineCommand('conflicts', {
     words: '[BUCKET]',
     does: 'list keys with several siblings',

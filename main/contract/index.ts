@@ -4,6 +4,7 @@
  */
 import type { AccessCalls } from './access.ts';
 import type { BackupCalls } from './backup.ts';
+import type { CommentCalls } from './comments.ts';
 import type { CountCalls } from './counts.ts';
 import type { DailyBackupCalls } from './daily-backups.ts';
 import type { DeviceCalls } from './device.ts';
@@ -36,6 +37,7 @@ export type * from './access.ts';
 export type * from './activity.ts';
 export type * from './backup.ts';
 export type * from './closing.ts';
+export type * from './comments.ts';
 export type * from './counts.ts';
 export type * from './daily-backups.ts';
 export type * from './device.ts';
@@ -77,6 +79,7 @@ export type Calls = RecordCalls &
   TableCalls &
   FolderCalls &
   ReminderCalls &
+  CommentCalls &
   HistoryCalls &
   TrashCalls &
   JobCalls &
@@ -137,6 +140,8 @@ export type ApiEvent =
   | { readonly type: 'title'; readonly bucket: string }
   /** The results of `due` or `takeReminders` may have changed. Sent at most once a second. */
   | { readonly type: 'due' }
+  /** The result of `comments` may have changed, for any record. Sent at most four times a second. */
+  | { readonly type: 'comments' }
   /** A job made progress or ended. */
   | { readonly type: 'job'; readonly job: Job }
   /** The results of `localFiles` or `localCopies` may have changed. Sent at most twice a second. */

@@ -237,6 +237,12 @@ test('responses fit the document: records, columns and spreadsheets', TIMEOUT, a
   await send('POST /v1/ids', { body: { ids: [ids[0], 'unknown'] } });
   await send(`GET /v1/ids/${ids[0]}`);
   await send('GET /v1/ids/unknown');
+  const comment = await json(`POST ${STOCK}/keys/Saw/comments`, {
+    body: { text: 'Sharp?', mentions: ['Ben'], quote: 'Saw' },
+  });
+  await send(`PUT /v1/comments/${comment.record}/${comment.id}`, { body: { text: 'Blunt?' } });
+  await send('POST /v1/comments/restore', { body: await json(`DELETE /v1/comments/${comment.record}/${comment.id}`) });
+  await send(`GET ${STOCK}/keys/Saw/comments`);
 
   const table = { body: 'name,price,colour\nAxe,much,red\n,3,blue\n', headers: { 'content-type': 'text/csv' } };
   const { warned, failed } = await json(`POST ${STOCK}/import?key=name`, table);

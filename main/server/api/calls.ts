@@ -3,6 +3,7 @@ import { ACCESS_CALLS, type AccessHost } from '../../team/access/calls.ts';
 import { BACKUP_CALLS, type BackupHost } from '../../exchange/backup/calls.ts';
 import { DAILY_BACKUP_CALLS } from '../../exchange/backup/daily/calls.ts';
 import { COLUMN_CALLS, type ColumnsHost } from '../../data/columns/calls.ts';
+import { COMMENT_CALLS, type CommentsHost } from '../../data/comments/calls.ts';
 import type { CallName } from '../../contract/index.ts';
 import { COUNT_CALLS } from '../../data/counts/calls.ts';
 import { DEVICE_CALLS, type DeviceHost } from '../../base/device/calls.ts';
@@ -32,6 +33,7 @@ import { TRASH_CALLS, type TrashHost } from '../../data/trash/calls.ts';
 export type CallHost = AccessHost &
   BackupHost &
   ColumnsHost &
+  CommentsHost &
   DeviceHost &
   EditingHost &
   ExportsHost &
@@ -59,6 +61,7 @@ const DECLARED = {
   ...COLUMN_CALLS,
   ...FOLDER_CALLS,
   ...REMINDER_CALLS,
+  ...COMMENT_CALLS,
   ...HISTORY_CALLS,
   ...TRASH_CALLS,
   ...BULK_CALLS,

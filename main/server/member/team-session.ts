@@ -4,6 +4,7 @@ import { isReader, whenWritable } from '../../base/engine/access.ts';
 import type { TableSchema } from '../../contract/index.ts';
 import { keepRegistersJoined } from '../../data/columns/register-keys.ts';
 import { readLocalSchema } from '../../data/columns/schemas.ts';
+import { reportComments } from '../../data/comments/events.ts';
 import { Counts } from '../../data/counts/counts.ts';
 import { FileTexts } from '../../exchange/file-text/file-texts.ts';
 import { Collector } from '../../data/files/collector.ts';
@@ -124,6 +125,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   // A join declares no column, so it must not get the marks of a moved bucket.
   keepRegistersJoined(scope, membership.engine, COLUMNS_BUCKET);
   followTitles(scope, local.engine);
+  reportComments(scope, engine);
   const unreplicated = await UnreplicatedFiles.open(scope, { store, parts: new FileParts(engine) });
   const files = new Files({ engine, roomBytes, local: local.copies, team: local.team, unreplicated, level });
   const search = openSearch(scope, {
