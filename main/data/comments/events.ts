@@ -2,14 +2,18 @@ import { COMMENTS_BUCKET, IDS_BUCKET, MOVES_BUCKET } from '../../../p2p/index.ts
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
+import { Registry } from '../ids/registry.ts';
 import { hasComments, parseCommentKey } from './format.ts';
 
 const DELAY_MS = 250;
+const SETTINGS_MS = 1_000;
 
 /** Emits the event `comments` until the scope stops. */
 export function reportComments(scope: Scope, engine: Engine): void {
   const events = new WorkQueue(scope, {
     run() {
+      // The team's first comment may arrive before the settings of its buckets, which no notice reports.
+      if (!hasComments(engine) || !new Registry(engine).exists) return Promise.resolve({ retryMs: SETTINGS_MS });
       scope.emit({ type: 'comments' });
       return Promise.resolve('done');
     },

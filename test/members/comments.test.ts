@@ -1,0 +1,132 @@
+import assert from 'node:assert/strict';
+import { test, type TestContext } from 'node:test';
+import type { KeyName } from '../../main/contract/index.ts';
+import { COMMENT_CHARS_MAX, QUOTE_CHARS_MAX } from '../../main/shared/comment-limits.ts';
+import { type Device, formTeam } from './virtual-team.ts';
+
+const PLAN = { bucket: 'notes', key: 'Plan.md' };
+const GOAL = { bucket: 'notes', key: 'Goal.md' };
+
+async function write(device: Device, name: KeyName, value: string): Promise<void> {
+  await device.call('put', { ...name, value, encoding: 'utf8', contentType: 'text/markdown' });
+}
+
+async function teamWithPlan(t: TestContext) {
+  const formed = await formTeam(t, ['ada', 'ben'], { partitions: 8 });
+  const { team, ada, ben } = formed;
+  await ada.call('beginBucket', { bucket: PLAN.bucket });
+  await write(ada, PLAN, 'plan');
+  await team.pass(5_000);
+  /** Exchanges all keys, and returns before the members repair the registry's lists. */
+  const meet = async (): Promise<void> => {
+    await team.heal();
+    await team.pass(1_000);
+    for (const device of [ada, ben]) await device.call('repair', {});
+  };
+  return { ...formed, meet };
+}
+
+async function textsAt(device: Device, name: KeyName): Promise<string[]> {
+  const { comments } = await device.call('comments', name);
+  return comments.map(({ text, otherTexts = [] }) => [text, ...otherTexts].join(' | '));
+}
+
+async function move(device: Device, from: KeyName, to: KeyName): Promise<void> {
+  const { id } = await device.call('startMove', { items: [{ from, to }] });
+  await device.call('awaitJob', { id });
+}
+
+test('a comment reaches the team, and its deletion can be undone', async (t) => {
+  const { team, ada, ben } = await teamWithPlan(t);
+  const added = await ada.call('addComment', { ...PLAN, text: '<b>When?</b>', mentions: ['Ben'], quote: 'plan' });
+  const { record, id } = added;
+  assert.equal(added.by, 'ada');
+  await team.until(() => assert.ok(ben.events.some(({ type }) => type === 'comments')));
+  assert.deepEqual(await ben.call('comments', PLAN), { found: true, comments: [added] });
+  const edited = await ben.call('editComment', { record, id, text: 'Where?' });
+  assert.deepEqual(edited, { ...added, text: 'Where?', edited: { by: 'ben', at: edited.edited?.at } });
+  const deleted = await ada.call('deleteComment', { record, id });
+  assert.deepEqual(await textsAt(ben, PLAN), []);
+  await assert.rejects(ben.call('editComment', { record, id, text: 'Who?' }), { code: 'NOT_FOUND' });
+  for (const device of [ada, ben]) await device.call('restoreComment', deleted);
+  assert.deepEqual((await ben.call('comments', PLAN)).comments, [edited]);
+});
+
+test('refusals name the limit, and a reader only reads', async (t) => {
+  const { team, ada } = await teamWithPlan(t);
+  const text = 'ä'.repeat(COMMENT_CHARS_MAX);
+  const add = (params: object) => ada.call('addComment', { ...PLAN, text, ...params });
+  await assert.rejects(add({ text: `${text}!` }), { code: 'VALUE_TOO_LARGE', message: /10000.*10001/ });
+  await assert.rejects(add({ quote: 'q'.repeat(QUOTE_CHARS_MAX + 1) }), { code: 'VALUE_TOO_LARGE' });
+  await assert.rejects(add({ text: ' \n' }), { code: 'BAD_REQUEST' });
+  await assert.rejects(add(GOAL), { code: 'NOT_FOUND' });
+  const { id } = await add({});
+  await assert.rejects(ada.call('deleteComment', { record: 'read', id }), { message: /not a permanent id/ });
+  await ada.call('enableAccess', { enabled: true });
+  const reader = await team.join('cleo', ada, { access: 'reader' });
+  await team.until(async () => assert.deepEqual(await textsAt(reader, PLAN), [text]));
+  await assert.rejects(reader.call('addComment', { ...PLAN, text }), { code: 'FORBIDDEN' });
+});
+
+for (const name of [PLAN, GOAL])
+  test(`two first comments apart form one thread at once${name === GOAL ? ', also after a rename' : ''}`, async (t) => {
+    const { team, ada, ben, meet } = await teamWithPlan(t);
+    await team.separate([ada]);
+    const first = await ada.call('addComment', { ...PLAN, text: 'first' });
+    if (name === GOAL) await move(ada, PLAN, GOAL);
+    assert.deepEqual(await textsAt(ada, name), ['first']);
+    await team.pass(10_000);
+    assert.notEqual((await ben.call('addComment', { ...PLAN, text: 'second' })).record, first.record);
+    await team.pass(10_000);
+    await meet();
+    for (const device of [ada, ben]) assert.deepEqual(await textsAt(device, name), ['first', 'second']);
+  });
+
+test('a retry makes one comment, also on a separated device and after a rename', async (t) => {
+  const { team, ada, ben, meet } = await teamWithPlan(t);
+  const draft = { ...PLAN, text: 'once', writeId: 'draft' };
+  await team.separate([ada]);
+  const [first, again] = await Promise.all([ada, ada, ben].map((device) => device.call('addComment', draft)));
+  assert.deepEqual(again, first);
+  await meet();
+  await move(ada, PLAN, GOAL);
+  const { record, id } = await ada.call('addComment', { ...draft, ...GOAL });
+  assert.deepEqual(await textsAt(ada, GOAL), ['once']);
+  await ada.call('deleteComment', { record, id });
+  await assert.rejects(ada.call('addComment', { ...draft, ...GOAL }), { code: 'NOT_FOUND' });
+  await ada.call('addComment', { ...draft, ...GOAL, text: 'reworded' });
+  assert.deepEqual(await textsAt(ada, GOAL), ['reworded']);
+});
+
+test('an edit or a deletion removes only the texts that it has seen', async (t) => {
+  const { team, ada, ben, meet } = await teamWithPlan(t);
+  const { record, id } = await ada.call('addComment', { ...PLAN, text: 'Monday' });
+  await team.until(async () => assert.deepEqual(await textsAt(ben, PLAN), ['Monday']));
+  await team.separate([ada]);
+  await ada.call('editComment', { record, id, text: 'Tuesday' });
+  await team.pass(1_000);
+  await ben.call('editComment', { record, id, text: 'Friday' });
+  await meet();
+  for (const device of [ada, ben]) assert.deepEqual(await textsAt(device, PLAN), ['Friday | Tuesday']);
+  assert.doesNotMatch(JSON.stringify(await ada.call('conflicts', {})), /ringleaf/);
+  await ada.call('editComment', { record, id, text: 'Sunday', replaces: ['Tuesday'] });
+  assert.deepEqual(await textsAt(ben, PLAN), ['Sunday | Friday']);
+  await team.separate([ada]);
+  await ben.call('editComment', { record, id, text: 'Never' });
+  await ada.call('deleteComment', { record, id });
+  await meet();
+  assert.deepEqual(await textsAt(ada, PLAN), ['Never']);
+});
+
+test('an undeleted record has its comments again, and a reused title has none', async (t) => {
+  const { ada } = await teamWithPlan(t);
+  const texts = ['one', 'two', 'three', 'four'];
+  for (const text of texts) await ada.call('addComment', { ...PLAN, text });
+  await ada.call('deleteRecord', PLAN);
+  assert.deepEqual(await ada.call('comments', PLAN), { found: false, comments: [] });
+  await ada.call('undelete', PLAN);
+  assert.deepEqual(await textsAt(ada, PLAN), texts);
+  await ada.call('deleteRecord', PLAN);
+  await write(ada, PLAN, 'another plan');
+  assert.deepEqual(await ada.call('comments', PLAN), { found: true, comments: [] });
+});
