@@ -5,6 +5,7 @@ import type { Closing } from './closing.ts';
 import type { BackupSummary } from './daily-backups.ts';
 import type { AccessInfo } from './device.ts';
 import type { DoctorReport } from './doctor-report.ts';
+import type { DiskEncryption } from './encryption.ts';
 import type { LevelInfo } from './level.ts';
 import type { Phrase } from './phrase.ts';
 import type { QuorumWord } from './records.ts';
@@ -85,6 +86,8 @@ export interface Status {
     readonly readOnly: string | null;
     readonly corruptRecords: number;
     readonly scrub: ScrubInfo;
+    /** Absent without a team. */
+    readonly encryption?: DiskEncryption;
     /** The entries of `warnings` that report a device low on disk space. Absent if there are none. */
     readonly low?: readonly string[];
   };

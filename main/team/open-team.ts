@@ -13,6 +13,8 @@ import { TeamLevel } from './level.ts';
 import { TeamNetwork } from './network.ts';
 import type { PairingHost } from './pairing-host.ts';
 import { RelaySetting } from './relay-setting.ts';
+import { DeviceReports } from './reports/device-reports.ts';
+import { reportEncryption } from './reports/report-encryption.ts';
 
 export interface TeamInit extends MembershipInit {
   readonly parts: Parts;
@@ -26,6 +28,7 @@ export interface OpenTeam {
   readonly network: TeamNetwork;
   readonly relay: RelaySetting;
   readonly level: TeamLevel;
+  readonly reports: DeviceReports;
   readonly invites: Invites;
   readonly pairingHost: PairingHost;
   readonly kept: KeptWrites;
@@ -54,6 +57,8 @@ export async function openTeam(scope: Scope, init: TeamInit): Promise<OpenTeam> 
 
   const level = new TeamLevel(scope, { engine, team: team.id, self });
   if (isActive(engine.standing().status)) void level.announce();
+  const reports = new DeviceReports(membership, self);
+  reportEncryption(scope, reports, () => parts.probeEncryption(options.dataDir, scope.signal));
   const invites = new Invites(store, scope.clock, scope.log);
   const relay = await RelaySetting.open({ options, self, host: () => network.host, log: scope.log });
   const network: TeamNetwork = new TeamNetwork(networkScope, {
@@ -73,6 +78,7 @@ export async function openTeam(scope: Scope, init: TeamInit): Promise<OpenTeam> 
     network,
     relay,
     level,
+    reports,
     invites,
     pairingHost: startPairing(scope, admission),
     kept: new KeptWrites(scope, { store, team, self }),

@@ -111,6 +111,8 @@ export type Event =
   | { readonly kind: 'addresses'; readonly addresses: readonly string[] }
   /** The buckets whose changes this member wants to receive, also for keys that it does not own. */
   | { readonly kind: 'follow'; readonly buckets: readonly string[] }
+  /** This device's new report: see `gossip/report-exchange.ts`. */
+  | { readonly kind: 'report'; readonly body: Uint8Array }
   /** The credentials that a peer presented when it connected. */
   | { readonly kind: 'credentials'; readonly from: MemberId; readonly bytes: Uint8Array }
   | { readonly kind: 'wake' };

@@ -169,6 +169,14 @@ export class Driver {
     this.#feed({ kind: 'follow', buckets });
   }
 
+  publishReport(body: Uint8Array): void {
+    this.#feed({ kind: 'report', body });
+  }
+
+  reportOf(member: MemberId): Uint8Array | undefined {
+    return this.#node.reports.of(member);
+  }
+
   /** Sets the function that answers peers' queries for local copies of files. */
   serveCopies(server: CopyServer): void {
     this.#copyServer = server;

@@ -11,6 +11,7 @@ import type { GossipMessage } from '../gossip/gossip.ts';
 import { Gossip } from '../gossip/gossip.ts';
 import { LiveTyping } from '../gossip/live-typing.ts';
 import { MergePresence } from '../gossip/merge-presence.ts';
+import { REPORT_ROW, ReportExchange } from '../gossip/report-exchange.ts';
 import { Absences } from '../handoff/absences.ts';
 import { FirstCopies } from '../handoff/first-copies.ts';
 import { HintedHandoff } from '../handoff/hinted-handoff.ts';
@@ -103,6 +104,7 @@ export const REMEMBERED_ROWS = [
   OWNERSHIP_ROW,
   COLLECTION_ROWS,
   PARTING_ROW,
+  REPORT_ROW,
   'self/',
   'access/',
 ] as const;
@@ -122,6 +124,7 @@ export class Node {
   readonly diskReserve: DiskReserve;
   readonly votes: CollectionVotes;
   readonly absences: Absences;
+  readonly reports: ReportExchange;
   readonly tombstoneCollector: TombstoneCollector;
   readonly #segments: Segments;
   readonly #packed: PackedMessages;
@@ -212,6 +215,7 @@ export class Node {
     this.#dotAllocator = new DotAllocator(kernel);
     this.confirmations = new Confirmations(team);
     this.mergePresence = new MergePresence(kernel, team);
+    this.reports = new ReportExchange(kernel, team);
     this.#liveTyping = new LiveTyping(kernel, team);
     this.hintQuota = new HintQuota(kernel, reserve);
     this.#hintedHandoff = new HintedHandoff(kernel, team, fencing, replica, this.confirmations);
@@ -357,6 +361,7 @@ export class Node {
     this.members.start(remembered);
     this.core.team.partings.start(remembered, this.core.team.self, this.core.team.peers());
     this.absences.start(remembered);
+    this.reports.start(remembered);
     this.core.fencing.clones.settle();
     this.#versions.start(remembered);
     this.#gossip.start();
@@ -434,6 +439,8 @@ export class Node {
         return this.members.moved(event.addresses);
       case 'follow':
         return this.#changeFeed.follow(event.buckets);
+      case 'report':
+        return this.reports.publish(event.body);
       case 'credentials':
         return this.members.offerCredentials(event.from, event.bytes);
       case 'wake':
@@ -511,6 +518,8 @@ export class Node {
     if (message.kind === 'sign-off') return this.absences.signedOff(from, message);
     if (message.kind === 'roll-call') return this.absences.answer(from, message);
     if (message.kind === 'about') return this.core.peerStats.answer(from, message);
+    if (message.kind === 'reports') return this.reports.answer(from, message);
+    if (message.kind === 'report') return this.reports.receive(message.report);
     if (message.kind === 'disk-space') return this.diskReserve.receive(from, message);
     if (message.kind === 'accepts-batches') return this.core.batchPeers.receive(from, message);
     if (isCounted(message)) requests.push(message);
@@ -643,6 +652,7 @@ export class Node {
 
   /** Starts the work that was waiting for disk space, or for confirmation that the store is up to date. */
   #takePart(): void {
+    this.reports.offerToAll();
     for (const peer of this.core.team.alivePeers()) {
       this.#hintedHandoff.drain(peer);
       this.antiEntropy.scheduleRound(peer);
@@ -669,6 +679,7 @@ export class Node {
         this.core.peerStats.query(member);
         this.diskReserve.connected(member);
         this.absences.seen(member);
+        this.reports.connected(member);
         if (this.core.team.access.isReader(member)) break;
         this.#reader.peerConnected(member);
         this.#changeFeed.peerConnected(member);

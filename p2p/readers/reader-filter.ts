@@ -39,6 +39,10 @@ const FROM_READER: Readonly<Record<MessageKind, 'take' | 'drop'>> = {
   'about-reply': 'take',
   'disk-space': 'take',
   'disk-space-reply': 'take',
+  reports: 'take',
+  'reports-reply': 'take',
+  // A report is signed by the device that it describes, and grants nothing.
+  report: 'take',
   heartbeat: 'take',
   'gossip-beat': 'take',
   'gossip-beat-reply': 'take',

@@ -82,6 +82,14 @@ export const lastContacts = list(
   limits.MEMBERS_IN_LIST,
 );
 
+/** Also a stored row. */
+export const signedReport = struct({
+  member,
+  version: uint(),
+  body: bytes(limits.REPORT_BYTES),
+  signature: bytes(bounds.SIGNATURE_BYTES_MAX),
+});
+
 /** The messages about one key, which a `batch` may hold. */
 const keyMessages = {
   /** Requests an object, or only its clock hash if `digest` is set. With `asPrimary`, a non-owner refuses. */
@@ -275,6 +283,14 @@ export const messages = {
   /** Asks for the time by the peer's clock, and for its release. */
   about: question(35, { id }),
   'about-reply': reply(36, { id, wallMs: float, release: text(limits.RELEASE_BYTES) }),
+  /** Offers the sender's device reports: see `gossip/report-exchange.ts`. */
+  reports: question(98, { id, digest: hash }),
+  /** `versions` is absent if the digests match. */
+  'reports-reply': reply(99, {
+    id,
+    versions: optional(list(struct({ member, version: uint() }), limits.MEMBERS_IN_LIST)),
+  }),
+  report: notice(100, { report: signedReport }),
   /** Announces the sender's level of free disk space: see `replica/disk-reserve.ts`. */
   'disk-space': question(72, { id, level: oneOf('ample', 'low', 'critical') }),
   'disk-space-reply': reply(73, { id }),

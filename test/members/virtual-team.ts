@@ -86,6 +86,7 @@ export class VirtualTeam {
       ...this.#parts,
       ...this.network.partsFor(name),
       openStore: async (dir) => this.#disks.open(dir),
+      probeEncryption: async () => ({ state: 'unknown', system: null }),
       openKey: (...args) => this.#track(openKey(...args)),
       newIdentity: () => this.#track(newIdentity()),
     };

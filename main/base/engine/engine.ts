@@ -6,6 +6,7 @@ import type { Host, HostInit as NetInit } from '../../../p2p/libp2p/host.ts';
 import type { Invite } from '../../../p2p/libp2p/joining/invite.ts';
 import type { JoinRequest } from '../../../p2p/libp2p/joining/join.ts';
 import type { Access } from '../../contract/team.ts';
+import type { Probed } from '../encryption/probe.ts';
 import type { Clock } from '../runtime/clock.ts';
 import type { Log } from '../runtime/scope.ts';
 import type {
@@ -146,6 +147,8 @@ export interface Membership {
   readonly gate: Gate;
   readonly engine: Engine;
   readonly ownership: Ownership;
+  /** Each device's last report about itself. A change causes a `members` notice. */
+  readonly reports: { publishReport(body: Uint8Array): void; reportOf(member: MemberId): Uint8Array | undefined };
   /** Sets the function that answers peers' queries for local copies of files. */
   readonly serveCopies: (server: (query: Uint8Array) => Promise<Uint8Array | undefined>) => void;
   records(): readonly MemberRecord[];
@@ -236,6 +239,8 @@ type WithOwnPorts<Request> = Omit<Request, 'identity' | 'log'> & { readonly iden
 export interface Parts {
   readonly clock: Clock;
   openStore(dir: string): Promise<Store>;
+  /** Asks the system whether it encrypts the folder's disk. Never rejects. */
+  probeEncryption(dir: string, signal: AbortSignal): Promise<Probed>;
   /**
    * Reads the device's key, or creates it on first start.
    * @throws any error from `openers`.

@@ -1,14 +1,17 @@
 /** The team's members as clients see them. */
 import type { MemberId } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { MemberInfo } from '../../contract/index.ts';
+import type { DiskEncryption, MemberInfo } from '../../contract/index.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { engineOf, type EngineHost } from './call.ts';
 import { toMemberInfo, type Viewer, whoIn } from './outcomes.ts';
 
 export interface MembersHost extends EngineHost {
   readonly memberId: MemberId;
-  readonly session: { readonly network: { routes(): Viewer['routes'] } };
+  readonly session: {
+    readonly network: { routes(): Viewer['routes'] };
+    readonly reports: { encryptionOf(member: MemberId): DiskEncryption };
+  };
   founder(): MemberId | undefined;
 }
 
@@ -20,7 +23,12 @@ export function listMembers(host: MembersHost): readonly MemberInfo[] {
     whoIs: whoIn(engine),
     routes: host.session.network.routes(),
   };
-  return engine.members().map((member) => toMemberInfo(member, viewer));
+  return engine
+    .members()
+    .map((member) => ({
+      ...toMemberInfo(member, viewer),
+      encryption: host.session.reports.encryptionOf(member.record.member),
+    }));
 }
 
 /** @throws ApiError `NOT_FOUND`. */

@@ -25,6 +25,8 @@ import { joinAdvicePhrase } from '../../base/formats/dial-messages.ts';
 import { admitJoiner, asReturning, decodeCredentials, encodeCredentials } from '../../base/device/team-credentials.ts';
 import type { StoredCredentials } from '../../base/device/team-credentials.ts';
 import type { TeamCredentials, Engine, Identity, Membership, MembershipInit, Parts } from '../../base/engine/engine.ts';
+import { probeEncryption } from '../../base/encryption/probe.ts';
+import { realSystem } from '../../base/encryption/system.ts';
 import type { Log } from '../../base/runtime/scope.ts';
 import { inheritedHints, withInherited } from '../status/inherited-hints.ts';
 import { engineClock, systemRandom } from '../../base/engine/system-ports.ts';
@@ -36,6 +38,8 @@ const netIdentities = new WeakMap<Signer, NetIdentity>();
 
 const fixedParts: Omit<Parts, 'clock' | 'foundTeam' | 'openMembership'> = {
   openStore: (dir) => openStore({ dir }),
+
+  probeEncryption: (dir, signal) => probeEncryption(realSystem(signal), dir),
 
   openKey: async (dataDir, openers) => {
     const key = await DeviceKey.open(dataDir, openers);
@@ -221,6 +225,7 @@ async function openMembership(
     gate: driver.gate,
     engine,
     ownership: driver,
+    reports: driver,
     serveCopies: (server) => driver.serveCopies(server),
     records: () => driver.records(),
     statements: () => driver.statements(),

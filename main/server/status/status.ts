@@ -8,6 +8,7 @@ import { toIso } from '../../base/engine/outcomes.ts';
 import type { EngineHost } from '../../base/engine/call.ts';
 import type { Files } from '../../data/files/files.ts';
 import type { TeamLevel } from '../../team/level.ts';
+import type { DeviceReports } from '../../team/reports/device-reports.ts';
 import { english, type Text } from '../../shared/phrases.ts';
 import { closingOf } from './closing.ts';
 import type {
@@ -25,7 +26,11 @@ import type {
 import { t } from '../../shared/messages/errors.ts';
 
 export interface StatusSource extends EngineHost, Pick<Status, 'memberId' | 'name' | 'person' | 'version' | 'dataDir'> {
-  readonly session: AccessSource['session'] & { readonly files: Files; readonly level: Pick<TeamLevel, 'info'> };
+  readonly session: AccessSource['session'] & {
+    readonly files: Files;
+    readonly level: Pick<TeamLevel, 'info'>;
+    readonly reports: DeviceReports;
+  };
   readonly editing: { list(): readonly WorkingCopy[] };
   readonly backups: { summary(): BackupSummary | undefined; warning(): { readonly text: Phrase } | undefined };
   readonly setAside: { readonly all: readonly SetAsideStore[] };
@@ -78,7 +83,7 @@ export function statusFrom(source: StatusSource): Status {
     },
     transfers: engine?.transfers() ?? { owed: 0, keysMoved: 0, underWay: [] },
     reaping: engine?.reaping() ?? { waiting: 0, reaped: 0, blockedBy: [] },
-    disk: diskFrom(counts, engine, condition.lowDisks),
+    disk: { ...diskFrom(counts, engine, condition.lowDisks), ...encryptionFrom(source) },
     quorum: { n: DEFAULT_SETTINGS.n, r: DEFAULT_SETTINGS.r, w: DEFAULT_SETTINGS.w },
     quarantine: condition.quarantine ?? null,
     closing: closingFrom(source),
@@ -92,6 +97,10 @@ export function statusFrom(source: StatusSource): Status {
 function diskFrom(counts: StoreCounts, engine: Engine | undefined, low: readonly string[] = []): Status['disk'] {
   const { readOnly = null, corrupt } = counts;
   return { readOnly, corruptRecords: corrupt, scrub: scrubFrom(engine), ...(low.length > 0 && { low }) };
+}
+
+function encryptionFrom(source: StatusSource): Pick<Status['disk'], 'encryption'> {
+  return source.engine() === undefined ? {} : { encryption: source.session.reports.encryptionOf(source.memberId) };
 }
 
 export function levelFrom(source: StatusSource): Pick<Status, 'level'> {

@@ -6,6 +6,7 @@
   import { getIsolation } from '../copies/isolated.svelte.ts';
   import { getOfflineDevices } from '../copies/offline-devices.svelte.ts';
   import { offlineNotice } from '../copies/offline-notice.ts';
+  import EncryptionIcon from '../encryption/EncryptionIcon.svelte';
   import { t } from './messages.ts';
 
   const SHOWN_AT_FIRST = 5;
@@ -31,7 +32,7 @@
 <section data-testid="status-devices">
   <h3>{t('devices')}</h3>
   <ul>
-    {#each showsAll ? others : others.slice(0, SHOWN_AT_FIRST) as { memberId, liveness, lastHeardMs } (memberId)}
+    {#each showsAll ? others : others.slice(0, SHOWN_AT_FIRST) as { memberId, liveness, lastHeardMs, encryption } (memberId)}
       <li class="status-row">
         <span class={['name', { online: liveness === 'alive' }]}>{app.nameOf(memberId)}</span>
         <span class="fine-print">
@@ -39,6 +40,7 @@
             ? t('awayFor', { span: formatDuration(lastHeardMs) })
             : t(liveness === 'alive' ? 'here' : 'away')}
         </span>
+        <EncryptionIcon state={encryption?.state} />
       </li>
     {/each}
   </ul>

@@ -1,0 +1,69 @@
+/** What each device reports about itself, as JSON. `p2p/gossip/report-exchange.ts` stores and spreads the reports. */
+import { isDeepStrictEqual } from 'node:util';
+import * as v from 'valibot';
+import { isPersonName, type MemberId } from '../../../p2p/index.ts';
+import type { Membership } from '../../base/engine/engine.ts';
+import { parseJsonOrNull } from '../../base/formats/parse.ts';
+import type { DiskEncryption } from '../../contract/index.ts';
+
+const ENCRYPTION = v.object({
+  state: v.picklist(['on', 'off', 'unknown']),
+  system: v.fallback(v.nullable(v.picklist(['linux', 'macos', 'windows'])), null),
+  at: v.pipe(
+    v.string(),
+    v.isoTimestamp(),
+    v.check((at) => !Number.isNaN(Date.parse(at))),
+  ),
+});
+const PHONE = v.object({
+  id: v.string(),
+  name: v.string(),
+  person: v.nullable(v.pipe(v.string(), v.check(isPersonName))),
+  isReadOnly: v.boolean(),
+});
+/** A field that this release cannot read counts as absent. */
+const REPORT = v.object({
+  encryption: v.fallback(v.optional(ENCRYPTION), undefined),
+  phones: v.fallback(v.optional(v.pipe(v.array(PHONE), v.readonly())), undefined),
+});
+
+type DeviceReport = Partial<v.InferOutput<typeof REPORT>>;
+
+export class DeviceReports {
+  readonly #membership: Membership;
+  readonly #self: MemberId;
+  readonly #decoded = new WeakMap<Uint8Array, DeviceReport>();
+  /** The fields that were published since the start. */
+  #own: DeviceReport = {};
+
+  constructor(membership: Membership, self: MemberId) {
+    this.#membership = membership;
+    this.#self = self;
+  }
+
+  /** The member's last report. It is empty if none has arrived. */
+  of(member: MemberId): DeviceReport {
+    const body = this.#membership.reports.reportOf(member);
+    if (body === undefined) return {};
+    const report = this.#decoded.get(body) ?? parseJsonOrNull(REPORT, new TextDecoder().decode(body)) ?? {};
+    this.#decoded.set(body, report);
+    return report;
+  }
+
+  encryptionOf(member: MemberId): DiskEncryption {
+    return this.of(member).encryption ?? { state: 'unknown', system: null, at: null };
+  }
+
+  /** Replaces these fields of this device's report, unless they are unchanged. */
+  publish(fields: DeviceReport): void {
+    this.#own = { ...this.#own, ...fields };
+    const stored = this.of(this.#self);
+    const report = { ...stored, ...this.#own };
+    if (!isDeepStrictEqual(report, stored)) this.#membership.reports.publishReport(Buffer.from(JSON.stringify(report)));
+  }
+
+  /** Calls `listener` when a report or a member may have changed. */
+  onChange(listener: () => void): () => void {
+    return this.#membership.engine.onNotice(({ kind }) => kind === 'members' && listener());
+  }
+}

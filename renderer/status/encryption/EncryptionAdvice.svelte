@@ -1,0 +1,35 @@
+<script lang="ts">
+  /** Explains a device's report, and lists the steps for its system. */
+  import type { DiskEncryption } from '../../../main/contract/index.ts';
+  import { exactTime } from '../../ui/time.ts';
+  import { t } from './messages.ts';
+
+  const { encryption, isFormer = false }: { encryption: DiskEncryption | undefined; isFormer?: boolean } = $props();
+  const system = $derived(isFormer || encryption?.state === 'on' ? null : encryption?.system);
+</script>
+
+<div class="stack-s" data-testid="encryption-advice">
+  <p>{t('meaning', { state: encryption?.state ?? 'unknown' })}</p>
+  {#if system}
+    <p><strong>{t('steps', { system })}</strong></p>
+    <ol>
+      <li>{t('firstStep', { system })}</li>
+      <li>{t('secondStep', { system })}</li>
+      <li>{t('lastStep')}</li>
+    </ol>
+  {/if}
+  <p class="fine-print">
+    {encryption?.at ? t('reported', { time: exactTime(encryption.at) }) : t('notReported')}
+    {#if system}{t('checksAgain')}{/if}
+  </p>
+</div>
+
+<style>
+  ol {
+    display: grid;
+    gap: var(--space-1);
+    margin: 0;
+    padding-inline-start: var(--space-5);
+    list-style: decimal;
+  }
+</style>

@@ -1,0 +1,21 @@
+<script lang="ts">
+  import { ShieldCheck, ShieldOff, ShieldQuestionMark } from '@lucide/svelte';
+  import type { EncryptionState } from '../../../main/contract/index.ts';
+  import { t } from './messages.ts';
+
+  const ICONS = { on: ShieldCheck, off: ShieldOff, unknown: ShieldQuestionMark };
+
+  const { state = 'unknown' }: { state: EncryptionState | undefined } = $props();
+  const Icon = $derived(ICONS[state]);
+  const label = $derived(t('state', { state }));
+</script>
+
+<span role="img" aria-label={label} title={label}><Icon size={14} aria-hidden="true" /></span>
+
+<style>
+  span {
+    display: inline-flex;
+    align-self: center;
+    color: var(--text-muted);
+  }
+</style>
