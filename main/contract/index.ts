@@ -42,6 +42,7 @@ export type * from './counts.ts';
 export type * from './daily-backups.ts';
 export type * from './device.ts';
 export type * from './editing.ts';
+export type * from './encryption.ts';
 export type * from './error-code.ts';
 export type * from './exports.ts';
 export type * from './files.ts';
