@@ -10,7 +10,7 @@
  * The new id's prefix is derived from the old id, and a key that already has the file keeps its id. Importing a backup
  * twice thus yields one file, even after the old id is gone.
  */
-import { PARTS_BUCKET, type MemberId } from '../../../p2p/index.ts';
+import { PARTS_BUCKET, type Feature, type MemberId } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { executeWithRetry } from '../../base/engine/backoff.ts';
@@ -42,8 +42,8 @@ export interface ImportedFilesInit {
 }
 
 export interface ImportLevel {
-  reach(feature: 'chunkedFiles' | 'homeNotes' | 'origins' | 'titles'): Promise<boolean>;
-  isWithinReach(feature: 'chunkedFiles' | 'origins' | 'titles'): boolean;
+  reach(feature: Feature): Promise<boolean>;
+  isWithinReach(feature: Feature): boolean;
   behind(feature: 'chunkedFiles'): readonly MemberId[];
 }
 

@@ -11,13 +11,16 @@
  *
  * In the backup of one bucket, the first line of that bucket also has `"schema": {"settings", "merging", "context",
  * "siblings"}`, its key in the bucket of the columns. Earlier releases ignore the field, but refuse another bucket's line.
- * For the same reason, `related` has the lines of the folder's title, and of a key's move logs and permanent ids.
+ * For the same reason, `related` has the lines of the folder's title and of people's aliases, and of a key's move logs,
+ * permanent ids and comments.
  */
 import * as v from 'valibot';
 import { ACTOR_BYTES_MAX, MEMBER_BYTES_MAX, TOKEN_CHARS_MAX, WRITE_ID_BYTES_MAX } from '../../../p2p/bounds.ts';
 import type { BucketSettings, Command, ExportOutcome } from '../../../p2p/index.ts';
 import { COLUMNS_BUCKET, DEFAULT_SETTINGS, LEVEL_BUCKETS, STAMP_MAX, TRASH_BUCKET } from '../../../p2p/index.ts';
 import { FOLDER_MOVES_BUCKET, IDS_BUCKET, MOVES_BUCKET, TITLES_BUCKET, valueBytesMaxIn } from '../../../p2p/index.ts';
+import { COMMENTS_BUCKET, PEOPLE_BUCKET } from '../../../p2p/index.ts';
+import { COMMENT_SETTINGS } from '../../data/comments/format.ts';
 import { REGISTER_SETTINGS } from '../../data/columns/register-keys.ts';
 import { REGISTRY_SETTINGS } from '../../data/ids/registry.ts';
 import { LOG_SETTINGS } from '../../data/moves/move-log.ts';
@@ -59,6 +62,8 @@ export const RELATED_SETTINGS: ReadonlyMap<string, BucketSettings> = new Map([
   [MOVES_BUCKET, LOG_SETTINGS],
   [IDS_BUCKET, REGISTRY_SETTINGS],
   [TITLES_BUCKET, REGISTER_SETTINGS],
+  [PEOPLE_BUCKET, REGISTER_SETTINGS],
+  [COMMENTS_BUCKET, COMMENT_SETTINGS],
 ]);
 
 /** Fits the largest object that members exchange (64 MiB) when expanded by `ESCAPED_MAX`. */

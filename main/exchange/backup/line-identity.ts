@@ -1,32 +1,40 @@
 /** Reads what a line needs so that another team can identify its records. */
 import {
+  COMMENTS_BUCKET,
   contextOfToken,
   type ExportOutcome,
   IDS_BUCKET,
   isInternalBucket,
   MOVES_BUCKET,
+  PEOPLE_BUCKET,
   TITLES_BUCKET,
 } from '../../../p2p/index.ts';
 import type { BucketSettings } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import { listPages } from '../../base/engine/every-key.ts';
+import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import type { KeyName } from '../../contract/index.ts';
+import { Ids } from '../../data/ids/ids.ts';
 import { movesUpTo } from '../../data/moves/earlier.ts';
 import { departuresIn, logOf } from '../../data/moves/marks.ts';
 import { isFollowedIn, type MovePorts, readLog } from '../../data/moves/move-log.ts';
 import { knownLineage, originOf } from '../../data/moves/origin.ts';
 import { movePortsOf } from '../../data/moves/reads.ts';
 import { isDeparture } from '../../data/moves/writes.ts';
+import { mapLimit } from '../../shared/each-limit.ts';
 import { isRecordId } from '../../shared/record-id.ts';
 import type { ExportedKey, RelatedKey } from './backup-line.ts';
 
 export class LineIdentity {
+  readonly #engine: Engine;
   readonly #ports: MovePorts;
   readonly #access: BulkAccess;
   readonly #settings: ReadonlyMap<string, BucketSettings>;
 
   /** @param settings Those of the buckets that had any when the export began. */
   constructor(engine: Engine, settings: ReadonlyMap<string, BucketSettings>) {
+    this.#engine = engine;
     this.#ports = movePortsOf(engine);
     this.#access = new BulkAccess(engine, true);
     this.#settings = settings;
@@ -34,7 +42,7 @@ export class LineIdentity {
 
   /**
    * Adds the origins. A key of a plain bucket needs no read unless it has been moved.
-   * @param withRelated Also adds the records' move logs and permanent ids, which the backup would otherwise lack.
+   * @param withRelated Also adds the records' move logs, permanent ids and comments, which the backup would otherwise lack.
    */
   async of(name: KeyName, found: ExportOutcome, withRelated: boolean): Promise<ExportedKey> {
     const { bucket, key } = name;
@@ -49,8 +57,10 @@ export class LineIdentity {
     return withRelated ? { ...line, related: await this.#related(name, found, hasOrigins) } : line;
   }
 
-  async titleOf(bucket: string): Promise<readonly RelatedKey[]> {
-    return this.#settings.has(TITLES_BUCKET) ? this.#read(TITLES_BUCKET, [bucket]) : [];
+  /** The folder's title, and the aliases that its person cells and comments may need. */
+  async ofBucket(bucket: string): Promise<readonly RelatedKey[]> {
+    const title = this.#settings.has(TITLES_BUCKET) ? await this.#read(TITLES_BUCKET, [bucket]) : [];
+    return [...title, ...(await this.#readAll(PEOPLE_BUCKET, ['']))];
   }
 
   async #related(name: KeyName, found: ExportOutcome, withIds: boolean): Promise<readonly RelatedKey[]> {
@@ -59,24 +69,34 @@ export class LineIdentity {
     const moves = await movesUpTo(arrival, (log) => readLog(this.#ports, log));
     const left = [...moves.map(({ from }) => from), ...(departuresIn(context).length > 0 ? [name] : [])];
     const logs = await this.#read(MOVES_BUCKET, left.map(logOf));
-    if (!withIds || !this.#settings.has(IDS_BUCKET)) return logs;
+    const identity = this.#settings.has(COMMENTS_BUCKET) ? await new Ids(this.#engine).identify(name) : undefined;
+    const { ids: own = [], origins = [] } = identity ?? {};
+    const comments = await this.#readAll(
+      COMMENTS_BUCKET,
+      own.map((id) => `${id}/`),
+    );
+    if ((!withIds && comments.length === 0) || !this.#settings.has(IDS_BUCKET)) return logs;
     // `ids/registry.ts` describes these keys.
     const lists = await this.#read(IDS_BUCKET, [`at/${logOf(name)}`]);
     const ids = lists.flatMap(({ siblings }) =>
       siblings.flatMap(({ value = [] }) => Buffer.from(value).toString().split(' ')),
     );
-    return [
-      ...logs,
-      ...lists,
-      ...(await this.#read(
-        IDS_BUCKET,
-        ids.filter(isRecordId).map((id) => `id/${id}`),
-      )),
-    ];
+    const entries = [...ids.filter(isRecordId), ...own].map((id) => `id/${id}`);
+    const pins = comments.length === 0 ? [] : origins.flatMap((origin) => own.map((id) => `of/${origin}/${id}`));
+    return [...logs, ...lists, ...(await this.#read(IDS_BUCKET, [...entries, ...pins])), ...comments];
+  }
+
+  /** Includes deleted keys, so that a later backup supersedes an earlier one. */
+  async #readAll(bucket: string, prefixes: readonly string[]): Promise<readonly RelatedKey[]> {
+    const keys: string[] = [];
+    for (const prefix of this.#settings.has(bucket) ? prefixes : [])
+      for await (const { entries } of listPages(this.#engine, { bucket, prefix, isHere: true, withDeleted: true }))
+        keys.push(...entries.map(({ key }) => key));
+    return this.#read(bucket, keys);
   }
 
   async #read(bucket: string, keys: readonly string[]): Promise<readonly RelatedKey[]> {
     const read = async (key: string) => ({ bucket, key, ...(await this.#access.export({ bucket, key })) });
-    return (await Promise.all([...new Set(keys)].map(read))).filter(({ siblings }) => siblings.length > 0);
+    return (await mapLimit([...new Set(keys)], UNSIZED_KEYS, read)).filter(({ siblings }) => siblings.length > 0);
   }
 }

@@ -13,6 +13,7 @@ import { access, constants, mkdir, mkdtemp, readdir, rm, writeFile } from 'node:
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import {
+  COMMENTS_BUCKET,
   contextOfToken,
   decodeBucketRecord,
   difference,
@@ -149,7 +150,7 @@ interface Wanted extends Pick<Team, 'nonce' | 'partitions'> {
   readonly onMissing: () => void;
 }
 
-/** Settings precede the keys whose placement they determine, and parts precede their files. */
+/** Settings precede the keys whose placement they determine, parts their files, and records their comments. */
 async function* linesOf(store: Store, { writes, onMissing, ...team }: Wanted): AsyncGenerator<string> {
   for (const { bytes } of [...(await store.meta('bucket/')), ...(await store.meta(KEPT_SETTINGS_ROW))]) {
     const { bucket, settings } = decodeBucketRecord(bytes);
@@ -159,10 +160,12 @@ async function* linesOf(store: Store, { writes, onMissing, ...team }: Wanted): A
   const backupOf = storedBackups(team, writes);
   const files = writes === undefined ? new Set<string>() : await filesIn(store, team.partitions, backupOf);
   let missing = await countListed(store);
-  for (const areParts of [true, false]) {
+  const passes = [PARTS_BUCKET, undefined, ...(await store.buckets()).filter((bucket) => bucket === COMMENTS_BUCKET)];
+  for (const pass of passes) {
+    const areParts = pass === PARTS_BUCKET;
     for await (const { ref, object, target } of objects(store, team.partitions)) {
       if (areParts && target === undefined) missing -= 1;
-      if ((ref.bucket === PARTS_BUCKET) !== areParts || !isBackedUp(ref.bucket)) continue;
+      if (passes.find((bucket) => bucket === ref.bucket) !== pass || !isBackedUp(ref.bucket)) continue;
       const backup = areParts && files.has(ref.key.split('/')[1] ?? '') ? anyOf(ref, object) : backupOf(ref, object);
       if (backup !== undefined && isWorthALine(backup, areParts)) yield keyLine(ref.bucket, ref.key, backup);
     }

@@ -10,6 +10,7 @@
  */
 import {
   COLUMNS_BUCKET,
+  COMMENTS_BUCKET,
   COUNTS_BUCKET,
   DEFAULT_SETTINGS,
   MOVES_BUCKET,
@@ -48,6 +49,9 @@ import { inBatches } from '../../base/engine/batches.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { NoteWalk } from '../../data/moves/note-walk.ts';
 
+/** Keeps the line of a record with very many comments within the limits of an import. */
+const RELATED_MAX = 1_000;
+
 export interface ExportChoice {
   /** Exports whatever is reachable, however few devices are online. */
   readonly isReachable?: boolean;
@@ -78,8 +82,9 @@ export async function* exportLines(
     configured.filter(({ bucket }) => isBackedUp(bucket)).map((one) => [one.bucket, one.settings]),
   );
   const names = only === undefined ? [...new Set([...buckets.filter(isBackedUp), ...settings.keys()])] : [only];
-  // An import needs the move log to identify the records of later lines.
-  names.sort((a, b) => Number(b === MOVES_BUCKET) - Number(a === MOVES_BUCKET));
+  // An import needs the move log to identify the records of later lines, and the records before their comments.
+  const rank = (bucket: string): number => Number(bucket === COMMENTS_BUCKET) - Number(bucket === MOVES_BUCKET);
+  names.sort((a, b) => rank(a) - rank(b));
   const reading = await readingOf(
     engine,
     { names, settings, unasked: only === undefined ? partial : [], isMaybeStale },
@@ -117,9 +122,9 @@ async function* bucketLines(
   }
   for (const bucket of names.filter((name) => name !== PARTS_BUCKET)) {
     const own = settings.get(bucket);
-    const title = isTeam ? [] : await identity.titleOf(bucket);
-    if (own !== undefined || title.length > 0)
-      yield { text: withRelated(settingsLine(bucket, own ?? DEFAULT_SETTINGS), title), kind: 'settings' };
+    const related = isTeam ? [] : await identity.ofBucket(bucket);
+    if (own !== undefined || related.length > 0)
+      yield { text: withRelated(settingsLine(bucket, own ?? DEFAULT_SETTINGS), related), kind: 'settings' };
     for await (const { key, found } of everyKey(engine, {
       bucket,
       ...(bucket === COUNTS_BUCKET ? await ledgerListing(engine) : { withDeleted: true }),
@@ -238,7 +243,10 @@ async function* keyLines(
   }
   if (found.siblings.length === 0) return;
   const text = ownLine === undefined ? keyLine(bucket, key, found) : await ownLine(bucket, key, found);
-  yield { text: withRelated(text, found.related), kind: 'key', ...(isWithoutContents && { isWithoutContents }) };
+  const { related = [] } = found;
+  const lineFrom = (at: number): string => withRelated(text, related.slice(at, at + RELATED_MAX));
+  yield { text: lineFrom(0), kind: 'key', ...(isWithoutContents && { isWithoutContents }) };
+  for (let at = RELATED_MAX; at < related.length; at += RELATED_MAX) yield { text: lineFrom(at), kind: 'key' };
 }
 
 async function lineWithContents(

@@ -8,6 +8,7 @@
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { contextOfToken, isInternalBucket, PARTS_BUCKET, TITLES_BUCKET, type Outcome } from '../../../p2p/index.ts';
+import { COMMENTS_BUCKET, type Feature, PEOPLE_BUCKET } from '../../../p2p/index.ts';
 import { type Manifest, manifestsIn } from '../../base/formats/manifest.ts';
 import { ImportedFiles, type ImportedFilesInit } from '../../data/files/returning-files.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -19,6 +20,7 @@ import { importCommand, isBackedUp, LINE_BYTES_MAX, RELATED_SETTINGS } from './b
 import { BackupRecords } from './backup-records.ts';
 import { bringBack, type BringBackInit } from './bring-back.ts';
 import { type Defer, importKey } from './key-import.ts';
+import { bringBackComment, isComment, isOfDeparted } from './restored-comments.ts';
 import { journalingTitle } from './restored-titles.ts';
 import { noteMove } from './restored-links.ts';
 import type { Files } from '../../data/files/files.ts';
@@ -41,6 +43,7 @@ import { STOPPED } from '../../base/runtime/job.ts';
 import type { UndoJournal } from '../../data/undo/journal.ts';
 import { journaling } from '../../data/undo/journaling.ts';
 import { GROUP_BYTES, GROUP_KEYS, groupsOf, UNSIZED_BYTES, UNSIZED_KEYS } from '../../base/engine/groups.ts';
+import { t } from '../../shared/messages/teams.ts';
 import { keyId } from '../../shared/same-key.ts';
 
 /** An edited line keeps its original timestamp, so it cannot win in a last-write-wins bucket. */
@@ -56,6 +59,11 @@ const DEVICES_MS = 10_000;
 const WAIT_AGAIN_MS = 60_000;
 const ASK_AGAIN_MS = 500;
 const PROGRESS_MS = 500;
+/** Below the level of its feature, such a bucket is skipped with one failure. */
+const FEATURES: ReadonlyMap<string, 'comments' | 'people'> = new Map([
+  [COMMENTS_BUCKET, 'comments'],
+  [PEOPLE_BUCKET, 'people'],
+]);
 
 interface Waiting {
   readonly line: FileLine;
@@ -135,6 +143,7 @@ class ImportRun {
   /** Related keys are not counted in the report. */
   readonly #related = new WeakSet<ImportCommand>();
   readonly #relatedBuckets = new Set<string>();
+  readonly #skippedBuckets = new Set<string>();
   readonly #records: ImportedRecord[] = [];
   #recordCount = 0;
   readonly #dryRun: boolean;
@@ -198,7 +207,7 @@ class ImportRun {
   async #takeRelated(line: FileLine, command: KeyLine): Promise<void> {
     const { bucket, dryRun } = command;
     const settings = RELATED_SETTINGS.get(bucket);
-    if (settings === undefined || dryRun) return;
+    if (settings === undefined || (await this.#isAboveLevel(line, bucket)) || dryRun) return;
     const setUp = this.#relatedBuckets.has(bucket)
       ? []
       : [{ kind: 'import-bucket', bucket, settings, dryRun } as const];
@@ -209,13 +218,23 @@ class ImportRun {
     }
   }
 
+  async #isAboveLevel(line: FileLine, bucket: string): Promise<boolean> {
+    // The level may rise during the import, after the bucket's settings were skipped.
+    if (this.#skippedBuckets.has(bucket)) return true;
+    const feature = FEATURES.get(bucket);
+    if (feature === undefined || (await mayUse(this.#choice, feature))) return false;
+    this.#skippedBuckets.add(bucket);
+    this.#fail(line, new ApiError('NEEDS_UPDATE', t.phrase(`${feature}NotImported`)));
+    return true;
+  }
+
   #isDone({ number }: FileLine): boolean {
     return number <= (this.#resumed?.line ?? 0);
   }
 
   async #takeCommand(line: FileLine, command: ImportCommand): Promise<void> {
     // Older releases export markers like any other settings.
-    if (!isBackedUp(command.bucket)) return;
+    if (!isBackedUp(command.bucket) || (await this.#isAboveLevel(line, command.bucket))) return;
     // Below the level, folders show their bucket names.
     if (command.bucket === TITLES_BUCKET && !(await mayUse(this.#choice, 'titles'))) return;
     if (command.kind === 'import-bucket') {
@@ -308,6 +327,7 @@ class ImportRun {
       await this.#restorePart(asked);
       return;
     }
+    if (asked.kind === 'import' && isComment(asked) && !(await this.#admitComment(line, asked))) return;
     if (asked.kind === 'record') await this.#begin(asked.bucket);
     const command = await this.#renamed(asked);
     if (command.kind !== 'import-bucket' && !this.#dryRun) await this.#claimFiles(command);
@@ -322,6 +342,17 @@ class ImportRun {
     if (!this.#dryRun) return;
     this.#recordCount += changes.size;
     this.#records.push(...[...changes.values()].slice(0, RECORDS_MAX - this.#records.length));
+  }
+
+  /** The comment of a departed record is superseded, even if its own tombstone was collected. */
+  async #admitComment(line: FileLine, command: KeyLine): Promise<boolean> {
+    if (await isOfDeparted(this.#engine, command)) {
+      if (!this.#related.has(command)) this.#counts.superseded += command.siblings.length;
+      return false;
+    }
+    if (this.#bringsBack && !this.#dryRun)
+      this.#deferred.push({ line, work: () => bringBackComment(this.#engine, command) });
+    return true;
   }
 
   /** A folder created from a window is replicated to every device. Backups carry their own settings instead. */
@@ -460,7 +491,7 @@ function keyPorts(engine: Engine, choice: ImportChoice): KeyPorts {
   };
 }
 
-async function mayUse({ level, dryRun }: ImportChoice, feature: 'origins' | 'titles'): Promise<boolean> {
+async function mayUse({ level, dryRun }: ImportChoice, feature: Feature): Promise<boolean> {
   return level !== undefined && (dryRun ? level.isWithinReach(feature) : level.reach(feature));
 }
 

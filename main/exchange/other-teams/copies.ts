@@ -16,6 +16,7 @@ import { COPIES_DIR } from '../../data/undo/journal.ts';
 import type { ImportJob } from '../imports/import-job.ts';
 import { t } from '../../shared/messages/teams.ts';
 import { COPY_STATE, type CopyState, EARLIER_RECORD, keysFile, readKeys, type SavedKeys } from './copy-record.ts';
+import { MovedComments } from './moved-comments.ts';
 import type { CopyPorts, CopyTeam } from './ports.ts';
 import { onlyInTarget, removeCopied, restoreRemoved, type Removal } from './removal.ts';
 import { Selection, targetOf } from './selection.ts';
@@ -191,10 +192,13 @@ async function revert(ports: CopyPorts, job: CopyJob): Promise<void> {
   const { target, imported } = await importOf(ports, job);
   await imported.job.stop();
   const { selected, copied } = await readKeys(folder);
+  const comments = await MovedComments.open(source, target, folder);
+  await comments.restore();
   await imported.undo(
     await onlyInTarget({ source, target, targetOf: (name) => targetOf(name, selected), signal }, copied, places),
   );
   const { failures, failed, kept = 0 } = await follow(job, imported);
+  await comments.eraseCopies();
   job.report({ failures, failed, kept });
 }
 

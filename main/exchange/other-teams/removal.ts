@@ -30,6 +30,7 @@ import { DELETION, dotsOf, entryOf, linesOf, UndoJournal, type WriteEntry } from
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { t } from '../../shared/messages/teams.ts';
 import { DEPARTING } from '../../data/moves/departing.ts';
+import { MovedComments } from './moved-comments.ts';
 import type { CopyTeam } from './ports.ts';
 import type { CopiedKey } from './selection.ts';
 
@@ -65,6 +66,7 @@ interface Deletion extends KeyName {
 export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]): Promise<void> {
   const { source, target, folder, signal, onResults } = init;
   const journal = new UndoJournal(folder);
+  const comments = await MovedComments.open(source, target, folder);
   const engine = inBatches(source.engine);
   const ports = movePortsOf(engine);
   const here = ports.keys;
@@ -74,13 +76,17 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
     const read = await here.read(name);
     if (read.siblings.length === 0 && isOneOffline(source.engine))
       throw new ApiError('QUORUM_UNREACHABLE', t.phrase('offline'));
-    if (!read.siblings.some(isLive))
-      return read.siblings.some(isDeparture) ? { key: name.key, error: changed() } : 'removed';
+    if (!read.siblings.some(isLive)) {
+      if (read.siblings.some(isDeparture)) return { key: name.key, error: changed() };
+      await comments.erase(name);
+      return 'removed';
+    }
     const counted = await withCounts(engine, name, read);
     const copy = init.targetOf(name);
     if (!(await isHeld(source, counted, await withCounts(target.engine, copy, await there.read(copy)))))
       return init.hasFailed(name) ? 'uncopied' : { key: name.key, error: changed() };
     if (role !== 'note' && (await isNeeded(init, { ...name, role }))) return 'shared';
+    await comments.copy(name, copy);
     const hasOrigins = isFollowedIn(ports, name.bucket) && (await source.level.reach('origins'));
     return {
       ...name,
@@ -91,6 +97,7 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
   };
   const remove = async ({ bucket, key, context, past }: Deletion): Promise<Removal> => {
     await here.write({ bucket, key, context, past, writeId: DEPARTING + hashOf(context), ...DELETION });
+    await comments.erase({ bucket, key });
     return 'removed';
   };
 
@@ -104,6 +111,7 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
       const prepared = await Promise.all(group.map((one) => prepare(one).catch(failureOf(one))));
       const entries = prepared.filter(isDeletion).map(({ entry }) => entry);
       if (entries.length > 0) await journal.append(entries);
+      await comments.save();
       onResults(
         await Promise.all(prepared.map(async (one) => (isDeletion(one) ? remove(one).catch(failureOf(one)) : one))),
       );

@@ -26,6 +26,12 @@ export default {
     movedMeanwhile: 'Es wurde während des Kopierens verschoben und nicht kopiert.',
     offline: 'Es liegt auf Geräten, die offline sind.',
     changed: 'Es wurde nach dem Kopieren geändert und bleibt deshalb auch in diesem Team.',
+    commentsNotImported:
+      'Die Kommentare wurden ausgelassen. Ein erneuter Import bringt sie mit, sobald Ringleaf auf allen Geräten des Teams aktualisiert ist.',
+    peopleNotImported:
+      'Frühere Namen von Personen wurden ausgelassen. Ein erneuter Import bringt sie mit, sobald Ringleaf auf allen Geräten des Teams aktualisiert ist.',
+    commentsNotMoved:
+      'Es hat Kommentare, und „{ $team }“ kann sie erst übernehmen, wenn Ringleaf dort auf allen Geräten aktualisiert ist.',
     notRemoved: 'Es wurde kopiert, bleibt aber auch in diesem Team. { $reason }',
     notRestored: '„{ $key }“ ließ sich nicht wiederherstellen, deshalb behält das andere Team alles. { $reason }',
   },

@@ -23,6 +23,12 @@ export const t = translator('teams', {
   movedMeanwhile: 'It was moved during the copy, and was not copied.',
   offline: 'It is on devices that are offline.',
   changed: 'It was changed after it was copied, so it stays in this team too.',
+  commentsNotImported:
+    'The comments were left out. Update Ringleaf on every device of the team, then import the backup again.',
+  peopleNotImported:
+    'People’s former names were left out. Update Ringleaf on every device of the team, then import the backup again.',
+  commentsNotMoved:
+    'It has comments, and “{ $team }” can take them only once Ringleaf is updated on all of its devices.',
   notRemoved: 'It was copied, but stays in this team too. { $reason }',
   notRestored: '“{ $key }” could not be restored, so the other team keeps everything. { $reason }',
 });

@@ -45,7 +45,7 @@ export default {
     copy: 'Kopieren',
     copyDetail: 'Beide Teams haben es. Kommentare und spätere Änderungen bleiben in dem Team, in dem sie entstehen.',
     move: 'Verschieben',
-    moveDetail: 'Es wird hier gelöscht, sobald das andere Team es hat.',
+    moveDetail: 'Es wird hier gelöscht, sobald das andere Team es hat. Die Kommentare ziehen mit um.',
     historyStays:
       'Der Verlauf bleibt zurück. In „{ $team }“ lässt es sich im Papierkorb und in früheren Versionen weiter lesen, bis der Papierkorb geleert wird.',
     next: 'Weiter',

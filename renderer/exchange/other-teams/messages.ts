@@ -43,7 +43,7 @@ export const t = translator('switcher', {
   copy: 'Copy',
   copyDetail: 'Both teams have it. Comments and later changes stay in the team where they are made.',
   move: 'Move',
-  moveDetail: 'It is deleted here once the other team has it.',
+  moveDetail: 'It is deleted here once the other team has it. Its comments go along.',
   historyStays:
     'The history stays behind. People in “{ $team }” can still read it in the Trash and in earlier versions, until the Trash is emptied.',
   next: 'Next',

@@ -1,0 +1,125 @@
+/** Deletes the comments of records that were emptied from the Trash. docs/design/trash.md explains the design. */
+import { randomUUID } from 'node:crypto';
+import { COMMENTS_BUCKET, covers, IDS_BUCKET, type Store, TRASH_BUCKET } from '../../../p2p/index.ts';
+import { isReader } from '../../base/engine/access.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { storedRows } from '../../base/engine/every-key.ts';
+import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
+import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
+import { mapLimit } from '../../shared/each-limit.ts';
+import { keyId } from '../../shared/same-key.ts';
+import { hasComments, parseCommentKey } from '../comments/format.ts';
+import { idOfEntry, Registry } from '../ids/registry.ts';
+import { locate } from '../moves/locate.ts';
+import { contextOf, dotOf } from '../moves/marks.ts';
+import { originOf } from '../moves/origin.ts';
+import { isLive } from '../moves/writes.ts';
+import { DELETION } from '../undo/journal.ts';
+import { decodeEmptied, EMPTIED, HEARD, MARKER, TrashRecords } from './trash-records.ts';
+
+/** Prefix of the write id that tells an erased comment from one that a user has deleted. */
+export const ERASED = 'erased-';
+
+interface EraserInit {
+  readonly engine: Engine;
+  readonly store: Pick<Store, 'list'>;
+  readonly self: string;
+}
+
+/** The times of the emptied deletions, by `keyId`. */
+type Deletions = ReadonlyMap<string, readonly number[]>;
+
+/** Members take turns, so that usually only the first one writes. */
+const TURN_MS = 3_000;
+/** The periodic scan finds the work that a restart or a full queue has dropped. */
+const FIRST_SCAN_MS = 10 * 60_000;
+const SCAN_MS = 24 * 3_600_000;
+const QUEUE = {
+  failure: 'The comments of an emptied record could not be erased.',
+  isDetached: true,
+  waitingMax: 50_000,
+};
+
+export function eraseEmptiedComments(scope: Scope, init: EraserInit): void {
+  const { engine, store, self } = init;
+  const turnMs = (): number => (engine.ownersOf(COMMENTS_BUCKET, '-').indexOf(self) + 1) * TURN_MS;
+  let cached: Promise<Deletions> | undefined;
+  const emptied = (): Promise<Deletions> =>
+    (cached ??= finishedDeletions(new TrashRecords(engine, store)).catch((error: unknown) => {
+      cached = undefined;
+      throw error;
+    }));
+  const hasWork = async (): Promise<boolean> => hasComments(engine) && !isReader(engine) && (await emptied()).size > 0;
+  const records = new WorkQueue<string>(scope, {
+    ...QUEUE,
+    idOf: (id) => id,
+    run: async (id) => ((await hasWork()) ? eraseIfEmptied(init, id, await emptied()) : 'done'),
+  });
+  const check = (id: string | undefined): void => void (id !== undefined && records.add(id, turnMs()));
+  const scans = new WorkQueue(scope, {
+    ...QUEUE,
+    async run() {
+      const rows = (await hasWork()) ? await storedRows(store, COMMENTS_BUCKET, '', { liveOnly: true }) : [];
+      for (const id of new Set(rows.map(({ key }) => parseCommentKey(key)?.record))) {
+        if (id !== undefined) records.add(id);
+        await records.idle();
+      }
+      return { retryMs: SCAN_MS };
+    },
+  });
+  scans.add(undefined, FIRST_SCAN_MS);
+  scope.onStop(engine.onKeyChange(COMMENTS_BUCKET, (key) => check(parseCommentKey(key)?.record)));
+  scope.onStop(engine.onKeyChange(IDS_BUCKET, (key) => check(idOfEntry(key))));
+  scope.onStop(
+    engine.onKeyChange(TRASH_BUCKET, (key) => {
+      if (key.startsWith(HEARD)) return;
+      cached = undefined;
+      scans.add(undefined, turnMs());
+    }),
+  );
+}
+
+/** Omits the keys of unfinished emptyings, because a device that has not confirmed may have restored them. */
+async function finishedDeletions(records: TrashRecords): Promise<Deletions> {
+  const deletions = new Map<string, readonly number[]>();
+  for (const prefix of [EMPTIED, MARKER])
+    for (const { key } of await records.listLive(prefix))
+      for (const item of decodeEmptied(await records.read(key))?.items ?? []) {
+        if (prefix === MARKER) deletions.delete(keyId(item));
+        else deletions.set(keyId(item), [...(deletions.get(keyId(item)) ?? []), item.deletedAt]);
+      }
+  return deletions;
+}
+
+async function eraseIfEmptied({ engine, store }: EraserInit, id: string, emptied: Deletions): Promise<Progress> {
+  const rows = await storedRows(store, COMMENTS_BUCKET, `${id}/`, { liveOnly: true });
+  const registry = new Registry(engine);
+  const { ports } = registry;
+  const sighting = rows.length === 0 ? undefined : await registry.read(id);
+  if (sighting === undefined) return 'done';
+  const found = await locate(ports, sighting);
+  if (found.state === 'live' || found.state === 'unknown') return 'done';
+  const { name, read, siblings } = found;
+  const times = emptied.get(keyId(name));
+  if (times === undefined) return 'done';
+  if (siblings.length > 0 && !times.includes(Math.max(...siblings.map(({ writtenAt }) => writtenAt)))) return 'done';
+  if (siblings.length === 0) {
+    // Another record has replaced the deletion. While the history has a version of this record, it can be restored.
+    const own = await originOf(ports, sighting, { past: sighting.context });
+    const { versions } = await ports.keys.history(name);
+    const origins = await Promise.all(versions.filter(isLive).map((version) => originOf(ports, name, version)));
+    if (own === undefined || origins.some((origin) => origin === undefined || origin === own)) return 'done';
+  }
+  // Reading the comments first keeps those that a concurrent restore writes.
+  const comments = await mapLimit(rows, 1, async ({ key }) => ({
+    key,
+    context: (await ports.keys.read({ bucket: COMMENTS_BUCKET, key })).context,
+  }));
+  // Buckets replicate independently, so this device may still lack a restore. An export asks every online owner.
+  const access = new BulkAccess(engine, true);
+  if ((await access.export(name)).siblings.some(({ dot }) => !covers(contextOf(read), dotOf(dot)))) return 'retry';
+  for (const comment of comments)
+    await access.write({ bucket: COMMENTS_BUCKET, ...comment, ...DELETION, writeId: ERASED + randomUUID() });
+  return 'done';
+}

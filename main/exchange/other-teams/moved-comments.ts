@@ -1,0 +1,126 @@
+/**
+ * Takes comments along with a move to another team. The job's folder lists only their ids, so that the source keeps no
+ * text. Each step can be repeated.
+ *
+ *     copy ─► save ─► the record is deleted ─► erase        undo: restore ─► the copy is deleted ─► eraseCopies
+ */
+import { randomUUID } from 'node:crypto';
+import { join } from 'node:path';
+import * as v from 'valibot';
+import { COMMENTS_BUCKET } from '../../../p2p/index.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { CommentName } from '../../contract/comments.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { savedFile, type SavedFile } from '../../base/runtime/saved.ts';
+import { commentKey, encodeComment, hasComments, setUpComments } from '../../data/comments/format.ts';
+import { commentOf, commentsUnder, copiesOf, type StoredComment } from '../../data/comments/threads.ts';
+import { findRecord, Ids } from '../../data/ids/ids.ts';
+import { DEPARTING } from '../../data/moves/departing.ts';
+import { isLive } from '../../data/moves/writes.ts';
+import { DELETION } from '../../data/undo/journal.ts';
+import { t } from '../../shared/messages/teams.ts';
+import { keyId } from '../../shared/same-key.ts';
+import type { CopyTeam } from './ports.ts';
+
+const THREAD = v.object({
+  bucket: v.string(),
+  key: v.string(),
+  sourceIds: v.array(v.string()),
+  targetId: v.string(),
+  comments: v.array(v.object({ record: v.string(), id: v.string() })),
+});
+type Thread = v.InferOutput<typeof THREAD>;
+type Side = Pick<CopyTeam, 'engine' | 'level' | 'name'> & { readonly access: BulkAccess };
+
+export class MovedComments {
+  readonly #source: Side;
+  readonly #target: Side;
+  readonly #file: SavedFile<{ threads: Thread[] }>;
+  readonly #threads = new Map<string, Thread>();
+  #needsSave = false;
+
+  private constructor(source: CopyTeam, target: CopyTeam, folder: string) {
+    this.#source = { ...source, access: new BulkAccess(source.engine, true) };
+    this.#target = { ...target, access: new BulkAccess(target.engine, true) };
+    this.#file = savedFile(join(folder, 'comments.json'), { schema: v.object({ threads: v.array(THREAD) }) });
+  }
+
+  static async open(source: CopyTeam, target: CopyTeam, folder: string): Promise<MovedComments> {
+    const moved = new MovedComments(source, target, folder);
+    const read = await moved.#file.read();
+    if ('value' in read) for (const thread of read.value.threads) moved.#threads.set(keyId(thread), thread);
+    else if (read.problem !== 'missing') throw new Error(`The list of comments in ${folder} is ${read.problem}.`);
+    return moved;
+  }
+
+  /** @throws ApiError if the target cannot take the record's comments. */
+  async copy(from: KeyName, to: KeyName): Promise<void> {
+    const { engine } = this.#source;
+    const target = this.#target;
+    if (!hasComments(engine)) return;
+    const sourceIds = [...((await new Ids(engine).identify(from))?.ids ?? [])];
+    const comments = (await commentsUnder(engine, sourceIds)).map(({ record, id }) => ({ record, id }));
+    if (comments.length === 0) return;
+    if (!(await target.level.reach('comments')))
+      throw new ApiError('NEEDS_UPDATE', t.phrase('commentsNotMoved', { team: target.name }));
+    const ids = new Ids(target.engine);
+    const targetId = await ids.idOf(to);
+    if (targetId === null) throw new ApiError('CHANGED_MEANWHILE', t.phrase('changed'));
+    await ids.pin(targetId, to);
+    await setUpComments(target.engine);
+    for (const { id } of comments) await merge(target, { record: targetId, id }, await copiesOf(engine, sourceIds, id));
+    this.#threads.set(keyId(from), { ...from, sourceIds, targetId, comments });
+    this.#needsSave = true;
+  }
+
+  async save(): Promise<void> {
+    if (this.#needsSave) await this.#file.write({ threads: [...this.#threads.values()] });
+    this.#needsSave = false;
+  }
+
+  async erase(name: KeyName): Promise<void> {
+    const thread = this.#threads.get(keyId(name));
+    if (thread === undefined) return;
+    for (const { id } of thread.comments) {
+      const copies = await copiesOf(this.#source.engine, thread.sourceIds, id);
+      // The comment may have been edited since it was copied.
+      await merge(this.#target, { record: thread.targetId, id }, copies);
+      await remove(this.#source, copies);
+    }
+  }
+
+  /** Returns the comments that `erase` has deleted. Those that were added in the target stay private. */
+  async restore(): Promise<void> {
+    for (const { targetId, comments } of this.#threads.values())
+      for (const name of comments) {
+        const [here] = await copiesOf(this.#source.engine, [name.record], name.id);
+        if (here?.read.siblings.every(({ writeId }) => writeId.startsWith(DEPARTING)) ?? true)
+          await merge(this.#source, name, await copiesOf(this.#target.engine, [targetId], name.id));
+      }
+  }
+
+  /** A record that the undo has left in the target keeps its comments. */
+  async eraseCopies(): Promise<void> {
+    const { engine } = this.#target;
+    for (const { targetId, comments } of this.#threads.values())
+      if ((await findRecord(engine, targetId)).state === 'deleted')
+        for (const { id } of comments) await remove(this.#target, await copiesOf(engine, [targetId], id));
+  }
+}
+
+/** Joins the other team's copies of a comment with the one that this team may have. */
+async function merge({ engine, access }: Side, name: CommentName, copies: readonly StoredComment[]): Promise<void> {
+  const own = await copiesOf(engine, [name.record], name.id);
+  const [before, value] = [commentOf(own), commentOf([...own, ...copies])].map((one) => one && encodeComment(one));
+  if (value === undefined || (before !== undefined && Buffer.compare(before, value) === 0)) return;
+  const put = { bucket: COMMENTS_BUCKET, key: commentKey(name), value, contentType: 'application/json' };
+  await access.write({ ...put, ...(own[0] && { context: own[0].read.context }) });
+}
+
+async function remove({ access }: Side, copies: readonly StoredComment[]): Promise<void> {
+  for (const { name, read } of copies) {
+    const deletion = { ...DELETION, context: read.context, writeId: DEPARTING + randomUUID() };
+    if (read.siblings.some(isLive)) await access.write({ bucket: COMMENTS_BUCKET, key: commentKey(name), ...deletion });
+  }
+}
