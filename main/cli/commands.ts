@@ -148,7 +148,7 @@ Each key succeeds or fails on its own. --json prints the values in full.`,
     words: 'TEAM BUCKET [KEY]',
     does: 'copy a key or a folder, with attachments, to another team of this device',
     options: ['folder', 'bucket', 'dry-run'],
-    more: 'Keys keep their names, and nothing is overwritten. --bucket names another bucket in that team.',
+    more: 'Keys keep their names, and nothing is overwritten. --bucket names another bucket in that team.\nComments are not copied.',
     isBulk: (call) => call.has('folder'),
     load: async () => (await import('./teams-command.ts')).copyTo,
   }),
@@ -156,7 +156,7 @@ Each key succeeds or fails on its own. --json prints the values in full.`,
     words: 'TEAM BUCKET [KEY]',
     does: 'like copy-to, and then delete here what the other team has',
     options: ['folder', 'bucket', 'dry-run'],
-    more: 'The history stays in this team, whose members can still read the keys in the Trash.',
+    more: 'Comments go along. The history stays in this team, whose members can still read the keys in the Trash.',
     isBulk: (call) => call.has('folder'),
     load: async () => (await import('./teams-command.ts')).moveTo,
   }),
@@ -462,7 +462,8 @@ A passphrase is read from the terminal, or from RINGLEAF_BACKUP_PASSPHRASE.`,
     options: ['bucket', 'format', 'file', 'dir', 'reachable', 'from'],
     more: `A backup is JSON Lines. With --file it is written whole or not at all:
   ringleaf export tools --format xlsx --file tools.xlsx
-Plain files open in other programs, such as Obsidian. Without BUCKET, each bucket becomes a folder:
+Plain files open in other programs, such as Obsidian. They have no comments.
+Without BUCKET, each bucket becomes a folder:
   ringleaf export notes --format files --dir vault
   ringleaf export --format zip --file team.zip
 With --from, no member and no key is needed, as where a passphrase is forgotten or a store was set aside:

@@ -41,6 +41,7 @@ import type { Reminders } from '../../data/reminders/reminders.ts';
 import { startReminders } from '../../data/reminders/start.ts';
 import { openSearch, type Search } from '../../data/search/search.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
+import { eraseEmptiedComments } from '../../data/trash/comment-eraser.ts';
 import { Emptyings } from '../../data/trash/emptyings.ts';
 import { ReceivedMarkers } from '../../data/trash/received-markers.ts';
 import { AutoMerge } from '../../data/records/auto-merge.ts';
@@ -204,6 +205,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   updateIds(scope, { engine, isPaused, self });
   const reminders = startReminders(scope, { engine, ownership: membership.ownership, store, search, moves, self });
   const emptyings = new Emptyings(scope, { engine, store, received, self, free: (ids) => collector.free(ids) });
+  eraseEmptiedComments(scope, { engine, store, self });
 
   scope.onStop(local.engine.onKeyChange(COLUMNS_BUCKET, (bucket) => scope.emit({ type: 'schema', bucket })));
 
