@@ -29,7 +29,7 @@ async function reportAt(device: Device, name: string) {
 
 test("a lost reader's report survives removal and restart, and reaches a newcomer", TIMEOUT, async (t) => {
   const { team, ada, ben, sees } = await office(t);
-  await ada.call('teamAccess', { enabled: true });
+  await ada.call('enableAccess', { enabled: true });
   const rita = await team.join('rita', ada, { access: 'reader' });
   await sees(ada, 'rita', 'off');
   await sees(rita, 'ada', 'on');

@@ -921,3 +921,18 @@ test('an export for Windows shells is equivalent ASCII', async () => {
   assert.match(printed, /^[ -~]+$/);
   assert.deepEqual(JSON.parse(printed), JSON.parse(json));
 });
+
+test('encryption lists the reports, with steps only for current devices that need them', async () => {
+  const members = [
+    { name: 'Desk', status: 'up', encryption: { state: 'on', system: 'linux', at: 'then' } },
+    { name: 'Book', status: 'up', encryption: { state: 'off', system: 'macos', at: 'then' } },
+    { name: 'Lost', status: 'removed', encryption: { state: 'off', system: 'windows', at: 'then' } },
+    { name: 'Old', status: 'up' },
+  ];
+  const answer: RequestListener = (_, response) => response.end(JSON.stringify(members));
+  await withMember(answer, async (dir) => {
+    const { out } = await run(dir, 'encryption');
+    assert.match(out, /Lost +- +removed +off +windows +then\nOld +- +up +unknown +- +-\n/);
+    assert.match(out, /To switch it on:\nmacOS: .*\n$/);
+  });
+});
