@@ -350,6 +350,10 @@ The setting is saved. "ringleaf start --keep-everything" switches it on at each 
     options: ['words'],
     load: async () => (await import('./team-commands.ts')).members,
   }),
+  defineCommand('encryption', {
+    does: 'show which devices have an encrypted disk',
+    load: async () => (await import('./encryption-command.ts')).encryption,
+  }),
   defineCommand('ring', {
     does: 'show which members keep each partition',
     load: async () => (await import('./team-commands.ts')).ring,
