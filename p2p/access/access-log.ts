@@ -12,6 +12,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8Encode } from '../bytes/utf8.ts';
 import type { Signer } from '../ports.ts';
 import type { Access, MemberId } from '../types.ts';
+import { createsKey, type RecoveryKey, recoveryKeysOf } from './recovery-keys.ts';
 import type { Standing, Standings } from './standings.ts';
 import { isAdmin, standingsOf } from './standings.ts';
 import type { Seniority } from './statement-graph.ts';
@@ -36,6 +37,7 @@ const UNAUTHORIZED_MAX = 128;
 export class AccessLog {
   /** `undefined` while access is off. */
   digest: AccessDigest | undefined;
+  recoveryKeys: readonly RecoveryKey[] = [];
   readonly #team: string;
   readonly #signer: Signer;
   readonly #members: Members;
@@ -109,15 +111,15 @@ export class AccessLog {
   }
 
   /** Signs a statement that follows all known ones. It takes effect once passed to `offer`. */
-  sign(claim: Claim): Statement {
+  sign(claim: Claim, signer = this.#signer): Statement {
     // A store that was restored, or that lost power, may have signed several statements that do not follow each other.
-    const signed = this.#signed.get(this.#signer.member) ?? [];
+    const signed = this.#signed.get(signer.member) ?? [];
     const followed = new Set(signed.flatMap(({ parents }) => parents));
     const own = signed.map(({ id }) => id).filter((id) => !followed.has(id));
     const known = claim.kind === 'confirm' ? [claim.of] : this.#heads();
     return signStatement(
       this.#team,
-      this.#signer,
+      signer,
       [...new Set(claim.kind === 'confirm' ? [...known, ...own] : [...own, ...known])].slice(0, PARENTS_MAX),
       claim,
     );
@@ -163,12 +165,36 @@ export class AccessLog {
       this.#confirmations(self).some(
         (own) => !this.#graph.precedes(own, statement) && !this.#graph.precedes(statement, own),
       );
+    return this.#withdraw(isRefused);
+  }
+
+  /**
+   * Takes back this reader's promotion by a recovery key that a peer has removed without knowing of the promotion. Peers
+   * take no statement of a removed signer from a reader. Returns the withdrawn statements.
+   * @param added The peer's statements that were new to this log.
+   */
+  withdrawRecovery(theirs: readonly Statement[], added: readonly Statement[]): readonly Statement[] {
+    const self = this.#signer.member;
+    const removals = added.filter((statement) => statement.kind === 'remove');
+    return this.#withdraw((use) => {
+      if (use.kind !== 'grant' || use.member !== self) return false;
+      const isRevoked = removals.some((one) => one.member === use.by && !this.#graph.precedes(use, one));
+      if (!isRevoked || theirs.some(({ id }) => id === use.id)) return false;
+      const past = standingsOf(this.#graph.pastOf(use), this.#members.seniority);
+      const signer = past.get(use.by);
+      return past.get(self)?.access === 'reader' && signer !== undefined && createsKey(this.#graph, signer.setBy);
+    });
+  }
+
+  /** Drops the refused statements and their descendants, unless another member has signed a descendant. */
+  #withdraw(isRefused: (statement: Statement) => boolean): readonly Statement[] {
+    const self = this.#signer.member;
     const all = this.statements();
     const ids = new Set<string>();
     for (const statement of all)
       if (statement.parents.some((parent) => ids.has(parent)) || isRefused(statement)) ids.add(statement.id);
     const withdrawn = all.filter(({ id }) => ids.has(id));
-    if (withdrawn.length === 0 || withdrawn.some(({ by }) => by !== self)) return [];
+    if (withdrawn.length === 0 || withdrawn.some((one) => one.by !== self && !isRefused(one))) return [];
     this.#graph = new StatementGraph();
     this.#signed.clear();
     for (const statement of all) if (!ids.has(statement.id)) this.#add(statement);
@@ -181,6 +207,7 @@ export class AccessLog {
   resolve(): void {
     if (!this.isOn) return;
     this.#standings = standingsOf(this.#graph, this.#members.seniority);
+    this.recoveryKeys = recoveryKeysOf(this.#graph, this.#standings);
     this.#listed = new Map();
     for (const [lister, { isEarlier }] of this.#standings) {
       const [first] = isEarlier ? this.#confirmations(lister) : [];

@@ -2,7 +2,7 @@
  * The commands that clients send to the engine, and their outcomes. Expected failures are outcomes, never exceptions.
  */
 import type { CausalContext } from '../causality/causal-context.ts';
-import type { IndexEntry } from '../ports.ts';
+import type { IndexEntry, Signer } from '../ports.ts';
 import type {
   Access,
   BucketName,
@@ -122,6 +122,10 @@ export type Command =
   | { readonly kind: 'grant'; readonly member: MemberId; readonly access: Access; readonly force?: boolean }
   /** Grants a joining device its access. An inviter calls this before it answers, also while access is off. */
   | { readonly kind: 'admit'; readonly member: MemberId; readonly access: Access }
+  /** Makes `key` the team's recovery key, and revokes earlier ones. */
+  | { readonly kind: 'set-recovery-key'; readonly key: MemberId }
+  /** Makes this member an administrator. The outcome is `forbidden` unless `signer` is a valid recovery key. */
+  | { readonly kind: 'recover'; readonly signer: Signer }
   /** Sets the names of this device and its user. */
   | { readonly kind: 'rename'; readonly name: string; readonly person: string | undefined }
   | { readonly kind: 'set-bucket'; readonly bucket: BucketName; readonly settings: Partial<BucketSettings> }

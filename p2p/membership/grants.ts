@@ -6,10 +6,11 @@ import type { Claim, Statement } from '../access/statement.ts';
 import { decodeStatement, decodeStatements, encodeStatement, NAMED_MAX } from '../access/statement.ts';
 import type { Command, Outcome, Refusal } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
+import type { Signer } from '../ports.ts';
 import type { MemberId } from '../types.ts';
 import { decodeEach } from './decode-each.ts';
 import type { DurableChange, DurableChanges } from './durable-changes.ts';
-import { sendAccessLog } from './record-delta.ts';
+import { fetchAccessLogs, sendAccessLog } from './record-delta.ts';
 import type { RecordPersister } from './record-persister.ts';
 import type { TeamState } from './team-state.ts';
 
@@ -23,13 +24,14 @@ export interface GrantParts {
   readonly changed: () => void;
 }
 
-type AccessCommand = Extract<Command, { readonly kind: 'enable-access' | 'grant' | 'admit' }>;
+type AccessCommand = Extract<Command, { readonly kind: 'enable-access' | 'grant' | 'admit' | 'set-recovery-key' }>;
 
 export const NOT_ADMIN: Refusal = { kind: 'forbidden', message: 'Only an administrator of the team may do this.' };
 export const LAST_ADMIN: Refusal = badRequest(
   'A team always keeps an administrator. Make another device an administrator first.',
 );
 
+const ACCESS_OFF: Refusal = badRequest('Access is off, so every member may do everything. Switch it on first.');
 const NO_SUCCESSOR: Refusal = badRequest(
   'No other device has heard yet that it is an administrator. Try again when one is online.',
 );
@@ -72,7 +74,8 @@ export class Grants {
     if (first === undefined) return;
     this.#keep(added);
     if (added.some(({ kind, by }) => kind === 'confirm' && by === this.#team.self))
-      for (const { id } of access.withdraw(statements)) this.#parts.persister.keep(`${STATEMENT_ROW}${id}`, undefined);
+      this.#forget(access.withdraw(statements));
+    this.#forget(access.withdrawRecovery(statements, added));
     // The statuses still date from before this log, so they show which members were admitted apart.
     if (!wasOn && !this.#isSigning && !added.some(({ by }) => by === this.#team.self)) {
       const known = new Set([...roster.members(), ...this.#arriving]);
@@ -91,6 +94,8 @@ export class Grants {
     // Naming the members that were admitted apart keeps them in the team if their inviter is demoted later.
     for (const member of roster.members())
       if (access.standing(member) === undefined) this.#sign({ kind: 'grant', member, access: 'editor', force: false });
+    if (this.#isSigning || access.isFull) return;
+    for (const { key, isLapsed } of access.recoveryKeys) if (isLapsed) this.#sign({ kind: 'remove', member: key });
   }
 
   /**
@@ -118,31 +123,52 @@ export class Grants {
     if (!access.isOn || access.of(self) !== 'admin') return;
     const others = this.#team.others().toSorted((a, b) => roster.seniority(a, b));
     const heir = others.find((member) => access.of(member) === 'editor') ?? others.find((one) => access.isReader(one));
+    for (const revocation of this.#revocations()) this.#sign(revocation);
     this.#sign({ kind: 'resign', member: heir ?? self });
   }
 
   /** @param respond Called once the change is durable and in effect. */
   execute(command: AccessCommand, respond: (outcome: Outcome) => void, waited = 0): void {
+    let claim: Claim | Outcome | undefined;
     this.change(
-      () => this.#claimOf(command),
+      () => (claim = this.#claimOf(command)),
       (refusal) => {
-        if (refusal !== NO_SUCCESSOR || waited >= SUCCESSOR_WAIT.times) respond(refusal ?? { kind: 'granted' });
+        // Stepping down continues after each revocation.
+        if (refusal === undefined && claim?.kind === 'remove') this.execute(command, respond, waited);
+        else if (refusal !== NO_SUCCESSOR || waited >= SUCCESSOR_WAIT.times) respond(refusal ?? { kind: 'granted' });
         else this.#kernel.after(SUCCESSOR_WAIT.everyMs, () => this.execute(command, respond, waited + 1));
       },
     );
   }
 
-  /** @param make Returns the claim to sign, a refusal, or `undefined` if nothing has to change. */
-  change(make: () => Claim | Outcome | undefined, done: (refusal: Outcome | undefined) => void): void {
+  /** Promotes this member with a recovery key. Fetches the peers' logs first, since a grant that misses one is void. */
+  recover(signer: Signer, respond: (outcome: Outcome) => void): void {
     const { access, self } = this.#team;
+    const make = (): Claim | Outcome | undefined => {
+      const isValid = access.recoveryKeys.some(({ key, isLapsed }) => key === signer.member && !isLapsed);
+      if (!isValid || this.#team.departed !== undefined || this.#isResigned) return NOT_ADMIN;
+      return access.of(self) === 'admin' ? undefined : { kind: 'grant', member: self, access: 'admin', force: true };
+    };
+    fetchAccessLogs(this.#kernel, this.#team, () =>
+      this.change(make, (refusal) => respond(refusal ?? { kind: 'granted' }), signer),
+    );
+  }
+
+  /** @param make Returns the claim to sign, a refusal, or `undefined` if nothing has to change. */
+  change(
+    make: () => Claim | Outcome | undefined,
+    done: (refusal: Outcome | undefined) => void,
+    signer = this.#team.signer,
+  ): void {
+    const { access } = this.#team;
     let refusal: Outcome | undefined;
     const prepare = (): DurableChange | undefined => {
-      const claim = access.of(self) === 'admin' ? make() : NOT_ADMIN;
+      const claim = access.of(signer.member) === 'admin' ? make() : NOT_ADMIN;
       if (claim === undefined || !isClaim(claim) || access.isFull) {
         refusal = claim && (isClaim(claim) ? badRequest('The team keeps no more changes of access.') : claim);
         return undefined;
       }
-      const statement = access.sign(claim);
+      const statement = access.sign(claim, signer);
       this.#isSigning = true;
       return {
         row: `${STATEMENT_ROW}${statement.id}`,
@@ -167,6 +193,8 @@ export class Grants {
   #claimOf(command: AccessCommand): Claim | Outcome | undefined {
     const { access, roster, self } = this.#team;
     if (command.kind === 'enable-access') return access.isOn ? undefined : this.#enabling();
+    if (command.kind === 'set-recovery-key')
+      return access.isOn ? { kind: 'grant', member: command.key, access: 'admin', force: false } : ACCESS_OFF;
     const { member, access: wanted } = command;
     if (command.kind === 'admit') {
       if (!access.isOn) return void this.#arriving.add(member);
@@ -174,12 +202,22 @@ export class Grants {
       if (roster.isMember(member)) return undefined;
       return { kind: 'grant', member, access: wanted, force: true };
     }
-    if (!access.isOn) return badRequest('Access is off, so every member may do everything. Switch it on first.');
+    if (!access.isOn) return ACCESS_OFF;
     if (!roster.isMember(member)) return { kind: 'not-found', message: 'No member of the team has this id.' };
     const force = command.force === true && wanted === 'reader';
     if (access.of(member) === wanted && !(force && access.isHandingOver(member))) return undefined;
-    const refusal = member === self ? this.#refuseStepDown() : undefined;
-    return refusal ?? { kind: 'grant', member, access: wanted, force };
+    const first = member === self ? (this.#refuseStepDown() ?? this.#revocations()[0]) : undefined;
+    return first ?? { kind: 'grant', member, access: wanted, force };
+  }
+
+  /**
+   * Removes the recovery keys whose words this member has seen. It signs these before it gives up its administration,
+   * because the log would count such a key as the last administrator, and then keep no device as one.
+   */
+  #revocations(): readonly Claim[] {
+    const { access, self } = this.#team;
+    const seen = access.recoveryKeys.filter(({ seenBy }) => seenBy.includes(self));
+    return seen.map(({ key }) => ({ kind: 'remove', member: key }));
   }
 
   /** A device that has not confirmed its promotion may have left the team, and would then have named no heir. */
@@ -208,6 +246,10 @@ export class Grants {
   #announce(): void {
     for (const member of this.#team.detector.connectedMembers())
       if (this.#team.isPeer(member)) sendAccessLog(this.#kernel, this.#team, member);
+  }
+
+  #forget(statements: readonly Statement[]): void {
+    for (const { id } of statements) this.#parts.persister.keep(`${STATEMENT_ROW}${id}`, undefined);
   }
 
   #keep(statements: readonly Statement[]): void {

@@ -7,6 +7,7 @@
  * A reader stays `joining`, so that it enters the ring after a promotion like any new member. Clients see it as `up`.
  */
 import type { AccessDigest } from '../access/access-log.ts';
+import type { RecoveryKey } from '../access/recovery-keys.ts';
 import { decodeStatements } from '../access/statement.ts';
 import { INCARNATION_MAX, MEMBER_NAME_BYTES_MAX, RENAMES_PER_BOOT, SLEEPS_PER_BOOT } from '../bounds.ts';
 import { utf8Encode } from '../bytes/utf8.ts';
@@ -83,6 +84,7 @@ export interface MembershipState {
   /** Number of connected members. */
   readonly connected: number;
   readonly isAccessOn: boolean;
+  readonly recoveryKeys: readonly RecoveryKey[];
   readonly access: Access;
   readonly isHandingOver: boolean;
   /** False while a reader fetches its first copy. */
@@ -341,6 +343,7 @@ export class LocalMember {
       removal: roster.get(self)?.removal,
       connected,
       isAccessOn: access.isOn,
+      recoveryKeys: access.recoveryKeys,
       access: access.of(self),
       isHandingOver: access.isHandingOver(self),
       hasCopy: hasCopy || !isCopyOnly,

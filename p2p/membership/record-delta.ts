@@ -1,6 +1,7 @@
-/** Sends member records and the access log to a peer, also outside the regular gossip exchange. */
+/** Exchanges member records and the access log with peers, also outside the regular gossip exchange. */
 import type { Statement } from '../access/statement.ts';
 import { encodeStatements, STATEMENT_BYTES_MAX } from '../access/statement.ts';
+import { forEachLimit } from '../kernel/for-each-limit.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { MemberId, MemberRecord } from '../types.ts';
 import { RECORDS_IN_DELTA, STATEMENTS_BYTES } from '../wire/limits.ts';
@@ -40,4 +41,28 @@ export function sendAccessLog(kernel: Kernel, team: TeamState, to: MemberId): vo
     page = [];
     bytes = 0;
   }
+}
+
+/** Asks every connected member for its access log, and calls `done` once each has replied or timed out. */
+export function fetchAccessLogs(kernel: Kernel, team: TeamState, done: () => void): void {
+  const members = team.others().filter((member) => team.detector.isConnected(member));
+  const ask = (to: MemberId, next: () => void): void => {
+    kernel.send(to, 'quorum', {
+      kind: 'gossip-delta',
+      root: team.facts.root(),
+      records: [],
+      buckets: [],
+      wanted: ['a'],
+    });
+    const timer = kernel.after(kernel.config.probeTimeoutMs, () => {
+      kernel.forget(id);
+      next();
+    });
+    // A lane keeps the order of messages, so the probe's reply follows the log.
+    const id = kernel.request(to, 'quorum', { kind: 'probe' }, () => {
+      kernel.timers.cancel(timer);
+      next();
+    });
+  };
+  forEachLimit(members, members.length, ask, done);
 }

@@ -88,7 +88,13 @@ export interface ClientParts {
 
 /** Commands that a reader refuses. A quarantined member also refuses `GRANTS`. */
 const WRITES: ReadonlySet<Command['kind']> = new Set(['put', 'import', 'import-bucket', 'set-bucket']);
-const GRANTS: ReadonlySet<Command['kind']> = new Set(['enable-access', 'grant', 'admit']);
+const GRANTS: ReadonlySet<Command['kind']> = new Set([
+  'enable-access',
+  'grant',
+  'admit',
+  'set-recovery-key',
+  'recover',
+]);
 
 type CommandOf<K extends Command['kind']> = Extract<Command, { readonly kind: K }>;
 
@@ -99,6 +105,8 @@ type TeamCommand = CommandOf<
   | 'enable-access'
   | 'grant'
   | 'admit'
+  | 'set-recovery-key'
+  | 'recover'
   | 'rename'
   | 'sign-off'
   | 'resume'
@@ -287,7 +295,10 @@ export class ClientRequests {
       case 'enable-access':
       case 'grant':
       case 'admit':
+      case 'set-recovery-key':
         return this.#parts.members.grants.execute(command, respond);
+      case 'recover':
+        return this.#parts.members.grants.recover(command.signer, respond);
       case 'rename':
         return respond(this.#parts.members.rename(command));
     }

@@ -10,5 +10,10 @@ export default {
     accessOff: 'In diesem Team dürfen alle alles. Schalten Sie zuerst die Rechte ein.',
     accessStaysOn:
       'Die Rechte lassen sich nicht ausschalten. Damit alle alles dürfen, machen Sie jedes Gerät zum Administrator.',
+    wordCount: 'Es sind 12 Notfallwörter, und Sie haben { $count } eingegeben.',
+    wordUnknown: 'Wort { $position } ist kein Notfallwort. Prüfen Sie die Schreibweise.',
+    wordsMistyped: 'Ein Wort oder die Reihenfolge stimmt nicht. Vergleichen Sie mit dem Blatt.',
+    wordsRefused:
+      'Diese Wörter gelten hier nicht. Sie wurden widerrufen, gehören zu einem anderen Team oder sind vertippt.',
   },
 } satisfies Translation<typeof t>;

@@ -1,20 +1,25 @@
-/** Calls that switch access on, grant it, and handle the changes that a demoted device keeps. */
+/** Calls that switch access on, grant it, recover it, and handle the changes that a demoted device keeps. */
 import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import { defineCalls, engineOf } from '../../base/engine/call.ts';
+import type { Engine, TeamCredentials } from '../../base/engine/engine.ts';
 import { findMember, type MembersHost } from '../../base/engine/members.ts';
-import { execute } from '../../base/engine/outcomes.ts';
+import { execute, expect } from '../../base/engine/outcomes.ts';
 import { access, flag, memberId, noParams } from '../../base/formats/schemas.ts';
 import { t } from '../../shared/messages/access.ts';
 import type { KeptWrites } from './kept-writes.ts';
+import { newRecoveryWords, recoverySigner } from './recovery-words.ts';
 import { teamAccessOf } from './team-access.ts';
 
 export interface AccessHost extends MembersHost {
   readonly session: MembersHost['session'] & {
+    readonly credentials: TeamCredentials;
     readonly kept: KeptWrites;
     readonly level: { require(feature: 'access'): Promise<void> };
   };
 }
+
+const WORDS_CHARS_MAX = 1_000;
 
 export const ACCESS_CALLS = defineCalls<AccessHost>()({
   teamAccess: {
@@ -50,10 +55,52 @@ export const ACCESS_CALLS = defineCalls<AccessHost>()({
       errors: ['NOT_FOUND'],
     },
     async handle(host, { memberId: member, ...grant }) {
-      const engine = engineOf(host);
-      if (!engine.standing().isAccessOn) throw new ApiError('BAD_REQUEST', t.phrase('accessOff'));
-      await execute(engine, { kind: 'grant', member, ...grant }, 'granted');
+      await execute(engineWithAccess(host), { kind: 'grant', member, ...grant }, 'granted');
       return findMember(host, member);
+    },
+  },
+  recovery: {
+    needs: 'reader',
+    params: noParams,
+    http: { method: 'GET', path: '/v1/recovery', summary: 'Read whether the team has recovery words' },
+    handle(host) {
+      const { recoveryKeys } = engineOf(host).standing();
+      const valid = recoveryKeys.filter(({ isLapsed }) => !isLapsed);
+      return {
+        exists: valid.length > 0,
+        createdBy: valid.map(({ createdBy }) => createdBy),
+        seenBy: [...new Set(valid.flatMap(({ seenBy }) => seenBy))],
+      };
+    },
+  },
+  createRecovery: {
+    needs: 'admin',
+    params: noParams,
+    http: { method: 'POST', path: '/v1/recovery', summary: 'Create recovery words, and revoke earlier ones' },
+    async handle(host) {
+      const engine = engineWithAccess(host);
+      const words = newRecoveryWords();
+      const { member: key } = await recoverySigner(words, host.session.credentials.team.id);
+      await execute(engine, { kind: 'set-recovery-key', key }, 'granted');
+      return { words };
+    },
+  },
+  useRecovery: {
+    needs: 'reader',
+    params: v.strictObject({ words: v.pipe(v.string(), v.maxLength(WORDS_CHARS_MAX)) }),
+    http: {
+      method: 'POST',
+      path: '/v1/recovery/use',
+      summary: 'Make this device an administrator with the recovery words',
+      errors: ['FORBIDDEN'],
+    },
+    async handle(host, { words }) {
+      const engine = engineWithAccess(host);
+      const signer = await recoverySigner(words, host.session.credentials.team.id);
+      const outcome = await engine.execute({ kind: 'recover', signer });
+      if (outcome.kind === 'forbidden') throw new ApiError('FORBIDDEN', t.phrase('wordsRefused'));
+      expect(outcome, 'granted');
+      return teamAccessOf(host);
     },
   },
   // Their file is streamed: see api/http/routes/transfer.ts.
@@ -70,3 +117,10 @@ export const ACCESS_CALLS = defineCalls<AccessHost>()({
     handle: async (host) => ({ discarded: await host.session.kept.discard() }),
   },
 });
+
+/** @throws ApiError `BAD_REQUEST` while access is off. */
+function engineWithAccess(host: AccessHost): Engine {
+  const engine = engineOf(host);
+  if (!engine.standing().isAccessOn) throw new ApiError('BAD_REQUEST', t.phrase('accessOff'));
+  return engine;
+}

@@ -4,7 +4,7 @@
  */
 import { createPrivateKey, createPublicKey, sign, verify } from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
-import { generateKeyPair } from '@libp2p/crypto/keys';
+import { generateKeyPair, generateKeyPairFromSeed } from '@libp2p/crypto/keys';
 import type { Ed25519PrivateKey } from '@libp2p/interface';
 import { peerIdFromPrivateKey, peerIdFromString } from '@libp2p/peer-id';
 import type { Signer } from '../../ports.ts';
@@ -19,7 +19,7 @@ export interface Identity {
 
 /** Size of the cache of parsed verification keys. The oldest is evicted first. */
 const KEY_CACHE_MAX = 4_096;
-const SEED_BYTES = 32;
+export const SEED_BYTES = 32;
 const SIGNATURE_BYTES = 64;
 /** Longer text cannot be an Ed25519 peer id, and is rejected before decoding. */
 const PEER_ID_CHARS_MAX = 64;
@@ -30,6 +30,10 @@ const SPKI_PREFIX = Buffer.from('302a300506032b6570032100', 'hex');
 /** Generates an identity without storing it. */
 export async function newIdentity(): Promise<Identity> {
   return identityOf(await generateKeyPair('Ed25519'));
+}
+
+export async function signerFromSeed(seed: Uint8Array): Promise<Signer> {
+  return identityOf(await generateKeyPairFromSeed('Ed25519', seed)).signer;
 }
 
 export function identityOf(privateKey: Ed25519PrivateKey): Identity {

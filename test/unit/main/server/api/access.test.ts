@@ -31,6 +31,7 @@ test('every call and route declares the access that it needs', () => {
   assert.deepEqual(needing('admin').toSorted(), [
     'answerDoor',
     'answerEverywhere',
+    'createRecovery',
     'enableAccess',
     'invite',
     'limitFiles',

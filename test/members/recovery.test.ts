@@ -1,0 +1,138 @@
+/** Recovery words on whole members. */
+import assert from 'node:assert/strict';
+import { test, type TestContext } from 'node:test';
+import { newRecoveryWords } from '../../main/team/access/recovery-words.ts';
+import type { Access } from '../../main/contract/index.ts';
+import { type Device, formTeam } from './virtual-team.ts';
+
+const REFUSED = { code: 'FORBIDDEN', message: /not valid here/ };
+
+/** Ada is the administrator, and has created words. */
+async function withWords(t: TestContext, benIs: Access = 'editor', cleoIs: Access = 'editor') {
+  const formed = await formTeam(t, ['ada', 'ben', 'cleo']);
+  const { team, ada, ben, cleo } = formed;
+  const ids = new Map(team.devices.map((device) => [device, device.member.backend.memberId]));
+  const grant = (by: Device, to: Device, access: Access) => by.call('setAccess', { memberId: ids.get(to)!, access });
+  const remove = (by: Device, gone: Device) => by.call('removeMember', { member: ids.get(gone)! });
+  /** Waits until the devices show these members, by name. */
+  const agree = (expected: string, devices = team.devices) =>
+    team.until(async () => {
+      for (const device of devices) {
+        const members = (await device.call('members', {})).toSorted((a, b) => a.name.localeCompare(b.name));
+        const shown = members.map(({ status, access }) => (status === 'up' ? access : status));
+        assert.equal(shown.join(' '), expected, `${device.name} shows ${shown.join(' ')}`);
+      }
+    }, 60_000);
+  await ada.call('put', { bucket: 'notes', key: 'saw', value: 'Goggles', contentType: 'text/plain' });
+  await ada.call('enableAccess', { enabled: true });
+  await grant(ada, ben, benIs);
+  await grant(ada, cleo, cleoIs);
+  assert.equal((await ada.call('recovery', {})).exists, false);
+  const sheet = await ada.call('createRecovery', {});
+  await team.pass(5_000);
+  await agree(`admin ${benIs} ${cleoIs}`);
+  return { ...formed, sheet, grant, remove, agree };
+}
+
+test('an editor recovers the team, and the returning administrator is out', async (t) => {
+  const { team, ada, ben, cleo, sheet, remove, agree } = await withWords(t);
+  await team.separate([ada], [ben], [cleo]);
+  assert.equal((await ben.call('useRecovery', sheet)).own, 'admin');
+  await ben.crash();
+  await ben.start();
+  await remove(ben, ada);
+  await team.heal();
+  await team.join('dan', ben);
+  await agree('removed admin editor editor', [ben, cleo]);
+  await team.until(async () => assert.equal((await ada.call('status', {})).membership?.status, 'removed'));
+  await assert.rejects(cleo.call('useRecovery', sheet), REFUSED);
+});
+
+test('a reader that alone survives recovers, writes and invites', async (t) => {
+  const { team, ada, ben, cleo, sheet, remove, agree } = await withWords(t, 'editor', 'reader');
+  for (const lost of [ada, ben]) await lost.crash();
+  await cleo.call('useRecovery', sheet);
+  for (const lost of [ada, ben]) await remove(cleo, lost);
+  await agree('removed removed admin', [cleo]);
+  await cleo.call('put', { bucket: 'notes', key: 'drill', value: 'Gloves', contentType: 'text/plain' });
+  const dan = await team.join('dan', cleo);
+  assert.equal((await dan.call('get', { bucket: 'notes', key: 'saw' })).siblings[0]?.value, 'Goggles');
+});
+
+test('wrong and replaced words change nothing', async (t) => {
+  const { ada, ben, sheet, agree } = await withWords(t);
+  const newer = await ada.call('createRecovery', {});
+  for (const device of [ben, ada])
+    for (const wrong of [sheet, { words: newRecoveryWords() }])
+      await assert.rejects(device.call('useRecovery', wrong), REFUSED);
+  await agree('admin editor editor');
+  assert.equal(ben.member.backend.activeSession.engine.standing().recoveryKeys.length, 1);
+  await ben.call('useRecovery', newer);
+  await agree('admin admin editor');
+});
+
+test('demoting a device that has seen the words revokes them', async (t) => {
+  const { ada, ben, sheet, grant, agree } = await withWords(t);
+  await ben.call('useRecovery', sheet);
+  await agree('admin admin editor');
+  await grant(ada, ben, 'editor');
+  await assert.rejects(ben.call('useRecovery', sheet), REFUSED);
+  const newer = await ada.call('createRecovery', {});
+  await ben.call('useRecovery', newer);
+  await grant(ben, ada, 'editor');
+  await assert.rejects(ada.call('useRecovery', newer), REFUSED);
+});
+
+test('the words are no successor for the last administrator', async (t) => {
+  const { ada, grant } = await withWords(t);
+  await assert.rejects(grant(ada, ada, 'editor'), /keeps an administrator/);
+  await assert.rejects(ada.call('leave', { force: true }), /keeps an administrator/);
+  assert.equal((await ada.call('recovery', {})).exists, true);
+});
+
+test('one of two administrators that step down apart remains', async (t) => {
+  const { team, ada, ben, grant, agree } = await withWords(t, 'admin');
+  await team.separate([ada], [ben]);
+  for (const admin of [ada, ben]) await grant(admin, admin, 'editor');
+  await team.heal();
+  await agree('editor admin editor');
+});
+
+test('an heir follows two administrators that leave at once', async (t) => {
+  const { ada, ben, cleo, agree } = await withWords(t, 'admin');
+  await Promise.all([ada, ben].map((admin) => admin.call('leave', { force: true })));
+  await agree('left left admin', [cleo]);
+});
+
+test('a recovery that missed a grant is void, and can be repeated', async (t) => {
+  const { team, ada, ben, cleo, sheet, grant, agree } = await withWords(t, 'reader');
+  await team.separate([ben]);
+  await grant(ada, ben, 'editor');
+  await ben.call('useRecovery', sheet);
+  await team.heal();
+  await agree('admin editor editor');
+  await ben.call('useRecovery', sheet);
+  await agree('admin admin editor', [ben, cleo]);
+});
+
+test('a recovery is void once it meets a concurrent revocation', async (t) => {
+  const { team, ada, ben, cleo, sheet, grant, agree } = await withWords(t);
+  await team.separate([ben]);
+  await ada.call('createRecovery', {});
+  await ben.call('useRecovery', sheet);
+  await grant(ben, cleo, 'admin');
+  await team.heal();
+  await agree('admin editor editor');
+});
+
+test('a senior reader withdraws a recovery that the others refuse', async (t) => {
+  const { team, ada, ben, cleo, sheet, remove, agree } = await withWords(t, 'reader');
+  await ada.crash();
+  await team.separate([ben]);
+  for (const device of [ben, cleo]) {
+    await device.call('useRecovery', sheet);
+    await remove(device, ada);
+  }
+  await team.heal();
+  await agree('removed reader admin', [ben, cleo]);
+});
