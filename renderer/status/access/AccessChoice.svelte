@@ -2,9 +2,11 @@
   /** Chooses what a new device may do. While access is off, a limit offers to switch it on. */
   import type { Access } from '../../../main/contract/index.ts';
   import { getApp } from '../../context/app.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import { ACCESS_LEVELS } from './access-text.ts';
   import EnableAccess from './EnableAccess.svelte';
   import { t } from './messages.ts';
+  import NewWordsDialog from './NewWordsDialog.svelte';
 
   interface Props {
     value: Access;
@@ -14,6 +16,13 @@
   const app = getApp();
   const isOn = $derived(app.status?.teamAccess.enabled === true);
   let select = $state<HTMLElement>();
+  /** Recovery words are offered once access has been switched on here. */
+  let words = $state<'offered' | 'creating' | null>(null);
+
+  function showOffer(isOffered: boolean): void {
+    words = isOffered ? 'offered' : null;
+    select?.focus();
+  }
 </script>
 
 <div class="choice">
@@ -27,9 +36,13 @@
   </label>
   {#if !isOn && value !== 'admin'}
     <p>{t('needsEnabling')}</p>
-    <EnableAccess onEnabled={() => select?.focus()} />
+    <EnableAccess onEnabled={() => showOffer(true)} />
+  {:else if words !== null}
+    <p class="small-print">{t('wordsOffer')}</p>
+    <div><Button data-testid="offer-words" onclick={() => (words = 'creating')}>{t('createWords')}</Button></div>
   {/if}
 </div>
+{#if words === 'creating'}<NewWordsDialog onClose={(isCreated) => showOffer(!isCreated)} />{/if}
 
 <style>
   .choice {

@@ -4,14 +4,15 @@
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import { notify } from '../../ui/notices.ts';
-  import { adminsAmong, whomToAsk } from './access-text.ts';
+  import { whomToAsk } from './access-text.ts';
   import EnableAccess from './EnableAccess.svelte';
   import { t } from './messages.ts';
+  import RecoveryRow from './RecoveryRow.svelte';
 
   const app = getApp();
   const isOn = $derived(app.status?.teamAccess.enabled === true);
-  const hasTeammates = $derived(app.members.some(({ self, status }) => !self && status === 'up'));
   let isAsking = $state(false);
+  let isCreatingWords = $state(false);
   let heading = $state<HTMLElement>();
 
   function onEnabled(): void {
@@ -19,6 +20,7 @@
     notify('success', t('enabled'));
     // The button that opened the dialog is gone.
     heading?.focus();
+    isCreatingWords = true;
   }
 
   $effect(() =>
@@ -35,9 +37,6 @@
       <p>{t('offText')}</p>
     {:else if app.isAdmin}
       <p>{t('adminText')}</p>
-      {#if hasTeammates && adminsAmong(app.members).length === 1}
-        <p class="warning" data-testid="only-admin">{t('onlyAdmin')}</p>
-      {/if}
     {:else}
       <p data-testid="ask-admin">
         {t(app.isReader ? 'readerText' : 'editorText')}
@@ -45,7 +44,11 @@
       </p>
     {/if}
   </div>
-  {#if !isOn}<Button data-testid="set-up-access" onclick={() => (isAsking = true)}>{t('setUp')}</Button>{/if}
+  {#if isOn}
+    <RecoveryRow bind:isCreating={isCreatingWords} />
+  {:else}
+    <Button data-testid="set-up-access" onclick={() => (isAsking = true)}>{t('setUp')}</Button>
+  {/if}
 </section>
 {#if isAsking && !isOn}
   <Dialog open title={t('enableTitle')} testid="access-dialog" onClose={() => (isAsking = false)}>
@@ -71,10 +74,5 @@
   p {
     color: var(--text-muted);
     font-size: var(--size-s);
-  }
-
-  .warning {
-    margin-top: var(--space-1);
-    color: var(--warn);
   }
 </style>

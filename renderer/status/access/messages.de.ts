@@ -29,7 +29,42 @@ export default {
     askAboutTeam: 'Um ein Gerät einzuladen oder zu entfernen, fragen Sie { $names }.',
     askAboutSettings: 'Um diese Einstellungen zu ändern, fragen Sie { $names }.',
     onlyAdmin:
-      'Dieses Gerät ist der einzige Administrator. Machen Sie ein zweites dazu: Geht dieses verloren, kann niemand mehr einladen oder entfernen.',
+      'Geht dieses Gerät verloren, kann niemand mehr einladen oder entfernen. Erstellen Sie Notfallwörter, oder machen Sie ein zweites Gerät zum Administrator.',
+    words: 'Notfallwörter',
+    hasWords: 'Erstellt auf { $names }. Sie machen jeden Computer des Teams zum Administrator.',
+    noWords: 'Das Team hat keine. Ein Administrator kann sie für den Fall erstellen, dass sein Computer verloren geht.',
+    createWords: 'Notfallwörter erstellen …',
+    replaceWords: 'Wörter ersetzen …',
+    checkWords: 'Wörter prüfen …',
+    enterWords: 'Notfallwörter eingeben …',
+    wordsOffer:
+      'Geht dieser Computer verloren, machen zwölf Wörter auf Papier einen anderen Computer des Teams zum Administrator.',
+    wordsReplace: 'Die bisherigen Wörter gelten dann nicht mehr.',
+    notNow: 'Nicht jetzt',
+    create: 'Wörter erstellen',
+    wordsOnce: 'Drucken oder notieren Sie sie jetzt. Ringleaf speichert sie nicht.',
+    wordsKeep:
+      'Wer diese Wörter hat, kann das Team übernehmen. Bewahren Sie sie verschlossen und getrennt vom Computer auf.',
+    wordsUnsaved: 'Nach dem Schließen lassen sich die Wörter nicht mehr anzeigen.',
+    wordsDone: 'Ich habe sie auf Papier',
+    print: 'Drucken …',
+    sheetTitle: 'Ringleaf-Notfallwörter für { $team }',
+    sheetLost: 'Wenn der Computer des Administrators verloren ist',
+    sheetSteps:
+      'Schalten Sie die anderen Computer des Teams ein. Öffnen Sie auf einem davon „Team“ und wählen Sie „Notfallwörter eingeben …“. Entfernen Sie dann den verlorenen Computer, und erstellen Sie neue Wörter.',
+    sheetLimits:
+      'Die Wörter sind keine Sicherung Ihrer Daten. Sie gelten nicht mehr, wenn sie ersetzt werden oder wenn ein Computer, der sie erstellt oder benutzt hat, nicht mehr Administrator ist.',
+    enterText:
+      'Sie machen diesen Computer zum Administrator. Schalten Sie möglichst zuerst die anderen Computer des Teams ein.',
+    checkText: 'Prüfen Sie, ob Ihr Blatt noch gilt. Das ändert nichts.',
+    twelveWords: 'Die zwölf Wörter, der Reihe nach',
+    recover: 'Administrator werden',
+    check: 'Prüfen',
+    recovered:
+      'Sie sind jetzt Administrator. Entfernen Sie den verlorenen Computer, und erstellen Sie dann neue Wörter.',
+    wordsValid: 'Diese Wörter gelten.',
+    revokesWords:
+      'Auch die Notfallwörter gelten dann nicht mehr, weil sie auf jenem Computer angezeigt oder eingegeben wurden. Ein Administrator kann neue erstellen.',
     archived:
       'Dieser Computer hat Einträge von früher, und manche gibt es vielleicht nur hier. Sie bleiben erhalten und lassen sich übernehmen, sobald dieses Gerät schreiben darf.',
     fetchingCopy: 'Dieses Gerät holt noch seine Kopie zum Lesen ohne Verbindung.',

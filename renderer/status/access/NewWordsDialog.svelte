@@ -1,0 +1,58 @@
+<script lang="ts">
+  /** Offers new recovery words, and shows them once. Only this component's state holds them. */
+  import { untrack } from 'svelte';
+  import { action } from '../../client/action.svelte.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
+  import ErrorText from '../../ui/ErrorText.svelte';
+  import { t } from './messages.ts';
+  import WordsSheet from './WordsSheet.svelte';
+
+  interface Props {
+    replaces?: boolean;
+    onClose: (isCreated: boolean) => void;
+  }
+  const { replaces = false, onClose }: Props = $props();
+
+  const app = getApp();
+  const hadWords = untrack(() => replaces);
+  let words = $state.raw<readonly string[] | null>(null);
+  let isWarned = $state(false);
+  const create = action(async () => (words = (await app.client.createRecovery({})).words.split(' ')));
+
+  /** A stray click or Escape would leave the team with words that nobody has. */
+  function dismiss(): void {
+    if (create.isBusy) return;
+    if (words === null || isWarned) onClose(words !== null);
+    else isWarned = true;
+  }
+</script>
+
+<Dialog
+  open
+  title={t('words')}
+  description={t(words === null ? 'wordsOffer' : 'wordsOnce')}
+  step={words === null ? 'offer' : 'words'}
+  testid="new-words-dialog"
+  onClose={dismiss}
+>
+  {#if words !== null}
+    <WordsSheet {words} />
+    <p class="small-print">{t('wordsKeep')}</p>
+  {:else if hadWords}
+    <p>{t('wordsReplace')}</p>
+  {/if}
+  <ErrorText error={isWarned ? t('wordsUnsaved') : create.error} />
+  {#snippet footer()}
+    {#if words === null}
+      <Button onclick={dismiss}>{t('notNow')}</Button>
+      <Button variant="primary" busy={create.isBusy} data-testid="confirm-words" onclick={() => void create.run()}>
+        {t('create')}
+      </Button>
+    {:else}
+      <Button data-testid="words-done" onclick={() => onClose(true)}>{t('wordsDone')}</Button>
+      <Button variant="primary" data-testid="print-words" onclick={() => window.print()}>{t('print')}</Button>
+    {/if}
+  {/snippet}
+</Dialog>
