@@ -415,6 +415,16 @@ With --force, nobody waits for a new reader to hand over its teammates' writes.`
     isBulk: (call) => call.words.length > 0,
     load: async () => (await import('./access-commands.ts')).access,
   }),
+  defineCommand('recovery', {
+    // Further arguments reach the handler, which refuses them without quoting them.
+    words: '[ACTION…]',
+    does: 'show, create or use the words that make a device an administrator',
+    more: `  ringleaf recovery       show whether the team has recovery words
+  ringleaf recovery new   print twelve new words, and revoke earlier ones
+  ringleaf recovery use   read the words from standard input; this device becomes an administrator`,
+    isBulk: (call) => call.words.length > 0,
+    load: async () => (await import('./recovery-command.ts')).recovery,
+  }),
   defineCommand('kept', {
     does: 'list or save what this device wrote before it became a reader',
     options: ['file', 'discard'],

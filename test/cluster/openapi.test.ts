@@ -124,6 +124,8 @@ test('responses fit the document: the team', TIMEOUT, async () => {
   await send(`PUT /v1/members/${UNKNOWN_ID}/access`, { body: { access: 'admin' }, status: 404 });
   for (const name of ['access', 'kept', 'kept/export']) await send(`GET /v1/${name}`);
   await send('DELETE /v1/kept');
+  await send('POST /v1/recovery/use', { body: await json('POST /v1/recovery') });
+  await send('GET /v1/recovery');
 });
 
 test('responses fit the document: keys, siblings and events', TIMEOUT, async () => {
