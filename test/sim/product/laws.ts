@@ -7,9 +7,23 @@ import { BODY_FIELD } from '../../../main/shared/merge/body-field.ts';
 import { readHistory, readKey } from '../../../main/shared/reads.ts';
 import type { Device } from '../../members/virtual-team.ts';
 import { demand } from '../violation.ts';
+import { wrongAccess } from './access.ts';
+import { unerasedComments, wrongThreads } from './comments.ts';
 import { contentOf, kindOf, linksIn, thingIn } from './content.ts';
 import { areConcurrent, folderOf, groupBy, latest, type Model, saw } from './model.ts';
-import { apiOf, describe, filesIn, itemOf, nameOf, placeOf, textsOf, trashOf, type View, viewOf } from './view.ts';
+import {
+  apiOf,
+  describe,
+  filesIn,
+  itemOf,
+  nameOf,
+  placeOf,
+  textsOf,
+  threadsOf,
+  trashOf,
+  type View,
+  viewOf,
+} from './view.ts';
 import type { World } from './world.ts';
 
 interface State {
@@ -100,6 +114,9 @@ const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | AsyncIt
   },
 
   labels: wrongLabels,
+  comments: wrongThreads,
+  erased: unerasedComments,
+  access: wrongAccess,
 
   async *links({ model, api, view }) {
     for (const note of view.filter(({ isConflict }) => !isConflict))
@@ -223,7 +240,7 @@ export async function checkAtRest(world: World): Promise<void> {
     for await (const message of law(state)) demand(false, name, () => message);
 }
 
-/** A new team that restores an earlier backup and then a current one has the same things, with their labels. */
+/** A new team that restores an earlier backup and then a current one has the same things, labels and comments. */
 export async function checkBackup(world: World): Promise<void> {
   const { model, devices } = world;
   const view = await viewOf(apiOf(devices[0]!));
@@ -235,6 +252,8 @@ export async function checkBackup(world: World): Promise<void> {
     await world.team.pass(5_000);
   }
   demandSame('backup', 'the new team', (await viewOf(api)).map(describe), view.map(describe));
+  const threads = async (of: Api) => (await threadsOf(of, view)).map(({ place, texts }) => `${place} ${texts}`);
+  demandSame('backup', 'the new team', await threads(api), await threads(apiOf(devices[0]!)));
   for await (const message of wrongLabels({ world, api, view })) demand(false, 'backup', () => message);
 }
 

@@ -7,27 +7,14 @@ import { withField } from '../../../main/shared/fields/record.ts';
 import { bodyFieldOf } from '../../../main/shared/merge/body-field.ts';
 import { readKey } from '../../../main/shared/reads.ts';
 import { demand } from '../violation.ts';
-import type { Choices } from './choices.ts';
+import { ACCESS_OPERATIONS } from './access.ts';
+import { COMMENT_OPERATIONS } from './comments.ts';
 import { contentOf, DUE, edited, firstText, kindOf, thingIn } from './content.ts';
 import { backUp, checkAtRest, demandFiles, demandSame } from './laws.ts';
 import { folderOf, latest, type Moment, saw } from './model.ts';
+import type { Operation } from './operation.ts';
 import { type Allowed, type Person, skip } from './person.ts';
 import { apiOf, filesIn, type Item, itemOf, nameOf, placeOf, textsOf, trashOf, viewOf } from './view.ts';
-
-export interface Operation {
-  /** The relative frequency. */
-  readonly weight: number;
-  /** Every seed draws it. Each seed leaves out about half of the others. */
-  readonly isBasic?: true;
-  /** It runs a job, in which the device may crash. */
-  readonly isJob?: true;
-  /** It also applies to a device that is off, or a reader. */
-  readonly isForAll?: true;
-  /** Chooses the arguments, without calling a member. */
-  readonly draw?: (choose: Choices) => readonly string[];
-  /** Makes the calls, and tells the model what was acknowledged. */
-  readonly run: (person: Person, ...args: string[]) => Promise<unknown>;
-}
 
 const MINUTE_MS = 60_000;
 const RETENTION_MS = 32 * 24 * 60 * MINUTE_MS;
@@ -434,8 +421,8 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
       await person.review(allowed, { move: isFolderMove ? 'carry' : 'move' });
     },
   },
-  demote: { weight: 1, run: (person) => grant(person, 'reader') },
-  promote: { weight: 5, isBasic: true, isForAll: true, run: (person) => grant(person, 'editor') },
+  ...COMMENT_OPERATIONS,
+  ...ACCESS_OPERATIONS,
   /** The device, and perhaps a second one, lose contact with the others. */
   separate: {
     weight: 6,
@@ -614,15 +601,4 @@ async function saveFile({ world, now }: Person, path: string): Promise<string> {
   writeFileSync(path, text);
   await world.team.pass(SAVE_MS);
   return text;
-}
-
-/** The founder changes the access of the person's device. */
-async function grant({ world, device }: Person, access: 'reader' | 'editor'): Promise<void> {
-  const founder = world.devices[0]!;
-  if (device === founder || !world.isWhole || world.readers.has(device) === (access === 'reader')) skip();
-  await apiOf(founder).enableAccess({ enabled: true });
-  await apiOf(founder).setAccess({ memberId: device.member.backend.memberId, access });
-  world.readers[access === 'reader' ? 'add' : 'delete'](device);
-  await world.team.pass(MINUTE_MS);
-  await world.settle();
 }

@@ -53,6 +53,18 @@ export async function trashOf(api: Api): Promise<View> {
   );
 }
 
+/** The comments on the things of a view. */
+export async function threadsOf(api: Api, view: View): Promise<{ place: string; id: string; texts: string }[]> {
+  const threads = [...new Set(view.map(({ place }) => place))].map(async (place) =>
+    (await api.comments(nameOf(place))).comments.map(({ id, text, otherTexts = [] }) => ({
+      place,
+      id,
+      texts: [text, ...otherTexts].sort().join(),
+    })),
+  );
+  return (await Promise.all(threads)).flat();
+}
+
 /** The things in a mirror or an export. */
 export function filesIn(dir: string): { thing: string; path: string; text: string }[] {
   return (existsSync(dir) ? readdirSync(dir, { recursive: true, withFileTypes: true }) : []).flatMap((entry) => {

@@ -28,6 +28,18 @@ export interface Register {
   readonly writes: (Moment & { readonly value: string })[];
 }
 
+export interface Comment {
+  readonly id: string;
+  readonly thing: string;
+  /** A deletion has no text. */
+  readonly writes: (Moment & { readonly text?: string })[];
+}
+
+interface Paper {
+  readonly words: string;
+  isRevoked: boolean;
+}
+
 export class World {
   readonly model = new Model();
   team!: VirtualTeam;
@@ -35,11 +47,15 @@ export class World {
   readonly readers = new Set<Device>();
   /** The time at the end of each step. */
   readonly times = new Map<number, string>();
-  /** The following four are listed by the step that made them. */
+  /** The following six are listed by the step that made them. */
   readonly jobs = new Map<number, { readonly device: Device; readonly id: string }>();
   readonly backups = new Map<number, Moment & { readonly file: string; readonly view: View }>();
   readonly imports = new Map<number, string>();
   readonly workingCopies = new Map<number, Moment & { readonly device: Device; readonly path: string }>();
+  readonly comments = new Map<number, Comment>();
+  readonly papers = new Map<number, Paper>();
+  /** The devices that recovery words have made administrators. */
+  readonly recovered = new Map<Device, Paper>();
   readonly mirrors = new Map<Device, Moment & { readonly dir: string; readonly bucket: string }>();
   /** The thing of each permanent id. */
   readonly labels = new Map<string, string>();
@@ -130,12 +146,11 @@ export class World {
           'Ed25519',
           createHash('sha256').update(`${this.#seed} ${name}`).digest(),
         );
-        return {
-          identity: { signer: fakeSigner(identityOf(key).peerId) },
-          protectedBy: null,
-          protect: refuse,
-          replace: refuse,
-        };
+        const real = identityOf(key);
+        const fake = fakeSigner(real.peerId);
+        // Recovery words sign with a real key.
+        const verify: typeof fake.verify = (...signed) => fake.verify(...signed) || real.signer.verify(...signed);
+        return { identity: { signer: { ...fake, verify } }, protectedBy: null, protect: refuse, replace: refuse };
       },
       openStore: async (dir) => {
         const store = await parts.openStore(dir);
