@@ -23,7 +23,7 @@ async function withWords(t: TestContext, benIs: Access = 'editor', cleoIs: Acces
         assert.equal(shown.join(' '), expected, `${device.name} shows ${shown.join(' ')}`);
       }
     }, 60_000);
-  await ada.call('put', { bucket: 'notes', key: 'saw', value: 'Goggles', contentType: 'text/plain' });
+  await ada.call('put', { bucket: 'notes', key: 'saw', value: 'Goggles', encoding: 'utf8', contentType: 'text/plain' });
   await ada.call('enableAccess', { enabled: true });
   await grant(ada, ben, benIs);
   await grant(ada, cleo, cleoIs);
@@ -54,7 +54,13 @@ test('a reader that alone survives recovers, writes and invites', async (t) => {
   await cleo.call('useRecovery', sheet);
   for (const lost of [ada, ben]) await remove(cleo, lost);
   await agree('removed removed admin', [cleo]);
-  await cleo.call('put', { bucket: 'notes', key: 'drill', value: 'Gloves', contentType: 'text/plain' });
+  await cleo.call('put', {
+    bucket: 'notes',
+    key: 'drill',
+    value: 'Gloves',
+    encoding: 'utf8',
+    contentType: 'text/plain',
+  });
   const dan = await team.join('dan', cleo);
   assert.equal((await dan.call('get', { bucket: 'notes', key: 'saw' })).siblings[0]?.value, 'Goggles');
 });

@@ -5,6 +5,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import BackupStatus from '../../exchange/backups/BackupStatus.svelte';
   import ClosingCard from '../../status/copies/ClosingCard.svelte';
+  import EncryptionStatus from '../../status/encryption/EncryptionStatus.svelte';
   import DeviceList from '../../status/panel/DeviceList.svelte';
   import RecentJobs from '../../status/panel/RecentJobs.svelte';
   import { t } from '../messages.ts';
@@ -35,6 +36,7 @@
     {#if !app.isAlone}<DeviceList {close} />{/if}
     {#if !app.isPhone}
       <BackupStatus {close} />
+      <EncryptionStatus />
       <Suggestions />
     {/if}
   {/if}
