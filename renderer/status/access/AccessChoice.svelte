@@ -25,7 +25,7 @@
   }
 </script>
 
-<div class="choice">
+<div class={['choice', { covered: words === 'creating' }]}>
   <label>
     {t('newDevice')}
     <select bind:this={select} bind:value data-testid="access-choice">
@@ -49,6 +49,11 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: var(--space-3);
+  }
+
+  /* All dialogs share one layer, so the invitation would show around the words. */
+  :global(.dialog):has(.covered) {
+    opacity: 0;
   }
 
   label {

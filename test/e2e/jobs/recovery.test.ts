@@ -67,7 +67,16 @@ test('printed words make a reader the administrator', TIMEOUT, async () => {
   await field.fill(words.map((word, index) => `${index + 1}. ${word.toUpperCase()}`).join('\n'));
   await page.getByTestId('use-words').click();
   await page.getByTestId('enter-words-dialog').waitFor({ state: 'detached' });
-  await page.getByTestId('invite').waitFor();
+  await page.getByTestId('remove-member').click();
+  await page.getByTestId('revokes-words').waitFor();
+  await screenshot(page, 'revokes-words');
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Remove/ })
+    .click();
+  await page.getByRole('button', { name: 'Create recovery words…' }).waitFor();
+  await page.getByTestId('invite').click();
+  await page.getByTestId('invite-link').waitFor();
   await assertForgotten(page, words);
   await close(ben);
 });
