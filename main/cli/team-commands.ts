@@ -101,6 +101,7 @@ export async function status(call: Invocation): Promise<ExitCode> {
         ['deletions to forget', deletionsText(now.reaping)],
         ['read only', now.disk.readOnly],
         ['quarantine', now.quarantine],
+        ['disk encryption', now.disk.encryption?.state],
         ...now.listen.map((address) => ['listens', address]),
         ...now.warnings.map((warning) => ['warning', warning]),
         ...absent,

@@ -1,5 +1,6 @@
 /** The team: its members, its ring, invites and pairing. */
 import type { DialResult } from './doctor-report.ts';
+import type { DiskEncryption } from './encryption.ts';
 import type { Phrase } from './phrase.ts';
 import type { MemberConnection } from './relay.ts';
 
@@ -104,6 +105,8 @@ export interface MemberInfo {
   readonly clockOffsetMs: number | null;
   /** The member's last known release; `null` if unknown. */
   readonly release: string | null;
+  /** Absent in the answers of releases up to 0.3. */
+  readonly encryption?: DiskEncryption;
   readonly self: boolean;
 }
 

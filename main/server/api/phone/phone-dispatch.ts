@@ -18,6 +18,7 @@ const PHONE_EVENTS: ReadonlySet<ApiEvent['type']> = new Set([
   'typing',
   'job',
   'due',
+  'comments',
   'schema',
   'title',
   'members',
