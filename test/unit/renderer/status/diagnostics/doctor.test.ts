@@ -36,6 +36,7 @@ function statusOf({
   const underWay = Array.from({ length: sources }, () => ({ peer: 'p', direction: 'in', partitions: 1 }));
   return {
     team: standing === null ? null : { teamId: 't', name: 'T', partitions: 64 },
+    teamAccess: { own: 'admin' },
     membership: standing === null ? null : { status: standing, removed: null },
     counts: { members, alive, keys },
     quarantine: quarantine ?? null,
