@@ -21,6 +21,10 @@ export default {
     [one] Die Rechte lassen sich noch nicht einschalten. Ringleaf muss auf { $names } aktualisiert werden, und das Gerät muss einmal online sein.
    *[other] Die Rechte lassen sich noch nicht einschalten. Ringleaf muss auf { $names } aktualisiert werden, und die Geräte müssen einmal online sein.
   }`,
+    peopleNeedUpdate: `{ $count ->
+    [0] Frühere Namen lassen sich nicht ändern, während ein Gerät mit einem älteren Ringleaf beitritt.
+   *[other] Frühere Namen lassen sich noch nicht ändern. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.
+  }`,
     commentsNeedUpdate: `{ $count ->
     [0] Kommentare sind nicht möglich, während ein Gerät mit einem älteren Ringleaf beitritt.
    *[other] Kommentare sind noch nicht möglich. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.

@@ -23,6 +23,10 @@ export const t = translator('memberErrors', {
     [one] Access cannot be switched on yet. Update Ringleaf on { $names }, and let that device be online once.
    *[other] Access cannot be switched on yet. Update Ringleaf on { $names }, and let those devices be online once.
   }`,
+  peopleNeedUpdate: `{ $count ->
+    [0] Former names cannot be changed while a device with an older Ringleaf is joining.
+   *[other] Former names cannot be changed yet. Update Ringleaf on { $names }, and go online there once.
+  }`,
   commentsNeedUpdate: `{ $count ->
     [0] Comments cannot be written while a device with an older Ringleaf is joining.
     [one] Comments cannot be written yet. Update Ringleaf on { $names }, and let that device be online once.
