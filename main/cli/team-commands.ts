@@ -240,7 +240,11 @@ export async function join(call: Invocation): Promise<ExitCode> {
 
 /** Shows the names, and sets those given as options. An empty `--person` clears the user's name. */
 export async function names(call: Invocation): Promise<ExitCode> {
-  return call.print(await call.api.rename({ name: call.option('name'), ...personGiven(call) }), (now) =>
+  const same = call.option('same-person');
+  if (same !== undefined && same !== 'true' && same !== 'false')
+    throw new CliError(1, '--same-person is true or false');
+  const change = { name: call.option('name'), ...personGiven(call), ...(same && { samePerson: same === 'true' }) };
+  return call.print(await call.api.rename(change), (now) =>
     table(
       ['what', 'now'],
       [

@@ -1,8 +1,11 @@
 /** This device's names, key and phones. */
 
 export interface DeviceCalls {
-  /** Names this device or its user; `null` clears the user. Fails with `OVERLOADED` after 500 changes since the start. */
-  rename: (params: { readonly name?: string; readonly person?: string | null }) => {
+  /**
+   * Names this device or its user; `null` clears the user. Fails with `OVERLOADED` after 500 changes since the start.
+   * `samePerson` keeps the old name as a former name. It defaults to true unless another device uses either name.
+   */
+  rename: (params: { readonly name?: string; readonly person?: string | null; readonly samePerson?: boolean }) => {
     readonly name: string;
     readonly person: string | null;
   };
@@ -14,8 +17,8 @@ export interface DeviceCalls {
    * Creates a single-use code, valid for ten minutes, that admits one phone. `host` is the local address to listen on.
    */
   addPhone: (params: PhoneChoice) => NewPhone;
-  /** Takes effect immediately, also on the phone's open pages. */
-  changePhone: (params: { readonly phoneId: string; readonly readOnly: boolean }) => Phones;
+  /** Takes effect immediately, also on the phone's open pages. `samePerson` is as for `rename`. */
+  changePhone: (params: PhoneChange & { readonly phoneId: string; readonly samePerson?: boolean }) => Phones;
   /** Revokes the phone's key immediately. */
   removePhone: (params: { readonly phoneId: string }) => Phones;
 }
@@ -39,10 +42,15 @@ export interface AccessInfo {
 /** How to protect the key file: with a passphrase, with the system keychain, or not at all (`null`). */
 export type KeyChoice = { readonly passphrase: string | null } | { readonly keychain: true };
 
-export interface PhoneChoice {
+export interface PhoneChoice extends PhoneChange {
   readonly name: string;
   readonly host?: string;
+}
+
+export interface PhoneChange {
   readonly readOnly?: boolean;
+  /** The phone's user, for reminders and comments; `null` for the computer's user. */
+  readonly person?: string | null;
 }
 
 /** A phone on the local network that may use this member's window. Each phone has its own key. */
@@ -54,6 +62,8 @@ export interface PhoneInfo {
   /** When the phone was last connected; `null` until its code is scanned. */
   readonly seenAt: string | null;
   readonly isHere: boolean;
+  /** `null` if the computer's user uses the phone. */
+  readonly person: string | null;
   /** The phone's own setting. On a reader's computer, no phone can write. */
   readonly readOnly: boolean;
   /** When the key expires if it stays unused. Before the code is scanned, when the code expires. */
@@ -82,7 +92,7 @@ export interface PhoneRegistry {
   /** @param init `host`: one of `hosts`. @throws ApiError `NO_TEAM`, `BAD_REQUEST`, `OVERLOADED`. */
   add(init: PhoneChoice): Promise<NewPhone>;
   /** @throws ApiError `NOT_FOUND`, `STORE_READ_ONLY`. */
-  setReadOnly(phoneId: string, readOnly: boolean): Promise<Phones>;
+  change(phoneId: string, change: PhoneChange): Promise<Phones>;
   /** Revokes the key and closes the phone's open pages. @throws ApiError `NOT_FOUND`, `STORE_READ_ONLY`. */
   remove(phoneId: string): Promise<Phones>;
 }

@@ -34,6 +34,14 @@ export interface Person {
   readonly devices: readonly PersonDevice[];
 }
 
+/** A change of the user of this device, or of its phone `phoneId`. */
+export interface PersonChange {
+  readonly from: string | null;
+  readonly to: string | null;
+  readonly samePerson?: boolean | undefined;
+  readonly phoneId?: string;
+}
+
 export interface PersonDevice {
   readonly kind: 'computer' | 'phone';
   readonly name: string;

@@ -12,6 +12,7 @@ import type {
   InviteFacts,
   InviteInfo,
   LeaveResult,
+  MemberInfo,
   NeighboursInfo,
   NewInvite,
   Params,
@@ -40,6 +41,7 @@ import type { PairingGuest } from './pairing-guest.ts';
 import type { PairingHost } from './pairing-host.ts';
 import type { RelaySetting } from './relay-setting.ts';
 import { t } from '../shared/messages/access.ts';
+import { t as peopleText } from '../shared/messages/people.ts';
 import type { TeamNetwork } from './network.ts';
 
 export interface TeamHost extends MembersHost {
@@ -69,12 +71,14 @@ export interface TeamServices {
 
 const PARTITIONS_DEFAULT = 1024;
 const LEAVE_TIMEOUT_MS_DEFAULT = 20_000;
+const CHANGED_MEMBERS_MAX = 100;
 const INVITE_CHARS_MAX = 4_096;
 const INVITE_EXPIRES_S_DEFAULT = 24 * 3_600;
 const INVITE_EXPIRES_S_MAX = 30 * 24 * 3_600;
 const PAIRING_S_MAX = PAIRING_OPEN_MAX_MS / 1_000;
 
 export const invite = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(INVITE_CHARS_MAX));
+const memberIds = v.pipe(v.array(memberId), v.minLength(1), v.maxLength(CHANGED_MEMBERS_MAX));
 const address = v.pipe(text(ADDRESS_BYTES_MAX), v.transform(toDialAddress));
 const partitions = v.pipe(
   v.number(),
@@ -150,6 +154,32 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
     async handle(host, { member }) {
       await execute(engineOf(host), { kind: 'remove-member', member }, 'removed');
       return findMember(host, member);
+    },
+  },
+  removeMembers: {
+    needs: 'admin',
+    params: v.strictObject({ members: memberIds }),
+    http: { method: 'POST', path: '/v1/members/remove', summary: 'Remove several members', errors: ['NOT_FOUND'] },
+    handle(host, { members }) {
+      if (members.includes(host.memberId)) throw new ApiError('BAD_REQUEST', peopleText.phrase('removesItself'));
+      return changeEach(host, members, (member) =>
+        execute(engineOf(host), { kind: 'remove-member', member }, 'removed'),
+      );
+    },
+  },
+  setMembersAccess: {
+    needs: 'admin',
+    params: v.strictObject({ members: memberIds, access, force: flag }),
+    http: {
+      method: 'PUT',
+      path: '/v1/members/access',
+      summary: 'Grant several members their access',
+      errors: ['NOT_FOUND'],
+    },
+    handle(host, { members, ...grant }) {
+      const engine = engineOf(host);
+      if (!engine.standing().isAccessOn) throw new ApiError('BAD_REQUEST', t.phrase('accessOff'));
+      return changeEach(host, members, (member) => execute(engine, { kind: 'grant', member, ...grant }, 'granted'));
     },
   },
   ring: {
@@ -322,6 +352,17 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
     },
   },
 });
+
+/** Checks all ids first. This device comes last, because it may lose the right to change the others. */
+async function changeEach(
+  host: TeamHost,
+  members: readonly string[],
+  change: (member: string) => Promise<unknown>,
+): Promise<readonly MemberInfo[]> {
+  const found = [...new Set(members)].map((member) => findMember(host, member));
+  for (const one of found.toSorted((a, b) => Number(a.self) - Number(b.self))) await change(one.memberId);
+  return found.map((one) => findMember(host, one.memberId));
+}
 
 async function listInvites(host: TeamHost): Promise<readonly InviteInfo[]> {
   const invites = await host.session.invites.list();

@@ -1,7 +1,7 @@
 /** Calls that configure this device: its names, its key and its phones. */
 import * as v from 'valibot';
 import { PASSPHRASE_CHARS_MAX, PASSPHRASE_CHARS_MIN } from '../../../p2p/bounds.ts';
-import type { AccessInfo, KeyChoice, PhoneRegistry } from '../../contract/index.ts';
+import type { AccessInfo, KeyChoice, PersonChange, PhoneRegistry } from '../../contract/index.ts';
 import { defineCalls } from '../engine/call.ts';
 import { flag, hexId, noParams, optional, person, title } from '../formats/schemas.ts';
 import type { NameChange } from './own-names.ts';
@@ -11,6 +11,7 @@ export interface DeviceHost {
   /** The device's user; `null` if none was given. */
   readonly person: string | null;
   readonly phones: PhoneRegistry;
+  readonly session: { readonly people: { renamed(change: PersonChange): void } };
   /** @throws ApiError `BAD_REQUEST`, `OVERLOADED`, `STORE_READ_ONLY`. */
   rename(change: NameChange): Promise<void>;
   /** @throws ApiError `KEYCHAIN_UNAVAILABLE`. */
@@ -40,7 +41,7 @@ const keyChoice = v.pipe(
 export const DEVICE_CALLS = defineCalls<DeviceHost>()({
   rename: {
     needs: 'reader',
-    params: v.strictObject({ name: optional(title()), person: optional(person) }),
+    params: v.strictObject({ name: optional(title()), person: optional(person), samePerson: flag }),
     http: { method: 'PUT', path: '/v1/names', summary: 'Set the names of this device and its user' },
     async handle(host, change) {
       await host.rename(change);
@@ -70,20 +71,30 @@ export const DEVICE_CALLS = defineCalls<DeviceHost>()({
       name: title(),
       host: optional(v.pipe(v.string(), v.ip('an IP address'))),
       readOnly: flag,
+      person: optional(person),
     }),
     http: { method: 'POST', path: '/v1/phones', summary: 'Create a link that admits one phone' },
     handle: (host, phone) => host.phones.add(phone),
   },
   changePhone: {
     needs: 'reader',
-    params: v.strictObject({ phoneId: hexId(16), readOnly: v.boolean() }),
+    params: v.pipe(
+      v.strictObject({ phoneId: hexId(16), readOnly: flag, person: optional(person), samePerson: flag }),
+      v.check((change) => 'readOnly' in change || 'person' in change, 'readOnly or person'),
+    ),
     http: {
       method: 'PUT',
       path: '/v1/phones/:phoneId',
-      summary: 'Choose whether a phone may only read',
+      summary: 'Choose who uses a phone, and whether it may only read',
       errors: ['NOT_FOUND'],
     },
-    handle: (host, { phoneId, readOnly }) => host.phones.setReadOnly(phoneId, readOnly),
+    async handle(host, { phoneId, samePerson, ...change }) {
+      const before = host.phones.list().phones.find((one) => one.phoneId === phoneId && one.seenAt !== null);
+      const phones = await host.phones.change(phoneId, change);
+      if (before !== undefined && change.person !== undefined)
+        host.session.people.renamed({ from: before.person, to: change.person ?? host.person, samePerson, phoneId });
+      return phones;
+    },
   },
   removePhone: {
     needs: 'reader',

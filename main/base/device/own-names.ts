@@ -5,6 +5,7 @@
  *     device   --name, else the saved name, else the host name
  *     person   --person ("" clears it), else the saved name, else none
  */
+import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
 import { isPersonName } from '../../../p2p/index.ts';
 import { storedTitle } from '../formats/schemas.ts';
@@ -14,6 +15,7 @@ import { openSettings, type SettingsFile } from './settings-file.ts';
 const form = v.object({
   name: v.exactOptional(storedTitle),
   person: v.exactOptional(v.pipe(v.string(), v.check(isPersonName))),
+  formerPerson: v.exactOptional(v.pipe(v.string(), v.check(isPersonName))),
 });
 
 /** The saved names. */
@@ -28,6 +30,7 @@ export interface Names {
 export interface NameChange {
   readonly name?: string;
   readonly person?: string | null;
+  readonly samePerson?: boolean;
 }
 
 export class OwnNames {
@@ -45,12 +48,18 @@ export class OwnNames {
     const file = await openSettings(dataDir, 'names.json', form);
     const name = start.isNamed ? start.name : (file.value?.name ?? start.name);
     const names = new OwnNames(file, { name, person: file.value?.person });
-    if (start.person !== undefined) await names.save({ person: start.person });
+    if (start.person !== undefined && start.person !== names.current.person)
+      await names.save({ person: start.person }, names.formerPerson ?? names.current.person);
     return names;
   }
 
   get unreadable(): readonly string[] {
     return this.#file.unreadable();
+  }
+
+  /** The name that `--person` replaced. It stays on disk until the next `save`, so that a failed start keeps it. */
+  get formerPerson(): string | undefined {
+    return this.#kept.formerPerson;
   }
 
   get current(): Names {
@@ -63,12 +72,16 @@ export class OwnNames {
   }
 
   /** Applies the change immediately, and resolves when it is on disk. */
-  async save(change: NameChange): Promise<void> {
+  async save(change: NameChange, formerPerson?: string): Promise<void> {
     this.#now = this.with(change);
     const { person } = this.#now;
     const name = change.name ?? this.#kept.name;
-    const kept = { ...(name !== undefined && { name }), ...(person !== undefined && { person }) };
-    if (kept.name === this.#kept.name && kept.person === this.#kept.person) return;
+    const kept = {
+      ...(name !== undefined && { name }),
+      ...(person !== undefined && { person }),
+      ...(formerPerson !== undefined && { formerPerson }),
+    };
+    if (isDeepStrictEqual(kept, this.#kept)) return;
     await this.#file.write(kept);
     this.#kept = kept;
   }

@@ -15,7 +15,8 @@ export interface Call<Name extends CallName, Host, Schema extends v.GenericSchem
   readonly params: Schema;
   /** Runs before `params`, to reject input with another error than `BAD_REQUEST`. */
   readonly precheck?: (params: unknown) => void;
-  readonly handle: (host: Host, params: v.InferOutput<Schema>) => Result<Name> | Promise<Result<Name>>;
+  /** `phone` is the phone that makes the call. */
+  readonly handle: (host: Host, params: v.InferOutput<Schema>, phone?: Phone) => Result<Name> | Promise<Result<Name>>;
   readonly http?: JsonRoute<Name>;
   /** Allows the call on phones. A function also removes what a phone must not see from the result. */
   readonly phone?: true | ((result: Result<Name>, phone: Phone) => Result<Name>);
@@ -24,6 +25,8 @@ export interface Call<Name extends CallName, Host, Schema extends v.GenericSchem
 export interface Phone {
   readonly name: string;
   readonly isReadOnly: boolean;
+  /** `null` if the computer's user uses the phone. */
+  readonly person: string | null;
 }
 
 export type Method = 'GET' | 'PUT' | 'POST' | 'PATCH' | 'DELETE';

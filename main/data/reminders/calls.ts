@@ -35,7 +35,7 @@ export const REMINDER_CALLS = defineCalls<RemindersHost>()({
       query: { for: 'text', days: 'number', limit: 'number' },
     },
     phone: true,
-    handle: (host, query) => host.session.reminders.due(query),
+    handle: (host, query, phone) => host.session.reminders.due(query, phone),
   },
   markDone: {
     needs: 'editor',

@@ -1,7 +1,8 @@
 /** Derives what is due from the declared reminders and the dates in the search index. */
-import type { ColumnSpec, DueItem, Reminder, TableSchema } from '../../contract/index.ts';
+import type { ColumnSpec, DueItem, PeopleList, Reminder, TableSchema } from '../../contract/index.ts';
 import { conditionColumn, intervalColumn, meetsCondition, repeatOfRow } from '../../shared/columns/reminder-rules.ts';
 import { rowTitle, titleColumn } from '../../shared/columns/roles.ts';
+import { nameResolver } from '../../shared/people/names.ts';
 import type { DatedRow, DateQuery } from '../search/protocol.ts';
 import { addDays, daysBetween, isDay } from './days.ts';
 import { DONE, stateField } from './state-field.ts';
@@ -16,18 +17,15 @@ export interface ReminderColumn extends Reminder {
 
 export interface Derived {
   readonly item: DueItem;
-  /** Whether the reminder is for this device's user, or for everybody. */
+  /** Whether the reminder is for `me`, or for everybody. */
   readonly isMine: boolean;
   /** Whether the reminder has begun. */
   readonly isReminding: boolean;
 }
 
-export interface Sources {
+export interface Sources extends Pick<PeopleList, 'people' | 'me'> {
   readonly today: string;
   readonly dated: (query: DateQuery) => Promise<readonly DatedRow[]>;
-  /** The user names of the team's devices. */
-  readonly people: readonly string[];
-  readonly me: string | undefined;
 }
 
 /** A reminder whose person column was deleted or changed its kind is for everybody. */
@@ -52,8 +50,9 @@ export async function dueItems(
   days: number,
   { today, dated, people, me }: Sources,
 ): Promise<readonly Derived[]> {
-  const known = new Map(people.map((name) => [folded(name), name]));
-  const self = me === undefined ? undefined : known.get(folded(me));
+  const resolve = nameResolver(people);
+  // The reminders of somebody without a device go to everybody.
+  const known = new Set(people.flatMap(({ name, devices }) => (devices.length > 0 ? name : [])));
   const byColumn = columns.map(async (column) => {
     const { bucket, field, label, daysBefore = 0, repeat, reads } = column;
     const fields = [column.person, ...Object.values(reads).map((one) => one?.field)].filter((one) => one !== undefined);
@@ -68,13 +67,13 @@ export async function dueItems(
     for (const { key, day, time, values } of rows) {
       const { name, isMet, ...own } = readRow(column, new Map(fields.map((one, at) => [one, values[at]])));
       if (!isDay(day) || !isMet) continue;
-      const person = (name === undefined ? undefined : known.get(folded(name))) ?? null;
+      const person = name !== undefined && known.has(resolve(name)) ? resolve(name) : null;
       const inDays = daysBetween(today, day);
       // Siblings may agree on the date and name different people. Each of them is reminded.
       if (found.get(day + key)?.isMine === true) continue;
       found.set(day + key, {
         item: { bucket, key, field, date: day, ...(time !== '' && { time }), label, inDays, person, ...own },
-        isMine: person === null || person === self,
+        isMine: person === null || person === me,
         isReminding: inDays <= daysBefore,
       });
     }
@@ -107,8 +106,4 @@ function compare(a: DueItem, b: DueItem): number {
     order(a.key, b.key) ||
     order(a.field, b.field)
   );
-}
-
-function folded(name: string): string {
-  return name.trim().normalize('NFC').toLowerCase();
 }

@@ -7,16 +7,18 @@
  */
 import { isActive, type MemberId } from '../../../p2p/index.ts';
 import type { DueList, DueQuery, NewReminders, TableSchema } from '../../contract/index.ts';
+import type { Phone } from '../../base/engine/call.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { localDay } from '../../base/formats/timestamp.ts';
+import type { People } from '../people/people.ts';
 import type { LinkIndex } from '../search/search.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { dueItems, remindersIn, type Derived, type ReminderColumn } from './due-items.ts';
 import { Shown, type ShownPorts } from './shown.ts';
 
 export interface RemindersInit extends ShownPorts {
-  readonly engine: Pick<Engine, 'onNotice' | 'members' | 'personOf'>;
-  readonly self: MemberId;
+  readonly engine: Pick<Engine, 'onNotice' | 'members'>;
+  readonly people: Pick<People, 'list' | 'onChange'>;
   /** Opens the index, which a team without reminders does not need. */
   readonly index: () => Pick<LinkIndex, 'catchUp' | 'dated' | 'takeDatedChange'>;
   readonly listSchemas: () => Promise<readonly { readonly bucket: string; readonly schema: TableSchema }[]>;
@@ -72,6 +74,7 @@ export class Reminders {
     this.#today = localDay(this.#tickWallMs);
     this.#wokeMs = clock.nowMs();
     scope.every(TICK_MS, () => this.#tick());
+    scope.onStop(init.people.onChange(() => this.#notePeople()));
     scope.onStop(
       init.onSchemaChange(() => {
         this.#forgetColumns();
@@ -80,15 +83,18 @@ export class Reminders {
     );
     scope.onStop(
       init.engine.onNotice((notice) => {
-        // The people may have changed, and a device that has finished joining lists more schemas.
+        // A device that has finished joining lists more schemas.
         if (notice.kind === 'members') this.#forgetColumns();
         else if ('context' in notice && 'by' in notice && this.#buckets.has(notice.bucket)) this.#noteWrite();
       }),
     );
   }
 
-  async due({ for: whom = 'me', days = DAYS_DEFAULT, limit = LIMIT_DEFAULT }: DueQuery): Promise<DueList> {
-    const { today, columns, found, complete } = await this.#derive(days);
+  async due(
+    { for: whom = 'me', days = DAYS_DEFAULT, limit = LIMIT_DEFAULT }: DueQuery,
+    phone?: Phone,
+  ): Promise<DueList> {
+    const { today, columns, found, complete } = await this.#derive(days, phone);
     const listed = found.filter(({ isMine }) => isMine || whom === 'all');
     return {
       today,
@@ -127,21 +133,21 @@ export class Reminders {
 
   async #derive(
     days: number,
+    phone?: Phone,
   ): Promise<{
     readonly today: string;
     readonly columns: readonly ReminderColumn[];
     readonly found: readonly Derived[];
     readonly complete: boolean;
   }> {
-    const { engine, self } = this.#init;
     const columns = await this.#readColumns();
     const today = localDay(this.#scope.clock.wallMs());
     if (columns.length === 0) return { today, columns, found: [], complete: true };
     const { catchUp, dated } = this.#init.index();
     const complete = await catchUp(INDEX_WAIT_MS);
     this.#isChanged ||= !complete;
-    const people = this.#team().flatMap((member) => engine.personOf(member) ?? []);
-    const found = await dueItems(columns, days, { today, dated, people, me: engine.personOf(self) });
+    const { people, me } = await this.#init.people.list(phone);
+    const found = await dueItems(columns, days, { today, dated, people, me });
     return { today, columns, found, complete };
   }
 
@@ -169,6 +175,12 @@ export class Reminders {
 
   #team(): readonly MemberId[] {
     return this.#init.engine.members().flatMap(({ record }) => (isActive(record.status) ? [record.member] : []));
+  }
+
+  /** A new name arrives shortly before its alias. Notifications wait for both, or they would go to everybody. */
+  #notePeople(): void {
+    this.#isChanged = true;
+    this.#changedMs = this.#scope.clock.nowMs();
   }
 
   #noteWrite(): void {

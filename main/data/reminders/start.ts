@@ -1,10 +1,11 @@
 /** Connects `Reminders` to a running member. */
-import { COLUMNS_BUCKET, type MemberId, type Store } from '../../../p2p/index.ts';
+import { COLUMNS_BUCKET, type Store } from '../../../p2p/index.ts';
 import { listSchemas } from '../columns/schemas.ts';
 import type { Engine, Ownership } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import type { MovePorts } from '../moves/move-log.ts';
 import { movedTo } from '../moves/trail.ts';
+import type { People } from '../people/people.ts';
 import type { Search } from '../search/search.ts';
 import { Reminders } from './reminders.ts';
 
@@ -14,17 +15,17 @@ export interface ReminderParts {
   readonly store: Pick<Store, 'meta' | 'commit'>;
   readonly search: Pick<Search, 'linkIndex'>;
   readonly moves: MovePorts;
-  readonly self: MemberId;
+  readonly people: People;
 }
 
 export function startReminders(
   scope: Scope,
-  { engine, ownership, store, search, moves, self }: ReminderParts,
+  { engine, ownership, store, search, moves, people }: ReminderParts,
 ): Reminders {
   return new Reminders(scope, {
     engine,
     store,
-    self,
+    people,
     index: () => search.linkIndex(),
     listSchemas: () => listSchemas(engine),
     onSchemaChange: (handler) => engine.onKeyChange(COLUMNS_BUCKET, handler),

@@ -13,7 +13,7 @@ import type {
 } from '../../contract/index.ts';
 import { toApiEvent } from '../../base/engine/outcomes.ts';
 import { requireAccess } from '../../base/engine/access.ts';
-import { engineOf } from '../../base/engine/call.ts';
+import { engineOf, type Phone } from '../../base/engine/call.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { writeKey } from '../../data/files/calls.ts';
 import type { FileLinks } from '../../data/files/file-links.ts';
@@ -32,7 +32,7 @@ export type Backend = CallHost & {
 
 export interface Dispatch {
   /** @throws ApiError for every expected failure. */
-  call<C extends CallName>(name: C, params: unknown): Promise<Result<C>>;
+  call<C extends CallName>(name: C, params: unknown, phone?: Phone): Promise<Result<C>>;
   /** For HTTP routes that write without a call. @throws ApiError `FORBIDDEN`. */
   require(needed: Access): void;
   /** Runs `get` without encoding the values for JSON. */
@@ -83,7 +83,7 @@ export function createDispatch(backend: Backend): Dispatch {
     return packTokens(engine, await handle(whole instanceof Promise ? await whole : whole));
   };
   return {
-    call: <C extends CallName>(name: C, params: unknown): Promise<Result<C>> =>
+    call: <C extends CallName>(name: C, params: unknown, phone?: Phone): Promise<Result<C>> =>
       measured(name, () => {
         const call: (typeof CALLS)[C] = CALLS[name];
         const { needs } = call;
@@ -91,7 +91,7 @@ export function createDispatch(backend: Backend): Dispatch {
         call.precheck?.(params);
         const checked = checkParams(call.params, params);
         if (typeof needs === 'function') requireAccess(backend.engine(), needs(checked));
-        return withWholeTokens(checked, (whole) => call.handle(backend, whole));
+        return withWholeTokens(checked, (whole) => call.handle(backend, whole, phone));
       }),
     require: (needed) => requireAccess(backend.engine(), needed),
     read: (params) =>

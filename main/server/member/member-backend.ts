@@ -70,6 +70,9 @@ export interface MemberBackend extends Backend {
   online(): Promise<void>;
 }
 
+/** No event reports that a phone's key has expired. */
+const PHONE_EXPIRY_CHECK_MS = 3_600_000;
+
 /** Creates the backend, and resumes the stored team if there is one. */
 export async function openBackend(scope: Scope, init: BackendInit): Promise<MemberBackend> {
   const backend = new LocalBackend(scope, init);
@@ -157,7 +160,7 @@ class LocalBackend implements MemberBackend {
       localState,
       log,
       lifecycle: this.#lifecycle,
-      namePerson: (person) => this.rename({ person }),
+      namePerson: (person) => this.rename({ person, samePerson: false }),
     });
   }
 
@@ -208,6 +211,13 @@ class LocalBackend implements MemberBackend {
 
   async resume(): Promise<void> {
     await this.#lifecycle.resume();
+    const { names, log } = this.#init;
+    if (names.formerPerson !== undefined) {
+      this.#lifecycle.session?.people.renamed({ from: names.formerPerson, to: this.person });
+      await names.save({}).catch((error: unknown) => log('warn', 'The names could not be kept.', { err: error }));
+    }
+    this.scope.onStop(this.onEvent(({ type }) => type === 'phones' && this.#reportPhones()));
+    this.scope.every(PHONE_EXPIRY_CHECK_MS, () => this.#reportPhones(), 0);
     await this.editing.resume();
     await this.backups.resume();
   }
@@ -308,10 +318,22 @@ class LocalBackend implements MemberBackend {
     return this.#lifecycle.leave(choice);
   }
 
+  /** Shows the team the phones that have a key. */
+  #reportPhones(): void {
+    const reports = this.#lifecycle.session?.reports;
+    const phones = this.phones
+      .list()
+      .phones.filter(({ seenAt }) => seenAt !== null)
+      .map(({ phoneId, name, person, readOnly }) => ({ id: phoneId, name, person, isReadOnly: readOnly }));
+    if (phones.length > 0 || reports?.of(this.memberId).phones !== undefined) reports?.publish({ phones });
+  }
+
   async #rename(change: NameChange): Promise<void> {
     const { names } = this.#init;
     const engine = this.engine();
     if (engine !== undefined) expect(await engine.execute({ kind: 'rename', ...names.with(change) }), 'renamed');
+    const to = names.with(change).person ?? null;
+    this.#lifecycle.session?.people.renamed({ from: this.person, to, samePerson: change.samePerson });
     try {
       await names.save(change);
     } catch (error) {

@@ -4,7 +4,7 @@ import { codeOf } from '../../../base/disk/local-file.ts';
 import { toIso } from '../../../base/engine/outcomes.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import { noTeam } from '../../../base/engine/call.ts';
-import type { NewPhone, PhoneChoice, PhoneInfo, Phones } from '../../../contract/index.ts';
+import type { NewPhone, PhoneChange, PhoneChoice, PhoneInfo, Phones } from '../../../contract/index.ts';
 import type { Dispatch } from '../dispatch.ts';
 import type { PhoneRegistry } from '../../../contract/index.ts';
 import type { Dismissal } from '../socket/socket.ts';
@@ -104,7 +104,7 @@ export class OwnPhones implements PhoneRegistry {
   }
 
   list(): Phones {
-    const phones = this.#keys.phones.map(({ phoneId, name, madeAt, seenAt, readOnly }): PhoneInfo => {
+    const phones = this.#keys.phones.map(({ phoneId, name, madeAt, seenAt, readOnly, person = null }): PhoneInfo => {
       const isHere = this.#open.has(phoneId);
       const seen = isHere ? this.#scope.clock.wallMs() : seenAt;
       return {
@@ -113,19 +113,23 @@ export class OwnPhones implements PhoneRegistry {
         madeAt: toIso(madeAt),
         seenAt: toIso(seen),
         isHere,
+        person,
         readOnly,
         expiresAt: toIso(seen + KEY_IDLE_MS),
       };
     });
-    const expected = this.#keys.expected.map(({ phoneId, name, madeAt, expiresAt, readOnly }): PhoneInfo => ({
-      phoneId,
-      name,
-      madeAt: toIso(madeAt),
-      seenAt: null,
-      isHere: false,
-      readOnly,
-      expiresAt: toIso(expiresAt),
-    }));
+    const expected = this.#keys.expected.map(
+      ({ phoneId, name, madeAt, expiresAt, readOnly, person = null }): PhoneInfo => ({
+        phoneId,
+        name,
+        madeAt: toIso(madeAt),
+        seenAt: null,
+        isHere: false,
+        person,
+        readOnly,
+        expiresAt: toIso(expiresAt),
+      }),
+    );
     const hosts = this.#hosts();
     const server = this.#server;
     // A listening socket stays open after its address disappears.
@@ -134,7 +138,7 @@ export class OwnPhones implements PhoneRegistry {
     return { address: server?.address ?? null, trouble, hosts, phones: [...expected, ...phones] };
   }
 
-  async add({ name, host, readOnly }: PhoneChoice): Promise<NewPhone> {
+  async add({ name, host, readOnly, person }: PhoneChoice): Promise<NewPhone> {
     if (this.#served?.teamId() === undefined) throw noTeam();
     if (this.#keys.isFull) throw new ApiError('OVERLOADED', t.phrase('tooManyPhones'));
     const server = await this.#queue
@@ -144,14 +148,14 @@ export class OwnPhones implements PhoneRegistry {
         void this.#settle();
         throw error;
       });
-    const { phoneId, code, expiresAt } = this.#keys.expect(name, readOnly);
+    const { phoneId, code, expiresAt } = this.#keys.expect(name, readOnly, person);
     this.#scope.after(CODE_LIVES_MS + 1, () => void this.#settle().then(() => this.#notify()));
     this.#notify();
     return { phoneId, url: `${server.address}/#phone=${code}`, expiresAt: toIso(expiresAt) };
   }
 
-  async setReadOnly(phoneId: string, readOnly: boolean): Promise<Phones> {
-    if (!this.#keys.setReadOnly(phoneId, readOnly)) throw new ApiError('NOT_FOUND', t.phrase('noSuchPhone'));
+  async change(phoneId: string, change: PhoneChange): Promise<Phones> {
+    if (!this.#keys.change(phoneId, change)) throw new ApiError('NOT_FOUND', t.phrase('noSuchPhone'));
     this.#notify();
     if (!(await this.#keep('error', 'The setting of a phone could not be saved.')))
       throw new ApiError('STORE_READ_ONLY', t.phrase('phoneChangeNotSaved'));
@@ -287,6 +291,7 @@ export class OwnPhones implements PhoneRegistry {
         phone.name,
         () => this.#isLetIn(phoneId),
         () => this.#keys.isReadOnly(phoneId),
+        () => this.#keys.personOf(phoneId),
       ),
       onOpen: (end) => {
         // The key may have been revoked during the handshake.

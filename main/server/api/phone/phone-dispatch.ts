@@ -2,6 +2,7 @@
 import { ApiError, DISK_REFUSES_WRITES } from '../../../contract/api-error.ts';
 import type { ApiEvent, CallName, Result } from '../../../contract/index.ts';
 import { isForPhones, withoutPaths } from '../../../data/jobs/calls.ts';
+import type { Phone } from '../../../base/engine/call.ts';
 import { checkParams } from '../../../base/formats/schemas.ts';
 import { CALLS, isCallName } from '../calls.ts';
 import type { SessionDispatch } from '../socket/frames.ts';
@@ -19,9 +20,11 @@ const PHONE_EVENTS: ReadonlySet<ApiEvent['type']> = new Set([
   'job',
   'due',
   'comments',
+  'inbox',
   'schema',
   'title',
   'members',
+  'people',
   'team',
   'missed',
 ]);
@@ -30,16 +33,19 @@ const PHONE_EVENTS: ReadonlySet<ApiEvent['type']> = new Set([
  * Wraps the dispatcher for one phone.
  * @param isLetIn Checked before and after each call, so that a revoked key gets no result.
  * @param isReadOnly The phone's current setting.
+ * @param personOf The phone's own user.
  */
 export function phoneDispatch(
   dispatch: SessionDispatch,
   name: string,
   isLetIn: () => boolean,
   isReadOnly: () => boolean,
+  personOf: () => string | null = () => null,
 ): SessionDispatch {
   const checkKey = (): void => {
     if (!isLetIn()) throw new ApiError('UNAUTHORIZED', t.phrase('phoneRemoved'));
   };
+  const caller = (): Phone => ({ name, isReadOnly: isReadOnly(), person: personOf() });
   const phone: SessionDispatch = {
     async call<C extends CallName>(call: C, params: unknown): Promise<Result<C>> {
       checkKey();
@@ -48,11 +54,11 @@ export function phoneDispatch(
       if (isReadOnly() && !onlyReads(call, params)) throw new ApiError('FORBIDDEN', accessText.phrase('phoneReadOnly'));
       // A phone may change only the jobs that it may read.
       if (call === 'stopJob' || call === 'undoJob') await phone.call('job', params);
-      const result = await dispatch.call(call, params).catch((error: unknown) => {
+      const result = await dispatch.call(call, params, caller()).catch((error: unknown) => {
         throw withoutPath(error);
       });
       checkKey();
-      return access === true ? result : access(result, { name, isReadOnly: isReadOnly() });
+      return access === true ? result : access(result, caller());
     },
     onEvent(handler) {
       let wasReadOnly = isReadOnly();

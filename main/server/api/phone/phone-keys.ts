@@ -4,7 +4,8 @@
  */
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import * as v from 'valibot';
-import { storedTitle } from '../../../base/formats/schemas.ts';
+import { person as personName, storedTitle } from '../../../base/formats/schemas.ts';
+import type { PhoneChange } from '../../../contract/index.ts';
 
 export const CODE_LIVES_MS = 10 * 60_000;
 export const KEY_IDLE_MS = 30 * 24 * 3_600_000;
@@ -20,6 +21,7 @@ const phone = v.object({
   madeAt: wallMs,
   seenAt: wallMs,
   readOnly: v.optional(v.boolean(), false),
+  person: v.exactOptional(personName),
   /** SHA-256 of its key, hex. */
   keyHash: v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/)),
 });
@@ -29,7 +31,7 @@ export const phonesForm = v.pipe(v.array(phone), v.maxLength(PHONES_MAX));
 export type Phone = v.InferOutput<typeof phone>;
 
 /** A phone that has not scanned its code yet. */
-export interface Expected extends Pick<Phone, 'phoneId' | 'name' | 'madeAt' | 'readOnly'> {
+export interface Expected extends Pick<Phone, 'phoneId' | 'name' | 'madeAt' | 'readOnly' | 'person'> {
   readonly codeHash: Buffer;
   readonly expiresAt: number;
 }
@@ -58,7 +60,7 @@ export class PhoneKeys {
     return this.phones.length + this.expected.length >= PHONES_MAX;
   }
 
-  expect(name: string, readOnly = false): Expected & { readonly code: string } {
+  expect(name: string, readOnly = false, person: string | null = null): Expected & { readonly code: string } {
     const code = randomBytes(CODE_BYTES).toString('base64url');
     const madeAt = this.#now();
     const expected = {
@@ -66,6 +68,7 @@ export class PhoneKeys {
       name,
       madeAt,
       readOnly,
+      person,
       codeHash: digest(code),
       expiresAt: madeAt + CODE_LIVES_MS,
     };
@@ -78,12 +81,12 @@ export class PhoneKeys {
     const hash = digest(code);
     const found = this.expected.find(({ codeHash }) => timingSafeEqual(codeHash, hash));
     if (found === undefined) return undefined;
-    const { phoneId, name, madeAt, readOnly } = found;
+    const { phoneId, name, madeAt, readOnly, person = null } = found;
     const key = randomBytes(KEY_BYTES).toString('base64url');
     this.#expected = this.#expected.filter((one) => one !== found);
     this.#phones = [
       ...this.phones,
-      { phoneId, name, madeAt, readOnly, seenAt: this.#now(), keyHash: digest(key).toString('hex') },
+      { phoneId, name, madeAt, readOnly, person, seenAt: this.#now(), keyHash: digest(key).toString('hex') },
     ];
     return { phoneId, key };
   }
@@ -102,15 +105,19 @@ export class PhoneKeys {
     this.#phones = this.phones.map((one) => (one.phoneId === phoneId ? { ...one, seenAt: this.#now() } : one));
   }
 
+  personOf(phoneId: string): string | null {
+    return this.#phones.find((one) => one.phoneId === phoneId)?.person ?? null;
+  }
+
   /** An unknown phone counts as read-only. */
   isReadOnly(phoneId: string): boolean {
     return this.#phones.find((one) => one.phoneId === phoneId)?.readOnly ?? true;
   }
 
   /** Returns false if there is no such phone. */
-  setReadOnly(phoneId: string, readOnly: boolean): boolean {
-    this.#phones = this.#phones.map((one) => (one.phoneId === phoneId ? { ...one, readOnly } : one));
-    this.#expected = this.#expected.map((one) => (one.phoneId === phoneId ? { ...one, readOnly } : one));
+  change(phoneId: string, change: PhoneChange): boolean {
+    this.#phones = this.#phones.map((one) => (one.phoneId === phoneId ? { ...one, ...change } : one));
+    this.#expected = this.#expected.map((one) => (one.phoneId === phoneId ? { ...one, ...change } : one));
     return this.#isListed(phoneId);
   }
 

@@ -49,11 +49,21 @@ function device(t: TestContext, firstColumns: readonly ColumnSpec[]) {
     scope = new Scope({ clock, emit, log: (_level, line) => assert.fail(line) });
     isPrompted = true;
     return new Reminders(scope, {
-      self: 'Ada',
+      people: {
+        onChange: () => stop,
+        list: async () => ({
+          people: ['Ada', 'Ben'].map((name) => ({
+            name,
+            aliases: [],
+            devices: [{ kind: 'computer', name, memberId: name, access: 'admin' }],
+          })),
+          unnamed: [],
+          me: 'Ada',
+        }),
+      },
       engine: {
         onNotice: (handler) => ((onNotice = handler), stop),
         members: () => ['Ada', 'Ben'].map((member) => ({ record: { member, status: 'up' } }) as MemberSnapshot),
-        personOf: (member) => member,
       },
       index: () => {
         state.queries += 1;

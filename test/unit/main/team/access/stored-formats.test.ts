@@ -21,6 +21,6 @@ test('a phone stays read-only after a restart, and one from an earlier release m
   const reopened = (phones: unknown) => new PhoneKeys(v.parse(phonesForm, JSON.parse(JSON.stringify(phones))), () => 1);
   assert.equal(reopened(keys.phones).isReadOnly(phoneId), true);
   assert.equal(reopened(keys.phones.map(({ readOnly: _, ...released }) => released)).isReadOnly(phoneId), false);
-  assert.ok(keys.setReadOnly(phoneId, false));
+  assert.ok(keys.change(phoneId, { readOnly: false }));
   assert.equal(reopened(keys.phones).isReadOnly(phoneId), false);
 });

@@ -1,0 +1,76 @@
+/**
+ * Former names, in the key `aliases` of the bucket `.ringleaf-people`. Each name has one register, `alias KEY`, with
+ * the name that replaced it. A name that points to itself is no alias.
+ */
+import * as v from 'valibot';
+import { isPersonName, PEOPLE_BUCKET } from '../../../p2p/index.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { inKeyOrder } from '../../base/engine/key-order.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import { t } from '../../shared/messages/people.ts';
+import { personKey } from '../../shared/people/names.ts';
+import {
+  readRegisters,
+  REGISTER_SETTINGS,
+  type RegisterEngine,
+  setUpRegisters,
+  writeRegisters,
+} from '../columns/register-keys.ts';
+import { encode, join, pathKey, type Registers } from '../columns/registers.ts';
+
+export interface Alias {
+  readonly name: string;
+  readonly to: string;
+  readonly stamp: number;
+}
+
+/** By `personKey` of the former name. */
+export type Aliases = ReadonlyMap<string, Alias>;
+
+export const ALIASES_KEY = { bucket: PEOPLE_BUCKET, key: 'aliases' };
+const ALIASES_MAX = 2_000;
+
+const personName = v.pipe(v.string(), v.check(isPersonName));
+const stored = v.object({ name: personName, to: personName });
+
+export function hasAliases(engine: Pick<Engine, 'bucketSettings'>): boolean {
+  return engine.bucketSettings(PEOPLE_BUCKET).n === REGISTER_SETTINGS.n;
+}
+
+/** Reads this device's copy. */
+export async function readAliases(engine: RegisterEngine & Pick<Engine, 'bucketSettings'>): Promise<Aliases> {
+  return hasAliases(engine) ? fromRegisters((await readRegisters(engine, ALIASES_KEY)).registers) : new Map();
+}
+
+/** The team must have reached the level of people. @throws ApiError `NEEDS_UPDATE`, `BAD_REQUEST` at the limit. */
+export function writeAliases(engine: RegisterEngine, added: readonly Alias[]): Promise<Aliases> {
+  return inKeyOrder(engine, ALIASES_KEY, async () => {
+    await setUpRegisters(engine, PEOPLE_BUCKET);
+    const { registers, context, hasLaterFormat } = await readRegisters(engine, ALIASES_KEY);
+    if (hasLaterFormat) throw new ApiError('NEEDS_UPDATE', t.phrase('laterFormat'));
+    const joined = join([registers, ...added.map(toRegisters)]);
+    if (joined.size > Math.max(ALIASES_MAX, registers.size))
+      throw new ApiError('BAD_REQUEST', t.phrase('tooManyAliases', { max: ALIASES_MAX }));
+    const text = encode(joined);
+    if (text !== encode(registers)) await writeRegisters(engine, { ...ALIASES_KEY, text, context });
+    return fromRegisters(joined);
+  });
+}
+
+/** Keeps the latest alias of each name. */
+export function joinAliases(aliases: readonly Alias[]): Aliases {
+  return fromRegisters(join(aliases.map(toRegisters)));
+}
+
+function toRegisters({ name, to, stamp }: Alias): Registers {
+  const path = ['alias', personKey(name)];
+  return new Map([[pathKey(path), { path, stamp, value: { name, to } }]]);
+}
+
+function fromRegisters(registers: Registers): Aliases {
+  const aliases = new Map<string, Alias>();
+  for (const { path, stamp, value } of registers.values())
+    if (path[0] === 'alias' && v.is(stored, value))
+      aliases.set(personKey(value.name), { name: value.name, to: value.to, stamp });
+  return aliases;
+}

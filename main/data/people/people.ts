@@ -1,0 +1,237 @@
+/**
+ * The team's people, kept in memory. A device publishes a corrected name in its own report, which works for readers
+ * and at every level. Writers copy reported aliases into the bucket, where merges are stored and backups find them.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import { isActive, type MemberId, PEOPLE_BUCKET } from '../../../p2p/index.ts';
+import { isReader } from '../../base/engine/access.ts';
+import type { Phone } from '../../base/engine/call.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
+import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { PeopleList, Person, PersonChange } from '../../contract/index.ts';
+import { t } from '../../shared/messages/people.ts';
+import { nameResolver, personKey } from '../../shared/people/names.ts';
+import { keepRegistersJoined } from '../columns/register-keys.ts';
+import {
+  type Alias,
+  type Aliases,
+  ALIASES_KEY,
+  hasAliases,
+  joinAliases,
+  readAliases,
+  writeAliases,
+} from './aliases.ts';
+import { groupPeople, type UsedDevice } from './grouping.ts';
+
+interface Report {
+  readonly aliases?: readonly Alias[] | undefined;
+  readonly phones?: readonly (Phone & { readonly id: string })[] | undefined;
+}
+
+interface PeopleInit {
+  readonly engine: Engine;
+  readonly self: MemberId;
+  readonly level: { reach(feature: 'people'): Promise<boolean>; require(feature: 'people'): Promise<void> };
+  readonly reports: {
+    of(member: MemberId): Report;
+    publish(fields: Report): void;
+    onChange(listener: () => void): () => void;
+  };
+}
+
+/** A report holds the device's latest aliases. */
+const REPORTED_MAX = 32;
+
+/** Emits `people` when the list changes. */
+export class People {
+  readonly #scope: Scope;
+  readonly #init: PeopleInit;
+  readonly #listeners = new Set<() => void>();
+  readonly #reads: WorkQueue;
+  readonly #copies: WorkQueue;
+  #stored: Aliases = new Map();
+  /** The aliases that this device reports. */
+  #own: readonly Alias[];
+  /** The stored and the reported aliases. */
+  #aliases: Aliases = new Map();
+  #list: Omit<PeopleList, 'me'> = { people: [], unnamed: [] };
+  #resolve = nameResolver([]);
+
+  constructor(scope: Scope, init: PeopleInit) {
+    const { engine, reports, self } = init;
+    this.#scope = scope;
+    this.#init = init;
+    this.#own = reports.of(self).aliases ?? [];
+    const queue = (run: () => Promise<Progress>, failure: string) =>
+      new WorkQueue(scope, { run, failure, isDetached: true });
+    this.#reads = queue(() => this.#read(), 'Former names could not be read.');
+    this.#copies = queue(() => this.#copyReported(), 'Former names could not be stored.');
+    const onMembers = (): void => {
+      if (hasAliases(engine)) this.#reads.add();
+      this.#update();
+    };
+    keepRegistersJoined(scope, engine, PEOPLE_BUCKET);
+    scope.onStop(engine.onKeyChange(PEOPLE_BUCKET, () => this.#reads.add()));
+    scope.onStop(reports.onChange(onMembers));
+    onMembers();
+  }
+
+  get all(): readonly Person[] {
+    return this.#list.people;
+  }
+
+  /** Maps any name of a person to the current one. Other text is returned unchanged. */
+  resolve(name: string): string {
+    return this.#resolve(name);
+  }
+
+  /** The user of the calling phone, or else of this device. */
+  actor(phone?: Phone): string | null {
+    const name = phone?.person ?? this.#init.engine.personOf(this.#init.self);
+    return name === undefined ? null : this.resolve(name);
+  }
+
+  onChange(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    return () => void this.#listeners.delete(listener);
+  }
+
+  async list(phone?: Phone): Promise<PeopleList> {
+    await this.#reads.idle();
+    return { ...this.#list, me: this.actor(phone) };
+  }
+
+  /** Call this after the user of this device, or of one of its phones, has changed. */
+  renamed({ from, to, samePerson, phoneId }: PersonChange): void {
+    if (from === null || to === null || personKey(from) === personKey(to)) return;
+    const keys = new Set([from, to].map(personKey));
+    const isShared = this.#devices()
+      .filter(({ device }) => device.memberId !== this.#init.self || device.phoneId !== phoneId)
+      .some(({ person, isInherited }) => isInherited !== true && person !== undefined && keys.has(personKey(person)));
+    if (!(samePerson ?? !isShared)) return;
+    // Earlier names point to the new one directly, so that they stay with this person if a newcomer is called `from`.
+    const earlier = [...this.#aliases].filter(([key, one]) => !keys.has(key) && personKey(one.to) === personKey(from));
+    const names = [from, ...(this.#aliases.has(personKey(to)) ? [to] : []), ...earlier.map(([, { name }]) => name)];
+    const stamp = this.#nextStamp();
+    const added = names.map((name) => ({ name, to, stamp }));
+    this.#own = [...joinAliases([...added, ...this.#own]).values()].slice(0, REPORTED_MAX);
+    this.#init.reports.publish({ aliases: this.#own });
+    this.#update();
+  }
+
+  /** @throws ApiError `BAD_REQUEST`, `NEEDS_UPDATE`. */
+  async merge(from: string, to: string): Promise<void> {
+    await this.#reads.idle();
+    const key = personKey(from);
+    if (key === personKey(to)) throw new ApiError('BAD_REQUEST', t.phrase('sameName'));
+    const device = this.all.find(({ name }) => personKey(name) === key)?.devices[0];
+    if (device !== undefined)
+      throw new ApiError('BAD_REQUEST', t.phrase('nameInUse', { name: from, device: device.name }));
+    const current = this.resolve(to);
+    await (personKey(current) === key ? this.#point([from, to], to) : this.#point([from], current));
+  }
+
+  /** @throws ApiError `NEEDS_UPDATE`. */
+  async separate(name: string): Promise<void> {
+    await this.#reads.idle();
+    const alias = this.#aliases.get(personKey(name));
+    if (alias === undefined || personKey(alias.to) === personKey(name)) return;
+    // In a cycle, the person's own name is an alias too, and would lead back to the separated name.
+    const person = this.all.find((one) => one.devices.length === 0 && one.aliases.includes(alias.name));
+    if (person !== undefined && this.#aliases.has(personKey(person.name)))
+      await this.#point([person.name], person.name);
+    await this.#point([name], name);
+  }
+
+  async #point(names: readonly string[], to: string): Promise<void> {
+    await this.#init.level.require('people');
+    const stamp = this.#nextStamp();
+    const added = names.map((name) => ({ name, to, stamp }));
+    this.#addStored(await writeAliases(this.#init.engine, added));
+  }
+
+  #nextStamp(): number {
+    const stamps = [...this.#aliases.values()].map(({ stamp }) => stamp + 1);
+    return Math.max(Math.floor(this.#scope.clock.wallMs()), ...stamps);
+  }
+
+  async #read(): Promise<Progress> {
+    // The first alias may arrive before the settings of its bucket, which no notice reports.
+    if (!hasAliases(this.#init.engine)) return 'retry';
+    this.#addStored(await readAliases(this.#init.engine));
+    return 'done';
+  }
+
+  /** The reporting device and the key's first owner copy an alias, rather than the whole team at once. */
+  async #copyReported(): Promise<Progress> {
+    const { engine, level, self } = this.#init;
+    await this.#reads.idle();
+    const missing = this.#unstored();
+    if (missing.length === 0 || isReader(engine) || engine.standing().status !== 'up') return 'done';
+    const isOwn = missing.some((alias) => this.#own.some((own) => isDeepStrictEqual(own, alias)));
+    if (!isOwn && engine.ownersOf(PEOPLE_BUCKET, ALIASES_KEY.key)[0] !== self) return 'done';
+    if (!(await level.reach('people'))) return 'retry';
+    this.#addStored(await writeAliases(engine, missing));
+    return 'done';
+  }
+
+  #unstored(): readonly Alias[] {
+    return [...this.#aliases].flatMap(([key, alias]) => (isDeepStrictEqual(alias, this.#stored.get(key)) ? [] : alias));
+  }
+
+  #addStored(aliases: Aliases): void {
+    this.#stored = joinAliases([...this.#stored.values(), ...aliases.values()]);
+    this.#update(false);
+  }
+
+  #update(mayCopy = true): void {
+    const { engine, reports } = this.#init;
+    const reported = engine.members().flatMap(({ record }) => reports.of(record.member).aliases ?? []);
+    this.#aliases = joinAliases([...this.#stored.values(), ...reported, ...this.#own]);
+    if (mayCopy && this.#unstored().length > 0) this.#copies.add();
+    const devices = this.#devices();
+    const list = {
+      people: groupPeople(devices, this.#aliases),
+      unnamed: devices.filter(({ person }) => person === undefined).map(({ device }) => device),
+    };
+    if (isDeepStrictEqual(list, this.#list)) return;
+    this.#list = list;
+    this.#resolve = nameResolver(list.people);
+    for (const listener of this.#listeners) listener();
+    this.#scope.emit({ type: 'people' });
+  }
+
+  #devices(): readonly UsedDevice[] {
+    return devicesOf(this.#init.engine, (member) => this.#init.reports.of(member).phones);
+  }
+}
+
+/** For code without a session. It knows neither phones nor aliases that are only reported so far. */
+export async function readPersonResolver(
+  engine: Pick<Engine, 'execute' | 'clock' | 'bucketSettings' | 'members'>,
+): Promise<(name: string) => string> {
+  return nameResolver(groupPeople(devicesOf(engine), await readAliases(engine)));
+}
+
+function devicesOf(engine: Pick<Engine, 'members'>, phonesOf?: (member: MemberId) => Report['phones']): UsedDevice[] {
+  return engine
+    .members()
+    .filter(({ record }) => isActive(record.status))
+    .sort((a, b) => (a.record.member < b.record.member ? -1 : 1))
+    .flatMap(({ record: { member: memberId, name, person }, access }): UsedDevice[] => [
+      { person, device: { kind: 'computer', name, memberId, access } },
+      ...(phonesOf?.(memberId) ?? []).map((phone): UsedDevice => ({
+        person: phone.person ?? person,
+        isInherited: phone.person === null,
+        device: {
+          kind: 'phone',
+          name: phone.name,
+          memberId,
+          phoneId: phone.id,
+          access: phone.isReadOnly || access === 'reader' ? 'reader' : 'editor',
+        },
+      })),
+    ]);
+}
