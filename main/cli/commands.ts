@@ -362,7 +362,7 @@ The setting is saved. "ringleaf start --keep-everything" switches it on at each 
     does: 'make an invite for one device',
     options: ['access', 'expires-in-s', 'list', 'withdraw'],
     isBulk: (call) => !call.has('list') && !call.has('withdraw'),
-    harmless: ['name', 'person'],
+    harmless: ['name', 'person', 'same-person'],
     load: async () => (await import('./team-commands.ts')).invite,
   }),
   defineCommand('join', {
@@ -414,6 +414,17 @@ The setting is saved. "ringleaf start --keep-everything" switches it on at each 
 With --force, nobody waits for a new reader to hand over its teammates' writes.`,
     isBulk: (call) => call.words.length > 0,
     load: async () => (await import('./access-commands.ts')).access,
+  }),
+  defineCommand('people', {
+    words: '[ACTION…]',
+    does: 'list people with their devices, merge names, or change several devices',
+    options: ['force'],
+    more: `  ringleaf people merge FROM TO       FROM becomes a former name of TO
+  ringleaf people separate NAME       undo that
+  ringleaf people access ACCESS ID…   grant these members admin, editor or reader
+  ringleaf people remove ID…          remove these members; "ringleaf people" lists the ids`,
+    isBulk: (call) => call.words.length > 0,
+    load: async () => (await import('./people-command.ts')).people,
   }),
   defineCommand('recovery', {
     // Further arguments reach the handler, which refuses them without quoting them.

@@ -70,6 +70,7 @@ export const OPTIONS = {
   withdraw: { value: 'ID', help: 'take an invite back' },
   name: { value: 'N', help: 'what this device is called' },
   person: { value: 'P', help: 'who works at it; "" for nobody' },
+  'same-person': { value: 'true|false', help: 'whether assignments follow from the old name to the new one' },
 } as const satisfies Readonly<Record<string, Option>>;
 
 export const GLOBAL_OPTIONS = ['data-dir', 'team', 'json'] as const;

@@ -21,6 +21,7 @@ import type { LinkCalls } from './links.ts';
 import type { LocalCalls } from './local.ts';
 import type { MirrorCalls } from './mirrors.ts';
 import type { MoveCalls } from './moves.ts';
+import type { PeopleCalls } from './people.ts';
 import type { CopyInfo, KeyName, MergingKey, RecordCalls } from './records.ts';
 import type { RelayCalls } from './relay.ts';
 import type { ReminderCalls } from './reminders.ts';
@@ -57,6 +58,7 @@ export type * from './links.ts';
 export type * from './local.ts';
 export type * from './mirrors.ts';
 export type * from './moves.ts';
+export type * from './people.ts';
 export type * from './phrase.ts';
 export type * from './records.ts';
 export type * from './relay.ts';
@@ -85,6 +87,7 @@ export type Calls = RecordCalls &
   TrashCalls &
   JobCalls &
   MoveCalls &
+  PeopleCalls &
   FileCalls &
   EditingCalls &
   MirrorCalls &
@@ -151,6 +154,8 @@ export type ApiEvent =
   | { readonly type: 'trash' }
   /** A member joined, left, went offline or came back, or its access or this device's kept changes changed. */
   | { readonly type: 'members' }
+  /** The result of `people` changed. */
+  | { readonly type: 'people' }
   /** A phone was added, changed, removed, connected or disconnected. */
   | { readonly type: 'phones' }
   /** The `activity` call has new entries. Sent at most twice a second. */

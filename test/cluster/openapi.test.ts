@@ -122,6 +122,10 @@ test('responses fit the document: the team', TIMEOUT, async () => {
   await send('PUT /v1/access', { body: { enabled: true } });
   await send(`PUT /v1/members/${ben.memberId}/access`, { body: { access: 'admin' } });
   await send(`PUT /v1/members/${UNKNOWN_ID}/access`, { body: { access: 'admin' }, status: 404 });
+  await send('PUT /v1/members/access', { body: { members: [ben.memberId], access: 'admin' } });
+  await send('POST /v1/people/merge', { body: { from: 'Ana', to: 'Anna' } });
+  await send('GET /v1/people');
+  await send('POST /v1/people/separate', { body: { name: 'Ana' } });
   for (const name of ['access', 'kept', 'kept/export']) await send(`GET /v1/${name}`);
   await send('DELETE /v1/kept');
   await send('POST /v1/recovery/use', { body: await json('POST /v1/recovery') });
@@ -390,6 +394,7 @@ test('responses fit the document: without a quorum', TIMEOUT, async () => {
   await send(`GET ${saw}?r=one`);
   for (const name of ['status', 'doctor', 'members']) await send(`GET /v1/${name}`);
   await send(`POST /v1/members/${ben.memberId}/remove`);
+  await send('POST /v1/members/remove', { body: { members: [ben.memberId] } });
   await send('GET /v1/activity');
   await send('POST /v1/leave', { body: { force: true } });
 });

@@ -20,6 +20,7 @@ import { LINK_CALLS, type LinksHost } from '../../data/links/calls.ts';
 import { BULK_CALLS, type BulkHost } from '../../data/bulk/calls.ts';
 import { JOB_CALLS, type JobsHost } from '../../data/jobs/calls.ts';
 import { MIRROR_CALLS, type MirrorHost } from '../../exchange/mirror/calls.ts';
+import { PEOPLE_CALLS, type PeopleHost } from '../../data/people/calls.ts';
 import { RECORD_CALLS, type RecordsHost } from '../../data/records/calls.ts';
 import { REMINDER_CALLS, type RemindersHost } from '../../data/reminders/calls.ts';
 import { SEARCH_CALLS, type SearchHost } from '../../data/search/calls.ts';
@@ -45,6 +46,7 @@ export type CallHost = AccessHost &
   MirrorHost &
   JobsHost &
   BulkHost &
+  PeopleHost &
   RecordsHost &
   RemindersHost &
   RestoresHost &
@@ -79,6 +81,7 @@ const DECLARED = {
   ...SHEET_CALLS,
   ...IMPORT_CALLS,
   ...TEAM_CALLS,
+  ...PEOPLE_CALLS,
   ...ACCESS_CALLS,
   ...TEAM_LIST_CALLS,
   ...TEAM_COPY_CALLS,

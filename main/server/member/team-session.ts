@@ -36,6 +36,7 @@ import { Parts as FileParts } from '../../data/files/parts.ts';
 import { UnreplicatedFiles } from '../../data/files/unreplicated-files.ts';
 import { Restores } from '../../data/history/restore.ts';
 import { BackupRestores, type BackupSources } from '../../exchange/backup/restores.ts';
+import { People } from '../../data/people/people.ts';
 import { Links } from '../../data/links/links.ts';
 import type { Reminders } from '../../data/reminders/reminders.ts';
 import { startReminders } from '../../data/reminders/start.ts';
@@ -55,6 +56,7 @@ export interface TeamSession extends OpenTeam {
   readonly engine: Engine;
   readonly search: Pick<Search, 'find'>;
   readonly links: Links;
+  readonly people: People;
   readonly local: LocalFiles;
   readonly merging: Pick<AutoMerge, 'merge'>;
   readonly moves: MovePorts;
@@ -126,6 +128,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   // A join declares no column, so it must not get the marks of a moved bucket.
   keepRegistersJoined(scope, membership.engine, COLUMNS_BUCKET);
   followTitles(scope, local.engine);
+  const people = new People(scope, { engine: membership.engine, reports: team.reports, level, self });
   reportComments(scope, engine);
   const unreplicated = await UnreplicatedFiles.open(scope, { store, parts: new FileParts(engine) });
   const files = new Files({ engine, roomBytes, local: local.copies, team: local.team, unreplicated, level });
@@ -203,7 +206,15 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   });
   const counts = new Counts(scope, { engine, store, self, requireLevel: () => level.require('counts') });
   updateIds(scope, { engine, isPaused, self });
-  const reminders = startReminders(scope, { engine, ownership: membership.ownership, store, search, moves, self });
+  const reminders = startReminders(scope, {
+    engine,
+    ownership: membership.ownership,
+    store,
+    search,
+    moves,
+    people,
+    self,
+  });
   const emptyings = new Emptyings(scope, { engine, store, received, self, free: (ids) => collector.free(ids) });
   eraseEmptiedComments(scope, { engine, store, self });
 
@@ -217,6 +228,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     local,
     search,
     links,
+    people,
     merging,
     moves,
     folderMoves,

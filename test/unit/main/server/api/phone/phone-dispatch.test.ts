@@ -89,6 +89,7 @@ test('a phone can make only the calls declared for phones', async () => {
     'madeFolders',
     'markDone',
     'members',
+    'people',
     'mergeItself',
     'merging',
     'movements',
