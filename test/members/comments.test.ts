@@ -68,6 +68,23 @@ test('refusals name the limit, and a reader only reads', async (t) => {
   await assert.rejects(reader.call('addComment', { ...PLAN, text }), { code: 'FORBIDDEN' });
 });
 
+test('a comment is by the user of the phone, or else of its computer', async (t) => {
+  const { team, ada } = await teamWithPlan(t);
+  await ada.call('rename', { person: 'Ada' });
+  const draft = { ...PLAN, text: 'Done' };
+  const phone = { name: 'Phone', isReadOnly: false, person: 'Pia' };
+  assert.equal((await team.run(ada.member.dispatch.call('addComment', draft, phone))).by, 'Pia');
+  assert.equal((await ada.call('addComment', draft)).by, 'Ada');
+});
+
+test('below the level, a comment is refused with the device to update', async (t) => {
+  const { ada, ben } = await formTeam(t, ['ada', 'ben'], { partitions: 8 });
+  t.mock.method(ada.member.backend.activeSession.level, 'behind', () => [ben.member.backend.memberId]);
+  await write(ada, PLAN, 'plan');
+  await assert.rejects(ada.call('addComment', { ...PLAN, text: 'Done' }), { code: 'NEEDS_UPDATE', message: /on ben/ });
+  assert.deepEqual(await ada.call('comments', PLAN), { found: true, comments: [] });
+});
+
 for (const name of [PLAN, GOAL])
   test(`two first comments apart form one thread at once${name === GOAL ? ', also after a rename' : ''}`, async (t) => {
     const { team, ada, ben, meet } = await teamWithPlan(t);

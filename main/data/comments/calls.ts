@@ -1,17 +1,21 @@
 import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
-import { defineCalls, type EngineHost, engineOf } from '../../base/engine/call.ts';
+import { defineCalls, type EngineHost, engineOf, type Phone } from '../../base/engine/call.ts';
 import { dataBucket, hexId, key, list, optional, parsed, title, writeId } from '../../base/formats/schemas.ts';
 import { COMMENT_CHARS_MAX, MENTIONS_MAX, QUOTE_CHARS_MAX } from '../../shared/comment-limits.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { parseRecordId } from '../../shared/record-id.ts';
+import type { People } from '../people/people.ts';
 import { commentTime as at } from './format.ts';
 import { readThread } from './threads.ts';
 import { addComment, deleteComment, editComment, restoreComment } from './writes.ts';
 
 export interface CommentsHost extends EngineHost {
   readonly memberId: string;
-  readonly session: { readonly level: { require(feature: 'comments'): Promise<void> } };
+  readonly session: {
+    readonly level: { require(feature: 'comments'): Promise<void> };
+    readonly people: Pick<People, 'actor'>;
+  };
 }
 
 /** The concurrent edits that a request may name. Each adds a text and its mentions. */
@@ -59,9 +63,9 @@ export const COMMENT_CALLS = defineCalls<CommentsHost>()({
       errors: ['NOT_FOUND', 'NEEDS_UPDATE', 'VALUE_TOO_LARGE'],
     },
     phone: true,
-    async handle(host, params) {
+    async handle(host, params, phone) {
       await host.session.level.require('comments');
-      return addComment(engineOf(host), params, authorOf(host));
+      return addComment(engineOf(host), params, authorOf(host, phone));
     },
   },
   editComment: {
@@ -69,7 +73,7 @@ export const COMMENT_CALLS = defineCalls<CommentsHost>()({
     params: v.strictObject({ ...commentName, text, mentions, replaces: texts }),
     http: { method: 'PUT', path: COMMENT, summary: 'Edit a comment', errors: ['NOT_FOUND', 'VALUE_TOO_LARGE'] },
     phone: true,
-    handle: (host, edit) => editComment(engineOf(host), edit, authorOf(host)),
+    handle: (host, edit, phone) => editComment(engineOf(host), edit, authorOf(host, phone)),
   },
   deleteComment: {
     needs: 'editor',
@@ -104,6 +108,6 @@ export const COMMENT_CALLS = defineCalls<CommentsHost>()({
   },
 });
 
-function authorOf(host: CommentsHost): string {
-  return engineOf(host).personOf(host.memberId) ?? engineOf(host).nameOf(host.memberId);
+function authorOf(host: CommentsHost, phone: Phone | undefined): string {
+  return host.session.people.actor(phone) ?? engineOf(host).nameOf(host.memberId);
 }
