@@ -1,0 +1,176 @@
+/** People and their former names among whole members. */
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test, type TestContext } from 'node:test';
+import { OwnNames } from '../../main/base/device/own-names.ts';
+import { readAliases } from '../../main/data/people/aliases.ts';
+import { phoneDispatch } from '../../main/server/api/phone/phone-dispatch.ts';
+import { type Device, formTeam } from './virtual-team.ts';
+
+const idOf = (device: Device): string => device.member.backend.memberId;
+const dueOn = async (device: Device) => (await device.call('due', {})).items.map(({ person }) => person);
+
+async function named(t: TestContext) {
+  const formed = await formTeam(t, ['ada', 'ben']);
+  const { team, ada, ben } = formed;
+  /** Waits until all devices list these people, as `NAME=ALIAS=ALIAS`. */
+  const agree = (...expected: string[]) =>
+    team.until(async () => {
+      for (const device of team.devices) {
+        const { people } = await device.call('people', {});
+        assert.deepEqual(
+          people.map(({ name, aliases }) => [name, ...aliases].join('=')),
+          expected,
+        );
+      }
+    }, 30_000);
+  const isStored = async (key: string) =>
+    (await team.run(readAliases(ada.member.backend.activeSession.engine))).has(key);
+  await ada.call('rename', { person: 'Ada' });
+  await ben.call('rename', { person: 'Ben' });
+  await agree('Ada', 'Ben');
+  return { ...formed, agree, isStored };
+}
+
+async function assign(device: Device, who: string): Promise<void> {
+  const columns = [
+    { field: 'who', label: 'Who', kind: 'person' },
+    { field: 'due', label: 'Due', kind: 'date', reminder: { person: 'who' } },
+  ] as const;
+  await device.call('setColumns', { bucket: 'tasks', columns });
+  const value = JSON.stringify({ who, due: (await device.call('due', {})).today });
+  await device.call('put', { bucket: 'tasks', key: who, value, encoding: 'utf8', contentType: 'application/json' });
+}
+
+test('reminders follow names that were corrected apart', async (t) => {
+  const { team, ada, ben, agree } = await named(t);
+  await assign(ada, 'ADA');
+  await team.separate([ada]);
+  await ada.call('rename', { person: 'Adah' });
+  await ben.call('rename', { person: 'Benno' });
+  assert.deepEqual(await dueOn(ada), ['Adah']);
+  await ada.crash();
+  await ada.start();
+  await team.heal();
+  await agree('Adah=Ada', 'Benno=Ben');
+  assert.deepEqual([await dueOn(ada), await dueOn(ben)], [['Adah'], []]);
+  await ada.call('rename', { person: 'Ada' });
+  await agree('Ada=Adah', 'Benno=Ben');
+  await ada.call('rename', { person: 'Cleo', samePerson: false });
+  await agree('Ada=Adah', 'Benno=Ben', 'Cleo');
+  assert.deepEqual(await dueOn(ben), [null]);
+});
+
+test('a shared name makes an alias only on request', async (t) => {
+  const { ada, ben, agree } = await named(t);
+  await ben.call('rename', { person: 'ada' });
+  await agree('Ada');
+  await ben.call('rename', { person: 'Adah', samePerson: true });
+  await agree('Ada', 'Adah');
+  await ada.call('rename', { person: 'Adah' });
+  await agree('Adah=ada');
+});
+
+test('a newcomer takes a former name, but not the names before it', async (t) => {
+  const { team, ada, agree } = await named(t);
+  for (const person of ['Anna', 'Berg']) await ada.call('rename', { person });
+  await ada.call('mergePeople', { from: 'B.', to: 'Ben' });
+  await (await team.join('anna', ada)).call('rename', { person: 'Anna' });
+  await agree('Anna', 'Ben=B.', 'Berg=Ada');
+});
+
+test('merges and corrections can be undone, also in a cycle', async (t) => {
+  const { team, ada, ben, agree } = await named(t);
+  await assert.rejects(ada.call('mergePeople', { from: 'ben', to: 'Ada' }), /still uses the name/);
+  await team.separate([ada]);
+  await ada.call('mergePeople', { from: 'X', to: 'Y' });
+  await team.pass(1_000);
+  await ben.call('mergePeople', { from: 'Y', to: 'X' });
+  await team.heal();
+  await agree('Ada', 'Ben', 'X=Y');
+  await ada.call('separatePerson', { name: 'y' });
+  await ben.call('rename', { person: 'Cleo' });
+  await agree('Ada', 'Cleo=Ben');
+  await ada.call('separatePerson', { name: 'Ben' });
+  await agree('Ada', 'Cleo');
+});
+
+test('a writer stores the alias of a reader that started with another --person', async (t) => {
+  const { team, ada, ben, agree, isStored } = await named(t);
+  await ada.call('enableAccess', { enabled: true });
+  await ada.call('setMembersAccess', { members: [idOf(ben)], access: 'reader' });
+  await team.pass(10_000);
+  await ben.stop();
+  await OwnNames.open(ben.dataDir, { name: 'ben', isNamed: true, person: 'Benno' });
+  await ben.start();
+  await agree('Ada', 'Benno=Ben');
+  await team.until(async () => assert.ok(await isStored('ben')), 30_000);
+  await assert.rejects(ben.call('mergePeople', { from: 'B.', to: 'Ben' }), { code: 'FORBIDDEN' });
+  await ada.call('mergePeople', { from: 'B.', to: 'Ben' });
+  await team.join('screen', ada, { access: 'reader' });
+  await agree('Ada', 'Benno=B.=Ben');
+});
+
+test('below the level an alias holds, and is stored later', async (t) => {
+  const { team, ada, agree, isStored } = await named(t);
+  const mocks = team.devices.map(({ member }) =>
+    t.mock.method(member.backend.activeSession.level, 'reach', async () => false),
+  );
+  await ada.call('rename', { person: 'Adah' });
+  await agree('Adah=Ada', 'Ben');
+  await assert.rejects(ada.call('mergePeople', { from: 'B.', to: 'Ben' }), { code: 'NEEDS_UPDATE' });
+  assert.equal(await isStored('ada'), false);
+  for (const { mock } of mocks) mock.restore();
+  await team.until(async () => assert.ok(await isStored('ada')), 30_000);
+});
+
+test('a phone has its own person, which the whole team sees', async (t) => {
+  const { team, ada, ben, agree } = await named(t);
+  await assign(ada, 'Cleo');
+  await ada.stop();
+  const phoneId = '0'.repeat(16);
+  const saved = { phoneId, name: 'Phone', madeAt: 0, seenAt: Math.floor(team.clock.wallMs()), keyHash: '0'.repeat(64) };
+  const file = { teamId: ben.member.backend.team()?.teamId, place: null, phones: [saved] };
+  writeFileSync(join(ada.dataDir, 'phones.json'), JSON.stringify(file));
+  await ada.start();
+  await team.until(
+    async () => assert.equal((await ben.call('people', {})).people[0]?.devices[1]?.phoneId, phoneId),
+    30_000,
+  );
+  await ada.call('rename', { person: 'Adah' });
+  for (const person of ['Cleo', 'Clio']) await ada.call('changePhone', { phoneId, person });
+  await agree('Adah=Ada', 'Ben', 'Clio=Cleo');
+  const phone = phoneDispatch(
+    ada.member.dispatch,
+    'Phone',
+    () => true,
+    () => false,
+    () => 'Clio',
+  );
+  assert.equal((await team.run(phone.call('due', {}))).total, 1);
+  assert.deepEqual([await dueOn(ada), await dueOn(ben)], [[], []]);
+  await ada.call('removePhone', { phoneId });
+  await team.until(async () => assert.deepEqual(await dueOn(ben), [null]), 30_000);
+});
+
+test('a change of several devices affects exactly the given ids', async (t) => {
+  const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo']);
+  for (const device of team.devices) await device.call('rename', { person: 'Ada' });
+  await ada.call('enableAccess', { enabled: true });
+  await ada.call('setMembersAccess', { members: [ben, cleo].map(idOf), access: 'admin' });
+  await assert.rejects(ada.call('removeMembers', { members: [idOf(ben), '0'.repeat(16)] }), { code: 'NOT_FOUND' });
+  await assert.rejects(ada.call('removeMembers', { members: [ben, ada].map(idOf) }), { code: 'BAD_REQUEST' });
+  const members = [ada, ben].map(idOf);
+  const changed = await ada.call('setMembersAccess', { members, access: 'editor' });
+  assert.deepEqual(
+    changed.map(({ status, access }) => `${status} ${access}`),
+    ['up editor', 'up editor'],
+  );
+  await team.pass(5_000);
+  await cleo.call('removeMembers', { members });
+  assert.deepEqual(
+    (await cleo.call('people', {})).people[0]?.devices.map(({ name }) => name),
+    ['cleo'],
+  );
+});
