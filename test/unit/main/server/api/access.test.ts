@@ -37,7 +37,9 @@ test('every call and route declares the access that it needs', () => {
     'limitFiles',
     'openDoor',
     'removeMember',
+    'removeMembers',
     'setAccess',
+    'setMembersAccess',
   ]);
 });
 
