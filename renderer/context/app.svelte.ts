@@ -23,6 +23,8 @@ import { Moves } from './moves.svelte.ts';
 import { notify } from '../ui/notices.ts';
 import { oneAtATime } from '../ui/one-at-a-time.ts';
 import { Overlays } from './overlays.svelte.ts';
+import { People } from './people.svelte.ts';
+import { providePeople } from '../client/people.ts';
 import { KeyRenewal } from '../client/phone-code.ts';
 import { ReadAhead } from '../client/read-ahead.ts';
 import { RecentPages } from './recent-pages.ts';
@@ -98,6 +100,7 @@ export class App {
   /** This window's team is locked, has failed to start, or was taken off the list. */
   isTeamDown = $state(false);
   #withNotes = $state.raw<readonly string[] | null>(null);
+  readonly people: People;
   readonly createdFolders: CreatedFolders;
   #titles = $state.raw<FolderTitles>([]);
   readonly #listed = $derived.by(
@@ -156,6 +159,8 @@ export class App {
   constructor(client: Client) {
     provideFolderNames(() => this.#names);
     this.client = client;
+    this.people = new People(client);
+    providePeople(this.people);
     this.createdFolders = new CreatedFolders(client);
     this.#folders = new FoldersWithNotes(client, (bucket) => this.createdFolders.wasRemoved(bucket));
     client.setLossMessage(() => this.connectionLostText);
@@ -231,6 +236,7 @@ export class App {
     const team = hadNoTeam ? Promise.resolve() : this.refreshTeam();
     void team.then(() => this.#refreshed('all'));
     void this.moves.refresh();
+    void this.people.refresh();
     await Promise.all([team, this.refreshBuckets(), this.refreshConflicts()]);
     void this.#findDeclaredTables();
   }
@@ -325,6 +331,9 @@ export class App {
         return;
       case 'members':
         void this.refreshTeam();
+        return;
+      case 'people':
+        void this.people.refresh();
         return;
       case 'title':
         this.#pinOpenFolder();

@@ -212,6 +212,7 @@ test('Settings renames device and person for the whole team', TIMEOUT, async () 
   await soon(async () => assert.equal(await page.getByTestId('save-own-names').isDisabled(), true));
   await page.getByTestId('own-person').fill('b'.repeat(129));
   await page.getByTestId('save-own-names').click();
+  await page.getByTestId('confirm-person').click();
   await page
     .getByTestId('settings-names')
     .getByRole('alert')
@@ -220,6 +221,7 @@ test('Settings renames device and person for the whole team', TIMEOUT, async () 
   await page.getByTestId('own-person').fill('Benjamin Ōtani');
   await page.getByTestId('own-name').fill('Lathe');
   await page.getByTestId('own-name').press('Enter');
+  await page.getByTestId('confirm-person').click();
   await page.getByTestId('own-names-shown').filter({ hasText: 'Benjamin Ōtani on Lathe' }).waitFor();
   await soon(async () => assert.equal(await page.getByTestId('settings-names').getByRole('alert').count(), 0));
   await screenshotThemes(page, 'names-settings');

@@ -8,6 +8,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { notify } from '../../ui/notices.ts';
   import { OwnNames } from './own-names.svelte.ts';
+  import SamePersonDialog from './SamePersonDialog.svelte';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
 
@@ -20,6 +21,7 @@
     },
   });
   const shown = $derived(app.self === null ? '' : writerText(writerAt(app.self)));
+  let isAsking = $state(false);
 
   // Loads the names whenever the connection opens.
   $effect(() => {
@@ -29,7 +31,13 @@
 
   function onsubmit(event: SubmitEvent): void {
     event.preventDefault();
-    void names.save();
+    if (names.replacedPerson === null) void names.save();
+    else isAsking = true;
+  }
+
+  function onAnswer(samePerson: boolean): void {
+    isAsking = false;
+    void names.save({ samePerson });
   }
 </script>
 
@@ -77,6 +85,14 @@
     </div>
   </form>
 </section>
+{#if isAsking && names.replacedPerson !== null}
+  <SamePersonDialog
+    from={names.replacedPerson}
+    to={names.person.trim()}
+    {onAnswer}
+    onClose={() => (isAsking = false)}
+  />
+{/if}
 
 <style>
   form {

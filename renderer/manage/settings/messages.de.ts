@@ -25,6 +25,17 @@ export default {
     personName: 'Ihr Name',
     personNameExample: 'Anna Berg',
     personNameHint: 'Freiwillig. Steht neben dem, was Sie schreiben.',
+    samePersonTitle: 'Dieselbe Person, oder gehört der Computer jetzt jemand anderem?',
+    samePerson: 'Dieselbe Person',
+    samePersonText: 'Zuweisungen, Erinnerungen und Erwähnungen von { $from } gehen an { $to }.',
+    otherPerson: 'Jemand anderes',
+    otherPersonText: '{ $from } behält alle Zuweisungen, Erinnerungen und Erwähnungen.',
+    renameOthers:
+      'Ändern Sie den Namen auch auf { $devices }. Bis dahin bleibt { $from } eine eigene Person und behält all das.',
+    handedOn:
+      'Verlassen Sie besser auf diesem Computer das Team und treten Sie neu bei. Sonst erscheinen seine früheren Änderungen unter { $to }, und er behält seine Rechte.',
+    teammatesName:
+      'In diesem Team steht dieser Name für { $name }. Wenn Sie eine andere Person meinen, brechen Sie ab und wählen Sie einen anderen Namen.',
     deviceName: 'Name dieses Geräts',
     deviceNameExample: 'Laptop am Empfang',
     deviceNameHint: 'Damit das Team seine Geräte unterscheiden kann.',

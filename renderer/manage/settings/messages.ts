@@ -23,6 +23,16 @@ export const t = translator('settings', {
   personName: 'Your name',
   personNameExample: 'Anna Berg',
   personNameHint: 'Optional. Stands beside what you write.',
+  samePersonTitle: 'Same person, or somebody else’s computer now?',
+  samePerson: 'Same person',
+  samePersonText: 'Assignments, reminders and mentions of { $from } go to { $to }.',
+  otherPerson: 'Somebody else',
+  otherPersonText: '{ $from } keeps their assignments, reminders and mentions.',
+  renameOthers: 'Change the name on { $devices } too. Until then, { $from } stays a separate person and keeps these.',
+  handedOn:
+    'It is better to leave the team on this computer and join again. Otherwise its earlier changes appear under { $to }, and it keeps its access.',
+  teammatesName:
+    'In this team, that name means { $name }. If you mean another person, cancel and choose a name that differs.',
   deviceName: 'Name of this device',
   deviceNameExample: 'Front desk laptop',
   deviceNameHint: 'So that the team can tell its devices apart.',

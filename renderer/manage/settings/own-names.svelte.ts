@@ -37,6 +37,11 @@ export class OwnNames {
     return this.#known !== null && Object.keys(this.#change).length > 0;
   }
 
+  /** The saved user name, if saving replaces it with another. */
+  get replacedPerson(): string | null {
+    return typeof this.#change.person === 'string' && this.#known?.person ? this.#known.person : null;
+  }
+
   /** An empty device name is ignored. An empty user name clears it. */
   get #change(): Params<'rename'> {
     const name = this.name.trim();
@@ -52,7 +57,7 @@ export class OwnNames {
     await this.request.run({});
   }
 
-  async save(): Promise<void> {
-    if (this.isChanged && (await this.request.run(this.#change))) this.#init.onSaved();
+  async save(answer: Pick<Params<'rename'>, 'samePerson'> = {}): Promise<void> {
+    if (this.isChanged && (await this.request.run({ ...this.#change, ...answer }))) this.#init.onSaved();
   }
 }

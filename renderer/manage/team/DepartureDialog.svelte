@@ -1,7 +1,10 @@
 <script lang="ts">
   import { writerAt, writerText } from '../../client/writer.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import RevokesWords from '../../status/access/RevokesWords.svelte';
   import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
   import type { Departure } from './departure.svelte.ts';
+  import AffectedDevices from './people/AffectedDevices.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -12,8 +15,16 @@
   }
   let { departure, team, hasKept }: Props = $props();
 
+  const app = getApp();
+  const departing = $derived.by(() => {
+    const { asked } = departure;
+    if (asked?.kind === 'person') return asked.group.members;
+    return asked?.kind === 'remove' ? [asked.member] : app.members.filter(({ self }) => self);
+  });
   const words = $derived.by(() => {
     const { asked, alone } = departure;
+    if (asked?.kind === 'person')
+      return { title: t('removeTitle', { name: asked.name }), text: t('removePersonText'), action: t('remove') };
     if (asked?.kind === 'remove') {
       return {
         title: t('removeTitle', { name: writerText(writerAt(asked.member)) }),
@@ -38,6 +49,8 @@
     onConfirm={() => departure.confirmation.run()}
     onClose={() => departure.cancel()}
   >
+    {#if departure.asked.kind === 'person'}<AffectedDevices group={departure.asked.group} isRestricting />{/if}
+    <RevokesWords memberIds={departing.map(({ memberId }) => memberId)} />
     {#if hasKept && departure.asked.kind === 'leave'}<p data-testid="leave-kept">
         <strong>{t('leaveKept')}</strong>
       </p>{/if}

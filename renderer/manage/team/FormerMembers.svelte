@@ -2,6 +2,7 @@
   import type { MemberInfo } from '../../../main/contract/index.ts';
 
   import { writerAt, writerBy, writerText } from '../../client/writer.ts';
+  import DiskEncryption from '../../status/encryption/DiskEncryption.svelte';
   import TimeMessage from './TimeMessage.svelte';
   import { t } from './messages.ts';
 
@@ -27,6 +28,7 @@
             at={member.removed.at}
           />
         {/if}
+        <span><DiskEncryption {member} /></span>
       </li>
     {/each}
   </ul>
@@ -36,6 +38,9 @@
   section {
     max-width: 60rem;
     margin-top: var(--space-6);
+  }
+  span {
+    margin-left: var(--space-2);
   }
   ul {
     padding-top: var(--space-2);

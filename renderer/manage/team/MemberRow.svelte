@@ -1,16 +1,16 @@
 <script lang="ts">
-  import { UserMinus } from '@lucide/svelte';
+  import { Laptop } from '@lucide/svelte';
   import type { MemberInfo } from '../../../main/contract/index.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import Avatar from '../../ui/Avatar.svelte';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import MemberWords from '../../ui/MemberWords.svelte';
   import { clockWarning } from '../../client/doctor-text.ts';
-  import { writerAt, writerParts, writerShort, writerText } from '../../client/writer.ts';
+  import { writerAt, writerText } from '../../client/writer.ts';
   import { hrefOf } from '../../context/router.svelte.ts';
   import MemberAccess from '../../status/access/MemberAccess.svelte';
   import MemberNotices from '../../status/access/MemberNotices.svelte';
+  import DiskEncryption from '../../status/encryption/DiskEncryption.svelte';
   import Liveness from './Liveness.svelte';
   import { t } from './messages.ts';
 
@@ -27,22 +27,22 @@
 
   const isAccessOn = $derived(app.status?.teamAccess.enabled === true);
   const writer = $derived(writerAt(member));
-  const parts = $derived(writerParts(writer));
 
   const warning = $derived(member.self ? null : clockWarning(member));
 </script>
 
-<li class="outlined" data-testid="member" data-member={member.memberId} data-liveness={member.liveness}>
-  <Avatar name={writerShort(writer)} size="large" />
+<li data-testid="member" data-member={member.memberId} data-liveness={member.liveness}>
+  <Laptop size={16} aria-hidden="true" />
   <div class="who">
-    <h2>
-      <span>{parts.who}<span class="device">{parts.where}</span></span>
+    <h3>
+      <span class="visually-hidden">{writerText(writer)}</span>
+      <span aria-hidden="true">{member.name}</span>
       {#if member.role === 'founder'}<Badge>{t('founder')}</Badge>{/if}
       {#if member.relay}<Badge data-testid="relays">{t('relay')}</Badge>{/if}
       {#if member.self}<Badge tone="ok">{t('thisDevice')}</Badge>{/if}
       {#if member.status !== 'up'}<Badge tone="warn">{t('memberStatus', { status: member.status })}</Badge>{/if}
       {#if isBehind}<Badge tone="warn" data-testid="needs-update">{t('needsUpdate')}</Badge>{/if}
-    </h2>
+    </h3>
     {#if member.self && member.person === null}<p class="nobody">
         <a href={hrefOf({ screen: 'settings' })} data-testid="say-person">{t('addName')}</a>
       </p>{/if}
@@ -61,35 +61,36 @@
         aria-label={t('removeMember', { name: writerText(writer) })}
         onclick={onRemove}
       >
-        <UserMinus aria-hidden="true" />{t('removeButton')}
+        {t('removeButton')}
       </Button>
     {/if}
   </div>
-  <div class="words"><MemberWords words={member.words} /></div>
+  <div class="words"><MemberWords words={member.words} /><DiskEncryption {member} /></div>
   <MemberNotices {member} />
 </li>
 
 <style>
   li {
     display: grid;
-    grid-template-columns: auto minmax(8rem, 1fr) 10rem auto;
-    gap: var(--space-3) var(--space-4);
+    grid-template-columns: 1.75rem minmax(8rem, 1fr) 10rem auto;
+    gap: 0 var(--space-3);
     align-items: center;
-    padding: var(--space-3) var(--space-4);
+    padding-block: var(--space-2);
+  }
+  li > :global(svg) {
+    justify-self: center;
+    color: var(--text-muted);
   }
   .who {
     min-width: 0;
   }
-  h2 {
+  h3 {
+    font: inherit;
     display: flex;
     flex-wrap: wrap;
     overflow-wrap: anywhere;
     align-items: center;
     gap: var(--space-1) var(--space-2);
-  }
-  .device {
-    color: var(--text-muted);
-    font-weight: 400;
   }
   .nobody {
     font-size: var(--size-s);
@@ -105,6 +106,10 @@
     min-width: 8rem;
   }
   .words {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 var(--space-4);
     grid-column: 2 / -1;
   }
   .warning {
@@ -121,7 +126,7 @@
 
   @media (max-width: 60rem) {
     li {
-      grid-template-columns: auto minmax(8rem, 1fr) auto;
+      grid-template-columns: 1.75rem minmax(0, 1fr) auto;
       grid-auto-flow: dense;
     }
     .alive {
@@ -141,9 +146,13 @@
     }
   }
   @media (max-width: 37.4375rem) {
+    .who,
+    .alive,
     .rest,
     .words {
       grid-column: 2 / -1;
+      justify-self: start;
+      margin-bottom: var(--space-1);
     }
   }
 </style>

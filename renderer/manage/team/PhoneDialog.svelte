@@ -10,6 +10,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import Later from '../../ui/Lazy.svelte';
   import Message from '../../ui/Message.svelte';
+  import PhonePersonField from './people/PhonePersonField.svelte';
   import TimeMessage from './TimeMessage.svelte';
   import { t } from './messages.ts';
 
@@ -20,8 +21,10 @@
   let { list, onClose }: Props = $props();
 
   const app = getApp();
-  const person = app.status?.person ?? null;
-  let name = $state(person === null ? t('phone') : t('personsPhone', { person }));
+  let typedPerson = $state(app.people.me ?? '');
+  let typedName = $state<string>();
+  const person = $derived(typedPerson.trim());
+  const name = $derived(typedName ?? (person === '' ? t('phone') : t('personsPhone', { person })));
   /** The address that the phone will connect to. An empty string selects the most likely one. */
   let host = $state('');
   let readOnly = $state(false);
@@ -29,6 +32,8 @@
   const adding = action(async () => {
     made = await app.client.addPhone({
       name: name.trim(),
+      // A phone without a person follows the name of its computer's user.
+      ...(person !== '' && !app.people.isMe(person) && { person }),
       ...(host !== '' && { host }),
       ...(readOnly && { readOnly }),
     });
@@ -57,7 +62,8 @@
           <Message parts={t.rich('phoneWarning')} />
         </span>
       </p>
-      <Field label={t('phoneName')} bind:value={name} data-testid="phone-name" />
+      <PhonePersonField bind:value={typedPerson} />
+      <Field label={t('phoneName')} bind:value={() => name, (typed) => (typedName = typed)} data-testid="phone-name" />
       {#if !app.isReader}<label class="check">
           <input type="checkbox" bind:checked={readOnly} data-testid="phone-read-only" />{t('phoneReadOnly')}
         </label>{/if}

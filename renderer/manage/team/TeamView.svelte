@@ -17,6 +17,10 @@
   import LetInPanel from './PairingPanel.svelte';
   import LevelNotices from './LevelNotices.svelte';
   import MemberRow from './MemberRow.svelte';
+  import { groupDevices } from './people/groups.ts';
+  import MergeDialog from './people/MergeDialog.svelte';
+  import PersonCard from './people/PersonCard.svelte';
+  import PhoneRow from './PhoneRow.svelte';
   import PhoneSection from './PhoneSection.svelte';
   import Unanswered from '../../context/LoadingState.svelte';
   import { t } from './messages.ts';
@@ -30,6 +34,9 @@
   const canAdmit = $derived(app.isAdmin && !isOut);
   const alone = $derived(members.length === 1);
   const alive = $derived(members.filter((member) => member.liveness === 'alive').length);
+  const phones = liveQuery(app, () => app.client.phones({}), { when: ({ type }) => type === 'phones' });
+  const groups = $derived(groupDevices(app.people.all, app.people.unnamed, members));
+  let mergingInto = $state<string | null>(null);
 
   /** Used for the count of open invitations. */
   const invitations = liveQuery(app, async () => (canAdmit ? await app.client.invites({}) : []), {
@@ -112,11 +119,20 @@
     />
   {/if}
   <ul class="stack-s" aria-label={t('members')}>
-    {#each members as member (member.memberId)}<MemberRow
-        {member}
-        isBehind={app.status?.level?.behind.some(({ memberId }) => memberId === member.memberId) ?? false}
-        onRemove={canAdmit ? () => departure.ask({ kind: 'remove', member }) : undefined}
-      />{/each}
+    {#each groups as group (group.person?.name ?? '')}
+      <PersonCard
+        {group}
+        onMerge={(name) => (mergingInto = name)}
+        onRemove={(name) => departure.ask({ kind: 'person', name, group })}
+      >
+        {#each group.members as member (member.memberId)}<MemberRow
+            {member}
+            isBehind={app.status?.level?.behind.some(({ memberId }) => memberId === member.memberId) ?? false}
+            onRemove={canAdmit ? () => departure.ask({ kind: 'remove', member }) : undefined}
+          />{/each}
+        {#each group.phones as phone (phone.memberId + phone.phoneId)}<PhoneRow {phone} list={phones} />{/each}
+      </PersonCard>
+    {/each}
   </ul>
   {#if members.length > 0}
     <p class="meaning" data-testid="words-meaning">
@@ -132,8 +148,9 @@
       </EmptyState>
     </div>
   {/if}
-  {#if !isOut}<AccessSection /><PhoneSection />{/if}
+  {#if !isOut}<AccessSection /><PhoneSection list={phones} />{/if}
 </div>
+{#if mergingInto !== null}<MergeDialog to={mergingInto} onClose={() => (mergingInto = null)} />{/if}
 <DepartureDialog
   {departure}
   team={app.status?.team?.name ?? t('theTeam')}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { Link, Users } from '@lucide/svelte';
-  import { onDestroy, type Snippet } from 'svelte';
+  import { onDestroy, onMount, type Snippet } from 'svelte';
   import Button from '../../ui/Button.svelte';
   import { getApp } from '../../context/app.svelte.ts';
   import { Neighbours } from './neighbours.svelte.ts';
@@ -19,6 +19,7 @@
   const doctor = () => import('../../status/diagnostics/DoctorDrawer.svelte');
   const welcome = new Welcome(app);
   const neighbours = new Neighbours(app);
+  onMount(() => void (app.people.isNewcomer = true));
   onDestroy(() => neighbours.query.close());
   const asked = $derived(neighbours.info.asked);
 

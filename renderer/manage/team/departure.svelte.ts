@@ -1,17 +1,21 @@
-/** Confirms and performs leaving the team or removing a member. */
+/** Confirms and performs leaving the team or removing a member or a person. */
 import type { MemberInfo } from '../../../main/contract/index.ts';
 import { action } from '../../client/action.svelte.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { isCode } from '../../client/client.ts';
+import { localPhoneIds, type DeviceGroup } from './people/groups.ts';
 import { t } from './messages.ts';
 
 /** How long the dialog waits. Leaving then continues in the background. */
 const LEAVE_WAITS_MS = 4_000;
 
-export type Departing = { readonly kind: 'leave' } | { readonly kind: 'remove'; readonly member: MemberInfo };
+export type Departing =
+  | { readonly kind: 'leave' }
+  | { readonly kind: 'remove'; readonly member: MemberInfo }
+  | { readonly kind: 'person'; readonly name: string; readonly group: DeviceGroup };
 
 export interface DeparturePorts extends Pick<App, 'members' | 'nameOf' | 'refresh'> {
-  readonly client: Pick<App['client'], 'leave' | 'removeMember'>;
+  readonly client: Pick<App['client'], 'leave' | 'removeMember' | 'removeMembers' | 'removePhone'>;
 }
 
 /** Shows a success message. */
@@ -23,7 +27,9 @@ export class Departure {
   asked = $state.raw<Departing | null>(null);
   readonly confirmation = action(async () => {
     if (this.asked === null) return;
-    await (this.asked.kind === 'leave' ? this.#leave() : this.#remove(this.asked.member));
+    if (this.asked.kind === 'leave') await this.#leave();
+    else if (this.asked.kind === 'remove') await this.#remove(this.asked.member);
+    else await this.#removePerson(this.asked.name, this.asked.group);
     this.asked = null;
     await this.#app.refresh();
   });
@@ -61,6 +67,18 @@ export class Departure {
     const names = waitingFor.map((id) => this.#app.nameOf(id)).join(', ');
     if (status === 'left') this.#announce(setAside === null ? t('leftTeam') : t('leftTeamInto', { path: setAside }));
     else this.#announce(names === '' ? t('leaving') : t('leavingTo', { names }));
+  }
+
+  /** Removes the devices that the dialog showed. A retry passes over those that are gone. */
+  async #removePerson(name: string, group: DeviceGroup): Promise<void> {
+    const { client } = this.#app;
+    await client.removeMembers({ members: group.members.map(({ memberId }) => memberId) });
+    for (const phoneId of localPhoneIds(group)) {
+      await client.removePhone({ phoneId }).catch((error: unknown) => {
+        if (!isCode(error, 'NOT_FOUND')) throw error;
+      });
+    }
+    this.#announce(t('personRemoved', { name }));
   }
 
   async #remove({ memberId, name }: MemberInfo): Promise<void> {

@@ -1,22 +1,28 @@
 <script lang="ts">
-  /** Confirms a change of access that cannot be taken back on this device. */
+  /** Confirms a change of access that affects several devices, or that this device cannot take back. */
+  import type { Snippet } from 'svelte';
   import type { Params } from '../../../main/contract/index.ts';
   import { action } from '../../client/action.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
+  import RevokesWords from './RevokesWords.svelte';
 
   interface Props {
-    change: Params<'setAccess'>;
+    change: Params<'setMembersAccess'>;
+    phones?: readonly Params<'changePhone'>[];
     title: string;
     description: string;
     label: string;
+    variant?: 'primary' | 'danger';
     onClose: () => void;
+    children?: Snippet;
   }
-  let { change, title, description, label, onClose }: Props = $props();
+  let { change, phones = [], title, description, label, variant = 'danger', onClose, children }: Props = $props();
 
   const app = getApp();
   const grant = action(async () => {
-    await app.client.setAccess(change);
+    await app.client.setMembersAccess(change);
+    for (const phone of phones) await app.client.changePhone(phone);
     onClose();
     await app.refreshTeam();
   });
@@ -26,11 +32,14 @@
   {title}
   {description}
   {label}
-  variant="danger"
+  {variant}
   busy={grant.isBusy}
   error={grant.error}
   testid="grant-dialog"
   confirmTestid="confirm-grant"
   onConfirm={() => grant.run()}
   {onClose}
-/>
+>
+  {@render children?.()}
+  {#if change.access !== 'admin'}<RevokesWords memberIds={change.members} />{/if}
+</ConfirmDialog>

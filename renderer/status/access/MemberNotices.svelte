@@ -23,7 +23,7 @@
   </div>
   {#if isForcing}
     <GrantDialog
-      change={{ memberId: member.memberId, access: 'reader', force: true }}
+      change={{ members: [member.memberId], access: 'reader', force: true }}
       title={t('forceTitle', { name: writerText(writerAt(member)) })}
       description={t('forceText')}
       label={t('force')}

@@ -1,0 +1,101 @@
+<script lang="ts">
+  /** A phone in Team. Its computer can restrict it and revoke its key. */
+  import { Pencil, Smartphone } from '@lucide/svelte';
+  import type { Phones } from '../../../main/contract/index.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { itemAction } from '../../client/action.svelte.ts';
+  import type { LiveQuery } from '../../client/live-query.svelte.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import Badge from '../../ui/Badge.svelte';
+  import Button from '../../ui/Button.svelte';
+  import ErrorText from '../../ui/ErrorText.svelte';
+  import IconButton from '../../ui/IconButton.svelte';
+  import PhonePersonDialog from './people/PhonePersonDialog.svelte';
+  import type { Phone } from './people/groups.ts';
+  import TimeMessage from './TimeMessage.svelte';
+  import { t } from './messages.ts';
+
+  let { phone, list }: { phone: Phone; list: LiveQuery<Phones> } = $props();
+
+  const app = getApp();
+  const change = $derived(itemAction(list));
+  const { phoneId, isLocal } = $derived(phone);
+  const local = $derived(isLocal ? list.value?.phones.find((one) => one.phoneId === phoneId) : undefined);
+  let isEditing = $state(false);
+  const name = $derived(visible(phone.name));
+</script>
+
+<li data-testid="phone">
+  <Smartphone size={16} aria-hidden="true" />
+  <div>
+    <h3>{name}</h3>
+    <span class="seen small-print">
+      {#if local === undefined}{t('through', { device: app.nameOf(phone.memberId) })}
+      {:else if local.isHere}<Badge tone="ok">{t('phoneOnline')}</Badge>
+      {:else if local.seenAt === null}{t('phoneNotScanned')}
+      {:else}<TimeMessage parts={t.rich('phoneLastSeen')} at={local.seenAt} />{/if}
+    </span>
+    {#if local !== undefined}
+      {#if !app.isReader}<label class="inline-s">
+          <input
+            type="checkbox"
+            bind:checked={
+              () => local.readOnly,
+              (readOnly) => void change.run(phoneId, () => app.client.changePhone({ phoneId, readOnly }))
+            }
+            aria-label={t('phoneReadOnlyOf', { name })}
+            data-testid="set-phone-read-only"
+          />{t('phoneReadOnly')}
+        </label>{/if}
+      <IconButton
+        label={t('changePhonePerson', { name })}
+        data-testid="change-phone-person"
+        onclick={() => (isEditing = true)}
+      >
+        <Pencil />
+      </IconButton>
+      {#if isEditing}<PhonePersonDialog phone={local} onClose={() => (isEditing = false)} />{/if}
+      <Button
+        variant="ghost"
+        busy={change.isBusy}
+        data-testid="take-phone-back"
+        aria-label={t('revokePhone', { name })}
+        onclick={() => void change.run(phoneId, () => app.client.removePhone({ phoneId }))}
+      >
+        {t('revokePhoneButton')}
+      </Button>
+    {:else if phone.access === 'reader'}<Badge>{t('phoneReadOnly')}</Badge>
+    {/if}
+    <ErrorText error={change.error} small />
+  </div>
+</li>
+
+<style>
+  li {
+    display: grid;
+    grid-template-columns: 1.75rem minmax(0, 1fr);
+    align-items: center;
+    gap: var(--space-3);
+    padding-block: var(--space-2);
+  }
+  li > :global(svg) {
+    justify-self: center;
+    color: var(--text-muted);
+  }
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-1) var(--space-3);
+    overflow-wrap: anywhere;
+  }
+  h3 {
+    font: inherit;
+  }
+  .seen {
+    flex: auto;
+  }
+  label {
+    font-size: var(--size-s);
+  }
+</style>

@@ -1,0 +1,56 @@
+<script lang="ts">
+  /** The devices that a change for one person applies to, and the phones that it cannot reach. */
+  import { Laptop, Smartphone } from '@lucide/svelte';
+  import { visible } from '../../../../main/shared/visible.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
+  import MemberWords from '../../../ui/MemberWords.svelte';
+  import type { DeviceGroup } from './groups.ts';
+  import { t } from '../messages.ts';
+
+  interface Props {
+    group: DeviceGroup;
+    /** Whether the computers stop writing, which also stops the phones that connect through them. */
+    isRestricting: boolean;
+  }
+  let { group, isRestricting }: Props = $props();
+
+  const app = getApp();
+</script>
+
+<ul class="stack-s" data-testid="affected-devices">
+  {#each group.members as member (member.memberId)}
+    <li class="inline">
+      <Laptop size={16} aria-hidden="true" />
+      <div>
+        <p>{member.name}</p>
+        <MemberWords words={member.words} />
+      </div>
+    </li>
+  {/each}
+  {#each group.phones as { phoneId, name, memberId, isLocal } (memberId + phoneId)}
+    {@const follows = group.members.some((member) => member.memberId === memberId)}
+    {@const device = app.nameOf(memberId)}
+    <li class="inline">
+      <Smartphone size={16} aria-hidden="true" />
+      <div>
+        <p>{visible(name)}</p>
+        {#if isLocal || (follows && isRestricting)}
+          <p class="fine-print">{t('through', { device })}</p>
+        {:else}
+          <p class={['fine-print', { warning: isRestricting }]}>{t('phoneUnchanged', { device })}</p>
+        {/if}
+      </div>
+    </li>
+  {/each}
+</ul>
+<p class="small-print">{t('checkDevices')}</p>
+
+<style>
+  div {
+    flex: 1;
+    overflow-wrap: anywhere;
+  }
+  .warning {
+    color: var(--warn);
+  }
+</style>

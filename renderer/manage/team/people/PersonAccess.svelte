@@ -1,0 +1,47 @@
+<script lang="ts">
+  /** Changes the access of all of a person's devices. */
+  import type { Access } from '../../../../main/contract/index.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
+  import { adminsAmong } from '../../../status/access/access-text.ts';
+  import AccessMenu from '../../../status/access/AccessMenu.svelte';
+  import GrantDialog from '../../../status/access/GrantDialog.svelte';
+  import { t as accessText } from '../../../status/access/messages.ts';
+  import AffectedDevices from './AffectedDevices.svelte';
+  import { localPhoneIds, type DeviceGroup } from './groups.ts';
+  import { t } from '../messages.ts';
+
+  let { group, name }: { group: DeviceGroup; name: string } = $props();
+
+  const app = getApp();
+  const levels = $derived([...new Set(group.members.map(({ access }) => access))]);
+  const current = $derived(levels.length === 1 ? levels[0] : undefined);
+  const hasAllAdmins = $derived(adminsAmong(group.members).length === adminsAmong(app.members).length);
+  /** Holds the devices as they were shown, so that one that takes the name meanwhile gains nothing. */
+  let asked = $state.raw<{ readonly access: Access; readonly devices: DeviceGroup } | null>(null);
+</script>
+
+<AccessMenu
+  {name}
+  value={current}
+  text={current === undefined ? t('mixedAccess') : t('allAccess', { access: accessText(current) })}
+  mustStayAdmin={hasAllAdmins}
+  testid="person-access"
+  onChoose={(access) => (asked = { access, devices: group })}
+/>
+{#if asked !== null}
+  {@const { access, devices } = asked}
+  <GrantDialog
+    change={{ members: devices.members.map(({ memberId }) => memberId), access }}
+    phones={localPhoneIds(devices).map((phoneId) => ({ phoneId, readOnly: access === 'reader' }))}
+    title={accessText('granted', { name, access: accessText(access) })}
+    description={accessText(`${access}May`)}
+    label={t('changeAll')}
+    variant="primary"
+    onClose={() => (asked = null)}
+  >
+    <AffectedDevices group={devices} isRestricting={access === 'reader'} />
+    {#if access !== 'admin' && devices.members.some(({ self }) => self)}
+      <p><strong>{accessText('stepDownText')}</strong></p>
+    {/if}
+  </GrantDialog>
+{/if}

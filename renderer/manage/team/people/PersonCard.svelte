@@ -1,0 +1,78 @@
+<script lang="ts">
+  /** A person's name, the controls for all of their devices, and the devices' rows. */
+  import { Merge, UserMinus } from '@lucide/svelte';
+  import type { Snippet } from 'svelte';
+  import { visible } from '../../../../main/shared/visible.ts';
+  import { formatNames } from '../../../client/history-text.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
+  import Avatar from '../../../ui/Avatar.svelte';
+  import Button from '../../../ui/Button.svelte';
+  import IconButton from '../../../ui/IconButton.svelte';
+  import type { DeviceGroup } from './groups.ts';
+  import PersonAccess from './PersonAccess.svelte';
+  import { t } from '../messages.ts';
+
+  interface Props {
+    group: DeviceGroup;
+    onMerge: (name: string) => void;
+    onRemove: (name: string) => void;
+    children: Snippet;
+  }
+  let { group, onMerge, onRemove, children }: Props = $props();
+
+  const app = getApp();
+  const { person, members, phones } = $derived(group);
+  const name = $derived(person === null ? t('nobody') : visible(person.name));
+  /** A single device has these controls in its row. */
+  const canChangeAll = $derived(app.canInvite && members.length > 0 && members.length + phones.length > 1);
+</script>
+
+<li class="outlined" data-testid="team-person" data-person={person?.name}>
+  <header>
+    {#if person !== null}<Avatar {name} />{/if}
+    <div class="name">
+      <h2>{name}</h2>
+      {#if person !== null && person.aliases.length > 0}
+        <p class="fine-print">{t('formerly', { names: formatNames(person.aliases.map(visible)) })}</p>
+      {/if}
+    </div>
+    {#if person !== null}
+      <div class="button-row">
+        {#if canChangeAll && app.status?.teamAccess.enabled}<PersonAccess {group} {name} />{/if}
+        {#if canChangeAll && !members.some(({ self }) => self)}
+          <Button
+            variant="ghost"
+            aria-label={t('removeAllOf', { name })}
+            data-testid="remove-person"
+            onclick={() => onRemove(name)}
+          >
+            <UserMinus aria-hidden="true" />{t('removeAll')}
+          </Button>
+        {/if}
+        {#if !app.isReader}
+          <IconButton label={t('mergeInto', { name })} data-testid="merge-person" onclick={() => onMerge(person.name)}>
+            <Merge />
+          </IconButton>
+        {/if}
+      </div>
+    {/if}
+  </header>
+  <ul aria-label={name}>{@render children()}</ul>
+</li>
+
+<style>
+  li {
+    min-width: 0;
+    padding: var(--space-3) var(--space-4) var(--space-1);
+  }
+  header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-1) var(--space-3);
+  }
+  .name {
+    flex: 1 1 7rem;
+    overflow-wrap: anywhere;
+  }
+</style>
