@@ -1,4 +1,4 @@
-/** Commands that list, add, edit, delete and restore comments. */
+/** Commands that list, add, edit, delete and restore comments, and that read the inbox. */
 import type { CommentName, RecordComment } from '../contract/index.ts';
 import { CliError, type ExitCode } from './exit-codes.ts';
 import { type Invocation, keyNamed } from './invocation.ts';
@@ -35,6 +35,21 @@ export async function deleteComment(call: Invocation): Promise<ExitCode> {
 export async function restoreComment(call: Invocation): Promise<ExitCode> {
   const deleted = (await readJson(call.option('file') ?? '-')) as RecordComment;
   return call.print(await call.api.restoreComment({ ...deleted }), showComment);
+}
+
+export async function inbox(call: Invocation): Promise<ExitCode> {
+  const list = await call.api.inbox({ unread: call.has('unread'), limit: call.option('limit') });
+  const headed = list.items.map(
+    (item) =>
+      `${item.isRead ? '' : 'unread '}${item.reason} in ${showName(item.bucket)} ${showName(item.key)}\n${showComment(item)}`,
+  );
+  if (!list.complete) call.warn('The search index is being built, so comments may be missing.');
+  return call.print(list, () => headed.join('\n'));
+}
+
+export async function markRead(call: Invocation): Promise<ExitCode> {
+  const ids = [call.word(0, 'COMMENT'), ...call.words.slice(1)].map((word) => word.slice(word.indexOf('/') + 1));
+  return call.print(await call.api.markRead({ ids }), ({ marked }) => `${marked} marked as read\n`);
 }
 
 function commentNamed(call: Invocation): CommentName {

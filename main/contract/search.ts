@@ -20,7 +20,9 @@ export interface SearchHit {
   readonly bucket: string;
   readonly key: string;
   readonly contentType: string;
-  readonly where: 'name' | 'text' | 'field' | 'id';
+  readonly where: 'name' | 'text' | 'field' | 'id' | 'comment';
+  /** The comment's id, if `where` is `comment`. */
+  readonly comment?: string;
   /** Present if `where` is `field`. */
   readonly field?: string;
   /** The matching line or id, or the first line if the name matched. */

@@ -16,6 +16,7 @@ import { type TrayAction, trayModelOfTeams } from './tray-model.ts';
 import type { Phrase } from '../contract/phrase.ts';
 import { isLanguageChoice, type LanguageChoice } from '../shared/i18n/languages.ts';
 import { translate } from '../shared/i18n/translator.ts';
+import { commentsText } from '../shared/comment-text.ts';
 import { reminderText } from '../shared/due-text.ts';
 import { applyLanguage } from './language.ts';
 import { t } from './messages.ts';
@@ -58,6 +59,7 @@ export class Companion {
           this.#notify(team, notificationText(keys, this.#settings.now.keyNames, folders)),
         onUnstored: (name, folders) => this.#notify(team, unstoredText(name, this.#settings.now.keyNames, folders)),
         canNotify: () => this.#canNotify(),
+        onComments: (comments) => this.#notify(team, commentsText(comments, this.#settings.now.keyNames)),
         onReminders: (reminders) => this.#notify(team, reminderText(reminders, this.#settings.now.keyNames)),
       }),
     });
@@ -200,7 +202,7 @@ export class Companion {
     try {
       if (startAtLogin !== undefined) setStartsAtLogin(startAtLogin, this.#parts.launch.dataDirArgs);
       if (Object.keys(settings).length > 0) this.#settings.change(settings);
-      if (settings.notifications === true) this.watches.checkReminders();
+      if (settings.notifications === true) this.watches.checkInbox();
       this.#publishState('');
     } catch (error) {
       this.#failed(t.phrase('settingFailed'), error);
@@ -244,7 +246,9 @@ export class Companion {
 
   #notify(team: string, { title, body, route }: NotificationText): void {
     if (!this.#canNotify()) return;
-    const notification = new Notification({ title: this.watches.titled(team, title), body });
+    // Linux desktops read the body as markup.
+    const text = process.platform === 'linux' ? body.replaceAll('&', '&amp;').replaceAll('<', '&lt;') : body;
+    const notification = new Notification({ title: this.watches.titled(team, title), body: text });
     notification.on('click', () => this.#parts.onOpen(route, team));
     // On macOS, every notification of an unsigned app fails.
     notification.on('failed', (_event, reason) => this.#failed(t.phrase('notificationFailed'), reason));

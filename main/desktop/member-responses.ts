@@ -5,7 +5,7 @@ import { autoMerge } from '../shared/merge/auto-merge.ts';
 import type { Waiting } from './quit-plan.ts';
 import type { DesktopFacts, MemberPhase } from './tray-model.ts';
 import { t } from './messages.ts';
-import type { NewReminders } from '../contract/index.ts';
+import type { NewComments, NewReminders } from '../contract/index.ts';
 import type { Phrase } from '../contract/phrase.ts';
 import { closingText } from '../shared/phrases.ts';
 import type { FolderTitles } from '../shared/folder-titles.ts';
@@ -150,6 +150,15 @@ const reminders = v.object({
     }),
   ),
 });
+
+const comments = v.object({
+  count: v.number(),
+  items: v.array(v.object({ id: v.string(), bucket: v.string(), key: v.string(), by: v.string(), text: v.string() })),
+});
+
+export function parseComments(answer: unknown): NewComments | null {
+  return parseOrNull(comments, answer);
+}
 
 export function parseReminders(answer: unknown): NewReminders | null {
   return parseOrNull(reminders, answer);

@@ -1,5 +1,5 @@
-/** Tracks the member's status for the tray, and reports reminders and the conflicts caused by other devices. */
-import type { ApiEvent, NewReminders, KeyName } from '../contract/index.ts';
+/** Tracks the member's status for the tray, and reports reminders, comments and the conflicts caused by other devices. */
+import type { ApiEvent, NewComments, NewReminders, KeyName } from '../contract/index.ts';
 import {
   notificationStep,
   isCausedLocally,
@@ -13,6 +13,7 @@ import {
   factsOf,
   isAutoMergeOn,
   parseFolderTitles,
+  parseComments,
   parseReminders,
   parseSiblings,
   parseStatus,
@@ -33,7 +34,7 @@ const DEBOUNCE_MS = 500;
 const CONFLICTS_COUNTED = 200;
 /** A part may come from a teammate over a slow network. */
 const PART_TIMEOUT_MS = 90_000;
-const REMINDERS_TIMEOUT_MS = 10 * 60_000;
+const TAKE_TIMEOUT_MS = 10 * 60_000;
 /** The most concurrent lookups of a conflict's origin. Further conflicts are reported unchecked. */
 const LOOKUPS_MAX = 16;
 
@@ -42,8 +43,9 @@ export interface MemberWatchParts {
   readonly onConflicts: (keys: readonly KeyName[], folders: FolderTitles) => void;
   /** Called when the member could not store a save of a working copy. */
   readonly onUnstored: (key: KeyName, folders: FolderTitles) => void;
-  /** Reminders wait in the member while this is false. */
+  /** Reminders and comments wait in the member while this is false. */
   readonly canNotify: () => boolean;
+  readonly onComments: (comments: NewComments) => void;
   readonly onReminders: (reminders: NewReminders) => void;
 }
 
@@ -80,7 +82,7 @@ export class MemberWatch {
     this.#safeModeReason = null;
     this.#refreshSoon();
     this.#publishFacts();
-    void this.checkReminders();
+    this.checkInbox();
     void this.#refreshTitles();
   }
 
@@ -102,7 +104,8 @@ export class MemberWatch {
 
   onEvent(event: ApiEvent): void {
     if (['copies', 'activity', 'merging', 'typing', 'put', 'delete'].includes(event.type)) return;
-    if (event.type === 'due' || event.type === 'team' || event.type === 'missed') void this.checkReminders();
+    if (['due', 'team', 'missed'].includes(event.type)) void this.#checkReminders();
+    if (['inbox', 'team', 'missed'].includes(event.type)) void this.#checkComments();
     if (['title', 'team', 'missed'].includes(event.type)) void this.#refreshTitles();
     if (event.type === 'conflict') void this.#onConflict(event);
     if (event.type === 'edits') for (const name of event.failed) this.#parts.onUnstored(name, this.#folders);
@@ -110,10 +113,21 @@ export class MemberWatch {
     this.#refreshSoon();
   }
 
-  async checkReminders(): Promise<void> {
+  checkInbox(): void {
+    void this.#checkReminders();
+    void this.#checkComments();
+  }
+
+  async #checkComments(): Promise<void> {
+    if (!this.#parts.canNotify()) return;
+    const comments = parseComments(await this.#link?.call('takeComments', {}, TAKE_TIMEOUT_MS).catch(() => null));
+    if (comments !== null && comments.count > 0) this.#parts.onComments(comments);
+  }
+
+  async #checkReminders(): Promise<void> {
     if (!this.#parts.canNotify()) return;
     // The member counts the reminders as shown once it answers, so a timeout would lose them.
-    const answer = await this.#link?.call('takeReminders', {}, REMINDERS_TIMEOUT_MS).catch(() => null);
+    const answer = await this.#link?.call('takeReminders', {}, TAKE_TIMEOUT_MS).catch(() => null);
     const reminders = parseReminders(answer);
     if (reminders !== null && reminders.count > 0) this.#parts.onReminders(reminders);
   }

@@ -81,8 +81,8 @@ export class TeamWatches {
     for (const watch of this.#watches.values()) watch.detach(phase, safeModeReason);
   }
 
-  checkReminders(): void {
-    for (const watch of this.#watches.values()) void watch.checkReminders();
+  checkInbox(): void {
+    for (const watch of this.#watches.values()) watch.checkInbox();
   }
 
   /** The team that quitting has most reason to wait for. Returns `null` if no team responds. */

@@ -13,6 +13,7 @@ import {
 } from '../../../p2p/index.ts';
 import { within } from '../../base/runtime/clock.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
+import { isAboutComments } from './comment-tables.ts';
 import type { Index } from './index-thread.ts';
 import type { Document, Leaves } from './protocol.ts';
 import { TextQueue, type StoredKey, type TextSource } from './text-queue.ts';
@@ -233,8 +234,9 @@ export class Follower {
     if (changed === undefined) return undefined;
     const { ref, hash } = changed;
     const { bucket, key, partition, leaf } = ref;
-    // Internal buckets are not searchable, and file parts may total gigabytes, so they are not read.
-    if (isInternalBucket(bucket)) return hash && { bucket, key, partition, leaf, hash, values: [] };
+    // Other internal keys are not searchable, and file parts may total gigabytes, so they are not read.
+    if (isInternalBucket(bucket) && !isAboutComments(ref))
+      return hash && { bucket, key, partition, leaf, hash, values: [] };
     try {
       const stored = await this.#read(ref);
       const taken = this.#texts?.take(ref, stored);

@@ -7,8 +7,8 @@
  *     words    the words of a key's name and texts, by row id
  *     names    the words of its name only, so that words common in texts do not slow name matching
  *
- * `link-tables.ts` adds tables for links and tags, `id-table.ts` for link columns, `date-tables.ts` for dates, and
- * `vocabulary.ts` for loose search.
+ * `link-tables.ts` adds tables for links and tags, `id-table.ts` for link columns, `date-tables.ts` for dates,
+ * `comment-tables.ts` for inboxes, and `vocabulary.ts` for loose search.
  *
  * FTS5 writes one segment per transaction and merges segments repeatedly, so a transaction spans many calls.
  * Uncommitted rows are already searchable, and after a crash the leaves reveal what is missing.
@@ -21,6 +21,7 @@ import type { KeyName } from '../../contract/index.ts';
 import { joinedTermsOf } from '../../shared/search/loose.ts';
 import { termsOf } from '../../shared/search/words.ts';
 import { keyId } from '../../shared/same-key.ts';
+import { COMMENT_TABLES, CommentTables, isAboutComments } from './comment-tables.ts';
 import { DATE_TABLES, DateTables } from './date-tables.ts';
 import { ID_TABLE, IdTable } from './id-table.ts';
 import { LeafSums } from './leaf-sums.ts';
@@ -32,7 +33,7 @@ import { TEXT_TABLE, TextTable } from './text-table.ts';
 import { Vocabulary, VOCABULARY_TABLES } from './vocabulary.ts';
 
 /** Increase this when the tables, the tokenization or the scanning of notes change. */
-const VERSION = 15;
+const VERSION = 16;
 /** The suffix of a marker file written after an error. It triggers an integrity check at the next opening. */
 const DOUBTED = '-doubted';
 /** A transaction is committed after this many keys at the latest. */
@@ -59,12 +60,19 @@ const TABLES = `
   CREATE TABLE leaves(partition INTEGER PRIMARY KEY, sums BLOB NOT NULL);
   CREATE VIRTUAL TABLE words USING fts5(text, ${WORDS});
   CREATE VIRTUAL TABLE names USING fts5(text, ${WORDS});
+  CREATE VIRTUAL TABLE comment_words USING fts5(text, ${WORDS});
+  ${COMMENT_TABLES}
   ${LINK_TABLES}
   ${ID_TABLE}
   ${DATE_TABLES}
   ${VOCABULARY_TABLES}
   ${TEXT_TABLE}
   PRAGMA user_version = ${VERSION};`;
+
+const MATCHING_THREADS = `
+  SELECT record, comment AS id, max(at) AS newest FROM comments
+  WHERE comments.id IN (SELECT rowid FROM comment_words WHERE comment_words MATCH ?)
+  GROUP BY record ORDER BY newest DESC LIMIT ?`;
 
 interface KeyRow {
   readonly id: number;
@@ -105,12 +113,17 @@ export function openIndex(file: string): IndexCalls {
   const sums = new LeafSums({ all, run });
   const links = new LinkTables({ all, run });
   const ids = new IdTable({ all, run });
+  const comments = new CommentTables({ all, run });
   const dates = new DateTables({ all, run });
   const texts = new TextTable({ all, run });
   const vocabulary = new Vocabulary({ all, run });
   /** Keys added in the current transaction. */
   let added = 0;
-  const forget = (partition: number, { id, leaf, hash }: Omit<KeyRow, 'bucket' | 'key'>): void => {
+  const forget = (partition: number, { id, leaf, hash, ...name }: KeyRow): void => {
+    if (isAboutComments(name)) {
+      run('DELETE FROM comment_words WHERE rowid = ?', id);
+      comments.forget(id);
+    }
     run('DELETE FROM words WHERE rowid = ?', id);
     run('DELETE FROM names WHERE rowid = ?', id);
     run('DELETE FROM keys WHERE id = ?', id);
@@ -132,7 +145,7 @@ export function openIndex(file: string): IndexCalls {
     );
   const replace = (document: Document): void => {
     const { partition, leaf, bucket, key, hash } = document;
-    const values = document.values.map(decode);
+    const values = isAboutComments(document) ? [] : document.values.map(decode);
     const old = all<Pick<KeyRow, 'id' | 'hash'>>(
       'SELECT id, hash FROM keys WHERE partition = ? AND leaf = ? AND key = ? AND bucket = ?',
       partition,
@@ -141,7 +154,7 @@ export function openIndex(file: string): IndexCalls {
       bucket,
     );
     dates.noteChange(bucket, old[0]?.id, values);
-    for (const row of old) forget(partition, { ...row, leaf });
+    for (const row of old) forget(partition, { ...row, leaf, bucket, key });
     // The key is no longer in the store.
     if (hash === undefined) return;
     const text = textOf(values);
@@ -158,6 +171,9 @@ export function openIndex(file: string): IndexCalls {
       scopes.length + words.length,
       ...links.columnsOf(document),
     );
+    const comment = isAboutComments(document) ? comments.add(id, document) : undefined;
+    if (comment !== undefined)
+      run('INSERT INTO comment_words(rowid, text) VALUES (?, ?)', id, termsOf(comment).join(' '));
     if (values.length > 0) {
       const joinedName = [...joinedTermsOf(key).keys()];
       const terms = words.concat(joinedName, [...joinedTermsOf(text).keys()]);
@@ -202,6 +218,9 @@ export function openIndex(file: string): IndexCalls {
     ...links.calls(),
     cellsWithIds: (targets) => ids.cellsWith(targets),
     idsInCells: () => ids.targets(),
+    inbox: (names) => comments.inbox(names),
+    obsoleteMarks: (names) => comments.obsoleteMarks(names),
+    findComments: (query, limit) => all(MATCHING_THREADS, matchesOf(query).at(-1) ?? '', limit),
     dated: (query) => dates.find(query),
     takeDatedChange: () => dates.takeChange(),
     sums() {

@@ -1,5 +1,5 @@
 /** The calls of the index thread. */
-import type { KeyName, ResolvedLink, TagCount, WrittenTarget } from '../../contract/index.ts';
+import type { CommentName, KeyName, ResolvedLink, TagCount, WrittenTarget } from '../../contract/index.ts';
 import type { KnownKey } from '../../shared/links/graph.ts';
 import type { Move, RelinkSource } from '../../shared/links/plan.ts';
 import type { Scanned } from '../../shared/links/scan.ts';
@@ -100,6 +100,11 @@ export interface IdCell extends KeyName {
   readonly field: string;
 }
 
+export interface InboxRow extends CommentName {
+  readonly isMention: 0 | 1;
+  readonly isRead: 0 | 1;
+}
+
 export interface LinkIndexCalls {
   /** Scans the siblings of one key. */
   readonly scan: (values: readonly Value[], body?: string) => Scanned & Pick<KnownKey, 'isFile'>;
@@ -136,6 +141,12 @@ export interface IndexCalls extends LinkIndexCalls {
   readonly dated: (query: DateQuery) => readonly DatedRow[];
   /** Whether a record has changed, since the last call, in a field that `dated` was asked for. */
   readonly takeDatedChange: () => boolean;
+  /** Lists the inbox of the person with these names, newest first. */
+  readonly inbox: (names: readonly string[]) => readonly InboxRow[];
+  /** Returns the keys of these names' read marks whose comment is deleted. */
+  readonly obsoleteMarks: (names: readonly string[]) => readonly string[];
+  /** Returns the newest matching comment of each record id, newest first. */
+  readonly findComments: (query: Query, limit: number) => readonly CommentName[];
   readonly save: () => void;
   readonly find: (query: Query) => FoundKeys;
   /** Locates the words in each document; `undefined` for a document that no longer matches. */

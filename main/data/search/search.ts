@@ -1,7 +1,14 @@
 /** Full-text search over the records on this device. */
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
-import { CorruptRecordError, keyRef, storedValues, type StoredValue } from '../../../p2p/index.ts';
+import {
+  COMMENTS_BUCKET,
+  CorruptRecordError,
+  IDS_BUCKET,
+  keyRef,
+  storedValues,
+  type StoredValue,
+} from '../../../p2p/index.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName, SearchHit, SearchPage } from '../../contract/index.ts';
@@ -10,6 +17,9 @@ import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { looseQueryOf } from '../../shared/search/loose.ts';
 import { wordsOf } from '../../shared/search/words.ts';
+import type { IdEngine } from '../ids/registry.ts';
+import { commentHits, NO_COMMENT_HITS } from './comment-hits.ts';
+import { isAboutComments } from './comment-tables.ts';
 import { Follower, type FollowerInit } from './follower.ts';
 import { startIndex, type Index } from './index-thread.ts';
 import type { LinkIndexCalls, Query } from './protocol.ts';
@@ -21,7 +31,10 @@ export interface Search {
   linkIndex(): LinkIndex;
 }
 
-export interface LinkIndex extends Pick<Index, keyof LinkIndexCalls | 'dated' | 'takeDatedChange'> {
+export interface LinkIndex extends Pick<
+  Index,
+  keyof LinkIndexCalls | 'dated' | 'takeDatedChange' | 'inbox' | 'obsoleteMarks'
+> {
   /** Indexes pending changes, waiting up to about `waitMs`. @returns whether the index is up to date. */
   catchUp(waitMs: number): Promise<boolean>;
   /** Reads a key's values on this device. */
@@ -46,6 +59,8 @@ export interface SearchInit {
   readonly team: string;
   readonly partitions: number;
   readonly engine: Pick<Engine, 'onNotice' | 'bucketSettings'>;
+  /** Without it, comments are neither followed nor found. */
+  readonly comments?: IdEngine & Pick<Engine, 'onKeyChange'>;
   readonly documents?: FollowerInit['documents'];
 }
 
@@ -81,7 +96,10 @@ interface Opened {
   find(query: Query): Promise<SearchPage>;
 }
 
-function openIndexOf(scope: Scope, { dataDir, store, team, partitions, engine, documents }: SearchInit): Opened {
+function openIndexOf(
+  scope: Scope,
+  { dataDir, store, team, partitions, engine, comments, documents }: SearchInit,
+): Opened {
   const showsLatest = (bucket: string): boolean => engine.bucketSettings(bucket).resolution === 'lww';
   const index = startIndex(join(dataDir, INDEX_DIR, `${team}.sqlite`));
   scope.onStop(() => index.close().catch(() => undefined));
@@ -91,6 +109,11 @@ function openIndexOf(scope: Scope, { dataDir, store, team, partitions, engine, d
       if (CHANGES.has(notice.kind) && 'key' in notice) follower.changed(notice.bucket, notice.key);
     }),
   );
+  if (comments !== undefined)
+    for (const bucket of [COMMENTS_BUCKET, IDS_BUCKET])
+      scope.onStop(
+        comments.onKeyChange(bucket, (key) => isAboutComments({ bucket, key }) && follower.changed(bucket, key)),
+      );
 
   const read = async (name: KeyName): Promise<Stored> => {
     const object = await store.read(keyRef(name.bucket, name.key, partitions)).catch((error: unknown) => {
@@ -114,7 +137,7 @@ function openIndexOf(scope: Scope, { dataDir, store, team, partitions, engine, d
     async find(query) {
       const { from, limit } = query;
       const isCurrent = (await follower.catchUp()) && !follower.isReadingDocuments;
-      const { keys, isCut } = await index.find({ ...query, limit: limit + 1 });
+      const { keys, isCut: areWordsCut } = await index.find({ ...query, limit: limit + 1 });
       const page = await Promise.all(keys.slice(0, limit).map(read));
       const found = await index.explain(
         query,
@@ -125,9 +148,12 @@ function openIndexOf(scope: Scope, { dataDir, store, team, partitions, engine, d
         })),
       );
       const hits = page.flatMap((one, at) => hitOf(one, found[at]));
+      const more =
+        comments === undefined || keys.length > limit ? NO_COMMENT_HITS : await commentHits(comments, index, query);
+      const isCut = areWordsCut || more.isCut;
       return {
-        hits,
-        ...(keys.length > limit && { next: String(from + limit) }),
+        hits: [...hits, ...more.hits],
+        ...((keys.length > limit || more.hasNext) && { next: String(from + limit) }),
         complete: isCurrent && !isCut,
         ...(isCurrent && isCut && { cut: true }),
       };

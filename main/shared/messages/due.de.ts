@@ -13,6 +13,12 @@ export default {
      *[other] in { $count } Tagen fällig
     }`,
     withTime: '{ $day } (um { $time })',
+    commentCount: `{ $count ->
+      [one] Ein neuer Kommentar
+     *[other] { $count } neue Kommentare
+    }`,
+    commentLine: '{ $by } zu { $title }: { $text }',
+    commentsWithoutNames: 'Öffnen Sie Ringleaf, um mehr zu lesen.',
     line: '{ $title }: { $column }, { $when }',
     count: `{ $count ->
       [one] Ein Termin steht an

@@ -11,6 +11,12 @@ export const t = translator('dueText', {
    *[other] due in { $count } days
   }`,
   withTime: '{ $day } ({ $time })',
+  commentCount: `{ $count ->
+    [one] A new comment
+   *[other] { $count } new comments
+  }`,
+  commentLine: '{ $by } on { $title }: { $text }',
+  commentsWithoutNames: 'Open Ringleaf to read more.',
   line: '{ $title }: { $column }, { $when }',
   count: `{ $count ->
     [one] One date is due

@@ -34,6 +34,7 @@ function watching(onNews: (keys: readonly string[]) => void): MemberWatch {
     onUnstored: () => undefined,
     onFacts: () => undefined,
     canNotify: () => false,
+    onComments: () => undefined,
     onReminders: () => undefined,
     onConflicts: (keys) => onNews(keys.map(({ key }) => key)),
   });

@@ -1,0 +1,43 @@
+/**
+ * The key `read/PERSON/COMMENT-ID` in the bucket of comments says that a person has read a comment. A single time
+ * for each person would hide the comments that arrive late.
+ */
+import { COMMENTS_BUCKET } from '../../../p2p/index.ts';
+import { expectWithRetry } from '../../base/engine/backoff.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+
+export interface ReadMark {
+  /** As `personKey` returns it. */
+  readonly person: string;
+  readonly id: string;
+}
+
+const KEY = /^read\/(.+)\/([0-9a-f]{32})$/s;
+const VALUE = '{"version":1}';
+
+export function readMarkKey({ person, id }: ReadMark): string {
+  return `read/${person}/${id}`;
+}
+
+export function parseReadMark(key: string): ReadMark | undefined {
+  const [, person, id] = KEY.exec(key) ?? [];
+  return person === undefined || id === undefined ? undefined : { person, id };
+}
+
+/** Writes or deletes a mark without waiting for other devices. */
+export async function setReadMark(
+  engine: Pick<Engine, 'execute' | 'clock'>,
+  key: string,
+  isSet: boolean,
+): Promise<void> {
+  const name = { bucket: COMMENTS_BUCKET, key };
+  const get = { kind: 'get', ...name, r: 'one', isHere: true, acceptsMiss: true } as const;
+  const { context, siblings } = await expectWithRetry(engine, get, 'read');
+  if (siblings.some(({ value }) => value !== undefined) === isSet) return;
+  const content = { value: isSet ? Buffer.from(VALUE) : undefined, contentType: 'application/json' };
+  await expectWithRetry(
+    engine,
+    { kind: 'put', ...name, ...content, ...(context !== '' && { context }), w: 'any' },
+    'written',
+  );
+}

@@ -1,0 +1,206 @@
+/** Derives a person's inbox from the search index, and records what they have read and been notified of. */
+import * as v from 'valibot';
+import { COMMENTS_BUCKET, IDS_BUCKET, MOVES_BUCKET, type MemberId, type Store } from '../../../p2p/index.ts';
+import type { InboxItem, InboxList, KeyName, NewComments, Params } from '../../contract/index.ts';
+import { isReader } from '../../base/engine/access.ts';
+import type { Phone } from '../../base/engine/call.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
+import { savedRows, type SavedRows } from '../../base/runtime/saved.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
+import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
+import { eachLimit } from '../../shared/each-limit.ts';
+import { personKey } from '../../shared/people/names.ts';
+import { hasCode } from '../../shared/reads.ts';
+import { keyId } from '../../shared/same-key.ts';
+import { SerialQueue } from '../../shared/serial-queue.ts';
+import { hasComments } from '../comments/format.ts';
+import { readMarkKey, setReadMark } from '../comments/read-marks.ts';
+import { commentOf, copiesOf } from '../comments/threads.ts';
+import { findRecord } from '../ids/ids.ts';
+import { Registry } from '../ids/registry.ts';
+import type { People } from '../people/people.ts';
+import type { InboxRow } from '../search/protocol.ts';
+import type { Search } from '../search/search.ts';
+
+export interface InboxInit {
+  readonly engine: Engine;
+  readonly store: Pick<Store, 'meta' | 'commit'>;
+  readonly search: Pick<Search, 'linkIndex'>;
+  readonly people: Pick<People, 'all' | 'actor' | 'onChange'>;
+  readonly self: MemberId;
+}
+
+export const INBOX_ITEMS_MAX = 1_000;
+const LIMIT_DEFAULT = 50;
+const NAMED_MAX = 3;
+const INDEX_WAIT_MS = 3_000;
+const EVENT_MS = 500;
+/** Until then, an undo of a comment's deletion finds the comment still read. */
+const CLEANUP_MS = 60_000;
+const FLAG = { schema: v.literal(true) };
+
+type Located = InboxRow & KeyName;
+
+export class Inbox {
+  readonly #init: InboxInit;
+  /** The marks of readers, who cannot write to the team. */
+  readonly #localMarks: SavedRows<true>;
+  readonly #notified: SavedRows<true>;
+  readonly #taking = new SerialQueue();
+  readonly #events: WorkQueue;
+  /** The keys of the records that were looked up. Their deletion or return changes an inbox. */
+  readonly #watched = new Set<string>();
+
+  constructor(scope: Scope, init: InboxInit) {
+    const { engine, store, people } = init;
+    this.#init = init;
+    this.#localMarks = savedRows(store, 'inbox/marks/', FLAG);
+    this.#notified = savedRows(store, 'inbox/notified/', FLAG);
+    this.#events = new WorkQueue(scope, {
+      run() {
+        // The team's first comment may arrive before the settings of its buckets.
+        if (!hasComments(engine) || !new Registry(engine).exists) return Promise.resolve('retry');
+        scope.emit({ type: 'inbox' });
+        return Promise.resolve('done');
+      },
+      delayMs: EVENT_MS,
+      failure: 'A change of the inbox could not be reported.',
+    });
+    const cleanup = new WorkQueue(scope, {
+      run: () => this.#deleteObsoleteMarks(),
+      delayMs: CLEANUP_MS,
+      failure: 'The read marks of deleted comments could not be deleted.',
+    });
+    const changed = (): void => void (hasComments(engine) && this.#events.add());
+    for (const queue of [this.#events, cleanup]) scope.onStop(engine.onKeyChange(COMMENTS_BUCKET, () => queue.add()));
+    for (const bucket of [IDS_BUCKET, MOVES_BUCKET]) scope.onStop(engine.onKeyChange(bucket, changed));
+    scope.onStop(people.onChange(changed));
+    scope.onStop(
+      engine.onNotice((notice) => {
+        if (notice.kind === 'members') changed();
+        else if (this.#watched.size > 0 && 'by' in notice && 'context' in notice && this.#watched.delete(keyId(notice)))
+          changed();
+      }),
+    );
+  }
+
+  async list({ unread: onlyUnread, limit = LIMIT_DEFAULT }: Params<'inbox'>, phone?: Phone): Promise<InboxList> {
+    const { rows, complete } = await this.#rows(phone);
+    const unread = await this.#locate(rows.filter(isUnread), INBOX_ITEMS_MAX);
+    const read = onlyUnread === true ? [] : rows.filter((row) => !isUnread(row));
+    const page = [...unread.slice(0, limit), ...(await this.#locate(read, limit - unread.length))];
+    return { items: await this.#items(page), unread: unread.length, complete };
+  }
+
+  /** Returns the number of comments that were unread. */
+  async markRead(ids: readonly string[], phone?: Phone): Promise<number> {
+    const { engine, store } = this.#init;
+    const [person = ''] = this.#names(phone);
+    const wanted = new Set(ids);
+    const keys = (await this.#rows(phone)).rows
+      .filter((row) => isUnread(row) && wanted.has(row.id))
+      .map(({ id }) => readMarkKey({ person, id }));
+    if (keys.length === 0) return 0;
+    if (isReader(engine) || phone?.isReadOnly === true)
+      await store.commit(keys.map((key) => this.#localMarks.mutation(key, true)));
+    else await eachLimit(keys, UNSIZED_KEYS, (key) => setReadMark(engine, key, true));
+    this.#events.add(undefined, 0);
+    return keys.length;
+  }
+
+  take(): Promise<NewComments> {
+    return this.#taking.run(async () => {
+      const { rows, complete } = await this.#rows();
+      // An incomplete index may lack the marks.
+      if (!complete || rows.length === 0) return { count: 0, items: [] };
+      const notified = await this.#notified.all();
+      const fresh = await this.#locate(
+        rows.filter((row) => isUnread(row) && !notified.has(row.id)),
+        Infinity,
+      );
+      const items = await this.#items(fresh.slice(0, NAMED_MAX));
+      const changes = [
+        ...fresh.map(({ id }) => this.#notified.mutation(id, true)),
+        ...rows
+          .filter((row) => !isUnread(row) && notified.has(row.id))
+          .map(({ id }) => this.#notified.mutation(id, undefined)),
+      ];
+      if (changes.length > 0) await this.#init.store.commit(changes);
+      return { count: fresh.length, items };
+    });
+  }
+
+  /** The current name comes first. A device without a user comments under its own name. */
+  #names(phone?: Phone): readonly string[] {
+    const { engine, people, self } = this.#init;
+    const me = people.actor(phone) ?? phone?.name ?? engine.nameOf(self);
+    return [me, ...(people.all.find(({ name }) => name === me)?.aliases ?? [])].map(personKey);
+  }
+
+  async #rows(phone?: Phone): Promise<{ readonly rows: readonly InboxRow[]; readonly complete: boolean }> {
+    if (!hasComments(this.#init.engine)) return { rows: [], complete: true };
+    const index = this.#init.search.linkIndex();
+    const complete = await index.catchUp(INDEX_WAIT_MS);
+    if (!complete) this.#events.add();
+    const names = this.#names(phone);
+    const local = await this.#localMarks.all();
+    const rows = (await index.inbox(names)).map((row): InboxRow =>
+      names.some((person) => local.has(readMarkKey({ person, id: row.id }))) ? { ...row, isRead: 1 } : row,
+    );
+    return { rows, complete };
+  }
+
+  /** The first `most` rows whose record exists. */
+  async #locate(rows: readonly InboxRow[], most: number): Promise<readonly Located[]> {
+    const names = new Map<string, KeyName | undefined>();
+    const located: Located[] = [];
+    for (const row of rows) {
+      if (located.length >= most) break;
+      if (!names.has(row.record)) names.set(row.record, await this.#keyOf(row.record));
+      const name = names.get(row.record);
+      if (name !== undefined) located.push({ ...row, ...name });
+    }
+    return located;
+  }
+
+  async #keyOf(record: string): Promise<KeyName | undefined> {
+    const { engine } = this.#init;
+    const sighting = await new Registry(engine).read(record);
+    if (sighting === undefined) return undefined;
+    this.#watched.add(keyId(sighting));
+    const found = await findRecord(engine, record).catch((error: unknown) => {
+      // A mention must arrive even while the record's devices are off.
+      if (hasCode(error, 'QUORUM_UNREACHABLE')) return { ...sighting, state: 'found' } as const;
+      throw error;
+    });
+    if ('key' in found) this.#watched.add(keyId(found));
+    return found.state === 'found' ? { bucket: found.bucket, key: found.key } : undefined;
+  }
+
+  async #items(rows: readonly Located[]): Promise<readonly InboxItem[]> {
+    const items: InboxItem[] = [];
+    for (const { record, id, bucket, key, isMention, isRead } of rows) {
+      const comment = commentOf(await copiesOf(this.#init.engine, [record], id));
+      const reason = isMention === 1 ? 'mention' : 'reply';
+      if (comment !== undefined) items.push({ ...comment, bucket, key, reason, isRead: isRead === 1 });
+    }
+    return items;
+  }
+
+  /** Each device deletes the marks of its own people, so that not all devices write each deletion. */
+  async #deleteObsoleteMarks(): Promise<Progress> {
+    const { engine, search, people, self } = this.#init;
+    if (isReader(engine)) return 'done';
+    const index = search.linkIndex();
+    if (!(await index.catchUp(INDEX_WAIT_MS))) return 'retry';
+    const own = people.all.filter(({ devices }) => devices.some(({ memberId }) => memberId === self));
+    const names = [...this.#names(), ...own.flatMap(({ name, aliases }) => [name, ...aliases].map(personKey))];
+    await eachLimit(await index.obsoleteMarks(names), UNSIZED_KEYS, (key) => setReadMark(engine, key, false));
+    return 'done';
+  }
+}
+
+function isUnread({ isRead }: InboxRow): boolean {
+  return isRead === 0;
+}
