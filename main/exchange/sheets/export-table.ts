@@ -29,6 +29,7 @@ import { revived, type Rows } from './sheet.ts';
 import { isTotalLabel } from './total-row.ts';
 import { t } from '../../shared/messages/sheets.ts';
 import { inBatches } from '../../base/engine/batches.ts';
+import { readPersonResolver } from '../../data/people/people.ts';
 
 /** The limits of an Excel sheet. */
 const ROWS_MAX = 1_048_576;
@@ -87,6 +88,7 @@ export async function exportTable(
   const listing = { bucket, acceptsStale: isHereEnough, onAway: (page: ListOutcome) => away.note(page) };
   const specs = (await readSchema(engine, bucket)).columns;
   const reader: RecordReader = {
+    person: await readPersonResolver(engine),
     one: async (name) => newestRecord(await versionsIn(name, await read(name)))?.json,
     async *all(table) {
       let unreachable = 0;

@@ -38,6 +38,7 @@ import { t } from '../../shared/messages/sheets.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { NewKeys } from '../../base/engine/new-keys.ts';
+import { readPersonResolver } from '../../data/people/people.ts';
 
 /** The number of rows whose existing records are sampled for field names and the order of day and month. */
 export const SAMPLE_ROWS = 20;
@@ -93,8 +94,10 @@ export async function importTable(
   const reach = new BulkAccess(batched, isHereEnough);
   const listing = (): NewKeys => new NewKeys(engine, (page) => away.note(page));
   const newKeys = { key: listing(), plainKey: listing() };
-  const table = { ...keyed, columns: await adjustToExisting(reach, keyed, bucket) };
-  onColumns?.(table.columns);
+  const person = await readPersonResolver(engine);
+  const adjusted = await adjustToExisting(reach, keyed, bucket);
+  const table = { ...keyed, columns: adjusted.map((one) => (one.spec?.kind === 'person' ? { ...one, person } : one)) };
+  onColumns?.(adjusted);
   const links = new LinkCells(engine, table, { bucket, dryRun, onMissingLink });
   const context = { ...options, engine: batched, away, links, onWarning };
 

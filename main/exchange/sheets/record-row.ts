@@ -165,7 +165,7 @@ export function cellOf(node: SourceNode, source: string): Cell {
 
 function isEquivalent(node: SourceNode | undefined, text: string, cell: Cell | undefined, column: Column): boolean {
   const stored = node === undefined ? null : cellOf(node, text);
-  if (isSameChoice(node, cellToText(stored), cell, column)) return true;
+  if (isSameName(node, cellToText(stored), cell, column)) return true;
   if (node?.kind === 'boolean' && !node.flag && valueLike(node, cell, column) === false) return true;
   if (isEmpty(cell)) return cellToText(stored) === cellToText(cell) || isEmpty(stored);
   if (cellToText(stored) === cellToText(cell)) return true;
@@ -176,8 +176,14 @@ function isEquivalent(node: SourceNode | undefined, text: string, cell: Cell | u
   return node.kind === 'string' && isTextShown(node.text, cell, column);
 }
 
-/** Compares choices by their current names. */
-function isSameChoice(node: SourceNode | undefined, stored: string, cell: Cell | undefined, { spec }: Column): boolean {
+/** Compares choices and people by their current names. */
+function isSameName(
+  node: SourceNode | undefined,
+  stored: string,
+  cell: Cell | undefined,
+  { spec, person }: Column,
+): boolean {
+  if (person !== undefined) return person(stored) === person(cellToText(cell));
   if (spec?.kind === 'choice') return currentChoice(spec, stored) === currentChoice(spec, cellToText(cell));
   if (spec?.kind !== 'choices' || node?.kind !== 'array') return false;
   const listed = choicesCell(spec, stored);

@@ -25,6 +25,8 @@ export interface Column extends CellNotation, Partial<Omit<SpelledNumbers, 'deci
   readonly kind: ColumnKindName;
   /** The declaration by which the cells are read: the column's own, or the one that the import gives it. */
   readonly spec?: ColumnSpec;
+  /** For a person column: returns a person's current name. */
+  readonly person?: (name: string) => string;
   /** The heading names a column that the folder has declared, so `field` is certain. */
   readonly isMatched?: true;
   /** The folder declares the column as a number or a count, and the user has not chosen its kind for this file. */

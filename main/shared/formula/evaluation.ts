@@ -20,6 +20,8 @@ export interface FormulaSources {
   linked(id: string): LinkedRecord | null | undefined;
   /** The local date in ISO 8601. */
   today(): string;
+  /** Returns a person's current name. Without it, names are read as they are stored. */
+  readonly person?: (name: string) => string;
   /** Without it, a rollup is `#N/A`. Rollups are cached, so compile the formulas again when a source has changed. */
   readonly linking?: LinkingSources;
 }
@@ -34,8 +36,8 @@ export interface CompiledFormula {
 export interface Folder {
   read(name: string, record: FormulaRecord, evaluation: Evaluation): Value;
   follow(name: string, record: FormulaRecord, evaluation: Evaluation): LinkedRecord | FormulaError | null;
-  /** The text, or the choice's current name if the text is a former name in the last column of its path. */
-  currentText(compared: ComparedText): string;
+  /** The text, or the current name of the choice or person that it names in the last column of its path. */
+  currentText(compared: ComparedText, sources: FormulaSources): string;
   /** The field of a link column. */
   linkField(name: string): string | FormulaError;
 }

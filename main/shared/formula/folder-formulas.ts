@@ -2,7 +2,7 @@
 import type { ColumnSpec } from '../../contract/tables.ts';
 import { formerNames } from '../columns/choices.ts';
 import { renamedText, type ComparedText } from './compared-texts.ts';
-import type { CompiledFormula, Evaluation, Folder, LinkedRecord } from './evaluation.ts';
+import type { CompiledFormula, Evaluation, Folder, FormulaSources, LinkedRecord } from './evaluation.ts';
 import { FormulaError, type Span } from './formula-error.ts';
 import { functionName, functionNamed, signatureOf } from './functions/all.ts';
 import type { Evaluate } from './functions/definition.ts';
@@ -71,8 +71,9 @@ export class FolderFormulas implements Folder {
     return linked ?? new FormulaError('unavailable-record', () => t('unavailableRecord', { name: column.label }));
   }
 
-  currentText(compared: ComparedText): string {
+  currentText(compared: ComparedText, { person }: FormulaSources): string {
     const column = this.#column(compared.path.at(-1) ?? '');
+    if (column?.kind === 'person' && !compared.isSought) return person?.(compared.text) ?? compared.text;
     if (column?.formerChoices === undefined) return compared.text;
     const text = this.#texts.get(compared) ?? renamedText(compared, column, formerNames(column)) ?? compared.text;
     this.#texts.set(compared, text);
@@ -105,6 +106,11 @@ export class FolderFormulas implements Folder {
         const value = formula === undefined ? null : evaluation.run(formula, record);
         // The span of an error belongs to the other formula's text.
         return value instanceof FormulaError && value.span ? new FormulaError(value.code, value.message) : value;
+      };
+    if (column.kind === 'person')
+      return (record, { sources }) => {
+        const value = readDeclared(record, column);
+        return typeof value === 'string' ? (sources.person?.(value) ?? value) : value;
       };
     if (column.kind !== 'link') return (record) => readDeclared(record, column);
     return (record, evaluation) => {
@@ -146,12 +152,13 @@ export class FolderFormulas implements Folder {
     switch (expression.kind) {
       case 'constant': {
         const { value, compared } = expression;
-        // Reading the schema has already replaced the former names of this folder's own choices.
-        if (compared === undefined || compared.path.length === 1) return () => value;
+        if (compared === undefined) return () => value;
         const links = compared.path.slice(0, -1).map((text) => ({ text }));
         return (evaluation) => {
           const end = followAll(this, links, evaluation);
-          return end === null || end instanceof FormulaError ? value : end.folder.currentText(compared);
+          return end === null || end instanceof FormulaError
+            ? value
+            : end.folder.currentText(compared, evaluation.sources);
         };
       }
       case 'column':

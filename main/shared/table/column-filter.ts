@@ -16,6 +16,16 @@ export type ColumnFilter =
   /** Inclusive bounds. `null` is unbounded. */
   | { readonly kind: 'numbers'; readonly from: number | null; readonly to: number | null };
 
+/** In the filter of a person column, this value stands for whoever looks at the view. */
+export const ME = '@me';
+
+export interface Viewer {
+  /** `null` if the viewer has given no name. */
+  readonly me: string | null;
+  /** Returns a person's current name. */
+  readonly person: (name: string) => string;
+}
+
 export interface ValueChoice {
   readonly words: string;
   /** The number of rows with this value. */
@@ -32,6 +42,15 @@ export function filterKindOf(column: TableColumn, rows: readonly TableRow[]): Co
   if (spec?.kind === 'formula')
     return rows.slice(0, SAMPLE_ROWS).some((row) => dateKind.recognizes(valueOf(row))) ? 'days' : 'values';
   return (type ?? kindNamed(columnKind(rows, name))).filter === 'days' ? 'days' : 'values';
+}
+
+/** Replaces `ME` and former names in the filter of a person column. Other filters are returned as they are. */
+export function filterFor({ me, person }: Viewer, filter: ColumnFilter, { spec }: TableColumn): ColumnFilter {
+  if (filter.kind !== 'values' || spec?.kind !== 'person') return filter;
+  return {
+    kind: 'values',
+    values: new Set([...filter.values].flatMap((name) => (name === ME ? (me ?? []) : name)).map(person)),
+  };
 }
 
 export function passes(filter: ColumnFilter, column: TableColumn): (row: TableRow) => boolean {

@@ -12,6 +12,7 @@ import type { App } from '../../context/app.svelte.ts';
 import { LinkingTable } from './linking-table.ts';
 import { t } from './messages.ts';
 import { chunks, readRows, valuesIn } from './row-values.ts';
+import { personResolver } from '../../client/people.ts';
 
 export type LinkPorts = Pick<App, 'onEvent' | 'onReconnect'> & {
   readonly client: Pick<Api, 'recordIds' | 'resolveIds' | 'rows' | 'schema'>;
@@ -100,6 +101,7 @@ export class LinkedRecords {
       columnsOf: (other) => this.columnsOf(other),
       linked: (id) => this.get(id),
       today: () => today,
+      person: personResolver(),
       linking: { bucket, rowsOf: (table) => this.#rowsOf(table), nameOf: (id) => this.#nameOf(id) },
     };
   }

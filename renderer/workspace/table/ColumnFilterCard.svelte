@@ -6,11 +6,12 @@
   import { today } from '../../content/forms/today.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import type { RecordTable } from './record-table.svelte.ts';
-  import { filterKindOf, valueChoices, type ColumnFilter } from '../../../main/shared/table/column-filter.ts';
+  import { filterKindOf, ME, valueChoices, type ColumnFilter } from '../../../main/shared/table/column-filter.ts';
   import { filterValueLabel, formatBound, parseBound } from './filter-text.ts';
   import type { Column } from './columns.ts';
   import { hasWords } from '../../../main/shared/table/rows.ts';
   import { t } from './messages.ts';
+  import { currentPerson, ownPerson } from '../../client/people.ts';
 
   interface Props {
     table: RecordTable;
@@ -39,12 +40,17 @@
   /** Which bounds were invalid when the user left the input. */
   let isInvalid = $state.raw({ from: false, to: false });
 
-  const values = $derived(filter?.kind === 'values' ? filter.values : new Set<string>());
-  const choices = $derived(
-    isDayRange || column.isNumeric ? [] : valueChoices(table.rowsFor(column.name), column, table.locale),
-  );
+  const isPerson = $derived(column.spec?.kind === 'person');
+  const saved = $derived(filter?.kind === 'values' ? [...filter.values] : []);
+  const values = $derived(new Set(isPerson ? saved.map(currentPerson) : saved));
+  const choices = $derived.by(() => {
+    const all = isDayRange || column.isNumeric ? [] : valueChoices(table.rowsFor(column.name), column, table.locale);
+    if (!isPerson) return all;
+    const count = all.find(({ words }) => words === ownPerson())?.count ?? 0;
+    return [{ words: ME, count }, ...all.filter(({ words }) => words !== ME)];
+  });
   let query = $state('');
-  const found = $derived(choices.filter(({ words }) => hasWords(filterValueLabel(words), query)));
+  const found = $derived(choices.filter(({ words }) => hasWords(filterValueLabel(words, column.spec), query)));
 
   function set(next: ColumnFilter | null): void {
     table.filterColumn(column.name, next);
@@ -130,7 +136,7 @@
               data-testid="filter-value"
               data-value={words}
             /><span class={['words truncate', { empty: words === '' }]}>
-              {words === '' ? t('emptyChoice') : visible(filterValueLabel(words))}
+              {words === '' ? t('emptyChoice') : visible(filterValueLabel(words, column.spec))}
             </span><span class="count small-print">
               {count.toLocaleString()}
             </span>

@@ -2,9 +2,11 @@
 import { amountOf } from '../../../main/shared/fields/amounts.ts';
 import { formatValue } from '../../../main/shared/fields/kinds.ts';
 import { dateKind } from '../../../main/shared/fields/kinds/date.ts';
-import type { ColumnFilter } from '../../../main/shared/table/column-filter.ts';
+import { ME, type ColumnFilter } from '../../../main/shared/table/column-filter.ts';
 import type { Column } from './columns.ts';
 import { t } from './messages.ts';
+import type { ColumnSpec } from '../../../main/contract/index.ts';
+import { currentPerson } from '../../client/people.ts';
 
 /** A filter's label lists up to this many values, and otherwise their count. */
 const NAMED_MAX = 2;
@@ -27,12 +29,12 @@ export function formatBound(end: number | null, { decimalMark = '.' }: Pick<Colu
 }
 
 /** The label of a filter, such as "B12, C3", "until 21 Dec 2026" or "100 to 200". */
-export function filterLabel(filter: ColumnFilter): string {
+export function filterLabel(filter: ColumnFilter, spec?: ColumnSpec): string {
   switch (filter.kind) {
     case 'values':
       return filter.values.size > NAMED_MAX
         ? t('filterValues', { count: filter.values.size })
-        : [...filter.values].map(filterValueLabel).join(', ');
+        : [...filter.values].map((value) => filterValueLabel(value, spec)).join(', ');
     case 'days':
       return rangeLabel(filter.from && dateKind.format(filter.from), filter.to && dateKind.format(filter.to));
     case 'numbers':
@@ -46,7 +48,8 @@ function rangeLabel(from: string, to: string): string {
 }
 
 /** A filter's value as the user reads it. */
-export function filterValueLabel(value: string): string {
+export function filterValueLabel(value: string, spec?: ColumnSpec): string {
+  if (spec?.kind === 'person' && value !== '') return value === ME ? t('me') : currentPerson(value);
   if (value === 'true' || value === 'false') return formatValue(value === 'true');
   return value || t('empty');
 }

@@ -73,6 +73,7 @@ export default {
     emptyChoice: 'Leer',
     empty: 'leer',
     moreValues: 'und { $count } weitere: Tippen Sie einen Teil des gesuchten Werts',
+    me: 'Ich',
     clearFilter: 'Wieder alle anzeigen',
     removeFilter: 'Diesen Filter entfernen',
     filterValues: '{ $count } Werte',

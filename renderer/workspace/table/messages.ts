@@ -68,6 +68,7 @@ export const t = translator('table', {
   emptyChoice: 'Empty',
   empty: 'empty',
   moreValues: 'and { $count } more: type a part of the one you want',
+  me: 'Me',
   clearFilter: 'Show all again',
   removeFilter: 'Take this filter away',
   filterValues: '{ $count } values',

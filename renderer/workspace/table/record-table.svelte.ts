@@ -4,7 +4,7 @@
  */
 import { untrack } from 'svelte';
 import type { ApiEvent, RecordPage, SchemaChange } from '../../../main/contract/index.ts';
-import { passes, type ColumnFilter } from '../../../main/shared/table/column-filter.ts';
+import { filterFor, passes, type ColumnFilter } from '../../../main/shared/table/column-filter.ts';
 import { clampWidth, fittingWidth, type Column } from './columns.ts';
 import type { ViewSettings } from './view-settings.ts';
 import { withFields } from './saving/save-field.ts';
@@ -16,7 +16,7 @@ import {
   type Order,
   type TableRow,
 } from '../../../main/shared/table/rows.ts';
-import { ComputedCells } from './model/computed-cells.svelte.ts';
+import { COMPUTED_KINDS, ComputedCells, viewer } from './model/computed-cells.svelte.ts';
 import {
   grouped,
   inserted,
@@ -406,7 +406,7 @@ export class RecordTable {
     const tests = [(this.isLoose ? looseRowMatcherOf : matcherOf)(this.#filter, this.#columns.computedText)];
     for (const [name, filter] of this.#columnFilters) {
       const column = this.#columns.named(name);
-      if (name !== except && column !== undefined) tests.push(passes(filter, column));
+      if (name !== except && column !== undefined) tests.push(passes(filterFor(viewer(), filter, column), column));
     }
     return (row) => tests.every((test) => test(row));
   }
@@ -451,7 +451,7 @@ export class RecordTable {
       this.#order.column === BY_NAME.column ? this.#columns.title : this.schema.column(this.#order.column),
     );
     const declaration = $derived(JSON.stringify(spec));
-    const generation = $derived(spec?.kind === 'formula' || spec?.kind === 'link' ? this.#computed.generation : null);
+    const generation = $derived(spec !== undefined && COMPUTED_KINDS.has(spec.kind) ? this.#computed.generation : null);
     $effect(() => {
       void [declaration, generation];
       // Deferred, so that the effect does not depend on the rows.

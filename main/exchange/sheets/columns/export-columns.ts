@@ -44,6 +44,7 @@ export class ExportColumns {
         if (typeof cell !== 'string') return cell;
         if (kind === 'link') return nameOf(cell)?.key ?? cell;
         if (kind === 'choice') return currentChoice(column, cell);
+        if (kind === 'person') return this.#sources.person(cell);
         if (kind === 'date' && dateKind.recognizes(cell)) return new CalendarDate(cell);
         return kind === 'choices' ? (choicesCell(column, cell) ?? cell) : cell;
       }),

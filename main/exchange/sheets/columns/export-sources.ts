@@ -20,6 +20,8 @@ import type { TableRows } from '../../../shared/formula/rollups.ts';
 import { isRecordId } from '../../../shared/record-id.ts';
 
 export interface RecordReader {
+  /** Returns a person's current name. */
+  readonly person: (name: string) => string;
   /** Returns the JSON of a record, or `undefined` if the key holds none. */
   one(name: KeyName): Promise<string | undefined>;
   /** Yields each record of a bucket, and `incomplete` if some cannot be listed. */
@@ -49,6 +51,7 @@ export class ExportSources {
       columnsOf: (other) => this.#schemas.get(other),
       linked: (id) => this.#records.get(id),
       today: () => today,
+      person: reader.person,
       linking: {
         bucket,
         rowsOf: (table) => this.#tables.get(table) ?? 'loading',
@@ -56,6 +59,10 @@ export class ExportSources {
       },
     };
     this.#formulas = compileFormulas(columns, sources);
+  }
+
+  person(name: string): string {
+    return this.#reader.person(name);
   }
 
   /** Repeats `compute` until all that it asks for is loaded. */

@@ -35,6 +35,7 @@
     type Option,
   } from './options.ts';
   import RecordOptions from './RecordOptions.svelte';
+  import { currentPerson, ownPerson } from '../../../client/people.ts';
 
   interface Props {
     spec: ColumnSpec;
@@ -79,19 +80,24 @@
   onDestroy(() => (isEnded = true));
 
   const column = $derived(schema.column(spec.field) ?? spec);
-  const value = $derived(withCurrentChoices(column, storedValue));
+  const value = $derived(
+    spec.kind === 'person' && typeof storedValue === 'string'
+      ? currentPerson(storedValue)
+      : withCurrentChoices(column, storedValue),
+  );
   const isMultiple = $derived(spec.kind === 'choices');
   const ticks = new SvelteMap<string, boolean>();
   const chosen = $derived(withTicks(value, ticks));
-  const self = $derived(app.self?.person ?? null);
+  const self = $derived(ownPerson());
   const options = $derived.by(() => {
     const stored = entriesOf(value).filter((entry) => typeof entry === 'string');
     if (spec.kind !== 'person')
       return optionsAmong([...(column.choices ?? []), ...stored], currentChoice(column, text.trim()));
-    const people = app.members.flatMap(({ person, status }) =>
-      person === null || status === 'left' || status === 'removed' ? [] : [person],
+    return peopleAmong(
+      [...app.people.names, ...stored].toSorted(compareNames),
+      { name: self, me: t('me') },
+      currentPerson(text.trim()),
     );
-    return peopleAmong([...people, ...stored].toSorted(compareNames), { name: self, me: t('me') }, text);
   });
 
   /** @returns false if the picker has already ended. */

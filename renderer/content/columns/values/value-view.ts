@@ -8,6 +8,7 @@ import { linksIn, type FieldLink } from '../../../../main/shared/links/field-lin
 import { isRecordId } from '../../../../main/shared/record-id.ts';
 import type { LinkedRecords } from '../linked-records.svelte.ts';
 import { t } from '../messages.ts';
+import { currentPerson } from '../../../client/people.ts';
 
 /** `text` is the value as plain text. */
 export type ValueView = { readonly text: string } & (
@@ -45,8 +46,9 @@ export function valueView(value: unknown, spec: ColumnSpec | undefined, links: L
   if (isEmpty && spec.kind !== 'count') return { shape: 'text', text };
   switch (spec.kind) {
     case 'count':
+      return { shape: 'count', text };
     case 'person':
-      return { shape: spec.kind, text };
+      return { shape: 'person', text: currentPerson(text) };
     case 'choice':
     case 'choices':
       return { shape: 'chips', text, chips: type.filterValues(value).map((choice) => chipOf(spec, choice)) };

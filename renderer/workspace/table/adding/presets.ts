@@ -1,11 +1,12 @@
 /** The values that a new row takes from the filters and from its group. */
 import { PLAIN_NOTATION } from '../../../../main/shared/fields/notation.ts';
-import { passes, type ColumnFilter } from '../../../../main/shared/table/column-filter.ts';
+import { filterFor, passes, type ColumnFilter } from '../../../../main/shared/table/column-filter.ts';
 import type { RowGroup } from '../../../../main/shared/table/row-order.ts';
 import { NAME_COLUMN, type TableRow } from '../../../../main/shared/table/rows.ts';
 import type { Column } from '../columns.ts';
 import type { RecordTable } from '../record-table.svelte.ts';
 import { writtenIn } from '../saving/save-field.ts';
+import { viewer } from '../model/computed-cells.svelte.ts';
 
 export type Preset = readonly (readonly [field: string, written: string])[];
 
@@ -13,7 +14,7 @@ export type Preset = readonly (readonly [field: string, written: string])[];
 export function filterPreset({ allColumns, columnFilters, rows }: RecordTable): Preset {
   return allColumns.filter(isStored).flatMap((column) => {
     const filter = columnFilters.get(column.name);
-    const written = filter && onlyValue(filter, column, rows);
+    const written = filter && onlyValue(filterFor(viewer(), filter, column), column, rows);
     return written === undefined ? [] : [[column.name, written] as const];
   });
 }

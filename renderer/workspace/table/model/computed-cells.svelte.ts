@@ -1,4 +1,4 @@
-/** The cells of a table that are not stored as they are shown: results of formulas, and titles of linked records. */
+/** The cells of a table that are not stored as they are shown: results of formulas, titles of links, and people. */
 import type { ColumnSpec } from '../../../../main/contract/index.ts';
 import { typeOf, type ColumnType } from '../../../../main/shared/fields/column-types.ts';
 import type { compileFormulas } from '../../../../main/shared/formula/formulas.ts';
@@ -6,6 +6,15 @@ import { isRecordId } from '../../../../main/shared/record-id.ts';
 import type { FolderSchema } from '../../../content/columns/folder-schema.svelte.ts';
 import type { LinkedRecords } from '../../../content/columns/linked-records.svelte.ts';
 import { valueIn, type TableRow } from '../../../../main/shared/table/rows.ts';
+import type { Viewer } from '../../../../main/shared/table/column-filter.ts';
+import { currentPerson, ownPerson, personResolver } from '../../../client/people.ts';
+
+export const COMPUTED_KINDS: ReadonlySet<ColumnSpec['kind']> = new Set(['formula', 'link', 'person']);
+
+/** Reactive. */
+export function viewer(): Viewer {
+  return { me: ownPerson(), person: personResolver() };
+}
 
 export class ComputedCells {
   readonly #schema: FolderSchema;
@@ -34,7 +43,11 @@ export class ComputedCells {
   readerOf({ field, kind }: ColumnSpec): (row: TableRow) => unknown {
     if (kind === 'formula') return (row) => this.#result(field, row);
     if (kind === 'link') return (row) => this.#title(valueIn(row, field));
-    return (row) => valueIn(row, field);
+    if (kind !== 'person') return (row) => valueIn(row, field);
+    return (row) => {
+      const value = valueIn(row, field);
+      return typeof value === 'string' ? currentPerson(value) : value;
+    };
   }
 
   /** The column with the currency of its results. It is for display, and must not be saved. */

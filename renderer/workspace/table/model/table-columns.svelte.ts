@@ -20,7 +20,7 @@ import { titleColumn } from '../../../../main/shared/columns/roles.ts';
 import { bodyFieldOf } from '../../../../main/shared/merge/body-field.ts';
 
 /** The cells of these kinds show text that their records do not contain. */
-const REWORDED: ReadonlySet<ColumnSpec['kind']> = new Set(['formula', 'link', 'money']);
+const REWORDED: ReadonlySet<ColumnSpec['kind']> = new Set(['formula', 'link', 'money', 'person']);
 
 export class TableColumns {
   readonly #schema: FolderSchema;
