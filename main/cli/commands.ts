@@ -258,6 +258,16 @@ If the folder or many of its files are gone, the mirror pauses until --answer de
     does: 'revert "ringleaf done" with the same words',
     load: async () => (await import('./reminder-commands.ts')).undone,
   }),
+  defineCommand('inbox', {
+    does: 'list your mentions, and the replies in your threads',
+    options: ['unread', 'limit'],
+    load: async () => (await import('./comment-commands.ts')).inbox,
+  }),
+  defineCommand('mark-read', {
+    words: 'COMMENT…',
+    does: 'mark comments as read on all your devices',
+    load: async () => (await import('./comment-commands.ts')).markRead,
+  }),
   defineCommand('comments', {
     words: 'BUCKET KEY',
     does: 'list the comments on a record',

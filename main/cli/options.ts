@@ -32,6 +32,7 @@ export const OPTIONS = {
   set: { value: 'F=V', help: 'set a field; V is JSON if it parses, else text. Repeatable', multiple: true },
   add: { value: 'F=N', help: 'add N to a number; concurrent additions all count. Repeatable', multiple: true },
   unset: { value: 'F', help: 'remove a field. Repeatable', multiple: true },
+  unread: { help: 'only what you have not read' },
   mention: { value: 'NAME', help: 'notify this person. Repeatable', multiple: true },
   quote: { value: 'TEXT', help: 'the passage that the comment is about' },
   take: { value: 'DOT', help: 'the sibling that stays, as "ringleaf get" names it' },

@@ -16,6 +16,7 @@ import type { FolderCalls } from './folders.ts';
 import type { HistoryCalls } from './history.ts';
 import type { IdCalls } from './ids.ts';
 import type { FileImportCalls } from './imports.ts';
+import type { InboxCalls } from './inbox.ts';
 import type { Job, JobCalls } from './jobs.ts';
 import type { LinkCalls } from './links.ts';
 import type { LocalCalls } from './local.ts';
@@ -52,6 +53,7 @@ export type * from './history.ts';
 export type * from './http.ts';
 export type * from './ids.ts';
 export type * from './imports.ts';
+export type * from './inbox.ts';
 export type * from './jobs.ts';
 export type * from './level.ts';
 export type * from './links.ts';
@@ -83,6 +85,7 @@ export type Calls = RecordCalls &
   FolderCalls &
   ReminderCalls &
   CommentCalls &
+  InboxCalls &
   HistoryCalls &
   TrashCalls &
   JobCalls &
@@ -146,6 +149,8 @@ export type ApiEvent =
   | { readonly type: 'due' }
   /** The result of `comments` may have changed, for any record. Sent at most four times a second. */
   | { readonly type: 'comments' }
+  /** The results of `inbox` or `takeComments` may have changed. */
+  | { readonly type: 'inbox' }
   /** A job made progress or ended. */
   | { readonly type: 'job'; readonly job: Job }
   /** The results of `localFiles` or `localCopies` may have changed. Sent at most twice a second. */

@@ -249,6 +249,8 @@ test('responses fit the document: records, columns and spreadsheets', TIMEOUT, a
   await send(`PUT /v1/comments/${comment.record}/${comment.id}`, { body: { text: 'Blunt?' } });
   await send('POST /v1/comments/restore', { body: await json(`DELETE /v1/comments/${comment.record}/${comment.id}`) });
   await send(`GET ${STOCK}/keys/Saw/comments`);
+  await send('GET /v1/inbox');
+  await send('POST /v1/inbox/read', { body: { ids: [comment.id] } });
 
   const table = { body: 'name,price,colour\nAxe,much,red\n,3,blue\n', headers: { 'content-type': 'text/csv' } };
   const { warned, failed } = await json(`POST ${STOCK}/import?key=name`, table);

@@ -201,6 +201,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
   {
     reason: 'everyday jobs from start to end; lower tiers test their logic',
     files: [
+      'test/e2e/jobs/assignments.test.ts',
       'test/e2e/jobs/cells.test.ts',
       'test/e2e/jobs/columns.test.ts',
       'test/e2e/jobs/create.test.ts',

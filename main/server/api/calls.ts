@@ -3,6 +3,7 @@ import { ACCESS_CALLS, type AccessHost } from '../../team/access/calls.ts';
 import { BACKUP_CALLS, type BackupHost } from '../../exchange/backup/calls.ts';
 import { DAILY_BACKUP_CALLS } from '../../exchange/backup/daily/calls.ts';
 import { COLUMN_CALLS, type ColumnsHost } from '../../data/columns/calls.ts';
+import { INBOX_CALLS, type InboxHost } from '../../data/inbox/calls.ts';
 import { COMMENT_CALLS, type CommentsHost } from '../../data/comments/calls.ts';
 import type { CallName } from '../../contract/index.ts';
 import { COUNT_CALLS } from '../../data/counts/calls.ts';
@@ -35,6 +36,7 @@ export type CallHost = AccessHost &
   BackupHost &
   ColumnsHost &
   CommentsHost &
+  InboxHost &
   DeviceHost &
   EditingHost &
   ExportsHost &
@@ -64,6 +66,7 @@ const DECLARED = {
   ...FOLDER_CALLS,
   ...REMINDER_CALLS,
   ...COMMENT_CALLS,
+  ...INBOX_CALLS,
   ...HISTORY_CALLS,
   ...TRASH_CALLS,
   ...BULK_CALLS,

@@ -37,6 +37,7 @@ import { UnreplicatedFiles } from '../../data/files/unreplicated-files.ts';
 import { Restores } from '../../data/history/restore.ts';
 import { BackupRestores, type BackupSources } from '../../exchange/backup/restores.ts';
 import { People } from '../../data/people/people.ts';
+import { Inbox } from '../../data/inbox/inbox.ts';
 import { Links } from '../../data/links/links.ts';
 import type { Reminders } from '../../data/reminders/reminders.ts';
 import { startReminders } from '../../data/reminders/start.ts';
@@ -73,6 +74,7 @@ export interface TeamSession extends OpenTeam {
   readonly folderExports: FolderExports;
   readonly mirrors: Mirrors;
   readonly counts: Counts;
+  readonly inbox: Inbox;
   readonly reminders: Reminders;
   readonly emptyings: Emptyings;
   readonly files: Files;
@@ -138,6 +140,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     team: teamId,
     partitions,
     engine,
+    comments: engine,
     documents: new FileTexts(scope, { engine, files, self }),
   });
   const isPaused = (): boolean => isReader(engine);
@@ -215,6 +218,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     people,
     self,
   });
+  const inbox = new Inbox(scope, { engine, store, search, people, self });
   const emptyings = new Emptyings(scope, { engine, store, received, self, free: (ids) => collector.free(ids) });
   eraseEmptiedComments(scope, { engine, store, self });
 
@@ -247,6 +251,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     emptyings,
     counts,
     reminders,
+    inbox,
     files,
     localSchema: (bucket) => readLocalSchema(engine, store, bucket),
   };

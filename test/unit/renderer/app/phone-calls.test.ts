@@ -39,6 +39,7 @@ const ON_COMPUTERS = [
   'localFiles',
   'openDoor',
   'setBucket',
+  'takeComments',
   'takeReminders',
 ];
 
