@@ -2,7 +2,7 @@
  * The part of the index from which inboxes are derived. Names are stored as `personKey` returns them.
  *
  *     comments     one row for each comment; a deleted one has no author
- *     mentions     the people that a comment mentions
+ *     mentioned    the people that a comment mentions
  *     read_marks   who has read a comment
  *     pins         the origins of commented ids; ids with a common origin share a thread
  */
@@ -19,8 +19,8 @@ export const COMMENT_TABLES = `
   CREATE INDEX comments_by_record ON comments(record);
   CREATE INDEX comments_by_comment ON comments(comment);
   CREATE INDEX comments_by_author ON comments(author);
-  CREATE TABLE mentions(id INTEGER, person TEXT, PRIMARY KEY(id, person)) WITHOUT ROWID;
-  CREATE INDEX mentions_by_person ON mentions(person);
+  CREATE TABLE mentioned(id INTEGER, person TEXT, PRIMARY KEY(id, person)) WITHOUT ROWID;
+  CREATE INDEX mentioned_by_person ON mentioned(person);
   CREATE TABLE read_marks(id INTEGER PRIMARY KEY, person TEXT NOT NULL, comment TEXT NOT NULL);
   CREATE INDEX read_marks_by_person ON read_marks(person, comment);
   CREATE TABLE pins(id INTEGER PRIMARY KEY, origin TEXT NOT NULL, record TEXT NOT NULL);
@@ -35,7 +35,7 @@ const INBOX = `${WITH_ME},
     SELECT record, since FROM mine
     UNION SELECT b.record, since FROM mine JOIN pins a ON a.record = mine.record JOIN pins b ON b.origin = a.origin),
   found AS (
-    SELECT id, 1 AS isMention FROM mentions WHERE person IN me
+    SELECT id, 1 AS isMention FROM mentioned WHERE person IN me
     UNION ALL SELECT id, 0 FROM threads JOIN comments USING (record) WHERE at > since)
   SELECT record, comment AS id, max(isMention) AS isMention,
     EXISTS (SELECT 1 FROM read_marks r WHERE person IN me AND r.comment = c.comment) AS isRead
@@ -69,12 +69,12 @@ export class CommentTables {
     const comment = decodeComment(values.map(({ bytes }) => bytes));
     if (comment === undefined) return undefined;
     run('INSERT INTO comments VALUES (?, ?, ?, ?, ?)', id, name.record, name.id, personKey(comment.by), comment.at);
-    for (const person of comment.mentions) run('INSERT OR IGNORE INTO mentions VALUES (?, ?)', id, personKey(person));
+    for (const person of comment.mentions) run('INSERT OR IGNORE INTO mentioned VALUES (?, ?)', id, personKey(person));
     return textsOf(comment).join('\n');
   }
 
   forget(id: number): void {
-    for (const table of ['comments', 'mentions', 'read_marks', 'pins'])
+    for (const table of ['comments', 'mentioned', 'read_marks', 'pins'])
       this.#sql.run(`DELETE FROM ${table} WHERE id = ?`, id);
   }
 
