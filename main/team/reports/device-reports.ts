@@ -21,9 +21,16 @@ const PHONE = v.object({
   person: v.nullable(v.pipe(v.string(), v.check(isPersonName))),
   isReadOnly: v.boolean(),
 });
+const ALIAS = v.object({
+  name: v.pipe(v.string(), v.check(isPersonName)),
+  to: v.pipe(v.string(), v.check(isPersonName)),
+  // Far below a register's highest stamp, so that a later change can always win.
+  stamp: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(2 ** 50)),
+});
 /** A field that this release cannot read counts as absent. */
 const REPORT = v.object({
   encryption: v.fallback(v.optional(ENCRYPTION), undefined),
+  aliases: v.fallback(v.optional(v.pipe(v.array(ALIAS), v.readonly())), undefined),
   phones: v.fallback(v.optional(v.pipe(v.array(PHONE), v.readonly())), undefined),
 });
 
