@@ -209,15 +209,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   });
   const counts = new Counts(scope, { engine, store, self, requireLevel: () => level.require('counts') });
   updateIds(scope, { engine, isPaused, self });
-  const reminders = startReminders(scope, {
-    engine,
-    ownership: membership.ownership,
-    store,
-    search,
-    moves,
-    people,
-    self,
-  });
+  const reminders = startReminders(scope, { engine, ownership: membership.ownership, store, search, moves, people });
   const inbox = new Inbox(scope, { engine, store, search, people, self });
   const emptyings = new Emptyings(scope, { engine, store, received, self, free: (ids) => collector.free(ids) });
   eraseEmptiedComments(scope, { engine, store, self });
