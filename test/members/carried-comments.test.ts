@@ -85,6 +85,12 @@ test('emptying erases late comments too, but not those of restored records', TIM
     await comment(ada, key, key);
   }
   await save(ada, 'Late');
+  await ben.call('rename', { person: 'Ben' });
+  const { id } = await ada.call('addComment', { bucket, key: 'Gone', text: '@Ben', mentions: ['Ben'] });
+  await team.until(async () => {
+    await ben.call('markRead', { ids: [id] });
+    assert.ok((await stored(team, ada)).includes('read'));
+  }, 30_000);
   await ada.call('move', { from: { bucket, key: 'Gone' }, to: { bucket, key: 'Renamed' } });
   for (const key of ['Renamed', 'Restored', 'Reused']) await ada.call('deleteRecord', { bucket, key });
   await team.separate([ada], [ben]);
@@ -108,6 +114,7 @@ for (const kind of ['full', 'daily', 'one-bucket', 'plain-bucket'])
     const team = new VirtualTeam(t);
     const [shop, other] = [await office(team, 'shop'), await office(team, 'other')];
     if (kind !== 'plain-bucket') await shop.call('beginBucket', { bucket });
+    for (const person of ['Ana', 'Anna']) await shop.call('rename', { person });
     await save(shop, 'Draft');
     await comment(shop, 'Draft', 'Why?');
     const { record, id } = await comment(shop, 'Draft', 'Retracted');
@@ -115,6 +122,13 @@ for (const kind of ['full', 'daily', 'one-bucket', 'plain-bucket'])
     const backup = await backUp(team, shop, kind);
     for (let run = 0; run < 2; run += 1) assert.deepEqual(await restore(team, other, backup), []);
     assert.deepEqual(await thread(other, 'Plan'), ['Why?', 'Retracted']);
+    await team.until(async () => {
+      const { people } = await other.call('people', {});
+      assert.deepEqual(
+        people.map(({ name, aliases }) => [name, aliases]),
+        [['Anna', ['Ana']]],
+      );
+    }, 10_000);
 
     await shop.call('deleteComment', { record, id });
     await shop.call('deleteRecord', { bucket, key: 'Plan' });
