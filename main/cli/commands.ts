@@ -426,7 +426,7 @@ With --force, nobody waits for a new reader to hand over its teammates' writes.`
     load: async () => (await import('./access-commands.ts')).access,
   }),
   defineCommand('people', {
-    words: '[ACTION…]',
+    words: '[ACTION] …',
     does: 'list people with their devices, merge names, or change several devices',
     options: ['force'],
     more: `  ringleaf people merge FROM TO       FROM becomes a former name of TO
