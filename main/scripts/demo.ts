@@ -12,7 +12,7 @@ await runUntilStopped(
     await team.open();
     for (const { person, name, url } of team.members) console.log(`${`${person}, ${name}`.padEnd(24)} ${url}`);
     console.log('Look at the tables Stock, Suppliers and Machines, and at "Monday meeting" in Notes.');
-    console.log('Two conflicts wait in the Inbox. Ctrl-C stops all.');
+    console.log('Two conflicts wait in the Inbox, and a comment for each person. Ctrl-C stops all.');
   },
   async () => {
     await team.close();

@@ -14,6 +14,13 @@ const NOTE_KEY = 'notes/shopping.md';
 const NOTE = 'Shopping\n\n- Coffee\n- Paper\n';
 const MEETING =
   '## To order\n\n![Below minimum](view:stock/low)\n\n## To do\n\n- [x] Empty the dust extractor\n- [ ] Service the [[/machines/Band saw|band saw]]\n';
+/** The author's index, the record and the comment. */
+const COMMENTS = [
+  [0, 'stock/Sanding belt P120', { text: '@Ben Ito only four are left. Shall I order 20?', mentions: ['Ben Ito'] }],
+  [1, 'stock/Sanding belt P120', { text: 'Make it 30, please. We start on the oak stairs next week.' }],
+  [1, 'machines/Planer', { text: '@Cleo Diaz is the motor still under warranty?', mentions: ['Cleo Diaz'] }],
+  [2, 'notes/Monday meeting.md', { text: 'That was the last bag.', quote: 'Empty the dust extractor' }],
+] as const;
 const TITLES = ['Countries', 'Inventory', 'Machines', 'Notes', 'Stock', 'Suppliers'];
 const STOCK_KEY = 'inventory/desk-lamp';
 const STOCK = { item: 'Desk lamp', count: 12, shelf: 'A3' };
@@ -60,6 +67,8 @@ export class SampleTeam {
     await writeWorkshop(this.members);
     for (const title of TITLES)
       await this.members[0].json('PUT', `/v1/buckets/${title.toLowerCase()}/title`, { title });
+    for (const [author, record, comment] of COMMENTS)
+      await this.members[author].json('POST', `${pathOf(record)}/comments`, comment);
     await this.#writeConflicts();
     writeFileSync(this.#addressFile, this.members.map(({ listen }) => listen).join('\n'));
   }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The numbers beside Inbox. In a browser, it also shows new reminders as toasts. */
+  /** The numbers beside Inbox. In a browser, it also shows new reminders and comments as toasts. */
   import { GitMerge } from '@lucide/svelte';
   import { liveQuery } from '../client/live-query.svelte.ts';
   import { getApp } from '../context/app.svelte.ts';
@@ -14,14 +14,20 @@
     when: ({ type }) => type === 'due' || type === 'team',
   });
   const dueCount = $derived(due.value?.reminding ?? 0);
+  const inbox = liveQuery(app, () => app.client.inbox({ limit: 1 }), {
+    when: ({ type }) => type === 'inbox' || type === 'team',
+  });
+  const unread = $derived(inbox.value?.unread ?? 0);
   const hasConflicts = $derived(!app.isReader && app.conflictCount !== '');
-  const showsToasts = $derived(due.value?.hasReminders === true && !app.isPhone && !app.desktop.isAvailable);
+  const showsToasts = $derived(
+    (due.value?.hasReminders === true || unread > 0) && !app.isPhone && !app.desktop.isAvailable,
+  );
 
   $effect(() => {
     if (!showsToasts) return undefined;
-    const watching = import('../content/due/reminder-toasts.ts').then(
-      ({ watchReminders }) => watchReminders(app),
-      // The count and the Inbox still show the reminders.
+    const watching = import('./inbox-toasts.ts').then(
+      ({ watchInbox }) => watchInbox(app),
+      // The count and the Inbox still show everything.
       () => undefined,
     );
     return () => void watching.then((stop) => stop?.());
@@ -37,8 +43,17 @@
     </span>
   {/if}
   {#if dueCount > 0}
-    <span class={isCompact && hasConflicts ? 'visually-hidden' : 'count'} data-testid="nav-due-count">
+    <span class={isCompact && (hasConflicts || unread > 0) ? 'visually-hidden' : 'count'} data-testid="nav-due-count">
       {dueCount > COUNT_MAX ? `${COUNT_MAX}+` : dueCount}<span class="visually-hidden"> {t('dueCountUnit')}</span>
+    </span>
+  {/if}
+  {#if unread > 0}
+    <span class={isCompact && hasConflicts ? 'visually-hidden' : 'count unread'} data-testid="nav-unread-count">
+      {#if !isCompact}<span aria-hidden="true">@</span>{/if}{unread > COUNT_MAX ? `${COUNT_MAX}+` : unread}<span
+        class="visually-hidden"
+      >
+        {t('unreadCountUnit')}
+      </span>
     </span>
   {/if}
 </span>
@@ -67,6 +82,10 @@
     font-weight: var(--weight-strong);
     font-variant-numeric: tabular-nums;
     line-height: 1.125rem;
+  }
+  .unread {
+    background: var(--accent);
+    color: var(--on-accent);
   }
   .conflicts {
     background: var(--conflict);

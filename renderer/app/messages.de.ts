@@ -86,6 +86,8 @@ export default {
     search: 'Suchen',
     inOtherTeam: 'In „{ $team }“',
     conflictCountUnit: 'zusammenzuführen',
+    unreadCountUnit: 'ungelesen',
+    inComment: 'Kommentar: { $text }',
     dueCountUnit: 'fällig',
     new: 'Neu',
     folders: 'Ordner',

@@ -80,6 +80,8 @@ export const t = translator('app', {
   search: 'Search',
   inOtherTeam: 'In “{ $team }”',
   conflictCountUnit: 'to merge',
+  unreadCountUnit: 'unread',
+  inComment: 'Comment: { $text }',
   dueCountUnit: 'due',
   new: 'New',
   folders: 'Folders',

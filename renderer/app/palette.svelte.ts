@@ -10,6 +10,7 @@ import { essenceOf, recordKindOf, type RecordKind } from '../../main/shared/cont
 import { toSearchQuery } from '../../main/shared/search-query.ts';
 import { existingPages } from '../context/recent-pages.ts';
 import { recordKindsOf, type Typed } from '../workspace/folders/record-kinds.ts';
+import { hrefOfComment } from '../context/router.svelte.ts';
 import { bucketIn } from '../context/screens.ts';
 import { findTemplates } from '../content/templates/find-templates.ts';
 import type { Features } from './features.ts';
@@ -33,6 +34,8 @@ interface Hit extends Typed {
   /** The words to select, if the note's text matched. */
   readonly words?: string;
   readonly isLoose?: boolean;
+  /** The id of the comment that matched. */
+  readonly comment?: string;
 }
 
 interface Found {
@@ -260,7 +263,8 @@ export class Palette {
     return field === BODY_FIELD || column?.role === 'body' ? '' : `${visible(column?.label ?? field)}: `;
   }
 
-  #openCommand({ bucket, key, line, field, words, isLoose = false }: Hit, thing: RecordKind, title?: string): Command {
+  #openCommand(hit: Hit, thing: RecordKind, title?: string): Command {
+    const { bucket, key, line, field, words, comment, isLoose = false } = hit;
     // A checklist's field names are internal.
     const label = field === undefined || thing === 'Checklist' ? '' : this.#fieldPrefix(bucket, field);
     return {
@@ -272,6 +276,7 @@ export class Palette {
       isLoose,
       ...(line !== undefined && line !== '' && line !== title && { line: label + line }),
       run: () => {
+        if (comment !== undefined) return window.location.assign(hrefOfComment({ bucket, key, id: comment }));
         this.#app.overlays.searchTarget = words === undefined ? null : { name: { bucket, key }, words };
         this.#app.router.go({ screen: 'keys', bucket, key });
       },
@@ -279,7 +284,8 @@ export class Palette {
   }
 }
 
-function lineOf({ field, snippet, contentType }: SearchHit): string {
+function lineOf({ field, snippet, contentType, comment }: SearchHit): string {
+  if (comment !== undefined) return t('inComment', { text: visible(snippet) });
   // Strips Markdown markers for headings, quotes, tables and lists from the start of the line.
   const words =
     essenceOf(contentType) === 'text/markdown'

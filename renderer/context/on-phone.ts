@@ -20,6 +20,8 @@ const COMMANDS: ReadonlySet<string> = new Set([
   'theme-system',
   'history',
   'side-panel',
+  'add-comment',
+  'show-comments',
   'delete',
   'merge-key',
   'rename',

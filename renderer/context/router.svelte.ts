@@ -1,6 +1,7 @@
 /** Hash routes: the screen's address followed by its parameters, as in `#/conflicts/<bucket>/<key>`. */
 import { untrack } from 'svelte';
 import type { GoMenuEntry } from '../../main/contract/desktop.ts';
+import type { KeyName } from '../../main/contract/index.ts';
 import { ALL_SCREENS, routeTo, SCREENS, type Route } from './screens.ts';
 
 /** A subfolder or a saved view of a bucket. An absent part is left to the list or table. */
@@ -12,6 +13,9 @@ export interface Place {
   readonly view?: string;
 }
 
+type CommentPlace = KeyName & { readonly id: string };
+
+const COMMENT_QUERY = /\?comment=(\w+)$/;
 const PLACE_QUERY = /\?(path|view)=(.*)$/;
 
 export class Router {
@@ -20,8 +24,11 @@ export class Router {
   place = $state.raw<Place | null>(parsePlace(window.location.hash));
   /** The invitation from a followed link. It is used only after the user confirms. */
   invite = $state<string | null>(null);
+  /** The comment from a followed link, until its thread has shown it. */
+  comment = $state.raw<CommentPlace | null>(null);
 
   constructor() {
+    this.#takeComment();
     this.#takeInvite();
     window.addEventListener('hashchange', () => {
       if (!this.#takeInvite()) this.#follow(window.location.hash);
@@ -57,11 +64,20 @@ export class Router {
     const kept = this.#placeIn(route);
     const opensOrClosesKey = 'key' in route || 'key' in this.route;
     this.route = route;
+    this.#takeComment();
     this.setPlace(parsePlace(hash) ?? (opensOrClosesKey ? kept : kept && { ...kept, path: '', view: '' }));
   }
 
   #placeIn(route: Route): Place | null {
     return route.screen === 'keys' && route.bucket === this.place?.bucket ? this.place : null;
+  }
+
+  /** Removes the comment from the URL, so that the page has one address and the same link works again. */
+  #takeComment(): void {
+    const id = COMMENT_QUERY.exec(window.location.hash)?.[1];
+    const { bucket, key }: Pick<Route, 'screen'> & Partial<KeyName> = this.route;
+    this.comment = id && bucket && key ? { bucket, key, id } : null;
+    if (this.comment !== null) history.replaceState(history.state, '', hrefOf(this.route));
   }
 
   /** Removes the invitation from the URL, so that a reload does not prompt again. The screen does not change. */
@@ -99,6 +115,10 @@ export function hrefOfPlace({ bucket, path, view }: Place): string {
   return path ? `${href}?path=${encodeURIComponent(path)}` : href;
 }
 
+export function hrefOfComment({ bucket, key, id }: CommentPlace): string {
+  return `${hrefOf({ screen: 'keys', bucket, key })}?comment=${id}`;
+}
+
 function parsePlace(hash: string): Place | null {
   const route = parseRoute(hash);
   const [, part, value] = PLACE_QUERY.exec(hash) ?? [];
@@ -116,7 +136,12 @@ export function goMenuEntries(): readonly GoMenuEntry[] {
 
 /** An unknown address opens the notes screen. */
 export function parseRoute(hash: string): Route {
-  const [address = '', bucket, key] = hash.replace(PLACE_QUERY, '').replace(/^#\//, '').split('/').map(decode);
+  const [address = '', bucket, key] = hash
+    .replace(PLACE_QUERY, '')
+    .replace(COMMENT_QUERY, '')
+    .replace(/^#\//, '')
+    .split('/')
+    .map(decode);
   for (const { screen } of ALL_SCREENS.filter(
     (entry) => entry.address === address || entry.former?.addresses.includes(address),
   )) {

@@ -31,6 +31,8 @@ export default {
     previousMatch: 'Vorige Fundstelle',
     history: 'Verlauf',
     rename: 'Umbenennen',
+    addComment: 'Kommentar schreiben und die Auswahl zitieren',
+    sendComment: 'Kommentar senden',
     sidePanel: 'Gliederung und Links hierher',
     wide: 'Liste und Menü aus- oder einblenden',
     backToList: 'Zurück zur Liste',

@@ -29,6 +29,8 @@ export const t = translator('help', {
   previousMatch: 'Place found before',
   history: 'History',
   rename: 'Rename',
+  addComment: 'Add a comment, quoting the selection',
+  sendComment: 'Send the comment',
   sidePanel: 'Outline and links here',
   wide: 'Hide or show list and menu',
   backToList: 'Back to the list',

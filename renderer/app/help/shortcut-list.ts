@@ -65,6 +65,8 @@ export const shortcutGroups = (): readonly ShortcutGroup[] => [
       row('Shift F3', t('previousMatch')),
       row('Ctrl H', t('history'), 'history'),
       edit('F2', t('rename'), 'rename'),
+      edit('Mod Shift M', t('addComment'), 'add-comment'),
+      edit('Mod Enter', t('sendComment')),
       row('Mod Shift O', t('sidePanel'), 'side-panel'),
       row('Mod Shift F', t('wide'), 'wide'),
       row('Esc', t('backToList')),

@@ -9,6 +9,7 @@
   import { Entry } from './entry.svelte.ts';
   import { notify } from '../../ui/notices.ts';
   import WithSidePanel from '../../content/outline/WithSidePanel.svelte';
+  import Comments from './comments/Comments.svelte';
   import EditorBanners from './EditorBanners.svelte';
   import EditorHeader from './EditorHeader.svelte';
   import EntryBody from './EntryBody.svelte';
@@ -177,6 +178,7 @@
         <EntryBody bind:this={body} {entry} />
       {/if}
     </div>
+    {#if entry.binary}<Comments {entry} isDocked />{/if}
   {/if}
 </section>
 <InvalidJsonDialog {entry} />

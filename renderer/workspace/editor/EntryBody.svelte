@@ -17,6 +17,7 @@
   import { formArea } from './chunks.ts';
   import { noteBar } from './text-chunks.ts';
   import type { TextEditor } from './codemirror.ts';
+  import Comments from './comments/Comments.svelte';
   import FaultBar from './forms/JsonErrorBar.svelte';
   import FormBar from './forms/FormBar.svelte';
   import { bodyOf, printSheet } from './print-sheet.ts';
@@ -180,6 +181,8 @@
       {fault}
       onGo={() => editor?.goTo(fault.at)}
     />{/if}
+  <!-- A record's page contains its comments. -->
+  {#if form.view !== 'form' || form.shape?.form !== 'record'}<Comments {entry} isDocked />{/if}
   {#if hasFormBar}<FormBar {form} onHeld={focusHeld} />{/if}
 </div>
 

@@ -8,6 +8,7 @@ export default {
     hideListAndMenuHint: 'Liste und Menü ausblenden ({ $mod }+Umschalt+F)',
     showListAndMenu: 'Liste und Menü einblenden',
     showListAndMenuHint: 'Liste und Menü einblenden ({ $mod }+Umschalt+F)',
+    commentsNotLoaded: 'Die Kommentare konnten nicht geladen werden.',
     sidePanel: 'Gliederung und Links hierher',
     sidePanelHint: 'Gliederung und Links hierher ({ $mod }+Umschalt+O)',
     title: 'Titel',

@@ -6,6 +6,7 @@ export const t = translator('editor', {
   hideListAndMenuHint: 'Hide list and menu ({ $mod }+Shift+F)',
   showListAndMenu: 'Show list and menu',
   showListAndMenuHint: 'Show list and menu ({ $mod }+Shift+F)',
+  commentsNotLoaded: 'The comments could not be loaded.',
   sidePanel: 'Outline and links here',
   sidePanelHint: 'Outline and links here ({ $mod }+Shift+O)',
   title: 'Title',

@@ -72,7 +72,8 @@
       event.target instanceof HTMLInputElement &&
       event.target.closest('form, .cm-panels') !== null &&
       event.target.value !== '';
-    if (direction === undefined || isDraft) return false;
+    const isInComments = event.target instanceof Element && event.target.closest('[data-comments]') !== null;
+    if (direction === undefined || isDraft || isInComments) return false;
     // With nothing to undo in the form, the event reaches the window's undo stack.
     if (direction === 'undo' && !entry.canUndo && entry.invalidReason === null) return false;
     void keepFocus(() => (direction === 'undo' ? form.undo() : form.redo()));

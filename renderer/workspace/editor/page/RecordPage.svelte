@@ -10,6 +10,7 @@
   import { getApp } from '../../../context/app.svelte.ts';
   import type { Pictures } from '../../../content/files/picture-store.ts';
   import LinkedFrom from '../../../content/outline/LinkedFrom.svelte';
+  import Comments from '../comments/Comments.svelte';
   import type { Entry } from '../entry.svelte.ts';
   import type { Form } from '../form.svelte.ts';
   import { DeclaredRecord } from '../forms/columns/declared-record.svelte.ts';
@@ -49,4 +50,5 @@
     {#key keyId(entry)}<LinkedFrom name={{ bucket: entry.bucket, key: entry.key }} />{/key}
     {#if record.columns.some(({ kind }) => kind === 'count')}<MovementList {entry} schema={record.schema} />{/if}
   {/if}
+  <Comments {entry} />
 {/if}

@@ -64,6 +64,7 @@ const STANDARD_KEYS: Readonly<Record<string, readonly string[]>> = {
   'FieldValue.svelte': ['Enter'],
   'RecordTitle.svelte': ['Enter'],
   'PageBody.svelte': ['Tab'],
+  'Composer.svelte': ['ArrowDown', 'ArrowUp', 'Tab'],
   'scan.ts': ['Enter'],
   'PickedValue.svelte': ['Delete', 'Backspace', 'ArrowDown'],
   'CountValue.svelte': ['Enter', 'Escape'],

@@ -1,0 +1,118 @@
+<script lang="ts">
+  /** The Inbox's section of comments. It renders nothing if there are none. */
+  import { Check } from '@lucide/svelte';
+  import type { InboxList, KeyName } from '../../../main/contract/index.ts';
+  import { visibleTitle } from '../../../main/shared/titles.ts';
+  import { visible } from '../../../main/shared/visible.ts';
+  import { action } from '../../client/action.svelte.ts';
+  import { placeOf } from '../../client/key-place.ts';
+  import type { LiveQuery } from '../../client/live-query.svelte.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import RelativeTime from '../../context/RelativeTime.svelte';
+  import { hrefOfComment } from '../../context/router.svelte.ts';
+  import Avatar from '../../ui/Avatar.svelte';
+  import Button from '../../ui/Button.svelte';
+  import ErrorText from '../../ui/ErrorText.svelte';
+  import IconButton from '../../ui/IconButton.svelte';
+  import CommentText from './CommentText.svelte';
+  import { ITEMS_MAX, unreadIds } from './unread.ts';
+  import { t } from './messages.ts';
+
+  interface Props {
+    query: LiveQuery<InboxList>;
+    limit: number;
+    /** The title of a row whose table has a title column. */
+    titleOf: (name: KeyName) => string | undefined;
+    onMore: (limit: number) => void;
+  }
+  let { query, limit, titleOf, onMore }: Props = $props();
+
+  const app = getApp();
+  const { items, unread, complete } = $derived(query.value ?? { items: [], unread: 0, complete: true });
+  let heading = $state<HTMLElement>();
+
+  /** Without an id, marks all. The pressed button disappears, so `next` takes the focus. */
+  const markRead = action(async (next: HTMLElement | null | undefined, id?: string) => {
+    next?.focus();
+    await app.client.markRead({ ids: id === undefined ? [...(await unreadIds(app.client))] : [id] });
+    await query.refresh();
+  });
+</script>
+
+{#if items.length > 0 || query.error !== null}
+  <div class="stack one-column" data-testid="mentions">
+    <header class="inline-s">
+      <h2 bind:this={heading} tabindex="-1">{t('mentions')}</h2>
+      {#if unread > 0}
+        <Button variant="ghost" data-testid="mentions-read" onclick={() => markRead.run(heading)}>
+          {t('markAllRead')}
+        </Button>
+      {/if}
+    </header>
+    <ErrorText error={markRead.error ?? (query.error && t('notRead', { reason: query.error }))} />
+    <ul>
+      {#each items as item (item.id)}
+        {@const author = app.people.resolve(item.by)}
+        <li class={['inline', { read: item.isRead }]} data-testid="mention-row">
+          <Avatar name={author} />
+          <a href={hrefOfComment(item)}>
+            {#if !item.isRead}<span class="dot" role="img" aria-label={t('unread')}></span>{/if}
+            <strong>{titleOf(item) ?? visibleTitle(item.key)}</strong>
+            <span class="small-print">{placeOf(item)} · {visible(author)} · <RelativeTime at={item.at} /></span>
+            <p class="line-clamp" dir="auto"><CommentText text={item.text} mentions={item.mentions} /></p>
+          </a>
+          {#if !item.isRead}
+            <IconButton
+              label={t('markRead')}
+              onclick={({ currentTarget }) => markRead.run(currentTarget.parentElement?.querySelector('a'), item.id)}
+            >
+              <Check />
+            </IconButton>
+          {/if}
+        </li>
+      {/each}
+    </ul>
+    {#if !complete}<p class="small-print" role="status">{t('loading')}</p>{/if}
+    {#if items.length === limit && limit < ITEMS_MAX}
+      <div><Button onclick={() => onMore(ITEMS_MAX)}>{t('showMore')}</Button></div>
+    {/if}
+  </div>
+{/if}
+
+<style>
+  header {
+    flex-wrap: wrap;
+    justify-content: space-between;
+    min-height: var(--control-height);
+  }
+  h2 {
+    font-size: var(--size-l);
+  }
+  li {
+    padding: var(--space-2) 0;
+    border-top: 1px solid var(--line);
+  }
+  a {
+    flex: 1;
+    min-width: 0;
+    color: var(--text);
+    text-decoration: none;
+    overflow-wrap: anywhere;
+  }
+  strong {
+    margin-right: var(--space-1);
+    font-weight: var(--weight-strong);
+  }
+  a:hover strong {
+    text-decoration: underline;
+  }
+  .read a {
+    color: var(--text-muted);
+  }
+  .dot {
+    display: inline-block;
+    margin: 0 0.125rem 1px 0;
+    border: 0.25rem solid var(--accent);
+    border-radius: 50%;
+  }
+</style>
