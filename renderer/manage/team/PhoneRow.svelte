@@ -64,7 +64,7 @@
       >
         {t('revokePhoneButton')}
       </Button>
-    {:else if phone.access === 'reader'}<Badge>{t('phoneReadOnly')}</Badge>
+    {:else if phone.readOnly}<Badge>{t('phoneReadOnly')}</Badge>
     {/if}
     <ErrorText error={change.error} small />
   </div>

@@ -35,7 +35,7 @@
   const alone = $derived(members.length === 1);
   const alive = $derived(members.filter((member) => member.liveness === 'alive').length);
   const phones = liveQuery(app, () => app.client.phones({}), { when: ({ type }) => type === 'phones' });
-  const groups = $derived(groupDevices(app.people.all, app.people.unnamed, members));
+  const groups = $derived(groupDevices(app.people, members, phones.value?.phones ?? []));
   let mergingInto = $state<string | null>(null);
 
   /** Used for the count of open invitations. */

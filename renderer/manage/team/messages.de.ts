@@ -295,7 +295,7 @@ export default {
     yourName: 'Ihr Name',
     knownPeople: 'Oder wählen Sie sich aus, wenn Sie schon im Team sind',
     nameTaken:
-      'Dieser Name steht für { $name }. Ergänzen Sie eine Initiale oder einen Spitznamen, damit Erinnerungen die richtige Person erreichen.',
+      '{ $name } ist schon im Team. Ergänzen Sie eine Initiale oder einen Spitznamen, damit Erinnerungen die richtige Person erreichen.',
     save: 'Speichern',
 
     phones: 'Handys',

@@ -289,7 +289,8 @@ export const t = translator('team', {
   whoTitle: 'Who uses this computer?',
   yourName: 'Your name',
   knownPeople: 'Or choose yourself, if you are already in the team',
-  nameTaken: 'This name means { $name }. Add an initial or a nickname, so that you do not get each other’s reminders.',
+  nameTaken:
+    '{ $name } is already in the team. Add an initial or a nickname, so that you do not get each other’s reminders.',
   save: 'Save',
 
   phones: 'Phones',

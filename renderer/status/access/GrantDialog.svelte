@@ -21,8 +21,10 @@
 
   const app = getApp();
   const grant = action(async () => {
+    // The dialog is destroyed once this device stops being an administrator.
+    const phoneChanges = phones;
     await app.client.setMembersAccess(change);
-    for (const phone of phones) await app.client.changePhone(phone);
+    for (const phone of phoneChanges) await app.client.changePhone(phone);
     onClose();
     await app.refreshTeam();
   });

@@ -7,7 +7,7 @@ import type { MemberInfo } from '../../../main/contract/index.ts';
 import { soon } from '../../cluster/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { writeInTurn } from '../apart.ts';
-import { assertAccessible, assertUsable, close, goTo, openWindow } from '../browser.ts';
+import { assertAccessible, assertUsable, close, goTo, newContext, openWindow } from '../browser.ts';
 import { setStage } from '../stage.ts';
 import { screenshot, screenshotThemes } from '../story.ts';
 
@@ -108,12 +108,17 @@ test('one step changes or removes the shown devices of a person', TIMEOUT, async
   await page.getByTestId('use-phone').click();
   await page.getByTestId('phone-person').fill('Bem');
   await page.getByTestId('show-phone-code').click();
-  await page.getByTestId('phone-address').waitFor();
+  const phone = await (await newContext(stage.browser)).newPage();
+  await phone.goto(await page.getByTestId('phone-address').inputValue());
+  await phone.getByTestId('nav-keys').waitFor();
+  await goTo(phone, '#/inbox');
   await page.keyboard.press('Escape');
   await card(page, 'Bem').getByTestId('change-phone-person').click();
   await page.getByTestId('phone-person').fill('Ben Itō');
   await page.getByRole('button', { name: 'Save' }).click();
   await ben.getByTestId('phone').waitFor();
+  const due = phone.getByTestId('due-today').locator('a strong');
+  await soon(async () => assert.deepEqual((await due.allInnerTexts()).sort(), ['Drill', 'Saw']));
   await screenshotThemes(page, 'people');
   await assertUsable(page, 'people with their devices');
 
@@ -136,5 +141,7 @@ test('one step changes or removes the shown devices of a person', TIMEOUT, async
   await page.getByTestId('confirm-departure').click();
   await assertMembers('status', { 'Front desk': 'up', Workshop: 'removed', Laptop: 'removed' });
   await soon(async () => assert.deepEqual(await ben.locator('h3').allInnerTexts(), ['Late']));
+  await phone.getByTestId('not-let-in').waitFor();
+  await phone.context().close();
   await close(opened);
 });

@@ -1,8 +1,10 @@
 /** Groups the team's computers and phones by person. */
-import type { MemberInfo, Person, PersonDevice } from '../../../../main/contract/index.ts';
+import type { MemberInfo, Person, PersonDevice, PhoneInfo } from '../../../../main/contract/index.ts';
+import type { People } from '../../../context/people.svelte.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 
-export interface Phone extends PersonDevice {
+export interface Phone extends Pick<PersonDevice, 'name' | 'memberId'> {
+  readonly readOnly: boolean;
   readonly phoneId: string;
   /** A computer can change only the phones that connect through it. */
   readonly isLocal: boolean;
@@ -15,25 +17,36 @@ export interface DeviceGroup {
   readonly phones: readonly Phone[];
 }
 
-/** The lists load separately, so a member that `people` lacks goes into the last group. Empty groups are omitted. */
+/**
+ * Devices without a known person go into the last group, and empty groups are omitted.
+ * @param localPhones This computer's phones. They include unscanned codes, which `people` lacks.
+ */
 export function groupDevices(
-  people: readonly Person[],
-  unnamed: readonly PersonDevice[],
+  people: Pick<People, 'all' | 'unnamed' | 'me' | 'find'>,
   members: readonly MemberInfo[],
+  localPhones: readonly PhoneInfo[],
 ): readonly DeviceGroup[] {
-  const self = members.find((member) => member.self)?.memberId;
+  const self = members.find((member) => member.self)?.memberId ?? '';
   const owners = new Map(
-    people.flatMap((person) =>
+    people.all.flatMap((person) =>
       person.devices.filter(({ kind }) => kind === 'computer').map(({ memberId }) => [memberId, person] as const),
     ),
   );
-  return [...people, null]
+  const phonesOf = (person: Person | null): readonly Phone[] => [
+    ...localPhones
+      .filter((phone) => (people.find(phone.person ?? people.me ?? '') ?? null) === person)
+      .map(({ phoneId, name, readOnly }) => ({ phoneId, name, memberId: self, readOnly, isLocal: true })),
+    ...(person?.devices ?? people.unnamed).flatMap(({ phoneId, name, memberId, access }) =>
+      phoneId === undefined || memberId === self
+        ? []
+        : [{ phoneId, name, memberId, readOnly: access === 'reader', isLocal: false }],
+    ),
+  ];
+  return [...people.all, null]
     .map((person) => ({
       person,
       members: members.filter(({ memberId }) => (owners.get(memberId) ?? null) === person),
-      phones: (person?.devices ?? unnamed).flatMap(({ phoneId, ...device }) =>
-        phoneId === undefined ? [] : [{ ...device, phoneId, isLocal: device.memberId === self }],
-      ),
+      phones: phonesOf(person),
     }))
     .filter((group) => group.members.length + group.phones.length > 0);
 }
