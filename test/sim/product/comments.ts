@@ -5,14 +5,27 @@ import { demand } from '../violation.ts';
 import type { Choices } from './choices.ts';
 import { latest, type Model, saw } from './model.ts';
 import type { Operation } from './operation.ts';
+import { anyUser, pickName, userOf } from './people.ts';
 import { type Person, skip } from './person.ts';
-import { apiOf, nameOf, threadsOf, type View } from './view.ts';
+import { apiOf, nameOf, placeOf, threadsOf, type View } from './view.ts';
 import type { Comment, World } from './world.ts';
 
 const anyComment = (choose: Choices): string[] => [choose.among(choose.person.world.comments.keys())];
 
 export const COMMENT_OPERATIONS: Readonly<Record<string, Operation>> = {
-  comment: { weight: 5, isBasic: true, draw: (choose) => [choose.thing()], run: add },
+  comment: { weight: 3, draw: (choose) => [choose.thing()], run: add },
+  mention: { weight: 4, isBasic: true, draw: (choose) => [choose.thing(), anyUser(choose)], run: add },
+  read: {
+    weight: 4,
+    isBasic: true,
+    draw: anyComment,
+    async run({ api, world, device }, step) {
+      const { id, readBy } = world.comments.get(Number(step)) ?? skip();
+      if (!(await api.inbox({ unread: true })).items.some((item) => item.id === id)) skip();
+      await api.markRead({ ids: [id] });
+      readBy.add(userOf(device));
+    },
+  },
   'edit-comment': {
     weight: 3,
     draw: anyComment,
@@ -55,6 +68,30 @@ export async function* wrongThreads({ world, view }: { world: World; view: View 
   }
 }
 
+/** An Inbox has the mentions of its user and the replies to them, and knows what they have read on any device. */
+export async function* wrongInboxes({ world, view }: { world: World; view: View }): AsyncIterable<string> {
+  const byId = new Map([...world.comments.values()].map((one) => [one.id, one]));
+  for (const device of world.names.size > 0 ? world.devices : []) {
+    const user = userOf(device);
+    const shown = await threadsOf(apiOf(device), view);
+    const { items } = await apiOf(device).inbox({});
+    for (const [step, { id, thing, author, mentioned, readBy, writes }] of world.comments) {
+      const at = shown.findIndex((one) => one.id === id);
+      const place = shown[at]?.place;
+      const isReply = shown.slice(0, at).some((one) => one.place === place && byId.get(one.id)?.author === user);
+      const expected = author !== user && (mentioned === user || isReply) ? (place ?? '') : '';
+      const listed = items.filter((item) => item.id === id);
+      const found = listed.map(placeOf).join();
+      if (found !== expected) yield `${device.name} has c${step} of ${thing} at [${found}], not [${expected}]`;
+      // Read marks are erased with their comment, which may return.
+      const wasErased =
+        writes.some(({ text }) => text === undefined) || world.model.events(thing, 'purge', 'depart').length > 0;
+      if (!wasErased && listed.some(({ isRead }) => isRead !== readBy.has(user)))
+        yield `${device.name} has c${step} of ${thing} as ${readBy.has(user) ? 'unread' : 'read'}`;
+    }
+  }
+}
+
 /** No device stores a comment of a thing that was emptied from the Trash, or that took it to another team. */
 export async function* unerasedComments({ world }: { world: World }): AsyncIterable<string> {
   const erased = [...world.comments].filter(([, comment]) => isErased(world.model, comment));
@@ -77,16 +114,18 @@ function isErased(model: Model, { thing, writes }: Comment): boolean {
 }
 
 /** Sends the request twice, as a client does that has lost the response. */
-async function add(person: Person, thing: string): Promise<void> {
+async function add(person: Person, thing: string, mentioned?: string): Promise<void> {
   const { api, world, now } = person;
   const { place } = person.open(thing);
   const text = `c${now.step}`;
-  const draft = { ...nameOf(place), text, writeId: text };
+  const mentions = mentioned === undefined ? [] : [await pickName(person, mentioned)];
+  const draft = { ...nameOf(place), text, mentions, writeId: text };
   const { id } = await api.addComment(draft);
   await api.addComment(draft);
   const { length } = (await api.comments(nameOf(place))).comments.filter((one) => one.text === text);
   demand(length === 1, 'effect', () => `${thing} has ${text} ${length} times`);
-  world.comments.set(now.step, { id, thing, writes: [{ ...now, text }] });
+  const author = world.names.size > 0 ? userOf(person.device) : undefined;
+  world.comments.set(now.step, { id, thing, author, mentioned, readBy: new Set(), writes: [{ ...now, text }] });
 }
 
 async function open(person: Person, step: string): Promise<Comment & { name: CommentName }> {

@@ -8,9 +8,10 @@ import { readHistory, readKey } from '../../../main/shared/reads.ts';
 import type { Device } from '../../members/virtual-team.ts';
 import { demand } from '../violation.ts';
 import { wrongAccess } from './access.ts';
-import { unerasedComments, wrongThreads } from './comments.ts';
+import { unerasedComments, wrongInboxes, wrongThreads } from './comments.ts';
 import { contentOf, kindOf, linksIn, thingIn } from './content.ts';
 import { areConcurrent, folderOf, groupBy, latest, type Model, saw } from './model.ts';
+import { wrongPeople } from './people.ts';
 import {
   apiOf,
   describe,
@@ -116,6 +117,8 @@ const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | AsyncIt
   labels: wrongLabels,
   comments: wrongThreads,
   erased: unerasedComments,
+  inbox: wrongInboxes,
+  people: wrongPeople,
   access: wrongAccess,
 
   async *links({ model, api, view }) {

@@ -13,6 +13,7 @@ import { contentOf, DUE, edited, firstText, kindOf, thingIn } from './content.ts
 import { backUp, checkAtRest, demandFiles, demandSame } from './laws.ts';
 import { folderOf, latest, type Moment, saw } from './model.ts';
 import type { Operation } from './operation.ts';
+import { PEOPLE_OPERATIONS } from './people.ts';
 import { type Allowed, type Person, skip } from './person.ts';
 import { apiOf, filesIn, type Item, itemOf, nameOf, placeOf, textsOf, trashOf, viewOf } from './view.ts';
 
@@ -422,6 +423,7 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
     },
   },
   ...COMMENT_OPERATIONS,
+  ...PEOPLE_OPERATIONS,
   ...ACCESS_OPERATIONS,
   /** The device, and perhaps a second one, lose contact with the others. */
   separate: {

@@ -166,7 +166,8 @@ export class Person {
     if (kindOf(place) !== 'row' || (await this.api.schema({ bucket })).columns.some(({ reminder }) => reminder)) return;
     const changes = [
       { column: 'stock', set: { label: 'stock', kind: 'count' } },
-      { column: 'due', set: { label: 'due', kind: 'date', reminder: {} } },
+      { column: 'owner', set: { label: 'owner', kind: 'person' } },
+      { column: 'due', set: { label: 'due', kind: 'date', reminder: { person: 'owner' } } },
     ] as const;
     await this.api.changeSchema({ bucket, changes });
   }

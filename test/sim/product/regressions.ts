@@ -1,5 +1,15 @@
-/** Lists of steps that once failed. The seed decides the team's size and the members' randomness. */
+/** Lists of steps that once failed, or that few seeds draw. The seed decides the team's size and the members' randomness. */
 export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps: string])[] = [
+  [
+    'mentions, read marks and assignments follow a name that is corrected apart',
+    1,
+    '1 ada create shop/N1.json; 5 ada assign t1 Bert; 6 ada separate; 7 ben comment t1; 8 ben correct-name; 9 ada mention t1 Bert; 10 ben move t1 shop/N10.json; 11 ada heal; 12 ben read 9; 13 cleo correct-name; 14 ada comment t1',
+  ],
+  [
+    'an emptied Trash erases read and late comments, and words work once without the founder',
+    1,
+    '1 ada create shop/N1.md; 5 ada mention t1 Bert; 6 ada print-words; 7 ben read 5; 8 ada separate; 9 ben recover 6; 10 ada comment t1; 11 ben delete t1; 12 ben empty-trash; 13 ada heal; 14 ben demote; 15 cleo recover 6',
+  ],
   [
     'a late row follows its folder',
     1,

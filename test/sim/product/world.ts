@@ -31,6 +31,10 @@ export interface Register {
 export interface Comment {
   readonly id: string;
   readonly thing: string;
+  /** These three name users. A device without a user is no author. */
+  readonly author: string | undefined;
+  readonly mentioned: string | undefined;
+  readonly readBy: Set<string>;
   /** A deletion has no text. */
   readonly writes: (Moment & { readonly text?: string })[];
 }
@@ -59,6 +63,8 @@ export class World {
   readonly mirrors = new Map<Device, Moment & { readonly dir: string; readonly bucket: string }>();
   /** The thing of each permanent id. */
   readonly labels = new Map<string, string>();
+  /** The current name of each user. */
+  readonly names = new Map<string, string>();
   readonly registers = new Map<string, Register>();
   /** Called before a device stores a change of a key. */
   onWrite: ((device: string) => void) | undefined;
