@@ -2,7 +2,6 @@
 import type { NewComments } from '../contract/index.ts';
 import { titleOf } from './links/targets.ts';
 import { t } from './messages/due.ts';
-import { shownTitle } from './titles.ts';
 import { visible } from './visible.ts';
 
 const EXCERPT_CHARS = 120;
@@ -19,7 +18,7 @@ export function commentsText(
   const title = t('commentCount', { count });
   if (!showsNames) return { title, body: t('commentsWithoutNames'), route };
   const lines = items.map(({ by, key, text }) =>
-    t('commentLine', { by: visible(by), title: visible(shownTitle(titleOf(key))), text: visible(excerpt(text)) }),
+    t('commentLine', { by: visible(by), title: visible(titleOf(key)), text: visible(excerpt(text)) }),
   );
   const more = count > items.length ? [t('more', { count: count - items.length })] : [];
   return { title, body: [...lines, ...more].join('\n'), route };

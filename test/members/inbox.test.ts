@@ -2,15 +2,27 @@ import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import type { KeyName } from '../../main/contract/index.ts';
 import { commentsText } from '../../main/shared/comment-text.ts';
-import { type Device, formTeam } from './virtual-team.ts';
+import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
 
 const PLAN = { bucket: 'notes', key: 'Plan.md' };
 const GOAL = { bucket: 'notes', key: 'Goal.md' };
+/** Longer than any wait between two notifications. */
+const QUIET_MS = 11_000;
 
 const write = (device: Device, name: KeyName, value: string) =>
   device.call('put', { ...name, value, encoding: 'utf8', contentType: 'text/markdown' });
 const say = (device: Device, text: string, ...mentions: string[]) =>
   device.call('addComment', { ...PLAN, text, mentions });
+
+/** Asks after each event, as the desktop does, until there is something to show. */
+function notification(team: VirtualTeam, device: Device) {
+  return team.until(async () => {
+    assert.ok(device.events.splice(0).some(({ type }) => type === 'inbox'));
+    const fresh = await device.call('takeComments', {});
+    assert.ok(fresh.count > 0);
+    return fresh;
+  });
+}
 
 /** Ben has two computers. */
 async function setUp(t: TestContext) {
@@ -38,12 +50,14 @@ test('a mention notifies once, and is read on both computers', async (t) => {
   const { id } = await say(ada, 'When?', 'ben', 'Ada');
   await team.until(() => assert.ok(desk.events.some(({ type }) => type === 'inbox')));
   await shows(desk, 'mention Plan.md When?');
-  const fresh = await desk.call('takeComments', {});
+  const fresh = await notification(team, desk);
   assert.match(commentsText(fresh, true).body, /Ada.*Plan.*When\?/);
   assert.doesNotMatch(commentsText(fresh, false).body, /Ada|Plan|When/);
+  await team.pass(QUIET_MS);
   assert.equal((await desk.call('takeComments', {})).count, 0);
   assert.deepEqual(await desk.call('markRead', { ids: [id] }), { marked: 1 });
   await shows(laptop, 'read Plan.md When?');
+  await team.pass(QUIET_MS);
   assert.equal((await laptop.call('takeComments', {})).count, 0);
   await say(laptop, 'Monday');
   await shows(ada, 'reply Plan.md Monday');
@@ -113,4 +127,35 @@ test('search lists a record once, by its comment after the other hits', async (t
   assert.deepEqual(await find({ bucket: 'other' }), [undefined]);
   await ada.call('deleteComment', { record, id });
   await team.until(async () => assert.deepEqual(await find({}), [byText, undefined]));
+});
+
+test('a returning computer notifies once, and not of what was read meanwhile', async (t) => {
+  const { team, ada, desk, laptop, shows } = await setUp(t);
+  const { id } = await say(ada, 'Old', 'Ben');
+  for (const device of [desk, laptop]) await shows(device, 'mention Plan.md Old');
+  await laptop.stop();
+  await desk.call('markRead', { ids: [id] });
+  for (const text of ['One', 'Two']) await say(ada, text, 'Ben');
+  await team.separate([laptop]);
+  await laptop.start();
+  assert.equal((await laptop.call('takeComments', {})).count, 0);
+  await team.heal();
+  const { items } = await notification(team, laptop);
+  assert.deepEqual(
+    items.map(({ text }) => text),
+    ['Two', 'One'],
+  );
+});
+
+test("a phone has its user's inbox, or else that of its computer", async (t) => {
+  const { team, ada } = await formTeam(t, ['ada'], { partitions: 8 });
+  await write(ada, PLAN, 'plan');
+  await say(ada, 'For Cleo', 'Cleo');
+  await ada.call('restoreComment', { ...(await say(ada, 'Asked')), id: 'a'.repeat(32), by: 'Ben', text: 'Answer' });
+  const textsFor = async (person: string | null) => {
+    const phone = { name: 'Pixel', isReadOnly: false, person };
+    return (await team.run(ada.member.backend.session.inbox.list({}, phone))).items.map(({ text }) => text);
+  };
+  assert.deepEqual(await textsFor('Cleo'), ['For Cleo']);
+  assert.deepEqual(await textsFor(null), ['Answer']);
 });

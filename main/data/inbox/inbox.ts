@@ -13,13 +13,13 @@ import { eachLimit } from '../../shared/each-limit.ts';
 import { personKey } from '../../shared/people/names.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { keyId } from '../../shared/same-key.ts';
-import { SerialQueue } from '../../shared/serial-queue.ts';
 import { hasComments } from '../comments/format.ts';
 import { readMarkKey, setReadMark } from '../comments/read-marks.ts';
 import { commentOf, copiesOf } from '../comments/threads.ts';
 import { findRecord } from '../ids/ids.ts';
 import { Registry } from '../ids/registry.ts';
 import type { People } from '../people/people.ts';
+import { NotificationTimer, TICK_MS } from '../reminders/notification-timer.ts';
 import type { InboxRow } from '../search/protocol.ts';
 import type { Search } from '../search/search.ts';
 
@@ -33,10 +33,10 @@ export interface InboxInit {
 
 export const INBOX_ITEMS_MAX = 1_000;
 const LIMIT_DEFAULT = 50;
-const NAMED_MAX = 3;
+/** Shorter than for reminders, because a colleague may be waiting for the answer. */
+const QUIET_MS = 10_000;
 const INDEX_WAIT_MS = 3_000;
 const EVENT_MS = 500;
-/** Until then, an undo of a comment's deletion finds the comment still read. */
 const CLEANUP_MS = 60_000;
 const FLAG = { schema: v.literal(true) };
 
@@ -47,7 +47,7 @@ export class Inbox {
   /** The marks of readers, who cannot write to the team. */
   readonly #localMarks: SavedRows<true>;
   readonly #notified: SavedRows<true>;
-  readonly #taking = new SerialQueue();
+  readonly #timer: NotificationTimer;
   readonly #events: WorkQueue;
   /** The keys of the records that were looked up. Their deletion or return changes an inbox. */
   readonly #watched = new Set<string>();
@@ -67,6 +67,11 @@ export class Inbox {
       delayMs: EVENT_MS,
       failure: 'A change of the inbox could not be reported.',
     });
+    this.#timer = new NotificationTimer(scope, engine, QUIET_MS);
+    scope.every(TICK_MS, () => {
+      if (this.#timer.takePrompt()) this.#events.add(undefined, 0);
+    });
+    scope.onStop(engine.onKeyChange(COMMENTS_BUCKET, () => this.#timer.noteChange()));
     const cleanup = new WorkQueue(scope, {
       run: () => this.#deleteObsoleteMarks(),
       delayMs: CLEANUP_MS,
@@ -109,32 +114,36 @@ export class Inbox {
     return keys.length;
   }
 
-  take(): Promise<NewComments> {
-    return this.#taking.run(async () => {
-      const { rows, complete } = await this.#rows();
-      // An incomplete index may lack the marks.
-      if (!complete || rows.length === 0) return { count: 0, items: [] };
-      const notified = await this.#notified.all();
-      const fresh = await this.#locate(
-        rows.filter((row) => isUnread(row) && !notified.has(row.id)),
-        Infinity,
-      );
-      const items = await this.#items(fresh.slice(0, NAMED_MAX));
-      const changes = [
-        ...fresh.map(({ id }) => this.#notified.mutation(id, true)),
-        ...rows
-          .filter((row) => !isUnread(row) && notified.has(row.id))
-          .map(({ id }) => this.#notified.mutation(id, undefined)),
-      ];
-      if (changes.length > 0) await this.#init.store.commit(changes);
-      return { count: fresh.length, items };
-    });
+  /** Returns nothing while it is too early to notify. The event `inbox` follows when the time has come. */
+  async take(): Promise<NewComments> {
+    if (!hasComments(this.#init.engine)) return { count: 0, items: [] };
+    const { count, items } = await this.#timer.take(() => this.#takeNew());
+    return { count, items: await this.#items(items) };
+  }
+
+  async #takeNew(): Promise<readonly Located[] | undefined> {
+    const { rows, complete } = await this.#rows();
+    // An incomplete index may lack the marks.
+    if (!complete) return undefined;
+    const notified = await this.#notified.all();
+    const fresh = await this.#locate(
+      rows.filter((row) => isUnread(row) && !notified.has(row.id)),
+      Infinity,
+    );
+    const changes = [
+      ...fresh.map(({ id }) => this.#notified.mutation(id, true)),
+      ...rows
+        .filter((row) => !isUnread(row) && notified.has(row.id))
+        .map(({ id }) => this.#notified.mutation(id, undefined)),
+    ];
+    if (changes.length > 0) await this.#init.store.commit(changes);
+    return fresh;
   }
 
   /** The current name comes first. A device without a user comments under its own name. */
   #names(phone?: Phone): readonly string[] {
     const { engine, people, self } = this.#init;
-    const me = people.actor(phone) ?? phone?.name ?? engine.nameOf(self);
+    const me = people.actor(phone) ?? engine.nameOf(self);
     return [me, ...(people.all.find(({ name }) => name === me)?.aliases ?? [])].map(personKey);
   }
 

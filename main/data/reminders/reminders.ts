@@ -5,7 +5,6 @@
  * No timer is set for a date. A tick compares the day with that of the previous tick, which covers midnight, sleep and
  * a clock that was set.
  */
-import { isActive, type MemberId } from '../../../p2p/index.ts';
 import type { DueList, DueQuery, NewReminders, TableSchema } from '../../contract/index.ts';
 import type { Phone } from '../../base/engine/call.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -14,6 +13,7 @@ import type { People } from '../people/people.ts';
 import type { LinkIndex } from '../search/search.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { dueItems, remindersIn, type Derived, type ReminderColumn } from './due-items.ts';
+import { NotificationTimer, TICK_MS } from './notification-timer.ts';
 import { Shown, type ShownPorts } from './shown.ts';
 
 export interface RemindersInit extends ShownPorts {
@@ -27,58 +27,38 @@ export interface RemindersInit extends ShownPorts {
   readonly holdsAll: (bucket: string) => boolean;
 }
 
-const TICK_MS = 1_000;
-/** A longer gap between two ticks means that the device slept, or that its clock was set. */
-const GAP_MS = 60_000;
-/** After a start or a gap, teammates get this long to deliver what they have marked as done. */
-const SYNC_MS = 20_000;
-/** Notifications wait for a pause in the changes, so that an import or a rename is seen as a whole. */
-const SETTLE_MS = 2_000;
-/** The least time between two notifications, and the longest wait for a pause. */
 const QUIET_MS = 60_000;
 const INDEX_WAIT_MS = 3_000;
 const DAYS_DEFAULT = 30;
 const LIMIT_DEFAULT = 200;
-const NAMED_MAX = 3;
-const NOTHING: NewReminders = { count: 0, items: [] };
 
 export class Reminders {
   readonly #init: RemindersInit;
   readonly #shown: Shown;
+  readonly #timer: NotificationTimer;
   readonly #scope: Scope;
   /** Read on first use, and again after a schema or the team has changed. */
   #columns: Promise<readonly ReminderColumn[]> | undefined;
   #buckets: ReadonlySet<string> = new Set();
-  #tickWallMs: number;
   #today: string;
   #isChanged = false;
   /** A bucket with a reminder was written to since the index was last asked for changes. */
   #isWritten = false;
   #isChecking = false;
-  #changedMs = Number.NEGATIVE_INFINITY;
-  #wokeMs: number;
-  #notifiedMs = Number.NEGATIVE_INFINITY;
-  /** When `take` was first deferred since it last ran. */
-  #deferredMs: number | undefined;
-  /** A client whose `take` was deferred is prompted once, as soon as it may succeed. */
-  #needsPrompt = false;
-  #isTaking = false;
 
   /** Emits `due` when the result of `due` or `take` may have changed, at most once a second. */
   constructor(scope: Scope, init: RemindersInit) {
-    const { clock } = scope;
     this.#scope = scope;
     this.#init = init;
     this.#shown = new Shown(init);
-    this.#tickWallMs = clock.wallMs();
-    this.#today = localDay(this.#tickWallMs);
-    this.#wokeMs = clock.nowMs();
+    this.#timer = new NotificationTimer(scope, init.engine, QUIET_MS);
+    this.#today = localDay(scope.clock.wallMs());
     scope.every(TICK_MS, () => this.#tick());
     scope.onStop(init.people.onChange(() => this.#notePeople()));
     scope.onStop(
       init.onSchemaChange(() => {
         this.#forgetColumns();
-        this.#changedMs = clock.nowMs();
+        this.#timer.noteChange();
       }),
     );
     scope.onStop(
@@ -108,27 +88,12 @@ export class Reminders {
   }
 
   /** Returns nothing while it is too early to notify. The event `due` follows when the time has come. */
-  async take(): Promise<NewReminders> {
-    const { clock } = this.#scope;
-    this.#noteGap();
-    if (!this.#mayNotify()) return this.#defer();
-    this.#isTaking = true;
-    try {
+  take(): Promise<NewReminders> {
+    return this.#timer.take(async () => {
       const { today, found, complete } = await this.#derive(0);
-      if (!complete) return this.#defer();
-      this.#deferredMs = undefined;
       const due = found.flatMap(({ item, isMine, isReminding }) => (isMine && isReminding ? [item] : []));
-      const fresh = await this.#shown.take(due, today);
-      if (fresh.length > 0) this.#notifiedMs = clock.nowMs();
-      return { count: fresh.length, items: fresh.slice(0, NAMED_MAX) };
-    } catch (error) {
-      // The pause keeps a lasting failure from being retried at every tick.
-      this.#notifiedMs = clock.nowMs();
-      this.#defer();
-      throw error;
-    } finally {
-      this.#isTaking = false;
-    }
+      return complete ? this.#shown.take(due, today) : undefined;
+    });
   }
 
   async #derive(
@@ -173,23 +138,21 @@ export class Reminders {
     this.#isChanged = true;
   }
 
-  #team(): readonly MemberId[] {
-    return this.#init.engine.members().flatMap(({ record }) => (isActive(record.status) ? [record.member] : []));
-  }
-
   /** A new name arrives shortly before its alias. Notifications wait for both, or they would go to everybody. */
   #notePeople(): void {
     this.#isChanged = true;
-    this.#changedMs = this.#scope.clock.nowMs();
+    this.#timer.noteChange();
   }
 
   #noteWrite(): void {
     this.#isWritten = true;
-    this.#changedMs = this.#scope.clock.nowMs();
+    this.#timer.noteChange();
   }
 
   #tick(): void {
-    this.#noteGap();
+    const today = localDay(this.#scope.clock.wallMs());
+    this.#isChanged ||= today !== this.#today;
+    this.#today = today;
     if (this.#isChecking) return;
     if (this.#isWritten) void this.#checkWrites().then(() => this.#announce());
     else this.#announce();
@@ -211,33 +174,8 @@ export class Reminders {
   }
 
   #announce(): void {
-    if (this.#needsPrompt && this.#mayNotify()) this.#needsPrompt = false;
-    else if (!this.#isChanged) return;
+    if (!this.#timer.takePrompt() && !this.#isChanged) return;
     this.#isChanged = false;
     this.#scope.emit({ type: 'due' });
-  }
-
-  #noteGap(): void {
-    const { clock } = this.#scope;
-    const before = this.#tickWallMs;
-    const now = clock.wallMs();
-    this.#tickWallMs = now;
-    if (Math.abs(now - before) > GAP_MS) this.#wokeMs = clock.nowMs();
-    const today = localDay(now);
-    this.#isChanged ||= today !== this.#today;
-    this.#today = today;
-  }
-
-  #mayNotify(): boolean {
-    const now = this.#scope.clock.nowMs();
-    const isSynced = now - this.#wokeMs >= SYNC_MS || this.#team().length <= 1;
-    const isSettled = now - this.#changedMs >= SETTLE_MS || now - (this.#deferredMs ?? now) >= QUIET_MS;
-    return !this.#isTaking && isSynced && isSettled && now - this.#notifiedMs >= QUIET_MS;
-  }
-
-  #defer(): NewReminders {
-    this.#deferredMs ??= this.#scope.clock.nowMs();
-    this.#needsPrompt = true;
-    return NOTHING;
   }
 }
