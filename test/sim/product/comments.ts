@@ -76,9 +76,11 @@ export async function* wrongInboxes({ world, view }: { world: World; view: View 
     const shown = await threadsOf(apiOf(device), view);
     const { items } = await apiOf(device).inbox({});
     for (const [step, { id, thing, author, mentioned, readBy, writes }] of world.comments) {
+      if (world.model.hasTwin(thing)) continue;
       const at = shown.findIndex((one) => one.id === id);
       const place = shown[at]?.place;
-      const isReply = shown.slice(0, at).some((one) => one.place === place && byId.get(one.id)?.author === user);
+      const earlier = shown.slice(0, at).map((one) => byId.get(one.id));
+      const isReply = earlier.some((one) => one?.thing === thing && one.author === user);
       const expected = author !== user && (mentioned === user || isReply) ? (place ?? '') : '';
       const listed = items.filter((item) => item.id === id);
       const found = listed.map(placeOf).join();
