@@ -306,7 +306,7 @@ export default {
     phoneNotScanned: 'Der Code wurde noch nicht gescannt',
     phoneLastSeen: 'Zuletzt verbunden: <time/>',
     revokePhoneButton: 'Schlüssel entziehen',
-    revokePhone: '{ $name } den Schlüssel entziehen',
+    revokePhone: 'Schlüssel entziehen: { $name }',
     phoneTitle: 'Handy verwenden',
     phoneText:
       'Sein Browser öffnet Ihre Notizen und Listen. Es kann im Namen dieses Geräts lesen, schreiben, zusammenführen und Fotos hinzufügen. Team und Einstellungen kann es nicht ändern.',

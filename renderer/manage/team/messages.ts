@@ -301,7 +301,7 @@ export const t = translator('team', {
   phoneNotScanned: 'Its code has not been scanned yet',
   phoneLastSeen: 'Last there <time/>',
   revokePhoneButton: 'Take back its key',
-  revokePhone: 'Take back the key of { $name }',
+  revokePhone: 'Take back its key: { $name }',
   phoneTitle: 'Use a phone',
   phoneText:
     'Its browser opens your notes and lists. It can read, write, merge and add photos, under the name of this device. It cannot change the team or any settings.',
