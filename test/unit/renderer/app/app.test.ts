@@ -64,6 +64,7 @@ test('a partial folder listing is fetched again', async (context) => {
       Promise.resolve({
         team: { teamId: 't' },
         membership: { status: 'up' },
+        teamAccess: { own: 'admin' },
         quarantine: null,
         counts: { members: 2, alive: 2 },
         transfers: { owed: 0 },
@@ -87,6 +88,7 @@ test('a device with records never shows a team without folders', async (context)
       Promise.resolve({
         team: { teamId: 't' },
         membership: { status: 'up' },
+        teamAccess: { own: 'admin' },
         quarantine: null,
         counts: { keys: 29, members: 2, alive: 1 },
         transfers: { owed: 0 },
@@ -109,6 +111,7 @@ test('a phone makes only allowed calls and renews its key', async (context) => {
     phone: { name: 'Ada’s phone' },
     team: { teamId: 't' },
     membership: { status: 'up' },
+    teamAccess: { own: 'admin' },
     counts: { members: 2, alive: 2 },
     transfers: { owed: 0 },
   };
