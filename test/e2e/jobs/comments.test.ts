@@ -11,11 +11,11 @@ import { setStage } from '../stage.ts';
 import { screenshot, screenshotThemes } from '../story.ts';
 
 const stage = setStage(2, async () => {
-  const write = (bucket: string, key: string, type: string, body: string) =>
+  const write = (bucket: string, key: string, type: string, body: string | Uint8Array) =>
     writeToAll(stage.member(), pathOf(bucket, key), { headers: { 'content-type': type }, body });
   await write('Stock', 'Bell', 'application/json', '{"stock":3,"shelf":"A3"}');
   await write('Notes', 'Monday', 'text/markdown', 'Order by Friday\n\n[[/Stock/Bell]]\n');
-  await write('Notes', 'Plan.bin', 'application/octet-stream', '\0\u0001');
+  await write('Notes', 'Plan.bin', 'application/octet-stream', Uint8Array.of(0, 255, 1));
 });
 
 async function send(method: string, path: string, body: object) {
@@ -57,6 +57,8 @@ test('a question about a row reaches a colleague, who answers', TIMEOUT, async (
   await ben.getByTestId('nav-unread-count').waitFor({ state: 'detached' });
   await toast(ben).waitFor({ state: 'detached' });
   assert.equal(await ben.getByLabel('Edit the comment').count(), 0);
+  // Del must not open the dialog that deletes the row, which would block the shortcut.
+  await ben.keyboard.press('Delete');
   await ben.keyboard.press('Control+Shift+M');
   await focused(ben, 'comment-input').fill('Brass, please.');
   await ben.getByTestId('comment-send').click();
@@ -135,6 +137,7 @@ test('a phone comments on a file, and a reader reads it', TIMEOUT, async () => {
   await phone.goto(await desk.page.getByTestId('phone-address').inputValue());
   await phone.getByTestId('nav-keys').waitFor();
   await goTo(phone, '#/keys/Notes/Plan.bin');
+  await phone.getByTestId('save-file').waitFor();
   await phone.getByTestId('add-comment').tap();
   await focused(phone, 'comment-input').fill('For');
   await phone.getByRole('button', { name: 'Mention somebody' }).tap();

@@ -89,6 +89,11 @@
     if (!app.layers.wasCovered(event)) void (app.isReader ? show() : compose());
   }
 
+  /** The list beside the page would take Del on a comment as a request to delete the page. */
+  function onkeydowncapture(event: KeyboardEvent): void {
+    if (event.key === 'Delete') event.stopPropagation();
+  }
+
   /** Keeps the focus in the thread after the focused control has been removed. */
   async function refocus(): Promise<void> {
     await tick();
@@ -109,6 +114,7 @@
     class={{ docked: isDocked }}
     aria-label={t('comments')}
     data-comments
+    {onkeydowncapture}
     data-testid="comments"
   >
     {#if last !== undefined && isDocked}

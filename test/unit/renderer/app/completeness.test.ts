@@ -65,6 +65,7 @@ const STANDARD_KEYS: Readonly<Record<string, readonly string[]>> = {
   'RecordTitle.svelte': ['Enter'],
   'PageBody.svelte': ['Tab'],
   'Composer.svelte': ['ArrowDown', 'ArrowUp', 'Tab'],
+  'ThreadView.svelte': ['Delete'],
   'scan.ts': ['Enter'],
   'PickedValue.svelte': ['Delete', 'Backspace', 'ArrowDown'],
   'CountValue.svelte': ['Enter', 'Escape'],
