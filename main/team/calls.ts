@@ -45,7 +45,7 @@ import { t as peopleText } from '../shared/messages/people.ts';
 import type { TeamNetwork } from './network.ts';
 
 export interface TeamHost extends MembersHost {
-  readonly session: TeamServices;
+  readonly session: TeamServices & MembersHost['session'];
   /** @throws ApiError `ALREADY_IN_TEAM`, `CANNOT_LISTEN`. */
   createTeam(team: NewTeam): Promise<TeamInfo>;
   /** @throws ApiError `ALREADY_IN_TEAM`, `INVITE_INVALID`, `INVITE_REFUSED`, `INVITER_UNREACHABLE`, `CANNOT_LISTEN`. */

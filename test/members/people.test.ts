@@ -10,6 +10,8 @@ import { type Device, formTeam } from './virtual-team.ts';
 
 const idOf = (device: Device): string => device.member.backend.memberId;
 const dueOn = async (device: Device) => (await device.call('due', {})).items.map(({ person }) => person);
+const listedOn = async (device: Device) =>
+  (await device.call('people', {})).people.map(({ name, aliases }) => [name, ...aliases].join('='));
 
 async function named(t: TestContext) {
   const formed = await formTeam(t, ['ada', 'ben']);
@@ -17,13 +19,7 @@ async function named(t: TestContext) {
   /** Waits until all devices list these people, as `NAME=ALIAS=ALIAS`. */
   const agree = (...expected: string[]) =>
     team.until(async () => {
-      for (const device of team.devices) {
-        const { people } = await device.call('people', {});
-        assert.deepEqual(
-          people.map(({ name, aliases }) => [name, ...aliases].join('=')),
-          expected,
-        );
-      }
+      for (const device of team.devices) assert.deepEqual(await listedOn(device), expected);
     }, 30_000);
   const isStored = async (key: string) =>
     (await team.run(readAliases(ada.member.backend.activeSession.engine))).has(key);
@@ -66,10 +62,50 @@ test('a shared name makes an alias only on request', async (t) => {
   const { ada, ben, agree } = await named(t);
   await ben.call('rename', { person: 'ada' });
   await agree('Ada');
-  await ben.call('rename', { person: 'Adah', samePerson: true });
+  await ben.call('rename', { person: 'Adah' });
   await agree('Ada', 'Adah');
+});
+
+test('a correction on one computer holds for the other, but not for a newcomer', async (t) => {
+  const { team, ada, ben, agree } = await named(t);
+  await ben.call('rename', { person: 'Ada' });
+  await assign(ada, 'Ada');
+  await agree('Ada');
+  await ben.call('rename', { person: 'Adah', samePerson: true });
+  await agree('Adah=Ada');
+  assert.deepEqual([await dueOn(ada), await dueOn(ben)], [['Adah'], ['Adah']]);
+  await ben.call('rename', { person: 'Adele', samePerson: true });
+  await agree('Adele=Ada=Adah');
+  await ada.call('rename', { person: 'Berg', samePerson: true });
+  await agree('Berg=Ada=Adah=Adele');
+  await (await team.join('new', ada)).call('rename', { person: 'Adele' });
+  await agree('Adele', 'Berg=Ada=Adah');
+  assert.equal((await ben.call('people', {})).me, 'Berg');
+  await ada.call('separatePerson', { name: 'Adele' });
+  await team.until(async () => assert.equal((await ben.call('people', {})).me, 'Adele'), 30_000);
+});
+
+test('a reader reports only free names for its own user, and only while it is a member', async (t) => {
+  const { team, ada, ben, agree, isStored } = await named(t);
   await ada.call('rename', { person: 'Adah' });
-  await agree('Adah=ada');
+  await ada.call('enableAccess', { enabled: true });
+  const gone = await team.join('gone', ada);
+  await gone.call('rename', { person: 'Gone' });
+  await ada.call('setMembersAccess', { members: [idOf(ben)], access: 'reader' });
+  await agree('Adah=Ada', 'Ben', 'Gone');
+  await ada.call('removeMembers', { members: [idOf(gone)] });
+  const claims = Object.entries({ Ada: 'Ben', Adah: 'Ben', Gone: 'Ben', X: 'Adah', B: 'Ben', Benny: 'Ben' });
+  ben.member.backend.activeSession.reports.publish({
+    aliases: claims.map(([name, to]) => ({ name, to, stamp: 2 ** 50, members: [idOf(ada)] })),
+  });
+  const lists = (...expected: string[]) =>
+    team.until(async () => assert.deepEqual(await listedOn(ada), expected), 30_000);
+  await lists('Adah=Ada', 'Ben=B=Benny');
+  await ada.call('separatePerson', { name: 'B' });
+  await lists('Adah=Ada', 'Ben=Benny');
+  await ada.call('removeMembers', { members: [idOf(ben)] });
+  await lists('Adah=Ada');
+  assert.equal(await isStored('benny'), false);
 });
 
 test('a newcomer takes a former name, but not the names before it', async (t) => {
@@ -96,7 +132,7 @@ test('merges and corrections can be undone, also in a cycle', async (t) => {
   await agree('Ada', 'Cleo');
 });
 
-test('a writer stores the alias of a reader that started with another --person', async (t) => {
+test('the alias of a reader that started with another --person is stored after a promotion', async (t) => {
   const { team, ada, ben, agree, isStored } = await named(t);
   await ada.call('enableAccess', { enabled: true });
   await ada.call('setMembersAccess', { members: [idOf(ben)], access: 'reader' });
@@ -105,11 +141,15 @@ test('a writer stores the alias of a reader that started with another --person',
   await OwnNames.open(ben.dataDir, { name: 'ben', isNamed: true, person: 'Benno' });
   await ben.start();
   await agree('Ada', 'Benno=Ben');
-  await team.until(async () => assert.ok(await isStored('ben')), 30_000);
   await assert.rejects(ben.call('mergePeople', { from: 'B.', to: 'Ben' }), { code: 'FORBIDDEN' });
   await ada.call('mergePeople', { from: 'B.', to: 'Ben' });
   await team.join('screen', ada, { access: 'reader' });
   await agree('Ada', 'Benno=B.=Ben');
+  await ben.call('rename', { person: 'Bert' });
+  await agree('Ada', 'Bert=B.=Ben=Benno');
+  assert.equal(await isStored('ben'), false);
+  await ada.call('setMembersAccess', { members: [idOf(ben)], access: 'editor' });
+  await team.until(async () => assert.ok(await isStored('ben')), 30_000);
 });
 
 test('below the level an alias holds, and is stored later', async (t) => {

@@ -22,6 +22,8 @@ export interface Alias {
   readonly name: string;
   readonly to: string;
   readonly stamp: number;
+  /** The members on which the person still used `name` when it was corrected. Their user is now called `to`. */
+  readonly members?: readonly string[];
 }
 
 /** By `personKey` of the former name. */
@@ -31,7 +33,7 @@ export const ALIASES_KEY = { bucket: PEOPLE_BUCKET, key: 'aliases' };
 const ALIASES_MAX = 2_000;
 
 const personName = v.pipe(v.string(), v.check(isPersonName));
-const stored = v.object({ name: personName, to: personName });
+const stored = v.object({ name: personName, to: personName, members: v.exactOptional(v.array(v.string())) });
 
 export function hasAliases(engine: Pick<Engine, 'bucketSettings'>): boolean {
   return engine.bucketSettings(PEOPLE_BUCKET).n === REGISTER_SETTINGS.n;
@@ -62,15 +64,15 @@ export function joinAliases(aliases: readonly Alias[]): Aliases {
   return fromRegisters(join(aliases.map(toRegisters)));
 }
 
-function toRegisters({ name, to, stamp }: Alias): Registers {
+function toRegisters({ name, to, stamp, members }: Alias): Registers {
   const path = ['alias', personKey(name)];
-  return new Map([[pathKey(path), { path, stamp, value: { name, to } }]]);
+  return new Map([[pathKey(path), { path, stamp, value: { name, to, ...(members && { members }) } }]]);
 }
 
 function fromRegisters(registers: Registers): Aliases {
   const aliases = new Map<string, Alias>();
   for (const { path, stamp, value } of registers.values())
     if (path[0] === 'alias' && v.is(stored, value))
-      aliases.set(personKey(value.name), { name: value.name, to: value.to, stamp });
+      aliases.set(personKey(value.name), { ...v.parse(stored, value), stamp });
   return aliases;
 }

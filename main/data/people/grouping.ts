@@ -10,7 +10,17 @@ export interface UsedDevice {
   readonly isInherited?: boolean;
 }
 
-export function groupPeople(devices: readonly UsedDevice[], aliases: Aliases): readonly Person[] {
+/** The name of a user on `member`, who may have corrected it on another device. */
+export function correctedName(name: string, member: string, aliases: Aliases): string {
+  const alias = aliases.get(personKey(name));
+  return alias?.members?.includes(member) === true ? alias.to : name;
+}
+
+export function groupPeople(used: readonly UsedDevice[], aliases: Aliases): readonly Person[] {
+  const devices = used.map(({ device, person }) => ({
+    device,
+    person: person && correctedName(person, device.memberId, aliases),
+  }));
   const people = new Map<string, { name: string; aliases: string[]; devices: PersonDevice[] }>();
   const personCalled = (name: string) => {
     const person = people.get(personKey(name)) ?? { name, aliases: [], devices: [] };

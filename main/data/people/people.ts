@@ -1,6 +1,6 @@
 /**
- * The team's people, kept in memory. A device publishes a corrected name in its own report, which works for readers
- * and at every level. Writers copy reported aliases into the bucket, where merges are stored and backups find them.
+ * The team's people, kept in memory. A device publishes a corrected name in its own report, which works at every
+ * level. The aliases of writers are copied into the bucket, where merges are stored and backups find them.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { isActive, type MemberId, PEOPLE_BUCKET } from '../../../p2p/index.ts';
@@ -12,6 +12,7 @@ import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { PeopleList, Person, PersonChange } from '../../contract/index.ts';
 import { t } from '../../shared/messages/people.ts';
+import { ALIAS_MEMBERS_MAX, REPORTED_ALIASES_MAX } from '../../shared/people/limits.ts';
 import { nameResolver, personKey } from '../../shared/people/names.ts';
 import { keepRegistersJoined } from '../columns/register-keys.ts';
 import {
@@ -23,7 +24,8 @@ import {
   readAliases,
   writeAliases,
 } from './aliases.ts';
-import { groupPeople, type UsedDevice } from './grouping.ts';
+import { correctedName, groupPeople, type UsedDevice } from './grouping.ts';
+import { readerAliases } from './reader-aliases.ts';
 
 interface Report {
   readonly aliases?: readonly Alias[] | undefined;
@@ -41,9 +43,6 @@ interface PeopleInit {
   };
 }
 
-/** A report holds the device's latest aliases. */
-const REPORTED_MAX = 32;
-
 /** Emits `people` when the list changes. */
 export class People {
   readonly #scope: Scope;
@@ -54,7 +53,9 @@ export class People {
   #stored: Aliases = new Map();
   /** The aliases that this device reports. */
   #own: readonly Alias[];
-  /** The stored and the reported aliases. */
+  /** The stored aliases, and those that writers report. */
+  #written: Aliases = new Map();
+  /** `#written`, and the accepted aliases of readers. */
   #aliases: Aliases = new Map();
   #list: Omit<PeopleList, 'me'> = { people: [], unnamed: [] };
   #resolve = nameResolver([]);
@@ -90,7 +91,7 @@ export class People {
   /** The user of the calling phone, or else of this device. */
   actor(phone?: Phone): string | null {
     const name = phone?.person ?? this.#init.engine.personOf(this.#init.self);
-    return name === undefined ? null : this.resolve(name);
+    return name === undefined ? null : this.resolve(correctedName(name, this.#init.self, this.#aliases));
   }
 
   onChange(listener: () => void): () => void {
@@ -106,17 +107,25 @@ export class People {
   /** Call this after the user of this device, or of one of its phones, has changed. */
   renamed({ from, to, samePerson, phoneId }: PersonChange): void {
     if (from === null || to === null || personKey(from) === personKey(to)) return;
-    const keys = new Set([from, to].map(personKey));
-    const isShared = this.#devices()
-      .filter(({ device }) => device.memberId !== this.#init.self || device.phoneId !== phoneId)
-      .some(({ person, isInherited }) => isInherited !== true && person !== undefined && keys.has(personKey(person)));
-    if (!(samePerson ?? !isShared)) return;
+    const { self } = this.#init;
+    const shown = correctedName(from, self, this.#aliases);
+    const others = this.#devices().flatMap(({ person, isInherited, device: { memberId, ...device } }) =>
+      person === undefined || isInherited === true || (memberId === self && device.phoneId === phoneId)
+        ? []
+        : { memberId, given: personKey(person), current: personKey(correctedName(person, memberId, this.#aliases)) },
+    );
+    const sharing = others.filter(({ current }) => current === personKey(shown));
+    if (!(samePerson ?? (sharing.length === 0 && others.every(({ current }) => current !== personKey(to))))) return;
     // Earlier names point to the new one directly, so that they stay with this person if a newcomer is called `from`.
-    const earlier = [...this.#aliases].filter(([key, one]) => !keys.has(key) && personKey(one.to) === personKey(from));
-    const names = [from, ...(this.#aliases.has(personKey(to)) ? [to] : []), ...earlier.map(([, { name }]) => name)];
-    const stamp = this.#nextStamp();
-    const added = names.map((name) => ({ name, to, stamp }));
-    this.#own = [...joinAliases([...added, ...this.#own]).values()].slice(0, REPORTED_MAX);
+    const known = joinAliases([...this.#written.values(), ...this.#own]);
+    const earlier = [...known.values()].filter((one) => personKey(one.to) === personKey(shown)).map(({ name }) => name);
+    const names = [from, shown, ...(known.has(personKey(to)) ? [to] : []), ...earlier];
+    const stamp = this.#nextStamp([...names, to]);
+    const added = names.map((name) => {
+      const members = sharing.filter(({ given }) => given === personKey(name)).map(({ memberId }) => memberId);
+      return { name, to, stamp, ...(members.length > 0 && { members: members.slice(0, ALIAS_MEMBERS_MAX) }) };
+    });
+    this.#own = [...joinAliases([...added, ...this.#own]).values()].slice(0, REPORTED_ALIASES_MAX);
     this.#init.reports.publish({ aliases: this.#own });
     this.#update();
   }
@@ -126,7 +135,9 @@ export class People {
     await this.#reads.idle();
     const key = personKey(from);
     if (key === personKey(to)) throw new ApiError('BAD_REQUEST', t.phrase('sameName'));
-    const device = this.all.find(({ name }) => personKey(name) === key)?.devices[0];
+    const device =
+      this.#devices().find(({ person }) => person !== undefined && personKey(person) === key)?.device ??
+      this.all.find(({ name }) => personKey(name) === key)?.devices[0];
     if (device !== undefined)
       throw new ApiError('BAD_REQUEST', t.phrase('nameInUse', { name: from, device: device.name }));
     const current = this.resolve(to);
@@ -147,13 +158,17 @@ export class People {
 
   async #point(names: readonly string[], to: string): Promise<void> {
     await this.#init.level.require('people');
-    const stamp = this.#nextStamp();
+    const stamp = this.#nextStamp([...names, to]);
     const added = names.map((name) => ({ name, to, stamp }));
     this.#addStored(await writeAliases(this.#init.engine, added));
   }
 
-  #nextStamp(): number {
-    const stamps = [...this.#aliases.values()].map(({ stamp }) => stamp + 1);
+  /** Only the given names count, so that one device's wrong clock does not spread to all aliases. */
+  #nextStamp(names: readonly string[]): number {
+    const keys = new Set(names.map(personKey));
+    const stamps = [...this.#written.values(), ...this.#own]
+      .filter(({ name }) => keys.has(personKey(name)))
+      .map(({ stamp }) => stamp + 1);
     return Math.max(Math.floor(this.#scope.clock.wallMs()), ...stamps);
   }
 
@@ -178,7 +193,7 @@ export class People {
   }
 
   #unstored(): readonly Alias[] {
-    return [...this.#aliases].flatMap(([key, alias]) => (isDeepStrictEqual(alias, this.#stored.get(key)) ? [] : alias));
+    return [...this.#written].flatMap(([key, alias]) => (isDeepStrictEqual(alias, this.#stored.get(key)) ? [] : alias));
   }
 
   #addStored(aliases: Aliases): void {
@@ -187,9 +202,18 @@ export class People {
   }
 
   #update(mayCopy = true): void {
-    const { engine, reports } = this.#init;
-    const reported = engine.members().flatMap(({ record }) => reports.of(record.member).aliases ?? []);
-    this.#aliases = joinAliases([...this.#stored.values(), ...reported, ...this.#own]);
+    const { engine, reports, self } = this.#init;
+    const members = engine.members().map(({ record: { member, status, person }, access }) => {
+      const { aliases = [], phones = [] } = isActive(status) ? reports.of(member) : {};
+      return {
+        isReader: access === 'reader',
+        users: [person, ...phones.map((phone) => phone.person)].filter((name) => typeof name === 'string'),
+        aliases: member === self ? this.#own : aliases,
+      };
+    });
+    const reported = members.flatMap((one) => (one.isReader ? [] : one.aliases));
+    this.#written = joinAliases([...this.#stored.values(), ...reported]);
+    this.#aliases = new Map([...this.#written, ...joinAliases(readerAliases(members, this.#written))]);
     if (mayCopy && this.#unstored().length > 0) this.#copies.add();
     const devices = this.#devices();
     const list = {

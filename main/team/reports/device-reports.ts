@@ -4,7 +4,9 @@ import * as v from 'valibot';
 import { isPersonName, type MemberId } from '../../../p2p/index.ts';
 import type { Membership } from '../../base/engine/engine.ts';
 import { parseJsonOrNull } from '../../base/formats/parse.ts';
+import { memberId } from '../../base/formats/schemas.ts';
 import type { DiskEncryption } from '../../contract/index.ts';
+import { ALIAS_MEMBERS_MAX, REPORTED_ALIASES_MAX } from '../../shared/people/limits.ts';
 
 const ENCRYPTION = v.object({
   state: v.picklist(['on', 'off', 'unknown']),
@@ -21,17 +23,23 @@ const PHONE = v.object({
   person: v.nullable(v.pipe(v.string(), v.check(isPersonName))),
   isReadOnly: v.boolean(),
 });
+const PHONES = v.pipe(
+  v.array(PHONE),
+  v.check((phones) => new Set(phones.map(({ id }) => id)).size === phones.length),
+  v.readonly(),
+);
 const ALIAS = v.object({
   name: v.pipe(v.string(), v.check(isPersonName)),
   to: v.pipe(v.string(), v.check(isPersonName)),
   // Far below a register's highest stamp, so that a later change can always win.
   stamp: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(2 ** 50)),
+  members: v.exactOptional(v.pipe(v.array(memberId), v.maxLength(ALIAS_MEMBERS_MAX), v.readonly())),
 });
 /** A field that this release cannot read counts as absent. */
 const REPORT = v.object({
   encryption: v.fallback(v.optional(ENCRYPTION), undefined),
-  aliases: v.fallback(v.optional(v.pipe(v.array(ALIAS), v.readonly())), undefined),
-  phones: v.fallback(v.optional(v.pipe(v.array(PHONE), v.readonly())), undefined),
+  aliases: v.fallback(v.optional(v.pipe(v.array(ALIAS), v.maxLength(REPORTED_ALIASES_MAX), v.readonly())), undefined),
+  phones: v.fallback(v.optional(PHONES), undefined),
 });
 
 type DeviceReport = Partial<v.InferOutput<typeof REPORT>>;

@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { type Alias, joinAliases } from '../../../../../main/data/people/aliases.ts';
 import { groupPeople } from '../../../../../main/data/people/grouping.ts';
+import { readerAliases } from '../../../../../main/data/people/reader-aliases.ts';
 import { nameResolver, personKey } from '../../../../../main/shared/people/names.ts';
 
 const device = { kind: 'computer', name: 'desk', memberId: 'm', access: 'admin' } as const;
@@ -19,6 +20,12 @@ test('the latest change of a cycle names the person', () => {
     { name: 'C', to: 'A', stamp: 3 },
   ];
   assert.deepEqual(group([], aliases), [{ name: 'B', aliases: ['A', 'C'], devices: [] }]);
+});
+
+test('a name that readers report for different people belongs to neither', () => {
+  const reader = (to: string) => ({ isReader: true, users: [to], aliases: [{ name: 'A', to, stamp: 1 }] });
+  assert.equal(readerAliases(['B', 'b'].map(reader), new Map()).length, 2);
+  assert.deepEqual(readerAliases(['B', 'C', 'B'].map(reader), new Map()), []);
 });
 
 test('each name has one person in any order, and current names win', () => {
