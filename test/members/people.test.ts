@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { OwnNames } from '../../main/base/device/own-names.ts';
 import { readAliases } from '../../main/data/people/aliases.ts';
+import { exportTable } from '../../main/exchange/sheets/index.ts';
 import { phoneDispatch } from '../../main/server/api/phone/phone-dispatch.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
@@ -190,8 +191,17 @@ test('a phone has its own person, which the whole team sees', async (t) => {
   );
   assert.equal((await team.run(phone.call('due', {}))).total, 1);
   assert.deepEqual([await dueOn(ada), await dueOn(ben)], [[], []]);
+  await ada.call('changePhone', { phoneId, person: 'Ada', samePerson: false });
+  await assign(ada, 'Ada');
+  await agree('Ada', 'Adah', 'Ben', 'Clio=Cleo');
+  const { rows } = await team.run(exportTable(ben.member.backend.activeSession.engine, 'tasks'));
+  assert.deepEqual(
+    [...rows].map((row) => row[1]),
+    ['Who', 'Ada', 'Clio'],
+  );
   await ada.call('removePhone', { phoneId });
   await team.until(async () => assert.deepEqual(await dueOn(ben), [null]), 30_000);
+  await agree('Adah=Ada', 'Ben', 'Clio=Cleo');
 });
 
 test('a change of several devices affects exactly the given ids', async (t) => {

@@ -228,34 +228,38 @@ export class People {
   }
 
   #devices(): readonly UsedDevice[] {
-    return devicesOf(this.#init.engine, (member) => this.#init.reports.of(member).phones);
+    const { engine, reports } = this.#init;
+    return engine
+      .members()
+      .filter(({ record }) => isActive(record.status))
+      .sort((a, b) => (a.record.member < b.record.member ? -1 : 1))
+      .flatMap(({ record: { member: memberId, name, person }, access }): UsedDevice[] => [
+        { person, device: { kind: 'computer', name, memberId, access } },
+        ...(reports.of(memberId).phones ?? []).map((phone): UsedDevice => ({
+          person: phone.person ?? person,
+          isInherited: phone.person === null,
+          device: {
+            kind: 'phone',
+            name: phone.name,
+            memberId,
+            phoneId: phone.id,
+            access: phone.isReadOnly || access === 'reader' ? 'reader' : 'editor',
+          },
+        })),
+      ]);
   }
 }
 
-/** For code without a session. It knows neither phones nor aliases that are only reported so far. */
-export async function readPersonResolver(
-  engine: Pick<Engine, 'execute' | 'clock' | 'bucketSettings' | 'members'>,
-): Promise<(name: string) => string> {
-  return nameResolver(groupPeople(devicesOf(engine), await readAliases(engine)));
+/** A session's engine resolves names for imports and exports, which have no session. */
+interface NamingEngine extends Engine {
+  readonly personResolver?: () => Promise<(name: string) => string>;
 }
 
-function devicesOf(engine: Pick<Engine, 'members'>, phonesOf?: (member: MemberId) => Report['phones']): UsedDevice[] {
-  return engine
-    .members()
-    .filter(({ record }) => isActive(record.status))
-    .sort((a, b) => (a.record.member < b.record.member ? -1 : 1))
-    .flatMap(({ record: { member: memberId, name, person }, access }): UsedDevice[] => [
-      { person, device: { kind: 'computer', name, memberId, access } },
-      ...(phonesOf?.(memberId) ?? []).map((phone): UsedDevice => ({
-        person: phone.person ?? person,
-        isInherited: phone.person === null,
-        device: {
-          kind: 'phone',
-          name: phone.name,
-          memberId,
-          phoneId: phone.id,
-          access: phone.isReadOnly || access === 'reader' ? 'reader' : 'editor',
-        },
-      })),
-    ]);
+export function withPeople(engine: Engine, people: People): NamingEngine {
+  return { ...engine, personResolver: async () => nameResolver((await people.list()).people) };
+}
+
+/** An engine without people leaves names as they are. */
+export async function readPersonResolver(engine: NamingEngine): Promise<(name: string) => string> {
+  return (await engine.personResolver?.()) ?? nameResolver([]);
 }
