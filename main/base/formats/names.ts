@@ -42,7 +42,7 @@ export function isBucketInUse(name: string): boolean {
   ].includes(name);
 }
 
-/** @throws ApiError `BAD_REQUEST`, also for the internal buckets of file parts, the Trash, comments, people and levels. */
+/** @throws ApiError `BAD_REQUEST`, also for the internal buckets of file parts, the Trash and levels. */
 export function toBucket(text: string): string {
   const bucket = toStoredBucket(text);
   if (bucket === PARTS_BUCKET)
@@ -50,8 +50,8 @@ export function toBucket(text: string): string {
       'BAD_REQUEST',
       `The bucket "${PARTS_BUCKET}" holds the parts of files: read or write the files.`,
     );
-  if (bucket === TRASH_BUCKET || bucket === COMMENTS_BUCKET || bucket === PEOPLE_BUCKET)
-    throw new ApiError('BAD_REQUEST', `The bucket "${bucket}" is reserved for Ringleaf itself.`);
+  if (bucket === TRASH_BUCKET)
+    throw new ApiError('BAD_REQUEST', `The bucket "${TRASH_BUCKET}" is reserved for Ringleaf itself.`);
   if (bucket.startsWith(LEVEL_BUCKETS))
     throw new ApiError('BAD_REQUEST', `Buckets that begin with "${LEVEL_BUCKETS}" are reserved for Ringleaf itself.`);
   return bucket;
