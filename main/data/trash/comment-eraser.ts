@@ -27,7 +27,7 @@ interface EraserInit {
   readonly self: string;
 }
 
-/** The times of the emptied deletions, by `keyId`. */
+/** The times of the emptied deletions, by `keyId`. The former keys of emptied records are listed without a time. */
 type Deletions = ReadonlyMap<string, readonly number[]>;
 
 /** Members take turns, so that usually only the first one writes. */
@@ -84,11 +84,13 @@ export function eraseEmptiedComments(scope: Scope, init: EraserInit): void {
 async function finishedDeletions(records: TrashRecords): Promise<Deletions> {
   const deletions = new Map<string, readonly number[]>();
   for (const prefix of [EMPTIED, MARKER])
-    for (const { key } of await records.listLive(prefix))
-      for (const item of decodeEmptied(await records.read(key))?.items ?? []) {
-        if (prefix === MARKER) deletions.delete(keyId(item));
-        else deletions.set(keyId(item), [...(deletions.get(keyId(item)) ?? []), item.deletedAt]);
-      }
+    for (const { key } of await records.listLive(prefix)) {
+      const { items = [], versions = [] } = decodeEmptied(await records.read(key)) ?? {};
+      const note = (id: string, ...times: number[]): unknown =>
+        prefix === MARKER ? deletions.delete(id) : deletions.set(id, [...(deletions.get(id) ?? []), ...times]);
+      for (const item of items) note(keyId(item), item.deletedAt);
+      for (const name of versions) note(keyId(name));
+    }
   return deletions;
 }
 

@@ -4,6 +4,7 @@
  */
 import type { IndexEntry } from '../../../p2p/index.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
+import { keyId } from '../../shared/same-key.ts';
 import {
   decodeEmptied,
   EMPTIED,
@@ -49,7 +50,11 @@ export class EmptiedRows {
    * @param hasReaders Stores the whole marker, because a reader may have missed it.
    */
   async add(id: string, marker: Marker, hasReaders = false): Promise<void> {
-    const list: Emptied = hasReaders ? marker : { version: FORMAT, items: marker.items };
+    const listed = new Set(marker.items.map(keyId));
+    const versions = marker.versions
+      .filter((one) => !listed.has(keyId(one)))
+      .map(({ bucket, key }) => ({ bucket, key }));
+    const list: Emptied = hasReaders ? marker : { version: FORMAT, items: marker.items, versions };
     await this.#records.write(EMPTIED + id, list);
   }
 

@@ -40,6 +40,8 @@ const emptied = v.object({
   version: v.literal(FORMAT),
   /** `deletedAt` is the time of the deletion. It tells this deletion from a later one of the same key. */
   items: v.array(v.object({ ...name, deletedAt: v.number() })),
+  /** The keys whose versions were forgotten. It may omit those of `items`. */
+  versions: v.exactOptional(v.array(v.object(name))),
 });
 const marker = v.object({
   ...emptied.entries,
