@@ -40,7 +40,7 @@ async function thread(device: Device, key: string): Promise<readonly string[]> {
 
 /** The texts on the device, including earlier versions. A read mark counts as `read`. */
 async function stored(team: VirtualTeam, device: Device): Promise<readonly string[]> {
-  const { engine } = device.member.backend.session;
+  const { engine } = device.member.backend.activeSession;
   const here = { bucket: COMMENTS_BUCKET, isHere: true };
   const list = { kind: 'list', ...here, prefix: '', limit: 100, withDeleted: true } as const;
   const texts = new Set<string>();
@@ -141,7 +141,7 @@ for (const kind of ['full', 'daily', 'one-bucket', 'plain-bucket'])
     assert.deepEqual(await thread(shop, 'Plan'), ['Why?']);
   });
 
-test('a move takes comments along, and its undo returns only those', TIMEOUT, async (t) => {
+test('a move takes comments along, and its undo returns them', TIMEOUT, async (t) => {
   const team = new VirtualTeam(t);
   const [shop, mine] = [await office(team, 'shop'), await office(team, 'mine')];
   await shop.call('beginBucket', { bucket });
@@ -156,12 +156,11 @@ test('a move takes comments along, and its undo returns only those', TIMEOUT, as
   await restore(team, shop, backup, true);
   assert.deepEqual(await stored(team, shop), ['Copied']);
 
-  await comment(mine, 'Moved', 'Private');
   await shop.crash();
   await shop.start();
   await shop.call('undoTeamCopy', { id });
   assert.equal((await shop.call('awaitJob', { id })).state, 'undone');
-  assert.deepEqual([await thread(shop, 'Moved'), await stored(team, mine)], [['Moved'], ['Private']]);
+  assert.deepEqual([await thread(shop, 'Moved'), await stored(team, mine)], [['Moved'], []]);
 
   await send(shop, mine, 'Moved');
   assert.equal((await thread(mine, 'Moved'))[0], 'Moved');
@@ -172,7 +171,7 @@ test('a move takes comments along, and its undo returns only those', TIMEOUT, as
 test('a team below the level takes no comments, and says so', TIMEOUT, async (t) => {
   const team = new VirtualTeam(t);
   const [shop, old] = [await office(team, 'shop'), await office(team, 'old')];
-  t.mock.method(old.member.backend.session.level, 'reach', async () => false);
+  t.mock.method(old.member.backend.activeSession.level, 'reach', async () => false);
   await save(shop, 'Plan');
   await comment(shop, 'Plan', 'Why?');
   for (const kind of ['full', 'one-bucket'])
@@ -181,8 +180,54 @@ test('a team below the level takes no comments, and says so', TIMEOUT, async (t)
   assert.deepEqual([await thread(shop, 'Plan'), await stored(team, old)], [['Why?'], []]);
 });
 
-test('plain key calls refuse the buckets of comments and people', TIMEOUT, async (t) => {
+for (const move of [true, false])
+  test(`the undo of a ${move ? 'move' : 'copy'} keeps a record with new comments in the target`, TIMEOUT, async (t) => {
+    const team = new VirtualTeam(t);
+    const [shop, mine] = [await office(team, 'shop'), await office(team, 'mine')];
+    await shop.call('beginBucket', { bucket });
+    await save(shop, 'Plan');
+    await comment(shop, 'Plan', 'Why?');
+    const { id } = await send(shop, mine, 'Plan', move);
+    await comment(mine, 'Plan', 'Private');
+    await shop.call('undoTeamCopy', { id });
+    assert.equal((await shop.call('awaitJob', { id })).state, 'undone');
+    assert.deepEqual(await thread(mine, 'Plan'), move ? ['Why?', 'Private'] : ['Private']);
+    assert.deepEqual(await stored(team, shop), ['Why?']);
+    assert.equal((await shop.call('awaitTeamCopy', { id })).kept, 1);
+  });
+
+test('a record whose title was reused keeps its comments as long as its versions', TIMEOUT, async (t) => {
+  const team = new VirtualTeam(t);
+  const shop = await office(team, 'shop');
+  const plan = { bucket, key: 'Plan' };
+  const hasFirstText = async () => {
+    const { versions } = await team.run(shop.member.backend.session.moves.keys.history(plan));
+    return versions.some(({ value = [] }) => Buffer.from(value).toString() === 'first');
+  };
+  await shop.call('beginBucket', { bucket });
+  await save(shop, 'Plan', 'first');
+  await comment(shop, 'Plan', 'Why?');
+  await shop.call('deleteRecord', plan);
+  await save(shop, 'Plan', 'second');
+  assert.equal((await shop.call('emptyTrash', {})).emptied.items, 0);
+  await team.pass(30_000);
+  assert.deepEqual([await hasFirstText(), await stored(team, shop)], [true, ['Why?']]);
+
+  await shop.call('move', { from: plan, to: { bucket, key: 'Goal' } });
+  await shop.call('deleteRecord', { bucket, key: 'Goal' });
+  await shop.call('emptyTrash', {});
+  assert.equal(await hasFirstText(), false);
+  await stores(team, shop, []);
+});
+
+test('plain key calls accept the buckets of comments and people, as in release 0.3', TIMEOUT, async (t) => {
   const shop = await office(new VirtualTeam(t), 'shop');
-  for (const reserved of [COMMENTS_BUCKET, PEOPLE_BUCKET])
-    await assert.rejects(shop.call('put', { bucket: reserved, key: 'k', value: '', encoding: 'utf8' }), /reserved/);
+  for (const reserved of [COMMENTS_BUCKET, PEOPLE_BUCKET]) {
+    const name = { bucket: reserved, key: 'aliases' };
+    await shop.call('put', { ...name, value: 'text', encoding: 'utf8', contentType: 'text/plain' });
+    assert.equal((await shop.call('get', name)).siblings.length, 1);
+  }
+  await save(shop, 'Plan');
+  await comment(shop, 'Plan', 'Why?');
+  assert.deepEqual([await thread(shop, 'Plan'), (await shop.call('inbox', {})).items], [['Why?'], []]);
 });

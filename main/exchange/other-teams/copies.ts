@@ -194,9 +194,10 @@ async function revert(ports: CopyPorts, job: CopyJob): Promise<void> {
   const { selected, copied } = await readKeys(folder);
   const comments = await MovedComments.open(source, target, folder);
   await comments.restore();
-  await imported.undo(
-    await onlyInTarget({ source, target, targetOf: (name) => targetOf(name, selected), signal }, copied, places),
-  );
+  await imported.undo([
+    ...(await onlyInTarget({ source, target, targetOf: (name) => targetOf(name, selected), signal }, copied, places)),
+    ...(await comments.commentedInTarget(imported.job.folder)),
+  ]);
   const { failures, failed, kept = 0 } = await follow(job, imported);
   await comments.eraseCopies();
   job.report({ failures, failed, kept });

@@ -11,14 +11,16 @@ import { COMMENTS_BUCKET } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { CommentName } from '../../contract/comments.ts';
 import type { KeyName } from '../../contract/index.ts';
+import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { savedFile, type SavedFile } from '../../base/runtime/saved.ts';
 import { commentKey, encodeComment, hasComments, setUpComments } from '../../data/comments/format.ts';
-import { commentOf, commentsUnder, copiesOf, type StoredComment } from '../../data/comments/threads.ts';
+import { commentOf, commentsUnder, copiesOf, readThread, type StoredComment } from '../../data/comments/threads.ts';
 import { findRecord, Ids } from '../../data/ids/ids.ts';
 import { DEPARTING } from '../../data/moves/departing.ts';
 import { isLive } from '../../data/moves/writes.ts';
-import { DELETION } from '../../data/undo/journal.ts';
+import { DELETION, UndoJournal } from '../../data/undo/journal.ts';
+import { mapLimit } from '../../shared/each-limit.ts';
 import { t } from '../../shared/messages/teams.ts';
 import { keyId } from '../../shared/same-key.ts';
 import type { CopyTeam } from './ports.ts';
@@ -98,6 +100,23 @@ export class MovedComments {
         if (here?.read.siblings.every(({ writeId }) => writeId.startsWith(DEPARTING)) ?? true)
           await merge(this.#source, name, await copiesOf(this.#target.engine, [targetId], name.id));
       }
+  }
+
+  /**
+   * Lists the records that the import has created and that have gained comments in the target. An undo keeps them, as it
+   * keeps edited records.
+   */
+  async commentedInTarget(importFolder: string): Promise<readonly KeyName[]> {
+    const { engine } = this.#target;
+    if (!hasComments(engine)) return [];
+    const moved = new Set([...this.#threads.values()].flatMap(({ comments }) => comments.map(({ id }) => id)));
+    const created: KeyName[] = [];
+    for await (const entry of new UndoJournal(importFolder).entries())
+      if (entry.kind === 'write' && entry.before.length === 0) created.push({ bucket: entry.bucket, key: entry.key });
+    const isCommented = await mapLimit(created, UNSIZED_KEYS, async (name) =>
+      (await readThread(engine, name)).comments.some(({ id }) => !moved.has(id)),
+    );
+    return created.filter((_, at) => isCommented[at] === true);
   }
 
   /** A record that the undo has left in the target keeps its comments. */
