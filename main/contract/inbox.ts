@@ -34,5 +34,10 @@ export interface InboxList {
 export interface NewComments {
   readonly count: number;
   /** The first three. */
-  readonly items: readonly Pick<InboxItem, 'id' | 'bucket' | 'key' | 'by' | 'text'>[];
+  readonly items: readonly NotifiedComment[];
+}
+
+interface NotifiedComment extends Pick<InboxItem, 'id' | 'bucket' | 'key' | 'by' | 'text'> {
+  /** The row's text in its title column. */
+  readonly title?: string;
 }

@@ -153,7 +153,16 @@ const reminders = v.object({
 
 const comments = v.object({
   count: v.number(),
-  items: v.array(v.object({ id: v.string(), bucket: v.string(), key: v.string(), by: v.string(), text: v.string() })),
+  items: v.array(
+    v.object({
+      id: v.string(),
+      bucket: v.string(),
+      key: v.string(),
+      by: v.string(),
+      text: v.string(),
+      title: v.exactOptional(v.string()),
+    }),
+  ),
 });
 
 export function parseComments(answer: unknown): NewComments | null {

@@ -17,8 +17,8 @@ export function commentsText(
     : '#/inbox';
   const title = t('commentCount', { count });
   if (!showsNames) return { title, body: t('commentsWithoutNames'), route };
-  const lines = items.map(({ by, key, text }) =>
-    t('commentLine', { by: visible(by), title: visible(titleOf(key)), text: visible(excerpt(text)) }),
+  const lines = items.map(({ by, key, text, title: name = titleOf(key) }) =>
+    t('commentLine', { by: visible(by), title: visible(name), text: visible(excerpt(text)) }),
   );
   const more = count > items.length ? [t('more', { count: count - items.length })] : [];
   return { title, body: [...lines, ...more].join('\n'), route };

@@ -124,6 +124,7 @@ test('search lists a record once, by its comment after the other hits', async (t
   await team.until(async () => assert.deepEqual(await find({}), [byText, byComment, undefined]));
   assert.deepEqual(await find({ limit: 1 }), [byText, '1']);
   assert.deepEqual(await find({ limit: 1, after: '1' }), [byComment, undefined]);
+  assert.deepEqual(await find({ bucket: PLAN.bucket, loose: true }), [byText, byComment, undefined]);
   assert.deepEqual(await find({ bucket: 'other' }), [undefined]);
   await ada.call('deleteComment', { record, id });
   await team.until(async () => assert.deepEqual(await find({}), [byText, undefined]));
@@ -158,4 +159,25 @@ test("a phone has its user's inbox, or else that of its computer", async (t) => 
   };
   assert.deepEqual(await textsFor('Cleo'), ['For Cleo']);
   assert.deepEqual(await textsFor(null), ['Answer']);
+});
+
+test('a comment is marked as read while the index is being built', async (t) => {
+  const { ada, desk, laptop, shows } = await setUp(t);
+  const { id } = await say(ada, 'Look', 'Ben');
+  await shows(desk, 'mention Plan.md Look');
+  const index = desk.member.backend.activeSession.search.linkIndex();
+  t.mock.method(index, 'catchUp', async () => false);
+  t.mock.method(index, 'inbox', async () => []);
+  assert.deepEqual(await desk.call('markRead', { ids: [id] }), { marked: 1 });
+  await shows(laptop, 'read Plan.md Look');
+});
+
+test('a notification names a row by its title column', async (t) => {
+  const { team, ada, desk } = await setUp(t);
+  const row = { bucket: PLAN.bucket, key: 'r17' };
+  const column = { field: 'name', label: 'Name', kind: 'text', role: 'title' } as const;
+  await ada.call('setColumns', { bucket: row.bucket, columns: [column] });
+  await ada.call('put', { ...row, value: '{"name":"Drill"}', encoding: 'utf8', contentType: 'application/json' });
+  await ada.call('addComment', { ...row, text: 'Broken?', mentions: ['Ben'] });
+  assert.match(commentsText(await notification(team, desk), true).body, /Ada.*Drill.*Broken/);
 });

@@ -8,13 +8,13 @@ import { hasComments, parseCommentKey } from './format.ts';
 const DELAY_MS = 250;
 const SETTINGS_MS = 1_000;
 
-/** Emits the event `comments` until the scope stops. */
-export function reportComments(scope: Scope, engine: Engine): void {
+/** Emits an event when a thread may have changed. Returns its queue, to which the caller can add other causes. */
+export function reportComments(scope: Scope, engine: Engine, type: 'comments' | 'inbox' = 'comments'): WorkQueue {
   const events = new WorkQueue(scope, {
     run() {
       // The team's first comment may arrive before the settings of its buckets, which no notice reports.
       if (!hasComments(engine) || !new Registry(engine).exists) return Promise.resolve({ retryMs: SETTINGS_MS });
-      scope.emit({ type: 'comments' });
+      scope.emit({ type });
       return Promise.resolve('done');
     },
     delayMs: DELAY_MS,
@@ -24,4 +24,5 @@ export function reportComments(scope: Scope, engine: Engine): void {
   // A comment may arrive before the id or the move that leads to its record.
   for (const bucket of [IDS_BUCKET, MOVES_BUCKET])
     scope.onStop(engine.onKeyChange(bucket, () => hasComments(engine) && events.add()));
+  return events;
 }

@@ -1,18 +1,22 @@
 /** Derives a person's inbox from the search index, and records what they have read and been notified of. */
 import * as v from 'valibot';
-import { COMMENTS_BUCKET, IDS_BUCKET, MOVES_BUCKET, type MemberId, type Store } from '../../../p2p/index.ts';
+import { COMMENTS_BUCKET, type MemberId, type Store } from '../../../p2p/index.ts';
 import type { InboxItem, InboxList, KeyName, NewComments, Params } from '../../contract/index.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Phone } from '../../base/engine/call.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
+import { parseJsonOrNull } from '../../base/formats/parse.ts';
 import { savedRows, type SavedRows } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
+import { rowTitle } from '../../shared/columns/roles.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { personKey } from '../../shared/people/names.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { keyId } from '../../shared/same-key.ts';
+import { readSchema } from '../columns/schemas.ts';
+import { reportComments } from '../comments/events.ts';
 import { hasComments } from '../comments/format.ts';
 import { readMarkKey, setReadMark } from '../comments/read-marks.ts';
 import { commentOf, copiesOf } from '../comments/threads.ts';
@@ -36,9 +40,9 @@ const LIMIT_DEFAULT = 50;
 /** Shorter than for reminders, because a colleague may be waiting for the answer. */
 const QUIET_MS = 10_000;
 const INDEX_WAIT_MS = 3_000;
-const EVENT_MS = 500;
 const CLEANUP_MS = 60_000;
 const FLAG = { schema: v.literal(true) };
+const ROW = v.record(v.string(), v.unknown());
 
 type Located = InboxRow & KeyName;
 
@@ -57,29 +61,24 @@ export class Inbox {
     this.#init = init;
     this.#localMarks = savedRows(store, 'inbox/marks/', FLAG);
     this.#notified = savedRows(store, 'inbox/notified/', FLAG);
-    this.#events = new WorkQueue(scope, {
-      run() {
-        // The team's first comment may arrive before the settings of its buckets.
-        if (!hasComments(engine) || !new Registry(engine).exists) return Promise.resolve('retry');
-        scope.emit({ type: 'inbox' });
-        return Promise.resolve('done');
-      },
-      delayMs: EVENT_MS,
-      failure: 'A change of the inbox could not be reported.',
-    });
+    this.#events = reportComments(scope, engine, 'inbox');
     this.#timer = new NotificationTimer(scope, engine, QUIET_MS);
     scope.every(TICK_MS, () => {
-      if (this.#timer.takePrompt()) this.#events.add(undefined, 0);
+      if (this.#timer.takePrompt() && hasComments(engine)) this.#events.add(undefined, 0);
     });
-    scope.onStop(engine.onKeyChange(COMMENTS_BUCKET, () => this.#timer.noteChange()));
     const cleanup = new WorkQueue(scope, {
       run: () => this.#deleteObsoleteMarks(),
       delayMs: CLEANUP_MS,
       failure: 'The read marks of deleted comments could not be deleted.',
     });
     const changed = (): void => void (hasComments(engine) && this.#events.add());
-    for (const queue of [this.#events, cleanup]) scope.onStop(engine.onKeyChange(COMMENTS_BUCKET, () => queue.add()));
-    for (const bucket of [IDS_BUCKET, MOVES_BUCKET]) scope.onStop(engine.onKeyChange(bucket, changed));
+    scope.onStop(
+      engine.onKeyChange(COMMENTS_BUCKET, () => {
+        this.#timer.noteChange();
+        cleanup.add();
+        changed();
+      }),
+    );
     scope.onStop(people.onChange(changed));
     scope.onStop(
       engine.onNotice((notice) => {
@@ -98,14 +97,14 @@ export class Inbox {
     return { items: await this.#items(page), unread: unread.length, complete };
   }
 
-  /** Returns the number of comments that were unread. */
+  /** Returns the number of marks written. */
   async markRead(ids: readonly string[], phone?: Phone): Promise<number> {
     const { engine, store } = this.#init;
     const [person = ''] = this.#names(phone);
-    const wanted = new Set(ids);
-    const keys = (await this.#rows(phone)).rows
-      .filter((row) => isUnread(row) && wanted.has(row.id))
-      .map(({ id }) => readMarkKey({ person, id }));
+    const { rows, complete } = await this.#rows(phone, 0);
+    const unread = new Map(rows.map((row) => [row.id, isUnread(row)]));
+    // An incomplete index may lack the comment, and a needless mark does no harm.
+    const keys = [...new Set(ids)].filter((id) => unread.get(id) ?? !complete).map((id) => readMarkKey({ person, id }));
     if (keys.length === 0) return 0;
     if (isReader(engine) || phone?.isReadOnly === true)
       await store.commit(keys.map((key) => this.#localMarks.mutation(key, true)));
@@ -118,7 +117,17 @@ export class Inbox {
   async take(): Promise<NewComments> {
     if (!hasComments(this.#init.engine)) return { count: 0, items: [] };
     const { count, items } = await this.#timer.take(() => this.#takeNew());
-    return { count, items: await this.#items(items) };
+    // The items count as notified by now, so an unreadable title must not fail the call.
+    const titled = (await this.#items(items)).map((item) => this.#withTitle(item).catch(() => item));
+    return { count, items: await Promise.all(titled) };
+  }
+
+  async #withTitle(item: InboxItem): Promise<NewComments['items'][number]> {
+    const { engine, search } = this.#init;
+    const [first] = (await search.linkIndex().read(item)).stored;
+    const values = parseJsonOrNull(ROW, new TextDecoder().decode(first?.value));
+    const title = values === null ? undefined : rowTitle((await readSchema(engine, item.bucket)).columns, values);
+    return { ...item, ...(title !== undefined && { title }) };
   }
 
   async #takeNew(): Promise<readonly Located[] | undefined> {
@@ -147,10 +156,13 @@ export class Inbox {
     return [me, ...(people.all.find(({ name }) => name === me)?.aliases ?? [])].map(personKey);
   }
 
-  async #rows(phone?: Phone): Promise<{ readonly rows: readonly InboxRow[]; readonly complete: boolean }> {
+  async #rows(
+    phone?: Phone,
+    waitMs = INDEX_WAIT_MS,
+  ): Promise<{ readonly rows: readonly InboxRow[]; readonly complete: boolean }> {
     if (!hasComments(this.#init.engine)) return { rows: [], complete: true };
     const index = this.#init.search.linkIndex();
-    const complete = await index.catchUp(INDEX_WAIT_MS);
+    const complete = await index.catchUp(waitMs);
     if (!complete) this.#events.add();
     const names = this.#names(phone);
     const local = await this.#localMarks.all();

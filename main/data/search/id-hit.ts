@@ -7,13 +7,13 @@ import { findRecord } from '../ids/ids.ts';
 import type { IdEngine } from '../ids/registry.ts';
 import { movePortsOf } from '../moves/reads.ts';
 import { isLive } from '../moves/writes.ts';
-import type { SearchRequest } from './search.ts';
+import type { Query } from './protocol.ts';
 
 /** Returns `undefined` unless the id names a record within the request's bucket and folder. */
 export async function hitOfId(
   engine: IdEngine,
   id: string,
-  scope: Pick<SearchRequest, 'bucket' | 'folder'>,
+  scope: Pick<Query, 'bucket' | 'folder'>,
 ): Promise<SearchHit | undefined> {
   const record = await findRecord(engine, id);
   if (record.state !== 'found') return undefined;
