@@ -36,7 +36,7 @@ import { Parts as FileParts } from '../../data/files/parts.ts';
 import { UnreplicatedFiles } from '../../data/files/unreplicated-files.ts';
 import { Restores } from '../../data/history/restore.ts';
 import { BackupRestores, type BackupSources } from '../../exchange/backup/restores.ts';
-import { People } from '../../data/people/people.ts';
+import { People, withPeople } from '../../data/people/people.ts';
 import { Inbox } from '../../data/inbox/inbox.ts';
 import { Links } from '../../data/links/links.ts';
 import type { Reminders } from '../../data/reminders/reminders.ts';
@@ -104,8 +104,9 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     team: credentials.team,
     level,
   });
+  const people = new People(scope, { engine: membership.engine, reports: team.reports, level, self });
   const engine = withFolderMarks(
-    withOrigins(withPackingLevel(membership.engine, level), level),
+    withOrigins(withPackingLevel(withPeople(membership.engine, people), level), level),
     () => folderMoves.routes,
   );
   const received = await ReceivedMarkers.open(engine, store, dataDir);
@@ -130,7 +131,6 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   // A join declares no column, so it must not get the marks of a moved bucket.
   keepRegistersJoined(scope, membership.engine, COLUMNS_BUCKET);
   followTitles(scope, local.engine);
-  const people = new People(scope, { engine: membership.engine, reports: team.reports, level, self });
   reportComments(scope, engine);
   const unreplicated = await UnreplicatedFiles.open(scope, { store, parts: new FileParts(engine) });
   const files = new Files({ engine, roomBytes, local: local.copies, team: local.team, unreplicated, level });
