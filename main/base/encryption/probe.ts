@@ -12,6 +12,7 @@ const PROBES = [
   { platform: 'win32', name: 'windows', stateOf: bitLockerState },
 ] as const;
 
+const STARTUP_MOUNTS = ['/', '/System/Volumes/Data'];
 /** Off, encrypting, decrypting, suspended, and waiting for activation. The last two leave the key readable. */
 const BITLOCKER_UNPROTECTED = ['2', '3', '4', '5', '8'];
 
@@ -32,8 +33,12 @@ async function fileVaultState(system: System, dir: string): Promise<EncryptionSt
   if (device === undefined) return 'unknown';
   const plist = (await system.run('/usr/sbin/diskutil', 'info', '-plist', device)).replace(/>\s+</g, '><');
   const has = (key: string, value: string): boolean => plist.includes(`<key>${key}</key>${value}`);
-  if (has('FileVault', '<true/>'))
-    return (await system.run('/usr/bin/fdesetup', 'status')).includes('in progress') ? 'unknown' : 'on';
+  if (has('FileVault', '<true/>')) {
+    // The volume may be only partly encrypted, and fdesetup reports a conversion for the startup disk alone.
+    if (!STARTUP_MOUNTS.some((mount) => has('MountPoint', `<string>${mount}<`))) return 'unknown';
+    const status = await system.run('/usr/bin/fdesetup', 'status');
+    return status.startsWith('FileVault is On.') && !/(en|de)cryption|in progress/i.test(status) ? 'on' : 'unknown';
+  }
   // A disk image or a Core Storage volume may be encrypted below its file system.
   const isDirect = has('FilesystemType', '<string>apfs<') && !has('BusProtocol', '<string>Disk Image<');
   return isDirect && has('FileVault', '<false/>') ? 'off' : 'unknown';

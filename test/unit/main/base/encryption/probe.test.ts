@@ -85,16 +85,23 @@ test('a plain disk is unknown unless fscrypt is excluded', async () => {
 });
 
 test("macOS reports the volume's FileVault, not the chip's encryption", async () => {
-  const mac = (isOn: boolean, { bus = 'PCI', device = '/dev/disk3s5', fdesetup = 'FileVault is On.' } = {}) => {
+  const mac = (
+    isOn: boolean,
+    { bus = 'PCI', device = '/dev/disk3s5', at = '/System/Volumes/Data', fdesetup = 'FileVault is On.' } = {},
+  ) => {
     const diskutil = `<key>BusProtocol</key> <string>${bus}</string> <key>Encryption</key> <true/>
-      <key>FileVault</key>\n\t<${isOn}/> <key>FilesystemType</key> <string>apfs</string>`;
+      <key>FileVault</key>\n\t<${isOn}/> <key>FilesystemType</key> <string>apfs</string>
+      <key>MountPoint</key> <string>${at}</string>`;
     return stateOf(systemWith('darwin', { df: `Filesystem 512-blocks\n${device} 9\n`, diskutil, fdesetup }));
   };
   assert.equal(await mac(true), 'on');
   assert.equal(await mac(false), 'off');
   assert.equal(await mac(false, { bus: 'Disk Image' }), 'unknown');
   assert.equal(await mac(true, { device: '//nas/share' }), 'unknown');
-  assert.equal(await mac(true, { fdesetup: 'Encryption in progress: Percent completed = 4' }), 'unknown');
+  assert.equal(await mac(true, { at: '/Volumes/Stick' }), 'unknown');
+  const converting = ['Encryption in progress: Percent completed = 4', 'Decryption paused'];
+  for (const fdesetup of ['', 'FileVault is Off.', ...converting.map((line) => `FileVault is On.\n${line}`)])
+    assert.equal(await mac(true, { fdesetup }), 'unknown', fdesetup);
 });
 
 test("Windows is on only while BitLocker protects the folder's drive", async () => {
