@@ -29,6 +29,8 @@ export interface TeamAccess {
   readonly handingOver: boolean;
   /** False while a reader fetches its first copy of all keys. */
   readonly hasCopy: boolean;
+  /** Present while a former reader is `joining`. */
+  readonly promoted?: true;
   /** The number of keys with kept changes. */
   readonly kept: number;
 }

@@ -122,8 +122,8 @@ export type Command =
   | { readonly kind: 'grant'; readonly member: MemberId; readonly access: Access; readonly force?: boolean }
   /** Grants a joining device its access. An inviter calls this before it answers, also while access is off. */
   | { readonly kind: 'admit'; readonly member: MemberId; readonly access: Access }
-  /** Makes `key` the team's recovery key, and revokes earlier ones. */
-  | { readonly kind: 'set-recovery-key'; readonly key: MemberId }
+  /** Sets the team's recovery key, and revokes earlier ones. */
+  | { readonly kind: 'set-recovery-key'; readonly publicKey: MemberId }
   /** Makes this member an administrator. The outcome is `forbidden` unless `signer` is a valid recovery key. */
   | { readonly kind: 'recover'; readonly signer: Signer }
   /** Sets the names of this device and its user. */

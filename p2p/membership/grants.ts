@@ -194,7 +194,7 @@ export class Grants {
     const { access, roster, self } = this.#team;
     if (command.kind === 'enable-access') return access.isOn ? undefined : this.#enabling();
     if (command.kind === 'set-recovery-key')
-      return access.isOn ? { kind: 'grant', member: command.key, access: 'admin', force: false } : ACCESS_OFF;
+      return access.isOn ? { kind: 'grant', member: command.publicKey, access: 'admin', force: false } : ACCESS_OFF;
     const { member, access: wanted } = command;
     if (command.kind === 'admit') {
       if (!access.isOn) return void this.#arriving.add(member);

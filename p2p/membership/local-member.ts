@@ -72,6 +72,7 @@ export interface MemberSnapshot extends PeerStatsSnapshot {
   readonly access: Access;
   /** The member was demoted to a reader, and may still hold the last copy of another member's write. */
   readonly isHandingOver: boolean;
+  readonly isFormerReader: boolean;
 }
 
 export type Naming = Pick<OwnProfile, 'name' | 'person'>;
@@ -346,6 +347,7 @@ export class LocalMember {
       recoveryKeys: access.recoveryKeys,
       access: access.of(self),
       isHandingOver: access.isHandingOver(self),
+      isFormerReader: !access.isReader(self) && access.standing(self)?.demotion !== undefined,
       hasCopy: hasCopy || !isCopyOnly,
     };
   }

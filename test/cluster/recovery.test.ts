@@ -67,6 +67,7 @@ test('a reader recovers, 0.3.0 agrees, and no file, log or error has the words',
   }
   const asArguments = await recovery(ben, ['use', ...words.split(' ')]);
   assert.equal(asArguments.code, 1);
+  assert.match(asArguments.stderr, /^ringleaf: ACTION is "new" or "use"/);
   await agree('ada admin, ben reader, old editor');
   assert.equal((await recovery(ben, ['use'], words.replaceAll(' ', '\n'))).stdout, 'this device is an administrator\n');
   await post(ben, `members/${ada.memberId}/remove`);

@@ -52,8 +52,13 @@ test('a reader that alone survives recovers, writes and invites', async (t) => {
   const { team, ada, ben, cleo, sheet, remove, agree } = await withWords(t, 'editor', 'reader');
   for (const lost of [ada, ben]) await lost.crash();
   await cleo.call('useRecovery', sheet);
-  for (const lost of [ada, ben]) await remove(cleo, lost);
+  await remove(cleo, ada);
+  await cleo.crash();
+  await cleo.start();
+  assert.equal((await cleo.call('teamAccess', {})).promoted, true);
+  await remove(cleo, ben);
   await agree('removed removed admin', [cleo]);
+  assert.equal((await cleo.call('teamAccess', {})).promoted, undefined);
   await cleo.call('put', {
     bucket: 'notes',
     key: 'drill',
@@ -141,4 +146,42 @@ test('a senior reader withdraws a recovery that the others refuse', async (t) =>
   }
   await team.heal();
   await agree('removed reader admin', [ben, cleo]);
+});
+
+test('revoking used words keeps the recovery for an absent senior', async (t) => {
+  const { team, ada, ben, cleo, sheet, remove, agree } = await withWords(t, 'editor', 'reader');
+  await team.separate([ada], [ben], [cleo]);
+  await cleo.call('useRecovery', sheet);
+  await cleo.call('createRecovery', {});
+  await remove(cleo, ada);
+  await team.heal();
+  await agree('removed editor admin', [ben, cleo]);
+  await assert.rejects(ben.call('useRecovery', sheet), REFUSED);
+  assert.equal((await ben.call('recovery', {})).exists, true);
+});
+
+test('two readers that recovered apart agree after promoting each other', async (t) => {
+  const { team, ada, ben, cleo, sheet, grant, remove, agree } = await withWords(t, 'reader', 'reader');
+  await ada.crash();
+  await team.separate([ben]);
+  for (const device of [ben, cleo]) {
+    await device.call('useRecovery', sheet);
+    await remove(device, ada);
+    await team.pass(10_000);
+    const { name } = device;
+    await device.call('put', { bucket: 'notes', key: name, value: name, encoding: 'utf8', contentType: 'text/plain' });
+  }
+  await team.heal();
+  await team.pass(10_000);
+  await grant(cleo, ben, 'admin');
+  await team.pass(10_000);
+  await grant(ben, cleo, 'admin');
+  await agree('removed admin admin', [ben, cleo]);
+  assert.equal((await cleo.call('get', { bucket: 'notes', key: ben.name })).siblings[0]?.value, ben.name);
+  // The junior was a reader in between.
+  const { changes } = await cleo.call('keptChanges', {});
+  assert.deepEqual(
+    changes.map(({ key }) => key),
+    [cleo.name],
+  );
 });

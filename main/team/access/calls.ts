@@ -80,8 +80,8 @@ export const ACCESS_CALLS = defineCalls<AccessHost>()({
     async handle(host) {
       const engine = engineWithAccess(host);
       const words = newRecoveryWords();
-      const { member: key } = await recoverySigner(words, host.session.credentials.team.id);
-      await execute(engine, { kind: 'set-recovery-key', key }, 'granted');
+      const { member: publicKey } = await recoverySigner(words, host.session.credentials.team.id);
+      await execute(engine, { kind: 'set-recovery-key', publicKey }, 'granted');
       return { words };
     },
   },

@@ -10,6 +10,13 @@ export interface AccessSource extends EngineHost {
 export function teamAccessOf(source: AccessSource): TeamAccess {
   const standing = source.engine()?.standing();
   if (standing === undefined) return { enabled: false, own: 'admin', handingOver: false, hasCopy: true, kept: 0 };
-  const { isAccessOn, access, isHandingOver, hasCopy } = standing;
-  return { enabled: isAccessOn, own: access, handingOver: isHandingOver, hasCopy, kept: source.session.kept.count };
+  const { isAccessOn, access, isHandingOver, hasCopy, isFormerReader, status } = standing;
+  return {
+    enabled: isAccessOn,
+    own: access,
+    handingOver: isHandingOver,
+    hasCopy,
+    kept: source.session.kept.count,
+    ...(isFormerReader && status === 'joining' && { promoted: true }),
+  };
 }

@@ -23,7 +23,6 @@ export class FirstSync {
   minutesLeft = $state<number | null>(null);
   #beganMs = 0;
   #lastMs = 0;
-  #wasReader = false;
 
   get isShown(): boolean {
     return this.#isJoining && !this.#isSkipped;
@@ -37,12 +36,11 @@ export class FirstSync {
     this.#isJoining = status?.membership?.status === 'joining';
     if (status === null || !this.#isJoining) {
       this.#isSkipped = false;
-      this.#wasReader = status?.membership?.status === 'up' && status.teamAccess.own === 'reader';
       [this.total, this.remaining, this.minutesLeft] = [0, 0, null];
       return;
     }
     // A reader that has used the recovery words stays `joining` until it removes the lost device in Team.
-    if (this.#wasReader && status.teamAccess.own === 'admin') this.skip();
+    if (status.teamAccess.promoted && status.teamAccess.own === 'admin') this.skip();
     const { owed, underWay } = status.transfers;
     // Restart the clock until the first partition arrives, so that time spent connecting does not count.
     if (owed >= this.total) this.#beganMs = nowMs;

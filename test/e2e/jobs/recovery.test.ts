@@ -67,6 +67,8 @@ test('printed words make a reader the administrator', TIMEOUT, async () => {
   await field.fill(words.map((word, index) => `${index + 1}. ${word.toUpperCase()}`).join('\n'));
   await page.getByTestId('use-words').click();
   await page.getByTestId('enter-words-dialog').waitFor({ state: 'detached' });
+  await assertForgotten(page, words);
+  await page.reload();
   await page.getByTestId('remove-member').click();
   await page.getByTestId('revokes-words').waitFor();
   await screenshot(page, 'revokes-words');
