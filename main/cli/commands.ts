@@ -438,7 +438,7 @@ With --force, nobody waits for a new reader to hand over its teammates' writes.`
   }),
   defineCommand('recovery', {
     // Further arguments reach the handler, which refuses them without quoting them.
-    words: '[ACTION…]',
+    words: '[ACTION] …',
     does: 'show, create or use the words that make a device an administrator',
     more: `  ringleaf recovery       show whether the team has recovery words
   ringleaf recovery new   print twelve new words, and revoke earlier ones
