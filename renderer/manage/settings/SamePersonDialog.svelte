@@ -22,8 +22,8 @@
     app.people.find(from)?.devices.filter(({ memberId }) => memberId !== app.status?.memberId) ?? [],
   );
   let chosen = $state<boolean>();
-  /** A teammate's name has no default, because "same person" would merge two people. */
-  const samePerson = $derived(chosen ?? (teammate === undefined ? true : undefined));
+  /** A shared name has no default, because "same person" could merge two people or rename a namesake. */
+  const samePerson = $derived(chosen ?? (teammate === undefined && others.length === 0 ? true : undefined));
 </script>
 
 <ConfirmDialog
@@ -58,6 +58,9 @@
   </div>
   {#if samePerson === false}<p class="small-print" role="status">{t('handedOn', { to: names.to })}</p>
   {:else if samePerson === true && others.length > 0}<p class="small-print" role="status">
-      {t('renameOthers', { from: names.from, devices: formatNames(others.map(({ name }) => visible(name))) })}
+      {t(app.isReader ? 'renameOthers' : 'othersFollow', {
+        from: names.from,
+        devices: formatNames(others.map(({ name }) => visible(name))),
+      })}
     </p>{/if}
 </ConfirmDialog>

@@ -30,6 +30,8 @@ export default {
     samePersonText: 'Zuweisungen, Erinnerungen und Erwähnungen von { $from } gehen an { $to }.',
     otherPerson: 'Jemand anderes',
     otherPersonText: '{ $from } behält alle Zuweisungen, Erinnerungen und Erwähnungen.',
+    othersFollow:
+      'Der neue Name gilt auch für { $devices }. Arbeitet dort eine andere Person namens { $from }, wählen Sie „Jemand anderes“.',
     renameOthers:
       'Ändern Sie den Namen auch auf { $devices }. Bis dahin bleibt { $from } eine eigene Person und behält all das.',
     handedOn:

@@ -28,6 +28,7 @@ export const t = translator('settings', {
   samePersonText: 'Assignments, reminders and mentions of { $from } go to { $to }.',
   otherPerson: 'Somebody else',
   otherPersonText: '{ $from } keeps their assignments, reminders and mentions.',
+  othersFollow: 'The new name also applies to { $devices }. If another { $from } works there, choose “Somebody else”.',
   renameOthers: 'Change the name on { $devices } too. Until then, { $from } stays a separate person and keeps these.',
   handedOn:
     'It is better to leave the team on this computer and join again. Otherwise its earlier changes appear under { $to }, and it keeps its access.',

@@ -76,7 +76,7 @@ test('reminders follow a corrected name and a merged spelling', TIMEOUT, async (
   }
 });
 
-test('joining offers the known people, and asks a namesake to differ', TIMEOUT, async () => {
+test('a second computer chooses its person, and shares a corrected name', TIMEOUT, async () => {
   const opened = await openWindow(stage.browser, await stage.start('laptop', ['--name', 'Laptop']));
   const { page } = opened;
   await page.getByTestId('welcome-join').check({ force: true });
@@ -97,6 +97,18 @@ test('joining offers the known people, and asks a namesake to differ', TIMEOUT, 
   await goTo(page, '#/team');
   await card(page, 'Ben Itō').getByTestId('member').nth(1).waitFor();
   assert.equal(await card(page, 'Anna Berg').getByTestId('member').count(), 1);
+
+  for (const name of ['Benjamin Itō', 'Ben Itō']) {
+    await goTo(page, '#/settings');
+    await page.getByTestId('own-person').fill(name);
+    await page.keyboard.press('Enter');
+    await page.getByTestId('same-person').check();
+    await page.getByText('The new name also applies to Workshop.').waitFor();
+    await page.getByTestId('confirm-person').click();
+    await page.getByTestId('own-names-shown').getByText(name).waitFor();
+    await goTo(page, '#/team');
+    await card(page, name).getByTestId('member').nth(1).waitFor();
+  }
   await close(opened);
 });
 
