@@ -15,6 +15,8 @@ export interface CommentCalls {
 export interface CommentThread {
   /** False if the key has no value. */
   readonly found: boolean;
+  /** Opaque names of the record that survive moves. A record that was created twice apart has several. */
+  readonly origins: readonly string[];
   /** Oldest first. */
   readonly comments: readonly RecordComment[];
 }
@@ -51,6 +53,8 @@ export interface NewComment extends KeyName {
   readonly quote?: string;
   /** Requests for one record with the same `writeId` make one comment. */
   readonly writeId?: string;
+  /** One of the thread's `origins`. The request fails with `NOT_FOUND` if the key now holds another record. */
+  readonly origin?: string;
 }
 
 export interface CommentEdit extends CommentName {

@@ -42,7 +42,8 @@ test('a comment reaches the team, and its deletion can be undone', async (t) => 
   const { record, id } = added;
   assert.equal(added.by, 'ada');
   await team.until(() => assert.ok(ben.events.some(({ type }) => type === 'comments')));
-  assert.deepEqual(await ben.call('comments', PLAN), { found: true, comments: [added] });
+  const { origins } = await ada.call('comments', PLAN);
+  assert.deepEqual(await ben.call('comments', PLAN), { found: true, origins, comments: [added] });
   const edited = await ben.call('editComment', { record, id, text: 'Where?' });
   assert.deepEqual(edited, { ...added, text: 'Where?', edited: { by: 'ben', at: edited.edited?.at } });
   const deleted = await ada.call('deleteComment', { record, id });
@@ -82,7 +83,8 @@ test('below the level, a comment is refused with the device to update', async (t
   t.mock.method(ada.member.backend.activeSession.level, 'behind', () => [ben.member.backend.memberId]);
   await write(ada, PLAN, 'plan');
   await assert.rejects(ada.call('addComment', { ...PLAN, text: 'Done' }), { code: 'NEEDS_UPDATE', message: /on ben/ });
-  assert.deepEqual(await ada.call('comments', PLAN), { found: true, comments: [] });
+  const { found, comments } = await ada.call('comments', PLAN);
+  assert.deepEqual([found, comments], [true, []]);
 });
 
 for (const name of [PLAN, GOAL])
@@ -135,15 +137,26 @@ test('an edit or a deletion removes only the texts that it has seen', async (t) 
   assert.deepEqual(await textsAt(ada, PLAN), ['Never']);
 });
 
+test('a comment with an origin reaches only that record', async (t) => {
+  const { ada } = await teamWithPlan(t);
+  const [origin = ''] = (await ada.call('comments', PLAN)).origins;
+  await move(ada, PLAN, GOAL);
+  await write(ada, PLAN, 'another plan');
+  await assert.rejects(ada.call('addComment', { ...PLAN, text: 'Done', origin }), { code: 'NOT_FOUND' });
+  await ada.call('addComment', { ...GOAL, text: 'Done', origin });
+  assert.deepEqual([await textsAt(ada, PLAN), await textsAt(ada, GOAL)], [[], ['Done']]);
+});
+
 test('an undeleted record has its comments again, and a reused title has none', async (t) => {
   const { ada } = await teamWithPlan(t);
   const texts = ['one', 'two', 'three', 'four'];
   for (const text of texts) await ada.call('addComment', { ...PLAN, text });
   await ada.call('deleteRecord', PLAN);
-  assert.deepEqual(await ada.call('comments', PLAN), { found: false, comments: [] });
+  assert.deepEqual(await ada.call('comments', PLAN), { found: false, origins: [], comments: [] });
   await ada.call('undelete', PLAN);
   assert.deepEqual(await textsAt(ada, PLAN), texts);
   await ada.call('deleteRecord', PLAN);
   await write(ada, PLAN, 'another plan');
-  assert.deepEqual(await ada.call('comments', PLAN), { found: true, comments: [] });
+  const { found, comments } = await ada.call('comments', PLAN);
+  assert.deepEqual([found, comments], [true, []]);
 });

@@ -55,7 +55,14 @@ export const COMMENT_CALLS = defineCalls<CommentsHost>()({
   },
   addComment: {
     needs: 'editor',
-    params: v.strictObject({ ...keyName, text, mentions, quote, writeId: optional(writeId) }),
+    params: v.strictObject({
+      ...keyName,
+      text,
+      mentions,
+      quote,
+      writeId: optional(writeId),
+      origin: optional(v.string()),
+    }),
     http: {
       method: 'POST',
       path: THREAD,

@@ -10,8 +10,8 @@ import type { IdEngine } from '../ids/registry.ts';
 import { commentKey, decodeComment, hasComments, parseCommentKey } from './format.ts';
 
 export async function readThread(engine: IdEngine, name: KeyName): Promise<CommentThread> {
-  const identity = await new Ids(engine).identify(name);
-  return { found: identity !== undefined, comments: await commentsUnder(engine, identity?.ids ?? []) };
+  const { origins = [], ids = [] } = (await new Ids(engine).identify(name)) ?? {};
+  return { found: origins.length > 0, origins, comments: await commentsUnder(engine, ids) };
 }
 
 /** The comments under the ids of one record, oldest first. A retry on another device may store one under two ids. */

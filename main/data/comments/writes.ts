@@ -13,11 +13,12 @@ import { commentKey, encodeComment, setUpComments, textsOf, withOtherTexts } fro
 import { commentOf, commentsUnder, copiesOf, type StoredComment } from './threads.ts';
 
 export function addComment(engine: IdEngine, params: NewComment, by: string): Promise<RecordComment> {
-  const { bucket, key, writeId = randomUUID(), mentions = [], ...written } = params;
+  const { bucket, key, writeId = randomUUID(), mentions = [], origin: expected, ...written } = params;
   const name = { bucket, key };
   return inKeyOrder(engine, { bucket: COMMENTS_BUCKET, key: writeId }, async () => {
     const ids = new Ids(engine);
     const { origins, ids: records } = (await ids.identify(name)) ?? notFound('noRecordToComment');
+    if (expected !== undefined && !origins.includes(expected)) notFound('noRecordToComment');
     // A draft that was changed after a failed attempt is no retry: its new text must not be dropped.
     const commentIds = origins.map((origin) =>
       createHash('sha256').update(`${origin} ${writeId} ${written.text}`).digest('hex').slice(0, 32),
