@@ -107,6 +107,10 @@ test('a quoted draft survives a refusal, a rename and a reload', TIMEOUT, async 
 
   await send('POST', '/v1/move', { from: { bucket: 'Notes', key: 'Monday' }, to: { bucket: 'Notes', key: 'Week' } });
   await page.waitForURL(/Week$/);
+  await page.getByTestId('title').click();
+  await page.getByTestId('title-edit').fill('Orders');
+  await page.keyboard.press('Enter');
+  await page.waitForURL(/Orders/);
   await page.reload();
   await page.getByTestId('comment-send').click();
   await shows(page, 'Thursday is safer.');

@@ -33,7 +33,9 @@
   /** The page's selected text. It is kept while the focus is in the palette or on the thread's buttons. */
   let selected = '';
 
-  void drafts.adopt().then((hasDraft) => (isUnfolded ||= hasDraft));
+  $effect(() => {
+    if (!drafts.isEmpty) isUnfolded = true;
+  });
 
   $effect(() => {
     const target = app.router.comment;

@@ -1,7 +1,10 @@
-/** The unsent comment and the unsaved edit of one thread. They outlast the page and the window. */
-import type { KeyName, RecordComment } from '../../../../main/contract/index.ts';
+/**
+ * The unsent comment and the unsaved edit of one thread. They outlast the page and the window, and are stored under
+ * the record's origin, because its key can change and be reused.
+ */
+import type { RecordComment } from '../../../../main/contract/index.ts';
 import { DraftSlot } from '../draft-slot.svelte.ts';
-import { hasStrings, type DraftFormat, type DraftStorage } from '../drafts.ts';
+import { hasStrings, itemsIn, type DraftFormat, type DraftStorage } from '../drafts.ts';
 import type { WindowPresence } from '../../../client/window-presence.ts';
 
 interface Drafts {
@@ -31,41 +34,48 @@ const FORMAT: DraftFormat<Drafts> = {
 
 export class CommentDrafts {
   readonly #options: Options;
-  #slot: DraftSlot<Drafts>;
+  #slot: DraftSlot<Drafts> | undefined;
+  /** The record that the drafts belong to. `undefined` until the thread has been read. */
+  origin: string | undefined;
   value = $state.raw<Drafts>({});
   isOutOfSpace = $state(false);
 
-  constructor(options: Options, name: KeyName) {
+  constructor(options: Options) {
     this.#options = options;
-    this.#slot = this.#slotOf(name);
-    this.value = this.#slot.read() ?? {};
   }
 
-  get #isEmpty(): boolean {
+  get isEmpty(): boolean {
     return (this.value.fresh?.text ?? '') === '' && this.value.edit === undefined;
   }
 
-  /** Takes over the drafts of a closed window, unless this window has its own. Resolves with whether any exist. */
-  async adopt(): Promise<boolean> {
-    const [left] = this.#isEmpty ? await this.#slot.adopt(1) : [];
-    if (left !== undefined) this.change(left);
-    return !this.#isEmpty;
+  /** Loads a record's drafts: this window's, or else a closed window's. The previous record's drafts stay stored. */
+  async open(origins: readonly string[]): Promise<void> {
+    if (origins.length === 0 || origins.some((origin) => origin === this.origin)) return;
+    const { storage, team } = this.#options;
+    const prefixOf = (origin?: string): string => `ringleaf.comment:${JSON.stringify([team, origin])}`;
+    if (this.origin !== undefined) this.value = {};
+    this.origin = origins.find((origin) => itemsIn(storage, prefixOf(origin)).length > 0) ?? origins[0];
+    const slot = new DraftSlot({ ...this.#options, format: FORMAT, prefix: prefixOf(this.origin) });
+    this.#slot = slot;
+    this.#restore(slot.read() ?? {});
+    const [left] = this.isEmpty ? await slot.adopt(1) : [];
+    if (left !== undefined && slot === this.#slot) this.#restore(left);
   }
 
   change(part: Drafts): void {
     this.value = { ...this.value, ...part };
-    this.#slot.flush(this.#isEmpty ? null : this.value);
-    this.isOutOfSpace = this.#slot.isOutOfSpace;
+    this.#slot?.flush(this.isEmpty ? null : this.value);
+    this.isOutOfSpace = this.#slot?.isOutOfSpace === true;
   }
 
-  moveTo(name: KeyName): void {
-    this.#slot.flush(null);
-    this.#slot = this.#slotOf(name);
-    this.change({});
-  }
-
-  #slotOf({ bucket, key }: KeyName): DraftSlot<Drafts> {
-    const prefix = `ringleaf.comment:${JSON.stringify([this.#options.team, bucket, key])}`;
-    return new DraftSlot({ ...this.#options, format: FORMAT, prefix });
+  /** Text that was typed while the stored draft was loading is appended to it. */
+  #restore(stored: Drafts): void {
+    const typed = this.value.fresh;
+    const { fresh } = stored;
+    if (fresh === undefined || !typed?.text) return this.change(stored);
+    this.change({
+      ...stored,
+      fresh: { ...typed, text: `${fresh.text}\n${typed.text}`, quote: typed.quote || fresh.quote },
+    });
   }
 }

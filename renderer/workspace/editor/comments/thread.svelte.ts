@@ -1,5 +1,4 @@
 /** The comments of the open key, and the changes to them. Each change joins the window's undo stack. */
-import { untrack } from 'svelte';
 import type { CommentThread, KeyName, RecordComment } from '../../../../main/contract/index.ts';
 import { keyId } from '../../../../main/shared/same-key.ts';
 import { newWriteId } from '../../../../main/shared/write-id.ts';
@@ -30,7 +29,7 @@ export class Thread {
     this.#app = app;
     this.#name = { bucket: open.bucket, key: open.key };
     const team = app.status?.team?.teamId ?? '';
-    this.drafts = new CommentDrafts({ storage: localStorage, life: app.presence, team }, this.#name);
+    this.drafts = new CommentDrafts({ storage: localStorage, life: app.presence, team });
     // Most keys have no comments, and cause no query of the Inbox.
     let hasComments = false;
     this.unread = liveQuery(app, async () => (hasComments ? unreadIds(app.client) : new Set<string>()), {
@@ -38,7 +37,8 @@ export class Thread {
     });
     this.query = liveQuery(app, () => app.client.comments(this.#name), {
       when: ({ type }) => type === 'comments' || (type === 'members' && this.query.error !== null),
-      onValue: ({ comments }) => {
+      onValue: ({ comments, origins }) => {
+        void this.drafts.open(origins);
         if (hasComments || comments.length === 0) return;
         hasComments = true;
         void this.unread.refresh();
@@ -47,7 +47,6 @@ export class Thread {
     $effect(() => {
       if (keyId(open) === keyId(this.#name)) return;
       this.#name = { bucket: open.bucket, key: open.key };
-      untrack(() => this.drafts.moveTo(this.#name));
       void this.query.refresh();
     });
   }
@@ -66,8 +65,9 @@ export class Thread {
     const { client, undo } = this.#app;
     if (this.drafts.value.fresh === undefined) return;
     const { text, quote, writeId } = this.drafts.value.fresh;
+    const { origin } = this.drafts;
     const comment = { ...this.#name, text: text.trim(), mentions, writeId, ...(quote !== '' && { quote }) };
-    const { record, id } = await undo.expect(client.addComment(comment));
+    const { record, id } = await undo.expect(client.addComment({ ...comment, ...(origin && { origin }) }));
     undo.push({ label: t('addedStep'), undo: async () => void (await client.deleteComment({ record, id })) });
     await this.query.refresh();
     this.drafts.change({ fresh: undefined });
