@@ -119,6 +119,13 @@ const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | AsyncIt
   erased: unerasedComments,
   inbox: wrongInboxes,
   people: wrongPeople,
+
+  async *encryption({ world }) {
+    for (const device of world.devices)
+      for (const { name, encryption } of await apiOf(device).members({}))
+        if (encryption?.state !== (world.encrypted.has(name) ? 'on' : 'off'))
+          yield `${device.name} shows the disk of ${name} as ${encryption?.state}`;
+  },
   access: wrongAccess,
 
   async *links({ model, api, view }) {

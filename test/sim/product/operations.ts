@@ -448,6 +448,17 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
       await world.settle();
     },
   },
+  /** Switches the encryption of the disk on or off, which takes a restart. */
+  encrypt: {
+    weight: 1,
+    isForAll: true,
+    async run({ world, device }) {
+      await (device.isRunning ? device.stop() : skip());
+      if (!world.encrypted.delete(device.name)) world.encrypted.add(device.name);
+      await device.start();
+      await world.settle();
+    },
+  },
   /** A month passes with all devices on, so that history expires and tombstones are collected. */
   collect: {
     weight: 1,

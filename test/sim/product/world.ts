@@ -65,6 +65,8 @@ export class World {
   readonly labels = new Map<string, string>();
   /** The current name of each user. */
   readonly names = new Map<string, string>();
+  /** The names of the devices whose disk is encrypted. */
+  readonly encrypted = new Set<string>();
   readonly registers = new Map<string, Register>();
   /** Called before a device stores a change of a key. */
   onWrite: ((device: string) => void) | undefined;
@@ -147,6 +149,7 @@ export class World {
     const refuse = () => Promise.reject(new Error('the key comes from the seed'));
     return {
       ...parts,
+      probeEncryption: async () => ({ state: this.encrypted.has(name) ? 'on' : 'off', system: 'linux' }),
       openKey: async () => {
         const key = await generateKeyPairFromSeed(
           'Ed25519',
