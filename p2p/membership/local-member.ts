@@ -72,7 +72,6 @@ export interface MemberSnapshot extends PeerStatsSnapshot {
   readonly access: Access;
   /** The member was demoted to a reader, and may still hold the last copy of another member's write. */
   readonly isHandingOver: boolean;
-  readonly isFormerReader: boolean;
 }
 
 export type Naming = Pick<OwnProfile, 'name' | 'person'>;
@@ -88,6 +87,7 @@ export interface MembershipState {
   readonly recoveryKeys: readonly RecoveryKey[];
   readonly access: Access;
   readonly isHandingOver: boolean;
+  readonly isFormerReader: boolean;
   /** False while a reader fetches its first copy. */
   readonly hasCopy: boolean;
 }

@@ -60,7 +60,7 @@ test('reminders follow names that were corrected apart', async (t) => {
 });
 
 test('a shared name makes an alias only on request', async (t) => {
-  const { ada, ben, agree } = await named(t);
+  const { ben, agree } = await named(t);
   await ben.call('rename', { person: 'ada' });
   await agree('Ada');
   await ben.call('rename', { person: 'Adah' });

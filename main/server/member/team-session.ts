@@ -55,7 +55,7 @@ export interface TeamSession extends OpenTeam {
   readonly scope: Scope;
   readonly credentials: TeamCredentials;
   readonly engine: Engine;
-  readonly search: Pick<Search, 'find'>;
+  readonly search: Search;
   readonly links: Links;
   readonly people: People;
   readonly local: LocalFiles;

@@ -30,11 +30,12 @@
 />
 {#if asked !== null}
   {@const { access, devices } = asked}
+  {@const description = accessText(`${access}May`)}
   <GrantDialog
     change={{ members: devices.members.map(({ memberId }) => memberId), access }}
     phones={localPhoneIds(devices).map((phoneId) => ({ phoneId, readOnly: access === 'reader' }))}
     title={accessText('granted', { name, access: accessText(access) })}
-    description={accessText(`${access}May`)}
+    {description}
     label={t('changeAll')}
     variant="primary"
     onClose={() => (asked = null)}
