@@ -12,6 +12,8 @@
 
   let { group, name }: { group: DeviceGroup; name: string } = $props();
 
+  const ALLOWED = { admin: 'adminMay', editor: 'editorMay', reader: 'readerMay' } as const;
+
   const app = getApp();
   const levels = $derived([...new Set(group.members.map(({ access }) => access))]);
   const current = $derived(levels.length === 1 ? levels[0] : undefined);
@@ -30,12 +32,11 @@
 />
 {#if asked !== null}
   {@const { access, devices } = asked}
-  {@const description = accessText(`${access}May`)}
   <GrantDialog
     change={{ members: devices.members.map(({ memberId }) => memberId), access }}
     phones={localPhoneIds(devices).map((phoneId) => ({ phoneId, readOnly: access === 'reader' }))}
     title={accessText('granted', { name, access: accessText(access) })}
-    {description}
+    description={accessText(ALLOWED[access])}
     label={t('changeAll')}
     variant="primary"
     onClose={() => (asked = null)}
