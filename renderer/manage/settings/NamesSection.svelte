@@ -29,6 +29,11 @@
     untrack(() => isOpen && void names.read());
   });
 
+  $effect(() => {
+    const { me } = app.people;
+    if (names.isKnown && me !== null) untrack(() => names.suggest(me));
+  });
+
   function onsubmit(event: SubmitEvent): void {
     event.preventDefault();
     if (names.replacedPerson === null) void names.save();
@@ -49,7 +54,9 @@
         label={t('personName')}
         bind:value={names.person}
         placeholder={t('personNameExample')}
-        hint={t('personNameHint')}
+        hint={names.replacedPerson !== null && names.person === names.suggested
+          ? t('personNameCorrected')
+          : t('personNameHint')}
         error={names.personError}
         disabled={!names.isKnown}
         data-testid="own-person"

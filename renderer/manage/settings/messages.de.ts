@@ -24,6 +24,8 @@ export default {
     names: 'Sie und dieses Gerät',
     personName: 'Ihr Name',
     personNameExample: 'Anna Berg',
+    personNameCorrected:
+      'Auf einem anderen Computer korrigiert. Speichern Sie, damit auch der Verlauf diesen Namen zeigt.',
     personNameHint: 'Freiwillig. Steht neben dem, was Sie schreiben.',
     samePersonTitle: 'Dieselbe Person, oder gehört der Computer jetzt jemand anderem?',
     samePerson: 'Dieselbe Person',

@@ -22,6 +22,7 @@ export const t = translator('settings', {
   names: 'You and this device',
   personName: 'Your name',
   personNameExample: 'Anna Berg',
+  personNameCorrected: 'Corrected on another computer. Save to show this name in History too.',
   personNameHint: 'Optional. Stands beside what you write.',
   samePersonTitle: 'Same person, or somebody else’s computer now?',
   samePerson: 'Same person',

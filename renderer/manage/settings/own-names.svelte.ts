@@ -1,5 +1,6 @@
 /** The form for the names of this device and its user. */
 import type { Params } from '../../../main/contract/index.ts';
+import { personKey } from '../../../main/shared/people/names.ts';
 import { action } from '../../client/action.svelte.ts';
 import type { Client } from '../../client/client.ts';
 import { errorOfField } from '../../client/field-error.ts';
@@ -13,6 +14,7 @@ export class OwnNames {
   readonly #init: OwnNamesInit;
   name = $state('');
   person = $state('');
+  suggested = $state<string | null>(null);
   readonly request = action(async (change: Params<'rename'>) => {
     const { name, person } = await this.#init.client.rename(change);
     const isTyping = Object.keys(change).length === 0 && this.isChanged;
@@ -55,6 +57,14 @@ export class OwnNames {
   /** Loads the saved names without overwriting what the user is typing. */
   async read(): Promise<void> {
     await this.request.run({});
+  }
+
+  /** Fills in the user's current name, if it was corrected on another computer. Typed text stays. */
+  suggest(current: string): void {
+    const saved = this.#known?.person ?? '';
+    if (this.person !== saved && this.person !== this.suggested) return;
+    this.suggested = personKey(current) === personKey(saved) ? null : current;
+    this.person = this.suggested ?? saved;
   }
 
   async save(answer: Pick<Params<'rename'>, 'samePerson'> = {}): Promise<void> {
