@@ -431,8 +431,8 @@ With --force, nobody waits for a new reader to hand over its teammates' writes.`
     options: ['force'],
     more: `  ringleaf people merge FROM TO       FROM becomes a former name of TO
   ringleaf people separate NAME       undo that
-  ringleaf people access ACCESS ID…   grant these members admin, editor or reader
-  ringleaf people remove ID…          remove these members; "ringleaf people" lists the ids`,
+  ringleaf people access ACCESS ID…   grant these computers and phones admin, editor or reader
+  ringleaf people remove ID…          remove them; "ringleaf people" lists the ids`,
     isBulk: (call) => call.words.length > 0,
     load: async () => (await import('./people-command.ts')).people,
   }),

@@ -87,8 +87,35 @@ export interface NewPhone {
   readonly expiresAt: string;
 }
 
+/** Identifies a phone in the team. */
+export interface PhoneRef {
+  /** The computer that the phone connects to. */
+  readonly memberId: string;
+  readonly phoneId: string;
+}
+
+export type PhoneAccess = 'editor' | 'reader' | 'removed';
+
+/** An administrator's change of a phone. */
+export interface PhoneOrder extends PhoneRef {
+  readonly access: PhoneAccess;
+  /** Wall time in ms, raised above the stamps of the phone's earlier orders. */
+  readonly stamp: number;
+}
+
+export interface ReportedPhone extends Pick<PhoneInfo, 'name' | 'person'> {
+  readonly id: string;
+  readonly isReadOnly: boolean;
+  /** The stamp of the last order that was applied. */
+  readonly stamp?: number;
+}
+
 export interface PhoneRegistry {
   list(): Phones;
+  /** The phones that have a key, as the team sees them. */
+  report(): readonly ReportedPhone[];
+  /** Ignores an unknown phone and an outdated order. Resolves once saved. @throws ApiError `STORE_READ_ONLY`. */
+  apply(order: PhoneOrder): Promise<void>;
   /** @param init `host`: one of `hosts`. @throws ApiError `NO_TEAM`, `BAD_REQUEST`, `OVERLOADED`. */
   add(init: PhoneChoice): Promise<NewPhone>;
   /** @throws ApiError `NOT_FOUND`, `STORE_READ_ONLY`. */

@@ -1,4 +1,5 @@
 /** People: the users of the team's devices, and their former names. A name is a claim, and grants nothing. */
+import type { PhoneAccess, PhoneRef } from './device.ts';
 import type { Access, MemberInfo } from './team.ts';
 
 export interface PeopleCalls {
@@ -7,14 +8,19 @@ export interface PeopleCalls {
   mergePeople: (params: { readonly from: string; readonly to: string }) => PeopleList;
   /** Takes a former name away from its person, which undoes a merge. Idempotent. */
   separatePerson: (params: { readonly name: string }) => PeopleList;
-  /** Like `setAccess` for each member, this device last. An unknown id changes nothing. Idempotent. */
-  setMembersAccess: (params: {
-    readonly members: readonly string[];
-    readonly access: Access;
-    readonly force?: boolean;
-  }) => readonly MemberInfo[];
-  /** Like `removeMember` for each member. An unknown id, or this device's, changes nothing. Idempotent. */
-  removeMembers: (params: { readonly members: readonly string[] }) => readonly MemberInfo[];
+  /** Like `setAccess` for each member, this device last. An unknown member id changes nothing. Idempotent. */
+  setMembersAccess: (
+    params: DeviceSelection & { readonly access: Access; readonly force?: boolean },
+  ) => readonly MemberInfo[];
+  /** Like `removeMember` for each member. An unknown member id, or this device's, changes nothing. Idempotent. */
+  removeMembers: (params: DeviceSelection) => readonly MemberInfo[];
+}
+
+/** At least one member or phone. */
+export interface DeviceSelection {
+  readonly members?: readonly string[];
+  /** A phone changes when its computer hears of it. Phones that are no longer listed are skipped. */
+  readonly phones?: readonly PhoneRef[];
 }
 
 export interface PeopleList {
@@ -51,4 +57,6 @@ export interface PersonDevice {
   readonly phoneId?: string;
   /** A phone has `editor` or `reader`, and never more than its computer. */
   readonly access: Access;
+  /** An administrator's change that the phone's computer has not confirmed yet. */
+  readonly pending?: PhoneAccess;
 }

@@ -9,6 +9,7 @@ import {
 import { ApiError } from '../contract/api-error.ts';
 import type {
   Access,
+  DeviceSelection,
   InviteFacts,
   InviteInfo,
   LeaveResult,
@@ -16,6 +17,7 @@ import type {
   NeighboursInfo,
   NewInvite,
   Params,
+  PhoneAccess,
   TeamInfo,
 } from '../contract/index.ts';
 import { execute, toInviteInfo, whoIn } from '../base/engine/outcomes.ts';
@@ -39,6 +41,7 @@ import {
 import { DEFAULT_ACCESS, type Invites } from './invites.ts';
 import type { PairingGuest } from './pairing-guest.ts';
 import type { PairingHost } from './pairing-host.ts';
+import type { PhoneOrders } from './reports/phone-orders.ts';
 import type { RelaySetting } from './relay-setting.ts';
 import { t } from '../shared/messages/access.ts';
 import { t as peopleText } from '../shared/messages/people.ts';
@@ -65,6 +68,7 @@ export type NewTeam = Params<'createTeam'> & { readonly partitions: number };
 export interface TeamServices {
   readonly invites: Pick<Invites, 'list' | 'withdraw'>;
   readonly pairingHost: Pick<PairingHost, 'info' | 'open' | 'close' | 'answer'>;
+  readonly phoneOrders: Pick<PhoneOrders, 'give' | 'handOver'>;
   readonly relay: Pick<RelaySetting, 'info' | 'set'>;
   readonly network: Pick<TeamNetwork, 'routes' | 'savedAddresses' | 'dial' | 'forget'>;
 }
@@ -78,7 +82,10 @@ const INVITE_EXPIRES_S_MAX = 30 * 24 * 3_600;
 const PAIRING_S_MAX = PAIRING_OPEN_MAX_MS / 1_000;
 
 export const invite = v.pipe(v.string(), v.trim(), v.minLength(1), v.maxLength(INVITE_CHARS_MAX));
-const memberIds = v.pipe(v.array(memberId), v.minLength(1), v.maxLength(CHANGED_MEMBERS_MAX));
+const devices = {
+  members: optional(v.pipe(v.array(memberId), v.maxLength(CHANGED_MEMBERS_MAX))),
+  phones: optional(v.pipe(v.array(v.strictObject({ memberId, phoneId: hexId(16) })), v.maxLength(CHANGED_MEMBERS_MAX))),
+};
 const address = v.pipe(text(ADDRESS_BYTES_MAX), v.transform(toDialAddress));
 const partitions = v.pipe(
   v.number(),
@@ -158,28 +165,36 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
   },
   removeMembers: {
     needs: 'admin',
-    params: v.strictObject({ members: memberIds }),
-    http: { method: 'POST', path: '/v1/members/remove', summary: 'Remove several members', errors: ['NOT_FOUND'] },
-    handle(host, { members }) {
-      if (members.includes(host.memberId)) throw new ApiError('BAD_REQUEST', peopleText.phrase('removesItself'));
-      return changeEach(host, members, (member) =>
+    params: v.strictObject(devices),
+    http: {
+      method: 'POST',
+      path: '/v1/members/remove',
+      summary: 'Remove several members and phones',
+      errors: ['NOT_FOUND'],
+    },
+    handle(host, selection) {
+      if (selection.members?.includes(host.memberId) === true)
+        throw new ApiError('BAD_REQUEST', peopleText.phrase('removesItself'));
+      return changeEach(host, selection, 'removed', (member) =>
         execute(engineOf(host), { kind: 'remove-member', member }, 'removed'),
       );
     },
   },
   setMembersAccess: {
     needs: 'admin',
-    params: v.strictObject({ members: memberIds, access, force: flag }),
+    params: v.strictObject({ ...devices, access, force: flag }),
     http: {
       method: 'PUT',
       path: '/v1/members/access',
-      summary: 'Grant several members their access',
+      summary: 'Grant several members and phones their access',
       errors: ['NOT_FOUND'],
     },
-    handle(host, { members, ...grant }) {
+    handle(host, { members = [], phones = [], ...grant }) {
       const engine = engineOf(host);
       if (!engine.standing().isAccessOn) throw new ApiError('BAD_REQUEST', t.phrase('accessOff'));
-      return changeEach(host, members, (member) => execute(engine, { kind: 'grant', member, ...grant }, 'granted'));
+      return changeEach(host, { members, phones }, grant.access === 'reader' ? 'reader' : 'editor', (member) =>
+        execute(engine, { kind: 'grant', member, ...grant }, 'granted'),
+      );
     },
   },
   ring: {
@@ -356,11 +371,21 @@ export const TEAM_CALLS = defineCalls<TeamHost>()({
 /** Checks all ids first. This device comes last, because it may lose the right to change the others. */
 async function changeEach(
   host: TeamHost,
-  members: readonly string[],
+  { members = [], phones = [] }: DeviceSelection,
+  phoneAccess: PhoneAccess,
   change: (member: string) => Promise<unknown>,
 ): Promise<readonly MemberInfo[]> {
+  if (members.length + phones.length === 0) throw new ApiError('BAD_REQUEST', peopleText.phrase('noDevices'));
   const found = [...new Set(members)].map((member) => findMember(host, member));
-  for (const one of found.toSorted((a, b) => Number(a.self) - Number(b.self))) await change(one.memberId);
+  for (const phone of phones) findMember(host, phone.memberId);
+  const { phoneOrders } = host.session;
+  // The other phones lose their access together with their computer.
+  const separate = phones.filter((phone) => !members.includes(phone.memberId));
+  await phoneOrders.give(phoneAccess === 'removed' ? separate : phones, phoneAccess);
+  for (const one of found.toSorted((a, b) => Number(a.self) - Number(b.self))) {
+    if (one.self && phoneAccess === 'reader') await phoneOrders.handOver(separate);
+    await change(one.memberId);
+  }
   return found.map((one) => findMember(host, one.memberId));
 }
 

@@ -62,7 +62,7 @@ test('a change made apart arrives, and an idle team sends no reports', TIMEOUT, 
 
 test('an unreadable field of a report counts as absent, and the others stay', TIMEOUT, async (t) => {
   const { ada, ben, sees } = await office(t);
-  const phones = [{ id: 'a', name: 'Phone', person: 'Ben', isReadOnly: false }];
+  const phones = [{ id: 'a'.repeat(16), name: 'Phone', person: 'Ben', isReadOnly: false }];
   const body = Buffer.from(JSON.stringify({ encryption: { state: 'on', at: 'soon' }, phones, later: 1 }));
   ben.member.backend.activeSession.membership.reports.publishReport(body);
   await sees(ada, 'ben', 'unknown');

@@ -10,7 +10,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { PeopleList, Person, PersonChange } from '../../contract/index.ts';
+import type { PeopleList, Person, PersonChange, PhoneOrder } from '../../contract/index.ts';
 import { t } from '../../shared/messages/people.ts';
 import { ALIAS_MEMBERS_MAX, REPORTED_ALIASES_MAX } from '../../shared/people/limits.ts';
 import { nameResolver, personKey } from '../../shared/people/names.ts';
@@ -36,6 +36,7 @@ interface PeopleInit {
   readonly engine: Engine;
   readonly self: MemberId;
   readonly level: { reach(feature: 'people'): Promise<boolean>; require(feature: 'people'): Promise<void> };
+  readonly phoneOrders: { pending(): readonly PhoneOrder[] };
   readonly reports: {
     of(member: MemberId): Report;
     publish(fields: Report): void;
@@ -228,7 +229,12 @@ export class People {
   }
 
   #devices(): readonly UsedDevice[] {
-    const { engine, reports } = this.#init;
+    const { engine, reports, phoneOrders } = this.#init;
+    const orders = phoneOrders.pending();
+    const pendingOf = (memberId: MemberId, phoneId: string) => {
+      const order = orders.find((one) => one.memberId === memberId && one.phoneId === phoneId);
+      return order && { pending: order.access };
+    };
     return engine
       .members()
       .filter(({ record }) => isActive(record.status))
@@ -244,6 +250,7 @@ export class People {
             memberId,
             phoneId: phone.id,
             access: phone.isReadOnly || access === 'reader' ? 'reader' : 'editor',
+            ...pendingOf(memberId, phone.id),
           },
         })),
       ]);

@@ -51,9 +51,7 @@ import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { SettingsFile } from '../../base/device/settings-file.ts';
 
 export interface BackendInit extends Omit<LifecycleInit, 'backups' | 'trace' | 'onStarted'> {
-  readonly phones: PhoneRegistry;
   readonly phonesFile: Pick<SettingsFile<unknown>, 'unreadable'>;
-  readonly onEvent: Backend['onEvent'];
   /** `undefined` if no keychain is available. */
   readonly keychain: Keychain | undefined;
   /** `undefined` for a member that was started outside a `MemberGroup`. */
@@ -69,9 +67,6 @@ export interface MemberBackend extends Backend {
   /** Resolves when the network has started, or at once without a team. Rejects if an address cannot be bound. */
   online(): Promise<void>;
 }
-
-/** No event reports that a phone's key has expired. */
-const PHONE_EXPIRY_CHECK_MS = 3_600_000;
 
 /** Creates the backend, and resumes the stored team if there is one. */
 export async function openBackend(scope: Scope, init: BackendInit): Promise<MemberBackend> {
@@ -216,8 +211,6 @@ class LocalBackend implements MemberBackend {
       this.#lifecycle.session?.people.renamed({ from: names.formerPerson, to: this.person });
       await names.save({}).catch((error: unknown) => log('warn', 'The names could not be kept.', { err: error }));
     }
-    this.scope.onStop(this.onEvent(({ type }) => type === 'phones' && this.#reportPhones()));
-    this.scope.every(PHONE_EXPIRY_CHECK_MS, () => this.#reportPhones(), 0);
     await this.editing.resume();
     await this.backups.resume();
   }
@@ -316,16 +309,6 @@ class LocalBackend implements MemberBackend {
 
   leave(choice: Required<Params<'leave'>>): Promise<LeaveResult> {
     return this.#lifecycle.leave(choice);
-  }
-
-  /** Shows the team the phones that have a key. */
-  #reportPhones(): void {
-    const reports = this.#lifecycle.session?.reports;
-    const phones = this.phones
-      .list()
-      .phones.filter(({ seenAt }) => seenAt !== null)
-      .map(({ phoneId, name, person, readOnly }) => ({ id: phoneId, name, person, isReadOnly: readOnly }));
-    if (phones.length > 0 || reports?.of(this.memberId).phones !== undefined) reports?.publish({ phones });
   }
 
   async #rename(change: NameChange): Promise<void> {

@@ -16,7 +16,7 @@ import type { LocalState } from './local-state.ts';
 import { removedPhrase, membershipOf } from '../../team/membership.ts';
 import { type SessionInit, startSession, type TeamSession } from './team-session.ts';
 
-export interface LifecycleInit {
+export interface LifecycleInit extends Pick<SessionInit, 'phones' | 'onEvent'> {
   readonly parts: Parts;
   readonly options: StartOptions;
   readonly localState: LocalState;

@@ -49,6 +49,7 @@ import { ReceivedMarkers } from '../../data/trash/received-markers.ts';
 import { AutoMerge } from '../../data/records/auto-merge.ts';
 import type { Engine, TeamCredentials } from '../../base/engine/engine.ts';
 import { type OpenTeam, openTeam, type TeamInit } from '../../team/open-team.ts';
+import { PhoneOrders, type PhoneSource } from '../../team/reports/phone-orders.ts';
 
 export interface TeamSession extends OpenTeam {
   /** Stopping it ends the session. */
@@ -58,6 +59,7 @@ export interface TeamSession extends OpenTeam {
   readonly search: Search;
   readonly links: Links;
   readonly people: People;
+  readonly phoneOrders: PhoneOrders;
   readonly local: LocalFiles;
   readonly merging: Pick<AutoMerge, 'merge'>;
   readonly moves: MovePorts;
@@ -82,7 +84,7 @@ export interface TeamSession extends OpenTeam {
   localSchema(bucket: string): Promise<TableSchema>;
 }
 
-export interface SessionInit extends TeamInit {
+export interface SessionInit extends TeamInit, PhoneSource {
   readonly backups: BackupSources;
 }
 
@@ -104,7 +106,8 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     team: credentials.team,
     level,
   });
-  const people = new People(scope, { engine: membership.engine, reports: team.reports, level, self });
+  const phoneOrders = new PhoneOrders(scope, { ...init, engine: membership.engine, reports: team.reports, self });
+  const people = new People(scope, { engine: membership.engine, reports: team.reports, phoneOrders, level, self });
   const engine = withFolderMarks(
     withOrigins(withPackingLevel(withPeople(membership.engine, people), level), level),
     () => folderMoves.routes,
@@ -225,6 +228,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     search,
     links,
     people,
+    phoneOrders,
     merging,
     moves,
     folderMoves,

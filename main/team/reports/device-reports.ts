@@ -4,9 +4,9 @@ import * as v from 'valibot';
 import { isPersonName, type MemberId } from '../../../p2p/index.ts';
 import type { Membership } from '../../base/engine/engine.ts';
 import { parseJsonOrNull } from '../../base/formats/parse.ts';
-import { memberId } from '../../base/formats/schemas.ts';
+import { hexId, memberId } from '../../base/formats/schemas.ts';
 import type { DiskEncryption } from '../../contract/index.ts';
-import { ALIAS_MEMBERS_MAX, REPORTED_ALIASES_MAX } from '../../shared/people/limits.ts';
+import { ALIAS_MEMBERS_MAX, PHONE_ORDERS_MAX, REPORTED_ALIASES_MAX, STAMP_MAX } from '../../shared/people/limits.ts';
 
 const ENCRYPTION = v.object({
   state: v.picklist(['on', 'off', 'unknown']),
@@ -17,11 +17,19 @@ const ENCRYPTION = v.object({
     v.check((at) => !Number.isNaN(Date.parse(at))),
   ),
 });
+const STAMP = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(STAMP_MAX));
 const PHONE = v.object({
-  id: v.string(),
+  id: hexId(16),
   name: v.string(),
   person: v.nullable(v.pipe(v.string(), v.check(isPersonName))),
   isReadOnly: v.boolean(),
+  stamp: v.exactOptional(STAMP),
+});
+const PHONE_ORDER = v.object({
+  memberId,
+  phoneId: hexId(16),
+  access: v.picklist(['editor', 'reader', 'removed']),
+  stamp: STAMP,
 });
 const PHONES = v.pipe(
   v.array(PHONE),
@@ -31,8 +39,7 @@ const PHONES = v.pipe(
 const ALIAS = v.object({
   name: v.pipe(v.string(), v.check(isPersonName)),
   to: v.pipe(v.string(), v.check(isPersonName)),
-  // Far below a register's highest stamp, so that a later change can always win.
-  stamp: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(2 ** 50)),
+  stamp: STAMP,
   members: v.exactOptional(v.pipe(v.array(memberId), v.maxLength(ALIAS_MEMBERS_MAX), v.readonly())),
 });
 /** A field that this release cannot read counts as absent. */
@@ -40,6 +47,10 @@ const REPORT = v.object({
   encryption: v.fallback(v.optional(ENCRYPTION), undefined),
   aliases: v.fallback(v.optional(v.pipe(v.array(ALIAS), v.maxLength(REPORTED_ALIASES_MAX), v.readonly())), undefined),
   phones: v.fallback(v.optional(PHONES), undefined),
+  phoneOrders: v.fallback(
+    v.optional(v.pipe(v.array(PHONE_ORDER), v.maxLength(PHONE_ORDERS_MAX), v.readonly())),
+    undefined,
+  ),
 });
 
 type DeviceReport = Partial<v.InferOutput<typeof REPORT>>;

@@ -49,7 +49,7 @@
     onConfirm={() => departure.confirmation.run()}
     onClose={() => departure.cancel()}
   >
-    {#if departure.asked.kind === 'person'}<AffectedDevices group={departure.asked.group} isRestricting />{/if}
+    {#if departure.asked.kind === 'person'}<AffectedDevices group={departure.asked.group} access="removed" />{/if}
     <RevokesWords memberIds={departing.map(({ memberId }) => memberId)} />
     {#if hasKept && departure.asked.kind === 'leave'}<p data-testid="leave-kept">
         <strong>{t('leaveKept')}</strong>

@@ -64,6 +64,8 @@
       >
         {t('revokePhoneButton')}
       </Button>
+    {:else if phone.pending !== undefined}
+      <Badge tone="warn" data-testid="phone-pending">{t('phonePending', { change: phone.pending })}</Badge>
     {:else if phone.readOnly}<Badge>{t('phoneReadOnly')}</Badge>
     {/if}
     <ErrorText error={change.error} small />

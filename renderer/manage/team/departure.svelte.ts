@@ -3,7 +3,7 @@ import type { MemberInfo } from '../../../main/contract/index.ts';
 import { action } from '../../client/action.svelte.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { isCode } from '../../client/client.ts';
-import { localPhoneIds, type DeviceGroup } from './people/groups.ts';
+import { selectionOf, type DeviceGroup } from './people/groups.ts';
 import { t } from './messages.ts';
 
 /** How long the dialog waits. Leaving then continues in the background. */
@@ -15,7 +15,7 @@ export type Departing =
   | { readonly kind: 'person'; readonly name: string; readonly group: DeviceGroup };
 
 export interface DeparturePorts extends Pick<App, 'members' | 'nameOf' | 'refresh'> {
-  readonly client: Pick<App['client'], 'leave' | 'removeMember' | 'removeMembers' | 'removePhone'>;
+  readonly client: Pick<App['client'], 'leave' | 'removeMember' | 'removeMembers'>;
 }
 
 /** Shows a success message. */
@@ -71,13 +71,7 @@ export class Departure {
 
   /** Removes the devices that the dialog showed. A retry passes over those that are gone. */
   async #removePerson(name: string, group: DeviceGroup): Promise<void> {
-    const { client } = this.#app;
-    await client.removeMembers({ members: group.members.map(({ memberId }) => memberId) });
-    for (const phoneId of localPhoneIds(group)) {
-      await client.removePhone({ phoneId }).catch((error: unknown) => {
-        if (!isCode(error, 'NOT_FOUND')) throw error;
-      });
-    }
+    await this.#app.client.removeMembers(selectionOf(group));
     this.#announce(t('personRemoved', { name }));
   }
 

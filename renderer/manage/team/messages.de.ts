@@ -219,7 +219,7 @@ export default {
     remove: 'Entfernen',
     removePersonText:
       'Das Team weist diese Geräte ab sofort ab, ebenso die Handys, die sich über sie verbinden. Das lässt sich nicht rückgängig machen. Änderungen, die nur auf ihnen liegen, bleiben dort.',
-    personRemoved: 'Die Computer von { $name } sind nicht mehr im Team',
+    personRemoved: '{ $name } wurde aus dem Team entfernt',
     memberRemoved: '{ $name } ist nicht mehr im Team',
 
     invite: 'Einladen',
@@ -272,7 +272,13 @@ export default {
     mixedAccess: 'Verschiedene Rechte',
     changeAll: 'Alle ändern',
     checkDevices: 'Jedes Gerät kann jeden Namen annehmen. Prüfen Sie, ob Sie jedes davon kennen.',
-    phoneUnchanged: 'Behält seine eigenen Rechte. Ändern Sie das auf { $device } unter „Team“.',
+    phoneOnReader: 'Es darf nur lesen, solange { $device } Leser ist.',
+    phoneChangesLater: 'Die Änderung gilt, sobald { $device } wieder online ist.',
+    phonePending: `{ $change ->
+      [removed] Entfernen wartet auf seinen Computer
+      [reader] Schreibsperre wartet auf seinen Computer
+     *[editor] Schreibrecht wartet auf seinen Computer
+    }`,
     mergeInto: 'Anderen Namen mit { $name } zusammenführen…',
     mergeTitle: 'Zwei Namen zusammenführen',
     mergeText: '{ $name } erhält die Zuweisungen, Erinnerungen und Erwähnungen des anderen Namens.',

@@ -215,7 +215,7 @@ export const t = translator('team', {
   remove: 'Remove',
   removePersonText:
     'The team refuses these devices from now on, and the phones that connect through them. This cannot be undone. Changes that never left them stay there.',
-  personRemoved: 'The computers of { $name } are no longer in the team',
+  personRemoved: '{ $name } was removed from the team',
   memberRemoved: '{ $name } is no longer in the team',
 
   invite: 'Invite',
@@ -267,7 +267,13 @@ export const t = translator('team', {
   mixedAccess: 'Mixed access',
   changeAll: 'Change all',
   checkDevices: 'Any device can take any name. Check that you know each of these.',
-  phoneUnchanged: 'Keeps its own access. Change that on { $device }, under Team.',
+  phoneOnReader: 'It can only read while { $device } is a reader.',
+  phoneChangesLater: 'The change applies when { $device } is back online.',
+  phonePending: `{ $change ->
+    [removed] Removal waits for its computer
+    [reader] Read-only access waits for its computer
+   *[editor] Write access waits for its computer
+  }`,
   mergeInto: 'Merge another name into { $name }…',
   mergeTitle: 'Merge two names',
   mergeText: '{ $name } gets the assignments, reminders and mentions of the other name.',

@@ -11,11 +11,12 @@
     /** `undefined` if the devices differ. */
     value: Access | undefined;
     text: string;
+    levels?: readonly Access[];
     mustStayAdmin?: boolean;
     testid: string;
     onChoose: (access: Access) => void;
   }
-  let { name, value, text, mustStayAdmin = false, testid, onChoose }: Props = $props();
+  let { name, value, text, levels = ACCESS_LEVELS, mustStayAdmin = false, testid, onChoose }: Props = $props();
 </script>
 
 <DropdownMenu.Root>
@@ -34,7 +35,7 @@
       aria-label={name}
     >
       <DropdownMenu.RadioGroup value={value ?? ''}>
-        {#each ACCESS_LEVELS as level (level)}
+        {#each levels as level (level)}
           <DropdownMenu.RadioItem
             value={level}
             data-testid="grant-{level}"

@@ -9,7 +9,6 @@
 
   interface Props {
     change: Params<'setMembersAccess'>;
-    phones?: readonly Params<'changePhone'>[];
     title: string;
     description: string;
     label: string;
@@ -17,14 +16,11 @@
     onClose: () => void;
     children?: Snippet;
   }
-  let { change, phones = [], title, description, label, variant = 'danger', onClose, children }: Props = $props();
+  let { change, title, description, label, variant = 'danger', onClose, children }: Props = $props();
 
   const app = getApp();
   const grant = action(async () => {
-    // The dialog is destroyed once this device stops being an administrator.
-    const phoneChanges = phones;
     await app.client.setMembersAccess(change);
-    for (const phone of phoneChanges) await app.client.changePhone(phone);
     onClose();
     await app.refreshTeam();
   });
@@ -43,5 +39,5 @@
   {onClose}
 >
   {@render children?.()}
-  {#if change.access !== 'admin'}<RevokesWords memberIds={change.members} />{/if}
+  {#if change.access !== 'admin'}<RevokesWords memberIds={change.members ?? []} />{/if}
 </ConfirmDialog>

@@ -98,6 +98,7 @@ test('a second computer chooses its person, and shares a corrected name', TIMEOU
   await card(page, 'Ben Itō').getByTestId('member').nth(1).waitFor();
   assert.equal(await card(page, 'Anna Berg').getByTestId('member').count(), 1);
 
+  const workshop = await stage.open('#/settings', stage.member(1));
   for (const name of ['Benjamin Itō', 'Ben Itō']) {
     await goTo(page, '#/settings');
     await page.getByTestId('own-person').fill(name);
@@ -108,7 +109,9 @@ test('a second computer chooses its person, and shares a corrected name', TIMEOU
     await page.getByTestId('own-names-shown').getByText(name).waitFor();
     await goTo(page, '#/team');
     await card(page, name).getByTestId('member').nth(1).waitFor();
+    await soon(async () => assert.equal(await workshop.page.getByTestId('own-person').inputValue(), name));
   }
+  await close(workshop);
   await close(opened);
 });
 
@@ -154,6 +157,38 @@ test('one step changes or removes the shown devices of a person', TIMEOUT, async
   await assertMembers('status', { 'Front desk': 'up', Workshop: 'removed', Laptop: 'removed' });
   await soon(async () => assert.deepEqual(await ben.locator('h3').allInnerTexts(), ['Late']));
   await phone.getByTestId('not-let-in').waitFor();
+  await phone.context().close();
+  await close(opened);
+});
+
+test('a phone on a colleague’s computer is changed and removed with its person', TIMEOUT, async () => {
+  const { invite } = (await stage.member().ask('POST', '/v1/invites')).json();
+  const args = ['--name', 'Office', '--person', 'Cleo Diaz'];
+  const office = await stage.start('office', [...args, '--join', invite]);
+  const body = JSON.stringify({ name: 'Dana’s phone', person: 'Dana' });
+  const phone = await (await newContext(stage.browser)).newPage();
+  await phone.goto((await office.ask('POST', '/v1/phones', { body })).json().url);
+  await phone.getByTestId('nav-keys').waitFor();
+  const opened = await stage.open('#/team');
+  const { page } = opened;
+  const dana = card(page, 'Dana');
+  await dana.getByTestId('person-access').click();
+  await page.getByTestId('grant-reader').waitFor();
+  assert.equal(await page.getByTestId('grant-admin').count(), 0);
+  await page.getByTestId('grant-reader').click();
+  await page.getByTestId('confirm-grant').click();
+  await dana.getByText('May only read').waitFor();
+  assert.equal((await office.ask('GET', '/v1/phones')).json().phones[0].readOnly, true);
+
+  await office.kill();
+  await dana.getByTestId('remove-person').click();
+  await page.getByText('The change applies when Office is back online.').waitFor();
+  await screenshot(page, 'remove-phone');
+  await page.getByTestId('confirm-departure').click();
+  await dana.getByText('Removal waits for its computer').waitFor();
+  await screenshot(page, 'phone-pending');
+  await stage.start('office', args);
+  await dana.waitFor({ state: 'detached' });
   await phone.context().close();
   await close(opened);
 });

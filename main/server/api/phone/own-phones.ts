@@ -4,7 +4,15 @@ import { codeOf } from '../../../base/disk/local-file.ts';
 import { toIso } from '../../../base/engine/outcomes.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import { noTeam } from '../../../base/engine/call.ts';
-import type { NewPhone, PhoneChange, PhoneChoice, PhoneInfo, Phones } from '../../../contract/index.ts';
+import type {
+  NewPhone,
+  PhoneChange,
+  PhoneChoice,
+  PhoneInfo,
+  PhoneOrder,
+  Phones,
+  ReportedPhone,
+} from '../../../contract/index.ts';
 import type { Dispatch } from '../dispatch.ts';
 import type { PhoneRegistry } from '../../../contract/index.ts';
 import type { Dismissal } from '../socket/socket.ts';
@@ -138,6 +146,16 @@ export class OwnPhones implements PhoneRegistry {
     return { address: server?.address ?? null, trouble, hosts, phones: [...expected, ...phones] };
   }
 
+  report(): readonly ReportedPhone[] {
+    return this.#keys.phones.map(({ phoneId, name, person = null, readOnly, stamp }) => ({
+      id: phoneId,
+      name,
+      person,
+      isReadOnly: readOnly,
+      ...(stamp !== undefined && { stamp }),
+    }));
+  }
+
   async add({ name, host, readOnly, person }: PhoneChoice): Promise<NewPhone> {
     if (this.#served?.teamId() === undefined) throw noTeam();
     if (this.#keys.isFull) throw new ApiError('OVERLOADED', t.phrase('tooManyPhones'));
@@ -156,21 +174,44 @@ export class OwnPhones implements PhoneRegistry {
 
   async change(phoneId: string, change: PhoneChange): Promise<Phones> {
     if (!this.#keys.change(phoneId, change)) throw new ApiError('NOT_FOUND', t.phrase('noSuchPhone'));
-    this.#notify();
-    if (!(await this.#keep('error', 'The setting of a phone could not be saved.')))
-      throw new ApiError('STORE_READ_ONLY', t.phrase('phoneChangeNotSaved'));
+    await this.#saveChange();
     return this.list();
   }
 
   async remove(phoneId: string): Promise<Phones> {
+    if (!this.#revoke(phoneId)) throw new ApiError('NOT_FOUND', t.phrase('noSuchPhone'));
+    await this.#saveRemoval();
+    return this.list();
+  }
+
+  async apply({ phoneId, access, stamp }: PhoneOrder): Promise<void> {
+    const applied = this.#keys.phones.find((one) => one.phoneId === phoneId)?.stamp ?? 0;
+    const isChanged =
+      access === 'removed'
+        ? this.#revoke(phoneId)
+        : stamp > applied && this.#keys.change(phoneId, { readOnly: access === 'reader', stamp });
+    if (isChanged) return access === 'removed' ? this.#saveRemoval() : this.#saveChange();
+    // An earlier attempt may have failed to save. An event would make the caller retry without a delay.
+    if (!this.#isKept && !(await this.#keep())) throw new ApiError('STORE_READ_ONLY', t.phrase('phoneChangeNotSaved'));
+  }
+
+  #revoke(phoneId: string): boolean {
     // Close the pages before revoking the key, so that they can still clear their typing state.
     for (const end of this.#open.get(phoneId) ?? []) end(NO_KEY);
-    if (!this.#keys.remove(phoneId)) throw new ApiError('NOT_FOUND', t.phrase('noSuchPhone'));
+    return this.#keys.remove(phoneId);
+  }
+
+  async #saveChange(): Promise<void> {
+    this.#notify();
+    if (!(await this.#keep('error', 'The setting of a phone could not be saved.')))
+      throw new ApiError('STORE_READ_ONLY', t.phrase('phoneChangeNotSaved'));
+  }
+
+  async #saveRemoval(): Promise<void> {
     this.#notify();
     if (!(await this.#keep('error', 'The key of a phone could not be taken off the disk.')))
       throw new ApiError('STORE_READ_ONLY', t.phrase('phoneRemovalNotSaved'));
     await this.#settle();
-    return this.list();
   }
 
   async #stop(): Promise<void> {

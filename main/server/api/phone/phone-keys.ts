@@ -22,6 +22,8 @@ const phone = v.object({
   seenAt: wallMs,
   readOnly: v.optional(v.boolean(), false),
   person: v.exactOptional(personName),
+  /** The stamp of the last order from an administrator. */
+  stamp: v.exactOptional(wallMs),
   /** SHA-256 of its key, hex. */
   keyHash: v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/)),
 });
@@ -115,7 +117,7 @@ export class PhoneKeys {
   }
 
   /** Returns false if there is no such phone. */
-  change(phoneId: string, change: PhoneChange): boolean {
+  change(phoneId: string, change: PhoneChange & Pick<Phone, 'stamp'>): boolean {
     this.#phones = this.#phones.map((one) => (one.phoneId === phoneId ? { ...one, ...change } : one));
     this.#expected = this.#expected.map((one) => (one.phoneId === phoneId ? { ...one, ...change } : one));
     return this.#isListed(phoneId);

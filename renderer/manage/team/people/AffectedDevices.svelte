@@ -1,6 +1,7 @@
 <script lang="ts">
-  /** The devices that a change for one person applies to, and the phones that it cannot reach. */
+  /** The devices that a change for one person applies to. */
   import { Laptop, Smartphone } from '@lucide/svelte';
+  import type { PhoneAccess } from '../../../../main/contract/index.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import MemberWords from '../../../ui/MemberWords.svelte';
@@ -9,10 +10,10 @@
 
   interface Props {
     group: DeviceGroup;
-    /** Whether the computers stop writing, which also stops the phones that connect through them. */
-    isRestricting: boolean;
+    /** What the phones get. */
+    access: PhoneAccess;
   }
-  let { group, isRestricting }: Props = $props();
+  let { group, access }: Props = $props();
 
   const app = getApp();
 </script>
@@ -27,17 +28,19 @@
       </div>
     </li>
   {/each}
-  {#each group.phones as { phoneId, name, memberId, isLocal } (memberId + phoneId)}
+  {#each group.phones as { phoneId, name, memberId } (memberId + phoneId)}
     {@const follows = group.members.some((member) => member.memberId === memberId)}
+    {@const computer = app.members.find((member) => member.memberId === memberId)}
     {@const device = app.nameOf(memberId)}
     <li class="inline">
       <Smartphone size={16} aria-hidden="true" />
       <div>
         <p>{visible(name)}</p>
-        {#if isLocal || (follows && isRestricting)}
-          <p class="fine-print">{t('through', { device })}</p>
-        {:else}
-          <p class={['fine-print', { warning: isRestricting }]}>{t('phoneUnchanged', { device })}</p>
+        <p class="fine-print">{t('through', { device })}</p>
+        {#if !follows && access === 'editor' && computer?.access === 'reader'}
+          <p class="fine-print warning">{t('phoneOnReader', { device })}</p>
+        {:else if !follows && computer?.liveness !== 'alive'}
+          <p class="fine-print warning">{t('phoneChangesLater', { device })}</p>
         {/if}
       </div>
     </li>

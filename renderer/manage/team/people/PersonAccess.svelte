@@ -2,12 +2,12 @@
   /** Changes the access of all of a person's devices. */
   import type { Access } from '../../../../main/contract/index.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import { adminsAmong } from '../../../status/access/access-text.ts';
+  import { ACCESS_LEVELS, adminsAmong } from '../../../status/access/access-text.ts';
   import AccessMenu from '../../../status/access/AccessMenu.svelte';
   import GrantDialog from '../../../status/access/GrantDialog.svelte';
   import { t as accessText } from '../../../status/access/messages.ts';
   import AffectedDevices from './AffectedDevices.svelte';
-  import { localPhoneIds, type DeviceGroup } from './groups.ts';
+  import { selectionOf, type DeviceGroup } from './groups.ts';
   import { t } from '../messages.ts';
 
   let { group, name }: { group: DeviceGroup; name: string } = $props();
@@ -15,7 +15,16 @@
   const ALLOWED = { admin: 'adminMay', editor: 'editorMay', reader: 'readerMay' } as const;
 
   const app = getApp();
-  const levels = $derived([...new Set(group.members.map(({ access }) => access))]);
+  /** A phone cannot be an administrator, so one that may write agrees with an administrator's computer. */
+  const writing = $derived(group.members.some(({ access }) => access === 'admin') ? 'admin' : 'editor');
+  const levels = $derived([
+    ...new Set<Access>([
+      ...group.members.map(({ access }) => access),
+      ...group.phones.map(({ readOnly, pending }) =>
+        (pending ? pending !== 'editor' : readOnly) ? 'reader' : writing,
+      ),
+    ]),
+  ]);
   const current = $derived(levels.length === 1 ? levels[0] : undefined);
   const hasAllAdmins = $derived(adminsAmong(group.members).length === adminsAmong(app.members).length);
   /** Holds the devices as they were shown, so that one that takes the name meanwhile gains nothing. */
@@ -26,6 +35,7 @@
   {name}
   value={current}
   text={current === undefined ? t('mixedAccess') : t('allAccess', { access: accessText(current) })}
+  levels={group.members.length > 0 ? ACCESS_LEVELS : ['editor', 'reader']}
   mustStayAdmin={hasAllAdmins}
   testid="person-access"
   onChoose={(access) => (asked = { access, devices: group })}
@@ -33,15 +43,14 @@
 {#if asked !== null}
   {@const { access, devices } = asked}
   <GrantDialog
-    change={{ members: devices.members.map(({ memberId }) => memberId), access }}
-    phones={localPhoneIds(devices).map((phoneId) => ({ phoneId, readOnly: access === 'reader' }))}
+    change={{ ...selectionOf(devices), access }}
     title={accessText('granted', { name, access: accessText(access) })}
     description={accessText(ALLOWED[access])}
     label={t('changeAll')}
     variant="primary"
     onClose={() => (asked = null)}
   >
-    <AffectedDevices group={devices} isRestricting={access === 'reader'} />
+    <AffectedDevices group={devices} access={access === 'reader' ? 'reader' : 'editor'} />
     {#if access !== 'admin' && devices.members.some(({ self }) => self)}
       <p><strong>{accessText('stepDownText')}</strong></p>
     {/if}

@@ -23,8 +23,8 @@
   const app = getApp();
   const { person, members, phones } = $derived(group);
   const name = $derived(person === null ? t('nobody') : visible(person.name));
-  /** A single device has these controls in its row. */
-  const canChangeAll = $derived(app.canInvite && members.length > 0 && members.length + phones.length > 1);
+  /** A single computer has these controls in its row. */
+  const canChangeAll = $derived(app.canInvite && (members.length > 1 || phones.length > 0));
 </script>
 
 <li class="outlined" data-testid="team-person" data-person={person?.name}>

@@ -1,12 +1,12 @@
 /** Groups the team's computers and phones by person. */
-import type { MemberInfo, Person, PersonDevice, PhoneInfo } from '../../../../main/contract/index.ts';
+import type { DeviceSelection, MemberInfo, Person, PersonDevice, PhoneInfo } from '../../../../main/contract/index.ts';
 import type { People } from '../../../context/people.svelte.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 
-export interface Phone extends Pick<PersonDevice, 'name' | 'memberId'> {
+export interface Phone extends Pick<PersonDevice, 'name' | 'memberId' | 'pending'> {
   readonly readOnly: boolean;
   readonly phoneId: string;
-  /** A computer can change only the phones that connect through it. */
+  /** Whether the phone connects through this computer. */
   readonly isLocal: boolean;
 }
 
@@ -36,10 +36,10 @@ export function groupDevices(
     ...localPhones
       .filter((phone) => (people.find(phone.person ?? people.me ?? '') ?? null) === person)
       .map(({ phoneId, name, readOnly }) => ({ phoneId, name, memberId: self, readOnly, isLocal: true })),
-    ...(person?.devices ?? people.unnamed).flatMap(({ phoneId, name, memberId, access }) =>
+    ...(person?.devices ?? people.unnamed).flatMap(({ phoneId, name, memberId, access, pending }) =>
       phoneId === undefined || memberId === self
         ? []
-        : [{ phoneId, name, memberId, readOnly: access === 'reader', isLocal: false }],
+        : [{ phoneId, name, memberId, readOnly: access === 'reader', isLocal: false, ...(pending && { pending }) }],
     ),
   ];
   return [...people.all, null]
@@ -51,8 +51,11 @@ export function groupDevices(
     .filter((group) => group.members.length + group.phones.length > 0);
 }
 
-export function localPhoneIds({ phones }: DeviceGroup): readonly string[] {
-  return phones.filter(({ isLocal }) => isLocal).map(({ phoneId }) => phoneId);
+export function selectionOf({ members, phones }: DeviceGroup): DeviceSelection {
+  return {
+    members: members.map(({ memberId }) => memberId),
+    phones: phones.map(({ memberId, phoneId }) => ({ memberId, phoneId })),
+  };
 }
 
 /** The displayed names of a person's devices, without the computer `self` and its phones. */

@@ -29,7 +29,6 @@ async function leave(known: readonly MemberInfo[], staying: number): Promise<rea
             : Promise.reject(new CallError('BAD_REQUEST', 'No member stays in the team.'));
         },
         removeMembers: () => Promise.reject(new Error('nobody is removed')),
-        removePhone: () => Promise.reject(new Error('no phone is removed')),
         removeMember: () => Promise.reject(new Error('nobody is removed')),
       },
     },
