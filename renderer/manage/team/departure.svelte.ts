@@ -72,7 +72,10 @@ export class Departure {
   /** Removes the devices that the dialog showed. A retry passes over those that are gone. */
   async #removePerson(name: string, group: DeviceGroup): Promise<void> {
     await this.#app.client.removeMembers(selectionOf(group));
-    this.#announce(t('personRemoved', { name }));
+    const isPending = group.phones.some(
+      ({ isLocal, memberId }) => !isLocal && !group.members.some((member) => member.memberId === memberId),
+    );
+    this.#announce(isPending ? t('personRemovalPending', { name }) : t('personRemoved', { name }));
   }
 
   async #remove({ memberId, name }: MemberInfo): Promise<void> {

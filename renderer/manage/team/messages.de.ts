@@ -220,6 +220,7 @@ export default {
     removePersonText:
       'Das Team weist diese Geräte ab sofort ab, ebenso die Handys, die sich über sie verbinden. Das lässt sich nicht rückgängig machen. Änderungen, die nur auf ihnen liegen, bleiben dort.',
     personRemoved: '{ $name } wurde aus dem Team entfernt',
+    personRemovalPending: '{ $name } ist entfernt, sobald der Computer jedes Handys davon erfahren hat',
     memberRemoved: '{ $name } ist nicht mehr im Team',
 
     invite: 'Einladen',

@@ -216,6 +216,7 @@ export const t = translator('team', {
   removePersonText:
     'The team refuses these devices from now on, and the phones that connect through them. This cannot be undone. Changes that never left them stay there.',
   personRemoved: '{ $name } was removed from the team',
+  personRemovalPending: '{ $name } is removed once each phone’s computer has heard of it',
   memberRemoved: '{ $name } is no longer in the team',
 
   invite: 'Invite',
