@@ -64,6 +64,8 @@ test('an unreadable field of a report counts as absent, and the others stay', TI
   const { ada, ben, sees } = await office(t);
   const phones = [{ id: 'a'.repeat(16), name: 'Phone', person: 'Ben', isReadOnly: false }];
   const body = Buffer.from(JSON.stringify({ encryption: { state: 'on', at: 'soon' }, phones, later: 1 }));
+  // Ben's member would replace a report that lists a phone that it lacks.
+  t.mock.method(ben.member.backend.activeSession.reports, 'publish', () => undefined);
   ben.member.backend.activeSession.membership.reports.publishReport(body);
   await sees(ada, 'ben', 'unknown');
   assert.deepEqual(ada.member.backend.activeSession.reports.of(ben.member.backend.memberId).phones, phones);
