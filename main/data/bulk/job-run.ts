@@ -1,6 +1,6 @@
 /** Runs one move or deletion: its steps, several at a time, and then the rewriting of links. */
 import { dirname, join } from 'node:path';
-import { adaptUndo, carry, planCarry, type Moved, unlessSchemaRefused } from '../columns/carry.ts';
+import { adaptUndo, carry, carryBack, planCarry, type Moved, unlessSchemaRefused } from '../columns/carry.ts';
 import { clearCarried } from '../columns/late-columns.ts';
 import type { SchemaEngine } from '../columns/schemas.ts';
 import { ApiError, errorBody, fromDiskError } from '../../contract/api-error.ts';
@@ -209,7 +209,7 @@ export class JobRun {
     this.#plan = { ...this.#plan, schemas };
     if (schemas.steps.length === 0) return;
     await this.#save({});
-    await unlessSchemaRefused(scope.log, carry(engine, schemas.steps));
+    await unlessSchemaRefused(scope.log, (isRevert ? carryBack : carry)(engine, schemas.steps));
     for (const { from, forwards } of this.#plan.folders ?? [])
       if (forwards && from.key === '')
         await unlessSchemaRefused(scope.log, clearCarried(engine, from.bucket, schemas.steps));

@@ -8,7 +8,7 @@ import { applyChanges, EMPTY_SCHEMA } from '../../shared/columns/changes.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { fieldsAt, isEmpty, storedFields } from './contents.ts';
-import { changeSchema, listSchemas, readSchema, type SchemaEngine } from './schemas.ts';
+import { changeSchema, listSchemas, readSchema, type SchemaEngine, updateSchema } from './schemas.ts';
 
 export interface BucketChanges {
   readonly bucket: string;
@@ -150,6 +150,11 @@ export async function missingColumns(engine: SchemaEngine, keys: Moved['keys']):
 /** Repeating the steps after an interruption does no harm. */
 export async function carry(engine: SchemaEngine, steps: readonly BucketChanges[]): Promise<void> {
   for (const { bucket, changes } of steps) await changeSchema(engine, bucket, changes);
+}
+
+/** Like `carry`, for the steps of an undo. */
+export async function carryBack(engine: SchemaEngine, steps: readonly BucketChanges[]): Promise<void> {
+  for (const { bucket, changes } of steps) await updateSchema(engine, bucket, (draft) => draft.revert(changes));
 }
 
 /** A schema that would exceed a bound, or that has a later format, stays as it is. */

@@ -12,7 +12,7 @@ import { inKeyOrder } from '../../base/engine/key-order.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { hasCode } from '../../shared/reads.ts';
-import { decode, encode, join, type Registers } from './registers.ts';
+import { decode, encode, join, type Registers, withUnseenDeclarations } from './registers.ts';
 
 export type RegisterEngine = Pick<Engine, 'execute' | 'clock'>;
 
@@ -44,7 +44,7 @@ export async function readRegisters(engine: RegisterEngine, name: KeyName, acces
     return { siblings: [], context: '' };
   });
   const versions = siblings.map(({ value }) => value && decode(Buffer.from(value).toString()));
-  const registers = join(versions.filter((version) => typeof version === 'object'));
+  const registers = withUnseenDeclarations(join(versions.filter((version) => typeof version === 'object')));
   return { registers, context, siblings, hasLaterFormat: versions.includes('later') };
 }
 

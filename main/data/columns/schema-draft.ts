@@ -63,6 +63,17 @@ export class SchemaDraft {
     return undo;
   }
 
+  /** Like `change`, for an undo. A column that it removes returns if another device has declared it apart. */
+  revert(changes: readonly SchemaChange[]): void {
+    const fields = (): string[] => this.#schema.columns.map(({ field }) => field);
+    const before = fields();
+    this.change(changes);
+    for (const field of missing(before, fields())) {
+      const path = ['column', field, 'undone'];
+      this.#registers.set(pathKey(path), { path, stamp: this.#stampOf(['column', field]), value: true });
+    }
+  }
+
   replace(lists: Partial<TableSchema>): void {
     this.#become({ ...this.#schema, ...lists }, undefined);
   }
@@ -131,10 +142,16 @@ export class SchemaDraft {
     if (before === after) return;
     const old = new Map(before.map((item) => [idOf(list, item), item]));
     const ids = after.map((item) => idOf(list, item));
-    for (const id of missing([...old.keys()], ids)) this.#write([list, id], null);
+    for (const id of missing([...old.keys()], ids)) this.#remove(list, id);
     for (const item of after) this.#writeItem(list, old.get(idOf(list, item)), item);
     const placeOf = (id: string) => (id !== moved && old.has(id) ? this.#place([list, id, 'place']) : undefined);
     for (const [id, place] of newPlaces(ids, placeOf)) this.#write([list, id, 'place'], place, !old.has(id));
+  }
+
+  #remove(list: List, id: string): void {
+    this.#write([list, id], null);
+    for (const { path, value } of this.#registers.values())
+      if (path[0] === list && path[1] === id && path[2] === 'declared' && value !== null) this.#write(path, null);
   }
 
   #writeItem(list: List, old: Item | undefined, item: Item): void {
@@ -155,6 +172,7 @@ export class SchemaDraft {
       for (const { path, value } of this.#registers.values())
         if (path[0] === list && path[1] === id && value !== null) this.#write(path, null);
     this.#write([list, id], true);
+    if (old === undefined && list === 'column') this.#write([list, id, 'declared', `${this.#stampOf([list, id])}`], true);
     for (const name of changed) {
       const value = after.get(name) ?? null;
       const isInferred =
@@ -192,6 +210,10 @@ export class SchemaDraft {
           if (stored !== undefined && value !== undefined && JSON.stringify(stored.value) !== JSON.stringify(value))
             this.#registers.set(key, { ...stored, stamp: stored.stamp + 1, value });
         }
+  }
+
+  #stampOf(path: Path): number {
+    return this.#registers.get(pathKey(path))?.stamp ?? 0;
   }
 
   #place(path: Path): number | undefined {

@@ -27,6 +27,7 @@ import {
 } from './marks.ts';
 import { addMove, isFollowedIn, readMoves, type Move, type MovePorts } from './move-log.ts';
 import { stayOf } from './origin.ts';
+import { hasRivalDeletion } from './rival-deletions.ts';
 import { DEPARTED, isLive, writeStep, type Step } from './writes.ts';
 
 export interface MoveOptions {
@@ -43,7 +44,12 @@ export async function moveKey(
   to: KeyName,
   { folder, marks = EMPTY_CONTEXT }: MoveOptions = {},
 ): Promise<void> {
-  const [source, target] = await Promise.all([readSource(ports, from), ports.keys.read(to)]);
+  let [source, target] = await Promise.all([readFollowed(ports, from), ports.keys.read(to)]);
+  // The copy would replace a late deletion at the new key, which may be a deletion of this very record.
+  if (folder !== undefined && needsFollowing(target)) {
+    target = await readFollowed(ports, to);
+    source = await readFollowed(ports, from);
+  }
   const begun = await unfinished(ports, from, source, target);
   if (begun !== undefined) return finish(ports, begun, source, target);
   const live = source.siblings.filter(isLive);
@@ -53,6 +59,10 @@ export async function moveKey(
   if (target.siblings.some(isLive)) throw new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken'));
   if (live.length > 1 && ports.settingsOf(to.bucket).resolution === 'lww')
     throw new ApiError('HAS_SIBLINGS', t.phrase('moveWouldDropSiblings'));
+  const here = { name: from, siblings: source.siblings };
+  for (const other of folder === undefined ? [] : [here, { name: to, siblings: target.siblings }])
+    if (await hasRivalDeletion(ports, here, other))
+      throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
   const context = covering(source.siblings);
   const log = logOf(from);
   const id = hashOf(
@@ -120,11 +130,11 @@ export async function hasArrived(ports: MovePorts, from: KeyName, to: KeyName): 
  * Late edits of a note that left this key earlier must follow that note, not this move. The result has a base only if
  * its siblings are one note.
  */
-async function readSource(ports: MovePorts, from: KeyName): Promise<ReadOutcome> {
-  const read = await ports.keys.read(from);
+async function readFollowed(ports: MovePorts, name: KeyName): Promise<ReadOutcome> {
+  const read = await ports.keys.read(name);
   if (!needsFollowing(read)) return read;
-  if (!isFollowedIn(ports, from.bucket)) return { ...read, base: undefined };
-  const followed = await followMoves(ports, from, read);
+  if (!isFollowedIn(ports, name.bucket)) return { ...read, base: undefined };
+  const followed = await followMoves(ports, name, read);
   if (followed.state === 'waiting') throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
   return followed.state === 'one-note' ? followed.read : { ...followed.read, base: undefined };
 }

@@ -212,6 +212,9 @@ export class Model {
       const folderAtMove = (thing: string): string => {
         const placings = this.events(thing, 'create', 'move', 'carry');
         if (isEnded || placings.some((one) => one.kind === 'move' && !saw(move, one))) return '';
+        // The undo of an earlier move takes back only the things of that move.
+        const isUndo = (one: Event): boolean => !this.folderMoves.some(({ step }) => step === one.step);
+        if (placings.some((one) => one.kind === 'carry' && isUndo(one) && saw(one, move))) return '';
         const first = placings[0]!;
         const carried = placings.find(({ step }) => step === move.step);
         // A thing that is created after a move of its folder is under the old name on purpose.

@@ -233,6 +233,31 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     1,
     '1 ada create shop/N1.md; 2 ada create shop/N2.md; 5 ben mirror shop; 6 ben separate; 7 ada delete t1; 8 ada move-bucket shop/ yard/',
   ],
+  [
+    'a forwarded key does not take along the deletion of a rival copy at its key',
+    12,
+    '1 ada create office/a/N1.json; 3 cleo create office/a/N3.json; 7 ben separate; 13 cleo move-bucket office/ attic/; 18 ben move-bucket office/ yard/; 19 ada move-bucket attic/ yard/; 21 cleo delete t3; 24 ada undo 19',
+  ],
+  [
+    'a forwarded key does not replace the deletion of a rival copy',
+    21,
+    '2 ben create shop/a/N2.md; 8 ben separate; 9 ben empty-trash; 14 ada move-bucket shop/ attic/; 15 ben move-bucket shop/ office/; 17 cleo separate; 22 ben undo 15; 31 cleo delete t2; 32 ada delete t2; 36 ben back-up; 40 cleo separate',
+  ],
+  [
+    'a key that is forwarded to its former key does not replace its late deletion',
+    1,
+    '1 ada create shop/N1.md; 2 ada create attic/N2.md; 5 ben separate; 6 cleo separate; 7 ada move-bucket shop/ attic/; 8 ben move-bucket attic/ shop/; 9 cleo delete t1',
+  ],
+  [
+    'the undo of an earlier move of a bucket takes back only its own keys',
+    25,
+    '3 ada create office/N3.json; 14 ada move-bucket office/ attic/; 18 cleo move-bucket attic/ yard/; 35 cleo move-bucket yard/ office/; 36 ben create office/N36.json; 37 ben move-bucket office/ attic/; 40 ada undo 14',
+  ],
+  [
+    'the undo of a move keeps the columns that another move has brought apart',
+    14,
+    '3 ben create office/N3.json; 5 ben move-bucket office/ yard/; 9 ada separate; 10 cleo move-bucket yard/ attic/; 12 ada move t3 attic/N8.json; 22 ada undo 12',
+  ],
   ['a backup brings the lww key back', 1, '5 ada put-lww; 6 ada back-up; 7 ada put-lww; 8 ada bring-back 6'],
   [
     'a rival copy that has met the winner at one key takes no edit from it',
