@@ -57,4 +57,4 @@ export { keyRef, partitionOfKey } from './ring/position.ts';
 export { TOKENS_PER_WEIGHT } from './ring/virtual-nodes.ts';
 export type { CollectionSnapshot as ReapingSnapshot } from './tombstones/tombstone-collector.ts';
 export type { WritesSnapshot } from './writes/confirmations.ts';
-export { contextOfToken, foreignActor, foreignContext } from './writes/client-context.ts';
+export { contextOfToken, dotInToken, foreignActor, foreignContext } from './writes/client-context.ts';

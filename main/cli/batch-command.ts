@@ -11,7 +11,7 @@ import { showName, table } from './table.ts';
 type Item = BatchResult[keyof BatchResult][number];
 
 /** The command ends with the first of these codes that any key has. */
-const WORST_FIRST: readonly ExitCode[] = [5, 1, 4, 3, 2];
+const WORST_FIRST: readonly ExitCode[] = [5, 1, 4, 6, 3, 2];
 const VALUE_CHARS_MAX = 60;
 
 export async function batch(call: Invocation): Promise<ExitCode> {

@@ -2,6 +2,7 @@
 import { defineCommand, type Command } from './command.ts';
 
 const READING = ['r', 'sloppy', 'timeout-ms'] as const;
+const CONDITIONS = ['if-match', 'if-absent'] as const;
 const WRITING = ['write-id', 'w', 'fallback', 'sloppy', 'timeout-ms'] as const;
 
 export const COMMANDS: readonly Command[] = [
@@ -15,7 +16,7 @@ export const COMMANDS: readonly Command[] = [
   defineCommand('put', {
     words: 'BUCKET KEY VALUE|-',
     does: 'write a value; - reads it from standard input',
-    options: ['file', 'type', 'context', ...WRITING],
+    options: ['file', 'type', 'context', ...CONDITIONS, ...WRITING],
     more: `A value of several words stands in quotes. One that begins like an option goes after "--":
   ringleaf put stock temperature -5
   ringleaf put notes flag -- --verbose
@@ -27,7 +28,7 @@ Each put prints the context for the next one; "ringleaf resolve" replaces all va
   defineCommand('patch', {
     words: 'BUCKET KEY',
     does: 'change fields of a record',
-    options: ['set', 'unset', 'add', ...WRITING],
+    options: ['set', 'unset', 'add', ...CONDITIONS, ...WRITING],
     load: async () => (await import('./key-commands.ts')).patch,
   }),
   defineCommand('batch', {
@@ -68,7 +69,7 @@ Each key succeeds or fails on its own. --json prints the values in full.`,
   defineCommand('del', {
     words: 'BUCKET KEY',
     does: 'delete the one value that is there; several are shown instead',
-    options: ['context', 'r', ...WRITING],
+    options: ['context', 'r', ...CONDITIONS, ...WRITING],
     load: async () => (await import('./key-commands.ts')).del,
   }),
   defineCommand('undelete', {

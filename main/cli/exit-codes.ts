@@ -2,9 +2,9 @@ import type { ApiErrorBody, ErrorCode } from '../contract/error-code.ts';
 
 /**
  * 0: success. 1: wrong usage. 2: not found. 3: several siblings. 4: temporary failure, such as no quorum. 5: no member
- * is running, or it has no team.
+ * is running, or it has no team. 6: the condition of a write is false.
  */
-export type ExitCode = 0 | 1 | 2 | 3 | 4 | 5;
+export type ExitCode = 0 | 1 | 2 | 3 | 4 | 5 | 6;
 
 /** The type requires an entry for every error code. */
 const BY_ERROR: Readonly<Record<ErrorCode, ExitCode>> = {
@@ -15,6 +15,7 @@ const BY_ERROR: Readonly<Record<ErrorCode, ExitCode>> = {
   FORBIDDEN: 1,
   NOT_FOUND: 2,
   METHOD_NOT_ALLOWED: 1,
+  PRECONDITION_FAILED: 6,
   VALUE_TOO_LARGE: 1,
   CONTEXT_REQUIRED: 1,
   OVERLOADED: 4,

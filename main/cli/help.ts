@@ -64,7 +64,8 @@ export const usageOf = ({ name, words }: Pick<Command, 'name' | 'words'>): strin
 export const OVERVIEW = `${usageOf({ name: 'start', words: '[options]' }).padEnd(COLUMN)}run a member
 ${COMMANDS.map((command) => `${usageOf(command).padEnd(COLUMN - 1)} ${command.does}\n`).join('')}
 Everywhere: --data-dir DIR, --team NAME, --json. "ringleaf COMMAND --help" has the options of a command.
-Exit codes: 0 done, 1 wrong use, 2 not found, 3 several siblings, 4 not possible now, 5 no member runs there.
+Exit codes: 0 done, 1 wrong use, 2 not found, 3 several siblings, 4 not possible now, 5 no member runs there,
+6 the condition of a write is false.
 `;
 
 /** Suggests the command for a common synonym or a typo. */

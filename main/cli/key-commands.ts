@@ -120,8 +120,9 @@ export async function undelete(call: Invocation): Promise<ExitCode> {
   return 0;
 }
 
-/** Without `--context`, deletes a single value, but only prints several siblings. */
+/** Without `--context` or a condition, deletes a single value, but only prints several siblings. */
 export async function del(call: Invocation): Promise<ExitCode> {
+  if (call.has('if-match') || call.has('if-absent')) return remove(call, call.option('context'));
   const context = await seenContext(
     call,
     'nothing was deleted, because there are several values: "ringleaf resolve" replaces them by one, --context CONTEXT deletes them all',
@@ -327,7 +328,7 @@ async function writeAgain(call: Invocation, version: Sibling, context: string, t
   return write(call, record, context, storedType);
 }
 
-async function remove(call: Invocation, context: string): Promise<ExitCode> {
+async function remove(call: Invocation, context: string | undefined): Promise<ExitCode> {
   return sendWrite(call, {
     method: 'DELETE',
     path: keyPath(call),
@@ -343,8 +344,9 @@ async function sendWrite(
   send: (ask: MemberRequest) => Promise<WriteResult> = call.client.json,
 ): Promise<ExitCode> {
   const id = call.option('write-id') ?? randomUUID();
+  const headers = { ...ask.headers, ...conditionsOf(call), 'idempotency-key': id };
   try {
-    return printWritten(call, await send({ ...ask, headers: { ...ask.headers, 'idempotency-key': id } }));
+    return printWritten(call, await send({ ...ask, headers }));
   } catch (error) {
     const isInDoubt =
       error instanceof ConnectionLost || (error instanceof CliError && error.api?.code === 'QUORUM_UNREACHABLE');
@@ -352,6 +354,16 @@ async function sendWrite(
       call.warn(`some devices may have it all the same. To try again, add --write-id ${id}: then it is one write`);
     throw error;
   }
+}
+
+/** A shell removes the quotes of a pasted tag, so they are optional. */
+function conditionsOf(call: Invocation): MemberRequest['headers'] {
+  const tag = call.option('if-match');
+  if (tag !== undefined && !/^[ -~]+$/.test(tag)) throw new CliError(1, '--if-match: not an etag');
+  return {
+    'if-match': tag === undefined || tag === '*' || tag.includes('"') ? tag : `"${tag}"`,
+    'if-none-match': call.has('if-absent') ? '*' : undefined,
+  };
 }
 
 /** Omits the charset for a large text, because only its start has been checked. */
@@ -368,9 +380,9 @@ function headOf(value: Uint8Array | LargeBody): Uint8Array {
 }
 
 function printWritten(call: Invocation, answer: WriteResult): ExitCode {
-  return call.print(answer, ({ acks, needed, copies, siblings, context }) => {
+  return call.print(answer, ({ acks, needed, copies, siblings, context, etag }) => {
     const more = siblings > 1 ? `; the key has ${siblings} siblings: ringleaf resolve` : '';
-    return `kept by ${acks} (${needed} needed), ${copies.filter(({ durable }) => durable).length} durable${more}\ncontext ${context}\n`;
+    return `kept by ${acks} (${needed} needed), ${copies.filter(({ durable }) => durable).length} durable${more}\ncontext ${context}\n${etag === undefined ? '' : `etag ${etag}\n`}`;
   });
 }
 

@@ -23,6 +23,8 @@ export const OPTIONS = {
   dir: { value: 'DIR', help: 'a new or empty folder for the files' },
   from: { value: 'FOLDER', help: 'a backup of a data folder, or of a store in one, on which no member runs' },
   context: { value: 'C', help: 'replace exactly what was read with this context' },
+  'if-match': { value: 'TAG', help: 'only if the value has this etag, from "get --json"; * means any value' },
+  'if-absent': { help: 'only if the key has no value' },
   'write-id': { value: 'ID', help: 'tries a write again that failed with exit code 4: the same ID makes it one write' },
   w: { value: 'W', help: 'copies to wait for: a number, one, quorum, all, any' },
   r: { value: 'R', help: 'copies to ask: a number, one, quorum, all' },

@@ -28,6 +28,9 @@ const HARMLESS = new Set<OptionName>([
   'bring-back',
 ]);
 
+/** Ignoring one of these would make a write that the user has ruled out. */
+const BINDING = new Set<OptionName>(['dry-run', 'if-match', 'if-absent']);
+
 /** @throws CliError (exit 1) if ignoring an option could widen the command's effect. */
 export function checkStrayOptions(command: Command, call: Invocation): void {
   const { name, options, harmless = [] } = command;
@@ -35,7 +38,7 @@ export function checkStrayOptions(command: Command, call: Invocation): void {
   const isBulk = command.isBulk === true || command.isBulk?.(call) === true;
   const isHarmless = (option: OptionName): boolean =>
     HARMLESS.has(option) || harmless.includes(option) || repeatsWord(command, call, option);
-  const narrowing = stray.find((option) => option === 'dry-run' || (isBulk && !isHarmless(option)));
+  const narrowing = stray.find((option) => BINDING.has(option) || (isBulk && !isHarmless(option)));
   if (narrowing !== undefined) throw new CliError(1, `"${name}" has no --${narrowing}; nothing was done`);
   for (const option of stray)
     call.warn(`"${name}" has no --${option}, and goes on without it${hintOf(command, option)}`);

@@ -68,8 +68,8 @@ function* chunksOf(items: readonly Item[]): Generator<readonly Encoded[]> {
   if (chunk.length > 0) yield chunk;
 }
 
-function fieldsOf({ key, value, contentType, context, writeId }: Write): BatchPut | BatchDelete {
-  const fields = { key, writeId, ...(context !== '' && { context }) };
+function fieldsOf({ value, contentType, context, ...rest }: Write): BatchPut | BatchDelete {
+  const fields = { ...rest, ...(context !== '' && { context }) };
   if (value === undefined) return fields;
   const encoding = isUtf8(value) ? 'utf8' : 'base64';
   return { ...fields, value: value.toString(encoding), encoding, contentType };

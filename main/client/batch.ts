@@ -5,7 +5,16 @@ import type { Operation } from './connection.ts';
 import type { Contexts, Use } from './contexts.ts';
 import { keyFailure } from './error-kinds.ts';
 import { absent, valueOf, withWriteId, writtenOf, type Found, type Keys } from './keys.ts';
-import type { Batch, BatchResults, GetOptions, Settled, WriteIdentity, WriteOptions, Written } from './types.ts';
+import type {
+  Batch,
+  BatchResults,
+  Conditions,
+  GetOptions,
+  Settled,
+  WriteIdentity,
+  WriteOptions,
+  Written,
+} from './types.ts';
 
 export interface BatchRun<T> {
   readonly keys: Keys<T>;
@@ -14,7 +23,7 @@ export interface BatchRun<T> {
   readonly operation: Operation;
 }
 
-type Wanted = WriteIdentity & { readonly key: string; readonly value: Buffer | undefined };
+type Wanted = WriteIdentity & Conditions & { readonly key: string; readonly value: Buffer | undefined };
 
 export async function runBatch<T>(
   run: BatchRun<T>,
@@ -66,7 +75,7 @@ async function getAll<T>(
 ): Promise<BatchResults<T>['gets']> {
   const items = names.map((key): Item => ({ list: 'gets', key }));
   const uses = new Map([...new Set(ids)].map((id) => [id, contexts.read(id)]));
-  const results: Settled<{ readonly value: T | undefined }>[] = [];
+  const results: BatchResults<T>['gets'][number][] = [];
   const seen = new Map<string | undefined, string>();
   try {
     await sendAll(keys, items, options, operation);
@@ -78,7 +87,9 @@ async function getAll<T>(
           options,
           operation,
         );
-        results.push({ key, ok: true, value: await valueOf(key, entry, options.resolve) });
+        const { etag } = entry;
+        const value = await valueOf(key, entry, options.resolve);
+        results.push({ key, ok: true, value, ...(etag !== undefined && { etag }) });
         seen.set(ids[index], entry.context);
       } catch (error) {
         operation.signal.throwIfAborted();

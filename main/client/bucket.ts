@@ -6,7 +6,7 @@ import type { Contexts } from './contexts.ts';
 import { valueOf, type Keys } from './keys.ts';
 import { list } from './list.ts';
 import type { Turns } from './turns.ts';
-import type { Bucket, BucketOptions, WriteIdentity, WriteOptions, Written } from './types.ts';
+import type { Bucket, BucketOptions, Conditions, WriteIdentity, WriteOptions, Written } from './types.ts';
 import { watch } from './watch.ts';
 
 export function bucketOf<T>(keys: Keys<T>, contexts: Contexts, turns: Turns, defaults: BucketOptions<T>): Bucket<T> {
@@ -22,7 +22,7 @@ export function bucketOf<T>(keys: Keys<T>, contexts: Contexts, turns: Turns, def
   async function write(
     key: string,
     value: Buffer | undefined,
-    options: WriteOptions & WriteIdentity,
+    options: WriteOptions & WriteIdentity & Conditions,
     operation: Operation,
   ): Promise<Written> {
     const contentType = options.contentType ?? codec.contentType;

@@ -5,7 +5,7 @@ import { checkText } from './codecs.ts';
 import type { Contexts, Use } from './contexts.ts';
 import { RingleafError } from './error.ts';
 import type { Write } from './keys.ts';
-import type { WriteIdentity } from './types.ts';
+import type { Conditions, WriteIdentity } from './types.ts';
 
 /** Identifies a key as the member does, which normalizes names. @throws TypeError */
 export function idOf(bucket: string, key: string): string {
@@ -20,12 +20,15 @@ export function beginWrite(
   contexts: Contexts,
   bucket: string,
   wanted: Pick<Write, 'key' | 'value' | 'contentType'>,
-  { context, writeId = randomUUID() }: WriteIdentity,
+  { context: given, writeId = randomUUID(), ifMatch, ifAbsent }: WriteIdentity & Conditions,
 ): { readonly write: Write; readonly use: Use } {
   const id = idOf(bucket, wanted.key);
+  const conditions = { ...(ifMatch !== undefined && { ifMatch }), ...(ifAbsent === true && { ifAbsent }) };
+  const isConditional = Object.keys(conditions).length > 0;
+  const context = given ?? (isConditional ? '' : undefined);
   const use = context === undefined ? contexts.write(id) : { ...contexts.writeApart(id), context };
-  if (wanted.value !== undefined || use.context !== '')
-    return { write: { ...wanted, context: use.context, writeId }, use };
+  if (wanted.value !== undefined || use.context !== '' || isConditional)
+    return { write: { ...wanted, ...conditions, context: use.context, writeId }, use };
   use.end();
   throw new RingleafError('CONTEXT_REQUIRED', `No version of "${wanted.key}" was read, so none can be deleted.`);
 }

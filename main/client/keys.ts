@@ -15,6 +15,8 @@ export interface Write {
   readonly contentType: string;
   readonly context: string;
   readonly writeId: string;
+  readonly ifMatch?: string;
+  readonly ifAbsent?: true;
 }
 
 export class Keys<T> {
@@ -41,7 +43,7 @@ export class Keys<T> {
   }
 
   async write(write: Write, { w, sloppy, timeoutMs, fallback }: WriteOptions, operation: Operation): Promise<Written> {
-    const { key, value, contentType, context, writeId } = write;
+    const { key, value, contentType, context, writeId, ifMatch, ifAbsent } = write;
     const request = {
       method: value === undefined ? 'DELETE' : 'PUT',
       path: this.#path(key),
@@ -49,6 +51,8 @@ export class Keys<T> {
       headers: {
         'idempotency-key': writeId,
         ...(context !== '' && { 'x-causal-context': context }),
+        ...(ifMatch !== undefined && { 'if-match': ifMatch }),
+        ...(ifAbsent && { 'if-none-match': '*' }),
         ...(value && { 'content-type': contentType }),
       },
       ...(value && { body: value }),
@@ -66,8 +70,8 @@ export class Keys<T> {
     for (const sibling of result.siblings) siblings.push(await this.#versionOf(key, sibling, options, operation));
     // An ancestor in another format must not make the key unreadable.
     const base = result.base && (await this.#versionOf(key, result.base, options, operation).catch(unlessBadValue));
-    const { context, baseIsOld = false, maybeStale = false } = result;
-    return { siblings, base, baseIsOld, context, maybeStale };
+    const { context, etag, baseIsOld = false, maybeStale = false } = result;
+    return { siblings, base, baseIsOld, context, ...(etag !== undefined && { etag }), maybeStale };
   }
 
   async #versionOf(key: string, sibling: Sibling, options: ReadOptions, operation: Operation): Promise<Version<T>> {
@@ -97,7 +101,7 @@ function readQuery({ r, sloppy, timeoutMs }: ReadOptions) {
   return { r, sloppy, timeoutMs };
 }
 
-export type Found = Pick<ReadResult, 'siblings' | 'context' | 'base' | 'baseIsOld' | 'maybeStale'>;
+export type Found = Pick<ReadResult, 'siblings' | 'context' | 'etag' | 'base' | 'baseIsOld' | 'maybeStale'>;
 
 /** Converts `NOT_FOUND` to a read without siblings, and throws any other error. */
 export function absent(error: unknown): Found {
@@ -114,8 +118,8 @@ export async function valueOf<T>(key: string, entry: Entry<T>, resolve?: Resolve
   throw new RingleafError('HAS_SIBLINGS', `"${key}" has ${values.length} siblings. Pass "resolve" to merge them.`);
 }
 
-export function writtenOf({ context, acks, needed, siblings }: Written): Written {
-  return { context, acks, needed, siblings };
+export function writtenOf({ context, etag, acks, needed, siblings }: Written): Written {
+  return { context, ...(etag !== undefined && { etag }), acks, needed, siblings };
 }
 
 /** Copies the error, because one failure can end many writes. */

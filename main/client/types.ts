@@ -64,6 +64,17 @@ export interface WriteIdentity {
   readonly writeId?: string | undefined;
 }
 
+/**
+ * If a condition is false, the write fails with `PRECONDITION_FAILED`. Otherwise it replaces the version that the member
+ * has compared, and needs no context. Writes through other members can still race.
+ */
+export interface Conditions {
+  /** The value must have this `etag`. `'*'` matches any value. */
+  readonly ifMatch?: string | undefined;
+  /** The key must have no value. */
+  readonly ifAbsent?: boolean | undefined;
+}
+
 /** Defaults for the calls of a bucket. */
 export interface BucketOptions<T> extends Omit<GetOptions<T> & WriteOptions, 'signal'> {}
 
@@ -96,12 +107,16 @@ export interface Entry<T> {
   readonly baseIsOld: boolean;
   /** Covers exactly `siblings`, or the deletion. */
   readonly context: string;
+  /** The tag for `ifMatch`. Absent if the key has no value, or has siblings. */
+  readonly etag?: string;
   /** Too few owners answered to rule out a later write. */
   readonly maybeStale: boolean;
 }
 
 export interface Written {
   readonly context: string;
+  /** After a conditional put: the tag of the written value. */
+  readonly etag?: string;
   readonly acks: number;
   readonly needed: number;
   /** More than 1 if the key also has versions that this write did not replace. */
@@ -126,8 +141,8 @@ export interface ListedKey {
 }
 
 export interface Batch<T> {
-  readonly puts?: readonly (WriteIdentity & { readonly key: string; readonly value: T })[];
-  readonly deletes?: readonly (string | (WriteIdentity & { readonly key: string }))[];
+  readonly puts?: readonly (WriteIdentity & Conditions & { readonly key: string; readonly value: T })[];
+  readonly deletes?: readonly (string | (WriteIdentity & Conditions & { readonly key: string }))[];
   readonly gets?: readonly string[];
 }
 
@@ -139,7 +154,7 @@ export type Settled<R> =
 export interface BatchResults<T> {
   readonly puts: readonly Settled<Written>[];
   readonly deletes: readonly Settled<Written>[];
-  readonly gets: readonly Settled<{ readonly value: T | undefined }>[];
+  readonly gets: readonly Settled<{ readonly value: T | undefined; readonly etag?: string }>[];
 }
 
 export interface WatchOptions extends RetryOptions {
@@ -158,9 +173,9 @@ export interface Bucket<T> {
   /** Returns all siblings and their context, and remembers nothing. */
   read(key: string, options?: ReadOptions): Promise<Entry<T>>;
   /** Replaces what this client last read or wrote. Other versions stay as siblings. */
-  put(key: string, value: T, options?: WriteOptions & WriteIdentity): Promise<Written>;
+  put(key: string, value: T, options?: WriteOptions & WriteIdentity & Conditions): Promise<Written>;
   /** Deletes what this client last read or wrote. */
-  delete(key: string, options?: WriteOptions & WriteIdentity): Promise<Written>;
+  delete(key: string, options?: WriteOptions & WriteIdentity & Conditions): Promise<Written>;
   /** Reads the key, calls `change` once, and writes and returns its result. Updates of one key run in turn. */
   update(
     key: string,

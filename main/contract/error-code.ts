@@ -9,6 +9,7 @@ export type ErrorCode =
   | 'FORBIDDEN'
   | 'NOT_FOUND'
   | 'METHOD_NOT_ALLOWED'
+  | 'PRECONDITION_FAILED'
   | 'VALUE_TOO_LARGE'
   | 'CONTEXT_REQUIRED'
   | 'OVERLOADED'
@@ -54,6 +55,6 @@ export interface ApiErrorBody {
   readonly context?: string;
   /** With `NEEDS_UPDATE`: ids of the members that have to be updated, or be online once. */
   readonly behind?: readonly string[];
-  /** With `NOT_FOUND` for a moved key: where its value is now. */
+  /** With `NOT_FOUND` or `PRECONDITION_FAILED` for a moved key: where its value is now. */
   readonly movedTo?: { readonly bucket: string; readonly key: string };
 }

@@ -5,17 +5,19 @@ import type { TypingWindow, Unsaved } from './typing.ts';
 
 export interface RecordCalls {
   get: (params: KeyName & ReadOptions) => ReadResult;
-  /** Without `context`, adds a sibling instead of overwriting. */
+  /** Without `context` or a condition, adds a sibling instead of overwriting. */
   put: (
     params: KeyName &
-      WriteOptions & {
+      WriteOptions &
+      Conditions & {
         readonly value: string;
         readonly encoding: Encoding;
         readonly contentType: string;
         readonly context?: string;
       },
   ) => WriteResult;
-  delete: (params: KeyName & WriteOptions & { readonly context: string }) => WriteResult;
+  /** Needs `context` or a condition. */
+  delete: (params: KeyName & WriteOptions & Conditions & { readonly context?: string }) => WriteResult;
   /** Writes, deletes and then reads up to 1,000 keys. Not atomic: each key has the result of a single request. */
   batch: (params: BatchParams) => BatchResult;
   /** Lists keys in the order of their bytes. A page may be short or empty and still have `next`. */
@@ -87,7 +89,8 @@ export interface RecordCalls {
   /** Changes fields of a JSON record. */
   patch: (
     params: KeyName &
-      WriteOptions & {
+      WriteOptions &
+      Conditions & {
         readonly fields: readonly FieldPatch[];
         /** Adds to numbers, after `fields` were changed. Concurrent additions all count. */
         readonly add?: readonly FieldAddition[];
@@ -178,6 +181,8 @@ export interface ReadResult {
   readonly context: string;
   /** Includes deletions. Empty if the key was never written; only deletions means "not found". */
   readonly siblings: readonly Sibling[];
+  /** The entity tag, with its quotes, for `ifMatch`. Absent unless the key has exactly one version, which is a value. */
+  readonly etag?: string;
   /** Newest retained version that all siblings descend from. */
   readonly base?: Sibling;
   /** Some siblings share a later ancestor than `base`. Compared with `base`, a reverted change looks like no change. */
@@ -211,8 +216,20 @@ export interface WriteOptions {
   readonly fallback?: boolean;
 }
 
+/** If a condition is false, the write fails with `PRECONDITION_FAILED`. Writes through other members can still race. */
+export interface Conditions {
+  /** The value must have one of these entity tags, written as in `If-Match`. `*` matches any value. */
+  readonly ifMatch?: string;
+  /** The value must have none of these entity tags, written as in `If-None-Match`. */
+  readonly ifNoneMatch?: string;
+  /** The key must have no value. The same as `ifNoneMatch: '*'`. */
+  readonly ifAbsent?: boolean;
+}
+
 export interface WriteResult {
   readonly context: string;
+  /** After a conditional put, or a conditional patch without `add`: the entity tag of the written version. */
+  readonly etag?: string;
   readonly acks: number;
   readonly needed: number;
   readonly copies: readonly CopyInfo[];
@@ -233,7 +250,7 @@ export interface BatchParams extends Omit<WriteOptions, 'writeId'>, Pick<ReadOpt
   readonly gets?: readonly string[];
 }
 
-export interface BatchPut {
+export interface BatchPut extends Conditions {
   readonly key: string;
   readonly value: string;
   /** Defaults to `utf8`. */
@@ -244,9 +261,9 @@ export interface BatchPut {
   readonly writeId?: string;
 }
 
-export interface BatchDelete {
+export interface BatchDelete extends Conditions {
   readonly key: string;
-  /** Without a context, the key fails with `CONTEXT_REQUIRED`. */
+  /** Without a context or a condition, the key fails with `CONTEXT_REQUIRED`. */
   readonly context?: string;
   readonly writeId?: string;
 }

@@ -93,7 +93,13 @@ export function isSameWrite(a: Attempt, b: Attempt): boolean {
 
 /** The recorded replaced writes with this id, regardless of their value. */
 function knownOf(siblings: readonly StoredSibling[], writeId: string): readonly ReplacedWrite[] {
-  const known = siblings.flatMap(({ replaced }) => replaced ?? []);
+  return writesWithId(
+    siblings.flatMap(({ replaced }) => replaced ?? []),
+    writeId,
+  );
+}
+
+export function writesWithId(known: readonly ReplacedWrite[], writeId: string): readonly ReplacedWrite[] {
   if (known.length === 0) return known;
   const id = idOf(hashOf(writeId));
   return known.filter(({ tag }) => idOf(tag) === id);

@@ -12,6 +12,8 @@ import type { CausalContext } from '../causality/causal-context.ts';
 import { compareRanges, EMPTY_CONTEXT, union } from '../causality/causal-context.ts';
 import type { Seal } from '../causality/context-token.ts';
 import { contextToken, readToken } from '../causality/context-token.ts';
+import { dotName } from '../causality/dot.ts';
+import { writesWithId } from '../causality/replaced-writes.ts';
 import type { ReplacedWrite } from '../causality/sibling.ts';
 import type { Refusal } from '../kernel/commands.ts';
 import { keyRef } from '../ring/position.ts';
@@ -85,6 +87,13 @@ export function parseBackupContext(reader: Reader, ref: KeyRef, token: string): 
 export function contextOfToken(bucket: BucketName, key: string, token: string): CausalContext {
   const reading = readToken(keyRef(bucket, key, 1), token, () => new Uint8Array());
   return reading.kind === 'context' ? reading.context : EMPTY_CONTEXT;
+}
+
+/** The dot of the write with this id, if the token of one of this member's own reads or writes lists it. */
+export function dotInToken(bucket: BucketName, key: string, token: string, writeId: string): string | undefined {
+  const reading = readToken(keyRef(bucket, key, 1), token, () => new Uint8Array());
+  const write = reading.kind === 'context' ? writesWithId(reading.writes, writeId).at(-1) : undefined;
+  return write && dotName(write.dot);
 }
 
 export function isRefused(seen: Seen | Refusal): seen is Refusal {

@@ -33,6 +33,7 @@ export default {
     HAS_SIBLINGS: 'Dieser Eintrag hat mehrere Versionen. Führen Sie sie zuerst zusammen.',
     KEY_EXISTS: 'Dieser Titel ist schon vergeben.',
     CHANGED_MEANWHILE: 'Es wurde inzwischen geändert oder verschoben.',
+    PRECONDITION_FAILED: 'Der Eintrag ist nicht im erwarteten Zustand.',
     INVITE_USED: 'Diese Einladung wurde schon verwendet. Bitten Sie um eine neue.',
     INVITER_UNREACHABLE:
       'Das einladende Gerät ist nicht erreichbar. Es muss eingeschaltet und im selben Netzwerk oder über einen Vermittler erreichbar sein.',

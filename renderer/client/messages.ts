@@ -30,6 +30,7 @@ export const t = translator('client', {
   HAS_SIBLINGS: 'This record has several versions. Merge them first.',
   KEY_EXISTS: 'This title is already taken.',
   CHANGED_MEANWHILE: 'It has been changed or moved since.',
+  PRECONDITION_FAILED: 'The record is not in the expected state.',
   INVITE_USED: 'This invitation was used already. Ask for a new one.',
   INVITER_UNREACHABLE:
     'The inviting device is not reachable. It has to be on, and in the same network or reachable through a relay.',

@@ -157,6 +157,10 @@ test('responses fit the document: keys, siblings and events', TIMEOUT, async () 
   await send(`GET ${plan}`, { headers: { range: 'bytes=1-2' }, status: 206 });
   await send(`GET ${plan}`, { headers: { range: 'bytes=99-' }, status: 416 });
   await send(`GET ${plan}`, { headers: { 'if-none-match': etag }, status: 304 });
+  await send(`PUT ${plan}`, { body: 'x', headers: { 'if-none-match': '*' }, status: 412 });
+  await send(`PUT ${plan}?w=all`, { body: 'Prune', headers: { ...markdown, 'if-match': etag } });
+  await send(`PATCH ${plan}`, { body: { set: { a: 1 } }, headers: { 'if-match': etag }, status: 412 });
+  await send(`DELETE ${plan}`, { headers: { 'if-match': etag }, status: 412 });
   const seen = { ...markdown, ...(await contextOf(plan)) };
   await send(`PUT ${NOTES}/keys/other`, { body: 'x', headers: seen, status: 400 });
   await send(`PUT ${plan}`, { body: 'Prune #garden', headers: seen });

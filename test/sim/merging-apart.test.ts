@@ -299,7 +299,7 @@ function windowOn(lab: Lab, name: string): WriteApi {
           ...(context !== '' && { context }),
         }),
       ),
-    delete: ({ context }) =>
+    delete: ({ context = '' }) =>
       written(lab.ask(name, { kind: 'put', bucket: 'notes', key: 'plan', value: undefined, contentType: '', context })),
   };
 }

@@ -16,6 +16,7 @@ import type {
   WriteOutcome,
 } from '../../../p2p/index.ts';
 import { unless } from '../disk/local-file.ts';
+import { type CountedRead, tagOfRead } from '../formats/entity-tags.ts';
 import { decodeManifest, fileFactsOf } from '../formats/manifest.ts';
 import type { Engine, MemberSnapshot } from './engine.ts';
 import { ApiError } from '../../contract/api-error.ts';
@@ -127,10 +128,12 @@ export function unreachableFacts(refusal: Extract<Refusal, { kind: 'unreachable'
   return { needed, acks, durable, ...(silent !== undefined && { silent }) };
 }
 
-export function toReadResult(outcome: ReadOutcome, whoIs: WhoIs): ReadResult {
+export function toReadResult(outcome: CountedRead, whoIs: WhoIs): ReadResult {
   const { context, siblings, base, isBaseOld, replies, needed, acks, isMaybeStale, away } = outcome;
+  const etag = tagOfRead(outcome);
   return {
     context,
+    ...(etag !== undefined && { etag }),
     siblings: siblings.map((sibling) => toSibling(asLastChanged(sibling), whoIs)),
     ...(base === undefined ? {} : { base: toSibling(asLastChanged(base), whoIs) }),
     ...(isBaseOld === true && { baseIsOld: true }),

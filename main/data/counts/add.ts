@@ -76,7 +76,7 @@ export async function prepareAddition(
   checkNumbers(target.text, additions);
   if (wanted.length === 0) return putOf(name, target, []);
 
-  const key = `${target.origins[0] ?? ''}/${hashOf(writeId)}`;
+  const key = entryKeyOf(target, writeId);
   const entry = await ports.keys.read({ bucket: COUNTS_BUCKET, key });
   const { attempts } = attemptsIn(entry);
   const [earlier] = attempts;
@@ -93,6 +93,25 @@ export async function prepareAddition(
   const attempt = { name, stay: target.stay, changes, by: ports.self, at: ports.clock.wallMs() };
   await writeEntry(ports, key, [attempt], entry.context);
   return putOf(name, target, [attempt]);
+}
+
+/** Whether a version in `read` includes the addition with this write id. */
+export async function hasAddition(
+  ports: MovePorts,
+  name: KeyName,
+  read: ReadOutcome,
+  writeId: string,
+): Promise<boolean> {
+  for (const version of read.siblings.filter(isLive)) {
+    const record = await counted(ports, name, version);
+    const { attempts } = attemptsIn(await ports.keys.read({ bucket: COUNTS_BUCKET, key: entryKeyOf(record, writeId) }));
+    if (attempts.some((one) => difference(netMovements([one]), record.movements).upper.size === 0)) return true;
+  }
+  return false;
+}
+
+function entryKeyOf({ origins }: Counted, writeId: string): string {
+  return `${origins[0] ?? ''}/${hashOf(writeId)}`;
 }
 
 /** Resolves a conflict in the ledger: cancels the later attempts in the record, and then joins the entries. */

@@ -1,6 +1,13 @@
 /** Changes counts and lists their movements with the member's engine, and deletes old entries of the ledger. */
 import { randomUUID } from 'node:crypto';
-import { COUNTS_BUCKET, difference, type IndexEntry, type Store, unionOf } from '../../../p2p/index.ts';
+import {
+  COUNTS_BUCKET,
+  difference,
+  type IndexEntry,
+  type ReadOutcome,
+  type Store,
+  unionOf,
+} from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { FieldAddition, KeyName, MovementInfo, PatchResult, WriteOptions } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -48,17 +55,18 @@ export class Counts {
     });
   }
 
-  /** Calls for one key must not overlap. @throws ApiError. */
+  /** Calls for one key must not overlap. @param base The read to build on. Default: a new one. @throws ApiError. */
   async add(
     { bucket, key, writeId = randomUUID(), ...options }: KeyName & WriteOptions,
     add: readonly FieldAddition[],
+    base?: ReadOutcome,
   ): Promise<PatchResult> {
     const { engine } = this.#init;
     const name = { bucket, key };
     const ports = this.#ports(withTimeLimit(engine, options));
     const additions = add.map(toAddition);
     const get = { kind: 'get', ...name, ...readOptionsOf(options) } as const;
-    const read = await readForWrite(options, (choice) => execute(engine, { ...get, ...choice }, 'read'));
+    const read = base ?? (await readForWrite(options, (choice) => execute(engine, { ...get, ...choice }, 'read')));
     if (read.siblings.some(isLive)) await this.#prepare(bucket);
     const put = await prepareAddition(ports, name, read, { additions, writeId });
     const write = await withFallback({ ...options, ...put }, async (command) =>

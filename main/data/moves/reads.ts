@@ -5,6 +5,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { execute, readKey, toHistoryResult, toReadResult, whoIn } from '../../base/engine/outcomes.ts';
 import { withTimeLimit } from '../../base/engine/time-limit.ts';
+import type { CountedRead } from '../../base/formats/entity-tags.ts';
 import { hasMovements } from '../../base/formats/movements.ts';
 import { aligned, alignedDeleted, alignedRead, counted, needsAligning } from './counted.ts';
 import { contextOf, hasQuestions } from './marks.ts';
@@ -24,24 +25,25 @@ export function movePortsOf(engine: Pick<Engine, 'execute' | 'clock' | 'bucketSe
 }
 
 /** Reads a key. Concurrent changes of counts are added up, before any member has merged them. */
-export async function readCounted(engine: Engine, params: Params<'get'>): Promise<ReadOutcome> {
+export async function readCounted(engine: Engine, params: Params<'get'>): Promise<CountedRead> {
   const read = await readKey(engine, params);
   return needsAligning(read) ? withCounts(withTimeLimit(engine, params), params, read) : read;
 }
 
 /** Returns the read unchanged if members do not merge in this bucket, or if a move is still arriving. */
-export async function withCounts(engine: Engine, { bucket, key }: KeyName, read: ReadOutcome): Promise<ReadOutcome> {
+export async function withCounts(engine: Engine, { bucket, key }: KeyName, read: ReadOutcome): Promise<CountedRead> {
   if (!needsAligning(read)) return read;
   const ports = movePortsOf(engine);
   if (!isFollowedIn(ports, bucket)) return read;
   const aligned = await alignedRead(ports, { bucket, key }, read).catch(() => undefined);
   if (aligned?.sum === undefined) return aligned?.read ?? read;
   const { rounds: _, isBaseOld: __, ...rest } = read;
-  return { ...rest, siblings: [aligned.sum.version], base: undefined, withHidden: contextOf(read) };
+  const summed = read.siblings.map(({ dot }) => dot);
+  return { ...rest, siblings: [aligned.sum.version], base: undefined, withHidden: contextOf(read), summed };
 }
 
 /** Converts a read, and adds where the key's note went. A log that cannot be read does not fail the read. */
-export async function withMoves(engine: Engine, params: Params<'get'>, read: ReadOutcome): Promise<ReadResult> {
+export async function withMoves(engine: Engine, params: Params<'get'>, read: CountedRead): Promise<ReadResult> {
   if (!read.siblings.some((one) => isDeparture(one) || hasQuestions(one.past)))
     return toReadResult(read, whoIn(engine));
   const ports = movePortsOf(withTimeLimit(engine, params));

@@ -2,19 +2,29 @@
 import * as v from 'valibot';
 import { BATCH_KEYS_MAX } from '../../../p2p/bounds.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import { bucket, optional, quorum, writeOptions } from '../../base/formats/schemas.ts';
+import { bucket, flag, optional, quorum, writeOptions } from '../../base/formats/schemas.ts';
 import { tooLarge } from '../../base/formats/values.ts';
 
 export const BATCH_BYTES_MAX = 16 * 1024 * 1024;
 export const BATCH_LISTS = ['puts', 'deletes', 'gets'] as const;
 
 const anyText = v.string();
-const identified = { key: anyText, context: optional(anyText), writeId: optional(anyText) };
+const identified = {
+  key: anyText,
+  context: optional(anyText),
+  writeId: optional(anyText),
+  ifMatch: optional(anyText),
+  ifNoneMatch: optional(anyText),
+  ifAbsent: flag,
+};
 const put = v.strictObject(
   { ...identified, value: anyText, encoding: optional(v.picklist(['utf8', 'base64'])), contentType: optional(anyText) },
-  'a put is an object with only key, value, encoding, contentType, context and writeId',
+  'a put is an object with only key, value, encoding, contentType, context, writeId, ifMatch, ifNoneMatch and ifAbsent',
 );
-const deletion = v.strictObject(identified, 'a delete is an object with only key, context and writeId');
+const deletion = v.strictObject(
+  identified,
+  'a delete is an object with only key, context, writeId, ifMatch, ifNoneMatch and ifAbsent',
+);
 const { writeId: _, ...options } = writeOptions;
 
 export const batchParams = v.strictObject({

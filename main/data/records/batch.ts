@@ -18,13 +18,16 @@ import { inBatches } from '../../base/engine/batches.ts';
 import { engineOf } from '../../base/engine/call.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
-import { writeKey, type WriteHost } from '../files/calls.ts';
+import type { WriteHost } from '../files/calls.ts';
+import { Semaphore } from '../files/semaphore.ts';
+import { tagList } from '../../base/formats/entity-tags.ts';
 import { typeOfName } from '../../base/formats/name-type.ts';
 import { toKey } from '../../base/formats/names.ts';
-import { checkContext, checkWriteId } from '../../base/formats/schemas.ts';
+import { checkContext, checkParams, checkWriteId } from '../../base/formats/schemas.ts';
 import { decodeValue, DEFAULT_CONTENT_TYPE, toContentType } from '../../base/formats/values.ts';
 import { readCounted, withMoves } from '../moves/reads.ts';
 import { BATCH_BYTES_MAX } from './batch-params.ts';
+import { isConditional, putKey, requireConditions } from './conditions.ts';
 import { contextRequired, deleteKey } from './delete-key.ts';
 import { missingKey } from './missing-key.ts';
 import { rethrowWithAdvice } from './read-advice.ts';
@@ -45,9 +48,13 @@ export async function runBatch(host: WriteHost, params: BatchParams): Promise<Ba
   const engine = inBatches(engineOf(host));
   const batching = { engine: () => engine, session: host.session };
   const writing = { ...shared, ...(w !== undefined && { w }), ...(fallback !== undefined && { fallback }) };
+  // A conditional write holds its read in memory, and waits in the queue of `host` with the single requests.
+  const reads = new Semaphore(UNSIZED_KEYS);
+  const run = <T>(item: BatchDelete, write: (through: WriteHost) => Promise<T>): Promise<T> =>
+    isConditional(item) ? reads.take(() => write(host)) : write(batching);
   const written = await Promise.all([
-    ...puts.map((item) => putOne(batching, writing, item)),
-    ...deletes.map((item) => deleteOne(engine, writing, item)),
+    ...puts.map((item) => run(item, (through) => putOne(through, writing, item))),
+    ...deletes.map((item) => run(item, (through) => deleteOne(through, writing, item))),
   ]);
   checkAdmitted(written);
   const read = await getAll(engine, { ...shared, ...(r !== undefined && { r }) }, gets);
@@ -79,7 +86,8 @@ async function putOne(
         ? (typeOfName(key, isFile ? undefined : value) ?? DEFAULT_CONTENT_TYPE)
         : toContentType(item.contentType);
     const write = { key, contentType, ...options, ...identityOf(item) };
-    if (!isFile) return toWritten(item.key, await writeKey(host, write, value));
+    if (!isFile) return toWritten(item.key, await putKey(host, write, value));
+    if (isConditional(write)) await requireConditions(engineOf(host), write);
     const manifest = await host.session.files.uploads.store(
       {
         bucket: write.bucket,
@@ -92,30 +100,33 @@ async function putOne(
       },
       Readable.from([value]),
     );
-    return toWritten(item.key, await writeKey(host, { ...write, contentType: manifest.contentType }, manifest.value));
+    return toWritten(item.key, await putKey(host, { ...write, contentType: manifest.contentType }, manifest.value));
   } catch (error) {
     return toFailure(item.key, error);
   }
 }
 
 async function deleteOne(
-  engine: Engine,
+  host: WriteHost,
   options: InBucket<WriteOptions>,
   item: BatchDelete,
 ): Promise<BatchWritten | BatchFailure> {
   try {
-    const { context, ...identity } = identityOf(item);
-    if (context === undefined) throw contextRequired();
-    return toWritten(item.key, await deleteKey(engine, { ...options, key: toKey(item.key), context, ...identity }));
+    const identity = identityOf(item);
+    if (identity.context === undefined && !isConditional(identity)) throw contextRequired();
+    return toWritten(item.key, await deleteKey(host, { ...options, key: toKey(item.key), ...identity }));
   } catch (error) {
     return toFailure(item.key, error);
   }
 }
 
-function identityOf({ context, writeId }: BatchDelete): Pick<BatchDelete, 'context' | 'writeId'> {
+function identityOf({ context, writeId, ifMatch, ifNoneMatch, ifAbsent }: BatchDelete): Omit<BatchDelete, 'key'> {
   return {
     ...(context !== undefined && { context: checkContext(context, 'context') }),
     ...(writeId !== undefined && { writeId: checkWriteId(writeId, 'writeId') }),
+    ...(ifMatch !== undefined && { ifMatch: checkParams(tagList, ifMatch, 'ifMatch') }),
+    ...(ifNoneMatch !== undefined && { ifNoneMatch: checkParams(tagList, ifNoneMatch, 'ifNoneMatch') }),
+    ...(ifAbsent !== undefined && { ifAbsent }),
   };
 }
 
@@ -170,8 +181,8 @@ function sizeOf(item: BatchRead | BatchFailure): number {
   return size;
 }
 
-function toWritten(key: string, { context, acks, needed, copies, siblings, hereOnly }: WriteResult): BatchWritten {
-  return { key, status: hereOnly ? 202 : 200, context, acks, needed, copies, siblings };
+function toWritten(key: string, { hereOnly, ...written }: WriteResult): BatchWritten {
+  return { key, status: hereOnly ? 202 : 200, ...written };
 }
 
 /** @throws an unexpected error, which fails the whole batch and is logged. */

@@ -1,14 +1,16 @@
 /** Calls that read, write and list records, and that configure their buckets. */
+import { randomUUID } from 'node:crypto';
 import * as v from 'valibot';
 import { ALL_KEYS, isInternalBucket, type BucketSettings, type IndexEntry } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { BucketInfo, Api, Params, PatchResult } from '../../contract/index.ts';
+import { hasAddition } from '../counts/add.ts';
 import type { CountsHost } from '../counts/calls.ts';
 import { toAddition } from '../counts/counts.ts';
 import { execute, toConflictPage, toKeyPage } from '../../base/engine/outcomes.ts';
 import { requireAccess } from '../../base/engine/access.ts';
 import { defineCalls, engineOf } from '../../base/engine/call.ts';
-import { writeKey, type WriteHost } from '../files/calls.ts';
+import type { WriteHost } from '../files/calls.ts';
 import { fromCursor } from '../../base/formats/cursor.ts';
 import {
   bucket,
@@ -27,7 +29,6 @@ import {
   SETTINGS,
   timeoutMs,
   writeOptions,
-  writeParams,
 } from '../../base/formats/schemas.ts';
 import { encodeUnsaved, toTypingWindow, unsaved, windowName } from '../../base/formats/unsaved.ts';
 import { decodeValue } from '../../base/formats/values.ts';
@@ -37,6 +38,16 @@ import type { Clock } from '../../base/runtime/clock.ts';
 import type { AutoMerge } from './auto-merge.ts';
 import { batchParams, checkBatchSize } from './batch-params.ts';
 import { runBatch } from './batch.ts';
+import {
+  compare,
+  type Comparison,
+  conditionalParams,
+  conditions,
+  hasWrite,
+  isConditional,
+  putKey,
+  withTag,
+} from './conditions.ts';
 import { readCopies } from './copies.ts';
 import { contextRequired, deleteKey } from './delete-key.ts';
 import { answerEverywhere, beginBucket, everywhereOffer, isNewBucket } from '../folders/everywhere.ts';
@@ -44,8 +55,9 @@ import { keepFolder, madeFolders, removedFolders } from '../folders/made-folders
 import { readRows, recordPage } from './record-rows.ts';
 import { readSummaries } from './summaries.ts';
 import { inKeyOrder } from '../../base/engine/key-order.ts';
-import { fieldPatches, patch } from './patch.ts';
+import { fieldPatches, patch, patchWriteId } from './patch.ts';
 import { inBatches } from '../../base/engine/batches.ts';
+import { withTimeLimit } from '../../base/engine/time-limit.ts';
 import { listTitles } from '../folders/titles.ts';
 
 export type RecordsHost = WriteHost &
@@ -68,7 +80,7 @@ const namedKeys = list(key, NAMED_KEYS_MAX);
 const listing = { bucket, prefix: optional(prefix), after: optional(key), limit: optional(pageLimit) };
 
 export const putParams = v.strictObject({
-  ...writeParams.entries,
+  ...conditionalParams.entries,
   value: v.string(),
   encoding: v.picklist(['utf8', 'base64']),
 });
@@ -78,8 +90,8 @@ export function recordApi(host: WriteHost): Pick<Api, 'get' | 'put' | 'delete' |
   const engine = engineOf(host);
   return {
     get: async (params) => withMoves(engine, params, await readCounted(engine, params)),
-    put: ({ value, encoding, ...params }) => writeKey(host, params, decodeValue(value, encoding)),
-    delete: (params) => deleteKey(engine, params),
+    put: ({ value, encoding, ...params }) => putKey(host, params, decodeValue(value, encoding)),
+    delete: (params) => deleteKey(host, params),
     history: (params) => readHistory(engine, params),
   };
 }
@@ -102,7 +114,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
   delete: {
     needs: 'editor',
     precheck: requireContext,
-    params: v.strictObject({ ...keyName, ...writeOptions, context }),
+    params: v.strictObject({ ...keyName, ...writeOptions, ...conditions, context: optional(context) }),
     phone: true,
     handle: (host, params) => recordApi(host).delete(params),
   },
@@ -111,12 +123,14 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     params: v.strictObject({
       ...keyName,
       ...writeOptions,
+      ...conditions,
       fields: fieldPatches,
       add: optional(list(v.strictObject({ field: v.string(), amount: v.string() }), ADDITIONS_MAX)),
       seen: optional(v.strictObject({ text: v.string(), context: v.union([v.literal(''), context]) })),
     }),
     phone: true,
-    handle: (host, params) => inKeyOrder(host, params, () => patchAndAdd(host, params)),
+    handle: (host, params) =>
+      inKeyOrder(host, params, () => (isConditional(params) ? patchIf(host, params) : patchAndAdd(host, params))),
   },
   // See api/http/routes/batch.ts for the route.
   batch: {
@@ -336,20 +350,42 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
   },
 });
 
-/** The two writes are not atomic, but a retry completes them. */
-async function patchAndAdd(host: RecordsHost, { add = [], ...params }: Params<'patch'>): Promise<PatchResult> {
-  if (add.length === 0) return patch(recordApi(host), params);
+/** Patches the version that the conditions were compared with. */
+async function patchIf(host: RecordsHost, params: Params<'patch'>): Promise<PatchResult> {
+  const { ifMatch: _, ifNoneMatch: __, ifAbsent: ___, writeId = randomUUID(), ...rest } = params;
+  const { bucket, key, fields, add = [] } = params;
+  const engine = engineOf(host);
+  const comparison = await compare(engine, params);
+  const { stored, quorum, failure } = comparison;
+  const own = { bucket, key, writeId: patchWriteId(writeId, fields) };
+  const isRetry = async (): Promise<boolean> =>
+    fields.length > 0 || params.writeId === undefined
+      ? hasWrite(own, stored)
+      : hasAddition(movePortsOf(withTimeLimit(engine, params)), { bucket, key }, stored, writeId);
+  if (failure !== undefined && !(await isRetry())) throw failure;
+  const result = await patchAndAdd(host, { ...rest, ...quorum, writeId }, comparison);
+  return result.write === undefined || add.length > 0 ? result : { ...result, write: withTag(own, result.write) };
+}
+
+/** The two writes are not atomic, but a retry completes them. @param base The read that the first write builds on. */
+async function patchAndAdd(
+  host: RecordsHost,
+  { add = [], ...params }: Params<'patch'>,
+  base?: Comparison,
+): Promise<PatchResult> {
+  const api = { ...recordApi(host), ...(base && { get: () => Promise.resolve(base.shown) }) };
+  if (add.length === 0) return patch(api, params);
   const { fields, seen: _, ...write } = params;
   const names = [...fields, ...add.map(toAddition)].map(({ field }) => field);
   if (new Set(names).size < names.length) throw new ApiError('BAD_REQUEST', 'add: each field only once');
-  const set = fields.length === 0 ? [] : (await patch(recordApi(host), params)).applied;
-  const added = await host.session.counts.add(write, add);
+  const set = fields.length === 0 ? [] : (await patch(api, params)).applied;
+  const added = await host.session.counts.add(write, add, fields.length === 0 ? base?.stored : undefined);
   return { ...added, applied: [...set, ...added.applied] };
 }
 
 function requireContext(params: unknown): void {
-  if (typeof params === 'object' && params !== null && 'context' in params && params.context !== undefined) return;
-  throw contextRequired();
+  const given: Partial<Params<'delete'>> = typeof params === 'object' && params !== null ? params : {};
+  if (given.context === undefined && !isConditional(given)) throw contextRequired();
 }
 
 interface KeyRange {

@@ -66,7 +66,7 @@ export async function patch(api: Pick<Api, 'get' | 'put'>, params: Params<'patch
   const save = async (value: string, identity: unknown): Promise<PatchResult> => {
     const write = await api.put({
       ...options,
-      ...(options.writeId !== undefined && { writeId: digest([options.writeId, identity]) }),
+      ...(options.writeId !== undefined && { writeId: patchWriteId(options.writeId, identity) }),
       bucket,
       key,
       value,
@@ -91,8 +91,11 @@ export async function patch(api: Pick<Api, 'get' | 'put'>, params: Params<'patch
   }
 }
 
-function digest(parts: readonly unknown[]): string {
-  return createHash('sha256').update(JSON.stringify(parts)).digest('hex');
+/** The id under which the engine knows the write of a patch. */
+export function patchWriteId(writeId: string, identity: unknown): string {
+  return createHash('sha256')
+    .update(JSON.stringify([writeId, identity]))
+    .digest('hex');
 }
 
 function recordIn({ siblings: [only, ...others], context }: ReadResult): RecordVersion | undefined {

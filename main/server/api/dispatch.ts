@@ -1,5 +1,4 @@
 /** Runs the calls of all clients: validates the parameters, invokes the handler and records metrics. */
-import type { ReadOutcome } from '../../../p2p/index.ts';
 import { errorBody, fromDiskError } from '../../contract/api-error.ts';
 import type {
   Access,
@@ -15,10 +14,11 @@ import { toApiEvent } from '../../base/engine/outcomes.ts';
 import { requireAccess } from '../../base/engine/access.ts';
 import { engineOf, type Phone } from '../../base/engine/call.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { writeKey } from '../../data/files/calls.ts';
 import type { FileLinks } from '../../data/files/file-links.ts';
-import { checkParams, writeParams } from '../../base/formats/schemas.ts';
+import type { CountedRead } from '../../base/formats/entity-tags.ts';
+import { checkParams } from '../../base/formats/schemas.ts';
 import { readCounted, withMoves } from '../../data/moves/reads.ts';
+import { conditionalParams, putKey } from '../../data/records/conditions.ts';
 import type { Metrics } from '../status/metrics.ts';
 import { CALLS, type CallHost } from './calls.ts';
 import { expandTokens, packTokens } from './packed-tokens.ts';
@@ -56,7 +56,7 @@ export interface Dispatch {
 export interface BytesRead {
   /** The validated parameters. */
   readonly params: Params<'get'>;
-  readonly outcome: ReadOutcome;
+  readonly outcome: CountedRead;
   /** Converts the outcome to the result of `get`. */
   result(): Promise<ReadResult>;
 }
@@ -104,7 +104,7 @@ export function createDispatch(backend: Backend): Dispatch {
       }),
     write: (params, value) =>
       measured('put', () =>
-        withWholeTokens(checkParams(writeParams, params), (whole) => writeKey(backend, whole, value)),
+        withWholeTokens(checkParams(conditionalParams, params), (whole) => putKey(backend, whole, value)),
       ),
     engine,
     session: () => backend.session,

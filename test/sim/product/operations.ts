@@ -9,6 +9,7 @@ import { readKey } from '../../../main/shared/reads.ts';
 import { demand } from '../violation.ts';
 import { ACCESS_OPERATIONS } from './access.ts';
 import { COMMENT_OPERATIONS } from './comments.ts';
+import { CONDITIONAL_EDIT } from './conditions.ts';
 import { contentOf, DUE, edited, firstText, kindOf, thingIn } from './content.ts';
 import { backUp, checkAtRest, demandFiles, demandSame } from './laws.ts';
 import { folderOf, latest, type Moment, saw } from './model.ts';
@@ -33,6 +34,7 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
   },
   'reuse-title': { weight: 4, draw: (choose) => [choose.formerPlace()], run: (person, place) => person.create(place) },
   edit: { weight: 8, isBasic: true, draw: (choose) => [choose.thing()], run: (person, thing) => edit(person, thing) },
+  'edit-if-unchanged': CONDITIONAL_EDIT,
   resolve: {
     weight: 4,
     draw: (choose) => [choose.among(choose.person.view.filter((item) => item.isConflict).map(({ thing }) => thing))],

@@ -1,4 +1,5 @@
 /** Responds to a `GET` with one version's bytes, with support for ranges and conditional requests. */
+import { tagOfDot } from '../../../base/formats/entity-tags.ts';
 import { manifestOf } from '../../../base/formats/manifest.ts';
 import type { Files } from '../../../data/files/files.ts';
 import { rangeOf, type ByteRange } from './byte-range.ts';
@@ -32,31 +33,20 @@ interface Content {
 }
 
 /** The headers that describe a version. `writtenAt` is ISO 8601. */
-export function versionHeaders(version: Pick<Sibling, 'dot' | 'writtenBy' | 'writtenAt'>): RawHeaders {
-  return [
-    'ETag',
-    tagOf(version),
-    'Accept-Ranges',
-    'bytes',
-    'X-Written-By',
-    version.writtenBy,
-    'X-Written-At',
-    version.writtenAt,
-  ];
+export function versionHeaders(tag: string, version: Pick<Sibling, 'writtenBy' | 'writtenAt'>): RawHeaders {
+  return ['ETag', tag, 'Accept-Ranges', 'bytes', 'X-Written-By', version.writtenBy, 'X-Written-At', version.writtenAt];
 }
-
-const tagOf = ({ dot }: Pick<Sibling, 'dot'>): string => `"${dot}"`;
 
 /** @throws ApiError `QUORUM_UNREACHABLE` if a part is unavailable. A later failure aborts the response. */
 export async function sendContent(
   { request, response, method }: Exchange,
   sibling: Sibling,
   files: () => Files,
+  tag = tagOfDot(sibling.dot),
 ): Promise<void> {
   const { headers } = request;
   const content = contentOf(sibling, files);
-  const tag = tagOf(sibling);
-  const fixed = versionHeaders(sibling);
+  const fixed = versionHeaders(tag, sibling);
   for (let at = 0; at < fixed.length; at += 2) response.setHeader(fixed[at] ?? '', fixed[at + 1] ?? '');
   if (hasTag(headers['if-none-match'], tag)) {
     response.statusCode = 304;

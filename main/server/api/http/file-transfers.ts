@@ -11,7 +11,8 @@ import type { Dispatch } from '../dispatch.ts';
 import { discard, type Exchange } from './exchange.ts';
 import { toBucket, toKey } from '../../../base/formats/names.ts';
 import { type Asked, findVersion, type VersionedKey } from '../../../data/files/one-version.ts';
-import { checkParams, checkWriteId, writeParams } from '../../../base/formats/schemas.ts';
+import { checkParams, checkWriteId } from '../../../base/formats/schemas.ts';
+import { conditionalParams, isConditional, requireConditions } from '../../../data/records/conditions.ts';
 
 /** Uploads and downloads combined. Each uses about 3 MiB. */
 const FILES_AT_ONCE = 32;
@@ -42,7 +43,8 @@ export class FileTransfers {
   ): Promise<EncodedManifest> {
     try {
       // Validate the final write first, so that an invalid request does not upload in vain.
-      const { bucket, key, contentType, writeId, w, fallback } = checkParams(writeParams, options);
+      const write = checkParams(conditionalParams, options);
+      const { bucket, key, contentType, writeId, w, fallback } = write;
       const uploadId = typeof upload === 'string' ? checkWriteId(upload, 'upload') : writeId;
       const place = placeOf(request);
       if (place.from > 0 && uploadId === undefined)
@@ -51,6 +53,7 @@ export class FileTransfers {
           'upload or Idempotency-Key is missing: it says which upload this goes on with.',
         );
       checkFileSize(place.size ?? 0);
+      if (isConditional(write)) await requireConditions(this.#dispatch.engine(), write);
       const incoming = {
         bucket,
         key,
@@ -83,8 +86,8 @@ export class FileTransfers {
     };
   }
 
-  async send(exchange: Exchange, sibling: Sibling): Promise<void> {
-    const send = (): Promise<void> => sendContent(exchange, sibling, () => this.#dispatch.session().files);
+  async send(exchange: Exchange, sibling: Sibling, tag?: string): Promise<void> {
+    const send = (): Promise<void> => sendContent(exchange, sibling, () => this.#dispatch.session().files, tag);
     await (manifestOf(sibling) === undefined ? send() : this.#inTurn(send));
   }
 

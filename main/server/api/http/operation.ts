@@ -40,6 +40,7 @@ export type RequestHeader =
   | 'Content-Range'
   | 'Range'
   | 'If-Range'
+  | 'If-Match'
   | 'If-None-Match';
 
 export type ResponseHeader =

@@ -18,7 +18,11 @@ export const REQUEST_HEADERS: Readonly<Record<RequestHeader, Header>> = {
   'Content-Range': { description: 'Resumes an upload: `bytes RECEIVED-LAST/SIZE`.' },
   Range: { description: 'One range of bytes, as in RFC 9110.' },
   'If-Range': { description: 'Ignores `Range` unless the value still has this `ETag`.' },
-  'If-None-Match': { description: 'Responds with 304 if the value still has this `ETag`.' },
+  'If-Match': { description: 'Responds with 412 unless the value has one of these tags. `*` matches any value.' },
+  'If-None-Match': {
+    description:
+      'If the value has one of these tags, a read responds with 304 and a write with 412. `*` matches any value.',
+  },
 };
 
 export const RESPONSE_HEADERS: Readonly<Record<ResponseHeader, string>> = {
@@ -29,7 +33,7 @@ export const RESPONSE_HEADERS: Readonly<Record<ResponseHeader, string>> = {
   'X-Written-At': 'The time of the write in ISO 8601, by the writer’s clock.',
   'X-Left-Out': 'The number of keys that are not records.',
   'X-In-Conflict': 'The number of records with siblings, of which the newest was exported.',
-  ETag: 'The dot of the version, in quotes.',
+  ETag: 'Identifies the value, for `If-Match` and `If-None-Match`. A write has it only if its body has `etag`.',
   'Content-Range': 'The bytes sent and the size of the value, as in RFC 9110.',
   'Retry-After': 'The seconds to wait before a retry.',
   'WWW-Authenticate': '`Bearer`.',

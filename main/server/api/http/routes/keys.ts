@@ -1,17 +1,25 @@
 /** HTTP routes for single keys. Values are raw bytes unless the client asks for JSON. */
 import { VALUE_BYTES_MAX } from '../../../../../p2p/bounds.ts';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { asLastChanged, type ReadOutcome } from '../../../../../p2p/index.ts';
+import { asLastChanged } from '../../../../../p2p/index.ts';
+import { type CountedRead, tagList, tagOfRead } from '../../../../base/formats/entity-tags.ts';
 import { isFileType } from '../../../../base/formats/manifest.ts';
 import { toIso } from '../../../../base/engine/outcomes.ts';
 import { ApiError } from '../../../../contract/api-error.ts';
 import { markStale, staleHeaders } from '../../../../base/engine/away.ts';
 import { CONTENT_HEADERS, CONTENT_RESPONSES, versionHeaders } from '../content.ts';
-import type { ApiErrorBody, ReadResult, WriteResult, FieldAddition, FieldPatch } from '../../../../contract/index.ts';
+import type {
+  ApiErrorBody,
+  Conditions,
+  ReadResult,
+  WriteResult,
+  FieldAddition,
+  FieldPatch,
+} from '../../../../contract/index.ts';
 import type { Dispatch } from '../../dispatch.ts';
 import { JSON_TYPE, readStart, sendJson, sendWhole, type Exchange, readBody } from '../exchange.ts';
 import { FileTransfers } from '../file-transfers.ts';
-import { checkContext, checkWriteId } from '../../../../base/formats/schemas.ts';
+import { checkContext, checkParams, checkWriteId } from '../../../../base/formats/schemas.ts';
 import { json, STALE_HEADERS, type Answer, type Operation } from '../operation.ts';
 import { pick, READ_QUERY, WRITE_QUERY } from '../query.ts';
 import type { Route } from '../router.ts';
@@ -32,8 +40,9 @@ const PUT_QUERY = { ...WRITE_QUERY, ...UPLOAD_QUERY };
 const HISTORY_QUERY = { r: READ_QUERY.r, timeoutMs: 'number', withOlder: 'boolean' } as const;
 
 const UPLOAD_PARAMETER = { upload: { description: 'The id of a resumable upload. Default: the `Idempotency-Key`.' } };
+const WRITE_HEADERS = { 'Idempotency-Key': 'optional', 'If-Match': 'optional', 'If-None-Match': 'optional' } as const;
 const WRITTEN: Operation['responses'] = {
-  200: { description: 'The write has its quorum.', content: json('written'), headers: ['X-Causal-Context'] },
+  200: { description: 'The write has its quorum.', content: json('written'), headers: ['X-Causal-Context', 'ETag'] },
   202: {
     description: 'With `w=any` or `fallback`: only this device or fallbacks hold the write so far.',
     content: json('written'),
@@ -100,14 +109,14 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
         id: 'put',
         summary: 'Write a value or a file',
         description:
-          'The body is stored as sent. If the content type is missing, or claims a form that the body is not, the member derives it from the key and the body. Without `X-Causal-Context`, it becomes a sibling of existing values.',
+          'The body is stored as sent. If the content type is missing, or claims a form that the body is not, the member derives it from the key and the body. Without `X-Causal-Context` or a condition, it becomes a sibling of existing values.',
         call: 'put',
         query: PUT_QUERY,
         parameters: UPLOAD_PARAMETER,
-        headers: { 'X-Causal-Context': 'optional', 'Idempotency-Key': 'optional', 'Content-Range': 'optional' },
+        headers: { 'X-Causal-Context': 'optional', ...WRITE_HEADERS, 'Content-Range': 'optional' },
         body: { 'application/octet-stream': 'bytes', '*/*': 'bytes' },
         responses: WRITTEN,
-        errors: ['CONTEXT_MISMATCH', 'NOT_FOUND'],
+        errors: ['CONTEXT_MISMATCH', 'NOT_FOUND', 'PRECONDITION_FAILED'],
       },
       async handle({ request, query, response }, args) {
         const { upload, ...write } = pick(query, PUT_QUERY);
@@ -154,10 +163,10 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
         description: 'Needs no context, and replaces only the version that it has read. Other text stays as it is.',
         call: 'patch',
         query: WRITE_QUERY,
-        headers: { 'Idempotency-Key': 'optional' },
+        headers: WRITE_HEADERS,
         body: json('patch'),
         responses: WRITTEN,
-        errors: ['NOT_FOUND', 'HAS_SIBLINGS', 'NEEDS_UPDATE'],
+        errors: ['NOT_FOUND', 'HAS_SIBLINGS', 'NEEDS_UPDATE', 'PRECONDITION_FAILED'],
       },
       async handle({ request, query, response }, args) {
         const { context, ...headers } = headersOf(request);
@@ -184,9 +193,9 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
         summary: 'Delete the versions of a key that were read',
         call: 'delete',
         query: WRITE_QUERY,
-        headers: { 'X-Causal-Context': 'required', 'Idempotency-Key': 'optional' },
+        headers: { 'X-Causal-Context': 'optional', ...WRITE_HEADERS },
         responses: WRITTEN,
-        errors: ['CONTEXT_MISMATCH', 'CONTEXT_REQUIRED'],
+        errors: ['CONTEXT_MISMATCH', 'CONTEXT_REQUIRED', 'NOT_FOUND', 'PRECONDITION_FAILED'],
       },
       async handle({ request, query, response }, args) {
         sendWritten(
@@ -219,12 +228,17 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
 }
 
 /** Empty headers are rejected, because a missing context would turn a replacement into a blind write. */
-function headersOf({ headers }: IncomingMessage): { readonly context?: string; readonly writeId?: string } {
+function headersOf({
+  headers,
+}: IncomingMessage): Conditions & { readonly context?: string; readonly writeId?: string } {
   const context = headers['x-causal-context'];
   const writeId = headers['idempotency-key'];
+  const { 'if-match': ifMatch, 'if-none-match': ifNoneMatch } = headers;
   return {
     ...(context !== undefined && { context: checkContext(String(context)) }),
     ...(writeId !== undefined && { writeId: checkWriteId(String(writeId)) }),
+    ...(ifMatch !== undefined && { ifMatch: checkParams(tagList, ifMatch, 'If-Match') }),
+    ...(ifNoneMatch !== undefined && { ifNoneMatch: checkParams(tagList, ifNoneMatch, 'If-None-Match') }),
   };
 }
 
@@ -257,21 +271,21 @@ function patchIn(body: Buffer): { readonly fields: readonly FieldPatch[]; readon
 function sendWritten(response: ServerResponse, result: WriteResult): void {
   const { hereOnly, ...body } = result;
   const headers = ['X-Causal-Context', result.context, 'Content-Type', JSON_TYPE];
+  if (result.etag !== undefined) headers.push('ETag', result.etag);
   sendWhole(response, hereOnly ? 202 : 200, headers, JSON.stringify(body));
 }
 
 /** The fast path for a plain `GET` of a single value. Returns false, having sent nothing, if `sendRead` is needed. */
-function sendPlain(
-  { request: { headers }, response, method }: Exchange,
-  { context, siblings, isMaybeStale, away }: ReadOutcome,
-): boolean {
-  const [only, ...others] = siblings;
+function sendPlain({ request: { headers }, response, method }: Exchange, read: CountedRead): boolean {
+  const { context, siblings, isMaybeStale, away } = read;
+  const [only] = siblings;
+  const tag = tagOfRead(read);
   const isAsked =
     method === 'GET' &&
     headers.range === undefined &&
     headers['if-none-match'] === undefined &&
     !wantsJson(headers.accept);
-  if (!isAsked || only?.value === undefined || others.length > 0 || isFileType(only.contentType)) return false;
+  if (!isAsked || only?.value === undefined || tag === undefined || isFileType(only.contentType)) return false;
   const changed = asLastChanged(only);
   sendWhole(
     response,
@@ -282,7 +296,7 @@ function sendPlain(
       'Vary',
       'Accept',
       ...(isMaybeStale ? staleHeaders({ away }) : []),
-      ...versionHeaders({ ...changed, writtenAt: toIso(changed.writtenAt) }),
+      ...versionHeaders(tag, { ...changed, writtenAt: toIso(changed.writtenAt) }),
       'Content-Type',
       only.contentType,
     ],
@@ -306,7 +320,7 @@ async function sendRead(exchange: Exchange, result: ReadResult, transfers: FileT
   if (result.maybeStale === true) markStale(response, result);
   if (others.length > 0) sendJson(response, 300, result);
   else if (wantsJson(request.headers.accept)) sendJson(response, 200, result);
-  else await transfers.send(exchange, first);
+  else await transfers.send(exchange, first, result.etag);
 }
 
 /** Matches `q=0`, which marks a media type as unacceptable. */

@@ -1,0 +1,131 @@
+/**
+ * Conditional writes. docs/design/quorums.md explains why they have one winner at a member, and are no lock in a team.
+ *
+ *     wait for the key's turn ─► read from a majority of owners ─► compare ─► write to a majority of owners
+ */
+import { randomUUID } from 'node:crypto';
+import * as v from 'valibot';
+import { dotInToken, type ReadOutcome } from '../../../p2p/index.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { Conditions, KeyName, ReadResult, WriteOptions, WriteResult } from '../../contract/index.ts';
+import { engineOf, type EngineHost } from '../../base/engine/call.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { inKeyOrder } from '../../base/engine/key-order.ts';
+import { readKey } from '../../base/engine/outcomes.ts';
+import { withTimeLimit } from '../../base/engine/time-limit.ts';
+import { listsTag, tagList, tagOfDot } from '../../base/formats/entity-tags.ts';
+import { flag, optional, writeParams } from '../../base/formats/schemas.ts';
+import { readOptionsOf } from '../../shared/reads.ts';
+import { writeKey, type WriteHost } from '../files/calls.ts';
+import { withCounts, withMoves } from '../moves/reads.ts';
+
+export const conditions = { ifMatch: optional(tagList), ifNoneMatch: optional(tagList), ifAbsent: flag };
+export const conditionalParams = v.strictObject({ ...writeParams.entries, ...conditions });
+
+type Write = KeyName & WriteOptions & Conditions;
+
+/** The read that the conditions were compared with. */
+export interface Comparison {
+  readonly stored: ReadOutcome;
+  /** The read as a client sees it, with counts added up. */
+  readonly shown: ReadResult;
+  /** The options with which the next conditional read cannot miss the write. */
+  readonly quorum: Pick<WriteOptions, 'w' | 'sloppy'>;
+  /** The error of the first condition that is false. */
+  readonly failure: ApiError | undefined;
+}
+
+export function isConditional({ ifMatch, ifNoneMatch, ifAbsent }: Conditions): boolean {
+  return ifMatch !== undefined || ifNoneMatch !== undefined || ifAbsent === true;
+}
+
+/** Like `writeKey`, with conditions. */
+export function putKey(
+  host: WriteHost,
+  params: v.InferOutput<typeof conditionalParams>,
+  value: Uint8Array,
+): Promise<WriteResult> {
+  if (!isConditional(params)) return writeKey(host, params, value);
+  return writeIf(host, params, async (options) => withTag(options, await writeKey(host, options, value)));
+}
+
+/**
+ * Runs a put or a deletion if its conditions hold, or if it is a retry.
+ * @param write `isMissing` is true if a first attempt finds no value.
+ * @throws ApiError `PRECONDITION_FAILED`.
+ */
+export function writeIf<Params extends Write & { readonly context?: string }>(
+  host: EngineHost,
+  params: Params,
+  write: (
+    options: Omit<Params, 'context'> & { writeId: string; context?: string },
+    isMissing: boolean,
+  ) => Promise<WriteResult>,
+): Promise<WriteResult> {
+  return inKeyOrder(host, params, async () => {
+    const { context: given, writeId = randomUUID(), ...options } = params;
+    const { stored, shown, quorum } = await requireConditions(engineOf(host), params);
+    // `If-Match: *` and a list in `If-None-Match` do not show that the client has seen the versions.
+    const hasSeen = (params.ifMatch ?? '*') !== '*' || !hasValue(shown);
+    let context = hasSeen ? stored.context : (given ?? stored.context);
+    const isRetry = hasWrite(params, stored);
+    // A retry must not cover the writes that came after its first attempt.
+    if (isRetry) context = stored.siblings.every((sibling) => sibling.writeId === writeId) ? stored.context : '';
+    return write(
+      { ...(options as Params), ...quorum, writeId, ...(context !== '' && { context }) },
+      !isRetry && !hasValue(shown),
+    );
+  });
+}
+
+/** A retry of a stored write passes, because that write has made the conditions false. */
+export async function requireConditions(engine: Engine, params: Write): Promise<Comparison> {
+  const comparison = await compare(engine, params);
+  if (comparison.failure !== undefined && !hasWrite(params, comparison.stored)) throw comparison.failure;
+  return comparison;
+}
+
+/** @throws ApiError `BAD_REQUEST`, `QUORUM_UNREACHABLE`. */
+export async function compare(engine: Engine, params: Write): Promise<Comparison> {
+  if (params.w === 'any' || params.fallback === true)
+    throw new ApiError('BAD_REQUEST', 'A conditional write needs a quorum, so it takes neither w=any nor fallback.');
+  const { bucket, key, w = engine.bucketSettings(bucket).w } = params;
+  const get = { bucket, key, ...readOptionsOf(params), r: 'quorum', sloppy: false } as const;
+  const stored = await readKey(engine, get);
+  const shown = await withMoves(engine, get, await withCounts(withTimeLimit(engine, get), get, stored));
+  const isAboveMajority = w === 'all' || (typeof w === 'number' && w > stored.needed);
+  const reason = reasonAgainst(params, shown);
+  const { movedTo } = shown;
+  return {
+    stored,
+    shown,
+    quorum: { w: isAboveMajority ? w : 'quorum', sloppy: false },
+    failure: reason === undefined ? undefined : new ApiError('PRECONDITION_FAILED', reason, movedTo && { movedTo }),
+  };
+}
+
+function reasonAgainst({ ifMatch, ifNoneMatch, ifAbsent }: Conditions, read: ReadResult): string | undefined {
+  if (ifMatch !== undefined) {
+    if (read.movedTo !== undefined) return 'The key has moved.';
+    if (!hasValue(read)) return 'The key has no value.';
+    if (ifMatch !== '*' && !listsTag(ifMatch, read.etag, 'strong'))
+      return read.etag === undefined ? 'The key has siblings, which match no tag.' : 'The value has another tag.';
+  }
+  if ((ifAbsent === true || ifNoneMatch === '*') && hasValue(read)) return 'The key has a value already.';
+  return listsTag(ifNoneMatch ?? '', read.etag, 'weak') ? 'The value has one of the excluded tags.' : undefined;
+}
+
+function hasValue({ siblings }: ReadResult): boolean {
+  return siblings.some(({ deleted }) => !deleted);
+}
+
+/** Whether the key holds the write with this id, or has recently replaced it. */
+export function hasWrite({ bucket, key, writeId }: Write, { context }: ReadOutcome): boolean {
+  return writeId !== undefined && dotInToken(bucket, key, context, writeId) !== undefined;
+}
+
+/** Adds the tag of the version that the write with this id has made. */
+export function withTag({ bucket, key, writeId }: KeyName & { writeId: string }, result: WriteResult): WriteResult {
+  const dot = dotInToken(bucket, key, result.context, writeId);
+  return dot === undefined ? result : { ...result, etag: tagOfDot(dot) };
+}
