@@ -140,6 +140,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
     reason: 'unusual networks, load and rare administration',
     files: [
       'test/cluster/address-kinds.test.ts',
+      'test/cluster/conditions.test.ts',
       'test/cluster/damaged-parts.test.ts',
       'test/cluster/damaged-table.test.ts',
       'test/cluster/doctor.test.ts',

@@ -258,6 +258,11 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     14,
     '3 ben create office/N3.json; 5 ben move-bucket office/ yard/; 9 ada separate; 10 cleo move-bucket yard/ attic/; 12 ada move t3 attic/N8.json; 22 ada undo 12',
   ],
+  [
+    'a conditional edit keeps a concurrent taking and follows a move',
+    1,
+    '1 ada create shop/N1.json; 2 ben separate; 3 ben take t1; 4 ada edit-if-unchanged t1; 5 ada move t1 shop/N5.json; 6 ada heal; 7 ben edit-if-unchanged t1',
+  ],
   ['a backup brings the lww key back', 1, '5 ada put-lww; 6 ada back-up; 7 ada put-lww; 8 ada bring-back 6'],
   [
     'a rival copy that has met the winner at one key takes no edit from it',
