@@ -8,7 +8,7 @@ import { closestOption } from './help.ts';
 import { memberAt, type Invocation } from './invocation.ts';
 import { OPTIONS, type Option, type OptionName, type ValueOption } from './options.ts';
 
-/** Marks values that start with a dash, such as -5. Process arguments cannot contain this character. */
+/** Marks values that start with a dash, such as -5 or a descending column. Process arguments cannot contain this character. */
 const VALUE_MARK = '\0';
 const LIKE_OPTION = /^--?[a-z][\w-]*(?:=|$)/i;
 
@@ -82,7 +82,8 @@ export function hintOf(command: Command, typed: string): string {
 function marked(argv: readonly string[]): string[] {
   const end = argv.indexOf('--');
   const isValue = (word: string, at: number): boolean =>
-    (end < 0 || at < end) && /^-./.test(word) && !LIKE_OPTION.test(word);
+    (end < 0 || at < end) &&
+    (argv[at - 1] === '--sort' ? /^-[^-]/.test(word) : /^-./.test(word) && !LIKE_OPTION.test(word));
   return argv.map((word, at) => (isValue(word, at) ? VALUE_MARK + word : word));
 }
 

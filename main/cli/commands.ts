@@ -66,6 +66,13 @@ Each key succeeds or fails on its own. --json prints the values in full.`,
     more: 'The file has JSON as --json prints it, or only the list: [{"name": "By place", "groupBy": "place"}]',
     load: async () => (await import('./column-commands.ts')).views,
   }),
+  defineCommand('query', {
+    words: 'BUCKET',
+    does: 'list the records that pass a saved view or a formula',
+    options: ['view', 'where', 'sort', 'fields', 'limit', 'after'],
+    more: "Columns are named by field or label:\n  ringleaf query stock --where '[Stock] < [Minimum]' --sort -Price",
+    load: async () => (await import('./query-command.ts')).query,
+  }),
   defineCommand('del', {
     words: 'BUCKET KEY',
     does: 'delete the one value that is there; several are shown instead',
@@ -495,7 +502,7 @@ A passphrase is read from the terminal, or from RINGLEAF_BACKUP_PASSPHRASE.`,
   defineCommand('export', {
     words: '[BUCKET]',
     does: 'write a backup, plain files or a table',
-    options: ['bucket', 'format', 'file', 'dir', 'reachable', 'from'],
+    options: ['bucket', 'format', 'view', 'file', 'dir', 'reachable', 'from'],
     more: `A backup is JSON Lines. With --file it is written whole or not at all:
   ringleaf export tools --format xlsx --file tools.xlsx
 Plain files open in other programs, such as Obsidian. They have no comments.

@@ -30,10 +30,12 @@ const EMPTY_TABLE_BYTES_MAX = 4_096;
 const KEY_NAME = 'key';
 
 export async function exportAll(call: Invocation): Promise<ExitCode> {
+  const format = call.option('format');
+  if (call.has('view') && ((format !== 'csv' && format !== 'xlsx') || call.has('from')))
+    throw new CliError(1, '--view goes with --format csv or xlsx; nothing was done');
   if (call.option('from') !== undefined)
     return (await import('./stored-export.ts')).exportStored(call, call.option('from') ?? '');
   const bucket = call.either(call.words[0], call.option('bucket'));
-  const format = call.option('format');
   if (format === 'files') return exportFolder(call, bucket);
   const file = call.option('file') ?? '-';
   if (format === 'zip' && file === '-' && process.stdout.isTTY) throw new CliError(1, 'a zip goes into --file F');
@@ -74,7 +76,7 @@ function exportRequest(call: Invocation, bucket: string | undefined, format: str
   if (bucket === undefined) throw new CliError(1, `a table is of one bucket: export BUCKET --format ${format}`);
   if (call.has('reachable'))
     throw new CliError(1, '--reachable is for backups and plain files: a table has the records that a majority knows');
-  return { path: at('buckets', bucket, 'export'), query: { format } };
+  return { path: at('buckets', bucket, 'export'), query: { format, view: call.option('view') } };
 }
 
 /** Warns if the export is probably not what the user intended. */

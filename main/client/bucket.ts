@@ -5,6 +5,7 @@ import type { Operation } from './connection.ts';
 import type { Contexts } from './contexts.ts';
 import { valueOf, type Keys } from './keys.ts';
 import { list } from './list.ts';
+import { query } from './query.ts';
 import type { Turns } from './turns.ts';
 import type { Bucket, BucketOptions, Conditions, WriteIdentity, WriteOptions, Written } from './types.ts';
 import { watch } from './watch.ts';
@@ -68,6 +69,7 @@ export function bucketOf<T>(keys: Keys<T>, contexts: Contexts, turns: Turns, def
     batch: (batch, given) =>
       call(given, (options, operation) => runBatch({ keys, contexts, options, operation }, batch)),
     list: (options) => list(connection, bucket, { retryForMs: defaults.retryForMs, ...options }),
+    query: (options) => query(connection, bucket, { retryForMs: defaults.retryForMs, ...options }),
     watch: (options = {}) => watch(connection, bucket, options),
   };
 }

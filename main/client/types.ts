@@ -140,6 +140,32 @@ export interface ListedKey {
   readonly writtenAt: string;
 }
 
+/** Columns are named by field or by label. */
+export interface QueryOptions extends RetryOptions {
+  /** The id or name of a saved view. */
+  readonly view?: string | undefined;
+  /** A formula that must be true, such as `[Stock] < [Minimum]`. */
+  readonly where?: string | undefined;
+  /** A leading `-` sorts descending. */
+  readonly sort?: readonly string[] | undefined;
+  readonly fields?: readonly string[] | undefined;
+  /** The most records to yield. By default there is no limit. */
+  readonly limit?: number | undefined;
+  /** Skips records whose owners are all unreachable, instead of failing. */
+  readonly allowPartial?: boolean | undefined;
+  /** Receives the warnings of each page. */
+  readonly onWarning?: ((warning: { readonly code: string; readonly message: string }) => void) | undefined;
+}
+
+export interface QueriedRecord<Values> {
+  readonly key: string;
+  /** By field, with the results of formulas. They differ from the stored value, so do not write them back. */
+  readonly values: Values;
+  readonly context: string;
+  /** If it is above 1, the values are those of the newest sibling. */
+  readonly siblings: number;
+}
+
 export interface Batch<T> {
   readonly puts?: readonly (WriteIdentity & Conditions & { readonly key: string; readonly value: T })[];
   readonly deletes?: readonly (string | (WriteIdentity & Conditions & { readonly key: string }))[];
@@ -184,6 +210,10 @@ export interface Bucket<T> {
   ): Promise<T>;
   /** Lists the keys in the order of their bytes. */
   list(options?: ListOptions): AsyncGenerator<ListedKey, void, undefined>;
+  /** Yields the records that pass a saved view or a formula. Their values are not checked against `Values`. */
+  query<Values = Readonly<Record<string, unknown>>>(
+    options?: QueryOptions,
+  ): AsyncGenerator<QueriedRecord<Values>, void, undefined>;
   /** Runs any number of `put`, `delete` and `get` calls in few requests. Each key succeeds or fails alone. */
   batch(batch: Batch<T>, options?: GetOptions<T> & WriteOptions): Promise<BatchResults<T>>;
   /** Reports changes on this member. By default it reconnects without a time limit. */

@@ -23,6 +23,7 @@ import type { LocalCalls } from './local.ts';
 import type { MirrorCalls } from './mirrors.ts';
 import type { MoveCalls } from './moves.ts';
 import type { PeopleCalls } from './people.ts';
+import type { QueryCalls } from './queries.ts';
 import type { CopyInfo, KeyName, MergingKey, RecordCalls } from './records.ts';
 import type { RelayCalls } from './relay.ts';
 import type { ReminderCalls } from './reminders.ts';
@@ -62,6 +63,7 @@ export type * from './mirrors.ts';
 export type * from './moves.ts';
 export type * from './people.ts';
 export type * from './phrase.ts';
+export type * from './queries.ts';
 export type * from './records.ts';
 export type * from './relay.ts';
 export type * from './reminders.ts';
@@ -82,6 +84,7 @@ export type { DialResult, DoctorReport, Finding, Layer, Severity } from './docto
 export type Calls = RecordCalls &
   CountCalls &
   TableCalls &
+  QueryCalls &
   FolderCalls &
   ReminderCalls &
   CommentCalls &

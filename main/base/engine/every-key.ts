@@ -73,11 +73,11 @@ export async function* pagesOf(
 /** Yields each page of a listing, however few owners replied. @throws ApiError if the engine refuses a page. */
 export async function* listPages(
   engine: Pick<Engine, 'execute' | 'clock'>,
-  range: Omit<Extract<Command, { readonly kind: 'list' }>, 'kind' | 'limit' | 'after'>,
+  range: Omit<Extract<Command, { readonly kind: 'list' }>, 'kind' | 'limit'>,
   execute = executeWithRetry,
 ): AsyncGenerator<ListOutcome, void> {
   const list = { kind: 'list', limit: KEYS_LIMIT_MAX, ...range } as const;
-  let after: string | undefined;
+  let { after } = range;
   do {
     const page = expect(await execute(engine, { ...list, ...(after !== undefined && { after }) }), 'listed');
     yield page;

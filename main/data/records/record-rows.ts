@@ -4,14 +4,15 @@
  */
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import type { Command, IndexEntry } from '../../../p2p/index.ts';
+import type { IndexEntry } from '../../../p2p/index.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
-import type { KeyPage, RecordPage, RecordRow } from '../../contract/index.ts';
+import type { KeyName, KeyPage, RecordPage, RecordRow } from '../../contract/index.ts';
 import { encodeValue } from '../../base/formats/values.ts';
 import { isLateEdit } from '../moves/late-edits.ts';
 import { movePortsOf, withCounts } from '../moves/reads.ts';
 import { inBatches } from '../../base/engine/batches.ts';
+import { listPages } from '../../base/engine/every-key.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 
 /** A page ends with the first record that crosses this limit. One record has at most 1 MiB. */
@@ -46,6 +47,26 @@ export function readRows(engine: Engine, bucket: string, keys: readonly string[]
   return readSized(engine, bucket, entries);
 }
 
+/** Reads a bucket's records in key order, a group at a time. Each group has the gaps of its page of the listing. */
+export async function* scanRows(
+  engine: Engine,
+  bucket: string,
+  after: string | undefined,
+): AsyncGenerator<Pick<Listed, 'partial'> & { readonly rows: readonly RecordRow[]; readonly isMaybeStale: boolean }> {
+  for await (const page of listPages(engine, {
+    bucket,
+    prefix: '',
+    isHere: true,
+    ...(after !== undefined && { after }),
+  })) {
+    const gaps = { partial: page.partial, isMaybeStale: page.isMaybeStale === true || page.away !== undefined };
+    const records = page.entries.filter(({ contentType }) => isJsonType(contentType));
+    if (records.length === 0) yield { ...gaps, rows: [] };
+    for (const group of groupsOf(records, ({ size }) => size))
+      yield { ...gaps, rows: await readSized(engine, bucket, group) };
+  }
+}
+
 async function readSized(
   engine: Engine,
   bucket: string,
@@ -53,10 +74,8 @@ async function readSized(
 ): Promise<readonly RecordRow[]> {
   const batched = inBatches(engine);
   const rows: RecordRow[] = [];
-  // Read locally if the bucket is on every device. Otherwise each row would query up to fifty members.
-  const isHere = engine.bucketSettings(bucket).n === 'all';
   for (const group of groupsOf(entries, ({ size }) => size)) {
-    const read = await Promise.all(group.map(({ key }) => readRow(batched, { bucket, key, isHere })));
+    const read = await Promise.all(group.map(({ key }) => readRow(batched, { bucket, key })));
     rows.push(...read.filter((row) => row !== undefined));
   }
   return rows;
@@ -71,11 +90,10 @@ function fitting(entries: Listed['entries']): number {
   return last === -1 ? entries.length : last + 1;
 }
 
-async function readRow(
-  engine: Engine,
-  name: Pick<Extract<Command, { readonly kind: 'get' }>, 'bucket' | 'key' | 'isHere'>,
-): Promise<RecordRow | undefined> {
-  const get = { kind: 'get', ...name } as const;
+/** Returns `undefined` if the key is deleted or does not hold JSON. */
+export async function readRow(engine: Engine, name: KeyName): Promise<RecordRow | undefined> {
+  // Read locally if the bucket is on every device. Otherwise each row would query up to fifty members.
+  const get = { kind: 'get', ...name, isHere: engine.bucketSettings(name.bucket).n === 'all' } as const;
   const stored =
     (await unlessUnreachable(expectWithRetry(engine, get, 'read'))) ??
     (await unlessUnreachable(expectWithRetry(engine, { ...get, r: 'one' }, 'read')));
@@ -83,7 +101,7 @@ async function readRow(
   if (stored === undefined) return { key, context: '', siblings: 1 };
   const read = stored.siblings.length > 1 ? await withCounts(engine, name, stored) : stored;
   // The context covers the move's deletion, so an edit of this row would create a second record.
-  if (await isLateEdit(movePortsOf(engine), { bucket: name.bucket, key }, read)) return undefined;
+  if (await isLateEdit(movePortsOf(engine), name, read)) return undefined;
   const living = read.siblings.filter(({ value }) => value !== undefined);
   const newest = living.toSorted((a, b) => a.writtenAt - b.writtenAt).at(-1);
   if (newest?.value === undefined || !isJsonType(newest.contentType)) return undefined;

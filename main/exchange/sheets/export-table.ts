@@ -18,9 +18,12 @@ import type { Engine } from '../../base/engine/engine.ts';
 import type { ListOutcome, ReadOutcome } from '../../../p2p/index.ts';
 
 import { readSchema } from '../../data/columns/schemas.ts';
+import { criteriaOf } from '../../data/queries/criteria.ts';
+import type { Caller } from '../../data/queries/selection.ts';
+import { TableSources, type MayRead, type RecordReader } from '../../data/queries/table-sources.ts';
+import { viewKeys } from '../../data/queries/view-keys.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { ExportColumns } from './columns/export-columns.ts';
-import { ExportSources, type RecordReader } from './columns/export-sources.ts';
 import { headingsOf } from './columns/headings.ts';
 import { cellOf, recordIn } from './record-row.ts';
 import { KEY_COLUMN, keyFromText } from './row-keys.ts';
@@ -43,6 +46,8 @@ export interface ExportedTable {
   readonly leftOut: number;
   /** The number of records with several versions. The table has the newest version. */
   readonly inConflict: number;
+  /** Cells that need a bucket that `mayRead` refuses are empty, or hold a link's id. */
+  readonly hasCellsLeftOut?: true;
   /** Records or later writes may be missing. */
   readonly isMaybeStale?: true;
   /** Offline devices that may hold the only copies of newer writes. */
@@ -54,7 +59,9 @@ interface StoredRecord {
   readonly fields: ReadonlyMap<string, Cell>;
 }
 
-export interface TableExport {
+export interface TableExport extends Partial<Caller> {
+  /** The id or name of a saved view, which replaces `only`. */
+  readonly view?: string;
   /** Exports only these keys, in this order. */
   readonly only?: readonly string[];
   /** Falls back to the local copy if other devices are offline. */
@@ -63,11 +70,11 @@ export interface TableExport {
   readonly onRecord?: () => boolean;
 }
 
-/** @throws ApiError if a key cannot be read, or `VALUE_TOO_LARGE` if the table exceeds the limits. */
+/** @throws ApiError if a key cannot be read, as a query does for a view, or `VALUE_TOO_LARGE` if the table exceeds the limits. */
 export async function exportTable(
   engine: Engine,
   bucket: string,
-  { only, isHereEnough = false, onRecord }: TableExport = {},
+  { only, view, me = null, mayRead, isHereEnough = false, onRecord }: TableExport = {},
 ): Promise<ExportedTable> {
   const away = new OfflineDevices();
   const records = new PackedRows();
@@ -86,7 +93,8 @@ export async function exportTable(
     return counted.siblings.filter(({ value }) => value !== undefined);
   };
   const listing = { bucket, acceptsStale: isHereEnough, onAway: (page: ListOutcome) => away.note(page) };
-  const specs = (await readSchema(engine, bucket)).columns;
+  const criteria = criteriaOf(await readSchema(engine, bucket), view === undefined ? {} : { view });
+  const { specs, fields: chosen } = criteria;
   const reader: RecordReader = {
     person: await readPersonResolver(engine),
     one: async (name) => newestRecord(await versionsIn(name, await read(name)))?.json,
@@ -96,7 +104,13 @@ export async function exportTable(
         away.note(page);
         unreachable += page.partial.length;
       };
-      for await (const { name, found } of everyNote(engine, { ...listing, bucket: table, onAway }, read, undefined)) {
+      for await (const { name, found } of everyNote(
+        engine,
+        { ...listing, bucket: table, onAway },
+        read,
+        undefined,
+        mayRead,
+      )) {
         const versions = (await versionsIn(name, found)).filter(({ contentType }) => isJsonType(contentType));
         const json = newestRecord(versions)?.json;
         if (json !== undefined) yield { key: name.key, json };
@@ -104,8 +118,10 @@ export async function exportTable(
       if (unreachable > 0) yield 'incomplete';
     },
   };
-  const declared = new ExportColumns(specs, new ExportSources(engine, bucket, specs, reader));
-  for await (const { key, name, found } of everyNote(engine, listing, read, only)) {
+  const sources = new TableSources(engine, bucket, specs, reader, { mayRead });
+  const declared = new ExportColumns(specs, sources, chosen);
+  const keys = view === undefined ? only : await viewKeys(engine, bucket, criteria, reader, { me, mayRead });
+  for await (const { key, name, found } of everyNote(engine, listing, read, keys, mayRead)) {
     const siblings = await versionsIn(name, found);
     if (siblings.length === 0) continue;
     const record = newestRecord(siblings);
@@ -118,7 +134,8 @@ export async function exportTable(
     if (bytes > BYTES_MAX)
       throw new ApiError('VALUE_TOO_LARGE', t.phrase('exportTooLarge', { mib: BYTES_MAX / 1024 ** 2 }));
     const { json, fields } = record;
-    for (const name of fields.keys()) if (!declared.fields.has(name)) columns.add(name);
+    for (const name of fields.keys())
+      if (!declared.fields.has(name) && chosen?.includes(name) !== false) columns.add(name);
     count += 1;
     if (count >= ROWS_MAX || declared.shown.length + columns.size >= COLUMNS_MAX)
       throw new ApiError(
@@ -139,6 +156,7 @@ export async function exportTable(
     },
     leftOut,
     inConflict,
+    ...(sources.hasLeftOut && { hasCellsLeftOut: true }),
     ...(away.isIncomplete && { isMaybeStale: true }),
     ...away.field,
   };
@@ -146,13 +164,14 @@ export async function exportTable(
 
 /**
  * Reads the keys of a bucket, or those of `only` that exist, in that order. Notes that have moved since the listing come
- * last, with the listed `key` and their present `name`.
+ * last, with the listed `key` and their present `name`, unless `mayRead` refuses their present bucket.
  */
 async function* everyNote(
   engine: Engine,
   listing: Pick<Walk<unknown>, 'bucket' | 'acceptsStale' | 'onAway'>,
   read: (name: KeyName) => Promise<ReadOutcome>,
   only: readonly string[] | undefined,
+  mayRead: MayRead | undefined,
 ): AsyncGenerator<{ readonly key: string; readonly name: KeyName; readonly found: ReadOutcome }, void> {
   const { bucket, acceptsStale } = listing;
   const includes = (name: KeyName): boolean => only === undefined && name.bucket === bucket;
@@ -167,7 +186,8 @@ async function* everyNote(
     ? everyKey(engine, { ...walk, listsFirst: true, read: readNote })
     : readKeys(selected, readNote))
     if (found !== undefined) yield { key, name: { bucket, key }, found };
-  for await (const { name, found, listedAs = name } of notes.catchUp()) yield { key: listedAs.key, name, found };
+  for await (const { name, found, listedAs = name } of notes.catchUp())
+    if (mayRead?.(name.bucket) !== false) yield { key: listedAs.key, name, found };
 }
 
 /** Prepends the heading row, and pads each row with the columns that later records added. */

@@ -22,6 +22,7 @@ import { BULK_CALLS, type BulkHost } from '../../data/bulk/calls.ts';
 import { JOB_CALLS, type JobsHost } from '../../data/jobs/calls.ts';
 import { MIRROR_CALLS, type MirrorHost } from '../../exchange/mirror/calls.ts';
 import { PEOPLE_CALLS, type PeopleHost } from '../../data/people/calls.ts';
+import { QUERY_CALLS } from '../../data/queries/calls.ts';
 import { RECORD_CALLS, type RecordsHost } from '../../data/records/calls.ts';
 import { REMINDER_CALLS, type RemindersHost } from '../../data/reminders/calls.ts';
 import { SEARCH_CALLS, type SearchHost } from '../../data/search/calls.ts';
@@ -63,6 +64,7 @@ const DECLARED = {
   ...RECORD_CALLS,
   ...COUNT_CALLS,
   ...COLUMN_CALLS,
+  ...QUERY_CALLS,
   ...FOLDER_CALLS,
   ...REMINDER_CALLS,
   ...COMMENT_CALLS,

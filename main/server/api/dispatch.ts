@@ -42,7 +42,7 @@ export interface Dispatch {
   /** For HTTP routes that stream exports and imports. @throws ApiError `NO_TEAM`. */
   engine(): Engine;
   /** For HTTP routes that stream their body or their response. @throws ApiError `NO_TEAM`. */
-  session(): Pick<Backend['session'], 'kept' | 'files' | 'backupRestores' | 'imports' | 'sheets'>;
+  session(): Pick<Backend['session'], 'kept' | 'files' | 'backupRestores' | 'imports' | 'people' | 'sheets'>;
   /** The links that `linkFile` has issued. */
   readonly links: Pick<FileLinks, 'find'>;
   /** Subscribes to all events, and returns a function that unsubscribes. While subscribed, each write encodes a context. */

@@ -47,6 +47,8 @@ const CHAIN_TOO_LONG = new FormulaError('limit', () => t('chainTooLong', { max: 
 
 export class Evaluation implements Context {
   record: FormulaRecord = { key: '', values: {} };
+  /** The steps of all cells so far, without those in linking rows. */
+  spent = 0;
   readonly sources: FormulaSources;
   readonly #compile: (columns: readonly ColumnSpec[], bucket: string) => Folder;
   readonly rollups: Rollups;
@@ -77,9 +79,12 @@ export class Evaluation implements Context {
   /** Evaluates a formula with a full budget of steps. */
   cell(formula: CompiledFormula, record: FormulaRecord): Value {
     let value: Value;
+    this.rollups.discardUnfinished();
     // Each repetition gets past one more rollup.
-    do value = this.attempt(formula, record, CELL_BUDGET);
-    while (this.rollups.runScheduled());
+    do {
+      value = this.attempt(formula, record, CELL_BUDGET);
+      this.spent += this.#steps;
+    } while (this.rollups.runScheduled());
     return value;
   }
 

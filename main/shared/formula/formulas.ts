@@ -15,12 +15,14 @@ import { inRange, NO_DATE } from './values.ts';
 export type { FormulaRecord, FormulaSources };
 
 export interface Formulas {
-  /** The result of a formula column for a record. It never throws, and is `null` for any other column. */
+  /** The result of a formula column for a record. It throws only if a source does, and is `null` for any other column. */
   valueOf(field: string, record: FormulaRecord): FormulaValue;
   /** The column with the currency of its results, for display. Any other column is returned as it is. */
   shown(spec: ColumnSpec): ColumnSpec;
   /** For sources that load on demand: discards the results since the last call, unless the sources lacked nothing. */
   endRound(wasComplete: boolean): void;
+  /** The steps of all results so far. Rollups have their own budget. */
+  steps(): number;
 }
 
 export function compileFormulas(columns: readonly ColumnSpec[], sources: FormulaSources): Formulas {
@@ -33,6 +35,7 @@ export function compileFormulas(columns: readonly ColumnSpec[], sources: Formula
   );
   let shown = new WeakMap<ColumnSpec, ColumnSpec>();
   return {
+    steps: () => evaluation.spent,
     endRound(wasComplete) {
       evaluation.rollups.endRound(wasComplete);
       if (!wasComplete) shown = new WeakMap();

@@ -132,6 +132,12 @@ export class Rollups {
     return true;
   }
 
+  /** Tasks are left unfinished only if a source threw. They would pass for a cycle. */
+  discardUnfinished(): void {
+    for (let task = this.#stack.pop(); task !== undefined; task = this.#stack.pop())
+      this.#tasks.get(task.rollup)?.delete(task.target);
+  }
+
   endRound(wasComplete: boolean): void {
     if (!wasComplete) for (const { rollup, target } of this.#recent) this.#tasks.get(rollup)?.delete(target);
     this.#recent = [];

@@ -19,10 +19,13 @@ export interface RowGroup {
 }
 
 /** Values are ordered by `rank`, then by `key`. */
-interface SortPosition {
+export interface SortPosition {
   readonly rank: number;
   readonly key: number | string;
 }
+
+/** Text sorts by this many characters, so that a position fits into the cursor of a query. */
+const SORTED_CHARS_MAX = 256;
 
 /**
  * Returns a comparator that sorts by kind, then by value. Text is in natural order, `Shelf 2` before `Shelf 10`. Empty
@@ -33,27 +36,29 @@ export function rowComparator(locale: string, column?: TableColumn, isDown = fal
   const compareNames = naturalOrder(locale);
   const byName: RowComparator = (a, b) => compareNames(a.key, b.key);
   const sign = isDown ? -1 : 1;
-  if (column === undefined || (column.name === NAME_COLUMN && column.isTitled !== true))
-    return (a, b) => sign * byName(a, b);
+  if (column === undefined || showsKeys(column)) return (a, b) => sign * byName(a, b);
   const positions = new Map<TableRow, SortPosition>();
   const positionOf = (row: TableRow): SortPosition => {
     const position = positions.get(row) ?? sortPosition(column, row);
     positions.set(row, position);
     return position;
   };
+  const compare = positionComparator(locale, isDown);
+  return (a, b) => compare(positionOf(a), positionOf(b)) || byName(a, b);
+}
+
+export function positionComparator(locale: string, isDown: boolean): (a: SortPosition, b: SortPosition) => number {
+  const compareTexts = naturalOrder(locale);
+  const sign = isDown ? -1 : 1;
   return (a, b) => {
-    const [left, right] = [positionOf(a), positionOf(b)];
-    if (left.rank !== right.rank)
-      return Math.max(left.rank, right.rank) === emptyKind.sortRank
-        ? left.rank - right.rank
-        : sign * (left.rank - right.rank);
-    const by = typeof left.key === 'number' ? left.key - Number(right.key) : compareNames(left.key, String(right.key));
-    return sign * by || byName(a, b);
+    if (a.rank !== b.rank) return (Math.max(a.rank, b.rank) === emptyKind.sortRank ? 1 : sign) * (a.rank - b.rank);
+    // The difference of two infinities is NaN.
+    return sign * (typeof a.key === 'number' ? a.key - Number(b.key) : compareTexts(a.key, String(b.key))) || 0;
   };
 }
 
 /** Inserts a row into sorted rows by binary search. */
-export function inserted(rows: readonly TableRow[], row: TableRow, compare: RowComparator): readonly TableRow[] {
+export function inserted<Row>(rows: readonly Row[], row: Row, compare: (a: Row, b: Row) => number): readonly Row[] {
   let [from, to] = [0, rows.length];
   while (from < to) {
     const middle = (from + to) >> 1;
@@ -87,8 +92,21 @@ export function grouped(
   };
 }
 
+export function sortPosition(column: TableColumn, row: TableRow): SortPosition {
+  if (showsKeys(column)) return { rank: 0, key: row.key };
+  const position = valuePosition(column, row);
+  const { rank, key } = position;
+  if (typeof key === 'number' || key.length <= SORTED_CHARS_MAX) return position;
+  // A slice alone would keep the whole text in memory.
+  return { rank, key: key.slice(0, SORTED_CHARS_MAX).split('').join('') };
+}
+
+function showsKeys({ name, isTitled }: TableColumn): boolean {
+  return name === NAME_COLUMN && isTitled !== true;
+}
+
 /** Values that fit the declared kind come first. Others are ordered as in an undeclared column. */
-function sortPosition({ valueOf, textOf, type, spec, decimalMark }: TableColumn, row: TableRow): SortPosition {
+function valuePosition({ valueOf, textOf, type, spec, decimalMark }: TableColumn, row: TableRow): SortPosition {
   const value = valueOf(row);
   if (isEmptyValue(value)) return { rank: emptyKind.sortRank, key: '' };
   if (type !== undefined && spec?.kind !== 'text' && spec?.kind !== 'formula' && type.fits(value)) {

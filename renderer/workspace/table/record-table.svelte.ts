@@ -24,6 +24,7 @@ import {
   type RowComparator,
   type RowGroup,
 } from '../../../main/shared/table/row-order.ts';
+import { systemLocale } from '../../../main/shared/table/natural-order.ts';
 import { TableColumns } from './model/table-columns.svelte.ts';
 import { FolderSchema, type SchemaPorts } from '../../content/columns/folder-schema.svelte.ts';
 import { LinkedRecords, type LinkPorts } from '../../content/columns/linked-records.svelte.ts';
@@ -61,8 +62,7 @@ export type TablePorts = SchemaPorts & LinkPorts & { readonly clock: Pick<App['c
 
 export class RecordTable {
   readonly bucket: string;
-  /** The system's locale, by which the table sorts text. */
-  readonly locale = new Intl.Collator().resolvedOptions().locale;
+  readonly locale = systemLocale();
   readonly schema: FolderSchema;
   readonly links: LinkedRecords;
   readonly #computed: ComputedCells;

@@ -1,33 +1,36 @@
 /** Computes the cells of an export's declared columns: formulas, the titles of links, and lists of choices. */
 import type { ColumnSpec } from '../../../contract/index.ts';
+import { valuesOf, type TableSources } from '../../../data/queries/table-sources.ts';
 import { currentChoice } from '../../../shared/columns/choices.ts';
 import { CalendarDate, type Cell } from '../../../shared/fields/cell.ts';
 import { typeOf } from '../../../shared/fields/column-types.ts';
 import { dateKind } from '../../../shared/fields/kinds/date.ts';
 import type { AmountFormat } from '../sheet.ts';
 import { choicesCell } from './declared-cells.ts';
-import { valuesOf, type ExportSources } from './export-sources.ts';
 import { decimalsOf } from './proposals.ts';
 
 const MONEY_DECIMALS = 2;
 
 export class ExportColumns {
-  /** The declared columns that are not deleted. */
+  /** The declared columns that are exported. */
   readonly shown: readonly ColumnSpec[];
   /** Includes the deleted columns. */
   readonly fields: ReadonlySet<string>;
-  readonly #sources: ExportSources;
+  readonly #sources: TableSources;
 
-  constructor(columns: readonly ColumnSpec[], sources: ExportSources) {
-    this.shown = columns.filter(({ deleted }) => deleted !== true);
+  /** @param chosen The fields of a view, in order. */
+  constructor(columns: readonly ColumnSpec[], sources: TableSources, chosen: readonly string[] | undefined) {
+    const live = columns.filter(({ deleted }) => deleted !== true);
+    this.shown = chosen?.flatMap((name) => live.filter(({ field }) => field === name)) ?? live;
     this.fields = new Set(columns.map(({ field }) => field));
     this.#sources = sources;
   }
 
   formats(): Promise<readonly (AmountFormat | undefined)[]> {
-    return this.#sources.evaluate((formulas) =>
+    const sources = this.#sources;
+    return sources.evaluate(() =>
       this.shown.map((column) => {
-        const format = formatOf(formulas.shown(column));
+        const format = formatOf(sources.unlessForbidden(() => sources.shown(column)) ?? column);
         return format && formatOf(column) === undefined ? { ...format, isDerived: true } : format;
       }),
     );
@@ -36,15 +39,18 @@ export class ExportColumns {
   /** @param stored The record's values as the cells of undeclared columns. */
   cells(key: string, json: string, stored: ReadonlyMap<string, Cell>): Promise<readonly Cell[]> {
     const record = { key, values: this.shown.some(({ kind }) => kind === 'formula') ? valuesOf(json) : {} };
-    return this.#sources.evaluate((formulas, nameOf) =>
+    const sources = this.#sources;
+    return sources.evaluate(() =>
       this.shown.map((column) => {
         const { field, kind } = column;
-        if (kind === 'formula') return typeOf(column).toCell(formulas.valueOf(field, record));
+        if (kind === 'formula')
+          return typeOf(column).toCell(sources.unlessForbidden(() => sources.result(field, record)));
         const cell = stored.get(field) ?? null;
         if (typeof cell !== 'string') return cell;
-        if (kind === 'link') return nameOf(cell)?.key ?? cell;
+        // A link that may not be followed keeps its id, because an import of an empty cell would remove it.
+        if (kind === 'link') return sources.unlessForbidden(() => sources.keyOf(cell)) ?? cell;
         if (kind === 'choice') return currentChoice(column, cell);
-        if (kind === 'person') return this.#sources.person(cell);
+        if (kind === 'person') return sources.person(cell);
         if (kind === 'date' && dateKind.recognizes(cell)) return new CalendarDate(cell);
         return kind === 'choices' ? (choicesCell(column, cell) ?? cell) : cell;
       }),

@@ -51,6 +51,7 @@ export type ResponseHeader =
   | 'X-Written-At'
   | 'X-Left-Out'
   | 'X-In-Conflict'
+  | 'X-Cells-Left-Out'
   | 'ETag'
   | 'Content-Range'
   | 'Retry-After'

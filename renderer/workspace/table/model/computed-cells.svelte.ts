@@ -1,11 +1,10 @@
 /** The cells of a table that are not stored as they are shown: results of formulas, titles of links, and people. */
 import type { ColumnSpec } from '../../../../main/contract/index.ts';
-import { typeOf, type ColumnType } from '../../../../main/shared/fields/column-types.ts';
 import type { compileFormulas } from '../../../../main/shared/formula/formulas.ts';
-import { isRecordId } from '../../../../main/shared/record-id.ts';
 import type { FolderSchema } from '../../../content/columns/folder-schema.svelte.ts';
 import type { LinkedRecords } from '../../../content/columns/linked-records.svelte.ts';
-import { valueIn, type TableRow } from '../../../../main/shared/table/rows.ts';
+import type { CellSources } from '../../../../main/shared/table/declared-columns.ts';
+import type { TableRow } from '../../../../main/shared/table/rows.ts';
 import type { Viewer } from '../../../../main/shared/table/column-filter.ts';
 import { currentPerson, ownPerson, personResolver } from '../../../client/people.ts';
 
@@ -16,7 +15,7 @@ export function viewer(): Viewer {
   return { me: ownPerson(), person: personResolver() };
 }
 
-export class ComputedCells {
+export class ComputedCells implements CellSources {
   readonly #schema: FolderSchema;
   readonly #links: LinkedRecords;
   readonly #today: () => string;
@@ -39,26 +38,12 @@ export class ComputedCells {
       this.#compile ??= (await import('../../../../main/shared/formula/formulas.ts')).compileFormulas;
   }
 
-  /** Returns the function that reads a declared column's value from a row. */
-  readerOf({ field, kind }: ColumnSpec): (row: TableRow) => unknown {
-    if (kind === 'formula') return (row) => this.#result(field, row);
-    if (kind === 'link') return (row) => this.#title(valueIn(row, field));
-    if (kind !== 'person') return (row) => valueIn(row, field);
-    return (row) => {
-      const value = valueIn(row, field);
-      return typeof value === 'string' ? currentPerson(value) : value;
-    };
+  person(name: string): string {
+    return currentPerson(name);
   }
 
-  /** The column with the currency of its results. It is for display, and must not be saved. */
   shown(spec: ColumnSpec): ColumnSpec {
-    return spec.kind === 'formula' ? (this.generation.formulas?.shown(spec) ?? spec) : spec;
-  }
-
-  /** Saved filters name a formula's results without the derived currency. */
-  typeOf(spec: ColumnSpec): ColumnType {
-    const shown = this.shown(spec);
-    return shown === spec ? typeOf(spec) : { ...typeOf(spec), format: typeOf(shown).format };
+    return this.generation.formulas?.shown(spec) ?? spec;
   }
 
   #newGeneration() {
@@ -70,7 +55,7 @@ export class ComputedCells {
     };
   }
 
-  #result(field: string, row: TableRow): unknown {
+  result(field: string, row: TableRow): unknown {
     const { formulas, results } = this.generation;
     if (formulas === undefined || row.text === undefined) return null;
     let byRow = results.get(field);
@@ -82,10 +67,8 @@ export class ComputedCells {
     return result;
   }
 
-  /** A link is empty while it loads. It shows its id if the record is gone. */
-  #title(value: unknown): unknown {
-    if (typeof value !== 'string' || !isRecordId(value)) return value;
-    const record = this.#links.get(value);
-    return record === null ? value : record && this.#links.titleOf(record);
+  title(id: string): string | null | undefined {
+    const record = this.#links.get(id);
+    return record && this.#links.titleOf(record);
   }
 }

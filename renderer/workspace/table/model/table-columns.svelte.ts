@@ -13,14 +13,12 @@ import {
 } from '../columns.ts';
 import { columnKind, SAMPLE_ROWS, titledColumn, undeclaredColumn } from '../../../../main/shared/table/columns.ts';
 import { t } from '../messages.ts';
-import { folded, NAME_COLUMN, repeatsNames, type TableRow } from '../../../../main/shared/table/rows.ts';
+import { computedTextOf, declaredColumn } from '../../../../main/shared/table/declared-columns.ts';
+import { NAME_COLUMN, repeatsNames, type TableRow } from '../../../../main/shared/table/rows.ts';
 import type { ViewSettings } from '../view-settings.ts';
 import type { ComputedCells } from './computed-cells.svelte.ts';
 import { titleColumn } from '../../../../main/shared/columns/roles.ts';
 import { bodyFieldOf } from '../../../../main/shared/merge/body-field.ts';
-
-/** The cells of these kinds show text that their records do not contain. */
-const REWORDED: ReadonlySet<ColumnSpec['kind']> = new Set(['formula', 'link', 'money', 'person']);
 
 export class TableColumns {
   readonly #schema: FolderSchema;
@@ -133,27 +131,10 @@ export class TableColumns {
   }
 
   #declared(spec: ColumnSpec, observed: ObservedColumn | undefined): Column {
-    const type = this.#computed.typeOf(spec);
-    const valueOf = this.#computed.readerOf(spec);
-    const textOf = (row: TableRow): string => type.format(valueOf(row));
-    // Amounts that are stored as text keep sorting by value.
-    const decimalMark = spec.kind === 'text' ? observed?.decimalMark : undefined;
-    const isNumeric =
-      spec.kind === 'formula'
-        ? this.#sample.some((row) => typeof valueOf(row) === 'number')
-        : type.filter === 'numbers' || decimalMark !== undefined;
-    const column = {
-      name: spec.field,
-      label: spec.label,
-      spec: this.#computed.shown(spec),
-      type,
-      isNumeric,
-      valueOf,
-      textOf,
-    };
+    const column = declaredColumn(spec, this.#computed, observed?.decimalMark, this.#sample);
     const storedPx = spec.kind === 'text' ? (observed?.widthPx ?? 0) : 0;
     const widthPx = Math.max(storedPx, initialWidth(column, this.#sample));
-    return { ...column, widthPx, ...(decimalMark !== undefined && { decimalMark }) };
+    return { ...column, widthPx };
   }
 
   #choose(): readonly Column[] {
@@ -175,17 +156,15 @@ export class TableColumns {
   }
 
   #newComputedText(): ((row: TableRow) => string) | undefined {
-    const columns = this.#schema.columns
-      .filter(({ kind, deleted }) => REWORDED.has(kind) && deleted !== true)
-      .map((spec) => ({ valueOf: this.#computed.readerOf(spec), type: this.#computed.typeOf(spec) }));
-    if (columns.length === 0) return undefined;
+    const compute = computedTextOf(this.#schema.columns, this.#computed);
+    if (compute === undefined) return undefined;
     // The texts are valid for one generation of computed cells.
     void this.#computed.generation;
     const texts = new WeakMap<TableRow, string>();
     return (row) => {
       let text = texts.get(row);
       if (text !== undefined) return text;
-      text = folded(columns.map(({ valueOf, type }) => type.format(valueOf(row))).join('\n'));
+      text = compute(row);
       texts.set(row, text);
       return text;
     };

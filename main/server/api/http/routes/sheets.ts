@@ -29,7 +29,7 @@ const IMPORT_QUERY = {
   codePage: 'number',
   fallback: 'boolean',
 } as const;
-const EXPORT_QUERY = { format: 'text', reachable: 'boolean' } as const;
+const EXPORT_QUERY = { format: 'text', view: 'text', reachable: 'boolean' } as const;
 const SPREADSHEET: Content = {
   'text/csv': 'text',
   'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet': 'bytes',
@@ -119,6 +119,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
         query: EXPORT_QUERY,
         parameters: {
           format: { description: 'Default: `csv`.', enum: ['csv', 'xlsx', 'zip'] },
+          view: { description: 'The id or name of a saved view, which selects rows and columns. Not for a zip.' },
           reachable: {
             description: `Exports what can be read now. For a zip, the trailer \`${MISSING_TRAILER}\` counts the files that were left out.`,
           },
@@ -127,23 +128,25 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           200: {
             description: 'One row for each record, or one file for each value.',
             content: { ...SPREADSHEET, [ZIP_TYPE]: 'bytes' },
-            headers: ['X-Left-Out', 'X-In-Conflict', ...STALE_HEADERS],
+            headers: ['X-Left-Out', 'X-In-Conflict', 'X-Cells-Left-Out', ...STALE_HEADERS],
           },
         },
         errors: ['VALUE_TOO_LARGE'],
       },
       async handle(exchange, { bucket = '' }) {
         const { query, response } = exchange;
-        const { format = 'csv', reachable } = pick(query, EXPORT_QUERY);
+        const { format = 'csv', view, reachable } = pick(query, EXPORT_QUERY);
         const engine = dispatch.engine();
+        if (format === 'zip' && view !== undefined) throw new ApiError('BAD_REQUEST', 'view: only for csv and xlsx');
         if (format === 'zip')
           return inTurn(() =>
             sendZip(dispatch, exchange, { bucket: toBucket(bucket), reachable: exportsReachable(engine, reachable) }),
           );
         if (format !== 'csv' && format !== 'xlsx') throw new ApiError('BAD_REQUEST', 'format: csv, xlsx or zip');
         const { CSV_TYPE, exportTable, WORKBOOK_TYPE, writeTable } = await sheets();
-        const { rows, leftOut, inConflict, away } = await exportTable(engine, toBucket(bucket), {
+        const { rows, leftOut, inConflict, hasCellsLeftOut, away } = await exportTable(engine, toBucket(bucket), {
           isHereEnough: exportsReachable(engine, reachable),
+          ...(typeof view === 'string' && { view, me: (await dispatch.session().people.list()).me }),
         });
         const chunks = writeTable(rows, format);
         // A table that does not fit the format is refused here, before any header is set.
@@ -151,6 +154,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
         if (away !== undefined) markStale(response, { away });
         response.setHeader('X-Left-Out', leftOut);
         response.setHeader('X-In-Conflict', inConflict);
+        if (hasCellsLeftOut === true) response.setHeader('X-Cells-Left-Out', 'true');
         response.setHeader('Content-Type', format === 'csv' ? CSV_TYPE : WORKBOOK_TYPE);
         setSafeHeaders(response);
         await writeChunks(response, first, chunks);

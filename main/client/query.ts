@@ -1,0 +1,40 @@
+/** Pages through the results of a query. */
+import type { QueryPage } from '../contract/index.ts';
+import { bracketName } from '../shared/formula/tokens.ts';
+import type { Connection } from './connection.ts';
+import { RingleafError } from './error.ts';
+import type { QueriedRecord, QueryOptions } from './types.ts';
+
+/** The largest page, because each sorted page scans the whole bucket. */
+const PAGE_RECORDS = 1_000;
+
+export async function* query<Values>(
+  connection: Connection,
+  bucket: string,
+  options: QueryOptions,
+): AsyncGenerator<QueriedRecord<Values>, void, undefined> {
+  const { view, where, allowPartial = false, onWarning } = options;
+  const sort = options.sort?.map((name) =>
+    name.startsWith('-') ? `-${bracketName(name.slice(1))}` : bracketName(name),
+  );
+  const asked = { view, where, sort: sort?.join(), fields: options.fields?.map(bracketName).join() };
+  let left = options.limit ?? Infinity;
+  const readPage = async (after: string | undefined, signal: AbortSignal): Promise<QueryPage> => {
+    const query = { ...asked, after, limit: Math.min(left, PAGE_RECORDS) };
+    const page = await connection.json<QueryPage>({ path: ['buckets', bucket, 'records'], query }, signal);
+    const isWhole = page.partial === undefined && page.warnings.every(({ code }) => code !== 'UNREADABLE');
+    if (allowPartial || isWhole) return page;
+    throw new RingleafError('QUORUM_UNREACHABLE', 'Some records have no reachable owner. "allowPartial" skips them.');
+  };
+  let after: string | undefined;
+  do {
+    const page = await connection.run(options, ({ backoff, signal }) => backoff().retry(() => readPage(after, signal)));
+    for (const warning of page.warnings) onWarning?.(warning);
+    for (const record of page.records) {
+      options.signal?.throwIfAborted();
+      yield record as QueriedRecord<Values>;
+    }
+    left -= page.records.length;
+    after = page.next;
+  } while (after !== undefined && left > 0);
+}

@@ -1,0 +1,34 @@
+/** The call that queries the records of a bucket. */
+import * as v from 'valibot';
+import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
+import { bucket, optional, pageLimit, text } from '../../base/formats/schemas.ts';
+import type { PeopleHost } from '../people/calls.ts';
+
+/** Node's limit for the head of a request. */
+const parameter = optional(text(16_384));
+
+export const QUERY_CALLS = defineCalls<EngineHost & PeopleHost>()({
+  queryRecords: {
+    needs: 'reader',
+    params: v.strictObject({
+      bucket,
+      view: parameter,
+      where: parameter,
+      sort: parameter,
+      fields: parameter,
+      limit: optional(pageLimit),
+      after: parameter,
+    }),
+    http: {
+      method: 'GET',
+      path: '/v1/buckets/:bucket/records',
+      summary: 'Query records by a saved view or a formula',
+      query: { view: 'text', where: 'text', sort: 'text', fields: 'text', limit: 'number', after: 'text' },
+    },
+    async handle(host, params) {
+      // Loaded on first use, so that the member starts faster.
+      const { queryRecords } = await import('./query-page.ts');
+      return queryRecords(engineOf(host), params, { me: (await host.session.people.list()).me });
+    },
+  },
+});

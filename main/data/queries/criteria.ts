@@ -1,0 +1,116 @@
+/** Resolves the parameters of a query against a bucket's columns and views. */
+import { ApiError } from '../../contract/api-error.ts';
+import type { ColumnSpec, Params, SavedView, TableSchema } from '../../contract/index.ts';
+import { titleColumn } from '../../shared/columns/roles.ts';
+import { FormulaError } from '../../shared/formula/formula-error.ts';
+import { parseFormula, type Expression } from '../../shared/formula/parse.ts';
+import { findColumn, isTitleName } from '../../shared/formula/references.ts';
+import { t } from '../../shared/messages/queries.ts';
+import { orderOf } from '../../shared/table/arrangement.ts';
+import { NAME_COLUMN, type Order } from '../../shared/table/rows.ts';
+
+export interface Criteria {
+  readonly specs: readonly ColumnSpec[];
+  readonly view: SavedView | undefined;
+  readonly where: string | undefined;
+  /** Empty for the order of the keys' bytes. */
+  readonly orders: readonly Order[];
+  /** `undefined` selects all fields. */
+  readonly fields: readonly string[] | undefined;
+  /** The names that no column declares. Each must be a field of some record. */
+  readonly undeclared: readonly Named[];
+}
+
+interface Named {
+  readonly parameter: 'where' | 'sort' | 'fields';
+  readonly name: string;
+}
+
+/** Stands for the records' keys in `Order.column`, whereas `NAME_COLUMN` prefers their titles. */
+export const KEY_ORDER = '\0key';
+/** A cursor holds a value of each sorted column, and must fit into a URL. */
+const COLUMNS_MAX = { sort: 5, fields: 1_000 };
+/** One name of a list. A name with a comma stands in brackets, as in a formula. */
+const LISTED = /(?:^|,)\s*(-?)(?:\[((?:[^\]]|\]\])*)\]\s*(?=,|$)|([^,]*))/g;
+
+/** @throws ApiError `BAD_REQUEST` for a syntax error, an unknown view or a deleted column. */
+export function criteriaOf(
+  { columns: specs, views }: TableSchema,
+  { where, ...given }: Pick<Params<'queryRecords'>, 'view' | 'where' | 'sort' | 'fields'>,
+): Criteria {
+  const undeclared: Named[] = [];
+  const fieldOf = (parameter: Named['parameter'], name: string): string => {
+    const spec = findColumn(specs, name);
+    if (name === '' || spec?.deleted === true) throw unknownColumn({ parameter, name });
+    if (spec !== undefined) return spec.field;
+    if (parameter === 'where' ? !isTitleName(name) : name !== 'key') undeclared.push({ parameter, name });
+    return parameter === 'sort' && name === 'key' ? KEY_ORDER : name;
+  };
+  const listed = (parameter: 'sort' | 'fields'): readonly Order[] | undefined => {
+    const text = given[parameter];
+    if (text === undefined) return undefined;
+    const items = [...` ${text}`.matchAll(LISTED)];
+    const max = COLUMNS_MAX[parameter];
+    if (items.length > max) throw new ApiError('BAD_REQUEST', t.phrase('tooManyColumns', { parameter, max }));
+    return items.map(([, sign = '', bracketed, bare = '']) => {
+      const name = bracketed?.replaceAll(']]', ']') ?? bare.trim();
+      return { column: fieldOf(parameter, parameter === 'sort' ? name : sign + name), isDown: sign !== '' };
+    });
+  };
+  if (where !== undefined) {
+    const parsed = parseFormula(where);
+    if (parsed instanceof FormulaError) throw badFormula(where, parsed);
+    for (const name of namesIn(parsed.root)) fieldOf('where', name);
+  }
+  const view = given.view === undefined ? undefined : findView(views, given.view);
+  const isKept = (field: string): boolean => !specs.some((spec) => spec.field === field && spec.deleted === true);
+  // The window shows the title in every view.
+  const viewFields = view?.fields && [titleColumn(specs)?.field ?? NAME_COLUMN, ...view.fields];
+  return {
+    specs,
+    view,
+    where,
+    orders: listed('sort') ?? (view === undefined ? [] : ordersOf(view, isKept)),
+    fields:
+      listed('fields')?.map(({ column }) => column) ??
+      (viewFields && [...new Set(viewFields)].filter((field) => field !== NAME_COLUMN && isKept(field))),
+    undeclared,
+  };
+}
+
+export function unknownColumn({ parameter, name }: Named): ApiError {
+  return new ApiError('BAD_REQUEST', t.phrase('unknownColumn', { parameter, name }));
+}
+
+export function badFormula(formula: string, { message, span }: FormulaError): ApiError {
+  const at = String((span?.from ?? 0) + 1);
+  return new ApiError('BAD_REQUEST', t.phrase('badFormula', { reason: message(), at, formula }));
+}
+
+function findView(views: readonly SavedView[], name: string): SavedView {
+  const [view, ...others] =
+    [
+      views.filter(({ id }) => id === name),
+      views.filter((one) => one.name === name),
+      views.filter((one) => one.name.toLowerCase() === name.toLowerCase()),
+    ].find(({ length }) => length > 0) ?? [];
+  if (view === undefined) throw new ApiError('BAD_REQUEST', t.phrase('unknownView', { name }));
+  if (others.length === 0) return view;
+  const ids = [view, ...others].map(({ id }) => id).join(', ');
+  throw new ApiError('BAD_REQUEST', t.phrase('ambiguousView', { name, ids }));
+}
+
+/** Like the window, this ignores a deleted column, which cannot change the set of rows. */
+function ordersOf({ sort, groupBy }: SavedView, isKept: (field: string) => boolean): readonly Order[] {
+  const order = orderOf(sort !== undefined && isKept(sort.field) ? sort : null);
+  const isGrouped = groupBy !== undefined && groupBy !== order.column && isKept(groupBy);
+  return isGrouped ? [{ column: groupBy, isDown: false }, order] : [order];
+}
+
+/** The columns of the bucket itself that an expression names. */
+function namesIn(expression: Expression): readonly string[] {
+  if (expression.kind === 'column') return [expression.name.text];
+  if (expression.kind === 'call') return expression.args.flatMap(namesIn);
+  if (expression.kind !== 'operations') return [];
+  return [expression.first, ...expression.rest.map(({ operand }) => operand)].flatMap(namesIn);
+}

@@ -1,0 +1,146 @@
+/** Answers a query with one page. It scans the bucket, and keeps only the rows of that page in memory. */
+import type { Engine } from '../../base/engine/engine.ts';
+import { inBatches } from '../../base/engine/batches.ts';
+import type { KeyName, Params, QueriedRecord, QueryPage, RecordRow } from '../../contract/index.ts';
+import { withCurrentChoices } from '../../shared/columns/choices.ts';
+import { FormulaError } from '../../shared/formula/formula-error.ts';
+import { t } from '../../shared/messages/queries.ts';
+import { inserted } from '../../shared/table/row-order.ts';
+import { rowOf, valueIn, type TableRow } from '../../shared/table/rows.ts';
+import { readSchema } from '../columns/schemas.ts';
+import { readPersonResolver } from '../people/people.ts';
+import { readRow, scanRows } from '../records/record-rows.ts';
+import { criteriaOf, type Criteria } from './criteria.ts';
+import { comparatorOf, fromCursor, toCursor } from './ranking.ts';
+import { Selection, type Caller, type Match } from './selection.ts';
+import type { RecordReader, TableSources } from './table-sources.ts';
+
+const LIMIT_DEFAULT = 100;
+/** A page ends early if its records, or its values, have more characters of JSON. */
+const PAGE_CHARS = 4 * 1024 * 1024;
+/** Formulas may enlarge a record, so the size of a page is checked after this many. */
+const VALUES_AT_ONCE = 32;
+
+/** @throws ApiError `BAD_REQUEST`, or `FORBIDDEN` if the filter or the order needs a bucket that `mayRead` refuses. */
+export async function queryRecords(engine: Engine, params: Params<'queryRecords'>, caller: Caller): Promise<QueryPage> {
+  const { bucket, limit = LIMIT_DEFAULT } = params;
+  const criteria = criteriaOf(await readSchema(engine, bucket), params);
+  const { orders } = criteria;
+  const after = params.after === undefined ? undefined : fromCursor(orders, params.after);
+  const reader = new RowReader(engine, await readPersonResolver(engine));
+  const selection = new Selection(engine, bucket, criteria, reader, caller);
+  // Without an order, the rows arrive sorted, so the scan starts at the cursor and ends with the page.
+  const isSorted = orders.length > 0;
+  const start = isSorted ? undefined : after?.key;
+  const compare = isSorted ? comparatorOf(orders) : () => -1;
+  let page: readonly Match[] = [];
+  let chars = 0;
+  /** The first row behind the page. */
+  let bound: Match | undefined;
+  for await (const matches of selection.matches(() => reader.scan(bucket, start))) {
+    for (const match of matches) {
+      if ((bound && compare(bound, match) < 0) || (isSorted && after && compare(after, match) >= 0)) continue;
+      page = inserted(page, match, compare);
+      chars += match.row.text?.length ?? 0;
+      for (; page.length > limit || (chars > PAGE_CHARS && page.length > 1); page = page.slice(0, -1)) {
+        bound = page.at(-1);
+        chars -= bound?.row.text?.length ?? 0;
+      }
+    }
+    if (!isSorted && bound !== undefined && (selection.hasAllColumns || start !== undefined)) break;
+  }
+  await selection.requireColumns(start === undefined && reader.partial.size === 0 && reader.unreadable === undefined);
+  const records = await recordsOf(page, criteria, selection);
+  const last = bound !== undefined || records.length < page.length ? page[records.length - 1] : undefined;
+  const { warnings } = selection;
+  if (reader.unreadable !== undefined) warnings.set('UNREADABLE', t('unreadable', reader.unreadable));
+  if (reader.isMaybeStale) warnings.set('MAYBE_STALE', t('maybeStale'));
+  if (selection.sources.hasLeftOut) warnings.set('CELLS_LEFT_OUT', t('cellsLeftOut'));
+  return {
+    records,
+    ...(last && { next: toCursor(orders, last) }),
+    ...(reader.partial.size > 0 && { partial: [...reader.partial].sort((a, b) => a - b) }),
+    warnings: Array.from(warnings, ([code, message]) => ({ code, message })),
+  };
+}
+
+/** Returns the leading records that fit into a page. */
+async function recordsOf(page: readonly Match[], criteria: Criteria, selection: Selection): Promise<QueriedRecord[]> {
+  const { sources } = selection;
+  const cellsOf = cellReader(criteria, sources);
+  const records: QueriedRecord[] = [];
+  for (let chars = 0; records.length < page.length && chars < PAGE_CHARS;) {
+    const some = page.slice(records.length, records.length + VALUES_AT_ONCE);
+    const read = await sources.evaluateEach(some, ({ record, row }) => ({ ...record, cells: cellsOf(row) }));
+    for (const { key, context, siblings, cells } of read) {
+      // Without a prototype, `packTokens` does not mistake a field named `context` for a token.
+      const values = Object.create(null) as Record<string, unknown>;
+      for (const [field, value] of cells) {
+        if (value instanceof FormulaError) selection.warnOfError(key, value);
+        if (value !== undefined) values[field] = value instanceof FormulaError ? null : value;
+      }
+      chars += JSON.stringify(values).length;
+      records.push({ key, values, context, siblings });
+    }
+  }
+  return records;
+}
+
+function cellReader({ specs, fields }: Criteria, sources: TableSources): (row: TableRow) => [string, unknown][] {
+  const declared = new Map(specs.map((spec) => [spec.field, spec]));
+  const cellOf = (row: TableRow, field: string): unknown => {
+    const [spec, value] = [declared.get(field), valueIn(row, field)];
+    if (spec === undefined) return value;
+    if (spec.deleted === true) return undefined;
+    if (spec.kind === 'formula') return sources.unlessForbidden(() => sources.result(field, row));
+    if (typeof value === 'string' && spec.kind === 'person') return sources.person(value);
+    if (typeof value === 'string' && spec.kind === 'link') return sources.unlessForbidden(() => sources.keyOf(value));
+    return withCurrentChoices(spec, value);
+  };
+  return (row) =>
+    Array.from(fields ?? new Set([...declared.keys(), ...Object.keys(row.values)]), (field) => [
+      field,
+      cellOf(row, field),
+    ]);
+}
+
+/** Reads records as the window's tables do, and notes what it could not read. */
+class RowReader implements RecordReader {
+  readonly person: RecordReader['person'];
+  readonly partial = new Set<number>();
+  /** The first record that no owner returned. */
+  unreadable: KeyName | undefined;
+  isMaybeStale = false;
+  readonly #engine: Engine;
+
+  constructor(engine: Engine, person: RecordReader['person']) {
+    [this.#engine, this.person] = [inBatches(engine), person];
+  }
+
+  async *scan(bucket: string, after?: string, onGap?: () => void): AsyncGenerator<readonly RecordRow[], void> {
+    for await (const { rows, partial, isMaybeStale } of scanRows(this.#engine, bucket, after)) {
+      for (const partition of partial) this.partial.add(partition);
+      this.isMaybeStale ||= isMaybeStale;
+      const read = rows.filter((row) => this.#isRead(bucket, row));
+      if (partial.length > 0 || read.length < rows.length) onGap?.();
+      yield read;
+    }
+  }
+
+  async one(name: KeyName): Promise<string | undefined> {
+    const row = await readRow(this.#engine, name);
+    return row && this.#isRead(name.bucket, row) ? rowOf(row)?.text : undefined;
+  }
+
+  async *all(bucket: string): ReturnType<RecordReader['all']> {
+    let isWhole = true;
+    for await (const rows of this.scan(bucket, undefined, () => (isWhole = false)))
+      for (const { key, text } of rows.flatMap((row) => rowOf(row) ?? [])) yield { key, json: text ?? '{}' };
+    if (!isWhole) yield 'incomplete';
+  }
+
+  #isRead(bucket: string, { key, text }: RecordRow): boolean {
+    if (text === undefined) this.unreadable ??= { bucket, key };
+    return text !== undefined;
+  }
+}

@@ -1,0 +1,198 @@
+/** Filters a stream of records and computes their sort positions, with the table code of the window. */
+import type { Engine } from '../../base/engine/engine.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import type { ColumnSpec, QueryWarning, RecordRow } from '../../contract/index.ts';
+import { titleColumn } from '../../shared/columns/roles.ts';
+import { FormulaError } from '../../shared/formula/formula-error.ts';
+import type { FormulaRecord } from '../../shared/formula/formulas.ts';
+import { toBoolean } from '../../shared/formula/values.ts';
+import { t } from '../../shared/messages/queries.ts';
+import { columnFilters, suspendedFilters } from '../../shared/table/arrangement.ts';
+import { filterFor, ME, passes } from '../../shared/table/column-filter.ts';
+import {
+  observeField,
+  SAMPLE_ROWS,
+  titledColumn,
+  undeclaredColumn,
+  type ObservedField,
+  type TableColumn,
+} from '../../shared/table/columns.ts';
+import { computedTextOf, declaredColumn } from '../../shared/table/declared-columns.ts';
+import { sortPosition } from '../../shared/table/row-order.ts';
+import { looseRowMatcherOf, matcherOf, NAME_COLUMN, rowOf, type TableRow } from '../../shared/table/rows.ts';
+import { badFormula, KEY_ORDER, unknownColumn, type Criteria } from './criteria.ts';
+import type { Ranked } from './ranking.ts';
+import { TableSources, type MayRead, type RecordReader } from './table-sources.ts';
+
+export interface Caller {
+  /** The person for whom `ME` stands in a view's filter. */
+  readonly me: string | null;
+  /** Default: every bucket. */
+  readonly mayRead?: MayRead | undefined;
+}
+
+interface ScannedRow {
+  readonly record: RecordRow;
+  readonly row: TableRow;
+}
+
+export interface Match extends Ranked, ScannedRow {}
+
+/** `false` stands for a row without the search words, and `true` for one that has them but fails a filter. */
+type Judge = (scanned: ScannedRow) => Match | FormulaError | boolean;
+
+/** Reads the bucket's records in the order of their keys. It may be called twice. */
+type Scan = () => AsyncIterable<readonly RecordRow[]>;
+
+/** `where` is compiled as one more formula column, under a name that nobody gives a column. */
+const WHERE = '\0where';
+/** The steps of all formulas in one request, apart from rollups: a few seconds of processor time. */
+const STEPS_MAX = 100_000_000;
+const KEYS = undeclaredColumn({ name: NAME_COLUMN, isNumeric: false });
+
+export class Selection {
+  readonly sources: TableSources;
+  /** The first message of each code. */
+  readonly warnings = new Map<QueryWarning['code'], string>();
+  readonly #criteria: Criteria;
+  readonly #me: Caller['me'];
+  /** The fields that filters and orders use. Each is `undefined` until a record has it. */
+  readonly #observed: Map<string, ObservedField | undefined>;
+  /** The undeclared names that no record has had yet. */
+  #unseen: Criteria['undeclared'];
+  #hasRows = false;
+
+  constructor(engine: Engine, bucket: string, criteria: Criteria, reader: RecordReader, { me, mayRead }: Caller) {
+    const { specs, where, view, orders, undeclared } = criteria;
+    const filter: ColumnSpec = { field: WHERE, label: WHERE, kind: 'formula', formula: where ?? '' };
+    this.sources = new TableSources(engine, bucket, [...specs, filter], reader, { mayRead, stepsMax: STEPS_MAX });
+    [this.#criteria, this.#me, this.#unseen] = [criteria, me, undeclared];
+    const fields = [...(view?.filters ?? []).map(({ field }) => field), ...orders.map(({ column }) => column)];
+    this.#observed = new Map(fields.map((field) => [field, undefined]));
+  }
+
+  /** Whether every name in the parameters is known to be a column. */
+  get hasAllColumns(): boolean {
+    return this.#unseen.length === 0;
+  }
+
+  /** Yields the matching rows in the order of the scan. @throws ApiError `BAD_REQUEST` or `FORBIDDEN`. */
+  async *matches(scan: Scan): AsyncGenerator<readonly Match[], void> {
+    // A bad formula fails even in an empty bucket.
+    await this.sources.evaluate(() => this.#where({ key: '', values: {} }));
+    const words = this.#criteria.view?.search?.trim() ?? '';
+    // As in the window, similar words match only if no row contains the search words.
+    for (const matcher of [matcherOf, looseRowMatcherOf]) {
+      let hasWords = words === '';
+      let judge: Judge | undefined;
+      for await (const rows of tableRows(scan())) {
+        if (this.#observe(rows.map(({ row }) => row)) || judge === undefined)
+          judge = await this.sources.evaluate(() => this.#newJudge(words, matcher));
+        const results = await this.sources.evaluateEach(rows, judge);
+        hasWords ||= results.some((result) => result !== false);
+        yield rows.flatMap(({ row }, at) => {
+          const result = results[at];
+          if (result instanceof FormulaError) this.warnOfError(row.key, result);
+          return typeof result !== 'object' || result instanceof FormulaError ? [] : [result];
+        });
+      }
+      if (hasWords || !this.#hasRows) return;
+      this.warnings.set('LOOSE_SEARCH', t('looseSearch'));
+    }
+  }
+
+  /**
+   * Call this after `matches`, because only the records show which undeclared columns exist.
+   * @param isWhole The scan has read every record.
+   * @throws ApiError `BAD_REQUEST` if a column is unknown, or the window would suspend a filter of the view.
+   */
+  async requireColumns(isWhole: boolean): Promise<void> {
+    const { specs, view } = this.#criteria;
+    const isSure = isWhole && this.#hasRows;
+    if (isSure && this.#unseen[0] !== undefined) throw unknownColumn(this.#unseen[0]);
+    if (view === undefined) return;
+    const specOf = (name: string) => specs.find(({ field }) => field === name);
+    const exists = (name: string): boolean =>
+      specOf(name) === undefined
+        ? !isSure || name === NAME_COLUMN || this.#observed.get(name) !== undefined
+        : specOf(name)?.deleted !== true;
+    const fields = (view.filters ?? []).map(({ field }) => field).filter(exists);
+    const columns = await this.sources.evaluate(() => fields.map((field) => this.#column(field)));
+    const [suspended] = suspendedFilters(view, columns);
+    if (suspended === undefined) return;
+    const name = specOf(suspended.field)?.label ?? suspended.field;
+    throw new ApiError('BAD_REQUEST', t.phrase('filterSuspended', { view: view.name, name }));
+  }
+
+  warnOfError(key: string, { message }: FormulaError): void {
+    if (!this.warnings.has('FORMULA_ERROR'))
+      this.warnings.set('FORMULA_ERROR', t('formulaError', { key, reason: message() }));
+  }
+
+  /** Samples a field where it first occurs, as the window does. Returns whether a column may have changed. */
+  #observe(rows: readonly TableRow[]): boolean {
+    this.#hasRows ||= rows.length > 0;
+    const occurs = (name: string): boolean => rows.some(({ values }) => Object.hasOwn(values, name));
+    // A formula ignores the case of a name.
+    const occursInAnyCase = (name: string): boolean =>
+      rows.some(({ values }) => Object.keys(values).some((field) => field.toLowerCase() === name.toLowerCase()));
+    this.#unseen = this.#unseen.filter(
+      ({ parameter, name }) => !(parameter === 'where' ? occursInAnyCase : occurs)(name),
+    );
+    const added = [...this.#observed].filter(([name, observed]) => observed === undefined && occurs(name));
+    for (const [name] of added) this.#observed.set(name, observeField(name, rows.slice(0, SAMPLE_ROWS)));
+    return added.length > 0;
+  }
+
+  #newJudge(words: string, matcher: typeof matcherOf): Judge {
+    const { specs, view, orders } = this.#criteria;
+    const { sources } = this;
+    const hasWords = words === '' ? () => true : matcher(words, computedTextOf(specs, sources));
+    const viewer = { me: this.#me, person: (name: string) => sources.person(name) };
+    const tests = [...columnFilters(view?.filters ?? null)].map(([field, filter]) => {
+      const column = this.#column(field);
+      if (viewer.me === null && column.spec?.kind === 'person' && filter.kind === 'values' && filter.values.has(ME))
+        this.warnings.set('NO_PERSON', t('noPerson'));
+      return passes(filterFor(viewer, filter, column), column);
+    });
+    const sorted = orders.map(({ column }) => this.#column(column));
+    return ({ record, row }) => {
+      if (!hasWords(row)) return false;
+      const passed = tests.every((test) => test(row)) && this.#where(row);
+      if (passed !== true) return passed === false || passed;
+      return { key: row.key, record, row, positions: sorted.map((column) => sortPosition(column, row)) };
+    };
+  }
+
+  /** @throws ApiError `BAD_REQUEST` for an error in the formula's text. */
+  #where(record: FormulaRecord): boolean | FormulaError {
+    const { where } = this.#criteria;
+    if (where === undefined) return true;
+    const result = this.sources.result(WHERE, record);
+    if (result instanceof FormulaError && result.span !== undefined) throw badFormula(where, result);
+    return toBoolean(result);
+  }
+
+  #column(name: string): TableColumn {
+    const { specs } = this.#criteria;
+    if (name === KEY_ORDER) return KEYS;
+    const title = titleColumn(specs);
+    if (name === NAME_COLUMN) return title === undefined ? KEYS : titledColumn(title);
+    const spec = specs.find(({ field, deleted }) => field === name && deleted !== true);
+    const observed = this.#observed.get(name) ?? { name, isNumeric: false };
+    return spec === undefined ? undeclaredColumn(observed) : declaredColumn(spec, this.sources, observed.decimalMark);
+  }
+}
+
+/** Parses records, and collects them into groups that are large enough for a sample. */
+async function* tableRows(groups: ReturnType<Scan>): AsyncGenerator<readonly ScannedRow[], void> {
+  const rows: ScannedRow[] = [];
+  for await (const records of groups) {
+    for (const record of records) {
+      const row = rowOf(record);
+      if (row !== undefined) rows.push({ record, row });
+    }
+    if (rows.length >= SAMPLE_ROWS) yield rows.splice(0);
+  }
+  yield rows;
+}
