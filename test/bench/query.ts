@@ -37,7 +37,7 @@ const QUERIES = {
   'view with search words': { view: 'Bolts' },
 };
 
-await build();
+await build({ only: ['main'] });
 const isProfiled = process.env['BENCH_PROFILE_DIR'] !== undefined;
 const node = [process.execPath, ...(isProfiled ? ['--import', join(import.meta.dirname, 'profiled.ts')] : [])];
 const sizes = process.argv.slice(2).map(Number);
