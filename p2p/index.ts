@@ -18,6 +18,8 @@ export { EARLIER_TOKEN_CHARS_MAX } from './bounds.ts';
 export { copyWithHeadroom } from './bytes/headroom.ts';
 export { compareText } from './bytes/text-order.ts';
 export { parseDot } from './causality/dot.ts';
+export { EXPIRED_TYPE, isExpiry } from './causality/expiry.ts';
+export { SKEW_MAX_MS } from './causality/hybrid-clock.ts';
 export { asLastChanged, withLastChange } from './causality/last-change.ts';
 export { MARK_PREFIX, markEntries, withoutMarks } from './causality/marks.ts';
 export { sharedVector } from './causality/vector-codec.ts';

@@ -66,6 +66,8 @@ export const COLUMNS_BUCKET = '.ringleaf-columns';
 export const IDS_BUCKET = '.ringleaf-ids';
 /** The bucket that holds the titles of top-level folders. */
 export const TITLES_BUCKET = '.ringleaf-titles';
+/** The bucket that holds the rules by which keys expire. */
+export const EXPIRY_BUCKET = '.ringleaf-expiry';
 /** The bucket that records where prefixes were moved to. */
 export const FOLDER_MOVES_BUCKET = '.ringleaf-folder-moves';
 /** The bucket that records what imports have written. */

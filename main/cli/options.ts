@@ -53,6 +53,11 @@ export const OPTIONS = {
   keep: { value: 'N', help: 'how many backups to keep; 30 at first' },
   encrypt: { value: 'true|false', help: 'encrypt backups with a passphrase' },
   'expires-in-s': { value: 'N', help: 'how long the invite is good' },
+  field: { value: 'F', help: 'the field that holds the time of expiry' },
+  'after-s': { value: 'N', help: 'keys expire after this many seconds without a change' },
+  remove: { help: 'remove the rule' },
+  run: { help: 'delete the keys that are due now' },
+  'trust-write-times': { help: "with --run: measure ages by the writers' clocks" },
   'dry-run': { help: 'say what would be written, and write nothing' },
   'bring-back': {
     help: 'also write back what was changed or deleted since the backup, or since the last import of a spreadsheet',

@@ -3,6 +3,7 @@ import { runBatch } from './batch.ts';
 import { beginWrite, idOf } from './calls.ts';
 import type { Operation } from './connection.ts';
 import type { Contexts } from './contexts.ts';
+import { expiryOf } from './expiry.ts';
 import { valueOf, type Keys } from './keys.ts';
 import { list } from './list.ts';
 import { query } from './query.ts';
@@ -38,6 +39,7 @@ export function bucketOf<T>(keys: Keys<T>, contexts: Contexts, turns: Turns, def
 
   return {
     name: bucket,
+    expiry: expiryOf(connection, bucket, defaults),
     get: (key, given) =>
       call(given, async (options, operation) => {
         const use = contexts.read(idOf(bucket, key));

@@ -192,8 +192,42 @@ export type WatchEvent =
   | { readonly type: 'put' | 'delete' | 'conflict' | 'resolved'; readonly key: string }
   | { readonly type: 'ready' | 'missed'; readonly key?: undefined };
 
+export interface ExpiryRule {
+  readonly field?: string;
+  readonly afterS?: number;
+  /** Why this member deletes nothing now. */
+  readonly paused?: 'alone' | 'clocks' | 'lww' | 'imported';
+}
+
+export interface ExpiryCounts extends Pick<ExpiryRule, 'paused'> {
+  readonly deleted: number;
+  /** Keys that look older than `afterS`, but that this member has not seen for that long. */
+  readonly waiting: number;
+  readonly conflicts: number;
+  readonly complete: boolean;
+}
+
+export interface ExpiryOptions extends RetryOptions {
+  readonly dryRun?: boolean | undefined;
+}
+
+export interface BucketExpiry {
+  /** Without a rule, the result has neither `field` nor `afterS`. */
+  get(options?: RetryOptions): Promise<ExpiryRule>;
+  /** A dry run returns `preview`. */
+  set(
+    rule: { readonly field: string } | { readonly afterS: number },
+    options?: ExpiryOptions,
+  ): Promise<ExpiryRule & { readonly preview?: ExpiryCounts }>;
+  remove(options?: RetryOptions): Promise<ExpiryRule>;
+  /** Deletes the keys that are due now. */
+  run(options?: ExpiryOptions & { readonly trustWriteTimes?: boolean | undefined }): Promise<ExpiryCounts>;
+}
+
 export interface Bucket<T> {
   readonly name: string;
+  /** The rule by which the keys expire. */
+  readonly expiry: BucketExpiry;
   /** Returns the value or `undefined`, and remembers its context. Siblings need `resolve`. */
   get(key: string, options?: GetOptions<T>): Promise<T | undefined>;
   /** Returns all siblings and their context, and remembers nothing. */

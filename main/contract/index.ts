@@ -10,6 +10,7 @@ import type { DailyBackupCalls } from './daily-backups.ts';
 import type { DeviceCalls } from './device.ts';
 import type { EditingCalls } from './editing.ts';
 import type { ApiErrorBody } from './error-code.ts';
+import type { ExpiryCalls } from './expiry.ts';
 import type { FolderExportCalls } from './exports.ts';
 import type { FileCalls } from './files.ts';
 import type { FolderCalls } from './folders.ts';
@@ -47,6 +48,7 @@ export type * from './device.ts';
 export type * from './editing.ts';
 export type * from './encryption.ts';
 export type * from './error-code.ts';
+export type * from './expiry.ts';
 export type * from './exports.ts';
 export type * from './files.ts';
 export type * from './folders.ts';
@@ -86,6 +88,7 @@ export type Calls = RecordCalls &
   TableCalls &
   QueryCalls &
   FolderCalls &
+  ExpiryCalls &
   ReminderCalls &
   CommentCalls &
   InboxCalls &

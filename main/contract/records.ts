@@ -306,6 +306,8 @@ export interface KeyRow {
   readonly deleted?: true;
   /** With `deleted`: the key was moved away. */
   readonly moved?: true;
+  /** With `deleted`: the bucket's rule of expiry deleted the key. */
+  readonly expired?: true;
   /** The value is a large file stored in parts. `contentType` and `size` describe the file. */
   readonly isFile?: true;
 }

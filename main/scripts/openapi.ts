@@ -36,7 +36,7 @@ export function generatedFiles(): Readonly<Record<string, string>> {
 function routeTable(routes: readonly Route[]): string {
   const lines = routes.flatMap(({ method, path, operation: { id, query, headers, body } }) =>
     isCallName(id) && (CALLS[id].http !== undefined || (body ?? headers) === undefined)
-      ? `  "${id}": ["${method}", "${path}", "${query === undefined ? 'body' : 'query'}"]`
+      ? `  "${id}": ["${method}", "${path}", "${query === undefined || body !== undefined ? 'body' : 'query'}"]`
       : [],
   );
   return `{\n${lines.toSorted().join(',\n')}\n}\n`;

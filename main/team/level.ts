@@ -43,6 +43,7 @@ const REFUSALS = {
   access: 'accessNeedsUpdate',
   comments: 'commentsNeedUpdate',
   counts: 'countsNeedUpdate',
+  expiry: 'expiryNeedsUpdate',
   people: 'peopleNeedUpdate',
   reminderRules: 'reminderRulesNeedUpdate',
   titles: 'titlesNeedUpdate',

@@ -19,6 +19,7 @@ import { bytesEqual } from '../bytes/bytes.ts';
 import { shortHash } from '../bytes/short-hash.ts';
 import { utf8Encode } from '../bytes/utf8.ts';
 import type { Dot } from '../types.ts';
+import { withoutOverruledExpiries } from './expiry.ts';
 import type { KeyObject, ReplacedWrite, StoredSibling } from './sibling.ts';
 
 /** A retry is recognized until this many further writes have been replaced. */
@@ -105,10 +106,11 @@ export function writesWithId(known: readonly ReplacedWrite[], writeId: string): 
   return known.filter(({ tag }) => idOf(tag) === id);
 }
 
-/** Removes duplicates created by retries, and retries of writes that another sibling has replaced. */
+/** Removes duplicates created by retries, retries of writes that another sibling has replaced, and overruled expiries. */
 export function distinctWrites(siblings: readonly StoredSibling[]): readonly StoredSibling[] {
   if (siblings.length < 2) return siblings;
-  return onePerWrite(siblings.some(({ replaced }) => replaced !== undefined) ? withoutReplaced(siblings) : siblings);
+  const current = siblings.some(({ replaced }) => replaced !== undefined) ? withoutReplaced(siblings) : siblings;
+  return withoutOverruledExpiries(onePerWrite(current));
 }
 
 /** Keeps the first version of each write and drops duplicates created by retries. */

@@ -265,7 +265,7 @@ export type MemberRefusal =
 
 export interface KeyState {
   readonly siblings: readonly ReadSibling[];
-  /** The key's context. Present only if retries are hidden among its siblings, whose writers may have seen more. */
+  /** The key's context. Present only if retries or expiries are hidden among its siblings; they may have seen more. */
   readonly withHidden?: CausalContext;
 }
 

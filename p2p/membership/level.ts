@@ -4,7 +4,7 @@
  *     0   releases up to 0.2
  *     1   0.3: files cut by content, emptying the Trash, counts, access
  *     2   0.4: origins of records, titles of folders, moves of prefixes, packed contexts, reminders that read other
- *              columns, former names of people, comments
+ *              columns, former names of people, comments, expiry
  */
 export const LEVEL = 2;
 
@@ -15,6 +15,7 @@ export const FEATURE_LEVELS = {
   counts: 1,
   trash: 1,
   comments: 2,
+  expiry: 2,
   folderMoves: 2,
   homeNotes: 2,
   origins: 2,

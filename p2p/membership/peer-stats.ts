@@ -1,5 +1,5 @@
 /**
- * Per-peer statistics: round-trip time, clock offset and release. They are for display only.
+ * Per-peer statistics: round-trip time, clock offset and release. Expiry compares the clocks; the rest is for display.
  *
  *     A ── about ──────────────► B        t: A's wall clock at the reply, d: round trip
  *     A ◄── B's wall clock, b ── B        B's offset = b + d/2 − t, accurate to d/2
@@ -19,11 +19,15 @@ export interface PeerStatsSnapshot {
   readonly roundTripMs: number | undefined;
   /** The peer's wall clock minus ours, as last measured. */
   readonly clockOffsetMs: number | undefined;
+  /** The connected peer's wall time now: its last report plus our monotonic time since. Our wall clock plays no part. */
+  readonly wallMs?: number;
   /** The release that the peer last reported, if any. */
   readonly release: string | undefined;
 }
 
 interface Seen {
+  /** The peer's wall time minus our monotonic time. */
+  wallBaseMs?: number | undefined;
   roundTripMs: number | undefined;
   clockOffsetMs: number | undefined;
   release: string | undefined;
@@ -64,6 +68,7 @@ export class PeerStats {
       if (reply?.kind !== 'about-reply') return;
       const tookMs = this.#kernel.now.nowMs - seen.askedMs;
       seen.clockOffsetMs = Math.round(reply.wallMs + tookMs / 2 - this.#kernel.now.wallMs);
+      seen.wallBaseMs = reply.wallMs + tookMs / 2 - this.#kernel.now.nowMs;
       seen.release = reply.release === '' ? undefined : reply.release;
     });
     const timer = this.#kernel.after(this.#kernel.config.requestTimeoutMs, () => this.#kernel.forget(id));
@@ -85,10 +90,10 @@ export class PeerStats {
     seen.roundTripMs = seen.roundTripMs === undefined ? tookMs : seen.roundTripMs + (tookMs - seen.roundTripMs) * SHARE;
   }
 
-  /** Resets the round-trip time, since the next connection may take another route. */
+  /** Resets the round-trip time, since the next connection may take another route, and the peer's wall time. */
   disconnected(member: MemberId): void {
     const seen = this.#seen.get(member);
-    if (seen !== undefined) seen.roundTripMs = undefined;
+    if (seen !== undefined) seen.roundTripMs = seen.wallBaseMs = undefined;
   }
 
   of(member: MemberId): PeerStatsSnapshot {
@@ -98,8 +103,9 @@ export class PeerStats {
         clockOffsetMs: undefined,
         release: this.#release === '' ? undefined : this.#release,
       };
-    const { roundTripMs, clockOffsetMs, release } = this.#seen.get(member) ?? {};
-    return { roundTripMs, clockOffsetMs, release };
+    const { roundTripMs, clockOffsetMs, release, wallBaseMs } = this.#seen.get(member) ?? {};
+    const wall = wallBaseMs !== undefined && { wallMs: wallBaseMs + this.#kernel.now.nowMs };
+    return { roundTripMs, clockOffsetMs, release, ...wall };
   }
 
   #longestNotAsked(): MemberId | undefined {

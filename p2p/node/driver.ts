@@ -220,6 +220,13 @@ export class Driver {
     return kernel.calendar.earliestMs;
   }
 
+  /** The later of the wall clock and the date that `earliestMs` follows. */
+  latestMs(): number {
+    const { kernel } = this.#node.core;
+    kernel.now = this.#now();
+    return kernel.calendar.latestMs;
+  }
+
   /** The members that this member's departure is waiting for. */
   leaveWaitsFor(): readonly MemberId[] {
     this.#node.core.kernel.now = this.#now();

@@ -232,6 +232,12 @@ test('responses fit the document: records, columns and spreadsheets', TIMEOUT, a
   await send(`GET ${STOCK}/views`);
   await send(`PUT ${STOCK}/title`, { body: { title: 'Tools' } });
   await send(`GET ${STOCK}/title`);
+  await send('PUT /v1/buckets/tickets/expiry?dryRun=true', { body: { afterS: 60 } });
+  await send('POST /v1/buckets/tickets/expiry/run', { status: 404 });
+  await send('PUT /v1/buckets/tickets/expiry', { body: { field: 'until' } });
+  await send('GET /v1/buckets/tickets/expiry');
+  await send('POST /v1/buckets/tickets/expiry/run?dryRun=true&trustWriteTimes=true');
+  await send('DELETE /v1/buckets/tickets/expiry?dryRun=false');
   await send('GET /v1/folder-titles');
   await send('GET /v1/folder-titles/Tools');
   await send('PUT /v1/folder-titles/Tools');

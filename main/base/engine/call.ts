@@ -44,6 +44,8 @@ export interface JsonRoute<Name extends CallName> {
   readonly errors?: readonly ErrorCode[];
   /** Parameters in the query string. Without this field, every method but GET reads them from a JSON body. */
   readonly query?: Readonly<Partial<Record<keyof Params<Name>, QueryType>>>;
+  /** The route reads a JSON body although it has `query`. Those parameters may be in either place. */
+  readonly hasBody?: true;
   /** The route changes many keys without listing them, so it refuses a selection of keys that it would ignore. */
   readonly isBulk?: true;
   /** The route uses POST only because it has a body, so it ignores `dryRun`. */

@@ -88,6 +88,8 @@ export interface Engine {
   standing(): Standing;
   /** The wall time to use for expiry, in ms. A clock that runs ahead temporarily does not advance it. */
   earliestMs(): number;
+  /** Its counterpart, which a clock that falls behind temporarily does not turn back. */
+  latestMs(): number;
   /** Members whose absence keeps this one from leaving. */
   leaveWaitsFor(): readonly MemberId[];
   /** The reason for a quarantine, if any, and current warnings for the user. */

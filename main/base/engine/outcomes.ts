@@ -1,5 +1,5 @@
 /** Converts the engine's outcomes to the contract's types, and its refusals to `ApiError`s. */
-import { asLastChanged, isActive, isInternalBucket, isRelayMark } from '../../../p2p/index.ts';
+import { asLastChanged, EXPIRED_TYPE, isActive, isInternalBucket, isRelayMark } from '../../../p2p/index.ts';
 import type {
   Command,
   ConflictsOutcome,
@@ -226,7 +226,7 @@ export function toConflictPage({ entries, next, partial }: ConflictsOutcome): Co
 }
 
 export function toKeyRow(
-  entry: Pick<IndexEntry, 'live' | Exclude<keyof KeyRow, 'deleted' | 'moved' | 'isFile'>>,
+  entry: Pick<IndexEntry, 'live' | Exclude<keyof KeyRow, 'deleted' | 'moved' | 'expired' | 'isFile'>>,
 ): KeyRow {
   const { key, live, siblings, contentType, size, writtenBy, writtenAt } = entry;
   const file = fileFactsOf(contentType);
@@ -239,6 +239,7 @@ export function toKeyRow(
     writtenAt: toIso(writtenAt),
     ...(live === 0 && { deleted: true }),
     ...(live === 0 && contentType === MOVED_TYPE && { moved: true }),
+    ...(live === 0 && contentType === EXPIRED_TYPE && { expired: true }),
     ...(file !== undefined && { isFile: true }),
   };
 }

@@ -3,6 +3,7 @@ import {
   covers,
   difference,
   EMPTY_CONTEXT,
+  isExpiry,
   union,
   unionOf,
   type CausalContext,
@@ -173,7 +174,7 @@ async function deleteCopy(ports: MovePorts, move: Move, { sibling, seen, hasLeft
       })
     : '';
   const marks = unionOf([past, carried, hasLeft ? otherTeamMark(past, stay) : EMPTY_CONTEXT]);
-  await writeStep(ports, move.to, DELETED, { id, context, past: marks });
+  await writeStep(ports, move.to, isExpiry(sibling) ? sibling : DELETED, { id, context, past: marks });
   return true;
 }
 

@@ -11,6 +11,7 @@ import { execute, toConflictPage, toKeyPage } from '../../base/engine/outcomes.t
 import { requireAccess } from '../../base/engine/access.ts';
 import { defineCalls, engineOf } from '../../base/engine/call.ts';
 import type { WriteHost } from '../files/calls.ts';
+import { requireNoRule } from '../expiry/rules.ts';
 import { fromCursor } from '../../base/formats/cursor.ts';
 import {
   bucket,
@@ -308,6 +309,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     async handle(host, { bucket, ...changes }) {
       const engine = engineOf(host);
       if (engine.standing().access !== 'admin' && !(await isNewBucket(engine, bucket))) requireAccess(engine, 'admin');
+      if (changes.resolution === 'lww') await requireNoRule(engine, bucket);
       const { settings } = await execute(engine, { kind: 'set-bucket', bucket, settings: changes }, 'settings');
       return toBucketInfo(bucket, settings);
     },

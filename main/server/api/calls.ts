@@ -13,6 +13,7 @@ import type { Call } from '../../base/engine/call.ts';
 import { EXPORT_CALLS, type ExportsHost } from '../../exchange/exports/calls.ts';
 import { FILE_CALLS, type FilesHost } from '../../data/files/calls.ts';
 import { LOCAL_CALLS, type LocalHost } from '../../data/files/local/calls.ts';
+import { EXPIRY_CALLS, type ExpiryHost } from '../../data/expiry/calls.ts';
 import { FOLDER_CALLS, type FoldersHost } from '../../data/folders/calls.ts';
 import { HISTORY_CALLS, type RestoresHost } from '../../data/history/calls.ts';
 import { ID_CALLS } from '../../data/ids/calls.ts';
@@ -43,6 +44,7 @@ export type CallHost = AccessHost &
   ExportsHost &
   FilesHost &
   FoldersHost &
+  ExpiryHost &
   ImportsHost &
   LinksHost &
   LocalHost &
@@ -66,6 +68,7 @@ const DECLARED = {
   ...COLUMN_CALLS,
   ...QUERY_CALLS,
   ...FOLDER_CALLS,
+  ...EXPIRY_CALLS,
   ...REMINDER_CALLS,
   ...COMMENT_CALLS,
   ...INBOX_CALLS,

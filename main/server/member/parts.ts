@@ -196,6 +196,7 @@ async function openMembership(
     scrub: () => driver.scrub(),
     standing: () => driver.standing(),
     earliestMs: () => driver.earliestMs(),
+    latestMs: () => driver.latestMs(),
     leaveWaitsFor: () => driver.leaveWaitsFor(),
     condition: () => driver.condition(),
     merging: () => driver.merging(),

@@ -6,6 +6,8 @@ import { keepRegistersJoined } from '../../data/columns/register-keys.ts';
 import { readLocalSchema } from '../../data/columns/schemas.ts';
 import { reportComments } from '../../data/comments/events.ts';
 import { Counts } from '../../data/counts/counts.ts';
+import { startExpiry } from '../../data/expiry/passes.ts';
+import type { ExpiryPorts } from '../../data/expiry/scan.ts';
 import { FileTexts } from '../../exchange/file-text/file-texts.ts';
 import { Collector } from '../../data/files/collector.ts';
 import { roomForFiles } from '../../data/files/disk-room.ts';
@@ -79,6 +81,7 @@ export interface TeamSession extends OpenTeam {
   readonly inbox: Inbox;
   readonly reminders: Reminders;
   readonly emptyings: Emptyings;
+  readonly expiry: ExpiryPorts;
   readonly files: Files;
   readonly collector: Pick<Collector, 'free'>;
   localSchema(bucket: string): Promise<TableSchema>;
@@ -216,6 +219,8 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   const inbox = new Inbox(scope, { engine, store, search, people, self });
   const emptyings = new Emptyings(scope, { engine, store, received, self, free: (ids) => collector.free(ids) });
   eraseEmptiedComments(scope, { engine, store, self });
+  const expiry = { engine, store, team: teamId, self };
+  startExpiry(scope, expiry);
 
   scope.onStop(local.engine.onKeyChange(COLUMNS_BUCKET, (bucket) => scope.emit({ type: 'schema', bucket })));
 
@@ -245,6 +250,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     mirrors,
     collector,
     emptyings,
+    expiry,
     counts,
     reminders,
     inbox,

@@ -1,5 +1,6 @@
 <script lang="ts">
   import MirrorSection from '../../exchange/mirror/MirrorSection.svelte';
+  import ExpirySection from '../expiry/ExpirySection.svelte';
   import BucketSection from './BucketSection.svelte';
   import SettingsPage from './SettingsPage.svelte';
   import { t } from './messages.ts';
@@ -16,5 +17,6 @@
   parent={{ route: { screen: 'advanced' }, label: t('advanced') }}
 >
   <BucketSection {bucket} />
+  {#key bucket}<ExpirySection {bucket} />{/key}
   <MirrorSection {bucket} />
 </SettingsPage>

@@ -10,6 +10,7 @@ import { demand } from '../violation.ts';
 import { wrongAccess } from './access.ts';
 import { unerasedComments, wrongInboxes, wrongThreads } from './comments.ts';
 import { contentOf, kindOf, linksIn, thingIn } from './content.ts';
+import { disputedExpiries } from './expiry.ts';
 import { areConcurrent, folderOf, groupBy, latest, type Model, saw } from './model.ts';
 import { wrongPeople } from './people.ts';
 import {
@@ -115,6 +116,7 @@ const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | AsyncIt
   },
 
   labels: wrongLabels,
+  expiry: disputedExpiries,
   comments: wrongThreads,
   erased: unerasedComments,
   inbox: wrongInboxes,

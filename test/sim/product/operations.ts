@@ -11,6 +11,7 @@ import { ACCESS_OPERATIONS } from './access.ts';
 import { COMMENT_OPERATIONS } from './comments.ts';
 import { CONDITIONAL_EDIT } from './conditions.ts';
 import { contentOf, DUE, edited, firstText, kindOf, thingIn } from './content.ts';
+import { EXPIRY_OPERATIONS } from './expiry.ts';
 import { backUp, checkAtRest, demandFiles, demandSame } from './laws.ts';
 import { folderOf, latest, type Moment, saw } from './model.ts';
 import type { Operation } from './operation.ts';
@@ -425,6 +426,7 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
     },
   },
   ...COMMENT_OPERATIONS,
+  ...EXPIRY_OPERATIONS,
   ...PEOPLE_OPERATIONS,
   ...ACCESS_OPERATIONS,
   /** The device, and perhaps a second one, lose contact with the others. */

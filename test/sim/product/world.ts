@@ -67,6 +67,8 @@ export class World {
   readonly names = new Map<string, string>();
   /** The names of the devices whose disk is encrypted. */
   readonly encrypted = new Set<string>();
+  /** The steps in which things expired. */
+  readonly expiries = new Set<number>();
   readonly registers = new Map<string, Register>();
   /** Called before a device stores a change of a key. */
   onWrite: ((device: string) => void) | undefined;

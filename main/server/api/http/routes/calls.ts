@@ -18,8 +18,8 @@ export function callRoutes(dispatch: Dispatch): readonly Route[] {
 function routeOf<Name extends CallName>(dispatch: Dispatch, name: Name): Route | undefined {
   const http: JsonRoute<Name> | undefined = CALLS[name].http;
   if (http === undefined) return undefined;
-  const { method, path, query: queryTypes, accepted, body, ...described } = http;
-  const hasBody = method !== 'GET' && queryTypes === undefined;
+  const { method, path, query: queryTypes, accepted, body, hasBody: hasBoth = false, ...described } = http;
+  const hasBody = hasBoth || (method !== 'GET' && queryTypes === undefined);
   const route: Route = {
     method,
     path,
@@ -28,15 +28,17 @@ function routeOf<Name extends CallName>(dispatch: Dispatch, name: Name): Route |
       id: name,
       ...described,
       call: name,
-      ...(hasBody ? { body: json('params') } : { query: queryTypes ?? {} }),
+      ...(hasBody && { body: json('params') }),
+      ...((hasBoth || !hasBody) && { query: queryTypes ?? {} }),
       responses: {
         200: { description: 'The result.', content: json('result') },
         ...(accepted && { 202: { description: accepted.description, content: json('result') } }),
       },
     },
     async handle({ request, query, response }, pathParams) {
-      const given = hasBody ? await readJsonObject(request, JSON_BYTES_MAX) : pick(query, queryTypes ?? {});
-      const params = { ...given, ...pathParams };
+      const fields = hasBody ? await readJsonObject(request, JSON_BYTES_MAX) : {};
+      const params = { ...fields, ...pick(query, queryTypes ?? {}), ...pathParams };
+      if (hasBoth) refuseIgnored(route, Object.entries(fields), params);
       refuseIgnored(route, undeclared(route, query), params);
       if (!hasBody && method !== 'GET')
         refuseIgnored(route, await unusedFields(route, request, JSON_BYTES_MAX), params);

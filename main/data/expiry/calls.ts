@@ -1,0 +1,91 @@
+/** The calls that read, change and run a bucket's rule of expiry. */
+import * as v from 'valibot';
+import { ApiError } from '../../contract/api-error.ts';
+import type { Expiry, ExpiryRule } from '../../contract/index.ts';
+import { defineCalls } from '../../base/engine/call.ts';
+import { flag, optional, userBucket as bucket } from '../../base/formats/schemas.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { scanTeam } from './passes.ts';
+import { afterS, field, readRule, type Rule, writeRule } from './rules.ts';
+import { type ExpiryPorts, timeFor } from './scan.ts';
+
+export interface ExpiryHost {
+  readonly session: { readonly expiry: ExpiryPorts; readonly level: { require(feature: 'expiry'): Promise<void> } };
+}
+
+const PATH = '/v1/buckets/:bucket/expiry';
+const QUORUM = { withQuorum: true };
+
+export const EXPIRY_CALLS = defineCalls<ExpiryHost>()({
+  expiry: {
+    needs: 'reader',
+    params: v.strictObject({ bucket }),
+    http: { method: 'GET', path: PATH, summary: 'Read the rule by which the keys of a bucket expire' },
+    handle: async ({ session: { expiry } }, params) =>
+      describe(expiry, params.bucket, await readRule(expiry.engine, params.bucket, QUORUM)),
+  },
+  setExpiry: {
+    needs: 'admin',
+    params: v.strictObject({ bucket, field: optional(field), afterS: optional(afterS), dryRun: flag }),
+    http: {
+      method: 'PUT',
+      path: PATH,
+      summary: 'Let the keys of a bucket expire',
+      query: { dryRun: 'boolean' },
+      hasBody: true,
+      isBulk: true,
+      errors: ['NEEDS_UPDATE'],
+    },
+    async handle({ session: { expiry, level } }, { bucket: name, dryRun = false, ...given }) {
+      const rule = toRule(given, expiry.team);
+      if (expiry.engine.bucketSettings(name).resolution === 'lww')
+        throw new ApiError('BAD_REQUEST', t.phrase('expiryWithLww'));
+      if (dryRun)
+        return { ...describe(expiry, name, rule), dryRun, preview: await scanTeam(expiry, name, rule, { dryRun }) };
+      await level.require('expiry');
+      await writeRule(expiry.engine, name, rule);
+      return { ...describe(expiry, name, rule), dryRun };
+    },
+  },
+  removeExpiry: {
+    needs: 'admin',
+    params: v.strictObject({ bucket, dryRun: flag }),
+    http: { method: 'DELETE', path: PATH, summary: 'Stop the expiry of keys', query: { dryRun: 'boolean' } },
+    async handle({ session: { expiry } }, { bucket: name, dryRun = false }) {
+      if (!dryRun && (await readRule(expiry.engine, name, QUORUM)) !== null) await writeRule(expiry.engine, name, null);
+      return { bucket: name, dryRun };
+    },
+  },
+  runExpiry: {
+    needs: 'admin',
+    params: v.strictObject({ bucket, dryRun: flag, trustWriteTimes: flag }),
+    http: {
+      method: 'POST',
+      path: `${PATH}/run`,
+      summary: 'Delete the keys that have expired',
+      query: { dryRun: 'boolean', trustWriteTimes: 'boolean' },
+      isBulk: true,
+      errors: ['NOT_FOUND'],
+    },
+    async handle({ session: { expiry } }, { bucket: name, dryRun = false, trustWriteTimes = false }) {
+      const rule = await readRule(expiry.engine, name, QUORUM);
+      if (rule === null) throw new ApiError('NOT_FOUND', 'This bucket has no rule of expiry.');
+      const counts = await scanTeam(expiry, name, rule, { dryRun, trustWriteTimes });
+      const { paused } = describe(expiry, name, rule);
+      return { dryRun, ...counts, ...(paused && { paused }) };
+    },
+  },
+});
+
+function toRule(given: ExpiryRule, team: string): Rule {
+  if (given.field !== undefined && given.afterS === undefined) return { field: given.field, team };
+  if (given.afterS !== undefined && given.field === undefined) return { afterS: given.afterS, team };
+  throw new ApiError('BAD_REQUEST', 'A rule of expiry has either "field" or "afterS".');
+}
+
+function describe(ports: ExpiryPorts, name: string, rule: Rule | null): Expiry {
+  if (rule === null) return { bucket: name };
+  const { team: _, ...shown } = rule;
+  const time = timeFor(ports, name, rule);
+  return { bucket: name, ...shown, ...(typeof time === 'string' && { paused: time }) };
+}

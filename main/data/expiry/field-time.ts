@@ -1,0 +1,46 @@
+/** Reads the time of expiry from a record's field. Every device must find the same time, in any time zone. */
+import { type CausalContext, MARK_PREFIX, type ReadSibling } from '../../../p2p/index.ts';
+import { isJsonType } from '../../base/formats/charset.ts';
+import { parseJson } from '../../base/formats/parse.ts';
+import { parseTimestamp } from '../../base/formats/timestamp.ts';
+import { textOf } from '../moves/counted.ts';
+import { REVIVED } from '../moves/writes.ts';
+
+/** The counter is the latest time, in ms, at which a field has expired the key. */
+const EXPIRED = `${MARK_PREFIX}e`;
+/** September 2001. A lower number is more likely a duration, a price or a zero for "never" than a Unix time. */
+const UNIX_S_MIN = 1e9;
+const DAY = /^\d{4}-\d\d-\d\d$/;
+const WITHOUT_ZONE = /^\d{4}-\d\d-\d\d[T ][\d:.,]+$/i;
+const WITH_ZONE = /^\d{4}-\d\d-\d\d[T ]\d/i;
+/** The zone that reaches each time last. */
+const LAST_ZONE = '-12:00';
+
+/** Returns Unix time in ms, or `undefined` if the value is no time. A day or a local time must have passed everywhere. */
+export function timeOf(value: unknown): number | undefined {
+  if (typeof value === 'number') return value >= UNIX_S_MIN && Number.isFinite(value * 1_000) ? value * 1_000 : undefined;
+  if (typeof value !== 'string') return undefined;
+  const local = DAY.test(value) ? `${value}T24:00` : value;
+  const ms = WITH_ZONE.test(local) ? parseTimestamp(WITHOUT_ZONE.test(local) ? local + LAST_ZONE : local) : NaN;
+  return Number.isNaN(ms) ? undefined : ms;
+}
+
+/** Returns `undefined` if the version has no time, or if somebody has brought it back after that time. */
+export function expiryOf(version: ReadSibling, field: string): number | undefined {
+  const record = isJsonType(version.contentType) ? parseJson(textOf(version) ?? '') : undefined;
+  if (typeof record !== 'object' || record === null || Array.isArray(record)) return undefined;
+  const ms = timeOf(Reflect.get(record, field));
+  if (ms === undefined) return undefined;
+  const isBroughtBack =
+    version.past.upper.get(EXPIRED) === counterOf(ms) || (version.writeId.startsWith(REVIVED) && version.writtenAt > ms);
+  return isBroughtBack ? undefined : ms;
+}
+
+/** Every write that has seen the deletion inherits this mark, so the same time does not expire the key again. */
+export function expiredMark(ms: number): CausalContext {
+  return { upper: new Map([[EXPIRED, counterOf(ms)]]), except: [] };
+}
+
+function counterOf(ms: number): number {
+  return Math.max(1, Math.ceil(ms));
+}

@@ -1,0 +1,85 @@
+/** Runs the rules of expiry: in the background over this device's own keys, and on request over those of the team. */
+import { EXPIRY_BUCKET } from '../../../p2p/index.ts';
+import type { ExpiryCounts } from '../../contract/index.ts';
+import { isReader } from '../../base/engine/access.ts';
+import { listPages, storedRows } from '../../base/engine/every-key.ts';
+import { groupsOf } from '../../base/engine/groups.ts';
+import { KEYS_LIMIT_MAX } from '../../base/formats/schemas.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
+import { type Progress, repeat, WorkQueue } from '../../base/runtime/work-queue.ts';
+import { keepRegistersJoined } from '../columns/register-keys.ts';
+import { mayHaveRules, readRule, type Rule } from './rules.ts';
+import { type ExpiryPorts, notesOf, Scan, type ScanOptions, timeFor } from './scan.ts';
+
+const FAILURE = 'Expired keys could not be deleted.';
+/** Peers need this long after a start to connect and to report their clocks. */
+const FIRST_MS = 5_000;
+const FIELD_REST_MS = 60_000;
+/** Under `afterS`, the rest between passes is a tenth of the period, within these bounds. */
+const REST_MS = { min: 250, max: 10 * 60_000 };
+/** The rest is also at least this multiple of the last pass, so that a large bucket does not occupy the device. */
+const REST_FACTOR = 10;
+/** A request ends before a client takes the member for hung. */
+const REQUEST_MS = 20_000;
+
+export function startExpiry(scope: Scope, ports: ExpiryPorts): void {
+  const { engine, store } = ports;
+  const queue = new WorkQueue<string>(scope, {
+    idOf: (bucket) => bucket,
+    run: (bucket, signal) => pass(ports, bucket, signal),
+    failure: FAILURE,
+    isDetached: true,
+  });
+  keepRegistersJoined(scope, engine, EXPIRY_BUCKET);
+  scope.onStop(engine.onKeyChange(EXPIRY_BUCKET, (bucket) => queue.add(bucket)));
+  repeat(scope, { firstMs: FIRST_MS, restMs: REST_MS.max, failure: FAILURE }, async () => {
+    if (!mayHaveRules(engine)) return;
+    for (const { key } of await storedRows(store, EXPIRY_BUCKET, '')) if (!queue.has(key)) queue.add(key);
+  });
+}
+
+/** Checks the keys that the reachable devices have. */
+export async function scanTeam(
+  ports: ExpiryPorts,
+  bucket: string,
+  rule: Rule,
+  options: ScanOptions,
+): Promise<ExpiryCounts> {
+  const { clock } = ports.engine;
+  const untilMs = clock.nowMs() + REQUEST_MS;
+  const scan = await Scan.open(ports, bucket, rule, options);
+  for await (const { entries, partial, next } of listPages(ports.engine, { bucket, prefix: '' })) {
+    if (partial.length > 0) scan.counts.complete = false;
+    if (!(await scan.check(entries)) || (next !== undefined && clock.nowMs() > untilMs))
+      return { ...scan.counts, complete: false };
+  }
+  return scan.counts;
+}
+
+async function pass(ports: ExpiryPorts, bucket: string, signal: AbortSignal): Promise<Progress> {
+  const { engine, store } = ports;
+  const rule = await readRule(engine, bucket);
+  if (rule === null || isReader(engine)) {
+    await removeNotes(ports, bucket, (await notesOf(ports, bucket).all()).keys());
+    return 'done';
+  }
+  const restMs = 'field' in rule ? FIELD_REST_MS : Math.min(Math.max(rule.afterS * 100, REST_MS.min), REST_MS.max);
+  const paused = { retryMs: Math.min(restMs, FIELD_REST_MS) };
+  if (typeof timeFor(ports, bucket, rule) === 'string') return paused;
+  const startMs = engine.clock.nowMs();
+  const scan = await Scan.open(ports, bucket, rule, { turnMs: restMs });
+  const range = { bucket, prefix: '', limit: KEYS_LIMIT_MAX, conflictsOnly: false };
+  let after: string | undefined;
+  do {
+    const rows = await store.list({ ...range, after });
+    if (signal.aborted || !(await scan.check(rows.filter(({ live }) => live > 0)))) return paused;
+    after = rows[KEYS_LIMIT_MAX - 1]?.key;
+  } while (after !== undefined);
+  await removeNotes(ports, bucket, scan.unlisted.keys());
+  return { retryMs: Math.max(restMs, REST_FACTOR * (engine.clock.nowMs() - startMs)) };
+}
+
+async function removeNotes(ports: ExpiryPorts, bucket: string, ids: Iterable<string>): Promise<void> {
+  const notes = notesOf(ports, bucket);
+  for (const group of groupsOf(ids, () => 0)) await ports.store.commit(group.map((id) => notes.mutation(id, undefined)));
+}

@@ -1,0 +1,122 @@
+<script lang="ts">
+  /** The rule by which a folder's records expire. An administrator changes it after a preview. */
+  import type { ExpiryCounts, ExpiryRule } from '../../../main/contract/index.ts';
+  import { action } from '../../client/action.svelte.ts';
+  import { liveQuery } from '../../client/live-query.svelte.ts';
+  import { getApp } from '../../context/app.svelte.ts';
+  import Button from '../../ui/Button.svelte';
+  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
+  import ErrorText from '../../ui/ErrorText.svelte';
+  import { t } from './messages.ts';
+
+  let { bucket }: { bucket: string } = $props();
+
+  const DAY_S = 86_400;
+  /** A pause begins and ends without an event. */
+  const REFRESH_MS = 10_000;
+  const app = getApp();
+  const query = liveQuery(app, () => app.client.expiry({ bucket }), { everyMs: REFRESH_MS });
+  const schema = liveQuery(app, () => app.client.schema({ bucket }), { when: ({ type }) => type === 'schema' });
+  const columns = $derived(schema.value?.columns ?? []);
+  const field = $derived(query.value?.field);
+  const afterS = $derived(query.value?.afterS);
+  const paused = $derived(query.value?.paused);
+  const dates = $derived([
+    ...new Set([...columns.filter(({ kind }) => kind === 'date').map((one) => one.field), ...(field ? [field] : [])]),
+  ]);
+
+  /** `never`, `age`, or a field after a colon. */
+  let choice = $derived(field !== undefined ? `:${field}` : afterS !== undefined ? 'age' : 'never');
+  let days = $derived<number | null>((afterS ?? 90 * DAY_S) / DAY_S);
+  const draft = $derived<ExpiryRule>(
+    choice === 'never' ? {} : choice === 'age' ? { afterS: Math.round((days ?? 0) * DAY_S) } : { field: choice.slice(1) },
+  );
+  const canSave = $derived(draft.field !== field || draft.afterS !== afterS || paused === 'imported');
+  let asked = $state.raw<{ readonly rule: ExpiryRule; readonly counts: ExpiryCounts } | null>(null);
+
+  const save = action(async (rule: ExpiryRule) => {
+    if (choice === 'never') return query.set(await app.client.removeExpiry({ bucket }));
+    const { preview } = await app.client.setExpiry({ bucket, ...rule, dryRun: true });
+    if (preview !== undefined) asked = { rule, counts: preview };
+  });
+  const confirm = action(async (rule: ExpiryRule) => {
+    query.set(await app.client.setExpiry({ bucket, ...rule }));
+    asked = null;
+  });
+
+  const labelOf = (name: string): string => columns.find((one) => one.field === name)?.label ?? name;
+
+  function describe(rule: ExpiryRule): string {
+    if (rule.field !== undefined) return t('byDate', { column: labelOf(rule.field) });
+    if (rule.afterS === undefined) return t('noRule');
+    return rule.afterS % DAY_S === 0
+      ? t('byDays', { count: rule.afterS / DAY_S })
+      : t('bySeconds', { count: rule.afterS });
+  }
+
+  function onsubmit(event: SubmitEvent): void {
+    event.preventDefault();
+    confirm.clearError();
+    void save.run(draft);
+  }
+</script>
+
+<section class="stack-s" aria-labelledby="settings-expiry" data-testid="expiry">
+  <h2 id="settings-expiry">{t('heading')}</h2>
+  {#if query.value !== null}
+    <p data-testid="expiry-rule">{describe(query.value)}</p>
+    {#if paused !== undefined}<p class="small-print" role="status">{t('paused', { reason: paused })}</p>{/if}
+    {#if app.isAdmin}
+      <form {onsubmit}>
+        <select aria-label={t('heading')} bind:value={choice} data-testid="expiry-choice">
+          <option value="never">{t('never')}</option>
+          <option value="age">{t('whenUnchanged')}</option>
+          {#each dates as name (name)}<option value=":{name}">{t('afterDate', { column: labelOf(name) })}</option>{/each}
+        </select>
+        {#if choice === 'age'}
+          <label class="inline-s">
+            <input class="text-box" type="number" min="0" step="any" required bind:value={days} />
+            {t('days')}
+          </label>
+        {/if}
+        <Button type="submit" busy={save.isBusy} disabled={!canSave} data-testid="expiry-save">{t('apply')}</Button>
+      </form>
+    {/if}
+  {/if}
+  <ErrorText error={save.error ?? query.error} small />
+</section>
+
+{#if asked !== null}
+  {@const { rule, counts } = asked}
+  <ConfirmDialog
+    title={t('confirmTitle')}
+    description={describe(rule)}
+    label={t('confirm')}
+    variant="danger"
+    prefersCancel
+    testid="expiry-dialog"
+    confirmTestid="expiry-confirm"
+    busy={confirm.isBusy}
+    error={confirm.error}
+    onConfirm={() => confirm.run(rule)}
+    onClose={() => (asked = null)}
+  >
+    <div class="stack-s">
+      <p><strong>{t('dueNow', { count: counts.deleted })}</strong></p>
+      {#if counts.waiting > 0}<p>{t('waiting', { count: counts.waiting })}</p>{/if}
+      {#if !counts.complete}<p>{t('incomplete')}</p>{/if}
+    </div>
+  </ConfirmDialog>
+{/if}
+
+<style>
+  form {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-3);
+  }
+  input {
+    width: 6rem;
+  }
+</style>

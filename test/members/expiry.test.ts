@@ -1,0 +1,243 @@
+/** Expiry among whole members. */
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { test, type TestContext } from 'node:test';
+import type { Parts } from '../../main/base/engine/engine.ts';
+import type { Clock } from '../../main/base/runtime/clock.ts';
+import { partsWith } from '../../main/server/member/parts.ts';
+import { DEFAULT_CONFIG, EXPIRY_BUCKET } from '../../p2p/index.ts';
+import { TIMEOUT } from '../patience.ts';
+import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
+
+const bucket = 'tickets';
+const field = 'until';
+const MINUTE_MS = 60_000;
+const DAY_MS = 24 * 60 * MINUTE_MS;
+const PAST = '2025-06-01T00:00:00Z';
+const FUTURE = '2030-06-01T00:00:00Z';
+/** Idle members cost most of a test, so they gossip and scan less often than by default. */
+const config = { gossipIntervalMs: 10_000, suspectAfterMs: 50_000, downAfterMs: 100_000, scrubIntervalMs: 600_000 };
+
+/** Forms a team whose devices' wall clocks are off by what `skews` holds for their names. */
+async function form<const Names extends readonly [string, ...string[]]>(t: TestContext, names: Names) {
+  const skews = new Map<string, number>();
+  const adapt = (parts: Parts, name: string): Parts => {
+    const clock: Clock = {
+      wallMs: () => parts.clock.wallMs() + (skews.get(name) ?? 0),
+      nowMs: () => parts.clock.nowMs(),
+      after: (ms, run) => parts.clock.after(ms, run),
+      sleep: (ms, signal) => parts.clock.sleep(ms, signal),
+    };
+    return { ...parts, clock, openMembership: partsWith({ ...DEFAULT_CONFIG, ...config }, clock).openMembership };
+  };
+  return { ...(await formTeam(t, names, { partitions: 8, config, adapt })), skews };
+}
+
+async function write(device: Device, key: string, record: object = {}, name = bucket): Promise<void> {
+  const { context } = await device.call('get', { bucket: name, key, r: 'one' }).catch(() => ({ context: '' }));
+  const value = { value: JSON.stringify(record), encoding: 'utf8', contentType: 'application/json' } as const;
+  await device.call('put', { bucket: name, key, ...value, fallback: true, ...(context !== '' && { context }) });
+}
+
+const keysOn = async (device: Device, name = bucket) =>
+  (await device.call('keys', { bucket: name })).keys.map(({ key }) => key);
+const valuesOn = async (device: Device, key: string) =>
+  (await device.call('get', { bucket, key, r: 'all' })).siblings.map(({ value }) => JSON.parse(value ?? 'null'));
+const run = (device: Device) => device.call('runExpiry', { bucket });
+const pauseOn = async (device: Device) => (await device.call('expiry', { bucket })).paused;
+const inMs = (team: VirtualTeam, ms: number) => new Date(team.clock.wallMs() + ms).toISOString();
+const notesOn = async (device: Device) => (await device.member.backend.activeSession.expiry.store.meta('expiry/')).length;
+
+test('a record goes to the Trash at the time in its field, and stays once it is brought back', TIMEOUT, async (t) => {
+  const { team, ada } = await form(t, ['ada']);
+  await ada.call('beginBucket', { bucket });
+  const records = { deleted: PAST, later: FUTURE, never: 0, past: PAST, soon: inMs(team, 2 * MINUTE_MS) };
+  for (const [key, until] of Object.entries(records)) await write(ada, key, { until });
+  await ada.call('deleteRecord', { bucket, key: 'deleted' });
+  const { preview } = await ada.call('setExpiry', { bucket, field, dryRun: true });
+  assert.deepEqual(preview, { deleted: 1, waiting: 0, conflicts: 0, complete: true });
+  assert.deepEqual(await ada.call('expiry', { bucket }), { bucket });
+  await ada.call('setExpiry', { bucket, field });
+  await team.pass(MINUTE_MS);
+  assert.deepEqual(await keysOn(ada), ['later', 'never', 'soon']);
+  await team.until(async () => assert.deepEqual(await keysOn(ada), ['later', 'never']));
+  const { keys } = await ada.call('keys', { bucket, deleted: true });
+  assert.deepEqual(
+    keys.filter(({ expired }) => expired).map(({ key }) => key),
+    ['past', 'soon'],
+  );
+
+  for (const key of ['deleted', 'past', 'soon']) await ada.call('undelete', { bucket, key });
+  await write(ada, 'past', { until: PAST, edited: true });
+  await write(ada, 'soon', { until: inMs(team, 1_000) });
+  await team.pass(2_000);
+  assert.equal((await run(ada)).deleted, 1);
+  assert.deepEqual(await keysOn(ada), ['deleted', 'later', 'never', 'past']);
+  await ada.call('removeExpiry', { bucket });
+  await team.until(async () => assert.equal(await notesOn(ada), 0));
+  await assert.rejects(run(ada), { code: 'NOT_FOUND' });
+});
+
+test('a period counts from the first sighting, and survives a restart', TIMEOUT, async (t) => {
+  const { team, ada } = await form(t, ['ada']);
+  for (const key of ['old', 'renewed']) await write(ada, key);
+  await team.pass(200_000);
+  assert.equal((await ada.call('setExpiry', { bucket, afterS: 100, dryRun: true })).preview?.waiting, 2);
+  await ada.call('setExpiry', { bucket, afterS: 100 });
+  await team.pass(70_000);
+  assert.deepEqual(await run(ada), { dryRun: false, deleted: 0, waiting: 2, conflicts: 0, complete: true });
+  await write(ada, 'renewed');
+  await ada.crash();
+  await ada.start();
+  await team.pass(45_000);
+  assert.deepEqual(await keysOn(ada), ['renewed']);
+  await ada.call('undelete', { bucket, key: 'old' });
+  await team.pass(90_000);
+  assert.deepEqual(await keysOn(ada), ['old']);
+
+  await ada.call('removeExpiry', { bucket });
+  await team.pass(20_000);
+  await write(ada, 'young');
+  await ada.call('setExpiry', { bucket, afterS: 100 });
+  assert.equal((await ada.call('runExpiry', { bucket, trustWriteTimes: true, dryRun: true })).deleted, 1);
+  assert.deepEqual(await keysOn(ada), ['old', 'young']);
+  await ada.call('runExpiry', { bucket, trustWriteTimes: true });
+  assert.deepEqual(await keysOn(ada), ['young']);
+});
+
+for (const merging of ['people', 'auto'] as const)
+  test(`a renewal made apart survives without a conflict, with merging ${merging}`, TIMEOUT, async (t) => {
+    const { team, ada, ben, cleo } = await form(t, ['ada', 'ben', 'cleo']);
+    await ada.call('setBucket', { bucket, merging });
+    for (const key of ['edited', 'left', 'renewed']) await write(ada, key, { until: inMs(team, MINUTE_MS) });
+    const [{ until }] = await valuesOn(ada, 'edited');
+    await ada.call('setExpiry', { bucket, field });
+    await team.pass(5_000);
+    await team.separate([cleo]);
+    await write(cleo, 'renewed', { until: FUTURE });
+    await write(cleo, 'edited', { until, note: 'apart' });
+    await team.until(async () => assert.deepEqual(await keysOn(ada), []));
+    assert.deepEqual(await run(cleo), { dryRun: false, deleted: 0, waiting: 0, conflicts: 0, complete: false, paused: 'alone' });
+    await team.heal();
+    await team.until(async () => assert.deepEqual(await valuesOn(ada, 'renewed'), [{ until: FUTURE }]));
+    for (const device of [ada, ben, cleo]) {
+      await team.until(async () => assert.deepEqual(await keysOn(device), ['renewed']));
+      assert.ok(!device.events.some(({ type }) => type === 'conflict'));
+    }
+    await write(ben, 'renewed', { until: FUTURE, again: true });
+    assert.deepEqual(await valuesOn(ada, 'renewed'), [{ until: FUTURE, again: true }]);
+    await ben.call('put', { bucket, key: 'left', value: '1', encoding: 'utf8', contentType: 'text/plain' });
+    assert.deepEqual(await valuesOn(ada, 'left'), [1]);
+  });
+
+test('a scanner whose clock is 30 days ahead deletes nothing, and the others go on', TIMEOUT, async (t) => {
+  const { team, skews, ada, ben, cleo } = await form(t, ['ada', 'ben', 'cleo']);
+  await write(ada, 'week', { until: inMs(team, 7 * DAY_MS) });
+  await write(ada, 'week', {}, 'aged');
+  await ada.call('setExpiry', { bucket, field });
+  await ada.call('setExpiry', { bucket: 'aged', afterS: 7 * 86_400 });
+  await team.pass(5_000);
+  skews.set('ada', 30 * DAY_MS);
+  for (const name of [bucket, 'aged'])
+    assert.partialDeepStrictEqual(await ada.call('runExpiry', { bucket: name }), { deleted: 0, paused: 'clocks' });
+  for (const key of 'abcdef') await write(ben, key, { until: PAST });
+  await team.until(async () => assert.deepEqual(await keysOn(ben), ['week']));
+  await cleo.stop();
+  await team.until(async () => assert.equal(await pauseOn(ben), 'clocks'));
+  assert.deepEqual(await keysOn(ben, 'aged'), ['week']);
+});
+
+test('a write whose clock was 30 days behind gets its full period', TIMEOUT, async (t) => {
+  const { team, skews, ada, ben } = await form(t, ['ada', 'ben']);
+  await ada.call('setExpiry', { bucket, afterS: 100 });
+  await team.separate([ben]);
+  skews.set('ben', -30 * DAY_MS);
+  await write(ben, 'fresh');
+  await team.pass(20_000);
+  skews.clear();
+  await team.heal();
+  await team.pass(80_000);
+  for (const device of [ada, ben])
+    assert.deepEqual(await run(device), { dryRun: false, deleted: 0, waiting: 1, conflicts: 0, complete: true });
+  await team.until(async () => assert.deepEqual(await keysOn(ada), []));
+});
+
+test('a team of one pauses after its clock has jumped either way', TIMEOUT, async (t) => {
+  const { team, skews, ada } = await form(t, ['ada']);
+  await ada.call('setExpiry', { bucket, afterS: 3_600 });
+  await write(ada, 'before');
+  await team.pass(7 * MINUTE_MS);
+  for (const days of [30, -30]) {
+    skews.set('ada', days * DAY_MS);
+    await write(ada, `during ${days}`);
+    await team.pass(7 * MINUTE_MS);
+    assert.equal(await pauseOn(ada), 'clocks');
+    skews.clear();
+    await team.pass(8 * MINUTE_MS);
+    assert.partialDeepStrictEqual(await run(ada), { deleted: 0, complete: true });
+  }
+  assert.equal((await keysOn(ada)).length, 3);
+});
+
+test('last-writer-wins and expiry exclude each other, also when they are set apart', TIMEOUT, async (t) => {
+  const { team, ada, ben, cleo } = await form(t, ['ada', 'ben', 'cleo']);
+  await ada.call('setBucket', { bucket: 'lww', resolution: 'lww' });
+  await assert.rejects(ada.call('setExpiry', { bucket: 'lww', afterS: 1 }), { code: 'BAD_REQUEST', message: /lww/ });
+  await write(ada, 'renewed', { until: PAST });
+  await team.pass(2_000);
+  await team.separate([cleo]);
+  await cleo.call('setBucket', { bucket, resolution: 'lww' });
+  await write(cleo, 'renewed', { until: FUTURE });
+  await team.pass(2_000);
+  await ada.call('setExpiry', { bucket, field });
+  await team.until(async () => assert.deepEqual(await keysOn(ada), []));
+  await assert.rejects(ben.call('setBucket', { bucket, resolution: 'lww' }), { code: 'BAD_REQUEST', message: /lww/ });
+  await team.heal();
+  await team.until(async () => assert.equal(await pauseOn(ada), 'lww'));
+  assert.deepEqual(await valuesOn(ada, 'renewed'), [{ until: FUTURE }]);
+});
+
+test('conflicts are skipped, bad rules are refused, and only administrators decide', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await form(t, ['ada', 'ben']);
+  const value = { bucket, key: 'twice', encoding: 'utf8', contentType: 'application/json' } as const;
+  for (const by of [1, 2]) await ada.call('put', { ...value, value: JSON.stringify({ until: PAST, by }) });
+  for (const rule of [{}, { field, afterS: 1 }, { field: '' }, { afterS: 0 }, { afterS: 1.5 }])
+    await assert.rejects(ada.call('setExpiry', { bucket, ...rule }), { code: 'BAD_REQUEST' });
+  await assert.rejects(ada.call('setExpiry', { bucket: EXPIRY_BUCKET, field }), { code: 'BAD_REQUEST' });
+  await ada.call('setExpiry', { bucket, field });
+  assert.deepEqual(await run(ada), { dryRun: false, deleted: 0, waiting: 0, conflicts: 1, complete: true });
+  await ada.call('enableAccess', { enabled: true });
+  await team.until(() => assert.rejects(run(ben), { code: 'FORBIDDEN' }));
+  await assert.rejects(ben.call('setExpiry', { bucket, afterS: 1 }), { code: 'FORBIDDEN' });
+  await assert.rejects(ben.call('removeExpiry', { bucket }), { code: 'FORBIDDEN' });
+  assert.deepEqual(await ben.call('expiry', { bucket }), { bucket, field });
+});
+
+test('a rule stays with its bucket, and is paused in a team that restores it', TIMEOUT, async (t) => {
+  const { team, ada } = await form(t, ['ada']);
+  await ada.call('beginBucket', { bucket });
+  await write(ada, 'kept', { until: inMs(team, 2 * MINUTE_MS) });
+  await write(ada, 'gone', { until: PAST });
+  await ada.call('setExpiry', { bucket, field });
+  await run(ada);
+  await ada.call('setBackups', { dir: join(team.dir, 'backups') });
+  const { file } = (await ada.call('runBackup', {})).last!;
+  await ada.call('setFolderTitle', { bucket, title: 'Passes' });
+  await team.until(async () => assert.deepEqual(await keysOn(ada), []));
+  await ada.call('restoreBackup', { file, bringBack: true });
+  assert.equal((await run(ada)).deleted, 0);
+  assert.deepEqual(await keysOn(ada), ['kept']);
+  await ada.call('move', { from: { bucket, key: '' }, to: { bucket: 'archive', key: '' }, folder: true });
+  assert.deepEqual(await ada.call('expiry', { bucket: 'archive' }), { bucket: 'archive' });
+  await ada.call('removeExpiry', { bucket });
+  await ada.call('restoreBackup', { file, bringBack: true });
+  assert.deepEqual(await ada.call('expiry', { bucket }), { bucket });
+
+  const eve = await team.add('eve');
+  await eve.call('createTeam', { name: 'Other', partitions: 8 });
+  await eve.call('restoreBackup', { file });
+  assert.partialDeepStrictEqual(await run(eve), { deleted: 0, paused: 'imported' });
+  assert.equal((await eve.call('keys', { bucket, deleted: true })).keys[0]?.expired, true);
+  await eve.call('setExpiry', { bucket, field });
+  await team.until(async () => assert.deepEqual(await keysOn(eve), []));
+});

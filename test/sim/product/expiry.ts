@@ -1,0 +1,41 @@
+/** The operation and the law of expiry. A rule lasts for one step, so that the model knows what its deletions had seen. */
+import type { Model } from './model.ts';
+import type { Operation } from './operation.ts';
+import { skip } from './person.ts';
+import { nameOf, type View } from './view.ts';
+import type { World } from './world.ts';
+
+/** Long enough for every owner to see the keys, and for the first one to delete them. */
+const RULE_MS = 3_000;
+
+export const EXPIRY_OPERATIONS: Readonly<Record<string, Operation>> = {
+  expire: {
+    weight: 3,
+    draw: (choose) => [choose.bucket()],
+    async run(person, bucket) {
+      const { api, world, device, now } = person;
+      if (person.at(`${bucket}/`).length === 0 || device.member.backend.activeSession.engine.standing().access !== 'admin')
+        skip();
+      const { paused } = await api.setExpiry({ bucket, afterS: 1 });
+      await world.team.pass(RULE_MS);
+      await api.runExpiry({ bucket });
+      await api.removeExpiry({ bucket });
+      world.expiries.add(now.step);
+      await person.review((_, item) =>
+        paused === undefined && item?.isConflict === false && nameOf(item.place).bucket === bucket
+          ? [undefined]
+          : undefined,
+      );
+    },
+  },
+};
+
+/** An edit that an expiry had not seen survives without a conflict. */
+export function* disputedExpiries({ world, model, view }: { world: World; model: Model; view: View }): Iterable<string> {
+  for (const { thing, place, texts, isConflict } of view) {
+    const ends = model.events(thing, 'delete', 'depart');
+    const hasOnlyExpired = ends.length > 0 && ends.every(({ step }) => world.expiries.has(step));
+    if (hasOnlyExpired && isConflict && texts.length === 1 && !model.sharesTitle(thing))
+      yield `${thing} at ${place} conflicts with its expiry`;
+  }
+}

@@ -1,0 +1,20 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { timeOf } from '../../../../../main/data/expiry/field-time.ts';
+
+test('a time without a zone has passed once it has passed in every zone', () => {
+  for (const [value, utc] of [
+    ['2026-11-20T14:30:00.250Z', '2026-11-20T14:30:00.250Z'],
+    ['2026-11-20T14:30+02:00', '2026-11-20T12:30Z'],
+    ['2026-11-20 14:30', '2026-11-21T02:30Z'],
+    ['2026-12-31', '2027-01-01T12:00Z'],
+    [1_800_000_000.5, '2027-01-15T08:00:00.500Z'],
+  ] as const)
+    assert.equal(timeOf(value), Date.parse(utc), String(value));
+});
+
+test('other values are no time', () => {
+  const texts = ['', '2026', '2026-11', '2026-02-30', '2026-11-20T25:00', '03/04/2026', 'March 1', '1800000000'];
+  for (const value of [...texts, 0, -1, 3_600, 20_261_120, 1e308, null, true, ['2026-11-20'], undefined])
+    assert.equal(timeOf(value), undefined, String(value));
+});
