@@ -16,7 +16,8 @@ test('keys expire with 8 of 12 devices off, and the returning devices revive non
   assert.ok(ada);
   await ada.call('beginBucket', { bucket: 'everywhere' });
   for (const bucket of BUCKETS)
-    for (const key of KEYS) await ada.call('put', { bucket, key, value: key, encoding: 'utf8', contentType: 'text/plain' });
+    for (const key of KEYS)
+      await ada.call('put', { bucket, key, value: key, encoding: 'utf8', contentType: 'text/plain' });
   await team.pass(5_000);
   const off = team.devices.slice(4);
   for (const device of off) await device.stop();

@@ -46,7 +46,8 @@ const valuesOn = async (device: Device, key: string) =>
 const run = (device: Device) => device.call('runExpiry', { bucket });
 const pauseOn = async (device: Device) => (await device.call('expiry', { bucket })).paused;
 const inMs = (team: VirtualTeam, ms: number) => new Date(team.clock.wallMs() + ms).toISOString();
-const notesOn = async (device: Device) => (await device.member.backend.activeSession.expiry.store.meta('expiry/')).length;
+const notesOn = async (device: Device) =>
+  (await device.member.backend.activeSession.expiry.store.meta('expiry/')).length;
 
 test('a record goes to the Trash at the time in its field, and stays once it is brought back', TIMEOUT, async (t) => {
   const { team, ada } = await form(t, ['ada']);
@@ -117,7 +118,14 @@ for (const merging of ['people', 'auto'] as const)
     await write(cleo, 'renewed', { until: FUTURE });
     await write(cleo, 'edited', { until, note: 'apart' });
     await team.until(async () => assert.deepEqual(await keysOn(ada), []));
-    assert.deepEqual(await run(cleo), { dryRun: false, deleted: 0, waiting: 0, conflicts: 0, complete: false, paused: 'alone' });
+    assert.deepEqual(await run(cleo), {
+      dryRun: false,
+      deleted: 0,
+      waiting: 0,
+      conflicts: 0,
+      complete: false,
+      paused: 'alone',
+    });
     await team.heal();
     await team.until(async () => assert.deepEqual(await valuesOn(ada, 'renewed'), [{ until: FUTURE }]));
     for (const device of [ada, ben, cleo]) {

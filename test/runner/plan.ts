@@ -92,6 +92,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
   {
     reason: 'the longest directed simulations; the random seeds check the same invariants',
     files: [
+      'test/members/expiry-evening.test.ts',
       'test/sim/going-back.test.ts',
       'test/sim/gossip.test.ts',
       'test/sim/moves/moves.test.ts',
@@ -182,6 +183,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/e2e/column-kinds.test.ts',
       'test/e2e/doctor.test.ts',
       'test/e2e/due.test.ts',
+      'test/e2e/expiry.test.ts',
       'test/e2e/granting.test.ts',
       'test/e2e/labels.test.ts',
       'test/e2e/screens.test.ts',

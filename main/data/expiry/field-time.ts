@@ -18,7 +18,8 @@ const LAST_ZONE = '-12:00';
 
 /** Returns Unix time in ms, or `undefined` if the value is no time. A day or a local time must have passed everywhere. */
 export function timeOf(value: unknown): number | undefined {
-  if (typeof value === 'number') return value >= UNIX_S_MIN && Number.isFinite(value * 1_000) ? value * 1_000 : undefined;
+  if (typeof value === 'number')
+    return value >= UNIX_S_MIN && Number.isFinite(value * 1_000) ? value * 1_000 : undefined;
   if (typeof value !== 'string') return undefined;
   const local = DAY.test(value) ? `${value}T24:00` : value;
   const ms = WITH_ZONE.test(local) ? parseTimestamp(WITHOUT_ZONE.test(local) ? local + LAST_ZONE : local) : NaN;
@@ -32,7 +33,8 @@ export function expiryOf(version: ReadSibling, field: string): number | undefine
   const ms = timeOf(Reflect.get(record, field));
   if (ms === undefined) return undefined;
   const isBroughtBack =
-    version.past.upper.get(EXPIRED) === counterOf(ms) || (version.writeId.startsWith(REVIVED) && version.writtenAt > ms);
+    version.past.upper.get(EXPIRED) === counterOf(ms) ||
+    (version.writeId.startsWith(REVIVED) && version.writtenAt > ms);
   return isBroughtBack ? undefined : ms;
 }
 

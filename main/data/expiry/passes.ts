@@ -81,5 +81,6 @@ async function pass(ports: ExpiryPorts, bucket: string, signal: AbortSignal): Pr
 
 async function removeNotes(ports: ExpiryPorts, bucket: string, ids: Iterable<string>): Promise<void> {
   const notes = notesOf(ports, bucket);
-  for (const group of groupsOf(ids, () => 0)) await ports.store.commit(group.map((id) => notes.mutation(id, undefined)));
+  for (const group of groupsOf(ids, () => 0))
+    await ports.store.commit(group.map((id) => notes.mutation(id, undefined)));
 }

@@ -17,7 +17,14 @@
 import * as v from 'valibot';
 import { ACTOR_BYTES_MAX, MEMBER_BYTES_MAX, TOKEN_CHARS_MAX, WRITE_ID_BYTES_MAX } from '../../../p2p/bounds.ts';
 import type { BucketSettings, Command, ExportOutcome } from '../../../p2p/index.ts';
-import { COLUMNS_BUCKET, DEFAULT_SETTINGS, EXPIRED_TYPE, LEVEL_BUCKETS, STAMP_MAX, TRASH_BUCKET } from '../../../p2p/index.ts';
+import {
+  COLUMNS_BUCKET,
+  DEFAULT_SETTINGS,
+  EXPIRED_TYPE,
+  LEVEL_BUCKETS,
+  STAMP_MAX,
+  TRASH_BUCKET,
+} from '../../../p2p/index.ts';
 import { FOLDER_MOVES_BUCKET, IDS_BUCKET, MOVES_BUCKET, TITLES_BUCKET, valueBytesMaxIn } from '../../../p2p/index.ts';
 import { COMMENTS_BUCKET, PEOPLE_BUCKET } from '../../../p2p/index.ts';
 import { COMMENT_SETTINGS } from '../../data/comments/format.ts';
@@ -308,7 +315,12 @@ function fromJson(
     ...(stamp !== undefined && { stamp }),
     ...(record !== undefined && { record }),
   };
-  if (value === null) return { ...known, value: undefined, contentType: [MOVED_TYPE, EXPIRED_TYPE].includes(contentType) ? contentType : '' };
+  if (value === null)
+    return {
+      ...known,
+      value: undefined,
+      contentType: [MOVED_TYPE, EXPIRED_TYPE].includes(contentType) ? contentType : '',
+    };
   const bytes = decodeValue(value, encoding === CHUNKED_ENCODING ? 'base64' : encoding, valueBytesMaxIn(bucket));
   return { ...known, value: bytes, contentType: toContentType(contentType) };
 }

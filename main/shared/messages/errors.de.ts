@@ -100,8 +100,10 @@ export default {
     [0] Einträge können nicht ablaufen, während ein Gerät mit einem älteren Ringleaf beitritt.
    *[other] Noch weiß nicht jedes Gerät, dass Einträge ablaufen können. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.
   }`,
-    expiryWithLww: 'In einem Ordner, in dem die letzte Änderung gewinnt (resolution „lww“), können Einträge nicht ablaufen.',
-    lwwWithExpiry: 'In diesem Ordner laufen Einträge ab, daher kann nicht die letzte Änderung gewinnen (resolution „lww“). Entfernen Sie zuerst diese Regel.',
+    expiryWithLww:
+      'In einem Ordner, in dem die letzte Änderung gewinnt (resolution „lww“), können Einträge nicht ablaufen.',
+    lwwWithExpiry:
+      'In diesem Ordner laufen Einträge ab, daher kann nicht die letzte Änderung gewinnen (resolution „lww“). Entfernen Sie zuerst diese Regel.',
     titlesNeedUpdate: `{ $count ->
     [0] Ordner können keinen Titel erhalten, während ein Gerät mit einem älteren Ringleaf beitritt.
    *[other] Noch kann nicht jedes Gerät die Titel von Ordnern anzeigen. Aktualisieren Sie Ringleaf auf { $names }, und gehen Sie dort einmal online.

@@ -99,7 +99,8 @@ export const t = translator('memberErrors', {
    *[other] Not every device knows that records can expire. Update Ringleaf on { $names }, and go online there once.
   }`,
   expiryWithLww: 'Records cannot expire in a folder where the last write wins (resolution "lww").',
-  lwwWithExpiry: 'Records expire in this folder, so the last write cannot win (resolution "lww"). Remove that rule first.',
+  lwwWithExpiry:
+    'Records expire in this folder, so the last write cannot win (resolution "lww"). Remove that rule first.',
   titlesNeedUpdate: `{ $count ->
     [0] Folders cannot get a title while a device with an older Ringleaf is joining.
    *[other] Not every device can show the titles of folders yet. Update Ringleaf on { $names }, and go online there once.

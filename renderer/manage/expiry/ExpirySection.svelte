@@ -29,7 +29,11 @@
   let choice = $derived(field !== undefined ? `:${field}` : afterS !== undefined ? 'age' : 'never');
   let days = $derived<number | null>((afterS ?? 90 * DAY_S) / DAY_S);
   const draft = $derived<ExpiryRule>(
-    choice === 'never' ? {} : choice === 'age' ? { afterS: Math.round((days ?? 0) * DAY_S) } : { field: choice.slice(1) },
+    choice === 'never'
+      ? {}
+      : choice === 'age'
+        ? { afterS: Math.round((days ?? 0) * DAY_S) }
+        : { field: choice.slice(1) },
   );
   const canSave = $derived(draft.field !== field || draft.afterS !== afterS || paused === 'imported');
   let asked = $state.raw<{ readonly rule: ExpiryRule; readonly counts: ExpiryCounts } | null>(null);
@@ -71,7 +75,9 @@
         <select aria-label={t('heading')} bind:value={choice} data-testid="expiry-choice">
           <option value="never">{t('never')}</option>
           <option value="age">{t('whenUnchanged')}</option>
-          {#each dates as name (name)}<option value=":{name}">{t('afterDate', { column: labelOf(name) })}</option>{/each}
+          {#each dates as name (name)}<option value=":{name}">
+              {t('afterDate', { column: labelOf(name) })}
+            </option>{/each}
         </select>
         {#if choice === 'age'}
           <label class="inline-s">

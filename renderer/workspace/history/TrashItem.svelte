@@ -43,7 +43,9 @@
   <div class="words">
     <span class="name truncate">{visibleTitle(row.key)}</span>
     <span class="by fine-print">
-      {showsFolder ? `${visibleFolder(row.bucket)} · ` : ''}{row.expired === true ? t('deletedByRule') : by} · <RelativeTime at={row.writtenAt} />
+      {showsFolder ? `${visibleFolder(row.bucket)} · ` : ''}{row.expired === true ? t('deletedByRule') : by} · <RelativeTime
+        at={row.writtenAt}
+      />
     </span>
   </div>
   <Button variant="ghost" data-testid="trash-history" onclick={onLook}>

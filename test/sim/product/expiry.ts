@@ -14,7 +14,10 @@ export const EXPIRY_OPERATIONS: Readonly<Record<string, Operation>> = {
     draw: (choose) => [choose.bucket()],
     async run(person, bucket) {
       const { api, world, device, now } = person;
-      if (person.at(`${bucket}/`).length === 0 || device.member.backend.activeSession.engine.standing().access !== 'admin')
+      if (
+        person.at(`${bucket}/`).length === 0 ||
+        device.member.backend.activeSession.engine.standing().access !== 'admin'
+      )
         skip();
       const { paused } = await api.setExpiry({ bucket, afterS: 1 });
       await world.team.pass(RULE_MS);
@@ -31,7 +34,15 @@ export const EXPIRY_OPERATIONS: Readonly<Record<string, Operation>> = {
 };
 
 /** An edit that an expiry had not seen survives without a conflict. */
-export function* disputedExpiries({ world, model, view }: { world: World; model: Model; view: View }): Iterable<string> {
+export function* disputedExpiries({
+  world,
+  model,
+  view,
+}: {
+  world: World;
+  model: Model;
+  view: View;
+}): Iterable<string> {
   for (const { thing, place, texts, isConflict } of view) {
     const ends = model.events(thing, 'delete', 'depart');
     const hasOnlyExpired = ends.length > 0 && ends.every(({ step }) => world.expiries.has(step));

@@ -275,6 +275,11 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     '1 ada create shop/N1.json; 2 ada create shop/N2.json; 5 ada choose t1 a; 6 ben separate; 7 ada rename-choice shop a crash=2; 8 ben choose t2 a; 9 ben rename-choice shop a; 10 ben rename-choice shop b undone',
   ],
   [
+    'an edit and a taking survive an expiry without a conflict, also in a folder that moves',
+    1,
+    '1 ada create shop/N1.json; 2 ada create shop/N2.md; 3 ada create shop/N3.md; 5 ada label t1; 6 ben separate; 7 ada expire shop; 8 ben move-bucket shop/ yard/; 9 ben take t1; 10 ben edit t2; 11 ada heal; 12 cleo take t1; 13 cleo undelete t3',
+  ],
+  [
     'bodies and links of rows follow a move',
     1,
     '1 ada create shop/N1.json; 2 ada create office/N2.json; 5 ben separate; 6 ada edit-body t1; 7 ben edit-body t1; 8 ben link-row t1 t2; 9 ada move-bucket shop/ yard/; 10 ada move t2 office/N10.json',

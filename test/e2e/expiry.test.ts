@@ -1,0 +1,58 @@
+/** Tests expiry in the window, and that the client and the command line see the same rule. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { connect } from '../../main/client/index.ts';
+import { soon } from '../cluster/member-harness.ts';
+import { TIMEOUT } from '../patience.ts';
+import { run } from '../unit/main/cli/fake-member.ts';
+import { assertUsable, close, goTo } from './browser.ts';
+import { setStage } from './stage.ts';
+import { screenshotThemes } from './story.ts';
+
+const stage = setStage(2);
+
+test('an administrator sets a rule after a preview, and the Trash names the cause', TIMEOUT, async (t) => {
+  const { dataDir } = stage.member();
+  const client = await connect({ dataDir });
+  t.after(() => client.close());
+  const passes = client.bucket('Passes');
+  const command = async (...words: string[]) => (await run(dataDir, 'expiry', 'Passes', ...words)).out;
+  await passes.put('Old', { until: '2020-01-31' });
+  await passes.put('New', { until: '2999-01-31' });
+  assert.equal((await passes.expiry.set({ field: 'until' }, { dryRun: true })).preview?.deleted, 1);
+  assert.match(await command('--after-s', '60', '--dry-run'), /^dry run: .* 60 s .*would delete 0/s);
+  assert.equal(await command(), 'keys do not expire\n');
+  await passes.expiry.set({ field: 'until2' });
+
+  const opened = await stage.open('#/settings/Passes');
+  const { page } = opened;
+  const rule = page.getByTestId('expiry-rule');
+  await rule.filter({ hasText: 'after the date in “until2”' }).waitFor();
+  await page.getByTestId('expiry-choice').selectOption('age');
+  await page.getByTestId('expiry-save').click();
+  await page
+    .getByTestId('expiry-dialog')
+    .filter({ hasText: /90 days.*Nothing goes to the trash now/s })
+    .waitFor();
+  await screenshotThemes(page, 'expiry-question');
+  await assertUsable(page, 'the question before a rule');
+  await page.getByTestId('expiry-confirm').click();
+  await rule.filter({ hasText: 'after 90 days' }).waitFor();
+  assert.equal((await passes.expiry.get()).afterS, 90 * 86_400);
+  await rule.scrollIntoViewIfNeeded();
+  await screenshotThemes(page, 'expiry');
+  await page.getByTestId('expiry-choice').selectOption('never');
+  await page.getByTestId('expiry-save').click();
+  await rule.filter({ hasText: 'Nothing in this folder' }).waitFor();
+  await assert.rejects(passes.expiry.run(), { code: 'NOT_FOUND' });
+
+  assert.match(await command('--field', 'until'), /"until"/);
+  await soon(async () => assert.match(await command('--run'), /^deleted \d, waiting 0, in conflict 0\n$/));
+  await goTo(page, '#/trash');
+  await page
+    .getByTestId('trash-row')
+    .filter({ hasText: /Old.*Deleted automatically/s })
+    .waitFor();
+  assert.equal((await passes.expiry.remove()).field, undefined);
+  await close(opened);
+});
