@@ -452,6 +452,15 @@ With --force, nobody waits for a new reader to hand over its teammates' writes.`
     isBulk: (call) => call.words.length > 0,
     load: async () => (await import('./people-command.ts')).people,
   }),
+  defineCommand('tokens', {
+    words: '[ACTION] …',
+    does: 'list, create or revoke tokens for some buckets',
+    options: ['write'],
+    more: `  ringleaf tokens create NAME BUCKET…   print a new token, once; read-only without --write
+  ringleaf tokens revoke ID             end a token and its open requests`,
+    isBulk: (call) => call.words.length > 0,
+    load: async () => (await import('./tokens-command.ts')).tokens,
+  }),
   defineCommand('recovery', {
     // Further arguments reach the handler, which refuses them without quoting them.
     words: '[ACTION] …',

@@ -27,6 +27,12 @@ export async function withBucketNames(command: Command, call: Invocation): Promi
   };
 }
 
+/** Resolves words that name buckets at places that the command's declaration does not show. */
+export async function bucketsNamed(call: Invocation, words: readonly string[]): Promise<readonly string[]> {
+  const { folders } = await call.api.folderTitles({});
+  return Promise.all(words.map((word) => bucketOf(call, folders, word)));
+}
+
 async function bucketOf(call: Invocation, folders: FolderTitles, word: string): Promise<string> {
   const title = word.normalize('NFC');
   const titled = folders.filter((one) => one.title === title && one.bucket !== title).map(({ bucket }) => bucket);

@@ -4,7 +4,7 @@ import type { RingleafError } from './error.ts';
 export interface Address {
   /** Such as `http://127.0.0.1:7000`. */
   readonly url: string;
-  /** The content of `http-token` in the member's data folder. */
+  /** The content of `http-token` in the member's data folder, or a scoped token. */
   readonly token: string;
 }
 
@@ -28,10 +28,32 @@ export interface Client {
   bucket(name: string, options: BucketOptions<Uint8Array> & { readonly as: 'bytes' }): Bucket<Uint8Array>;
   /** Values are parsed as JSON, but not checked against `T`. */
   bucket<T = unknown>(name: string, options?: BucketOptions<T> & { readonly as?: 'json' }): Bucket<T>;
+  readonly tokens: Tokens;
   /** A client with the same connections and its own contexts. Give one to each concurrent task that uses `get`. */
   session(): Client;
   /** Closes the connections of all sessions. Watches end, and other calls fail with `CLOSED`. */
   close(): void;
+}
+
+/** Manages the member's scoped tokens. A scoped token cannot do this. */
+export interface Tokens {
+  /** Returns the token, which cannot be read again. It is read-only unless `write` is true. Never retried. */
+  create(
+    scope: { readonly name: string; readonly buckets: readonly string[]; readonly write?: boolean | undefined },
+    options?: Pick<RetryOptions, 'signal'>,
+  ): Promise<{ readonly id: string; readonly token: string }>;
+  list(options?: RetryOptions): Promise<readonly ListedToken[]>;
+  /** Fails with `NOT_FOUND` if no token has this id. Never retried. */
+  revoke(id: string, options?: Pick<RetryOptions, 'signal'>): Promise<void>;
+}
+
+export interface ListedToken {
+  readonly id: string;
+  readonly name: string;
+  readonly buckets: readonly string[];
+  readonly write: boolean;
+  /** ISO 8601. */
+  readonly createdAt: string;
 }
 
 export type Quorum = number | 'one' | 'quorum' | 'all';

@@ -34,6 +34,7 @@ import type { StatusCalls } from './status.ts';
 import type { TableCalls } from './tables.ts';
 import type { TeamCalls } from './team.ts';
 import type { TeamsCalls } from './teams.ts';
+import type { TokenCalls } from './tokens.ts';
 import type { TrashCalls } from './trash.ts';
 import type { TypingWindow, Unsaved } from './typing.ts';
 
@@ -77,6 +78,7 @@ export type * from './summary.ts';
 export type * from './tables.ts';
 export type * from './team.ts';
 export type * from './teams.ts';
+export type * from './tokens.ts';
 export type * from './trash.ts';
 export type * from './typing.ts';
 export type { DialOutcome, DoctorFacts } from './doctor-facts.ts';
@@ -114,6 +116,7 @@ export type Calls = RecordCalls &
   RelayCalls &
   TeamsCalls &
   DeviceCalls &
+  TokenCalls &
   StatusCalls;
 
 /** An event that the member pushes to its clients. */

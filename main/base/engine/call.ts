@@ -6,6 +6,7 @@ import type * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Access, CallName, ErrorCode, Params, Result } from '../../contract/index.ts';
 import type { Engine } from './engine.ts';
+import type { Grant } from './grant.ts';
 import { t } from '../../shared/messages/errors.ts';
 
 export interface Call<Name extends CallName, Host, Schema extends v.GenericSchema> {
@@ -15,11 +16,21 @@ export interface Call<Name extends CallName, Host, Schema extends v.GenericSchem
   readonly params: Schema;
   /** Runs before `params`, to reject input with another error than `BAD_REQUEST`. */
   readonly precheck?: (params: unknown) => void;
-  /** `phone` is the phone that makes the call. */
-  readonly handle: (host: Host, params: v.InferOutput<Schema>, phone?: Phone) => Result<Name> | Promise<Result<Name>>;
+  /** `phone` is the phone that makes the call, and `grant` the scope of a restricted request. */
+  readonly handle: (
+    host: Host,
+    params: v.InferOutput<Schema>,
+    phone?: Phone,
+    grant?: Grant,
+  ) => Result<Name> | Promise<Result<Name>>;
   readonly http?: JsonRoute<Name>;
   /** Allows the call on phones. A function also removes what a phone must not see from the result. */
   readonly phone?: true | ((result: Result<Name>, phone: Phone) => Result<Name>);
+  /**
+   * Allows the call with a scoped token. The dispatcher checks the parameter `bucket`. Whatever else could reveal
+   * another bucket, either `handle` must leave out or this function must remove.
+   */
+  readonly scoped?: true | ((result: Result<Name>, grant: Grant) => Result<Name>);
 }
 
 export interface Phone {

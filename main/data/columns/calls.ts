@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import type { TableSchema } from '../../contract/index.ts';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
 import { userBucket as bucket } from '../../base/formats/schemas.ts';
+import { columnWithin } from './hidden.ts';
 import { changeSchema, readSchema, type SchemaLevel, updateSchema } from './schemas.ts';
 import * as valid from './validation.ts';
 
@@ -30,6 +31,7 @@ export const COLUMN_CALLS = defineCalls<ColumnsHost>()({
     needs: 'reader',
     params: v.strictObject({ bucket }),
     http: { method: 'GET', path: '/v1/buckets/:bucket/columns', summary: 'Read the columns of a bucket' },
+    scoped: ({ columns }, grant) => ({ columns: columns.map((column) => columnWithin(column, grant)) }),
     handle: async (host, params) => ({ columns: (await readSchema(engineOf(host), params.bucket, QUORUM)).columns }),
   },
   setColumns: {
@@ -51,6 +53,7 @@ export const COLUMN_CALLS = defineCalls<ColumnsHost>()({
     needs: 'reader',
     params: v.strictObject({ bucket }),
     http: { method: 'GET', path: '/v1/buckets/:bucket/views', summary: 'Read the saved views of a bucket' },
+    scoped: true,
     handle: async (host, params) => ({ views: (await readSchema(engineOf(host), params.bucket, QUORUM)).views }),
   },
   setViews: {

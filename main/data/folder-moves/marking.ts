@@ -43,7 +43,11 @@ export function withFolderMarks(engine: Engine, routes: () => Routes): Engine {
 }
 
 /** An undelete and a late edit continue a record, and the move of a prefix marks its own copies. */
-async function isCreation(engine: Engine, put: Put, seen: CausalContext): Promise<boolean> {
+export async function isCreation(
+  engine: Engine,
+  put: Pick<Put, 'bucket' | 'key' | 'batch' | 'writeId' | 'past'>,
+  seen: CausalContext,
+): Promise<boolean> {
   const { bucket, key, batch, writeId = '', past = EMPTY_CONTEXT } = put;
   if (writeId.startsWith(REVIVED) || writeId.startsWith(FOLLOWED)) return false;
   const isArrival = withoutMarks(past).upper.size === 0 && arrivalsIn(past).length > 0;

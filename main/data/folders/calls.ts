@@ -18,6 +18,7 @@ export const FOLDER_CALLS = defineCalls<FoldersHost>()({
     needs: 'reader',
     params: v.strictObject({ bucket }),
     http: { method: 'GET', path: '/v1/buckets/:bucket/title', summary: 'Read the title of a folder' },
+    scoped: true,
     handle: async (host, params) => ({
       ...params,
       title: (await readTitle(engineOf(host), params.bucket, QUORUM)).title,

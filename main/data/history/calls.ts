@@ -1,5 +1,6 @@
 /** Calls that read earlier versions and restore a bucket to an earlier time. */
 import * as v from 'valibot';
+import { historyWithin } from '../moves/hidden.ts';
 import { readHistory } from '../moves/reads.ts';
 import type { MovePorts } from '../moves/move-log.ts';
 import type { UndeletedKey } from '../../contract/index.ts';
@@ -74,6 +75,7 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost & RestoresHost>()
     needs: 'reader',
     params: v.strictObject({ ...keyName, r: optional(quorum), timeoutMs: optional(timeoutMs), withOlder: flag }),
     phone: true,
+    scoped: historyWithin,
     handle: (host, params) => readHistory(engineOf(host), params),
   },
   deleteRecord: {

@@ -43,7 +43,8 @@ export const LINK_CALLS = defineCalls<LinksHost>()({
       errors: ['NOT_FOUND'],
     },
     phone: true,
-    handle: (host, name) => host.session.links.links(name),
+    scoped: true,
+    handle: (host, name, _, grant) => host.session.links.links(name, grant),
   },
   linkingRows: {
     needs: 'reader',

@@ -16,6 +16,7 @@ import type {
 } from '../../contract/index.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import type { Grant } from '../../base/engine/grant.ts';
 import { toKeyRow, unlessRefused, unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { toBucket, toKey } from '../../base/formats/names.ts';
 import type { ChangedQuery, Known } from '../search/protocol.ts';
@@ -66,18 +67,19 @@ export class Links {
     this.#pending = new PendingLinks(engine);
   }
 
-  /** @throws ApiError `NOT_FOUND`. */
-  async links(name: KeyName): Promise<KeyLinks> {
+  /** Answers as if the buckets outside `grant` did not exist. @throws ApiError `NOT_FOUND`. */
+  async links(name: KeyName, grant?: Grant): Promise<KeyLinks> {
+    const isVisible = ({ bucket }: { readonly bucket: string }): boolean => grant?.mayRead(bucket) ?? true;
     const index = this.#search.linkIndex();
     const values = await this.#valuesOf(name);
     if (values.length === 0) throw new ApiError('NOT_FOUND', 'There is no record with this key.');
     const scanned = await this.scan(name.bucket, values);
     const complete = await index.catchUp(WAIT_MS);
     const entry = { ...name, ...scanned };
-    const folders = await listTitles(this.#engine);
-    const tables = await this.#tables();
-    const keys = [entry, ...(await this.#unindexed(namesIn(entry, folders), complete))];
-    const known = { keys, folders, bodies: bodiesOf(tables) };
+    const folders = (await listTitles(this.#engine)).filter(isVisible);
+    const tables = new Map([...(await this.#tables())].filter(([bucket]) => isVisible({ bucket })));
+    const keys = [entry, ...(await this.#unindexed(namesIn(entry, folders).filter(isVisible), complete))];
+    const known = { keys, folders, bodies: bodiesOf(tables), buckets: grant?.buckets };
     const [resolved, texts, { rows, partial }] = await Promise.all([
       index.resolve(name, scanned.links, known),
       index.backlinks(name, known),
@@ -87,7 +89,7 @@ export class Links {
       const to = resolved[at] ?? null;
       return { target, embed, to: to && { bucket: to.bucket, key: to.key } };
     });
-    const backlinks = sortedNames([...texts, ...rows]);
+    const backlinks = sortedNames([...texts, ...rows].filter(isVisible));
     const isPartial = partial === true || !this.#holdsAll(name.bucket);
     return { links, backlinks, tags: scanned.tags, complete, ...(isPartial && { partial: true }) };
   }

@@ -33,6 +33,7 @@ import {
 } from '../../base/formats/schemas.ts';
 import { encodeUnsaved, toTypingWindow, unsaved, windowName } from '../../base/formats/unsaved.ts';
 import { decodeValue } from '../../base/formats/values.ts';
+import { batchWithin, withoutHiddenKeys } from '../moves/hidden.ts';
 import { withoutLateEdits } from '../moves/late-edits.ts';
 import { movePortsOf, readCounted, readHistory, withMoves } from '../moves/reads.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
@@ -49,6 +50,7 @@ import {
   putKey,
   withTag,
 } from './conditions.ts';
+import { conflictsWithin } from './scoped-conflicts.ts';
 import { readCopies } from './copies.ts';
 import { contextRequired, deleteKey } from './delete-key.ts';
 import { answerEverywhere, beginBucket, everywhereOffer, isNewBucket } from '../folders/everywhere.ts';
@@ -109,6 +111,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
       here: flag,
     }),
     phone: true,
+    scoped: withoutHiddenKeys,
     handle: (host, params) => recordApi(host).get(params),
   },
   put: { needs: 'editor', params: putParams, phone: true, handle: (host, params) => recordApi(host).put(params) },
@@ -117,6 +120,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     precheck: requireContext,
     params: v.strictObject({ ...keyName, ...writeOptions, ...conditions, context: optional(context) }),
     phone: true,
+    scoped: true,
     handle: (host, params) => recordApi(host).delete(params),
   },
   patch: {
@@ -130,6 +134,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
       seen: optional(v.strictObject({ text: v.string(), context: v.union([v.literal(''), context]) })),
     }),
     phone: true,
+    scoped: true,
     handle: (host, params) =>
       inKeyOrder(host, params, () => (isConditional(params) ? patchIf(host, params) : patchAndAdd(host, params))),
   },
@@ -138,6 +143,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     precheck: checkBatchSize,
     params: batchParams,
     needs: ({ puts = [], deletes = [] }) => (puts.length + deletes.length > 0 ? 'editor' : 'reader'),
+    scoped: batchWithin,
     handle: runBatch,
   },
 
@@ -151,6 +157,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
       query: { prefix: 'text', after: 'text', limit: 'number', deleted: 'boolean', here: 'boolean' },
     },
     phone: true,
+    scoped: true,
     async handle(host, { after, deleted = false, here = false, ...range }) {
       return toKeyPage(await listKeys(host, { ...range, withDeleted: deleted, isHere: here }, after));
     },
@@ -211,14 +218,14 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
       query: { bucket: 'text', after: 'text', limit: 'number' },
     },
     phone: true,
-    async handle(host, { limit = KEYS_LIMIT_MAX, after, ...filter }) {
+    scoped: true,
+    async handle(host, { limit = KEYS_LIMIT_MAX, after, ...filter }, _, grant) {
       const engine = engineOf(host);
       const page = await skipEmptyPages(engine.clock, after, async (cursor) => {
-        const { entries, ...rest } = await execute(
-          engine,
-          { kind: 'conflicts', limit, ...filter, ...cursor },
-          'conflicts',
-        );
+        const command = { kind: 'conflicts', limit, ...filter, ...cursor } as const;
+        const { entries, ...rest } = await (grant === undefined
+          ? execute(engine, command, 'conflicts')
+          : conflictsWithin(engine, command, grant));
         return {
           ...rest,
           entries: await withoutLateEdits(movePortsOf(inBatches(engine)), entries, (row) => [row.bucket, row.entry]),
@@ -275,11 +282,15 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     params: noParams,
     http: { method: 'GET', path: '/v1/buckets', summary: 'List the buckets' },
     phone: true,
-    async handle(host) {
+    scoped: true,
+    async handle(host, _, __, grant) {
+      const mayRead = grant?.mayRead ?? (() => true);
       const { buckets, partial } = await execute(engineOf(host), { kind: 'buckets' }, 'buckets');
-      const titles = (await listTitles(engineOf(host))).map(({ bucket, title }) => [bucket, title] as const);
+      const titles = (await listTitles(engineOf(host)))
+        .filter(({ bucket }) => mayRead(bucket))
+        .map(({ bucket, title }) => [bucket, title] as const);
       return {
-        buckets: buckets.filter((name) => !isInternalBucket(name)),
+        buckets: buckets.filter((name) => !isInternalBucket(name) && mayRead(name)),
         ...(titles.length > 0 && { titles: Object.fromEntries(titles) }),
         ...(partial.length > 0 && { partial }),
       };
@@ -290,6 +301,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     params: v.strictObject({ bucket }),
     http: { method: 'GET', path: '/v1/buckets/:bucket', summary: 'Read the settings of a bucket' },
     phone: true,
+    scoped: true,
     handle: (host, { bucket }) => toBucketInfo(bucket, engineOf(host).bucketSettings(bucket)),
   },
   setBucket: {

@@ -35,7 +35,8 @@ export const REMINDER_CALLS = defineCalls<RemindersHost>()({
       query: { for: 'text', days: 'number', limit: 'number' },
     },
     phone: true,
-    handle: (host, query, phone) => host.session.reminders.due(query, phone),
+    scoped: true,
+    handle: (host, query, phone, grant) => host.session.reminders.due(query, phone, grant?.mayRead),
   },
   markDone: {
     needs: 'editor',

@@ -8,6 +8,7 @@
 import type { DueList, DueQuery, NewReminders, TableSchema } from '../../contract/index.ts';
 import type { Phone } from '../../base/engine/call.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import type { Grant } from '../../base/engine/grant.ts';
 import { localDay } from '../../base/formats/timestamp.ts';
 import type { People } from '../people/people.ts';
 import type { LinkIndex } from '../search/search.ts';
@@ -73,8 +74,9 @@ export class Reminders {
   async due(
     { for: whom = 'me', days = DAYS_DEFAULT, limit = LIMIT_DEFAULT }: DueQuery,
     phone?: Phone,
+    mayRead?: Grant['mayRead'],
   ): Promise<DueList> {
-    const { today, columns, found, complete } = await this.#derive(days, phone);
+    const { today, columns, found, complete } = await this.#derive(days, phone, mayRead);
     const listed = found.filter(({ isMine }) => isMine || whom === 'all');
     return {
       today,
@@ -99,13 +101,14 @@ export class Reminders {
   async #derive(
     days: number,
     phone?: Phone,
+    mayRead: Grant['mayRead'] = () => true,
   ): Promise<{
     readonly today: string;
     readonly columns: readonly ReminderColumn[];
     readonly found: readonly Derived[];
     readonly complete: boolean;
   }> {
-    const columns = await this.#readColumns();
+    const columns = (await this.#readColumns()).filter(({ bucket }) => mayRead(bucket));
     const today = localDay(this.#scope.clock.wallMs());
     if (columns.length === 0) return { today, columns, found: [], complete: true };
     const { catchUp, dated } = this.#init.index();

@@ -31,7 +31,9 @@ export const SEARCH_CALLS = defineCalls<SearchHost>()({
       query: { q: 'text', loose: 'boolean', bucket: 'text', folder: 'text', limit: 'number', after: 'text' },
     },
     phone: true,
-    async handle(host, { limit = HITS_LIMIT_DEFAULT, after = '0', ...query }) {
+    scoped: true,
+    async handle(host, { limit = HITS_LIMIT_DEFAULT, after = '0', ...params }, _, grant) {
+      const query = { ...params, buckets: grant?.buckets };
       const id = parseRecordId(query.q);
       const hit = id === undefined ? undefined : await hitOfId(engineOf(host), id, query);
       if (hit !== undefined) return { hits: [hit], complete: true };

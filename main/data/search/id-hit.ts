@@ -9,15 +9,16 @@ import { movePortsOf } from '../moves/reads.ts';
 import { isLive } from '../moves/writes.ts';
 import type { Query } from './protocol.ts';
 
-/** Returns `undefined` unless the id names a record within the request's bucket and folder. */
+/** Returns `undefined` unless the id names a record within the request's buckets and folder. */
 export async function hitOfId(
   engine: IdEngine,
   id: string,
-  scope: Pick<Query, 'bucket' | 'folder'>,
+  scope: Pick<Query, 'buckets' | 'bucket' | 'folder'>,
 ): Promise<SearchHit | undefined> {
   const record = await findRecord(engine, id);
   if (record.state !== 'found') return undefined;
   const { bucket, key } = record;
+  if (scope.buckets?.includes(bucket) === false) return undefined;
   if (bucket !== (scope.bucket ?? bucket) || !key.startsWith(scope.folder ?? '')) return undefined;
   const { siblings } = await movePortsOf(engine).keys.read({ bucket, key });
   const [newest] = siblings

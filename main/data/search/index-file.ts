@@ -259,13 +259,14 @@ export function openIndex(file: string): IndexCalls {
         for (const row of ranked) if (!found.has(keyId(row))) found.set(keyId(row), row);
       };
       if (query.loose !== undefined && database.inTransaction) inTransaction(() => vocabulary.flush());
+      const terms = query.buckets === undefined ? vocabulary : vocabulary.within(scopeOf(query));
       const matches = query.loose === undefined || mayMatchExactly(query.words, vocabulary) ? matchesOf(query) : [];
       for (const match of matches) add(rows('names', match, NAMED_MAX), ({ key }) => key.length);
       for (const match of matches)
         if (found.size < from + limit) add(rows('words', match, most + found.size), ({ length }) => length);
       let isCut = false;
       if (query.loose !== undefined && found.size < from + limit) {
-        for (const loose of looseMatchesOf(query.loose, vocabulary)) {
+        for (const loose of looseMatchesOf(query.loose, terms)) {
           isCut ||= loose.isCut;
           if (loose.match === undefined) continue;
           const matching = rows('words', loose.match, most + found.size);
@@ -354,9 +355,10 @@ function matchesOf({ words }: Query): readonly string[] {
   return [...new Set([terms.length, terms.length - 1, 0].map(begunFrom))];
 }
 
-/** Restricts an expression to the query's bucket or folder. */
-function scopeOf({ bucket, folder }: Query): string {
-  return bucket === undefined ? '' : ` AND "${placeOf(bucket, folder)}"`;
+/** Restricts an expression to the query's folder, bucket or buckets. */
+function scopeOf({ buckets, bucket, folder }: Query): string {
+  if (bucket !== undefined) return ` AND "${placeOf(bucket, folder)}"`;
+  return buckets === undefined ? '' : ` AND (${buckets.map((one) => `"${placeOf(one)}"`).join(' OR ')})`;
 }
 
 /** The scope tokens for a key's bucket and each folder above it. */

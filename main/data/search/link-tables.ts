@@ -90,8 +90,8 @@ export class LinkTables {
   }
 
   calls(): Omit<LinkIndexCalls, 'cellsWithIds' | 'idsInCells'> {
-    const graphWith = ({ keys, folders, bodies }: Known, withDeleted = false): Graph =>
-      withKnown({ ...this.#graph(withDeleted, bodies), folders }, keys);
+    const graphWith = ({ keys, folders, bodies, buckets }: Known, withDeleted = false): Graph =>
+      withKnown({ ...this.#graph(withDeleted, bodies, buckets), folders }, keys);
     return {
       scan: (values, body) => {
         const { fields, ...rest } = scanValues(values.map(decode));
@@ -123,7 +123,7 @@ export class LinkTables {
   }
 
   /** The graph caches its look-ups, so it must not outlive a call. */
-  #graph(withDeleted = false, bodies?: Known['bodies']): Graph {
+  #graph(withDeleted = false, bodies?: Known['bodies'], buckets?: Known['buckets']): Graph {
     const { all } = this.#sql;
     const rowsOf = memoized((bucket, title) => {
       const rows = all<TitleRow>(
@@ -141,14 +141,18 @@ export class LinkTables {
       return { bucket, key, links: linksWithBody(fields, bodies?.get(bucket)), aliases, isFile: row.isFile === 1 };
     });
     return {
-      titled: memoized((bucket, title) => [
-        ...Array.from(rowsOf(bucket, title).keys(), (key) => ({ key, path: folded(key), isAlias: false })),
-        ...all<Omit<Title, 'isAlias'>>(
-          'SELECT key, path FROM aliases CROSS JOIN keys USING (id) WHERE aliases.title = ? AND bucket = ?',
-          hashOf(bucket, title),
-          bucket,
-        ).map((alias) => ({ ...alias, isAlias: true })),
-      ]),
+      titled: memoized((bucket, title) =>
+        buckets?.includes(bucket) === false
+          ? []
+          : [
+              ...Array.from(rowsOf(bucket, title).keys(), (key) => ({ key, path: folded(key), isAlias: false })),
+              ...all<Omit<Title, 'isAlias'>>(
+                'SELECT key, path FROM aliases CROSS JOIN keys USING (id) WHERE aliases.title = ? AND bucket = ?',
+                hashOf(bucket, title),
+                bucket,
+              ).map((alias) => ({ ...alias, isAlias: true })),
+            ],
+      ),
       entryOf: ({ bucket, key }) => entryOf(bucket, key),
       mentioning: (bucket, title) =>
         all<KeyName>(

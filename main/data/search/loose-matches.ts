@@ -1,7 +1,7 @@
 /** Translates a loose query into FTS5 expressions over indexed terms. */
 import { JOINED, type LooseQuery, type Part } from '../../shared/search/loose.ts';
 import { isUnspaced, termsOf, type QueryWord } from '../../shared/search/words.ts';
-import { quoted, type Vocabulary } from './vocabulary.ts';
+import { quoted, type Terms } from './vocabulary.ts';
 
 /** The most terms that one query expands into. FTS5 reads a page of each segment for each of them. */
 const INSIDE_TERMS_MAX = 256;
@@ -27,11 +27,11 @@ interface Expansion {
 }
 
 /** False if a word begins no term. FTS5 would merge the lists of the other words before it noticed. */
-export function mayMatchExactly(words: readonly QueryWord[], vocabulary: Vocabulary): boolean {
+export function mayMatchExactly(words: readonly QueryWord[], vocabulary: Terms): boolean {
   return words.every((word) => word.some((one) => isUnspaced(one) || mayBegin(one, vocabulary)));
 }
 
-function mayBegin(word: string, vocabulary: Vocabulary): boolean {
+function mayBegin(word: string, vocabulary: Terms): boolean {
   return word.length <= LISTED_PREFIX_CHARS || vocabulary.beginning(word, 1).length > 0;
 }
 
@@ -39,7 +39,7 @@ function mayBegin(word: string, vocabulary: Vocabulary): boolean {
  * Yields the expression for other spellings and the insides of words, and then the one that also allows slips. Each is
  * built on demand, and may omit keys that the exact query or the previous expression matches.
  */
-export function* looseMatchesOf(query: LooseQuery, vocabulary: Vocabulary): Generator<LooseMatch> {
+export function* looseMatchesOf(query: LooseQuery, vocabulary: Terms): Generator<LooseMatch> {
   const parts = query.flat(2);
   const words = parts.flatMap(({ word, isWhole }) => (isWhole === true || isUnspaced(word[0]) ? [] : word));
   // The exact query has already read the beginnings of a single word.
@@ -61,7 +61,7 @@ export function* looseMatchesOf(query: LooseQuery, vocabulary: Vocabulary): Gene
   yield { match: hasSlips ? expressionOf(query, far) : undefined, isCut: slips.isCut };
 }
 
-function beginningsOf(words: readonly string[], vocabulary: Vocabulary): Expansion {
+function beginningsOf(words: readonly string[], vocabulary: Terms): Expansion {
   const terms = new Map<string, readonly string[]>();
   let isCut = false;
   for (const word of words) {

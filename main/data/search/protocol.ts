@@ -39,6 +39,8 @@ export interface Sought {
 }
 
 export interface Query extends Sought {
+  /** The result depends on no other bucket, and has no comments. Default: all buckets. */
+  readonly buckets?: readonly string[] | undefined;
   readonly bucket?: string;
   /** A folder within the bucket, with its trailing slash. Empty means the whole bucket. */
   readonly folder?: string;
@@ -93,6 +95,8 @@ export interface Known {
   readonly folders: FolderTitles;
   /** The fields of the declared body columns, by bucket. */
   readonly bodies?: ReadonlyMap<string, string>;
+  /** Links lead only into these buckets. Default: into all. */
+  readonly buckets?: readonly string[] | undefined;
 }
 
 /** A field of a record that holds a permanent id. */

@@ -41,7 +41,7 @@ export interface LinkIndex extends Pick<
   read(name: KeyName): Promise<Stored>;
 }
 
-export interface SearchRequest {
+export interface SearchRequest extends Pick<Query, 'buckets'> {
   readonly q: string;
   readonly loose?: boolean;
   readonly bucket?: string;
@@ -149,7 +149,9 @@ function openIndexOf(
       );
       const hits = page.flatMap((one, at) => hitOf(one, found[at]));
       const more =
-        comments === undefined || keys.length > limit ? NO_COMMENT_HITS : await commentHits(comments, index, query);
+        comments === undefined || query.buckets !== undefined || keys.length > limit
+          ? NO_COMMENT_HITS
+          : await commentHits(comments, index, query);
       const isCut = areWordsCut || more.isCut;
       return {
         hits: [...hits, ...more.hits],

@@ -27,11 +27,14 @@ const PENDING_MAX = 10_000;
 const BLOCK_TERMS = 16;
 /** A transaction that removes keys checks one block, and another for each key, up to this many. */
 const SWEPT_BLOCKS_MAX = 16;
+const UNLIMITED = 2 ** 31 - 1;
 
 interface Block {
   readonly id: number;
   readonly terms: string;
 }
+
+export type Terms = Pick<Vocabulary, 'beginning' | 'containing' | 'slipsOf'>;
 
 export class Vocabulary {
   readonly #sql: Sql;
@@ -124,6 +127,24 @@ export class Vocabulary {
       .slice(0, limit);
   }
 
+  /**
+   * The terms of the keys that a restriction such as ` AND "token"` selects. The terms of other keys must not count
+   * towards a limit, or a cut answer would reveal them.
+   */
+  within(restriction: string): Terms {
+    const restricted = (list: keyof Terms) => (word: string, limit: number) => {
+      const terms: string[] = [];
+      for (const term of this[list](word, UNLIMITED))
+        if (terms.length < limit && this.#isUsed(term, restriction)) terms.push(term);
+      return terms;
+    };
+    return { beginning: restricted('beginning'), containing: restricted('containing'), slipsOf: restricted('slipsOf') };
+  }
+
+  #isUsed(term: string, restriction = ''): boolean {
+    return this.#sql.all('SELECT rowid FROM words WHERE words MATCH ? LIMIT 1', `"${term}"${restriction}`).length > 0;
+  }
+
   /** @param id `null` for a new block. */
   #addBlock(id: number | null, terms: readonly string[]): void {
     const { run } = this.#sql;
@@ -140,9 +161,7 @@ export class Vocabulary {
     );
     for (const block of blocks) {
       const terms = termsIn([block]);
-      const used = terms.filter(
-        (term) => all('SELECT rowid FROM words WHERE words MATCH ? LIMIT 1', `"${term}"`).length > 0,
-      );
+      const used = terms.filter((term) => this.#isUsed(term));
       if (used.length === terms.length) continue;
       for (const term of terms.filter((one) => !used.includes(one))) {
         run('DELETE FROM terms WHERE term = ?', term);

@@ -5,7 +5,7 @@ import { DAILY_BACKUP_CALLS } from '../../exchange/backup/daily/calls.ts';
 import { COLUMN_CALLS, type ColumnsHost } from '../../data/columns/calls.ts';
 import { INBOX_CALLS, type InboxHost } from '../../data/inbox/calls.ts';
 import { COMMENT_CALLS, type CommentsHost } from '../../data/comments/calls.ts';
-import type { CallName } from '../../contract/index.ts';
+import type { Access, CallName } from '../../contract/index.ts';
 import { COUNT_CALLS } from '../../data/counts/calls.ts';
 import { DEVICE_CALLS, type DeviceHost } from '../../base/device/calls.ts';
 import { EDITING_CALLS, type EditingHost } from '../../exchange/working-copies/calls.ts';
@@ -31,6 +31,8 @@ import { SHEET_CALLS, type SheetsHost } from '../../exchange/sheets/calls.ts';
 import { STATUS_CALLS, type StatusHost } from '../status/calls.ts';
 import { TEAM_CALLS, type TeamHost } from '../../team/calls.ts';
 import { TEAM_COPY_CALLS, TEAM_LIST_CALLS, type TeamsHost } from '../../exchange/other-teams/calls.ts';
+import { checkParams } from '../../base/formats/schemas.ts';
+import { TOKEN_CALLS, type TokensHost } from './tokens/calls.ts';
 import { TRASH_CALLS, type TrashHost } from '../../data/trash/calls.ts';
 
 /** A host's `session` holds the services that exist only in a team. Reading it without a team throws `NO_TEAM`. */
@@ -60,6 +62,7 @@ export type CallHost = AccessHost &
   StatusHost &
   TeamHost &
   TeamsHost &
+  TokensHost &
   TrashHost;
 
 const DECLARED = {
@@ -94,6 +97,7 @@ const DECLARED = {
   ...TEAM_LIST_CALLS,
   ...TEAM_COPY_CALLS,
   ...DEVICE_CALLS,
+  ...TOKEN_CALLS,
   ...STATUS_CALLS,
 };
 
@@ -104,6 +108,13 @@ export const CALLS: { readonly [Name in CallName]: Call<Name, CallHost, SchemaOf
 
 export function isCallName(name: unknown): name is CallName {
   return typeof name === 'string' && Object.hasOwn(CALLS, name);
+}
+
+/** @throws ApiError `BAD_REQUEST` if the access depends on parameters that are invalid. */
+export function neededAccess<C extends CallName>(name: C, params: unknown): Access {
+  const call: (typeof CALLS)[C] = CALLS[name];
+  const { needs } = call;
+  return typeof needs === 'string' ? needs : needs(checkParams(call.params, params));
 }
 
 export const CALL_NAMES: readonly CallName[] = Object.keys(CALLS).filter(isCallName);

@@ -14,6 +14,7 @@ import { toApiEvent } from '../../base/engine/outcomes.ts';
 import { requireAccess } from '../../base/engine/access.ts';
 import { engineOf, type Phone } from '../../base/engine/call.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import type { Grant } from '../../base/engine/grant.ts';
 import type { FileLinks } from '../../data/files/file-links.ts';
 import type { CountedRead } from '../../base/formats/entity-tags.ts';
 import { checkParams } from '../../base/formats/schemas.ts';
@@ -32,7 +33,7 @@ export type Backend = CallHost & {
 
 export interface Dispatch {
   /** @throws ApiError for every expected failure. */
-  call<C extends CallName>(name: C, params: unknown, phone?: Phone): Promise<Result<C>>;
+  call<C extends CallName>(name: C, params: unknown, phone?: Phone, grant?: Grant): Promise<Result<C>>;
   /** For HTTP routes that write without a call. @throws ApiError `FORBIDDEN`. */
   require(needed: Access): void;
   /** Runs `get` without encoding the values for JSON. */
@@ -42,9 +43,10 @@ export interface Dispatch {
   /** For HTTP routes that stream exports and imports. @throws ApiError `NO_TEAM`. */
   engine(): Engine;
   /** For HTTP routes that stream their body or their response. @throws ApiError `NO_TEAM`. */
-  session(): Pick<Backend['session'], 'kept' | 'files' | 'backupRestores' | 'imports' | 'people' | 'sheets'>;
+  session(): Pick<Backend['session'], 'kept' | 'files' | 'backupRestores' | 'imports' | 'people' | 'sheets' | 'folderMoves'>;
   /** The links that `linkFile` has issued. */
   readonly links: Pick<FileLinks, 'find'>;
+  readonly tokens: Pick<Backend['tokens'], 'authenticate'>;
   /** Subscribes to all events, and returns a function that unsubscribes. While subscribed, each write encodes a context. */
   onEvent(handler: (event: ApiEvent) => void): () => void;
   /** Subscribes to this device entering or leaving a team. Returns a function that unsubscribes. */
@@ -83,7 +85,7 @@ export function createDispatch(backend: Backend): Dispatch {
     return packTokens(engine, await handle(whole instanceof Promise ? await whole : whole));
   };
   return {
-    call: <C extends CallName>(name: C, params: unknown, phone?: Phone): Promise<Result<C>> =>
+    call: <C extends CallName>(name: C, params: unknown, phone?: Phone, grant?: Grant): Promise<Result<C>> =>
       measured(name, () => {
         const call: (typeof CALLS)[C] = CALLS[name];
         const { needs } = call;
@@ -91,7 +93,7 @@ export function createDispatch(backend: Backend): Dispatch {
         call.precheck?.(params);
         const checked = checkParams(call.params, params);
         if (typeof needs === 'function') requireAccess(backend.engine(), needs(checked));
-        return withWholeTokens(checked, (whole) => call.handle(backend, whole, phone));
+        return withWholeTokens(checked, (whole) => call.handle(backend, whole, phone, grant));
       }),
     require: (needed) => requireAccess(backend.engine(), needed),
     read: (params) =>
@@ -109,6 +111,7 @@ export function createDispatch(backend: Backend): Dispatch {
     engine,
     session: () => backend.session,
     links: backend.links,
+    tokens: backend.tokens,
     onEvent: (handler) => subscribe(backend, handler),
     onTeam: (handler) => backend.onEvent(({ type }) => type === 'team' && handler()),
     membership: () => backend.membership(),

@@ -5,6 +5,7 @@ import type { MemberId, StoreCounts } from '../../../p2p/index.ts';
 import { withoutKept } from '../../team/access/kept-writes.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Backend } from '../api/dispatch.ts';
+import { Tokens, type TokensFile } from '../api/tokens/tokens.ts';
 import type { NetworkFacts } from '../../contract/doctor-facts.ts';
 import type {
   Access,
@@ -52,6 +53,7 @@ import type { SettingsFile } from '../../base/device/settings-file.ts';
 
 export interface BackendInit extends Omit<LifecycleInit, 'backups' | 'trace' | 'onStarted'> {
   readonly phonesFile: Pick<SettingsFile<unknown>, 'unreadable'>;
+  readonly tokensFile: TokensFile;
   /** `undefined` if no keychain is available. */
   readonly keychain: Keychain | undefined;
   /** `undefined` for a member that was started outside a `MemberGroup`. */
@@ -83,6 +85,7 @@ class LocalBackend implements MemberBackend {
   readonly activity: ActivityLog;
   readonly onEvent: Backend['onEvent'];
   readonly links: FileLinks;
+  readonly tokens: Tokens;
   readonly manifests = new Map<string, Manifest>();
   readonly transfers: WindowTransfers;
   readonly phones: PhoneRegistry;
@@ -122,6 +125,14 @@ class LocalBackend implements MemberBackend {
     });
     this.activity = this.#lifecycle.activity;
     this.links = new FileLinks(scope.clock);
+    this.tokens = new Tokens(scope, {
+      file: init.tokensFile,
+      // The credentials outlast the session while a stale store is being replaced.
+      issuer: () => {
+        const team = this.membership()?.status === 'removed' ? undefined : localState.credentials?.team;
+        return team && `${team.id}/${this.memberId}`;
+      },
+    });
     this.editing = new Editing(scope, {
       dataDir: options.dataDir,
       roomBytes: () => roomForFiles(options.dataDir),
@@ -211,6 +222,8 @@ class LocalBackend implements MemberBackend {
       this.#lifecycle.session?.people.renamed({ from: names.formerPerson, to: this.person });
       await names.save({}).catch((error: unknown) => log('warn', 'The names could not be kept.', { err: error }));
     }
+    this.scope.onStop(this.onEvent(({ type }) => type === 'team' && void this.tokens.revokeOrphans()));
+    await this.tokens.revokeOrphans();
     await this.editing.resume();
     await this.backups.resume();
   }
@@ -245,7 +258,7 @@ class LocalBackend implements MemberBackend {
   }
 
   warnings(): readonly Text[] {
-    const { localState, options, names, phonesFile } = this.#init;
+    const { localState, options, names, phonesFile, tokensFile } = this.#init;
     const standing = this.membership();
     return [
       ...(standing?.status === 'removed' ? [removedPhrase(standing)] : []),
@@ -256,6 +269,7 @@ class LocalBackend implements MemberBackend {
         settings: [
           ...names.unreadable,
           ...phonesFile.unreadable(),
+          ...tokensFile.unreadable(),
           ...(this.#lifecycle.session?.relay.unreadable ?? []),
         ],
         workingCopies: this.editing.unreadable,

@@ -13,6 +13,7 @@ import { socketGuard, tcpGuard } from '../api/http/guard.ts';
 import { startHttp, type HttpServer, type HttpInit } from '../api/http/http-server.ts';
 import { serveFiles } from '../api/http/static-files.ts';
 import type { WindowTeams } from '../api/team-dispatch.ts';
+import { openTokensFile } from '../api/tokens/tokens.ts';
 import { FIRST_TEAM } from '../../base/device/team-list.ts';
 import { explainFolderError } from '../status/folder.ts';
 import { openPhonesFile, OwnPhones } from '../api/phone/own-phones.ts';
@@ -146,6 +147,7 @@ export function openMember(
       names,
       phones,
       phonesFile,
+      tokensFile: await openTokensFile(dataDir),
       place: { machine, zone, weight },
       keychain: asking.keychain,
       log,

@@ -1,6 +1,7 @@
 /** Helpers for one HTTP request and its response: parsing the target, reading bodies with limits, and sending. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { ApiError, errorBody, statusOf } from '../../../contract/api-error.ts';
+import type { Grant } from '../../../base/engine/grant.ts';
 import { tooLarge } from '../../../base/formats/values.ts';
 
 export interface Target {
@@ -13,6 +14,8 @@ export interface Exchange extends Target {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
   readonly method: string;
+  /** Present if a scoped token or `X-Scope` restricts the request. */
+  readonly grant?: Grant;
 }
 
 const URL_CHARS_MAX = 8_192;

@@ -1,7 +1,7 @@
 /** Streams files over HTTP in both directions. Concurrency is limited, because each transfer buffers a few parts. */
 import type { IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
-import { concurrencyLimit } from '../../../base/engine/backoff.ts';
+import { concurrencyLimit, type Limit } from '../../../base/engine/backoff.ts';
 import { checkFileSize, type EncodedManifest } from '../../../data/files/uploads.ts';
 import { PART_BYTES, manifestOf } from '../../../base/formats/manifest.ts';
 import { ApiError } from '../../../contract/api-error.ts';
@@ -27,11 +27,16 @@ interface Place {
   readonly size?: number;
 }
 
+export function fileLimit(): Limit {
+  return concurrencyLimit(FILES_AT_ONCE, 'Too many files at once; try again.');
+}
+
 export class FileTransfers {
   readonly #dispatch: Dispatch;
-  readonly #inTurn = concurrencyLimit(FILES_AT_ONCE, 'Too many files at once; try again.');
+  readonly #inTurn: Limit;
 
-  constructor(dispatch: Dispatch) {
+  constructor(dispatch: Dispatch, inTurn = fileLimit()) {
+    this.#inTurn = inTurn;
     this.#dispatch = dispatch;
   }
 

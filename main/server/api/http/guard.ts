@@ -24,10 +24,13 @@ export function tcpGuard(init: { readonly host: string; readonly port: number; r
   };
   return {
     checkSource: sourceCheck(init.host, init.port),
-    checkToken: ({ headers }) =>
-      checkGivenToken(/^Bearer ([\x21-\x7e]{1,256})$/i.exec(headers.authorization ?? '')?.[1]),
+    checkToken: (request) => checkGivenToken(bearerOf(request)),
     checkGivenToken,
   };
+}
+
+export function bearerOf({ headers }: IncomingMessage): string | undefined {
+  return /^Bearer ([\x21-\x7e]{1,256})$/i.exec(headers.authorization ?? '')?.[1];
 }
 
 /** Requires Host, and Origin if present, to match `host:port` exactly. */

@@ -10,11 +10,12 @@ import type { Guard } from './guard.ts';
 import { bracketed, openListener, type ListenerInit } from './listener.ts';
 import { LINKS_DIR } from '../../../data/files/file-links.ts';
 import { filesToSpare } from './open-files.ts';
-import { route, type RouteTable, tableOf } from './router.ts';
-import { allRoutes } from './routes/index.ts';
+import { route } from './router.ts';
+import { type RoutesFor, routeTables } from './routes/index.ts';
 import type { MemberBackend } from './routes/member.ts';
 import { createSocketEndpoint } from '../socket/socket.ts';
 import { teamSession, type WindowTeams } from '../team-dispatch.ts';
+import { admit, refuseScopedSocket } from '../tokens/request-scope.ts';
 import type { ServeFile } from './static-files.ts';
 import { createWatchers } from './watch.ts';
 
@@ -55,14 +56,16 @@ export async function startHttp(init: HttpInit): Promise<HttpServer> {
       const sockets = createSocketEndpoint({
         admit(request, query) {
           guard.checkSource(request);
-          guard.checkGivenToken(query.get('token') ?? undefined);
+          const token = query.get('token') ?? undefined;
+          refuseScopedSocket(request, token, dispatch);
+          guard.checkGivenToken(token);
           return { dispatch: teams === undefined ? dispatch : teamSession(teams.all, query.get('team') ?? teams.id) };
         },
         onUnexpected: init.onUnexpected,
       });
-      const routes = tableOf(allRoutes(dispatch, backend, watchers, teams));
+      const parts = { routesFor: routeTables(dispatch, backend, watchers, teams), guard, serveFile, dispatch };
       return {
-        request: (request, response) => serve(request, response, { routes, guard, serveFile }),
+        request: (request, response) => serve(request, response, parts),
         upgrade: sockets.upgrade,
         stop() {
           watchers.stop();
@@ -78,7 +81,8 @@ export async function startHttp(init: HttpInit): Promise<HttpServer> {
 }
 
 interface Parts {
-  readonly routes: RouteTable;
+  readonly routesFor: RoutesFor;
+  readonly dispatch: Dispatch;
   readonly guard: Guard;
   readonly serveFile: ServeFile;
 }
@@ -86,7 +90,7 @@ interface Parts {
 async function serve(
   request: IncomingMessage,
   response: ServerResponse,
-  { routes, guard, serveFile }: Parts,
+  { routesFor, guard, serveFile, dispatch }: Parts,
 ): Promise<void> {
   guard.checkSource(request);
   const method = request.method ?? '';
@@ -95,10 +99,10 @@ async function serve(
   if (first !== 'v1' && first !== 'metrics') {
     if (method !== 'GET' && method !== 'HEAD') throw new ApiError('METHOD_NOT_ALLOWED', 'This address takes GET.');
     // These two routes need no token. Health checks may use any path below `/healthz`.
-    if (first === 'healthz') return route(routes, { ...exchange, segments: [first] });
-    if (first === LINKS_DIR) return route(routes, exchange);
+    if (first === 'healthz') return route(routesFor(), { ...exchange, segments: [first] });
+    if (first === LINKS_DIR) return route(routesFor(), exchange);
     return serveFile(exchange.segments, response);
   }
-  guard.checkToken(request);
-  return route(routes, exchange);
+  const grant = admit(request, response, guard, dispatch);
+  return route(routesFor(grant), grant === undefined ? exchange : { ...exchange, grant });
 }

@@ -37,6 +37,7 @@ export type Body = keyof HttpBodies | 'result' | 'bytes' | 'text';
 export type RequestHeader =
   | 'X-Causal-Context'
   | 'Idempotency-Key'
+  | 'X-Scope'
   | 'Content-Range'
   | 'Range'
   | 'If-Range'

@@ -12,6 +12,11 @@ export interface Route {
   readonly path: string;
   /** The least access that the route needs, checked before the body is read. With `call`, the route's call checks it. */
   readonly needs: Access | 'call';
+  /**
+   * Allows the route with a scoped token. The parameter `bucket` and the dispatcher's calls are checked. A handler that
+   * uses the engine, the session or events must itself keep to the exchange's `grant`.
+   */
+  readonly scoped?: true;
   readonly operation: Operation;
   readonly handle: Handler;
 }

@@ -8,6 +8,8 @@ import { setSafeHeaders } from './exchange.ts';
 export interface WatchFilter {
   readonly bucket: string | undefined;
   readonly prefix: string;
+  /** Default: every bucket. */
+  readonly mayRead?: ((bucket: string) => boolean) | undefined;
 }
 
 export interface Watchers {
@@ -64,8 +66,9 @@ export function createWatchers(dispatch: Dispatch): Watchers {
   };
 }
 
-function passes(event: ApiEvent, { bucket, prefix }: WatchFilter): boolean {
+function passes(event: ApiEvent, { bucket, prefix, mayRead }: WatchFilter): boolean {
   if (!('key' in event) || event.type === 'copies' || event.type === 'merging' || event.type === 'typing') return false;
+  if (mayRead?.(event.bucket) === false) return false;
   return (bucket === undefined || event.bucket === bucket) && event.key.startsWith(prefix);
 }
 

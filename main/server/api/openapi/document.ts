@@ -21,7 +21,10 @@ const QUERY_SCHEMAS: Readonly<Record<QueryType, Schema>> = {
 const COMMON_ERRORS: Readonly<Record<string, Omit<Answer, 'content'> & { readonly name: string }>> = {
   400: { name: 'BadRequest', description: 'The request is invalid. `message` names the parameter.' },
   401: { name: 'Unauthorized', description: 'The token is missing or wrong.', headers: ['WWW-Authenticate'] },
-  403: { name: 'Forbidden', description: 'The `Host` or `Origin` is foreign, or the device may not do this.' },
+  403: {
+    name: 'Forbidden',
+    description: 'The `Host` or `Origin` is foreign, or the device or the token may not do this.',
+  },
   429: { name: 'Overloaded', description: 'Nothing was done. Retry later.', headers: ['Retry-After'] },
   503: {
     name: 'Unavailable',
@@ -55,6 +58,12 @@ export function openApiDocument(routes: readonly Route[], version: string): obje
           scheme: 'bearer',
           description: 'The file `http-token` in the data folder. Requests over `ringleaf.sock` need no token.',
         },
+        scopedToken: {
+          type: 'http',
+          scheme: 'bearer',
+          description:
+            'A token from `POST /v1/tokens`, for some buckets. Operations that do not list this scheme respond with 403.',
+        },
       },
       responses: Object.fromEntries(
         Object.values(COMMON_ERRORS).map(({ name, ...error }) => [
@@ -68,7 +77,7 @@ export function openApiDocument(routes: readonly Route[], version: string): obje
   };
 }
 
-function operationOf({ path, operation }: Route): object {
+function operationOf({ path, operation, scoped }: Route): object {
   const { id, summary, description, tag, call, isPublic } = operation;
   const contract = CONTRACT.calls[call ?? ''];
   return {
@@ -76,8 +85,8 @@ function operationOf({ path, operation }: Route): object {
     summary,
     description: description ?? contract?.description,
     tags: [tag ?? contract?.tag],
-    security: isPublic && [],
-    ...requestOf(path, operation),
+    security: isPublic ? [] : scoped && [{ token: [] }, { scopedToken: [] }],
+    ...requestOf(path, scoped ? { ...operation, headers: { ...operation.headers, 'X-Scope': 'optional' } } : operation),
     responses: responsesOf(operation),
   };
 }

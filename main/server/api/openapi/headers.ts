@@ -15,6 +15,10 @@ export const REQUEST_HEADERS: Readonly<Record<RequestHeader, Header>> = {
     schema: context,
   },
   'Idempotency-Key': { description: 'A random id. Attempts with the same id count as one write.', schema: writeId },
+  'X-Scope': {
+    description:
+      'Restricts the request as a scoped token would, such as `{"buckets":["notes"],"write":false}`. The response then has `X-Scope: applied`.',
+  },
   'Content-Range': { description: 'Resumes an upload: `bytes RECEIVED-LAST/SIZE`.' },
   Range: { description: 'One range of bytes, as in RFC 9110.' },
   'If-Range': { description: 'Ignores `Range` unless the value still has this `ETag`.' },

@@ -3,8 +3,7 @@ import { ApiError, DISK_REFUSES_WRITES } from '../../../contract/api-error.ts';
 import type { ApiEvent, CallName, Result } from '../../../contract/index.ts';
 import { isForPhones, withoutPaths } from '../../../data/jobs/calls.ts';
 import type { Phone } from '../../../base/engine/call.ts';
-import { checkParams } from '../../../base/formats/schemas.ts';
-import { CALLS, isCallName } from '../calls.ts';
+import { CALLS, isCallName, neededAccess } from '../calls.ts';
 import type { SessionDispatch } from '../socket/frames.ts';
 import { t as accessText } from '../../../shared/messages/access.ts';
 import { t } from '../../../shared/messages/errors.ts';
@@ -51,7 +50,8 @@ export function phoneDispatch(
       checkKey();
       const access = isCallName(call) ? CALLS[call].phone : undefined;
       if (access === undefined) throw new ApiError('FORBIDDEN', t.phrase('notOnPhones'));
-      if (isReadOnly() && !onlyReads(call, params)) throw new ApiError('FORBIDDEN', accessText.phrase('phoneReadOnly'));
+      if (isReadOnly() && neededAccess(call, params) !== 'reader')
+        throw new ApiError('FORBIDDEN', accessText.phrase('phoneReadOnly'));
       // A phone may change only the jobs that it may read.
       if (call === 'stopJob' || call === 'undoJob') await phone.call('job', params);
       const result = await dispatch.call(call, params, caller()).catch((error: unknown) => {
@@ -73,12 +73,6 @@ export function phoneDispatch(
     },
   };
   return phone;
-}
-
-function onlyReads<C extends CallName>(name: C, params: unknown): boolean {
-  const call: (typeof CALLS)[C] = CALLS[name];
-  const { needs } = call;
-  return (typeof needs === 'string' ? needs : needs(checkParams(call.params, params))) === 'reader';
 }
 
 /** Removes the file path from a disk error. */

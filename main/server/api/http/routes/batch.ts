@@ -15,6 +15,7 @@ export function batchRoute(dispatch: Dispatch): Route {
     method: 'POST',
     path: '/v1/buckets/:bucket/batch',
     needs: 'call',
+    scoped: true,
     operation: {
       id: 'batch',
       summary: 'Write, delete and read many keys',

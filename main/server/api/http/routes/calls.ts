@@ -24,6 +24,7 @@ function routeOf<Name extends CallName>(dispatch: Dispatch, name: Name): Route |
     method,
     path,
     needs: 'call',
+    ...(CALLS[name].scoped !== undefined && { scoped: true }),
     operation: {
       id: name,
       ...described,

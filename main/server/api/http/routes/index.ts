@@ -1,10 +1,14 @@
 /** All routes of a member's listener. */
-import { concurrencyLimit } from '../../../../base/engine/backoff.ts';
+import { concurrencyLimit, type Limit } from '../../../../base/engine/backoff.ts';
+import { type Grant, outOfScope } from '../../../../base/engine/grant.ts';
+import { setNewest } from '../../../../base/runtime/newest.ts';
 import type { Dispatch } from '../../dispatch.ts';
 import type { WindowTeams } from '../../team-dispatch.ts';
+import { checkBucket, scopedDispatch } from '../../tokens/scoped-dispatch.ts';
 import { linkRoute } from '../download-links.ts';
+import { fileLimit } from '../file-transfers.ts';
 import { refuseIgnored, undeclared } from '../narrowing.ts';
-import type { Route } from '../router.ts';
+import { type Route, type RouteTable, tableOf } from '../router.ts';
 import type { Watchers } from '../watch.ts';
 import { batchRoute } from './batch.ts';
 import { callRoutes } from './calls.ts';
@@ -15,22 +19,73 @@ import { transferRoutes } from './transfer.ts';
 
 /** Concurrent exports and imports. An import may buffer a line of 136 MiB. */
 const TRANSFERS_MAX = 4;
+const SCOPED_TABLES_MAX = 32;
+
+/** The limits that all requests of a listener share, whatever their scope. */
+interface Limits {
+  readonly inTurn: Limit;
+  readonly files: Limit;
+}
+
+export type RoutesFor = (grant?: Grant) => RouteTable;
+
+/** Each grant has its own table, whose handlers have only the dispatcher for that grant. */
+export function routeTables(
+  dispatch: Dispatch,
+  backend: MemberBackend,
+  watchers: Watchers,
+  teams?: WindowTeams,
+): RoutesFor {
+  const limits = newLimits();
+  const unrestricted = tableOf(allRoutes(dispatch, backend, watchers, teams, limits));
+  const tables = new Map<string, RouteTable>();
+  const tableFor = (grant: Grant): RouteTable => {
+    const routes = allRoutes(scopedDispatch(dispatch, grant), backend, watchers, undefined, limits);
+    return tableOf(routes.map((route) => withScopeCheck(route, grant)));
+  };
+  return (grant) => {
+    if (grant === undefined) return unrestricted;
+    const id = JSON.stringify([grant.buckets, grant.write]);
+    const table = tables.get(id) ?? tableFor(grant);
+    setNewest(tables, id, table, SCOPED_TABLES_MAX);
+    return table;
+  };
+}
 
 export function allRoutes(
   dispatch: Dispatch,
   backend: MemberBackend,
   watchers: Watchers,
   teams?: WindowTeams,
+  { inTurn, files } = newLimits(),
 ): readonly Route[] {
-  const inTurn = concurrencyLimit(TRANSFERS_MAX, 'Too many exports and imports at once; try again.');
   const routes: readonly Route[] = [
-    ...[...keyRoutes(dispatch), batchRoute(dispatch)].map(withQueryCheck),
+    ...[...keyRoutes(dispatch, files), batchRoute(dispatch)].map(withQueryCheck),
     ...callRoutes(dispatch),
     ...[...transferRoutes(dispatch, watchers, inTurn), ...sheetRoutes(dispatch, inTurn)].map(withQueryCheck),
     linkRoute(dispatch, teams),
     ...memberRoutes(backend, () => routes),
   ];
   return routes.map((route) => withAccessCheck(route, dispatch));
+}
+
+function newLimits(): Limits {
+  return {
+    inTurn: concurrencyLimit(TRANSFERS_MAX, 'Too many exports and imports at once; try again.'),
+    files: fileLimit(),
+  };
+}
+
+function withScopeCheck(route: Route, grant: Grant): Route {
+  return {
+    ...route,
+    handle(exchange, args) {
+      if (route.scoped !== true) throw outOfScope('this request');
+      const inQuery = route.operation.query?.['bucket'] === undefined ? [] : exchange.query.getAll('bucket');
+      for (const bucket of [args['bucket'], ...inQuery]) checkBucket(grant, bucket);
+      return route.handle(exchange, args);
+    },
+  };
 }
 
 /** The routes of calls check for themselves, because their body may repeat a parameter of the query. */

@@ -4,6 +4,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { asLastChanged } from '../../../../../p2p/index.ts';
 import { type CountedRead, tagList, tagOfRead } from '../../../../base/formats/entity-tags.ts';
 import { isFileType } from '../../../../base/formats/manifest.ts';
+import type { Limit } from '../../../../base/engine/backoff.ts';
 import { toIso } from '../../../../base/engine/outcomes.ts';
 import { ApiError } from '../../../../contract/api-error.ts';
 import { markStale, staleHeaders } from '../../../../base/engine/away.ts';
@@ -56,13 +57,14 @@ const ofRead = (answer: Answer): Answer => ({
   headers: ['X-Causal-Context', ...STALE_HEADERS, ...(answer.headers ?? [])],
 });
 
-export function keyRoutes(dispatch: Dispatch): readonly Route[] {
-  const transfers = new FileTransfers(dispatch);
+export function keyRoutes(dispatch: Dispatch, inTurn?: Limit): readonly Route[] {
+  const transfers = new FileTransfers(dispatch, inTurn);
   return [
     {
       method: 'GET',
       path: KEY,
       needs: 'reader',
+      scoped: true,
       operation: {
         id: 'get',
         summary: 'Read a key',
@@ -105,6 +107,7 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
       method: 'PUT',
       path: KEY,
       needs: 'editor',
+      scoped: true,
       operation: {
         id: 'put',
         summary: 'Write a value or a file',
@@ -137,6 +140,7 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
       method: 'GET',
       path: `${KEY}/upload`,
       needs: 'reader',
+      scoped: true,
       operation: {
         id: 'uploadProgress',
         tag: 'files',
@@ -157,6 +161,7 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
       method: 'PATCH',
       path: KEY,
       needs: 'editor',
+      scoped: true,
       operation: {
         id: 'patch',
         summary: 'Change fields of a JSON record',
@@ -188,6 +193,7 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
       method: 'DELETE',
       path: KEY,
       needs: 'editor',
+      scoped: true,
       operation: {
         id: 'delete',
         summary: 'Delete the versions of a key that were read',
@@ -208,6 +214,7 @@ export function keyRoutes(dispatch: Dispatch): readonly Route[] {
       method: 'GET',
       path: `${KEY}/history`,
       needs: 'reader',
+      scoped: true,
       operation: {
         id: 'history',
         summary: 'List the versions of a key, newest first',

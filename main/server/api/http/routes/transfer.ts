@@ -29,6 +29,7 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: L
       method: 'GET',
       path: '/v1/watch',
       needs: 'reader',
+      scoped: true,
       operation: {
         id: 'watch',
         tag: 'records',
@@ -42,11 +43,12 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: L
           },
         },
       },
-      handle({ method, query, response }) {
+      handle({ method, query, response, grant }) {
         const { bucket, prefix } = pick(query, WATCH_QUERY);
         watchers.add(response, {
           bucket: typeof bucket === 'string' ? toBucket(bucket) : undefined,
           prefix: typeof prefix === 'string' ? toPrefix(prefix) : '',
+          mayRead: grant?.mayRead,
         });
         if (method === 'HEAD') response.end();
       },

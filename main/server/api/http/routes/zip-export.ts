@@ -1,5 +1,6 @@
 /** Responds with a bucket or the whole team as a zip of plain files. */
 import { markStale } from '../../../../base/engine/away.ts';
+import { outOfScope } from '../../../../base/engine/grant.ts';
 import type { Selection } from '../../../../exchange/exports/index.ts';
 import type { Dispatch } from '../../dispatch.ts';
 import { setSafeHeaders, type Exchange, writeChunks } from '../exchange.ts';
@@ -9,7 +10,9 @@ export const ZIP_TYPE = 'application/zip';
 export const MISSING_TRAILER = 'X-Missing';
 
 export async function sendZip(dispatch: Dispatch, exchange: Exchange, selection: Selection): Promise<void> {
-  const { request, method, response } = exchange;
+  const { request, method, response, grant } = exchange;
+  // This export follows a note that moves while it runs, also into another bucket.
+  if (grant !== undefined) throw outOfScope('exports as a zip');
   const { plainExport, zipOf } = await import('../../../../exchange/exports/index.ts');
   const closed = new AbortController();
   response.once('close', () => closed.abort());

@@ -1,0 +1,21 @@
+/** Creates, lists and revokes scoped tokens. */
+import type { Connection } from './connection.ts';
+import type { ListedToken, Tokens } from './types.ts';
+
+export function tokensOf(connection: Connection): Tokens {
+  return {
+    create: (scope, options = {}) =>
+      connection.run(options, ({ signal }) =>
+        connection.json({ method: 'POST', path: ['tokens'], body: JSON.stringify(scope) }, signal),
+      ),
+    list: (options = {}) =>
+      connection.run(options, async ({ backoff, signal }) => {
+        const read = () => connection.json<{ readonly tokens: readonly ListedToken[] }>({ path: ['tokens'] }, signal);
+        return (await backoff().retry(read)).tokens;
+      }),
+    revoke: (id, options = {}) =>
+      connection.run(options, async ({ signal }) => {
+        await connection.json({ method: 'DELETE', path: ['tokens', id] }, signal);
+      }),
+  };
+}

@@ -1,0 +1,39 @@
+/** Predicts where members would forward a write that has not seen a move. */
+import { contextOfToken } from '../../../p2p/index.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { unlessRefused } from '../../base/engine/outcomes.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { isSameKey } from '../../shared/same-key.ts';
+import { homeAfter, lineageOf } from '../moves/lineage.ts';
+import { departureMark, hasMark } from '../moves/marks.ts';
+import { isFollowedIn } from '../moves/move-log.ts';
+import { movePortsOf } from '../moves/reads.ts';
+import { isCreation } from './marking.ts';
+import { marksIn, type Routes } from './routes.ts';
+
+interface Write extends KeyName {
+  readonly context: string;
+  readonly writeId: string;
+}
+
+const ONE_REPLY = { r: 'one' } as const;
+
+/** Lists the destinations, as far as this device knows of the moves. */
+export async function forwardingTargets(
+  { engine, routes }: { readonly engine: Engine; readonly routes: Routes },
+  { context, writeId, ...name }: Write,
+): Promise<readonly KeyName[]> {
+  // An offline write must not wait for the quorum of these reads.
+  const ports = movePortsOf({ ...engine, execute: (command) => engine.execute({ ...command, ...ONE_REPLY }) });
+  const seen = contextOfToken(name.bucket, name.key, context);
+  const { to } = routes.ofKey(name, marksIn(seen));
+  const targets = isSameKey(to, name) || (await isCreation(engine, { ...name, writeId }, seen)) ? [] : [to];
+  if (context === '' || !isFollowedIn(ports, name.bucket)) return targets;
+  // If the read is refused, the write's own outcome tells the caller why.
+  const read = await unlessRefused(ports.keys.read(name));
+  const lineage = read && (await lineageOf(ports, name, read));
+  for (const move of lineage?.moves ?? [])
+    if (!hasMark(seen, departureMark(move)) && lineage?.hasTaken(move, seen) === true)
+      targets.push((await homeAfter(ports, move))?.name ?? move.to);
+  return targets;
+}
