@@ -75,7 +75,7 @@ test('only the operations without a security requirement work without the token'
   for (const { method, path, security, operationId } of conformance.operations) {
     const target = path.replaceAll(/\{\w+\}/g, 'x');
     const answer = await anna.ask(method, target, { headers: { authorization: undefined } });
-    assert.equal(answer.status === 401, security === undefined, operationId);
+    assert.equal(answer.status === 401, security?.length !== 0, operationId);
     conformance.checkResponse(method, target, undefined, answer);
   }
 });
@@ -119,6 +119,10 @@ test('responses fit the document: the team', TIMEOUT, async () => {
   await send(`PUT /v1/phones/${phoneId}`, { body: { readOnly: true } });
   await send(`PUT /v1/phones/${UNKNOWN_ID}`, { body: { readOnly: true }, status: 404 });
   await send(`DELETE /v1/phones/${phoneId}`);
+  const issued = await json('POST /v1/tokens', { body: { name: 'Script', buckets: ['notes'] } });
+  await send('GET /v1/tokens');
+  await send('GET /v1/buckets', { headers: { 'x-scope': '{"buckets":["notes"]}' } });
+  for (const status of [200, 404]) await send(`DELETE /v1/tokens/${issued.id}`, { status });
   await send('PUT /v1/access', { body: { enabled: true } });
   await send(`PUT /v1/members/${ben.memberId}/access`, { body: { access: 'admin' } });
   await send(`PUT /v1/members/${UNKNOWN_ID}/access`, { body: { access: 'admin' }, status: 404 });
