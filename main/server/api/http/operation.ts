@@ -48,6 +48,7 @@ export type ResponseHeader =
   | 'X-Causal-Context'
   | 'X-Maybe-Stale'
   | 'X-Away'
+  | 'X-Scope'
   | 'X-Written-By'
   | 'X-Written-At'
   | 'X-Left-Out'

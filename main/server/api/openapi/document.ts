@@ -80,14 +80,23 @@ export function openApiDocument(routes: readonly Route[], version: string): obje
 function operationOf({ path, operation, scoped }: Route): object {
   const { id, summary, description, tag, call, isPublic } = operation;
   const contract = CONTRACT.calls[call ?? ''];
+  const described = scoped ? withScopeHeader(operation) : operation;
   return {
     operationId: id,
     summary,
     description: description ?? contract?.description,
     tags: [tag ?? contract?.tag],
     security: isPublic ? [] : scoped && [{ token: [] }, { scopedToken: [] }],
-    ...requestOf(path, scoped ? { ...operation, headers: { ...operation.headers, 'X-Scope': 'optional' } } : operation),
-    responses: responsesOf(operation),
+    ...requestOf(path, described),
+    responses: responsesOf(described),
+  };
+}
+
+function withScopeHeader({ headers, responses, ...operation }: Operation): Operation {
+  return {
+    ...operation,
+    headers: { ...headers, 'X-Scope': 'optional' },
+    responses: mapValues(responses, (answer) => ({ ...answer, headers: [...(answer.headers ?? []), 'X-Scope'] })),
   };
 }
 

@@ -33,6 +33,7 @@ export const RESPONSE_HEADERS: Readonly<Record<ResponseHeader, string>> = {
   'X-Causal-Context': 'Covers the versions that were read or written. Send it with the next write of the key.',
   'X-Maybe-Stale': '`true` if too few owners answered to be sure that the response is current.',
   'X-Away': 'The ids of up to 100 offline members that may have a later write, separated by commas.',
+  'X-Scope': '`applied` if the request had this header.',
   'X-Written-By': 'The id of the member that wrote the value.',
   'X-Written-At': 'The time of the write in ISO 8601, by the writer’s clock.',
   'X-Left-Out': 'The number of keys that are not records.',

@@ -1,7 +1,7 @@
 /** Restricts a request to the calls that are declared with `scoped`, and to the buckets of its grant. */
+import * as v from 'valibot';
 import { type Grant, outOfScope } from '../../../base/engine/grant.ts';
 import { checkParams, writeParams } from '../../../base/formats/schemas.ts';
-import { ApiError } from '../../../contract/api-error.ts';
 import type { BatchDelete, CallName, Result } from '../../../contract/index.ts';
 import { forwardingTargets } from '../../../data/folder-moves/targets.ts';
 import { withoutHiddenKeys } from '../../../data/moves/hidden.ts';
@@ -18,6 +18,7 @@ interface Named extends Partial<BatchDelete> {
 }
 
 const CHECKS_AT_ONCE = 32;
+const namedWrite = v.object(v.pick(writeParams, ['bucket', 'key', 'context', 'writeId']).entries);
 
 export function scopedDispatch(dispatch: Dispatch, grant: Grant): Dispatch {
   /** A write that has not seen a move follows its record, and could so change another bucket. */
@@ -32,11 +33,6 @@ export function scopedDispatch(dispatch: Dispatch, grant: Grant): Dispatch {
     });
   }
 
-  const rethrow = (error: unknown): never => {
-    if (!(error instanceof ApiError)) throw error;
-    throw new ApiError(error.code, error.phrase ?? error.message, withoutHiddenKeys(error.facts, grant));
-  };
-
   return {
     ...dispatch,
     async call<C extends CallName>(name: C, params: unknown): Promise<Result<C>> {
@@ -47,7 +43,7 @@ export function scopedDispatch(dispatch: Dispatch, grant: Grant): Dispatch {
       const named = checkParams(call.params, params) as Named;
       checkBucket(grant, named.bucket);
       if (neededAccess(name, params) !== 'reader') await checkWrites(named);
-      const result = await dispatch.call(name, params, undefined, grant).catch(rethrow);
+      const result = await dispatch.call(name, params, undefined, grant);
       return scoped === true ? result : scoped(result, grant);
     },
     require(needed) {
@@ -60,10 +56,10 @@ export function scopedDispatch(dispatch: Dispatch, grant: Grant): Dispatch {
       return { ...read, result: async () => withoutHiddenKeys(await read.result(), grant) };
     },
     async write(params, value) {
-      const named = checkParams(writeParams, params);
+      const named = checkParams(namedWrite, params);
       checkBucket(grant, named.bucket);
       await checkWrites(named);
-      return dispatch.write(params, value).catch(rethrow);
+      return dispatch.write(params, value);
     },
   };
 }

@@ -2,6 +2,8 @@
 import { concurrencyLimit, type Limit } from '../../../../base/engine/backoff.ts';
 import { type Grant, outOfScope } from '../../../../base/engine/grant.ts';
 import { setNewest } from '../../../../base/runtime/newest.ts';
+import { ApiError } from '../../../../contract/api-error.ts';
+import { withoutHiddenKeys } from '../../../../data/moves/hidden.ts';
 import type { Dispatch } from '../../dispatch.ts';
 import type { WindowTeams } from '../../team-dispatch.ts';
 import { checkBucket, scopedDispatch } from '../../tokens/scoped-dispatch.ts';
@@ -79,11 +81,16 @@ function newLimits(): Limits {
 function withScopeCheck(route: Route, grant: Grant): Route {
   return {
     ...route,
-    handle(exchange, args) {
+    async handle(exchange, args) {
       if (route.scoped !== true) throw outOfScope('this request');
       const inQuery = route.operation.query?.['bucket'] === undefined ? [] : exchange.query.getAll('bucket');
       for (const bucket of [args['bucket'], ...inQuery]) checkBucket(grant, bucket);
-      return route.handle(exchange, args);
+      try {
+        await route.handle(exchange, args);
+      } catch (error) {
+        if (!(error instanceof ApiError)) throw error;
+        throw new ApiError(error.code, error.phrase ?? error.message, withoutHiddenKeys(error.facts, grant));
+      }
     },
   };
 }
