@@ -18,7 +18,7 @@ export function invocationOf(command: Command, argv: readonly string[], env: Nod
   const has = (name: OptionName): boolean => values[name] !== undefined;
   const all = (name: OptionName): readonly string[] => [values[name] ?? []].flat().map(String).map(unmarked);
   const option = (name: ValueOption): string | undefined => {
-    const [value] = all(name);
+    const value = all(name).at(-1);
     // An empty value usually comes from an unset shell variable.
     if (value === '' && (name === 'file' || name === 'from')) throw new CliError(1, `--${name} is empty`);
     return value;
@@ -59,8 +59,8 @@ function parse(
   argv: readonly string[],
 ): Pick<ReturnType<typeof parseArgs>, 'values' | 'positionals'> {
   const options: ParseArgsOptionsConfig = {};
-  for (const [name, { value, multiple = false }] of Object.entries<Option>(OPTIONS))
-    options[name] = { type: value === undefined ? 'boolean' : 'string', multiple };
+  for (const [name, { value }] of Object.entries<Option>(OPTIONS))
+    options[name] = value === undefined ? { type: 'boolean' } : { type: 'string', multiple: true };
   try {
     const { values, positionals } = parseArgs({ args: marked(argv), options, allowPositionals: true, strict: true });
     return { values, positionals: positionals.map(unmarked) };

@@ -4,10 +4,10 @@
  */
 export async function* inAscii(json: AsyncIterable<Uint8Array>): AsyncGenerator<string, void> {
   const decoder = new TextDecoder();
-  for await (const piece of json) yield escaped(decoder.decode(piece, { stream: true }));
+  for await (const piece of json) yield toAscii(decoder.decode(piece, { stream: true }));
 }
 
 /** Non-ASCII characters occur only inside JSON strings, where escapes are equivalent. */
-function escaped(json: string): string {
+export function toAscii(json: string): string {
   return json.replace(/[\u0080-\uffff]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }

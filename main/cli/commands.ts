@@ -478,6 +478,15 @@ With --force, nobody waits for a new reader to hand over its teammates' writes.`
     isBulk: (call) => call.has('discard'),
     load: async () => (await import('./access-commands.ts')).kept,
   }),
+  defineCommand('mcp', {
+    does: 'let an assistant search, read and query folders, over the Model Context Protocol',
+    options: ['bucket', 'write'],
+    more: `An assistant starts this command, and talks to it on standard input and output. Repeat --bucket for each folder:
+  ringleaf mcp --bucket stock --bucket notes
+What the assistant reads may be sent to its provider.`,
+    isBulk: true,
+    load: async () => (await import('./mcp/command.ts')).mcp,
+  }),
   defineCommand('repair', {
     words: '[BUCKET]',
     does: 'compare all copies now',

@@ -1,7 +1,7 @@
 /** A command's handler receives an invocation: its arguments and options, the member, and the output. */
 import type { KeyName } from '../contract/index.ts';
 import { apiOf, type MemberApi } from './api.ts';
-import { memberClient, type MemberClient } from './member-client.ts';
+import { memberClient, type MemberClient, type RequestScope } from './member-client.ts';
 import type { ListOption, OptionName, ValueOption } from './options.ts';
 
 export interface Invocation {
@@ -16,8 +16,8 @@ export interface Invocation {
   readonly dryRun: boolean;
   has(name: OptionName): boolean;
   option(name: ValueOption): string | undefined;
-  /** Returns each value of a repeatable option. */
-  all(name: ListOption): readonly string[];
+  /** Returns each value of an option. Of several values, `option` returns the last. */
+  all(name: ListOption | ValueOption): readonly string[];
   /** Returns a required positional argument. @throws CliError (exit 1) if it is missing. */
   word(index: number, what: string): string;
   /** Picks the first given form of a value that may be positional or an option, and warns if the two differ. */
@@ -44,7 +44,9 @@ export function nextPage({ next }: { readonly next?: string | undefined }): stri
 }
 
 /** The fields of an invocation that address the member on a data folder. */
-export function memberAt(dataDir: string): Pick<Invocation, 'dataDir' | 'client' | 'api'> {
-  const client = memberClient(dataDir);
+export type Member = Pick<Invocation, 'dataDir' | 'client' | 'api'>;
+
+export function memberAt(dataDir: string, scope?: RequestScope): Member {
+  const client = memberClient(dataDir, scope);
   return { dataDir, client, api: apiOf(client) };
 }

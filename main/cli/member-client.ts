@@ -3,6 +3,7 @@ import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { socketPath } from '../base/device/data-dir-name.ts';
 import { codeOf } from '../base/disk/local-file.ts';
+import { toAscii } from './ascii-json.ts';
 import { CliError, exitCodeOf } from './exit-codes.ts';
 
 export interface MemberRequest {
@@ -23,6 +24,12 @@ export interface MemberClient {
   json<Body>(ask: MemberRequest): Promise<Body>;
 }
 
+/** Limits requests as a token for these buckets would. */
+export interface RequestScope {
+  readonly buckets: readonly string[];
+  readonly write: boolean;
+}
+
 /** The connection closed before the response was complete, so the request may or may not have taken effect. */
 export class ConnectionLost extends CliError {}
 
@@ -34,12 +41,17 @@ export function orAdvice<Answer>(request: Promise<Answer>, isDryRun: boolean, ad
 }
 
 /** @throws CliError when the path of the data dir is too long for a socket. */
-export function memberClient(dataDir: string): MemberClient {
+export function memberClient(dataDir: string, scope?: RequestScope): MemberClient {
   const path = socketPath(dataDir);
   if (path === undefined) throw new CliError(5, `the path ${dataDir} is too long for a socket`);
+  const scopeHeader = scope === undefined ? undefined : toAscii(JSON.stringify(scope));
   const stream = async (ask: MemberRequest): Promise<IncomingMessage> => {
-    const answer = await send(path, dataDir, ask);
+    const answer = await send(path, dataDir, { ...ask, headers: { ...ask.headers, 'x-scope': scopeHeader } });
     if ((answer.statusCode ?? 500) >= 400) throw await failureOf(answer);
+    if (scope !== undefined && answer.headers['x-scope'] !== 'applied') {
+      answer.destroy();
+      throw new CliError(5, `the member on ${dataDir} runs a release without scopes: update and restart it`);
+    }
     return answer;
   };
   return {

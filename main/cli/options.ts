@@ -70,6 +70,7 @@ export const OPTIONS = {
   deleted: { help: 'deleted keys too' },
   loose: { help: 'also find the middle and end of a word, other spellings and one slip' },
   folder: { help: 'the keys are prefixes' },
+  write: { help: 'also allow writing' },
   yes: { help: 'do not ask for confirmation' },
   force: { help: 'do not wait until others have everything' },
   forget: { help: 'stop dialling this address, or stop keeping this' },

@@ -10,8 +10,8 @@ export async function withBucketNames(command: Command, call: Invocation): Promi
   const declared = command.words.split(' ');
   const isBucket = (at: number): boolean => declared[at]?.includes('BUCKET') === true;
   // Beside TEAM, `--bucket` names a bucket of that team.
-  const option = command.options.includes('bucket') && !declared.includes('TEAM') ? call.option('bucket') : undefined;
-  const typed = new Set([...call.words.filter((_, at) => isBucket(at)), ...(option === undefined ? [] : [option])]);
+  const options = command.options.includes('bucket') && !declared.includes('TEAM') ? call.all('bucket') : [];
+  const typed = new Set([...call.words.filter((_, at) => isBucket(at)), ...options]);
   // `--from` reads a data folder instead of the member.
   if (typed.size === 0 || (call.has('from') && command.options.includes('from'))) return call;
   // An earlier release lacks the route. The command itself reports a member that is missing or has no team.
@@ -19,11 +19,14 @@ export async function withBucketNames(command: Command, call: Invocation): Promi
   const buckets = new Map<string, string>();
   for (const word of typed) buckets.set(word, await bucketOf(call, folders, word));
   const words = call.words.map((word, at) => (isBucket(at) ? (buckets.get(word) ?? word) : word));
+  const named = options.map((word) => buckets.get(word) ?? word);
+  const isNamed = (name: string): boolean => name === 'bucket' && named.length > 0;
   return {
     ...call,
     words,
     word: (at, what) => words[at] ?? call.word(at, what),
-    option: (name) => (name === 'bucket' && option !== undefined ? buckets.get(option) : call.option(name)),
+    option: (name) => (isNamed(name) ? named.at(-1) : call.option(name)),
+    all: (name) => (isNamed(name) ? named : call.all(name)),
   };
 }
 

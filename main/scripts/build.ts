@@ -172,6 +172,7 @@ export async function bundle({ entries, folder, outDir, format, packages }: Bund
     publicDir: false,
     plugins: [packageCollector(packages), stripSpaces],
     logLevel: 'warn',
+    resolve: { alias: { '@modelcontextprotocol/server/_shims': join(import.meta.dirname, 'mcp-shims.ts') } },
     ssr: { noExternal: true, external: [...EXTERNAL] },
     build: {
       ssr: true,

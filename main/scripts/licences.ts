@@ -31,10 +31,16 @@ export function packageFolderOf(moduleId: string): string | null {
   return /^(.*\/node_modules\/(?:@[^/]+\/)?[^/]+)\//.exec(path)?.[1] ?? null;
 }
 
-/** @throws if a package declares no licence, since it could not be shipped. */
+/**
+ * Lists the packages that have the same licence text above one copy of it.
+ * @throws if a package declares no licence, since it could not be shipped.
+ */
 export function writeThirdParty(outDir: string, packages: ReadonlySet<string>): void {
   const notices = new Map([...packages].map((folder) => noticeOf(folder)));
-  const texts = [...notices].sort(([a], [b]) => (a < b ? -1 : 1)).map(([name, text]) => `${name}\n\n${text}\n`);
+  const names = new Map<string, string>();
+  for (const [name, text] of [...notices].sort(([a], [b]) => (a < b ? -1 : 1)))
+    names.set(text, `${names.get(text) ?? ''}${name}\n`);
+  const texts = [...names].map(([text, heading]) => `${heading}\n${text}\n`);
   const line = `\n${'-'.repeat(80)}\n\n`;
   writeFileSync(join(outDir, THIRD_PARTY_FILE), `Ringleaf holds code of these packages.\n${line}${texts.join(line)}`);
 }

@@ -4,6 +4,7 @@ import { execFile } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { connectAssistant } from '../cluster/assistant.ts';
 import { removeDir, startMember, temporaryDir } from '../cluster/member-harness.ts';
 import { PATIENCE_MS } from '../patience.ts';
 import { blocksOf, pageAt, ROOT } from '../unit/house/documents.ts';
@@ -34,12 +35,33 @@ function codeIn(page: string, wanted: string): readonly string[] {
 export async function runsCart(project: string, env: NodeJS.ProcessEnv): Promise<void> {
   const cart = codeIn('README.md', 'js').find((code) => code.includes("from 'ringleaf'")) ?? assert.fail('no cart');
   await writeFile(join(project, 'cart.mjs'), cart);
+  await withMember(project, async (dataDir) => {
+    const options = { cwd: project, env: { ...env, RINGLEAF_DATA_DIR: dataDir }, timeout: PATIENCE_MS };
+    assert.deepEqual(await run('node', ['cart.mjs'], options), { stdout: "[ 'bread', 'milk', 'tea' ]\n", stderr: '' });
+  });
+}
+
+/** Lets the official MCP client start the installed command, write a row and find it again. */
+export async function servesAssistant(project: string, env: NodeJS.ProcessEnv): Promise<void> {
+  await withMember(project, async (dataDir) => {
+    const command = [join(project, 'node_modules/.bin/ringleaf'), 'mcp', '--bucket', 'stock', '--write'];
+    const assistant = await connectAssistant([...command, '--data-dir', dataDir], env);
+    try {
+      await assistant.use('create', { bucket: 'stock', key: 'Bell.json', text: '{"stock":3}' });
+      const { records } = await assistant.use('query', { bucket: 'stock', where: '[stock] < 5' });
+      assert.deepEqual(records, [{ key: 'Bell.json', values: { stock: 3 }, siblings: 1 }]);
+    } finally {
+      await assistant.client.close();
+    }
+  });
+}
+
+async function withMember(project: string, use: (dataDir: string) => Promise<void>): Promise<void> {
   const dataDir = await temporaryDir();
   const launcher = join(project, 'node_modules/ringleaf/main/ringleaf.js');
   const member = await startMember(dataDir, 'shop', ['--create-team', 'Shop', '--partitions', '64'], launcher);
   try {
-    const options = { cwd: project, env: { ...env, RINGLEAF_DATA_DIR: dataDir }, timeout: PATIENCE_MS };
-    assert.deepEqual(await run('node', ['cart.mjs'], options), { stdout: "[ 'bread', 'milk', 'tea' ]\n", stderr: '' });
+    await use(dataDir);
   } finally {
     await member.stop();
     await removeDir(dataDir);

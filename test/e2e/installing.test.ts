@@ -14,7 +14,7 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { PROJECT_ROOT } from '../../main/scripts/build.ts';
 import { provideNode } from '../provide/index.ts';
-import { checksTypes, resolvesFiles, runsCart } from './installed-client.ts';
+import { checksTypes, resolvesFiles, runsCart, servesAssistant } from './installed-client.ts';
 
 const run = promisify(execFile);
 const NODES = [20, 22, 24];
@@ -81,6 +81,11 @@ describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, 
   test('the shopping cart of the README keeps all concurrent additions on each Node version', async (t) => {
     for (const major of NODES)
       await t.test(`Node ${major}`, async (one) => await withNode(one, major, (env) => runsCart(consumer, env)));
+  });
+
+  test('the installed package serves an assistant on each Node version', async (t) => {
+    for (const major of NODES)
+      await t.test(`Node ${major}`, async (one) => await withNode(one, major, (env) => servesAssistant(consumer, env)));
   });
 
   test('the client is small, has types for a strict project, and hides no file of the package', async () => {

@@ -119,6 +119,7 @@ export const FULL_ONLY: readonly { readonly reason: string; readonly files: read
       'test/cluster/mirror.test.ts',
       'test/cluster/old-backup.test.ts',
       'test/cluster/reminders.test.ts',
+      'test/cluster/rolling-upgrade.test.ts',
       'test/cluster/ring-change.test.ts',
       'test/cluster/trash.test.ts',
     ],

@@ -1,0 +1,203 @@
+/**
+ * The tools of `ringleaf mcp`. They are listed by hand, because most calls that a reader may make do not belong to an
+ * assistant. The member enforces the scope; the schemas only tell the assistant what it is.
+ */
+import type { StandardSchemaWithJSON, ToolAnnotations } from '@modelcontextprotocol/server';
+import { toStandardJsonSchema } from '@valibot/to-json-schema';
+import * as v from 'valibot';
+import { typeOfName } from '../../base/formats/name-type.ts';
+import type { KeyName, ReadResult, Sibling, WriteResult } from '../../contract/index.ts';
+import { hasCode } from '../../shared/reads.ts';
+import type { Member } from '../invocation.ts';
+import { at, type MemberRequest } from '../member-client.ts';
+
+export interface Tool {
+  readonly name: string;
+  readonly description: string;
+  readonly inputSchema: StandardSchemaWithJSON;
+  readonly annotations: ToolAnnotations;
+  /** `input` has passed `inputSchema`. */
+  readonly run: (input: unknown) => Promise<unknown>;
+}
+
+const READS = { readOnlyHint: true, openWorldHint: false };
+const ADDS = { readOnlyHint: false, destructiveHint: false, openWorldHint: false };
+const CHANGES = { ...ADDS, destructiveHint: true };
+
+/** One `read` returns this much text, shared among the siblings. */
+const TEXT_CHARS_MAX = 40_000;
+const ROWS_DEFAULT = 50;
+
+const text = (description: string) => v.pipe(v.string(), v.description(description));
+const integer = (min: number, max: number) => v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
+const key = text('The key within the folder, such as "Meetings/Monday.md".');
+const paging = {
+  limit: v.optional(integer(1, 100), ROWS_DEFAULT),
+  after: v.optional(text('The "next" of the previous answer.')),
+};
+
+export function readingTools(member: Member, buckets: readonly string[]): readonly Tool[] {
+  const { api } = member;
+  const bucket = v.picklist(buckets);
+  return [
+    tool('folders', READS, {
+      description: 'Lists the folders that you may use, with their titles, table columns and saved views.',
+      input: { bucket: v.optional(bucket) },
+      async run(input) {
+        const { titles = {} } = await api.buckets({});
+        const describe = async (name: string) => ({
+          bucket: name,
+          title: Object.hasOwn(titles, name) ? titles[name] : name,
+          ...(await api.columns({ bucket: name })),
+          ...(await api.views({ bucket: name })),
+        });
+        return { folders: await Promise.all((input.bucket === undefined ? buckets : [input.bucket]).map(describe)) };
+      },
+    }),
+    tool('list', READS, {
+      description: 'Lists the keys of the notes, rows and files in a folder.',
+      input: { bucket, prefix: v.optional(text('Only keys that begin with this.')), ...paging },
+      run: (input) => api.keys(input),
+    }),
+    tool('search', READS, {
+      description: 'Searches titles, text, fields, comments and the text of files. Every word has to match.',
+      input: { q: text('The words to find.'), bucket: v.optional(bucket), ...paging },
+      run: (input) => api.search({ ...input, loose: true }),
+    }),
+    tool('read', READS, {
+      description:
+        'Reads a note or row. Several siblings are a conflict that people have to merge. A long text continues at "nextOffset". "etag" comes only with a whole text.',
+      input: { bucket, key, offset: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0)), 0) },
+      run: async ({ offset, ...name }) => excerptOf(await read(member, name), offset),
+    }),
+    tool('query', READS, {
+      description: 'Filters and sorts the rows of a table. The values include computed columns.',
+      input: {
+        bucket,
+        view: v.optional(text('The name of a saved view.')),
+        where: v.optional(text('A spreadsheet formula, such as AND([Stock] < [Minimum], [Place] = "Shelf 2").')),
+        sort: v.optional(text('Columns, separated by commas. A leading "-" sorts in descending order.')),
+        fields: v.optional(text('The columns to return, separated by commas.')),
+        ...paging,
+      },
+      async run(input) {
+        const page = await api.queryRecords(input);
+        return { ...page, records: page.records.map(({ context: _, ...record }) => record) };
+      },
+    }),
+    tool('due', READS, {
+      description: 'Lists the dates with a reminder that are overdue, due today or coming.',
+      input: {
+        for: v.optional(v.picklist(['me', 'all']), 'me'),
+        days: v.optional(integer(0, 366), 30),
+        limit: paging.limit,
+      },
+      run: (input) => api.due(input),
+    }),
+  ];
+}
+
+export function writingTools(member: Member, buckets: readonly string[]): readonly Tool[] {
+  const bucket = v.picklist(buckets);
+  const etag = text('The "etag" from "read". The write fails if somebody has changed the record since.');
+  const write = async (name: KeyName, request: Omit<MemberRequest, 'path'>) => {
+    const { acks, siblings } = await member.client.json<WriteResult>({ ...request, path: pathOf(name) });
+    return { ...name, copies: acks, siblings };
+  };
+  const put = (name: KeyName, body: string, contentType: string, condition: Readonly<Record<string, string>>) => {
+    if (contentType.startsWith('application/json')) JSON.parse(body);
+    return write(name, { method: 'PUT', headers: { 'content-type': contentType, ...condition }, body });
+  };
+  return [
+    tool('create', ADDS, {
+      description: 'Creates a note (key "Title.md") or a row (key "Title.json"). It fails if the key exists.',
+      input: {
+        bucket,
+        key,
+        text: text('Markdown for a note; for a row, a JSON object with the fields of the columns.'),
+      },
+      run({ text: body, ...name }) {
+        const contentType = typeOfName(name.key, Buffer.from(body));
+        if (contentType === undefined || !/^(?:text\/|application\/json$)/.test(contentType))
+          throw new Error('The key must end in the extension of a text format, such as .md or .json.');
+        return put(name, body, contentType, { 'if-none-match': '*' });
+      },
+    }),
+    tool('replace', CHANGES, {
+      description: 'Replaces the whole text of a note or row. The old text stays in its history.',
+      input: { bucket, key, text: text('The whole new text.'), etag },
+      async run({ text: body, etag: tag, ...name }) {
+        const current = (await read(member, name)).siblings.find(({ deleted }) => !deleted);
+        if (current === undefined || textOf(current) === undefined) throw new Error('This key holds no text.');
+        const contentType = current.contentType.replace(/charset=[^;]*/i, 'charset=utf-8');
+        return put(name, body, contentType, { 'if-match': tag });
+      },
+    }),
+    tool('patch', CHANGES, {
+      description: 'Changes fields of a row. Use "add" for stock and other counts, so that concurrent changes add up.',
+      input: {
+        bucket,
+        key,
+        set: v.optional(v.record(v.string(), v.unknown())),
+        unset: v.optional(v.array(v.string())),
+        add: v.optional(v.record(v.string(), v.number())),
+        etag: v.optional(etag),
+      },
+      run: ({ set, unset, add, etag: tag, ...name }) =>
+        write(name, { method: 'PATCH', headers: { 'if-match': tag }, body: JSON.stringify({ set, unset, add }) }),
+    }),
+  ];
+}
+
+function tool<Entries extends v.ObjectEntries>(
+  name: string,
+  annotations: ToolAnnotations,
+  declared: {
+    readonly description: string;
+    readonly input: Entries;
+    readonly run: (input: v.InferOutput<v.StrictObjectSchema<Entries, undefined>>) => Promise<unknown>;
+  },
+): Tool {
+  const inputSchema = toStandardJsonSchema(v.strictObject(declared.input));
+  const run = declared.run as Tool['run'];
+  return { name, description: declared.description, inputSchema, annotations, run: async (input) => run(input) };
+}
+
+function pathOf({ bucket, key: name }: KeyName): string {
+  return at('buckets', bucket, 'keys', name);
+}
+
+/** Without a quorum, returns what the reachable devices have. */
+async function read({ client }: Member, name: KeyName): Promise<ReadResult> {
+  const request = { path: pathOf(name), headers: { accept: 'application/json' } };
+  try {
+    return await client.json<ReadResult>(request);
+  } catch (error) {
+    if (!hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
+    return { ...(await client.json<ReadResult>({ ...request, query: { r: 'one' } })), maybeStale: true };
+  }
+}
+
+/** Withholds the tag from a partial text, so that `replace` cannot drop what the assistant has not seen. */
+function excerptOf({ siblings, etag, maybeStale, movedTo }: ReadResult, offset: number): object {
+  const texts = siblings.map(textOf);
+  const end = offset + Math.floor(TEXT_CHARS_MAX / siblings.length);
+  const isCut = texts.some((one) => one !== undefined && one.length > end);
+  return {
+    siblings: siblings.map(({ deleted, contentType, file, writtenByPerson, writtenByName, writtenAt }, index) => ({
+      ...(deleted ? { deleted } : { contentType: file?.contentType ?? contentType, size: file?.size }),
+      text: texts[index]?.slice(offset, end),
+      writtenBy: writtenByPerson ?? writtenByName,
+      writtenAt,
+    })),
+    ...(isCut ? { nextOffset: end } : offset === 0 && { etag }),
+    maybeStale,
+    movedTo,
+  };
+}
+
+/** `undefined` for a deletion, a binary value and a file in parts. */
+function textOf({ value, encoding, text: decoded, file }: Sibling): string | undefined {
+  if (file !== undefined) return undefined;
+  return decoded?.value ?? (encoding === 'utf8' ? (value ?? undefined) : undefined);
+}
