@@ -43,7 +43,13 @@ const node = [process.execPath, ...(isProfiled ? ['--import', join(import.meta.d
 const sizes = process.argv.slice(2).map(Number);
 for (const rows of sizes.length > 0 ? sizes : [20_000, 200_000]) {
   const dir = await temporaryDir();
-  const member = await startMember(dir, 'bench', ['--create-team', 'Bench'], join(PROJECT_ROOT, 'dist/main/cli.js'), node);
+  const member = await startMember(
+    dir,
+    'bench',
+    ['--create-team', 'Bench'],
+    join(PROJECT_ROOT, 'dist/main/cli.js'),
+    node,
+  );
   const pids = (): number[] => [member.child.pid ?? 0];
   const ask = async (method: string, path: string, body?: object): Promise<unknown> => {
     const answer = await member.ask(method, BUCKET + path, body && { body: JSON.stringify(body) });

@@ -1,6 +1,7 @@
 /** Queries over HTTP, in the client and on the command line, and their agreement with the window and with exports. */
 import '../unit/renderer/svelte-modules.ts';
 import assert from 'node:assert/strict';
+import { Readable } from 'node:stream';
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { after, before, test } from 'node:test';
@@ -72,10 +73,15 @@ const csvKeys = (csv: string): readonly string[] =>
     .split('\r\n')
     .slice(1, -1)
     .map((line) => line.split(',')[0] ?? '');
-const run = (...args: string[]) => promisify(execFile)(process.execPath, [LAUNCHER, ...args, '--data-dir', member.dataDir]);
+const run = (...args: string[]) =>
+  promisify(execFile)(process.execPath, [LAUNCHER, ...args, '--data-dir', member.dataDir]);
 
 function put(bucket: string, records: readonly (readonly [string, object])[]) {
-  const puts = records.map(([key, values]) => ({ key, value: JSON.stringify(values), contentType: 'application/json' }));
+  const puts = records.map(([key, values]) => ({
+    key,
+    value: JSON.stringify(values),
+    contentType: 'application/json',
+  }));
   return api.batch({ bucket, puts });
 }
 
@@ -122,10 +128,16 @@ before(async () => {
   const { people, me } = await api.mergePeople({ from: 'Ada L', to: 'Ada' });
   providePeople({ resolve: nameResolver(people), me });
   await api.setColumns({ bucket: 'Suppliers', columns: [{ field: 'n', label: 'N', kind: 'text', role: 'title' }] });
-  await put('Suppliers', Object.entries({ a: { n: 'Zeta', days: 3 }, Ölwerk: { days: 9 }, z: { n: 'Alpha', days: 1 } }));
+  await put(
+    'Suppliers',
+    Object.entries({ a: { n: 'Zeta', days: 3 }, Ölwerk: { days: 9 }, z: { n: 'Alpha', days: 1 } }),
+  );
   const { ids } = await api.recordIds({ bucket: 'Suppliers', keys: ['a', 'Ölwerk', 'z'] });
   await api.setColumns({ bucket: 'Stock', columns: COLUMNS });
-  await put('Stock', Array.from({ length: ROWS }, (_, at) => [`Part ${at}`, randomRecord([...ids, 'no link'])]));
+  await put(
+    'Stock',
+    Array.from({ length: ROWS }, (_, at) => [`Part ${at}`, randomRecord([...ids, 'no link'])]),
+  );
   await api.put({ bucket: 'Stock', key: 'Note', value: 'bolt', encoding: 'utf8', contentType: 'text/markdown' });
   const renamed = await member.ask('POST', '/v1/buckets/Stock/choice-renames', {
     body: JSON.stringify({ field: 'state', renames: [{ from: 'Open', to: 'New' }] }),
@@ -184,18 +196,33 @@ test('an export has the columns of its view, and only a spreadsheet takes a view
 
 test('HTTP, the client and the command line agree', TIMEOUT, async (t) => {
   const where = '[Stock] < [Minimum, at least]';
-  const page = (await query({ where, sort: '-[Minimum, at least], key', fields: 'stock', limit: '5' })).json() as QueryPage;
+  const page = (
+    await query({ where, sort: '-[Minimum, at least], key', fields: 'stock', limit: '5' })
+  ).json() as QueryPage;
   assert.equal(page.records.length, 5);
   const client = await connect({ url: member.url, token: member.token });
   t.after(() => client.close());
   const asked = { where, sort: ['-Minimum, at least', 'key'], fields: ['Stock'], limit: 5 };
-  assert.deepEqual(await Array.fromAsync(client.bucket('Stock').query(asked)), page.records);
-  const { stdout } = await run('query', 'Stock', '--where', where, '--sort', '-min', '--fields', 'Stock', '--limit', '5');
+  assert.deepEqual(await Readable.from(client.bucket('Stock').query(asked)).toArray(), page.records);
+  const { stdout } = await run(
+    'query',
+    'Stock',
+    '--where',
+    where,
+    '--sort',
+    '-min',
+    '--fields',
+    'Stock',
+    '--limit',
+    '5',
+  );
   const lines = stdout.split('\n').map((line) => line.split(/ {2,}/));
   assert.deepEqual(lines.slice(0, 6), [
     ['key', 'stock'],
     ...page.records.map(({ key, values }) => [key, JSON.stringify(values['stock']) ?? '-']),
   ]);
   assert.match(stdout, /more: --after \S+/);
-  await assert.rejects(Array.fromAsync(client.bucket('Stock').query({ where: 'Typo' })), { code: 'BAD_REQUEST' });
+  await assert.rejects(Readable.from(client.bucket('Stock').query({ where: 'Typo' })).toArray(), {
+    code: 'BAD_REQUEST',
+  });
 });

@@ -89,7 +89,7 @@ test('a rolling upgrade from b48c349a under writes loses nothing', TIMEOUT, asyn
   const allHaveWritten = async (): Promise<void> => {
     for (const { items } of writers) {
       const goal = items.length + ROUNDS_PER_STATE;
-      await Promise.race([writing, until('the member has taken more writes', () => items.length >= goal)]);
+      await Promise.race([writing, until('the member has taken more writes', async () => items.length >= goal)]);
     }
   };
   await allHaveWritten();

@@ -11,7 +11,12 @@ import { type Device, formTeam } from './virtual-team.ts';
 type Asked = Omit<Params<'queryRecords'>, 'bucket'>;
 
 const bucket = 'Stock';
-const column = (field: string, kind: ColumnSpec['kind'], more = {}): ColumnSpec => ({ field, label: field, kind, ...more });
+const column = (field: string, kind: ColumnSpec['kind'], more = {}): ColumnSpec => ({
+  field,
+  label: field,
+  kind,
+  ...more,
+});
 const formula = (field: string, text: string): ColumnSpec => column(field, 'formula', { formula: text });
 const keysOf = ({ records }: QueryPage): string[] => records.map(({ key }) => key);
 const codesOf = ({ warnings }: QueryPage): string[] => warnings.map(({ code }) => code);
@@ -81,7 +86,11 @@ test('pages have each record once, and are bounded in size', TIMEOUT, async (t) 
   assert.equal((await query(ada, { fields: 'late', limit: 1 })).records.length, 1);
 
   const context = 'x'.repeat(900_000);
-  await put(ada, numbered(6, () => ({ context })), 'Large');
+  await put(
+    ada,
+    numbered(6, () => ({ context })),
+    'Large',
+  );
   const first = await ada.call('queryRecords', { bucket: 'Large', sort: 'context' });
   const second = await ada.call('queryRecords', { bucket: 'Large', sort: 'context', after: first.next ?? '' });
   assert.deepEqual([first.records.length, keysOf(second), second.next], [4, ['r1004', 'r1005'], undefined]);
@@ -92,7 +101,10 @@ test('the steps of all formulas in a request are bounded', TIMEOUT, async (t) =>
   const { ada } = await formTeam(t, ['ada']);
   const columns = Array.from({ length: 200 }, (_, at) => formula(`f${at}`, `IF(TRUE,1,${'1+'.repeat(990)}1)`));
   await ada.call('setColumns', { bucket, columns });
-  await put(ada, numbered(300, () => ({})));
+  await put(
+    ada,
+    numbered(300, () => ({})),
+  );
   await assert.rejects(query(ada, { limit: 300 }), /more than 100,000,000 steps/);
 });
 
@@ -103,7 +115,10 @@ test('a query reports what offline owners hide, and an export fails', TIMEOUT, a
   const mine = { field: 'n', kind: 'numbers', from: 10, to: null } as const;
   await ada.call('setViews', { bucket, views: [{ id: 'v', name: 'V', layout: 'table', filters: [mine] }] });
   await team.pass(5_000);
-  await put(ada, numbered(40, (n) => ({ n })));
+  await put(
+    ada,
+    numbered(40, (n) => ({ n })),
+  );
   const whole = await query(ada, { view: 'v' });
   assert.deepEqual([whole.records.length, whole.partial, whole.warnings], [30, undefined, []]);
   const self = ada.member.backend.memberId;
@@ -115,7 +130,10 @@ test('a query reports what offline owners hide, and an export fails', TIMEOUT, a
   const part = await query(ada, { view: 'v', fields: 'n,maybe' });
   assert.deepEqual(keysOf(part), owned);
   assert.ok((part.partial ?? []).length > 0);
-  assert.deepEqual(keysOf(part), (await ada.call('rows', { bucket })).rows.map(({ key }) => key).filter((key) => key >= 'r1010'));
+  assert.deepEqual(
+    keysOf(part),
+    (await ada.call('rows', { bucket })).rows.map(({ key }) => key).filter((key) => key >= 'r1010'),
+  );
   await assert.rejects(team.run(exportTable(engineOf(ada), bucket, { view: 'v' })), { code: 'QUORUM_UNREACHABLE' });
   const { rows, isMaybeStale } = await team.run(exportTable(engineOf(ada), bucket, { view: 'v', isHereEnough: true }));
   assert.deepEqual([[...rows].slice(1).map(([key]) => key), isMaybeStale], [owned, true]);
@@ -145,7 +163,8 @@ test('a record with siblings has its newest values, and an unreadable one is rep
 
 test('no word of a bucket that the caller may not read appears', TIMEOUT, async (t) => {
   const { team, ada } = await formTeam(t, ['ada']);
-  const idOf = async (folder: string, key: string) => (await ada.call('recordIds', { bucket: folder, keys: [key] })).ids[0];
+  const idOf = async (folder: string, key: string) =>
+    (await ada.call('recordIds', { bucket: folder, keys: [key] })).ids[0];
   await put(ada, { HiddenKey: { word: 'HiddenWord', price: 4_711 } }, 'HiddenBucket');
   const hidden = await idOf('HiddenBucket', 'HiddenKey');
   await put(ada, { a: { n: 1, link: hidden }, b: { n: 2 } });
@@ -153,7 +172,10 @@ test('no word of a bucket that the caller may not read appears', TIMEOUT, async 
   await put(ada, { HiddenRow: { item: await idOf(bucket, 'a') } }, 'HiddenBucket');
   const item = column('item', 'link', { folder: bucket });
   const link = column('link', 'link', { folder: 'HiddenBucket' });
-  await ada.call('setColumns', { bucket: 'HiddenBucket', columns: [item, column('price', 'money', { currency: 'CHF' })] });
+  await ada.call('setColumns', {
+    bucket: 'HiddenBucket',
+    columns: [item, column('price', 'money', { currency: 'CHF' })],
+  });
   await ada.call('setColumns', { bucket: 'Orders', columns: [item, link] });
   const derived = [
     formula('word', 'IFERROR(link.word, "none")'),
@@ -200,6 +222,9 @@ test('no word of a bucket that the caller may not read appears', TIMEOUT, async 
 
 test('an export sorts many rows as one sort would', async () => {
   const compare = comparatorOf([{ column: 'n', isDown: true }]);
-  const rows = Array.from({ length: 5_000 }, (_, at) => ({ key: `r${at}`, positions: [{ rank: 0, key: (at * 7_919) % 613 }] }));
+  const rows = Array.from({ length: 5_000 }, (_, at) => ({
+    key: `r${at}`,
+    positions: [{ rank: 0, key: (at * 7_919) % 613 }],
+  }));
   assert.deepEqual(await sorted(rows, compare), rows.toSorted(compare));
 });

@@ -172,7 +172,8 @@ export class SchemaDraft {
       for (const { path, value } of this.#registers.values())
         if (path[0] === list && path[1] === id && value !== null) this.#write(path, null);
     this.#write([list, id], true);
-    if (old === undefined && list === 'column') this.#write([list, id, 'declared', `${this.#stampOf([list, id])}`], true);
+    if (old === undefined && list === 'column')
+      this.#write([list, id, 'declared', `${this.#stampOf([list, id])}`], true);
     for (const name of changed) {
       const value = after.get(name) ?? null;
       const isInferred =

@@ -43,7 +43,10 @@ export interface Dispatch {
   /** For HTTP routes that stream exports and imports. @throws ApiError `NO_TEAM`. */
   engine(): Engine;
   /** For HTTP routes that stream their body or their response. @throws ApiError `NO_TEAM`. */
-  session(): Pick<Backend['session'], 'kept' | 'files' | 'backupRestores' | 'imports' | 'people' | 'sheets' | 'folderMoves'>;
+  session(): Pick<
+    Backend['session'],
+    'kept' | 'files' | 'backupRestores' | 'imports' | 'people' | 'sheets' | 'folderMoves'
+  >;
   /** The links that `linkFile` has issued. */
   readonly links: Pick<FileLinks, 'find'>;
   readonly tokens: Pick<Backend['tokens'], 'authenticate'>;
