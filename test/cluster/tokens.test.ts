@@ -136,6 +136,10 @@ function openRequests(): Readonly<Record<string, readonly (string | readonly [st
     history: each('GET', '/history?withOlder=true'),
     columns: [`GET ${A}/columns`],
     views: [`GET ${A}/views`],
+    queryRecords: ['', '?fields=supplier,f0,f1,f2', '?where=%5Bstock%5D%3D1&sort=f3'].map(
+      (q) => `GET ${A}/records${q}`,
+    ),
+    exportSheet: [`GET ${A}/export`],
     links: each('GET', '/links'),
     search: ['common', 'zebra', hiddenId, 'stripe&loose=true', 'zebrastrype&loose=true'].map(
       (q) => `GET /v1/search?q=${q}`,
@@ -179,7 +183,7 @@ test('every route is closed to a scope, or reveals nothing of another bucket', T
     }
   }
   // Without a scope these requests do show the marker, so the sample data tests them.
-  const expected = 'batch buckets columns conflicts due get history links patch search';
+  const expected = 'batch buckets columns conflicts due exportSheet get history links patch queryRecords search';
   assert.equal([...leaking].toSorted().join(' '), expected);
 });
 
@@ -219,6 +223,27 @@ test('a scope keeps what is its own, and counts nothing else', TIMEOUT, async ()
       ['c1', 'c2', 'c3'],
     );
   }
+});
+
+test('a query neither filters nor sorts by another bucket', TIMEOUT, async () => {
+  const filters = ['[supplier].[zebraField] = "zebra value"', 'IFERROR([f0], "") <> ""', '[f1] > 0'];
+  const queries = [...filters.map((where) => `where=${encodeURIComponent(where)}`), 'sort=f0', 'sort=supplier'];
+  for (const query of queries) {
+    assert.ok((await json(`GET ${A}/records?${query}`)).records.length > 0, query);
+    const answer = await send(`GET ${A}/records?${query}`, reader);
+    assert.equal(answer.status, 403, query);
+    assert.doesNotMatch(answer.text, MARKER, query);
+  }
+  const { records, warnings } = await json(
+    `GET ${A}/records?fields=f0,f3&where=IFERROR(%5Bstock%5D%3D1,FALSE)`,
+    reader,
+  );
+  assert.deepEqual(records[0].values, { f3: 1.5 });
+  assert.deepEqual(
+    warnings.map(({ code }: { code: string }) => code),
+    ['CELLS_LEFT_OUT'],
+  );
+  assert.equal((await send(`GET ${A}/export?format=zip`, reader)).status, 403);
 });
 
 test('the words of another bucket do not cut a loose search', TIMEOUT, async () => {

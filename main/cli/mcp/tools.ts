@@ -60,7 +60,7 @@ export function readingTools(member: Member, buckets: readonly string[]): readon
       run: (input) => api.keys(input),
     }),
     tool('search', READS, {
-      description: 'Searches titles, text, fields, comments and the text of files. Every word has to match.',
+      description: 'Searches titles, text, fields and the text of files. Every word has to match.',
       input: { q: text('The words to find.'), bucket: v.optional(bucket), ...paging },
       run: (input) => api.search({ ...input, loose: true }),
     }),

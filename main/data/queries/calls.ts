@@ -25,10 +25,12 @@ export const QUERY_CALLS = defineCalls<EngineHost & PeopleHost>()({
       summary: 'Query records by a saved view or a formula',
       query: { view: 'text', where: 'text', sort: 'text', fields: 'text', limit: 'number', after: 'text' },
     },
-    async handle(host, params) {
+    scoped: true,
+    async handle(host, params, _phone, grant) {
       // Loaded on first use, so that the member starts faster.
       const { queryRecords } = await import('./query-page.ts');
-      return queryRecords(engineOf(host), params, { me: (await host.session.people.list()).me });
+      const { me } = await host.session.people.list();
+      return queryRecords(engineOf(host), params, { me, mayRead: grant?.mayRead });
     },
   },
 });

@@ -112,6 +112,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
       method: 'GET',
       path: '/v1/buckets/:bucket/export',
       needs: 'reader',
+      scoped: true,
       operation: {
         id: 'exportSheet',
         tag: 'sheets',
@@ -134,7 +135,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
         errors: ['VALUE_TOO_LARGE'],
       },
       async handle(exchange, { bucket = '' }) {
-        const { query, response } = exchange;
+        const { query, response, grant } = exchange;
         const { format = 'csv', view, reachable } = pick(query, EXPORT_QUERY);
         const engine = dispatch.engine();
         if (format === 'zip' && view !== undefined) throw new ApiError('BAD_REQUEST', 'view: only for csv and xlsx');
@@ -146,6 +147,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
         const { CSV_TYPE, exportTable, WORKBOOK_TYPE, writeTable } = await sheets();
         const { rows, leftOut, inConflict, hasCellsLeftOut, away } = await exportTable(engine, toBucket(bucket), {
           isHereEnough: exportsReachable(engine, reachable),
+          mayRead: grant?.mayRead,
           ...(typeof view === 'string' && { view, me: (await dispatch.session().people.list()).me }),
         });
         const chunks = writeTable(rows, format);
