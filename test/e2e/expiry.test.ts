@@ -32,7 +32,7 @@ test('an administrator sets a rule after a preview, and the Trash names the caus
   await page.getByTestId('expiry-save').click();
   await page
     .getByTestId('expiry-dialog')
-    .filter({ hasText: /90 days.*Nothing goes to the trash now/s })
+    .filter({ hasText: /90 days.*Nothing goes to the trash now\.\s*Pictures/s })
     .waitFor();
   await screenshotThemes(page, 'expiry-question');
   await assertUsable(page, 'the question before a rule');
@@ -54,5 +54,11 @@ test('an administrator sets a rule after a preview, and the Trash names the caus
     .filter({ hasText: /Old.*Deleted automatically/s })
     .waitFor();
   assert.equal((await passes.expiry.remove()).field, undefined);
+
+  await stage.member().ask('PUT', '/v1/buckets/Passes', { body: JSON.stringify({ historyVersions: 0 }) });
+  await goTo(page, '#/settings/Passes');
+  await page.getByTestId('expiry-choice').selectOption('age');
+  await page.getByTestId('expiry-save').click();
+  await page.getByTestId('expiry-dialog').filter({ hasText: 'nothing can be brought back' }).waitFor();
   await close(opened);
 });

@@ -11,6 +11,12 @@
 
   let { bucket }: { bucket: string } = $props();
 
+  interface Question {
+    readonly rule: ExpiryRule;
+    readonly counts: ExpiryCounts;
+    readonly isErased: boolean;
+  }
+
   const DAY_S = 86_400;
   /** A pause begins and ends without an event. */
   const REFRESH_MS = 10_000;
@@ -36,12 +42,13 @@
         : { field: choice.slice(1) },
   );
   const canSave = $derived(draft.field !== field || draft.afterS !== afterS || paused === 'imported');
-  let asked = $state.raw<{ readonly rule: ExpiryRule; readonly counts: ExpiryCounts } | null>(null);
+  let asked = $state.raw<Question | null>(null);
 
   const save = action(async (rule: ExpiryRule) => {
     if (choice === 'never') return query.set(await app.client.removeExpiry({ bucket }));
     const { preview } = await app.client.setExpiry({ bucket, ...rule, dryRun: true });
-    if (preview !== undefined) asked = { rule, counts: preview };
+    const { historyVersions } = await app.client.getBucket({ bucket });
+    if (preview !== undefined) asked = { rule, counts: preview, isErased: historyVersions === 0 };
   });
   const confirm = action(async (rule: ExpiryRule) => {
     query.set(await app.client.setExpiry({ bucket, ...rule }));
@@ -93,7 +100,7 @@
 </section>
 
 {#if asked !== null}
-  {@const { rule, counts } = asked}
+  {@const { rule, counts, isErased } = asked}
   <ConfirmDialog
     title={t('confirmTitle')}
     description={describe(rule)}
@@ -109,6 +116,8 @@
   >
     <div class="stack-s">
       <p><strong>{t('dueNow', { count: counts.deleted })}</strong></p>
+      {#if isErased}<p><strong>{t('erased')}</strong></p>{/if}
+      {#if rule.afterS !== undefined}<p>{t('pictures')}</p>{/if}
       {#if counts.waiting > 0}<p>{t('waiting', { count: counts.waiting })}</p>{/if}
       {#if !counts.complete}<p>{t('incomplete')}</p>{/if}
     </div>

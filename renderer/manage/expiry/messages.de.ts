@@ -37,6 +37,9 @@ export default {
     [one] Ein Eintrag ist schon älter. Seine Frist zählt ab dem Tag, an dem der Ordner eine solche Regel erhalten hat.
    *[other] { $count } Einträge sind schon älter. Ihre Frist zählt ab dem Tag, an dem der Ordner eine solche Regel erhalten hat.
   }`,
+    erased:
+      'Dieser Ordner bewahrt keine früheren Versionen auf. Aus dem Papierkorb lässt sich daher nichts zurückholen.',
+    pictures: 'Bilder und Anhänge werden nach ihrem eigenen Alter gelöscht, auch wenn eine Notiz sie noch zeigt.',
     incomplete: 'Nicht alle Einträge konnten geprüft werden; es können mehr sein.',
   },
 } satisfies Translation<typeof t>;

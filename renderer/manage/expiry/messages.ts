@@ -34,5 +34,7 @@ export const t = translator('expiry', {
     [one] One record is already older. Its time counts from the day on which the folder got such a rule.
    *[other] { $count } records are already older. Their time counts from the day on which the folder got such a rule.
   }`,
+  erased: 'This folder keeps no earlier versions, so nothing can be brought back from the trash.',
+  pictures: 'Pictures and attachments are deleted by their own age, even if a note still shows them.',
   incomplete: 'Not all records could be checked, so there may be more.',
 });
