@@ -35,8 +35,8 @@ export default {
      *[other] { $count } Dateien
     }`,
     conflicts: `{ $count ->
-      [one] Eine Datei hat „conflict“ im Namen. Löschen Sie die Version, die Sie nicht möchten, oder wählen Sie unter „Konflikte“.
-     *[other] { $count } Dateien haben „conflict“ im Namen. Löschen Sie die Versionen, die Sie nicht möchten, oder wählen Sie unter „Konflikte“.
+      [one] Eine Datei hat „conflict“ im Namen. Löschen Sie die Version, die Sie nicht möchten, oder wählen Sie im Eingang.
+     *[other] { $count } Dateien haben „conflict“ im Namen. Löschen Sie die Versionen, die Sie nicht möchten, oder wählen Sie im Eingang.
     }`,
     problems: 'Nicht abgeglichen',
     more: 'und { $count } weitere',

@@ -33,8 +33,8 @@ export const t = translator('mirrorWindow', {
    *[other] { $count } files
   }`,
   conflicts: `{ $count ->
-    [one] One file has “conflict” in its name. Delete the version that you do not want, or choose under To merge.
-   *[other] { $count } files have “conflict” in their names. Delete the versions that you do not want, or choose under To merge.
+    [one] One file has “conflict” in its name. Delete the version that you do not want, or choose in the Inbox.
+   *[other] { $count } files have “conflict” in their names. Delete the versions that you do not want, or choose in the Inbox.
   }`,
   problems: 'Not in step',
   more: 'and { $count } more',

@@ -179,8 +179,8 @@ export const t = translator('transfer', {
     *[other] { $done } of { $count } rows
   }`,
   sheetStopped: `{ $count ->
-     [one] 1 row were dealt with, and stay. Import the file again for the others.
-    *[other] { $count } rows were dealt with, and stay. Import the file again for the others.
+     [one] 1 row was imported, and stays. Import the file again for the others.
+    *[other] { $count } rows were imported, and stay. Import the file again for the others.
   }`,
   written: `{ $count ->
      [one] 1 record written.

@@ -93,7 +93,7 @@ export default {
      *[other] { $count } Einträge in { $folder } auf dem Stand von { $time }.
     }`,
     undoNote:
-      '„Rückgängig“ stellt den vorigen Stand wieder her, außer wo seitdem jemand geschrieben hat. Sie finden es sieben Tage lang auch unter „Änderungen“.',
+      '„Rückgängig“ stellt den vorigen Stand wieder her, außer wo seitdem jemand geschrieben hat. Sie finden es sieben Tage lang auch im Status.',
     undoneRecords: `{ $count ->
       [one] { $count } Eintrag wie zuvor.
      *[other] { $count } Einträge wie zuvor.

@@ -88,8 +88,8 @@ export const t = translator('history', {
    *[other] { $count } records of { $folder } as of { $time }.
   }`,
   undoNote: `{ $count ->
-    [one] Undo gives it back what was there before, except where somebody has written since. You find it under Changes too, for seven days.
-   *[other] Undo gives them back what was there before, except where somebody has written since. You find it under Changes too, for seven days.
+    [one] Undo gives it back what was there before, except where somebody has written since. You find it in the status too, for seven days.
+   *[other] Undo gives them back what was there before, except where somebody has written since. You find it in the status too, for seven days.
   }`,
   undoneRecords: `{ $count ->
     [one] { $count } record as before.
