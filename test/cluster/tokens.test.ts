@@ -91,6 +91,12 @@ before(async () => {
     {},
     { columns: [due, { field: 'supplier', kind: 'link', folder: HIDDEN }, ...computed] },
   );
+  const filters = [
+    { field: 'supplier', kind: 'values', values: ['zebra-row'] },
+    { field: 'f0', kind: 'values', values: ['zebra value'] },
+    { field: 'stock', kind: 'values', values: ['1'] },
+  ];
+  await ok(`PUT ${A}/views`, {}, { views: [{ id: 'v', name: 'One supplier', layout: 'table', filters }] });
 
   const draft = await ok(`PUT ${H}/keys/zebra-draft.md`, {}, 'zebra draft');
   await ok(`PUT ${H}/keys/zebra-draft.md`, contextOf(draft), 'published');
@@ -183,7 +189,7 @@ test('every route is closed to a scope, or reveals nothing of another bucket', T
     }
   }
   // Without a scope these requests do show the marker, so the sample data tests them.
-  const expected = 'batch buckets columns conflicts due exportSheet get history links patch queryRecords search';
+  const expected = 'batch buckets columns conflicts due exportSheet get history links patch queryRecords search views';
   assert.equal([...leaking].toSorted().join(' '), expected);
 });
 
@@ -196,6 +202,10 @@ test('a scope keeps what is its own, and counts nothing else', TIMEOUT, async ()
     columns.flatMap(({ formula }: { formula?: string }) => formula ?? []),
     ['[supplier]', '[stock] * 1.5'],
   );
+  const filterValues = async (headers: Headers) =>
+    (await json(`GET ${A}/views`, headers)).views[0].filters.map(({ values }: { values: string[] }) => values);
+  assert.deepEqual(await filterValues(reader), [[], [], ['1']]);
+  assert.deepEqual(await filterValues(bearer(await issue(['a', HIDDEN]))), [['zebra-row'], [], ['1']]);
   const due = await json('GET /v1/due?for=all&limit=1', reader);
   assert.deepEqual([due.items[0].key, due.total, due.reminding], ['row', 1, 1]);
   const { hits, ...rest } = await json('GET /v1/search?q=common&limit=1', reader);
@@ -254,6 +264,21 @@ test('the words of another bucket do not cut a loose search', TIMEOUT, async () 
   await soon(async () => assert.equal((await json(search)).cut, true));
   const { hits, ...rest } = await json(search, reader);
   assert.deepEqual([hits.map(({ key }: { key: string }) => key), rest], [['one.md'], { complete: true }]);
+});
+
+test('a failed condition does not say where a record has gone', TIMEOUT, async () => {
+  const attempts = (headers: Headers) => [
+    send(`PUT ${A}/keys/left`, { ...headers, 'if-match': '*' }, {}),
+    send(`PUT ${A}/keys/left`, { ...headers, 'if-match': '*' }, randomBytes(1024 * 1024 + 1)),
+    send(`PATCH ${A}/keys/left`, { ...headers, 'if-match': '*' }, { set: { n: 1 } }),
+    send(`DELETE ${A}/keys/left`, { ...headers, 'if-match': '*' }),
+    send(`POST ${A}/batch`, headers, { puts: [{ key: 'left', value: '{}', ifMatch: '*' }] }),
+  ];
+  for (const headers of [{}, writer])
+    for (const { text } of await Promise.all(attempts(headers))) {
+      assert.match(text, /PRECONDITION_FAILED/);
+      assert.equal(MARKER.test(text), headers !== writer, text);
+    }
 });
 
 test('a write that would follow its record out of the scope is refused', TIMEOUT, async () => {

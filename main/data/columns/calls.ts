@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import type { TableSchema } from '../../contract/index.ts';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
 import { userBucket as bucket } from '../../base/formats/schemas.ts';
-import { columnWithin } from './hidden.ts';
+import { columnWithin, viewsWithin } from './hidden.ts';
 import { changeSchema, readSchema, type SchemaLevel, updateSchema } from './schemas.ts';
 import * as valid from './validation.ts';
 
@@ -54,7 +54,10 @@ export const COLUMN_CALLS = defineCalls<ColumnsHost>()({
     params: v.strictObject({ bucket }),
     http: { method: 'GET', path: '/v1/buckets/:bucket/views', summary: 'Read the saved views of a bucket' },
     scoped: true,
-    handle: async (host, params) => ({ views: (await readSchema(engineOf(host), params.bucket, QUORUM)).views }),
+    async handle(host, params, _phone, grant) {
+      const schema = await readSchema(engineOf(host), params.bucket, QUORUM);
+      return { views: grant === undefined ? schema.views : viewsWithin(schema, grant) };
+    },
   },
   setViews: {
     needs: 'editor',

@@ -1,6 +1,6 @@
-/** Removes from a column what it reveals about the buckets outside a grant. */
+/** Removes from columns and views what they reveal about the buckets outside a grant. */
 import type { Grant } from '../../base/engine/grant.ts';
-import type { ColumnSpec } from '../../contract/index.ts';
+import type { ColumnSpec, SavedView, TableSchema, ViewFilter } from '../../contract/index.ts';
 import { rollupAt } from '../../shared/formula/table-names.ts';
 import { isSymbol, tokenize } from '../../shared/formula/tokens.ts';
 
@@ -10,6 +10,20 @@ export function columnWithin({ folder, formula, ...column }: ColumnSpec, { mayRe
     ...(folder !== undefined && mayRead(folder) && { folder }),
     ...(formula !== undefined && !namesOtherTables(formula) && { formula }),
   };
+}
+
+/** A filter by values stores the texts of cells, which may be the titles of linked records or the results of formulas. */
+export function viewsWithin({ columns, views }: TableSchema, { mayRead }: Grant): readonly SavedView[] {
+  const reachesOut = ({ folder, formula = '' }: ColumnSpec): boolean =>
+    (folder !== undefined && !mayRead(folder)) || namesOtherTables(formula);
+  // A formula can show any other column.
+  const hidesFormulas = columns.some(reachesOut);
+  const hidden = new Set(
+    columns.filter((one) => (one.kind === 'formula' ? hidesFormulas : reachesOut(one))).map(({ field }) => field),
+  );
+  const within = (filter: ViewFilter): ViewFilter =>
+    filter.kind === 'values' && hidden.has(filter.field) ? { ...filter, values: [] } : filter;
+  return views.map((view) => ({ ...view, ...(view.filters && { filters: view.filters.map(within) }) }));
 }
 
 /** Whether the text has a rollup, or a column of a linked record. */

@@ -2,7 +2,7 @@
 import type { Grant } from '../../base/engine/grant.ts';
 import type { BatchResult, HistoryResult, ReadResult } from '../../contract/index.ts';
 
-/** A record that has moved out of the grant looks deleted. */
+/** Removes the names of keys outside the grant. */
 export function withoutHiddenKeys<T extends object>(result: T, { mayRead }: Grant): T {
   const { movedTo, otherTitle, ...rest }: Pick<ReadResult, 'movedTo' | 'otherTitle'> = result;
   return {
