@@ -121,6 +121,7 @@ test('a write never replaces what the assistant has not read', async () => {
   const { etag } = await writer.use('read', name);
   await writer.use('replace', { ...name, text: 'twö', etag });
   assert.match(await refusalOf(writer, 'replace', { ...name, text: 'three', etag }), /PRECONDITION_FAILED/);
+  assert.match(await refusalOf(writer, 'replace', { ...name, text: 'unread', etag: '*' }), /etag/);
   const stored = await member.ask('GET', pathOf(NOTES, 'keys', 'Plan.md'));
   assert.deepEqual([stored.text, stored.headers['content-type']], ['twö', 'text/markdown; charset=utf-8']);
 });

@@ -99,7 +99,11 @@ export function readingTools(member: Member, buckets: readonly string[]): readon
 
 export function writingTools(member: Member, buckets: readonly string[]): readonly Tool[] {
   const bucket = v.picklist(buckets);
-  const etag = text('The "etag" from "read". The write fails if somebody has changed the record since.');
+  // `If-Match: *` would replace versions that the assistant has not read.
+  const etag = v.pipe(
+    text('The "etag" from "read". The write fails if somebody has changed the record since.'),
+    v.regex(/^"[^"]*"$/, 'Pass the "etag" from "read" unchanged, with its double quotes.'),
+  );
   const write = async (name: KeyName, request: Omit<MemberRequest, 'path'>) => {
     const { acks, siblings } = await member.client.json<WriteResult>({ ...request, path: pathOf(name) });
     return { ...name, copies: acks, siblings };
