@@ -17,7 +17,7 @@ export async function* query<Values>(
   const sort = options.sort?.map((name) =>
     name.startsWith('-') ? `-${bracketName(name.slice(1))}` : bracketName(name),
   );
-  const asked = { view, where, sort: sort?.join(), fields: options.fields?.map(bracketName).join() };
+  const asked = { view, where, sort: sort?.join() || undefined, fields: options.fields?.map(bracketName).join() };
   let left = options.limit ?? Infinity;
   const readPage = async (after: string | undefined, signal: AbortSignal): Promise<QueryPage> => {
     const query = { ...asked, after, limit: Math.min(left, PAGE_RECORDS) };
