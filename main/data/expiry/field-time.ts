@@ -8,8 +8,8 @@ import { REVIVED } from '../moves/writes.ts';
 
 /** The counter is the latest time, in ms, at which a field has expired the key. */
 const EXPIRED = `${MARK_PREFIX}e`;
-/** September 2001. A lower number is more likely a duration, a price or a zero for "never" than a Unix time. */
-const UNIX_S_MIN = 1e9;
+/** September 2001. An earlier time is more likely a duration, a price or a placeholder for "never", such as year 1. */
+const TIME_MS_MIN = 1e12;
 const DAY = /^\d{4}-\d\d-\d\d$/;
 const WITHOUT_ZONE = /^\d{4}-\d\d-\d\d[T ][\d:.,]+$/i;
 const WITH_ZONE = /^\d{4}-\d\d-\d\d[T ]\d/i;
@@ -18,12 +18,13 @@ const LAST_ZONE = '-12:00';
 
 /** Returns Unix time in ms, or `undefined` if the value is no time. A day or a local time must have passed everywhere. */
 export function timeOf(value: unknown): number | undefined {
-  if (typeof value === 'number')
-    return value >= UNIX_S_MIN && Number.isFinite(value * 1_000) ? value * 1_000 : undefined;
-  if (typeof value !== 'string') return undefined;
-  const local = DAY.test(value) ? `${value}T24:00` : value;
-  const ms = WITH_ZONE.test(local) ? parseTimestamp(WITHOUT_ZONE.test(local) ? local + LAST_ZONE : local) : NaN;
-  return Number.isNaN(ms) ? undefined : ms;
+  const ms = typeof value === 'number' ? value * 1_000 : typeof value === 'string' ? parseTime(value) : NaN;
+  return Number.isFinite(ms) && ms >= TIME_MS_MIN ? ms : undefined;
+}
+
+function parseTime(text: string): number {
+  const local = DAY.test(text) ? `${text}T24:00` : text;
+  return WITH_ZONE.test(local) ? parseTimestamp(WITHOUT_ZONE.test(local) ? local + LAST_ZONE : local) : NaN;
 }
 
 /** Returns `undefined` if the version has no time, or if somebody has brought it back after that time. */

@@ -18,3 +18,8 @@ test('other values are no time', () => {
   for (const value of [...texts, 0, -1, 3_600, 20_261_120, 1e308, null, true, ['2026-11-20'], undefined])
     assert.equal(timeOf(value), undefined, String(value));
 });
+
+test('the dates that programs write for "unset" are no time', () => {
+  for (const value of ['0001-01-01T00:00:00Z', '0001-01-01T00:00:00', '1899-12-30', '1970-01-01T00:00:00.000Z'])
+    assert.equal(timeOf(value), undefined, value);
+});
