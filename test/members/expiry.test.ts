@@ -138,6 +138,44 @@ for (const merging of ['people', 'auto'] as const)
     assert.deepEqual(await valuesOn(ada, 'left'), [1]);
   });
 
+test('a renewal with the same bytes survives, although its folder moved apart', TIMEOUT, async (t) => {
+  const { team, ada, cleo } = await form(t, ['ada', 'ben', 'cleo']);
+  await ada.call('beginBucket', { bucket });
+  for (const key of ['open/left', 'open/renewed']) await write(ada, key);
+  await ada.call('setExpiry', { bucket, afterS: 30 });
+  await team.pass(5_000);
+  await team.separate([cleo]);
+  await write(cleo, 'open/renewed');
+  await cleo.call('move', { from: { bucket, key: 'open/' }, to: { bucket, key: 'kept/' }, folder: true });
+  await team.until(async () => assert.deepEqual(await keysOn(ada), []));
+  await ada.call('removeExpiry', { bucket });
+  await team.heal();
+  await team.pass(MINUTE_MS);
+  assert.deepEqual(await keysOn(ada), ['kept/renewed']);
+});
+
+test('a conditional write sees an expired key as absent, and a renewal keeps its tag', TIMEOUT, async (t) => {
+  const { team, ada, ben, cleo, dan, eve } = await form(t, ['ada', 'ben', 'cleo', 'dan', 'eve']);
+  const put = (key: string, until: string, condition: object) => {
+    const value = { value: JSON.stringify({ until }), encoding: 'utf8', contentType: 'application/json' } as const;
+    return ada.call('put', { bucket, key, ...value, ...condition });
+  };
+  await ada.call('setBucket', { bucket, n: 'all' });
+  const until = inMs(team, MINUTE_MS);
+  const [left, first] = [await put('left', until, { ifAbsent: true }), await put('renewed', until, { ifAbsent: true })];
+  await ada.call('setExpiry', { bucket, field });
+  await team.pass(5_000);
+  await team.separate([ada, ben, cleo], [dan, eve]);
+  const { etag } = await put('renewed', FUTURE, { ifMatch: first.etag });
+  await team.until(async () => assert.deepEqual(await keysOn(dan), []));
+  await team.heal();
+  await team.until(async () => assert.deepEqual(await valuesOn(dan, 'renewed'), [{ until: FUTURE }]));
+  await assert.rejects(put('renewed', FUTURE, { ifAbsent: true }), { code: 'PRECONDITION_FAILED' });
+  await assert.rejects(put('left', FUTURE, { ifMatch: left.etag }), { code: 'PRECONDITION_FAILED' });
+  assert.equal((await put('renewed', FUTURE, { ifMatch: etag })).siblings, 1);
+  assert.equal((await put('left', FUTURE, { ifAbsent: true })).siblings, 1);
+});
+
 test('a scanner whose clock is 30 days ahead deletes nothing, and the others go on', TIMEOUT, async (t) => {
   const { team, skews, ada, ben, cleo } = await form(t, ['ada', 'ben', 'cleo']);
   await write(ada, 'week', { until: inMs(team, 7 * DAY_MS) });

@@ -150,9 +150,11 @@ async function deleteCopy(ports: MovePorts, move: Move, { sibling, seen, hasLeft
     (one) => isLive(one) && lineage.hasArrival(one.past, move.arrival),
   );
   const shared = await sharedVersions(ports, move);
+  // A write of the same bytes renews a key, so an expiry must have seen the moved version itself.
+  const alike = isExpiry(sibling) ? shared : [...seen, ...shared];
   const isCopy = (one: ReadSibling): boolean => {
     const isSame = (other: ReadSibling): boolean => hasSameValue(one, other);
-    if (one.origin === 'moved') return hasSeenMoved(sibling, move) || [...seen, ...shared].some(isSame);
+    if (one.origin === 'moved') return hasSeenMoved(sibling, move) || alike.some(isSame);
     const carriedHere = seen.filter((other) => hasMark(one.past, carriedMark(move, other)));
     return one.writeId.startsWith(FOLLOWED)
       ? [...(hasCarried(one.past) ? carriedHere : seen), ...shared].some(isSame)
