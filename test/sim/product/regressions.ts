@@ -261,7 +261,7 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
   [
     'a conditional edit keeps a concurrent taking and follows a move',
     1,
-    '1 ada create shop/N1.json; 2 ben separate; 3 ben take t1; 4 ada edit-if-unchanged t1; 5 ada move t1 shop/N5.json; 6 ada heal; 7 ben edit-if-unchanged t1',
+    '1 ada create shop/N1.json; 5 ben separate; 6 ben take t1; 7 ada edit-if-unchanged t1; 8 ada move t1 shop/N8.json; 9 ada heal; 10 ben edit-if-unchanged t1',
   ],
   ['a backup brings the lww key back', 1, '5 ada put-lww; 6 ada back-up; 7 ada put-lww; 8 ada bring-back 6'],
   [
