@@ -388,7 +388,7 @@ The setting is saved. "ringleaf start --keep-everything" switches it on at each 
     does: 'make an invite for one device',
     options: ['access', 'expires-in-s', 'list', 'withdraw'],
     isBulk: (call) => !call.has('list') && !call.has('withdraw'),
-    harmless: ['name', 'person', 'same-person'],
+    harmless: ['name', 'person'],
     load: async () => (await import('./team-commands.ts')).invite,
   }),
   defineCommand('join', {
@@ -414,7 +414,7 @@ The setting is saved. "ringleaf start --keep-everything" switches it on at each 
   }),
   defineCommand('names', {
     does: 'show or set what this device is called, and who works at it',
-    options: ['name', 'person'],
+    options: ['name', 'person', 'same-person'],
     load: async () => (await import('./team-commands.ts')).names,
   }),
   defineCommand('leave', {
