@@ -5,10 +5,10 @@ import { BODY_FIELD } from '../../../../../main/shared/merge/body-field.ts';
 import { naturalOrder } from '../../../../../main/shared/table/natural-order.ts';
 import { shownTitle } from '../../../../../main/shared/titles.ts';
 import { mayHaveHeadings, missingColumns } from '../../../../../renderer/workspace/table/adding/first-cells.ts';
-import { filterPreset, groupPreset } from '../../../../../renderer/workspace/table/adding/presets.ts';
 import { declaredTable } from './cells/declared-table.ts';
 import { undoLast } from './saving/undo-last.ts';
 
+const { filterPreset, groupPreset } = await import('../../../../../renderer/workspace/table/adding/presets.ts');
 const { planRecords } = await import('../../../../../renderer/workspace/table/saving/new-record.ts');
 
 test('the locale decides the order of text', () => {
