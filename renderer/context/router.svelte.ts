@@ -26,12 +26,15 @@ export class Router {
   invite = $state<string | null>(null);
   /** The comment from a followed link, until its thread has shown it. */
   comment = $state.raw<CommentPlace | null>(null);
+  /** The hash that `route` was last set from. The URL is ahead of it until `hashchange` fires. */
+  #hash = window.location.hash;
 
   constructor() {
     this.#takeComment();
     this.#takeInvite();
     window.addEventListener('hashchange', () => {
-      if (!this.#takeInvite()) this.#follow(window.location.hash);
+      this.#hash = window.location.hash;
+      if (!this.#takeInvite()) this.#follow(this.#hash);
     });
   }
 
@@ -52,11 +55,12 @@ export class Router {
   /** Records the place that is shown. The URL names it while no key is open. */
   setPlace(place: Place | null): void {
     this.place = place;
-    // The URL is ahead of `route` until `hashchange` fires.
-    const route = parseRoute(window.location.hash);
+    // Replacing the URL of a pending navigation would lose the place that it names.
+    if (window.location.hash !== this.#hash) return;
+    const route = parseRoute(this.#hash);
     if (place === null || route.screen !== 'keys' || route.key !== undefined) return;
     if (route.bucket === undefined ? place.path || place.view : route.bucket === place.bucket)
-      history.replaceState(history.state, '', hrefOfPlace(place));
+      this.#replaceHash(hrefOfPlace(place));
   }
 
   #follow(hash: string): void {
@@ -77,7 +81,7 @@ export class Router {
     const id = COMMENT_QUERY.exec(window.location.hash)?.[1];
     const { bucket, key }: Pick<Route, 'screen'> & Partial<KeyName> = this.route;
     this.comment = id && bucket && key ? { bucket, key, id } : null;
-    if (this.comment !== null) history.replaceState(history.state, '', hrefOf(this.route));
+    if (this.comment !== null) this.#replaceHash(hrefOf(this.route));
   }
 
   /** Removes the invitation from the URL, so that a reload does not prompt again. The screen does not change. */
@@ -85,15 +89,20 @@ export class Router {
     const invite = inviteIn(window.location.hash);
     if (invite === null) return false;
     this.invite = invite;
-    history.replaceState(history.state, '', hrefOf(this.route));
+    this.#replaceHash(hrefOf(this.route));
     return true;
   }
 
   /** Navigates without adding a history entry. */
   replace(route: Route): void {
-    history.replaceState(history.state, '', hrefOf(route));
+    this.#replaceHash(hrefOf(route));
     this.route = route;
     untrack(() => this.setPlace(this.#placeIn(route)));
+  }
+
+  #replaceHash(hash: string): void {
+    history.replaceState(history.state, '', hash);
+    this.#hash = window.location.hash;
   }
 }
 

@@ -65,3 +65,15 @@ test('a subfolder stays open while a key opens and closes', () => {
   assert.deepEqual(visit('#/keys/b'), ['', '#/keys/b']);
   assert.deepEqual(visit('#/keys/c'), [undefined, '#/keys/c']);
 });
+
+test('a table that opens before hashchange fires does not replace the view of a link', () => {
+  const location = { hash: '#/keys' };
+  const page = Object.assign(new EventTarget(), { location });
+  const history = { replaceState: (_state: unknown, _title: string, hash: string) => (location.hash = hash) };
+  Object.assign(globalThis, { window: page, history });
+  const router = new Router();
+  location.hash = '#/keys/b?view=open';
+  router.setPlace({ bucket: 'b', view: '' });
+  page.dispatchEvent(new Event('hashchange'));
+  assert.deepEqual([router.place?.view, location.hash], ['open', '#/keys/b?view=open']);
+});
