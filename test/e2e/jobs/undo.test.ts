@@ -149,7 +149,7 @@ test('a title, a column, a view and Done are undone from another screen', TIMEOU
   await page.getByTestId('nav-activity').click();
   await page.getByTestId('home').waitFor();
 
-  await undo(page, 'Lathe');
+  await undo(page, 'Undone: Marked Lathe as done');
   await page.getByTestId('nav-due-count').waitFor();
   for (let step = 0; step < 3; step += 1) await page.keyboard.press('Control+z');
   await toast(page, 'Undone: Renamed').waitFor();
