@@ -5,9 +5,11 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { test, type TestContext } from 'node:test';
 import type { ColumnSpec, KeyName } from '../../main/contract/index.ts';
+import { writeStep } from '../../main/data/moves/writes.ts';
 import type { ExportLine } from '../../main/exchange/backup/backup-line.ts';
 import { exportLines } from '../../main/exchange/backup/transfer-export.ts';
 import { TeamLevel } from '../../main/team/level.ts';
+import { difference, withoutMarks } from '../../p2p/index.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
@@ -184,6 +186,21 @@ for (const { kind, old, now, rival, others } of KINDS) {
     await team.until(isKept(old));
   });
 }
+
+test('equal copies of a moved note become one without a common ancestor', TIMEOUT, async (t) => {
+  const { team, ada, expect } = await setUp(t, { 'a/equal': 'x', 'a/other': 'x', 'a/back': 'x' });
+  await move(ada, 'a/', 'b/');
+  await move(ada, 'b/back', 'c/back');
+  await move(ada, 'c/back', 'b/back');
+  const ports = ada.member.backend.session.moves;
+  for (const [path, text] of Object.entries({ 'b/equal': 'x', 'b/other': 'y', 'b/back': 'x' })) {
+    const { past, contentType } = (await team.run(ports.keys.read(at(path)))).siblings[0]!;
+    const step = { id: ['copy'], past: difference(past, withoutMarks(past)) };
+    await team.run(writeStep(ports, at(path), { value: Buffer.from(text), contentType }, step));
+    assert.equal((await read(ada, path)).siblings.length, 2);
+  }
+  await expect({ 'b/equal': 'x', 'b/other': 'x | y', 'b/back': 'x' });
+});
 
 test('keys and columns made on purpose under the old name stay', TIMEOUT, async (t) => {
   const { team, ada, ben, expect } = await setUp(t, { 'a/x': 'x', 'a/deleted': 'd', 'a/back': 'b' });

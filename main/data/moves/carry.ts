@@ -19,7 +19,7 @@ import {
 } from './marks.ts';
 import { isFollowedIn, type Move, type MovePorts, readMoves } from './move-log.ts';
 import { stayOf } from './origin.ts';
-import { DELETED, isLive, writeStep, type Content } from './writes.ts';
+import { DELETED, isLive, isSame, writeStep, type Content } from './writes.ts';
 
 /**
  * @param earlier The history of the old key, newest first.
@@ -180,11 +180,6 @@ function mergedOf(
   if (isSame(holder, base)) return edit;
   const merged = mayMerge ? autoMerge([holder, edit].map(mergeVersionOf), mergeVersionOf(base)) : undefined;
   return merged && { value: Buffer.from(merged.value), contentType: merged.contentType };
-}
-
-function isSame(a: Content, b: Content | undefined): boolean {
-  if (a.value === undefined || b?.value === undefined) return false;
-  return a.contentType === b.contentType && Buffer.compare(a.value, b.value) === 0;
 }
 
 /**

@@ -1,21 +1,37 @@
 /** The step that the merge scheduler runs before it merges a conflict. */
-import { MOVES_BUCKET, union, type ReadOutcome } from '../../../p2p/index.ts';
+import { MOVES_BUCKET, union, type ReadOutcome, type ReadSibling } from '../../../p2p/index.ts';
+import { MOVED } from '../../../p2p/write-id.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { alignedRead, isSameRecord, marksFor, needsAligning } from './counted.ts';
 import { followMoves, needsFollowing, type Followed } from './follow.ts';
 import { covering } from './marks.ts';
 import type { MovePorts } from './move-log.ts';
 import { resolveLog } from './rivals.ts';
-import { writeStep } from './writes.ts';
+import { FOLLOWED, isSame, RELINKED, writeStep } from './writes.ts';
 
 /** Returns `undefined` at once if neither a move nor a movement of a count is involved. */
 export function settleMoves(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<Followed> | undefined {
   if (name.bucket === MOVES_BUCKET)
     return resolveLog(ports, name.key, read).then((isDone) => ({ state: isDone ? 'several-notes' : 'waiting', read }));
-  if (!needsFollowing(read) && !needsAligning(read)) return undefined;
+  if (!needsFollowing(read) && !needsAligning(read) && !areEqualCopies(read)) return undefined;
   return followMoves(ports, name, read).then((followed) =>
-    followed.state !== 'waiting' && needsAligning(followed.read) ? addUp(ports, name, followed) : followed,
+    needsAddingUp(followed) ? addUp(ports, name, followed) : followed,
   );
+}
+
+function needsAddingUp({ state, read }: Followed): boolean {
+  const hasBase = state === 'one-note' && read.base !== undefined && read.isBaseOld !== true;
+  return state !== 'waiting' && (needsAligning(read) || (!hasBase && areEqualCopies(read)));
+}
+
+/**
+ * Whether moves wrote every sibling, with the same content. The copies of rival moves differ until their links are
+ * rewritten, and a rewrite that is concurrent with their join leaves them without a common ancestor.
+ */
+function areEqualCopies({ siblings }: ReadOutcome): boolean {
+  const isCopy = ({ writeId }: ReadSibling): boolean =>
+    [MOVED, FOLLOWED, RELINKED].some((prefix) => writeId.startsWith(prefix));
+  return siblings.length > 1 && siblings.every((one) => isCopy(one) && isSame(one, siblings[0]));
 }
 
 /** Siblings that differ only in their movements need no common ancestor, and their sum is not offered for undo. */

@@ -55,3 +55,8 @@ export function isLive({ value }: Content): boolean {
 export function isDeparture({ value, contentType }: Content): boolean {
   return value === undefined && contentType === MOVED_TYPE;
 }
+
+export function isSame(a: Content, b: Content | undefined): boolean {
+  if (a.value === undefined || b?.value === undefined) return false;
+  return a.contentType === b.contentType && Buffer.compare(a.value, b.value) === 0;
+}
