@@ -167,13 +167,8 @@ export class SchemaDraft {
       (name) => JSON.stringify(before.get(name)) !== JSON.stringify(after.get(name)),
     );
     if (changed.length === 0) return;
-    // A removed item keeps its registers, so that a later edit on another device restores all of it.
-    if (old === undefined && this.#registers.has(pathKey([list, id])))
-      for (const { path, value } of this.#registers.values())
-        if (path[0] === list && path[1] === id && value !== null) this.#write(path, null);
-    this.#write([list, id], true);
-    if (old === undefined && list === 'column')
-      this.#write([list, id, 'declared', `${this.#stampOf([list, id])}`], true);
+    if (old === undefined) this.#declare(list, id);
+    else this.#write([list, id], true);
     for (const name of changed) {
       const value = after.get(name) ?? null;
       const isInferred =
@@ -186,6 +181,15 @@ export class SchemaDraft {
     }
     if (list === 'column' && changed.some((name) => CHOICE_PROPERTIES.includes(name)))
       this.#writeChoices(old as ColumnSpec | undefined, item as ColumnSpec);
+  }
+
+  #declare(list: List, id: string): void {
+    // A removed item keeps its registers, so that a later edit on another device restores all of it.
+    if (this.#registers.has(pathKey([list, id])))
+      for (const { path, value } of this.#registers.values())
+        if (path[0] === list && path[1] === id && value !== null) this.#write(path, null);
+    this.#write([list, id], true);
+    if (list === 'column') this.#write([list, id, 'declared', `${this.#stampOf([list, id])}`], true);
   }
 
   #writeChoices(old: ColumnSpec | undefined, column: ColumnSpec): void {

@@ -27,7 +27,7 @@ import {
 } from './marks.ts';
 import { addMove, isFollowedIn, readMoves, type Move, type MovePorts } from './move-log.ts';
 import { stayOf } from './origin.ts';
-import { hasRivalDeletion } from './rival-deletions.ts';
+import { requireNoRivalDeletion } from './rival-deletions.ts';
 import { DEPARTED, isLive, writeStep, type Step } from './writes.ts';
 
 export interface MoveOptions {
@@ -44,12 +44,7 @@ export async function moveKey(
   to: KeyName,
   { folder, marks = EMPTY_CONTEXT }: MoveOptions = {},
 ): Promise<void> {
-  let [source, target] = await Promise.all([readFollowed(ports, from), ports.keys.read(to)]);
-  // The copy would replace a late deletion at the new key, which may be a deletion of this very record.
-  if (folder !== undefined && needsFollowing(target)) {
-    target = await readFollowed(ports, to);
-    source = await readFollowed(ports, from);
-  }
+  const [source, target] = await readEnds(ports, from, to, folder !== undefined);
   const begun = await unfinished(ports, from, source, target);
   if (begun !== undefined) return finish(ports, begun, source, target);
   const live = source.siblings.filter(isLive);
@@ -59,10 +54,12 @@ export async function moveKey(
   if (target.siblings.some(isLive)) throw new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken'));
   if (live.length > 1 && ports.settingsOf(to.bucket).resolution === 'lww')
     throw new ApiError('HAS_SIBLINGS', t.phrase('moveWouldDropSiblings'));
-  const here = { name: from, siblings: source.siblings };
-  for (const other of folder === undefined ? [] : [here, { name: to, siblings: target.siblings }])
-    if (await hasRivalDeletion(ports, here, other))
-      throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+  if (folder !== undefined)
+    await requireNoRivalDeletion(
+      ports,
+      { name: from, siblings: source.siblings },
+      { name: to, siblings: target.siblings },
+    );
   const context = covering(source.siblings);
   const log = logOf(from);
   const id = hashOf(
@@ -124,6 +121,19 @@ export async function hasArrived(ports: MovePorts, from: KeyName, to: KeyName): 
   const read = await ports.keys.read(to);
   const lineage = await lineageOf(ports, to, read);
   return lineage.arrivalsOf(covering(read.siblings.filter(isLive))).some(({ log }) => log === logOf(from));
+}
+
+async function readEnds(
+  ports: MovePorts,
+  from: KeyName,
+  to: KeyName,
+  withFolder: boolean,
+): Promise<readonly [ReadOutcome, ReadOutcome]> {
+  const [source, target] = await Promise.all([readFollowed(ports, from), ports.keys.read(to)]);
+  if (!withFolder || !needsFollowing(target)) return [source, target];
+  // The copy would replace a late deletion at the new key, which may be a deletion of this very record.
+  const followed = await readFollowed(ports, to);
+  return [await readFollowed(ports, from), followed];
 }
 
 /**

@@ -3,6 +3,8 @@
  * applies to both. A move that replaced it earlier would bring the record back.
  */
 import type { ReadSibling } from '../../../p2p/index.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import { t } from '../../shared/messages/errors.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { movesUpTo } from './earlier.ts';
@@ -11,16 +13,20 @@ import { isFollowedIn, type Move, type MovePorts, readLog } from './move-log.ts'
 import { knownLineage, lineageSeenBy, originsOf, staysOf } from './origin.ts';
 import { isDeparture, isLive } from './writes.ts';
 
-export interface Siblings {
+interface Siblings {
   readonly name: KeyName;
   readonly siblings: readonly ReadSibling[];
 }
 
-/**
- * Whether `other` has the deletion of a copy that is yet to be joined with a value of `source`.
- * @throws ApiError `QUORUM_UNREACHABLE` if a move away from one of the keys is still arriving.
- */
-export async function hasRivalDeletion(ports: MovePorts, source: Siblings, other: Siblings): Promise<boolean> {
+/** @throws ApiError `QUORUM_UNREACHABLE` if either key has such a deletion, or a move away from it is still arriving. */
+export async function requireNoRivalDeletion(ports: MovePorts, source: Siblings, target: Siblings): Promise<void> {
+  for (const other of [source, target])
+    if (await hasRivalDeletion(ports, source, other))
+      throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+}
+
+/** Whether `other` has the deletion of a copy that is yet to be joined with a value of `source`. */
+async function hasRivalDeletion(ports: MovePorts, source: Siblings, other: Siblings): Promise<boolean> {
   if (!isFollowedIn(ports, other.name.bucket)) return false;
   for (const deletion of other.siblings.filter((one) => !isLive(one) && !isDeparture(one)))
     for (const value of source.siblings.filter(isLive)) {

@@ -131,17 +131,11 @@ export async function exportTable(
     }
     if (siblings.length > 1) inConflict += 1;
     bytes += siblings.reduce((sum, { value }) => sum + (value?.length ?? 0), 0);
-    if (bytes > BYTES_MAX)
-      throw new ApiError('VALUE_TOO_LARGE', t.phrase('exportTooLarge', { mib: BYTES_MAX / 1024 ** 2 }));
     const { json, fields } = record;
     for (const name of fields.keys())
       if (!declared.fields.has(name) && chosen?.includes(name) !== false) columns.add(name);
     count += 1;
-    if (count >= ROWS_MAX || declared.shown.length + columns.size >= COLUMNS_MAX)
-      throw new ApiError(
-        'VALUE_TOO_LARGE',
-        t.phrase('exportTooManyCells', { rows: String(ROWS_MAX), columns: String(COLUMNS_MAX) }),
-      );
+    checkSize(count, declared.shown.length + columns.size, bytes);
     records.add([
       key,
       ...(await declared.cells(key, json, fields)),
@@ -160,6 +154,16 @@ export async function exportTable(
     ...(away.isIncomplete && { isMaybeStale: true }),
     ...away.field,
   };
+}
+
+function checkSize(rows: number, columns: number, bytes: number): void {
+  if (bytes > BYTES_MAX)
+    throw new ApiError('VALUE_TOO_LARGE', t.phrase('exportTooLarge', { mib: BYTES_MAX / 1024 ** 2 }));
+  if (rows >= ROWS_MAX || columns >= COLUMNS_MAX)
+    throw new ApiError(
+      'VALUE_TOO_LARGE',
+      t.phrase('exportTooManyCells', { rows: String(ROWS_MAX), columns: String(COLUMNS_MAX) }),
+    );
 }
 
 /**
