@@ -52,6 +52,8 @@ export type Command =
        * where one copy suffices.
        */
       readonly acceptsMiss?: boolean;
+      /** Allows `deferredContext` in the outcome. A scan needs the tokens of only a few of its keys. */
+      readonly defersToken?: boolean;
     }
   /** See `packing/packed-tokens.ts`. */
   | { readonly kind: 'pack-token'; readonly token: string }
@@ -272,6 +274,8 @@ export interface KeyState {
 export interface ReadOutcome extends KeyState {
   readonly kind: 'read';
   readonly context: string;
+  /** Computes the token, and `context` is then empty. Only with `defersToken`, and for a key without siblings. */
+  readonly deferredContext?: () => string;
   /** The siblings' latest common ancestor that any replica retains. */
   readonly base: ReadSibling | undefined;
   /** Some or all siblings share a later ancestor, so `base` is not a safe merge base. */

@@ -393,7 +393,7 @@ export class ClientRequests {
     const deadlineMs = this.#kernel.now.nowMs + timeoutMs;
     const show = (reading: Reading): void => {
       this.#parts.histories.base(ref, reading, deadlineMs, (base) =>
-        respond(toReadOutcome(this.#team, ref, reading, base)),
+        respond(toReadOutcome(this.#team, ref, reading, base, command.defersToken)),
       );
     };
     const read = (): void =>

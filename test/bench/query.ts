@@ -8,7 +8,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import type { QueryPage } from '../../main/contract/index.ts';
 import { build, PROJECT_ROOT } from '../../main/scripts/build.ts';
-import { removeDir, startMember, temporaryDir } from '../cluster/member-harness.ts';
+import { removeDir, startMember, temporaryDir, until } from '../cluster/member-harness.ts';
 import { cpuMicros, untilQuiet } from './processes.ts';
 
 const ROUNDS = 5;
@@ -65,6 +65,10 @@ for (const rows of sizes.length > 0 ? sizes : [20_000, 200_000]) {
       const puts = Array.from({ length: Math.min(BATCH_ROWS, rows - from) }, (_, at) => putOf(from + at, rows));
       await ask('POST', '/batch', { puts });
     }
+    await until(
+      'the search index is complete',
+      async () => (await member.ask('GET', '/v1/search?q=bolt')).json().complete,
+    );
     await untilQuiet(pids);
     if (isProfiled) member.child.kill('SIGUSR2');
     for (const [name, query] of Object.entries(QUERIES)) {

@@ -82,6 +82,7 @@ test('pages have each record once, and are bounded in size', TIMEOUT, async (t) 
   const descending = await allPages(ada, { sort: 'n,-key', fields: 'late', limit: 70 });
   assert.deepEqual(descending.flat(), ['z', ...[0, 1, 2].flatMap((n) => having(n).reverse())]);
   const late = await query(ada, { where: 'Late = 1' });
+  assert.equal(late.records[0]?.context, (await ada.call('get', { bucket, key: 'z' })).context);
   assert.deepEqual([keysOf(late), codesOf(late)], [['z'], ['FORMULA_ERROR']]);
   assert.equal((await query(ada, { fields: 'late', limit: 1 })).records.length, 1);
 

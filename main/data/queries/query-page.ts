@@ -9,7 +9,7 @@ import { inserted } from '../../shared/table/row-order.ts';
 import { rowOf, valueIn, type TableRow } from '../../shared/table/rows.ts';
 import { readSchema } from '../columns/schemas.ts';
 import { readPersonResolver } from '../people/people.ts';
-import { readRow, scanRows } from '../records/record-rows.ts';
+import { readRow, type ScannedRecord, scanRows } from '../records/record-rows.ts';
 import { criteriaOf, type Criteria } from './criteria.ts';
 import { comparatorOf, fromCursor, toCursor } from './ranking.ts';
 import { Selection, type Caller, type Match } from './selection.ts';
@@ -33,35 +33,56 @@ export async function queryRecords(engine: Engine, params: Params<'queryRecords'
   const isSorted = orders.length > 0;
   const start = isSorted ? undefined : after?.key;
   const compare = isSorted ? comparatorOf(orders) : () => -1;
-  let page: readonly Match[] = [];
-  let chars = 0;
-  /** The first row behind the page. */
-  let bound: Match | undefined;
+  const page = new Page(limit, compare);
   for await (const matches of selection.matches(() => reader.scan(bucket, start))) {
-    for (const match of matches) {
-      if ((bound && compare(bound, match) < 0) || (isSorted && after && compare(after, match) >= 0)) continue;
-      page = inserted(page, match, compare);
-      chars += match.row.text?.length ?? 0;
-      for (; page.length > limit || (chars > PAGE_CHARS && page.length > 1); page = page.slice(0, -1)) {
-        bound = page.at(-1);
-        chars -= bound?.row.text?.length ?? 0;
-      }
-    }
-    if (!isSorted && bound !== undefined && (selection.hasAllColumns || start !== undefined)) break;
+    for (const match of matches) if (!isSorted || after === undefined || compare(after, match) < 0) page.add(match);
+    if (!isSorted && page.isFull && (selection.hasAllColumns || start !== undefined)) break;
   }
-  await selection.requireColumns(start === undefined && reader.partial.size === 0 && reader.unreadable === undefined);
-  const records = await recordsOf(page, criteria, selection);
-  const last = bound !== undefined || records.length < page.length ? page[records.length - 1] : undefined;
-  const { warnings } = selection;
-  if (reader.unreadable !== undefined) warnings.set('UNREADABLE', t('unreadable', reader.unreadable));
-  if (reader.isMaybeStale) warnings.set('MAYBE_STALE', t('maybeStale'));
-  if (selection.sources.hasLeftOut) warnings.set('CELLS_LEFT_OUT', t('cellsLeftOut'));
+  await selection.requireColumns(start === undefined && reader.isComplete);
+  const records = await recordsOf(page.matches, criteria, selection);
+  const last = page.isFull || records.length < page.matches.length ? page.matches[records.length - 1] : undefined;
   return {
     records,
     ...(last && { next: toCursor(orders, last) }),
     ...(reader.partial.size > 0 && { partial: [...reader.partial].sort((a, b) => a - b) }),
-    warnings: Array.from(warnings, ([code, message]) => ({ code, message })),
+    warnings: warningsOf(selection, reader),
   };
+}
+
+/** Keeps the first of the added matches, in order. */
+class Page {
+  matches: readonly Match[] = [];
+  readonly #limit: number;
+  readonly #compare: (a: Match, b: Match) => number;
+  #chars = 0;
+  /** The first row behind the page. */
+  #bound: Match | undefined;
+
+  constructor(limit: number, compare: (a: Match, b: Match) => number) {
+    [this.#limit, this.#compare] = [limit, compare];
+  }
+
+  get isFull(): boolean {
+    return this.#bound !== undefined;
+  }
+
+  add(match: Match): void {
+    if (this.#bound !== undefined && this.#compare(this.#bound, match) < 0) return;
+    this.matches = inserted(this.matches, match, this.#compare);
+    this.#chars += match.row.text?.length ?? 0;
+    while (this.matches.length > this.#limit || (this.#chars > PAGE_CHARS && this.matches.length > 1)) {
+      this.#bound = this.matches.at(-1);
+      this.#chars -= this.#bound?.row.text?.length ?? 0;
+      this.matches = this.matches.slice(0, -1);
+    }
+  }
+}
+
+function warningsOf({ warnings, sources }: Selection, reader: RowReader): QueryPage['warnings'] {
+  if (reader.unreadable !== undefined) warnings.set('UNREADABLE', t('unreadable', reader.unreadable));
+  if (reader.isMaybeStale) warnings.set('MAYBE_STALE', t('maybeStale'));
+  if (sources.hasLeftOut) warnings.set('CELLS_LEFT_OUT', t('cellsLeftOut'));
+  return Array.from(warnings, ([code, message]) => ({ code, message }));
 }
 
 /** Returns the leading records that fit into a page. */
@@ -72,7 +93,7 @@ async function recordsOf(page: readonly Match[], criteria: Criteria, selection: 
   for (let chars = 0; records.length < page.length && chars < PAGE_CHARS;) {
     const some = page.slice(records.length, records.length + VALUES_AT_ONCE);
     const read = await sources.evaluateEach(some, ({ record, row }) => ({ ...record, cells: cellsOf(row) }));
-    for (const { key, context, siblings, cells } of read) {
+    for (const { key, context, deferredContext, siblings, cells } of read) {
       // Without a prototype, `packTokens` does not mistake a field named `context` for a token.
       const values = Object.create(null) as Record<string, unknown>;
       for (const [field, value] of cells) {
@@ -80,7 +101,7 @@ async function recordsOf(page: readonly Match[], criteria: Criteria, selection: 
         if (value !== undefined) values[field] = value instanceof FormulaError ? null : value;
       }
       chars += JSON.stringify(values).length;
-      records.push({ key, values, context, siblings });
+      records.push({ key, values, context: deferredContext?.() ?? context, siblings });
     }
   }
   return records;
@@ -117,7 +138,11 @@ class RowReader implements RecordReader {
     [this.#engine, this.person] = [inBatches(engine), person];
   }
 
-  async *scan(bucket: string, after?: string, onGap?: () => void): AsyncGenerator<readonly RecordRow[], void> {
+  get isComplete(): boolean {
+    return this.partial.size === 0 && this.unreadable === undefined;
+  }
+
+  async *scan(bucket: string, after?: string, onGap?: () => void): AsyncGenerator<readonly ScannedRecord[], void> {
     for await (const { rows, partial, isMaybeStale } of scanRows(this.#engine, bucket, after)) {
       for (const partition of partial) this.partial.add(partition);
       this.isMaybeStale ||= isMaybeStale;

@@ -1,7 +1,7 @@
 /** Filters a stream of records and computes their sort positions, with the table code of the window. */
 import type { Engine } from '../../base/engine/engine.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import type { ColumnSpec, QueryWarning, RecordRow } from '../../contract/index.ts';
+import type { ColumnSpec, QueryWarning } from '../../contract/index.ts';
 import { titleColumn } from '../../shared/columns/roles.ts';
 import { FormulaError } from '../../shared/formula/formula-error.ts';
 import type { FormulaRecord } from '../../shared/formula/formulas.ts';
@@ -21,6 +21,7 @@ import { computedTextOf, declaredColumn } from '../../shared/table/declared-colu
 import { sortPosition } from '../../shared/table/row-order.ts';
 import { looseRowMatcherOf, matcherOf, NAME_COLUMN, rowOf, type TableRow } from '../../shared/table/rows.ts';
 import { badFormula, KEY_ORDER, unknownColumn, type Criteria } from './criteria.ts';
+import type { ScannedRecord } from '../records/record-rows.ts';
 import type { Ranked } from './ranking.ts';
 import { TableSources, type MayRead, type RecordReader } from './table-sources.ts';
 
@@ -32,7 +33,7 @@ export interface Caller {
 }
 
 interface ScannedRow {
-  readonly record: RecordRow;
+  readonly record: ScannedRecord;
   readonly row: TableRow;
 }
 
@@ -42,7 +43,7 @@ export interface Match extends Ranked, ScannedRow {}
 type Judge = (scanned: ScannedRow) => Match | FormulaError | boolean;
 
 /** Reads the bucket's records in the order of their keys. It may be called twice. */
-type Scan = () => AsyncIterable<readonly RecordRow[]>;
+type Scan = () => AsyncIterable<readonly ScannedRecord[]>;
 
 /** `where` is compiled as one more formula column, under a name that nobody gives a column. */
 const WHERE = '\0where';

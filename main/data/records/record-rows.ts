@@ -4,7 +4,7 @@
  */
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import type { IndexEntry } from '../../../p2p/index.ts';
+import type { IndexEntry, ReadOutcome } from '../../../p2p/index.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import type { KeyName, KeyPage, RecordPage, RecordRow } from '../../contract/index.ts';
@@ -23,6 +23,8 @@ export interface Listed {
   readonly next: string | undefined;
   readonly partial: NonNullable<KeyPage['partial']>;
 }
+
+export type ScannedRecord = RecordRow & Pick<ReadOutcome, 'deferredContext'>;
 
 export async function recordPage(
   engine: Engine,
@@ -52,7 +54,9 @@ export async function* scanRows(
   engine: Engine,
   bucket: string,
   after: string | undefined,
-): AsyncGenerator<Pick<Listed, 'partial'> & { readonly rows: readonly RecordRow[]; readonly isMaybeStale: boolean }> {
+): AsyncGenerator<
+  Pick<Listed, 'partial'> & { readonly rows: readonly ScannedRecord[]; readonly isMaybeStale: boolean }
+> {
   for await (const page of listPages(engine, {
     bucket,
     prefix: '',
@@ -63,7 +67,7 @@ export async function* scanRows(
     const records = page.entries.filter(({ contentType }) => isJsonType(contentType));
     if (records.length === 0) yield { ...gaps, rows: [] };
     for (const group of groupsOf(records, ({ size }) => size))
-      yield { ...gaps, rows: await readSized(engine, bucket, group) };
+      yield { ...gaps, rows: await readSized(engine, bucket, group, true) };
   }
 }
 
@@ -71,11 +75,12 @@ async function readSized(
   engine: Engine,
   bucket: string,
   entries: readonly Pick<IndexEntry, 'key' | 'size'>[],
-): Promise<readonly RecordRow[]> {
+  defersToken = false,
+): Promise<readonly ScannedRecord[]> {
   const batched = inBatches(engine);
-  const rows: RecordRow[] = [];
+  const rows: ScannedRecord[] = [];
   for (const group of groupsOf(entries, ({ size }) => size)) {
-    const read = await Promise.all(group.map(({ key }) => readRow(batched, { bucket, key })));
+    const read = await Promise.all(group.map(({ key }) => readRow(batched, { bucket, key }, defersToken)));
     rows.push(...read.filter((row) => row !== undefined));
   }
   return rows;
@@ -91,22 +96,22 @@ function fitting(entries: Listed['entries']): number {
 }
 
 /** Returns `undefined` if the key is deleted or does not hold JSON. */
-export async function readRow(engine: Engine, name: KeyName): Promise<RecordRow | undefined> {
+export async function readRow(engine: Engine, name: KeyName, defersToken = false): Promise<ScannedRecord | undefined> {
+  const { bucket, key } = name;
   // Read locally if the bucket is on every device. Otherwise each row would query up to fifty members.
-  const get = { kind: 'get', ...name, isHere: engine.bucketSettings(name.bucket).n === 'all' } as const;
+  const get = { kind: 'get', bucket, key, isHere: engine.bucketSettings(bucket).n === 'all', defersToken } as const;
   const stored =
     (await unlessUnreachable(expectWithRetry(engine, get, 'read'))) ??
     (await unlessUnreachable(expectWithRetry(engine, { ...get, r: 'one' }, 'read')));
-  const { key } = name;
   if (stored === undefined) return { key, context: '', siblings: 1 };
   const read = stored.siblings.length > 1 ? await withCounts(engine, name, stored) : stored;
   // The context covers the move's deletion, so an edit of this row would create a second record.
-  if (await isLateEdit(movePortsOf(engine), name, read)) return undefined;
+  if (read.siblings.length > 1 && (await isLateEdit(movePortsOf(engine), name, read))) return undefined;
   const living = read.siblings.filter(({ value }) => value !== undefined);
   const newest = living.toSorted((a, b) => a.writtenAt - b.writtenAt).at(-1);
   if (newest?.value === undefined || !isJsonType(newest.contentType)) return undefined;
   const { value, encoding } = encodeValue(newest.value);
-  return encoding === 'base64'
-    ? undefined
-    : { key, text: value, context: read.context, siblings: read.siblings.length };
+  if (encoding === 'base64') return undefined;
+  const { context, deferredContext } = read;
+  return { key, text: value, context, siblings: read.siblings.length, ...(deferredContext && { deferredContext }) };
 }

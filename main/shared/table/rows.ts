@@ -36,11 +36,12 @@ export interface Order {
 export const BY_NAME: Order = { column: NAME_COLUMN, isDown: false };
 
 /** Returns `undefined` if the JSON is not a record, such as an array or an object with duplicate names. */
-export function rowOf({ key, text, context, siblings }: RecordRow): TableRow | undefined {
+export function rowOf(record: RecordRow): TableRow | undefined {
+  const { key, text, context, siblings } = record;
   const plain = { key, text, context, inConflict: siblings > 1 };
   if (text === undefined) return { ...plain, values: {}, fields: new Map(), sought: folded(withSlashes(key)) };
   const flat = readFlat(text);
-  if (flat !== undefined) return new FlatRow({ ...plain, text }, flat);
+  if (flat !== undefined) return new FlatRow(record, text, flat);
   const fields = fieldsIn(text);
   if (fields === undefined) return undefined;
   const words = [...fields.values()].map((field) => searchText(field.text, formatField(field)));
@@ -52,33 +53,33 @@ export function rowOf({ key, text, context, siblings }: RecordRow): TableRow | u
   };
 }
 
-/** The common case: a record without nesting, duplicate names or escapes. */
-interface Flat {
-  readonly values: Values;
-  /** The searchable text of each cell. */
-  readonly words: readonly string[];
-}
-
-/** Builds `fields` on first use, because most of a table's thousands of rows are never displayed. */
+/**
+ * The common case: a record without nesting, duplicate names or escapes. It builds `fields` and `sought` on first use,
+ * because most of a table's thousands of rows are never displayed, and most tables are never searched.
+ */
 class FlatRow implements TableRow {
   readonly key: string;
   readonly text: string;
   readonly context: string;
   readonly inConflict: boolean;
   readonly values: Values;
-  readonly sought: string;
   #fields: ReadonlyMap<string, RecordField> | undefined;
+  #sought: string | undefined;
 
-  constructor(
-    { key, text, context, inConflict }: Pick<TableRow, 'key' | 'context' | 'inConflict'> & { readonly text: string },
-    { values, words }: Flat,
-  ) {
-    [this.key, this.text, this.context, this.inConflict, this.values] = [key, text, context, inConflict, values];
-    this.sought = folded([withSlashes(key), ...words].join('\n'));
+  constructor({ key, context, siblings }: RecordRow, text: string, values: Values) {
+    this.key = key;
+    this.text = text;
+    this.context = context;
+    this.inConflict = siblings > 1;
+    this.values = values;
   }
 
   get fields(): ReadonlyMap<string, RecordField> {
     return (this.#fields ??= fieldsIn(this.text) ?? new Map<string, RecordField>());
+  }
+
+  get sought(): string {
+    return (this.#sought ??= folded([withSlashes(this.key), ...flatWords(this.text, this.values)].join('\n')));
   }
 }
 
@@ -88,24 +89,32 @@ const WRITTEN = /\s*:\s*([^\s,}]+)/y;
 /**
  * A fast path with `JSON.parse`, twenty times as fast as `parseSource`. Returns `undefined` if the record is not flat.
  */
-function readFlat(text: string): Flat | undefined {
+function readFlat(text: string): Values | undefined {
   if (text.includes('\\')) return undefined;
   const values = parsedObject(text);
   if (values === undefined) return undefined;
+  for (const name of Object.keys(values)) {
+    const quoted = `"${name}"`;
+    // The name occurs twice, as a duplicate field or as a value.
+    if (text.includes(quoted, text.indexOf(quoted) + 1)) return undefined;
+    if (typeof values[name] === 'object' && values[name] !== null) return undefined;
+  }
+  return values;
+}
+
+/** The searchable text of each cell of a flat record. */
+function flatWords(text: string, values: Values): readonly string[] {
   const words: string[] = [];
   for (const [name, value] of Object.entries(values)) {
-    const quoted = `"${name}"`;
-    const at = text.indexOf(quoted);
-    // The name occurs twice, as a duplicate field or as a value.
-    if (text.includes(quoted, at + 1)) return undefined;
     if (typeof value === 'string') words.push(searchText(value, formatValue(value)));
     else if (typeof value === 'boolean') words.push(formatValue(value));
     else if (typeof value === 'number') {
-      WRITTEN.lastIndex = at + quoted.length;
+      const quoted = `"${name}"`;
+      WRITTEN.lastIndex = text.indexOf(quoted) + quoted.length;
       words.push(WRITTEN.exec(text)?.[1] ?? '');
-    } else if (value !== null) return undefined;
+    }
   }
-  return { values, words };
+  return words;
 }
 
 function parsedObject(text: string): Values | undefined {
