@@ -36,9 +36,12 @@ test('every call and route declares the access that it needs', () => {
     'invite',
     'limitFiles',
     'openDoor',
+    'removeExpiry',
     'removeMember',
     'removeMembers',
+    'runExpiry',
     'setAccess',
+    'setExpiry',
     'setMembersAccess',
   ]);
 });
