@@ -5,6 +5,7 @@ import { autoMerge } from '../../shared/merge/auto-merge.ts';
 import { mergeVersionOf } from '../../base/formats/values.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { aligned, counted, type Counted, isSameRecord, marksIn } from './counted.ts';
+import { sharedVersions } from './deleted.ts';
 import { homeAfter, type Home } from './lineage.ts';
 import {
   arrivalMark,
@@ -57,7 +58,7 @@ export async function carry(
       await writeStep(ports, home.name, DELETED, { id: [...id, context], context, past });
       return 'written';
     }
-    if (beatsRival(deletion, move, home) && edit.origin === 'moved' && isSame(edit, base)) return 'there';
+    if (beatsRival(deletion, move, home) && (await isUnchangedCopy(ports, move, edit, base))) return 'there';
   }
   if ((await mergeInto(ports, home, holders, { late, shared, id, marks })) !== undefined) return 'written';
   // A sibling would replace the note there, so the conflict stays at the old key.
@@ -110,6 +111,16 @@ async function mergeInto(
 /** Whether a deletion also applies to the unchanged copy that a rival move has made. */
 function beatsRival({ past }: ReadSibling, { fork }: Move, { arrival }: Home): boolean {
   return fork !== undefined && (fork.withFolder?.from === true || hasLeftTeam(past, stayOf(arrival)));
+}
+
+async function isUnchangedCopy(
+  ports: MovePorts,
+  move: Move,
+  edit: ReadSibling,
+  base: ReadSibling | undefined,
+): Promise<boolean> {
+  if (edit.origin !== 'moved') return false;
+  return (base === undefined ? await sharedVersions(ports, move) : [base]).some((one) => isSame(edit, one));
 }
 
 /** The latest ancestor of the edit that the new key already contains; `undefined` unless it is certain. */

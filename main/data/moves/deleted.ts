@@ -30,7 +30,7 @@ import {
   logOf,
   otherTeamMark,
 } from './marks.ts';
-import { addMove, isFollowedIn, type Move, type MovePorts } from './move-log.ts';
+import { addMove, isFollowedIn, type Move, type MovePorts, readMoves } from './move-log.ts';
 import { hasDeleted, originsOf, sharesStay, stayOf, staysOf } from './origin.ts';
 import { unusedKey } from './unused-key.ts';
 import { DELETED, DEPARTED, FOLLOWED, isDeparture, isLive, RELINKED, writeStep } from './writes.ts';
@@ -184,10 +184,28 @@ function hasSeenMoved({ past }: ReadSibling, { versions }: Move): boolean {
   return versions.length > 0 && versions.every((dot) => covers(past, dotOf(dot)));
 }
 
-/** The versions that both copies of a record had before rival moves parted them. */
-async function sharedVersions(ports: MovePorts, { fork }: Move): Promise<readonly ReadSibling[]> {
+/**
+ * The versions that both copies of a record had before rival moves parted them. Emptying the Trash on one side erases
+ * them at the old key. The copy that a rival move has made then stands in for the version that it moved.
+ */
+export async function sharedVersions(ports: MovePorts, { fork }: Move): Promise<readonly ReadSibling[]> {
   if (fork === undefined) return [];
-  return (await ports.keys.history(fork.at)).versions.filter(({ dot }) => covers(fork.context, dotOf(dot)));
+  const isShared = (dot: string): boolean => covers(fork.context, dotOf(dot));
+  const kept = (await ports.keys.history(fork.at)).versions.filter(({ dot }) => isShared(dot));
+  const isErased = (dot: string): boolean => isShared(dot) && !kept.some((one) => one.dot === dot);
+  const rivals = (await readMoves(ports, logOf(fork.at))).filter(
+    ({ id, versions }) => (id === fork.rivals?.from || id === fork.rivals?.to) && versions.every(isErased),
+  );
+  return [...kept, ...(await Promise.all(rivals.map((move) => copiesBy(ports, move)))).flat()];
+}
+
+async function copiesBy(ports: MovePorts, { to, arrival }: Move): Promise<readonly ReadSibling[]> {
+  const history = await ports.keys.history(to);
+  const lineage = await lineageOf(ports, to, history);
+  if (!lineage.isComplete) return [];
+  return [...history.siblings, ...history.versions].filter(
+    (one) => isLive(one) && one.origin === 'moved' && lineage.hasArrival(one.past, arrival),
+  );
 }
 
 /** Whether `deletion` has ended another record than those that have a value at its key, so that it is no conflict. */

@@ -4,6 +4,7 @@
  * and a late edit of the deleted note that it has replaced goes to the Trash.
  */
 import {
+  covers,
   EMPTY_CONTEXT,
   union,
   unionOf,
@@ -12,11 +13,21 @@ import {
   type ReadSibling,
 } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
+import { isSameKey } from '../../shared/same-key.ts';
 import { carry } from './carry.ts';
 import { aligned, counted, marksFor } from './counted.ts';
 import { carryDeletions, isOtherDeletion, moveDeleted } from './deleted.ts';
 import { lineageOf, type Lineage } from './lineage.ts';
-import { arrivalsIn, closingMarks, covering, departureMark, departuresIn, hasOpenDeletion, isEnded } from './marks.ts';
+import {
+  arrivalsIn,
+  closingMarks,
+  covering,
+  departureMark,
+  departuresIn,
+  dotOf,
+  hasOpenDeletion,
+  isEnded,
+} from './marks.ts';
 import type { Move, MovePorts } from './move-log.ts';
 import { isDisplaced, marksToKeep } from './origin.ts';
 import { type Content, DEPARTED, isDeparture, isLive, writeStep } from './writes.ts';
@@ -67,6 +78,7 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
     if (move !== undefined) late.set(sibling, move);
   }
   if (!(await carryDeletions(ports, lineage, siblings, versions))) return 'waiting';
+  if (await isOutdated(ports, name, lineage, siblings)) return 'changed';
   const displaced = siblings.find((one) => !late.has(one) && isDisplaced(lineage, one, siblings));
   if (displaced !== undefined) {
     await moveDeleted(ports, name, await counted(ports, name, displaced), displaced.past);
@@ -99,6 +111,21 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
     isCopy: next.content === keeper,
   });
   return 'changed';
+}
+
+/**
+ * Whether the key has changed since `siblings` were read. If rival copies have met at this key, their join carries a
+ * deletion to this very key. Writing the deleted sibling again would bring the record back.
+ */
+async function isOutdated(
+  ports: MovePorts,
+  name: KeyName,
+  lineage: Lineage,
+  siblings: readonly ReadSibling[],
+): Promise<boolean> {
+  if (!lineage.moves.some(({ to }) => isSameKey(to, name))) return false;
+  const known = covering(siblings);
+  return (await ports.keys.read(name)).siblings.some(({ dot }) => !covers(known, dotOf(dot)));
 }
 
 /** A deletion that is written again stays open. Closed and marked anew, it would count as a second deletion. */

@@ -263,6 +263,26 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     1,
     '1 ada create shop/N1.json; 5 ben separate; 6 ben take t1; 7 ada edit-if-unchanged t1; 8 ada move t1 shop/N8.json; 9 ada heal; 10 ben edit-if-unchanged t1',
   ],
+  [
+    'the deletion of a copy beats the losing rival copy after the Trash is emptied',
+    21,
+    '4 ben create shop/N4.json; 8 ben separate; 13 ada move-bucket shop/ attic/; 14 ben move-bucket shop/ office/; 26 ada move t4 attic/N26.json; 31 ada delete t4; 36 ada empty-trash',
+  ],
+  [
+    'the deletion of a copy beats the winning rival copy after the Trash is emptied',
+    21,
+    '4 ben create shop/N4.json; 8 ben separate; 13 ada move-bucket shop/ attic/; 14 ben move-bucket shop/ office/; 15 ben move-bucket office/ yard/; 31 ada delete t4; 36 ada empty-trash',
+  ],
+  [
+    'an edit of a rival copy survives a deletion and the emptying of the Trash',
+    21,
+    '4 ben create shop/N4.md; 8 ben separate; 13 ada move-bucket shop/ attic/; 14 ben move-bucket shop/ office/; 15 ben edit t4; 16 ben move-bucket office/ yard/; 31 ada delete t4; 36 ada empty-trash',
+  ],
+  [
+    'a move to another team beats rival copies that have met at one key',
+    14,
+    '2 dan create office/N2.json; 5 ben move-bucket office/ yard/; 7 ben separate; 9 ada separate; 10 cleo move-bucket yard/ attic/; 17 cleo undo 10; 18 cleo separate; 19 ben move-bucket yard/ office/; 21 ada move-to-team t2; 30 cleo move-bucket yard/ office/; 32 ben separate; 33 dan separate ben',
+  ],
   ['a backup brings the lww key back', 1, '5 ada put-lww; 6 ada back-up; 7 ada put-lww; 8 ada bring-back 6'],
   [
     'a rival copy that has met the winner at one key takes no edit from it',
