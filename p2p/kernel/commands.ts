@@ -52,9 +52,9 @@ export type Command =
        * where one copy suffices.
        */
       readonly acceptsMiss?: boolean;
-      /** Allows `deferredContext` in the outcome. A scan needs the tokens of only a few of its keys. */
-      readonly defersToken?: boolean;
     }
+  /** See `reads/scan.ts`. */
+  | { readonly kind: 'scan'; readonly bucket: BucketName; readonly keys: readonly string[] }
   /** See `packing/packed-tokens.ts`. */
   | { readonly kind: 'pack-token'; readonly token: string }
   | { readonly kind: 'expand-token'; readonly token: string }
@@ -274,8 +274,6 @@ export interface KeyState {
 export interface ReadOutcome extends KeyState {
   readonly kind: 'read';
   readonly context: string;
-  /** Computes the token, and `context` is then empty. Only with `defersToken`, and for a key without siblings. */
-  readonly deferredContext?: () => string;
   /** The siblings' latest common ancestor that any replica retains. */
   readonly base: ReadSibling | undefined;
   /** Some or all siblings share a later ancestor, so `base` is not a safe merge base. */
@@ -292,6 +290,13 @@ export interface ReadOutcome extends KeyState {
   readonly isMaybeStale: boolean;
   /** The offline owners that may have a later write. */
   readonly away?: readonly MemberId[];
+}
+
+export interface ScannedValue {
+  readonly value: Uint8Array;
+  readonly contentType: string;
+  /** Computes the context token of this read. */
+  readonly token: () => string;
 }
 
 export interface MergeRound {
@@ -452,6 +457,8 @@ export interface RepairOutcome {
 
 export type Outcome =
   | ReadOutcome
+  /** In the order of the keys. A key without an entry needs a `get`. */
+  | { readonly kind: 'scanned'; readonly values: readonly (ScannedValue | undefined)[] }
   | WriteOutcome
   | ListOutcome
   | ConflictsOutcome

@@ -42,6 +42,7 @@ import type { Reading } from '../reads/get-request.ts';
 import { readOwnCopy } from '../reads/own-copy.ts';
 import { PlacementLookup } from '../reads/placement-lookup.ts';
 import { toReadOutcome } from '../reads/read-outcome.ts';
+import { scan } from '../reads/scan.ts';
 import type { AntiEntropy } from '../repair/anti-entropy.ts';
 import { repairNow } from '../repair/repair-now.ts';
 import { forgetVersions } from '../replica/forget-versions.ts';
@@ -216,6 +217,8 @@ export class ClientRequests {
     switch (command.kind) {
       case 'get':
         return this.#get(command, respond);
+      case 'scan':
+        return scan({ kernel: this.#kernel, team: this.#team, fencing: this.#fencing }, this.#parts, command, respond);
       case 'put':
         return this.#put(command, respond);
       case 'pack-token':
@@ -393,7 +396,7 @@ export class ClientRequests {
     const deadlineMs = this.#kernel.now.nowMs + timeoutMs;
     const show = (reading: Reading): void => {
       this.#parts.histories.base(ref, reading, deadlineMs, (base) =>
-        respond(toReadOutcome(this.#team, ref, reading, base, command.defersToken)),
+        respond(toReadOutcome(this.#team, ref, reading, base)),
       );
     };
     const read = (): void =>

@@ -13,18 +13,10 @@ import type { Reading } from './get-request.ts';
 import { originOf } from '../write-id.ts';
 
 /** @param base The siblings' merge base, if known. */
-export function toReadOutcome(
-  team: TeamState,
-  ref: KeyRef,
-  reading: Reading,
-  base: Base | undefined,
-  defersToken = false,
-): ReadOutcome {
-  const isDeferred = defersToken && reading.object.siblings.length === 1;
+export function toReadOutcome(team: TeamState, ref: KeyRef, reading: Reading, base: Base | undefined): ReadOutcome {
   return {
     kind: 'read',
-    context: isDeferred ? '' : tokenOfReading(team, ref, reading),
-    ...(isDeferred && { deferredContext: () => tokenOfReading(team, ref, reading) }),
+    context: tokenOfReading(team, ref, reading),
     ...stateOf(reading.object),
     base: base && readSibling(base.version),
     ...(base?.isOld === true && { isBaseOld: true }),

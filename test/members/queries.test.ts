@@ -153,10 +153,12 @@ test('a record with siblings has its newest values, and an unreadable one is rep
   assert.deepEqual({ ...record, values: { ...record?.values } }, { key: 'a', values: { n: 3 }, context, siblings: 2 });
 
   const engine = engineOf(ada);
-  const execute: typeof engine.execute = (command) =>
-    command.kind === 'get' && command.key === 'b'
+  const execute: typeof engine.execute = (command) => {
+    if (command.kind === 'scan') return Promise.resolve({ kind: 'scanned', values: [] });
+    return command.kind === 'get' && command.key === 'b'
       ? Promise.resolve({ kind: 'unreachable', needed: 1, acks: 0, durable: 0 })
       : engine.execute(command);
+  };
   const page = await team.run(queryRecords({ ...engine, execute }, { bucket }, { me: null }));
   assert.deepEqual([keysOf(page), codesOf(page)], [['a'], ['UNREADABLE']]);
   assert.match(page.warnings[0]?.message ?? '', /“b”/);

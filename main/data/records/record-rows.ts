@@ -4,7 +4,7 @@
  */
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import type { IndexEntry, ReadOutcome } from '../../../p2p/index.ts';
+import type { IndexEntry, ReadSibling } from '../../../p2p/index.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import type { KeyName, KeyPage, RecordPage, RecordRow } from '../../contract/index.ts';
@@ -24,7 +24,10 @@ export interface Listed {
   readonly partial: NonNullable<KeyPage['partial']>;
 }
 
-export type ScannedRecord = RecordRow & Pick<ReadOutcome, 'deferredContext'>;
+export interface ScannedRecord extends RecordRow {
+  /** Computes the token, and `context` is then empty. A scan needs the tokens of only a few of its rows. */
+  readonly deferredContext?: () => string;
+}
 
 export async function recordPage(
   engine: Engine,
@@ -67,20 +70,32 @@ export async function* scanRows(
     const records = page.entries.filter(({ contentType }) => isJsonType(contentType));
     if (records.length === 0) yield { ...gaps, rows: [] };
     for (const group of groupsOf(records, ({ size }) => size))
-      yield { ...gaps, rows: await readSized(engine, bucket, group, true) };
+      yield { ...gaps, rows: await scanGroup(engine, bucket, group) };
   }
+}
+
+async function scanGroup(engine: Engine, bucket: string, group: Listed['entries']): Promise<readonly ScannedRecord[]> {
+  const keys = group.map(({ key }) => key);
+  const { values } = await expectWithRetry(engine, { kind: 'scan', bucket, keys }, 'scanned');
+  const others = group.filter((_, at) => values[at] === undefined);
+  const read = new Map((await readSized(engine, bucket, others)).map((row) => [row.key, row]));
+  return keys.flatMap((key, at): ScannedRecord | [] => {
+    const scanned = values[at];
+    if (scanned === undefined) return read.get(key) ?? [];
+    const text = jsonOf(scanned);
+    return text === undefined ? [] : { key, text, context: '', siblings: 1, deferredContext: scanned.token };
+  });
 }
 
 async function readSized(
   engine: Engine,
   bucket: string,
   entries: readonly Pick<IndexEntry, 'key' | 'size'>[],
-  defersToken = false,
-): Promise<readonly ScannedRecord[]> {
+): Promise<readonly RecordRow[]> {
   const batched = inBatches(engine);
-  const rows: ScannedRecord[] = [];
+  const rows: RecordRow[] = [];
   for (const group of groupsOf(entries, ({ size }) => size)) {
-    const read = await Promise.all(group.map(({ key }) => readRow(batched, { bucket, key }, defersToken)));
+    const read = await Promise.all(group.map(({ key }) => readRow(batched, { bucket, key })));
     rows.push(...read.filter((row) => row !== undefined));
   }
   return rows;
@@ -96,10 +111,10 @@ function fitting(entries: Listed['entries']): number {
 }
 
 /** Returns `undefined` if the key is deleted or does not hold JSON. */
-export async function readRow(engine: Engine, name: KeyName, defersToken = false): Promise<ScannedRecord | undefined> {
+export async function readRow(engine: Engine, name: KeyName): Promise<RecordRow | undefined> {
   const { bucket, key } = name;
   // Read locally if the bucket is on every device. Otherwise each row would query up to fifty members.
-  const get = { kind: 'get', bucket, key, isHere: engine.bucketSettings(bucket).n === 'all', defersToken } as const;
+  const get = { kind: 'get', bucket, key, isHere: engine.bucketSettings(bucket).n === 'all' } as const;
   const stored =
     (await unlessUnreachable(expectWithRetry(engine, get, 'read'))) ??
     (await unlessUnreachable(expectWithRetry(engine, { ...get, r: 'one' }, 'read')));
@@ -109,9 +124,12 @@ export async function readRow(engine: Engine, name: KeyName, defersToken = false
   if (read.siblings.length > 1 && (await isLateEdit(movePortsOf(engine), name, read))) return undefined;
   const living = read.siblings.filter(({ value }) => value !== undefined);
   const newest = living.toSorted((a, b) => a.writtenAt - b.writtenAt).at(-1);
-  if (newest?.value === undefined || !isJsonType(newest.contentType)) return undefined;
-  const { value, encoding } = encodeValue(newest.value);
-  if (encoding === 'base64') return undefined;
-  const { context, deferredContext } = read;
-  return { key, text: value, context, siblings: read.siblings.length, ...(deferredContext && { deferredContext }) };
+  const text = newest && jsonOf(newest);
+  return text === undefined ? undefined : { key, text, context: read.context, siblings: read.siblings.length };
+}
+
+function jsonOf({ value: bytes, contentType }: Pick<ReadSibling, 'value' | 'contentType'>): string | undefined {
+  if (bytes === undefined || !isJsonType(contentType)) return undefined;
+  const { value, encoding } = encodeValue(bytes);
+  return encoding === 'utf8' ? value : undefined;
 }
