@@ -9,7 +9,6 @@
  *
  *     --rounds 5
  *     --only ringleaf,etcd,floor   the systems
- *     --other DIR                  adds the Ringleaf of another checkout, as the system "other"
  *     --lines 1,16,64,batch        single requests with so many in flight, and batches
  *     --scale 0.25                 runs this share of the operations, also in the warm-up
  *     --profile DIR                saves a CPU profile of each Ringleaf member for each line
@@ -60,7 +59,6 @@ const { values: options } = parseArgs({
   options: {
     rounds: { type: 'string', default: '5' },
     only: { type: 'string', default: 'ringleaf,etcd,floor' },
-    other: { type: 'string' },
     lines: { type: 'string', default: Object.keys(LOADS).join() },
     scale: { type: 'string', default: '1' },
     profile: { type: 'string' },
@@ -71,8 +69,7 @@ const systems = chosen<(dir: string) => Promise<PeerSystem>>(
   { ringleaf: startRingleaf, etcd: startEtcd, floor: startFloor },
   options.only,
 );
-const { other, profile } = options;
-if (other !== undefined) systems.push(['other', (dir) => startRingleaf(dir, resolve(other, 'main/ringleaf.js'))]);
+const { profile } = options;
 
 function chosen<T>(all: Readonly<Record<string, T>>, names: string): [string, T][] {
   return names.split(',').map((name) => {
@@ -148,7 +145,7 @@ async function measure(name: string, start: (dir: string) => Promise<PeerSystem>
       for (const verb of VERBS) {
         const title = `${name} ${verb} ${line}`;
         const work = (): Promise<Figure> => run(system, load, requests[verb]);
-        const isProfiled = profile !== undefined && (name === 'ringleaf' || name === 'other');
+        const isProfiled = profile !== undefined && name === 'ringleaf';
         await untilQuiet(() => system.pids);
         round.set(title, await (isProfiled ? profiled(profile, title, system, work) : work()));
       }
@@ -208,7 +205,7 @@ async function main(): Promise<void> {
   console.log("\nRingleaf's keys a second as a ratio: the median (all rounds)");
   for (const line of lines) {
     if (line.endsWith('batch')) printRatio(rounds, line, `etcd ${line.replace('batch', '64')}`);
-    for (const name of ['etcd', 'other']) printRatio(rounds, line, `${name} ${line}`);
+    printRatio(rounds, line, `etcd ${line}`);
   }
 }
 
