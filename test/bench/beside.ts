@@ -24,33 +24,47 @@ const REQUESTS = {
   get: async (system: PeerSystem, index: number, key: string) => void (await system.get(index + 1, key)),
 };
 
-const [other] = process.argv.slice(2);
-if (other === undefined) throw new Error('Name the folder of another checkout.');
-const ours = { launcher: LAUNCHER, sums: new Map<string, number>() };
-const theirs = { launcher: resolve(other, 'main/ringleaf.js'), sums: new Map<string, number>() };
+interface Checkout {
+  readonly launcher: string;
+  /** The costs of all turns after the warm-up, by lines such as `puts, CPU`. */
+  readonly sums: Map<string, number>;
+}
 
-for (const checkouts of [
-  [ours, theirs],
-  [theirs, ours],
-]) {
-  const teams: { readonly dir: string; readonly system: PeerSystem; readonly sums: Map<string, number> }[] = [];
-  try {
-    for (const { launcher, sums } of checkouts) {
-      const dir = await temporaryDir();
-      teams.push({ dir, sums, system: await startRingleaf(dir, launcher) });
+interface Team extends Checkout {
+  readonly dir: string;
+  readonly system: PeerSystem;
+}
+
+/** The turns of the warm-up are negative. */
+async function takeTurn(teams: readonly Team[], turn: number): Promise<void> {
+  for (const [verb, request] of Object.entries(REQUESTS))
+    for (const { system, sums } of turn % 2 === 0 ? teams : teams.toReversed()) {
+      const before = cpuMicros(system.pids);
+      const { opsPerSecond } = await drive(IN_FLIGHT, TURN_REQUESTS, (at) => request(system, at, `${turn}-${at}`));
+      if (turn < 0) continue;
+      for (const [unit, cost] of Object.entries({ time: 1 / opsPerSecond, CPU: cpuMicros(system.pids) - before }))
+        sums.set(`${verb}s, ${unit}`, (sums.get(`${verb}s, ${unit}`) ?? 0) + cost);
     }
-    for (let turn = -WARM_UP_TURNS; turn < TURNS; turn += 1)
-      for (const [verb, request] of Object.entries(REQUESTS))
-        for (const { system, sums } of turn % 2 === 0 ? teams : teams.toReversed()) {
-          const before = cpuMicros(system.pids);
-          const { opsPerSecond } = await drive(IN_FLIGHT, TURN_REQUESTS, (at) => request(system, at, `${turn}-${at}`));
-          const costs = { time: 1 / opsPerSecond, CPU: cpuMicros(system.pids) - before };
-          for (const [unit, cost] of turn < 0 ? [] : Object.entries(costs))
-            sums.set(`${verb}s, ${unit}`, (sums.get(`${verb}s, ${unit}`) ?? 0) + cost);
-        }
+}
+
+async function runRound(checkouts: readonly Checkout[]): Promise<void> {
+  const teams: Team[] = [];
+  try {
+    for (const checkout of checkouts) {
+      const dir = await temporaryDir();
+      teams.push({ ...checkout, dir, system: await startRingleaf(dir, checkout.launcher) });
+    }
+    for (let turn = -WARM_UP_TURNS; turn < TURNS; turn += 1) await takeTurn(teams, turn);
   } finally {
     for (const { system, dir } of teams) await system.stop().finally(() => removeDir(dir));
   }
 }
+
+const [other] = process.argv.slice(2);
+if (other === undefined) throw new Error('Name the folder of another checkout.');
+const ours: Checkout = { launcher: LAUNCHER, sums: new Map() };
+const theirs: Checkout = { launcher: resolve(other, 'main/ringleaf.js'), sums: new Map() };
+await runRound([ours, theirs]);
+await runRound([theirs, ours]);
 for (const [line, cost] of ours.sums)
   console.log(`${line}: ${(cost / (theirs.sums.get(line) ?? NaN)).toFixed(2)} of the other checkout's`);
