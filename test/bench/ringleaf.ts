@@ -38,13 +38,11 @@ export async function startRingleaf(dir: string, launcher = LAUNCHER): Promise<P
     },
     get: (index, keys) => batch(index, JSON.stringify({ gets: keys }), keys.length),
   };
-  // An earlier checkout lacks the route.
-  const hasBatches = (await members[0]?.ask('POST', `${BUCKET}batch`))?.status === 200;
   return {
     pids: members.flatMap(({ child }) => child.pid ?? []),
     put: async (index, key, value) => void (await call(index, 'PUT', `keys/${key}`, value)),
     get: async (index, key) => (await call(index, 'GET', `keys/${key}`)).length,
-    ...(hasBatches && { batches }),
+    batches,
     async stop() {
       for (const { connections } of doors) connections.close();
       await Promise.all(members.map((member) => member.stop()));
