@@ -39,6 +39,7 @@ import type {
 import type { KeyOpeners, KeyProtection } from '../../../p2p/libp2p/keys/device-key.ts';
 import type { Neighbour, PairingDiscovery, Offer } from '../../../p2p/libp2p/discovery/pairing-discovery.ts';
 import type { PairingPrompt, PairingEnd, PairingRequest } from '../../../p2p/libp2p/joining/pairing.ts';
+import type { KeyOrder } from './key-order.ts';
 
 export interface MemberSnapshot extends PeerVitals {
   readonly record: MemberRecord;
@@ -60,6 +61,8 @@ export interface MemberSnapshot extends PeerVitals {
 export interface Engine {
   /** The member's clock, for code that waits between commands. */
   readonly clock: Clock;
+  /** Code that reads a key in order to write it runs in this queue. All wrappers of the engine share it. */
+  readonly keyOrder: KeyOrder;
   /** The team's partition count. */
   readonly partitions: number;
   /** Never rejects for an expected failure. */

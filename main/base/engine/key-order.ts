@@ -1,17 +1,25 @@
 import type { KeyName } from '../../contract/index.ts';
 import { keyId } from '../../shared/same-key.ts';
 
-const queues = new WeakMap<object, Map<string, Promise<unknown>>>();
+/**
+ * Runs the updates of each key at one member in sequence. Concurrent updates would read the same version and become
+ * siblings. Plain puts and gets do not wait here.
+ *
+ * The queue is not re-entrant: an update must not wait for another update of its key. A job holds a key only for that
+ * key's read and write.
+ */
+export class KeyOrder {
+  readonly #lastByKey = new Map<string, Promise<void>>();
 
-/** Runs the updates of one key at one member in sequence. Otherwise they would read the same version and become siblings. */
-export function inKeyOrder<T>(member: object, name: KeyName, run: () => Promise<T>): Promise<T> {
-  const lastByKey = queues.get(member) ?? new Map<string, Promise<unknown>>();
-  queues.set(member, lastByKey);
-  const id = keyId(name);
-  const result = (lastByKey.get(id) ?? Promise.resolve()).then(run);
-  const settled: Promise<unknown> = result
-    .catch(() => undefined)
-    .then(() => lastByKey.get(id) === settled && lastByKey.delete(id));
-  lastByKey.set(id, settled);
-  return result;
+  /** An update of several keys joins all their queues in one step, so two such updates cannot deadlock. */
+  run<T>(names: KeyName | readonly KeyName[], update: () => Promise<T>): Promise<T> {
+    const ids = [names].flat().map(keyId);
+    const result = Promise.all(ids.flatMap((id) => this.#lastByKey.get(id) ?? [])).then(() => update());
+    const release = (): void => {
+      for (const id of ids) if (this.#lastByKey.get(id) === settled) this.#lastByKey.delete(id);
+    };
+    const settled = result.then(release, release);
+    for (const id of ids) this.#lastByKey.set(id, settled);
+    return result;
+  }
 }

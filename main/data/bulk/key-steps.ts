@@ -12,8 +12,6 @@ import { originOf } from '../moves/origin.ts';
 import { revive } from '../moves/revive.ts';
 import { ARRIVING } from '../moves/sightings.ts';
 import { isLive } from '../moves/writes.ts';
-import { inKeyOrder } from '../../base/engine/key-order.ts';
-import { keyId } from '../../shared/same-key.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { DELETION, entryOf, hashOfVersion, type UndoJournal } from '../undo/journal.ts';
@@ -41,14 +39,15 @@ export async function runStep(
   context: StepContext,
   { from, to, versions = [], origin, restored }: JobStep,
 ): Promise<JobStep> {
+  const { keyOrder } = context.ports;
   if (to !== undefined) {
-    // Two moves onto one key would both find it free. A fixed order of the locks rules out a deadlock.
-    const [first, second] = keyId(from) < keyId(to) ? [from, to] : [to, from];
-    await inKeyOrder(context.ports, first, () => inKeyOrder(context.ports, second, () => move(context, from, to)));
+    // The target is held too, because two moves onto one key would both find it free.
+    await keyOrder.run([from, to], () => move(context, from, to));
     return { from: to, to: from };
   }
-  if (context.kind === 'deletion') return remove(context, from, restored);
-  return undelete(context, from, versions, origin);
+  return keyOrder.run(from, () =>
+    context.kind === 'deletion' ? remove(context, from, restored) : undelete(context, from, versions, origin),
+  );
 }
 
 /** Returns the step that reverts this one, if this one was made before a restart. */

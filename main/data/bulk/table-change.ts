@@ -131,7 +131,9 @@ export async function changeRecords(
     let { changed, hereOnly, conflicted } = progress;
     const attempts = group.map(async (input, index): Promise<'done' | KeyFailure> => {
       try {
-        const { isWritten, outcome, error } = await apply(input, progress.done + index);
+        const { isWritten, outcome, error } = await engine.keyOrder.run(input.name, () =>
+          apply(input, progress.done + index),
+        );
         changed += Number(isWritten);
         hereOnly += Number(outcome?.hereOnly === true);
         conflicted += Number(outcome !== undefined && outcome.siblings > 1);

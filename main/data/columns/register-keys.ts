@@ -8,13 +8,12 @@ import type { KeyName } from '../../contract/index.ts';
 import { isReader } from '../../base/engine/access.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { inKeyOrder } from '../../base/engine/key-order.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { decode, encode, join, type Registers, withUnseenDeclarations } from './registers.ts';
 
-export type RegisterEngine = Pick<Engine, 'execute' | 'clock'>;
+export type RegisterEngine = Pick<Engine, 'execute' | 'clock' | 'keyOrder'>;
 
 export interface Access {
   /** Uses a quorum if one is reachable. By default, only this device is waited for. */
@@ -53,7 +52,7 @@ export async function setUpRegisters(engine: RegisterEngine, bucket: string): Pr
   await expectWithRetry(engine, { kind: 'import-bucket', ...setUp }, 'bucket-imported');
 }
 
-/** Sets up the bucket, and replaces what `context` covers. Call this and the preceding read within `inKeyOrder`. */
+/** Sets up the bucket, and replaces what `context` covers. Call this and the preceding read within `keyOrder`. */
 export async function writeRegisters(
   engine: RegisterEngine,
   update: KeyName & { readonly text: string; readonly context: string },
@@ -80,7 +79,7 @@ export function keepRegistersJoined(
 
 /** Members that do this simultaneously make the same write. */
 function joinSiblings(engine: RegisterEngine, name: KeyName): Promise<void> {
-  return inKeyOrder(engine, name, async () => {
+  return engine.keyOrder.run(name, async () => {
     const { registers, siblings, context, hasLaterFormat } = await readRegisters(engine, name);
     if (siblings.length < 2 || hasLaterFormat) return;
     const text = encode(registers);

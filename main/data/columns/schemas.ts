@@ -4,7 +4,6 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { ColumnSpec, SchemaChange, TableSchema } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listPages } from '../../base/engine/every-key.ts';
-import { inKeyOrder } from '../../base/engine/key-order.ts';
 import { EMPTY_SCHEMA } from '../../shared/columns/changes.ts';
 import { conditionColumn, intervalColumn } from '../../shared/columns/reminder-rules.ts';
 import { type Access, readRegisters, writeRegisters } from './register-keys.ts';
@@ -12,7 +11,7 @@ import { encode, withoutRemoved, type Registers } from './registers.ts';
 import { SchemaDraft, schemaOf } from './schema-draft.ts';
 import { COLUMNS_MAX, VIEWS_MAX } from './validation.ts';
 
-export type SchemaEngine = Pick<Engine, 'execute' | 'clock'>;
+export type SchemaEngine = Pick<Engine, 'execute' | 'clock' | 'keyOrder'>;
 
 export interface SchemaLevel {
   require(feature: 'reminderRules'): Promise<void>;
@@ -77,7 +76,7 @@ export function updateSchema(
   { level, ...access }: UpdateOptions = {},
 ): Promise<TableSchema> {
   const name = { bucket: COLUMNS_BUCKET, key: bucket };
-  return inKeyOrder(engine, name, async () => {
+  return engine.keyOrder.run(name, async () => {
     const stored = await readRegisters(engine, name, access);
     if (stored.hasLaterFormat)
       throw new ApiError('NEEDS_UPDATE', 'A later release of Ringleaf wrote these columns. Update this device.');

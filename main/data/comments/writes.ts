@@ -3,7 +3,6 @@ import { createHash, randomUUID } from 'node:crypto';
 import { COMMENTS_BUCKET } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { CommentContent, CommentEdit, CommentName, NewComment, RecordComment } from '../../contract/index.ts';
-import { inKeyOrder } from '../../base/engine/key-order.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import { t } from '../../shared/messages/errors.ts';
@@ -15,7 +14,7 @@ import { commentOf, commentsUnder, copiesOf, type StoredComment } from './thread
 export function addComment(engine: IdEngine, params: NewComment, by: string): Promise<RecordComment> {
   const { bucket, key, writeId = randomUUID(), mentions = [], origin: expected, ...written } = params;
   const name = { bucket, key };
-  return inKeyOrder(engine, { bucket: COMMENTS_BUCKET, key: writeId }, async () => {
+  return engine.keyOrder.run({ bucket: COMMENTS_BUCKET, key: writeId }, async () => {
     const ids = new Ids(engine);
     const { origins, ids: records } = (await ids.identify(name)) ?? notFound('noRecordToComment');
     if (expected !== undefined && !origins.includes(expected)) notFound('noRecordToComment');
@@ -75,7 +74,7 @@ function withCopies(
   { record, id }: CommentName,
   change: (copies: readonly StoredComment[]) => Promise<RecordComment>,
 ): Promise<RecordComment> {
-  return inKeyOrder(engine, { bucket: COMMENTS_BUCKET, key: id }, async () => {
+  return engine.keyOrder.run({ bucket: COMMENTS_BUCKET, key: id }, async () => {
     const ids = new Ids(engine);
     const name = await ids.resolve(record);
     const identity = name === null ? undefined : await ids.identify(name);

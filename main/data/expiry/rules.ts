@@ -6,7 +6,6 @@ import * as v from 'valibot';
 import { EXPIRY_BUCKET } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { inKeyOrder } from '../../base/engine/key-order.ts';
 import { parseOrNull } from '../../base/formats/parse.ts';
 import { integer, text } from '../../base/formats/schemas.ts';
 import { t } from '../../shared/messages/errors.ts';
@@ -46,7 +45,7 @@ export async function readRule(engine: RegisterEngine, bucket: string, access: A
 export function writeRule(engine: RegisterEngine, bucket: string, rule: Rule | null): Promise<void> {
   const name = { bucket: EXPIRY_BUCKET, key: bucket };
   const access = { withQuorum: true };
-  return inKeyOrder(engine, name, async () => {
+  return engine.keyOrder.run(name, async () => {
     await setUpRegisters(engine, EXPIRY_BUCKET);
     const { registers, context, hasLaterFormat } = await readRegisters(engine, name, access);
     if (hasLaterFormat)

@@ -218,7 +218,7 @@ export class Forwarder {
     if (!mayNumber && !(await ports.keys.read(wanted)).siblings.every(isDeparture))
       throw new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken'));
     const to = mayNumber ? await this.#freeKey(from, live, wanted) : wanted;
-    await moveKey(ports, from, to, { folder, marks: asContext(marks) });
+    await ports.keyOrder.run([from, to], () => moveKey(ports, from, to, { folder, marks: asContext(marks) }));
     // After a failure, `IdUpdater` makes the update.
     await updateIdsAt(engine, [to, from]).catch(() => undefined);
     return to;

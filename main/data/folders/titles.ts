@@ -8,7 +8,6 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { FolderTitle, TitledFolder } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listPages, readKeys } from '../../base/engine/every-key.ts';
-import { inKeyOrder } from '../../base/engine/key-order.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import type { FolderTitles } from '../../shared/folder-titles.ts';
 import {
@@ -73,7 +72,7 @@ function addTitles(
   additionsTo: (stored: readonly Stamped[]) => readonly Stamped[],
 ): Promise<void> {
   const name = { bucket: TITLES_BUCKET, key: bucket };
-  return inKeyOrder(engine, name, async () => {
+  return engine.keyOrder.run(name, async () => {
     // Until the bucket has its settings, this device may not own the key, and could not read it alone.
     await setUpRegisters(engine, TITLES_BUCKET);
     const { registers, context, hasLaterFormat } = await readRegisters(engine, name, access);

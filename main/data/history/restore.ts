@@ -293,15 +293,17 @@ async function restoreSteps(
   const nameOf = ({ key, former }: Step): KeyName => former ?? { bucket, key };
   const restore = async (step: Step) => {
     const { listed, shown } = step;
-    const found = await restorer.restore(nameOf(step), at, dryRun, {
-      isListedLive: listed?.isLive === true,
-      writeId: `${REVIVED}restore-${job.id}`,
-      // A preview may be open for long, and a job may continue days later. Work of that time must stay.
-      isPlanned: (now) =>
-        shown
-          ? now.dot === shown.was
-          : !job.isResumed || [now, asLastChanged(now)].some(({ writtenAt }) => writtenAt === listed?.writtenAt),
-    });
+    const found = await engine.keyOrder.run(nameOf(step), () =>
+      restorer.restore(nameOf(step), at, dryRun, {
+        isListedLive: listed?.isLive === true,
+        writeId: `${REVIVED}restore-${job.id}`,
+        // A preview may be open for long, and a job may continue days later. Work of that time must stay.
+        isPlanned: (now) =>
+          shown
+            ? now.dot === shown.was
+            : !job.isResumed || [now, asLastChanged(now)].some(({ writtenAt }) => writtenAt === listed?.writtenAt),
+      }),
+    );
     return { step, found };
   };
   const changes: Step[] = [];

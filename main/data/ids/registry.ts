@@ -19,7 +19,7 @@ import type { Sighting } from '../moves/sightings.ts';
 import { isRecordId } from '../../shared/record-id.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 
-export type IdEngine = Pick<Engine, 'execute' | 'clock' | 'bucketSettings'>;
+export type IdEngine = Pick<Engine, 'execute' | 'clock' | 'keyOrder' | 'bucketSettings'>;
 
 /** Every device has the registry, so that ids work offline. */
 export const REGISTRY_SETTINGS: BucketSettings = {
@@ -70,6 +70,7 @@ export class Registry {
         history: ({ bucket, key }) => access.history({ bucket, key }),
         write: (put) => access.write(put),
       },
+      keyOrder: engine.keyOrder,
       settingsOf: (bucket) => engine.bucketSettings(bucket),
       clock: engine.clock,
     };

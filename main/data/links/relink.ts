@@ -5,14 +5,16 @@ import { covering } from '../moves/marks.ts';
 import type { MovePorts } from '../moves/move-log.ts';
 import { RELINKED, writeStep } from '../moves/writes.ts';
 
+type Relinked = 'changed' | 'same' | 'skipped';
+
 const OTHER_CHARSET = /;\s*charset=(?!"?utf-?8\b)/i;
 
 /** Rewrites the links in each sibling of a key. `skipped` means that this would have changed a text's charset. */
-export async function relink(
-  ports: MovePorts,
-  name: KeyName,
-  rewrites: readonly Rewrite[],
-): Promise<'changed' | 'same' | 'skipped'> {
+export function relink(ports: MovePorts, name: KeyName, rewrites: readonly Rewrite[]): Promise<Relinked> {
+  return ports.keyOrder.run(name, () => relinkSiblings(ports, name, rewrites));
+}
+
+async function relinkSiblings(ports: MovePorts, name: KeyName, rewrites: readonly Rewrite[]): Promise<Relinked> {
   const results = new Set<'changed' | 'skipped'>();
   for (const sibling of (await ports.keys.read(name)).siblings) {
     const bytes = Buffer.from(sibling.value ?? []);

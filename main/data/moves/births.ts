@@ -32,7 +32,7 @@ import { splitVersions } from './trail.ts';
 import { isDeparture, isLive, REVIVED } from './writes.ts';
 
 type Put = Extract<KeyCommand, { readonly kind: 'put' }>;
-type Executor = Pick<Engine, 'execute' | 'clock' | 'bucketSettings'>;
+type Executor = Pick<Engine, 'execute' | 'clock' | 'keyOrder' | 'bucketSettings'>;
 
 /** Each birth and deletion adds about 60 bytes to the key's context. Beyond this, a creation continues the last record. */
 const BIRTHS_MAX = 4_096;

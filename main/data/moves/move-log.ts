@@ -9,12 +9,14 @@ import type { BucketSettings, CausalContext, ReadSibling } from '../../../p2p/in
 import type { KeyName } from '../../contract/index.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
+import type { KeyOrder } from '../../base/engine/key-order.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
 import { hashOf, logOf, type Arrival } from './marks.ts';
 
 /** Everything that moves need from the member. The simulator provides it on virtual time. */
 export interface MovePorts {
   readonly keys: Pick<BulkAccess, 'read' | 'history' | 'write'>;
+  readonly keyOrder: KeyOrder;
   readonly settingsOf: (bucket: string) => BucketSettings;
   readonly clock: Clock;
   /** The member that a move's log entry names. Ports that only read have none. */

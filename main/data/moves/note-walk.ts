@@ -96,7 +96,7 @@ export class NoteWalk<T extends Found> {
   readonly #followed = new Set<string>();
   readonly #leads: Lead[] = [];
 
-  constructor(engine: Pick<Engine, 'execute' | 'clock' | 'bucketSettings'>, init: NoteWalkInit<T>) {
+  constructor(engine: Pick<Engine, 'execute' | 'clock' | 'keyOrder' | 'bucketSettings'>, init: NoteWalkInit<T>) {
     const batched = inBatches(engine);
     this.#init = init;
     this.#access = new BulkAccess(batched, true);

@@ -16,9 +16,10 @@ import { isDeparture } from './writes.ts';
 type Merge = NonNullable<HistoryOutcome['merge']>;
 
 /** Moves always use the offline fallback. */
-export function movePortsOf(engine: Pick<Engine, 'execute' | 'clock' | 'bucketSettings'>): MovePorts {
+export function movePortsOf(engine: Pick<Engine, 'execute' | 'clock' | 'keyOrder' | 'bucketSettings'>): MovePorts {
   return {
     keys: new BulkAccess(engine, true),
+    keyOrder: engine.keyOrder,
     settingsOf: (bucket) => engine.bucketSettings(bucket),
     clock: engine.clock,
   };

@@ -5,7 +5,6 @@
 import * as v from 'valibot';
 import { isPersonName, PEOPLE_BUCKET } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { inKeyOrder } from '../../base/engine/key-order.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { t } from '../../shared/messages/people.ts';
 import { personKey } from '../../shared/people/names.ts';
@@ -46,7 +45,7 @@ export async function readAliases(engine: RegisterEngine & Pick<Engine, 'bucketS
 
 /** The team must have reached the level of people. @throws ApiError `NEEDS_UPDATE`, `BAD_REQUEST` at the limit. */
 export function writeAliases(engine: RegisterEngine, added: readonly Alias[]): Promise<Aliases> {
-  return inKeyOrder(engine, ALIASES_KEY, async () => {
+  return engine.keyOrder.run(ALIASES_KEY, async () => {
     await setUpRegisters(engine, PEOPLE_BUCKET);
     const { registers, context, hasLaterFormat } = await readRegisters(engine, ALIASES_KEY);
     if (hasLaterFormat) throw new ApiError('NEEDS_UPDATE', t.phrase('laterFormat'));

@@ -23,7 +23,11 @@ export class AutoMerge {
   constructor(scope: Scope, { engine, moves, self, isPaused }: AutoMergeInit) {
     const failed = (error: unknown): void =>
       scope.log('warn', 'Versions of a key could not be merged.', { err: error });
-    const reader: SchemaEngine = { execute: (command) => engine.execute(command), clock: scope.clock };
+    const reader: SchemaEngine = {
+      keyOrder: moves.keyOrder,
+      execute: (command) => engine.execute(command),
+      clock: scope.clock,
+    };
     this.#merges = new MergeScheduler({
       self,
       isPaused,

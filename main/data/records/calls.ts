@@ -57,7 +57,6 @@ import { answerEverywhere, beginBucket, everywhereOffer, isNewBucket } from '../
 import { keepFolder, madeFolders, removedFolders } from '../folders/made-folders.ts';
 import { readRows, recordPage } from './record-rows.ts';
 import { readSummaries } from './summaries.ts';
-import { inKeyOrder } from '../../base/engine/key-order.ts';
 import { fieldPatches, patch, patchWriteId } from './patch.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { withTimeLimit } from '../../base/engine/time-limit.ts';
@@ -136,7 +135,9 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     phone: true,
     scoped: true,
     handle: (host, params) =>
-      inKeyOrder(host, params, () => (isConditional(params) ? patchIf(host, params) : patchAndAdd(host, params))),
+      engineOf(host).keyOrder.run(params, () =>
+        isConditional(params) ? patchIf(host, params) : patchAndAdd(host, params),
+      ),
   },
   // See api/http/routes/batch.ts for the route.
   batch: {

@@ -10,7 +10,6 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { Conditions, KeyName, ReadResult, WriteOptions, WriteResult } from '../../contract/index.ts';
 import { engineOf, type EngineHost } from '../../base/engine/call.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { inKeyOrder } from '../../base/engine/key-order.ts';
 import { readKey } from '../../base/engine/outcomes.ts';
 import { withTimeLimit } from '../../base/engine/time-limit.ts';
 import { listsTag, tagList, tagOfDot } from '../../base/formats/entity-tags.ts';
@@ -62,7 +61,7 @@ export function writeIf<Params extends Write & { readonly context?: string }>(
     isMissing: boolean,
   ) => Promise<WriteResult>,
 ): Promise<WriteResult> {
-  return inKeyOrder(host, params, async () => {
+  return engineOf(host).keyOrder.run(params, async () => {
     const { context: given, writeId = randomUUID(), ...options } = params;
     const { stored, shown, quorum } = await requireConditions(engineOf(host), params);
     // `If-Match: *` and a list in `If-None-Match` do not show that the client has seen the versions.

@@ -5,7 +5,6 @@ import { defineCalls, engineOf } from '../../base/engine/call.ts';
 import type { WriteHost } from '../files/calls.ts';
 import { integer, keyName, noParams, optional, pageLimit } from '../../base/formats/schemas.ts';
 import { recordApi } from '../records/calls.ts';
-import { inKeyOrder } from '../../base/engine/key-order.ts';
 import { isDay } from './days.ts';
 import { applyToOccurrence, MARK_DONE, UNDO_DONE, type Transition } from './done.ts';
 import type { Reminders } from './reminders.ts';
@@ -67,5 +66,7 @@ export const REMINDER_CALLS = defineCalls<RemindersHost>()({
 });
 
 function apply(host: RemindersHost, params: Occurrence, transition: Transition): Promise<DoneResult> {
-  return inKeyOrder(host, params, () => applyToOccurrence(engineOf(host), recordApi(host), params, transition));
+  return engineOf(host).keyOrder.run(params, () =>
+    applyToOccurrence(engineOf(host), recordApi(host), params, transition),
+  );
 }

@@ -68,8 +68,12 @@ interface Change {
 }
 
 type Result = 'reverted' | 'kept' | KeyFailure;
+/** With `movedTo`, the record is under another key than the one that the attempt holds. */
+type Attempt = Result | 'postponed' | { readonly movedTo: KeyName };
 type Reverted = Pick<Job, 'id' | 'folder' | 'signal' | 'startedAt'> & { report(progress: JobProgress): void };
 
+/** A moved record takes two attempts, and one more each time that it moves during the undo. */
+const ATTEMPTS_MAX = 5;
 const DELETED = hashOfVersion(DELETION);
 const MOVED_AWAY = hashOfVersion(DEPARTED);
 
@@ -94,6 +98,15 @@ export async function revertJournal(ports: UndoPorts, job: Reverted, options: Un
   const isUsed = async ({ bucket, key }: KeyName): Promise<boolean> =>
     (await ports.links.links({ bucket, key })).backlinks.some((source) => !reverted.has(keyId(source)));
   const revert = async (entry: WriteEntry, areFilesDue: boolean): Promise<Result | 'postponed'> => {
+    let held: KeyName = entry;
+    for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt += 1) {
+      const result: Attempt = await moves.keyOrder.run(held, () => revertAt(held, entry, areFilesDue));
+      if (typeof result === 'string' || !('movedTo' in result)) return result;
+      held = result.movedTo;
+    }
+    return 'kept';
+  };
+  const revertAt = async (held: KeyName, entry: WriteEntry, areFilesDue: boolean): Promise<Attempt> => {
     if (entry.merge !== undefined) return revertMerge(keys, entry, entry.merge, writeId);
     const from = { bucket: entry.bucket, key: entry.key };
     const read = await keys.read(from);
@@ -106,6 +119,7 @@ export async function revertJournal(ports: UndoPorts, job: Reverted, options: Un
     const target = await findTarget(undo, entry, change.written, read);
     if (target === undefined) return 'kept';
     const { name } = target;
+    if (!isSameKey(held, name)) return { movedTo: name };
     if (!areFilesDue && !isSameKey(from, name)) moved.push({ from, to: name });
     const whole = await revertWhole(entry, change, target, areFilesDue);
     const result =

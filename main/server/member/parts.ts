@@ -30,6 +30,7 @@ import { realSystem } from '../../base/encryption/system.ts';
 import type { Log } from '../../base/runtime/scope.ts';
 import { inheritedHints, withInherited } from '../status/inherited-hints.ts';
 import { engineClock, systemRandom } from '../../base/engine/system-ports.ts';
+import { KeyOrder } from '../../base/engine/key-order.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { type Clock, systemClock } from '../../base/runtime/clock.ts';
 
@@ -170,6 +171,7 @@ async function openMembership(
     driver.members().map((snapshot) => ({ ...snapshot, hintsFor: hintsFor(snapshot.record.member) }));
   const engine: Engine = {
     clock,
+    keyOrder: new KeyOrder(),
     execute: (command) => driver.execute(command),
     onNotice: (handler) =>
       driver.onNotice((notice) => {

@@ -11,6 +11,7 @@ import { MoveTeam, textOf, type TeamOptions } from '../moves/team.ts';
 import { nameOf, TITLES } from '../moves/users.ts';
 import { systemClock } from '../../../main/base/runtime/clock.ts';
 import { Scope } from '../../../main/base/runtime/scope.ts';
+import { KeyOrder } from '../../../main/base/engine/key-order.ts';
 
 export class Device {
   readonly handlers = new Set<(notice: Notice) => void>();
@@ -26,6 +27,7 @@ export class Device {
     };
     this.#engine = {
       clock: systemClock,
+      keyOrder: new KeyOrder(),
       execute: (command) => team.execute(name, command),
       bucketSettings: (bucket) => team.portsOf(name).settingsOf(bucket),
       ownersOf: () => ['ada', 'ben'],

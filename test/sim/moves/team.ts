@@ -3,6 +3,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { ApiError } from '../../../main/contract/api-error.ts';
 import type { KeyName } from '../../../main/contract/index.ts';
 import { BulkAccess } from '../../../main/base/engine/offline-fallback.ts';
+import { KeyOrder } from '../../../main/base/engine/key-order.ts';
 import { LOG_SETTINGS } from '../../../main/data/moves/move-log.ts';
 import type { CountPorts } from '../../../main/data/counts/add.ts';
 import { LEDGER_SETTINGS } from '../../../main/data/counts/ledger.ts';
@@ -158,6 +159,7 @@ export class MoveTeam {
     const nowMs = (): number => queue.nowMs;
     const ports: CountPorts = {
       keys: new BulkAccess({ execute, clock: { ...systemClock, nowMs } }, true),
+      keyOrder: new KeyOrder(),
       settingsOf,
       clock: { ...systemClock, wallMs: () => member.now().wallMs },
       self: name,

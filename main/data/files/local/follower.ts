@@ -20,7 +20,7 @@ import type { LocalCopies } from './local-copies.ts';
 import { type Folder, pagesOf } from './pages.ts';
 
 export interface FollowerInit {
-  readonly engine: Pick<Engine, 'execute' | 'clock' | 'bucketSettings'>;
+  readonly engine: Pick<Engine, 'execute' | 'clock' | 'keyOrder' | 'bucketSettings'>;
   readonly ownership: Ownership;
   readonly copies: LocalCopies;
   readonly choices: Choices;

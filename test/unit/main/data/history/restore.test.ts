@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
+import { KeyOrder } from '../../../../../main/base/engine/key-order.ts';
 import type { Command, EarlierVersion, Outcome, ReadSibling } from '../../../../../p2p/index.ts';
 import { EMPTY_CONTEXT } from '../../../../../p2p/causality/causal-context.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
@@ -123,6 +124,7 @@ function engineWith(
     written,
     engine: {
       clock: systemClock,
+      keyOrder: new KeyOrder(),
       execute: (command: Command) => Promise.resolve(execute(command)),
       bucketSettings: () => ({
         historyVersions: VERSIONS_MAX,

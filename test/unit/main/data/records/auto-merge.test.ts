@@ -8,6 +8,7 @@ import { EMPTY_CONTEXT } from '../../../../../p2p/causality/causal-context.ts';
 import { movePortsOf } from '../../../../../main/data/moves/reads.ts';
 import type { KeyName } from '../../../../../main/contract/index.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
+import { KeyOrder } from '../../../../../main/base/engine/key-order.ts';
 import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 
 type Put = Extract<Command, { kind: 'put' }>;
@@ -41,6 +42,7 @@ class Key {
     bucketSettings: () => ({ ...DEFAULT_SETTINGS, merging: this.merging }),
     ownersOf: () => ['ben', 'ada', 'cleo'],
     clock: systemClock,
+    keyOrder: new KeyOrder(),
     execute: (command: Command): Promise<Outcome> => Promise.resolve(this.#answer(command)),
   };
 

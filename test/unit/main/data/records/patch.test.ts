@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Params } from '../../../../../main/contract/index.ts';
-import { inKeyOrder } from '../../../../../main/base/engine/key-order.ts';
+import { KeyOrder } from '../../../../../main/base/engine/key-order.ts';
 import { patch } from '../../../../../main/data/records/patch.ts';
 import { FakeApi } from '../../../renderer/workspace/conflicts/fake-api.ts';
 import { sibling } from '../../../renderer/workspace/conflicts/support.ts';
@@ -52,9 +52,8 @@ test('a clashing edit continues the text that the user saw', async () => {
 test('concurrent patches at one member all apply, also after a failure', async () => {
   const api = record('{}');
   api.failures.push({ code: 'STORE_READ_ONLY', message: 'The disk is full.' });
-  await Promise.allSettled(
-    ['a', 'b', 'c'].map((field) => inKeyOrder(api, NAME, () => change(api, [{ field, to: '1' }]))),
-  );
+  const keyOrder = new KeyOrder();
+  await Promise.allSettled(['a', 'b', 'c'].map((field) => keyOrder.run(NAME, () => change(api, [{ field, to: '1' }]))));
   assert.deepEqual(
     api.values().map((text) => JSON.parse(text ?? '') as unknown),
     [{ b: 1, c: 1 }],

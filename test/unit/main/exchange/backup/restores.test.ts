@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { test } from 'node:test';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
+import { KeyOrder } from '../../../../../main/base/engine/key-order.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 import { keyLine } from '../../../../../main/exchange/backup/backup-line.ts';
 import { contextToken } from '../../../../../p2p/causality/context-token.ts';
@@ -47,6 +48,7 @@ async function emptyTeam(onWrite?: () => void) {
   };
   const engine = {
     clock: systemClock,
+    keyOrder: new KeyOrder(),
     bucketSettings: () => DEFAULT_SETTINGS,
     execute: (command: Command) => Promise.resolve(answer(command)),
   };

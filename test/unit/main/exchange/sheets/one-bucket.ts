@@ -1,5 +1,6 @@
 /** A fake engine that keeps one bucket and its columns in memory, and reads, writes and lists like a single member. */
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
+import { KeyOrder } from '../../../../../main/base/engine/key-order.ts';
 import {
   COLUMNS_BUCKET,
   DEFAULT_SETTINGS,
@@ -22,6 +23,7 @@ export class OneBucket {
   settings: BucketSettings = DEFAULT_SETTINGS;
   readonly engine = {
     clock: systemClock,
+    keyOrder: new KeyOrder(),
     execute: (command: Command) => Promise.resolve(this.#holderOf(command).#execute(command)),
     bucketSettings: () => this.settings,
   } as unknown as Engine;

@@ -10,6 +10,7 @@ import { SETTLE_MS } from '../../../../../main/base/disk/saves.ts';
 import { Editing } from '../../../../../main/exchange/working-copies/editing.ts';
 import type { EditingTeam } from '../../../../../main/exchange/working-copies/ports.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
+import { KeyOrder } from '../../../../../main/base/engine/key-order.ts';
 import { Files } from '../../../../../main/data/files/files.ts';
 import { keepingFiles } from '../../../../../main/data/files/keeping-files.ts';
 import { decodeManifest } from '../../../../../main/base/formats/manifest.ts';
@@ -111,6 +112,7 @@ export class Office {
     };
     const engine = {
       clock: systemClock,
+      keyOrder: new KeyOrder(),
       execute: async (command: Command) => {
         await Promise.resolve();
         return name === 'ada' ? this.around(command, () => run(command)) : run(command);

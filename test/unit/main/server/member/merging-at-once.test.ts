@@ -7,6 +7,7 @@ import { QUIET, type SimOptions } from '../../../../sim/options.ts';
 import { Simulator, UNWATCHED } from '../../../../sim/simulator.ts';
 import { movePortsOf } from '../../../../../main/data/moves/reads.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
+import { KeyOrder } from '../../../../../main/base/engine/key-order.ts';
 import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 
 const MEMBERS = ['ada', 'ben', 'cleo'] as const;
@@ -62,6 +63,7 @@ test('members that merge at once make one value', async () => {
           self,
           moves: movePortsOf({
             clock: systemClock,
+            keyOrder: new KeyOrder(),
             execute: (command) => ask(self, command),
             bucketSettings: () => SETTINGS,
           }),
