@@ -44,6 +44,8 @@ const ORIGIN = `${MARK_PREFIX}=`;
 export const IMPORTED = `${MARK_PREFIX}i`;
 /** The prefix of the marks that name moves of prefixes. */
 export const FOLDER_MOVE = `${MARK_PREFIX}~`;
+/** The prefix of the marks of expiry. */
+export const EXPIRED = `${MARK_PREFIX}e`;
 /** 84 bits. Two hashes and a prefix must fit into an actor's 32 bytes. */
 const HASH_CHARS = 14;
 const BIRTH_LOG = '.'.repeat(HASH_CHARS);
@@ -175,7 +177,11 @@ export function isImported(context: CausalContext): boolean {
 }
 
 export function folderMarksIn(context: CausalContext): CausalContext {
-  return { upper: new Map(markEntries(context).filter(([actor]) => actor.startsWith(FOLDER_MOVE))), except: [] };
+  return withPrefix(context, FOLDER_MOVE);
+}
+
+export function expiryMarksIn(context: CausalContext): CausalContext {
+  return withPrefix(context, EXPIRED);
 }
 
 /** Includes the questions that were answered. Cheap enough for every read. */
@@ -225,6 +231,10 @@ function openCounter(context: CausalContext, actor: string): number {
 
 function closingMark(context: CausalContext, actor: string): CausalContext {
   return isOpen(context, actor) ? mark(actor, openCounter(context, actor) + 1) : EMPTY_CONTEXT;
+}
+
+function withPrefix(context: CausalContext, prefix: string): CausalContext {
+  return { upper: new Map(markEntries(context).filter(([actor]) => actor.startsWith(prefix))), except: [] };
 }
 
 function marksIn(context: CausalContext, prefix: string): readonly (readonly [string, number])[] {
