@@ -380,6 +380,8 @@ function headOf(value: Uint8Array | LargeBody): Uint8Array {
 }
 
 function printWritten(call: Invocation, answer: WriteResult): ExitCode {
+  if (answer.maybeStale === true)
+    call.warn('the condition was checked only on the reachable devices; another may have a later value');
   return call.print(answer, ({ acks, needed, copies, siblings, context, etag }) => {
     const more = siblings > 1 ? `; the key has ${siblings} siblings: ringleaf resolve` : '';
     return `kept by ${acks} (${needed} needed), ${copies.filter(({ durable }) => durable).length} durable${more}\ncontext ${context}\n${etag === undefined ? '' : `etag ${etag}\n`}`;

@@ -75,8 +75,14 @@ export class Keys<T> {
   }
 
   async #versionOf(key: string, sibling: Sibling, options: ReadOptions, operation: Operation): Promise<Version<T>> {
-    const { value, encoding, text, file, dot, writtenBy, writtenAt } = sibling;
-    const facts = { contentType: (file ?? sibling).contentType, dot, writtenBy, writtenAt };
+    const { value, encoding, text, file, dot, writtenBy, writtenAt, storedAt } = sibling;
+    const facts = {
+      contentType: (file ?? sibling).contentType,
+      dot,
+      writtenBy,
+      writtenAt,
+      ...(storedAt !== undefined && { storedAt }),
+    };
     if (value === null) return { value: undefined, ...facts };
     const request = { path: this.#path(key), query: { ...readQuery(options), version: dot } };
     const bytes =
@@ -118,8 +124,8 @@ export async function valueOf<T>(key: string, entry: Entry<T>, resolve?: Resolve
   throw new RingleafError('HAS_SIBLINGS', `"${key}" has ${values.length} siblings. Pass "resolve" to merge them.`);
 }
 
-export function writtenOf({ context, etag, acks, needed, siblings }: Written): Written {
-  return { context, ...(etag !== undefined && { etag }), acks, needed, siblings };
+export function writtenOf({ context, etag, maybeStale, acks, needed, siblings }: Written): Written {
+  return { context, ...(etag !== undefined && { etag }), ...(maybeStale && { maybeStale }), acks, needed, siblings };
 }
 
 /** Copies the error, because one failure can end many writes. */

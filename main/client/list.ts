@@ -11,9 +11,9 @@ export async function* list(
   bucket: string,
   options: ListOptions,
 ): AsyncGenerator<ListedKey, void, undefined> {
-  const { prefix, allowPartial = false } = options;
+  const { prefix, storedAt, allowPartial = false } = options;
   const readPage = async (after: string | undefined, signal: AbortSignal): Promise<KeyPage> => {
-    const request = { path: ['buckets', bucket, 'keys'], query: { prefix, after, limit: PAGE_KEYS } };
+    const request = { path: ['buckets', bucket, 'keys'], query: { prefix, after, storedAt, limit: PAGE_KEYS } };
     const page = await connection.json<KeyPage>(request, signal);
     if (allowPartial || (page.partial ?? []).length === 0) return page;
     throw new RingleafError('QUORUM_UNREACHABLE', 'Some keys have no reachable owner. "allowPartial" skips them.');

@@ -119,6 +119,8 @@ export interface Version<T> {
   readonly writtenBy: string;
   /** ISO 8601, by the writer's clock. */
   readonly writtenAt: string;
+  /** The time of the write that put the value under this key, which may be a move or an import. Since release 0.5. */
+  readonly storedAt?: string;
 }
 
 export interface Entry<T> {
@@ -139,6 +141,8 @@ export interface Written {
   readonly context: string;
   /** After a conditional put: the tag of the written value. */
   readonly etag?: string;
+  /** No majority answered, so the condition was compared with the reachable copies. */
+  readonly maybeStale?: true;
   readonly acks: number;
   readonly needed: number;
   /** More than 1 if the key also has versions that this write did not replace. */
@@ -149,6 +153,8 @@ export interface ListOptions extends RetryOptions {
   readonly prefix?: string | undefined;
   /** Starts after this key. */
   readonly after?: string | undefined;
+  /** `false` omits `storedAt`, which makes the list faster. */
+  readonly storedAt?: boolean | undefined;
   /** Skips keys whose owners are all unreachable, instead of failing. */
   readonly allowPartial?: boolean | undefined;
 }
@@ -160,6 +166,8 @@ export interface ListedKey {
   readonly size: number;
   readonly writtenBy: string;
   readonly writtenAt: string;
+  /** The time of the write that put the value under this key, which may be a move or an import. Since release 0.5. */
+  readonly storedAt?: string;
 }
 
 /** Columns are named by field or by label. */

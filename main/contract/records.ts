@@ -30,6 +30,8 @@ export interface RecordCalls {
     readonly deleted?: boolean;
     /** Lists from the local store if the bucket has `n: 'all'`. */
     readonly here?: boolean;
+    /** Adds `storedAt`, for which the member reads each key. Over HTTP, the default is true. */
+    readonly storedAt?: boolean;
   }) => KeyPage;
   /** Like `keys`, but includes the values of JSON records. `only` reads just the given keys. */
   rows: (params: {
@@ -124,6 +126,8 @@ export interface Sibling {
   readonly writtenByPerson: string | null;
   /** ISO 8601, by the writer's clock. Outside a history, a move or a rewritten link keeps the earlier time and author. */
   readonly writtenAt: string;
+  /** The time of the write that put this version under its key, which may be a move or an import. Since release 0.5. */
+  readonly storedAt?: string;
   /**
    * `merged`: written by an automatic merge. `apart`: an automatic merge was undone, and people must merge by hand.
    * `moved`: the copy or the deletion that a move wrote.
@@ -230,6 +234,8 @@ export interface WriteResult {
   readonly context: string;
   /** After a conditional put, or a conditional patch without `add`: the entity tag of the written version. */
   readonly etag?: string;
+  /** No majority answered, so the condition was compared with the reachable copies, which may lack a later write. */
+  readonly maybeStale?: true;
   readonly acks: number;
   readonly needed: number;
   readonly copies: readonly CopyInfo[];
@@ -302,6 +308,8 @@ export interface KeyRow {
   readonly size: number;
   readonly writtenBy: string;
   readonly writtenAt: string;
+  /** In a list of keys: the latest `storedAt` of the key's values. Absent if the key could not be read. */
+  readonly storedAt?: string;
   /** All siblings are deletions. */
   readonly deleted?: true;
   /** With `deleted`: the key was moved away. */

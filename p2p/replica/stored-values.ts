@@ -18,6 +18,8 @@ export interface StoredKey {
   /** The clock hash, as used in the store's Merkle leaves. */
   readonly hash: Uint8Array;
   readonly values: readonly StoredValue[];
+  /** The wall time of the latest write among `values`, which may be a move or an import. 0 if there is none. */
+  readonly storedAt: number;
 }
 
 /**
@@ -32,7 +34,9 @@ export function storedValues(bytes: Uint8Array, showsLatest: boolean): readonly 
 /** Like `storedValues`, plus the key's clock hash. Returns `undefined` for undecodable bytes. */
 export function storedKey(ref: KeyRef, bytes: Uint8Array, showsLatest: boolean): StoredKey | undefined {
   const object = decodeStored(bytes);
-  return object && { hash: clockHash(ref, object), values: valuesOf(object, showsLatest) };
+  if (object === undefined) return undefined;
+  const times = liveSiblings(showsLatest ? latestOnly(object) : object).map(({ writtenAt }) => writtenAt);
+  return { hash: clockHash(ref, object), values: valuesOf(object, showsLatest), storedAt: Math.max(0, ...times) };
 }
 
 function valuesOf(object: KeyObject, showsLatest: boolean): readonly StoredValue[] {

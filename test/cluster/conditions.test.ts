@@ -46,14 +46,19 @@ test('every write obeys both headers as RFC 9110 says', TIMEOUT, async () => {
     ['if-none-match', 'W/TAG', 412],
     ['if-match', '', 400],
     ['if-match', '*, TAG', 400],
-    ['if-none-match', 'bare', 400],
+    ['if-match', '"open', 400],
+    ['if-match', 'BARE', 200],
+    ['if-match', '"a", b,BARE', 200],
+    ['if-match', 'W/BARE', 412],
+    ['if-match', 'other', 412],
+    ['if-none-match', 'BARE', 412],
   ] as const;
   for (const [method, body] of Object.entries({ PUT: '{"n":1}', PATCH: '{"set":{"n":1}}', DELETE: '' }))
     for (const [index, [header, tags, status]] of cases.entries()) {
       const key = `${method}-${index}.json`;
       await put(key, '{"n":0}');
       const { etag } = (await get(key, 'application/json')).json();
-      const headers = { [header]: tags.replace('TAG', etag) };
+      const headers = { [header]: tags.replace(/TAG|BARE/, (form) => (form === 'TAG' ? etag : etag.slice(1, -1))) };
       const answer = await member.ask(method, `${KEYS}/${key}`, { body, headers });
       assert.equal(answer.status, status, `${method} ${header}: ${tags}`);
       const now = await get(key);
@@ -67,6 +72,46 @@ test('every write obeys both headers as RFC 9110 says', TIMEOUT, async () => {
     }
   assert.equal((await put('missing', 'x', { 'if-match': '*' })).status, 412);
   assert.equal((await member.ask('DELETE', `${KEYS}/missing`, { headers: ABSENT })).status, 404);
+});
+
+test('a read with If-Match never returns another version', TIMEOUT, async () => {
+  for (const size of [8, 2 * MIB]) {
+    const key = `download-${size}`;
+    const old = (await put(key, 'A'.repeat(size), ABSENT)).json().etag;
+    const { etag } = (await put(key, 'B'.repeat(size), { 'if-match': old })).json();
+    const statusOf = async (tag: string, method = 'GET', headers = {}, query = '') =>
+      (await member.ask(method, `${KEYS}/${key}${query}`, { headers: { 'if-match': tag, ...headers } })).status;
+    for (const [method, headers, status] of [
+      ['GET', { range: 'bytes=4-7' }, 206],
+      ['GET', {}, 200],
+      ['HEAD', {}, 200],
+      ['GET', { accept: 'application/json' }, 200],
+      ['GET', { 'if-none-match': etag }, 304],
+    ] as const) {
+      for (const tag of [old, `W/${etag}`]) assert.equal(await statusOf(tag, method, headers), 412);
+      for (const tag of [etag, '*', '']) assert.equal(await statusOf(tag, method, headers), status);
+    }
+    const version = `?version=${encodeURIComponent(old.slice(1, -1))}`;
+    assert.deepEqual([await statusOf(old, 'GET', {}, version), await statusOf(etag, 'GET', {}, version)], [200, 412]);
+    await put(key, 'sibling');
+    assert.deepEqual([await statusOf(etag), await statusOf('*')], [412, 300]);
+  }
+  assert.equal((await member.ask('GET', `${KEYS}/missing`, { headers: { 'if-match': '"a"' } })).status, 404);
+});
+
+test('a program that polls gets storedAt from lists and reads', TIMEOUT, async (t) => {
+  const client = await connect({ dataDir: member.dataDir });
+  t.after(() => client.close());
+  await put('unmoved', '1');
+  const move = { from: { bucket: 'b', key: 'unmoved' }, to: { bucket: 'b', key: 'moved' } };
+  await member.ask('POST', '/v1/move', { body: JSON.stringify(move) });
+  const listed = async (query = '') => (await member.ask('GET', `${KEYS}?prefix=moved${query}`)).json().keys[0];
+  const { writtenAt, storedAt } = await listed();
+  assert.ok(storedAt > writtenAt);
+  assert.equal((await listed('&storedAt=false')).storedAt, undefined);
+  for (const method of ['GET', 'HEAD'])
+    assert.equal((await member.ask(method, `${KEYS}/moved`)).headers['x-stored-at'], storedAt);
+  assert.equal((await client.bucket('b').read('moved')).siblings[0]?.storedAt, storedAt);
 });
 
 test('If-Match: * with a context replaces only what the context covers', TIMEOUT, async () => {
@@ -114,7 +159,7 @@ test('the client writes conditionally, also in batches and after a lost answer',
     puts: [
       { key: 'new', value: 1, ifAbsent: true },
       { key: 'new', value: 2, ifAbsent: true },
-      { key: 'k', value: 3, ifMatch: 'bare' },
+      { key: 'k', value: 3, ifMatch: '"open' },
     ],
     deletes: [{ key: 'k', ifMatch: etag }],
     gets: ['new', 'k'],

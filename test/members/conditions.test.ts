@@ -102,8 +102,6 @@ test('a minority cannot write conditionally, and two members can both win', TIME
   const ifMatch = await tagAt(ada);
   await team.separate([ada]);
   await assert.rejects(put(ada, 1, { ifMatch, w: 1, sloppy: true }), { code: 'QUORUM_UNREACHABLE' });
-  await assert.rejects(put(ada, 1, { ifMatch, w: 'any' }), { code: 'BAD_REQUEST' });
-  await assert.rejects(put(ada, 1, { ifMatch, fallback: true }), { code: 'BAD_REQUEST' });
   await put(ben, 2, { ifMatch });
   await team.heal();
   await team.until(() => assert.rejects(put(ada, 1, { ifMatch }), FAILED));
@@ -146,3 +144,24 @@ test('a tag changes with the sum of concurrent counts, and fails after a move', 
   assert.deepEqual(await valuesAt(ben), ['{"n":1}']);
   assert.equal((await read(ben, movedTo)).siblings[0]?.value, '{"n":20}');
 });
+
+for (const offline of [{ fallback: true }, { w: 'any' }] as const)
+  test(`with ${JSON.stringify(offline)}, a minority compares with the reachable copies`, TIMEOUT, async (t) => {
+    const { team, ada } = await formTeam(t, ['ada', 'ben', 'cleo']);
+    await put(ada, 0, { w: 'all' });
+    const { etag: ifMatch = '', maybeStale } = await put(ada, 1, { ...offline, ifMatch: await tagAt(ada) });
+    assert.equal(maybeStale, undefined);
+    await team.separate([ada]);
+    assert.equal(await winnersOf((racer) => put(ada, racer, { ...offline, ifMatch })), 1);
+    await assert.rejects(put(ada, 2, { ...offline, ifMatch }), { ...FAILED, facts: { maybeStale: true } });
+    const current = async () => ({ ...offline, ifMatch: (await read(ada, { r: 'one' })).etag ?? '' });
+    const writes = [
+      (await set(ada, 3, await current())).write,
+      (await take(ada, await current())).write,
+      await ada.call('delete', { ...name, ...(await current()) }),
+      await put(ada, 4, { ...offline, ifAbsent: true }),
+      await put(ada, 5, { ...offline, key: 'new', ifAbsent: true }),
+    ];
+    for (const write of writes)
+      assert.deepEqual([write?.maybeStale, write?.hereOnly, write?.siblings], [true, true, 1]);
+  });

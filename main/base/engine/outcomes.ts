@@ -134,8 +134,8 @@ export function toReadResult(outcome: CountedRead, whoIs: WhoIs): ReadResult {
   return {
     context,
     ...(etag !== undefined && { etag }),
-    siblings: siblings.map((sibling) => toSibling(asLastChanged(sibling), whoIs)),
-    ...(base === undefined ? {} : { base: toSibling(asLastChanged(base), whoIs) }),
+    siblings: siblings.map((sibling) => toSibling(sibling, whoIs, asLastChanged(sibling))),
+    ...(base === undefined ? {} : { base: toSibling(base, whoIs, asLastChanged(base)) }),
     ...(isBaseOld === true && { baseIsOld: true }),
     replies: replies.map(({ member, role }) => ({ member, role })),
     needed,
@@ -169,8 +169,12 @@ type ShownValue = Pick<Sibling, 'value' | 'encoding' | 'text'>;
 
 const NO_VALUE: ShownValue = { value: null, encoding: 'utf8' };
 
-function toSibling(sibling: ReadSibling & Pick<Sibling, 'at' | 'otherRecord'>, whoIs: WhoIs): Sibling {
-  const { value, contentType, dot, writtenBy, writtenAt, origin, at, otherRecord } = sibling;
+function toSibling(
+  sibling: ReadSibling & Pick<Sibling, 'at' | 'otherRecord'>,
+  whoIs: WhoIs,
+  { writtenBy, writtenAt }: ReadSibling = sibling,
+): Sibling {
+  const { value, contentType, dot, origin, at, otherRecord } = sibling;
   const { name, person } = whoIs(writtenBy);
   const file = value && decodeManifest(value, contentType);
   const shown = value === undefined ? NO_VALUE : shownValue(value, contentType);
@@ -184,6 +188,7 @@ function toSibling(sibling: ReadSibling & Pick<Sibling, 'at' | 'otherRecord'>, w
     writtenByName: name,
     writtenByPerson: person,
     writtenAt: toIso(writtenAt),
+    storedAt: toIso(sibling.writtenAt),
     ...(shown.text && { text: shown.text }),
     ...(origin && { origin }),
     ...(at && { at }),
@@ -226,9 +231,11 @@ export function toConflictPage({ entries, next, partial }: ConflictsOutcome): Co
 }
 
 export function toKeyRow(
-  entry: Pick<IndexEntry, 'live' | Exclude<keyof KeyRow, 'deleted' | 'moved' | 'expired' | 'isFile'>>,
+  entry: Pick<IndexEntry, 'live' | Exclude<keyof KeyRow, 'deleted' | 'moved' | 'expired' | 'isFile' | 'storedAt'>> & {
+    readonly storedAt?: number | undefined;
+  },
 ): KeyRow {
-  const { key, live, siblings, contentType, size, writtenBy, writtenAt } = entry;
+  const { key, live, siblings, contentType, size, writtenBy, writtenAt, storedAt } = entry;
   const file = fileFactsOf(contentType);
   return {
     key,
@@ -237,6 +244,7 @@ export function toKeyRow(
     size: file?.size ?? size,
     writtenBy,
     writtenAt: toIso(writtenAt),
+    ...(storedAt !== undefined && { storedAt: toIso(storedAt) }),
     ...(live === 0 && { deleted: true }),
     ...(live === 0 && contentType === MOVED_TYPE && { moved: true }),
     ...(live === 0 && contentType === EXPIRED_TYPE && { expired: true }),

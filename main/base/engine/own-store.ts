@@ -1,9 +1,21 @@
 /** Reads what this device stores for the team, without asking other devices. */
-import { keyRef, PARTS_BUCKET, storedValues, type Store, type StoredValue } from '../../../p2p/index.ts';
+import {
+  type IndexEntry,
+  keyRef,
+  PARTS_BUCKET,
+  storedKey,
+  storedValues,
+  type Store,
+  type StoredValue,
+} from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import type { Engine } from './engine.ts';
 import { storedRows } from './every-key.ts';
 import { type Manifest, partNameOf, type StoredPart } from '../formats/manifest.ts';
+import { setNewest } from '../runtime/newest.ts';
+
+/** A program that polls lists the same unchanged keys each time. An entry takes about 100 bytes. */
+const CACHED_TIMES_MAX = 20_000;
 
 export interface OwnStoreInit {
   readonly store: Pick<Store, 'read' | 'list'>;
@@ -13,6 +25,8 @@ export interface OwnStoreInit {
 
 export class OwnStore {
   readonly #init: OwnStoreInit;
+  /** Results of `storedAt` by clock hash. */
+  readonly #times = new Map<string, number>();
 
   constructor(init: OwnStoreInit) {
     this.#init = init;
@@ -23,6 +37,20 @@ export class OwnStore {
     const { store, partitions, engine } = this.#init;
     const bytes = await store.read(keyRef(bucket, key, partitions)).catch(() => undefined);
     return bytes && storedValues(bytes, engine.bucketSettings(bucket).resolution === 'lww');
+  }
+
+  /** The time of a listed key's latest write. Returns `undefined` unless this device has exactly the listed state. */
+  async storedAt(bucket: string, { key, hash }: IndexEntry): Promise<number | undefined> {
+    const { store, partitions, engine } = this.#init;
+    const { resolution } = engine.bucketSettings(bucket);
+    const id = resolution + Buffer.from(hash).toString('base64');
+    if (this.#times.has(id)) return this.#times.get(id);
+    const ref = keyRef(bucket, key, partitions);
+    const bytes = await store.read(ref).catch(() => undefined);
+    const stored = bytes && storedKey(ref, bytes, resolution === 'lww');
+    if (stored === undefined || Buffer.compare(stored.hash, hash) !== 0) return undefined;
+    setNewest(this.#times, id, stored.storedAt, CACHED_TIMES_MAX);
+    return stored.storedAt;
   }
 
   /** The keys of the stored parts that have the file's id. Reads only index rows. */

@@ -9,14 +9,12 @@ export interface CountedRead extends ReadOutcome {
   readonly summed?: readonly string[];
 }
 
-const TAG = /(?:W\/)?"[!#-~\x80-\xff]*"/g;
+/** The quotes are optional, because shells and scripts often remove them. */
+const TAG = /(?:(?:W\/)?"[!#-~\x80-\xff]*"|[^\s",*]+)/g;
 const TAG_LIST = new RegExp(`^(?:\\*|[ \\t,]*(?:${TAG.source}[ \\t]*(?:,[ \\t,]*|$))+)$`);
 const LIST_CHARS_MAX = 8_192;
 
-export const tagList = v.pipe(
-  text(LIST_CHARS_MAX),
-  v.regex(TAG_LIST, '* or entity tags in double quotes, separated by commas'),
-);
+export const tagList = v.pipe(text(LIST_CHARS_MAX), v.regex(TAG_LIST, '* or entity tags, separated by commas'));
 
 export function tagOfDot(dot: string): string {
   return `"${dot}"`;
@@ -32,6 +30,11 @@ export function tagOfRead({ siblings, summed }: CountedRead): string | undefined
 
 /** A weak tag matches only in a weak comparison. */
 export function listsTag(list: string, tag: string | undefined, comparison: 'strong' | 'weak'): boolean {
-  const tags: readonly string[] = list.match(TAG) ?? [];
+  const tags = (list.match(TAG) ?? []).map((one) => one.replace(/^(W\/)?([^"]+)$/, '$1"$2"'));
   return tag !== undefined && (tags.includes(tag) || (comparison === 'weak' && tags.includes(`W/${tag}`)));
+}
+
+/** Explains a false `If-Match`, given the key's tag. */
+export function mismatchOf(tag: string | undefined): string {
+  return tag === undefined ? 'The key has siblings, which match no tag.' : 'The value has another tag.';
 }

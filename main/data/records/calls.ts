@@ -56,6 +56,8 @@ import { contextRequired, deleteKey } from './delete-key.ts';
 import { answerEverywhere, beginBucket, everywhereOffer, isNewBucket } from '../folders/everywhere.ts';
 import { keepFolder, madeFolders, removedFolders } from '../folders/made-folders.ts';
 import { readRows, recordPage } from './record-rows.ts';
+import type { OwnStore } from '../../base/engine/own-store.ts';
+import { withStoredAt } from './stored-at.ts';
 import { readSummaries } from './summaries.ts';
 import { fieldPatches, patch, patchWriteId } from './patch.ts';
 import { inBatches } from '../../base/engine/batches.ts';
@@ -65,6 +67,7 @@ import { listTitles } from '../folders/titles.ts';
 export type RecordsHost = WriteHost &
   CountsHost & {
     readonly session: {
+      readonly local: { readonly own: Pick<OwnStore, 'storedAt'> };
       readonly merging: Pick<AutoMerge, 'merge'>;
       /** Lists omit the deletions that were emptied from the Trash. */
       readonly emptyings: { isEmptied(): Promise<(bucket: string, row: IndexEntry) => boolean> };
@@ -150,17 +153,31 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
 
   keys: {
     needs: 'reader',
-    params: v.strictObject({ ...listing, deleted: flag, here: flag }),
+    params: v.strictObject({ ...listing, deleted: flag, here: flag, storedAt: flag }),
     http: {
       method: 'GET',
       path: '/v1/buckets/:bucket/keys',
       summary: 'List the keys of a bucket',
-      query: { prefix: 'text', after: 'text', limit: 'number', deleted: 'boolean', here: 'boolean' },
+      query: {
+        prefix: 'text',
+        after: 'text',
+        limit: 'number',
+        deleted: 'boolean',
+        here: 'boolean',
+        storedAt: 'boolean',
+      },
+      defaults: { storedAt: true },
     },
     phone: true,
     scoped: true,
-    async handle(host, { after, deleted = false, here = false, ...range }) {
-      return toKeyPage(await listKeys(host, { ...range, withDeleted: deleted, isHere: here }, after));
+    async handle(host, { after, deleted = false, here = false, storedAt = false, ...range }) {
+      const page = await listKeys(host, { ...range, withDeleted: deleted, isHere: here }, after);
+      if (!storedAt) return toKeyPage(page);
+      const source = { bucket: range.bucket, isHere: here };
+      return toKeyPage({
+        ...page,
+        entries: await withStoredAt(engineOf(host), host.session.local.own, source, page.entries),
+      });
     },
   },
   rows: {
@@ -371,7 +388,7 @@ async function patchIf(host: RecordsHost, params: Params<'patch'>): Promise<Patc
   const { bucket, key, fields, add = [] } = params;
   const engine = engineOf(host);
   const comparison = await compare(engine, params);
-  const { stored, quorum, failure } = comparison;
+  const { stored, quorum, staleness, failure } = comparison;
   const own = { bucket, key, writeId: patchWriteId(writeId, fields) };
   const isRetry = async (): Promise<boolean> =>
     fields.length > 0 || params.writeId === undefined
@@ -379,7 +396,8 @@ async function patchIf(host: RecordsHost, params: Params<'patch'>): Promise<Patc
       : hasAddition(movePortsOf(withTimeLimit(engine, params)), { bucket, key }, stored, writeId);
   if (failure !== undefined && !(await isRetry())) throw failure;
   const result = await patchAndAdd(host, { ...rest, ...quorum, writeId }, comparison);
-  return result.write === undefined || add.length > 0 ? result : { ...result, write: withTag(own, result.write) };
+  if (result.write === undefined) return result;
+  return { ...result, write: { ...(add.length > 0 ? result.write : withTag(own, result.write)), ...staleness } };
 }
 
 /** The two writes are not atomic, but a retry completes them. @param base The read that the first write builds on. */

@@ -10,9 +10,9 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { Conditions, KeyName, ReadResult, WriteOptions, WriteResult } from '../../contract/index.ts';
 import { engineOf, type EngineHost } from '../../base/engine/call.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { readKey } from '../../base/engine/outcomes.ts';
+import { execute, expect } from '../../base/engine/outcomes.ts';
 import { withTimeLimit } from '../../base/engine/time-limit.ts';
-import { listsTag, tagList, tagOfDot } from '../../base/formats/entity-tags.ts';
+import { listsTag, mismatchOf, tagList, tagOfDot } from '../../base/formats/entity-tags.ts';
 import { flag, optional, writeParams } from '../../base/formats/schemas.ts';
 import { readOptionsOf } from '../../shared/reads.ts';
 import { writeKey, type WriteHost } from '../files/calls.ts';
@@ -29,7 +29,9 @@ export interface Comparison {
   /** The read as a client sees it, with counts added up. */
   readonly shown: ReadResult;
   /** The options with which the next conditional read cannot miss the write. */
-  readonly quorum: Pick<WriteOptions, 'w' | 'sloppy'>;
+  readonly quorum: Pick<WriteOptions, 'w' | 'sloppy' | 'fallback'>;
+  /** Fields for the answer. `maybeStale` is set if no majority took part in the comparison. */
+  readonly staleness: Pick<WriteResult, 'maybeStale'>;
   /** The error of the first condition that is false. */
   readonly failure: ApiError | undefined;
 }
@@ -63,17 +65,18 @@ export function writeIf<Params extends Write & { readonly context?: string }>(
 ): Promise<WriteResult> {
   return engineOf(host).keyOrder.run(params, async () => {
     const { context: given, writeId = randomUUID(), ...options } = params;
-    const { stored, shown, quorum } = await requireConditions(engineOf(host), params);
+    const { stored, shown, quorum, staleness } = await requireConditions(engineOf(host), params);
     // `If-Match: *` and a list in `If-None-Match` do not show that the client has seen the versions.
     const hasSeen = (params.ifMatch ?? '*') !== '*' || !hasValue(shown);
     let context = hasSeen ? stored.context : (given ?? stored.context);
     const isRetry = hasWrite(params, stored);
     // A retry must not cover the writes that came after its first attempt.
     if (isRetry) context = stored.siblings.every((sibling) => sibling.writeId === writeId) ? stored.context : '';
-    return write(
+    const written = await write(
       { ...(options as Params), ...quorum, writeId, ...(context !== '' && { context }) },
       !isRetry && !hasValue(shown),
     );
+    return { ...written, ...staleness };
   });
 }
 
@@ -84,31 +87,42 @@ export async function requireConditions(engine: Engine, params: Write): Promise<
   return comparison;
 }
 
-/** @throws ApiError `BAD_REQUEST`, `QUORUM_UNREACHABLE`. */
+/** @throws ApiError `QUORUM_UNREACHABLE`. */
 export async function compare(engine: Engine, params: Write): Promise<Comparison> {
-  if (params.w === 'any' || params.fallback === true)
-    throw new ApiError('BAD_REQUEST', 'A conditional write needs a quorum, so it takes neither w=any nor fallback.');
+  const fallback = params.w === 'any' || params.fallback === true;
   const { bucket, key, w = engine.bucketSettings(bucket).w } = params;
-  const get = { bucket, key, ...readOptionsOf(params), r: 'quorum', sloppy: false } as const;
-  const stored = await readKey(engine, get);
+  const get = { bucket, key, ...readOptionsOf(params) };
+  const { stored, ...staleness } = await readToCompare(engine, get, fallback);
   const shown = await withMoves(engine, get, await withCounts(withTimeLimit(engine, get), get, stored));
   const isAboveMajority = w === 'all' || (typeof w === 'number' && w > stored.needed);
   const reason = reasonAgainst(params, shown);
-  const { movedTo } = shown;
+  const facts = { ...staleness, ...(shown.movedTo && { movedTo: shown.movedTo }) };
   return {
     stored,
     shown,
-    quorum: { w: isAboveMajority ? w : 'quorum', sloppy: false },
-    failure: reason === undefined ? undefined : new ApiError('PRECONDITION_FAILED', reason, movedTo && { movedTo }),
+    quorum: staleness.maybeStale ? { w: 'any' } : { w: isAboveMajority ? w : 'quorum', sloppy: false, fallback },
+    staleness,
+    failure: reason === undefined ? undefined : new ApiError('PRECONDITION_FAILED', reason, facts),
   };
+}
+
+/** Reads from a majority of the owners or, with `fallback`, from as many copies as have answered. */
+async function readToCompare(
+  engine: Engine,
+  get: KeyName & Pick<WriteOptions, 'sloppy' | 'timeoutMs'>,
+  fallback: boolean,
+): Promise<Pick<Comparison, 'stored'> & Comparison['staleness']> {
+  const outcome = await engine.execute({ kind: 'get', ...get, r: 'quorum', sloppy: false });
+  if (outcome.kind !== 'unreachable' || !fallback) return { stored: expect(outcome, 'read') };
+  const r = outcome.acks > 1 ? outcome.acks : 'one';
+  return { stored: await execute(engine, { kind: 'get', ...get, r, acceptsMiss: true }, 'read'), maybeStale: true };
 }
 
 function reasonAgainst({ ifMatch, ifNoneMatch, ifAbsent }: Conditions, read: ReadResult): string | undefined {
   if (ifMatch !== undefined) {
     if (read.movedTo !== undefined) return 'The key has moved.';
     if (!hasValue(read)) return 'The key has no value.';
-    if (ifMatch !== '*' && !listsTag(ifMatch, read.etag, 'strong'))
-      return read.etag === undefined ? 'The key has siblings, which match no tag.' : 'The value has another tag.';
+    if (ifMatch !== '*' && !listsTag(ifMatch, read.etag, 'strong')) return mismatchOf(read.etag);
   }
   if ((ifAbsent === true || ifNoneMatch === '*') && hasValue(read)) return 'The key has a value already.';
   return listsTag(ifNoneMatch ?? '', read.etag, 'weak') ? 'The value has one of the excluded tags.' : undefined;

@@ -71,10 +71,10 @@ export class LocalFiles {
   /** The engine for clients: see offline-engine.ts. */
   readonly engine: Engine;
   readonly #scope: Scope;
+  readonly own: OwnStore;
   readonly #init: LocalFilesInit;
   readonly #choices: Choices;
   readonly #folder: CopyFolder;
-  readonly #own: OwnStore;
   readonly #follower: Follower;
   readonly #fetcher: Fetcher;
   readonly #filler: Filler;
@@ -141,7 +141,7 @@ export class LocalFiles {
       onGap: (isOwnIncluded) => void (this.#due = isOwnIncluded ? 'all' : (this.#due ?? 'elsewhere')),
     });
     this.copies = copies;
-    this.#own = own;
+    this.own = own;
     this.engine = withLocalCopies({
       engine,
       copies,
@@ -196,7 +196,7 @@ export class LocalFiles {
   }
 
   async presence(name: KeyName): Promise<LocalFile> {
-    const file = await presenceOf({ copies: this.copies, own: this.#own }, name, this.#choices.keptAs(name));
+    const file = await presenceOf({ copies: this.copies, own: this.own }, name, this.#choices.keptAs(name));
     // A copy that was complete has been damaged or deleted on disk.
     const isLost = file.state === 'fetching' && this.copies.ledger.recordOf(name) !== undefined;
     if (isLost && !this.#fetcher.queue.has(keyId(name)) && !this.#follower.queue.has(keyId(name)))

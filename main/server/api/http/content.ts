@@ -1,5 +1,7 @@
 /** Responds to a `GET` with one version's bytes, with support for ranges and conditional requests. */
-import { tagOfDot } from '../../../base/formats/entity-tags.ts';
+import type { IncomingMessage } from 'node:http';
+import { ApiError } from '../../../contract/api-error.ts';
+import { listsTag, mismatchOf, tagOfDot } from '../../../base/formats/entity-tags.ts';
 import { manifestOf } from '../../../base/formats/manifest.ts';
 import type { Files } from '../../../data/files/files.ts';
 import { rangeOf, type ByteRange } from './byte-range.ts';
@@ -7,10 +9,15 @@ import type { Sibling } from '../../../contract/index.ts';
 import { sendJson, setSafeHeaders, type Exchange, type RawHeaders, writeChunks } from './exchange.ts';
 import { json, type Operation, type ResponseHeader } from './operation.ts';
 
-const VERSION_HEADERS: readonly ResponseHeader[] = ['ETag', 'X-Written-By', 'X-Written-At'];
+const VERSION_HEADERS: readonly ResponseHeader[] = ['ETag', 'X-Written-By', 'X-Written-At', 'X-Stored-At'];
 
 /** The request headers and the responses of `sendContent`, for the operations that use it. */
-export const CONTENT_HEADERS = { Range: 'optional', 'If-Range': 'optional', 'If-None-Match': 'optional' } as const;
+export const CONTENT_HEADERS = {
+  Range: 'optional',
+  'If-Range': 'optional',
+  'If-Match': 'optional',
+  'If-None-Match': 'optional',
+} as const;
 export const CONTENT_RESPONSES = {
   200: { description: 'The value, with its own content type.', content: { '*/*': 'bytes' }, headers: VERSION_HEADERS },
   206: {
@@ -19,6 +26,7 @@ export const CONTENT_RESPONSES = {
     headers: [...VERSION_HEADERS, 'Content-Range'],
   },
   304: { description: 'The value is unchanged.', headers: VERSION_HEADERS },
+  412: { description: 'The value does not match `If-Match`.', content: json('error') },
   416: {
     description: 'The range is outside the value.',
     content: json('error'),
@@ -32,9 +40,35 @@ interface Content {
   readonly read: (range: ByteRange) => AsyncIterator<Buffer, unknown> | Iterator<Buffer, unknown>;
 }
 
-/** The headers that describe a version. `writtenAt` is ISO 8601. */
-export function versionHeaders(tag: string, version: Pick<Sibling, 'writtenBy' | 'writtenAt'>): RawHeaders {
-  return ['ETag', tag, 'Accept-Ranges', 'bytes', 'X-Written-By', version.writtenBy, 'X-Written-At', version.writtenAt];
+/** The headers that describe a version. Times are ISO 8601. */
+export function versionHeaders(
+  tag: string,
+  version: Pick<Sibling, 'writtenBy' | 'writtenAt' | 'storedAt'>,
+): RawHeaders {
+  const { writtenBy, writtenAt, storedAt = writtenAt } = version;
+  return [
+    'ETag',
+    tag,
+    'Accept-Ranges',
+    'bytes',
+    'X-Written-By',
+    writtenBy,
+    'X-Written-At',
+    writtenAt,
+    'X-Stored-At',
+    storedAt,
+  ];
+}
+
+/**
+ * Applies the `If-Match` of a read. An empty header is no condition.
+ * @param tag `undefined` for siblings.
+ * @throws ApiError `PRECONDITION_FAILED`.
+ */
+export function requireMatch({ headers }: IncomingMessage, tag: string | undefined): void {
+  const list = headers['if-match'] ?? '';
+  if (list !== '' && list !== '*' && !listsTag(list, tag, 'strong'))
+    throw new ApiError('PRECONDITION_FAILED', mismatchOf(tag));
 }
 
 /** @throws ApiError `QUORUM_UNREACHABLE` if a part is unavailable. A later failure aborts the response. */
@@ -44,6 +78,7 @@ export async function sendContent(
   files: () => Files,
   tag = tagOfDot(sibling.dot),
 ): Promise<void> {
+  requireMatch(request, tag);
   const { headers } = request;
   const content = contentOf(sibling, files);
   const fixed = versionHeaders(tag, sibling);

@@ -51,6 +51,7 @@ export type ResponseHeader =
   | 'X-Scope'
   | 'X-Written-By'
   | 'X-Written-At'
+  | 'X-Stored-At'
   | 'X-Left-Out'
   | 'X-In-Conflict'
   | 'X-Cells-Left-Out'

@@ -36,6 +36,7 @@ export const RESPONSE_HEADERS: Readonly<Record<ResponseHeader, string>> = {
   'X-Scope': '`applied` if the request had this header.',
   'X-Written-By': 'The id of the member that wrote the value.',
   'X-Written-At': 'The time of the write in ISO 8601, by the writer’s clock.',
+  'X-Stored-At': 'The time of the write that put the value under this key, which may be a move or an import.',
   'X-Left-Out': 'The number of keys that are not records.',
   'X-In-Conflict': 'The number of records with siblings, of which the newest was exported.',
   ETag: 'Identifies the value, for `If-Match` and `If-None-Match`. A write has it only if its body has `etag`.',

@@ -18,7 +18,7 @@ export function callRoutes(dispatch: Dispatch): readonly Route[] {
 function routeOf<Name extends CallName>(dispatch: Dispatch, name: Name): Route | undefined {
   const http: JsonRoute<Name> | undefined = CALLS[name].http;
   if (http === undefined) return undefined;
-  const { method, path, query: queryTypes, accepted, body, hasBody: hasBoth = false, ...described } = http;
+  const { method, path, query: queryTypes, defaults, accepted, body, hasBody: hasBoth = false, ...described } = http;
   const hasBody = hasBoth || (method !== 'GET' && queryTypes === undefined);
   const route: Route = {
     method,
@@ -38,7 +38,7 @@ function routeOf<Name extends CallName>(dispatch: Dispatch, name: Name): Route |
     },
     async handle({ request, query, response }, pathParams) {
       const fields = hasBody ? await readJsonObject(request, JSON_BYTES_MAX) : {};
-      const params = { ...fields, ...pick(query, queryTypes ?? {}), ...pathParams };
+      const params = { ...defaults, ...fields, ...pick(query, queryTypes ?? {}), ...pathParams };
       if (hasBoth) refuseIgnored(route, Object.entries(fields), params);
       refuseIgnored(route, undeclared(route, query), params);
       if (!hasBody && method !== 'GET')

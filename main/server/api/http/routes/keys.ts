@@ -8,7 +8,7 @@ import type { Limit } from '../../../../base/engine/backoff.ts';
 import { toIso } from '../../../../base/engine/outcomes.ts';
 import { ApiError } from '../../../../contract/api-error.ts';
 import { markStale, staleHeaders } from '../../../../base/engine/away.ts';
-import { CONTENT_HEADERS, CONTENT_RESPONSES, versionHeaders } from '../content.ts';
+import { CONTENT_HEADERS, CONTENT_RESPONSES, requireMatch, versionHeaders } from '../content.ts';
 import type {
   ApiErrorBody,
   Conditions,
@@ -43,11 +43,15 @@ const HISTORY_QUERY = { r: READ_QUERY.r, timeoutMs: 'number', withOlder: 'boolea
 const UPLOAD_PARAMETER = { upload: { description: 'The id of a resumable upload. Default: the `Idempotency-Key`.' } };
 const WRITE_HEADERS = { 'Idempotency-Key': 'optional', 'If-Match': 'optional', 'If-None-Match': 'optional' } as const;
 const WRITTEN: Operation['responses'] = {
-  200: { description: 'The write has its quorum.', content: json('written'), headers: ['X-Causal-Context', 'ETag'] },
+  200: {
+    description: 'The write has its quorum.',
+    content: json('written'),
+    headers: ['X-Causal-Context', 'ETag', 'X-Maybe-Stale'],
+  },
   202: {
     description: 'With `w=any` or `fallback`: only this device or fallbacks hold the write so far.',
     content: json('written'),
-    headers: ['X-Causal-Context'],
+    headers: ['X-Causal-Context', 'ETag', 'X-Maybe-Stale'],
   },
 };
 
@@ -89,6 +93,7 @@ export function keyRoutes(dispatch: Dispatch, inTurn?: Limit): readonly Route[] 
             description: 'The key has no value. A deleted key has `context`, and a moved one `movedTo`.',
             content: json('error'),
           }),
+          412: ofRead(CONTENT_RESPONSES[412]),
           416: ofRead(CONTENT_RESPONSES[416]),
         },
       },
@@ -279,6 +284,7 @@ function sendWritten(response: ServerResponse, result: WriteResult): void {
   const { hereOnly, ...body } = result;
   const headers = ['X-Causal-Context', result.context, 'Content-Type', JSON_TYPE];
   if (result.etag !== undefined) headers.push('ETag', result.etag);
+  if (result.maybeStale === true) headers.push(...staleHeaders({}));
   sendWhole(response, hereOnly ? 202 : 200, headers, JSON.stringify(body));
 }
 
@@ -290,6 +296,7 @@ function sendPlain({ request: { headers }, response, method }: Exchange, read: C
   const isAsked =
     method === 'GET' &&
     headers.range === undefined &&
+    headers['if-match'] === undefined &&
     headers['if-none-match'] === undefined &&
     !wantsJson(headers.accept);
   if (!isAsked || only?.value === undefined || tag === undefined || isFileType(only.contentType)) return false;
@@ -303,7 +310,7 @@ function sendPlain({ request: { headers }, response, method }: Exchange, read: C
       'Vary',
       'Accept',
       ...(isMaybeStale ? staleHeaders({ away }) : []),
-      ...versionHeaders(tag, { ...changed, writtenAt: toIso(changed.writtenAt) }),
+      ...versionHeaders(tag, { ...changed, writtenAt: toIso(changed.writtenAt), storedAt: toIso(only.writtenAt) }),
       'Content-Type',
       only.contentType,
     ],
@@ -325,6 +332,7 @@ async function sendRead(exchange: Exchange, result: ReadResult, transfers: FileT
   if (missing !== undefined || first === undefined) throw notFound(response, missing ?? noSuchKey(result));
   response.setHeader('Vary', 'Accept');
   if (result.maybeStale === true) markStale(response, result);
+  requireMatch(request, result.etag);
   if (others.length > 0) sendJson(response, 300, result);
   else if (wantsJson(request.headers.accept)) sendJson(response, 200, result);
   else await transfers.send(exchange, first, result.etag);
