@@ -30,7 +30,14 @@ export interface Call<Name extends CallName, Host, Schema extends v.GenericSchem
    * Allows the call with a scoped token. The dispatcher checks the parameter `bucket`. Whatever else could reveal
    * another bucket, either `handle` must leave out or this function must remove.
    */
-  readonly scoped?: true | ((result: Result<Name>, grant: Grant) => Result<Name>);
+  readonly scoped?:
+    | true
+    | ((
+        result: Result<Name>,
+        grant: Grant,
+        engine: Engine,
+        params: Params<Name>,
+      ) => Result<Name> | Promise<Result<Name>>);
 }
 
 export interface Phone {
