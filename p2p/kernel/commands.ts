@@ -509,6 +509,8 @@ export type Notice =
       readonly isMergedByItself?: true;
       /** A move created or deleted the key. */
       readonly isMove?: true;
+      /** A rule of expiry deleted the key. */
+      readonly isExpired?: true;
     }
   | {
       readonly kind: 'copies';
