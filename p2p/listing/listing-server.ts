@@ -82,6 +82,8 @@ export class ListingServer {
   page(question: RangeQuery, view: Uint8Array, done: (page: RangePage) => void): void {
     const limit = question.limit + 1;
     const query = question.kind === 'list' ? { ...question, limit, conflictsOnly: false } : { ...question, limit };
+    // A transfer may begin or end while the store reads.
+    const before = this.#answersFor(question.bucket, view);
     this.#kernel.query(query, (answer) => {
       const isRead = answer?.kind === 'list' || answer?.kind === 'conflicts';
       if (!isRead) return done({ rows: [], isMore: false, answersFor: [] });
@@ -90,7 +92,8 @@ export class ListingServer {
           ? answer.entries.map((entry) => ({ bucket: question.bucket ?? '', entry }))
           : answer.entries;
       const rows = fitting(read.slice(0, question.limit));
-      done({ rows, isMore: read.length > rows.length, answersFor: this.#answersFor(question.bucket, view) });
+      const answersFor = coveredByBoth(before, this.#answersFor(question.bucket, view));
+      done({ rows, isMore: read.length > rows.length, answersFor });
     });
   }
 
@@ -123,6 +126,15 @@ export class ListingServer {
     }
     return bits;
   }
+}
+
+/** Intersects two sets of partitions. `undefined` stands for all that the member owns. */
+export function coveredByBoth(a: AnswersFor | undefined, b: AnswersFor | undefined): AnswersFor | undefined {
+  if (a === undefined || b === undefined) return a ?? b;
+  return b.map(({ n, partitions }) => {
+    const other = a.find((one) => one.n === n)?.partitions;
+    return { n, partitions: partitions.map((bits, at) => bits & (other?.[at] ?? 0)) };
+  });
 }
 
 export function hasBit(bits: Uint8Array, partition: PartitionId): boolean {

@@ -97,6 +97,10 @@ export class RangeScan {
   readonly #requestIds = new Set<number>();
   readonly #timers = new Set<ReturnType<Kernel['after']>>();
   readonly #deadlineMs: number;
+  /** The gaps of all rounds. A member that replies later adds nothing to the keys that are settled. */
+  readonly #partial = new Set<PartitionId>();
+  readonly #away = new Set<MemberId>();
+  #isShort = false;
   /** All keys up to here are settled. */
   #settled: RowName | undefined;
   #examined = 0;
@@ -206,6 +210,9 @@ export class RangeScan {
 
   /** Settles keys in order, up to the frontier or until the page is full. */
   #settle(): void {
+    for (const partition of this.#cover.partial()) this.#partial.add(partition);
+    for (const member of this.#cover.away()) this.#away.add(member);
+    this.#isShort ||= this.#cover.isShort();
     const frontier = this.#frontier();
     const groups = this.#groups(frontier);
     const taken: Row[] = [];
@@ -351,9 +358,9 @@ export class RangeScan {
     this.#request.respond({
       rows: this.#shown,
       next,
-      partial: this.#cover.partial(),
-      isMaybeStale: this.#cover.isShort(),
-      away: this.#cover.away(),
+      partial: [...this.#partial].sort((a, b) => a - b),
+      isMaybeStale: this.#isShort,
+      away: [...this.#away],
     });
   }
 

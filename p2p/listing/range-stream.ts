@@ -3,7 +3,7 @@ import { compareText } from '../bytes/text-order.ts';
 import type { RowName } from '../kernel/commands.ts';
 import type { MemberId, PartitionId } from '../types.ts';
 import type { AnswersFor, RangePage, Row } from './listing-server.ts';
-import { hasBit } from './listing-server.ts';
+import { coveredByBoth, hasBit } from './listing-server.ts';
 
 export class RangeStream {
   readonly member: MemberId;
@@ -50,7 +50,7 @@ export class RangeStream {
     this.rows = [...this.rows, ...rows];
     this.end = last;
     this.isOpen = isMore;
-    this.#answersFor = answersFor;
+    this.#answersFor = coveredByBoth(this.#answersFor, answersFor);
     this.state = 'heard';
     this.isLate = false;
     return true;

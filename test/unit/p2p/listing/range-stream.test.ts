@@ -68,3 +68,10 @@ test('TR-111 a stream covers an unknown class only where it covers all classes',
   stream.take({ ...page(false, 'b'), answersFor: [] });
   assert.equal(stream.answers(0, 2), false, 'a disk that fails answers for nothing');
 });
+
+test('CQ-5 a later page does not cover a partition that an earlier page lacked', () => {
+  const stream = new RangeStream('m', undefined, false);
+  stream.take({ ...page(true, 'a'), answersFor: [{ n: 3, partitions: Uint8Array.of(0b01) }] });
+  stream.take(page(false, 'b'));
+  assert.deepEqual([stream.answers(3, 0), stream.answers(3, 1)], [true, false]);
+});
