@@ -11,7 +11,14 @@ import { CHAIN_MAX, TABLE_STEPS_MAX } from './limits.ts';
 import { t } from './messages.ts';
 import { OPERATORS } from './operators.ts';
 import { parseFormula, type Expression, type RollupExpression } from './parse.ts';
-import { findColumn, readDeclared, readUndeclared, storedValue, type FormulaRecord } from './references.ts';
+import {
+  findColumn,
+  MissingField,
+  readDeclared,
+  readUndeclared,
+  storedValue,
+  type FormulaRecord,
+} from './references.ts';
 import { errorInRow, type Rollup } from './rollups.ts';
 import { tablesIn } from './table-names.ts';
 import { tokenize, type Token } from './tokens.ts';
@@ -104,8 +111,9 @@ export class FolderFormulas implements Folder {
       return (record, evaluation) => {
         const formula = this.formula(column.field);
         const value = formula === undefined ? null : evaluation.run(formula, record);
-        // The span of an error belongs to the other formula's text.
-        return value instanceof FormulaError && value.span ? new FormulaError(value.code, value.message) : value;
+        // The span of an error, and a missing field, belong to the other formula.
+        const isForeign = value instanceof FormulaError && (value.span !== undefined || value instanceof MissingField);
+        return isForeign ? new FormulaError(value.code, value.message) : value;
       };
     if (column.kind === 'person')
       return (record, { sources }) => {
@@ -148,7 +156,8 @@ export class FolderFormulas implements Folder {
     return undefined;
   }
 
-  #compile(expression: Expression, findings: Findings): Compiled {
+  /** @param isOptional A missing field is empty instead of an error, as within `ISBLANK`. */
+  #compile(expression: Expression, findings: Findings, isOptional = false): Compiled {
     switch (expression.kind) {
       case 'constant': {
         const { value, compared } = expression;
@@ -161,8 +170,10 @@ export class FolderFormulas implements Folder {
             : end.folder.currentText(compared, evaluation.sources);
         };
       }
-      case 'column':
-        return this.#compileColumn(expression.name, expression.linked, findings);
+      case 'column': {
+        const read = this.#compileColumn(expression.name, expression.linked, findings);
+        return isOptional ? withMissingAsBlank(read) : read;
+      }
       case 'rollup': {
         let rollup: Rollup | FormulaError | undefined;
         return (evaluation) => {
@@ -171,14 +182,16 @@ export class FolderFormulas implements Folder {
         };
       }
       case 'call': {
-        const args = expression.args.map((argument) => this.#compile(argument, findings));
+        const name = functionName(expression.name.text);
+        const areOptional = name === 'ISBLANK' || (isOptional && name !== 'IFERROR' && name !== 'ISERROR');
+        const args = expression.args.map((argument) => this.#compile(argument, findings, areOptional));
         return compileCall(expression.name, args, findings);
       }
       case 'operations': {
-        const first = this.#compile(expression.first, findings);
+        const first = this.#compile(expression.first, findings, isOptional);
         const rest = expression.rest.map(({ operator, operand }) => ({
           operate: OPERATORS[operator],
-          operand: this.#compile(operand, findings),
+          operand: this.#compile(operand, findings, isOptional),
         }));
         return (evaluation) => {
           let left = first(evaluation);
@@ -244,6 +257,13 @@ export class FolderFormulas implements Folder {
         name !== 'SUM' && name !== 'COUNT' && values.every(isBlank) ? NO_DATE : inRange(AGGREGATES[name](values)),
     };
   }
+}
+
+function withMissingAsBlank(read: Compiled): Compiled {
+  return (evaluation) => {
+    const value = read(evaluation);
+    return value instanceof MissingField ? null : value;
+  };
 }
 
 /** Reads a column of the record that the links lead to. */

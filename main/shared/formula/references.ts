@@ -40,6 +40,9 @@ export function readDeclared(record: FormulaRecord, column: ColumnSpec): Value {
   return typeof value === 'string' ? (Day.parse(value) ?? value) : value;
 }
 
+/** A record lacks a field that no column declares. */
+export class MissingField extends FormulaError {}
+
 /** Reads a name that no column declares. It is an error if the record has no such field. */
 export function readUndeclared(record: FormulaRecord, name: string): Value {
   const lower = name.toLowerCase();
@@ -47,7 +50,7 @@ export function readUndeclared(record: FormulaRecord, name: string): Value {
     ? name
     : Object.keys(record.values).find((other) => other.toLowerCase() === lower);
   if (field === undefined)
-    return isTitleName(name) ? record.key : new FormulaError('unknown-column', () => t('unknownColumn', { name }));
+    return isTitleName(name) ? record.key : new MissingField('unknown-column', () => t('unknownColumn', { name }));
   const value = fromJson(record.values[field], name);
   return typeof value === 'string' ? (Day.parse(value) ?? value) : value;
 }
