@@ -10,7 +10,7 @@ export interface QueryCalls {
     readonly where?: string;
     /** Columns, separated by commas. A leading `-` sorts descending. Default: the view's order, or the keys' bytes. */
     readonly sort?: string;
-    /** The columns of `values`, separated by commas. Default: those of the view, or all. */
+    /** The columns of `values`, separated by commas; empty for none. Default: those of the view, or all. */
     readonly fields?: string;
     /** Default: 100. */
     readonly limit?: number;
@@ -39,6 +39,13 @@ export interface QueriedRecord {
 }
 
 export interface QueryWarning {
-  readonly code: 'UNREADABLE' | 'MAYBE_STALE' | 'FORMULA_ERROR' | 'LOOSE_SEARCH' | 'NO_PERSON' | 'CELLS_LEFT_OUT';
+  readonly code:
+    | 'UNREADABLE'
+    | 'MAYBE_STALE'
+    | 'FORMULA_ERROR'
+    | 'LOOSE_SEARCH'
+    | 'NO_PERSON'
+    | 'CELLS_LEFT_OUT'
+    | 'TOO_LARGE';
   readonly message: string;
 }

@@ -52,9 +52,15 @@ export type Command =
        * where one copy suffices.
        */
       readonly acceptsMiss?: boolean;
+      /** Wait for every online owner. */
+      readonly isThorough?: boolean;
     }
   /** See `reads/scan.ts`. */
-  | { readonly kind: 'scan'; readonly bucket: BucketName; readonly keys: readonly string[] }
+  | {
+      readonly kind: 'scan';
+      readonly bucket: BucketName;
+      readonly entries: readonly Pick<IndexEntry, 'key' | 'hash'>[];
+    }
   /** See `packing/packed-tokens.ts`. */
   | { readonly kind: 'pack-token'; readonly token: string }
   | { readonly kind: 'expand-token'; readonly token: string }
@@ -269,6 +275,8 @@ export interface KeyState {
   readonly siblings: readonly ReadSibling[];
   /** The key's context. Present only if retries or expiries are hidden among its siblings; they may have seen more. */
   readonly withHidden?: CausalContext;
+  /** The hidden expiries that deleted changes which no sibling has. The token does not cover them. */
+  readonly expiries?: readonly ReadSibling[];
 }
 
 export interface ReadOutcome extends KeyState {
@@ -364,6 +372,8 @@ export interface ListOutcome {
    * Their former owners have yet to confirm that they have no others.
    */
   readonly isGainingCopy?: boolean;
+  /** This device owns the whole bucket, and has listed the `partial` partitions from a copied or restored store. */
+  readonly isFromOldCopy?: boolean;
   /** Some partition had fewer replies than a read quorum, so keys may be missing. */
   readonly isMaybeStale?: boolean;
   /** Owners that did not reply, if there are enough of them to have acknowledged a write on their own. */
@@ -509,6 +519,8 @@ export type Notice =
       readonly isMergedByItself?: true;
       /** A move created or deleted the key. */
       readonly isMove?: true;
+      /** A read of the key has `expiries`. */
+      readonly hasExpiredChanges?: true;
       /** A rule of expiry deleted the key. */
       readonly isExpired?: true;
     }

@@ -93,12 +93,14 @@ export class Coverage {
         const isShort = isMaybeStale || (isOwn && this.#isAlone(bucket));
         const away = isOwn ? [...new Set([...silent, ...this.#absentOwners(bucket)])] : silent;
         const isGainingCopy = partial.length > 0 && partial.every((one) => this.#isGainingCopy(bucket, one));
+        const isFromOldCopy = partial.length > 0 && this.#fencing.clones.isStale && this.#keepsAll(bucket);
         respond({
           kind: 'listed',
           entries: rows.map(({ entry }) => entry),
           next: next?.key,
           partial,
           ...(isGainingCopy && { isGainingCopy }),
+          ...(isFromOldCopy && { isFromOldCopy }),
           ...(isShort && { isMaybeStale: true }),
           ...(away.length > 0 && { away }),
         });
@@ -273,7 +275,7 @@ export class Coverage {
     );
   }
 
-  /** Partitions for which no primary replied. */
+  /** Partitions for which no primary replied. This device counts only where it has a copy, however old. */
   #unasked(answers: ReadonlyMap<MemberId, unknown>): readonly PartitionId[] {
     const everybody = [this.#team.self, ...this.#team.peers()].every((member) => answers.has(member));
     if (everybody || (this.#team.hasCopy && answers.has(this.#team.self))) return [];
@@ -281,7 +283,9 @@ export class Coverage {
     const partial: PartitionId[] = [];
     for (let partition = 0; partition < this.#team.partitions; partition += 1) {
       const { primaries } = this.#team.placement.preferenceList(partition, n);
-      if (!primaries.some((member) => answers.has(member))) partial.push(partition);
+      const isLacking = !this.#fencing.clones.isStale && this.#owes({ n: classOf(n), bucket: undefined }, partition);
+      if (!primaries.some((member) => answers.has(member) && !(isLacking && member === this.#team.self)))
+        partial.push(partition);
     }
     return partial;
   }

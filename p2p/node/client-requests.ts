@@ -218,7 +218,7 @@ export class ClientRequests {
       case 'get':
         return this.#get(command, respond);
       case 'scan':
-        return scan({ kernel: this.#kernel, team: this.#team, fencing: this.#fencing }, this.#parts, command, respond);
+        return scan({ kernel: this.#kernel, team: this.#team }, this.#parts.replicaServer, command, respond);
       case 'put':
         return this.#put(command, respond);
       case 'pack-token':
@@ -407,7 +407,7 @@ export class ClientRequests {
         timeoutMs: Math.max(1, Math.floor(deadlineMs - this.#kernel.now.nowMs)),
         // An explicit `r` other than one is strict: the client gets that many replies or a refusal.
         acceptsStale: command.r === undefined || command.r === 'one' || command.r === 1,
-        isThorough: false,
+        isThorough: command.isThorough === true,
         acceptsMiss: command.acceptsMiss ?? isOneEnough(settings.w),
         respond: (reading) => {
           if (reading.kind !== 'reading') respond(reading);

@@ -15,7 +15,7 @@ import type { ReplicaServer } from '../replica/replica-server.ts';
 import type { KeyRef, QuorumSpec } from '../types.ts';
 import type { GetRequest, Reading } from './get-request.ts';
 
-export interface OwnCopies {
+interface OwnCopies {
   readonly replicaServer: ReplicaServer;
   /** Whether this device has yet to fetch the key's partition. */
   readonly owesKey: (ref: KeyRef) => boolean;

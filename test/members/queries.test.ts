@@ -1,11 +1,13 @@
 /** Queries among whole members: errors, pages, offline owners, and buckets that the caller may not read. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { encodeManifest, storedTypeOf } from '../../main/base/formats/manifest.ts';
 import type { ColumnSpec, Params, QueryPage } from '../../main/contract/index.ts';
 import { queryRecords } from '../../main/data/queries/query-page.ts';
 import { comparatorOf, sorted } from '../../main/data/queries/ranking.ts';
 import { exportTable } from '../../main/exchange/sheets/index.ts';
 import { TIMEOUT } from '../patience.ts';
+import { manifestFor } from '../unit/main/data/files/manifests.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
 type Asked = Omit<Params<'queryRecords'>, 'bucket'>;
@@ -230,4 +232,99 @@ test('an export sorts many rows as one sort would', async () => {
     positions: [{ rank: 0, key: (at * 7_919) % 613 }],
   }));
   assert.deepEqual(await sorted(rows, compare), rows.toSorted(compare));
+});
+
+for (const settings of [{ n: 'all', w: 2 }, { n: 'all', w: 2, r: 1 }, { n: 3 }] as const)
+  test(`a device that has returned finds what it missed, with ${JSON.stringify(settings)}`, TIMEOUT, async (t) => {
+    let isBehind = false;
+    const { team, ada, cleo } = await formTeam(t, ['ada', 'ben', 'cleo'], {
+      adapt: (parts, device) => ({
+        ...parts,
+        async openStore(dir) {
+          const store = await parts.openStore(dir);
+          // The disk drops what cleo fetches, so that she never catches up.
+          const isDropping = (): boolean => isBehind && device === 'cleo';
+          return {
+            ...store,
+            commit: (batch) => store.commit(batch.filter(({ kind }) => kind === 'meta' || !isDropping())),
+          };
+        },
+      }),
+    });
+    for (const name of [bucket, 'Shops']) await ada.call('setBucket', { bucket: name, ...settings });
+    await put(ada, { acme: { n: 0 } }, 'Shops');
+    const [shop] = (await ada.call('recordIds', { bucket: 'Shops', keys: ['acme'] })).ids;
+    const link = column('shop', 'link', { folder: 'Shops' });
+    await ada.call('setColumns', { bucket, columns: [link, formula('due', 'FALSE')] });
+    await put(ada, { edited: { n: 0 }, linking: { n: 0, shop } });
+    await team.pass(5_000);
+    await cleo.stop();
+    const added = numbered(30, () => ({ n: 1 }));
+    await put(ada, added);
+    for (const name of [
+      { bucket, key: 'edited' },
+      { bucket: 'Shops', key: 'acme' },
+    ]) {
+      const { context } = await ada.call('get', name);
+      await ada.call('put', { ...name, context, value: '{"n":1}', encoding: 'utf8', contentType: 'application/json' });
+    }
+    await ada.call('setColumns', { bucket, columns: [link, formula('due', 'n + shop.n = 1')] });
+
+    isBehind = true;
+    await team.separate([cleo]);
+    await cleo.start();
+    assert.deepEqual(codesOf(await query(cleo, { where: 'due' })), ['MAYBE_STALE']);
+    await team.heal();
+    await team.until(() =>
+      assert.ok(
+        engineOf(cleo)
+          .members()
+          .every(({ liveness }) => liveness === 'alive'),
+      ),
+    );
+    const page = await query(cleo, { where: 'due' });
+    assert.deepEqual([keysOf(page), codesOf(page)], [['edited', 'linking', ...Object.keys(added)], []]);
+  });
+
+test('ISBLANK finds the records that lack an undeclared field', TIMEOUT, async (t) => {
+  const { ada } = await formTeam(t, ['ada']);
+  await put(ada, { a: { done: 1 }, b: { done: null }, c: {} });
+  for (const [where, keys] of [
+    ['ISBLANK(done)', ['b', 'c']],
+    ['ISBLANK(TRIM(Done))', ['b', 'c']],
+    ['NOT(ISBLANK(done))', ['a']],
+    ['ISBLANK(done + 1)', []],
+    ['ISERROR(done)', ['c']],
+    ['ISBLANK(IFERROR(done, 1))', ['b']],
+  ] as const) {
+    const page = await query(ada, { where });
+    assert.deepEqual([keysOf(page), codesOf(page)], [keys, []], where);
+  }
+  await assert.rejects(query(ada, { where: 'ISBLANK(typo)' }), /“typo”/);
+});
+
+test('JSON that is stored as a file is reported', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  const putFile = (key: string, type: string) => {
+    const manifest = manifestFor([Buffer.alloc(10)], type);
+    const stored = { value: encodeManifest(manifest), contentType: storedTypeOf(manifest) };
+    return team.run(engineOf(ada).execute({ kind: 'put', bucket, key, context: undefined, ...stored }));
+  };
+  await put(ada, { a: { n: 1 } });
+  await putFile('film', 'video/mp4');
+  assert.deepEqual(codesOf(await query(ada)), []);
+  await putFile('large', 'application/json');
+  const page = await query(ada, { fields: 'onlyInLarge' });
+  assert.deepEqual([keysOf(page), codesOf(page)], [['a'], ['TOO_LARGE']]);
+  assert.match(page.warnings[0]?.message ?? '', /“large”/);
+});
+
+test('an empty list of fields returns keys without values', TIMEOUT, async (t) => {
+  const { ada } = await formTeam(t, ['ada']);
+  await put(ada, { a: { n: 1 } });
+  const { records } = await query(ada, { fields: '' });
+  assert.deepEqual(
+    records.map(({ key, values }) => [key, { ...values }]),
+    [['a', {}]],
+  );
 });

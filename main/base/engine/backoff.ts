@@ -53,19 +53,27 @@ export function createYielder(): () => Promise<void> | undefined {
 /** These waits give a busy or waking device time to respond. */
 const OWNER_WAITS_MS: readonly number[] = [200, 500, 1_000, 2_000];
 
-/** Like `executeWithRetry`, but repeats the command for a few seconds while all owners in `away` are awaited. */
-export async function executeAwaitingOwners(
+/** Like `executeWithRetry`, but repeats the command for a few seconds while `mayImprove` accepts its outcome. */
+export async function executeWhile(
+  engine: Pick<Engine, 'execute' | 'clock'>,
+  command: Command,
+  mayImprove: (outcome: Outcome) => boolean,
+): Promise<Outcome> {
+  for (const waitMs of OWNER_WAITS_MS) {
+    const outcome = await executeWithRetry(engine, command);
+    if (!mayImprove(outcome)) return outcome;
+    await engine.clock.sleep(waitMs);
+  }
+  return executeWithRetry(engine, command);
+}
+
+/** Repeats the command for a few seconds while all owners in `away` are awaited. */
+export function executeAwaitingOwners(
   engine: Pick<Engine, 'execute' | 'clock'>,
   command: Command,
   isAwaited: (member: string) => boolean,
 ): Promise<Outcome> {
-  for (const waitMs of OWNER_WAITS_MS) {
-    const outcome = await executeWithRetry(engine, command);
-    const away = awayIn(outcome);
-    if (away.length === 0 || !away.every(isAwaited)) return outcome;
-    await engine.clock.sleep(waitMs);
-  }
-  return executeWithRetry(engine, command);
+  return executeWhile(engine, command, (outcome) => awayIn(outcome).length > 0 && awayIn(outcome).every(isAwaited));
 }
 
 /**

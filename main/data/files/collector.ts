@@ -120,15 +120,16 @@ export class Collector {
     const found = new Map<string, readonly KeyName[]>();
     let isWhole = true;
     if (ids.size === 0) return { found, isWhole };
-    const onAway = ({ partial, isMaybeStale }: ListOutcome): void => {
+    const onAway = ({ partial, isMaybeStale }: Pick<ListOutcome, 'partial' | 'isMaybeStale'>): void => {
       isWhole &&= partial.length === 0 && isMaybeStale !== true;
     };
     const only = ({ contentType, siblings }: { readonly contentType: string; readonly siblings: number }): boolean => {
       const id = fileFactsOf(contentType)?.id;
       return siblings > 1 || (id === undefined ? isFileType(contentType) : ids.has(id));
     };
-    const { buckets } = await expectWithRetry(engine, { kind: 'buckets' }, 'buckets');
-    for (const bucket of buckets.filter((name) => name !== PARTS_BUCKET)) {
+    const listed = await expectWithRetry(engine, { kind: 'buckets' }, 'buckets');
+    onAway(listed);
+    for (const bucket of listed.buckets.filter((name) => name !== PARTS_BUCKET)) {
       const read = async (key: string): Promise<readonly string[]> => {
         const get = { kind: 'get', bucket, key, acceptsMiss: false } as const;
         const outcome = await unlessUnreachable(expectWithRetry(engine, get, 'read'));

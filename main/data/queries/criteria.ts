@@ -49,6 +49,7 @@ export function criteriaOf(
   const listed = (parameter: 'sort' | 'fields'): readonly Order[] | undefined => {
     const text = given[parameter];
     if (text === undefined) return undefined;
+    if (text === '' && parameter === 'fields') return [];
     const items = [...` ${text}`.matchAll(LISTED)];
     const max = COLUMNS_MAX[parameter];
     if (items.length > max) throw new ApiError('BAD_REQUEST', t.phrase('tooManyColumns', { parameter, max }));

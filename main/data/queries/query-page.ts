@@ -1,19 +1,18 @@
 /** Answers a query with one page. It scans the bucket, and keeps only the rows of that page in memory. */
 import type { Engine } from '../../base/engine/engine.ts';
-import { inBatches } from '../../base/engine/batches.ts';
-import type { KeyName, Params, QueriedRecord, QueryPage, RecordRow } from '../../contract/index.ts';
+import type { Params, QueriedRecord, QueryPage } from '../../contract/index.ts';
 import { withCurrentChoices } from '../../shared/columns/choices.ts';
 import { FormulaError } from '../../shared/formula/formula-error.ts';
 import { t } from '../../shared/messages/queries.ts';
 import { inserted } from '../../shared/table/row-order.ts';
-import { rowOf, valueIn, type TableRow } from '../../shared/table/rows.ts';
+import { valueIn, type TableRow } from '../../shared/table/rows.ts';
 import { readSchema } from '../columns/schemas.ts';
 import { readPersonResolver } from '../people/people.ts';
-import { readRow, type ScannedRecord, scanRows } from '../records/record-rows.ts';
 import { criteriaOf, type Criteria } from './criteria.ts';
 import { comparatorOf, fromCursor, toCursor } from './ranking.ts';
+import { RowReader } from './row-reader.ts';
 import { Selection, type Caller, type Match } from './selection.ts';
-import type { RecordReader, TableSources } from './table-sources.ts';
+import type { TableSources } from './table-sources.ts';
 
 const LIMIT_DEFAULT = 100;
 /** A page ends early if its records, or its values, have more characters of JSON. */
@@ -24,7 +23,7 @@ const VALUES_AT_ONCE = 32;
 /** @throws ApiError `BAD_REQUEST`, or `FORBIDDEN` if the filter or the order needs a bucket that `mayRead` refuses. */
 export async function queryRecords(engine: Engine, params: Params<'queryRecords'>, caller: Caller): Promise<QueryPage> {
   const { bucket, limit = LIMIT_DEFAULT } = params;
-  const criteria = criteriaOf(await readSchema(engine, bucket), params);
+  const criteria = criteriaOf(await readSchema(engine, bucket, { withQuorum: true }), params);
   const { orders } = criteria;
   const after = params.after === undefined ? undefined : fromCursor(orders, params.after);
   const reader = new RowReader(engine, await readPersonResolver(engine));
@@ -80,7 +79,8 @@ class Page {
 
 function warningsOf({ warnings, sources }: Selection, reader: RowReader): QueryPage['warnings'] {
   if (reader.unreadable !== undefined) warnings.set('UNREADABLE', t('unreadable', reader.unreadable));
-  if (reader.isMaybeStale) warnings.set('MAYBE_STALE', t('maybeStale'));
+  if (reader.tooLarge !== undefined) warnings.set('TOO_LARGE', t('tooLarge', reader.tooLarge));
+  if (reader.offline.gaps.maybeStale) warnings.set('MAYBE_STALE', t('maybeStale'));
   if (sources.hasLeftOut) warnings.set('CELLS_LEFT_OUT', t('cellsLeftOut'));
   return Array.from(warnings, ([code, message]) => ({ code, message }));
 }
@@ -123,49 +123,4 @@ function cellReader({ specs, fields }: Criteria, sources: TableSources): (row: T
       field,
       cellOf(row, field),
     ]);
-}
-
-/** Reads records as the window's tables do, and notes what it could not read. */
-class RowReader implements RecordReader {
-  readonly person: RecordReader['person'];
-  readonly partial = new Set<number>();
-  /** The first record that no owner returned. */
-  unreadable: KeyName | undefined;
-  isMaybeStale = false;
-  readonly #engine: Engine;
-
-  constructor(engine: Engine, person: RecordReader['person']) {
-    [this.#engine, this.person] = [inBatches(engine), person];
-  }
-
-  get isComplete(): boolean {
-    return this.partial.size === 0 && this.unreadable === undefined;
-  }
-
-  async *scan(bucket: string, after?: string, onGap?: () => void): AsyncGenerator<readonly ScannedRecord[], void> {
-    for await (const { rows, partial, isMaybeStale } of scanRows(this.#engine, bucket, after)) {
-      for (const partition of partial) this.partial.add(partition);
-      this.isMaybeStale ||= isMaybeStale;
-      const read = rows.filter((row) => this.#isRead(bucket, row));
-      if (partial.length > 0 || read.length < rows.length) onGap?.();
-      yield read;
-    }
-  }
-
-  async one(name: KeyName): Promise<string | undefined> {
-    const row = await readRow(this.#engine, name);
-    return row && this.#isRead(name.bucket, row) ? rowOf(row)?.text : undefined;
-  }
-
-  async *all(bucket: string): ReturnType<RecordReader['all']> {
-    let isWhole = true;
-    for await (const rows of this.scan(bucket, undefined, () => (isWhole = false)))
-      for (const { key, text } of rows.flatMap((row) => rowOf(row) ?? [])) yield { key, json: text ?? '{}' };
-    if (!isWhole) yield 'incomplete';
-  }
-
-  #isRead(bucket: string, { key, text }: RecordRow): boolean {
-    if (text === undefined) this.unreadable ??= { bucket, key };
-    return text !== undefined;
-  }
 }

@@ -21,8 +21,8 @@ import { computedTextOf, declaredColumn } from '../../shared/table/declared-colu
 import { sortPosition } from '../../shared/table/row-order.ts';
 import { looseRowMatcherOf, matcherOf, NAME_COLUMN, rowOf, type TableRow } from '../../shared/table/rows.ts';
 import { badFormula, KEY_ORDER, unknownColumn, type Criteria } from './criteria.ts';
-import type { ScannedRecord } from '../records/record-rows.ts';
 import type { Ranked } from './ranking.ts';
+import type { ScannedRecord } from './row-reader.ts';
 import { TableSources, type MayRead, type RecordReader } from './table-sources.ts';
 
 export interface Caller {

@@ -192,7 +192,7 @@ export class TableSources implements CellSources {
 
   async #readColumns(bucket: string): Promise<readonly ColumnSpec[]> {
     try {
-      return (await readSchema(this.#engine, toBucket(bucket))).columns;
+      return (await readSchema(this.#engine, toBucket(bucket), { withQuorum: true })).columns;
     } catch (error) {
       // A formula may name a table with any text.
       if (hasCode(error, 'BAD_REQUEST')) return [];

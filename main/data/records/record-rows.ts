@@ -4,7 +4,7 @@
  */
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import type { IndexEntry, ReadSibling } from '../../../p2p/index.ts';
+import type { IndexEntry, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import type { KeyName, KeyPage, RecordPage, RecordRow } from '../../contract/index.ts';
@@ -12,7 +12,6 @@ import { encodeValue } from '../../base/formats/values.ts';
 import { isLateEdit } from '../moves/late-edits.ts';
 import { movePortsOf, withCounts } from '../moves/reads.ts';
 import { inBatches } from '../../base/engine/batches.ts';
-import { listPages } from '../../base/engine/every-key.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 
 /** A page ends with the first record that crosses this limit. One record has at most 1 MiB. */
@@ -22,11 +21,6 @@ export interface Listed {
   readonly entries: readonly Pick<IndexEntry, 'key' | 'contentType' | 'size'>[];
   readonly next: string | undefined;
   readonly partial: NonNullable<KeyPage['partial']>;
-}
-
-export interface ScannedRecord extends RecordRow {
-  /** Computes the token, and `context` is then empty. A scan needs the tokens of only a few of its rows. */
-  readonly deferredContext?: () => string;
 }
 
 export async function recordPage(
@@ -52,41 +46,6 @@ export function readRows(engine: Engine, bucket: string, keys: readonly string[]
   return readSized(engine, bucket, entries);
 }
 
-/** Reads a bucket's records in key order, a group at a time. Each group has the gaps of its page of the listing. */
-export async function* scanRows(
-  engine: Engine,
-  bucket: string,
-  after: string | undefined,
-): AsyncGenerator<
-  Pick<Listed, 'partial'> & { readonly rows: readonly ScannedRecord[]; readonly isMaybeStale: boolean }
-> {
-  for await (const page of listPages(engine, {
-    bucket,
-    prefix: '',
-    isHere: true,
-    ...(after !== undefined && { after }),
-  })) {
-    const gaps = { partial: page.partial, isMaybeStale: page.isMaybeStale === true || page.away !== undefined };
-    const records = page.entries.filter(({ contentType }) => isJsonType(contentType));
-    if (records.length === 0) yield { ...gaps, rows: [] };
-    for (const group of groupsOf(records, ({ size }) => size))
-      yield { ...gaps, rows: await scanGroup(engine, bucket, group) };
-  }
-}
-
-async function scanGroup(engine: Engine, bucket: string, group: Listed['entries']): Promise<readonly ScannedRecord[]> {
-  const keys = group.map(({ key }) => key);
-  const { values } = await expectWithRetry(engine, { kind: 'scan', bucket, keys }, 'scanned');
-  const others = group.filter((_, at) => values[at] === undefined);
-  const read = new Map((await readSized(engine, bucket, others)).map((row) => [row.key, row]));
-  return keys.flatMap((key, at): ScannedRecord | [] => {
-    const scanned = values[at];
-    if (scanned === undefined) return read.get(key) ?? [];
-    const text = jsonOf(scanned);
-    return text === undefined ? [] : { key, text, context: '', siblings: 1, deferredContext: scanned.token };
-  });
-}
-
 async function readSized(
   engine: Engine,
   bucket: string,
@@ -110,15 +69,27 @@ function fitting(entries: Listed['entries']): number {
   return last === -1 ? entries.length : last + 1;
 }
 
-/** Returns `undefined` if the key is deleted or does not hold JSON. */
-export async function readRow(engine: Engine, name: KeyName): Promise<RecordRow | undefined> {
-  const { bucket, key } = name;
+async function readRow(engine: Engine, name: KeyName): Promise<RecordRow | undefined> {
   // Read locally if the bucket is on every device. Otherwise each row would query up to fifty members.
-  const get = { kind: 'get', bucket, key, isHere: engine.bucketSettings(bucket).n === 'all' } as const;
-  const stored =
-    (await unlessUnreachable(expectWithRetry(engine, get, 'read'))) ??
-    (await unlessUnreachable(expectWithRetry(engine, { ...get, r: 'one' }, 'read')));
-  if (stored === undefined) return { key, context: '', siblings: 1 };
+  const stored = await readReachable(engine, { ...name, isHere: engine.bucketSettings(name.bucket).n === 'all' });
+  return stored === undefined ? { key: name.key, context: '', siblings: 1 } : toRow(engine, name, stored);
+}
+
+/** Reads with the bucket's quorum, or else from one owner. Returns `undefined` if no owner replies. */
+export async function readReachable(
+  engine: Engine,
+  request: KeyName & { readonly isHere?: boolean; readonly isThorough?: boolean },
+): Promise<ReadOutcome | undefined> {
+  const get = { kind: 'get', ...request } as const;
+  const read = await unlessUnreachable(expectWithRetry(engine, get, 'read'));
+  if (read !== undefined) return read;
+  const single = await unlessUnreachable(expectWithRetry(engine, { ...get, r: 'one' }, 'read'));
+  return single && { ...single, isMaybeStale: true };
+}
+
+/** Returns `undefined` if the key is deleted or does not hold JSON. */
+export async function toRow(engine: Engine, name: KeyName, stored: ReadOutcome): Promise<RecordRow | undefined> {
+  const { key } = name;
   const read = stored.siblings.length > 1 ? await withCounts(engine, name, stored) : stored;
   // The context covers the move's deletion, so an edit of this row would create a second record.
   if (read.siblings.length > 1 && (await isLateEdit(movePortsOf(engine), name, read))) return undefined;
@@ -128,7 +99,7 @@ export async function readRow(engine: Engine, name: KeyName): Promise<RecordRow 
   return text === undefined ? undefined : { key, text, context: read.context, siblings: read.siblings.length };
 }
 
-function jsonOf({ value: bytes, contentType }: Pick<ReadSibling, 'value' | 'contentType'>): string | undefined {
+export function jsonOf({ value: bytes, contentType }: Pick<ReadSibling, 'value' | 'contentType'>): string | undefined {
   if (bytes === undefined || !isJsonType(contentType)) return undefined;
   const { value, encoding } = encodeValue(bytes);
   return encoding === 'utf8' ? value : undefined;

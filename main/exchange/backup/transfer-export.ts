@@ -2,9 +2,9 @@
  * Exports buckets and keys in order, as JSON Lines (`backup-line.ts`). A failed read fails the export, so that a
  * partial backup never looks complete. Notes that the listing has missed because they moved come last.
  *
- * With too few devices online, an export may contain only what is reachable. This happens on request, and on a device
- * that has not fetched all of its partitions, such as one restored from a copy. The caller is warned before the first
- * line.
+ * On request, an export contains only what is reachable. A device that has not fetched all of its partitions, such as
+ * one restored from a copy, needs no quorum, but still needs one copy of each partition and each file. In both cases,
+ * the caller is warned before the first line.
  *
  * A file's parts precede its key, as keys of a separate bucket. Siblings that share a part list it once.
  */
@@ -18,6 +18,7 @@ import {
   type BucketSettings,
   type ExportOutcome,
   type ListOutcome,
+  type Outcome,
 } from '../../../p2p/index.ts';
 import { manifestsIn } from '../../base/formats/manifest.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -41,8 +42,8 @@ import { everyKey, requireCompleteListing } from '../../base/engine/every-key.ts
 import {
   executeAwaitingOwners,
   executeRequiringAllOwners,
+  executeWhile,
   executeWithRetry,
-  expectWithRetry,
 } from '../../base/engine/backoff.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { inBatches } from '../../base/engine/batches.ts';
@@ -76,7 +77,10 @@ export async function* exportLines(
   only: string | undefined,
   choice: ExportChoice = {},
 ): AsyncGenerator<ExportLine, void> {
-  const listed = await expectWithRetry(engine, { kind: 'buckets' }, 'buckets');
+  // A device that has just started is cut off until it has connected to its teammates.
+  const isCutOff = (outcome: Outcome): boolean =>
+    choice.isReachable !== true && outcome.kind === 'buckets' && outcome.isMaybeStale === true;
+  const listed = expect(await executeWhile(engine, { kind: 'buckets' }, isCutOff), 'buckets');
   const { buckets, configured, partial, isMaybeStale = false } = listed;
   const settings = new Map(
     configured.filter(({ bucket }) => isBackedUp(bucket)).map((one) => [one.bucket, one.settings]),
@@ -128,7 +132,10 @@ async function* bucketLines(
     for await (const { key, found } of everyKey(engine, {
       bucket,
       ...(bucket === COUNTS_BUCKET ? await ledgerListing(engine) : { withDeleted: true }),
-      onAway: (page) => reading.onPage?.(page),
+      onAway(page) {
+        if (!reading.acceptsGaps) requireEveryPartition(page);
+        reading.onPage?.(page);
+      },
       acceptsStale,
       requiresAllOwners: !isTold,
       listsFirst: !isTeam,
@@ -190,6 +197,8 @@ async function* withSchema(
 
 interface Reading extends Pick<ExportChoice, 'partLine' | 'keyLine' | 'onPage'> {
   readonly acceptsStale: boolean;
+  /** True if the export continues without partitions and files of which no copy is reachable. */
+  readonly acceptsGaps: boolean;
   /** True if the caller was warned that the export may be incomplete. */
   readonly isTold: boolean;
 }
@@ -212,15 +221,25 @@ async function readingOf(
   const looked = names
     .filter((name) => name !== PARTS_BUCKET)
     .concat(isReachable && settings.has(PARTS_BUCKET) ? [PARTS_BUCKET] : []);
-  const away = await whatMayLack(
+  const pages = await samplePages(
     engine,
     looked.map((name) => [name, settings.get(name) ?? DEFAULT_SETTINGS]),
   );
+  const away = new OfflineDevices();
+  for (const page of pages) away.note(page);
   const acceptsStale = isMaybeStale || (isReachable && (away.isIncomplete || unasked.length > 0));
-  if (!acceptsStale) requireCompleteListing(unasked, away.isIncomplete, away.field.away);
+  const acceptsGaps = acceptsStale && isReachable;
+  if (!acceptsGaps) {
+    requireCompleteListing(unasked, away.isIncomplete && !acceptsStale, away.field.away);
+    for (const page of pages) requireEveryPartition(page);
+  }
   const isTold = acceptsStale || away.field.away !== undefined;
   if (isTold) onStale?.(away.field);
-  return { acceptsStale, isTold, ...lines };
+  return { acceptsStale, acceptsGaps, isTold, ...lines };
+}
+
+function requireEveryPartition({ partial, isFromOldCopy, away }: ListOutcome): void {
+  if (isFromOldCopy !== true) requireCompleteListing(partial, false, away);
 }
 
 /** The line of a key, after those of its parts. */
@@ -228,17 +247,17 @@ async function* keyLines(
   { bucket, key }: KeyName,
   found: ExportedKey,
   read: (name: KeyName) => Promise<ExportOutcome>,
-  { acceptsStale, partLine, keyLine: ownLine }: Reading,
+  { acceptsGaps, partLine, keyLine: ownLine }: Reading,
 ): AsyncGenerator<ExportLine, void> {
   const readPart = (part: string): Promise<ExportOutcome | undefined> => {
     const reading = read({ bucket: PARTS_BUCKET, key: part });
-    return acceptsStale ? unlessUnreachable(reading) : reading;
+    return acceptsGaps ? unlessUnreachable(reading) : reading;
   };
   let isWithoutContents = false;
   for (const part of partsOf(found)) {
     const text = await (partLine ?? lineWithContents)(part, () => readPart(part));
     if (text !== undefined) yield { text, kind: 'part' };
-    else if (acceptsStale || partLine !== undefined) isWithoutContents = true;
+    else if (acceptsGaps || partLine !== undefined) isWithoutContents = true;
     else throw new ApiError('QUORUM_UNREACHABLE', t.phrase('exportLacksPart', { key }), NOWHERE);
   }
   if (found.siblings.length === 0) return;
@@ -260,19 +279,19 @@ async function lineWithContents(
 }
 
 /** Buckets with equal quorums have equal availability, so one page of one such bucket is enough to check. */
-async function whatMayLack(
+async function samplePages(
   engine: Engine,
   buckets: readonly (readonly [name: string, settings: BucketSettings])[],
-): Promise<OfflineDevices> {
+): Promise<readonly ListOutcome[]> {
   const one = new Map(buckets.map(([name, { n, r, w }]) => [`${n} ${r} ${w}`, name]));
-  const away = new OfflineDevices();
+  const pages: ListOutcome[] = [];
   const list = { kind: 'list', prefix: '', limit: 1, withDeleted: true, isThorough: true } as const;
   // An online owner counts as away until it has received a new bucket's settings and fetched its partitions.
   const isOnline = (member: string): boolean =>
     engine.members().some(({ record, liveness }) => record.member === member && liveness === 'alive');
   for (const bucket of one.values())
-    away.note(expect(await executeAwaitingOwners(engine, { ...list, bucket }, isOnline), 'listed'));
-  return away;
+    pages.push(expect(await executeAwaitingOwners(engine, { ...list, bucket }, isOnline), 'listed'));
+  return pages;
 }
 
 const NOWHERE = { needed: 1, acks: 0, durable: 0 };

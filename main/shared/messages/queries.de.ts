@@ -15,6 +15,7 @@ export default {
     needsOtherBucket: 'Der Filter oder die Sortierung braucht einen Ordner, den dieses Token nicht lesen darf.',
 
     unreadable: 'Einige Einträge lassen sich gerade nicht lesen, etwa „{ $key }“ in { $bucket }.',
+    tooLarge: 'JSON-Werte über 1 MiB fehlen, etwa „{ $key }“ in { $bucket }.',
     maybeStale: 'Geräte, die offline sind, haben vielleicht neuere Änderungen.',
     formulaError: 'Eine Formel hat für einige Einträge kein Ergebnis, etwa für „{ $key }“: { $reason }',
     looseSearch: 'Kein Eintrag enthält die Suchwörter der Ansicht, daher zählen ähnliche Wörter.',

@@ -12,6 +12,7 @@ export const t = translator('queries', {
   needsOtherBucket: 'The filter or the order needs a bucket that this token may not read.',
 
   unreadable: 'Some records cannot be read now, such as “{ $key }” in { $bucket }.',
+  tooLarge: 'JSON values over 1 MiB are left out, such as “{ $key }” in { $bucket }.',
   maybeStale: 'Devices that are offline may have later writes.',
   formulaError: 'A formula has no result for some records, such as “{ $key }”: { $reason }',
   looseSearch: 'No record contains the view’s search words, so similar words match.',

@@ -5,9 +5,17 @@ import { Lab } from '../../../sim/lab.ts';
 
 const KEYS = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
 
+function entriesOf(team: Lab, bucket: string) {
+  const page = team.ask('ada', { kind: 'list', bucket, prefix: '', limit: 100 });
+  assert.ok(page?.kind === 'listed');
+  return page.entries;
+}
+
 /** Returns the keys that the scan has answered, after comparing each with a `get`. */
 function scannedKeys(team: Lab, bucket: string, keys: readonly string[]): readonly string[] {
-  const outcome = team.ask('ada', { kind: 'scan', bucket, keys });
+  const listed = entriesOf(team, bucket);
+  const entries = keys.map((key) => listed.find((entry) => entry.key === key) ?? { key, hash: new Uint8Array(8) });
+  const outcome = team.ask('ada', { kind: 'scan', bucket, entries });
   assert.ok(outcome?.kind === 'scanned');
   return keys.filter((key, at) => {
     const scanned = outcome.values[at];
@@ -30,10 +38,20 @@ test('a scan of a bucket on every device leaves out conflicts and missing keys',
   assert.deepEqual(scannedKeys(team, 'notes', []), []);
 });
 
-test('a scan leaves out the keys that have another owner', () => {
+test('a scan leaves out a key whose local copy differs from the listed one', () => {
+  const team = new Lab({ up: ['ada', 'ben', 'cleo'], buckets: { notes: 'all' } });
+  team.put('notes', 'one', 'one', 'ada', { w: 'all' });
+  const entries = [{ key: 'one', hash: new Uint8Array(8) }];
+  assert.deepEqual(team.ask('ada', { kind: 'scan', bucket: 'notes', entries }), {
+    kind: 'scanned',
+    values: [undefined],
+  });
+});
+
+test('a scan leaves out the keys that only other devices store', () => {
   const team = new Lab({ up: ['ada', 'ben', 'cleo'], buckets: { stock: 3, single: 1 } });
   for (const bucket of ['stock', 'single']) for (const key of KEYS) team.put(bucket, key, key, 'ada', { w: 'all' });
-  assert.deepEqual(scannedKeys(team, 'stock', KEYS), []);
+  assert.deepEqual(scannedKeys(team, 'stock', KEYS), KEYS);
   const { team: state } = team.core('ada');
   const own = KEYS.filter((key) => state.preferenceList(state.keyRef('single', key)).primaries.includes(state.self));
   assert.ok(own.length > 0 && own.length < KEYS.length);

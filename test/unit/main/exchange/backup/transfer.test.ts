@@ -134,7 +134,7 @@ test('an export fails if a listing may be incomplete', async () => {
   await assert.rejects(exported(holding(['a'], short)), { code: 'QUORUM_UNREACHABLE' });
 });
 
-test('an offline device exports what it has, and says so', async () => {
+test('on request an offline device exports what it has, and says so', async () => {
   const told: string[] = [];
   const asked: Command[] = [];
   const cutOff = (command: Command): Outcome | undefined => {
@@ -144,6 +144,7 @@ test('an offline device exports what it has, and says so', async () => {
       : undefined;
   };
   for await (const { text } of exportLines(holding(['a', 'b'], cutOff), undefined, {
+    isReachable: true,
     onStale: () => told.push('stale'),
   }))
     told.push(JSON.parse(text).key);
