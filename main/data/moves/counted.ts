@@ -17,6 +17,7 @@ import {
   withMovements,
 } from '../../base/formats/movements.ts';
 import { encodeValue, mergeVersionOf } from '../../base/formats/values.ts';
+import { isStocktaking } from '../../shared/merge/stocktakings.ts';
 import { groupEqual, kindOf } from '../../shared/merge/versions.ts';
 import { deletionsOf, dotOf, originMark } from './marks.ts';
 import type { MovePorts } from './move-log.ts';
@@ -112,18 +113,22 @@ export interface AlignedRead {
 export async function alignedRead(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise<AlignedRead> {
   const all = await Promise.all(read.siblings.map((sibling) => counted(ports, name, sibling, read.siblings)));
   const siblings = all.map((one) => aligned(one, all));
-  const alignedBase = async (base: ReadSibling): Promise<ReadSibling> =>
-    aligned(await counted(ports, name, base), all).version;
-  const rounds = read.rounds?.map(async (round) => ({ ...round, base: await alignedBase(round.base) }));
+  const alignedBase = async (base: ReadSibling): Promise<Counted> => aligned(await counted(ports, name, base), all);
+  const base = read.base && (await alignedBase(read.base));
+  const rounds =
+    read.rounds &&
+    (await Promise.all(read.rounds.map(async (round) => ({ ...round, base: await alignedBase(round.base) }))));
+  const latestBases =
+    rounds?.map((round) => round.base) ?? (base === undefined || read.isBaseOld === true ? [] : [base]);
   return {
     read: {
       ...read,
       siblings: siblings.map(({ version }) => version),
-      base: read.base && (await alignedBase(read.base)),
-      ...(rounds && { rounds: await Promise.all(rounds) }),
+      base: base?.version,
+      ...(rounds && { rounds: rounds.map((round) => ({ ...round, base: round.base.version })) }),
     },
     siblings,
-    sum: sumOf(siblings),
+    sum: sumOf(siblings, latestBases),
   };
 }
 
@@ -142,10 +147,15 @@ export async function alignedDeleted<V extends ReadSibling>(
   });
 }
 
-function sumOf(siblings: readonly Counted[]): Counted | undefined {
+/** @param bases Latest common ancestors. If equal siblings differ from one in a number, each has set that number. */
+function sumOf(siblings: readonly Counted[], bases: readonly Counted[]): Counted | undefined {
   const [newest] = siblings.toSorted((a, b) => b.version.writtenAt - a.version.writtenAt);
+  if (newest === undefined) return undefined;
+  const isSetSince = (base: Counted): boolean =>
+    isSameRecord(base, newest) && isStocktaking(mergeVersionOf(newest.version), mergeVersionOf(base.version));
+  if (bases.some(isSetSince)) return undefined;
   const mayJoin = (one: Counted): boolean =>
-    newest !== undefined && isSameRecord(one, newest) && isLive(one.version) && one.version.origin !== 'apart';
+    isSameRecord(one, newest) && isLive(one.version) && one.version.origin !== 'apart';
   const versions = siblings.map(({ version }) => mergeVersionOf(version));
   return siblings.every(mayJoin) && groupEqual(versions, kindOf(versions)).length === 1 ? newest : undefined;
 }

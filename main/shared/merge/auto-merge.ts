@@ -11,7 +11,8 @@ import { withCurrentNames } from '../columns/renamed-record.ts';
 import { bodyFieldOf } from './body-field.ts';
 import { ABSENT, type Cell, type Decision } from './decision.ts';
 import { modelOf, textOf, UNDECLARED, type MergeModel } from './merge-model.ts';
-import { groupEqual, columnOf, kindOf, representativeOf, type Version } from './versions.ts';
+import { groupAgreeing } from './stocktakings.ts';
+import { columnOf, kindOf, representativeOf, type Version } from './versions.ts';
 
 /** Content types whose lines are independent. In other texts, such as code, adjacent lines may depend on each other. */
 const PROSE = /^text\/(plain|markdown)\b/i;
@@ -38,7 +39,7 @@ export function autoMerge(
   const kind = kindOf([base, ...versions]);
   const current = (version: Version): Version => (kind === 'json' ? withCurrentNames(version, specs) : version);
   const before = current(base);
-  const columns = groupEqual(versions.map(current), kind).map((group) =>
+  const columns = groupAgreeing(versions.map(current), kind, before, specs).map((group) =>
     columnOf(representativeOf(group, before), kind),
   );
   const model = modelOf({ kind, columns, base: columnOf(before, kind) }, { ...UNDECLARED, body: bodyFieldOf(specs) });

@@ -1,7 +1,7 @@
 /** Builds the columns of a merge from a read, adding the authors of each column. */
 import type { FileInfo, ReadResult, Sibling } from '../../../../main/contract/index.ts';
+import { groupAgreeing } from '../../../../main/shared/merge/stocktakings.ts';
 import {
-  groupEqual,
   columnOf,
   kindOf,
   representativeOf,
@@ -20,7 +20,7 @@ export interface Author extends Writer {
 }
 
 export interface Column extends Value {
-  /** In dot order. Siblings with the same content share a column. */
+  /** In dot order. Siblings with the same content share a column, unless they are stocktakings. */
   readonly authors: readonly [Author, ...Author[]];
   /** Present if the value is the manifest of a large file. */
   readonly file?: FileInfo;
@@ -32,7 +32,9 @@ export function mergeInput(read: Pick<ReadResult, 'siblings' | 'base' | 'baseIsO
   const kind = kindOf(all.map(asText));
   // If any version is binary, text versions are compared as bytes too.
   const shown = kind === 'binary' ? (sibling: Sibling) => sibling : asText;
-  const columns = groupEqual(read.siblings.map(shown), kind).map((group) => shownColumn(group, kind, common));
+  const columns = groupAgreeing(read.siblings.map(shown), kind, common && shown(common)).map((group) =>
+    shownColumn(group, kind, common),
+  );
   return { kind, columns, ...(common !== undefined && { base: shownColumn([shown(common)], kind) }) };
 }
 

@@ -1,0 +1,68 @@
+import assert from 'node:assert/strict';
+import { test, type TestContext } from 'node:test';
+import type { KeyName, Params } from '../../main/contract/index.ts';
+import { TIMEOUT } from '../patience.ts';
+import { type Device, formTeam } from './virtual-team.ts';
+
+const name = { bucket: 'shop', key: 'drill' };
+
+const set = (device: Device, to: number, options: Partial<Params<'patch'>> = { fallback: true }) =>
+  device.call('patch', { ...name, fields: [{ field: 'n', to: `${to}` }], ...options });
+const take = (device: Device) =>
+  device.call('patch', { ...name, fields: [], add: [{ field: 'n', amount: '-1' }], fallback: true });
+const numbersAt = async (device: Device, at: KeyName = name) =>
+  (await device.call('get', { ...at, r: 'all' })).siblings.map(({ value }) => JSON.parse(value ?? '{}').n);
+
+async function shop(t: TestContext, kind?: 'count' | 'money') {
+  const formed = await formTeam(t, ['ada', 'ben']);
+  const { bucket } = name;
+  await formed.ada.call('beginBucket', { bucket });
+  if (kind)
+    await formed.ada.call('setColumns', {
+      bucket,
+      columns: [{ field: 'n', label: 'N', kind, ...(kind === 'money' && { currency: 'EUR' }) }],
+    });
+  await formed.ada.call('put', { ...name, value: '{"n":10}', encoding: 'utf8', contentType: 'application/json' });
+  await formed.team.pass(5_000);
+  return formed;
+}
+
+for (const [kind, hasMovements] of [
+  [undefined, false],
+  ['count', true],
+] as const)
+  test(
+    `equal stocktakings stay siblings, ${hasMovements ? 'with' : 'without'} earlier movements`,
+    TIMEOUT,
+    async (t) => {
+      const { team, ada, ben } = await shop(t, kind);
+      if (hasMovements) await take(ada);
+      const { etag: ifMatch = '' } = await ada.call('get', name);
+      await Promise.all([ada, ben].map((device) => set(device, 8, { ifMatch })));
+      await team.pass(30_000);
+      assert.deepEqual(await numbersAt(ada), [8, 8]);
+      await take(ben);
+      await team.pass(30_000);
+      assert.deepEqual(await numbersAt(ada), [7, 7]);
+    },
+  );
+
+test('equal prices, and takings after one stocktaking, are no conflict', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await shop(t, 'money');
+  await Promise.all([set(ada, 8), set(ben, 8)]);
+  await team.until(async () => assert.deepEqual(await numbersAt(ada), [8]));
+  await Promise.all([take(ada), take(ben)]);
+  assert.deepEqual(await numbersAt(ada), [6]);
+});
+
+test('equal stocktakings stay siblings when one follows a move', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await shop(t);
+  const to = { ...name, key: 'hammer' };
+  await team.separate([ada]);
+  await set(ada, 9);
+  await set(ben, 9);
+  await ada.call('move', { from: name, to });
+  await team.heal();
+  await team.pass(60_000);
+  assert.deepEqual(await numbersAt(ada, to), [9, 9]);
+});
