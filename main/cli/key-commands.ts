@@ -15,7 +15,7 @@ import { typeOfName } from '../base/formats/name-type.ts';
 import { formatAuthor } from '../base/formats/author.ts';
 import { memberNames, refusedWithNames, warnOfAbsent } from './absent.ts';
 import { decodeManifest, encodeManifest, storedTypeOf } from '../base/formats/manifest.ts';
-import { CliError, type ExitCode } from './exit-codes.ts';
+import { CliError, type ExitCode, jobError } from './exit-codes.ts';
 import { saveTo } from './files.ts';
 import { withProgress } from './follow-job.ts';
 import { keyNamed, type Invocation } from './invocation.ts';
@@ -23,6 +23,7 @@ import { givenBody, receiveLarge, sendLarge, type LargeBody } from './large-file
 import { at, ConnectionLost, type MemberRequest, orAdvice } from './member-client.ts';
 import { warnOfNoBucket } from './no-bucket.ts';
 import { shellWord } from '../base/formats/shell-word.ts';
+import { NO_CONDITIONS, obeysConditions } from '../shared/conditions.ts';
 import { type ReadChoice, readForWrite } from '../shared/reads.ts';
 import { show, showName, table, summaryTable, textOfLines } from './table.ts';
 
@@ -122,7 +123,7 @@ export async function undelete(call: Invocation): Promise<ExitCode> {
 
 /** Without `--context` or a condition, deletes a single value, but only prints several siblings. */
 export async function del(call: Invocation): Promise<ExitCode> {
-  if (call.has('if-match') || call.has('if-absent')) return remove(call, call.option('context'));
+  if (isConditional(call)) return remove(call, call.option('context'));
   const context = await seenContext(
     call,
     'nothing was deleted, because there are several values: "ringleaf resolve" replaces them by one, --context CONTEXT deletes them all',
@@ -345,6 +346,7 @@ async function sendWrite(
 ): Promise<ExitCode> {
   const id = call.option('write-id') ?? randomUUID();
   const headers = { ...ask.headers, ...conditionsOf(call), 'idempotency-key': id };
+  if (isConditional(call) && !obeysConditions(await call.api.status({}))) throw jobError(NO_CONDITIONS);
   try {
     return printWritten(call, await send({ ...ask, headers }));
   } catch (error) {
@@ -354,6 +356,10 @@ async function sendWrite(
       call.warn(`some devices may have it all the same. To try again, add --write-id ${id}: then it is one write`);
     throw error;
   }
+}
+
+function isConditional(call: Invocation): boolean {
+  return call.has('if-match') || call.has('if-absent');
 }
 
 /** A shell removes the quotes of a pasted tag, so they are optional. */

@@ -1,8 +1,9 @@
 /** HTTP requests to one member, over a pool of connections. */
 import { setMaxListeners } from 'node:events';
 import { Agent, request as httpRequest, type IncomingMessage } from 'node:http';
+import { NO_CONDITIONS, obeysConditions } from '../shared/conditions.ts';
 import type { Endpoint, Locate } from './endpoint.ts';
-import { failureOf } from './error-kinds.ts';
+import { failureOf, hasCode } from './error-kinds.ts';
 import { RingleafError } from './error.ts';
 import { Backoff } from './retry.ts';
 import type { RetryOptions } from './types.ts';
@@ -41,6 +42,7 @@ export class Connection {
   readonly #retryForMs: number;
   #endpoint: Endpoint | undefined;
   #isClosed = false;
+  #obeysConditions = false;
 
   constructor(locate: Locate, retryForMs = RETRY_FOR_MS) {
     this.#locate = locate;
@@ -83,6 +85,25 @@ export class Connection {
     } finally {
       operation.end();
     }
+  }
+
+  /** Checks that the member answers. A scoped token may not read the status, and a member without a team lists no buckets. */
+  async probe(signal: AbortSignal): Promise<void> {
+    try {
+      this.#obeysConditions = obeysConditions(await this.json({ path: ['status'] }, signal));
+    } catch (error) {
+      if (!hasCode(error, 'FORBIDDEN')) throw error;
+      await this.json({ path: ['buckets'] }, signal);
+      // Every release with scoped tokens has conditions.
+      this.#obeysConditions = true;
+    }
+  }
+
+  /** @throws RingleafError `NEEDS_UPDATE` if the member would ignore a condition. */
+  async requireConditions(signal: AbortSignal): Promise<void> {
+    // The member may have been updated since the last probe.
+    if (!this.#obeysConditions) await this.probe(signal);
+    if (!this.#obeysConditions) throw new RingleafError(NO_CONDITIONS.code, NO_CONDITIONS.message);
   }
 
   /** Makes one attempt and parses the response. */

@@ -4,7 +4,6 @@ import { checkText, CODECS } from './codecs.ts';
 import { Connection } from './connection.ts';
 import { Contexts } from './contexts.ts';
 import { locatorOf } from './endpoint.ts';
-import { RingleafError } from './error.ts';
 import { Keys } from './keys.ts';
 import { tokensOf } from './tokens.ts';
 import { Turns } from './turns.ts';
@@ -18,21 +17,13 @@ export async function connect(options: ConnectOptions = {}): Promise<Client> {
   const connection = new Connection(locatorOf(options), options.retryForMs);
   try {
     await connection.run({ signal: options.signal, retryForMs: options.retryForMs ?? 0 }, ({ backoff, signal }) =>
-      backoff().retry(() => probe(connection, signal)),
+      backoff().retry(() => connection.probe(signal)),
     );
   } catch (error) {
     connection.close();
     throw error;
   }
   return sessionOf(connection, new Turns());
-}
-
-/** A scoped token may not read the status, and a member without a team lists no buckets. */
-async function probe(connection: Connection, signal: AbortSignal): Promise<void> {
-  await connection.json({ path: ['status'] }, signal).catch((error: unknown) => {
-    if (!(error instanceof RingleafError && error.code === 'FORBIDDEN')) throw error;
-    return connection.json({ path: ['buckets'] }, signal);
-  });
 }
 
 function sessionOf(connection: Connection, turns: Turns): Client {

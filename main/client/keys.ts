@@ -58,6 +58,8 @@ export class Keys<T> {
       ...(value && { body: value }),
     } as const;
     try {
+      if (ifMatch !== undefined || ifAbsent)
+        await operation.backoff().retry(() => this.connection.requireConditions(operation.signal));
       return writtenOf(await operation.backoff().retry(() => this.connection.json(request, operation.signal)));
     } catch (error) {
       throw withWriteId(error, write);
