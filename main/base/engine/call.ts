@@ -62,6 +62,8 @@ export interface JsonRoute<Name extends CallName> {
   readonly errors?: readonly ErrorCode[];
   /** Parameters in the query string. Without this field, every method but GET reads them from a JSON body. */
   readonly query?: Readonly<Partial<Record<keyof Params<Name>, QueryType>>>;
+  /** The header `Idempotency-Key` is the default of the parameter `writeId`. */
+  readonly takesWriteId?: true;
   /** Parameters whose default over HTTP differs from the call's. */
   readonly defaults?: Readonly<Partial<Record<keyof Params<Name>, boolean>>>;
   /** The route reads a JSON body although it has `query`. Those parameters may be in either place. */

@@ -10,14 +10,15 @@ import type { KeyName, ReadResult, Sibling, WriteResult } from '../../contract/i
 import { hasCode } from '../../shared/reads.ts';
 import type { Member } from '../invocation.ts';
 import { at, type MemberRequest } from '../member-client.ts';
+import { WriteIds } from './write-ids.ts';
 
 export interface Tool {
   readonly name: string;
   readonly description: string;
   readonly inputSchema: StandardSchemaWithJSON;
   readonly annotations: ToolAnnotations;
-  /** `input` has passed `inputSchema`. */
-  readonly run: (input: unknown) => Promise<unknown>;
+  /** `input` has passed `inputSchema`. `signal` aborts if the assistant cancels the call. */
+  readonly run: (input: unknown, signal: AbortSignal) => Promise<unknown>;
 }
 
 const READS = { readOnlyHint: true, openWorldHint: false };
@@ -104,13 +105,18 @@ export function writingTools(member: Member, buckets: readonly string[]): readon
     text('The "etag" from "read". The write fails if somebody has changed the record since.'),
     v.regex(/^"[^"]*"$/, 'Pass the "etag" from "read" unchanged, with its double quotes.'),
   );
+  const ids = new WriteIds();
+  const retriable =
+    <Input extends object>(run: (input: Input, writeId: string) => Promise<unknown>) =>
+    (input: Input, signal: AbortSignal) =>
+      ids.run(input, signal, (writeId) => run(input, writeId));
   const write = async (name: KeyName, request: Omit<MemberRequest, 'path'>) => {
-    const { acks, siblings } = await member.client.json<WriteResult>({ ...request, path: pathOf(name) });
-    return { ...name, copies: acks, siblings };
+    const { acks, siblings, maybeStale } = await member.client.json<WriteResult>({ ...request, path: pathOf(name) });
+    return { ...name, copies: acks, siblings, maybeStale };
   };
-  const put = (name: KeyName, body: string, contentType: string, condition: Readonly<Record<string, string>>) => {
+  const put = (name: KeyName, body: string, contentType: string, headers: Readonly<Record<string, string>>) => {
     if (contentType.startsWith('application/json')) JSON.parse(body);
-    return write(name, { method: 'PUT', headers: { 'content-type': contentType, ...condition }, body });
+    return write(name, { method: 'PUT', headers: { 'content-type': contentType, ...headers }, body });
   };
   return [
     tool('create', ADDS, {
@@ -120,25 +126,26 @@ export function writingTools(member: Member, buckets: readonly string[]): readon
         key,
         text: text('Markdown for a note; for a row, a JSON object with the fields of the columns.'),
       },
-      run({ text: body, ...name }) {
+      run: retriable(({ text: body, ...name }, writeId) => {
         const contentType = typeOfName(name.key, Buffer.from(body));
         if (contentType === undefined || !/^(?:text\/|application\/json$)/.test(contentType))
           throw new Error('The key must end in the extension of a text format, such as .md or .json.');
-        return put(name, body, contentType, { 'if-none-match': '*' });
-      },
+        return put(name, body, contentType, { 'if-none-match': '*', 'idempotency-key': writeId });
+      }),
     }),
     tool('replace', CHANGES, {
       description: 'Replaces the whole text of a note or row. The old text stays in its history.',
       input: { bucket, key, text: text('The whole new text.'), etag },
-      async run({ text: body, etag: tag, ...name }) {
+      run: retriable(async ({ text: body, etag: tag, ...name }, writeId) => {
         const current = (await read(member, name)).siblings.find(({ deleted }) => !deleted);
         if (current === undefined || textOf(current) === undefined) throw new Error('This key holds no text.');
         const contentType = current.contentType.replace(/charset=[^;]*/i, 'charset=utf-8');
-        return put(name, body, contentType, { 'if-match': tag });
-      },
+        return put(name, body, contentType, { 'if-match': tag, 'idempotency-key': writeId });
+      }),
     }),
     tool('patch', CHANGES, {
-      description: 'Changes fields of a row. Use "add" for stock and other counts, so that concurrent changes add up.',
+      description:
+        'Changes fields of a row. Use "add" for stock and other counts, so that concurrent changes add up. A failed call that you repeat unchanged counts once. "belowQuorum" means that the change is saved, and reaches offline devices later.',
       input: {
         bucket,
         key,
@@ -147,8 +154,16 @@ export function writingTools(member: Member, buckets: readonly string[]): readon
         add: v.optional(v.record(v.string(), v.number())),
         etag: v.optional(etag),
       },
-      run: ({ set, unset, add, etag: tag, ...name }) =>
-        write(name, { method: 'PATCH', headers: { 'if-match': tag }, body: JSON.stringify({ set, unset, add }) }),
+      run: retriable(async ({ set, unset, add, etag: tag, ...name }, writeId) => {
+        const headers = { 'if-match': tag, 'idempotency-key': writeId };
+        const request = { method: 'PATCH', headers, body: JSON.stringify({ set, unset, add }) };
+        try {
+          return await write(name, request);
+        } catch (error) {
+          if (!hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
+          return { ...(await write(name, { ...request, query: { w: 'any' } })), belowQuorum: true };
+        }
+      }),
     }),
   ];
 }
@@ -159,12 +174,21 @@ function tool<Entries extends v.ObjectEntries>(
   declared: {
     readonly description: string;
     readonly input: Entries;
-    readonly run: (input: v.InferOutput<v.StrictObjectSchema<Entries, undefined>>) => Promise<unknown>;
+    readonly run: (
+      input: v.InferOutput<v.StrictObjectSchema<Entries, undefined>>,
+      signal: AbortSignal,
+    ) => Promise<unknown>;
   },
 ): Tool {
   const inputSchema = toStandardJsonSchema(v.strictObject(declared.input));
   const run = declared.run as Tool['run'];
-  return { name, description: declared.description, inputSchema, annotations, run: async (input) => run(input) };
+  return {
+    name,
+    description: declared.description,
+    inputSchema,
+    annotations,
+    run: async (input, signal) => run(input, signal),
+  };
 }
 
 function pathOf({ bucket, key: name }: KeyName): string {

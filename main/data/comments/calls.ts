@@ -67,6 +67,7 @@ export const COMMENT_CALLS = defineCalls<CommentsHost>()({
       method: 'POST',
       path: THREAD,
       summary: 'Comment on a record',
+      takesWriteId: true,
       errors: ['NOT_FOUND', 'NEEDS_UPDATE', 'VALUE_TOO_LARGE'],
     },
     phone: true,

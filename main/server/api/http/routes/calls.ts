@@ -1,4 +1,8 @@
 /** The JSON routes that the calls declare in their `http` field. */
+import { createHash } from 'node:crypto';
+import type { IncomingMessage } from 'node:http';
+import * as v from 'valibot';
+import { writeId } from '../../../../base/formats/schemas.ts';
 import type { CallName } from '../../../../contract/index.ts';
 import { CALL_NAMES, CALLS } from '../../calls.ts';
 import type { Dispatch } from '../../dispatch.ts';
@@ -18,7 +22,17 @@ export function callRoutes(dispatch: Dispatch): readonly Route[] {
 function routeOf<Name extends CallName>(dispatch: Dispatch, name: Name): Route | undefined {
   const http: JsonRoute<Name> | undefined = CALLS[name].http;
   if (http === undefined) return undefined;
-  const { method, path, query: queryTypes, defaults, accepted, body, hasBody: hasBoth = false, ...described } = http;
+  const {
+    method,
+    path,
+    query: queryTypes,
+    defaults,
+    takesWriteId,
+    accepted,
+    body,
+    hasBody: hasBoth = false,
+    ...described
+  } = http;
   const hasBody = hasBoth || (method !== 'GET' && queryTypes === undefined);
   const route: Route = {
     method,
@@ -29,6 +43,7 @@ function routeOf<Name extends CallName>(dispatch: Dispatch, name: Name): Route |
       id: name,
       ...described,
       call: name,
+      ...(takesWriteId && { headers: { 'Idempotency-Key': 'optional' } }),
       ...(hasBody && { body: json('params') }),
       ...((hasBoth || !hasBody) && { query: queryTypes ?? {} }),
       responses: {
@@ -38,7 +53,13 @@ function routeOf<Name extends CallName>(dispatch: Dispatch, name: Name): Route |
     },
     async handle({ request, query, response }, pathParams) {
       const fields = hasBody ? await readJsonObject(request, JSON_BYTES_MAX) : {};
-      const params = { ...defaults, ...fields, ...pick(query, queryTypes ?? {}), ...pathParams };
+      const params = {
+        ...defaults,
+        ...(takesWriteId && writeIdOf(request)),
+        ...fields,
+        ...pick(query, queryTypes ?? {}),
+        ...pathParams,
+      };
       if (hasBoth) refuseIgnored(route, Object.entries(fields), params);
       refuseIgnored(route, undeclared(route, query), params);
       if (!hasBody && method !== 'GET')
@@ -48,4 +69,11 @@ function routeOf<Name extends CallName>(dispatch: Dispatch, name: Name): Route |
     },
   };
   return route;
+}
+
+/** These routes accept any text in the header, so a key that is no valid write id is hashed. */
+function writeIdOf({ headers }: IncomingMessage): { readonly writeId?: string } {
+  const key = String(headers['idempotency-key'] ?? '');
+  if (key === '') return {};
+  return { writeId: v.safeParse(writeId, key).success ? key : createHash('sha256').update(key).digest('hex') };
 }
