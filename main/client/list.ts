@@ -21,6 +21,8 @@ export async function* list(
   let { after } = options;
   do {
     const page = await connection.run(options, ({ backoff, signal }) => backoff().retry(() => readPage(after, signal)));
+    if (page.maybeStale === true)
+      options.onWarning?.({ code: 'MAYBE_STALE', message: 'Devices that are offline may have further keys.' });
     for (const row of page.keys) {
       options.signal?.throwIfAborted();
       yield row;

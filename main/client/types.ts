@@ -153,6 +153,8 @@ export interface ListOptions extends RetryOptions {
   readonly prefix?: string | undefined;
   /** Starts after this key. */
   readonly after?: string | undefined;
+  /** Receives `MAYBE_STALE` for each page that may lack keys. */
+  readonly onWarning?: QueryOptions['onWarning'];
   /** `false` omits `storedAt`, which makes the list faster. */
   readonly storedAt?: boolean | undefined;
   /** Skips keys whose owners are all unreachable, instead of failing. */
@@ -226,10 +228,12 @@ export interface ExpiryRule {
   readonly field?: string;
   readonly afterS?: number;
   /** Why this member deletes nothing now. */
-  readonly paused?: 'alone' | 'clocks' | 'lww' | 'imported';
+  readonly paused?: 'alone' | 'clocks' | 'lww' | 'imported' | 'column';
+  /** Why the rule finds no time in some records. */
+  readonly warnings?: readonly { readonly code: string; readonly message: string }[];
 }
 
-export interface ExpiryCounts extends Pick<ExpiryRule, 'paused'> {
+export interface ExpiryCounts extends Pick<ExpiryRule, 'paused' | 'warnings'> {
   readonly deleted: number;
   /** Keys that look older than `afterS`, but that this member has not seen for that long. */
   readonly waiting: number;
