@@ -117,6 +117,8 @@ export interface Sibling {
   /** The decoded text, if the value is text but not valid UTF-8. `value` then holds the raw bytes. */
   readonly text?: TextReading;
   readonly deleted: boolean;
+  /** A rule of expiry wrote this deletion. */
+  readonly expired?: true;
   /** `actor:counter`. */
   readonly dot: string;
   /** Member id. */

@@ -189,6 +189,7 @@ function toSibling(
     writtenByPerson: person,
     writtenAt: toIso(writtenAt),
     storedAt: toIso(sibling.writtenAt),
+    ...(value === undefined && contentType === EXPIRED_TYPE && { expired: true }),
     ...(shown.text && { text: shown.text }),
     ...(origin && { origin }),
     ...(at && { at }),

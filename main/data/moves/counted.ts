@@ -19,7 +19,7 @@ import {
 import { encodeValue, mergeVersionOf } from '../../base/formats/values.ts';
 import { isStocktaking } from '../../shared/merge/stocktakings.ts';
 import { groupEqual, kindOf } from '../../shared/merge/versions.ts';
-import { deletionsOf, dotOf, originMark } from './marks.ts';
+import { deletionsOf, dotOf, expiryMarksIn, originMark } from './marks.ts';
 import type { MovePorts } from './move-log.ts';
 import { lineageSeenBy, originsOf, staysOf } from './origin.ts';
 import { type Content, isLive } from './writes.ts';
@@ -29,6 +29,8 @@ export interface Counted<V extends Content = ReadSibling> {
   readonly movements: Movements;
   /** Identifies the record across moves, the usual name first. Empty while the key's move log is arriving. */
   readonly origins: readonly string[];
+  /** The marks of the times that no longer expire the record. */
+  readonly kept?: CausalContext;
 }
 
 /**
@@ -46,9 +48,10 @@ export async function counted(
   const lineage = await lineageSeenBy(ports, name, past).catch((error: unknown) => {
     if (hasMovements(past)) throw error;
   });
-  if (lineage === undefined) return { version, movements: EMPTY_CONTEXT, origins: [] };
+  const kept = expiryMarksIn(past);
+  if (lineage === undefined) return { version, kept, movements: EMPTY_CONTEXT, origins: [] };
   const stays = staysOf(lineage, past);
-  const own = { version, movements: movementsIn(past, stays), origins: originsOf(name, past, stays) };
+  const own = { version, kept, movements: movementsIn(past, stays), origins: originsOf(name, past, stays) };
   return aligned(
     own,
     beside.map((other) => ({ ...own, movements: deletedMovements(other.past, stays) })),
@@ -63,9 +66,12 @@ export function deletedMovements(context: CausalContext, stays: readonly string[
   );
 }
 
-/** The marks that give a write during `stay` the movements and the origin of a record. */
-export function marksIn(stay: string, { movements, origins }: Omit<Counted, 'version'>): CausalContext {
-  return unionOf([marksOf(movements, stay), ...origins.slice(0, 1).map((origin) => originMark(origin, stay))]);
+/** The marks that give a write during `stay` the movements, the origin and the kept times of a record. */
+export function marksIn(
+  stay: string,
+  { movements, origins, kept = EMPTY_CONTEXT }: Omit<Counted, 'version'>,
+): CausalContext {
+  return unionOf([kept, marksOf(movements, stay), ...origins.slice(0, 1).map((origin) => originMark(origin, stay))]);
 }
 
 /** Like `marksIn`, for the stay of a write with context `past`. */
