@@ -135,7 +135,7 @@ module.exports = {
       { path: '^storage/' },
       {
         path: '^(p2p|main|renderer)/',
-        pathNot: '^p2p/(ports\\.ts|types\\.ts|bytes/|causality/(retention|stays|object-pieces)\\.ts)',
+        pathNot: '^p2p/((buckets|ports|rename|types)\\.ts|bytes/|causality/(retention|stays|object-pieces)\\.ts)',
       },
     ),
 
@@ -162,7 +162,7 @@ module.exports = {
       'p2p-public-api',
       'Modules outside the public API may change freely.',
       { path: '^main/' },
-      { path: '^p2p/', pathNot: ['^p2p/(index|bounds|ports|types)\\.ts$', WRITE_ID, '^p2p/libp2p/'] },
+      { path: '^p2p/', pathNot: ['^p2p/(index|bounds|buckets|ports|rename|types)\\.ts$', WRITE_ID, '^p2p/libp2p/'] },
     ),
     forbid(
       'storage-public-api',

@@ -1,5 +1,6 @@
 /** Lint rules for TypeScript files. eslint.config.js applies the same rules to Svelte components. */
 import { defineConfig, type OxlintOverride } from 'oxlint';
+import type {} from './p2p/rename.ts';
 
 type Rules = NonNullable<OxlintOverride['rules']>;
 
@@ -121,7 +122,11 @@ export default defineConfig({
     'prefer-const': 'error',
   },
   overrides: [
-    { files: ['p2p/**'], excludeFiles: ['p2p/libp2p/**', 'p2p/node/driver.ts', 'p2p/ports.ts'], rules: PURE_RULES },
+    {
+      files: ['p2p/**'],
+      excludeFiles: ['p2p/libp2p/**', 'p2p/node/driver.ts', 'p2p/ports.ts', 'p2p/rename.ts'],
+      rules: PURE_RULES,
+    },
     {
       files: ['main/{base,team,data,exchange,server}/**'],
       excludeFiles: REAL_TIME,

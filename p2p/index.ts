@@ -1,6 +1,7 @@
 /** The engine's public API. */
 export { DEFAULT_CONFIG } from './config.ts';
 export type { NodeConfig } from './config.ts';
+export * from './buckets.ts';
 export * from './ports.ts';
 export type * from './types.ts';
 export {
@@ -34,12 +35,7 @@ export { isKeyCommand } from './kernel/commands.ts';
 export type { TraceEvent } from './kernel/trace.ts';
 export type * from './libp2p/dialling/facts.ts';
 export { admitMember, isSignedIn } from './membership/admission.ts';
-export {
-  decodeBucketRecord,
-  DEFAULT_SETTINGS,
-  HISTORY_DAYS_MAX,
-  HISTORY_VERSIONS_MAX,
-} from './membership/bucket-registry.ts';
+export { decodeBucketRecord, HISTORY_DAYS_MAX, HISTORY_VERSIONS_MAX } from './membership/bucket-registry.ts';
 export { KEPT_SETTINGS_ROW } from './membership/local-member.ts';
 export { type Feature, FEATURE_LEVELS, LEVEL } from './membership/level.ts';
 export { addressesToAdvertise, isRelayMark, relayMark } from './membership/listen-addresses.ts';

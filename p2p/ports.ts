@@ -5,6 +5,7 @@
 import type { CausalContext } from './causality/causal-context.ts';
 import type { Retention } from './causality/retention.ts';
 import type { ActorId, BucketName, Dot, KeyRef, MemberId, PartitionId } from './types.ts';
+import { PARTS_BUCKET } from './buckets.ts';
 
 export interface Clock {
   /** Wall time, ms since 1970. For display and for `lww` only: it may jump. */
@@ -48,49 +49,6 @@ export interface Gate {
 
 /** `quorum` carries foreground requests; `bulk` carries repair, transfers and files. */
 export type Lane = 'quorum' | 'bulk';
-
-/**
- * The bucket for file parts. It is an ordinary bucket, so every release stores and repairs it; clients see only whole
- * files.
- */
-export const PARTS_BUCKET = '.ringleaf-file-parts';
-/** The bucket that records where keys were moved to. */
-export const MOVES_BUCKET = '.ringleaf-moves';
-/** The bucket that tells every device which versions were emptied from the Trash. */
-export const TRASH_BUCKET = '.ringleaf-trash';
-/** The bucket that records who changed counts. */
-export const COUNTS_BUCKET = '.ringleaf-counts';
-/** The bucket that holds each folder's columns and views, under the folder's name. */
-export const COLUMNS_BUCKET = '.ringleaf-columns';
-/** The bucket that records where the records with permanent ids are. */
-export const IDS_BUCKET = '.ringleaf-ids';
-/** The bucket that holds the titles of top-level folders. */
-export const TITLES_BUCKET = '.ringleaf-titles';
-/** The bucket that holds the rules by which keys expire. */
-export const EXPIRY_BUCKET = '.ringleaf-expiry';
-/** The bucket that records where prefixes were moved to. */
-export const FOLDER_MOVES_BUCKET = '.ringleaf-folder-moves';
-/** The bucket that records what imports have written. */
-export const IMPORTS_BUCKET = '.ringleaf-imports';
-/** The bucket that holds people's former names. */
-export const PEOPLE_BUCKET = '.ringleaf-people';
-/** The bucket that holds comments, and who has read them. */
-export const COMMENTS_BUCKET = '.ringleaf-comments';
-/** The prefix of the empty buckets whose settings record the levels of the team and its members. */
-export const LEVEL_BUCKETS = '.ringleaf-level-';
-/** Prefix of the buckets whose settings say whether an empty folder exists. Editors may change them. */
-export const FOLDER_BUCKETS = 'Ringleaf: folder ';
-
-/** The buckets that consist mostly of tombstones. The store lists their live keys without reading the others. */
-export const LIVE_INDEXED_BUCKETS: ReadonlySet<BucketName> = new Set([COUNTS_BUCKET, TRASH_BUCKET]);
-
-/** The prefix of the product's own buckets, in this and every later release. */
-export const INTERNAL_BUCKETS = '.ringleaf-';
-
-/** Lists, events and counts omit the product's own buckets. */
-export function isInternalBucket(bucket: BucketName): boolean {
-  return bucket.startsWith(INTERNAL_BUCKETS);
-}
 
 /** File parts are large and come in bursts, so they use the bulk lane. */
 export function laneOfBucket(bucket: BucketName): Lane {
@@ -440,50 +398,4 @@ export class CorruptRecordError extends Error {
 /** The disk refused a write. Reads still work. */
 export class StoreReadOnlyError extends Error {
   readonly code = 'STORE_READ_ONLY';
-}
-
-/** Windows and SMB shares refuse a rename with these codes while another program, such as a virus scanner, holds a file. */
-const HELD_CODES: readonly unknown[] = ['EPERM', 'EACCES', 'EBUSY'];
-/** The same codes report a missing permission, so the retries must end soon. */
-const RENAME_TIMEOUT_MS = 2000;
-const RENAME_PAUSE_MS = 25;
-
-/**
- * Wraps a rename so that it retries while a file is held, and throws the last error after `timeoutMs`. It takes the
- * system's functions as arguments because this module, which all sides may import, cannot import Node.
- */
-export function retryingRename(
-  rename: (from: string, to: string) => Promise<void>,
-  sleep: (ms: number) => Promise<void>,
-): (from: string, to: string, timeoutMs?: number) => Promise<void> {
-  return async (from, to, timeoutMs = RENAME_TIMEOUT_MS) => {
-    for (let leftMs = timeoutMs; ; leftMs -= RENAME_PAUSE_MS) {
-      try {
-        return await rename(from, to);
-      } catch (error) {
-        if (leftMs <= 0 || !isHeld(error)) throw error;
-      }
-      await sleep(RENAME_PAUSE_MS);
-    }
-  };
-}
-
-/** Like `retryingRename`, but blocks the thread between attempts. */
-export function retryingRenameSync(
-  rename: (from: string, to: string) => void,
-): (from: string, to: string, timeoutMs?: number) => void {
-  return (from, to, timeoutMs = RENAME_TIMEOUT_MS) => {
-    for (let leftMs = timeoutMs; ; leftMs -= RENAME_PAUSE_MS) {
-      try {
-        return rename(from, to);
-      } catch (error) {
-        if (leftMs <= 0 || !isHeld(error)) throw error;
-      }
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, RENAME_PAUSE_MS);
-    }
-  };
-}
-
-function isHeld(error: unknown): boolean {
-  return error instanceof Error && 'code' in error && HELD_CODES.includes(error.code);
 }

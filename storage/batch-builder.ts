@@ -5,8 +5,9 @@
  */
 import { retained, withAdded } from '../p2p/causality/retention.ts';
 import { type VersionFacts, versionFacts } from '../p2p/causality/stays.ts';
-import { type AddedVersion, INTERNAL_BUCKETS, PARTS_BUCKET } from '../p2p/ports.ts';
+import type { AddedVersion } from '../p2p/ports.ts';
 import type { KeyRef, MemberId } from '../p2p/types.ts';
+import { INTERNAL_PREFIX, PARTS_BUCKET } from '../p2p/buckets.ts';
 import { type Counters, CountersDraft, decodeCounters, encodeCounters, NO_COUNTERS } from './rows/counters.ts';
 import { type Database, type Operation, deleteOperation, putOperation } from './level/database.ts';
 import { unseal } from './base/envelope.ts';
@@ -120,7 +121,7 @@ export class BatchBuilder {
     if (lost.length > 0) await this.#database.write(lost);
     const known = hasLost ? undefined : saved && decodeCounters(saved);
     const hasKeysWrong =
-      known?.countsInternal === true && (await this.#database.nextKey(bucketsRange(INTERNAL_BUCKETS))) !== undefined;
+      known?.countsInternal === true && (await this.#database.nextKey(bucketsRange(INTERNAL_PREFIX))) !== undefined;
     // Conflicts are always recounted: LevelDB skips damaged batches of its log without an error.
     this.#recountPosition = known === undefined ? RECOUNT_ALL : hasKeysWrong ? RECOUNT_FROM_KEYS : RECOUNT_CONFLICTS;
     this.#counters = { ...(known?.counters ?? NO_COUNTERS), ...(hasKeysWrong && { keys: 0 }) };

@@ -2,8 +2,9 @@
  * Computes the keys and checksummed values of a commit, which do not depend on the database. This work overlaps with
  * the sync of the previous group.
  */
-import { laneOfBucket, type Mutation, PARTS_BUCKET } from '../p2p/ports.ts';
+import { laneOfBucket, type Mutation } from '../p2p/ports.ts';
 import type { KeyRef, PartitionId } from '../p2p/types.ts';
+import { PARTS_BUCKET } from '../p2p/buckets.ts';
 import { type Operation, deleteOperation, putOperation } from './level/database.ts';
 import type { Commit } from './level/group-commit.ts';
 import { conflictKey, deletionKey, hintKey, indexKey, metaKey, objectKey } from './base/keyspace.ts';

@@ -1,6 +1,6 @@
 /** Checks that a backup imported with `--bucket` contains only that bucket. */
-import { PARTS_BUCKET } from '../../p2p/ports.ts';
 import { toBucket } from '../base/formats/names.ts';
+import { PARTS_BUCKET } from '../../p2p/buckets.ts';
 import { CliError } from './exit-codes.ts';
 
 /** Passes the bytes through. @throws CliError (exit 1) before yielding the end of a line for another bucket. */

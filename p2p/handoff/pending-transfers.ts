@@ -12,11 +12,11 @@
  * A partition is complete when a majority of its sources, or all that remain, have sent everything. Sources that are
  * themselves still fetching it count only if no other source is left.
  */
-import { DEFAULT_SETTINGS } from '../membership/bucket-registry.ts';
 import type { Placement } from '../ring/placement.ts';
 import type { Scope } from '../ring/scope.ts';
 import { classOf, copiesOf, scopeName } from '../ring/scope.ts';
 import type { BucketName, MemberId, PartitionId } from '../types.ts';
+import { DEFAULT_SETTINGS } from '../buckets.ts';
 
 /** The rings and bucket classes at one point in time. */
 export interface PlacementSnapshot {

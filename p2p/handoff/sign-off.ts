@@ -11,10 +11,10 @@ import { forEachLimit } from '../kernel/for-each-limit.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { LocalMember } from '../membership/local-member.ts';
 import type { TeamState } from '../membership/team-state.ts';
-import { PARTS_BUCKET } from '../ports.ts';
 import type { AntiEntropy } from '../repair/anti-entropy.ts';
 import { classOf } from '../ring/scope.ts';
 import type { MemberId } from '../types.ts';
+import { PARTS_BUCKET } from '../buckets.ts';
 import type { Confirmations } from '../writes/confirmations.ts';
 import { askEach } from '../kernel/ask-each.ts';
 

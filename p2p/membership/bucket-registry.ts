@@ -9,18 +9,8 @@
 import { BUCKET_BYTES_MAX, COPIES_MAX, MEMBER_BYTES_MAX, SETTINGS_VERSION_MAX } from '../bounds.ts';
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
-import { COLUMNS_BUCKET, COUNTS_BUCKET } from '../ports.ts';
 import type { BucketName, BucketSettings, MemberId } from '../types.ts';
-
-export const DEFAULT_SETTINGS: BucketSettings = {
-  n: 3,
-  r: 'quorum',
-  w: 'quorum',
-  sloppy: true,
-  resolution: 'siblings',
-  historyVersions: 10,
-  historyDays: 30,
-};
+import { DEFAULT_SETTINGS, FORMER_MAJORITY_BUCKETS } from '../buckets.ts';
 
 /** Limits of the history settings. The version limit also bounds the storage per key. */
 export const HISTORY_VERSIONS_MAX = 100;
@@ -48,6 +38,7 @@ export class BucketRegistry {
     return this.#records.size;
   }
 
+  /** Returns the object `DEFAULT_SETTINGS` itself if, and only if, the bucket has no settings. */
   settings(bucket: BucketName): BucketSettings {
     const record = this.#records.get(bucket);
     if (record === undefined) return DEFAULT_SETTINGS;
@@ -97,7 +88,7 @@ export class BucketRegistry {
   adoption(bucket: BucketName, settings: BucketSettings, by: MemberId): BucketRecord | undefined {
     return this.#records.has(bucket) || this.#records.size >= BUCKETS_MAX
       ? undefined
-      : { bucket, version: 0, by, settings };
+      : { bucket, version: 0, by, settings: { ...settings } };
   }
 
   /** The next record for a change. `undefined` if the registry is full or the bucket's versions are exhausted. */
@@ -132,11 +123,11 @@ export function decodeBucketRecord(bytes: Uint8Array): BucketRecord {
 }
 
 /**
- * Release 0.3 created these buckets with a majority of all devices as their `w`, which is seldom online. The record is
- * reinterpreted instead of replaced, because only an admin may change settings, and backups bring the record back.
+ * A majority of all devices is seldom online. The record is reinterpreted instead of replaced, because only an admin
+ * may change settings, and backups bring the record back.
  */
 function hasMajorityByDefault({ bucket, version, settings }: BucketRecord): boolean {
-  return version === 0 && settings.w === 'quorum' && (bucket === COUNTS_BUCKET || bucket === COLUMNS_BUCKET);
+  return version === 0 && settings.w === 'quorum' && FORMER_MAJORITY_BUCKETS.has(bucket);
 }
 
 function isNewer(a: BucketRecord, b: BucketRecord): boolean {

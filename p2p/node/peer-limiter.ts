@@ -16,8 +16,8 @@
 import type { Answer, Kernel, ReplyMessage } from '../kernel/kernel.ts';
 import type { Usage } from '../kernel/reservations.ts';
 import { Reservation } from '../kernel/reservations.ts';
-import { PARTS_BUCKET } from '../ports.ts';
 import type { MemberId } from '../types.ts';
+import { PARTS_BUCKET } from '../buckets.ts';
 import type { RequestCost } from '../wire/declare.ts';
 import type { CountedRequest } from '../wire/message.ts';
 import { costOf } from '../wire/message.ts';

@@ -12,8 +12,8 @@
 import { RESERVE_BYTES } from '../bounds.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
-import { PARTS_BUCKET, TRASH_BUCKET } from '../ports.ts';
 import type { KeyRef, MemberId } from '../types.ts';
+import { CLEANUP_BYTES_MAX } from '../buckets.ts';
 import type { MessageOf } from '../wire/message.ts';
 import { decodeStored } from './object-summary.ts';
 
@@ -25,15 +25,7 @@ const FLOOR_BYTES = 96 * MIB;
 /** Free space must exceed a level's limit by this much before the level rises, so that it does not flap. */
 const HYSTERESIS_BYTES = 16 * MIB;
 const OBJECT_BYTES_MAX: Readonly<Record<SpaceLevel, number>> = { ample: Infinity, low: 64 * 1024, critical: 0 };
-/**
- * The objects that emptying the Trash needs at every level: its markers, the notes on files, and the deletions of
- * parts.
- */
-const CLEANUP_BYTES_MAX: ReadonlyMap<string, number> = new Map([
-  [TRASH_BUCKET, Infinity],
-  [PARTS_BUCKET, 4 * 1024],
-]);
-/** Total size of such objects that is accepted until the level rises. */
+/** Total size of the objects of `CLEANUP_BYTES_MAX` that is accepted until the level rises. */
 const CLEANUP_BUDGET_BYTES = 32 * MIB;
 const ANNOUNCE_EVERY_MS = 15_000;
 const ANNOUNCEMENT_VALID_MS = 3 * ANNOUNCE_EVERY_MS;

@@ -18,10 +18,10 @@ import type { CausalContext } from '../causality/causal-context.ts';
 import { covers, EMPTY_CONTEXT } from '../causality/causal-context.ts';
 import { PendingMap } from '../kernel/pending-map.ts';
 import type { TeamState } from '../membership/team-state.ts';
-import { PARTS_BUCKET } from '../ports.ts';
 import { quorumSize } from '../quorum/quorum-size.ts';
 import type { Placement } from '../ring/placement.ts';
 import type { Dot, KeyRef, MachineId, MemberId } from '../types.ts';
+import { PARTS_BUCKET } from '../buckets.ts';
 
 /** One write, and the other machines that are known to have it on disk. */
 export interface Confirmation {

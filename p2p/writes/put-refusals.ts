@@ -6,13 +6,11 @@ import type { KeyObject } from '../causality/sibling.ts';
 import type { Refusal } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
-import { IDS_BUCKET, MOVES_BUCKET, TRASH_BUCKET } from '../ports.ts';
 import type { BucketName } from '../types.ts';
 import type { PutRequest } from './put-request.ts';
 import { WRITE_ID_REUSED } from '../write-id.ts';
+import { WITH_CONTEXTS } from '../buckets.ts';
 
-/** The records of these buckets embed contexts, at 20 bytes for each boot. All members own them, so none is forwarded. */
-const WITH_CONTEXTS: readonly BucketName[] = [IDS_BUCKET, MOVES_BUCKET, TRASH_BUCKET];
 const WITH_CONTEXTS_BYTES_MAX = 20 * 1024 * 1024;
 
 export function valueBytesMaxIn(bucket: BucketName, usualMax = VALUE_BYTES_MAX): number {

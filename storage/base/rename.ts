@@ -1,5 +1,5 @@
 import { renameSync } from 'node:fs';
-import { retryingRenameSync } from '../../p2p/ports.ts';
+import { retryingRenameSync } from '../../p2p/rename.ts';
 
 /** Retries while another program holds the file, and blocks the thread meanwhile. */
 export const renameWithRetrySync = retryingRenameSync((from, to) => renameSync(from, to));

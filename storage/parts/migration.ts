@@ -6,8 +6,8 @@
  * Both forms of a row are always readable, and a repeated slice finds its pointers and only compacts. The migration may
  * therefore be killed at any step. Objects come before hints, so that a hint can share its object's file.
  */
-import { PARTS_BUCKET } from '../../p2p/ports.ts';
 import type { KeyRef } from '../../p2p/types.ts';
+import { PARTS_BUCKET } from '../../p2p/buckets.ts';
 import { StoreUnavailableError } from '../base/errors.ts';
 import {
   familyRange,

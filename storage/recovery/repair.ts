@@ -16,7 +16,6 @@ import { existsSync, mkdirSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ClassicLevel } from 'classic-level';
-import { isInternalBucket } from '../../p2p/ports.ts';
 import { unseal } from '../base/envelope.ts';
 import { StoreUnavailableError } from '../base/errors.ts';
 import { defaultFlush } from '../level/flush-drive.ts';
@@ -29,6 +28,7 @@ import { lockedOr } from '../base/store-lock.ts';
 import { type ReadAt, readAt } from '../tables/read-table.ts';
 import { copySound, linkOrCopy } from '../tables/sound-table.ts';
 import { renameWithRetrySync } from '../base/rename.ts';
+import { isInternalBucket } from '../../p2p/buckets.ts';
 
 const BATCH_BYTES = 4 * 1024 * 1024;
 const MIB = 1024 * 1024;

@@ -2,8 +2,8 @@
  * Counts of keys, conflicts and hints, and the sizes of the hints and part files. They are kept in memory and saved with each batch
  * that changes them.
  */
-import { isInternalBucket } from '../../p2p/ports.ts';
 import type { BucketName, MemberId } from '../../p2p/types.ts';
+import { isInternalBucket } from '../../p2p/buckets.ts';
 
 export interface Counters {
   /** Excludes internal buckets, so a file counts as one key. */

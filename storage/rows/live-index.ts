@@ -7,8 +7,9 @@
  * Only a clean close records that the index is complete. The first listing rebuilds it after a crash, after damage, and
  * after a release that does not maintain it has opened the store.
  */
-import { type IndexEntry, LIVE_INDEXED_BUCKETS, type Store } from '../../p2p/ports.ts';
+import type { IndexEntry, Store } from '../../p2p/ports.ts';
 import type { KeyRef } from '../../p2p/types.ts';
+import { LIVE_INDEXED_BUCKETS } from '../../p2p/buckets.ts';
 import { indexKey, liveKey, rowsRange, startAfter } from '../base/keyspace.ts';
 import { type Database, deleteOperation, type Operation, putOperation } from '../level/database.ts';
 import { decodeSummary } from './records.ts';

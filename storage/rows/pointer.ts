@@ -4,8 +4,8 @@
  *     name of the part file:12 · length of the object:4 · crc32 of the object:4
  */
 import { crc32 } from 'node:zlib';
-import { PARTS_BUCKET } from '../../p2p/ports.ts';
 import type { KeyRef } from '../../p2p/types.ts';
+import { PARTS_BUCKET } from '../../p2p/buckets.ts';
 
 /** A smaller object costs LevelDB less than a file of its own, with its two syncs, would. */
 export const FILE_BYTES_MIN = 64 * 1024;

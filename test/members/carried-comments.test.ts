@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { execute } from '../../main/base/engine/outcomes.ts';
 import type { ExportLine } from '../../main/exchange/backup/backup-line.ts';
 import { exportLines } from '../../main/exchange/backup/transfer-export.ts';
-import { COMMENTS_BUCKET, PEOPLE_BUCKET } from '../../p2p/index.ts';
+import { COMMENTS_BUCKET, PEOPLE_BUCKET } from '../../main/base/formats/internal-buckets.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam, VirtualTeam } from './virtual-team.ts';
 

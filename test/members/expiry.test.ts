@@ -5,7 +5,8 @@ import { test, type TestContext } from 'node:test';
 import type { Parts } from '../../main/base/engine/engine.ts';
 import type { Clock } from '../../main/base/runtime/clock.ts';
 import { partsWith } from '../../main/server/member/parts.ts';
-import { DEFAULT_CONFIG, EXPIRY_BUCKET } from '../../p2p/index.ts';
+import { DEFAULT_CONFIG } from '../../p2p/index.ts';
+import { EXPIRY_BUCKET } from '../../main/base/formats/internal-buckets.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
 

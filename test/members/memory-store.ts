@@ -4,13 +4,8 @@ import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { compareText } from '../../p2p/bytes/text-order.ts';
 import type { StoreAnswer, StoreQuery } from '../../p2p/kernel/events.ts';
-import {
-  CorruptRecordError,
-  isInternalBucket,
-  type Store,
-  type StoreCounts,
-  StoreReadOnlyError,
-} from '../../p2p/ports.ts';
+import { CorruptRecordError, type Store, type StoreCounts, StoreReadOnlyError } from '../../p2p/ports.ts';
+import { isInternalBucket } from '../../p2p/buckets.ts';
 import { hintBytesOf } from '../sim/disk-answers.ts';
 import { Disk, type Written } from '../sim/disk.ts';
 import { EventQueue } from '../sim/queue.ts';

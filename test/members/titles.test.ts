@@ -4,9 +4,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { TITLES_MAX } from '../../main/data/folders/titles.ts';
-import { TITLES_BUCKET } from '../../p2p/index.ts';
 import { TIMEOUT } from '../patience.ts';
 import { type Device, formTeam } from './virtual-team.ts';
+import { TITLES_BUCKET } from '../../main/base/formats/internal-buckets.ts';
 
 const bucket = 'Stock';
 

@@ -10,17 +10,13 @@ import { decodeObject, encodeObject } from '../../p2p/causality/object-codec.ts'
 import { STAMP_MAX } from '../../p2p/causality/stamp.ts';
 import { parseDot } from '../../p2p/causality/dot.ts';
 import { signRecord } from '../../p2p/membership/admission.ts';
-import {
-  decodeBucketRecord,
-  DEFAULT_SETTINGS,
-  encodeBucketRecord,
-  isSettings,
-} from '../../p2p/membership/bucket-registry.ts';
+import { decodeBucketRecord, encodeBucketRecord, isSettings } from '../../p2p/membership/bucket-registry.ts';
 import { decodeRecord, encodeRecord } from '../../p2p/membership/member-record.ts';
 import { decodeTeam, encodeTeam, foundTeam } from '../../p2p/membership/team.ts';
 import { decodeInvite, encodeInvite } from '../../p2p/libp2p/joining/invite.ts';
 import type { Message } from '../../p2p/wire/message.ts';
 import { decodeMessage, encodeMessage } from '../../p2p/wire/codec.ts';
+import { DEFAULT_SETTINGS } from '../../p2p/buckets.ts';
 import { fakeSigner } from '../sim/fake-signer.ts';
 import { time } from './arbitraries.ts';
 

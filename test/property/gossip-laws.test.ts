@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { BucketRegistry, DEFAULT_SETTINGS } from '../../p2p/membership/bucket-registry.ts';
+import { BucketRegistry } from '../../p2p/membership/bucket-registry.ts';
 import { FACT_HASH_BYTES, FactTree, rangeOf } from '../../p2p/membership/fact-tree.ts';
 import { FACT_RANGES } from '../../p2p/wire/limits.ts';
 import { Column } from '../../p2p/membership/member-slots.ts';
@@ -10,6 +10,7 @@ import { Roster } from '../../p2p/membership/roster.ts';
 import { foundTeam } from '../../p2p/membership/team.ts';
 import { encodeRecord } from '../../p2p/membership/member-record.ts';
 import type { MemberId, MemberRecord } from '../../p2p/types.ts';
+import { DEFAULT_SETTINGS } from '../../p2p/buckets.ts';
 import { decodeMessage, encodeMessage } from '../../p2p/wire/codec.ts';
 import type { Message } from '../../p2p/wire/message.ts';
 import { fakeSigner } from '../sim/fake-signer.ts';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { decode, encode, join, type Registers } from '../../main/data/columns/registers.ts';
+import { decode, encode, join, type Registers } from '../../main/base/formats/registers.ts';
 import { SchemaDraft, schemaOf } from '../../main/data/columns/schema-draft.ts';
 import type { SchemaChange, TableSchema } from '../../main/contract/index.ts';
 import { applyChanges, EMPTY_SCHEMA } from '../../main/shared/columns/changes.ts';

@@ -1,9 +1,10 @@
 /** MB: an unreadable record is skipped without affecting other records, the connection or the member. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { DEFAULT_SETTINGS, encodeBucketRecord } from '../../p2p/membership/bucket-registry.ts';
+import { encodeBucketRecord } from '../../p2p/membership/bucket-registry.ts';
 import { BUCKET_ROW, MEMBER_ROW } from '../../p2p/membership/local-member.ts';
 import { encodeRecord } from '../../p2p/membership/member-record.ts';
+import { DEFAULT_SETTINGS } from '../../p2p/buckets.ts';
 import { Lab } from './lab.ts';
 
 const NONSENSE = Uint8Array.of(1, 2, 3);

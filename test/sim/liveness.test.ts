@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Outcome } from '../../p2p/kernel/commands.ts';
-import { DEFAULT_SETTINGS } from '../../p2p/membership/bucket-registry.ts';
 import type { Liveness } from '../../p2p/types.ts';
+import { DEFAULT_SETTINGS } from '../../p2p/buckets.ts';
 import type { SimOptions } from './options.ts';
 import { QUIET } from './options.ts';
 import { Simulator, UNWATCHED } from './simulator.ts';

@@ -1,9 +1,9 @@
 /** Runs the real auto-merge (`main/data/records/merge-scheduler.ts`) on simulated members, in virtual time. */
 import { MergeScheduler, type MergePorts } from '../../main/data/records/merge-scheduler.ts';
 import type { Notice, Outcome, ReadOutcome } from '../../p2p/kernel/commands.ts';
-import { DEFAULT_SETTINGS } from '../../p2p/membership/bucket-registry.ts';
 import { keyRef } from '../../p2p/ring/position.ts';
 import type { KeyRef } from '../../p2p/types.ts';
+import { DEFAULT_SETTINGS } from '../../p2p/buckets.ts';
 import { checkReading } from './checkers/corruption.ts';
 import { checkBase } from './checkers/merged.ts';
 import type { History, WriteRecord } from './history.ts';

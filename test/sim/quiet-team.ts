@@ -1,7 +1,7 @@
 /** A simulated team of three without checkers, keeping one copy of each key in `notes`. */
-import { DEFAULT_SETTINGS } from '../../p2p/membership/bucket-registry.ts';
 import { QUIET } from './options.ts';
 import { Simulator, UNWATCHED } from './simulator.ts';
+import { DEFAULT_SETTINGS } from '../../p2p/buckets.ts';
 
 export function quietTeam(joiners = 0): Simulator {
   const sim = new Simulator(

@@ -2,7 +2,7 @@
 import { renameSync } from 'node:fs';
 import { rename } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { retryingRename, retryingRenameSync } from '../../../p2p/ports.ts';
+import { retryingRename, retryingRenameSync } from '../../../p2p/rename.ts';
 
 export const renameWithRetry = retryingRename((from, to) => rename(from, to), sleep);
 

@@ -81,6 +81,7 @@ export interface Engine {
   /** Returns a member's user name; `undefined` if unset or unknown. */
   personOf(member: MemberId): string | undefined;
   ring(): RingSnapshot & { readonly tokensPerMember: number };
+  /** Returns the object `DEFAULT_SETTINGS` itself if, and only if, the bucket has no settings. */
   bucketSettings(bucket: BucketName): BucketSettings;
   /** Buckets with non-default settings, including empty buckets. */
   bucketsWithSettings(): readonly { readonly bucket: BucketName; readonly settings: BucketSettings }[];

@@ -1,48 +1,14 @@
 /** Normalizes names to NFC and validates them, so that a composed and a decomposed "é" are the same key. */
 import { BUCKET_BYTES_MAX, KEY_BYTES_MAX, PERSON_BYTES_MAX } from '../../../p2p/bounds.ts';
-import {
-  COLUMNS_BUCKET,
-  COMMENTS_BUCKET,
-  COUNTS_BUCKET,
-  EXPIRY_BUCKET,
-  FOLDER_MOVES_BUCKET,
-  IDS_BUCKET,
-  IMPORTS_BUCKET,
-  LEVEL_BUCKETS,
-  MOVES_BUCKET,
-  PARTS_BUCKET,
-  PEOPLE_BUCKET,
-  TITLES_BUCKET,
-  TRASH_BUCKET,
-} from '../../../p2p/ports.ts';
+import { LEVEL_BUCKETS, PARTS_BUCKET } from '../../../p2p/buckets.ts';
 import { ApiError } from '../../contract/api-error.ts';
+import { internalBucket } from './internal-buckets.ts';
 import { t } from '../../shared/messages/errors.ts';
 
 /** A fast path: printable ASCII needs no normalization or further checks. */
 const PLAIN = /^[\x20-\x7e]+$/;
 const CONTROL = /\p{Cc}/u;
 const LONE_SURROGATE = /\p{Cs}/u;
-
-/**
- * Whether this release stores its own data in the bucket. Moves, mirrors, working copies and the Trash accept other
- * internal names, as release 0.3 did, so that users can move their keys out of such a bucket.
- */
-export function isBucketInUse(name: string): boolean {
-  return [
-    COLUMNS_BUCKET,
-    COMMENTS_BUCKET,
-    COUNTS_BUCKET,
-    EXPIRY_BUCKET,
-    FOLDER_MOVES_BUCKET,
-    IDS_BUCKET,
-    IMPORTS_BUCKET,
-    MOVES_BUCKET,
-    PARTS_BUCKET,
-    PEOPLE_BUCKET,
-    TITLES_BUCKET,
-    TRASH_BUCKET,
-  ].includes(name);
-}
 
 /** @throws ApiError `BAD_REQUEST`, also for the internal buckets of file parts, the Trash and levels. */
 export function toBucket(text: string): string {
@@ -52,8 +18,8 @@ export function toBucket(text: string): string {
       'BAD_REQUEST',
       `The bucket "${PARTS_BUCKET}" holds the parts of files: read or write the files.`,
     );
-  if (bucket === TRASH_BUCKET)
-    throw new ApiError('BAD_REQUEST', `The bucket "${TRASH_BUCKET}" is reserved for Ringleaf itself.`);
+  if (internalBucket(bucket)?.needs === null)
+    throw new ApiError('BAD_REQUEST', `The bucket "${bucket}" is reserved for Ringleaf itself.`);
   if (bucket.startsWith(LEVEL_BUCKETS))
     throw new ApiError('BAD_REQUEST', `Buckets that begin with "${LEVEL_BUCKETS}" are reserved for Ringleaf itself.`);
   return bucket;

@@ -15,9 +15,10 @@ import {
   isPersonName,
 } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
-import { isBucketInUse, isTitle, PERSON_ERROR, normalizeName, titleError, toBucket, toKey, toPrefix } from './names.ts';
+import { isTitle, PERSON_ERROR, normalizeName, titleError, toBucket, toKey, toPrefix } from './names.ts';
 import { describeIssue } from './validation-messages.ts';
 import { decodeValue, toContentType } from './values.ts';
+import { internalBucket } from './internal-buckets.ts';
 
 export const KEYS_LIMIT_MAX = 1_000;
 /** An actor, a colon and a counter. */
@@ -90,7 +91,7 @@ const bucketExcept = (isReserved: (name: string) => boolean) =>
 /** Refuses every name that is reserved for internal buckets. */
 export const userBucket = bucketExcept(isInternalBucket);
 /** Refuses only the internal buckets that exist, because earlier releases accepted the other reserved names. */
-export const dataBucket = bucketExcept(isBucketInUse);
+export const dataBucket = bucketExcept((name) => internalBucket(name) !== undefined);
 export const key = parsed(toKey);
 export const keyName = { bucket, key };
 export const prefix = parsed(toPrefix);

@@ -3,8 +3,8 @@ import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { defineCalls } from '../../base/engine/call.ts';
-import { isBucketInUse } from '../../base/formats/names.ts';
 import { bucket, flag, hexId, keyName, list, optional, prefix } from '../../base/formats/schemas.ts';
+import { internalBucket } from '../../base/formats/internal-buckets.ts';
 import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
 import { choiceRenames } from '../columns/validation.ts';
 import type { MovePorts } from '../moves/move-log.ts';
@@ -33,7 +33,7 @@ const EMPTY_KEY = 'a key is empty only with "folder"';
 const place = v.strictObject({
   bucket: v.pipe(
     bucket,
-    v.check((name) => !isBucketInUse(name), 'this bucket is reserved for Ringleaf itself'),
+    v.check((name) => internalBucket(name) === undefined, 'this bucket is reserved for Ringleaf itself'),
   ),
   key: prefix,
 });

@@ -1,16 +1,16 @@
 /** Expands the items of a request into one step for each key, and refuses a request that cannot work. */
-import { MOVES_BUCKET, type ListOutcome } from '../../../p2p/index.ts';
+import { type BucketSettings, type ListOutcome, MOVES_BUCKET } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { DeletionItem, KeyName, MoveItem } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { everyKey, requireCompleteListing } from '../../base/engine/every-key.ts';
 import { execute } from '../../base/engine/outcomes.ts';
+import { setUp } from '../../base/engine/internal-buckets.ts';
 import { KEY_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { toKey } from '../../base/formats/names.ts';
 import type { FolderQuota } from '../files/folder-quota.ts';
 import type { FolderMoves } from '../folder-moves/folder-moves.ts';
 import type { Links } from '../links/links.ts';
-import { LOG_SETTINGS } from '../moves/move-log.ts';
 import { folderOf } from '../../shared/links/resolve.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
@@ -75,7 +75,8 @@ export async function prepareBuckets(
   emptyTargets: readonly string[],
 ): Promise<void> {
   const configured = new Set(engine.bucketsWithSettings().map(({ bucket }) => bucket));
-  const wanted = new Map(configured.has(MOVES_BUCKET) ? [] : [[MOVES_BUCKET, LOG_SETTINGS]]);
+  await setUp(engine, MOVES_BUCKET);
+  const wanted = new Map<string, BucketSettings>();
   const unset = items.filter(({ from, to }) => configured.has(from.bucket) && !configured.has(to.bucket));
   const used = unset.length === 0 ? [] : (await execute(engine, { kind: 'buckets' }, 'buckets')).buckets;
   for (const { from, to } of unset)

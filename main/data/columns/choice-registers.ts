@@ -11,7 +11,7 @@ import * as v from 'valibot';
 import type { ColumnSpec } from '../../contract/index.ts';
 import { choiceColour, colourAt, COLOURS, formerNames, isColour, type Renames } from '../../shared/columns/choices.ts';
 import { inOrder, newPlaces } from './places.ts';
-import { pathKey, type Path, type Register } from './registers.ts';
+import { pathKey, type Path, type Register } from '../../base/formats/registers.ts';
 
 type Choices = Pick<ColumnSpec, 'choices' | 'choiceColours' | 'formerChoices'>;
 

@@ -2,15 +2,14 @@
  * Forwards the changes of columns and views that a device made without knowing that their bucket had moved. The move
  * clears the registers that it has carried, so every register that has a value afterwards is such a change.
  */
-import { COLUMNS_BUCKET } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { groupBy } from '../../shared/group-by.ts';
 import { type BucketChanges, coveringFields, followingMoves, removedBy } from './carry.ts';
 import { fieldsAt, storedFields } from './contents.ts';
-import { readRegisters } from './register-keys.ts';
-import { CARRIED_COLUMN, decode, pathKey, type Register, type Registers } from './registers.ts';
+import { decode, pathKey, type Register, type Registers } from '../../base/formats/registers.ts';
 import { carriedSchemaOf, hasKind, schemaOf } from './schema-draft.ts';
 import { changeSchema, listSchemas, type SchemaEngine, updateSchema } from './schemas.ts';
+import { CARRIED_COLUMN, SCHEMAS } from './schema-registers.ts';
 
 interface BucketMove {
   /** The target has no columns of its own. */
@@ -24,7 +23,7 @@ interface BucketMove {
 const QUORUM = { withQuorum: true };
 
 export async function forwardColumns(engine: SchemaEngine, from: string, to: string, move: BucketMove): Promise<void> {
-  const { registers: source } = await readRegisters(engine, { bucket: COLUMNS_BUCKET, key: from }, QUORUM);
+  const { registers: source } = await SCHEMAS.read(engine, from, QUORUM);
   const late = valuesIn(source);
   const covered = await storedFields(engine, to, move.isRename ? [] : coveringFields(schemaOf(source)));
   const isWanted = ({ path, stamp }: Register, target: Registers): boolean => {
@@ -65,7 +64,7 @@ function withRemoval(register: Register): Register[] {
  * @param records The present keys of those records.
  */
 export async function reclaimColumns(engine: SchemaEngine, from: string, records: readonly KeyName[]): Promise<void> {
-  const { registers } = await readRegisters(engine, { bucket: COLUMNS_BUCKET, key: from });
+  const { registers } = await SCHEMAS.read(engine, from);
   const carried = carriedSchemaOf(registers);
   const covering = coveringFields(carried);
   const taken = carried.columns.filter(({ field }) => isVacant(registers, field) && !covering.includes(field));

@@ -13,8 +13,9 @@ import {
   withoutFormerNames,
 } from './choice-registers.ts';
 import { inOrder, newPlaces } from './places.ts';
-import { CARRIED_COLUMN, pathKey, type Path, type Register, type Registers } from './registers.ts';
-import { COLUMN_PROPERTIES, problemIn, VIEW_PROPERTIES } from './validation.ts';
+import { type Path, pathKey, problemIn, type Register, type Registers } from '../../base/formats/registers.ts';
+import { COLUMN_PROPERTIES, VIEW_PROPERTIES } from './validation.ts';
+import { CARRIED_COLUMN } from './schema-registers.ts';
 
 type List = 'column' | 'view';
 type Item = ColumnSpec | SavedView;

@@ -6,12 +6,14 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { listPages } from '../../base/engine/every-key.ts';
 import { EMPTY_SCHEMA } from '../../shared/columns/changes.ts';
 import { conditionColumn, intervalColumn } from '../../shared/columns/reminder-rules.ts';
-import { type Access, readRegisters, writeRegisters } from './register-keys.ts';
-import { encode, withoutRemoved, type Registers } from './registers.ts';
+import type { Access, RegisterEngine } from '../../base/engine/register-bucket.ts';
+import { isSetUp } from '../../base/engine/internal-buckets.ts';
+import { encode, type Registers } from '../../base/formats/registers.ts';
 import { SchemaDraft, schemaOf } from './schema-draft.ts';
 import { COLUMNS_MAX, VIEWS_MAX } from './validation.ts';
+import { SCHEMAS, withoutRemoved } from './schema-registers.ts';
 
-export type SchemaEngine = Pick<Engine, 'execute' | 'clock' | 'keyOrder'>;
+export type SchemaEngine = RegisterEngine;
 
 export interface SchemaLevel {
   require(feature: 'reminderRules'): Promise<void>;
@@ -22,12 +24,10 @@ interface UpdateOptions extends Access {
   readonly level?: SchemaLevel;
 }
 
-export { REGISTER_SETTINGS as COLUMNS_SETTINGS } from './register-keys.ts';
-
 const BYTES_MAX = 512 * 1_024;
 
 export async function readSchema(engine: SchemaEngine, bucket: string, access: Access = {}): Promise<TableSchema> {
-  return schemaOf((await readRegisters(engine, { bucket: COLUMNS_BUCKET, key: bucket }, access)).registers);
+  return schemaOf((await SCHEMAS.read(engine, bucket, access)).registers);
 }
 
 /**
@@ -42,7 +42,10 @@ export async function readLocalSchema(
   const query = { bucket: COLUMNS_BUCKET, prefix: bucket, after: undefined, limit: 1, conflictsOnly: false };
   const [first] = await store.list(query);
   const { status, hasCopy } = engine.standing();
-  return first?.key === bucket || status !== 'up' || !hasCopy ? readSchema(engine, bucket) : EMPTY_SCHEMA;
+  const isEverywhere = !isSetUp(engine, COLUMNS_BUCKET) || engine.bucketSettings(COLUMNS_BUCKET).n === 'all';
+  return first?.key === bucket || status !== 'up' || !hasCopy || !isEverywhere
+    ? readSchema(engine, bucket)
+    : EMPTY_SCHEMA;
 }
 
 /** Lists the folders that have columns or views, from this device's copy. */
@@ -69,44 +72,39 @@ export async function changeSchema(
  * @throws ApiError `BAD_REQUEST` if the result exceeds a bound, and `NEEDS_UPDATE` for the format of a later release
  * or for a reminder that release 0.3 would repeat wrongly or strip of its condition.
  */
-export function updateSchema(
+export async function updateSchema(
   engine: SchemaEngine,
   bucket: string,
   update: (draft: SchemaDraft) => void,
   { level, ...access }: UpdateOptions = {},
 ): Promise<TableSchema> {
-  const name = { bucket: COLUMNS_BUCKET, key: bucket };
-  return engine.keyOrder.run(name, async () => {
-    const stored = await readRegisters(engine, name, access);
-    if (stored.hasLaterFormat)
-      throw new ApiError('NEEDS_UPDATE', 'A later release of Ringleaf wrote these columns. Update this device.');
-    const draft = new SchemaDraft(stored.registers, engine.clock.wallMs());
+  const change = async (stored: Registers): Promise<Registers> => {
+    const draft = new SchemaDraft(stored, engine.clock.wallMs());
     const hadRules = hasReminderRules(draft.schema.columns);
     update(draft);
-    if (draft.isChanged) {
-      const text = withinBounds(draft, stored.registers);
-      if (!hadRules && hasReminderRules(draft.schema.columns)) await level?.require('reminderRules');
-      await writeRegisters(engine, { ...name, text, context: stored.context }, access);
-    }
-    return schemaOf(draft.registers);
-  });
+    if (!draft.isChanged) return stored;
+    const changed = withinBounds(draft, stored);
+    if (!hadRules && hasReminderRules(draft.schema.columns)) await level?.require('reminderRules');
+    return changed;
+  };
+  return schemaOf(await SCHEMAS.update(engine, bucket, change, access));
 }
 
 function hasReminderRules(columns: readonly ColumnSpec[]): boolean {
   return columns.some(({ reminder }) => intervalColumn(columns, reminder) ?? conditionColumn(columns, reminder));
 }
 
-/** Encodes the draft. A merge can exceed a bound, so only a change that grows the schema is refused. */
-function withinBounds({ schema, registers }: SchemaDraft, before: Registers): string {
+/** A merge can exceed a bound, so only a change that grows the schema is refused. */
+function withinBounds({ schema, registers }: SchemaDraft, before: Registers): Registers {
   const old = schemaOf(before);
   if (schema.columns.length > Math.max(COLUMNS_MAX, old.columns.length))
     throw new ApiError('BAD_REQUEST', `A folder has at most ${COLUMNS_MAX} declared columns.`);
   if (schema.views.length > Math.max(VIEWS_MAX, old.views.length))
     throw new ApiError('BAD_REQUEST', `A folder has at most ${VIEWS_MAX} views.`);
-  const whole = encode(registers);
-  if (Buffer.byteLength(whole) <= BYTES_MAX) return whole;
-  const pruned = encode(withoutRemoved(registers));
-  if (Buffer.byteLength(pruned) > Math.max(BYTES_MAX, Buffer.byteLength(encode(withoutRemoved(before)))))
+  const bytesOf = (some: Registers): number => Buffer.byteLength(encode(some));
+  if (bytesOf(registers) <= BYTES_MAX) return registers;
+  const pruned = withoutRemoved(registers);
+  if (bytesOf(pruned) > Math.max(BYTES_MAX, bytesOf(withoutRemoved(before))))
     throw new ApiError('BAD_REQUEST', `A folder's columns and views take at most ${BYTES_MAX / 1_024} KiB.`);
   return pruned;
 }

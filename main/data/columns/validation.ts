@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { isWellFormed } from '../../base/formats/names.ts';
 import { bucket, integer, list, optional, text } from '../../base/formats/schemas.ts';
+import { problemIn } from '../../base/formats/registers.ts';
 import { EVERY_MAX } from '../../shared/columns/reminder-rules.ts';
 
 export const COLUMNS_MAX = 1_000;
@@ -10,9 +11,6 @@ export const CHOICES_MAX = 1_000;
 export const NAME_CHARS_MAX = 1_024;
 const FORMULA_CHARS_MAX = 10_000;
 const CHANGES_MAX = 4 * COLUMNS_MAX;
-const PROPERTIES_MAX = 64;
-const DEPTH_MAX = 8;
-const PROTOTYPE_KEYS: ReadonlySet<string> = new Set(['__proto__', 'constructor', 'prototype']);
 
 /** All kinds but `formula`, which stores no value. */
 export const STORED_KINDS = [
@@ -172,18 +170,4 @@ function distinct<Item>(idOf: (item: Item) => string) {
 
 function isObject(input: unknown): input is object {
   return typeof input === 'object' && input !== null && !Array.isArray(input);
-}
-
-/** Checks a property of an unknown meaning, and returns the reason why it cannot be stored. */
-export function problemIn(input: unknown, depth = 0): string | undefined {
-  if (typeof input === 'number' && !Number.isFinite(input)) return 'a number is too large';
-  if (typeof input !== 'object' || input === null) return undefined;
-  if (depth === DEPTH_MAX) return `nested more than ${DEPTH_MAX} levels deep`;
-  const entries: [string, unknown][] = Object.entries(input);
-  if (!Array.isArray(input) && entries.length > PROPERTIES_MAX) return `more than ${PROPERTIES_MAX} properties`;
-  for (const [key, value] of entries) {
-    const problem = PROTOTYPE_KEYS.has(key) ? `"${key}" is not allowed as a property` : problemIn(value, depth + 1);
-    if (problem !== undefined) return problem;
-  }
-  return undefined;
 }

@@ -1,7 +1,8 @@
-import { COMMENTS_BUCKET, IDS_BUCKET, MOVES_BUCKET } from '../../../p2p/index.ts';
+import { IDS_BUCKET, MOVES_BUCKET } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
+import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { Registry } from '../ids/registry.ts';
 import { hasComments, parseCommentKey } from './format.ts';
 

@@ -4,20 +4,10 @@
  *     RECORD-ID/COMMENT-ID    {version: 1, text, by, at, mentions, quote?, edited?, otherTexts?}
  */
 import * as v from 'valibot';
-import { type BucketSettings, COMMENTS_BUCKET, DEFAULT_SETTINGS } from '../../../p2p/index.ts';
 import type { CommentContent, CommentName } from '../../contract/comments.ts';
-import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-
-/** Concurrent edits stay as siblings. Without a history, a deletion leaves no text. */
-export const COMMENT_SETTINGS: BucketSettings = {
-  ...DEFAULT_SETTINGS,
-  n: 'all',
-  r: 1,
-  w: 2,
-  merging: 'people',
-  historyVersions: 0,
-};
+import { isSetUp } from '../../base/engine/internal-buckets.ts';
+import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 
 const FORMAT = 1;
 const KEY = /^([A-Z]{16})\/([0-9a-f]{32})$/;
@@ -84,12 +74,5 @@ export function withOtherTexts(comment: CommentContent, texts: readonly string[]
 
 /** False until the team has written its first comment. */
 export function hasComments(engine: Pick<Engine, 'bucketSettings'>): boolean {
-  return engine.bucketSettings(COMMENTS_BUCKET).n === COMMENT_SETTINGS.n;
-}
-
-/** The team must have reached the level of comments. */
-export async function setUpComments(engine: Pick<Engine, 'execute' | 'clock' | 'bucketSettings'>): Promise<void> {
-  if (hasComments(engine)) return;
-  const setUp = { bucket: COMMENTS_BUCKET, settings: COMMENT_SETTINGS, dryRun: false };
-  await expectWithRetry(engine, { kind: 'import-bucket', ...setUp }, 'bucket-imported');
+  return isSetUp(engine, COMMENTS_BUCKET);
 }

@@ -2,9 +2,9 @@
  * The key `read/PERSON/COMMENT-ID` in the bucket of comments says that a person has read a comment. A single time
  * for each person would hide the comments that arrive late.
  */
-import { COMMENTS_BUCKET } from '../../../p2p/index.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 
 export interface ReadMark {
   /** As `personKey` returns it. */

@@ -1,10 +1,11 @@
 /** Reads comments from this device's copy. */
-import { COMMENTS_BUCKET, type ReadOutcome } from '../../../p2p/index.ts';
+import type { ReadOutcome } from '../../../p2p/index.ts';
 import type { CommentName, CommentThread, RecordComment } from '../../contract/comments.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { listPages, readKeys } from '../../base/engine/every-key.ts';
+import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { Ids } from '../ids/ids.ts';
 import type { IdEngine } from '../ids/registry.ts';
 import { commentKey, decodeComment, hasComments, parseCommentKey } from './format.ts';

@@ -1,14 +1,15 @@
 /** Adds, edits, deletes and restores comments. Every write falls back to this device if no quorum answers. */
 import { createHash, randomUUID } from 'node:crypto';
-import { COMMENTS_BUCKET } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { CommentContent, CommentEdit, CommentName, NewComment, RecordComment } from '../../contract/index.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
+import { setUp } from '../../base/engine/internal-buckets.ts';
+import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { Ids } from '../ids/ids.ts';
 import type { IdEngine } from '../ids/registry.ts';
-import { commentKey, encodeComment, setUpComments, textsOf, withOtherTexts } from './format.ts';
+import { commentKey, encodeComment, textsOf, withOtherTexts } from './format.ts';
 import { commentOf, commentsUnder, copiesOf, type StoredComment } from './threads.ts';
 
 export function addComment(engine: IdEngine, params: NewComment, by: string): Promise<RecordComment> {
@@ -88,7 +89,7 @@ async function store(
   copies: readonly (Pick<StoredComment, 'name'> & Partial<StoredComment>)[],
   content: CommentContent | undefined,
 ): Promise<void> {
-  await setUpComments(engine);
+  await setUp(engine, COMMENTS_BUCKET);
   const access = new BulkAccess(engine, true);
   const put = { bucket: COMMENTS_BUCKET, value: content && encodeComment(content), contentType: 'application/json' };
   for (const { name, read } of copies)

@@ -15,6 +15,7 @@ import type { Scope } from '../../base/runtime/scope.ts';
 import { withFallback } from '../../base/engine/offline-fallback.ts';
 import { execute, toIso, toWriteResult } from '../../base/engine/outcomes.ts';
 import { withTimeLimit } from '../../base/engine/time-limit.ts';
+import { setUp } from '../../base/engine/internal-buckets.ts';
 import { movementsOf, parseDecimal, SCALE_MAX } from '../../base/formats/movements.ts';
 import { counted } from '../moves/counted.ts';
 import { isFollowedIn } from '../moves/move-log.ts';
@@ -24,7 +25,7 @@ import { t } from '../../shared/messages/errors.ts';
 import { readForWrite, readOptionsOf } from '../../shared/reads.ts';
 import { repeat } from '../../base/runtime/work-queue.ts';
 import { type Addition, type CountPorts, prepareAddition } from './add.ts';
-import { attemptsIn, LEDGER_SETTINGS } from './ledger.ts';
+import { attemptsIn } from './ledger.ts';
 
 export interface CountsInit {
   readonly engine: Engine;
@@ -140,12 +141,7 @@ export class Counts {
   async #prepare(bucket: string): Promise<void> {
     const { engine, requireLevel } = this.#init;
     if (isFollowedIn(this.#ports(), bucket)) await requireLevel();
-    if (engine.bucketSettings(COUNTS_BUCKET).n === LEDGER_SETTINGS.n) return;
-    await execute(
-      engine,
-      { kind: 'import-bucket', bucket: COUNTS_BUCKET, settings: LEDGER_SETTINGS, dryRun: false },
-      'bucket-imported',
-    );
+    await setUp(engine, COUNTS_BUCKET);
   }
 
   #ports(engine = this.#init.engine): CountPorts {

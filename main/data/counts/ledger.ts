@@ -8,8 +8,8 @@
  * resolves the conflict cancels all attempts but the first.
  */
 import * as v from 'valibot';
-import { COUNTS_BUCKET, DEFAULT_SETTINGS } from '../../../p2p/index.ts';
-import type { BucketSettings, ReadOutcome } from '../../../p2p/index.ts';
+import { COUNTS_BUCKET } from '../../../p2p/index.ts';
+import type { ReadOutcome } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { inverseOf, isLine, type Movement, type Movements, movementsOf } from '../../base/formats/movements.ts';
 import { hashOf } from '../moves/marks.ts';
@@ -31,15 +31,6 @@ export interface Attempt {
   /** Wall time in ms. */
   readonly at: number;
 }
-
-/** Every device has the ledger, so that it is there offline. */
-export const LEDGER_SETTINGS: BucketSettings = {
-  ...DEFAULT_SETTINGS,
-  n: 'all',
-  w: 2,
-  historyVersions: 0,
-  merging: 'auto',
-};
 
 const FORMAT = 1;
 const size = v.pipe(v.number(), v.safeInteger(), v.minValue(0));

@@ -1,13 +1,12 @@
 /** Runs the rules of expiry: in the background over this device's own keys, and on request over those of the team. */
-import { EXPIRY_BUCKET } from '../../../p2p/index.ts';
 import type { ExpiryCounts } from '../../contract/index.ts';
 import { isReader } from '../../base/engine/access.ts';
 import { listPages, storedRows } from '../../base/engine/every-key.ts';
 import { groupsOf } from '../../base/engine/groups.ts';
 import { KEYS_LIMIT_MAX } from '../../base/formats/schemas.ts';
+import { EXPIRY_BUCKET } from '../../base/formats/internal-buckets.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, repeat, WorkQueue } from '../../base/runtime/work-queue.ts';
-import { keepRegistersJoined } from '../columns/register-keys.ts';
 import { mayHaveRules, readRule, type Rule } from './rules.ts';
 import { type ExpiryPorts, notesOf, Scan, type ScanOptions, timeFor } from './scan.ts';
 
@@ -30,7 +29,6 @@ export function startExpiry(scope: Scope, ports: ExpiryPorts): void {
     failure: FAILURE,
     isDetached: true,
   });
-  keepRegistersJoined(scope, engine, EXPIRY_BUCKET);
   scope.onStop(engine.onKeyChange(EXPIRY_BUCKET, (bucket) => queue.add(bucket)));
   repeat(scope, { firstMs: FIRST_MS, restMs: REST_MS.max, failure: FAILURE }, async () => {
     if (!mayHaveRules(engine)) return;

@@ -21,6 +21,7 @@ import { hashOfBytes } from '../../base/formats/content-hash.ts';
 import { type Manifest, partNameOf, type StoredPart } from '../../base/formats/manifest.ts';
 import { parseJson } from '../../base/formats/parse.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
+import { INTERNAL_BUCKETS } from '../../base/formats/internal-buckets.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
 import type { LocalParts } from './local/local-copies.ts';
 import type { TeamCopies } from './local/team-copies.ts';
@@ -72,7 +73,7 @@ const NOTE_TYPE = 'application/json';
 /** These waits outlast a member's restart or a change of Wi-Fi network. */
 const WAITS_MS: readonly number[] = [500, 1_000, 2_000, 4_000, 8_000];
 
-const SETTINGS = { resolution: 'lww', historyVersions: 0 } as const;
+const { resolution, historyVersions } = INTERNAL_BUCKETS[PARTS_BUCKET].settings;
 
 export class Parts {
   readonly clock: Clock;
@@ -281,11 +282,11 @@ export class Parts {
 
   async #setUp(): Promise<void> {
     const isSetUp = (): boolean => {
-      const { resolution, historyVersions } = this.#engine.bucketSettings(PARTS_BUCKET);
-      return resolution === SETTINGS.resolution && historyVersions === SETTINGS.historyVersions;
+      const settings = this.#engine.bucketSettings(PARTS_BUCKET);
+      return settings.resolution === resolution && settings.historyVersions === historyVersions;
     };
     if (isSetUp()) return;
-    const command = { kind: 'set-bucket', bucket: PARTS_BUCKET, settings: SETTINGS } as const;
+    const command = { kind: 'set-bucket', bucket: PARTS_BUCKET, settings: { resolution, historyVersions } } as const;
     const outcome = await executeWithRetry(this.#engine, command);
     // An editor may only give a bucket its first settings, so the engine refuses the second of two concurrent calls.
     if (!isSetUp()) expect(outcome, 'settings');

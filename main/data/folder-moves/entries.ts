@@ -9,22 +9,16 @@
  * An import into another team renames the marks that keep keys in place, so that team ignores the records.
  */
 import * as v from 'valibot';
-import {
-  type BucketSettings,
-  DEFAULT_SETTINGS,
-  FOLDER_MOVES_BUCKET,
-  IMPORTS_BUCKET,
-  type Store,
-} from '../../../p2p/index.ts';
-import { expectWithRetry } from '../../base/engine/backoff.ts';
+import type { Store } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { storedRows } from '../../base/engine/every-key.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { parseJsonOrNull } from '../../base/formats/parse.ts';
+import { FOLDER_MOVES_BUCKET, IMPORTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { OwnStore } from '../../base/engine/own-store.ts';
+import { isSetUp, setUp } from '../../base/engine/internal-buckets.ts';
 
 const FORMAT = 1;
-const SETTINGS: BucketSettings = { ...DEFAULT_SETTINGS, n: 'all', r: 1, w: 2, resolution: 'lww', historyVersions: 0 };
 
 const place = v.object({ bucket: v.string(), key: v.string() });
 export const FOLDER_MOVE = v.object({
@@ -108,11 +102,9 @@ export class Entries {
   }
 
   async begin(id: string, move: FolderMove): Promise<void> {
-    const setUp = { kind: 'import-bucket', bucket: FOLDER_MOVES_BUCKET, settings: SETTINGS, dryRun: false } as const;
-    await expectWithRetry(this.#init.engine, setUp, 'bucket-imported');
+    await setUp(this.#init.engine, FOLDER_MOVES_BUCKET);
     // Imports need a folder's former names in a restored team too, and backups omit this bucket.
-    if (this.#init.engine.bucketSettings(IMPORTS_BUCKET).n === 'all')
-      await this.#write(IMPORTS_BUCKET, `moves/${id}`, { move });
+    if (isSetUp(this.#init.engine, IMPORTS_BUCKET)) await this.#write(IMPORTS_BUCKET, `moves/${id}`, { move });
     await this.#add(id, { move });
   }
 

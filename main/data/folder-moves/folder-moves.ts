@@ -1,8 +1,8 @@
 /** The moves of prefixes that this device knows, and the records that a job writes about its own. */
-import { FOLDER_MOVES_BUCKET } from '../../../p2p/index.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
 import type { KeyName, MoveItem } from '../../contract/index.ts';
+import { FOLDER_MOVES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import type { TeamLevel } from '../../team/level.ts';
 import { isEmpty } from '../columns/contents.ts';
 import { hashOf } from '../moves/marks.ts';

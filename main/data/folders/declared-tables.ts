@@ -5,11 +5,12 @@
 import { COLUMNS_BUCKET } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listPages } from '../../base/engine/every-key.ts';
-import { COLUMNS_SETTINGS, readSchema } from '../columns/schemas.ts';
+import { isSetUp } from '../../base/engine/internal-buckets.ts';
+import { readSchema } from '../columns/schemas.ts';
 import { MADE_NAME_BYTES_MAX, removedFolders } from './made-folders.ts';
 
 export async function declaredTables(engine: Engine): Promise<readonly string[]> {
-  if (engine.bucketSettings(COLUMNS_BUCKET).n !== COLUMNS_SETTINGS.n) return [];
+  if (!isSetUp(engine, COLUMNS_BUCKET)) return [];
   const removed = new Set(removedFolders(engine));
   const tables: string[] = [];
   for await (const { entries } of listPages(engine, { bucket: COLUMNS_BUCKET, prefix: '', isHere: true }))

@@ -15,6 +15,7 @@ import { groupsOf, HISTORY_BYTES } from '../../base/engine/groups.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import { withWriteTimes } from '../../base/engine/write-times.ts';
+import { isSetUp } from '../../base/engine/internal-buckets.ts';
 import { MOVED_TYPE } from '../../base/formats/values.ts';
 import { NO_PROGRESS, PROGRESS } from '../../base/runtime/job-progress.ts';
 import type { Job } from '../../base/runtime/job.ts';
@@ -26,7 +27,7 @@ import type { FolderMoves } from '../folder-moves/folder-moves.ts';
 import type { Forwarder } from '../folder-moves/forwarder.ts';
 import { contains, marksIn } from '../folder-moves/routes.ts';
 import { contextOf } from '../moves/marks.ts';
-import { LOG_SETTINGS, readMoves } from '../moves/move-log.ts';
+import { readMoves } from '../moves/move-log.ts';
 import { movePortsOf } from '../moves/reads.ts';
 import { isDeparture, REVIVED } from '../moves/writes.ts';
 import { UndoJournal } from '../undo/journal.ts';
@@ -225,7 +226,7 @@ export class Restores {
   async #arrivedSince(bucket: string, at: number): Promise<ReadonlySet<string>> {
     const { engine } = this.#ports;
     const arrived = new Set<string>();
-    if (engine.bucketSettings(MOVES_BUCKET).n !== LOG_SETTINGS.n) return arrived;
+    if (!isSetUp(engine, MOVES_BUCKET)) return arrived;
     const ports = movePortsOf(inBatches(engine));
     const logs = everyKey(engine, {
       bucket: MOVES_BUCKET,

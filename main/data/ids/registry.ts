@@ -6,13 +6,13 @@
  *     of/ORIGIN/ID    empty: the id is pinned to the record with this origin
  */
 import * as v from 'valibot';
-import { contextOfToken, DEFAULT_SETTINGS, IDS_BUCKET, parseDot } from '../../../p2p/index.ts';
-import type { BucketSettings } from '../../../p2p/index.ts';
+import { contextOfToken, IDS_BUCKET, parseDot } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listPages } from '../../base/engine/every-key.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { execute } from '../../base/engine/outcomes.ts';
+import { isSetUp, setUp } from '../../base/engine/internal-buckets.ts';
 import { logOf } from '../moves/marks.ts';
 import { type MovePorts, storedContext, withContexts } from '../moves/move-log.ts';
 import type { Sighting } from '../moves/sightings.ts';
@@ -20,16 +20,6 @@ import { isRecordId } from '../../shared/record-id.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 
 export type IdEngine = Pick<Engine, 'execute' | 'clock' | 'keyOrder' | 'bucketSettings'>;
-
-/** Every device has the registry, so that ids work offline. */
-export const REGISTRY_SETTINGS: BucketSettings = {
-  ...DEFAULT_SETTINGS,
-  n: 'all',
-  r: 1,
-  w: 2,
-  resolution: 'lww',
-  historyVersions: 0,
-};
 
 const FORMAT = 1;
 const ENTRY = 'id/';
@@ -71,20 +61,18 @@ export class Registry {
         write: (put) => access.write(put),
       },
       keyOrder: engine.keyOrder,
-      settingsOf: (bucket) => engine.bucketSettings(bucket),
+      bucketSettings: (bucket) => engine.bucketSettings(bucket),
       clock: engine.clock,
     };
   }
 
   /** False until the team has issued its first id. */
   get exists(): boolean {
-    return this.#engine.bucketSettings(IDS_BUCKET).n === REGISTRY_SETTINGS.n;
+    return isSetUp(this.#engine, IDS_BUCKET);
   }
 
   async create(): Promise<void> {
-    if (this.exists) return;
-    const command = { kind: 'import-bucket', bucket: IDS_BUCKET, settings: REGISTRY_SETTINGS, dryRun: false } as const;
-    await execute(this.#engine, command, 'bucket-imported');
+    await setUp(this.#engine, IDS_BUCKET);
   }
 
   /** Returns `undefined` if the id is unknown, or its entry has a later format. */

@@ -1,12 +1,13 @@
 /** Derives a person's inbox from the search index, and records what they have read and been notified of. */
 import * as v from 'valibot';
-import { COMMENTS_BUCKET, type MemberId, type Store } from '../../../p2p/index.ts';
+import type { MemberId, Store } from '../../../p2p/index.ts';
 import type { InboxItem, InboxList, KeyName, NewComments, Params } from '../../contract/index.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Phone } from '../../base/engine/call.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { parseJsonOrNull } from '../../base/formats/parse.ts';
+import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { savedRows, type SavedRows } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';

@@ -7,7 +7,8 @@ import { contextOfToken, covers, EMPTY_CONTEXT, isInternalBucket, MOVES_BUCKET }
 import { union, withoutMarks } from '../../../p2p/index.ts';
 import type { CausalContext, HistoryOutcome, KeyCommand, Outcome, ReadSibling } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { unlessUnreachable } from '../../base/engine/outcomes.ts';
+import { unlessRefused, unlessUnreachable } from '../../base/engine/outcomes.ts';
+import { isSetUp, setUp } from '../../base/engine/internal-buckets.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { TeamLevel } from '../../team/level.ts';
@@ -25,7 +26,7 @@ import {
   isVacated,
   VACATED,
 } from './marks.ts';
-import { isFollowedIn, LOG_SETTINGS, type MovePorts } from './move-log.ts';
+import { isFollowedIn, type MovePorts } from './move-log.ts';
 import { birthMarks, knownLineage, marksToDelete, marksToKeep, marksToRestore, originOf } from './origin.ts';
 import { movePortsOf } from './reads.ts';
 import { splitVersions } from './trail.ts';
@@ -42,7 +43,7 @@ export function withOrigins<E extends Executor>(engine: E, level: Pick<TeamLevel
 
   function write(put: Put): Promise<Outcome> {
     const { bucket, key, context = '', past = EMPTY_CONTEXT } = put;
-    if (bucket === MOVES_BUCKET && engine.bucketSettings(bucket).n !== LOG_SETTINGS.n) return beginLog(put);
+    if (bucket === MOVES_BUCKET && !isSetUp(engine, bucket)) return beginLog(put);
     if (!isFollowedIn(settings, bucket) || isInternalBucket(bucket)) return engine.execute(put);
     const seen = context === '' ? past : union(past, contextOfToken(bucket, key, context));
     const isBlind = withoutMarks(seen).upper.size === 0 && arrivalsIn(seen).length === 0;
@@ -62,7 +63,8 @@ export function withOrigins<E extends Executor>(engine: E, level: Pick<TeamLevel
   }
 
   async function beginLog(put: Put): Promise<Outcome> {
-    await engine.execute({ kind: 'import-bucket', bucket: MOVES_BUCKET, settings: LOG_SETTINGS, dryRun: false });
+    // If the engine refuses the settings, the put's outcome gives the reason.
+    await unlessRefused(setUp(engine, MOVES_BUCKET));
     return engine.execute(put);
   }
 

@@ -62,7 +62,7 @@ export async function carry(
   }
   if ((await mergeInto(ports, home, holders, { late, shared, id, marks })) !== undefined) return 'written';
   // A sibling would replace the note there, so the conflict stays at the old key.
-  if (ports.settingsOf(home.name.bucket).resolution === 'lww') return 'waiting';
+  if (ports.bucketSettings(home.name.bucket).resolution === 'lww') return 'waiting';
   const [holder] = holders;
   const context = shared === undefined || holder === undefined ? '' : await graft(ports, home, holder, shared, id);
   await writeStep(ports, home.name, late.version, { id, context, past: marks });

@@ -36,7 +36,7 @@ export async function beforeRelinking(
   // Older versions are thinned, so an edit may be missing among them.
   const newest = versions
     .filter((one) => one.otherRecord === undefined)
-    .slice(0, ports.settingsOf(name.bucket).historyVersions);
+    .slice(0, ports.bucketSettings(name.bucket).historyVersions);
   const edit = newest.findIndex(isEdit);
   return edit < 0 ? newest : newest.slice(0, edit + 1);
 }

@@ -133,7 +133,7 @@ function search(
       if (hasMark(context, departureMark(move))) for (const stay of stays) left.add(stay);
     }
   // In a last-writer-wins bucket, a write without a context replaces the record, yet lacks its marks.
-  const ofKey = ports.settingsOf(name.bucket).resolution === 'lww' ? [context] : [];
+  const ofKey = ports.bucketSettings(name.bucket).resolution === 'lww' ? [context] : [];
   const isHere = (past: CausalContext): boolean => {
     const stays = staysOf(lineage, past);
     return isOwn(past, stays) && !stays.some((stay) => left.has(stay));

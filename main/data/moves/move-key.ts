@@ -52,7 +52,7 @@ export async function moveKey(
     throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveSourceOffline'));
   if (live.length === 0) throw new ApiError('NOT_FOUND', t.phrase('moveSourceMissing'));
   if (target.siblings.some(isLive)) throw new ApiError('KEY_EXISTS', t.phrase('moveTargetTaken'));
-  if (live.length > 1 && ports.settingsOf(to.bucket).resolution === 'lww')
+  if (live.length > 1 && ports.bucketSettings(to.bucket).resolution === 'lww')
     throw new ApiError('HAS_SIBLINGS', t.phrase('moveWouldDropSiblings'));
   if (folder !== undefined)
     await requireNoRivalDeletion(
@@ -92,7 +92,8 @@ export async function moveKey(
     siblings: source.siblings,
   });
   await depart(ports, move, source.context);
-  if (ports.settingsOf(from.bucket).resolution === 'lww') await copyOverwritten(ports, move, live[0]?.writtenAt ?? 0);
+  if (ports.bucketSettings(from.bucket).resolution === 'lww')
+    await copyOverwritten(ports, move, live[0]?.writtenAt ?? 0);
 }
 
 /** In a last-writer-wins bucket, the deletion also replaces a write that came after the move had read the key. */

@@ -4,12 +4,13 @@
  * An entry has no effect until the old key's context carries its departure mark.
  */
 import * as v from 'valibot';
-import { DEFAULT_SETTINGS, MOVES_BUCKET, parseDot, sharedVector } from '../../../p2p/index.ts';
+import { MOVES_BUCKET, parseDot, sharedVector } from '../../../p2p/index.ts';
 import type { BucketSettings, CausalContext, ReadSibling } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import type { KeyOrder } from '../../base/engine/key-order.ts';
+import { isSetUp } from '../../base/engine/internal-buckets.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
 import { hashOf, logOf, type Arrival } from './marks.ts';
 
@@ -17,7 +18,7 @@ import { hashOf, logOf, type Arrival } from './marks.ts';
 export interface MovePorts {
   readonly keys: Pick<BulkAccess, 'read' | 'history' | 'write'>;
   readonly keyOrder: KeyOrder;
-  readonly settingsOf: (bucket: string) => BucketSettings;
+  readonly bucketSettings: (bucket: string) => BucketSettings;
   readonly clock: Clock;
   /** The member that a move's log entry names. Ports that only read have none. */
   readonly self?: string;
@@ -72,16 +73,6 @@ export interface MoveLog {
 }
 
 export const EMPTY_LOG: MoveLog = { moves: [], lost: [], isOverwritten: false, isWhole: true };
-
-/** Every device has the log, so that it can follow moves offline. */
-export const LOG_SETTINGS: BucketSettings = {
-  ...DEFAULT_SETTINGS,
-  n: 'all',
-  r: 1,
-  w: 2,
-  historyVersions: 0,
-  merging: 'auto',
-};
 
 /** A move whose write is still missing after this long was abandoned, or that write's key has been collected. */
 export const ABANDONED_MS = 30 * 24 * 3_600_000;
@@ -144,10 +135,10 @@ const stored = v.pipe(
 
 let lastLarge: { readonly bytes: Buffer; readonly result: v.SafeParseResult<typeof stored> } | undefined;
 
-export async function readLog({ keys, settingsOf }: MovePorts, log: string): Promise<MoveLog> {
+export async function readLog({ keys, bucketSettings }: MovePorts, log: string): Promise<MoveLog> {
   const reading = keys.read({ bucket: MOVES_BUCKET, key: log });
   // Before the team's first move, the bucket has the default owners, which may all be offline.
-  const read = await (settingsOf(MOVES_BUCKET).n === LOG_SETTINGS.n ? reading : unlessUnreachable(reading));
+  const read = await (isSetUp({ bucketSettings }, MOVES_BUCKET) ? reading : unlessUnreachable(reading));
   return read === undefined ? EMPTY_LOG : logIn(read);
 }
 
@@ -217,7 +208,7 @@ export function withContexts(_: string, value: unknown): unknown {
 }
 
 /** Edits follow a move only where members may merge by themselves. */
-export function isFollowedIn({ settingsOf }: MovePorts, bucket: string): boolean {
-  const { merging, resolution } = settingsOf(bucket);
+export function isFollowedIn({ bucketSettings }: MovePorts, bucket: string): boolean {
+  const { merging, resolution } = bucketSettings(bucket);
   return merging === 'auto' && resolution === 'siblings';
 }

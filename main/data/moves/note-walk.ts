@@ -16,7 +16,7 @@ import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
-import { isBucketInUse } from '../../base/formats/names.ts';
+import { internalBucket } from '../../base/formats/internal-buckets.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { movesUpTo } from './earlier.ts';
@@ -122,7 +122,7 @@ export class NoteWalk<T extends Found> {
   async read(name: KeyName, isListedLive: boolean): Promise<T | undefined> {
     const found = await this.#init.read(name);
     // Moves refuse these buckets.
-    if (isBucketInUse(name.bucket)) return found;
+    if (internalBucket(name.bucket) !== undefined) return found;
     const context = contextOfToken(name.bucket, name.key, found.context);
     if (isListedLive && found.siblings.some(isDeparture) && !found.siblings.some(isLive))
       this.#leads.push({ from: name, context, isListed: true });

@@ -20,7 +20,7 @@ export function movePortsOf(engine: Pick<Engine, 'execute' | 'clock' | 'keyOrder
   return {
     keys: new BulkAccess(engine, true),
     keyOrder: engine.keyOrder,
-    settingsOf: (bucket) => engine.bucketSettings(bucket),
+    bucketSettings: (bucket) => engine.bucketSettings(bucket),
     clock: engine.clock,
   };
 }

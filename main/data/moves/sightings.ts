@@ -114,8 +114,8 @@ function firstMove(moves: readonly Move[], seen: CausalContext): Move | undefine
 }
 
 /** In such a bucket, a write without a context replaces the record, yet does not descend from it. */
-function isLastWriterWins({ settingsOf }: MovePorts, { bucket }: KeyName): boolean {
-  return settingsOf(bucket).resolution === 'lww';
+function isLastWriterWins({ bucketSettings }: MovePorts, { bucket }: KeyName): boolean {
+  return bucketSettings(bucket).resolution === 'lww';
 }
 
 function atHome(ports: MovePorts, { name, arrival, read, lineage }: Home): Located {

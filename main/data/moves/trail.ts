@@ -32,7 +32,7 @@ export async function movedTo(ports: MovePorts, name: KeyName, state: KeyState):
   const move = lineage.lastMove;
   if (move === undefined || siblings.some((one) => !isDeparture(one) && !lineage.departureOf(one))) return undefined;
   const home = (await homeAfter(ports, move))?.name ?? move.to;
-  const canFollow = isFollowedIn(ports, name.bucket) && ports.settingsOf(home.bucket).resolution !== 'lww';
+  const canFollow = isFollowedIn(ports, name.bucket) && ports.bucketSettings(home.bucket).resolution !== 'lww';
   return canFollow || !siblings.some(isLive) ? home : undefined;
 }
 

@@ -3,19 +3,15 @@
  * the name that replaced it. A name that points to itself is no alias.
  */
 import * as v from 'valibot';
-import { isPersonName, PEOPLE_BUCKET } from '../../../p2p/index.ts';
+import { isPersonName } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { t } from '../../shared/messages/people.ts';
 import { personKey } from '../../shared/people/names.ts';
-import {
-  readRegisters,
-  REGISTER_SETTINGS,
-  type RegisterEngine,
-  setUpRegisters,
-  writeRegisters,
-} from '../columns/register-keys.ts';
-import { encode, join, pathKey, type Registers } from '../columns/registers.ts';
+import { RegisterBucket, type RegisterEngine } from '../../base/engine/register-bucket.ts';
+import { isSetUp } from '../../base/engine/internal-buckets.ts';
+import { join, pathKey, type Registers } from '../../base/formats/registers.ts';
+import { PEOPLE_BUCKET } from '../../base/formats/internal-buckets.ts';
 
 export interface Alias {
   readonly name: string;
@@ -28,6 +24,7 @@ export interface Alias {
 /** By `personKey` of the former name. */
 export type Aliases = ReadonlyMap<string, Alias>;
 
+export const ALIASES = new RegisterBucket(PEOPLE_BUCKET);
 export const ALIASES_KEY = { bucket: PEOPLE_BUCKET, key: 'aliases' };
 const ALIASES_MAX = 2_000;
 
@@ -35,27 +32,23 @@ const personName = v.pipe(v.string(), v.check(isPersonName));
 const stored = v.object({ name: personName, to: personName, members: v.exactOptional(v.array(v.string())) });
 
 export function hasAliases(engine: Pick<Engine, 'bucketSettings'>): boolean {
-  return engine.bucketSettings(PEOPLE_BUCKET).n === REGISTER_SETTINGS.n;
+  return isSetUp(engine, PEOPLE_BUCKET);
 }
 
 /** Reads this device's copy. */
-export async function readAliases(engine: RegisterEngine & Pick<Engine, 'bucketSettings'>): Promise<Aliases> {
-  return hasAliases(engine) ? fromRegisters((await readRegisters(engine, ALIASES_KEY)).registers) : new Map();
+export async function readAliases(engine: RegisterEngine): Promise<Aliases> {
+  return hasAliases(engine) ? fromRegisters((await ALIASES.read(engine, ALIASES_KEY.key)).registers) : new Map();
 }
 
 /** The team must have reached the level of people. @throws ApiError `NEEDS_UPDATE`, `BAD_REQUEST` at the limit. */
-export function writeAliases(engine: RegisterEngine, added: readonly Alias[]): Promise<Aliases> {
-  return engine.keyOrder.run(ALIASES_KEY, async () => {
-    await setUpRegisters(engine, PEOPLE_BUCKET);
-    const { registers, context, hasLaterFormat } = await readRegisters(engine, ALIASES_KEY);
-    if (hasLaterFormat) throw new ApiError('NEEDS_UPDATE', t.phrase('laterFormat'));
+export async function writeAliases(engine: RegisterEngine, added: readonly Alias[]): Promise<Aliases> {
+  const changed = await ALIASES.update(engine, ALIASES_KEY.key, (registers) => {
     const joined = join([registers, ...added.map(toRegisters)]);
     if (joined.size > Math.max(ALIASES_MAX, registers.size))
       throw new ApiError('BAD_REQUEST', t.phrase('tooManyAliases', { max: ALIASES_MAX }));
-    const text = encode(joined);
-    if (text !== encode(registers)) await writeRegisters(engine, { ...ALIASES_KEY, text, context });
-    return fromRegisters(joined);
+    return joined;
   });
+  return fromRegisters(changed);
 }
 
 /** Keeps the latest alias of each name. */

@@ -3,7 +3,7 @@
  * level. The aliases of writers are copied into the bucket, where merges are stored and backups find them.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { isActive, type MemberId, PEOPLE_BUCKET } from '../../../p2p/index.ts';
+import { isActive, type MemberId } from '../../../p2p/index.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Phone } from '../../base/engine/call.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -14,7 +14,7 @@ import type { PeopleList, Person, PersonChange, PhoneOrder } from '../../contrac
 import { t } from '../../shared/messages/people.ts';
 import { ALIAS_MEMBERS_MAX, REPORTED_ALIASES_MAX } from '../../shared/people/limits.ts';
 import { nameResolver, personKey } from '../../shared/people/names.ts';
-import { keepRegistersJoined } from '../columns/register-keys.ts';
+import { PEOPLE_BUCKET } from '../../base/formats/internal-buckets.ts';
 import {
   type Alias,
   type Aliases,
@@ -74,7 +74,6 @@ export class People {
       if (hasAliases(engine)) this.#reads.add();
       this.#update();
     };
-    keepRegistersJoined(scope, engine, PEOPLE_BUCKET);
     scope.onStop(engine.onKeyChange(PEOPLE_BUCKET, () => this.#reads.add()));
     scope.onStop(reports.onChange(onMembers));
     onMembers();

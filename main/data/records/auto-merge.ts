@@ -25,6 +25,7 @@ export class AutoMerge {
       scope.log('warn', 'Versions of a key could not be merged.', { err: error });
     const reader: SchemaEngine = {
       keyOrder: moves.keyOrder,
+      bucketSettings: moves.bucketSettings,
       execute: (command) => engine.execute(command),
       clock: scope.clock,
     };

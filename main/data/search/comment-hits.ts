@@ -1,6 +1,6 @@
 /** Finds records by their comments. These hits follow all others, and name only records that are not among them. */
-import { COMMENTS_BUCKET } from '../../../p2p/index.ts';
 import type { SearchHit } from '../../contract/index.ts';
+import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { hasCode } from '../../shared/reads.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { hasComments, textsOf } from '../comments/format.ts';

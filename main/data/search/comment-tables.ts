@@ -6,8 +6,9 @@
  *     read_marks   who has read a comment
  *     pins         the origins of commented ids; ids with a common origin share a thread
  */
-import { COMMENTS_BUCKET, IDS_BUCKET } from '../../../p2p/index.ts';
+import { IDS_BUCKET } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
+import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { personKey } from '../../shared/people/names.ts';
 import { decodeComment, parseCommentKey, textsOf } from '../comments/format.ts';
 import { parseReadMark } from '../comments/read-marks.ts';

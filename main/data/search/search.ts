@@ -1,18 +1,12 @@
 /** Full-text search over the records on this device. */
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
-import {
-  COMMENTS_BUCKET,
-  CorruptRecordError,
-  IDS_BUCKET,
-  keyRef,
-  storedValues,
-  type StoredValue,
-} from '../../../p2p/index.ts';
+import { CorruptRecordError, IDS_BUCKET, keyRef, storedValues, type StoredValue } from '../../../p2p/index.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName, SearchHit, SearchPage } from '../../contract/index.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
+import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { looseQueryOf } from '../../shared/search/loose.ts';

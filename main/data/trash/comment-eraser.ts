@@ -1,12 +1,13 @@
 /** Deletes the comments of records that were emptied from the Trash. docs/design/trash.md explains the design. */
 import { randomUUID } from 'node:crypto';
-import { COMMENTS_BUCKET, covers, IDS_BUCKET, type Store, TRASH_BUCKET } from '../../../p2p/index.ts';
+import { covers, IDS_BUCKET, type Store, TRASH_BUCKET } from '../../../p2p/index.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { storedRows } from '../../base/engine/every-key.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
+import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
 import { keyId } from '../../shared/same-key.ts';
 import { hasComments, parseCommentKey } from '../comments/format.ts';

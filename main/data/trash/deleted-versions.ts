@@ -109,7 +109,7 @@ function ownPart(
   const foreign = dotsOf(history.versions.filter(({ dot }) => !ownDots.has(dot)));
   const gone = unionOf(lineage.seenBy(context).map((move) => move.context));
   // In a last-writer-wins bucket, a write also replaces versions that its context does not cover.
-  const seen = ports.settingsOf(bucket).resolution === 'lww' ? union(context, dotsOf(own)) : context;
+  const seen = ports.bucketSettings(bucket).resolution === 'lww' ? union(context, dotsOf(own)) : context;
   return difference(seen, union(gone, foreign));
 }
 

@@ -6,16 +6,11 @@
  *     emptied/ID        the deletions that the Trash no longer lists; deleted after their tombstones
  */
 import * as v from 'valibot';
-import {
-  DEFAULT_SETTINGS,
-  TRASH_BUCKET,
-  type BucketSettings,
-  type IndexEntry,
-  type Store,
-} from '../../../p2p/index.ts';
+import { TRASH_BUCKET, type IndexEntry, type Store } from '../../../p2p/index.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { storedRows } from '../../base/engine/every-key.ts';
+import { setUp } from '../../base/engine/internal-buckets.ts';
 import { parseJsonOrNull } from '../../base/formats/parse.ts';
 import { storedContext, withContexts } from '../moves/move-log.ts';
 
@@ -25,15 +20,6 @@ export const MARKER = 'marker/';
 export const HEARD = 'heard/';
 export const EMPTIED = 'emptied/';
 export const FORMAT = 1;
-
-export const TRASH_SETTINGS: BucketSettings = {
-  ...DEFAULT_SETTINGS,
-  n: 'all',
-  r: 1,
-  w: 2,
-  resolution: 'lww',
-  historyVersions: 0,
-};
 
 const name = { bucket: v.string(), key: v.string() };
 const emptied = v.object({
@@ -74,18 +60,17 @@ function decode<Schema extends v.GenericSchema>(
 
 /** Reads this device's copy of the bucket, and writes without waiting for other devices. */
 export class TrashRecords {
-  readonly #engine: Pick<Engine, 'execute' | 'clock'>;
+  readonly #engine: Pick<Engine, 'execute' | 'clock' | 'bucketSettings'>;
   readonly #store: Pick<Store, 'list'>;
 
-  constructor(engine: Pick<Engine, 'execute' | 'clock'>, store: Pick<Store, 'list'>) {
+  constructor(engine: Pick<Engine, 'execute' | 'clock' | 'bucketSettings'>, store: Pick<Store, 'list'>) {
     this.#engine = engine;
     this.#store = store;
   }
 
   /** Call this before writing or deleting a marker. */
   async setUp(): Promise<void> {
-    const command = { kind: 'import-bucket', bucket: TRASH_BUCKET, settings: TRASH_SETTINGS, dryRun: false } as const;
-    await expectWithRetry(this.#engine, command, 'bucket-imported');
+    await setUp(this.#engine, TRASH_BUCKET);
   }
 
   /** Includes deleted records. */

@@ -17,20 +17,8 @@
 import * as v from 'valibot';
 import { ACTOR_BYTES_MAX, MEMBER_BYTES_MAX, TOKEN_CHARS_MAX, WRITE_ID_BYTES_MAX } from '../../../p2p/bounds.ts';
 import type { BucketSettings, Command, ExportOutcome } from '../../../p2p/index.ts';
-import {
-  COLUMNS_BUCKET,
-  DEFAULT_SETTINGS,
-  EXPIRED_TYPE,
-  LEVEL_BUCKETS,
-  STAMP_MAX,
-  TRASH_BUCKET,
-} from '../../../p2p/index.ts';
-import { FOLDER_MOVES_BUCKET, IDS_BUCKET, MOVES_BUCKET, TITLES_BUCKET, valueBytesMaxIn } from '../../../p2p/index.ts';
-import { COMMENTS_BUCKET, PEOPLE_BUCKET } from '../../../p2p/index.ts';
-import { COMMENT_SETTINGS } from '../../data/comments/format.ts';
-import { REGISTER_SETTINGS } from '../../data/columns/register-keys.ts';
-import { REGISTRY_SETTINGS } from '../../data/ids/registry.ts';
-import { LOG_SETTINGS } from '../../data/moves/move-log.ts';
+import { COLUMNS_BUCKET, DEFAULT_SETTINGS, EXPIRED_TYPE, LEVEL_BUCKETS, STAMP_MAX } from '../../../p2p/index.ts';
+import { valueBytesMaxIn } from '../../../p2p/index.ts';
 import { toIso } from '../../base/engine/outcomes.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Encoding, KeyName } from '../../contract/index.ts';
@@ -42,6 +30,7 @@ import { ASKED_BUCKET } from '../../data/folders/everywhere.ts';
 import { decodeManifest } from '../../base/formats/manifest.ts';
 import { recordLine, type RecordLine } from './record-line.ts';
 import { decodeValue, encodeValue, MOVED_TYPE, toContentType } from '../../base/formats/values.ts';
+import { internalBucket } from '../../base/formats/internal-buckets.ts';
 
 export interface ExportLine {
   /** Includes the line feed. */
@@ -63,15 +52,6 @@ export interface ExportedKey extends ExportOutcome {
   readonly siblings: readonly LineSibling[];
   readonly related?: readonly RelatedKey[];
 }
-
-/** The buckets of related keys. An import ignores others, which a later release may add. */
-export const RELATED_SETTINGS: ReadonlyMap<string, BucketSettings> = new Map([
-  [MOVES_BUCKET, LOG_SETTINGS],
-  [IDS_BUCKET, REGISTRY_SETTINGS],
-  [TITLES_BUCKET, REGISTER_SETTINGS],
-  [PEOPLE_BUCKET, REGISTER_SETTINGS],
-  [COMMENTS_BUCKET, COMMENT_SETTINGS],
-]);
 
 /** Fits the largest object that members exchange (64 MiB) when expanded by `ESCAPED_MAX`. */
 export const LINE_BYTES_MAX = 136 * 1024 * 1024;
@@ -143,12 +123,9 @@ const INNER_LINES = v.object({
   ),
 });
 
-/**
- * Whether a bucket belongs in a backup. Markers that describe the team's devices do not. Nor do the moves of
- * folders: every device has them, and another team must forward nothing.
- */
+/** Whether a bucket belongs in a backup. Markers that describe the team's devices do not. */
 export function isBackedUp(bucket: string): boolean {
-  return ![ASKED_BUCKET, TRASH_BUCKET, FOLDER_MOVES_BUCKET].includes(bucket) && !bucket.startsWith(LEVEL_BUCKETS);
+  return internalBucket(bucket)?.teamBackup !== 'never' && bucket !== ASKED_BUCKET && !bucket.startsWith(LEVEL_BUCKETS);
 }
 
 /** Includes the line feed. */

@@ -10,6 +10,7 @@ import {
 import type { CausalContext, Dot, ReadOutcome } from '../../../p2p/index.ts';
 import { type Movements, movementsIn } from '../../base/formats/movements.ts';
 import type { KeyName } from '../../contract/index.ts';
+import { isSetUp } from '../../base/engine/internal-buckets.ts';
 import { movesUpTo } from '../../data/moves/earlier.ts';
 import { HOPS_MAX, Lineage } from '../../data/moves/lineage.ts';
 import { locate, type Located } from '../../data/moves/locate.ts';
@@ -23,7 +24,7 @@ import {
   hasMark,
   logOf,
 } from '../../data/moves/marks.ts';
-import { EMPTY_LOG, isFollowedIn, LOG_SETTINGS, logIn, readLog } from '../../data/moves/move-log.ts';
+import { EMPTY_LOG, isFollowedIn, logIn, readLog } from '../../data/moves/move-log.ts';
 import type { Move, MoveLog, MovePorts } from '../../data/moves/move-log.ts';
 import { originsOf, staysOf } from '../../data/moves/origin.ts';
 import { NO_TRACE } from '../../data/moves/sightings.ts';
@@ -174,6 +175,6 @@ export class BackupRecords {
 
   /** A team that has never moved a key has not set up the bucket, and needs no read. */
   async #teamLog(log: string): Promise<MoveLog> {
-    return this.#ports.settingsOf(MOVES_BUCKET).n === LOG_SETTINGS.n ? readLog(this.#ports, log) : EMPTY_LOG;
+    return isSetUp(this.#ports, MOVES_BUCKET) ? readLog(this.#ports, log) : EMPTY_LOG;
   }
 }

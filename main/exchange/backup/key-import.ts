@@ -280,7 +280,7 @@ async function copyOf(
 ): Promise<KeyLine['siblings'][number]> {
   const { ports } = init;
   const { name, sibling, isForeign } = version;
-  if (command.dryRun || (isInternalBucket(name.bucket) && ports.settingsOf(name.bucket).resolution === 'lww'))
+  if (command.dryRun || (isInternalBucket(name.bucket) && ports.bucketSettings(name.bucket).resolution === 'lww'))
     return sibling;
   const replaced = replacedIn(now, version);
   const own = found.state !== 'unknown' && isSameKey(found.name, name) ? found.siblings : [];

@@ -1,20 +1,12 @@
 /** Reads what a line needs so that another team can identify its records. */
-import {
-  COMMENTS_BUCKET,
-  contextOfToken,
-  type ExportOutcome,
-  IDS_BUCKET,
-  isInternalBucket,
-  MOVES_BUCKET,
-  PEOPLE_BUCKET,
-  TITLES_BUCKET,
-} from '../../../p2p/index.ts';
+import { contextOfToken, type ExportOutcome, IDS_BUCKET, isInternalBucket, MOVES_BUCKET } from '../../../p2p/index.ts';
 import type { BucketSettings } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listPages } from '../../base/engine/every-key.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import type { KeyName } from '../../contract/index.ts';
+import { COMMENTS_BUCKET, PEOPLE_BUCKET, TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { Ids } from '../../data/ids/ids.ts';
 import { movesUpTo } from '../../data/moves/earlier.ts';
 import { departuresIn, logOf } from '../../data/moves/marks.ts';

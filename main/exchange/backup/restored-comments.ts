@@ -1,6 +1,6 @@
 /** Compares a backed-up comment with the present state of its record. */
-import { COMMENTS_BUCKET } from '../../../p2p/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { decodeComment, encodeComment, parseCommentKey } from '../../data/comments/format.ts';
 import { Registry } from '../../data/ids/registry.ts';
 import { hasDeparted } from '../../data/moves/departing.ts';

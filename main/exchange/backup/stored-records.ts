@@ -13,7 +13,6 @@ import { access, constants, mkdir, mkdtemp, readdir, rm, writeFile } from 'node:
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import {
-  COMMENTS_BUCKET,
   contextOfToken,
   decodeBucketRecord,
   difference,
@@ -30,6 +29,7 @@ import {
 import { PARTITIONS_MAX } from '../../../p2p/bounds.ts';
 import { codeOf } from '../../base/disk/local-file.ts';
 import { manifestsIn } from '../../base/formats/manifest.ts';
+import { internalBucket } from '../../base/formats/internal-buckets.ts';
 import { openStore, PARTS_DIR, readAt, readTable, type ReadAt } from '../../../storage/index.ts';
 import { isBackedUp, keyLine, settingsLine } from './backup-line.ts';
 import { decodeCredentials } from '../../base/device/team-credentials.ts';
@@ -160,7 +160,8 @@ async function* linesOf(store: Store, { writes, onMissing, ...team }: Wanted): A
   const backupOf = storedBackups(team, writes);
   const files = writes === undefined ? new Set<string>() : await filesIn(store, team.partitions, backupOf);
   let missing = await countListed(store);
-  const passes = [PARTS_BUCKET, undefined, ...(await store.buckets()).filter((bucket) => bucket === COMMENTS_BUCKET)];
+  const last = (await store.buckets()).filter((bucket) => internalBucket(bucket)?.teamBackup === 'last');
+  const passes = [PARTS_BUCKET, undefined, ...last];
   for (const pass of passes) {
     const areParts = pass === PARTS_BUCKET;
     for await (const { ref, object, target } of objects(store, team.partitions)) {

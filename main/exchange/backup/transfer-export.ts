@@ -10,10 +10,8 @@
  */
 import {
   COLUMNS_BUCKET,
-  COMMENTS_BUCKET,
   COUNTS_BUCKET,
   DEFAULT_SETTINGS,
-  MOVES_BUCKET,
   PARTS_BUCKET,
   type BucketSettings,
   type ExportOutcome,
@@ -21,6 +19,7 @@ import {
   type Outcome,
 } from '../../../p2p/index.ts';
 import { manifestsIn } from '../../base/formats/manifest.ts';
+import { internalBucket } from '../../base/formats/internal-buckets.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { expect, unlessUnreachable } from '../../base/engine/outcomes.ts';
@@ -86,8 +85,8 @@ export async function* exportLines(
     configured.filter(({ bucket }) => isBackedUp(bucket)).map((one) => [one.bucket, one.settings]),
   );
   const names = only === undefined ? [...new Set([...buckets.filter(isBackedUp), ...settings.keys()])] : [only];
-  // An import needs the move log to identify the records of later lines, and the records before their comments.
-  const rank = (bucket: string): number => Number(bucket === COMMENTS_BUCKET) - Number(bucket === MOVES_BUCKET);
+  const rank = (bucket: string): number =>
+    ['first', 'any', 'last'].indexOf(internalBucket(bucket)?.teamBackup ?? 'any');
   names.sort((a, b) => rank(a) - rank(b));
   const reading = await readingOf(
     engine,

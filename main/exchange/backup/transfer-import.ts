@@ -7,8 +7,8 @@
  *                           └─► find the new keys, read the others, then write all
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { contextOfToken, isInternalBucket, PARTS_BUCKET, TITLES_BUCKET, type Outcome } from '../../../p2p/index.ts';
-import { COMMENTS_BUCKET, type Feature, PEOPLE_BUCKET } from '../../../p2p/index.ts';
+import { contextOfToken, isInternalBucket, PARTS_BUCKET, type Outcome } from '../../../p2p/index.ts';
+import type { Feature } from '../../../p2p/index.ts';
 import { type Manifest, manifestsIn } from '../../base/formats/manifest.ts';
 import { ImportedFiles, type ImportedFilesInit } from '../../data/files/returning-files.ts';
 import type { Engine } from '../../base/engine/engine.ts';
@@ -16,7 +16,7 @@ import { expect } from '../../base/engine/outcomes.ts';
 import { ApiError, errorBody } from '../../contract/api-error.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
 import type { ImportCommand, KeyLine, LineCommand } from './backup-line.ts';
-import { importCommand, isBackedUp, LINE_BYTES_MAX, RELATED_SETTINGS } from './backup-line.ts';
+import { importCommand, isBackedUp, LINE_BYTES_MAX } from './backup-line.ts';
 import { BackupRecords } from './backup-records.ts';
 import { bringBack, type BringBackInit } from './bring-back.ts';
 import { type Defer, importKey } from './key-import.ts';
@@ -38,6 +38,7 @@ import { expectWithRetry } from '../../base/engine/backoff.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { importRecord } from './record-line.ts';
 import { toUtf8 } from '../../base/formats/utf8-body.ts';
+import { internalBucket, TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { STOPPED } from '../../base/runtime/job.ts';
 import type { UndoJournal } from '../../data/undo/journal.ts';
@@ -59,11 +60,6 @@ const DEVICES_MS = 10_000;
 const WAIT_AGAIN_MS = 60_000;
 const ASK_AGAIN_MS = 500;
 const PROGRESS_MS = 500;
-/** Below the level of its feature, such a bucket is skipped with one failure. */
-const FEATURES: ReadonlyMap<string, 'comments' | 'people'> = new Map([
-  [COMMENTS_BUCKET, 'comments'],
-  [PEOPLE_BUCKET, 'people'],
-]);
 
 interface Waiting {
   readonly line: FileLine;
@@ -206,8 +202,10 @@ class ImportRun {
 
   async #takeRelated(line: FileLine, command: KeyLine): Promise<void> {
     const { bucket, dryRun } = command;
-    const settings = RELATED_SETTINGS.get(bucket);
-    if (settings === undefined || (await this.#isAboveLevel(line, bucket)) || dryRun) return;
+    const internal = internalBucket(bucket);
+    // A later release may add the keys of other buckets.
+    if (internal?.inBucketBackup !== true || (await this.#isAboveLevel(line, bucket)) || dryRun) return;
+    const { settings } = internal;
     const setUp = this.#relatedBuckets.has(bucket)
       ? []
       : [{ kind: 'import-bucket', bucket, settings, dryRun } as const];
@@ -221,10 +219,10 @@ class ImportRun {
   async #isAboveLevel(line: FileLine, bucket: string): Promise<boolean> {
     // The level may rise during the import, after the bucket's settings were skipped.
     if (this.#skippedBuckets.has(bucket)) return true;
-    const feature = FEATURES.get(bucket);
-    if (feature === undefined || (await mayUse(this.#choice, feature))) return false;
+    const level = internalBucket(bucket)?.level ?? null;
+    if (level === null || (await mayUse(this.#choice, level.feature))) return false;
     this.#skippedBuckets.add(bucket);
-    this.#fail(line, new ApiError('NEEDS_UPDATE', t.phrase(`${feature}NotImported`)));
+    if (level.failure !== null) this.#fail(line, new ApiError('NEEDS_UPDATE', t.phrase(level.failure)));
     return true;
   }
 
@@ -235,8 +233,6 @@ class ImportRun {
   async #takeCommand(line: FileLine, command: ImportCommand): Promise<void> {
     // Older releases export markers like any other settings.
     if (!isBackedUp(command.bucket) || (await this.#isAboveLevel(line, command.bucket))) return;
-    // Below the level, folders show their bucket names.
-    if (command.bucket === TITLES_BUCKET && !(await mayUse(this.#choice, 'titles'))) return;
     if (command.kind === 'import-bucket') {
       await this.#idle();
       await this.#importLine(line, command);

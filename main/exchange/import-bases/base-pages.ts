@@ -8,20 +8,19 @@
  * concurrent imports and restored backups need no merging.
  */
 import * as v from 'valibot';
-import { type BucketSettings, DEFAULT_SETTINGS, IMPORTS_BUCKET } from '../../../p2p/index.ts';
-import { expectWithRetry } from '../../base/engine/backoff.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { everyKey } from '../../base/engine/every-key.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { isSetUp, setUp } from '../../base/engine/internal-buckets.ts';
 import { parseJsonOrNull } from '../../base/formats/parse.ts';
+import { IMPORTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { hashOf } from '../../data/moves/marks.ts';
 
 /** Each source has its own bases, so that importing an export does not make the original files look changed. */
 export type Source = 'files' | 'exported-files' | 'sheet' | 'exported-sheet';
 
 const FORMAT = 1;
-const SETTINGS: BucketSettings = { ...DEFAULT_SETTINGS, n: 'all', w: 2, resolution: 'lww', historyVersions: 0 };
 /** A page ends with the base that passes this size. Together they fit into a value. */
 const PAGE_BYTES = 256 * 1024;
 
@@ -64,7 +63,7 @@ export class BasePages {
   }
 
   get exist(): boolean {
-    return this.#engine.bucketSettings(IMPORTS_BUCKET).resolution === SETTINGS.resolution;
+    return isSetUp(this.#engine, IMPORTS_BUCKET);
   }
 
   /** Lowest rank first. */
@@ -83,8 +82,7 @@ export class BasePages {
     { bucket, source, job, rank }: { bucket: string; source: Source; job: string; rank: number },
     all: readonly Base[],
   ): Promise<void> {
-    const setUp = { kind: 'import-bucket', bucket: IMPORTS_BUCKET, settings: SETTINGS, dryRun: false } as const;
-    if (!this.exist) await expectWithRetry(this.#engine, setUp, 'bucket-imported');
+    await setUp(this.#engine, IMPORTS_BUCKET);
     const facts = { version: FORMAT, bucket, rank, at: this.#engine.clock.wallMs() } as const;
     const bases: Base[] = [];
     let bytes = 0;

@@ -4,7 +4,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
-import { type CausalContext, contextOfToken, FOLDER_MOVES_BUCKET, IMPORTS_BUCKET } from '../../../p2p/index.ts';
+import { type CausalContext, contextOfToken } from '../../../p2p/index.ts';
 import type { ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
@@ -12,6 +12,7 @@ import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { UNDO_MS } from '../../base/runtime/jobs.ts';
+import { FOLDER_MOVES_BUCKET, IMPORTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { isEmpty } from '../../data/columns/contents.ts';
 import { FOLDER_MOVE, type FolderMove } from '../../data/folder-moves/entries.ts';
 import { contains, moved } from '../../data/folder-moves/routes.ts';

@@ -84,7 +84,7 @@ export class Mirrors {
   async preview(bucket: string, given: string): Promise<Mirror> {
     await this.#resumed;
     const dir = await resolveRoot(given);
-    const isNew = this.#settingsOf(bucket)?.dir !== dir;
+    const isNew = this.#bucketSettings(bucket)?.dir !== dir;
     if (isNew) await this.#requireUsable(bucket, dir);
     const { findRepositories } = await import('./runner.ts');
     const paths = isNew && !isReader(this.#init.engine) ? await findRepositories(this.#scope, dir) : [];
@@ -158,7 +158,7 @@ export class Mirrors {
     const dir = await resolveRoot(given);
     const running = this.#runners.get(bucket);
     if (running?.settings.dir === dir) return running;
-    const other = this.#settingsOf(bucket);
+    const other = this.#bucketSettings(bucket);
     if (other?.dir === dir) return this.#begin(other);
     await this.#requireUsable(bucket, dir);
     const settings = await (await import('./runner.ts')).prepare(this.#scope.clock, { bucket, dir, team });
@@ -166,13 +166,13 @@ export class Mirrors {
     return this.#begin(settings);
   }
 
-  #settingsOf(bucket: string): MirrorSettings | undefined {
+  #bucketSettings(bucket: string): MirrorSettings | undefined {
     return (this.#runners.get(bucket) ?? this.#halted.get(bucket))?.settings;
   }
 
   async #requireUsable(bucket: string, dir: string): Promise<void> {
     const { engine, dataDir } = this.#init;
-    const other = this.#settingsOf(bucket);
+    const other = this.#bucketSettings(bucket);
     if (other !== undefined) throw new ApiError('BAD_REQUEST', t.phrase('hasOther', { bucket, dir: other.dir }));
     const roots = (await Promise.all([...ofAllTeams].map((mirrors) => mirrors.list()))).flat().map((one) => one.dir);
     await requireApart(dir, dataDir, roots);

@@ -151,7 +151,7 @@ export class Sync {
     this.#dueMs = Infinity;
     this.#isSettling = false;
     this.#names = undefined;
-    if (space.team.moves.settingsOf(bucket).resolution === 'lww')
+    if (space.team.moves.bucketSettings(bucket).resolution === 'lww')
       throw new ApiError('BAD_REQUEST', t.phrase('lastWriterWins', { bucket }));
     if (!(await hasMarker(space))) return this.#pauseWithoutMarker();
     await recoverSwaps(space);

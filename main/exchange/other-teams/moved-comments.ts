@@ -7,14 +7,15 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { COMMENTS_BUCKET } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { CommentName } from '../../contract/comments.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { setUp } from '../../base/engine/internal-buckets.ts';
 import { savedFile, type SavedFile } from '../../base/runtime/saved.ts';
-import { commentKey, encodeComment, hasComments, setUpComments } from '../../data/comments/format.ts';
+import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
+import { commentKey, encodeComment, hasComments } from '../../data/comments/format.ts';
 import { commentOf, commentsUnder, copiesOf, readThread, type StoredComment } from '../../data/comments/threads.ts';
 import { findRecord, Ids } from '../../data/ids/ids.ts';
 import { DEPARTING } from '../../data/moves/departing.ts';
@@ -70,7 +71,7 @@ export class MovedComments {
     const targetId = await ids.idOf(to);
     if (targetId === null) throw new ApiError('CHANGED_MEANWHILE', t.phrase('changed'));
     await ids.pin(targetId, to);
-    await setUpComments(target.engine);
+    await setUp(target.engine, COMMENTS_BUCKET);
     for (const { id } of comments) await merge(target, { record: targetId, id }, await copiesOf(engine, sourceIds, id));
     this.#threads.set(keyId(from), { ...from, sourceIds, targetId, comments });
     this.#needsSave = true;

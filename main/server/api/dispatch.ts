@@ -15,6 +15,7 @@ import { requireAccess } from '../../base/engine/access.ts';
 import { engineOf, type Phone } from '../../base/engine/call.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Grant } from '../../base/engine/grant.ts';
+import { accessFor } from '../../base/engine/internal-buckets.ts';
 import type { FileLinks } from '../../data/files/file-links.ts';
 import type { CountedRead } from '../../base/formats/entity-tags.ts';
 import { checkParams } from '../../base/formats/schemas.ts';
@@ -92,10 +93,10 @@ export function createDispatch(backend: Backend): Dispatch {
       measured(name, () => {
         const call: (typeof CALLS)[C] = CALLS[name];
         const { needs } = call;
-        if (typeof needs === 'string') requireAccess(backend.engine(), needs);
+        if (typeof needs === 'string') requireAccess(backend.engine(), accessFor(needs, params));
         call.precheck?.(params);
         const checked = checkParams(call.params, params);
-        if (typeof needs === 'function') requireAccess(backend.engine(), needs(checked));
+        if (typeof needs === 'function') requireAccess(backend.engine(), accessFor(needs(checked), checked));
         return withWholeTokens(checked, (whole) => call.handle(backend, whole, phone, grant));
       }),
     require: (needed) => requireAccess(backend.engine(), needed),

@@ -2,12 +2,13 @@
 import { COLUMNS_BUCKET } from '../../../p2p/index.ts';
 import { isReader, whenWritable } from '../../base/engine/access.ts';
 import type { TableSchema } from '../../contract/index.ts';
-import { keepRegistersJoined } from '../../data/columns/register-keys.ts';
 import { readLocalSchema } from '../../data/columns/schemas.ts';
+import { SCHEMAS } from '../../data/columns/schema-registers.ts';
 import { reportComments } from '../../data/comments/events.ts';
 import { Counts } from '../../data/counts/counts.ts';
 import { startExpiry } from '../../data/expiry/passes.ts';
 import type { ExpiryPorts } from '../../data/expiry/scan.ts';
+import { RULES } from '../../data/expiry/rules.ts';
 import { FileTexts } from '../../exchange/file-text/file-texts.ts';
 import { Collector } from '../../data/files/collector.ts';
 import { roomForFiles } from '../../data/files/disk-room.ts';
@@ -17,7 +18,7 @@ import { FolderMoves } from '../../data/folder-moves/folder-moves.ts';
 import { Forwarder } from '../../data/folder-moves/forwarder.ts';
 import { completeLateEdits } from '../../data/folder-moves/late-edits.ts';
 import { withFolderMarks } from '../../data/folder-moves/marking.ts';
-import { followTitles } from '../../data/folders/titles.ts';
+import { TITLES } from '../../data/folders/titles.ts';
 import { updateIds } from '../../data/ids/updater.ts';
 import { type JobRunner, Jobs } from '../../base/runtime/jobs.ts';
 import { type ChoiceRenames, openChoiceRenames } from '../../data/bulk/choice-rename.ts';
@@ -39,6 +40,7 @@ import { UnreplicatedFiles } from '../../data/files/unreplicated-files.ts';
 import { Restores } from '../../data/history/restore.ts';
 import { BackupRestores, type BackupSources } from '../../exchange/backup/restores.ts';
 import { People, withPeople } from '../../data/people/people.ts';
+import { ALIASES } from '../../data/people/aliases.ts';
 import { Inbox } from '../../data/inbox/inbox.ts';
 import { Links } from '../../data/links/links.ts';
 import type { Reminders } from '../../data/reminders/reminders.ts';
@@ -50,6 +52,8 @@ import { Emptyings } from '../../data/trash/emptyings.ts';
 import { ReceivedMarkers } from '../../data/trash/received-markers.ts';
 import { AutoMerge } from '../../data/records/auto-merge.ts';
 import type { Engine, TeamCredentials } from '../../base/engine/engine.ts';
+import { withBucketAccess } from '../../base/engine/internal-buckets.ts';
+import { TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { type OpenTeam, openTeam, type TeamInit } from '../../team/open-team.ts';
 import { PhoneOrders, type PhoneSource } from '../../team/reports/phone-orders.ts';
 
@@ -103,40 +107,15 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   const self = init.identity.signer.member;
   const team = await openTeam(scope, init);
   const { membership, network, level } = team;
-  const folderMoves = await FolderMoves.open(scope, {
-    engine: membership.engine,
-    store,
-    team: credentials.team,
-    level,
-  });
-  const phoneOrders = new PhoneOrders(scope, { ...init, engine: membership.engine, reports: team.reports, self });
-  const people = new People(scope, { engine: membership.engine, reports: team.reports, phoneOrders, level, self });
-  const engine = withFolderMarks(
-    withOrigins(withPackingLevel(withPeople(membership.engine, people), level), level),
-    () => folderMoves.routes,
-  );
-  const received = await ReceivedMarkers.open(engine, store, dataDir);
-  network.start();
-
   const roomBytes = (): Promise<number> => roomForFiles(dataDir);
-  const newFollower = sharedFollowing(membership.ownership);
-  const local = await LocalFiles.open(scope, {
-    engine,
-    folderMoves,
-    ownership: newFollower(),
-    store,
-    dataDir,
-    team: credentials.team,
-    self,
-    roomBytes,
-    isDirect: (member) => network.routes().get(member) === null,
-    serve: membership.serveCopies,
-    keepsEverything: init.options.keepEverything,
-  });
-  received.eraseCopiesWith((versions) => local.forget(versions));
-  // A join declares no column, so it must not get the marks of a moved bucket.
-  keepRegistersJoined(scope, membership.engine, COLUMNS_BUCKET);
-  followTitles(scope, local.engine);
+  const { engines, folderMoves, phoneOrders, people, received, local, newFollower } = await openEngines(
+    scope,
+    init,
+    team,
+  );
+  const { marking: engine, withLocalCopies } = engines;
+  // A join is nobody's change, so it needs no access and must not get the marks of a moved bucket.
+  for (const registers of [SCHEMAS, TITLES, RULES, ALIASES]) registers.keepJoined(scope, engines.plain);
   reportComments(scope, engine);
   const unreplicated = await UnreplicatedFiles.open(scope, { store, parts: new FileParts(engine) });
   const files = new Files({ engine, roomBytes, local: local.copies, team: local.team, unreplicated, level });
@@ -185,14 +164,14 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     quotas: files.folders,
     onUnrecorded: (folder) => local.folderMoved(folder),
   });
-  const undoPorts = { engine: local.engine, files, links, level, log: scope.log };
+  const undoPorts = { engine: withLocalCopies, files, links, level, log: scope.log };
   const tableChanges = await jobs.open(tableChangeKind(undoPorts));
   const choiceRenames = await openChoiceRenames(jobs, undoPorts);
   const sheets = await jobs.open(sheetImportKind(undoPorts));
   const restores = await Restores.open(jobs, { ...undoPorts, folderMoves, forwarder });
   const backupRestores = await BackupRestores.open(jobs, { ...undoPorts, ...init.backups, roomBytes });
   const imports = await startImports(jobs, { ...undoPorts, self });
-  const folderExports = await startFolderExports(jobs, { engine: local.engine, files });
+  const folderExports = await startFolderExports(jobs, { engine: withLocalCopies, files });
 
   const mirrors = new Mirrors(scope, {
     engine,
@@ -222,13 +201,14 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   const expiry = { engine, store, team: teamId, self };
   startExpiry(scope, expiry);
 
-  scope.onStop(local.engine.onKeyChange(COLUMNS_BUCKET, (bucket) => scope.emit({ type: 'schema', bucket })));
+  scope.onStop(withLocalCopies.onKeyChange(COLUMNS_BUCKET, (bucket) => scope.emit({ type: 'schema', bucket })));
+  scope.onStop(withLocalCopies.onKeyChange(TITLES_BUCKET, (bucket) => scope.emit({ type: 'title', bucket })));
 
   return {
     ...team,
     scope,
     credentials,
-    engine: local.engine,
+    engine: withLocalCopies,
     local,
     search,
     links,
@@ -257,4 +237,47 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     files,
     localSchema: (bucket) => readLocalSchema(engine, store, bucket),
   };
+}
+
+/**
+ * Builds the three engines that features use, with the parts that their wrappers need, and starts the network.
+ *
+ *     plain             runs commands as they are
+ *     marking           also checks access to internal buckets, resolves former names, and adds the marks of origins
+ *                       and of moved folders to writes
+ *     withLocalCopies   also answers from this device's copies while a key's owners are offline
+ */
+async function openEngines(scope: Scope, init: SessionInit, team: OpenTeam) {
+  const { credentials, store } = init;
+  const { dataDir } = init.options;
+  const self = init.identity.signer.member;
+  const { membership, network, level } = team;
+  const plain = membership.engine;
+  const folderMoves = await FolderMoves.open(scope, { engine: plain, store, team: credentials.team, level });
+  const phoneOrders = new PhoneOrders(scope, { ...init, engine: plain, reports: team.reports, self });
+  const people = new People(scope, { engine: plain, reports: team.reports, phoneOrders, level, self });
+  const marking = withFolderMarks(
+    withOrigins(withPackingLevel(withPeople(withBucketAccess(plain), people), level), level),
+    () => folderMoves.routes,
+  );
+  const received = await ReceivedMarkers.open(marking, store, dataDir);
+  network.start();
+
+  const newFollower = sharedFollowing(membership.ownership);
+  const local = await LocalFiles.open(scope, {
+    engine: marking,
+    folderMoves,
+    ownership: newFollower(),
+    store,
+    dataDir,
+    team: credentials.team,
+    self,
+    roomBytes: () => roomForFiles(dataDir),
+    isDirect: (member) => network.routes().get(member) === null,
+    serve: membership.serveCopies,
+    keepsEverything: init.options.keepEverything,
+  });
+  received.eraseCopiesWith((versions) => local.forget(versions));
+  const engines = { plain, marking, withLocalCopies: local.engine };
+  return { engines, folderMoves, phoneOrders, people, received, local, newFollower };
 }

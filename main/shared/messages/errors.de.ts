@@ -124,6 +124,7 @@ export default {
     folderEmpty: 'In diesem Ordner ist nichts.',
     changedMeanwhile: 'Es wurde inzwischen geändert oder verschoben.',
     noEarlierVersion: 'Von diesem Eintrag wird keine frühere Version aufbewahrt.',
+    laterRegisters: 'Eine neuere Version von Ringleaf hat dies geändert. Aktualisieren Sie dieses Gerät.',
     jobInputLost: 'Die Eingabe dieses Auftrags liegt nicht mehr auf diesem Gerät.',
     backupNotSaved:
       'Für diese Sicherung war kein Platz auf dem Datenträger, daher hat der Neustart ihre Wiederherstellung beendet. Importieren Sie sie erneut.',

@@ -120,6 +120,7 @@ export const t = translator('memberErrors', {
   folderEmpty: 'There is nothing in this folder.',
   changedMeanwhile: 'It has been changed or moved since.',
   noEarlierVersion: 'No earlier version of this key is kept.',
+  laterRegisters: 'A later release of Ringleaf has changed this. Update this device.',
   jobInputLost: 'The input of this job is no longer on this device.',
   backupNotSaved: 'The disk had no room to save this backup, so the restart has ended its restore. Import it again.',
   previewExpired: 'This preview has expired. Start again.',

@@ -6,7 +6,6 @@ export default {
     sameName: 'Das ist derselbe Name.',
     nameInUse: 'Das Gerät „{ $device }“ verwendet den Namen { $name } noch. Korrigieren Sie den Namen dort.',
     tooManyAliases: 'Ein Team kann höchstens { $max } frühere Namen speichern.',
-    laterFormat: 'Eine neuere Version von Ringleaf hat die früheren Namen gespeichert. Aktualisieren Sie dieses Gerät.',
     noDevices: 'Nennen Sie in „members“ oder „phones“ mindestens ein Gerät.',
     tooManyPhoneOrders:
       'Höchstens { $max } Handys können auf eine Änderung warten. Starten Sie deren Computer, oder entfernen Sie diese aus dem Team.',

@@ -4,7 +4,6 @@ export const t = translator('aliases', {
   sameName: 'These are the same name.',
   nameInUse: 'The device “{ $device }” still uses the name { $name }. Correct the name there.',
   tooManyAliases: 'A team can keep at most { $max } former names.',
-  laterFormat: 'A later release of Ringleaf wrote the former names. Update this device.',
   noDevices: 'Name at least one device in “members” or “phones”.',
   tooManyPhoneOrders:
     'At most { $max } phones can wait for a change. Start their computers, or remove those from the team.',

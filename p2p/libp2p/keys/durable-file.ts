@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { open, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { retryingRename } from '../../ports.ts';
+import { retryingRename } from '../../rename.ts';
 
 const MODE = 0o600;
 

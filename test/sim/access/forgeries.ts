@@ -9,12 +9,13 @@ import type { KeyObject, StoredSibling } from '../../../p2p/causality/sibling.ts
 import { signBoot } from '../../../p2p/fencing/signed-boots.ts';
 import { signEpoch } from '../../../p2p/fencing/signed-epochs.ts';
 import { admitMember, removeMember, signRecord } from '../../../p2p/membership/admission.ts';
-import { DEFAULT_SETTINGS, encodeBucketRecord } from '../../../p2p/membership/bucket-registry.ts';
+import { encodeBucketRecord } from '../../../p2p/membership/bucket-registry.ts';
 import { encodeRecord } from '../../../p2p/membership/member-record.ts';
 import type { TeamState } from '../../../p2p/membership/team-state.ts';
 import { deltaOf, idOf, NO_SEGMENT } from '../../../p2p/packing/delta.ts';
 import { teamOf } from '../../../p2p/tombstones/collection-votes.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
+import { DEFAULT_SETTINGS } from '../../../p2p/buckets.ts';
 import { encodeMessage } from '../../../p2p/wire/codec.ts';
 import { FACT_RANGES, HASH_BYTES } from '../../../p2p/wire/limits.ts';
 import type { MessageKind, MessageOf } from '../../../p2p/wire/message.ts';

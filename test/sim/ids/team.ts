@@ -29,7 +29,7 @@ export class Device {
       clock: systemClock,
       keyOrder: new KeyOrder(),
       execute: (command) => team.execute(name, command),
-      bucketSettings: (bucket) => team.portsOf(name).settingsOf(bucket),
+      bucketSettings: (bucket) => team.portsOf(name).bucketSettings(bucket),
       ownersOf: () => ['ada', 'ben'],
       onNotice,
       onKeyChange: (bucket, handler) =>

@@ -4,17 +4,15 @@ import { ApiError } from '../../../main/contract/api-error.ts';
 import type { KeyName } from '../../../main/contract/index.ts';
 import { BulkAccess } from '../../../main/base/engine/offline-fallback.ts';
 import { KeyOrder } from '../../../main/base/engine/key-order.ts';
-import { LOG_SETTINGS } from '../../../main/data/moves/move-log.ts';
 import type { CountPorts } from '../../../main/data/counts/add.ts';
-import { LEDGER_SETTINGS } from '../../../main/data/counts/ledger.ts';
 import { settle } from '../../../main/data/counts/settle.ts';
-import { REGISTRY_SETTINGS } from '../../../main/data/ids/registry.ts';
 import { MergeScheduler } from '../../../main/data/records/merge-scheduler.ts';
 import { COUNTS_BUCKET, DEFAULT_SETTINGS, IDS_BUCKET, MOVES_BUCKET } from '../../../p2p/index.ts';
 import type { BucketSettings, Command, Notice, Outcome, ReadOutcome } from '../../../p2p/index.ts';
 import { QUIET, type SimOptions } from '../options.ts';
 import { Simulator, UNWATCHED } from '../simulator.ts';
 import { systemClock } from '../../../main/base/runtime/clock.ts';
+import { INTERNAL_BUCKETS } from '../../../main/base/formats/internal-buckets.ts';
 
 export const BUCKET = 'notes';
 export const FOLDER: BucketSettings = { ...DEFAULT_SETTINGS, n: 'all', w: 2, merging: 'auto' };
@@ -55,9 +53,9 @@ export class MoveTeam {
     this.#options = options;
     const buckets = [
       { name: BUCKET, settings: options.settings ?? FOLDER },
-      { name: MOVES_BUCKET, settings: LOG_SETTINGS },
-      { name: COUNTS_BUCKET, settings: LEDGER_SETTINGS },
-      ...(options.onIdNotice ? [{ name: IDS_BUCKET, settings: REGISTRY_SETTINGS }] : []),
+      { name: MOVES_BUCKET, settings: INTERNAL_BUCKETS[MOVES_BUCKET].settings },
+      { name: COUNTS_BUCKET, settings: INTERNAL_BUCKETS[COUNTS_BUCKET].settings },
+      ...(options.onIdNotice ? [{ name: IDS_BUCKET, settings: INTERNAL_BUCKETS[IDS_BUCKET].settings }] : []),
     ];
     this.sim = new Simulator(
       { ...QUIET, ...options, buckets },
@@ -154,13 +152,13 @@ export class MoveTeam {
     const member = this.sim.member(name);
     const { boots } = member;
     const execute = (command: Command): Promise<Outcome> => this.#execute(name, command, boots);
-    const settingsOf = (bucket: string): BucketSettings =>
+    const bucketSettings = (bucket: string): BucketSettings =>
       options.buckets.find((one) => one.name === bucket)?.settings ?? DEFAULT_SETTINGS;
     const nowMs = (): number => queue.nowMs;
     const ports: CountPorts = {
       keys: new BulkAccess({ execute, clock: { ...systemClock, nowMs } }, true),
       keyOrder: new KeyOrder(),
-      settingsOf,
+      bucketSettings,
       clock: { ...systemClock, wallMs: () => member.now().wallMs },
       self: name,
       store: {
@@ -183,7 +181,7 @@ export class MoveTeam {
     const scheduler = new MergeScheduler({
       self: name,
       execute: (command, done) => this.spawn(execute(command).then(done)),
-      bucketSettings: settingsOf,
+      bucketSettings,
       ownersOf: (bucket, key) => {
         const team = member.node?.core.team;
         return (

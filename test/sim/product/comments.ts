@@ -1,6 +1,6 @@
 /** Operations and laws of comments. Step 17 writes the text `c17`. */
 import type { CommentName } from '../../../main/contract/index.ts';
-import { COMMENTS_BUCKET } from '../../../p2p/index.ts';
+import { COMMENTS_BUCKET } from '../../../main/base/formats/internal-buckets.ts';
 import { demand } from '../violation.ts';
 import type { Choices } from './choices.ts';
 import { latest, type Model, saw } from './model.ts';

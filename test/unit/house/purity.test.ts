@@ -22,8 +22,8 @@ const FORBIDDEN = [
   'require(',
   'import(',
 ];
-/** The ports declare asynchronous methods, and the driver awaits them. */
-const IMPURE = ['p2p/ports.ts', 'p2p/node/driver.ts'];
+/** The ports declare asynchronous methods, and the driver awaits them. The engine renames no files. */
+const IMPURE = ['p2p/ports.ts', 'p2p/rename.ts', 'p2p/node/driver.ts'];
 /** These contain Logseq's keyword for a task as data. */
 const WITH_TASKS = [
   'main/exchange/imports/readers/logseq/page.ts',

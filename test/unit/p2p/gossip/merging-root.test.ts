@@ -4,8 +4,9 @@ import { test } from 'node:test';
 import { bytesEqual } from '../../../../p2p/bytes/bytes.ts';
 import type { Effect } from '../../../../p2p/kernel/events.ts';
 import { Gossip } from '../../../../p2p/gossip/gossip.ts';
-import { BucketRegistry, DEFAULT_SETTINGS, type BucketRecord } from '../../../../p2p/membership/bucket-registry.ts';
+import { BucketRegistry, type BucketRecord } from '../../../../p2p/membership/bucket-registry.ts';
 import { FactTree } from '../../../../p2p/membership/fact-tree.ts';
+import { DEFAULT_SETTINGS } from '../../../../p2p/buckets.ts';
 import { SeededRandom } from '../../../sim/random.ts';
 import { trio } from '../node/trio.ts';
 

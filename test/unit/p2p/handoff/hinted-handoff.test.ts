@@ -1,8 +1,8 @@
 /** Changes that an offline member missed cross the network only once. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { PARTS_BUCKET } from '../../../../p2p/ports.ts';
 import type { BucketSettings } from '../../../../p2p/types.ts';
+import { PARTS_BUCKET } from '../../../../p2p/buckets.ts';
 import { Lab } from '../../../sim/lab.ts';
 
 const TEAM = ['ada', 'ben', 'cleo'];

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Outbox } from '../../../../p2p/kernel/outbox.ts';
-import { PARTS_BUCKET } from '../../../../p2p/ports.ts';
 import { BATCH_BYTES, MESSAGES_IN_BATCH } from '../../../../p2p/wire/limits.ts';
 import type { Message } from '../../../../p2p/wire/message.ts';
+import { PARTS_BUCKET } from '../../../../p2p/buckets.ts';
 
 function replicate(id: number, bytes = 1, bucket = 'b'): Message {
   const object = new Uint8Array(bytes);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { before, describe, it, test } from 'node:test';
 import type { Command, ConflictsOutcome, ListOutcome } from '../../../../p2p/kernel/commands.ts';
-import { DEFAULT_SETTINGS } from '../../../../p2p/membership/bucket-registry.ts';
+import { DEFAULT_SETTINGS } from '../../../../p2p/buckets.ts';
 import { manyRows, pageCosts } from '../../../sim/coverage-report.ts';
 import type { PageCost } from '../../../sim/coverage-report.ts';
 import { CoverageTeam } from '../../../sim/coverage-team.ts';

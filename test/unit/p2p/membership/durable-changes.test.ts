@@ -3,10 +3,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Command, Outcome } from '../../../../p2p/kernel/commands.ts';
 import type { Effect } from '../../../../p2p/kernel/events.ts';
-import { DEFAULT_SETTINGS, encodeBucketRecord } from '../../../../p2p/membership/bucket-registry.ts';
+import { encodeBucketRecord } from '../../../../p2p/membership/bucket-registry.ts';
 import type { BucketRecord } from '../../../../p2p/membership/bucket-registry.ts';
 import { LOST_STORES_ROW } from '../../../../p2p/membership/lost-stores.ts';
 import { decodeRecord } from '../../../../p2p/membership/member-record.ts';
+import { DEFAULT_SETTINGS } from '../../../../p2p/buckets.ts';
 import { trio } from '../node/trio.ts';
 
 const REMOVE: Command = { kind: 'remove-member', member: 'cleo' };

@@ -4,10 +4,10 @@ import { test } from 'node:test';
 import {
   BucketRegistry,
   decodeBucketRecord,
-  DEFAULT_SETTINGS,
   encodeBucketRecord,
   type BucketRecord,
 } from '../../../../p2p/membership/bucket-registry.ts';
+import { DEFAULT_SETTINGS } from '../../../../p2p/buckets.ts';
 
 const record = (merging?: 'auto' | 'people', version = 1): BucketRecord => ({
   bucket: 'b',

@@ -3,10 +3,11 @@ import { test } from 'node:test';
 import { MalformedError } from '../../../../p2p/bytes/byte-reader.ts';
 import { SETTINGS_VERSION_MAX } from '../../../../p2p/bounds.ts';
 import type { BucketRecord } from '../../../../p2p/membership/bucket-registry.ts';
-import { BucketRegistry, DEFAULT_SETTINGS, isSettings } from '../../../../p2p/membership/bucket-registry.ts';
+import { BucketRegistry, isSettings } from '../../../../p2p/membership/bucket-registry.ts';
 import { decodeTeam, encodeTeam, foundTeam } from '../../../../p2p/membership/team.ts';
 import { isPartitionCount } from '../../../../p2p/ring/position.ts';
 import type { BucketSettings } from '../../../../p2p/types.ts';
+import { DEFAULT_SETTINGS } from '../../../../p2p/buckets.ts';
 
 const choices = { name: 'Birds', partitions: 64, founder: 'ada', nonce: new Uint8Array(16) };
 

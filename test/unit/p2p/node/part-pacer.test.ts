@@ -7,7 +7,7 @@ import type { Command } from '../../../../p2p/kernel/commands.ts';
 import type { Effect } from '../../../../p2p/kernel/events.ts';
 import type { Node } from '../../../../p2p/node/node.ts';
 import { PartPacer } from '../../../../p2p/node/part-pacer.ts';
-import { PARTS_BUCKET } from '../../../../p2p/ports.ts';
+import { PARTS_BUCKET } from '../../../../p2p/buckets.ts';
 import { Lab } from '../../../sim/lab.ts';
 import { testNode } from './test-node.ts';
 

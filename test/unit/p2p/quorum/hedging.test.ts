@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Kernel } from '../../../../p2p/kernel/kernel.ts';
 import type { TeamState } from '../../../../p2p/membership/team-state.ts';
-import { PARTS_BUCKET } from '../../../../p2p/ports.ts';
 import type { Hedged } from '../../../../p2p/quorum/hedging.ts';
 import { Hedging } from '../../../../p2p/quorum/hedging.ts';
 import { Tally } from '../../../../p2p/quorum/tally.ts';
 import { keyRef } from '../../../../p2p/ring/position.ts';
+import { PARTS_BUCKET } from '../../../../p2p/buckets.ts';
 
 /** A request from Ada to three owners, with Dan, Eve and Fay as fallbacks. */
 function hedged({ sloppy = true, wantsAll = false, bucket = 'b' } = {}) {

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import type { Message } from '../../../../p2p/wire/message.ts';
 import { QUIET } from '../../../sim/options.ts';
 import type { Command, Outcome } from '../../../../p2p/kernel/commands.ts';
-import { DEFAULT_SETTINGS } from '../../../../p2p/membership/bucket-registry.ts';
+import { DEFAULT_SETTINGS } from '../../../../p2p/buckets.ts';
 import { Simulator, UNWATCHED } from '../../../sim/simulator.ts';
 
 const NAME = { bucket: 'b', key: 'k' };

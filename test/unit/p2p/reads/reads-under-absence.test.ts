@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Command, Outcome } from '../../../../p2p/kernel/commands.ts';
-import { DEFAULT_SETTINGS } from '../../../../p2p/membership/bucket-registry.ts';
 import { keyRef } from '../../../../p2p/ring/position.ts';
+import { DEFAULT_SETTINGS } from '../../../../p2p/buckets.ts';
 import type { SimOptions } from '../../../sim/options.ts';
 import { QUIET } from '../../../sim/options.ts';
 import { Simulator, UNWATCHED } from '../../../sim/simulator.ts';

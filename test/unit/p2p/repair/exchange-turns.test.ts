@@ -1,10 +1,10 @@
 /** Anti-entropy with full replication: each key is sent to a member about once. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { PARTS_BUCKET } from '../../../../p2p/ports.ts';
 import type { ExchangeResult } from '../../../../p2p/repair/anti-entropy.ts';
 import { ExchangeTurns } from '../../../../p2p/repair/exchange-turns.ts';
 import { repairNow } from '../../../../p2p/repair/repair-now.ts';
+import { PARTS_BUCKET } from '../../../../p2p/buckets.ts';
 import { Lab } from '../../../sim/lab.ts';
 
 const TEAM = ['ada', 'ben', 'cleo', 'dan', 'eve', 'fay'];

@@ -1,24 +1,20 @@
 /** How a member tracks confirmation of its own writes, in a simulated team of three. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { COLUMNS_SETTINGS } from '../../../../main/data/columns/schemas.ts';
-import { LEDGER_SETTINGS } from '../../../../main/data/counts/ledger.ts';
-import { REGISTRY_SETTINGS } from '../../../../main/data/ids/registry.ts';
-import { LOG_SETTINGS } from '../../../../main/data/moves/move-log.ts';
-import { TRASH_SETTINGS } from '../../../../main/data/trash/trash-records.ts';
 import { only, withWrite } from '../../../../p2p/causality/causal-context.ts';
 import type { Outcome } from '../../../../p2p/kernel/commands.ts';
-import { DEFAULT_SETTINGS } from '../../../../p2p/membership/bucket-registry.ts';
+import type { BucketSettings, WriteQuorumSpec } from '../../../../p2p/types.ts';
 import {
   COLUMNS_BUCKET,
   COUNTS_BUCKET,
+  DEFAULT_SETTINGS,
   IDS_BUCKET,
   MOVES_BUCKET,
   PARTS_BUCKET,
   TRASH_BUCKET,
-} from '../../../../p2p/ports.ts';
-import type { BucketSettings, WriteQuorumSpec } from '../../../../p2p/types.ts';
+} from '../../../../p2p/buckets.ts';
 import { UNCONFIRMED_MAX } from '../../../../p2p/writes/confirmations.ts';
+import { INTERNAL_BUCKETS } from '../../../../main/base/formats/internal-buckets.ts';
 import { hintBytesOf } from '../../../sim/disk-answers.ts';
 import { Lab } from '../../../sim/lab.ts';
 import type { SimOptions } from '../../../sim/options.ts';
@@ -281,11 +277,11 @@ test("a file's unconfirmed parts count once, and get no hints", () => {
 });
 
 const INTERNAL_SETTINGS: Readonly<Record<string, BucketSettings>> = {
-  [COLUMNS_BUCKET]: COLUMNS_SETTINGS,
-  [COUNTS_BUCKET]: LEDGER_SETTINGS,
-  [IDS_BUCKET]: REGISTRY_SETTINGS,
-  [MOVES_BUCKET]: LOG_SETTINGS,
-  [TRASH_BUCKET]: TRASH_SETTINGS,
+  [COLUMNS_BUCKET]: INTERNAL_BUCKETS[COLUMNS_BUCKET].settings,
+  [COUNTS_BUCKET]: INTERNAL_BUCKETS[COUNTS_BUCKET].settings,
+  [IDS_BUCKET]: INTERNAL_BUCKETS[IDS_BUCKET].settings,
+  [MOVES_BUCKET]: INTERNAL_BUCKETS[MOVES_BUCKET].settings,
+  [TRASH_BUCKET]: INTERNAL_BUCKETS[TRASH_BUCKET].settings,
 };
 
 test('new internal buckets need two copies, which earlier releases read from their settings', () => {
@@ -301,8 +297,8 @@ for (const [online, size] of [
     const lab = new Lab({ up, partitions: 8 });
     const released: Readonly<Record<string, BucketSettings>> = {
       ...INTERNAL_SETTINGS,
-      [COLUMNS_BUCKET]: { ...COLUMNS_SETTINGS, w: 'quorum' },
-      [COUNTS_BUCKET]: { ...LEDGER_SETTINGS, w: 'quorum' },
+      [COLUMNS_BUCKET]: { ...INTERNAL_BUCKETS[COLUMNS_BUCKET].settings, w: 'quorum' },
+      [COUNTS_BUCKET]: { ...INTERNAL_BUCKETS[COUNTS_BUCKET].settings, w: 'quorum' },
     };
     for (const [bucket, settings] of Object.entries(released))
       lab.ask('m0', { kind: 'import-bucket', bucket, settings, dryRun: false });

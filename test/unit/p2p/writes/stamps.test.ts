@@ -1,5 +1,4 @@
 /** The stamps that a coordinator assigns, which are the same in every bucket. */
-import { DEFAULT_SETTINGS } from '../../../../p2p/membership/bucket-registry.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { sha256 } from '@noble/hashes/sha2.js';
@@ -14,6 +13,7 @@ import { STAMP_MAX, CLIENT_STAMP_MAX, STAMPS_PER_MS } from '../../../../p2p/caus
 import { encodeBucketRecord } from '../../../../p2p/membership/bucket-registry.ts';
 import type { Node } from '../../../../p2p/node/node.ts';
 import type { KeyRef, Resolution } from '../../../../p2p/types.ts';
+import { DEFAULT_SETTINGS } from '../../../../p2p/buckets.ts';
 import { testNode } from '../node/test-node.ts';
 
 const WALL_MS = Date.UTC(2026, 5, 1);

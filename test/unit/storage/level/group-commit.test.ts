@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
-import { PARTS_BUCKET } from '../../../../p2p/ports.ts';
 import { type Commit, GroupCommit } from '../../../../storage/level/group-commit.ts';
 import { prepare } from '../../../../storage/prepared.ts';
 import { hint, keyRef, objectMutation } from '../../../contract/store-samples.ts';
+import { PARTS_BUCKET } from '../../../../p2p/buckets.ts';
 
 interface Named extends Commit {
   readonly name: string;

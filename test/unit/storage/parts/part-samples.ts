@@ -4,8 +4,9 @@ import { existsSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { open, unlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { type Mutation, PARTS_BUCKET } from '../../../../p2p/ports.ts';
+import type { Mutation } from '../../../../p2p/ports.ts';
 import type { KeyRef } from '../../../../p2p/types.ts';
+import { PARTS_BUCKET } from '../../../../p2p/buckets.ts';
 import type { PartDisk } from '../../../../storage/parts/part-disk.ts';
 import { keyRef, objectMutation } from '../../../contract/store-samples.ts';
 

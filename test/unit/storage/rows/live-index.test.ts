@@ -4,12 +4,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { ClassicLevel } from 'classic-level';
-import { COUNTS_BUCKET } from '../../../../p2p/ports.ts';
 import { seal, unseal } from '../../../../storage/base/envelope.ts';
 import { liveKey, systemKey } from '../../../../storage/base/keyspace.ts';
 import { openStore } from '../../../../storage/index.ts';
 import { Database } from '../../../../storage/level/database.ts';
 import { keyRef, objectMutation } from '../../../contract/store-samples.ts';
+import { COUNTS_BUCKET } from '../../../../p2p/buckets.ts';
 
 const LIVE = ['k100', 'k300', 'k500'];
 const rowOf = (key: string) => liveKey(keyRef(COUNTS_BUCKET, key).id);

@@ -1,6 +1,7 @@
 /** All routes of a member's listener. */
 import { concurrencyLimit, type Limit } from '../../../../base/engine/backoff.ts';
 import { type Grant, outOfScope } from '../../../../base/engine/grant.ts';
+import { accessFor } from '../../../../base/engine/internal-buckets.ts';
 import { setNewest } from '../../../../base/runtime/newest.ts';
 import { ApiError } from '../../../../contract/api-error.ts';
 import { withoutHiddenKeys } from '../../../../data/moves/hidden.ts';
@@ -112,7 +113,7 @@ function withAccessCheck(route: Route, dispatch: Dispatch): Route {
   return {
     ...route,
     handle(exchange, args) {
-      dispatch.require(needs);
+      dispatch.require(accessFor(needs, args));
       return handle(exchange, args);
     },
   };

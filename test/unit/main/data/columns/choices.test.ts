@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ColumnSpec, SchemaChange } from '../../../../../main/contract/index.ts';
-import { join, type Registers } from '../../../../../main/data/columns/registers.ts';
+import { join, type Registers } from '../../../../../main/base/formats/registers.ts';
 import { SchemaDraft, schemaOf } from '../../../../../main/data/columns/schema-draft.ts';
 import { remindersIn } from '../../../../../main/data/reminders/due-items.ts';
 import { choiceColour, currentChoice } from '../../../../../main/shared/columns/choices.ts';

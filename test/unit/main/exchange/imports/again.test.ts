@@ -3,9 +3,10 @@ import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { ExportDirectory, plainExport } from '../../../../../main/exchange/exports/index.ts';
 import { Ids } from '../../../../../main/data/ids/ids.ts';
-import { Registry, REGISTRY_SETTINGS } from '../../../../../main/data/ids/registry.ts';
+import { Registry } from '../../../../../main/data/ids/registry.ts';
 import { RANDOM_LETTERS, spellRecordId } from '../../../../../main/shared/record-id.ts';
 import { IDS_BUCKET } from '../../../../../p2p/index.ts';
+import { INTERNAL_BUCKETS } from '../../../../../main/base/formats/internal-buckets.ts';
 import { folderWith } from './folders.ts';
 import { at, numbers, setUp } from './set-up.ts';
 
@@ -79,7 +80,9 @@ test('after an undo, the next import gets the permanent ids', async (t) => {
   const { team, start } = await setUp(t);
   await new Registry(team.engine).create();
   const settings = team.engine.bucketSettings('b');
-  t.mock.method(team.engine, 'bucketSettings', (name: string) => (name === IDS_BUCKET ? REGISTRY_SETTINGS : settings));
+  t.mock.method(team.engine, 'bucketSettings', (name: string) =>
+    name === IDS_BUCKET ? INTERNAL_BUCKETS[IDS_BUCKET].settings : settings,
+  );
   const id = spellRecordId(Buffer.alloc(RANDOM_LETTERS));
   const manifest = { version: 1, scope: 'bucket', buckets: [], files: [{ path: 'Saw.json', ids: [id] }] };
   const folder = folderWith(t, { 'Saw.json': '{}', '.ringleaf-export.json': JSON.stringify(manifest) });

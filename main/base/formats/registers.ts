@@ -1,18 +1,5 @@
-/**
- * The stored form of a folder's schema: a set of last-writer-wins registers, each named by a path.
- *
- *     column FIELD                  true while the column is declared
- *     column FIELD declared STAMP   true from one declaration until a removal that has seen it
- *     column FIELD undone           stamped like a removal that only undid a declaration
- *     column FIELD place            its position among the columns
- *     column FIELD property NAME    one property
- *     column FIELD choice VALUE     the position of one choice; choice-registers.ts has the other paths of choices
- *     carried FIELD                 the properties of a column that a move has taken away, stamped like that removal
- *
- * Views have the same paths under `view`, except `declared` and `undone`. `null` marks a removal. Registers with other paths are kept.
- */
+/** A set of last-writer-wins registers, each named by a path. Columns, titles, rules of expiry and former names use it. */
 import * as v from 'valibot';
-import { problemIn } from './validation.ts';
 
 export type Path = readonly string[];
 
@@ -27,7 +14,9 @@ export interface Register {
 export type Registers = ReadonlyMap<string, Register>;
 
 const FORMAT = 1;
-export const CARRIED_COLUMN = 'carried';
+const PROPERTIES_MAX = 64;
+const DEPTH_MAX = 8;
+const PROTOTYPE_KEYS: ReadonlySet<string> = new Set(['__proto__', 'constructor', 'prototype']);
 
 const versioned = v.pipe(v.string(), v.parseJson(), v.looseObject({ version: v.number() }));
 const stored = v.object({
@@ -55,18 +44,6 @@ export function join(versions: readonly Registers[]): Registers {
   return joined;
 }
 
-/** Declares the columns again whose removal was an undo that had not seen another declaration. */
-export function withUnseenDeclarations(registers: Registers): Registers {
-  const restored = [...registers.values()].flatMap(({ path: [list, field = '', part], value }) => {
-    if (list !== 'column' || part !== 'declared' || value !== true) return [];
-    const path = [list, field];
-    const removal = registers.get(pathKey(path));
-    if (removal?.value !== null || removal.stamp !== registers.get(pathKey([...path, 'undone']))?.stamp) return [];
-    return [[pathKey(path), { path, stamp: removal.stamp + 1, value: true }] as const];
-  });
-  return restored.length === 0 ? registers : new Map([...registers, ...restored]);
-}
-
 function isLater(a: Register, b: Register): boolean {
   return a.stamp === b.stamp ? JSON.stringify(a.value) > JSON.stringify(b.value) : a.stamp > b.stamp;
 }
@@ -89,9 +66,16 @@ export function decode(text: string): Registers | 'later' | undefined {
   return new Map(parsed.output.registers.map(([path, stamp, value]) => [pathKey(path), { path, stamp, value }]));
 }
 
-/** Drops the registers of removed columns, views, properties and choices, and the colours of choices. */
-export function withoutRemoved(registers: Registers): Registers {
-  const isRemoved = (path: Path): boolean =>
-    path[0] === CARRIED_COLUMN || path[2] === 'colour' || registers.get(pathKey(path))?.value === null;
-  return new Map([...registers].filter(([, { path }]) => !isRemoved(path) && !isRemoved(path.slice(0, 2))));
+/** Checks a property of an unknown meaning, and returns the reason why it cannot be stored. */
+export function problemIn(input: unknown, depth = 0): string | undefined {
+  if (typeof input === 'number' && !Number.isFinite(input)) return 'a number is too large';
+  if (typeof input !== 'object' || input === null) return undefined;
+  if (depth === DEPTH_MAX) return `nested more than ${DEPTH_MAX} levels deep`;
+  const entries: [string, unknown][] = Object.entries(input);
+  if (!Array.isArray(input) && entries.length > PROPERTIES_MAX) return `more than ${PROPERTIES_MAX} properties`;
+  for (const [key, value] of entries) {
+    const problem = PROTOTYPE_KEYS.has(key) ? `"${key}" is not allowed as a property` : problemIn(value, depth + 1);
+    if (problem !== undefined) return problem;
+  }
+  return undefined;
 }

@@ -1,0 +1,48 @@
+/** Sets up and guards the buckets of `INTERNAL_BUCKETS`. */
+import { type Command, DEFAULT_SETTINGS, type Outcome } from '../../../p2p/index.ts';
+import type { Access } from '../../contract/index.ts';
+import { INTERNAL_BUCKETS, internalBucket, type InternalBucketName } from '../formats/internal-buckets.ts';
+import { expectWithRetry } from './backoff.ts';
+import type { Engine } from './engine.ts';
+
+/** Whether the bucket has settings, whatever they are. Until then, the team has not used its feature. */
+export function isSetUp(engine: Pick<Engine, 'bucketSettings'>, bucket: InternalBucketName): boolean {
+  return engine.bucketSettings(bucket) !== DEFAULT_SETTINGS;
+}
+
+/** Gives the bucket its first settings. Call this before a write, once the team has reached the feature's level. */
+export async function setUp(
+  engine: Pick<Engine, 'execute' | 'clock' | 'bucketSettings'>,
+  bucket: InternalBucketName,
+): Promise<void> {
+  if (isSetUp(engine, bucket)) return;
+  const { settings } = INTERNAL_BUCKETS[bucket];
+  await expectWithRetry(engine, { kind: 'import-bucket', bucket, settings, dryRun: false }, 'bucket-imported');
+}
+
+/** A call that writes to an internal bucket needs the access of that bucket, and is refused before it starts a job. */
+export function accessFor(needs: Access, params: unknown): Access {
+  if (needs !== 'editor' || typeof params !== 'object' || params === null || !('bucket' in params)) return needs;
+  return internalBucket(String(params.bucket))?.needs ?? needs;
+}
+
+/** Returns an engine that lets only an administrator change the buckets that need one, by whichever call or job. */
+export function withBucketAccess(engine: Engine): Engine {
+  async function guarded(command: Command, holds: string): Promise<Outcome> {
+    const refusal = { kind: 'forbidden', message: `Only an administrator may change ${holds}.` } as const;
+    if (command.kind === 'put' || command.kind === 'set-bucket') return refusal;
+    if (command.kind !== 'import' && command.kind !== 'import-bucket') return engine.execute(command);
+    // An editor may restore a backup whose lines change nothing here.
+    const plan = await engine.execute({ ...command, dryRun: true });
+    const isChange = plan.kind === 'imported' ? plan.written > 0 : plan.kind === 'bucket-imported' && plan.isTaken;
+    return isChange ? refusal : plan;
+  }
+
+  const execute: Engine['execute'] = (command) => {
+    const bucket = 'bucket' in command ? internalBucket(command.bucket ?? '') : undefined;
+    return bucket?.needs === 'admin' && engine.standing().access !== 'admin'
+      ? guarded(command, bucket.holds)
+      : engine.execute(command);
+  };
+  return { ...engine, execute };
+}

@@ -1,0 +1,109 @@
+/**
+ * An internal bucket whose values are sets of registers. A read joins a key's siblings, and a write replaces the
+ * siblings that it joined, so a conflict never reaches a user.
+ */
+import { createHash, randomUUID } from 'node:crypto';
+import type { ReadOutcome } from '../../../p2p/index.ts';
+import { ApiError } from '../../contract/api-error.ts';
+import { t } from '../../shared/messages/errors.ts';
+import { hasCode } from '../../shared/reads.ts';
+import type { InternalBucketName } from '../formats/internal-buckets.ts';
+import { decode, encode, join, type Registers } from '../formats/registers.ts';
+import type { Scope } from '../runtime/scope.ts';
+import { isReader } from './access.ts';
+import { expectWithRetry } from './backoff.ts';
+import type { Engine } from './engine.ts';
+import { isSetUp, setUp } from './internal-buckets.ts';
+import { BulkAccess } from './offline-fallback.ts';
+
+export type RegisterEngine = Pick<Engine, 'execute' | 'clock' | 'keyOrder' | 'bucketSettings'>;
+
+export interface Access {
+  /** Uses a quorum if one is reachable. By default, only this device is waited for. */
+  readonly withQuorum?: boolean;
+}
+
+/** Returns the new registers. `stampAfter` returns the present time, or else the next stamp after the given one. */
+export type Change = (registers: Registers, stampAfter: (earlier?: number) => number) => Registers | Promise<Registers>;
+
+interface Stored extends Pick<ReadOutcome, 'context' | 'siblings'> {
+  readonly registers: Registers;
+  readonly hasLaterFormat: boolean;
+}
+
+export class RegisterBucket {
+  readonly #bucket: InternalBucketName;
+  readonly #afterJoin: (joined: Registers) => Registers;
+
+  /** @param afterJoin Restores the feature's invariants among the joined registers. */
+  constructor(bucket: InternalBucketName, afterJoin = (joined: Registers): Registers => joined) {
+    this.#bucket = bucket;
+    this.#afterJoin = afterJoin;
+  }
+
+  async read(engine: RegisterEngine, key: string, { withQuorum = false }: Access = {}): Promise<Stored> {
+    const name = { bucket: this.#bucket, key };
+    const read = withQuorum
+      ? new BulkAccess(engine, true).read(name)
+      : expectWithRetry(engine, { kind: 'get', ...name, r: 'one', isHere: true, acceptsMiss: true }, 'read');
+    const { siblings, context } = await read.catch((error: unknown) => {
+      // Until its first write sets it up, the bucket has the default owners, which may all be offline.
+      if (!hasCode(error, 'QUORUM_UNREACHABLE') || isSetUp(engine, this.#bucket)) throw error;
+      return { siblings: [], context: '' };
+    });
+    const versions = siblings.map(({ value }) => value && decode(Buffer.from(value).toString()));
+    const registers = this.#afterJoin(join(versions.filter((version) => typeof version === 'object')));
+    return { registers, context, siblings, hasLaterFormat: versions.includes('later') };
+  }
+
+  /**
+   * Changes a key in one write, or in none if nothing differs. Updates apply in the order of their calls.
+   * @throws ApiError `NEEDS_UPDATE` if the key has the format of a later release.
+   */
+  update(engine: RegisterEngine, key: string, change: Change, access: Access = {}): Promise<Registers> {
+    return engine.keyOrder.run({ bucket: this.#bucket, key }, async () => {
+      const { registers, context, hasLaterFormat } = await this.read(engine, key, access);
+      if (hasLaterFormat) throw new ApiError('NEEDS_UPDATE', t.phrase('laterRegisters'));
+      const changed = await change(registers, (earlier = 0) =>
+        Math.max(Math.floor(engine.clock.wallMs()), earlier + 1),
+      );
+      const text = encode(changed);
+      if (text === encode(registers)) return registers;
+      await setUp(engine, this.#bucket);
+      await this.#write(engine, { key, text, context, writeId: randomUUID() }, access);
+      return changed;
+    });
+  }
+
+  /** Joins siblings as soon as they meet, because older releases would ask their users to choose one. */
+  keepJoined(scope: Scope, engine: RegisterEngine & Pick<Engine, 'onConflict' | 'standing'>): void {
+    const unsubscribe = engine.onConflict(({ bucket, key }) => {
+      if (bucket !== this.#bucket || isReader(engine)) return;
+      engine.keyOrder
+        .run({ bucket, key }, () => this.#joinSiblings(engine, key))
+        .catch((error: unknown) => scope.log('warn', 'Registers could not be merged.', { bucket, err: error }));
+    });
+    scope.onStop(unsubscribe);
+  }
+
+  /** Members that do this simultaneously make the same write. */
+  async #joinSiblings(engine: RegisterEngine, key: string): Promise<void> {
+    const { registers, siblings, context, hasLaterFormat } = await this.read(engine, key);
+    if (siblings.length < 2 || hasLaterFormat) return;
+    const text = encode(registers);
+    const dots = siblings.map(({ dot }) => dot).sort();
+    const writeId = createHash('sha256').update(`${dots.join()}\0${text}`).digest('base64url');
+    await this.#write(engine, { key, text, context, writeId }, {});
+  }
+
+  async #write(
+    engine: RegisterEngine,
+    { key, text, context, writeId }: Readonly<Record<'key' | 'text' | 'context' | 'writeId', string>>,
+    { withQuorum = false }: Access,
+  ): Promise<void> {
+    const content = { value: Buffer.from(text), contentType: 'application/json' };
+    const put = { bucket: this.#bucket, key, writeId, ...content, ...(context !== '' && { context }) };
+    if (withQuorum) await new BulkAccess(engine, true).write(put);
+    else await expectWithRetry(engine, { kind: 'put', ...put, w: 'any' }, 'written');
+  }
+}
