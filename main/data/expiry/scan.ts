@@ -12,6 +12,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { groupsOf } from '../../base/engine/groups.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
+import { turnOf } from '../../base/engine/turns.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import { type Read, savedRows, type SavedRows, valueOf } from '../../base/runtime/saved.ts';
 import { hashOf } from '../moves/marks.ts';
@@ -131,7 +132,8 @@ export class Scan {
   #isDue(row: IndexEntry, ms: number, { earliestMs }: Interval): boolean {
     const { turnMs = 0, trustWriteTimes = false } = this.#options;
     const limitMs = earliestMs - this.#periodMs;
-    if (ms <= limitMs) return turnMs === 0 || ms <= limitMs - turnMs * this.#turnAt(row.key);
+    if (ms <= limitMs)
+      return turnMs === 0 || ms <= limitMs - turnMs * turnOf(this.#ports, { bucket: this.#bucket, key: row.key });
     const looksOld = 'afterS' in this.#rule && row.writtenAt <= limitMs;
     if (looksOld && !trustWriteTimes) this.counts.waiting += 1;
     return looksOld && trustWriteTimes;
@@ -139,11 +141,6 @@ export class Scan {
 
   get #periodMs(): number {
     return 'afterS' in this.#rule ? this.#rule.afterS * 1_000 : 0;
-  }
-
-  #turnAt(key: string): number {
-    const owners = this.#ports.engine.ownersOf(this.#bucket, key);
-    return owners.includes(this.#ports.self) ? owners.indexOf(this.#ports.self) : owners.length;
   }
 
   /** Replaces exactly the listed version. Members that do this simultaneously make one write. */

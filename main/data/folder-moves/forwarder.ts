@@ -11,6 +11,7 @@ import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listPages } from '../../base/engine/every-key.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
+import { turnOf } from '../../base/engine/turns.ts';
 import { MOVED_TYPE } from '../../base/formats/values.ts';
 import { savedRows, type SavedRows, valueOf } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
@@ -129,14 +130,12 @@ export class Forwarder {
   }
 
   #schedule(place: KeyName): void {
-    const { engine, self } = this.#init;
     const id = idOf(place);
     if (this.#written.has(id)) return;
     this.#written.add(id);
     // If the row stays, only a restart before the sweep leaves the work to the other owners.
     if (this.#swept.delete(id)) this.#rows.remove(id).catch(() => undefined);
-    const owners = engine.ownersOf(place.bucket, id);
-    this.#sweeps.add(place, FIRST_MS + TURN_MS * (owners.includes(self) ? owners.indexOf(self) : owners.length));
+    this.#sweeps.add(place, FIRST_MS + TURN_MS * turnOf(this.#init, { bucket: place.bucket, key: id }));
   }
 
   async #sweep(place: KeyName): Promise<Progress> {

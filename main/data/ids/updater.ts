@@ -12,6 +12,7 @@ import { updateId } from './ids.ts';
 import { type IdEngine, idOfEntry, Registry } from './registry.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
+import { turnOf } from '../../base/engine/turns.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 
 export interface UpdaterInit {
@@ -76,9 +77,8 @@ class IdUpdater {
   }
 
   #add(change: string, lookup: Lookup): void {
-    const { engine, self } = this.#init;
     if (this.#waiting.size === 0) {
-      const turn = Math.min(TURNS_MAX, Math.max(0, engine.ownersOf(IDS_BUCKET, '-').indexOf(self)));
+      const turn = Math.min(TURNS_MAX, turnOf(this.#init, { bucket: IDS_BUCKET, key: '-' }));
       this.#rounds.add(undefined, FIRST_MS + turn * TURN_MS);
     }
     if (this.#waiting.size < WAITING_MAX) this.#waiting.set(change, lookup);

@@ -6,6 +6,7 @@ import * as v from 'valibot';
 import { contextOfToken, type Store } from '../../../p2p/index.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import { turnOf } from '../../base/engine/turns.ts';
 import { savedRows } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
@@ -53,7 +54,7 @@ export async function followLateDeletions(
       )
         return;
       rows.put(logOf(notice), { bucket, key }).catch((error: unknown) => scope.log('debug', FAILURE, { err: error }));
-      queue.add({ bucket, key }, TURN_MS * (1 + Math.max(0, engine.ownersOf(bucket, key).indexOf(self))));
+      queue.add({ bucket, key }, TURN_MS * (1 + turnOf({ engine, self }, notice)));
     }),
   );
   for (const row of (await rows.all()).values()) if ('value' in row) queue.add(row.value, TURN_MS);

@@ -30,6 +30,7 @@ import type { ColumnSpec, KeyName } from '../../contract/index.ts';
 import { MERGED } from '../../../p2p/write-id.ts';
 import { keyId } from '../../shared/same-key.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
+import { turnOf } from '../../base/engine/turns.ts';
 
 export interface MergePorts {
   readonly self: MemberId;
@@ -100,7 +101,7 @@ export class MergeScheduler {
   /** Schedules a merge for a key that has siblings. */
   found({ bucket, key }: KeyName): void {
     if (!this.#isWanted(bucket)) return;
-    const turn = this.#turnOf({ bucket, key });
+    const turn = turnOf({ engine: this.#ports, self: this.#ports.self }, { bucket, key });
     if (turn !== undefined) this.#after(FIRST_MS + turn * TURN_MS, { bucket, key });
   }
 
@@ -157,14 +158,6 @@ export class MergeScheduler {
         );
       }),
     );
-  }
-
-  /** This device's position among the key's owners. A non-owner comes after all owners. */
-  #turnOf({ bucket, key }: KeyName): number | undefined {
-    const owners = this.#ports.ownersOf(bucket, key);
-    const place = owners.indexOf(this.#ports.self);
-    const turn = place < 0 ? owners.length : place;
-    return turn < TURNS_MAX ? turn : undefined;
   }
 
   /** Another member has usually merged the key by now. Checking the local copy first avoids a quorum read. */

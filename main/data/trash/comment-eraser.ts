@@ -5,6 +5,7 @@ import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { storedRows } from '../../base/engine/every-key.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { turnOf } from '../../base/engine/turns.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, WorkQueue } from '../../base/runtime/work-queue.ts';
 import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
@@ -44,7 +45,7 @@ const QUEUE = {
 
 export function eraseEmptiedComments(scope: Scope, init: EraserInit): void {
   const { engine, store, self } = init;
-  const turnMs = (): number => (engine.ownersOf(COMMENTS_BUCKET, '-').indexOf(self) + 1) * TURN_MS;
+  const turnMs = (): number => (turnOf({ engine, self }, { bucket: COMMENTS_BUCKET, key: '-' }) + 1) * TURN_MS;
   let cached: Promise<Deletions> | undefined;
   const emptied = (): Promise<Deletions> =>
     (cached ??= finishedDeletions(new TrashRecords(engine, store)).catch((error: unknown) => {

@@ -6,6 +6,7 @@ import type { StoredValue } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import { turnOf } from '../../base/engine/turns.ts';
 import type { Log, Scope } from '../../base/runtime/scope.ts';
 import type { Files } from '../../data/files/files.ts';
 import { readStoredText, storeText } from '../../data/files/stored-texts.ts';
@@ -48,20 +49,12 @@ export class FileTexts implements TextSource {
       return (await this.#extract(name, { kind, bytes: Uint8Array.from(value.value) }, signal)) ?? '';
     const { parts } = this.#init.files;
     const stored = await readStoredText(parts, manifest);
-    if (stored !== undefined || waitedMs < this.#turnOf(name, value.writtenBy) * TURN_MS) return stored;
+    // The writer has the parts, so it goes first. The key's other owners follow, in case it is an older release.
+    if (stored !== undefined || waitedMs < turnOf(this.#init, name, value.writtenBy) * TURN_MS) return stored;
     const text = await this.#extract(name, { kind, bytes: await this.#bytesOf(manifest, kind, signal) }, signal);
     // Another device may have the time or the memory that this one lacked.
     if (text !== undefined && !isReader(this.#init.engine)) await storeText(parts, manifest, text);
     return text ?? '';
-  }
-
-  /** The writer has the parts, so it goes first. The key's other owners follow, in case it is an older release. */
-  #turnOf({ bucket, key }: KeyName, writer: string): number {
-    const { engine, self } = this.#init;
-    const online = new Set(engine.members().flatMap((one) => (one.liveness === 'alive' ? one.record.member : [])));
-    const owners = engine.ownersOf(bucket, key).filter((member) => member === self || online.has(member));
-    const turn = owners.toSorted((a, b) => Number(b === writer) - Number(a === writer)).indexOf(self);
-    return turn === -1 ? owners.length : turn;
   }
 
   async #bytesOf(manifest: Manifest, kind: DocumentKind, signal: AbortSignal): Promise<Uint8Array<ArrayBuffer>> {
