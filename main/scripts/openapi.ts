@@ -6,7 +6,7 @@ import { CALLS, isCallName } from '../server/api/calls.ts';
 import { allRoutes } from '../server/api/http/routes/index.ts';
 import type { Route } from '../server/api/http/router.ts';
 import type { CallSchemas, ContractSchemas } from '../server/api/openapi/contract.ts';
-import { withCommands, withRoutes } from './reference.ts';
+import { withBuckets, withCommands, withRoutes } from './reference.ts';
 import { TypeSchemas } from './type-schemas.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
@@ -15,6 +15,7 @@ const CONTRACT_INDEX = resolve(ROOT, 'main/contract/index.ts');
 const NETWORK_FACTS = resolve(ROOT, 'p2p/libp2p/dialling/facts.ts');
 const HTTP_PAGE = 'docs/reference/http.md';
 const COMMANDS_PAGE = 'docs/reference/command-line.md';
+const ARCHITECTURE_PAGE = 'docs/architecture.md';
 
 /** Git may check a file out with CRLF. */
 export const read = (path: string): string => readFileSync(resolve(ROOT, path), 'utf8').replaceAll('\r\n', '\n');
@@ -29,6 +30,7 @@ export function generatedFiles(): Readonly<Record<string, string>> {
     'main/cli/routes.json': routeTable(routes),
     [HTTP_PAGE]: withRoutes(read(HTTP_PAGE), routes, contract.calls),
     [COMMANDS_PAGE]: withCommands(read(COMMANDS_PAGE)),
+    [ARCHITECTURE_PAGE]: withBuckets(read(ARCHITECTURE_PAGE)),
   };
 }
 

@@ -1,9 +1,10 @@
-/** Fills the tables of the manual's references from the declarations of routes, commands and options. */
+/** Fills the tables of the manual from the declarations of routes, commands, options and internal buckets. */
 import { COMMANDS } from '../cli/commands.ts';
 import { GLOBAL_OPTIONS, OPTIONS, type Option } from '../cli/options.ts';
 import type { Route } from '../server/api/http/router.ts';
 import type { ContractSchemas } from '../server/api/openapi/contract.ts';
 import { parametersOf } from '../server/api/openapi/schemas.ts';
+import { INTERNAL_BUCKETS } from '../base/formats/internal-buckets.ts';
 
 /** A table stands between `<!-- generated: NAME… -->` and `<!-- end -->`. */
 const BLOCK = /(<!-- generated: (.*) -->\n)[^]*?(?=<!-- end -->)/g;
@@ -34,6 +35,19 @@ export function withCommands(page: string): string {
   return filled(page, ([name]) =>
     name === 'commands' ? [['command', 'action'], ...commands] : [['option', 'meaning'], ...options],
   );
+}
+
+export function withBuckets(page: string): string {
+  return filled(page, () => [
+    ['bucket', 'holds', 'a client that writes needs', "in a team's backup", "in a bucket's backup"],
+    ...Object.entries(INTERNAL_BUCKETS).map(([name, { holds, needs, teamBackup, inBucketBackup }]) => [
+      code(name),
+      holds,
+      needs ?? 'closed to clients',
+      { first: 'first', any: 'yes', last: 'last', never: 'no' }[teamBackup],
+      inBucketBackup ? 'yes' : 'no',
+    ]),
+  ]);
 }
 
 function requestOf({ method, path, operation }: Route): string {

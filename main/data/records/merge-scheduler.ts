@@ -102,7 +102,7 @@ export class MergeScheduler {
   found({ bucket, key }: KeyName): void {
     if (!this.#isWanted(bucket)) return;
     const turn = turnOf({ engine: this.#ports, self: this.#ports.self }, { bucket, key });
-    if (turn !== undefined) this.#after(FIRST_MS + turn * TURN_MS, { bucket, key });
+    if (turn < TURNS_MAX) this.#after(FIRST_MS + turn * TURN_MS, { bucket, key });
   }
 
   /** Merges the key ahead of the schedule. `done` receives true if a single version remains. */

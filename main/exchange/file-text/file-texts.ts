@@ -16,7 +16,7 @@ import { type Job, openExtractor } from './extractor.ts';
 import { kindOf, TEXT_BYTES_MAX, type DocumentKind } from './kinds.ts';
 
 export interface FileTextsInit {
-  readonly engine: Pick<Engine, 'members' | 'ownersOf' | 'standing'>;
+  readonly engine: Pick<Engine, 'ownersOf' | 'standing'>;
   readonly files: Pick<Files, 'parts' | 'read'>;
   readonly self: string;
 }
