@@ -1,6 +1,7 @@
-/** Scoped tokens follow their device's access and membership. */
+/** Scoped tokens follow their device's access and membership, and see no text that moves have left behind. */
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test, type TestContext } from 'node:test';
+import { grantOf } from '../../main/base/engine/grant.ts';
 import { scopedDispatch } from '../../main/server/api/tokens/scoped-dispatch.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
@@ -37,4 +38,78 @@ test('a token does not return when its device leaves and joins again', async (t)
   await ben.start();
   assert.throws(() => bearerOf(ben, token), { code: 'UNAUTHORIZED' });
   assert.deepEqual(await ben.call('tokens', {}), { tokens: [] });
+});
+
+const nameOf = (path: string) => ({ bucket: path.split('/')[0]!, key: path.split('/')[1]! });
+
+async function withNotes(t: TestContext, merging: 'auto' | 'people') {
+  const { team, ada } = await formTeam(t, ['ada']);
+  for (const bucket of ['open', 'pay']) await ada.call('setBucket', { bucket, merging });
+  return {
+    team,
+    put: async (path: string, value: string, context?: string) => {
+      const text = { value, encoding: 'utf8', contentType: 'text/plain' } as const;
+      return (await ada.call('put', { ...nameOf(path), ...text, ...(context !== undefined && { context }) })).context;
+    },
+    move: (from: string, to: string) => ada.call('move', { from: nameOf(from), to: nameOf(to) }),
+    /** Everything that a scope can read at a key. */
+    shown: async (path: string, buckets = ['open']) => {
+      const scoped = scopedDispatch(ada.member.dispatch, grantOf(buckets, false));
+      const name = nameOf(path);
+      const answers = Promise.all([
+        scoped.read(name).then((read) => read.result()),
+        scoped.call('batch', { bucket: name.bucket, gets: [name.key] }),
+        scoped.call('history', { ...name, withOlder: true }),
+      ]);
+      return JSON.stringify(await team.run(answers));
+    },
+  };
+}
+
+for (const merging of ['auto', 'people'] as const) {
+  test(`a note that has left the scope shows no text at its old keys, with merging ${merging}`, async (t) => {
+    const { put, move, shown } = await withNotes(t, merging);
+    const context = await put('open/a', 'secret 2', await put('open/a', 'secret 1'));
+    await move('open/a', 'open/b');
+    assert.match(await shown('open/a'), /secret/);
+    await move('open/b', 'pay/c');
+    for (const path of ['open/a', 'open/b']) {
+      assert.doesNotMatch(await shown(path), /secret/);
+      assert.match(await shown(path, ['open', 'pay']), /secret/);
+    }
+    await put('open/a', 'late', context);
+    assert.doesNotMatch(await shown('open/a'), /secret/);
+    await put('open/b', 'second', await put('open/b', 'another note'));
+    assert.doesNotMatch(await shown('open/b'), /secret/);
+    assert.match(await shown('open/b'), /another note/);
+  });
+
+  test(`a conflict that enters the scope shows no earlier text, with merging ${merging}`, async (t) => {
+    const { put, move, shown } = await withNotes(t, merging);
+    for (const path of ['pay/a', 'open/own']) {
+      const context = await put(path, 'secret');
+      for (const value of ['left side', 'right side']) await put(path, value, context);
+    }
+    for (const [from, to] of [
+      ['pay/a', 'open/b'],
+      ['open/b', 'open/c'],
+    ] as const) {
+      await move(from, to);
+      assert.doesNotMatch(await shown(to), /secret/);
+      assert.match(await shown(to), /left side/);
+      assert.match(await shown(to, ['open', 'pay']), /"base":{"value":"secret/);
+    }
+    await move('open/own', 'open/renamed');
+    assert.match(await shown('open/renamed'), /"base":{"value":"secret/);
+  });
+}
+
+test('a late edit that follows its note into the scope shows no earlier text', async (t) => {
+  const { team, put, move, shown } = await withNotes(t, 'auto');
+  const context = await put('pay/a', 'secret');
+  await put('pay/a', 'cleaned', context);
+  await move('pay/a', 'open/b');
+  await put('pay/a', 'late edit', context);
+  await team.until(async () => assert.match(await shown('open/b', ['open', 'pay']), /"base":{"value":"secret/));
+  assert.doesNotMatch(await shown('open/b'), /secret/);
 });

@@ -48,6 +48,14 @@ export function writeStep(
   return keys.write({ bucket, key, value, contentType, writeId, context, past: marked });
 }
 
+/** Whether the step with this id and the prefix `MOVED` wrote the version. The last change may have shortened its id. */
+export function isMovedBy({ writeId, contentType, value, origin }: ReadSibling, id: Step['id']): boolean {
+  const [own = ''] = writeId.split(' ');
+  return (
+    origin !== undefined && ((origin === 'apart' ? APART : MOVED) + hashOf(...id, contentType, value)).startsWith(own)
+  );
+}
+
 export function isLive({ value }: Content): boolean {
   return value !== undefined;
 }

@@ -4,7 +4,7 @@ import { type Grant, outOfScope } from '../../../base/engine/grant.ts';
 import { checkParams, writeParams } from '../../../base/formats/schemas.ts';
 import type { BatchDelete, CallName, Result } from '../../../contract/index.ts';
 import { forwardingTargets } from '../../../data/folder-moves/targets.ts';
-import { withoutHiddenKeys } from '../../../data/moves/hidden.ts';
+import { readWithin } from '../../../data/moves/hidden.ts';
 import { mapLimit } from '../../../shared/each-limit.ts';
 import { CALLS, neededAccess } from '../calls.ts';
 import type { Dispatch } from '../dispatch.ts';
@@ -40,20 +40,22 @@ export function scopedDispatch(dispatch: Dispatch, grant: Grant): Dispatch {
       const { scoped } = call;
       if (scoped === undefined) throw outOfScope('this request');
       call.precheck?.(params);
-      const named = checkParams(call.params, params) as Named;
+      const checked = checkParams(call.params, params);
+      const named = checked as Named;
       checkBucket(grant, named.bucket);
       if (neededAccess(name, params) !== 'reader') await checkWrites(named);
       const result = await dispatch.call(name, params, undefined, grant);
-      return scoped === true ? result : scoped(result, grant);
+      return scoped === true ? result : scoped(result, grant, dispatch.engine(), checked);
     },
     require(needed) {
       if (!grant.write) throw outOfScope('writing');
       dispatch.require(needed);
     },
     async read(params) {
-      checkBucket(grant, checkParams(CALLS.get.params, params).bucket);
+      const checked = checkParams(CALLS.get.params, params);
+      checkBucket(grant, checked.bucket);
       const read = await dispatch.read(params);
-      return { ...read, result: async () => withoutHiddenKeys(await read.result(), grant) };
+      return { ...read, result: async () => readWithin(await read.result(), grant, dispatch.engine(), checked) };
     },
     async write(params, value) {
       const named = checkParams(namedWrite, params);
