@@ -122,7 +122,13 @@ export class Model {
   /** The tokens that nobody has replaced or deleted. */
   requiredTokens(thing: string): string[] {
     const events = this.events(thing);
-    const isDropped = (token: string): boolean => events.some((event) => drops(event, token));
+    const rollsBack = (event: Event, token: string): boolean =>
+      event.kind === 'revive' &&
+      event.isRollback === true &&
+      event.after?.tokens.includes(token) === false &&
+      events.some((earlier) => adds(earlier, token) && saw(event, earlier));
+    const isDropped = (token: string): boolean =>
+      events.some((event) => drops(event, token) || rollsBack(event, token));
     const isKept = (token: string, event: Event): boolean =>
       event.before?.tokens.includes(token) === true
         ? !isDropped(token)
