@@ -1,6 +1,7 @@
 /** Converts a reading to the outcome that clients receive. */
 import type { Base } from '../causality/common-base.ts';
 import { dotName } from '../causality/dot.ts';
+import { unmergedExpiries } from '../causality/expiry.ts';
 import { compacted } from '../causality/key-object.ts';
 import { withoutMarks } from '../causality/marks.ts';
 import { distinctWrites } from '../causality/replaced-writes.ts';
@@ -35,9 +36,11 @@ export function toReadOutcome(team: TeamState, ref: KeyRef, reading: Reading, ba
 export function stateOf(object: KeyObject): KeyState {
   const { context, siblings } = object;
   const visible = distinctWrites(siblings);
+  const expiries = unmergedExpiries(siblings, visible);
   return {
     siblings: visible.map((sibling) => readSibling(compacted(object, sibling))),
     ...(visible.length < siblings.length && { withHidden: context }),
+    ...(expiries.length > 0 && { expiries: expiries.map(readSibling) }),
   };
 }
 

@@ -1,11 +1,10 @@
 /** Carries a late edit from a note's old key to its new key: merged into the note if possible, else as a sibling. */
-import { covers, difference, intersection, union, unionOf, withoutMarks, withWrite } from '../../../p2p/index.ts';
+import { covers, isExpiry, union, unionOf } from '../../../p2p/index.ts';
 import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
-import { autoMerge } from '../../shared/merge/auto-merge.ts';
-import { mergeVersionOf } from '../../base/formats/values.ts';
 import { isSameKey } from '../../shared/same-key.ts';
 import { aligned, counted, type Counted, isSameRecord, marksIn } from './counted.ts';
 import { sharedVersions } from './deleted.ts';
+import { expiredBy, unexpire } from './expired.ts';
 import { homeAfter, type Home } from './lineage.ts';
 import {
   arrivalMark,
@@ -18,31 +17,39 @@ import {
   originsIn,
   questionMark,
 } from './marks.ts';
-import { isFollowedIn, type Move, type MovePorts, readMoves } from './move-log.ts';
+import { ancestryOf, baseOf, mergedOf } from './merge-base.ts';
+import { isFollowedIn, type Move, type MovePorts } from './move-log.ts';
 import { stayOf } from './origin.ts';
-import { DELETED, isLive, isSame, writeStep, type Content } from './writes.ts';
+import { DELETED, isLive, isSame, writeStep } from './writes.ts';
+
+interface OldKey {
+  /** The key's history, newest first. */
+  readonly earlier: readonly ReadSibling[];
+  /** The key's siblings. */
+  readonly beside: readonly ReadSibling[];
+}
 
 /**
- * @param earlier The history of the old key, newest first.
- * @param beside The siblings of the old key.
  * @returns `there` if the edit had been carried before. `waiting` if it cannot be carried yet.
  */
 export async function carry(
   ports: MovePorts,
   move: Move,
   edit: ReadSibling,
-  { earlier, beside }: { readonly earlier: readonly ReadSibling[]; readonly beside: readonly ReadSibling[] },
+  { earlier, beside }: OldKey,
 ): Promise<'there' | 'written' | 'waiting'> {
   const home = await homeAfter(ports, move);
   if (home === undefined) return 'waiting';
   const carried = carriedMark(move, edit);
   if (hasMark(home.passed, carried)) return 'there';
-  const base = await baseOf(ports, move, edit, { earlier, home });
+  const base = await baseOf(ports, move, edit, { earlier, home }, home.passed);
   const holders = holdersOf(home, move, edit, base);
   const isDisputed = move.fork !== undefined && move.folder === undefined && !isSameKey(move.from, home.name);
   const late = await counted(ports, move.from, edit, beside);
-  const shared =
-    base && (await counted(ports, earlier.includes(base) ? move.from : (move.fork?.at ?? move.from), base));
+  const sharedWith: Carried['sharedWith'] = async (holder) => {
+    const shared = await baseOf(ports, move, edit, { earlier, home }, await ancestryOf(ports, home, holder));
+    return shared && counted(ports, earlier.includes(shared) ? move.from : (move.fork?.at ?? move.from), shared);
+  };
   const record = union(arrivalMark(home.arrival), marksIn(stayOf(home.arrival), late));
   const marks = unionOf([
     record,
@@ -53,25 +60,50 @@ export async function carry(
   const deletion = home.read.siblings.find((one) => !isLive(one) && home.lineage.hasArrival(one.past, home.arrival));
   if (deletion !== undefined) {
     if (home.isDeleted) {
-      const context = await addToDeleted(ports, home, { late, shared, id, marks: record });
+      const context = await addToDeleted(ports, home, { late, sharedWith, id, marks: record });
       const past = union(covering([deletion]), carried);
       await writeStep(ports, home.name, DELETED, { id: [...id, context], context, past });
       return 'written';
     }
     if (beatsRival(deletion, move, home) && (await isUnchangedCopy(ports, move, edit, base))) return 'there';
+    if (isExpiry(deletion)) {
+      const expired = expiredBy(deletion, (await ports.keys.history(home.name)).versions);
+      // The next round merges the edit into that version.
+      if (expired !== undefined) {
+        await unexpire(ports, home.name, deletion, expired);
+        return 'written';
+      }
+    }
   }
-  if ((await mergeInto(ports, home, holders, { late, shared, id, marks })) !== undefined) return 'written';
+  if ((await mergeInto(ports, home, holders, { late, sharedWith, id, marks })) !== undefined) return 'written';
   // A sibling would replace the note there, so the conflict stays at the old key.
   if (ports.bucketSettings(home.name.bucket).resolution === 'lww') return 'waiting';
   const [holder] = holders;
+  const shared = holder && (await sharedWith(holder));
   const context = shared === undefined || holder === undefined ? '' : await graft(ports, home, holder, shared, id);
   await writeStep(ports, home.name, late.version, { id, context, past: marks });
   return 'written';
 }
 
+/** If a moved record has survived its expiry at the old key, the expired version follows it like a late edit. */
+export async function carryExpired(
+  ports: MovePorts,
+  move: Move,
+  expiry: ReadSibling,
+  old: OldKey,
+): ReturnType<typeof carry> {
+  const expired = expiredBy(expiry, old.earlier);
+  if (expired === undefined || covers(move.context, dotOf(expired.dot))) return 'there';
+  const home = await homeAfter(ports, move);
+  if (home === undefined) return 'waiting';
+  const hasSurvived = home.read.siblings.some((one) => isLive(one) && home.lineage.hasArrival(one.past, home.arrival));
+  return hasSurvived ? carry(ports, move, expired, old) : 'there';
+}
+
 interface Carried {
   readonly late: Counted;
-  readonly shared: Counted | undefined;
+  /** The base of the edit and a version at the new key. */
+  readonly sharedWith: (holder: ReadSibling) => Promise<Counted | undefined>;
   readonly id: readonly string[];
   readonly marks: CausalContext;
 }
@@ -91,7 +123,7 @@ async function mergeInto(
   ports: MovePorts,
   home: Home,
   holders: readonly ReadSibling[],
-  { late, shared, id, marks }: Carried,
+  { late, sharedWith, id, marks }: Carried,
 ): Promise<string | undefined> {
   const mayMerge = isFollowedIn(ports, home.name.bucket);
   for (const holder of holders) {
@@ -100,6 +132,7 @@ async function mergeInto(
     const isMarked = !home.isDirect && originsIn(holder.past, stayOf(home.arrival)).length > 0;
     if (held.origins.length > 0 && (isMarked || late.movements.upper.size > 0) && !isSameRecord(held, late)) continue;
     const align = (one: Counted): ReadSibling => aligned(one, [held, late]).version;
+    const shared = await sharedWith(holder);
     const merged = mergedOf(align(held), align(late), shared && align(shared), mayMerge);
     if (merged === undefined) continue;
     const step = { id: [...id, holder.dot], past: union(covering([holder]), marks), isCopy: merged === holder };
@@ -123,52 +156,6 @@ async function isUnchangedCopy(
   return (base === undefined ? await sharedVersions(ports, move) : [base]).some((one) => isSame(edit, one));
 }
 
-/** The latest ancestor of the edit that the new key already contains; `undefined` unless it is certain. */
-async function baseOf(
-  ports: MovePorts,
-  move: Move,
-  edit: ReadSibling,
-  { earlier, home }: { readonly earlier: readonly ReadSibling[]; readonly home: Home },
-): Promise<ReadSibling | undefined> {
-  const carried = earlier.filter((version) => hasMark(home.passed, carriedMark(move, version)));
-  // An interrupted move skips a sibling that was replaced meanwhile and that its device no longer has.
-  const isSkipped = (version: ReadSibling): boolean =>
-    move.versions.includes(version.dot) && !carried.includes(version);
-  if (move.versions.length > 1 && earlier.some(isSkipped)) return undefined;
-  const shared = intersection(edit.past, union(move.context, covering(carried)));
-  if (move.fork === undefined || withoutMarks(shared).upper.size > 0) return latestIn(shared, earlier);
-  // A sibling that was carried to the loser's key does not descend from the copy that arrived there.
-  const isArrival = ({ origin, past }: ReadSibling): boolean => origin === 'moved' && hasMark(past, move.context);
-  if (!isArrival(edit) && !earlier.some((one) => isArrival(one) && covers(edit.past, dotOf(one.dot)))) return undefined;
-  return baseAtFork(ports, move.fork, edit.past, home.passed);
-}
-
-/** The latest version at the old key that both copies of a note contain. It may have followed one as a late edit. */
-async function baseAtFork(
-  ports: MovePorts,
-  { at, context, rivals }: NonNullable<Move['fork']>,
-  loser: CausalContext,
-  winner: CausalContext,
-): Promise<ReadSibling | undefined> {
-  if (context.upper.size === 0) return undefined;
-  const [{ versions }, moves] = await Promise.all([ports.keys.history(at), readMoves(ports, logOf(at))]);
-  const brings = (id: string | undefined, side: CausalContext, version: ReadSibling): boolean =>
-    moves.some(
-      (move) =>
-        move.id === id && (covers(move.context, dotOf(version.dot)) || hasMark(side, carriedMark(move, version))),
-    );
-  const shared = versions.filter((one) => brings(rivals?.from, loser, one) && brings(rivals?.to, winner, one));
-  return latestIn(union(context, covering(shared)), versions);
-}
-
-/** With an older ancestor than the latest, a change that one side reverted would look like no change. */
-function latestIn(shared: CausalContext, versions: readonly ReadSibling[]): ReadSibling | undefined {
-  const [latest, ...older] = versions.filter(({ dot }) => covers(shared, dotOf(dot)));
-  if (latest === undefined || older.some(({ dot }) => !covers(latest.past, dotOf(dot)))) return undefined;
-  const missing = withoutMarks(difference(shared, withWrite(latest.past, dotOf(latest.dot))));
-  return missing.upper.size === 0 ? latest : undefined;
-}
-
 /** The note's siblings at its new key. If only some of them contain the base, the edit continues one of those. */
 function holdersOf(home: Home, move: Move, edit: ReadSibling, base: ReadSibling | undefined): readonly ReadSibling[] {
   const all = home.read.siblings.filter(
@@ -178,19 +165,6 @@ function holdersOf(home: Home, move: Move, edit: ReadSibling, base: ReadSibling 
   if (withBase.length > 0) return withBase;
   // Siblings that moved together may be different notes.
   return all.length > 1 && !home.isDirect ? [] : all;
-}
-
-function mergedOf(
-  holder: ReadSibling,
-  edit: ReadSibling,
-  base: ReadSibling | undefined,
-  mayMerge: boolean,
-): Content | undefined {
-  if (isSame(edit, holder) || isSame(edit, base)) return holder;
-  if (holder.origin === 'apart' || edit.origin === 'apart' || base === undefined) return undefined;
-  if (isSame(holder, base)) return edit;
-  const merged = mayMerge ? autoMerge([holder, edit].map(mergeVersionOf), mergeVersionOf(base)) : undefined;
-  return merged && { value: Buffer.from(merged.value), contentType: merged.contentType };
 }
 
 /**

@@ -6,6 +6,7 @@
 import {
   covers,
   EMPTY_CONTEXT,
+  isExpiry,
   union,
   unionOf,
   type CausalContext,
@@ -14,7 +15,7 @@ import {
 } from '../../../p2p/index.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { isSameKey } from '../../shared/same-key.ts';
-import { carry } from './carry.ts';
+import { carry, carryExpired } from './carry.ts';
 import { aligned, counted, marksFor } from './counted.ts';
 import { carryDeletions, isOtherDeletion, moveDeleted } from './deleted.ts';
 import { lineageOf, type Lineage } from './lineage.ts';
@@ -85,8 +86,11 @@ async function step(ports: MovePorts, name: KeyName, read: ReadOutcome): Promise
     return 'changed';
   }
   const results = new Set<string>();
-  for (const [edit, move] of late)
-    if (isLive(edit)) results.add(await carry(ports, move, edit, { earlier: versions, beside: siblings }));
+  const old = { earlier: versions, beside: siblings };
+  for (const [edit, move] of late) {
+    if (isLive(edit)) results.add(await carry(ports, move, edit, old));
+    else if (isExpiry(edit)) results.add(await carryExpired(ports, move, edit, old));
+  }
   if (results.has('waiting')) return 'waiting';
   // A note that was moved back is carried to this very key, so `siblings` may be out of date.
   if (results.has('written')) return 'changed';

@@ -1,6 +1,6 @@
 /**
- * Finds the keys where a deletion has met a move. Two tombstones are no conflict, so the merge scheduler neither hears
- * of such a key nor finds it in a scan. A row therefore remembers the key until the deletion has followed or lost.
+ * Finds the keys where a deletion has met a move, or an expiry has met an edit. Neither is a conflict, so the merge
+ * scheduler does not find such a key. A row therefore remembers the key until the deletion has followed or lost.
  */
 import * as v from 'valibot';
 import { contextOfToken, type Store } from '../../../p2p/index.ts';
@@ -11,6 +11,7 @@ import { savedRows } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { WorkQueue } from '../../base/runtime/work-queue.ts';
 import type { KeyName } from '../../contract/index.ts';
+import { mergeExpired } from './expired.ts';
 import { followMoves } from './follow.ts';
 import { departuresIn, logOf } from './marks.ts';
 import { isFollowedIn, type MovePorts } from './move-log.ts';
@@ -24,7 +25,7 @@ export interface LateDeletionsInit {
 
 /** The key's owners take turns, so that usually only the first one writes. */
 const TURN_MS = 2_000;
-const FAILURE = 'A deletion could not follow a move.';
+const FAILURE = 'A deletion could not be reconciled with a move or an edit.';
 const schema = v.object({ bucket: v.string(), key: v.string() });
 
 export async function followLateDeletions(
@@ -37,25 +38,32 @@ export async function followLateDeletions(
     failure: FAILURE,
     isDetached: true,
     async run(name) {
-      const isDone =
-        isReader(engine) || (await followMoves(moves, name, await moves.keys.read(name))).state !== 'waiting';
+      const isDone = isReader(engine) || (await reconcile(moves, name));
       if (isDone) await rows.remove(logOf(name));
       return isDone ? 'done' : 'retry';
     },
   });
   scope.onStop(
     engine.onNotice((notice) => {
-      if (notice.kind !== 'delete' && notice.kind !== 'resolved') return;
-      const { bucket, key, isMove = false } = notice;
-      if (
-        isMove ||
-        !isFollowedIn(moves, bucket) ||
-        departuresIn(contextOfToken(bucket, key, notice.context())).length === 0
-      )
-        return;
+      if (!('by' in notice && 'context' in notice)) return;
+      const { kind, bucket, key, isMove = false, hasExpiredChanges = false } = notice;
+      const hasMetMove =
+        (kind === 'delete' || kind === 'resolved') &&
+        !isMove &&
+        isFollowedIn(moves, bucket) &&
+        departuresIn(contextOfToken(bucket, key, notice.context())).length > 0;
+      if (!hasMetMove && !hasExpiredChanges) return;
       rows.put(logOf(notice), { bucket, key }).catch((error: unknown) => scope.log('debug', FAILURE, { err: error }));
       queue.add({ bucket, key }, TURN_MS * (1 + turnOf({ engine, self }, notice)));
     }),
   );
   for (const row of (await rows.all()).values()) if ('value' in row) queue.add(row.value, TURN_MS);
+}
+
+/** Returns false if the key needs another attempt. */
+async function reconcile(ports: MovePorts, name: KeyName): Promise<boolean> {
+  const first = await ports.keys.read(name);
+  const followed = isFollowedIn(ports, name.bucket) ? await followMoves(ports, name, first) : undefined;
+  if (followed?.state === 'waiting') return false;
+  return (followed?.read ?? first).expiries === undefined || mergeExpired(ports, name);
 }

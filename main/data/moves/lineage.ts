@@ -168,6 +168,8 @@ export interface Home {
   readonly lineage: Lineage;
   /** Has the marks of every key on the way. */
   readonly passed: CausalContext;
+  /** The moves after the first one, in their order. */
+  readonly onward: readonly Move[];
   /** Every move on the way copied a single version, so the copy here descends from the first one. */
   readonly isDirect: boolean;
   /** The note came here with its folder: nobody has moved it by itself. */
@@ -179,6 +181,7 @@ export interface Home {
 /** Follows a move and all later moves of its note. Returns `undefined` if one of their writes has not arrived yet. */
 export async function homeAfter(ports: MovePorts, first: Move): Promise<Home | undefined> {
   const contexts: CausalContext[] = [];
+  const onward: Move[] = [];
   let move = first;
   let isDirect = true;
   let isWithFolder = true;
@@ -199,10 +202,12 @@ export async function homeAfter(ports: MovePorts, first: Move): Promise<Home | u
         read,
         lineage,
         passed: unionOf(contexts),
+        onward,
         isDirect,
         isWithFolder,
         isDeleted: move.isDeleted === true,
       };
+    onward.push(next);
     move = next;
   }
   return undefined;

@@ -3,11 +3,12 @@ import type { HistoryOutcome, ReadOutcome } from '../../../p2p/index.ts';
 import type { HistoryResult, KeyName, Params, ReadResult } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
-import { execute, readKey, toHistoryResult, toReadResult, whoIn } from '../../base/engine/outcomes.ts';
+import { execute, readKey, toHistoryResult, toReadResult, unlessRefused, whoIn } from '../../base/engine/outcomes.ts';
 import { withTimeLimit } from '../../base/engine/time-limit.ts';
 import type { CountedRead } from '../../base/formats/entity-tags.ts';
 import { hasMovements } from '../../base/formats/movements.ts';
 import { aligned, alignedDeleted, alignedRead, counted, needsAligning } from './counted.ts';
+import { mergeExpired } from './expired.ts';
 import { contextOf, hasQuestions } from './marks.ts';
 import { isFollowedIn, type MovePorts } from './move-log.ts';
 import { movedTo, otherTitleOf, trailOf } from './trail.ts';
@@ -27,7 +28,13 @@ export function movePortsOf(engine: Pick<Engine, 'execute' | 'clock' | 'keyOrder
 
 /** Reads a key. Concurrent changes of counts are added up, before any member has merged them. */
 export async function readCounted(engine: Engine, params: Params<'get'>): Promise<CountedRead> {
-  const read = await readKey(engine, params);
+  let read = await readKey(engine, params);
+  if (read.expiries !== undefined && params.here !== true) {
+    // No notice announces an expiry that release 0.4 has left unmerged.
+    const name = { bucket: params.bucket, key: params.key };
+    await unlessRefused(mergeExpired(movePortsOf(withTimeLimit(engine, params)), name));
+    read = await readKey(engine, params);
+  }
   return needsAligning(read) ? withCounts(withTimeLimit(engine, params), params, read) : read;
 }
 

@@ -309,4 +309,9 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     1,
     '1 ada create shop/N1.json; 5 ada choose t1 a; 6 ben separate; 7 ada move t1 office/N1.json; 8 ben rename-choice shop a',
   ],
+  [
+    'a version that only a late deletion has carried is no merge base',
+    1,
+    '4 ada create shop/a/N4.json; 12 cleo separate; 17 cleo move-folder shop/a/ shop/b/; 20 ben edit t4; 22 cleo edit t4; 23 ada separate; 35 ada edit t4; 37 ben delete t4',
+  ],
 ];

@@ -1,0 +1,73 @@
+/** A write that overrules an expiry must meet the expired version, as it would have without the expiry. */
+import { covers, difference, intersection, union, unionOf, withoutMarks } from '../../../p2p/index.ts';
+import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { aligned, counted, isSameRecord } from './counted.ts';
+import { covering, dotOf, expiryMarksIn } from './marks.ts';
+import { latestIn, mergedOf } from './merge-base.ts';
+import { isFollowedIn, type MovePorts } from './move-log.ts';
+import { type Content, isLive, writeStep } from './writes.ts';
+
+/** The newest of these versions that the expiry had seen. */
+export function expiredBy({ past }: ReadSibling, versions: readonly ReadSibling[]): ReadSibling | undefined {
+  return versions.find((one) => isLive(one) && covers(past, dotOf(one.dot)));
+}
+
+/** Replaces an expiry by the version that it deleted. */
+export async function unexpire(
+  ports: MovePorts,
+  name: KeyName,
+  expiry: ReadSibling,
+  version: ReadSibling,
+): Promise<void> {
+  const past = union(replacing(expiry), covering([version]));
+  const content = (await counted(ports, name, version, [expiry])).version;
+  await writeStep(ports, name, content, { id: [expiry.dot, version.dot], past, isCopy: true });
+}
+
+/**
+ * Merges the version that a hidden expiry has deleted into the key's value, or else makes it a sibling.
+ * @returns False if another call is needed: the key has further expiries, or an offline device may have the version.
+ */
+export async function mergeExpired(ports: MovePorts, name: KeyName): Promise<boolean> {
+  const { siblings, versions, silent, expiries: [expiry, ...others] = [] } = await ports.keys.history(name);
+  const value = siblings.find(isLive);
+  if (expiry === undefined || value === undefined) return true;
+  const expired = expiredBy(expiry, versions);
+  if (expired === undefined || covers(covering(siblings), dotOf(expired.dot))) {
+    if (silent.length > 0) return false;
+    // The version is lost, but the expiry's context has its movements of counts.
+    await unexpire(ports, name, expiry, value);
+    return others.length === 0;
+  }
+  const mayMerge = siblings.length === 1 && isFollowedIn(ports, name.bucket);
+  const merged = mayMerge ? await mergeOf(ports, name, [value, expired], versions) : undefined;
+  const inputs = merged === undefined ? [expired] : [value, expired];
+  // The expiry stays if it may have deleted a later version than the history has shown.
+  const seen = covering([expired]);
+  const isLast = [...withoutMarks(expiry.past).upper].every(([actor, counter]) => covers(seen, { actor, counter }));
+  await writeStep(ports, name, merged ?? expired, {
+    id: [expiry, ...inputs].map(({ dot }) => dot),
+    past: unionOf([covering(inputs), ...(isLast ? [replacing(expiry)] : [])]),
+    isCopy: true,
+  });
+  return isLast && others.length === 0;
+}
+
+async function mergeOf(
+  ports: MovePorts,
+  name: KeyName,
+  [value, expired]: readonly [ReadSibling, ReadSibling],
+  versions: readonly ReadSibling[],
+): Promise<Content | undefined> {
+  const sides = await Promise.all([counted(ports, name, value), counted(ports, name, expired)]);
+  if (!isSameRecord(...sides)) return undefined;
+  const base = latestIn(intersection(value.past, expired.past), versions);
+  const shared = base && aligned(await counted(ports, name, base), sides).version;
+  return mergedOf(aligned(sides[0], sides).version, aligned(sides[1], sides).version, shared, true);
+}
+
+/** Omits the marks of expiry, with which the record would count as brought back and outlive its time. */
+function replacing(expiry: ReadSibling): CausalContext {
+  return difference(covering([expiry]), expiryMarksIn(expiry.past));
+}

@@ -1,0 +1,104 @@
+/** Finds the merge base of versions that are not siblings, and merges them. A base is an ancestor of both sides. */
+import {
+  covers,
+  difference,
+  EMPTY_CONTEXT,
+  intersection,
+  union,
+  unionOf,
+  withoutMarks,
+  withWrite,
+} from '../../../p2p/index.ts';
+import type { CausalContext, ReadSibling } from '../../../p2p/index.ts';
+import { mergeVersionOf } from '../../base/formats/values.ts';
+import { autoMerge } from '../../shared/merge/auto-merge.ts';
+import { isStocktaking } from '../../shared/merge/stocktakings.ts';
+import type { Home } from './lineage.ts';
+import { carriedMark, covering, dotOf, hasMark, logOf } from './marks.ts';
+import { type Move, type MovePorts, readMoves } from './move-log.ts';
+import { type Content, isSame } from './writes.ts';
+
+/** Has the marks of a version at `home` and of its ancestors on the way, but not those of their siblings. */
+export async function ancestryOf(ports: MovePorts, { onward }: Home, { past }: ReadSibling): Promise<CausalContext> {
+  let side = past;
+  for (const move of onward.toReversed()) {
+    const { siblings, versions } = await ports.keys.history(move.from);
+    side = union(side, broughtBy(move, side, [...siblings, ...versions]));
+  }
+  return side;
+}
+
+/**
+ * Covers the versions of a move's old key that `side` descends from. The move's own context may cover more, such as a
+ * deletion beside the moved version, so it only stands in for a version that is no longer kept.
+ */
+function broughtBy(move: Move, side: CausalContext, versions: readonly ReadSibling[]): CausalContext {
+  const moved = move.versions.map((dot, at) => {
+    const version = versions.find((one) => one.dot === dot);
+    if (version === undefined) return move.parts?.[at] ?? move.context;
+    // Siblings that move together are marked like late edits.
+    return move.versions.length === 1 ? covering([version]) : EMPTY_CONTEXT;
+  });
+  const carried = versions.filter((version) => hasMark(side, carriedMark(move, version)));
+  return union(moved.length === 0 ? move.context : unionOf(moved), covering(carried));
+}
+
+/** The latest ancestor of a late edit that `side` contains at the new key; `undefined` unless it is certain. */
+export async function baseOf(
+  ports: MovePorts,
+  move: Move,
+  edit: ReadSibling,
+  { earlier, home }: { readonly earlier: readonly ReadSibling[]; readonly home: Home },
+  side: CausalContext,
+): Promise<ReadSibling | undefined> {
+  // An interrupted move skips a sibling that was replaced meanwhile and that its device no longer has.
+  const isSkipped = (version: ReadSibling): boolean =>
+    move.versions.includes(version.dot) && !hasMark(home.passed, carriedMark(move, version));
+  if (move.versions.length > 1 && earlier.some(isSkipped)) return undefined;
+  const shared = intersection(edit.past, broughtBy(move, side, earlier));
+  if (move.fork === undefined || withoutMarks(shared).upper.size > 0) return latestIn(shared, earlier);
+  // A sibling that was carried to the loser's key does not descend from the copy that arrived there.
+  const isArrival = ({ origin, past }: ReadSibling): boolean => origin === 'moved' && hasMark(past, move.context);
+  if (!isArrival(edit) && !earlier.some((one) => isArrival(one) && covers(edit.past, dotOf(one.dot)))) return undefined;
+  return baseAtFork(ports, move.fork, edit.past, side);
+}
+
+/** The latest version at the old key that both copies of a note contain. It may have followed one as a late edit. */
+async function baseAtFork(
+  ports: MovePorts,
+  { at, context, rivals }: NonNullable<Move['fork']>,
+  loser: CausalContext,
+  winner: CausalContext,
+): Promise<ReadSibling | undefined> {
+  if (context.upper.size === 0) return undefined;
+  const [{ versions }, moves] = await Promise.all([ports.keys.history(at), readMoves(ports, logOf(at))]);
+  const brought = (id: string | undefined, side: CausalContext): CausalContext =>
+    unionOf(moves.filter((move) => move.id === id).map((move) => broughtBy(move, side, versions)));
+  const both = intersection(brought(rivals?.from, loser), brought(rivals?.to, winner));
+  const shared = versions.filter(({ dot }) => covers(both, dotOf(dot)));
+  return latestIn(union(context, covering(shared)), versions);
+}
+
+/** With an older ancestor than the latest, a change that one side reverted would look like no change. */
+export function latestIn(shared: CausalContext, versions: readonly ReadSibling[]): ReadSibling | undefined {
+  const [latest, ...older] = versions.filter(({ dot }) => covers(shared, dotOf(dot)));
+  if (latest === undefined || older.some(({ dot }) => !covers(latest.past, dotOf(dot)))) return undefined;
+  const missing = withoutMarks(difference(shared, withWrite(latest.past, dotOf(latest.dot))));
+  return missing.upper.size === 0 ? latest : undefined;
+}
+
+/** Returns `undefined` if a user has to decide. */
+export function mergedOf(
+  holder: ReadSibling,
+  edit: ReadSibling,
+  base: ReadSibling | undefined,
+  mayMerge: boolean,
+): Content | undefined {
+  const isEqual = isSame(edit, holder);
+  if (isEqual && mayMerge && base && isStocktaking(mergeVersionOf(edit), mergeVersionOf(base))) return undefined;
+  if (isEqual || isSame(edit, base)) return holder;
+  if (holder.origin === 'apart' || edit.origin === 'apart' || base === undefined) return undefined;
+  if (isSame(holder, base)) return edit;
+  const merged = mayMerge ? autoMerge([holder, edit].map(mergeVersionOf), mergeVersionOf(base)) : undefined;
+  return merged && { value: Buffer.from(merged.value), contentType: merged.contentType };
+}
