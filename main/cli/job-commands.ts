@@ -3,6 +3,7 @@ import { text } from 'node:stream/consumers';
 import type { Job, MoveReport, RecordChange } from '../contract/index.ts';
 import { startInPieces } from '../shared/table-change.ts';
 import { CliError, exitCodeOf, type ExitCode } from './exit-codes.ts';
+import { warnOfExpiry } from './expiry-command.ts';
 import { followJob } from './follow-job.ts';
 import { keyNamed, type Invocation } from './invocation.ts';
 import { assignments } from './key-commands.ts';
@@ -15,6 +16,7 @@ const REQUEST_CHARS = 20_000;
 export async function mv(call: Invocation): Promise<ExitCode> {
   const from = keyNamed(call);
   const to = { bucket: call.word(2, 'TO_BUCKET'), key: call.word(3, 'TO_KEY') };
+  if (to.bucket !== from.bucket) await warnOfExpiry(call, to.bucket);
   const report = await call.api.move({ from, to, folder: call.has('folder') });
   return finish(call, report, `moved ${report.moved}, relinked ${report.relinked}; job ${report.job}`);
 }

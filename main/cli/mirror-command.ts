@@ -2,6 +2,7 @@
 import { resolve } from 'node:path';
 import type { Mirror } from '../contract/index.ts';
 import { CliError, exitCodeOf, type ExitCode } from './exit-codes.ts';
+import { warnOfExpiry } from './expiry-command.ts';
 import type { Invocation } from './invocation.ts';
 import { showName, table } from './table.ts';
 
@@ -15,6 +16,7 @@ export async function mirror(call: Invocation): Promise<ExitCode> {
   if (dir === undefined && !isStop && answer === undefined) return list(call, bucket);
   const name = { bucket: call.word(0, 'BUCKET') };
   if (isStop) return call.print(await call.api.stopMirror(name), () => '');
+  if (dir !== undefined) await warnOfExpiry(call, name.bucket, { isMirror: true });
   const found = await (dir === undefined
     ? call.api.answerMirror({ ...name, answer: answer ?? '' })
     : call.api.startMirror({ ...name, dir: resolve(dir) }));

@@ -4,7 +4,7 @@ import { askAtTerminal, askGiven, takePassphrase } from '../base/device/passphra
 import { CliError, exitCodeOf, failureCode, type ExitCode } from './exit-codes.ts';
 import { followJob } from './follow-job.ts';
 import type { Invocation } from './invocation.ts';
-import { showName, showState, table } from './table.ts';
+import { show as printable, showName, showState, table } from './table.ts';
 
 export async function teams(call: Invocation): Promise<ExitCode> {
   const [action] = call.words;
@@ -85,7 +85,9 @@ async function start(call: Invocation, move: boolean): Promise<ExitCode> {
   if (key === undefined && !isFolder) throw new CliError(1, 'KEY is missing; --folder alone takes the whole bucket');
   const selected = isFolder ? { folders: [key ?? ''] } : { keys: [key ?? ''] };
   const body = { team, bucket, ...selected, toBucket: call.option('bucket'), move, dryRun: call.dryRun };
-  const copy = await ended(call, await call.api.startTeamCopy(body));
+  const started = await call.api.startTeamCopy(body);
+  for (const { message } of started.expiryWarnings ?? []) call.warn(printable(message));
+  const copy = await ended(call, started);
   if (call.dryRun) await call.api.stopTeamCopy({ id: copy.id });
   return report(call, copy);
 }

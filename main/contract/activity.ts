@@ -11,6 +11,8 @@ export type ActivityFact =
       readonly by: string;
       readonly writtenAt: string;
       readonly byItself?: true;
+      /** A rule of expiry deleted the key. `by` is only the device that applied it. */
+      readonly expired?: true;
       /**
        * A move wrote this: `put` at the new key, `delete` or `resolved` at the old one. With a `count` above 1, the entry
        * stands for that many keys, and `key` is the first. In a burst of moves, 8 keys have entries of their own.

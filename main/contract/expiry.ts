@@ -3,6 +3,8 @@
 export interface ExpiryCalls {
   /** Reads the bucket's rule. Without a rule, the result has only `bucket`. */
   expiry: (params: { readonly bucket: string }) => Expiry;
+  /** Like `expiry`, but reads this device's copy and no records. The event `schema` reports a change. */
+  localExpiry: (params: { readonly bucket: string }) => Expiry;
   /**
    * Sets the rule: either `field` or `afterS`. With `dryRun`, nothing is stored, and `preview` counts the keys. Fails in
    * a last-writer-wins bucket, and with `NEEDS_UPDATE` below level 2.
@@ -29,12 +31,31 @@ export interface ExpiryRule {
 /**
  * Why a member deletes nothing now. `alone`: no other machine is online. `clocks`: this device's clock is not
  * confirmed. `lww`: the bucket has become last-writer-wins. `imported`: the rule came with another team's backup.
+ * `column`: the field's column was deleted, or no longer holds times.
  */
-export type ExpiryPause = 'alone' | 'clocks' | 'lww' | 'imported';
+export type ExpiryPause = 'alone' | 'clocks' | 'lww' | 'imported' | 'column';
 
 export interface Expiry extends ExpiryRule {
   readonly bucket: string;
+  /** The label of the field's column, if that is declared. */
+  readonly label?: string;
   readonly paused?: ExpiryPause;
+  readonly warnings?: readonly RuleWarning[];
+}
+
+/** A reason why a rule leaves records alone that it was probably meant for. */
+export interface RuleWarning {
+  readonly code: 'LABEL' | 'NO_FIELD' | 'MILLISECONDS' | 'NO_TIME';
+  readonly message: string;
+}
+
+export interface ExpiryWarning extends Expiry {
+  readonly message: string;
+}
+
+export interface ExpiryWarnings {
+  /** The rules of expiry under which the request brings keys. Absent if there are none. */
+  readonly expiryWarnings?: readonly ExpiryWarning[];
 }
 
 export interface ChangedExpiry extends Expiry {
@@ -56,4 +77,5 @@ export interface ExpiryCounts {
 export interface ExpiryRun extends ExpiryCounts {
   readonly dryRun: boolean;
   readonly paused?: ExpiryPause;
+  readonly warnings?: readonly RuleWarning[];
 }

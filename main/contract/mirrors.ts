@@ -1,5 +1,6 @@
 /** Mirrors: folders on this device's disk that stay in step with a bucket, in both directions. */
 import type { ErrorCode } from './error-code.ts';
+import type { ExpiryWarnings } from './expiry.ts';
 import type { Phrase } from './phrase.ts';
 
 export interface MirrorCalls {
@@ -12,7 +13,7 @@ export interface MirrorCalls {
     readonly waitMs?: number;
     /** Starts nothing. The answer is `paused` without a question, and `problems` has the warnings for a new mirror. */
     readonly dryRun?: boolean;
-  }) => Mirror;
+  }) => Mirror & ExpiryWarnings;
   /** Stops a mirror. The files and the keys stay. */
   stopMirror: (params: { readonly bucket: string }) => Record<string, never>;
   mirrors: (params: Record<string, never>) => { readonly mirrors: readonly Mirror[] };

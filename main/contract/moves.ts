@@ -1,4 +1,5 @@
 /** Moving, duplicating and deleting keys and folders, and changing many records. */
+import type { ExpiryWarnings } from './expiry.ts';
 import type { DeletionItem, Job, MoveItem } from './jobs.ts';
 import type { Encoding, FieldPatch, KeyName } from './records.ts';
 
@@ -9,7 +10,7 @@ export interface MoveCalls {
    * Moves keys with their attachments, and rewrites the links to them. A single key that is missing, or whose new name
    * is taken, fails the call with `NOT_FOUND` or `KEY_EXISTS`. With several keys, each is one of the job's `failures`.
    */
-  startMove: (params: { readonly items: readonly MoveItem[] }) => Job;
+  startMove: (params: { readonly items: readonly MoveItem[] }) => Job & ExpiryWarnings;
   startDeletion: (params: { readonly items: readonly DeletionItem[] }) => Job;
   /** Changes, creates, deletes and merges records. A record that is left as it was is among the job's `failures`. */
   startTableChange: (params: {
@@ -46,7 +47,7 @@ export interface RecordMerge {
   readonly merge: { readonly value: string; readonly encoding: Encoding; readonly contentType: string } | null;
 }
 
-export interface MoveReport extends Pick<Job, 'relinked' | 'linksIncomplete' | 'failures'> {
+export interface MoveReport extends ExpiryWarnings, Pick<Job, 'relinked' | 'linksIncomplete' | 'failures'> {
   readonly moved: number;
   /** The id for `undoJob`. */
   readonly job: string;

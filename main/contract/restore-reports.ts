@@ -1,5 +1,6 @@
 /** The progress and the results of restores, to a time and from a backup. */
 import type { ApiErrorBody } from './error-code.ts';
+import type { ExpiryWarnings } from './expiry.ts';
 
 export interface RestoreReport {
   readonly dryRun: boolean;
@@ -58,7 +59,7 @@ export interface RestoreDetails extends Pick<
   readonly skips: number;
 }
 
-export interface ImportReport {
+export interface ImportReport extends ExpiryWarnings {
   readonly dryRun: boolean;
   readonly lines: number;
   /** Siblings written, or that a dry run would write. */

@@ -1,6 +1,7 @@
 /** The teams of this device, each with its own member and data folder, and copying between them. */
 import type { Closing } from './closing.ts';
 import type { ApiErrorBody } from './error-code.ts';
+import type { ExpiryWarnings } from './expiry.ts';
 import type { ImportCounts, ImportFailure } from './imports.ts';
 import type { NewReminders } from './reminders.ts';
 import type { MembershipInfo } from './team.ts';
@@ -37,7 +38,7 @@ export interface TeamsCalls {
     readonly toTitle?: string;
     readonly move?: boolean;
     readonly dryRun?: boolean;
-  }) => TeamCopy;
+  }) => TeamCopy & ExpiryWarnings;
   /** Writes a previewed copy. It goes on without its client, and after a restart. */
   runTeamCopy: (params: { readonly id: string }) => TeamCopy;
   /** Returns when the copy has stopped running, or with its progress after half a second. */

@@ -14,6 +14,7 @@
   import Later from '../ui/Lazy.svelte';
   import Unanswered from '../context/LoadingState.svelte';
   import { getOfflineDevices } from '../status/copies/offline-devices.svelte.ts';
+  import ExpiryNotice from '../status/expiry/ExpiryNotice.svelte';
   import { SCREENS } from '../context/screens.ts';
   import { t } from './messages.ts';
   import Message from '../ui/Message.svelte';
@@ -77,6 +78,9 @@
   {/if}
 {:else}
   <div class="folder">
+    <div>
+      {#if shown !== undefined && !isAlone}<ExpiryNotice bucket={shown} use="folder" />{/if}
+    </div>
     <div
       class={[
         'keys',
@@ -134,7 +138,7 @@
 <style>
   .folder {
     display: grid;
-    grid-template-rows: minmax(0, 1fr);
+    grid-template-rows: auto minmax(0, 1fr);
     grid-template-columns: minmax(0, 1fr);
     height: 100%;
   }

@@ -43,6 +43,8 @@ interface MoveDialog {
   readonly items: readonly Movable[];
   /** The other team that was chosen as the destination. */
   readonly team?: string;
+  /** The folder on which the items were dropped. */
+  readonly into?: KeyName;
 }
 
 export class Moves {
@@ -127,6 +129,20 @@ export class Moves {
     const isMoved = await this.#move(items.map((item) => itemOf(item, nameIn(folder, item))));
     if (!isMoved && !hasDialog && this.error !== null) this.#announce('error', this.error);
     return isMoved;
+  }
+
+  /** Like `moveInto`, but asks first if the items would come under a rule of expiry. */
+  async drop(items: readonly Movable[], into: KeyName): Promise<void> {
+    const mustAsk = await this.entersRule(items, into.bucket).catch(() => true);
+    if (mustAsk) [this.error, this.dialog] = [null, { kind: 'move', items, into }];
+    else await this.moveInto(items, into);
+  }
+
+  /** Whether a move into the bucket brings the items under a rule of expiry. */
+  async entersRule(items: readonly Movable[], bucket: string): Promise<boolean> {
+    if (items.every((item) => item.bucket === bucket)) return false;
+    const { field, afterS } = await this.#app.client.localExpiry({ bucket });
+    return (field ?? afterS) !== undefined;
   }
 
   /** Resolves when the deletion has ended. Returns false, and sets `error`, if nothing could be deleted. */

@@ -62,3 +62,41 @@ test('an administrator sets a rule after a preview, and the Trash names the caus
   await page.getByTestId('expiry-dialog').filter({ hasText: 'nothing can be brought back' }).waitFor();
   await close(opened);
 });
+
+test('a folder shows its rule, and a drop, a mirror and a command warn of it', TIMEOUT, async (t) => {
+  const { dataDir } = stage.member();
+  const client = await connect({ dataDir });
+  t.after(() => client.close());
+  const visits = client.bucket('Visits');
+  await visits.put('New', { until: '2999-01-31' });
+  await client.bucket('Drafts').put('Plan', 'text');
+  await client.bucket('Archive').put('Old', { until: '2020-01-31' });
+  const opened = await stage.open('#/keys/Visits');
+  const { page } = opened;
+  assert.match((await run(dataDir, 'expiry', 'Visits', '--field', 'till')).err, /the field "till"/);
+  await visits.expiry.set({ field: 'until' });
+  await page.getByTestId('expiry-folder').filter({ hasText: 'the date in “until”' }).waitFor();
+  await screenshotThemes(page, 'expiry-folder');
+  for (const testid of ['bucket-menu', 'open-export', 'export-as-folder', 'open-mirror'])
+    await page.getByTestId(testid).click();
+  await page.getByTestId('expiry-mirror').filter({ hasText: 'removed from the folder on this computer' }).waitFor();
+  await page.keyboard.press('Escape');
+
+  await goTo(page, '#/keys/Drafts');
+  await page.locator('[role=option][data-key=Plan]').dragTo(page.getByTestId('bucket').filter({ hasText: 'Visits' }));
+  await page.getByTestId('expiry-arrival').filter({ hasText: 'at once' }).waitFor();
+  await screenshotThemes(page, 'expiry-move');
+  await assertUsable(page, 'the question before a move');
+  await page.getByTestId('confirm-rename').click();
+  await soon(async () => assert.equal((await run(dataDir, 'get', 'Visits', 'Plan')).code, 0));
+
+  const { code, err } = await run(dataDir, 'mv', 'Archive', 'Old', 'Visits', 'Old');
+  assert.equal(code, 0);
+  assert.match(err, /Keys in "Visits" expire at the time in "until"/);
+  await goTo(page, '#/activity');
+  await soon(async () => {
+    await visits.expiry.run();
+    assert.match(await page.getByRole('main').innerText(), /The folder’s rule deleted Visits.*Old automatically/);
+  });
+  await close(opened);
+});

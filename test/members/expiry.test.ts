@@ -288,3 +288,140 @@ test('a rule stays with its bucket, and is paused in a team that restores it', T
   await eve.call('setExpiry', { bucket, field });
   await team.until(async () => assert.deepEqual(await keysOn(eve), []));
 });
+
+const move = (device: Device, from: string, to: string, source = bucket) =>
+  device.call('move', { from: { bucket: source, key: from }, to: { bucket, key: to }, folder: from.endsWith('/') });
+
+async function undo(team: VirtualTeam, device: Device, job: string): Promise<void> {
+  const { id } = await device.call('undoJob', { id: job });
+  await team.until(async () => assert.match((await device.call('job', { id })).state, /done/));
+}
+
+for (const merging of ['people', 'auto'] as const) {
+  test(`what was brought back stays through renames and edits, with merging ${merging}`, TIMEOUT, async (t) => {
+    const { team, ada } = await form(t, ['ada']);
+    await ada.call('setBucket', { bucket, merging });
+    for (const key of ['a/deleted', 'a/expired', 'a/restored']) await write(ada, key, { until: PAST });
+    await team.pass(MINUTE_MS);
+    const at = inMs(team, -1_000);
+    await write(ada, 'a/restored', { until: inMs(team, -DAY_MS) });
+    await ada.call('deleteRecord', { bucket, key: 'a/deleted' });
+    await ada.call('setExpiry', { bucket, field });
+    await team.until(async () => assert.deepEqual(await keysOn(ada), []));
+    for (const key of ['a/deleted', 'a/expired']) await ada.call('undelete', { bucket, key });
+    await ada.call('restoreBucket', { bucket, at });
+    for (const key of await keysOn(ada)) await write(ada, key, { until: PAST, edited: true });
+    await run(ada);
+    assert.deepEqual(await keysOn(ada), ['a/deleted', 'a/expired', 'a/restored']);
+    await move(ada, 'a/expired', 'a/renamed');
+    await move(ada, 'a/', 'b/');
+    await run(ada);
+    assert.deepEqual(await keysOn(ada), ['b/deleted', 'b/renamed', 'b/restored']);
+    await write(ada, 'b/renamed', { until: '2025-05-01' });
+    await run(ada);
+    assert.deepEqual(await keysOn(ada), ['b/deleted', 'b/restored']);
+  });
+
+  test(`an undo brings back what its job has exposed to the rule, with merging ${merging}`, TIMEOUT, async (t) => {
+    const { team, ada } = await form(t, ['ada']);
+    for (const name of [bucket, 'archive']) await ada.call('setBucket', { bucket: name, merging });
+    await ada.call('setExpiry', { bucket, field });
+    for (const key of ['old/a', 'single']) await write(ada, key, { until: PAST }, 'archive');
+    await write(ada, 'old/deleted', { until: FUTURE }, 'archive');
+    await write(ada, 'changed', { until: FUTURE });
+    const moves = [await move(ada, 'old/', 'old/', 'archive'), await move(ada, 'single', 'single', 'archive')];
+    const records = [{ key: 'changed', fields: [{ field, to: JSON.stringify(PAST) }] }];
+    const change = await ada.call('startTableChange', { bucket, records });
+    await ada.call('deleteRecord', { bucket, key: 'old/deleted' });
+    await team.until(async () => assert.deepEqual(await keysOn(ada), []));
+    for (const job of [change.id, ...moves.map((one) => one.job)]) await undo(team, ada, job);
+    await team.pass(2 * MINUTE_MS);
+    assert.deepEqual([await keysOn(ada, 'archive'), await keysOn(ada)], [['old/a', 'single'], ['changed']]);
+    assert.deepEqual(await valuesOn(ada, 'changed'), [{ until: FUTURE }]);
+  });
+}
+
+test('a move into a bucket, a restore and a mirror warn of its rule', TIMEOUT, async (t) => {
+  const { team, ada } = await form(t, ['ada']);
+  await write(ada, 'a', {}, 'archive');
+  await ada.call('setExpiry', { bucket, afterS: 3_600 });
+  const warned = { expiryWarnings: [{ bucket, afterS: 3_600 }] };
+  assert.partialDeepStrictEqual(await move(ada, 'a', 'a', 'archive'), warned);
+  assert.equal((await move(ada, 'a', 'b')).expiryWarnings, undefined);
+  await ada.call('setBackups', { dir: join(team.dir, 'backups') });
+  const { file } = (await ada.call('runBackup', {})).last!;
+  assert.partialDeepStrictEqual(await ada.call('restoreBackup', { file, dryRun: true }), warned);
+  const dir = join(team.dir, 'mirrored');
+  const { expiryWarnings } = await ada.call('startMirror', { bucket, dir, dryRun: true });
+  assert.match(expiryWarnings?.[0]?.message ?? '', /3600 s.*from the disk/);
+});
+
+for (const n of ['all', 1] as const)
+  test(`an attachment stays as long as its note, with n = ${n}`, TIMEOUT, async (t) => {
+    const { team, ada } = await form(t, ['ada', 'ben']);
+    await ada.call('setBucket', { bucket, n, r: 1, w: 1 });
+    const put = (key: string, contentType: string, value: string) =>
+      ada.call('put', { bucket, key, value, encoding: 'utf8', contentType });
+    const pictures = ['a.png', 'b.png', 'c.png', 'd.png'];
+    for (const key of [...pictures, 'loose.png', 'sheet.png']) await put(key, 'image/png', key);
+    await ada.call('setExpiry', { bucket, afterS: 100 });
+    await team.pass(80_000);
+    await put('note.md', 'text/markdown', pictures.map((key) => `![](${key})`).join());
+    await write(ada, 'row', { file: '[sheet](sheet.png)' });
+    await team.pass(70_000);
+    await run(ada);
+    assert.deepEqual(await keysOn(ada), [...pictures, 'note.md', 'row', 'sheet.png']);
+    await team.until(async () => assert.deepEqual(await keysOn(ada), []));
+    await ada.call('undelete', { bucket, key: 'note.md' });
+    assert.deepEqual(await keysOn(ada), [...pictures, 'note.md']);
+  });
+
+test('the activity tells an expiry from a deletion, also after a restart', TIMEOUT, async (t) => {
+  const { team, ada } = await form(t, ['ada']);
+  await write(ada, 'a', { until: PAST });
+  await ada.call('setExpiry', { bucket, field });
+  await team.until(async () => assert.deepEqual(await keysOn(ada), []));
+  await ada.call('undelete', { bucket, key: 'a' });
+  await ada.call('deleteRecord', { bucket, key: 'a' });
+  await ada.stop();
+  await ada.start();
+  const { entries } = await ada.call('activity', {});
+  assert.deepEqual(
+    entries.flatMap((entry) => (entry.kind === 'delete' ? [entry.expired] : [])),
+    [undefined, true],
+  );
+});
+
+test('a rule that finds no times is accepted with a warning', TIMEOUT, async (t) => {
+  const { ada } = await form(t, ['ada']);
+  await ada.call('setColumns', { bucket, columns: [{ field, label: 'Valid until', kind: 'date' }] });
+  await write(ada, 'a', { until: FUTURE, ms: Date.parse(PAST), local: '01.06.2025', unset: 0 });
+  const codes = { 'Valid until': 'LABEL', ms: 'MILLISECONDS', local: 'NO_TIME', untill: 'NO_FIELD' };
+  for (const [name, code] of Object.entries({ ...codes, until: undefined, unset: undefined }))
+    for (const { warnings } of [
+      await ada.call('setExpiry', { bucket, field: name, dryRun: true }),
+      await ada.call('setExpiry', { bucket, field: name }),
+      await ada.call('expiry', { bucket }),
+      await run(ada),
+    ])
+      assert.equal(warnings?.map((one) => one.code).join(), code, name);
+  assert.deepEqual(await keysOn(ada), ['a']);
+});
+
+test('a rule stops while its column is deleted or holds no dates', TIMEOUT, async (t) => {
+  const { team, ada } = await form(t, ['ada']);
+  const date = { field, label: 'Until', kind: 'date' } as const;
+  const text = { ...date, kind: 'text' } as const;
+  for (const columns of [[{ ...date, deleted: true }], [], [text]]) {
+    await ada.call('setColumns', { bucket, columns: [date] });
+    await ada.call('setExpiry', { bucket, field });
+    await team.until(async () => assert.deepEqual(await keysOn(ada), []));
+    await ada.call('setColumns', { bucket, columns });
+    await write(ada, 'a', { until: inMs(team, -DAY_MS) });
+    await team.pass(2 * MINUTE_MS);
+    assert.partialDeepStrictEqual(await run(ada), { deleted: 0, paused: 'column' });
+    assert.deepEqual([await keysOn(ada), await pauseOn(ada)], [['a'], 'column']);
+  }
+  await ada.call('setExpiry', { bucket, field });
+  await team.until(async () => assert.deepEqual(await keysOn(ada), []));
+});

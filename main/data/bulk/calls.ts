@@ -1,12 +1,14 @@
 /** Calls that move, duplicate and delete keys and folders, and that change many records. */
 import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
-import type { KeyName } from '../../contract/index.ts';
+import type { KeyName, MoveItem } from '../../contract/index.ts';
 import { defineCalls } from '../../base/engine/call.ts';
 import { bucket, flag, hexId, keyName, list, optional, prefix } from '../../base/formats/schemas.ts';
 import { internalBucket } from '../../base/formats/internal-buckets.ts';
 import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
 import { choiceRenames } from '../columns/validation.ts';
+import type { ExpiryPorts } from '../expiry/scan.ts';
+import { expiryWarnings } from '../expiry/warnings.ts';
 import type { MovePorts } from '../moves/move-log.ts';
 import { keepTitle } from '../moves/trail.ts';
 import { isLive } from '../moves/writes.ts';
@@ -22,6 +24,7 @@ export interface BulkHost {
     readonly bulk: Bulk;
     readonly moves: MovePorts;
     readonly jobs: Jobs;
+    readonly expiry: ExpiryPorts;
     readonly choiceRenames: ChoiceRenames;
     readonly tableChanges: JobRunner<TableChangeState>;
   };
@@ -56,7 +59,7 @@ export const BULK_CALLS = defineCalls<BulkHost>()({
       summary: 'Move a key or a folder, and wait for the result',
       errors: ['NOT_FOUND', 'KEY_EXISTS', 'HAS_SIBLINGS'],
     },
-    async handle({ session: { bulk } }, item) {
+    async handle({ session: { bulk, expiry } }, item) {
       const started = await bulk.startMove([item]);
       const { id, done, relinked, linksIncomplete, failures } = await bulk.resultOf(started.id);
       return {
@@ -65,6 +68,7 @@ export const BULK_CALLS = defineCalls<BulkHost>()({
         ...(linksIncomplete && { linksIncomplete }),
         failures: failures.map(({ phrase: _, ...failure }) => failure),
         job: id,
+        ...(await expiryWarnings(expiry, enteredBuckets([item]))),
       };
     },
   },
@@ -79,7 +83,10 @@ export const BULK_CALLS = defineCalls<BulkHost>()({
       body: withoutPhrases,
     },
     phone: withoutPaths,
-    handle: (host, { items }) => host.session.bulk.startMove(items),
+    handle: async ({ session: { bulk, expiry } }, { items }) => ({
+      ...(await expiryWarnings(expiry, enteredBuckets(items))),
+      ...(await bulk.startMove(items)),
+    }),
   },
   startDeletion: {
     needs: 'editor',
@@ -154,6 +161,10 @@ export const BULK_CALLS = defineCalls<BulkHost>()({
     },
   },
 });
+
+function enteredBuckets(items: readonly MoveItem[]): readonly string[] {
+  return items.flatMap(({ from, to }) => (from.bucket === to.bucket ? [] : [to.bucket]));
+}
 
 async function duplicate(ports: MovePorts, name: KeyName): Promise<KeyName> {
   const [original, ...others] = (await ports.keys.read(name)).siblings.filter(isLive);

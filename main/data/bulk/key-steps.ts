@@ -1,14 +1,15 @@
 /** The work of a job on one key. Each function can be repeated after a restart. */
 import { ApiError } from '../../contract/api-error.ts';
 import type { JobRequest, KeyName } from '../../contract/index.ts';
+import { expiredVersion } from '../expiry/brought-back.ts';
 import { updateIdsAt } from '../ids/ids.ts';
 import type { IdEngine } from '../ids/registry.ts';
 import { alignedDeleted } from '../moves/counted.ts';
 import { locate } from '../moves/locate.ts';
-import { contextOf } from '../moves/marks.ts';
+import { contextOf, logOf } from '../moves/marks.ts';
 import { hasArrived, moveKey, type MoveOptions } from '../moves/move-key.ts';
 import type { MovePorts } from '../moves/move-log.ts';
-import { originOf } from '../moves/origin.ts';
+import { knownLineage, originOf } from '../moves/origin.ts';
 import { revive } from '../moves/revive.ts';
 import { ARRIVING } from '../moves/sightings.ts';
 import { isLive } from '../moves/writes.ts';
@@ -71,13 +72,25 @@ async function move(
   await updateIds(from);
   try {
     // An undo must not take along another note that has the title now.
-    if (isUndo && !(await hasArrived(ports, to, from))) throw changed();
+    if (isUndo && !(await hasArrived(ports, to, from)) && !(await reviveExpired(ports, to, from))) throw changed();
     await moveKey(ports, from, to, optionsFor(from, to));
   } catch (error) {
     const mayBeDone = (['NOT_FOUND', 'KEY_EXISTS', 'CHANGED_MEANWHILE'] as const).some((code) => hasCode(error, code));
     if (!isResumed || !mayBeDone || !(await hasArrived(ports, from, to))) throw error;
   }
   await updateIds(to, from);
+}
+
+/** Undeletes the record that came from another bucket's key `source`, if the rule at `name` has expired it. */
+async function reviveExpired(ports: MovePorts, source: KeyName, name: KeyName): Promise<boolean> {
+  if (source.bucket === name.bucket) return false;
+  const version = await expiredVersion(ports, name, (await ports.keys.read(name)).siblings);
+  if (version === undefined) return false;
+  const arrivals = (await knownLineage(ports, name, version.past)).arrivalsOf(version.past);
+  const origin = await originOf(ports, name, version);
+  if (origin === undefined || !arrivals.some(({ log }) => log === logOf(source))) return false;
+  await revive(ports, name, origin, [version]);
+  return hasArrived(ports, source, name);
 }
 
 /** The returned step names no versions if the key was deleted before a restart. */

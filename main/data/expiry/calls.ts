@@ -3,11 +3,14 @@ import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
 import type { Expiry, ExpiryRule } from '../../contract/index.ts';
 import { defineCalls } from '../../base/engine/call.ts';
+import { unlessRefused } from '../../base/engine/outcomes.ts';
 import { flag, optional, userBucket as bucket } from '../../base/formats/schemas.ts';
 import { t } from '../../shared/messages/errors.ts';
-import { scanTeam } from './passes.ts';
+import { readSchema } from '../columns/schemas.ts';
+import { sampleField, scanTeam } from './passes.ts';
 import { afterS, field, readRule, type Rule, writeRule } from './rules.ts';
-import { type ExpiryPorts, timeFor } from './scan.ts';
+import type { ExpiryPorts } from './scan.ts';
+import { describe, describeLocal } from './warnings.ts';
 
 export interface ExpiryHost {
   readonly session: { readonly expiry: ExpiryPorts; readonly level: { require(feature: 'expiry'): Promise<void> } };
@@ -22,7 +25,13 @@ export const EXPIRY_CALLS = defineCalls<ExpiryHost>()({
     params: v.strictObject({ bucket }),
     http: { method: 'GET', path: PATH, summary: 'Read the rule by which the keys of a bucket expire' },
     handle: async ({ session: { expiry } }, params) =>
-      describe(expiry, params.bucket, await readRule(expiry.engine, params.bucket, QUORUM)),
+      describeSampled(expiry, params.bucket, await readRule(expiry.engine, params.bucket, QUORUM)),
+  },
+  localExpiry: {
+    needs: 'reader',
+    params: v.strictObject({ bucket }),
+    phone: true,
+    handle: ({ session }, params) => describeLocal(session.expiry, params.bucket),
   },
   setExpiry: {
     needs: 'admin',
@@ -37,14 +46,16 @@ export const EXPIRY_CALLS = defineCalls<ExpiryHost>()({
       errors: ['NEEDS_UPDATE'],
     },
     async handle({ session: { expiry, level } }, { bucket: name, dryRun = false, ...given }) {
-      const rule = toRule(given, expiry.team);
+      const rule = await toRule(expiry, name, given);
       if (expiry.engine.bucketSettings(name).resolution === 'lww')
         throw new ApiError('BAD_REQUEST', t.phrase('expiryWithLww'));
-      if (dryRun)
-        return { ...describe(expiry, name, rule), dryRun, preview: await scanTeam(expiry, name, rule, { dryRun }) };
+      if (dryRun) {
+        const { counts, findings } = await scanTeam(expiry, name, rule, { dryRun });
+        return { ...(await describe(expiry, name, rule, findings)), dryRun, preview: counts };
+      }
       await level.require('expiry');
       await writeRule(expiry.engine, name, rule);
-      return { ...describe(expiry, name, rule), dryRun };
+      return { ...(await describeSampled(expiry, name, rule)), dryRun };
     },
   },
   removeExpiry: {
@@ -70,22 +81,23 @@ export const EXPIRY_CALLS = defineCalls<ExpiryHost>()({
     async handle({ session: { expiry } }, { bucket: name, dryRun = false, trustWriteTimes = false }) {
       const rule = await readRule(expiry.engine, name, QUORUM);
       if (rule === null) throw new ApiError('NOT_FOUND', 'This bucket has no rule of expiry.');
-      const counts = await scanTeam(expiry, name, rule, { dryRun, trustWriteTimes });
-      const { paused } = describe(expiry, name, rule);
-      return { dryRun, ...counts, ...(paused && { paused }) };
+      const { counts, findings } = await scanTeam(expiry, name, rule, { dryRun, trustWriteTimes });
+      const { paused, warnings } = await describe(expiry, name, rule, findings);
+      return { dryRun, ...counts, ...(paused && { paused }), ...(warnings && { warnings }) };
     },
   },
 });
 
-function toRule(given: ExpiryRule, team: string): Rule {
-  if (given.field !== undefined && given.afterS === undefined) return { field: given.field, team };
+async function toRule({ engine, team }: ExpiryPorts, name: string, given: ExpiryRule): Promise<Rule> {
+  if (given.field !== undefined && given.afterS === undefined) {
+    const { columns } = await readSchema(engine, name, QUORUM);
+    const isDate = columns.some((column) => column.field === given.field && column.kind === 'date');
+    return { field: given.field, team, ...(isDate && { isDate }) };
+  }
   if (given.afterS !== undefined && given.field === undefined) return { afterS: given.afterS, team };
   throw new ApiError('BAD_REQUEST', 'A rule of expiry has either "field" or "afterS".');
 }
 
-function describe(ports: ExpiryPorts, name: string, rule: Rule | null): Expiry {
-  if (rule === null) return { bucket: name };
-  const { team: _, ...shown } = rule;
-  const time = timeFor(ports, name, rule);
-  return { bucket: name, ...shown, ...(typeof time === 'string' && { paused: time }) };
+async function describeSampled(ports: ExpiryPorts, name: string, rule: Rule | null): Promise<Expiry> {
+  return describe(ports, name, rule, await unlessRefused(sampleField(ports, name, rule)));
 }

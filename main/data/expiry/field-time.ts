@@ -1,15 +1,17 @@
 /** Reads the time of expiry from a record's field. Every device must find the same time, in any time zone. */
-import { type CausalContext, MARK_PREFIX, type ReadSibling } from '../../../p2p/index.ts';
+import { type CausalContext, type ReadSibling, union } from '../../../p2p/index.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import { parseJson } from '../../base/formats/parse.ts';
 import { parseTimestamp } from '../../base/formats/timestamp.ts';
 import { textOf } from '../moves/counted.ts';
-import { REVIVED } from '../moves/writes.ts';
+import { EXPIRED, hasMark } from '../moves/marks.ts';
+import { type Content, REVIVED } from '../moves/writes.ts';
 
-/** The counter is the latest time, in ms, at which a field has expired the key. */
-const EXPIRED = `${MARK_PREFIX}e`;
 /** September 2001. An earlier time is more likely a duration, a price or a placeholder for "never", such as year 1. */
 const TIME_MS_MIN = 1e12;
+/** Why a value gives no time that will pass. */
+export const FLAWS = ['missing', 'milliseconds', 'no-time'] as const;
+export type Flaw = (typeof FLAWS)[number];
 const DAY = /^\d{4}-\d\d-\d\d$/;
 const WITHOUT_ZONE = /^\d{4}-\d\d-\d\d[T ][\d:.,]+$/i;
 const WITH_ZONE = /^\d{4}-\d\d-\d\d[T ]\d/i;
@@ -27,20 +29,50 @@ function parseTime(text: string): number {
   return WITH_ZONE.test(local) ? parseTimestamp(WITHOUT_ZONE.test(local) ? local + LAST_ZONE : local) : NaN;
 }
 
+export function timeIn(content: Content, field: string): number | undefined {
+  return timeOf(valueIn(content, field));
+}
+
+/** An empty value, a small number and an early date mean "never", and are no flaws. */
+export function flawIn(content: Content, field: string): Flaw | undefined {
+  const value = valueIn(content, field);
+  if (value === undefined) return 'missing';
+  if (typeof value === 'number') return value >= TIME_MS_MIN ? 'milliseconds' : undefined;
+  const isValid = value === null || value === '' || (typeof value === 'string' && !Number.isNaN(parseTime(value)));
+  return isValid ? undefined : 'no-time';
+}
+
+function valueIn(content: Content, field: string): unknown {
+  const record = isJsonType(content.contentType) ? parseJson(textOf(content) ?? '') : undefined;
+  return typeof record !== 'object' || record === null || Array.isArray(record)
+    ? undefined
+    : Reflect.get(record, field);
+}
+
 /** Returns `undefined` if the version has no time, or if somebody has brought it back after that time. */
 export function expiryOf(version: ReadSibling, field: string): number | undefined {
-  const record = isJsonType(version.contentType) ? parseJson(textOf(version) ?? '') : undefined;
-  if (typeof record !== 'object' || record === null || Array.isArray(record)) return undefined;
-  const ms = timeOf(Reflect.get(record, field));
+  const ms = timeIn(version, field);
   if (ms === undefined) return undefined;
   const isBroughtBack =
     version.past.upper.get(EXPIRED) === counterOf(ms) ||
+    hasMark(version.past, keptMarks(ms)) ||
+    // A device with release 0.4, or without the rule, leaves no mark.
     (version.writeId.startsWith(REVIVED) && version.writtenAt > ms);
   return isBroughtBack ? undefined : ms;
 }
 
-/** Every write that has seen the deletion inherits this mark, so the same time does not expire the key again. */
-export function expiredMark(ms: number): CausalContext {
+/** Every write that has seen the deletion inherits these marks, so the same time does not expire the key again. */
+export function expiredMarks(over: CausalContext, ms: number): CausalContext {
+  return (over.upper.get(EXPIRED) ?? 0) > counterOf(ms) ? keptMarks(ms) : latestMark(ms);
+}
+
+/** A counter only rises, so a time that must outlast later ones gets an actor of its own. */
+export function keptMarks(ms: number): CausalContext {
+  return union(latestMark(ms), { upper: new Map([[EXPIRED + counterOf(ms).toString(36), 1]]), except: [] });
+}
+
+/** The counter is the latest time that no longer expires the key. Release 0.4 reads only this mark. */
+function latestMark(ms: number): CausalContext {
   return { upper: new Map([[EXPIRED, counterOf(ms)]]), except: [] };
 }
 

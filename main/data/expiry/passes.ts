@@ -1,14 +1,14 @@
 /** Runs the rules of expiry: in the background over this device's own keys, and on request over those of the team. */
-import type { ExpiryCounts } from '../../contract/index.ts';
 import { isReader } from '../../base/engine/access.ts';
 import { listPages, storedRows } from '../../base/engine/every-key.ts';
+import { expectWithRetry } from '../../base/engine/backoff.ts';
 import { groupsOf } from '../../base/engine/groups.ts';
 import { KEYS_LIMIT_MAX } from '../../base/formats/schemas.ts';
 import { EXPIRY_BUCKET } from '../../base/formats/internal-buckets.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { type Progress, repeat, WorkQueue } from '../../base/runtime/work-queue.ts';
 import { mayHaveRules, readRule, type Rule } from './rules.ts';
-import { type ExpiryPorts, notesOf, Scan, type ScanOptions, timeFor } from './scan.ts';
+import { type ExpiryPorts, type Findings, notesOf, Scan, type ScanOptions, timeFor } from './scan.ts';
 
 const FAILURE = 'Expired keys could not be deleted.';
 /** Peers need this long after a start to connect and to report their clocks. */
@@ -20,6 +20,8 @@ const REST_MS = { min: 250, max: 10 * 60_000 };
 const REST_FACTOR = 10;
 /** A request ends before a client takes the member for hung. */
 const REQUEST_MS = 20_000;
+/** Reading or setting a rule checks this many keys for warnings. */
+const SAMPLE_KEYS = 100;
 
 export function startExpiry(scope: Scope, ports: ExpiryPorts): void {
   const { engine, store } = ports;
@@ -42,16 +44,33 @@ export async function scanTeam(
   bucket: string,
   rule: Rule,
   options: ScanOptions,
-): Promise<ExpiryCounts> {
+): Promise<Pick<Scan, 'counts' | 'findings'>> {
   const { clock } = ports.engine;
   const untilMs = clock.nowMs() + REQUEST_MS;
+  const isLate = (): boolean => clock.nowMs() > untilMs;
   const scan = await Scan.open(ports, bucket, rule, options);
-  for await (const { entries, partial, next } of listPages(ports.engine, { bucket, prefix: '' })) {
-    if (partial.length > 0) scan.counts.complete = false;
-    if (!(await scan.check(entries)) || (next !== undefined && clock.nowMs() > untilMs))
-      return { ...scan.counts, complete: false };
+  for await (const { entries, partial, isMaybeStale, next } of listPages(ports.engine, { bucket, prefix: '' })) {
+    if (partial.length > 0 || isMaybeStale === true) scan.counts.complete = false;
+    if (!(await scan.check(entries)) || (next !== undefined && isLate())) {
+      scan.counts.complete = false;
+      break;
+    }
   }
-  return scan.counts;
+  if (!(await scan.finish(isLate))) scan.counts.complete = false;
+  return scan;
+}
+
+/** Checks the rule's field in the bucket's first keys. */
+export async function sampleField(ports: ExpiryPorts, bucket: string, rule: Rule | null): Promise<Findings> {
+  if (rule === null || !('field' in rule)) return new Set();
+  const scan = new Scan(ports, { bucket, rule, notes: new Map() }, { dryRun: true });
+  const { entries } = await expectWithRetry(
+    ports.engine,
+    { kind: 'list', bucket, prefix: '', limit: SAMPLE_KEYS },
+    'listed',
+  );
+  await scan.check(entries);
+  return scan.findings;
 }
 
 async function pass(ports: ExpiryPorts, bucket: string, signal: AbortSignal): Promise<Progress> {
@@ -63,7 +82,7 @@ async function pass(ports: ExpiryPorts, bucket: string, signal: AbortSignal): Pr
   }
   const restMs = 'field' in rule ? FIELD_REST_MS : Math.min(Math.max(rule.afterS * 100, REST_MS.min), REST_MS.max);
   const paused = { retryMs: Math.min(restMs, FIELD_REST_MS) };
-  if (typeof timeFor(ports, bucket, rule) === 'string') return paused;
+  if (typeof (await timeFor(ports, bucket, rule)) === 'string') return paused;
   const startMs = engine.clock.nowMs();
   const scan = await Scan.open(ports, bucket, rule, { turnMs: restMs });
   const range = { bucket, prefix: '', limit: KEYS_LIMIT_MAX, conflictsOnly: false };
@@ -73,6 +92,7 @@ async function pass(ports: ExpiryPorts, bucket: string, signal: AbortSignal): Pr
     if (signal.aborted || !(await scan.check(rows.filter(({ live }) => live > 0)))) return paused;
     after = rows[KEYS_LIMIT_MAX - 1]?.key;
   } while (after !== undefined);
+  await scan.finish(() => signal.aborted);
   await removeNotes(ports, bucket, scan.unlisted.keys());
   return { retryMs: Math.max(restMs, REST_FACTOR * (engine.clock.nowMs() - startMs)) };
 }

@@ -1,6 +1,7 @@
 /**
- * The rules of expiry, in the bucket `.ringleaf-expiry`, whose keys are bucket names. A value has one register, `rule`,
- * which is `null` once the rule has been removed.
+ * The rules of expiry, in the bucket `.ringleaf-expiry`, whose keys are bucket names. The register `rule` is `null`
+ * once the rule has been removed. The register `dateField` names its field if that was a date column when the rule
+ * was set. It stands apart because release 0.4 ignores a rule with a further property.
  */
 import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
@@ -19,13 +20,14 @@ const FIELD_CHARS_MAX = 256;
 /** A hundred years. */
 const AFTER_S_MAX = 100 * 365 * 86_400;
 const PATH = ['rule'];
+const DATE_PATH = ['dateField'];
 
 export const field = v.pipe(text(FIELD_CHARS_MAX), v.nonEmpty('the name of a field'));
 export const afterS = integer(1, AFTER_S_MAX);
 /** Strict, so that a rule that a later release has narrowed deletes nothing here. `team` is the team that set it. */
 const stored = v.union([v.strictObject({ field, team: v.string() }), v.strictObject({ afterS, team: v.string() })]);
 
-export type Rule = v.InferOutput<typeof stored>;
+export type Rule = v.InferOutput<typeof stored> & { readonly isDate?: true };
 
 /** A team that has never had a rule has not set up the bucket. */
 export function mayHaveRules(engine: Pick<Engine, 'bucketSettings'>): boolean {
@@ -34,14 +36,20 @@ export function mayHaveRules(engine: Pick<Engine, 'bucketSettings'>): boolean {
 
 export async function readRule(engine: RegisterEngine, bucket: string, access: Access = {}): Promise<Rule | null> {
   const { registers, hasLaterFormat } = await RULES.read(engine, bucket, access);
-  return hasLaterFormat ? null : parseOrNull(stored, registers.get(pathKey(PATH))?.value);
+  const rule = hasLaterFormat ? null : parseOrNull(stored, registers.get(pathKey(PATH))?.value);
+  const isDate = rule !== null && 'field' in rule && registers.get(pathKey(DATE_PATH))?.value === rule.field;
+  return isDate ? { ...rule, isDate } : rule;
 }
 
 /** The team must have reached the level of expiry. @throws ApiError `NEEDS_UPDATE` for a later release's format. */
 export async function writeRule(engine: RegisterEngine, bucket: string, rule: Rule | null): Promise<void> {
+  const dateField = rule?.isDate === true && 'field' in rule ? rule.field : null;
+  const value = rule !== null && 'field' in rule ? { field: rule.field, team: rule.team } : rule;
   const change: Change = (registers, stampAfter) => {
     const stamp = stampAfter(registers.get(pathKey(PATH))?.stamp);
-    return new Map(registers).set(pathKey(PATH), { path: PATH, stamp, value: rule });
+    return new Map(registers)
+      .set(pathKey(PATH), { path: PATH, stamp, value })
+      .set(pathKey(DATE_PATH), { path: DATE_PATH, stamp, value: dateField });
   };
   await RULES.update(engine, bucket, change, { withQuorum: true });
 }

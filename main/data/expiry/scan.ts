@@ -6,7 +6,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
 import { asLastChanged, EXPIRED_TYPE, type IndexEntry, type Store } from '../../../p2p/index.ts';
-import type { ExpiryCounts, ExpiryPause } from '../../contract/index.ts';
+import type { DeclaredKind, ExpiryCounts, ExpiryPause } from '../../contract/index.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { groupsOf } from '../../base/engine/groups.ts';
@@ -15,15 +15,19 @@ import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { turnOf } from '../../base/engine/turns.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import { type Read, savedRows, type SavedRows, valueOf } from '../../base/runtime/saved.ts';
+import { isFile } from '../../shared/content-type.ts';
+import { readSchema } from '../columns/schemas.ts';
+import type { Links } from '../links/links.ts';
 import { hashOf } from '../moves/marks.ts';
 import { isLive } from '../moves/writes.ts';
 import { confirmedTime, type Interval } from './confirmed-time.ts';
-import { expiredMark, expiryOf } from './field-time.ts';
+import { expiredMarks, expiryOf, type Flaw, flawIn, FLAWS } from './field-time.ts';
 import { readRule, type Rule } from './rules.ts';
 
 export interface ExpiryPorts {
   readonly engine: Engine;
   readonly store: Pick<Store, 'meta' | 'commit' | 'list'>;
+  readonly links: Pick<Links, 'linkedFiles'>;
   readonly team: string;
   readonly self: string;
 }
@@ -36,8 +40,19 @@ export interface ScanOptions {
 }
 
 /** `of` identifies the version and the rule's field. `ms` is the first sighting or the field's time, if there is one. */
-const schema = v.object({ of: v.string(), ms: v.nullable(v.number()) });
+const schema = v.object({ of: v.string(), ms: v.nullable(v.number()), flaw: v.optional(v.picklist(FLAWS)) });
 type Note = v.InferOutput<typeof schema>;
+
+/** The kinds of value that the checked keys have in the rule's field. */
+export type Findings = ReadonlySet<Flaw | 'valid'>;
+
+interface Timed {
+  readonly row: IndexEntry;
+  readonly ms: number;
+}
+
+/** Programs keep times in text and number columns too. */
+const TIME_KINDS: readonly DeclaredKind[] = ['date', 'text', 'number'];
 
 /** A lost note only delays expiry. */
 export function notesOf({ store }: ExpiryPorts, bucket: string): SavedRows<Note> {
@@ -45,9 +60,21 @@ export function notesOf({ store }: ExpiryPorts, bucket: string): SavedRows<Note>
 }
 
 /** The present, or the reason why this device must not apply the rule. */
-export function timeFor({ engine, team, self }: ExpiryPorts, bucket: string, rule: Rule): Interval | ExpiryPause {
+export async function timeFor(
+  { engine, team, self }: ExpiryPorts,
+  bucket: string,
+  rule: Rule,
+  { withQuorum = false } = {},
+): Promise<Interval | ExpiryPause> {
   if (rule.team !== team) return 'imported';
-  return engine.bucketSettings(bucket).resolution === 'lww' ? 'lww' : confirmedTime(engine, self);
+  if (engine.bucketSettings(bucket).resolution === 'lww') return 'lww';
+  if ('field' in rule) {
+    const column = (await readSchema(engine, bucket, { withQuorum })).columns.find(({ field }) => field === rule.field);
+    const fits =
+      rule.isDate === true ? column?.kind === 'date' : column === undefined || TIME_KINDS.includes(column.kind);
+    if (!fits || column?.deleted === true) return 'column';
+  }
+  return confirmedTime(engine, self);
 }
 
 export class Scan {
@@ -59,6 +86,11 @@ export class Scan {
   };
   /** The saved notes whose keys have not been listed yet. */
   readonly unlisted: Map<string, Read<Note>>;
+  readonly findings = new Set<Flaw | 'valid'>();
+  /** The files that are due. They come last, because they stay as long as a key links to them. */
+  readonly #files: Timed[] = [];
+  /** The keys that this scan has deleted, or that a dry run would delete. */
+  readonly #gone: string[] = [];
   readonly #ports: ExpiryPorts;
   readonly #bucket: string;
   readonly #rule: Rule;
@@ -69,7 +101,7 @@ export class Scan {
     return new Scan(ports, { bucket, rule, notes: await notesOf(ports, bucket).all() }, options);
   }
 
-  private constructor(
+  constructor(
     ports: ExpiryPorts,
     { bucket, rule, notes }: { bucket: string; rule: Rule; notes: ReadonlyMap<string, Read<Note>> },
     options: ScanOptions,
@@ -84,49 +116,82 @@ export class Scan {
 
   /** Returns false if the scan must end, because expiry is paused or the rule has changed. */
   async check(rows: readonly IndexEntry[]): Promise<boolean> {
-    const { engine } = this.#ports;
-    const { dryRun = false } = this.#options;
     for (const group of groupsOf(rows, ({ size }) => size)) {
-      const confirmed = timeFor(this.#ports, this.#bucket, this.#rule);
-      if (typeof confirmed === 'string' && !dryRun) return false;
-      const wallMs = engine.clock.wallMs();
-      const now = typeof confirmed === 'string' ? { earliestMs: wallMs, latestMs: wallMs } : confirmed;
+      const now = await this.#now(false);
+      if (now === undefined) return false;
       const plain = group.filter(({ siblings }) => siblings === 1);
       this.counts.conflicts += group.length - plain.length;
       const due = (await this.#note(plain, now)).filter(({ row, ms }) => this.#isDue(row, ms, now));
-      if (dryRun) this.counts.deleted += due.length;
-      if (dryRun || due.length === 0) continue;
-      // A device that has just come online may not have received a change of the rule.
-      if (!isDeepStrictEqual(await readRule(engine, this.#bucket, { withQuorum: true }), this.#rule)) return false;
-      await Promise.all(due.map(({ row, ms }) => this.#delete(row, ms, now)));
+      this.#files.push(...due.filter(({ row }) => isFile(row.contentType)));
+      if (!(await this.#deleteAll(due.filter(({ row }) => !isFile(row.contentType))))) return false;
     }
     return true;
   }
 
+  /** Deletes the due files that nothing links to. Call this after the last `check`. Returns false if it ended early. */
+  async finish(mustStop: () => boolean): Promise<boolean> {
+    if (this.#files.length === 0) return true;
+    const files = this.#files.map(({ row }) => row.key);
+    const linked = await unlessUnreachable(this.#ports.links.linkedFiles(this.#bucket, files, this.#gone));
+    if (linked === undefined) return false;
+    const loose = this.#files.filter(({ row }) => !linked.has(row.key));
+    for (const group of groupsOf(loose, ({ row }) => row.size))
+      if (!(await this.#deleteAll(group)) || mustStop()) return false;
+    return true;
+  }
+
+  /** Returns `undefined` during a pause. A dry run then uses this device's clock. */
+  async #now(withQuorum: boolean): Promise<Interval | undefined> {
+    const confirmed = await timeFor(this.#ports, this.#bucket, this.#rule, { withQuorum });
+    if (typeof confirmed !== 'string') return confirmed;
+    const wallMs = this.#ports.engine.clock.wallMs();
+    return this.#options.dryRun === true ? { earliestMs: wallMs, latestMs: wallMs } : undefined;
+  }
+
+  async #deleteAll(due: readonly Timed[]): Promise<boolean> {
+    if (this.#options.dryRun === true || due.length === 0) {
+      for (const { row } of due) this.#count(row);
+      return true;
+    }
+    // A device that has just come online may not have received a change of the rule or of its column.
+    const rule = await readRule(this.#ports.engine, this.#bucket, { withQuorum: true });
+    const now = await this.#now(true);
+    if (now === undefined || !isDeepStrictEqual(rule, this.#rule)) return false;
+    await Promise.all(due.map(({ row, ms }) => this.#delete(row, ms, now)));
+    return true;
+  }
+
+  #count({ key }: IndexEntry): void {
+    this.counts.deleted = this.#gone.push(key);
+  }
+
   /** Returns the rows that have a time, and saves the new notes. */
-  async #note(rows: readonly IndexEntry[], now: Interval): Promise<{ row: IndexEntry; ms: number }[]> {
+  async #note(rows: readonly IndexEntry[], now: Interval): Promise<Timed[]> {
     const field = 'field' in this.#rule ? this.#rule.field : undefined;
-    const noted = await Promise.all(
+    const found = await Promise.all(
       rows.map(async (row) => {
-        const [id, of] = [hashOf(row.key), hashOf(row.hash, field)];
+        // The suffix outdates the notes of release 0.4, which lack `flaw`.
+        const [id, of] = [hashOf(row.key), hashOf(row.hash, field && `${field}\0`)];
         const saved = valueOf(this.unlisted.get(id) ?? { problem: 'missing' });
         this.unlisted.delete(id);
-        if (saved?.of === of) return { row, id, of, ms: saved.ms, isNew: false };
-        const ms = field === undefined ? now.latestMs : await this.#timeIn(row, field);
-        return { row, id, of, ms: ms ?? null, isNew: ms !== undefined };
+        if (saved?.of === of) return [{ row, id, note: saved, isNew: false }];
+        const read = field === undefined ? { ms: now.latestMs } : await this.#readField(row, field);
+        return read === undefined ? [] : [{ row, id, note: { of, ...read }, isNew: true }];
       }),
     );
+    const noted = found.flat();
+    for (const { note } of noted) this.findings.add(note.flaw ?? 'valid');
     const notes = notesOf(this.#ports, this.#bucket);
-    const added = noted.filter(({ isNew }) => isNew).map(({ id, of, ms }) => notes.mutation(id, { of, ms }));
+    const added = noted.filter(({ isNew }) => isNew).map(({ id, note }) => notes.mutation(id, note));
     if (added.length > 0 && this.#options.turnMs !== undefined) await this.#ports.store.commit(added);
-    return noted.flatMap(({ row, ms }) => (ms === null ? [] : [{ row, ms }]));
+    return noted.flatMap(({ row, note: { ms } }) => (ms === null ? [] : [{ row, ms }]));
   }
 
   /** Returns `undefined` if the listed version cannot be read. */
-  async #timeIn(row: IndexEntry, field: string): Promise<number | null | undefined> {
-    if (!isJsonType(row.contentType)) return null;
+  async #readField(row: IndexEntry, field: string): Promise<Omit<Note, 'of'> | undefined> {
+    if (!isJsonType(row.contentType)) return { ms: null, flaw: 'missing' };
     const found = await this.#reread(row, this.#options.turnMs !== undefined);
-    return found && (expiryOf(found.version, field) ?? null);
+    return found && { ms: expiryOf(found.version, field) ?? null, flaw: flawIn(found.version, field) };
   }
 
   #isDue(row: IndexEntry, ms: number, { earliestMs }: Interval): boolean {
@@ -162,9 +227,9 @@ export class Scan {
       contentType: EXPIRED_TYPE,
       context,
       writeId: `expired-${hashOf(version.dot)}`,
-      ...('field' in rule && { past: expiredMark(ms) }),
+      ...('field' in rule && { past: expiredMarks(version.past, ms) }),
     });
-    this.counts.deleted += 1;
+    this.#count(row);
   }
 
   /** Returns `undefined` if the key has changed since it was listed, or its owners are offline. */

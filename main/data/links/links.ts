@@ -2,6 +2,7 @@
  * Answers questions about links, tags and titles from the search index. The index covers only the keys on this device,
  * so in a bucket that is spread over the team, keys that a link names by their full path are read from their owners.
  */
+import type { ReadOutcome } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type {
   DeletionItem,
@@ -16,13 +17,16 @@ import type {
 } from '../../contract/index.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
+import { listPages, requireCompleteListing } from '../../base/engine/every-key.ts';
 import type { Grant } from '../../base/engine/grant.ts';
+import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { toKeyRow, unlessRefused, unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { toBucket, toKey } from '../../base/formats/names.ts';
 import type { ChangedQuery, Known } from '../search/protocol.ts';
 import type { LinkIndex, Search } from '../search/search.ts';
 import type { Value } from '../search/texts.ts';
-import { mapLimit } from '../../shared/each-limit.ts';
+import { isFile } from '../../shared/content-type.ts';
+import { eachLimit, mapLimit } from '../../shared/each-limit.ts';
 import { distinctNames, sortedNames, type KnownKey } from '../../shared/links/graph.ts';
 import type { Move, RelinkSource } from '../../shared/links/plan.ts';
 import { exactNamesOf } from '../../shared/links/resolve.ts';
@@ -60,6 +64,8 @@ export class Links {
   readonly #engine: Engine;
   readonly #search: LinksInit['search'];
   readonly #pending: PendingLinks;
+  /** The last result of `#scanBucket` for each bucket, by version and key. */
+  readonly #scanned = new Map<string, ReadonlyMap<string, KnownKey>>();
 
   constructor({ engine, search }: LinksInit) {
     this.#engine = engine;
@@ -162,6 +168,28 @@ export class Links {
     return index.attachments(notes, await this.#withTargets(notes, true));
   }
 
+  /**
+   * Returns those of a bucket's `files` that a note or record links to, apart from the bucket's keys `without`. Keys of
+   * other buckets count only if this device has indexed them.
+   * @throws ApiError `QUORUM_UNREACHABLE` if only offline devices have a part of the bucket.
+   */
+  async linkedFiles(
+    bucket: string,
+    files: readonly string[],
+    without: readonly string[],
+  ): Promise<ReadonlySet<string>> {
+    const index = this.#search.linkIndex();
+    await index.catchUp(WAIT_MS);
+    const known = { folders: await listTitles(this.#engine), bodies: bodiesOf(await this.#tables()) };
+    const nameOf = (key: string): KeyName => ({ bucket, key });
+    const find = (keys: readonly KnownKey[]) =>
+      index.linkedFiles(files.map(nameOf), without.map(nameOf), { ...known, keys });
+    const indexed = await find([]);
+    // The index lacks the keys of other owners, and the edits that this device has missed while it was off.
+    const linked = indexed.length === files.length ? indexed : await find(await this.#scanBucket(bucket));
+    return new Set(linked.map(({ key }) => key));
+  }
+
   async tags({ bucket }: Params<'tags'>): Promise<Result<'tags'>> {
     const indexed = await this.#indexed(bucket);
     return { tags: await this.#search.linkIndex().tags(bucket), ...indexed };
@@ -180,6 +208,25 @@ export class Links {
     });
     const last = found.length > limit ? found[limit - 1] : undefined;
     return { keys: rows.flat(), ...(last !== undefined && { next: `${last.writtenAt}.${last.id}` }), ...indexed };
+  }
+
+  /** Lists a bucket from its owners, and reads the notes and records that have changed since the last call. */
+  async #scanBucket(bucket: string): Promise<readonly KnownKey[]> {
+    const access = new BulkAccess(inBatches(this.#engine), true);
+    const before = this.#scanned.get(bucket);
+    const scanned = new Map<string, KnownKey>();
+    for await (const { entries, partial } of listPages(this.#engine, { bucket, prefix: '' })) {
+      requireCompleteListing(partial);
+      await eachLimit(entries, UNSIZED_KEYS, async ({ key, hash, contentType }) => {
+        const id = Buffer.from(hash).toString('base64') + key;
+        const { links, aliases } = isFile(contentType)
+          ? { links: [], aliases: [] }
+          : (before?.get(id) ?? (await this.scan(bucket, valuesIn(await access.read({ bucket, key })))));
+        scanned.set(id, { bucket, key, links, aliases, isFile: isFile(contentType) });
+      });
+    }
+    this.#scanned.set(bucket, scanned);
+    return [...scanned.values()];
   }
 
   async #tables(): Promise<Tables> {
@@ -243,9 +290,12 @@ export class Links {
 
   async #valuesOf({ bucket, key }: KeyName, engine = this.#engine): Promise<readonly Value[]> {
     const command = { kind: 'get', bucket, key, r: 'one', isHere: this.#holdsAll(bucket) } as const;
-    const { siblings } = await expectWithRetry(engine, command, 'read');
-    return siblings.flatMap(({ value, contentType }) => (value === undefined ? [] : [{ bytes: value, contentType }]));
+    return valuesIn(await expectWithRetry(engine, command, 'read'));
   }
+}
+
+function valuesIn({ siblings }: ReadOutcome): readonly Value[] {
+  return siblings.flatMap(({ value, contentType }) => (value === undefined ? [] : [{ bytes: value, contentType }]));
 }
 
 function bodiesOf(tables: Tables): ReadonlyMap<string, string> {

@@ -33,6 +33,7 @@ export function startIndex(file: string): Index {
     idsInCells: ask('idsInCells'),
     planRelink: ask('planRelink'),
     attachments: ask('attachments'),
+    linkedFiles: ask('linkedFiles'),
     tags: ask('tags'),
     changed: ask('changed'),
     inbox: ask('inbox'),

@@ -17,6 +17,7 @@ import {
   attachmentsOf,
   backlinksOf,
   distinctNames,
+  linkedFiles,
   memoized,
   mentionsOf,
   withKnown,
@@ -113,6 +114,7 @@ export class LinkTables {
       backlinks: (name, known) => backlinksOf(graphWith(known), name),
       planRelink: (moves, known) => planRelinkAfter(graphWith(known), moves),
       attachments: (notes, known) => attachmentsOf(graphWith(known), notes),
+      linkedFiles: (files, without, known) => linkedFiles(graphWith(known), files, without),
       tags: (bucket) =>
         this.#sql.all<TagCount>(
           'SELECT min(written) AS tag, count(*) AS count FROM tags CROSS JOIN keys USING (id) WHERE ?1 IS NULL OR bucket = ?1 GROUP BY tags.tag ORDER BY tags.tag',

@@ -129,6 +129,7 @@ export interface LinkIndexCalls {
   readonly idsInCells: () => readonly string[];
   readonly planRelink: (moves: readonly Move[], known: Known) => readonly RelinkSource[];
   readonly attachments: (notes: readonly KeyName[], known: Known) => readonly (readonly KeyName[])[];
+  readonly linkedFiles: (files: readonly KeyName[], without: readonly KeyName[], known: Known) => readonly KeyName[];
   readonly tags: (bucket: string | undefined) => readonly TagCount[];
   /** Lists keys, most recently changed first. */
   readonly changed: (query: ChangedQuery) => readonly Changed[];

@@ -20,10 +20,12 @@ import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { withField } from '../../shared/fields/record.ts';
 import { storedFields } from '../columns/contents.ts';
 import { changeSchema, readSchema, updateSchema } from '../columns/schemas.ts';
+import { expiredVersion, timeUnderRule } from '../expiry/brought-back.ts';
 import type { Files } from '../files/files.ts';
 import { keepingFiles } from '../files/keeping-files.ts';
 import type { Links } from '../links/links.ts';
 import { beforeRelinking } from '../moves/earlier.ts';
+import type { MovePorts } from '../moves/move-log.ts';
 import { movePortsOf, withCounts } from '../moves/reads.ts';
 import { DEPARTED, isDeparture, isLive } from '../moves/writes.ts';
 import { recordOf } from '../records/patch.ts';
@@ -146,6 +148,8 @@ export async function revertJournal(ports: UndoPorts, job: Reverted, options: Un
     if (held === 'other')
       for (const version of await beforeRelinking(moves, name, values))
         if (held === 'other') held = heldBy(change, [hashOfVersion(version)], false, false);
+    if (held === 'other' && (await hasExpiredByJob(ports.engine, moves, entry, change.written, target)))
+      held = 'written';
     if (held === 'earlier') return 'reverted';
     if (held === 'other' || keeps.has(keyId(entry))) return 'kept';
     if (change.before.length === 0 && values.some(isFile)) {
@@ -222,6 +226,20 @@ function heldBy(
   const holdsWritten = hashes.length === 0 ? hasMoved || written.includes(DELETED) : !isEarlier || isHalfDone;
   const holdsOthers = hashes.some((hash) => !written.includes(hash) && !before.includes(hash));
   return holdsWritten && !holdsOthers ? 'written' : 'other';
+}
+
+/** Whether a rule has deleted the job's value, at a time that the job had written. */
+async function hasExpiredByJob(
+  engine: Engine,
+  moves: MovePorts,
+  entry: WriteEntry,
+  written: readonly string[],
+  { name, siblings }: Target,
+): Promise<boolean> {
+  const expired = await expiredVersion(moves, name, siblings);
+  const [before] = versionsBefore(entry);
+  if (expired === undefined || before === undefined || !written.includes(hashOfVersion(expired))) return false;
+  return (await timeUnderRule(engine, name.bucket, before)) !== (await timeUnderRule(engine, name.bucket, expired));
 }
 
 async function survey(journal: UndoJournal) {

@@ -14,6 +14,7 @@ import { NO_PROGRESS, PROGRESS, reported } from '../../base/runtime/job-progress
 import type { Job } from '../../base/runtime/job.ts';
 import type { JobRunner, Jobs } from '../../base/runtime/jobs.ts';
 import { savedFile, type SavedFile, valueOf } from '../../base/runtime/saved.ts';
+import type { ExpiryPorts } from '../../data/expiry/scan.ts';
 import type { Files } from '../../data/files/files.ts';
 import type { ImportLevel } from '../../data/files/returning-files.ts';
 import { UndoJournal } from '../../data/undo/journal.ts';
@@ -34,6 +35,7 @@ export interface BackupSources {
 }
 
 export interface BackupRestorePorts extends UndoPorts, BackupSources {
+  readonly expiry?: ExpiryPorts;
   readonly files: Pick<Files, 'keep' | 'unreplicated'>;
   readonly level: ImportLevel;
   /** The free space of the data folder's disk, without its reserve. */
@@ -273,11 +275,12 @@ async function recordsOf({ archives, daily }: BackupSources, job: Job<State>): P
 }
 
 function importChoice(
-  { files, level }: BackupRestorePorts,
+  { files, level, expiry }: BackupRestorePorts,
   { bringBack, fallback }: Pick<State, 'bringBack' | 'fallback'>,
   dryRun: boolean,
 ): ImportChoice {
   return {
+    ...(expiry && { expiry }),
     dryRun,
     bringBack,
     level,

@@ -10,6 +10,8 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { contextOfToken, isInternalBucket, PARTS_BUCKET, type Outcome } from '../../../p2p/index.ts';
 import type { Feature } from '../../../p2p/index.ts';
 import { type Manifest, manifestsIn } from '../../base/formats/manifest.ts';
+import type { ExpiryPorts } from '../../data/expiry/scan.ts';
+import { expiryWarnings } from '../../data/expiry/warnings.ts';
 import { ImportedFiles, type ImportedFilesInit } from '../../data/files/returning-files.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { expect } from '../../base/engine/outcomes.ts';
@@ -82,6 +84,8 @@ export interface ImportChoice extends ImportedFilesInit {
   readonly contentType?: string | undefined;
   readonly signal?: AbortSignal;
   readonly journal?: UndoJournal;
+  /** Adds `expiryWarnings` to the report. */
+  readonly expiry?: ExpiryPorts;
   /** Protects the parts of a file that is restored under another key than in the backup. */
   readonly files?: Pick<Files, 'keep'>;
   /** Continues an import of the same lines that began at the wall time `startedAt`. */
@@ -116,7 +120,7 @@ export async function importLines(
     }
     const whole = await run.settled();
     if (signal?.reason !== STOPPED) signal?.throwIfAborted();
-    return whole;
+    return { ...whole, ...(choice.expiry && (await expiryWarnings(choice.expiry, run.buckets))) };
   } catch (error) {
     await report();
     throw error;
@@ -131,6 +135,8 @@ export function noLines(dryRun: boolean): ImportReport {
 }
 
 class ImportRun {
+  /** The buckets that the lines name. */
+  readonly buckets = new Set<string>();
   readonly #engine: Engine;
   readonly #isHereEnough: boolean;
   readonly #choice: ImportChoice;
@@ -193,6 +199,7 @@ class ImportRun {
       return;
     }
     const { schema = [], related = [], ...own } = parsed;
+    this.buckets.add(own.bucket);
     for (const command of [...related, own]) if (command.kind === 'import') this.#keys.records.note(command);
     // The manifest of a file may come much later than its parts, and `ImportedFiles` must have seen them.
     if (isDone && (parsed.kind !== 'import' || parsed.bucket !== PARTS_BUCKET)) return;

@@ -2,11 +2,16 @@
 import * as v from 'valibot';
 import { defineCalls } from '../../base/engine/call.ts';
 import { bucket, dataBucket, flag, noParams, optional, timeoutMs } from '../../base/formats/schemas.ts';
+import type { ExpiryPorts } from '../../data/expiry/scan.ts';
+import { expiryWarnings } from '../../data/expiry/warnings.ts';
 import { withoutPhrases } from '../../data/jobs/calls.ts';
 import type { Mirrors } from './mirrors.ts';
 
 export interface MirrorHost {
-  readonly session: { readonly mirrors: Pick<Mirrors, 'start' | 'preview' | 'end' | 'answer' | 'list'> };
+  readonly session: {
+    readonly mirrors: Pick<Mirrors, 'start' | 'preview' | 'end' | 'answer' | 'list'>;
+    readonly expiry: ExpiryPorts;
+  };
 }
 
 const PATH_LENGTH_MAX = 4_096;
@@ -27,10 +32,10 @@ export const MIRROR_CALLS = defineCalls<MirrorHost>()({
       isBulk: true,
       body: withoutPhrases,
     },
-    handle: ({ session: { mirrors } }, params) =>
-      params.dryRun === true
-        ? mirrors.preview(params.bucket, params.dir)
-        : mirrors.start(params.bucket, params.dir, params.waitMs),
+    handle: async ({ session: { mirrors, expiry } }, { bucket: name, dir, waitMs, dryRun }) => ({
+      ...(await (dryRun === true ? mirrors.preview(name, dir) : mirrors.start(name, dir, waitMs))),
+      ...(await expiryWarnings(expiry, [name], { isMirror: true })),
+    }),
   },
   stopMirror: {
     needs: 'reader',

@@ -6,10 +6,11 @@
  */
 import { once } from 'node:events';
 import { ApiError } from '../../contract/api-error.ts';
-import type { FileImport, KeyName, Params, TeamCopy } from '../../contract/index.ts';
+import type { FileImport, KeyName, Params, Result, TeamCopy } from '../../contract/index.ts';
 import { NO_PROGRESS, withFailures } from '../../base/runtime/job-progress.ts';
 import { type Job, STOPPED } from '../../base/runtime/job.ts';
 import type { Jobs } from '../../base/runtime/jobs.ts';
+import { expiryWarnings } from '../../data/expiry/warnings.ts';
 import { findFolder } from '../../data/folders/find-folder.ts';
 import { initializeTitle } from '../../data/folders/titles.ts';
 import { COPIES_DIR } from '../../data/undo/journal.ts';
@@ -24,7 +25,7 @@ import { Selection, targetOf } from './selection.ts';
 /** The copies out of one team. The calls with an id throw ApiError `NOT_FOUND`. */
 export interface Copies {
   /** @throws ApiError `NOT_FOUND`, `TEAM_UNAVAILABLE`, `NO_TEAM`, `FORBIDDEN`, `OVERLOADED`. */
-  start(params: Params<'startTeamCopy'>): Promise<TeamCopy>;
+  start(params: Params<'startTeamCopy'>): Promise<Result<'startTeamCopy'>>;
   list(): readonly TeamCopy[];
   run(id: string): TeamCopy;
   progress(id: string): Promise<TeamCopy>;
@@ -84,6 +85,7 @@ export async function startCopies(jobs: Jobs, ports: CopyPorts): Promise<Copies>
       const readOnly = (move ? [target, source] : [target]).find(({ isReader }) => isReader);
       if (readOnly !== undefined) throw new ApiError('FORBIDDEN', t.phrase('readOnly', { team: readOnly.name }));
       const toBucket = toTitle === undefined ? (params.toBucket ?? bucket) : await bucketTitled(target, toTitle);
+      const warnings = await expiryWarnings(target.expiry, [toBucket]);
       runner.checkRoom();
       const selected = { bucket, toBucket, keys, folders };
       const reading = new AbortController();
@@ -118,7 +120,7 @@ export async function startCopies(jobs: Jobs, ports: CopyPorts): Promise<Copies>
       };
       if (dryRun) job.preview(read);
       else job.run(() => read().then(() => saveKeys(job)));
-      return infoOf(job);
+      return { ...infoOf(job), ...warnings };
     },
     list: () => runner.list().map(infoOf),
     run(id) {

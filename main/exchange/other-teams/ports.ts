@@ -1,5 +1,6 @@
 /** The parts of two members that a copy uses. */
 import type { Engine } from '../../base/engine/engine.ts';
+import type { ExpiryPorts } from '../../data/expiry/scan.ts';
 import type { Files } from '../../data/files/files.ts';
 import type { KnownMoves } from '../../data/folder-moves/folder-moves.ts';
 import type { Imports } from '../imports/imports.ts';
@@ -16,6 +17,7 @@ export interface CopyTeam {
   readonly level: Pick<TeamLevel, 'reach' | 'isWithinReach'>;
   readonly folderMoves: KnownMoves;
   readonly imports: Imports;
+  readonly expiry: ExpiryPorts;
 }
 
 export interface CopyPorts {

@@ -6,6 +6,7 @@ import { readLocalSchema } from '../../data/columns/schemas.ts';
 import { SCHEMAS } from '../../data/columns/schema-registers.ts';
 import { reportComments } from '../../data/comments/events.ts';
 import { Counts } from '../../data/counts/counts.ts';
+import { withKeptTimes } from '../../data/expiry/brought-back.ts';
 import { startExpiry } from '../../data/expiry/passes.ts';
 import type { ExpiryPorts } from '../../data/expiry/scan.ts';
 import { RULES } from '../../data/expiry/rules.ts';
@@ -53,7 +54,7 @@ import { ReceivedMarkers } from '../../data/trash/received-markers.ts';
 import { AutoMerge } from '../../data/records/auto-merge.ts';
 import type { Engine, TeamCredentials } from '../../base/engine/engine.ts';
 import { withBucketAccess } from '../../base/engine/internal-buckets.ts';
-import { TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
+import { EXPIRY_BUCKET, TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { type OpenTeam, openTeam, type TeamInit } from '../../team/open-team.ts';
 import { PhoneOrders, type PhoneSource } from '../../team/reports/phone-orders.ts';
 
@@ -164,12 +165,13 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     quotas: files.folders,
     onUnrecorded: (folder) => local.folderMoved(folder),
   });
+  const expiry = { engine, store, links, team: teamId, self };
   const undoPorts = { engine: withLocalCopies, files, links, level, log: scope.log };
   const tableChanges = await jobs.open(tableChangeKind(undoPorts));
   const choiceRenames = await openChoiceRenames(jobs, undoPorts);
   const sheets = await jobs.open(sheetImportKind(undoPorts));
   const restores = await Restores.open(jobs, { ...undoPorts, folderMoves, forwarder });
-  const backupRestores = await BackupRestores.open(jobs, { ...undoPorts, ...init.backups, roomBytes });
+  const backupRestores = await BackupRestores.open(jobs, { ...undoPorts, ...init.backups, expiry, roomBytes });
   const imports = await startImports(jobs, { ...undoPorts, self });
   const folderExports = await startFolderExports(jobs, { engine: withLocalCopies, files });
 
@@ -198,10 +200,10 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   const inbox = new Inbox(scope, { engine, store, search, people, self });
   const emptyings = new Emptyings(scope, { engine, store, received, self, free: (ids) => collector.free(ids) });
   eraseEmptiedComments(scope, { engine, store, self });
-  const expiry = { engine, store, team: teamId, self };
   startExpiry(scope, expiry);
 
-  scope.onStop(withLocalCopies.onKeyChange(COLUMNS_BUCKET, (bucket) => scope.emit({ type: 'schema', bucket })));
+  for (const source of [COLUMNS_BUCKET, EXPIRY_BUCKET])
+    scope.onStop(withLocalCopies.onKeyChange(source, (bucket) => scope.emit({ type: 'schema', bucket })));
   scope.onStop(withLocalCopies.onKeyChange(TITLES_BUCKET, (bucket) => scope.emit({ type: 'title', bucket })));
 
   return {
@@ -257,7 +259,7 @@ async function openEngines(scope: Scope, init: SessionInit, team: OpenTeam) {
   const phoneOrders = new PhoneOrders(scope, { ...init, engine: plain, reports: team.reports, self });
   const people = new People(scope, { engine: plain, reports: team.reports, phoneOrders, level, self });
   const marking = withFolderMarks(
-    withOrigins(withPackingLevel(withPeople(withBucketAccess(plain), people), level), level),
+    withOrigins(withPackingLevel(withPeople(withKeptTimes(withBucketAccess(plain)), people), level), level),
     () => folderMoves.routes,
   );
   const received = await ReceivedMarkers.open(marking, store, dataDir);

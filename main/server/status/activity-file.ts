@@ -30,6 +30,7 @@ const write = {
   by: v.string(),
   writtenAt: time,
   byItself: flag,
+  expired: flag,
   moved: flag,
   move: v.exactOptional(
     v.object({

@@ -176,9 +176,9 @@ export class ActivityLog {
   notice(notice: Notice): void {
     if (notice.kind === 'members' || notice.kind === 'copies' || notice.kind === 'merging' || notice.kind === 'typing')
       return;
-    const { kind, bucket, key, by, writtenAt, isMergedByItself: byItself } = notice;
+    const { kind, bucket, key, by, writtenAt, isMergedByItself: byItself, isExpired: expired } = notice;
     if (notice.isMove === true) return this.#move({ kind, bucket, key, by, writtenAt: toIso(writtenAt), moved: true });
-    const name = `${byItself === true ? 'merged' : kind}\0${bucket}\0${key}\0${by}`;
+    const name = `${byItself === true ? 'merged' : expired === true ? 'expired' : kind}\0${bucket}\0${key}\0${by}`;
     this.#add(this.#writes, name, () => ({
       kind,
       bucket,
@@ -186,6 +186,7 @@ export class ActivityLog {
       by,
       writtenAt: toIso(writtenAt),
       ...(byItself && { byItself }),
+      ...(expired && { expired }),
     }));
   }
 

@@ -103,6 +103,17 @@ export function attachmentsOf(graph: Graph, notes: readonly KeyName[]): readonly
   });
 }
 
+/** Returns those of `files` that a note or record outside `without` links to. */
+export function linkedFiles(graph: Graph, files: readonly KeyName[], without: readonly KeyName[]): readonly KeyName[] {
+  const ignored = new Set(without.map(keyId));
+  const entries = files.flatMap((name) => graph.entryOf(name) ?? []);
+  const sources = mentioningAny(graph, entries).filter(
+    (source) => !ignored.has(keyId(source)) && graph.entryOf(source)?.isFile === false,
+  );
+  const linked = new Set(sources.flatMap((source) => destinationsOf(graph, source)).map(keyId));
+  return files.filter((file) => linked.has(keyId(file)));
+}
+
 function destinationsOf(graph: Graph, source: KeyName): readonly KeyName[] {
   return (graph.entryOf(source)?.links ?? []).flatMap((link) => resolve(link, source, graph) ?? []);
 }

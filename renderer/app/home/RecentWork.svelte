@@ -49,7 +49,9 @@
   function ownBucketOf(entry: ActivityEntry): readonly string[] {
     const self = app.status?.memberId;
     if (entry.kind === 'columns') return entry.member === self ? [entry.folder] : [];
-    return 'by' in entry && entry.by === self && entry.byItself !== true ? [entry.bucket] : [];
+    return 'by' in entry && entry.by === self && entry.byItself !== true && entry.expired !== true
+      ? [entry.bucket]
+      : [];
   }
 </script>
 

@@ -7,6 +7,7 @@
   import { action } from '../../client/action.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import DiskFolderField from '../../context/DiskFolderField.svelte';
+  import ExpiryNotice from '../../status/expiry/ExpiryNotice.svelte';
   import Button from '../../ui/Button.svelte';
   import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -76,11 +77,13 @@
         {#if !app.isReader}
           <p class="quiet">{t('joinHint', { folder })}</p>
         {/if}
+        <ExpiryNotice {bucket} use="mirror" />
       </form>
     {:else}
       {@const { question, problems, problemCount, conflicts } = mirror}
       <div class="rows">
         <MirrorLine {mirror} />
+        <ExpiryNotice {bucket} use="mirror" />
         {#if question !== undefined}
           {@const { title, hint } = questionText(mirror, question)}
           <p><strong>{title}</strong> {hint}</p>

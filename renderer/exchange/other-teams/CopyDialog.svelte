@@ -2,12 +2,13 @@
   /** Copies or moves items to another team: the choice, a preview, the progress and the result. */
   import { onDestroy, untrack } from 'svelte';
   import { visibleTitle } from '../../../main/shared/titles.ts';
-  import type { TeamCopy } from '../../../main/contract/index.ts';
+  import type { Expiry, ExpiryWarnings, TeamCopy } from '../../../main/contract/index.ts';
   import { messageOf } from '../../client/client.ts';
   import { folderTitle } from '../../client/folder-names.ts';
   import { validateName } from '../../client/key-name.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { titleOf, type Movable } from '../../context/movable.ts';
+  import RuleBanner from '../../status/expiry/RuleBanner.svelte';
   import Button from '../../ui/Button.svelte';
   import ChoiceCard from '../../ui/ChoiceCard.svelte';
   import Dialog from '../../ui/Dialog.svelte';
@@ -35,6 +36,7 @@
   let toTitle = $state(folderTitle(first.bucket));
   let move = $state(moveTo !== undefined);
   let copy = $state.raw<TeamCopy | null>(null);
+  let rule = $state.raw<Expiry>();
   let isBusy = $state(false);
   let error = $state<string | null>(null);
   let isOpen = true;
@@ -53,12 +55,13 @@
     leave(latest);
   });
 
-  async function run(start: () => Promise<TeamCopy>): Promise<void> {
+  async function run(start: () => Promise<TeamCopy & ExpiryWarnings>): Promise<void> {
     [isBusy, error] = [true, null];
     try {
       const started = await start().finally(() => (isBusy = false));
       if (!isOpen) return leave(started);
       copy = latest = started;
+      rule = started.expiryWarnings?.[0];
       if (!isRunning(started)) return;
       await followJob<'copy'>(app, started.id, ({ details }) => {
         if (isOpen && latest?.id === details.id) copy = latest = details;
@@ -115,6 +118,7 @@
     </form>
   {:else}
     <CopyReport {copy} />
+    {#if rule !== undefined}<RuleBanner {rule} />{/if}
   {/if}
   <ErrorText {error} small />
   {#snippet footer()}

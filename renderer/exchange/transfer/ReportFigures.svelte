@@ -3,7 +3,7 @@
   import { CircleAlert } from '@lucide/svelte';
   import type { ImportReport } from '../../../main/contract/index.ts';
   import { getApp } from '../../context/app.svelte.ts';
-  import { visiblePlace } from '../../client/folder-names.ts';
+  import { visibleFolder, visiblePlace } from '../../client/folder-names.ts';
   import { notComparedText, failedLineText } from '../../client/offline-text.ts';
   import {
     damageText,
@@ -12,6 +12,7 @@
     lostText,
     withoutDamageSummary,
   } from '../../client/transfer-text.ts';
+  import RuleBanner from '../../status/expiry/RuleBanner.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -86,6 +87,10 @@
       </li>
     {/each}
   </ul>
+  {#each report.expiryWarnings ?? [] as rule (rule.bucket)}
+    <p class="strong">{visibleFolder(rule.bucket)}</p>
+    <RuleBanner {rule} />
+  {/each}
   {#if beside !== ''}<p class="small-print" data-testid="import-beside">{beside}</p>{/if}
   {#if report.failed.length > 0}
     <!-- A scrollable region must be focusable. -->

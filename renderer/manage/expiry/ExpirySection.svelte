@@ -1,9 +1,10 @@
 <script lang="ts">
   /** The rule by which a folder's records expire. An administrator changes it after a preview. */
-  import type { ExpiryCounts, ExpiryRule } from '../../../main/contract/index.ts';
+  import type { Expiry, ExpiryCounts, ExpiryRule } from '../../../main/contract/index.ts';
   import { action } from '../../client/action.svelte.ts';
   import { liveQuery } from '../../client/live-query.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
+  import { DAY_S, problemTexts, ruleText } from '../../status/expiry/rule-text.ts';
   import Button from '../../ui/Button.svelte';
   import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
   import ErrorText from '../../ui/ErrorText.svelte';
@@ -13,11 +14,11 @@
 
   interface Question {
     readonly rule: ExpiryRule;
+    readonly described: Expiry;
     readonly counts: ExpiryCounts;
     readonly isErased: boolean;
   }
 
-  const DAY_S = 86_400;
   /** A pause begins and ends without an event. */
   const REFRESH_MS = 10_000;
   const app = getApp();
@@ -28,7 +29,10 @@
   const afterS = $derived(query.value?.afterS);
   const paused = $derived(query.value?.paused);
   const dates = $derived([
-    ...new Set([...columns.filter(({ kind }) => kind === 'date').map((one) => one.field), ...(field ? [field] : [])]),
+    ...new Set([
+      ...columns.filter(({ kind, deleted }) => kind === 'date' && deleted !== true).map((one) => one.field),
+      ...(field ? [field] : []),
+    ]),
   ]);
 
   /** `never`, `age`, or a field after a colon. */
@@ -41,14 +45,16 @@
         ? { afterS: Math.round((days ?? 0) * DAY_S) }
         : { field: choice.slice(1) },
   );
-  const canSave = $derived(draft.field !== field || draft.afterS !== afterS || paused === 'imported');
+  const canSave = $derived(
+    draft.field !== field || draft.afterS !== afterS || paused === 'imported' || paused === 'column',
+  );
   let asked = $state.raw<Question | null>(null);
 
   const save = action(async (rule: ExpiryRule) => {
     if (choice === 'never') return query.set(await app.client.removeExpiry({ bucket }));
-    const { preview } = await app.client.setExpiry({ bucket, ...rule, dryRun: true });
+    const { preview, ...described } = await app.client.setExpiry({ bucket, ...rule, dryRun: true });
     const { historyVersions } = await app.client.getBucket({ bucket });
-    if (preview !== undefined) asked = { rule, counts: preview, isErased: historyVersions === 0 };
+    if (preview !== undefined) asked = { rule, described, counts: preview, isErased: historyVersions === 0 };
   });
   const confirm = action(async (rule: ExpiryRule) => {
     query.set(await app.client.setExpiry({ bucket, ...rule }));
@@ -56,14 +62,6 @@
   });
 
   const labelOf = (name: string): string => columns.find((one) => one.field === name)?.label ?? name;
-
-  function describe(rule: ExpiryRule): string {
-    if (rule.field !== undefined) return t('byDate', { column: labelOf(rule.field) });
-    if (rule.afterS === undefined) return t('noRule');
-    return rule.afterS % DAY_S === 0
-      ? t('byDays', { count: rule.afterS / DAY_S })
-      : t('bySeconds', { count: rule.afterS });
-  }
 
   function onsubmit(event: SubmitEvent): void {
     event.preventDefault();
@@ -75,8 +73,8 @@
 <section class="stack-s" aria-labelledby="settings-expiry" data-testid="expiry">
   <h2 id="settings-expiry">{t('heading')}</h2>
   {#if query.value !== null}
-    <p data-testid="expiry-rule">{describe(query.value)}</p>
-    {#if paused !== undefined}<p class="small-print" role="status">{t('paused', { reason: paused })}</p>{/if}
+    <p data-testid="expiry-rule">{ruleText(query.value)}</p>
+    {#each problemTexts(query.value) as text (text)}<p class="small-print" role="status">{text}</p>{/each}
     {#if app.isAdmin}
       <form {onsubmit}>
         <select aria-label={t('heading')} bind:value={choice} data-testid="expiry-choice">
@@ -100,10 +98,10 @@
 </section>
 
 {#if asked !== null}
-  {@const { rule, counts, isErased } = asked}
+  {@const { rule, described, counts, isErased } = asked}
   <ConfirmDialog
     title={t('confirmTitle')}
-    description={describe(rule)}
+    description={ruleText(described)}
     label={t('confirm')}
     variant="danger"
     prefersCancel
@@ -118,6 +116,8 @@
       <p><strong>{t('dueNow', { count: counts.deleted })}</strong></p>
       {#if isErased}<p><strong>{t('erased')}</strong></p>{/if}
       {#if rule.afterS !== undefined}<p>{t('pictures')}</p>{/if}
+      <p>{t('mirrors')}</p>
+      {#each problemTexts(described) as text (text)}<p>{text}</p>{/each}
       {#if counts.waiting > 0}<p>{t('waiting', { count: counts.waiting })}</p>{/if}
       {#if !counts.complete}<p>{t('incomplete')}</p>{/if}
     </div>

@@ -164,7 +164,8 @@ function belong(later: ActivityEntry, earlier: ActivityEntry): boolean {
     return isMerged(later) && isMerged(earlier) && Date.parse(later.at) - Date.parse(earlier.at) <= TOGETHER_MS;
   if (TOPIC_OF[later.kind] !== 'writes' || later.kind !== earlier.kind || !('by' in later) || !('by' in earlier))
     return false;
-  const isSameHand = later.bucket === earlier.bucket && later.by === earlier.by && isLate(later) === isLate(earlier);
+  const isSameCause = later.expired === earlier.expired && (later.expired === true || later.by === earlier.by);
+  const isSameHand = later.bucket === earlier.bucket && isSameCause && isLate(later) === isLate(earlier);
   return isSameHand && Date.parse(later.at) - Date.parse(earlier.at) <= TOGETHER_MS;
 }
 
@@ -254,6 +255,7 @@ function writeText(entry: Write, bundle: Bundle, names: Names): LineText {
     return { words: t('autoMerged', { key, count: countAutoMerged(bundle) }), detail: t('autoMergedDetail') };
   const count = new Set(bundle.flatMap((part) => ('key' in part ? [part.key] : []))).size;
   const what = count === 1 ? key : t('recordsIn', { count, folder: visibleFolder(entry.bucket) });
+  if (entry.expired === true) return { words: t('expired', { what }), detail: '' };
   const name = writerName(by, names);
   if (kind === 'conflict') return { words: t('conflict', { what }), detail: t('conflictDetail', { name }) };
   if (kind !== 'resolved' && isLate(entry))

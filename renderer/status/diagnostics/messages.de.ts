@@ -46,6 +46,7 @@ export default {
       [resolved] Sie haben { $what } zusammengeführt
      *[put] Sie haben { $what } geschrieben
     }`,
+    expired: 'Die Regel des Ordners hat { $what } automatisch gelöscht',
     otherChanged: `{ $kind ->
       [delete] { $name } hat { $what } gelöscht
       [resolved] { $name } hat { $what } zusammengeführt

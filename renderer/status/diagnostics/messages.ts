@@ -44,6 +44,7 @@ export const t = translator('diagnostics', {
     [resolved] You merged { $what }
    *[put] You wrote { $what }
   }`,
+  expired: 'The folder’s rule deleted { $what } automatically',
   otherChanged: `{ $kind ->
     [delete] { $name } deleted { $what }
     [resolved] { $name } merged { $what }

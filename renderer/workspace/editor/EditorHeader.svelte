@@ -19,6 +19,7 @@
   import { titleFieldOf } from './page/title-field.ts';
   import { hasPathInTitle } from './row-title.ts';
   import TitleField from './TitleField.svelte';
+  import { t as historyText } from '../history/messages.ts';
   import { t } from './messages.ts';
   import { modifierKey } from '../../ui/modifier-key.ts';
 
@@ -65,9 +66,11 @@
     {#if version !== null && writer !== null}
       {#if entry.current !== null}<Avatar name={writerShort(writer)} size="small" />{/if}
       <span class="truncate" title={writerText(writer)}>
-        {entry.current === null ? t('deletedBy', { writer: writerText(writer) }) : writerText(writer)} · <RelativeTime
-          at={version.writtenAt}
-        />
+        {version.expired === true
+          ? historyText('deletedByRule')
+          : entry.current === null
+            ? t('deletedBy', { writer: writerText(writer) })
+            : writerText(writer)} · <RelativeTime at={version.writtenAt} />
       </span>
     {:else if entry.read !== null && !app.isReader}
       <span class="truncate">{t('notSavedYet')}</span>

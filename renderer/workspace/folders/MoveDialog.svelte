@@ -9,6 +9,7 @@
   import { parentOf } from '../../client/key-tree.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { canMoveInto, type Movable } from '../../context/movable.ts';
+  import ExpiryNotice from '../../status/expiry/ExpiryNotice.svelte';
   import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
   import Field from '../../ui/Field.svelte';
   import SelectField from '../../ui/SelectField.svelte';
@@ -26,22 +27,26 @@
 
   const items = untrack(() => given);
   const [what = { bucket: '', key: '', isFolder: false }] = items;
+  const dropped = untrack(() => moves.dialog?.into);
   const isMany = items.length > 1;
   const segment = what.title ?? what.key.slice(parentOf(what.key).length);
   let title = $state(what.isFolder ? withSlashes(segment.slice(0, -1)) : shownTitle(segment));
   /** A bucket, a team, or empty for a new folder. */
-  let destination = $state(what.bucket);
-  let path = $state(what.title === undefined ? parentOf(what.key) : '');
+  let destination = $state(dropped?.bucket ?? what.bucket);
+  let path = $state(dropped?.key ?? (what.title === undefined ? parentOf(what.key) : ''));
   let newFolder = $state('');
   let newSubfolder = $state('');
   let tried = $state(false);
   const isTeam = $derived(destination.startsWith(TEAM));
+  const offered = $derived(new Set([...(app.buckets ?? []), ...(isTeam || destination === '' ? [] : [destination])]));
   const folderError = $derived(destination === '' ? validateName('bucket', newFolder.trim()) : null);
   const titleError = $derived(isMany ? null : validateName('key', storedTitle(title.trim())));
 
   const move = action(async () => {
     const key = newSubfolder.trim() === '' ? path : `${path}${storedTitle(newSubfolder.trim())}/`;
     const bucket = destination || (await bucketOfTyped(newFolder.trim(), app.client.claimFolder));
+    // The typed name may be that of a folder with a rule, which the user must see first.
+    if (destination === '' && (await moves.entersRule(items, bucket))) return chooseDestination(bucket);
     if (!isMany) {
       const name = what.isFolder ? `${storedTitle(title.trim())}/` : retitledRow(segment, title.trim());
       return moves.move(what, { bucket, key: key + name });
@@ -91,7 +96,7 @@
       data-autofocus={isMany || undefined}
       data-testid="rename-bucket"
     >
-      {#each app.buckets ?? [] as name (name)}<option value={name}>{visibleFolder(name)}</option>{/each}
+      {#each offered as name (name)}<option value={name}>{visibleFolder(name)}</option>{/each}
       <option value="">{t('moveToNew')}</option>
       {#if app.copyTargets.length > 0}
         <optgroup label={t('otherTeams')}>
@@ -112,5 +117,6 @@
       {#key destination}<SubfolderChoice bucket={destination} without={items} bind:path />{/key}
     {/if}
     {#if !isTeam}<Field label={t('moveToSubfolder')} bind:value={newSubfolder} data-testid="move-subfolder" />{/if}
+    {#if !isTeam && destination !== what.bucket}<ExpiryNotice bucket={destination} />{/if}
   </form>
 </ConfirmDialog>

@@ -9,6 +9,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { t as common } from '../../context/messages.ts';
   import { changedNotice } from '../../context/undo/own-writes.ts';
+  import ExpiryNotice from '../../status/expiry/ExpiryNotice.svelte';
   import Button from '../../ui/Button.svelte';
   import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
   import Field from '../../ui/Field.svelte';
@@ -101,7 +102,8 @@
       onfocus={({ currentTarget }) => currentTarget.select()}
       data-testid="move-folder"
     />
-    {#if joinable !== null}<p>{t('joinFoldersText', { folder: visibleFolder(joinable) })}</p>{/if}
+    {#if joinable !== null}<p>{t('joinFoldersText', { folder: visibleFolder(joinable) })}</p>
+      <ExpiryNotice bucket={joinable} />{/if}
   </form>
   {#snippet alternative()}
     {#if joinable !== null}

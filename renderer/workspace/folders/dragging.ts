@@ -31,7 +31,7 @@ function showCount(dataTransfer: DataTransfer, count: number): void {
  * Makes an element accept dragged items. It has the attribute `data-drop` while they are over it.
  * @param folder The bucket, and a prefix that is empty or ends in a slash.
  */
-export function dropInto(moves: Pick<Moves, 'moveInto'>, folder: KeyName): Attachment<HTMLElement> {
+export function dropInto(moves: Pick<Moves, 'drop'>, folder: KeyName): Attachment<HTMLElement> {
   const accepted = ({ dataTransfer }: DragEvent): readonly Movable[] | undefined =>
     dragged !== undefined && dataTransfer?.types.includes(dragged.type) === true && canMoveInto(dragged.items, folder)
       ? dragged.items
@@ -54,7 +54,7 @@ export function dropInto(moves: Pick<Moves, 'moveInto'>, folder: KeyName): Attac
       const items = accepted(event);
       if (items === undefined) return;
       event.preventDefault();
-      void moves.moveInto(items, folder);
+      void moves.drop(items, folder);
     });
     return () => stop.abort();
   };

@@ -30,10 +30,11 @@
     <div class="now small-print" data-testid="history-now">
       <strong>{t('now')}</strong>
       <span>
-        {history.isDeleted ? t('currentDeletedBy', { name }) : name}, {formatTimestamp(
-          history.current.writtenAt,
-          app.clock.nowMs,
-        )}
+        {history.current.expired === true
+          ? t('deletedByRule')
+          : history.isDeleted
+            ? t('currentDeletedBy', { name })
+            : name}, {formatTimestamp(history.current.writtenAt, app.clock.nowMs)}
       </span>
       {@render move(history.current.dot)}
       {#if saveNow !== undefined}<ChangedFields save={saveNow} />{/if}

@@ -87,6 +87,7 @@ test('a phone can make only the calls declared for phones', async () => {
     'keys',
     'linkingRows',
     'links',
+    'localExpiry',
     'madeFolders',
     'markDone',
     'markRead',

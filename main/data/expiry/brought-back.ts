@@ -1,0 +1,40 @@
+/** Keeps the records that are brought back after their time, and lets an undo find those that expired after its job. */
+import { EMPTY_CONTEXT, isExpiry, type KeyCommand, type Outcome, type ReadSibling, union } from '../../../p2p/index.ts';
+import type { KeyName } from '../../contract/index.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { unlessRefused } from '../../base/engine/outcomes.ts';
+import type { MovePorts } from '../moves/move-log.ts';
+import { type Content, isLive, REVIVED } from '../moves/writes.ts';
+import { keptMarks, timeIn } from './field-time.ts';
+import { mayHaveRules, readRule } from './rules.ts';
+
+/** Marks each undelete and restore of a record whose time has passed. Other writes pass unchanged. */
+export function withKeptTimes(engine: Engine): Engine {
+  async function revive(put: Extract<KeyCommand, { readonly kind: 'put' }>): Promise<Outcome> {
+    const ms = await timeUnderRule(engine, put.bucket, put);
+    const hasPassed = ms !== undefined && ms <= engine.clock.wallMs();
+    return engine.execute(hasPassed ? { ...put, past: union(put.past ?? EMPTY_CONTEXT, keptMarks(ms)) } : put);
+  }
+  return {
+    ...engine,
+    execute: (command) =>
+      command.kind === 'put' && command.writeId?.startsWith(REVIVED) === true && mayHaveRules(engine)
+        ? revive(command)
+        : engine.execute(command),
+  };
+}
+
+/** The time in the field that the bucket's rule names, if there is one. */
+export async function timeUnderRule(engine: Engine, bucket: string, content: Content): Promise<number | undefined> {
+  const rule = await unlessRefused(readRule(engine, bucket));
+  return rule && 'field' in rule ? timeIn(content, rule.field) : undefined;
+}
+
+/** The key's last value, if `siblings` show that only a rule has deleted it. */
+export async function expiredVersion(
+  { keys }: MovePorts,
+  name: KeyName,
+  siblings: readonly ReadSibling[],
+): Promise<ReadSibling | undefined> {
+  return siblings.length > 0 && siblings.every(isExpiry) ? (await keys.history(name)).versions.find(isLive) : undefined;
+}
