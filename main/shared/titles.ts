@@ -8,8 +8,25 @@ import { visible } from './visible.ts';
 
 export const TITLE_SLASH = '\u2215';
 const HIDDEN_EXTENSION = /(?<=[^/])\.(?:md|json)$/i;
-/** The random suffix that separates rows with the same title. The key of a copy continues after it. */
-const ROW_SUFFIX = /(?<=[^/]) ~[\da-f]{12}(?= |$)/;
+/** The suffix that separates rows or attachments with the same title. A copy's number or an extension may follow. */
+const SUFFIX = /(?<=[^/]) ~[\da-f]{12}(?= |(?:\.\w+)?$)/;
+const SUFFIX_DIGITS = 12;
+
+/** The suffix that `shownTitle` hides, made of the first of these hex digits. */
+export function hiddenSuffix(digits: string): string {
+  return ` ~${digits.slice(0, SUFFIX_DIGITS)}`;
+}
+
+/** Puts a hidden suffix before a file's extension, in place of any that the name has. */
+export function suffixedFile(key: string, digits: string): string {
+  const name = plainFileName(key).replace(/(?<=.)(?:\.\w+)?$/s, (extension) => hiddenSuffix(digits) + extension);
+  return key.slice(0, key.lastIndexOf('/') + 1) + name;
+}
+
+/** The name under which a file is saved or opened: its key without the folder and the hidden suffix. */
+export function plainFileName(key: string): string {
+  return key.slice(key.lastIndexOf('/') + 1).replace(SUFFIX, '');
+}
 
 /** The key segment that stores a typed title. */
 export function storedTitle(typed: string): string {
@@ -21,9 +38,9 @@ export function withSlashes(stored: string): string {
   return stored.replaceAll(TITLE_SLASH, '/');
 }
 
-/** A key, or the end of one, with its typed slashes and without `.md`, `.json` or a row's suffix. */
+/** A key, or the end of one, with its typed slashes and without `.md`, `.json` or the hidden suffix. */
 export function shownTitle(key: string): string {
-  return withSlashes(key.replace(HIDDEN_EXTENSION, '').replace(ROW_SUFFIX, ''));
+  return withSlashes(key.replace(HIDDEN_EXTENSION, '').replace(SUFFIX, ''));
 }
 
 /** Like `shownTitle`, and safe to display. */

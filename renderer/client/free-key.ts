@@ -3,10 +3,15 @@ import type { Api } from '../../main/contract/index.ts';
 
 const KEY_BYTES_MAX = 1_024;
 
-export async function freeKey(api: Pick<Api, 'keys'>, bucket: string, wanted: string): Promise<string> {
+/** Splits a key at its extension, and shortens the stem so that a number or a suffix fits. */
+export function fittingParts(wanted: string): readonly [stem: string, extension: string] {
   const dot = wanted.lastIndexOf('.');
   const cut = dot > wanted.lastIndexOf('/') + 1 ? dot : wanted.length;
-  const [stem, ending] = [truncate(wanted.slice(0, cut), KEY_BYTES_MAX - 40), wanted.slice(cut)];
+  return [truncate(wanted.slice(0, cut), KEY_BYTES_MAX - 40), wanted.slice(cut)];
+}
+
+export async function freeKey(api: Pick<Api, 'keys'>, bucket: string, wanted: string): Promise<string> {
+  const [stem, ending] = fittingParts(wanted);
   const keyOf = (number: number): string => `${stem}${number === 1 ? '' : ` ${number}`}${ending}`;
   /**
    * Checks one key at a time, because thousands may share the stem. A key sorts first among the keys it is a prefix of.

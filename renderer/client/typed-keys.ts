@@ -1,6 +1,6 @@
 /** Chooses the keys for typed names. */
 import type { Api, KeyName } from '../../main/contract/index.ts';
-import { storedTitle, withSlashes } from '../../main/shared/titles.ts';
+import { hiddenSuffix, storedTitle, withSlashes } from '../../main/shared/titles.ts';
 import { withoutControls } from '../../main/shared/fields/text-field.ts';
 import { newWriteId } from '../../main/shared/write-id.ts';
 import { validateName } from './key-name.ts';
@@ -10,8 +10,6 @@ type KeysApi = Pick<Api, 'keys'>;
 
 /** Leaves room for the suffix within a key's 1,024 bytes. */
 const STEM_CHARACTERS_MAX = 200;
-/** `shownTitle` hides a suffix of this length. */
-const SUFFIX_DIGITS = 12;
 
 /**
  * The key for a new row of a table with a title column. Even the first row with a title gets a random suffix, because
@@ -19,7 +17,7 @@ const SUFFIX_DIGITS = 12;
  */
 export function titledKey(title: string): string {
   const stem = [...storedTitle(withoutControls(title, ' '))].slice(0, STEM_CHARACTERS_MAX).join('');
-  return stem === '' ? stem : `${stem} ~${newWriteId().slice(0, SUFFIX_DIGITS)}`;
+  return stem === '' ? stem : stem + hiddenSuffix(newWriteId());
 }
 
 /** Finds another key that is shown with the same title: one with a hidden extension, or an imported row with a slash. */

@@ -125,10 +125,8 @@ test('a new record is filled in with the pickers, by keyboard', TIMEOUT, async (
 
   await soon(async () => {
     const { from, stock, state, tags, owner, sheet } = JSON.parse(await stored('Seal'));
-    assert.deepEqual(
-      [stock, state, tags, owner, sheet],
-      [1, 'Worn out', ['Metric', 'Steel'], 'Anna Berg', '[seal data](seal%20data.txt)'],
-    );
+    assert.deepEqual([stock, state, tags, owner], [1, 'Worn out', ['Metric', 'Steel'], 'Anna Berg']);
+    assert.match(sheet, /^\[seal data\]\(seal%20data%20~\w{12}\.txt\)$/);
     assert.doesNotMatch(from, /Müller/);
   });
   const { columns } = (await stage.member(1).ask('GET', '/v1/buckets/parts/columns')).json();
@@ -144,7 +142,7 @@ test('a new record is filled in with the pickers, by keyboard', TIMEOUT, async (
   await closed();
   assert.equal(await input(page, 'note').evaluate((area) => area === document.activeElement), true);
   await row(page, 'sheet').getByTestId('field-open').click();
-  await page.waitForURL(/seal%20data\.txt$/);
+  await page.waitForURL(/seal%20data%20~\w{12}\.txt$/);
   await page.goBack();
   await row(page, 'from').getByTestId('field-open').click();
   await page.waitForURL(/suppliers\/Gebr/);
@@ -234,15 +232,18 @@ test('a dropped file moves with its record, and leaving saves a typed count', TI
   await input(page, 'sheet').getByText('spring').waitFor();
   await input(page, 'stock').fill('120');
   await goTo(page, '#/keys/suppliers');
-  await soon(async () =>
-    assert.deepEqual(JSON.parse(await stored('Spring')), { stock: 120, sheet: '[spring](spring.pdf)' }),
-  );
+  let suffix: string | undefined;
+  await soon(async () => {
+    const text = await stored('Spring');
+    suffix = /~\w{12}/.exec(text)?.[0];
+    assert.deepEqual(JSON.parse(text), { stock: 120, sheet: `[spring](spring%20${suffix}.pdf)` });
+  });
   await configure(
     '/v1/move',
     { from: { bucket: 'parts', key: 'Spring' }, to: { bucket: 'parts', key: 'old/Spring' } },
     'POST',
   );
-  assert.equal(await stored('old/spring.pdf'), '%PDF-1.4');
+  assert.equal(await stored(`old/spring ${suffix}.pdf`), '%PDF-1.4');
   await close(opened);
 });
 

@@ -112,7 +112,7 @@ test('pasted rich text becomes Markdown; plain text stays unchanged', TIMEOUT, a
     'text/plain': 'Wiring:',
   });
   await soon(async () =>
-    assert.match(await valueOf('pasted.md'), /^Wiring: !\[Picture [\d .-]+ [a-z]{4}\]\(Picture[\w.%-]+\.png\)$/),
+    assert.match(await valueOf('pasted.md'), /^Wiring: !\[Picture [\d .-]+ [a-z]{4}\]\(Picture[\w.%~-]+\.png\)$/),
   );
   await close(opened);
 });
@@ -144,7 +144,12 @@ test('typing works while the editor or a picture is still loading', TIMEOUT, asy
     element.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
   }, PIXEL);
   await page.keyboard.type('Done.');
-  await becomes('Rounds', '- boiler\n- new valves\n\nPhoto:\n![valve](valve.png)\nDone.');
+  await soon(async () =>
+    assert.match(
+      await valueOf('Rounds'),
+      /^- boiler\n- new valves\n\nPhoto:\n!\[valve\]\(valve%20~\w{12}\.png\)\nDone\.$/,
+    ),
+  );
 
   await newPage(page);
   await page.keyboard.type('Rounds');

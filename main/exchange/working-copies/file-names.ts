@@ -1,6 +1,7 @@
 /** The name of a working copy's file. */
 import { startOf, WINDOWS_DEVICE } from '../../base/disk/paths.ts';
 import { extensionOfType, splitExtension } from '../../base/formats/name-type.ts';
+import { plainFileName } from '../../shared/titles.ts';
 
 /** Characters that Windows forbids, and invisible ones that could disguise an extension. */
 const FORBIDDEN = /[<>:"/\\|?*\p{Cc}\p{Bidi_Control}]/gu;
@@ -9,7 +10,7 @@ const STEM_BYTES_MAX = 120;
 
 /** Maps a key to a file name that every system accepts and that stays inside its folder. */
 export function fileNameOf(key: string, contentType: string): string {
-  const title = key.slice(key.lastIndexOf('/') + 1).replace(FORBIDDEN, '_');
+  const title = plainFileName(key).replace(FORBIDDEN, '_');
   const [stem, extension] = splitExtension(title.replace(/[. ]+$/, ''));
   const name =
     (startOf(stem, STEM_BYTES_MAX).replace(/[. ]+$/, '') || '_') + (extension || extensionOfType(contentType));

@@ -3,9 +3,8 @@
  * lost.
  */
 import type { KeyName } from '../../../main/contract/index.ts';
-import { visibleTitle } from '../../../main/shared/titles.ts';
+import { plainFileName, suffixedFile, visibleTitle } from '../../../main/shared/titles.ts';
 import { titleOf } from './file-title.ts';
-import { keyId } from '../../../main/shared/same-key.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { messageOf, type Client } from '../../client/client.ts';
@@ -13,7 +12,7 @@ import type { Uploads } from './uploads.svelte.ts';
 import { t } from './messages.ts';
 import { encodedPart, fromHere } from '../../../main/shared/links/targets.ts';
 import { newWriteId } from '../../../main/shared/write-id.ts';
-import { freeKey } from '../../client/free-key.ts';
+import { fittingParts } from '../../client/free-key.ts';
 import { contentTypeOf } from './file-type.ts';
 import { isPicture } from './kinds.ts';
 import { retryUntilReachable } from './retry-until-reachable.ts';
@@ -60,33 +59,20 @@ export async function attachAll(
   }
 }
 
-/** The last pending upload for each wanted key. The promises never reject. */
-const pendingByKey = new Map<string, Promise<unknown>>();
-
 /**
- * Uploads a file into the note's folder under an unused key. Files with the same name are uploaded one at a time,
- * because they would otherwise pick the same key. While the member is unreachable the upload waits, since a photo may
- * exist nowhere else.
+ * Uploads a file into the note's folder. The key gets a random suffix, because a device that is apart may attach another
+ * file of that name. While the member is unreachable the upload waits, since a photo may exist nowhere else.
  * @returns Markdown: `![name](address)` for a picture, `[name](address)` for any other file.
  */
-export function attachFile(client: Client, note: KeyName, file: File): Promise<string> {
-  const wanted = { bucket: note.bucket, key: note.key.slice(0, note.key.lastIndexOf('/') + 1) + titleOf(file) };
-  const id = keyId(wanted);
-  const added = (pendingByKey.get(id) ?? Promise.resolve()).then(() => addFile(client, wanted, file));
-  pendingByKey.set(
-    id,
-    added.catch(() => undefined),
-  );
-  return added;
-}
-
-async function addFile(client: Client, wanted: KeyName, file: File): Promise<string> {
-  const folder = wanted.key.slice(0, wanted.key.lastIndexOf('/') + 1);
-  const key = await retryUntilReachable(() => freeKey(client, wanted.bucket, wanted.key));
+export async function attachFile(client: Client, note: KeyName, file: File): Promise<string> {
+  const folder = note.key.slice(0, note.key.lastIndexOf('/') + 1);
+  const key = suffixedFile(fittingParts(folder + titleOf(file)).join(''), newWriteId());
   const contentType = contentTypeOf(file);
-  const sending = { name: { bucket: wanted.bucket, key }, file, contentType, writeId: newWriteId() };
+  const sending = { name: { bucket: note.bucket, key }, file, contentType, writeId: newWriteId() };
   await retryUntilReachable(() => sendFile(client, sending));
   const name = key.slice(folder.length);
-  const words = name.replace(/\.\w+$/, '').replace(/[\\[\]]/g, '\\$&');
+  const words = plainFileName(key)
+    .replace(/\.\w+$/, '')
+    .replace(/[\\[\]]/g, '\\$&');
   return `${isPicture(contentType) ? '!' : ''}[${words}](${fromHere(encodedPart(name))})`;
 }

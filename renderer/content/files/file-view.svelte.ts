@@ -1,5 +1,6 @@
 /** The state of an open file: its preview, which reads no more than it needs, and saving or opening it externally. */
 import type { KeyName, Sibling } from '../../../main/contract/index.ts';
+import { plainFileName } from '../../../main/shared/titles.ts';
 import type { SaveOutcome, SaveOptions } from '../../ui/save-file.ts';
 import { fromBase64 } from '../../client/base64.ts';
 import { previewUrl } from '../../ui/blob-url.ts';
@@ -82,7 +83,7 @@ export class FileView {
     this.#ports = ports;
     this.#name = name;
     this.#version = version;
-    this.title = name.key.slice(name.key.lastIndexOf('/') + 1);
+    this.title = plainFileName(name.key);
     this.contentType = typeOf(version);
     this.size = sizeOf(version);
     this.preview = previewOf(this.contentType, ports.showsPdf && this.size <= WHOLE_BYTES_MAX);

@@ -87,7 +87,7 @@ test('the body of a row takes slash commands and a view', TIMEOUT, async () => {
   await (await chooser).setFiles({ name: 'lathe.svg', mimeType: 'image/svg+xml', buffer: Buffer.from(PICTURE) });
   await soon(async () => {
     const record = (await stage.member().ask('GET', pathOf('Machines', 'Lathe'))).json();
-    assert.match(record[BODY_FIELD], /^- \[ \] Oil\n+!\[.*\(view:Stock\/low\)\n+!\[.*lathe\.svg\)/);
+    assert.match(record[BODY_FIELD], /^- \[ \] Oil\n+!\[.*\(view:Stock\/low\)\n+!\[.*lathe%20~\w{12}\.svg\)/);
   });
   await page.locator('.note-view').getByText('€37.50').waitFor();
   await screenshotThemes(page, 'body-view');

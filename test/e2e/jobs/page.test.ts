@@ -75,7 +75,7 @@ test('a machine is described with a photo, and printed', TIMEOUT, async () => {
     const { name, stock, price, body, due, [BODY_FIELD]: text } = await get(path);
     assert.deepEqual([name, stock, price, body], ['Pump 2026/27', 3, 12.5, 'steel']);
     assert.match(due, /^\d{4}-\d\d-\d\d$/);
-    assert.match(text, /^## Care\n+Grease the piston\. Ask \[\[.*Velo Trade\]\]\n!\[.*pump\.png/);
+    assert.match(text, /^## Care\n+Grease the piston\. Ask \[\[.*Velo Trade\]\]\n!\[.*pump%20~\w{12}\.png/);
     assert.equal((await get('/v1/buckets/Machines/columns')).columns.at(-1).role, 'body');
   });
   await screenshotThemes(page, 'record-page');

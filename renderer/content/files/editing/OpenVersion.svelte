@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Opens one version of a file read-only in its program. A browser downloads it instead. */
   import type { KeyName, Sibling } from '../../../../main/contract/index.ts';
+  import { plainFileName } from '../../../../main/shared/titles.ts';
   import { action } from '../../../client/action.svelte.ts';
   import { messageOf } from '../../../client/client.ts';
   import { writerOf, writerShort } from '../../../client/writer.ts';
@@ -25,9 +26,10 @@
 
   const open = action(async () => {
     // Some programs refuse to open two files of one name.
-    const title = name.key
-      .slice(name.key.lastIndexOf('/') + 1)
-      .replace(/(?:\.\w+)?$/, (extension) => ` (${writerShort(writerOf(version))})${extension}`);
+    const title = plainFileName(name.key).replace(
+      /(?:\.\w+)?$/,
+      (extension) => ` (${writerShort(writerOf(version))})${extension}`,
+    );
     try {
       const file =
         (await fileAddress(app.client, name, version)) ?? (await fetchFile(app.client, name, version, typeOf(version)));

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Params } from '../../../../../main/contract/index.ts';
+import { plainFileName, shownTitle } from '../../../../../main/shared/titles.ts';
 import { CallError, type Client } from '../../../../../renderer/client/client.ts';
 import type { DroppedFile } from '../../../../../renderer/content/files/dropped-files.ts';
 import { attachAll, attachOrQueue } from '../../../../../renderer/content/files/attach.ts';
@@ -17,11 +18,7 @@ function member(refuse: (attempt: number) => Error | null) {
     const why = refuse(puts.length);
     return why === null ? Promise.resolve({}) : Promise.reject(why);
   };
-  const client = {
-    keys: () => Promise.resolve({ keys: [] }),
-    get: () => Promise.reject(new CallError('NOT_FOUND', 'nothing')),
-    put,
-  } as unknown as Client;
+  const client = { get: () => Promise.reject(new CallError('NOT_FOUND', 'nothing')), put } as unknown as Client;
   const told: string[] = [];
   const waiting = new Set<string>();
   const uploads = {
@@ -43,7 +40,7 @@ test('a photo waits for the connection and is written once', async () => {
   );
   const kept = attachOrQueue(ports, NOTE, photo('meter.jpg'));
   assert.deepEqual([...waiting], ['meter.jpg'], 'a window that ends now leaves its name');
-  assert.equal(await kept, '![meter](meter.jpg)');
+  assert.match((await kept) ?? '', /^!\[meter\]\(meter%20~[\da-f]{12}\.jpg\)$/);
   assert.equal(waiting.size, 0);
   assert.deepEqual([puts.length, new Set(puts.map(({ key, writeId }) => `${key} ${writeId}`)).size], [2, 1]);
 });
@@ -60,5 +57,16 @@ test('a field receives all dropped files in order', async () => {
   const { ports, added } = member((attempt) => (attempt === 2 ? new Error('The disk is full.') : null));
   const written: string[] = [];
   await attachAll(ports, NOTE, ['1.jpg', '2.jpg', '3.jpg'].map(photo), (markdown) => written.push(markdown) > 0);
-  assert.deepEqual([written, added.length], [['![1](1.jpg)', '![3](3.jpg)'], 1]);
+  assert.match(written.join(), /^!\[1\]\(1%20~\w+\.jpg\),!\[3\]\(3%20~\w+\.jpg\)$/);
+  assert.equal(added.length, 1);
+});
+
+test('an attachment has one suffix, which its title and file name omit', async () => {
+  const { ports, puts } = member(() => null);
+  const names = ['a.tar.gz', 'README', '.env', 'Nr. 5'];
+  await attachAll(ports, NOTE, [...names, 'a ~0123456789ab.jpg'].map(photo), () => true);
+  for (const [at, name] of [...names, 'a.jpg'].entries()) {
+    const { key } = puts[at]!;
+    assert.deepEqual([key.split('~').length, plainFileName(key), shownTitle(key)], [2, name, `house/${name}`]);
+  }
 });
