@@ -1,0 +1,58 @@
+/** Finds out from a record's history who added one of its links. */
+import { covers, type ReadSibling, withoutMarks } from '../../../p2p/index.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { exactNamesOf, titleKey } from '../../shared/links/resolve.ts';
+import { isSameKey } from '../../shared/same-key.ts';
+import { covering, dotOf } from '../moves/marks.ts';
+import type { MovePorts } from '../moves/move-log.ts';
+import { trailOf, type TrailVersion } from '../moves/trail.ts';
+import { FOLLOWED, RELINKED } from '../moves/writes.ts';
+import type { Links } from './links.ts';
+
+/**
+ * Returns the edits of `source` that added a link to a file of this name. The list is empty if the history has lost a
+ * version by another device that may have added the link.
+ */
+export async function editsAddingLink(
+  { ports, links }: { readonly ports: MovePorts; readonly links: Pick<Links, 'scan'> },
+  source: KeyName,
+  file: KeyName,
+): Promise<readonly ReadSibling[]> {
+  const trail = await trailOf(ports, source, await ports.keys.history(source));
+  const versions: readonly TrailVersion[] = [...trail.siblings, ...trail.versions];
+  const linking = new Set<TrailVersion>();
+  for (const version of versions) {
+    const { value: bytes, contentType, at = source, otherRecord } = version;
+    if (bytes === undefined || otherRecord === true) continue;
+    const scanned = await links.scan(at.bucket, [{ bytes, contentType }]);
+    const names = scanned.links.flatMap((link) => exactNamesOf(link, at));
+    if (names.some(({ key }) => titleKey(key) === titleKey(file.key))) linking.add(version);
+  }
+  const ancestorsOf = (version: TrailVersion): readonly TrailVersion[] =>
+    versions.filter((one) => isSameKey(one.at ?? source, version.at ?? source) && hasSeen(version, one));
+  const adding = [...linking].filter(
+    (one) => isEdit(one) && !latestOf(ancestorsOf(one)).some((parent) => linking.has(parent)),
+  );
+  return adding.some((one) => hasForeignGap(one, ancestorsOf(one))) ? [] : adding;
+}
+
+export function hasSeen(later: ReadSibling, earlier: ReadSibling): boolean {
+  return later.dot !== earlier.dot && covers(later.past, dotOf(earlier.dot));
+}
+
+/** The versions that no other version in the list has seen. */
+export function latestOf<Version extends ReadSibling>(versions: readonly Version[]): readonly Version[] {
+  return versions.filter((one) => !versions.some((other) => hasSeen(other, one)));
+}
+
+function isEdit({ origin, writeId }: ReadSibling): boolean {
+  return origin === undefined && !writeId.startsWith(FOLLOWED) && !writeId.startsWith(RELINKED);
+}
+
+/** Whether the version has seen a write by another actor that came after all of `ancestors`. */
+function hasForeignGap({ dot, past }: ReadSibling, ancestors: readonly ReadSibling[]): boolean {
+  const known = covering(ancestors);
+  return [...withoutMarks(past).upper].some(
+    ([actor, counter]) => actor !== dotOf(dot).actor && !covers(known, { actor, counter }),
+  );
+}

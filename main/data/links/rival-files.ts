@@ -1,0 +1,185 @@
+/**
+ * Separates *rivals*: different files that were created concurrently under one key, as releases up to 0.4 attach them.
+ * A link means the rival that its author had created. One rival keeps the key; the others are copied, and their links
+ * are rewritten. Keys and write ids are derived from the versions, so members that repeat a step make one write.
+ */
+import { createHash } from 'node:crypto';
+import { KEY_BYTES_MAX } from '../../../p2p/bounds.ts';
+import { asLastChanged, EMPTY_CONTEXT, isInternalBucket, type ReadSibling, type Store } from '../../../p2p/index.ts';
+import { isReader } from '../../base/engine/access.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { listPages, storedRows } from '../../base/engine/every-key.ts';
+import { execute } from '../../base/engine/outcomes.ts';
+import { splitExtension } from '../../base/formats/name-type.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
+import { repeat, WorkQueue } from '../../base/runtime/work-queue.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { isFile } from '../../shared/content-type.ts';
+import { isSameKey, keyId } from '../../shared/same-key.ts';
+import { suffixedFile } from '../../shared/titles.ts';
+import { arrivalsIn, covering } from '../moves/marks.ts';
+import { isFollowedIn, type MovePorts } from '../moves/move-log.ts';
+import { isLive, isSame, RELINKED, writeStep } from '../moves/writes.ts';
+import { editsAddingLink, hasSeen, latestOf } from './link-author.ts';
+import type { Links } from './links.ts';
+import { relink } from './relink.ts';
+
+interface RivalFilesInit {
+  readonly engine: Engine;
+  readonly store: Pick<Store, 'list'>;
+  readonly ports: MovePorts;
+  readonly links: Pick<Links, 'links' | 'scan' | 'planRelink'>;
+}
+
+interface Rival {
+  readonly author: string;
+  readonly createdAt: number;
+  /** The time of the first write that had seen this file and another rival, or `Infinity`. */
+  readonly mergedAt: number;
+  /** The last version before that write. */
+  readonly last: ReadSibling;
+}
+
+/** The delay before each attempt. The records that link to a file may arrive long after it. */
+const DELAYS_MS = [2_000, 5_000, 15_000, 60_000, 600_000] as const;
+const WAITING_MAX = 10_000;
+const PASS = { firstMs: 120_000, restMs: 86_400_000 };
+/** The author that "keep all" adds to a key, as in `report (Bo).pdf`. */
+const KEPT_BY = / \((?:[^/()]|\([^/()]*\))+\)(?=(?:\.[^./]*)?$)/;
+
+export function separateRivalFiles(scope: Scope, init: RivalFilesInit): void {
+  const { engine, store, ports } = init;
+  const failure = 'Attachments with the same name could not be separated; it is tried again.';
+  const isWanted = (bucket: string): boolean =>
+    !isInternalBucket(bucket) && isFollowedIn(ports, bucket) && !isReader(engine);
+  const queue = new WorkQueue<{ readonly name: KeyName; attempts: number }>(scope, {
+    idOf: ({ name }) => keyId(name),
+    delayMs: DELAYS_MS[0],
+    waitingMax: WAITING_MAX,
+    isDetached: true,
+    failure,
+    async run(task) {
+      const { bucket, key } = task.name;
+      task.attempts += 1;
+      if (task.attempts > DELAYS_MS.length || !isWanted(bucket)) return 'done';
+      const [row] = await store.list({ bucket, prefix: key, limit: 1, conflictsOnly: false, after: undefined });
+      if (row?.key !== key || !isFile(row.contentType) || !(await separate(init, task.name))) return 'done';
+      const retryMs = DELAYS_MS[task.attempts];
+      return retryMs === undefined ? 'done' : { retryMs };
+    },
+  });
+  const add = (bucket: string, key: string): void => {
+    if (isWanted(bucket)) queue.add({ name: { bucket, key }, attempts: 0 });
+  };
+  scope.onStop(
+    engine.onNotice((notice) => {
+      if (notice.kind === 'conflict' || notice.kind === 'resolved') add(notice.bucket, notice.key);
+    }),
+  );
+  repeat(scope, { ...PASS, failure }, async () => {
+    const { configured } = await execute(engine, { kind: 'buckets' }, 'buckets');
+    for (const { bucket } of configured.filter((one) => isWanted(one.bucket)))
+      for (const { key, live, contentType } of await storedRows(store, bucket, '', { liveOnly: true })) {
+        if (!isFile(contentType)) continue;
+        if (live > 1) add(bucket, key);
+        if (KEPT_BY.test(key)) add(bucket, key.replace(KEPT_BY, ''));
+      }
+  });
+}
+
+/** Returns false if the key has no rivals. */
+async function separate(init: RivalFilesInit, name: KeyName): Promise<boolean> {
+  const { ports, links } = init;
+  const { siblings, versions } = await ports.keys.history(name);
+  const rivals = siblings.every(isLive) ? rivalsIn([...siblings, ...versions.filter(isLive)]) : [];
+  const keeper = siblings.length > 1 ? rivals[0]?.last : siblings[0];
+  const leaving = rivals.filter(({ last }) => !isSame(last, keeper));
+  if (keeper === undefined || leaving.length === 0) return false;
+  const { backlinks, complete, partial = false } = await links.links(name);
+  const meant: (Rival | undefined)[] = [];
+  for (const source of backlinks) meant.push(meantBy(await editsAddingLink(init, source, name), rivals));
+  const sourcesOf = (rival: Rival): readonly KeyName[] => backlinks.filter((_, at) => meant[at] === rival);
+  if (siblings.length === 1) {
+    for (const rival of leaving)
+      if (meant.includes(rival) && (await wasKept(init, name, rival)))
+        await detach(init, name, rival, sourcesOf(rival));
+    return true;
+  }
+  // A person decides if a link could mean any of the files, or if a file is no attachment.
+  const areLinksKnown = complete && !partial && !meant.includes(undefined);
+  if (!areLinksKnown || !siblings.every((one) => rivals.some(({ last }) => last === one))) return true;
+  for (const rival of leaving) if (!(await detach(init, name, rival, sourcesOf(rival)))) return true;
+  const id = siblings.map(({ dot }) => dot).toSorted();
+  await writeStep(ports, name, keeper, { id, past: covering(siblings), prefix: RELINKED });
+  return true;
+}
+
+/** Returns the rivals, oldest first, or none unless each is a file with a single last version. */
+function rivalsIn(versions: readonly ReadSibling[]): readonly Rival[] {
+  const creations = latestOf(versions.filter((one) => isCreation(one, versions)));
+  if (creations.length < 2) return [];
+  const isMerge = (version: ReadSibling): boolean => creations.filter((one) => hasSeen(version, one)).length > 1;
+  const rivals = creations.flatMap((creation) => {
+    const later = versions.filter((one) => hasSeen(one, creation));
+    const [last, ...others] = latestOf([creation, ...later.filter((one) => !isMerge(one))]);
+    if (last === undefined || others.length > 0 || !isFile(last.contentType)) return [];
+    const { writtenBy: author, writtenAt: createdAt } = asLastChanged(creation);
+    return [{ author, createdAt, last, mergedAt: Math.min(...later.filter(isMerge).map((one) => one.writtenAt)) }];
+  });
+  if (rivals.length < creations.length) return [];
+  return rivals.toSorted((a, b) => a.createdAt - b.createdAt || (a.last.dot < b.last.dot ? -1 : 1));
+}
+
+/** A creation over a deletion has an arrival that the deleted versions lack. */
+function isCreation(version: ReadSibling, versions: readonly ReadSibling[]): boolean {
+  const earlier = versions.filter((one) => hasSeen(version, one));
+  if (earlier.length === 0) return version.isFirst === true;
+  return arrivalsIn(version.past).length > arrivalsIn(covering(earlier)).length;
+}
+
+/** The only rival whose author made all these edits while the file was under the key. */
+function meantBy(edits: readonly ReadSibling[], rivals: readonly Rival[]): Rival | undefined {
+  const fitting = rivals.filter(({ author, createdAt, mergedAt }) =>
+    edits.every(({ writtenBy, writtenAt }) => writtenBy === author && writtenAt >= createdAt && writtenAt < mergedAt),
+  );
+  return fitting.length === 1 ? fitting[0] : undefined;
+}
+
+/** Whether the rival survived the merge under another key. Otherwise a person has chosen to discard it. */
+async function wasKept({ engine, ports }: RivalFilesInit, name: KeyName, rival: Rival): Promise<boolean> {
+  const { bucket } = name;
+  const keys = [copyOf(name, rival).key];
+  for await (const { entries } of listPages(engine, { bucket, prefix: `${splitExtension(name.key)[0]} (` }))
+    keys.push(...entries.map(({ key }) => key));
+  for (const key of keys)
+    if ((await ports.keys.read({ bucket, key })).siblings.some((one) => isSame(one, rival.last))) return true;
+  return false;
+}
+
+/**
+ * Points `sources` to a copy of the rival. They cannot use the key from "keep all", because an undo deletes that key.
+ * @returns Whether the copy exists and every source links to it.
+ */
+async function detach(
+  { ports, links }: RivalFilesInit,
+  from: KeyName,
+  rival: Rival,
+  sources: readonly KeyName[],
+): Promise<boolean> {
+  const to = copyOf(from, rival);
+  if (Buffer.byteLength(to.key) > KEY_BYTES_MAX) return false;
+  const { siblings } = await ports.keys.read(to);
+  if (siblings.length === 0 && sources.length > 0)
+    await writeStep(ports, to, rival.last, { id: [rival.last.dot], past: EMPTY_CONTEXT, isCopy: true });
+  else if (!siblings.some(isLive)) return false;
+  const plan = await links.planRelink([{ from, to }]);
+  for (const source of sources) {
+    const rewrites = plan.sources.find((one) => isSameKey(one, source))?.rewrites;
+    if (rewrites === undefined || (await relink(ports, source, rewrites)) === 'skipped') return false;
+  }
+  return true;
+}
+
+function copyOf({ bucket, key }: KeyName, { last }: Rival): KeyName {
+  return { bucket, key: suffixedFile(key, createHash('sha256').update(last.dot).digest('hex')) };
+}
