@@ -3,6 +3,7 @@ import type { ColumnSpec } from '../../contract/index.ts';
 import { amountOf, decimalMarkOf } from '../fields/amounts.ts';
 import type { ColumnType } from '../fields/column-types.ts';
 import { formatValue, kindNamed, type FieldKind } from '../fields/kinds.ts';
+import { FormulaError } from '../formula/formula-error.ts';
 import type { DecimalMark } from '../merge/amounts.ts';
 import { NAME_COLUMN, valueIn, type TableRow } from './rows.ts';
 import { rowTitle } from '../columns/roles.ts';
@@ -67,8 +68,9 @@ export function columnKind(rows: readonly TableRow[], name: string): FieldKind {
   return most?.[0] ?? 'text';
 }
 
-/** The sum of the numeric cells, or `null` if there are none. */
+/** The sum of the numeric cells, or `null` if there are none or a cell has a formula's error. */
 export function sumOf(rows: readonly TableRow[], columns: readonly TableColumn[]): number | null {
+  if (columns.some(({ valueOf }) => rows.some((row) => valueOf(row) instanceof FormulaError))) return null;
   const amounts = columns
     .filter(({ isNumeric }) => isNumeric)
     .flatMap(({ valueOf, decimalMark }) => rows.flatMap((row) => amountOf(valueOf(row), decimalMark) ?? []));

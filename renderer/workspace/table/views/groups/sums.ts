@@ -1,5 +1,6 @@
 /** The sums of numeric columns. They are added as decimals, so 0.1 + 0.2 is 0.3. */
 import { amountOf } from '../../../../../main/shared/fields/amounts.ts';
+import { FormulaError } from '../../../../../main/shared/formula/formula-error.ts';
 import { t } from '../messages.ts';
 import type { Column } from '../../columns.ts';
 import type { TableRow } from '../../../../../main/shared/table/rows.ts';
@@ -15,13 +16,17 @@ export function sumText(column: Column, rows: readonly TableRow[]): string {
   return found.leftOut === 0 ? found.sum : t('sum', found);
 }
 
-/** The formatted sum, which is `''` without any number, and the number of filled cells that are not numbers. */
+/**
+ * The formatted sum, which is `''` without any number, and the number of filled cells that are not numbers. As in a
+ * spreadsheet, a formula's error replaces the sum.
+ */
 export function columnSum(column: Column, rows: readonly TableRow[]): { sum: string; leftOut: number } {
   if (!column.isNumeric) return { sum: '', leftOut: 0 };
   let leftOut = 0;
   const numbers: number[] = [];
   for (const row of rows) {
     const value = column.valueOf(row) ?? '';
+    if (value instanceof FormulaError) return { sum: value.short, leftOut: 0 };
     const amount = amountOf(value, column.decimalMark);
     if (amount !== undefined && Number.isFinite(amount)) numbers.push(amount);
     else if (value !== '') leftOut += 1;

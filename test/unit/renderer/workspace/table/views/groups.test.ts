@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import { typeOf } from '../../../../../../main/shared/fields/column-types.ts';
-import { undeclaredColumn } from '../../../../../../main/shared/table/columns.ts';
+import { FormulaError } from '../../../../../../main/shared/formula/formula-error.ts';
+import { sumOf, undeclaredColumn } from '../../../../../../main/shared/table/columns.ts';
 import { rowOf, type TableRow } from '../../../../../../main/shared/table/rows.ts';
 import {
   isGroup,
@@ -50,4 +51,12 @@ test('a sum has the format of its column, and skips values that are no numbers',
   assert.equal(sumText(plain, rowsOf([1, 'ask', 2])), 'Sum: 3, without 1 value that is not a number');
   assert.equal(sumText(plain, rowsOf(['ask'])), '');
   assert.equal(sumText({ ...plain, isNumeric: false }, rowsOf([1])), '');
+});
+
+test('cells with a failed formula have no sum', () => {
+  const error = new FormulaError('deleted-record', () => 'The record was deleted.');
+  const valueOf = ({ values }: TableRow): unknown => values['n'] ?? error;
+  const column = { ...undeclaredColumn({ name: 'n', isNumeric: true, widthPx: 100 }), valueOf };
+  assert.equal(sumText(column, rowsOf([0, null, null])), '#REF!');
+  assert.equal(sumOf(rowsOf([0, null]), [column]), null);
 });
