@@ -253,6 +253,7 @@ export class App {
       this.members = this.status.team === null ? [] : await (members ?? this.client.members({}));
       if (this.status.team !== null) void this.createdFolders.refresh();
       if (this.#areFoldersPartial) void this.#findNewFolder();
+      if ((this.conflicts?.partial ?? []).length > 0) void this.refreshConflicts();
       if (this.isPhone) this.#phoneKey.renewIfDue(Date.now());
       this.#refreshed('members');
     });

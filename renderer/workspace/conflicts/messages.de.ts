@@ -14,7 +14,7 @@ export default {
     }`,
     versionsKept: 'Alle Versionen bleiben erhalten, bis jemand entscheidet.',
     listPartial:
-      'Einige Geräte mit Einträgen des Teams sind nicht erreichbar. Es kann mehr Konflikte geben als hier aufgeführt.',
+      'Einige Einträge des Teams konnten noch nicht geprüft werden. Es kann mehr Konflikte geben als hier aufgeführt.',
     listLoading: 'Das Team wird gefragt…',
     listFailed: 'Die Konflikte konnten nicht geladen werden',
     listEmpty: 'Keine Konflikte',

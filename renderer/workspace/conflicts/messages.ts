@@ -11,7 +11,7 @@ export const t = translator('conflicts', {
    *[other] { $count } or more were changed by two people at once.
   }`,
   versionsKept: 'Every version is kept until somebody decides.',
-  listPartial: "Some devices that keep the team's records are away. More may be waiting than is listed here.",
+  listPartial: "Some of the team's records could not be checked yet. More may be waiting than is listed here.",
   listLoading: 'Asking the team…',
   listFailed: 'What is to merge is not known',
   listEmpty: 'Nothing to merge',

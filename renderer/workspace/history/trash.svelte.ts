@@ -132,7 +132,7 @@ export class Trash {
 
   /** Updates the row of a changed key. A key sorts first among all keys that have it as a prefix. */
   async #onEvent(event: ApiEvent): Promise<void> {
-    if (event.type === 'trash') return this.reload();
+    if (event.type === 'trash' || (event.type === 'members' && this.partial.length > 0)) return this.reload();
     if (!isChange(event) || event.bucket !== this.bucket) return;
     const { key } = event;
     const load = this.#load;

@@ -129,3 +129,25 @@ test('a phone makes only allowed calls and renews its key', async (context) => {
   assert.deepEqual([calls.includes('members'), calls.filter((name) => !PHONE_CALL_NAMES.includes(name))], [true, []]);
   assert.equal(renewed.mock.callCount(), 1);
 });
+
+test('a partial list of conflicts is fetched again until it is whole', async (context) => {
+  const pages = [{ conflicts: [], partial: [0, 1] }, { conflicts: [] }];
+  const { app, asked } = await openApp(context, {
+    status: () =>
+      Promise.resolve({
+        team: { teamId: 't' },
+        membership: { status: 'up' },
+        quarantine: null,
+        counts: { members: 2, alive: 2 },
+        transfers: { owed: 0 },
+        teamAccess: { own: 'admin' },
+      }),
+    members: () => Promise.resolve([]),
+    conflicts: () => Promise.resolve(pages.shift()),
+  });
+  await app.refreshConflicts();
+  for (let poll = 0; poll < 3; poll += 1) await app.refreshTeam();
+  assert.equal(app.errors.team, undefined);
+  assert.deepEqual(app.conflicts, { conflicts: [] });
+  assert.equal(asked.filter((name) => name === 'conflicts').length, 2);
+});
