@@ -69,6 +69,8 @@ export interface FolderFiles {
   readonly bucket: string;
   /** Total size of the current files. Earlier versions and values of up to 1 MiB do not count. */
   readonly bytes: number;
+  /** Total size of the newest value of every key, however small. */
+  readonly totalBytes: number;
   /** The quota; `null` if there is none. */
   readonly bytesMax: number | null;
 }

@@ -353,7 +353,7 @@ test('the window shows pending changes and unreachable devices', TIMEOUT, async 
   await page.keyboard.press('Escape');
   await page.getByTestId('history').waitFor({ state: 'detached' });
   await page.getByTestId('status-footer').click();
-  await page.getByTestId('closing-detail').filter({ hasText: 'on fewer devices than the bucket asks for' }).waitFor();
+  await page.getByTestId('closing-detail').filter({ hasText: 'on another device too' }).waitFor();
   await page.getByTestId('closing-figures').locator('summary').click();
   await page.getByTestId('closing-hint').filter({ hasText: 'Office, away' }).waitFor();
   await screenshotThemes(page, 'closing');

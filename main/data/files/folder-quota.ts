@@ -28,7 +28,7 @@ export class FolderQuota {
   }
 
   async usage(bucket: string): Promise<FolderFiles> {
-    return { bucket, bytes: await this.#bytesIn({ bucket, key: '' }), bytesMax: await this.#limitOf(bucket) };
+    return { bucket, ...(await this.#sizesIn({ bucket, key: '' })), bytesMax: await this.#limitOf(bucket) };
   }
 
   /** @param bytesMax `null` removes the quota. @throws ApiError `QUORUM_UNREACHABLE`, `STORE_READ_ONLY`. */
@@ -49,7 +49,7 @@ export class FolderQuota {
   async mustFit(name: KeyName, size: number): Promise<number> {
     const bytesMax = await this.#limitOf(name.bucket);
     if (bytesMax === null) return Infinity;
-    const room = Math.max(0, bytesMax - (await this.#bytesIn(name)));
+    const room = Math.max(0, bytesMax - (await this.#sizesIn(name)).bytes);
     if (size > room)
       throw new ApiError(
         'VALUE_TOO_LARGE',
@@ -67,13 +67,16 @@ export class FolderQuota {
     return parseOrNull(LIMIT, (await this.#parts.reachableNote(noteOf(bucket)))?.facts)?.bytesMax ?? null;
   }
 
-  /** Sums the sizes of the bucket's files, except the one under `key`. */
-  async #bytesIn({ bucket, key: but }: KeyName): Promise<number> {
-    let bytes = 0;
+  /** Sums the sizes of the bucket's values, except the one under `key`. */
+  async #sizesIn({ bucket, key: but }: KeyName): Promise<Pick<FolderFiles, 'bytes' | 'totalBytes'>> {
+    const sizes = { bytes: 0, totalBytes: 0 };
     for await (const { entries } of listPages(this.#engine, { bucket, prefix: '' }))
-      for (const { key, contentType } of entries) if (key !== but) bytes += fileFactsOf(contentType)?.size ?? 0;
-
-    return bytes;
+      for (const { contentType, size } of entries.filter(({ key }) => key !== but)) {
+        const file = fileFactsOf(contentType);
+        sizes.bytes += file?.size ?? 0;
+        sizes.totalBytes += file?.size ?? size;
+      }
+    return sizes;
   }
 }
 

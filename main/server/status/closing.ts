@@ -90,12 +90,17 @@ function phrasesOf(verdict: ClosingVerdict, facts: ClosingFacts): NonNullable<Cl
     case 'waiting':
       if (facts.access?.handingOver === true)
         return { words: t.phrase('handingOver'), detail: sentences(t.phrase('handingOverDetail'), t.phrase('keepOn')) };
-      return { words: t.phrase('tooFew'), detail: waitingDetail(facts) };
+      return { words: t.phrase(isAllCopied(facts) ? 'copied' : 'waiting'), detail: waitingDetail(facts) };
     case 'covered':
       return { words: t.phrase('safe'), detail: sentences(t.phrase('coveredDetail'), ...queuedHints(facts)) };
     case 'safe':
       return { words: t.phrase('safe'), detail: safeDetail(facts) };
   }
+}
+
+/** Whether every waiting write is known to be on at least one other device. */
+function isAllCopied(facts: ClosingFacts): boolean {
+  return facts.writes.isWhole && facts.writes.inherited === 0 && !areAllOthersJoining(facts);
 }
 
 function safeDetail({ access }: ClosingFacts): Phrase {
@@ -114,7 +119,7 @@ function unstoredDetail({ unstored }: ClosingFacts): Phrase {
 function waitingDetail(facts: ClosingFacts): Phrase {
   const { unconfirmed, isWhole, inherited } = facts.writes;
   if (unconfirmed > 0 || !isWhole)
-    return sentences(t.phrase('tooFewDetail', recordCount(unconfirmed, isWhole)), ...queuedHints(facts));
+    return sentences(t.phrase('waitingDetail', recordCount(unconfirmed, isWhole)), ...queuedHints(facts));
   if (inherited > 0) return sentences(t.phrase('inheritedHints', plainCount(inherited)), ...queuedHints(facts));
   const names = nameList(facts.joining.slice(0, NAMES_MAX));
   return sentences(t.phrase('stillJoining', { names, count: facts.joining.length }), t.phrase('keepOn'));

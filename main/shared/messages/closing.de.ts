@@ -40,11 +40,12 @@ export default {
      *[other] Dem Team fehlt der letzte Stand von { $count } Dateien.
     } Die Änderungen bleiben auf diesem Gerät.`,
     unstoredFile: '{ $path }: { $reason }',
-    tooFew: 'Auf zu wenigen Geräten',
-    tooFewDetail: `{ $amount ->
-      [one] Ohne dieses Gerät ist ein hier geänderter Eintrag auf weniger Geräten, als der Ordner verlangt.
-      [atLeast] Ohne dieses Gerät sind mindestens { $digits } hier geänderte Einträge auf weniger Geräten, als der Ordner verlangt.
-     *[other] Ohne dieses Gerät sind { $digits } hier geänderte Einträge auf weniger Geräten, als der Ordner verlangt.
+    copied: 'Auch auf anderem Gerät',
+    waiting: 'Wartet auf andere Geräte',
+    waitingDetail: `{ $amount ->
+      [one] Ein hier geänderter Eintrag ist auch auf einem anderen Gerät und muss noch weitere erreichen.
+      [atLeast] Mindestens { $digits } hier geänderte Einträge müssen noch weitere Geräte erreichen.
+     *[other] { $digits } hier geänderte Einträge sind auch auf einem anderen Gerät und müssen noch weitere erreichen.
     }`,
     stillJoining: `{ $count ->
       [one] { $names } holt noch die Daten von hier.

@@ -37,11 +37,12 @@ export const t = translator('closing', {
    *[other] The team does not have the last save of { $count } files.
   } The changes stay on this device.`,
   unstoredFile: '{ $path }: { $reason }',
-  tooFew: 'Not on enough devices',
-  tooFewDetail: `{ $amount ->
-    [one] Without this device one record changed here is on fewer devices than the bucket asks for.
-    [atLeast] Without this device { $digits } or more records changed here are on fewer devices than the bucket asks for.
-   *[other] Without this device { $digits } records changed here are on fewer devices than the bucket asks for.
+  copied: 'Also on another device',
+  waiting: 'Waiting for other devices',
+  waitingDetail: `{ $amount ->
+    [one] One record changed here is on another device too, and still has to reach more.
+    [atLeast] { $digits } or more records changed here still have to reach more devices.
+   *[other] { $digits } records changed here are on another device too, and still have to reach more.
   }`,
   stillJoining: `{ $count ->
     [one] { $names } is still fetching what is here.

@@ -35,7 +35,10 @@
 </script>
 
 <form {onsubmit} data-testid="folder-files">
-  <p>{files === null ? t('files') : t('filesSize', { size: formatSize(files.bytes) })}</p>
+  <p>
+    {files === null ? t('files') : t('filesSize', { size: formatSize(files.totalBytes) })}
+    {#if files !== null && files.bytesMax !== null}{t('filesCounted', { size: formatSize(files.bytes) })}{/if}
+  </p>
   {#if app.isAdmin}
     <label for={id}>{t('filesLimit')}</label>
     <input

@@ -272,7 +272,8 @@ export default {
     outOfRange: 'Eine ganze Zahl von { $min } bis { $max }.',
 
     files: 'Dateien',
-    filesSize: 'Seine Dateien belegen { $size }.',
+    filesSize: 'Seine Notizen und Dateien belegen { $size }.',
+    filesCounted: 'Für die Grenze zählen nur Dateien über 1 MB; sie belegen { $size }.',
     filesLimit: 'Höchstens, in MB',
     noLimit: 'unbegrenzt',
     limitFiles: 'Dateien begrenzen',

@@ -262,7 +262,8 @@ export const t = translator('settings', {
   outOfRange: 'A whole number from { $min } to { $max }.',
 
   files: 'Files',
-  filesSize: 'Its files take { $size }.',
+  filesSize: 'Its notes and files take { $size }.',
+  filesCounted: 'The limit counts only files above 1 MB, which take { $size }.',
   filesLimit: 'At most, in MB',
   noLimit: 'no limit',
   limitFiles: 'Limit its files',

@@ -87,7 +87,7 @@ export default {
      *[other] Ja, dieses Gerät kann beendet werden
     }`,
     inFlight: 'Wird gerade kopiert',
-    unconfirmed: 'Einträge auf zu wenigen anderen Geräten',
+    unconfirmed: 'Einträge, die auf weitere Geräte warten',
     localOnly: 'Einträge auf keinem anderen Gerät',
     inherited: 'Kopien von vor dem letzten Start, höchstens',
     hintsFor: `Wartet hier auf { $name } ({ $liveness ->

@@ -85,7 +85,7 @@ export const t = translator('copies', {
    *[other] Yes, this device can be closed
   }`,
   inFlight: 'Being copied now',
-  unconfirmed: 'Records on too few other devices',
+  unconfirmed: 'Records that wait for more devices',
   localOnly: 'Records on no other device',
   inherited: 'Copies from before the last start, at most',
   hintsFor: `Waiting here for { $name }, { $liveness ->

@@ -22,9 +22,9 @@ afterEach(() => useLanguage(() => ENGLISH));
 test('the receiver translates nested phrases, and the sent text stays English', () => {
   useLanguage(() => GERMAN);
   const sent = structuredClone(closingOf(FACTS));
-  assert.equal(sent.words, 'Not on enough devices');
+  assert.equal(sent.words, 'Waiting for other devices');
   assert.deepEqual(closingText(sent), {
-    words: 'Auf zu wenigen Geräten',
+    words: 'Wartet auf andere Geräte',
     detail: 'Ben und Cleo holen noch die Daten von hier. Lassen Sie dieses Gerät so lange eingeschaltet.',
   });
 });

@@ -335,7 +335,7 @@ test('an abandoned upload’s parts are deleted after a month', async () => {
 test('a folder accepts files up to its quota', async () => {
   const [folder, size] = ['/v1/buckets/bounded', BYTES.length];
   const bound = await http('PUT', `${folder}/files`, {}, Buffer.from(JSON.stringify({ bytesMax: 2 * size })));
-  assert.deepEqual(bound.json(), { bucket: 'bounded', bytes: 0, bytesMax: 2 * size });
+  assert.deepEqual(bound.json(), { bucket: 'bounded', bytes: 0, totalBytes: 0, bytesMax: 2 * size });
   const before = await storedParts();
   const send = (key: string, headers: Headers = {}, body: Uint8Array = BYTES): Promise<Answer> =>
     http('PUT', `${folder}/keys/${key}`, headers, body);
@@ -349,6 +349,7 @@ test('a folder accepts files up to its quota', async () => {
   assert.deepEqual((await http('GET', `${folder}/files`)).json(), {
     bucket: 'bounded',
     bytes: 2 * size,
+    totalBytes: 2 * size + 'small'.length,
     bytesMax: 2 * size,
   });
   assert.equal((await storedParts()).length - before.length, 2 * PARTS, 'nothing of what was refused');
