@@ -33,7 +33,7 @@ import {
 } from '../../base/formats/schemas.ts';
 import { encodeUnsaved, toTypingWindow, unsaved, windowName } from '../../base/formats/unsaved.ts';
 import { decodeValue } from '../../base/formats/values.ts';
-import { batchWithin, withoutHiddenKeys } from '../moves/hidden.ts';
+import { batchWithin, readWithin } from '../moves/hidden.ts';
 import { withoutLateEdits } from '../moves/late-edits.ts';
 import { movePortsOf, readCounted, readHistory, withMoves } from '../moves/reads.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
@@ -113,7 +113,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
       here: flag,
     }),
     phone: true,
-    scoped: withoutHiddenKeys,
+    scoped: readWithin,
     handle: (host, params) => recordApi(host).get(params),
   },
   put: { needs: 'editor', params: putParams, phone: true, handle: (host, params) => recordApi(host).put(params) },
