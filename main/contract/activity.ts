@@ -11,6 +11,8 @@ export type ActivityFact =
       readonly by: string;
       readonly writtenAt: string;
       readonly byItself?: true;
+      /** A `resolved` key has no value left. */
+      readonly deleted?: true;
       /** A rule of expiry deleted the key. `by` is only the device that applied it. */
       readonly expired?: true;
       /**

@@ -44,6 +44,7 @@ import { People, withPeople } from '../../data/people/people.ts';
 import { ALIASES } from '../../data/people/aliases.ts';
 import { Inbox } from '../../data/inbox/inbox.ts';
 import { Links } from '../../data/links/links.ts';
+import { separateRivalFiles } from '../../data/links/rival-files.ts';
 import type { Reminders } from '../../data/reminders/reminders.ts';
 import { startReminders } from '../../data/reminders/start.ts';
 import { openSearch, type Search } from '../../data/search/search.ts';
@@ -136,6 +137,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   await followLateDeletions(scope, { engine, store, moves, self });
   const links = new Links({ engine, search });
   completeLateEdits(scope, { engine, ports: moves, links, search, moves: folderMoves });
+  separateRivalFiles(scope, { engine, store, ports: moves, links });
   const jobs = new Jobs(scope, {
     dataDir,
     team: teamId,

@@ -30,6 +30,7 @@ const write = {
   by: v.string(),
   writtenAt: time,
   byItself: flag,
+  deleted: flag,
   expired: flag,
   moved: flag,
   move: v.exactOptional(

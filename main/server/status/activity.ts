@@ -186,6 +186,7 @@ export class ActivityLog {
       by,
       writtenAt: toIso(writtenAt),
       ...(byItself && { byItself }),
+      ...(notice.isDeleted && { deleted: true }),
       ...(expired && { expired }),
     }));
   }

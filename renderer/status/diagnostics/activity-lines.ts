@@ -176,7 +176,8 @@ function isLate(entry: ActivityEntry): boolean {
 function lineOf(bundle: Bundle, names: Names): Line {
   const [latest] = bundle;
   const oldest = bundle.at(-1) ?? latest;
-  const { kind, at } = latest;
+  const { at } = latest;
+  const kind = 'deleted' in latest ? 'delete' : latest.kind;
   const keys = [
     ...new Map(
       bundle.flatMap((entry): (readonly [string, KeyLink])[] => {
@@ -249,7 +250,8 @@ function eventText(entry: Exclude<ActivityEntry, Write>, names: Names): LineText
 type Write = Extract<ActivityEntry, { readonly by: string }>;
 
 function writeText(entry: Write, bundle: Bundle, names: Names): LineText {
-  const { kind, by } = entry;
+  const { by } = entry;
+  const kind = entry.deleted === true ? 'delete' : entry.kind;
   const key = visiblePlace(entry.bucket, names.titleOf?.(entry) ?? entry.key);
   if (isMerged(entry))
     return { words: t('autoMerged', { key, count: countAutoMerged(bundle) }), detail: t('autoMergedDetail') };
