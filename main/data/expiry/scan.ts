@@ -18,7 +18,9 @@ import { type Read, savedRows, type SavedRows, valueOf } from '../../base/runtim
 import { isFile } from '../../shared/content-type.ts';
 import { readSchema } from '../columns/schemas.ts';
 import type { Links } from '../links/links.ts';
+import { mergeExpired } from '../moves/expired.ts';
 import { hashOf } from '../moves/marks.ts';
+import { movePortsOf } from '../moves/reads.ts';
 import { isLive } from '../moves/writes.ts';
 import { confirmedTime, type Interval } from './confirmed-time.ts';
 import { expiredMarks, expiryOf, type Flaw, flawIn, FLAWS } from './field-time.ts';
@@ -237,6 +239,11 @@ export class Scan {
     const name = { bucket: this.#bucket, key, ...(isHere && { isHere, r: 'one' }) };
     const read = await unlessUnreachable(this.#access.read(name));
     if (read === undefined) this.counts.complete = false;
+    // A value that has overruled an expiry first gets the changes of the expired version.
+    if (read?.expiries !== undefined && this.#options.dryRun !== true) {
+      await unlessUnreachable(mergeExpired(movePortsOf(this.#ports.engine), { bucket: this.#bucket, key }));
+      return undefined;
+    }
     const [version, other] = read?.siblings ?? [];
     if (read === undefined || version === undefined || other !== undefined || !isLive(version)) return undefined;
     const change = asLastChanged(version);
