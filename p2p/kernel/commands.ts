@@ -517,6 +517,8 @@ export type Notice =
       readonly writtenAt: number;
       /** The latest sibling is an automatic merge. */
       readonly isMergedByItself?: true;
+      /** A `resolved` key has no value left. */
+      readonly isDeleted?: true;
       /** A move created or deleted the key. */
       readonly isMove?: true;
       /** A read of the key has `expiries`. */
