@@ -204,6 +204,8 @@ test('HTTP, the client and the command line agree', TIMEOUT, async (t) => {
   t.after(() => client.close());
   const asked = { where, sort: ['-Minimum, at least', 'key'], fields: ['Stock'], limit: 5 };
   assert.deepEqual(await Readable.from(client.bucket('Stock').query(asked)).toArray(), page.records);
+  const [bare] = await Readable.from(client.bucket('Stock').query({ fields: [], limit: 1 })).toArray();
+  assert.deepEqual(bare?.values, {});
   const unsorted = await Readable.from(client.bucket('Stock').query({ sort: [], limit: 2 })).toArray();
   assert.deepEqual(unsorted, (await query({ limit: '2' })).json().records);
   const { stdout } = await run(

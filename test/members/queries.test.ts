@@ -308,7 +308,7 @@ test('JSON that is stored as a file is reported', TIMEOUT, async (t) => {
   const putFile = (key: string, type: string) => {
     const manifest = manifestFor([Buffer.alloc(10)], type);
     const stored = { value: encodeManifest(manifest), contentType: storedTypeOf(manifest) };
-    return team.run(engineOf(ada).execute({ kind: 'put', bucket, key, context: undefined, ...stored }));
+    return team.run(engineOf(ada).execute({ kind: 'put', bucket, key, ...stored }));
   };
   await put(ada, { a: { n: 1 } });
   await putFile('film', 'video/mp4');
@@ -317,6 +317,8 @@ test('JSON that is stored as a file is reported', TIMEOUT, async (t) => {
   const page = await query(ada, { fields: 'onlyInLarge' });
   assert.deepEqual([keysOf(page), codesOf(page)], [['a'], ['TOO_LARGE']]);
   assert.match(page.warnings[0]?.message ?? '', /“large”/);
+  await ada.call('setViews', { bucket, views: [{ id: 'v', name: 'V', layout: 'table' }] });
+  assert.equal((await team.run(exportTable(engineOf(ada), bucket, { view: 'v' }))).leftOut, 1);
 });
 
 test('an empty list of fields returns keys without values', TIMEOUT, async (t) => {

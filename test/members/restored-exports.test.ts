@@ -2,7 +2,9 @@
 import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { Readable } from 'node:stream';
 import { test, type TestContext } from 'node:test';
+import type { ExportLine } from '../../main/exchange/backup/backup-line.ts';
 import { type ExportChoice, exportLines } from '../../main/exchange/backup/transfer-export.ts';
 import { TeamSource } from '../../main/exchange/exports/source.ts';
 import { exportTable } from '../../main/exchange/sheets/index.ts';
@@ -31,7 +33,9 @@ async function teamWithCopy(t: TestContext, others: readonly string[]) {
   await ada.crash();
   await team.separate([ada]);
   const exported = async (only: string | undefined, choice?: ExportChoice): Promise<number> => {
-    const lines = await team.run(Array.fromAsync(exportLines(engineOf(ada), only, choice)));
+    const lines: readonly ExportLine[] = await team.run(
+      Readable.from(exportLines(engineOf(ada), only, choice)).toArray(),
+    );
     return lines.filter(({ kind, text }) => kind === 'key' && text.startsWith(`{"bucket":"${bucket}"`)).length;
   };
   return { team, ada, exported };
@@ -44,7 +48,7 @@ test('a copy with a share of the keys exports all keys or fails', TIMEOUT, async
   for (const only of [bucket, undefined]) await assert.rejects(exported(only), UNREACHABLE);
   await assert.rejects(team.run(exportTable(engineOf(ada), bucket)), UNREACHABLE);
   const files = new TeamSource(ada.member.backend.activeSession, false, t.signal);
-  await assert.rejects(team.run(Array.fromAsync(files.list(bucket))), UNREACHABLE);
+  await assert.rejects(team.run(Readable.from(files.list(bucket)).toArray()), UNREACHABLE);
   for (const call of ['keys', 'rows', 'conflicts', 'queryRecords'] as const)
     assert.ok((await ada.call(call, { bucket })).partial, call);
   const onStale = t.mock.fn();

@@ -12,6 +12,7 @@ import {
   COLUMNS_BUCKET,
   COUNTS_BUCKET,
   DEFAULT_SETTINGS,
+  IDS_BUCKET,
   PARTS_BUCKET,
   type BucketSettings,
   type ExportOutcome,
@@ -19,7 +20,7 @@ import {
   type Outcome,
 } from '../../../p2p/index.ts';
 import { manifestsIn } from '../../base/formats/manifest.ts';
-import { internalBucket } from '../../base/formats/internal-buckets.ts';
+import { COMMENTS_BUCKET, internalBucket, PEOPLE_BUCKET } from '../../base/formats/internal-buckets.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { expect, unlessUnreachable } from '../../base/engine/outcomes.ts';
@@ -36,6 +37,7 @@ import {
   withField,
   withRelated,
 } from './backup-line.ts';
+import { fetchMissed } from '../../base/engine/fetch-missed.ts';
 import { LineIdentity } from './line-identity.ts';
 import { everyKey, requireCompleteListing } from '../../base/engine/every-key.ts';
 import {
@@ -93,6 +95,9 @@ export async function* exportLines(
     { names, settings, unasked: only === undefined ? partial : [], isMaybeStale },
     choice,
   );
+  // `LineIdentity` lists these buckets locally, for each record.
+  for (const bucket of only === undefined ? [] : [IDS_BUCKET, COMMENTS_BUCKET, PEOPLE_BUCKET])
+    if (settings.has(bucket)) await fetchMissed(engine, bucket);
   const lines = bucketLines(engine, { names, settings, isTeam: only === undefined }, reading);
   const ofColumns = settings.get(COLUMNS_BUCKET);
   yield* only === undefined || ofColumns === undefined ? lines : withSchema(engine, only, ofColumns, lines);
@@ -159,9 +164,7 @@ async function* bucketLines(
  * device list the ledger alone, from its index of live keys.
  */
 async function ledgerListing(engine: Engine): Promise<{ readonly withDeleted: false; readonly isHere: boolean }> {
-  const repair = await executeWithRetry(engine, { kind: 'repair', bucket: COUNTS_BUCKET });
-  const isHere = repair.kind === 'repaired' && repair.leftOut === undefined && repair.repaired === repair.differing;
-  return { withDeleted: false, isHere };
+  return { withDeleted: false, isHere: await fetchMissed(engine, COUNTS_BUCKET) };
 }
 
 /** The settings and columns of a bucket that notes have moved to during the export. */

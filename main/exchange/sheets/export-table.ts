@@ -21,6 +21,7 @@ import { readSchema } from '../../data/columns/schemas.ts';
 import { criteriaOf } from '../../data/queries/criteria.ts';
 import type { Caller } from '../../data/queries/selection.ts';
 import { TableSources, type MayRead, type RecordReader } from '../../data/queries/table-sources.ts';
+import { isJsonFile } from '../../data/queries/row-reader.ts';
 import { viewKeys } from '../../data/queries/view-keys.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { ExportColumns } from './columns/export-columns.ts';
@@ -80,7 +81,7 @@ export async function exportTable(
   const records = new PackedRows();
   const columns = new Set<string>();
   let count = 0;
-  let leftOut = 0;
+  const leftOut = new Set<string>();
   let inConflict = 0;
   let bytes = 0;
   const batched = inBatches(engine);
@@ -93,7 +94,10 @@ export async function exportTable(
     return counted.siblings.filter(({ value }) => value !== undefined);
   };
   const listing = { bucket, acceptsStale: isHereEnough, onAway: (page: ListOutcome) => away.note(page) };
-  const criteria = criteriaOf(await readSchema(engine, bucket), view === undefined ? {} : { view });
+  const criteria = criteriaOf(
+    await readSchema(engine, bucket, { withQuorum: true }),
+    view === undefined ? {} : { view },
+  );
   const { specs, fields: chosen } = criteria;
   const reader: RecordReader = {
     person: await readPersonResolver(engine),
@@ -114,6 +118,7 @@ export async function exportTable(
         const versions = (await versionsIn(name, found)).filter(({ contentType }) => isJsonType(contentType));
         const json = newestRecord(versions)?.json;
         if (json !== undefined) yield { key: name.key, json };
+        else if (view !== undefined && table === bucket && found.siblings.some(isJsonFile)) leftOut.add(name.key);
       }
       if (unreachable > 0) yield 'incomplete';
     },
@@ -126,7 +131,7 @@ export async function exportTable(
     if (siblings.length === 0) continue;
     const record = newestRecord(siblings);
     if (record === undefined) {
-      leftOut += 1;
+      leftOut.add(key);
       continue;
     }
     if (siblings.length > 1) inConflict += 1;
@@ -148,7 +153,7 @@ export async function exportTable(
       ...withHeading([KEY_COLUMN, ...headingsOf(declared.shown, [...columns])], records),
       formats: [undefined, ...(await declared.formats())],
     },
-    leftOut,
+    leftOut: leftOut.size,
     inConflict,
     ...(sources.hasLeftOut && { hasCellsLeftOut: true }),
     ...(away.isIncomplete && { isMaybeStale: true }),
