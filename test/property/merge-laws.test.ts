@@ -116,7 +116,7 @@ test('a deletion is never accepted or dropped automatically', () => {
   );
 });
 
-test('merging equal siblings is the identity', () => {
+test('merging equal siblings is the identity, and asks only about stocktakings', () => {
   fc.assert(
     fc.property(fc.option(record, { nil: undefined }), record, fc.integer({ min: 2, max: 5 }), (base, value, n) => {
       const model = mergeModel(
@@ -125,6 +125,11 @@ test('merging equal siblings is the identity', () => {
           Array.from({ length: n }, () => value),
         ),
       );
+      const before = new Map(Object.entries(base ?? value));
+      if (Object.entries(value).some(([field, now]) => typeof now === 'number' && now !== before.get(field))) {
+        assert.deepEqual([model.columns.length, isFullyAutomatic(model)], [n, false]);
+        return;
+      }
       assert.equal(model.columns.length, 1);
       assert.equal(model.columns[0]?.authors.length, n);
       assert.equal(valueOf(outcomeOf(model, {})), JSON.stringify(value));

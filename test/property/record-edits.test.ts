@@ -110,8 +110,8 @@ test('the same change to a number by two people is a conflict', () => {
     );
     assert.deepEqual(
       merged({ qty: before, log: [] }, { qty, log: [] }, { qty, log: [] }),
-      typeof qty === 'number' ? undefined : { qty, log: [] },
-      'equal versions merge, unless they are stocktakings',
+      { qty, log: [] },
+      'equal versions',
     );
   }
 });

@@ -205,7 +205,7 @@ test('after a save, n goes on to the next record', () => {
 test('versions are named after their authors, this device’s as "Yours"', () => {
   const { columns } = mergeModel(jsonReading({ n: 1 }, [{ n: 2 }, { n: 3 }, { n: 4 }]));
   assert.deepEqual(columnNames(columns, 'id-bo'), ['ada', 'Yours', 'cy']);
-  const twice = mergeModel(jsonReading({ n: 1 }, [{ n: 2 }, { n: 2 }, { n: 4 }]));
+  const twice = mergeModel(jsonReading({ n: 1 }, [{ n: 'x' }, { n: 'x' }, { n: 4 }]));
   assert.deepEqual(columnNames(twice.columns, 'id-bo'), ['Yours', 'cy']);
   assert.deepEqual(columnNames(twice.columns, ''), ['ada and 1 more', 'cy']);
 });
