@@ -67,8 +67,8 @@ export interface Engine {
   readonly partitions: number;
   /** Never rejects for an expected failure. */
   execute(command: Command): Promise<Outcome>;
-  /** Omits the product's own buckets. */
-  onNotice(handler: (notice: Notice) => void): () => void;
+  /** Omits the buckets that `isHidden` selects: by default, all with a reserved name. */
+  onNotice(handler: (notice: Notice) => void, isHidden?: (bucket: BucketName) => boolean): () => void;
   /** Reports each key that gains a sibling, in any bucket. */
   onConflict(handler: (name: { readonly bucket: BucketName; readonly key: string }) => void): () => void;
   /** Reports each key of the bucket that changes on this device. Also works for the product's own buckets. */

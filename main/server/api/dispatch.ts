@@ -51,8 +51,11 @@ export interface Dispatch {
   /** The links that `linkFile` has issued. */
   readonly links: Pick<FileLinks, 'find'>;
   readonly tokens: Pick<Backend['tokens'], 'authenticate'>;
-  /** Subscribes to all events, and returns a function that unsubscribes. While subscribed, each write encodes a context. */
-  onEvent(handler: (event: ApiEvent) => void): () => void;
+  /**
+   * Subscribes to all events, and returns a function that unsubscribes. While subscribed, each write encodes a context.
+   * `isHidden` means the same as in `Engine.onNotice`.
+   */
+  onEvent(handler: (event: ApiEvent) => void, isHidden?: (bucket: string) => boolean): () => void;
   /** Subscribes to this device entering or leaving a team. Returns a function that unsubscribes. */
   onTeam(handler: () => void): () => void;
   /** `undefined` without a team. */
@@ -116,14 +119,18 @@ export function createDispatch(backend: Backend): Dispatch {
     session: () => backend.session,
     links: backend.links,
     tokens: backend.tokens,
-    onEvent: (handler) => subscribe(backend, handler),
+    onEvent: (handler, isHidden) => subscribe(backend, handler, isHidden),
     onTeam: (handler) => backend.onEvent(({ type }) => type === 'team' && handler()),
     membership: () => backend.membership(),
   };
 }
 
 /** Features emit their events. The engine's notices are converted here, so that they cost nothing without a client. */
-function subscribe(backend: Backend, handler: (event: ApiEvent) => void): () => void {
+function subscribe(
+  backend: Backend,
+  handler: (event: ApiEvent) => void,
+  isHidden?: (bucket: string) => boolean,
+): () => void {
   let isOpen = true;
   /** The last event that waits for a token to be packed. Later ones must not overtake it. */
   let waiting: Promise<void> | undefined;
@@ -136,7 +143,7 @@ function subscribe(backend: Backend, handler: (event: ApiEvent) => void): () => 
     });
     waiting = sent;
   };
-  const listen = () => backend.engine()?.onNotice((notice) => emit(toApiEvent(notice)));
+  const listen = () => backend.engine()?.onNotice((notice) => emit(toApiEvent(notice)), isHidden);
   let stopNotices = listen();
   const stopEvents = backend.onEvent((event) => {
     if (event.type === 'team') {

@@ -173,9 +173,9 @@ async function openMembership(
     clock,
     keyOrder: new KeyOrder(),
     execute: (command) => driver.execute(command),
-    onNotice: (handler) =>
+    onNotice: (handler, isHidden = isInternalBucket) =>
       driver.onNotice((notice) => {
-        if (!('bucket' in notice) || !isInternalBucket(notice.bucket)) handler(notice);
+        if (!('bucket' in notice) || !isHidden(notice.bucket)) handler(notice);
       }),
     onConflict: (handler) =>
       driver.onNotice((notice) => {

@@ -1,5 +1,7 @@
 /** Sends server-sent events to watchers. A watcher that stops reading is disconnected. */
 import type { ServerResponse } from 'node:http';
+import { isInternalBucket } from '../../../../p2p/buckets.ts';
+import { internalBucket } from '../../../base/formats/internal-buckets.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { ApiEvent } from '../../../contract/index.ts';
 import type { Dispatch } from '../dispatch.ts';
@@ -55,7 +57,7 @@ export function createWatchers(dispatch: Dispatch): Watchers {
       response.statusCode = 200;
       response.write('retry: 1000\n: watching\n\n');
       watchers.set(response, filter);
-      stopEvents ??= dispatch.onEvent(tell);
+      stopEvents ??= dispatch.onEvent(tell, (bucket) => internalBucket(bucket) !== undefined);
       response.on('close', () => left(response));
     },
     stop() {
@@ -69,7 +71,10 @@ export function createWatchers(dispatch: Dispatch): Watchers {
 function passes(event: ApiEvent, { bucket, prefix, mayRead }: WatchFilter): boolean {
   if (!('key' in event) || event.type === 'copies' || event.type === 'merging' || event.type === 'typing') return false;
   if (mayRead?.(event.bucket) === false) return false;
-  return (bucket === undefined || event.bucket === bucket) && event.key.startsWith(prefix);
+  // A user's bucket with a reserved name has events only for the watchers that name it.
+  return (
+    (bucket === undefined ? !isInternalBucket(event.bucket) : event.bucket === bucket) && event.key.startsWith(prefix)
+  );
 }
 
 /** `JSON.stringify` emits no line breaks, so one `data` line is enough. */
