@@ -50,18 +50,27 @@ interface Expected {
     readonly file: string;
     readonly asks: readonly Exchange[];
   };
+  /** The record of a job that has ended, and the requests that undo the job. They follow `asks`. */
+  readonly job?: { readonly file: string; readonly asks: readonly Exchange[] };
 }
 
 const sha256 = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex');
 
-for (const release of ['4a5ccde', '8983cfe2', 'b48c349a'])
+for (const release of ['4a5ccde', '8983cfe2', 'b48c349a', 'd6e6b334'])
   test(`ST-129 a data folder from release ${release} opens without loss`, () => opensWithoutLoss(release));
 
 async function opensWithoutLoss(release: string): Promise<void> {
   const expected = JSON.parse(readFileSync(join(FIXTURES, `store-${release}.json`), 'utf8')) as Expected;
   const dir = await temporaryDir();
   execFileSync('tar', ['-xzf', join(FIXTURES, `store-${release}.tar.gz`), '-C', dir]);
-  const { asks = [], backup } = expected;
+  const { asks = [], backup, job } = expected;
+  if (job !== undefined) {
+    // A member forgets a job seven days after its end.
+    const record = JSON.parse(readFileSync(join(dir, job.file), 'utf8')) as object;
+    writeFileSync(join(dir, job.file), JSON.stringify({ ...record, endedAt: Date.now() }));
+  }
+  // Releases before 0.4.0 did not export origins.
+  const hasOrigins = JSON.stringify(expected.export).includes('"record":');
   if (backup !== undefined) {
     const settings = join(dir, 'member', 'backups.json');
     writeFileSync(settings, readFileSync(settings, 'utf8').replaceAll(backup.root, JSON.stringify(dir).slice(1, -1)));
@@ -74,10 +83,11 @@ async function opensWithoutLoss(release: string): Promise<void> {
       const lines = (await member.ask('GET', '/v1/export')).text.trimEnd().split('\n');
       assert.deepEqual(
         lines
-          // Those releases did not export origins.
           .map(
             (line) =>
-              JSON.parse(line, (name, value: unknown) => (name === 'record' ? undefined : value)) as { bucket: string },
+              JSON.parse(line, (name, value: unknown) => (name === 'record' && !hasOrigins ? undefined : value)) as {
+                bucket: string;
+              },
           )
           .filter(({ bucket }) => !bucket.startsWith('.ringleaf-') && !FILE_BUCKETS.has(bucket)),
         expected.export,
@@ -104,7 +114,7 @@ async function opensWithoutLoss(release: string): Promise<void> {
       // The second start reads the parts from their files.
       await soon(async () => assert.ok(partFilesOf(join(dir, 'member', 'store')).length >= 4));
       const firstWrite = asks.findIndex(({ method }) => method !== 'GET');
-      await assertAnswers(member, start === 0 ? asks.slice(0, firstWrite) : asks);
+      await assertAnswers(member, start === 0 ? asks.slice(0, firstWrite) : [...asks, ...(job?.asks ?? [])]);
     } finally {
       await member.stop();
     }

@@ -1,8 +1,8 @@
-/** Updates a team of release b48c349a one member at a time, while every member is given writes. */
+/** Updates a team of an earlier release one member at a time, while every member is given writes. */
 import assert from 'node:assert/strict';
 import { randomBytes, randomUUID } from 'node:crypto';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { test, type TestContext } from 'node:test';
 import type { ReadResult } from '../../main/contract/index.ts';
 import { TIMEOUT } from '../patience.ts';
 import { provideRelease } from '../provide/release.ts';
@@ -70,9 +70,12 @@ function itemsOf(answer: Answer): readonly string[] {
   return [...new Set(siblings.flatMap(({ value }) => value?.split(' ') ?? []))].toSorted();
 }
 
-test('a rolling upgrade from b48c349a under writes loses nothing', TIMEOUT, async (t) => {
+for (const release of ['b48c349a', 'd6e6b334'])
+  test(`a rolling upgrade from ${release} under writes loses nothing`, TIMEOUT, (t) => upgradeFrom(t, release));
+
+async function upgradeFrom(t: TestContext, release: string): Promise<void> {
   const dir = await temporaryDir();
-  const released = join(await provideRelease('b48c349a'), 'main/ringleaf.js');
+  const released = join(await provideRelease(release), 'main/ringleaf.js');
   const writers = (await startTeam(dir, 3, 'Test', () => [], released)).map((member) => new Writer(member));
   const members = (): RunningMember[] => writers.map(({ member }) => member);
   t.after(async () => {
@@ -99,7 +102,8 @@ test('a rolling upgrade from b48c349a under writes loses nothing', TIMEOUT, asyn
     await allSeeAll(members());
     await allHaveWritten();
   }
-  // A title needs level 2, which changes how origins, contexts and parts are written.
+  // A title needs level 2, which changes how origins, contexts and parts are written. A team of 0.4 has
+  // reached that level with its first file.
   await soon(async () => {
     const titled = await first.member.ask('PUT', '/v1/buckets/stock/title', { body: '{"title":"Stock"}' });
     assert.equal(titled.status, 200, titled.text);
@@ -118,4 +122,4 @@ test('a rolling upgrade from b48c349a under writes loses nothing', TIMEOUT, asyn
     await soon(async () => assert.equal((await member.ask('GET', BELLS)).json().count, items.length));
   }
   t.diagnostic(`${3 * items.length} acknowledged writes`);
-});
+}
