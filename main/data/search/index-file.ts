@@ -33,7 +33,7 @@ import { TEXT_TABLE, TextTable } from './text-table.ts';
 import { Vocabulary, VOCABULARY_TABLES } from './vocabulary.ts';
 
 /** Increase this when the tables, the tokenization or the scanning of notes change. */
-const VERSION = 16;
+const VERSION = 17;
 /** The suffix of a marker file written after an error. It triggers an integrity check at the next opening. */
 const DOUBTED = '-doubted';
 /** A transaction is committed after this many keys at the latest. */

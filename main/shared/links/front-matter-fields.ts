@@ -1,5 +1,6 @@
 /** Reads the fields of a note's front matter as YAML. Nothing is written back, so the note keeps its bytes. */
 import { type Document, isAlias, isMap, isNode, isScalar, isSeq, parseDocument } from 'yaml';
+import { FRONT_MATTER_CHARS_MAX } from './front-matter.ts';
 
 export interface FrontMatterField {
   readonly name: string;
@@ -22,15 +23,13 @@ export interface FrontMatterItem {
 
 /** A field with its indented lines, list items and comments. */
 const FIELD_LINES = /^[^\s#-].*(?:\n(?![^\s#-]).*)*/gm;
-/** Bounds the time that one note takes to index. */
-const YAML_CHARS_MAX = 100_000;
 
 /**
  * @param frontMatter Includes the two `---` lines. If it is not valid YAML, each field is parsed alone, so that one
  * mistake does not hide the other fields.
  */
 export function frontMatterFields(frontMatter: string): readonly FrontMatterField[] {
-  const yaml = frontMatter.slice(0, Math.min(frontMatter.lastIndexOf('---'), YAML_CHARS_MAX));
+  const yaml = frontMatter.slice(0, Math.min(frontMatter.lastIndexOf('---'), FRONT_MATTER_CHARS_MAX));
   const whole = parse(yaml);
   if (whole.errors.length === 0) return fieldsOf(whole, 0);
   return [...yaml.matchAll(FIELD_LINES)].flatMap(({ 0: lines, index }) => fieldsOf(parse(lines), index).slice(0, 1));

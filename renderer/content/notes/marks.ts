@@ -13,7 +13,7 @@ import { calloutOf, type Callout } from './callouts.ts';
 import { lineSyntaxOf, type LeadPart, type LineSyntax } from './line-syntax.ts';
 import type { DrawParts } from './draw.ts';
 import { linkOf, pictureOf } from '../../../main/shared/links/link-at.ts';
-import { frontMatterEnd } from '../../../main/shared/links/front-matter.ts';
+import { FRONT_MATTER_CHARS_MAX, frontMatterEnd } from '../../../main/shared/links/front-matter.ts';
 import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
 import { t } from './messages.ts';
 import { altOf, isLineBreak } from './pieces.ts';
@@ -26,7 +26,6 @@ const MARK = Decoration.mark({ class: 'note-mark' });
 const BULLET = new TextWidget('•', 'note-bullet');
 const FOOTNOTE = Decoration.mark({ class: 'note-footnote' });
 const DEPTH_MAX = 6;
-const FRONT_CHARS_MAX = 10_000;
 
 const SPANS: Readonly<Record<string, Decoration>> = {
   Emphasis: Decoration.mark({ class: 'note-em' }),
@@ -54,7 +53,7 @@ export function pageDecorations(shown: Shown): DecorationSet {
   const { state } = shown;
   const first = state.doc.lineAt(shown.from).number;
   const last = state.doc.lineAt(shown.to).number;
-  const page = new Page(shown, frontMatterEnd(state.sliceDoc(0, FRONT_CHARS_MAX)));
+  const page = new Page(shown, frontMatterEnd(state.sliceDoc(0, FRONT_MATTER_CHARS_MAX)));
   for (let number = first; number <= last; number += 1) page.drawLine(number);
   syntaxTree(state).iterate({ from: shown.from, to: shown.to, enter: (node) => page.drawSpan(node) });
   return Decoration.set(page.drawn, true);
