@@ -557,6 +557,7 @@ With --from, no member and no key is needed, as where a passphrase is forgotten 
       'code-page',
       'respelled',
       'amounts',
+      'keep-text',
       'prefix',
       'fallback',
       'undo',

@@ -58,6 +58,7 @@ export async function importFiles(call: Invocation, path: string, bucket: string
     dryRun,
     codePage: codePage === undefined ? undefined : Number(codePage),
     fallback: call.has('fallback'),
+    ...(call.has('bring-back') && { bringBack: true }),
   });
   const { details: ended } = await followJob<'import'>(call, id, () => call.api.stopFileImport({ id }));
   if (dryRun && ended.state !== 'stopped') await call.api.stopFileImport({ id: ended.id });
@@ -80,7 +81,9 @@ export function printReport(call: Invocation, report: FileImportReport): ExitCod
     const lines = [
       ...report.tables.map((bucket) => `the bucket ${show(bucket)} has a table`),
       ...(report.otherBuckets ?? []).map((bucket) => `keys also go into the bucket ${show(bucket)}`),
-      ...(superseded > 0 ? [`${superseded} of the unchanged keys were edited since, and keep their edits`] : []),
+      ...(superseded > 0
+        ? [`${superseded} of the unchanged keys were edited since, and keep their edits (--bring-back overwrites them)`]
+        : []),
       ...leftOut.files.map(
         ({ name, reason }) =>
           `${reason === 'text' || reason === 'format' ? 'not converted' : 'left out'}: ${show(name)} (${REASONS[reason]})`,

@@ -59,11 +59,10 @@ export const OPTIONS = {
   run: { help: 'delete the keys that are due now' },
   'trust-write-times': { help: "with --run: measure ages by the writers' clocks" },
   'dry-run': { help: 'say what would be written, and write nothing' },
-  'bring-back': {
-    help: 'also write back what was changed or deleted since the backup, or since the last import of a spreadsheet',
-  },
+  'bring-back': { help: 'also write back what was changed or deleted since the backup, the export or the last import' },
   salvage: { help: 'restore the intact part of a damaged daily backup, and name what is lost' },
   amounts: { help: 'read a new column of amounts such as 1.249,50 € as money, not as text' },
+  'keep-text': { help: 'read a column with cells such as 1.0 as text, not as numbers' },
   respelled: { help: 'a row called 7 is about the record 007, as spreadsheets write such names' },
   reachable: { help: 'export what can be read now, also while few devices are there' },
   all: { help: 'jobs of every kind' },

@@ -230,6 +230,7 @@ async function importSheet(call: Invocation, body: Readable, bucket: string): Pr
     dryRun: call.dryRun,
     respelled: call.has('respelled'),
     amounts: call.has('amounts'),
+    keepText: call.has('keep-text'),
     ...(call.has('bring-back') && { bringBack: true }),
     prefix: call.option('prefix'),
     fallback: call.has('fallback'),

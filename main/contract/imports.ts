@@ -22,6 +22,8 @@ export interface FileImportCalls {
     readonly paths: readonly string[];
     readonly dryRun?: boolean;
     readonly fallback?: boolean;
+    /** Also writes the files that are older than an edit. */
+    readonly bringBack?: boolean;
     /** See `LegacyNames`. */
     readonly codePage?: number;
   }) => FileImport;
@@ -42,6 +44,8 @@ export interface FileImportCalls {
     readonly prefix?: string;
     /** See `LegacyNames`. */
     readonly codePage?: number;
+    /** Also writes the files that are older than an edit. */
+    readonly bringBack?: boolean;
   }) => FileImport;
   /** Starts writing, or continues a stopped import. It goes on without its client, and after a restart. */
   runFileImport: (params: { readonly id: string }) => FileImport;
@@ -70,6 +74,8 @@ export interface FileImport {
   readonly id: string;
   readonly bucket: string;
   readonly prefix: string;
+  /** Files that are older than an edit are written too. */
+  readonly bringBack?: boolean;
   /** Absent until the files are recognized. */
   readonly app?: ImportApp;
   readonly state: FileImportState;

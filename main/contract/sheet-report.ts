@@ -28,6 +28,8 @@ export interface SheetWarning extends RowMessage<
   | 'LINK_NOT_FOUND'
   | 'NOT_A_NUMBER'
   | 'COUNT_KEPT'
+  | 'EDIT_KEPT'
+  | 'READ_AS_NUMBER'
   | 'LEFT_AS_TEXT'
   | 'AMBIGUOUS_NUMBER'
   | 'KEY_COLUMN'

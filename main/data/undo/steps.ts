@@ -4,7 +4,7 @@
  * written before the crash; repeating them would overwrite what others have written since.
  */
 import * as v from 'valibot';
-import type { ReadOutcome, WriteOutcome } from '../../../p2p/index.ts';
+import type { CausalContext, ReadOutcome, WriteOutcome } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
@@ -22,6 +22,8 @@ export interface SteppedJob {
 
 export interface StepWrite extends KeyName, Version {
   readonly writeId?: string;
+  /** Marks that the write adds to its context. */
+  readonly past?: CausalContext;
   /** Goes into the write's journal entry. */
   readonly notes?: Partial<Pick<WriteEntry, 'fields' | 'merge' | 'before'>>;
   /** The key's versions, and the context that the write replaces. */

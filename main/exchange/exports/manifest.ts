@@ -1,6 +1,5 @@
 /**
- * The manifest of an export holds what file names cannot. It lists only the files that an import of plain files would
- * get wrong. docs/reference/exports.md describes the format.
+ * The manifest of an export holds what file names cannot. docs/reference/exports.md describes the format.
  */
 import * as v from 'valibot';
 import * as valid from '../../data/columns/validation.ts';
@@ -53,6 +52,8 @@ const fileSchema = v.object({
   ),
   /** The SHA-256 of a derived file or of a note that may have links. It shows whether the file was edited. */
   hash: optional(v.string()),
+  /** The dot of the exported version, and the hash of its value as in a base. */
+  exported: optional(v.object({ dot: v.string(), hash: v.string() })),
   /** The rewritten links in order: the offset in UTF-16 code units, the text in the file, and the text in the value. */
   links: optional(v.array(v.tuple([integer(0), v.string(), v.string()]))),
 });

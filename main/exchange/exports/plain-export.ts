@@ -16,6 +16,7 @@ import { parseJson } from '../../base/formats/parse.ts';
 import type { ZipFile } from '../../base/formats/zip-writer.ts';
 import { itemsIn, type ChecklistItem } from '../../data/records/summaries.ts';
 import { essenceOf, languageOf } from '../../shared/content-type.ts';
+import { beginFileHash, endFileHash } from '../import-bases/field-hashes.ts';
 import { inChunks } from '../sheets/chunks.ts';
 import { Layout, type PlacedBucket, type PlacedKey } from './layout.ts';
 import { impliedType, MANIFEST_NAME, manifestLines, mayBeMistaken, type ManifestFile } from './manifest.ts';
@@ -222,15 +223,25 @@ export class PlainExport {
         ...(at > 0 ? { role: 'copy' as const } : ids && { ids }),
         ...(relinked !== undefined && relinked.links.length > 0 && { links: relinked.links }),
       };
-      const hasFacts = Object.keys(facts).length > 0;
-      this.#needsManifest ||= hasFacts;
-      if (hasFacts || relinked !== undefined)
-        this.#listed.push({ path, ...facts, ...(relinked && { hash: hashOfBytes(relinked.bytes) }) });
-      yield { path, modifiedMs: writtenAt, content: relinked?.bytes ?? stored };
+      this.#needsManifest ||= Object.keys(facts).length > 0 || version.needsManifest === true;
+      const entry = { path, ...facts, ...(relinked && { hash: hashOfBytes(relinked.bytes) }) };
+      const content = this.#list(entry, version, stored);
+      yield { path, modifiedMs: writtenAt, content: relinked?.bytes ?? content };
       isExported = true;
     }
     if (isExported) this.#counts.keys += 1;
     if (all.length > 1) this.#counts.inConflict += 1;
+  }
+
+  /** Adds a version to the manifest, and returns its content. A stream is added when it ends. */
+  #list(entry: ManifestFile, { dot, contentType }: Version, content: Content): Content {
+    const hash = beginFileHash(contentType);
+    const add = (): void =>
+      void this.#listed.push({ ...entry, ...(dot !== undefined && { exported: { dot, hash: endFileHash(hash) } }) });
+    if (!(content instanceof Uint8Array)) return withEnd(hashed(content, hash), add);
+    hash.update(content);
+    add();
+    return content;
   }
 
   /** Returns `undefined` unless the content is a note that may have links. */
@@ -253,6 +264,11 @@ export class PlainExport {
     yield* hashed(chunks, hash);
     this.#listed.push({ path, role: 'derived', hash: hash.digest('base64url') });
   }
+}
+
+async function* withEnd(chunks: AsyncIterable<Uint8Array>, onEnd: () => void): AsyncGenerator<Uint8Array, void> {
+  yield* chunks;
+  onEnd();
 }
 
 function isNote({ contentType }: ListedKey): boolean {

@@ -13,6 +13,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { pagesOf, requireCompleteListing } from '../../base/engine/every-key.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
+import { IMPORTED } from '../../base/engine/write-times.ts';
 import type { Files } from '../../data/files/files.ts';
 import { decodeManifest, fileFactsOf, type Manifest } from '../../base/formats/manifest.ts';
 import { everyId } from '../../data/ids/ids.ts';
@@ -34,6 +35,9 @@ export interface ListedKey {
 }
 
 export interface Version {
+  readonly dot?: string;
+  /** The bucket merges automatically, and no import has a base for this version. */
+  readonly needsManifest?: boolean;
   readonly contentType: string;
   readonly writtenAt: number;
   readonly size: number;
@@ -174,16 +178,19 @@ export class TeamSource implements ExportSource {
   async #versionsIn(name: KeyName, found: ReadOutcome): Promise<readonly Version[]> {
     this.#away.note(found);
     const { siblings } = await withCounts(this.#batched, name, found);
+    const isMerged = this.#batched.bucketSettings(name.bucket).merging === 'auto';
+    const needsManifest = isMerged && siblings.some(({ writeId }) => !writeId.startsWith(IMPORTED));
     return siblings
       .map(asLastChanged)
       .toSorted((a, b) => b.writtenAt - a.writtenAt)
-      .flatMap(({ value, contentType, writtenAt }): readonly Version[] => {
+      .flatMap(({ value, contentType, writtenAt, dot }): readonly Version[] => {
         if (value === undefined) return [];
+        const facts = { dot, writtenAt, needsManifest };
         const file = decodeManifest(value, contentType);
         if (file === undefined)
-          return [{ contentType, writtenAt, size: value.length, open: () => Promise.resolve(value) }];
+          return [{ ...facts, contentType, size: value.length, open: () => Promise.resolve(value) }];
         const open = () => this.#orOffline(this.#open(file));
-        return [{ contentType: file.contentType, writtenAt, size: file.size, open }];
+        return [{ ...facts, contentType: file.contentType, size: file.size, open }];
       });
   }
 

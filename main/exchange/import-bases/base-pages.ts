@@ -1,7 +1,7 @@
 /**
  * Stores the bases of imports in `.ringleaf-imports`, one page for each group of keys:
  *
- *     BUCKET-HASH/SOURCE/JOB/PAGE-HASH    {version: 1, bucket, rank, at, bases}
+ *     BUCKET-HASH/SOURCE/JOB/PAGE-HASH    {version: 1, bucket, rank, at, revives?, bases}
  *     moves/ID                            a copy of a folder's move (`folder-moves/entries.ts`), for backups
  *
  * A key's base is the one in the page with the highest rank. A page is written once and then only loses bases, so
@@ -41,6 +41,8 @@ const PAGE = v.object({
   rank: v.number(),
   /** The importer's wall time in ms. */
   at: v.number(),
+  /** Absent if release 0.4 wrote the page: see `returned-rows.ts`. */
+  revives: v.exactOptional(v.literal(true)),
   bases: v.array(BASE),
 });
 
@@ -74,6 +76,12 @@ export class BasePages {
     return pages.toSorted(({ value: a }, { value: b }) => a.rank - b.rank || a.at - b.at);
   }
 
+  /** The pages of all spreadsheets, oldest first. */
+  async ofSheets(): Promise<readonly Page[]> {
+    const pages = this.exist ? await readAll(this.#engine, IMPORTS_BUCKET, PAGE, { part: 'sheet/' }) : [];
+    return pages.toSorted(({ value: a }, { value: b }) => a.at - b.at);
+  }
+
   async ofJob(job: string): Promise<readonly Page[]> {
     return this.exist ? readAll(this.#engine, IMPORTS_BUCKET, PAGE, { part: `/${job}/` }) : [];
   }
@@ -83,7 +91,7 @@ export class BasePages {
     all: readonly Base[],
   ): Promise<void> {
     await setUp(this.#engine, IMPORTS_BUCKET);
-    const facts = { version: FORMAT, bucket, rank, at: this.#engine.clock.wallMs() } as const;
+    const facts = { version: FORMAT, bucket, rank, at: this.#engine.clock.wallMs(), revives: true } as const;
     const bases: Base[] = [];
     let bytes = 0;
     for (const base of all) {

@@ -1,5 +1,6 @@
-/** The hashes of a record's fields in a base. Each field is the hash of its name and of its value, and a space ends it. */
-import { createHash } from 'node:crypto';
+/** The hashes of files and fields in a base. Each field is the hash of its name and of its value, and a space ends it. */
+import { createHash, type Hash } from 'node:crypto';
+import { essenceOf } from '../../base/formats/charset.ts';
 
 /** Hashes of values, by the hash of their field's name. */
 export type FieldHashes = ReadonlyMap<string, string>;
@@ -8,6 +9,17 @@ export type FieldHashes = ReadonlyMap<string, string>;
 const HASH_CHARS = 6;
 /** The columns of the widest spreadsheet. Further fields have no base. */
 const FIELDS_MAX = 16_384;
+/** 96 bits. */
+const FILE_HASH_CHARS = 16;
+
+/** Add the file's bytes to the result, and pass it to `endFileHash`. */
+export function beginFileHash(contentType: string): Hash {
+  return createHash('sha256').update(`${essenceOf(contentType)}\n`);
+}
+
+export function endFileHash(hash: Hash): string {
+  return hash.digest('base64url').slice(0, FILE_HASH_CHARS);
+}
 
 export function fieldHash(text: string): string {
   return createHash('sha256').update(text).digest('base64url').slice(0, HASH_CHARS);

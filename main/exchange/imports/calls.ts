@@ -56,7 +56,14 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
   },
   startFileImport: {
     needs: 'editor',
-    params: v.strictObject({ ...target, paths, dryRun: flag, fallback: flag, codePage: optional(codePage) }),
+    params: v.strictObject({
+      ...target,
+      paths,
+      dryRun: flag,
+      fallback: flag,
+      bringBack: flag,
+      codePage: optional(codePage),
+    }),
     http: {
       method: 'POST',
       path: '/v1/imports',
@@ -88,6 +95,7 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
       bucket: optional(bucket),
       prefix: optional(prefix),
       codePage: optional(codePage),
+      bringBack: flag,
     }),
     handle: (host, { id, ...chosen }) => start(host, id, (job) => job.preview(chosen)),
   },

@@ -98,14 +98,21 @@ export class ImportJob {
     bucket = this.info.bucket,
     prefix = this.info.prefix,
     codePage = this.#codePage,
-  }: Partial<Pick<FileImport, 'bucket' | 'prefix'>> & Pick<ImportSource, 'codePage'> = {}): void {
+    bringBack,
+  }: Partial<Pick<FileImport, 'bucket' | 'prefix' | 'bringBack'>> & Pick<ImportSource, 'codePage'> = {}): void {
     this.#expect(['open', 'preview']);
     this.#codePage = codePage;
     this.job.preview(async () => {
       await this.#read();
       await this.runPlan(true);
     });
-    this.job.report({ bucket, prefix: asFolder(prefix), total: 0, ...NO_TALLY });
+    this.job.report({
+      bucket,
+      prefix: asFolder(prefix),
+      total: 0,
+      ...NO_TALLY,
+      ...(bringBack !== undefined && { bringBack }),
+    });
   }
 
   /** An import that was not previewed is read first. */
@@ -145,6 +152,7 @@ export class ImportJob {
       makesFolders: state.makesFolders,
       keepsExisting: state.isCopy === true,
       isExport: state.app === 'ringleaf',
+      bringBack: state.bringBack === true,
     });
   }
 

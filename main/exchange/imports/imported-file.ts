@@ -1,17 +1,21 @@
 /** Compares an imported file with stored versions and with its base. */
-import { createHash } from 'node:crypto';
-import { essenceOf, isJsonType } from '../../base/formats/charset.ts';
+import { isJsonType } from '../../base/formats/charset.ts';
 import { hashOfBytes } from '../../base/formats/content-hash.ts';
 import { recordOf } from '../../data/records/patch.ts';
 import type { Version } from '../../data/undo/journal.ts';
 import { withField } from '../../shared/fields/record.ts';
 import type { Hashes } from '../import-bases/bases.ts';
-import { decodeFields, encodeFields, fieldHash, type FieldHashes } from '../import-bases/field-hashes.ts';
+import {
+  beginFileHash,
+  decodeFields,
+  encodeFields,
+  endFileHash,
+  fieldHash,
+  type FieldHashes,
+} from '../import-bases/field-hashes.ts';
 import type { ValueStep } from './plan.ts';
 import { isSameContent } from './same-content.ts';
 
-/** 96 bits. */
-const HASH_CHARS = 16;
 /** Bounds the base of a key whose exports have ever new siblings. */
 const SIBLINGS_MAX = 1_000;
 
@@ -74,9 +78,9 @@ export class ImportedFile {
   }
 
   async #digest(): Promise<string> {
-    const hash = createHash('sha256').update(`${essenceOf(this.step.contentType)}\n`);
+    const hash = beginFileHash(this.step.contentType);
     for await (const chunk of this.bytes === undefined ? this.#chunks() : [this.bytes]) hash.update(chunk);
-    return hash.digest('base64url').slice(0, HASH_CHARS);
+    return endFileHash(hash);
   }
 
   #record(): ReturnType<typeof recordOf> {

@@ -8,7 +8,7 @@ import { undoImport } from '../import-bases/bases.ts';
 import { asFolder, ImportJob, type ImportSource } from './import-job.ts';
 import type { ImportTeam } from './ports.ts';
 import { EARLIER_RECORD, IMPORT_STATE, type ImportState } from './record.ts';
-import { writeIdOf } from './run.ts';
+import { UNDO, writeIdOf } from './run.ts';
 import { NO_TALLY } from './tally.ts';
 
 export interface NewImport extends ImportSource {
@@ -18,6 +18,7 @@ export interface NewImport extends ImportSource {
   readonly fallback?: boolean;
   /** Gives new buckets the settings of a folder that was made in a window. */
   readonly makesFolders?: boolean;
+  readonly bringBack?: boolean;
 }
 
 export interface Imports {
@@ -57,15 +58,19 @@ export async function startImports(jobs: Jobs, team: ImportTeam): Promise<Import
     run: (job) => importOf(job).runPlan(false),
     undo(job) {
       const { fallback, keeps = [] } = job.state;
-      return undoImport(team, job, { fallback: fallback || job.isResumed, keeps, writeId: writeIdOf(job.id, 'undo') });
+      return undoImport(team, job, { fallback: fallback || job.isResumed, keeps, writeId: writeIdOf(job.id, UNDO) });
     },
   });
   return {
-    create({ bucket, prefix = '', paths, items, codePage, fallback = false, makesFolders = false }) {
+    create({ bucket, prefix = '', paths, items, codePage, fallback = false, makesFolders = false, bringBack }) {
       const counts = { notes: 0, records: 0, pictures: 0, files: 0, bytes: 0 };
       const found = { total: 0, counts, tables: [], leftOut: [], leftOutCounts: {} };
       const state = { bucket, prefix: asFolder(prefix), ...found, ...NO_TALLY, fallback, makesFolders };
-      return importOf(runner.create({ ...state, ...(items && { isCopy: true }) }), { paths, items, codePage });
+      return importOf(runner.create({ ...state, ...(bringBack && { bringBack }), ...(items && { isCopy: true }) }), {
+        paths,
+        items,
+        codePage,
+      });
     },
     get: (id) => importOf(runner.get(id)),
     find(id) {

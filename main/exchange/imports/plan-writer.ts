@@ -149,6 +149,7 @@ export class PlanWriter {
       ...(isSibling && { isSibling }),
       ...this.#pastOf(item, file, name),
       ...(item.ids && { ids: item.ids }),
+      ...(item.exported && { exported: item.exported }),
     });
   }
 

@@ -14,7 +14,7 @@ import { stateOf } from '../../base/disk/local-file.ts';
 import { GROUP_KEYS } from '../../base/engine/groups.ts';
 import { t } from '../../shared/messages/imports.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
-import type { TableItem } from './reader.ts';
+import type { ExportedVersion, TableItem } from './reader.ts';
 
 export type Step = ValueStep | TableStep;
 
@@ -32,6 +32,7 @@ export interface ValueStep extends KeyName {
   /** The hash of `ValueItem.formerContent`. */
   readonly formerHash?: string;
   readonly ids?: readonly string[];
+  readonly exported?: ExportedVersion;
   readonly content: { readonly offset: number } | { readonly path: string; readonly stamp: string };
 }
 

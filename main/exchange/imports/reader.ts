@@ -1,5 +1,5 @@
 /** The interface between an import and the readers of its formats. Readers run in a worker and never see the store. */
-import type { ColumnSpec, ImportApp, LeftOutReason, SavedView } from '../../contract/index.ts';
+import type { ColumnSpec, ImportApp, KeyName, LeftOutReason, SavedView } from '../../contract/index.ts';
 
 export interface SourceFile {
   /** Relative, in NFC, with `/` between segments, and without `.` or `..`. */
@@ -55,6 +55,13 @@ export interface ValueItem {
   readonly isSibling?: true;
   /** Permanent ids that the key had in another team. */
   readonly ids?: readonly string[];
+  readonly exported?: ExportedVersion;
+}
+
+/** The version that an export of Ringleaf wrote to a file, which may have been edited since. */
+export interface ExportedVersion extends KeyName {
+  readonly dot: string;
+  readonly hash: string;
 }
 
 /** Declares columns. Those that the bucket has already are kept. The rows follow as JSON values. */

@@ -24,6 +24,8 @@ import { keepingFiles } from '../../data/files/keeping-files.ts';
 import type { EncodedManifest } from '../../data/files/uploads.ts';
 import { initializeTitle, readTitle } from '../../data/folders/titles.ts';
 import { Ids } from '../../data/ids/ids.ts';
+import type { MovePorts } from '../../data/moves/move-log.ts';
+import { movePortsOf } from '../../data/moves/reads.ts';
 import { isLive } from '../../data/moves/writes.ts';
 import { beginBucket } from '../../data/folders/everywhere.ts';
 import { dotsOf, entryOf, type JournalEntry, type UndoJournal, type WriteEntry } from '../../data/undo/journal.ts';
@@ -32,6 +34,7 @@ import { refuseLater } from '../../data/undo/steps.ts';
 import { t } from '../../shared/messages/imports.ts';
 import { t as teams } from '../../shared/messages/teams.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
+import { descendsFrom, historyAcrossMoves } from '../import-bases/ancestry.ts';
 import type { Base } from '../import-bases/base-pages.ts';
 import { ImportBases, type Sighting } from '../import-bases/bases.ts';
 import { ImportedFile } from './imported-file.ts';
@@ -57,6 +60,8 @@ interface RunOptions {
   readonly keepsExisting?: boolean;
   /** The files are an export of Ringleaf. */
   readonly isExport?: boolean;
+  /** Also writes the files that are older than an edit. */
+  readonly bringBack?: boolean;
 }
 
 /** The key that a file is imported to. */
@@ -78,6 +83,9 @@ interface Write {
 const COPIES = 4;
 const NEVER_WRITTEN: Pick<ReadOutcome, 'context' | 'siblings'> = { context: '', siblings: [] };
 
+/** Stands for the hash in the write id of an undo. */
+export const UNDO = 'undo';
+
 /** Repeating a write whose answer was lost adds no version. */
 export function writeIdOf(importId: string, hash: string): string {
   return `${IMPORTED}${importId}-${hash.slice(0, 16)}`;
@@ -88,6 +96,11 @@ function isImported({ writeId }: ReadSibling): boolean {
   return writeId.startsWith(IMPORTED);
 }
 
+/** The undo of an import restores the edit that the import had replaced. */
+function isEdit(version: ReadSibling): boolean {
+  return !isImported(version) || version.writeId.includes(`-${UNDO}`);
+}
+
 /** Continues where the journal ends. @throws the signal's reason, or an ApiError that concerns all keys. */
 export function runPlan(options: RunOptions): Promise<void> {
   return new Run(options).all();
@@ -96,6 +109,7 @@ export function runPlan(options: RunOptions): Promise<void> {
 class Run {
   readonly #options: RunOptions;
   readonly #keys: BulkAccess;
+  readonly #ports: MovePorts;
   /** A copy from another team has no bases. */
   readonly #bases: ImportBases | undefined;
   /** The columns of vacated buckets. They are declared only if a record is written there. */
@@ -116,6 +130,7 @@ class Run {
     const names = () => options.plan.names();
     this.#bases = keepsExisting ? undefined : new ImportBases(team.engine, { source, fallback, names, writer });
     this.#keys = new BulkAccess(keepingFiles(inBatches(team.engine), team.files), fallback);
+    this.#ports = { ...movePortsOf(team.engine), keys: this.#keys };
   }
 
   async all(): Promise<void> {
@@ -241,7 +256,7 @@ class Run {
     }
     if (earlier?.state === 'gone') {
       this.#elsewhere.add(step);
-      return 'superseded';
+      if (!this.#options.bringBack) return 'superseded';
     }
     const name = nameOf(step);
     const read = isNew ? NEVER_WRITTEN : await this.#keys.read(name);
@@ -271,7 +286,7 @@ class Run {
     if (live.length > 1 && !isSibling) throw new ApiError('HAS_SIBLINGS', t.phrase('inConflict', { key: name.key }));
     if (!isSibling) refuseLater(this.#options.job, read.siblings);
     if (this.#options.dryRun) return live.length === 0 || isSibling ? 'added' : 'changed';
-    const value = file.appliedTo(live, base);
+    const value = this.#options.bringBack ? file.bytes : file.appliedTo(live, base);
     const version = value === undefined ? await this.#storeParts({ ...file.step, ...name }) : { value, contentType };
     const entry = { ...entryOf(name, read.siblings, version), at, ...(isSibling && { isSibling }) };
     return { file, entry, ...version, context: isSibling ? '' : read.context };
@@ -280,17 +295,21 @@ class Run {
   async #reasonToSkip(
     file: ImportedFile,
     live: readonly ReadSibling[],
-    { name, base }: Target,
+    { name, read, base }: Target,
   ): Promise<'unchanged' | 'superseded' | undefined> {
     if (await file.matchesValue(live)) return 'unchanged';
     if (this.#options.keepsExisting) throw new ApiError('KEY_EXISTS', teams.phrase('taken'));
+    if (this.#options.bringBack) return undefined;
     if (base !== undefined) {
       if (await file.matchesBase(base)) return 'superseded';
       if (!this.#options.isExport) return undefined;
     }
-    // Only the history shows that an export, or a file without a base, is older than an edit.
+    const { exported } = file.step;
+    const isUntouched = exported !== undefined && live.some(isEdit) && exported.hash === (await file.hash());
+    if (isUntouched && (await descendsFrom(this.#ports, name, read, exported))) return 'superseded';
+    // For other files, only the history shows that they are older than an edit.
     if (live.every(isImported)) return undefined;
-    const { versions } = await this.#keys.history(name);
+    const { versions } = await historyAcrossMoves(this.#ports, name);
     return (file.matchesFormer(versions) && !file.matchesFormer(live)) || (await file.matchesValue(versions))
       ? 'superseded'
       : undefined;

@@ -14,11 +14,14 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { isLive } from '../../data/moves/writes.ts';
 import type { Hashes, ImportBases } from '../import-bases/bases.ts';
+import { adoptLostIds, revivingMarks } from '../import-bases/returned-rows.ts';
+import { Registry } from '../../data/ids/registry.ts';
+import type { MovePorts } from '../../data/moves/move-log.ts';
 import { ImportedRow } from './imported-row.ts';
 import { earlierValues, matchesDeleted } from './later-changes.ts';
 import { readNamed } from './padded-names.ts';
 import { LinkCells, type LinkOptions } from './columns/link-cells.ts';
-import { withCounts } from '../../data/moves/reads.ts';
+import { movePortsOf, withCounts } from '../../data/moves/reads.ts';
 import { cellToText, type Cell } from '../../shared/fields/cell.ts';
 import {
   withFieldNamesOf,
@@ -99,7 +102,8 @@ export async function importTable(
   const table = { ...keyed, columns: adjusted.map((one) => (one.spec?.kind === 'person' ? { ...one, person } : one)) };
   onColumns?.(adjusted);
   const links = new LinkCells(engine, table, { bucket, dryRun, onMissingLink });
-  const context = { ...options, engine: batched, away, links, onWarning };
+  const ports = { ...movePortsOf(engine), keys: reach };
+  const context = { ...options, engine: batched, ports, ids: new Registry(batched), away, links, onWarning };
 
   let position = 0;
   const rounds = links.rounds().map((round) => round.map((row): Step => ({ row, at: position++ })));
@@ -269,6 +273,8 @@ function keptCounts(
 
 interface RowContext extends ImportOptions {
   readonly engine: Engine;
+  readonly ports: MovePorts;
+  readonly ids: Registry;
   readonly away: OfflineDevices;
   readonly links: LinkCells;
   readonly onWarning: (row: number, code: SheetWarning['code'], phrase: Phrase) => void;
@@ -303,7 +309,7 @@ async function importRow(
   { row, at, isNew }: Step & { readonly isNew: boolean },
   options: RowContext,
 ): Promise<Imported> {
-  const { namedBucket: bucket, keepsLater, bases, steps, away } = options;
+  const { namedBucket: bucket, keepsLater, bases, steps, away, onWarning } = options;
   if (row.key instanceof ApiError) throw row.key;
   const name = { bucket, key: row.key };
   const imported = new ImportedRow(table.columns, row.cells);
@@ -314,7 +320,10 @@ async function importRow(
   }
   const earlier = await bases.find(name, imported);
   if (earlier?.state === 'live') away.note(earlier.read);
-  else if (earlier !== undefined && (keepsLater ?? earlier.state === 'gone')) return { is: 'unchanged', isLater: true };
+  else if (earlier !== undefined && (keepsLater ?? earlier.state === 'gone')) {
+    if (keepsLater === undefined) onWarning(row.number, 'EDIT_KEPT', t.phrase('rowKept'));
+    return { is: 'unchanged', isLater: true };
+  }
   const target =
     earlier?.state === 'live'
       ? earlier
@@ -333,7 +342,7 @@ async function applyRow(
   options: RowContext,
 ): Promise<Imported & { readonly token?: string }> {
   const { bucket, dryRun, keepsLater, links, declarations, bases, steps, onWarning } = options;
-  const { row, at, name, read } = step;
+  const { row, name, read } = step;
   const { key } = name;
   const { context, siblings } = read;
   const before = storedText(key, siblings);
@@ -342,10 +351,12 @@ async function applyRow(
   const isDeleted = before === undefined && context !== '';
   if (isDeleted && keepsLater === true && (await matchesDeleted(reach, name, columns, cells)))
     return { is: 'unchanged', isLater: true };
-  const outdated = await outdatedColumns(reach, step, { before, columns, cells }, options);
+  const outdated = await outdatedColumns(step, { before, columns, cells }, options);
   const own = columns.filter((column) => !outdated.includes(column));
   const isLater = outdated.length > 0;
   keptCounts(before, outdated, cells).forEach((phrase) => onWarning(row.number, 'COUNT_KEPT', phrase));
+  if (isLater && keepsLater === undefined)
+    onWarning(row.number, 'EDIT_KEPT', t.phrase('editKept', { columns: outdated.map((one) => one.name).join(', ') }));
   const after = before === undefined ? newRecord(columns, cells) : changedRecord(before, own, cells);
   if (after === undefined) throw new ApiError('BAD_REQUEST', t.phrase('notARecord', { key }));
   if (after === before) return { is: 'unchanged', isLater };
@@ -357,22 +368,35 @@ async function applyRow(
   );
   if (dryRun) return { is: 'written', isLater };
   await Promise.all([declarations.beforeWrite(cells), bases.areKeptIn(bucket)]);
-  const put = { ...name, value: Buffer.from(after), contentType: JSON_TYPE };
+  return { is: 'written', isLater, token: await writeRow(reach, step, after, options) };
+}
+
+/** Returns the token of the write. */
+async function writeRow(
+  reach: BulkAccess,
+  { at, name, read }: Step & Target,
+  text: string,
+  { ports, ids, steps }: RowContext,
+): Promise<string> {
+  const { context, siblings } = read;
+  const isDeleted = siblings.length > 0 && !siblings.some(isLive);
+  const marks = isDeleted && { past: await revivingMarks(ports, name, siblings) };
+  const put = { ...name, value: Buffer.from(text), contentType: JSON_TYPE, ...marks };
   const written = await (steps?.write(reach, at, { ...put, read }) ??
     reach.put({ ...put, ...(context !== '' && { context }) }));
-  return { is: 'written', isLater, token: written.context };
+  if (siblings.length === 0) await adoptLostIds(ids, name);
+  return written.context;
 }
 
 /** The columns in which the record has changed since the file got its cell. */
 async function outdatedColumns(
-  reach: BulkAccess,
   { name, base, imported }: Target & { readonly imported: ImportedRow },
   { before, columns, cells }: { before: string | undefined; columns: readonly Column[]; cells: readonly Cell[] },
-  { keepsLater, bases }: RowContext,
+  { keepsLater, bases, ports }: RowContext,
 ): Promise<readonly Column[]> {
   if (before === undefined || keepsLater === false) return [];
   const known = base ? imported.outdated(base, before, differingColumns(before, columns, cells) ?? []) : [];
   // Only the history shows that an export, or a row without a base, is older than an edit.
   if (keepsLater !== true || (base !== undefined && !bases.isExport)) return known;
-  return [...new Set([...known, ...(await earlierValues(reach, name, before, columns, cells))])];
+  return [...new Set([...known, ...(await earlierValues(ports, name, before, columns, cells))])];
 }

@@ -60,6 +60,8 @@ export interface SheetImport extends TableOptions {
   readonly findsRespelled?: boolean;
   /** Reads a new column of amounts with a currency or with grouped digits as numbers. By default it stays text. */
   readonly readsAmounts?: boolean;
+  /** See `PlanOptions`. */
+  readonly keepsText?: boolean;
   /** Adds a translatable `phrase` to failures and warnings, for the window. */
   readonly withPhrases?: boolean;
   /** Called once the file is parsed, before the first row. */
@@ -96,6 +98,7 @@ export async function importSheet(engine: Engine, bytes: Uint8Array, request: Sh
     choices: new Map(table.columns.map(({ index, name }) => [index, request.choices?.get(name)])),
     formats: sheet.formats ?? [],
     readsAmounts: request.readsAmounts === true,
+    keepsText: request.keepsText,
   });
   const keyed = { ...(sheet.hasInvalidBytes === true ? failDamagedRows(named) : named), columns: plan.columns };
   const onColumns = (imported: readonly Column[]): void => {

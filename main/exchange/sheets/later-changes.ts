@@ -15,6 +15,8 @@ import type { HistoryOutcome, ReadSibling } from '../../../p2p/index.ts';
 import type { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { encodeValue } from '../../base/formats/values.ts';
+import type { MovePorts } from '../../data/moves/move-log.ts';
+import { historyAcrossMoves } from '../import-bases/ancestry.ts';
 import { differingColumns } from './record-row.ts';
 import type { Cell } from '../../shared/fields/cell.ts';
 import { UNDO_PREFIX } from './sheet.ts';
@@ -22,7 +24,7 @@ import type { Column } from './table.ts';
 
 /** The columns in which the row has an earlier value of the record `text`. */
 export async function earlierValues(
-  reach: Pick<BulkAccess, 'history'>,
+  ports: MovePorts,
   name: KeyName,
   text: string,
   columns: readonly Column[],
@@ -30,7 +32,7 @@ export async function earlierValues(
 ): Promise<readonly Column[]> {
   const now = differingColumns(text, columns, cells) ?? [];
   if (now.length === 0) return [];
-  const versions = withoutUndone(await reach.history(name));
+  const versions = withoutUndone(await historyAcrossMoves(ports, name));
   let changes = now;
   for (const { value } of versions) {
     const earlier = value && encodeValue(value);

@@ -54,6 +54,7 @@ const request = v.object({
   keepsLater: flag,
   findsRespelled: flag,
   readsAmounts: flag,
+  keepsText: flag,
   withPhrases: flag,
   /** Gives a new bucket the settings of a folder that the window makes. */
   makesFolder: flag,

@@ -76,6 +76,12 @@ export default {
     markAssumed:
       '„{ $cell }“ in „{ $column }“ wird nach dem Dezimalzeichen der anderen Spalten als { $number } gelesen.',
     keyColumnKept: 'Die Zeilen werden wie die vorhandenen Datensätze nach „{ $column }“ benannt.',
+    editKept:
+      'Der Datensatz behält seine spätere Änderung in: { $columns }. bringBack=true oder --bring-back überschreibt sie.',
+    rowKept:
+      'Die Zeile wird übersprungen: Ihr Datensatz hat das Team verlassen, oder ein anderer trägt seinen Namen. bringBack=true oder --bring-back schreibt sie.',
+    readAsNumber:
+      '„{ $column }“ wird als Zahl gelesen, aus „{ $cell }“ wird also { $number }. keepText=true oder --keep-text behält den Text.',
     countKept:
       '„{ $column }“ bleibt { $stored }, weil { $cell } in der Datei einem früheren Bestand entspricht. Wurde { $cell } gezählt, muss die Zahl in der Tabelle eingetragen werden.',
     strayQuote: 'Ein Anführungszeichen wird nicht geschlossen und als normales Zeichen gelesen.',

@@ -60,6 +60,11 @@ export const t = translator('sheets', {
   }`,
   markAssumed: '"{ $cell }" in "{ $column }" is read as { $number }, by the decimal mark of the other columns.',
   keyColumnKept: 'The rows are named by "{ $column }", like the existing records.',
+  editKept: 'The record keeps its later edit of: { $columns }. Use bringBack=true or --bring-back to overwrite it.',
+  rowKept:
+    'The row is skipped: its record has left the team, or another has its key. Use bringBack=true or --bring-back to write it.',
+  readAsNumber:
+    '"{ $column }" is read as numbers, so "{ $cell }" becomes { $number }. Use keepText=true or --keep-text to keep the text.',
   countKept:
     '"{ $column }" stays { $stored }, because the { $cell } in the file equals an earlier count. If you counted { $cell }, enter it in the table.',
   strayQuote: 'A quote is never closed, and is read as a character.',

@@ -19,7 +19,7 @@ import {
 import { restored } from '../../exports/relink.ts';
 import { hashOfBytes, hashOfChunks } from '../../../base/formats/content-hash.ts';
 import { languageOf } from '../../../shared/content-type.ts';
-import type { Item, ReadContext, Reader, Source, SourceFile } from '../reader.ts';
+import type { Item, ReadContext, Reader, Source, SourceFile, ValueItem } from '../reader.ts';
 import { bytesOf } from './notes.ts';
 import { ReturningLinks } from './ringleaf-links.ts';
 import { keyId } from '../../../shared/same-key.ts';
@@ -73,11 +73,17 @@ export const ringleafReader: Reader = {
         content,
         modifiedMs: one.file.modifiedMs,
         ...(isSibling && { isSibling }),
-        ...(listed?.ids && { ids: listed.ids }),
+        ...identityOf(one, manifest),
       };
     }
   },
 };
+
+function identityOf({ listed, bucket, key }: Placed, manifest: ExportManifest): Pick<ValueItem, 'ids' | 'exported'> {
+  const { ids, exported } = listed ?? {};
+  const name = { bucket: bucket ?? manifest.buckets[0]?.bucket ?? '', key };
+  return { ...(ids && { ids }), ...(exported && { exported: { ...name, ...exported } }) };
+}
 
 /** Only the export of a team names its folders. */
 function* tablesOf({ scope, buckets }: ExportManifest, context: ReadContext): Generator<Item, void> {

@@ -20,7 +20,7 @@ import type { Column, ColumnChoice } from '../table.ts';
 import { choicesIn, isExactNumber, readingKind } from './declared-cells.ts';
 import { matchHeadings } from './headings.ts';
 import { amountsIn, asInferred, numberProposal, proposeKind, withChoices, type Proposal } from './proposals.ts';
-import { assumedWarning, misfitWarning, textWarning } from './column-warnings.ts';
+import { assumedWarning, misfitWarning, spellingWarning, textWarning } from './column-warnings.ts';
 import { numberJson, MARKS, spelledNumbers } from './spelled-numbers.ts';
 import { numberOf } from '../../../shared/merge/amounts.ts';
 
@@ -39,6 +39,11 @@ export interface PlanOptions {
   readonly formats: readonly (AmountFormat | undefined)[];
   /** Also reads amounts with a currency or with grouped digits as numbers. */
   readonly readsAmounts: boolean;
+  /**
+   * Applies to a column with a cell such as `1.0`, unless its kind binds. If `true`, the column stays text. If `false`,
+   * it is read as numbers with a warning. The window shows each kind instead.
+   */
+  readonly keepsText?: boolean | undefined;
 }
 
 export interface ColumnPlan {
@@ -69,8 +74,11 @@ export async function planColumns(table: KeyedTable, folder: Folder, options: Pl
     added.every(({ name, field = name }) => isDeclarable(field));
   const planned: Column[] = [];
   const warnings: SheetWarning[] = [];
-  const add = (column: Column, isDetected: boolean): void => {
-    const warning = assumedWarning(column, table.rows) ?? textLeftIn(column, isDetected, table, options);
+  const add = (column: Column, isDetected: boolean, { spelling, staysText }: Source): void => {
+    const warning =
+      assumedWarning(column, table.rows) ??
+      (column.kind === 'number' ? spelling : undefined) ??
+      textLeftIn(column, isDetected && !staysText, table, options);
     planned.push(column);
     if (warning !== undefined) warnings.push(warning);
   };
@@ -80,11 +88,17 @@ export async function planColumns(table: KeyedTable, folder: Folder, options: Pl
   for (const [at, column] of table.columns.entries()) {
     await giveWay();
     const cells = table.rows.map((row) => row.cells[column.index] ?? null).filter((cell) => !isEmpty(cell));
-    const source = { ...options, fileMark, column, cells: cells.filter((cell) => !isFormulaError(cell)) };
     const match = matches[at];
+    const source = {
+      ...options,
+      fileMark,
+      ...spellingOf(column, match, table, options),
+      column,
+      cells: cells.filter((cell) => !isFormulaError(cell)),
+    };
     if (match !== undefined) {
       const matched = matchedColumn(source, match);
-      add(matched, matched.spec === undefined);
+      add(matched, matched.spec === undefined, source);
     } else {
       const existing = [column.heading, column.field, column.name].find((name) => name && folder.fields?.has(name));
       const field = existing ?? unusedField(column.field ?? column.name, taken);
@@ -93,7 +107,11 @@ export async function planColumns(table: KeyedTable, folder: Folder, options: Pl
       const isWanted =
         (!isBlank && (existing === undefined || isUndeclared)) || options.choices.get(column.index)?.kind !== undefined;
       taken.add(field);
-      add(newColumn(source, declares && isWanted ? field : undefined, existing !== undefined), existing === undefined);
+      add(
+        newColumn(source, declares && isWanted ? field : undefined, existing !== undefined),
+        existing === undefined,
+        source,
+      );
     }
   }
   const isIgnored = ({ spec }: Column): boolean => spec?.kind === 'formula' || spec?.deleted === true;
@@ -103,6 +121,17 @@ export async function planColumns(table: KeyedTable, folder: Folder, options: Pl
     ignored: planned.filter(isIgnored),
     declarations: planned.flatMap(({ spec }, at) => (spec === undefined || spec === matches[at] ? [] : spec)),
   };
+}
+
+function spellingOf(
+  column: Column,
+  declared: ColumnSpec | undefined,
+  { rows }: KeyedTable,
+  { keepsText }: PlanOptions,
+): Pick<Source, 'spelling' | 'staysText'> {
+  const isBound = declared !== undefined && declared.inferredKind !== declared.kind;
+  const spelling = keepsText === undefined || isBound ? undefined : spellingWarning(column, rows);
+  return { spelling, staysText: keepsText === true && spelling !== undefined };
 }
 
 /** @param isDetected Only the cells have decided the column's kind. */
@@ -124,14 +153,21 @@ interface Source extends PlanOptions {
   readonly fileMark: Column['decimalMark'];
   /** The filled cells. */
   readonly cells: readonly Cell[];
+  /** The warning that applies if the column is read as numbers. */
+  readonly spelling: SheetWarning | undefined;
+  readonly staysText: boolean;
 }
 
 /**
  * Makes the column numeric if all its cells are `spelledNumbers`.
  * @param spec The kind that the column is known to have.
  */
-function withNumbers({ column, cells, readsAmounts, fileMark }: Source, spec: Proposal | undefined): Column {
-  if (column.isTyped || (spec === undefined ? column.kind !== 'text' : readingKind(spec.kind) !== 'number'))
+function withNumbers({ column, cells, readsAmounts, fileMark, staysText }: Source, spec: Proposal | undefined): Column {
+  if (
+    staysText ||
+    column.isTyped ||
+    (spec === undefined ? column.kind !== 'text' : readingKind(spec.kind) !== 'number')
+  )
     return column;
   const textOf = (cell: Cell | undefined): string => cellToText(cell).trim();
   // Most columns end here, before their cells are collected.
@@ -175,11 +211,11 @@ function declaredColumn(source: Source, declared: ColumnSpec): Column {
 }
 
 /** Whether the cells have the column's kind. Its decimals make a number of `4.10`, which alone would be text. */
-function fitsKind({ column, cells }: Source, spec: ColumnSpec): boolean {
+function fitsKind({ column, cells, staysText }: Source, spec: ColumnSpec): boolean {
   if (cells.length === 0 || column.kind === readingKind(spec.kind)) return true;
   // `checked` is also an ordinary remark or state.
   if (readingKind(spec.kind) === 'text') return cells.every((cell) => /checked/i.test(cellToText(cell)));
-  if (spec.kind !== 'number' || spec.decimals === undefined) return false;
+  if (staysText || spec.kind !== 'number' || spec.decimals === undefined) return false;
   const mark = column.decimalMark ?? decimalMarkBy(spec, cells);
   return cells.every((cell) => isExactNumber(cellToText(cell).trim(), mark, spec));
 }
@@ -193,7 +229,7 @@ function newColumn(source: Source, field: string | undefined, isExisting: boolea
   let format = formats[column.index];
   const chosen = choices.get(column.index)?.kind;
   const amounts = !column.isTyped && column.kind === 'text' && !isExisting && !chosen ? amountsIn(cells) : undefined;
-  if (amounts !== undefined && (amounts.isPlain || readsAmounts)) {
+  if (amounts !== undefined && !source.staysText && (amounts.isPlain || readsAmounts)) {
     const { decimalMark, decimals } = amounts;
     column = { ...column, kind: 'number', decimalMark, ...(decimals !== undefined && { decimals }) };
     format = amounts;

@@ -5,7 +5,7 @@ import { CalendarDate, cellToText, isEmpty, type Cell } from '../../../shared/fi
 import { columnKindNamed } from '../../../shared/fields/kinds.ts';
 import { dateKind } from '../../../shared/fields/kinds/date.ts';
 import { dateOf, withoutTime } from '../../../shared/fields/spellings.ts';
-import { readingsOf } from '../../../shared/merge/amounts.ts';
+import { numberOf, readingsOf } from '../../../shared/merge/amounts.ts';
 import { t } from '../../../shared/messages/sheets.ts';
 import { isFormulaError, type TableRow } from '../sheet.ts';
 import type { Column } from '../table.ts';
@@ -33,6 +33,19 @@ export function assumedWarning(column: Column, rows: readonly TableRow[]): Sheet
   const row = rows.find(({ cells }) => cellToText(cells[index]).trim() === assumed)?.number ?? 0;
   const phrase = t.phrase('markAssumed', { column: name, cell: assumed, number: numbers?.get(assumed) ?? '' });
   return columnWarning(column, row, 'AMBIGUOUS_NUMBER', phrase);
+}
+
+/** The warning for a text column that is read as numbers, if a cell such as `1.0` may be a code instead. */
+export function spellingWarning(column: Column, rows: readonly TableRow[]): SheetWarning | undefined {
+  if (column.isTyped || column.kind !== 'text') return undefined;
+  for (const { row, text } of filledIn(column, rows)) {
+    if (!/^-?\d/.test(text) || MARKS.some((mark) => numberOf(text, mark) !== undefined)) continue;
+    const [json] = MARKS.flatMap((mark) => numberJson(text, mark, false) ?? []);
+    if (json === undefined) continue;
+    const phrase = t.phrase('readAsNumber', { column: column.name, cell: text, number: String(Number(json)) });
+    return columnWarning(column, row, 'READ_AS_NUMBER', phrase);
+  }
+  return undefined;
 }
 
 /** Returns `undefined` unless at least half of the first cells resemble numbers, or dates. */

@@ -47,6 +47,11 @@
     draft.codePage = page;
     void draft.retarget();
   }
+
+  function chooseBringBack(isOn: boolean): void {
+    draft.bringBack = isOn;
+    void draft.retarget();
+  }
 </script>
 
 {#snippet progress()}
@@ -127,6 +132,12 @@
         {/if}
       {/if}
     </div>
+    {#if preview.superseded || preview.bringBack}
+      <label class="bring-back">
+        <input type="checkbox" bind:checked={() => draft.bringBack, chooseBringBack} data-testid="import-bring-back" />
+        {t('bringBack')}
+      </label>
+    {/if}
     {#if reading !== null}{@render progress()}{/if}
     <LeftOut of={preview} />
   {:else if error === null}
@@ -164,6 +175,11 @@
     grid-template-columns: repeat(auto-fit, minmax(min(12rem, 100%), 1fr));
     gap: var(--space-2);
     overflow-wrap: anywhere;
+  }
+  .bring-back {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
   }
   .replaces {
     padding: var(--space-2) var(--space-3);

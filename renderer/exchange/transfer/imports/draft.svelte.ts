@@ -47,6 +47,8 @@ export class ImportDraft {
   name = $state('');
   /** The chosen code page of the names in a zip archive. */
   codePage = $state<number | null>(null);
+  /** Also writes the files that are older than an edit. */
+  bringBack = $state(false);
   /** `null` once the member has all files. */
   sent = $state.raw<Sent | null>({ files: 0, bytes: 0 });
   /** The progress while the member reads the files, otherwise `null`. */
@@ -60,10 +62,11 @@ export class ImportDraft {
     return this.into === 'new' ? validateName('bucket', this.name) : null;
   }
 
-  /** Whether the preview is that of the chosen folder and code page. */
+  /** Whether the preview is that of the chosen folder and options. */
   get isCurrent(): boolean {
     const { bucket, prefix } = this.#target();
     if (this.codePage !== null && this.codePage !== this.preview?.legacyNames?.codePage) return false;
+    if (this.bringBack !== (this.preview?.bringBack ?? false)) return false;
     return this.reading === null && this.preview?.bucket === bucket && this.preview.prefix === prefix;
   }
 
@@ -146,6 +149,7 @@ export class ImportDraft {
       this.reading = await this.#api.previewFileImport({
         id,
         ...this.#target(),
+        bringBack: this.bringBack,
         ...(this.codePage !== null && { codePage: this.codePage }),
       });
       while (this.reading.state === 'reading') {

@@ -112,6 +112,7 @@ export default {
       [one] 1 Element wurde hier seitdem bearbeitet und behält seine Änderungen.
      *[other] { $count } Elemente wurden hier seitdem bearbeitet und behalten ihre Änderungen.
     }`,
+    bringBack: 'Spätere Änderungen durch diese Dateien ersetzen',
     allThere: 'Alles ist schon vorhanden. Es gibt nichts zu importieren.',
     empty: 'Darin gibt es nichts zu importieren.',
     import: 'Importieren',

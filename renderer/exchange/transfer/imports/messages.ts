@@ -109,6 +109,7 @@ export const t = translator('importing', {
     [one] 1 item was edited here since, and keeps its changes.
    *[other] { $count } items were edited here since, and keep their changes.
   }`,
+  bringBack: 'Replace later changes with these files',
   allThere: 'All of it is there already. There is nothing to import.',
   empty: 'There is nothing in it to import.',
   import: 'Import',

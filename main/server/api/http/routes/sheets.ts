@@ -23,6 +23,7 @@ const IMPORT_QUERY = {
   dryRun: 'boolean',
   respelled: 'boolean',
   amounts: 'boolean',
+  keepText: 'boolean',
   bringBack: 'boolean',
   prefix: 'text',
   name: 'text',
@@ -54,7 +55,8 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           headerRow: { description: 'The number of the heading row, or 0 for none. Default: detected.' },
           respelled: { description: 'Matches rows to keys that a spreadsheet has reformatted, such as `7` for `007`.' },
           amounts: { description: 'Imports amounts of one currency as a money column.' },
-          bringBack: { description: 'Also writes the cells that are unchanged since their last import, over edits.' },
+          keepText: { description: 'Reads a column with cells such as `1.0` as text, unless it is declared numeric.' },
+          bringBack: { description: 'Also writes the cells and files that are older than an edit.' },
           prefix: { description: 'The folder inside the bucket for the keys of an archive or a document.' },
           name: { description: 'The file name of a document, which becomes the title of its note.' },
           codePage: { description: 'The code page of the names in a zip archive that are not Unicode, such as 850.' },
@@ -72,15 +74,26 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
         errors: ['NEEDS_UPDATE'],
       },
       async handle({ request, query, response }, { bucket = '' }) {
-        const { key, sheet, headerRow, dryRun, respelled, amounts, bringBack, prefix, name, fallback, codePage } = pick(
-          query,
-          IMPORT_QUERY,
-        );
+        const {
+          key,
+          sheet,
+          headerRow,
+          dryRun,
+          respelled,
+          amounts,
+          keepText,
+          bringBack,
+          prefix,
+          name,
+          fallback,
+          codePage,
+        } = pick(query, IMPORT_QUERY);
         const options = {
           bucket: toBucket(bucket),
           contentType: request.headers['content-type'] ?? '',
           dryRun: dryRun === true,
           readsAmounts: amounts === true,
+          keepsText: keepText === true,
           isHereEnough: fallback === true,
           ...(bringBack === true && { keepsLater: false }),
           ...(typeof respelled === 'boolean' && { findsRespelled: respelled }),
@@ -96,6 +109,7 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           name: typeof name === 'string' ? name : 'Import',
           dryRun: options.dryRun,
           fallback: fallback === true,
+          bringBack: bringBack === true,
           ...(typeof codePage === 'number' && { codePage }),
           sheetBytesMax: SHEET_BYTES_MAX,
         });

@@ -1,0 +1,32 @@
+/** Shows that a file or row without a base is older than a record, also after the record has moved. */
+import { covers, type HistoryOutcome, type KeyState, parseDot } from '../../../p2p/index.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { movesUpTo } from '../../data/moves/earlier.ts';
+import { contextOf } from '../../data/moves/marks.ts';
+import { type MovePorts, readLog } from '../../data/moves/move-log.ts';
+import { knownLineage } from '../../data/moves/origin.ts';
+import { trailOf } from '../../data/moves/trail.ts';
+import { isSameKey } from '../../shared/same-key.ts';
+
+/** The key's history, followed by the versions that its record had under earlier keys. */
+export async function historyAcrossMoves(ports: MovePorts, name: KeyName): Promise<HistoryOutcome> {
+  const history = await ports.keys.history(name);
+  const { versions } = await trailOf(ports, name, history);
+  return { ...history, versions: [...history.versions, ...versions.filter(({ at }) => at !== undefined)] };
+}
+
+/** Whether the key has had `version`, or its record had it under an earlier key. This needs no history. */
+export async function descendsFrom(
+  ports: MovePorts,
+  name: KeyName,
+  state: KeyState,
+  version: KeyName & { readonly dot: string },
+): Promise<boolean> {
+  const dot = parseDot(version.dot);
+  if (dot === undefined) return false;
+  const context = contextOf(state);
+  if (isSameKey(name, version)) return covers(context, dot);
+  const arrival = (await knownLineage(ports, name, context)).lastArrivalOf(context);
+  const moves = await movesUpTo(arrival, (log) => readLog(ports, log));
+  return moves.some((move) => isSameKey(move.from, version) && covers(move.context, dot));
+}

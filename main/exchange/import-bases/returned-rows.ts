@@ -1,0 +1,116 @@
+/** A spreadsheet row that returns under the key of a deleted record is that record, so links and labels find it. */
+import { type CausalContext, covers, EMPTY_CONTEXT, type ReadSibling, withoutMarks } from '../../../p2p/index.ts';
+import { isReader } from '../../base/engine/access.ts';
+import { inBatches } from '../../base/engine/batches.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
+import { unlessUnreachable } from '../../base/engine/outcomes.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
+import { repeat } from '../../base/runtime/work-queue.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { Registry } from '../../data/ids/registry.ts';
+import { locate } from '../../data/moves/locate.ts';
+import { closingMarks, covering, dotOf, hasLeftTeam, hasMark, isVacated } from '../../data/moves/marks.ts';
+import type { MovePorts } from '../../data/moves/move-log.ts';
+import { birthMarks, knownLineage, originOf, staysOf } from '../../data/moves/origin.ts';
+import { sightingOf } from '../../data/moves/sightings.ts';
+import { isLive } from '../../data/moves/writes.ts';
+import { eachLimit } from '../../shared/each-limit.ts';
+import { isSameKey, keyId } from '../../shared/same-key.ts';
+import { BasePages } from './base-pages.ts';
+
+const REPAIR = { firstMs: 30_000, restMs: 24 * 3_600_000, failure: 'Links to imported rows could not be repaired.' };
+/** An import stores a page of bases within this time after it writes the page's rows. */
+const PAGE_DELAY_MS = 60_000;
+
+/** The marks that make a write continue a deleted record. A record that has left the key or the team gets none. */
+export async function revivingMarks(
+  ports: MovePorts,
+  name: KeyName,
+  deletions: readonly ReadSibling[],
+): Promise<CausalContext> {
+  const seen = covering(deletions);
+  if (isVacated(seen)) return EMPTY_CONTEXT;
+  const stays = staysOf(await knownLineage(ports, name, seen), seen);
+  return stays.some((stay) => hasLeftTeam(seen, stay)) ? EMPTY_CONTEXT : closingMarks(seen);
+}
+
+/** Gives a row that was written to a key without a tombstone the ids of the records that were deleted there. */
+export async function adoptLostIds(registry: Registry, name: KeyName): Promise<void> {
+  for (const { id } of await lostIds(registry, name)) {
+    const read = await registry.ports.keys.read(name);
+    const live = read.siblings.find(isLive);
+    if (live !== undefined) await registry.write(id, sightingOf(name, read, live));
+  }
+}
+
+/** Release 0.4 makes a new record of a returning row. A daily pass gives that record the ids of the deleted one. */
+export function repairReturnedRows(scope: Scope, engine: Engine): void {
+  const registry = new Registry(inBatches(engine));
+  repeat(scope, REPAIR, async () => {
+    if (!registry.exists || isReader(engine)) return;
+    await eachLimit(await rowsToCheck(engine), UNSIZED_KEYS, async (row) => {
+      if (!scope.signal.aborted) await unlessUnreachable(repairRow(registry, row));
+    });
+  });
+}
+
+interface ImportedRecord {
+  readonly name: KeyName;
+  readonly origin: string;
+  /** The wall time of the record's first base. */
+  readonly at: number;
+  /** An earlier import had another record at this key. */
+  readonly hasPredecessor: boolean;
+}
+
+/** The last record that release 0.4 has imported to each key. */
+async function rowsToCheck(engine: Engine): Promise<readonly ImportedRecord[]> {
+  const rows = new Map<string, ImportedRecord>();
+  for (const { value: page } of await new BasePages(engine).ofSheets())
+    for (const { key, movedTo, origin } of page.revives ? [] : page.bases) {
+      const name = movedTo ?? { bucket: page.bucket, key };
+      const earlier = rows.get(keyId(name));
+      if (earlier?.origin !== origin)
+        rows.set(keyId(name), { name, origin, at: page.at, hasPredecessor: earlier !== undefined });
+    }
+  return [...rows.values()];
+}
+
+async function repairRow(registry: Registry, { name, origin, at, hasPredecessor }: ImportedRecord): Promise<void> {
+  const { ports } = registry;
+  const lost = await lostIds(registry, name);
+  if (lost.length === 0) return;
+  const { siblings, versions } = await ports.keys.history(name);
+  const own: ReadSibling[] = [];
+  for (const one of [...siblings, ...versions].filter(isLive))
+    if ((await originOf(ports, name, one)) === origin) own.push(one);
+  // A user who reuses a title makes another record, even if an import updates that record later.
+  const first = own.find((one) => one.origin === 'moved' || isCreation(name, one));
+  const isImported = first ? first.origin !== 'moved' && at - first.writtenAt < PAGE_DELAY_MS : hasPredecessor;
+  const found = isImported ? await locate(ports, { ...name, origin }) : undefined;
+  if (found?.state !== 'live') return;
+  const live = found.siblings.find(isLive);
+  for (const { id, dot } of lost)
+    if (live !== undefined && (isSameKey(found.name, name) || own.some(({ past }) => covers(past, dotOf(dot)))))
+      await registry.write(id, sightingOf(found.name, found.read, live));
+}
+
+/** A creation has seen no write, or has the birth that release 0.4 derives from the deletion that it replaces. */
+function isCreation(name: KeyName, { past }: ReadSibling): boolean {
+  const seen = [...withoutMarks(past).upper].map(String).toSorted().join();
+  return seen === '' || hasMark(past, birthMarks(name, seen));
+}
+
+/** The ids of the records that were deleted at this key, each with its sighted version. */
+async function lostIds(registry: Registry, name: KeyName): Promise<readonly { id: string; dot: string }[]> {
+  const lost = [];
+  for (const id of await registry.idsAt(name)) {
+    const sighting = await registry.read(id);
+    if (sighting === undefined || !isSameKey(sighting, name)) continue;
+    const found = await locate(registry.ports, sighting);
+    if (found.state === 'unknown' ? !found.isArriving : found.state === 'deleted' && isSameKey(found.name, name))
+      lost.push({ id, dot: sighting.dot });
+  }
+  return lost;
+}
