@@ -26,6 +26,19 @@ const changeTable = (row: Row, field: string) =>
     row.device.call('startTableChange', { bucket: row.bucket, records: [{ key, fields: [{ field, to: '1' }] }] }),
   );
 
+async function importRow(row: Row, csv: string): Promise<Job> {
+  const { device, bucket } = row;
+  const { id } = await device.call('openSheetImport', { name: 'a.csv', bucket, dryRun: false });
+  return ended(row, device.call('uploadSheet', { id, bytes: btoa(csv), isLast: true }));
+}
+
+async function importFile(row: Row, path: string, text: string): Promise<Job> {
+  const { device, bucket } = row;
+  const { id } = await device.call('openFileImport', { bucket });
+  await device.call('uploadFileImport', { id, files: [{ path, bytes: btoa(text) }] });
+  return ended(row, device.call('runFileImport', { id }));
+}
+
 const OPERATIONS: Readonly<Record<string, Operation>> = {
   patch: async (row, field) => [() => set(row, field, 1), 1],
   'conditional put': async ({ device, bucket }, field) => {
@@ -62,6 +75,7 @@ const OPERATIONS: Readonly<Record<string, Operation>> = {
     await set(row, field, `[link](${from.key})`);
     return [() => ended(row, device.call('startMove', { items: [{ from, to }] })), `[link](${to.key})`];
   },
+  'sheet import': async (row, field) => [() => importRow(row, `key,${field}\n${key},1`), 1],
   undo: async (row, field) => {
     const { id } = await changeTable(row, field);
     return [() => ended(row, row.device.call('undoJob', { id })), 0];
@@ -99,4 +113,24 @@ test('changes of different fields never conflict at one member', async (t) => {
         );
       });
     }
+});
+
+test('an import holds the present key of a record that has moved', async (t) => {
+  const { ada } = await formTeam(t, ['ada'], { partitions: 8, adapt: withSlowWrites });
+  const imports = {
+    file: (row: Row, a: number) => importFile(row, 'old.json', JSON.stringify({ a, b: 0 })),
+    sheet: (row: Row, a: number) => importRow(row, `key,a,b\nold.json,${a},0`),
+  };
+  for (const [bucket, run] of Object.entries(imports))
+    await t.test(`${bucket} import`, async () => {
+      const row = { device: ada, bucket };
+      await run(row, 0);
+      await ada.call('move', { from: { bucket, key: 'old.json' }, to: { bucket, key } });
+      await Promise.all([run(row, 1), set(row, 'b', 1)]);
+      const { siblings } = await ada.call('get', { bucket, key });
+      assert.deepEqual(
+        siblings.map(({ value }): unknown => JSON.parse(value!)),
+        [{ a: 1, b: 1 }],
+      );
+    });
 });

@@ -3,7 +3,7 @@
  *
  *     read ─► compare ─► store the parts of a large file ─► journal ─► write ─► save the bases
  *
- * A write carries the context of its read, so a concurrent edit is not overwritten: the key gets two versions.
+ * A write carries the context of its read, so another member's edit is not overwritten: the key gets two versions.
  */
 import * as v from 'valibot';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
@@ -37,6 +37,7 @@ import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { descendsFrom, historyAcrossMoves } from '../import-bases/ancestry.ts';
 import type { Base } from '../import-bases/base-pages.ts';
 import { ImportBases, type Sighting } from '../import-bases/bases.ts';
+import { type PreparedWrite, withHeldTargets } from '../import-bases/held-targets.ts';
 import { ImportedFile } from './imported-file.ts';
 import type { Plan, TableStep, ValueStep } from './plan.ts';
 import type { ImportTeam } from './ports.ts';
@@ -202,16 +203,27 @@ class Run {
   }
 
   async #importGroup(steps: readonly ValueStep[], added: ReadonlySet<unknown>): Promise<readonly Result[]> {
-    const { plan, journal, signal } = this.#options;
+    const { plan, team, signal, dryRun } = this.#options;
     const contents = await plan.bytesOf(steps.filter((step) => !isLarge(step)));
-    const prepared = await Promise.all(
-      steps.map((step) =>
-        this.#prepare(
-          new ImportedFile(step, contents.get(step), () => plan.chunksOf(step, signal)),
-          added.has(step),
-        ).catch((error: unknown) => ({ key: step.key, error })),
-      ),
-    );
+    const files = steps.map((step) => new ImportedFile(step, contents.get(step), () => plan.chunksOf(step, signal)));
+    const read = async (): Promise<PreparedWrite<readonly Result[]>> => {
+      const prepared = await Promise.all(
+        files.map((file) =>
+          this.#prepare(file, added.has(file.step)).catch((error: unknown) => ({ key: file.step.key, error })),
+        ),
+      );
+      return { targets: prepared.filter(isWrite).map(({ entry }) => entry), write: () => this.#writeAll(prepared) };
+    };
+    // A large file has no fields, and storing its parts would hold the key for minutes.
+    const results = await (dryRun || steps.some(isLarge)
+      ? (await read()).write()
+      : withHeldTargets(team.engine.keyOrder, steps, read));
+    await this.#bases?.save();
+    return dryRun ? results : this.#withIds(steps, results);
+  }
+
+  async #writeAll(prepared: readonly (Write | Result)[]): Promise<readonly Result[]> {
+    const { journal, signal } = this.#options;
     signal.throwIfAborted();
     const entries = prepared.filter(isWrite).map(({ entry }) => entry);
     if (entries.length > 0) {
@@ -219,9 +231,7 @@ class Run {
       await journal.append([{ kind: 'progress', tally: this.#tally }, ...fresh]);
       for (const { bucket } of entries) await this.#begin(bucket);
     }
-    const results = await Promise.all(prepared.map(async (one) => (isWrite(one) ? this.#write(one) : one)));
-    await this.#bases?.save();
-    return this.#options.dryRun ? results : this.#withIds(steps, results);
+    return Promise.all(prepared.map(async (one) => (isWrite(one) ? this.#write(one) : one)));
   }
 
   /** Registers the permanent ids of the keys that did not fail, so that link columns find them. */

@@ -14,6 +14,7 @@ import type { Engine } from '../../base/engine/engine.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { isLive } from '../../data/moves/writes.ts';
 import type { Hashes, ImportBases } from '../import-bases/bases.ts';
+import { type PreparedWrite, withHeldTargets } from '../import-bases/held-targets.ts';
 import { adoptLostIds, revivingMarks } from '../import-bases/returned-rows.ts';
 import { Registry } from '../../data/ids/registry.ts';
 import type { MovePorts } from '../../data/moves/move-log.ts';
@@ -318,20 +319,28 @@ async function importRow(
     await bases.setWritten(name, begun, (base) => imported.hashesAfter(base));
     return { is: 'written', isLater: false };
   }
-  const earlier = await bases.find(name, imported);
-  if (earlier?.state === 'live') away.note(earlier.read);
-  else if (earlier !== undefined && (keepsLater ?? earlier.state === 'gone')) {
+  const skip = (): Promise<Imported> => {
     if (keepsLater === undefined) onWarning(row.number, 'EDIT_KEPT', t.phrase('rowKept'));
-    return { is: 'unchanged', isLater: true };
-  }
-  const target =
-    earlier?.state === 'live'
-      ? earlier
-      : await readRecord(reach, { key: row.key, plainKey: row.plainKey, isNew }, options);
-  const { token, ...result } = await applyRow(reach, table, { row, at, imported, ...target }, options);
-  const past = token ?? target.read.siblings.find(isLive)?.past;
-  if (past !== undefined) await bases.set(name, { ...target.name, past }, (base) => imported.hashesAfter(base));
-  return result;
+    return Promise.resolve({ is: 'unchanged', isLater: true });
+  };
+  const apply = async (target: Target): Promise<Imported> => {
+    const { token, ...result } = await applyRow(reach, table, { row, at, imported, ...target }, options);
+    const past = token ?? target.read.siblings.find(isLive)?.past;
+    if (past !== undefined) await bases.set(name, { ...target.name, past }, (base) => imported.hashesAfter(base));
+    return result;
+  };
+  const read = async (): Promise<PreparedWrite<Imported>> => {
+    const earlier = await bases.find(name, imported);
+    if (earlier?.state === 'live') away.note(earlier.read);
+    else if (earlier !== undefined && (keepsLater ?? earlier.state === 'gone')) return { targets: [], write: skip };
+    const target =
+      earlier?.state === 'live'
+        ? earlier
+        : await readRecord(reach, { key: name.key, plainKey: row.plainKey, isNew }, options);
+    return { targets: [target.name], write: () => apply(target) };
+  };
+  if (options.dryRun) return (await read()).write();
+  return withHeldTargets(options.engine.keyOrder, [{ bucket: options.bucket, key: name.key }], read);
 }
 
 /** Also returns the token of the write, if there was one. */
