@@ -9,6 +9,7 @@ import { warnOfAbsent } from './absent.ts';
 import { isDailyBackup, restoreParams } from './backup-commands.ts';
 import { backupOf } from './backup-of.ts';
 import { CliError, failureCode, type ExitCode } from './exit-codes.ts';
+import { warnOfExpiry } from './expiry-command.ts';
 import { openFile, saveTo } from './files.ts';
 import { exportFolder, USE_REACHABLE, warnOfMissing } from './folder-export.ts';
 import { withProgress } from './follow-job.ts';
@@ -119,6 +120,7 @@ export async function importAll(call: Invocation): Promise<ExitCode> {
   }
   const file = call.either(call.option('file'), call.words[0]) ?? call.word(0, 'FILE (or -)');
   const bucket = call.option('bucket');
+  if (bucket !== undefined) await warnOfExpiry(call, bucket);
   if (bucket === undefined && isDailyBackup(file)) {
     requireWholeBackup(call);
     return showImport(call, call.api.restoreBackup(await restoreParams(call, file)));
@@ -182,6 +184,7 @@ async function importBackup(call: Invocation, body: Readable): Promise<ExitCode>
 
 async function showImport(call: Invocation, request: Promise<ImportReport>): Promise<ExitCode> {
   const report = await orAdvice(withProgress(call, 'backup-restore', request), call.dryRun, HALF_IMPORTED);
+  if (!call.has('bucket')) for (const { message } of report.expiryWarnings ?? []) call.warn(printable(message));
   call.print(report, ({ lines, written, present, superseded, broughtBack, settings, failures, changed, job }) => {
     const counts = summaryTable([
       ['lines', lines],

@@ -1,5 +1,6 @@
 /** Importing folders, archives, documents and the exports of other apps. */
 import type { ApiErrorBody, ErrorCode } from './error-code.ts';
+import type { ExpiryWarnings } from './expiry.ts';
 import type { Phrase } from './phrase.ts';
 
 export interface FileImportCalls {
@@ -26,7 +27,7 @@ export interface FileImportCalls {
     readonly bringBack?: boolean;
     /** See `LegacyNames`. */
     readonly codePage?: number;
-  }) => FileImport;
+  }) => FileImport & ExpiryWarnings;
   /** Adds up to 1,000 files, with `bytes` in base64. Bytes for a path that was sent before are appended. */
   uploadFileImport: (params: {
     readonly id: string;
@@ -110,19 +111,22 @@ export interface FileImport {
 }
 
 /** The result of importing an archive or a document. */
-export interface FileImportReport extends Pick<
-  FileImport,
-  | 'counts'
-  | 'tables'
-  | 'otherBuckets'
-  | 'written'
-  | 'changed'
-  | 'unchanged'
-  | 'superseded'
-  | 'failures'
-  | 'failed'
-  | 'legacyNames'
-> {
+export interface FileImportReport
+  extends
+    ExpiryWarnings,
+    Pick<
+      FileImport,
+      | 'counts'
+      | 'tables'
+      | 'otherBuckets'
+      | 'written'
+      | 'changed'
+      | 'unchanged'
+      | 'superseded'
+      | 'failures'
+      | 'failed'
+      | 'legacyNames'
+    > {
   /** Names the import for an undo. Absent in a dry run. */
   readonly id?: string;
   readonly dryRun: boolean;

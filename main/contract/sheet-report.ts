@@ -1,5 +1,6 @@
 /** The result of importing a spreadsheet. */
 import type { ErrorCode } from './error-code.ts';
+import type { ExpiryWarnings } from './expiry.ts';
 import type { Phrase } from './phrase.ts';
 import type { ColumnSpec, DeclaredKind } from './tables.ts';
 
@@ -38,7 +39,7 @@ export interface SheetWarning extends RowMessage<
   readonly column?: string;
 }
 
-export interface SheetReport extends SheetSource {
+export interface SheetReport extends SheetSource, ExpiryWarnings {
   readonly dryRun: boolean;
   /** The id of the job, with which the import can be undone. Only the HTTP route sets it, and not for a dry run. */
   readonly job?: string;

@@ -172,3 +172,29 @@ test('an import of many files outlasts the window', TIMEOUT, async () => {
   await notice.waitFor({ state: 'detached' });
   await close(opened);
 });
+
+test('a preview shows the rule of expiry first, and replaces an edit only on request', TIMEOUT, async () => {
+  const member = stage.member();
+  const path = '/v1/buckets/Log/keys/Day.md';
+  for (const body of ['old', 'new']) {
+    const headers = { 'content-type': 'text/markdown', ...(body === 'new' && { 'if-match': '*' }) };
+    assert.equal((await member.ask('PUT', path, { body, headers })).status, 200);
+  }
+  assert.equal((await member.ask('PUT', '/v1/buckets/Log/expiry', { body: '{"afterS":2592000}' })).status, 200);
+  const opened = await stage.open('#/keys');
+  const { page } = opened;
+  await dropPaths(page, page.getByTestId('team-switcher'), [
+    writeFolder('Diary', { 'Day.md': 'old', 'Night.md': 'dark' }),
+  ]);
+  await page.getByTestId('import-folder-name').fill('Log');
+  await page.keyboard.press('Enter');
+  await page.getByTestId('import-superseded').waitFor();
+  await page.getByTestId('import-dialog').getByText('30 days').waitFor();
+  await checkScreen(page, 'moving-in-edited');
+  await page.getByTestId('import-bring-back').check();
+  await page.getByTestId('import-changed').waitFor();
+  await page.getByTestId('import-now').click();
+  await runIn(page, 'done').waitFor();
+  assert.equal((await member.ask('GET', path)).text, 'old');
+  await close(opened);
+});

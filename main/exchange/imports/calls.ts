@@ -5,13 +5,15 @@ import type { FileImport } from '../../contract/index.ts';
 import { defineCalls } from '../../base/engine/call.ts';
 import { bucket, flag, hexId, list, noParams, optional, parsed, prefix, text } from '../../base/formats/schemas.ts';
 import { decodeValue } from '../../base/formats/values.ts';
+import type { ExpiryPorts } from '../../data/expiry/scan.ts';
+import { expiryWarnings } from '../../data/expiry/warnings.ts';
 import { withoutPhrases } from '../../data/jobs/calls.ts';
 import { CODE_PAGES } from '../../shared/code-pages.ts';
 import type { ImportJob } from './import-job.ts';
 import type { Imports } from './imports.ts';
 
 export interface ImportsHost {
-  readonly session: { readonly imports: Imports };
+  readonly session: { readonly imports: Imports; readonly expiry: ExpiryPorts };
 }
 
 const PATHS_MAX = 10_000;
@@ -71,8 +73,11 @@ export const IMPORT_CALLS = defineCalls<ImportsHost>()({
       isBulk: true,
       body: withoutPhrases,
     },
-    handle: (host, { dryRun, ...params }) =>
-      start(host, host.session.imports.create(params).info.id, (job) => (dryRun === true ? job.preview() : job.run())),
+    async handle(host, { dryRun, ...params }) {
+      const warnings = await expiryWarnings(host.session.expiry, [params.bucket]);
+      const { id } = host.session.imports.create(params).info;
+      return { ...start(host, id, (job) => (dryRun === true ? job.preview() : job.run())), ...warnings };
+    },
   },
   uploadFileImport: {
     needs: 'editor',

@@ -15,6 +15,7 @@
   import { SheetImport } from './sheet-import.svelte.ts';
   import { saveViewSettings } from '../../workspace/table/view-settings.ts';
   import SheetColumns from './SheetColumns.svelte';
+  import ExpiryNotice from '../../status/expiry/ExpiryNotice.svelte';
   import ErrorCard from './ErrorCard.svelte';
   import { getUploads } from '../../content/files/uploads.svelte.ts';
   import { t } from './messages.ts';
@@ -188,6 +189,7 @@
         />
       </label>
     {/if}
+    <ExpiryNotice bucket={sheet.bucket} />
     {@render remarks()}
     {#if sheet.columns.length > 0}<SheetColumns {sheet} {rowText} folders={app.buckets ?? []} />{/if}
     <div class="outcome small-print" role="status" data-testid="sheet-outcome">

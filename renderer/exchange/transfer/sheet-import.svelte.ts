@@ -20,10 +20,11 @@ import { validateName } from '../../client/key-name.ts';
 import { DECLARED_KINDS } from '../../../main/shared/fields/column-types.ts';
 import { t } from './messages.ts';
 import { bucketOfTyped, folderName } from '../../client/folder-names.ts';
+import { hasExpiry } from './has-expiry.ts';
 
 export type SheetStage = 'preview' | 'importing' | 'done' | 'stopped' | 'failed';
 
-type SheetApi = Pick<Api, 'openSheetImport' | 'uploadSheet' | 'stopJob' | 'findFolder' | 'claimFolder'>;
+type SheetApi = Pick<Api, 'openSheetImport' | 'uploadSheet' | 'stopJob' | 'findFolder' | 'claimFolder' | 'localExpiry'>;
 type Source = Pick<Params<'openSheetImport'>, 'sheet' | 'headerRow' | 'headings'>;
 
 const PIECE_BYTES = 512 * 1024;
@@ -45,7 +46,9 @@ export class SheetImport {
   /** The folder that the dialog was opened for, which may have no keys yet. */
   readonly #opened: { readonly bucket: string; readonly name: string };
   /** The bucket of the latest run. */
-  #bucket = '';
+  bucket = $state('');
+  /** The bucket whose columns a preview has shown. */
+  #previewed = '';
 
   stage = $state<SheetStage>('preview');
   name = $state('');
@@ -176,7 +179,7 @@ export class SheetImport {
   /** Returns `null` unless the import ran to completion. */
   async importNow(): Promise<{ readonly folder: string; readonly job: Job } | null> {
     const job = await this.#send('importing');
-    return job && { folder: this.#bucket, job };
+    return job && { folder: this.bucket, job };
   }
 
   /** Stops the run. Records that were already written remain, and can be undone. */
@@ -223,8 +226,10 @@ export class SheetImport {
   async #upload(file: File, run: number, dryRun: boolean): Promise<Job | null> {
     const ask = dryRun ? this.#api.findFolder : this.#api.claimFolder;
     const bucket = this.folder === this.#opened.name ? this.#opened.bucket : await bucketOfTyped(this.folder, ask);
+    const needsPreview = !dryRun && bucket !== this.#previewed && (await hasExpiry(this.#api, bucket));
     if (run !== this.#run) return null;
-    this.#bucket = bucket;
+    if (needsPreview) return this.checkAgain().then(() => null);
+    this.bucket = bucket;
     const columns = [...this.choices].map(([name, option]) => choiceOf(name, option));
     // Pins the heading row that the user saw when choosing the key column.
     const key = this.key === '' ? {} : { key: this.key, headerRow: this.headerRow };
@@ -253,6 +258,7 @@ export class SheetImport {
 
   #show(job: Job): void {
     if (job.kind !== 'sheet-import' || (job.total + job.done === 0 && job.details.preview === undefined)) return;
+    this.#previewed = this.bucket;
     this.rows = job.total;
     this.done = job.done;
     if (job.details.preview === undefined) return;

@@ -220,6 +220,10 @@ function fitsKind({ column, cells, staysText }: Source, spec: ColumnSpec): boole
   return cells.every((cell) => isExactNumber(cellToText(cell).trim(), mark, spec));
 }
 
+function mayHoldAmounts({ column, staysText }: Source): boolean {
+  return !staysText && !column.isTyped && column.kind === 'text';
+}
+
 /** @param field `undefined` leaves the column undeclared. */
 function newColumn(source: Source, field: string | undefined, isExisting: boolean): Column {
   const { cells, choices, formats } = source;
@@ -228,8 +232,8 @@ function newColumn(source: Source, field: string | undefined, isExisting: boolea
   let { column } = source;
   let format = formats[column.index];
   const chosen = choices.get(column.index)?.kind;
-  const amounts = !column.isTyped && column.kind === 'text' && !isExisting && !chosen ? amountsIn(cells) : undefined;
-  if (amounts !== undefined && !source.staysText && (amounts.isPlain || readsAmounts)) {
+  const amounts = mayHoldAmounts(source) && !isExisting && !chosen ? amountsIn(cells) : undefined;
+  if (amounts !== undefined && (amounts.isPlain || readsAmounts)) {
     const { decimalMark, decimals } = amounts;
     column = { ...column, kind: 'number', decimalMark, ...(decimals !== undefined && { decimals }) };
     format = amounts;

@@ -11,6 +11,7 @@
   import SelectField from '../../../ui/SelectField.svelte';
   import { formatSize } from '../../../ui/size.ts';
   import Spinner from '../../../ui/Spinner.svelte';
+  import ExpiryNotice from '../../../status/expiry/ExpiryNotice.svelte';
   import ErrorCard from '../ErrorCard.svelte';
   import Contents from './Contents.svelte';
   import type { ImportDraft } from './draft.svelte.ts';
@@ -116,6 +117,9 @@
         <p id="import-names" class="small-print">{t('nameExamples', { names: visible(examples.join(', ')) })}</p>
       {/if}
     </form>
+    {#each new Set([preview.bucket, ...preview.tables, ...(preview.otherBuckets ?? [])]) as bucket (bucket)}
+      <ExpiryNotice {bucket} />
+    {/each}
     <div id="import-figures" role="status" aria-busy={!draft.isCurrent} data-testid="import-preview">
       <Contents of={preview} />
       {#if reading === null}

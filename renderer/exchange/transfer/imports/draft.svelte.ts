@@ -7,6 +7,7 @@ import { FIRST_FOLDER, validateName } from '../../../client/key-name.ts';
 import type { Picked } from '../../../context/overlays.svelte.ts';
 import { nameOf } from '../../../content/files/file-title.ts';
 import type { Place } from '../../../content/files/uploads.svelte.ts';
+import { hasExpiry } from '../has-expiry.ts';
 import { t } from './messages.ts';
 import { filesOf, folderNameOf, isCollection, sizeOf, UnreadableError } from './source.ts';
 import { upload, type Sent } from './upload.ts';
@@ -22,6 +23,7 @@ export type DraftApi = Pick<
   | 'stopFileImport'
   | 'findFolder'
   | 'claimFolder'
+  | 'localExpiry'
 >;
 
 interface Target {
@@ -112,7 +114,7 @@ export class ImportDraft {
     if (!this.isCurrent || preview === null || preview.written === 0 || (!wasShown && preview.changed > 0)) return null;
     let started: FileImport | null = null;
     await this.#enqueue(async () => {
-      if (this.#id === undefined) return;
+      if (this.#id === undefined || (!wasShown && (await hasExpiry(this.#api, preview.bucket)))) return;
       if (this.#target() !== this.inOpenFolder) await this.#findFolder(this.#api.claimFolder);
       // A teammate has created or renamed a folder since the preview.
       if (!this.isCurrent) return this.#read(this.#id);

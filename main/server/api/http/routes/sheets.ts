@@ -3,6 +3,7 @@ import type { Limit } from '../../../../base/engine/backoff.ts';
 import { ApiError } from '../../../../contract/api-error.ts';
 import { exportsReachable } from '../../../../base/engine/access.ts';
 import { markStale } from '../../../../base/engine/away.ts';
+import { expiryWarnings } from '../../../../data/expiry/warnings.ts';
 import { importNow, SHEET_BYTES_MAX } from '../../../../exchange/sheets/sheet-job.ts';
 import type { Dispatch } from '../../dispatch.ts';
 import { sendJson, setSafeHeaders, writeChunks } from '../exchange.ts';
@@ -113,13 +114,16 @@ export function sheetRoutes(dispatch: Dispatch, inTurn: Limit): readonly Route[]
           ...(typeof codePage === 'number' && { codePage }),
           sheetBytesMax: SHEET_BYTES_MAX,
         });
-        if (!Buffer.isBuffer(body)) return sendJson(response, 200, body);
+        const others = Buffer.isBuffer(body) ? [] : [...body.tables, ...(body.otherBuckets ?? [])];
+        const warnings = await expiryWarnings(dispatch.session().expiry, [options.bucket, ...others]);
+        if (!Buffer.isBuffer(body)) return sendJson(response, 200, { ...body, ...warnings });
         refuseForm(options.contentType);
         refuseOneLine(options.contentType, body);
         if (prefix !== undefined && prefix !== '')
           throw new ApiError('BAD_REQUEST', 'prefix: the rows of a spreadsheet name their own keys; nothing was done');
         const ports = { engine, runner: dispatch.session().sheets };
-        sendJson(response, 200, await importNow(ports, body, typeof name === 'string' ? name : '', options));
+        const report = await importNow(ports, body, typeof name === 'string' ? name : '', options);
+        sendJson(response, 200, { ...report, ...warnings });
       },
     },
     {

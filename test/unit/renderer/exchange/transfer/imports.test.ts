@@ -57,6 +57,7 @@ function member() {
   const api = {
     findFolder,
     claimFolder: findFolder,
+    localExpiry: async (name: Params<'localExpiry'>) => name,
     openFileImport: ({ bucket, prefix = '' }: Params<'openFileImport'>) => answer('open', { bucket, prefix }),
     uploadFileImport: ({ files }: Params<'uploadFileImport'>) => (uploads.push(files), Promise.resolve({})),
     previewFileImport: (target: Params<'previewFileImport'>) => answer('preview', { ...target, state: 'reading' }),

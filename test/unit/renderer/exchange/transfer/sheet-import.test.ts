@@ -31,6 +31,7 @@ const member = await loneMember();
 function importInto(folder: string) {
   const api = {
     openSheetImport: (params: Params<'openSheetImport'>) => member.call('openSheetImport', params),
+    localExpiry: async (name: Params<'localExpiry'>) => name,
     findFolder: (params: Params<'findFolder'>) => member.call('findFolder', params),
     claimFolder: (params: Params<'claimFolder'>) => member.call('claimFolder', params),
     uploadSheet: (params: Params<'uploadSheet'>) => member.call('uploadSheet', params),
