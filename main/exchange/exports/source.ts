@@ -1,6 +1,6 @@
 /** Reads what an export needs from the team, and notes which devices were offline. */
 import { buffer } from 'node:stream/consumers';
-import { asLastChanged, isInternalBucket } from '../../../p2p/index.ts';
+import { asLastChanged, COLUMNS_BUCKET, IDS_BUCKET, isInternalBucket } from '../../../p2p/index.ts';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
 import type { ReadOutcome } from '../../../p2p/index.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
@@ -11,6 +11,8 @@ import { OfflineDevices } from '../../base/engine/away.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { pagesOf, requireCompleteListing } from '../../base/engine/every-key.ts';
+import { fetchMissed } from '../../base/engine/fetch-missed.ts';
+import { TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
 import { IMPORTED } from '../../base/engine/write-times.ts';
@@ -126,12 +128,14 @@ export class TeamSource implements ExportSource {
     if (!this.#isReachable) requireCompleteListing(found.partial, found.isMaybeStale);
     this.#away.note(found);
     this.#isTeam = true;
+    await this.#update(COLUMNS_BUCKET);
     // A table may have columns and no records yet.
     const declared = (await listSchemas(this.#team.engine)).map(({ bucket }) => bucket);
     return [...new Set([...found.buckets, ...declared])].filter((bucket) => !isInternalBucket(bucket)).sort();
   }
 
-  titles(): Promise<FolderTitles> {
+  async titles(): Promise<FolderTitles> {
+    await this.#update(TITLES_BUCKET);
     return listTitles(this.#team.engine);
   }
 
@@ -195,11 +199,12 @@ export class TeamSource implements ExportSource {
   }
 
   schema(bucket: string): Promise<TableSchema> {
-    return readSchema(this.#team.engine, bucket);
+    return readSchema(this.#team.engine, bucket, { withQuorum: true });
   }
 
-  ids(): ReturnType<ExportSource['ids']> {
-    return everyId(this.#team.engine);
+  async *ids(): ReturnType<ExportSource['ids']> {
+    await this.#update(IDS_BUCKET);
+    yield* everyId(this.#team.engine);
   }
 
   async table(bucket: string, only: readonly string[]): ReturnType<ExportSource['table']> {
@@ -212,6 +217,12 @@ export class TeamSource implements ExportSource {
       if (hasCode(error, 'VALUE_TOO_LARGE')) return 'too-large';
       throw error;
     }
+  }
+
+  /** These buckets are listed from this device's copy, which may lack what the device has missed. */
+  async #update(bucket: string): Promise<void> {
+    const { engine } = this.#team;
+    if (engine.bucketSettings(bucket).n === 'all') await fetchMissed(engine, bucket);
   }
 
   #read(name: KeyName): Promise<ReadOutcome> {
