@@ -28,6 +28,7 @@ import { sheetImportKind, type SheetState } from '../../exchange/sheets/sheet-jo
 import { type FolderExports, startFolderExports } from '../../exchange/exports/folder-exports.ts';
 import { type Imports, startImports } from '../../exchange/imports/imports.ts';
 import { type Bulk, startBulk } from '../../data/bulk/bulk.ts';
+import { repairReturnedRows } from '../../exchange/import-bases/returned-rows.ts';
 import { Mirrors } from '../../exchange/mirror/mirrors.ts';
 import { sharedFollowing } from '../../base/engine/shared-following.ts';
 import { withPackingLevel } from '../../team/level.ts';
@@ -198,6 +199,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   });
   const counts = new Counts(scope, { engine, store, self, requireLevel: () => level.require('counts') });
   updateIds(scope, { engine, isPaused, self });
+  repairReturnedRows(scope, engine);
   const reminders = startReminders(scope, { engine, ownership: membership.ownership, store, search, moves, people });
   const inbox = new Inbox(scope, { engine, store, search, people, self });
   const emptyings = new Emptyings(scope, { engine, store, received, self, free: (ids) => collector.free(ids) });
