@@ -3,7 +3,7 @@
 export interface ExpiryCalls {
   /** Reads the bucket's rule. Without a rule, the result has only `bucket`. */
   expiry: (params: { readonly bucket: string }) => Expiry;
-  /** Like `expiry`, but reads this device's copy and no records. The event `schema` reports a change. */
+  /** Like `expiry`, but reads this device's copy, and warns only of a label. The event `schema` reports a change. */
   localExpiry: (params: { readonly bucket: string }) => Expiry;
   /**
    * Sets the rule: either `field` or `afterS`. With `dryRun`, nothing is stored, and `preview` counts the keys. Fails in

@@ -406,6 +406,9 @@ test('a rule that finds no times is accepted with a warning', TIMEOUT, async (t)
     ])
       assert.equal(warnings?.map((one) => one.code).join(), code, name);
   assert.deepEqual(await keysOn(ada), ['a']);
+  await ada.call('setExpiry', { bucket, field: 'Valid until' });
+  await write(ada, 'b', { 'Valid until': FUTURE });
+  assert.equal((await ada.call('localExpiry', { bucket })).warnings, undefined);
 });
 
 test('a rule stops while its column is deleted or holds no dates', TIMEOUT, async (t) => {

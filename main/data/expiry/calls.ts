@@ -1,16 +1,15 @@
 /** The calls that read, change and run a bucket's rule of expiry. */
 import * as v from 'valibot';
 import { ApiError } from '../../contract/api-error.ts';
-import type { Expiry, ExpiryRule } from '../../contract/index.ts';
+import type { ExpiryRule } from '../../contract/index.ts';
 import { defineCalls } from '../../base/engine/call.ts';
-import { unlessRefused } from '../../base/engine/outcomes.ts';
 import { flag, optional, userBucket as bucket } from '../../base/formats/schemas.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { readSchema } from '../columns/schemas.ts';
-import { sampleField, scanTeam } from './passes.ts';
+import { scanTeam } from './passes.ts';
 import { afterS, field, readRule, type Rule, writeRule } from './rules.ts';
 import type { ExpiryPorts } from './scan.ts';
-import { describe, describeLocal } from './warnings.ts';
+import { describe, describeLocal, describeSampled } from './warnings.ts';
 
 export interface ExpiryHost {
   readonly session: { readonly expiry: ExpiryPorts; readonly level: { require(feature: 'expiry'): Promise<void> } };
@@ -96,8 +95,4 @@ async function toRule({ engine, team }: ExpiryPorts, name: string, given: Expiry
   }
   if (given.afterS !== undefined && given.field === undefined) return { afterS: given.afterS, team };
   throw new ApiError('BAD_REQUEST', 'A rule of expiry has either "field" or "afterS".');
-}
-
-async function describeSampled(ports: ExpiryPorts, name: string, rule: Rule | null): Promise<Expiry> {
-  return describe(ports, name, rule, await unlessRefused(sampleField(ports, name, rule)));
 }

@@ -3,6 +3,7 @@ import type { ColumnSpec, Expiry, ExpiryWarning, ExpiryWarnings, RuleWarning } f
 import { unlessRefused } from '../../base/engine/outcomes.ts';
 import { expiryWarning } from '../../shared/expiry-warning.ts';
 import { readSchema } from '../columns/schemas.ts';
+import { sampleField } from './passes.ts';
 import { mayHaveRules, readRule, type Rule } from './rules.ts';
 import { type ExpiryPorts, type Findings, timeFor } from './scan.ts';
 
@@ -24,9 +25,16 @@ export async function describe(
   return { bucket, field, ...(column && { label: column.label }), ...pause, ...(warnings.length > 0 && { warnings }) };
 }
 
+export async function describeSampled(ports: ExpiryPorts, bucket: string, rule: Rule | null): Promise<Expiry> {
+  return describe(ports, bucket, rule, await unlessRefused(sampleField(ports, bucket, rule)));
+}
+
 /** Describes this device's copy of the rule. */
 export async function describeLocal(ports: ExpiryPorts, bucket: string): Promise<Expiry> {
-  return describe(ports, bucket, mayHaveRules(ports.engine) ? await readRule(ports.engine, bucket) : null);
+  const rule = mayHaveRules(ports.engine) ? await readRule(ports.engine, bucket) : null;
+  const described = await describe(ports, bucket, rule);
+  // Records may have an undeclared field that is named like another column's label.
+  return described.warnings === undefined ? described : describeSampled(ports, bucket, rule);
 }
 
 /** Spread this into the result of a call that brings keys into these buckets. */

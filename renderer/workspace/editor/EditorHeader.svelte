@@ -19,7 +19,7 @@
   import { titleFieldOf } from './page/title-field.ts';
   import { hasPathInTitle } from './row-title.ts';
   import TitleField from './TitleField.svelte';
-  import { t as historyText } from '../history/messages.ts';
+  import { t as deletionText } from '../history/deletion/messages.ts';
   import { t } from './messages.ts';
   import { modifierKey } from '../../ui/modifier-key.ts';
 
@@ -67,7 +67,7 @@
       {#if entry.current !== null}<Avatar name={writerShort(writer)} size="small" />{/if}
       <span class="truncate" title={writerText(writer)}>
         {version.expired === true
-          ? historyText('deletedByRule')
+          ? deletionText('deletedByRule')
           : entry.current === null
             ? t('deletedBy', { writer: writerText(writer) })
             : writerText(writer)} · <RelativeTime at={version.writtenAt} />

@@ -9,6 +9,7 @@
   import { getApp } from '../../context/app.svelte.ts';
   import type { DeletedRow, TeamTrash } from './team-trash.svelte.ts';
   import { t as tSpace } from '../../status/space/messages.ts';
+  import { t as deletionText } from './deletion/messages.ts';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
   import { visibleFolder } from '../../client/folder-names.ts';
@@ -43,9 +44,8 @@
   <div class="words">
     <span class="name truncate">{visibleTitle(row.key)}</span>
     <span class="by fine-print">
-      {showsFolder ? `${visibleFolder(row.bucket)} · ` : ''}{row.expired === true ? t('deletedByRule') : by} · <RelativeTime
-        at={row.writtenAt}
-      />
+      {showsFolder ? `${visibleFolder(row.bucket)} · ` : ''}{row.expired === true ? deletionText('deletedByRule') : by} ·
+      <RelativeTime at={row.writtenAt} />
     </span>
   </div>
   <Button variant="ghost" data-testid="trash-history" onclick={onLook}>

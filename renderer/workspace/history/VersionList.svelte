@@ -7,6 +7,7 @@
   import type { KeyHistory } from './key-history.svelte.ts';
   import ChangedFields from './ChangedFields.svelte';
   import { writerOf, writerShort, writerText } from '../../client/writer.ts';
+  import { t as deletionText } from './deletion/messages.ts';
   import { t } from './messages.ts';
 
   interface Props {
@@ -31,7 +32,7 @@
       <strong>{t('now')}</strong>
       <span>
         {history.current.expired === true
-          ? t('deletedByRule')
+          ? deletionText('deletedByRule')
           : history.isDeleted
             ? t('currentDeletedBy', { name })
             : name}, {formatTimestamp(history.current.writtenAt, app.clock.nowMs)}

@@ -139,7 +139,6 @@ export default {
     }`,
     deletedByYou: 'Von Ihnen gelöscht',
     deletedBy: 'Gelöscht von { $name }',
-    deletedByRule: 'Nach der Regel des Ordners automatisch gelöscht',
     rowHistory: 'Verlauf<hidden> von { $name }</hidden>',
     rowUndelete: '<hidden>{ $name } </hidden>Wiederherstellen',
     trash: 'Papierkorb',

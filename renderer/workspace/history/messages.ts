@@ -132,7 +132,6 @@ export const t = translator('history', {
   moreLines: '{ $count } more lines are not shown.',
   deletedByYou: 'Deleted by you',
   deletedBy: 'Deleted by { $name }',
-  deletedByRule: 'Deleted automatically by the folder’s rule',
   rowHistory: 'History<hidden> of { $name }</hidden>',
   rowUndelete: 'Bring back<hidden> { $name }</hidden>',
   trash: 'Trash',

@@ -10,5 +10,6 @@ export default {
     changedSince: 'Es wurde seitdem geändert.',
     deleted: '{ $name } gelöscht',
     undo: 'Rückgängig',
+    deletedByRule: 'Nach der Regel des Ordners automatisch gelöscht',
   },
 } satisfies Translation<typeof t>;

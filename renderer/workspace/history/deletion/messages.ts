@@ -8,4 +8,5 @@ export const t = translator('deletion', {
   changedSince: 'it has been changed since.',
   deleted: 'Deleted { $name }',
   undo: 'Undo',
+  deletedByRule: 'Deleted automatically by the folder’s rule',
 });
