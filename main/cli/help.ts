@@ -54,7 +54,7 @@ export function closestOption({ options }: Command, typed: string): string | und
 
 /** The maximum number of positional arguments. */
 export function wordsMax({ words }: Command): number {
-  return words.endsWith('…') ? Number.POSITIVE_INFINITY : words.split(' ').filter((word) => word !== '').length;
+  return words.includes('…') ? Number.POSITIVE_INFINITY : words.split(' ').filter((word) => word !== '').length;
 }
 
 /** A command's usage line. */
