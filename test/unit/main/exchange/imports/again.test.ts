@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { ExportDirectory, plainExport } from '../../../../../main/exchange/exports/index.ts';
 import { Ids } from '../../../../../main/data/ids/ids.ts';
-import { Registry } from '../../../../../main/data/ids/registry.ts';
 import { RANDOM_LETTERS, spellRecordId } from '../../../../../main/shared/record-id.ts';
 import { IDS_BUCKET } from '../../../../../p2p/index.ts';
 import { INTERNAL_BUCKETS } from '../../../../../main/base/formats/internal-buckets.ts';
@@ -78,7 +77,12 @@ test('an earlier export does not reopen a resolved conflict', async (t) => {
 
 test('after an undo, the next import gets the permanent ids', async (t) => {
   const { team, start } = await setUp(t);
-  await new Registry(team.engine).create();
+  await team.engine.execute({
+    kind: 'import-bucket',
+    bucket: IDS_BUCKET,
+    settings: INTERNAL_BUCKETS[IDS_BUCKET].settings,
+    dryRun: false,
+  });
   const settings = team.engine.bucketSettings('b');
   t.mock.method(team.engine, 'bucketSettings', (name: string) =>
     name === IDS_BUCKET ? INTERNAL_BUCKETS[IDS_BUCKET].settings : settings,
