@@ -1,7 +1,7 @@
 /** The operation and the law of expiry. A rule lasts for one step, so that the model knows what its deletions had seen. */
-import type { Model } from './model.ts';
+import type { Event, Model } from './model.ts';
 import type { Operation } from './operation.ts';
-import { skip } from './person.ts';
+import { type Allowed, type Person, skip } from './person.ts';
 import { nameOf, type View } from './view.ts';
 import type { World } from './world.ts';
 
@@ -32,6 +32,16 @@ export const EXPIRY_OPERATIONS: Readonly<Record<string, Operation>> = {
     },
   },
 };
+
+/** The undo of a move between buckets brings back what has expired at the destination, if the Trash still has it. */
+export function afterUndoneMove({ model, world, now }: Person, thing: string, move: Event): Allowed | undefined {
+  const events = model.events(thing);
+  const isExpiry = ({ kind, step }: Event): boolean => kind === 'delete' && world.expiries.has(step);
+  if (!model.isSequential(thing, now)) return events.some(isExpiry) ? 'any' : undefined;
+  const [source = move, last = move] = [events.findLast(({ step }) => step < move.step), events.at(-1)];
+  const hasEntered = nameOf(source.place).bucket !== nameOf(move.place).bucket;
+  return hasEntered && isExpiry(last) && last.place === move.place ? [last.before, undefined] : undefined;
+}
 
 /** An edit that an expiry had not seen survives without a conflict. */
 export function* disputedExpiries({

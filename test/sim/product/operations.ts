@@ -11,7 +11,7 @@ import { ACCESS_OPERATIONS } from './access.ts';
 import { COMMENT_OPERATIONS } from './comments.ts';
 import { CONDITIONAL_EDIT } from './conditions.ts';
 import { contentOf, DUE, edited, firstText, kindOf, thingIn } from './content.ts';
-import { EXPIRY_OPERATIONS } from './expiry.ts';
+import { afterUndoneMove, EXPIRY_OPERATIONS } from './expiry.ts';
 import { backUp, checkAtRest, demandFiles, demandSame } from './laws.ts';
 import { folderOf, latest, type Moment, saw } from './model.ts';
 import type { Operation } from './operation.ts';
@@ -416,6 +416,7 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
       const allowed = (thing: string, item: Item | undefined): Allowed | undefined => {
         const done = model.events(thing).find((event) => event.step === step);
         if (done === undefined) return asAttachment(person, thing);
+        if (item === undefined && ['move', 'carry'].includes(done.kind)) return afterUndoneMove(person, thing, done);
         if (['move', 'carry', 'relink'].includes(done.kind)) return undefined;
         if (!model.isSequential(thing, now) || model.sharesTitle(thing)) return 'any';
         if (!isDeepStrictEqual(item?.content, done.after)) return undefined;
