@@ -17,7 +17,7 @@ import {
 } from 'electron';
 import { systemClock } from './base/runtime/clock.ts';
 import type { DesktopCommand, GoMenuEntry } from './contract/desktop.ts';
-import { type DeepLink, parseDeepLink, welcomeRoute } from './desktop/deep-link.ts';
+import { type DeepLink, deepLinkIn, parseDeepLink, welcomeRoute } from './desktop/deep-link.ts';
 import { cliArgsOf } from './desktop/cli-mode.ts';
 import { closeAction } from './desktop/quit-plan.ts';
 import { Companion } from './desktop/companion.ts';
@@ -45,7 +45,7 @@ import { ShellLog } from './desktop/log-file.ts';
 import { TeamFiles } from './desktop/team-files.ts';
 import { Unlocking } from './desktop/unlocking.ts';
 import { explainFolderError } from './server/status/folder.ts';
-import { relaunchArgs, type Launch, launchOf } from './desktop/launch.ts';
+import { relaunchArgs, type Launch, launchOf, startOptionsOf, teamSentIn } from './desktop/launch.ts';
 import { MemberHost } from './desktop/member-host.ts';
 import { linkPortOf, spawnMember } from './desktop/member-utility.ts';
 import {
@@ -421,10 +421,9 @@ function run(launch: Launch): void {
   if (!app.commandLine.hasSwitch('no-sandbox')) app.enableSandbox();
   if (app.isPackaged) app.setAsDefaultProtocolClient('ringleaf');
   app.setAppUserModelId('org.ringleaf.desktop');
-  app.on('second-instance', (_event, argv) => {
-    const { link, team } = launchOf(argv, { env: {}, appData: app.getPath('appData') });
-    desktop.reopen(null, link, desktop.teamNamed(team));
-  });
+  app.on('second-instance', (_event, argv, _folder, data) =>
+    desktop.reopen(null, deepLinkIn(argv), desktop.teamNamed(teamSentIn(data))),
+  );
   app.on('open-url', (event, url) => {
     event.preventDefault();
     desktop.reopen(null, parseDeepLink(url));
@@ -497,7 +496,11 @@ else {
   if (trouble !== undefined) void refuseFolder(own, trouble);
   else {
     app.setPath('userData', own);
-    if (app.requestSingleInstanceLock()) run(launch);
-    else app.quit();
+    if (app.requestSingleInstanceLock({ team: launch.team })) run(launch);
+    else {
+      const ignored = startOptionsOf(launch).join(', ');
+      if (ignored !== '') console.error(`ringleaf: the app is already running; quit it first to apply ${ignored}`);
+      app.quit();
+    }
   }
 }

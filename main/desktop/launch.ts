@@ -2,23 +2,12 @@ import { join, resolve } from 'node:path';
 import { deepLinkIn, type DeepLink, linkOf, looksLikeDeepLink } from './deep-link.ts';
 import { HIDDEN_SWITCH } from './autostart.ts';
 import { windowsDataDir } from '../base/device/data-dir-name.ts';
+import { FLAG_OPTIONS, LIST_OPTIONS, TEXT_OPTIONS } from '../base/device/option-names.ts';
 
-/** The options of `ringleaf start` that the desktop app passes to its member. */
-const WITH_VALUE: ReadonlySet<string> = new Set([
-  '--name',
-  '--person',
-  '--create-team',
-  '--join',
-  '--listen',
-  '--peer',
-  '--http',
-  '--phones',
-  '--zone',
-  '--weight',
-  '--machine',
-  '--partitions',
-]);
-const FLAGS: ReadonlySet<string> = new Set(['--no-mdns', '--no-dht']);
+/** The desktop app's options that take a value. */
+export const WITH_VALUE = [...TEXT_OPTIONS, ...LIST_OPTIONS].map((name) => `--${name}`);
+/** One-time actions are not passed on, because each restart of the member would repeat them. */
+const FLAGS = FLAG_OPTIONS.filter((name) => name !== 'open' && name !== 'new-identity').map((name) => `--${name}`);
 
 export interface Launch {
   readonly dataDir: string;
@@ -67,6 +56,20 @@ export function relaunchArgs(argv: readonly string[], link: DeepLink | null): st
   return link === null ? kept : [...kept, linkOf(link)];
 }
 
+/**
+ * The team that a second instance sent as its `additionalData`. Its `argv` cannot tell: Chromium adds switches, and
+ * separates options from their values.
+ */
+export function teamSentIn(data: unknown): string | undefined {
+  const team = typeof data === 'object' && data !== null && 'team' in data ? data.team : undefined;
+  return typeof team === 'string' ? team : undefined;
+}
+
+/** The names of the given options that only a starting member reads. */
+export function startOptionsOf({ memberArgs }: Launch): readonly string[] {
+  return [...WITH_VALUE, ...FLAGS].filter((name) => name !== '--data-dir' && memberArgs.includes(name));
+}
+
 function knownOptions(argv: readonly string[]): {
   dataDir: string | undefined;
   team: string | undefined;
@@ -77,8 +80,8 @@ function knownOptions(argv: readonly string[]): {
   let team: string | undefined;
   for (let at = 0; at < argv.length; at += 1) {
     const [name = '', inline] = splitOption(argv[at] ?? '');
-    if (FLAGS.has(name) && inline === undefined) rest.push(name);
-    if (name !== '--data-dir' && name !== '--team' && !WITH_VALUE.has(name)) continue;
+    if (FLAGS.includes(name) && inline === undefined) rest.push(name);
+    if (!WITH_VALUE.includes(name)) continue;
     const value = inline ?? argv[(at += 1)];
     if (value === undefined) continue;
     if (name === '--data-dir') dataDir = value;

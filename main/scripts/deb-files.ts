@@ -1,5 +1,6 @@
 /** The text files of the Debian package, following Debian policy and the freedesktop.org specifications. */
 import { CLI_SWITCH, HEADLESS_SWITCHES } from '../desktop/cli-mode.ts';
+import { WITH_VALUE } from '../desktop/launch.ts';
 
 export const APP_FOLDER = '/opt/Ringleaf';
 
@@ -59,15 +60,28 @@ StartupNotify=true
 `;
 }
 
-/** `/usr/bin/ringleaf`: runs the command line if the first argument is a command, and the desktop app otherwise. */
+/**
+ * `/usr/bin/ringleaf`: runs the command line if the arguments hold a command or one of its flags, and the desktop app
+ * otherwise. Arguments after a deep link do not count, because the link's author may have injected them.
+ */
 export function launcherText(): string {
   return `#!/bin/sh
 # ringleaf: the desktop app; with a command ("ringleaf status"), the command line.
 app="$(dirname "$(readlink -f "$0")")/../..${APP_FOLDER}/ringleaf"
-case "\${1-}" in
-  --help | -h) set -- --help ;;
-  '' | -* | ringleaf:*) exec "$app" "$@" ;;
-esac
+is_command() {
+  while [ $# -gt 0 ]; do
+    case "$1" in
+      --help | -h | --version | -v | --json) return 0 ;;
+      ${WITH_VALUE.join(' | ')}) [ $# -eq 1 ] || shift ;;
+      [Rr][Ii][Nn][Gg][Ll][Ee][Aa][Ff]:*) return 1 ;;
+      '' | -*) ;;
+      *) return 0 ;;
+    esac
+    shift
+  done
+  return 1
+}
+is_command "$@" || exec "$app" "$@"
 exec "$app" ${HEADLESS_SWITCHES.join(' ')} ${CLI_SWITCH} -- "$@"
 `;
 }

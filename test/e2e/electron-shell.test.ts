@@ -244,6 +244,19 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
     });
   });
 
+  test('a second instance passes on its team, and names the options that need a restart', async () => {
+    await withFixture({}, [], async ({ page, dataDir, app }) => {
+      await callMember(page, 'status');
+      let printed = '';
+      const collect = (chunk: Buffer): void => void (printed += String(chunk));
+      app.process().stderr?.on('data', collect);
+      const args = [fixture.appDir, '--data-dir', dataDir, '--relay', '--team', 'Owners'];
+      (await startAgain(app, args, 'pipe')).stderr?.on('data', collect);
+      await soon(async () => assert.match(printed, /there is no team "Owners"/));
+      await soon(async () => assert.match(printed, /quit it first to apply --relay/));
+    });
+  });
+
   test('an unusable data folder is reported with advice', async () => {
     await withFixture({}, [], async ({ app, dataDir }) => {
       const unusable = join(dataDir, 'unusable');

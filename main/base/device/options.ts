@@ -16,6 +16,7 @@ import { tcpMultiaddr } from '../formats/dial-address.ts';
 import { PORT_MAX } from '../formats/multiaddr.ts';
 import { isTitle, PERSON_ERROR, normalizeName, titleError } from '../formats/names.ts';
 import { dataDirOf } from './data-dir-name.ts';
+import { FLAG_OPTIONS, LIST_OPTIONS, TEXT_OPTIONS } from './option-names.ts';
 import { chosenTeamDir } from './team-list.ts';
 import { StartError } from '../engine/start-error.ts';
 import { messageOf } from '../../shared/message-of.ts';
@@ -53,23 +54,6 @@ export interface StartOptions {
 }
 
 type Env = Readonly<Record<string, string | undefined>>;
-
-const TEXT_OPTIONS = [
-  'data-dir',
-  'team',
-  'name',
-  'person',
-  'create-team',
-  'join',
-  'http',
-  'phones',
-  'zone',
-  'weight',
-  'machine',
-  'partitions',
-] as const;
-const LIST_OPTIONS = ['listen', 'peer', 'announce'] as const;
-const FLAG_OPTIONS = ['no-mdns', 'no-dht', 'relay', 'keep-everything', 'open', 'new-identity'] as const;
 
 const LISTEN_DEFAULT = ['/ip4/0.0.0.0/tcp/0', '/ip6/::/tcp/0'];
 const PARTITIONS_DEFAULT = 1_024;

@@ -1,0 +1,17 @@
+/** The options of `start`. The member, the desktop app and the Debian command all parse them. */
+export const TEXT_OPTIONS = [
+  'data-dir',
+  'team',
+  'name',
+  'person',
+  'create-team',
+  'join',
+  'http',
+  'phones',
+  'zone',
+  'weight',
+  'machine',
+  'partitions',
+] as const;
+export const LIST_OPTIONS = ['listen', 'peer', 'announce'] as const;
+export const FLAG_OPTIONS = ['no-mdns', 'no-dht', 'relay', 'keep-everything', 'open', 'new-identity'] as const;
