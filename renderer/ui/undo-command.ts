@@ -1,5 +1,18 @@
+export type Direction = 'undo' | 'redo';
+
+const trackedFields = new WeakSet<EventTarget>();
+
+/** Marks an input whose edits are steps of the window. The browser's own undo must not act on it. */
+export function markTracked(field: EventTarget): void {
+  trackedFields.add(field);
+}
+
+export function isTracked(field: EventTarget): boolean {
+  return trackedFields.has(field);
+}
+
 /** Recognizes undo and redo from a keyboard shortcut, or from the input event that the system's Edit menu sends. */
-export function undoCommandOf(event: KeyboardEvent | InputEvent): 'undo' | 'redo' | undefined {
+export function undoCommandOf(event: KeyboardEvent | InputEvent): Direction | undefined {
   if (event instanceof InputEvent)
     return event.inputType === 'historyUndo' ? 'undo' : event.inputType === 'historyRedo' ? 'redo' : undefined;
   if (!(event.ctrlKey || event.metaKey) || event.altKey) return undefined;

@@ -12,6 +12,7 @@ import { ReadAhead } from '../../renderer/client/read-ahead.ts';
 import { SeededRandom } from '../sim/random.ts';
 import { sibling } from '../unit/renderer/workspace/conflicts/support.ts';
 
+const { UndoStack } = await import('../../renderer/context/undo/undo-stack.svelte.ts');
 const { Entry } = await import('../../renderer/workspace/editor/entry.svelte.ts');
 const { LiveTyping } = await import('../../renderer/workspace/editor/live-typing.svelte.ts');
 type Entry = InstanceType<typeof Entry>;
@@ -159,6 +160,7 @@ function appOf(team: Team, person: string): App {
     status: { memberId: person, team: { teamId: person } },
     presence: { id: person, openWindowIds: () => Promise.resolve(new Set([person])) },
     copiesByDefault: 1,
+    undo: new UndoStack(() => undefined),
     overlays: { takeNewKey: () => null, isNewKey: () => false },
     readAhead: new ReadAhead(),
     moves,

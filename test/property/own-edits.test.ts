@@ -184,7 +184,12 @@ test('undo and redo produce only values that were actually written', () => {
           edits = received(edits, news, joined);
           common = news.theirs;
           others.set(field, value);
-        } else edits = (is === 'undo' ? undone(edits) : redone(edits))?.edits ?? edits;
+        } else {
+          // The user presses the key again after each refusal.
+          const [turn, ahead] = is === 'undo' ? [undone, edits.past] : [redone, edits.future];
+          const before = edits;
+          edits = ahead.map(({ id }) => turn(before, id)).findLast(Boolean)?.edits ?? edits;
+        }
         if (is === 'type' || is === 'theirs') written.add(value);
         const now = fieldsOf(edits.text);
         for (const one of Object.values(now)) assert.ok(written.has(one), `${one} is nobody's`);

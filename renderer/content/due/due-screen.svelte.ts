@@ -54,7 +54,7 @@ export class DueScreen {
     if (this.#busy.has(row.id)) return;
     this.#busy.add(row.id);
     try {
-      await (row.done === undefined ? this.#markDone(row) : row.done.undo());
+      await (row.done === undefined ? this.#app.undo.expect(this.#markDone(row)) : row.done.undo());
     } catch (error) {
       notify('error', t('notSaved', { reason: messageOf(error) }));
     } finally {

@@ -6,6 +6,7 @@ import { toRead } from '../text/table-text.ts';
 import { mapOffset } from '../text/rebase.ts';
 import { applySplices, typedSplices } from '../text/unsaved.ts';
 import { colorOf } from '../../ui/hue.ts';
+import { markTracked } from '../../ui/undo-command.ts';
 
 /** The scope of the key bindings that work in a table. The editor's others would edit its hidden Markdown. */
 export const CELL_SCOPE = 'note-cell';
@@ -20,6 +21,7 @@ export function newCell(isHeader: boolean): HTMLElement {
   const cell = element(isHeader ? 'th' : 'td', '');
   const field = element('textarea', '');
   field.rows = 1;
+  markTracked(field);
   const frame = element('div', 'note-cell');
   frame.append(element('div', 'note-words'), field);
   cell.append(frame);

@@ -341,7 +341,7 @@ export class TableDom {
     if (event.inputType !== 'historyUndo' && event.inputType !== 'historyRedo') return;
     event.preventDefault();
     this.#view.contentDOM.dispatchEvent(
-      new InputEvent('beforeinput', { inputType: event.inputType, cancelable: true }),
+      new InputEvent('beforeinput', { inputType: event.inputType, bubbles: true, cancelable: true }),
     );
   }
 

@@ -3,6 +3,7 @@
  * can be undone. `open` and `receive` apply external changes, which cannot.
  */
 import { replacement, type Changes } from '../../../main/shared/merge/changes.ts';
+import type { Direction } from '../../ui/undo-command.ts';
 import {
   edited,
   withSavePoint,
@@ -26,8 +27,15 @@ export class EditedText {
     return this.#edits.past.length > 0;
   }
 
-  get canRedo(): boolean {
-    return this.#edits.future.length > 0;
+  /** The id of the step that `undo` or `redo` applies by default. */
+  nextId(direction: Direction): number | undefined {
+    return this.#edits[direction === 'undo' ? 'past' : 'future'].at(-1)?.id;
+  }
+
+  copy(): EditedText {
+    const copy = new EditedText();
+    copy.#edits = this.#edits;
+    return copy;
   }
 
   /** Replaces the text and clears the undo history. */
@@ -40,11 +48,16 @@ export class EditedText {
     if (this.text !== joined || news.common !== news.theirs) this.#edits = received(this.#edits, news, joined);
   }
 
-  /** `what` names the edited part. With `typing`, consecutive edits of that part form one undo step. */
-  edit(change: Changes | string, what: string, typing: boolean): void {
+  /**
+   * `what` names the edited part. With `typing`, consecutive edits of that part form one undo step.
+   * @returns the id of the step, or `undefined` if nothing changed.
+   */
+  edit(change: Changes | string, what: string, typing: boolean): number | undefined {
+    const before = this.#edits;
     const changes = typeof change === 'string' ? replacement(this.text, change) : change;
     this.#edits = edited(this.#edits, changes, what, typing && !this.#isStepEnded);
     this.#isStepEnded = false;
+    return this.#edits === before ? undefined : this.nextId('undo');
   }
 
   /** Call when a save starts. Others may base their edits on this text while the current undo step keeps growing. */
@@ -57,13 +70,13 @@ export class EditedText {
     this.#isStepEnded = true;
   }
 
-  /** @returns the offset of the change, or `undefined` if there is nothing to undo. */
-  undo(): number | undefined {
-    return this.#apply(undone(this.#edits));
+  /** @returns the offset of the change, or `undefined` if the step cannot be undone. */
+  undo(id?: number): number | undefined {
+    return this.#apply(undone(this.#edits, id));
   }
 
-  redo(): number | undefined {
-    return this.#apply(redone(this.#edits));
+  redo(id?: number): number | undefined {
+    return this.#apply(redone(this.#edits, id));
   }
 
   #apply(turned: UndoResult | undefined): number | undefined {

@@ -9,7 +9,8 @@
  *            │ apart
  *       current text ───────────────▶ text after undo        theirs    merged
  *
- * Undo therefore never produces a value that nobody wrote. A step that conflicts with remote edits is dropped.
+ * Undo therefore never produces a value that nobody wrote. A step that conflicts with remote edits is refused. It
+ * stays until an earlier step is applied, because the conflicting edit may itself be undone.
  */
 import {
   apply,
@@ -25,6 +26,8 @@ import { mergeText, type Sides } from './merge-text.ts';
 
 /** An undo step in `past`, or a redo step in `future`. */
 interface Step {
+  /** Stays the same through undo, redo and rebasing. The parts of a step that was split share it. */
+  readonly id: number;
   /** Names the edited part. Consecutive typing in the same part extends the step. */
   readonly what: string;
   /** The changes from the current text, or from the end of the step applied before this one, to this step's start. */
@@ -61,6 +64,8 @@ const CHARACTERS_MAX = 4_000_000;
 /** Maximum merges per operation, because merging a long list takes about 50 ms. */
 const MERGES_MAX = 10;
 
+let lastId = 0;
+
 export function opened(text: string): UndoHistory {
   return { text, format: { contentType: '' }, past: [], future: [] };
 }
@@ -80,7 +85,7 @@ export function edited(edits: UndoHistory, changes: Changes, what: string, goesO
         changes: compose(back, last.changes),
         ...(last.saved && { saved: compose(back, last.saved) }),
       }
-    : stepFrom(text, what, back);
+    : stepFrom(text, { id: (lastId += 1), what }, back);
   return { ...edits, text, past: bounded([...(isSame ? past.slice(0, -1) : past), step]), future: [] };
 }
 
@@ -92,13 +97,14 @@ export function withSavePoint(edits: UndoHistory): UndoHistory {
     : { ...edits, past: [...edits.past.slice(0, -1), { ...last, saved: last.apart }] };
 }
 
-export function undone(edits: UndoHistory): UndoResult | undefined {
-  const turned = popStep(edits, edits.past, edits.future);
+/** Undoes a step and drops the later ones. Returns `undefined` if the step is gone, conflicts or changes nothing. */
+export function undone(edits: UndoHistory, id = edits.past.at(-1)?.id): UndoResult | undefined {
+  const turned = popStep(edits, upTo(edits.past, id), edits.future);
   return turned && { edits: { ...edits, text: turned.text, past: turned.ahead, future: turned.behind }, at: turned.at };
 }
 
-export function redone(edits: UndoHistory): UndoResult | undefined {
-  const turned = popStep(edits, edits.future, edits.past);
+export function redone(edits: UndoHistory, id = edits.future.at(-1)?.id): UndoResult | undefined {
+  const turned = popStep(edits, upTo(edits.future, id), edits.past);
   return turned && { edits: { ...edits, text: turned.text, past: turned.behind, future: turned.ahead }, at: turned.at };
 }
 
@@ -110,9 +116,7 @@ export function redone(edits: UndoHistory): UndoResult | undefined {
  */
 export function received({ text, past, future }: UndoHistory, news: RemoteChange, joined: string): UndoHistory {
   const format = { contentType: news.contentType, declared: news.declared };
-  const [back, forth] = [past, future].map((steps) =>
-    dropDeadSteps(joined, rebaseSteps(news, text, steps, joined), format),
-  );
+  const [back, forth] = [past, future].map((steps) => rebaseSteps(news, text, steps, joined));
   return { text: joined, format, past: back ?? [], future: forth ?? [] };
 }
 
@@ -121,16 +125,12 @@ function popStep({ text, format }: UndoHistory, ahead: readonly Step[], behind: 
   const after = step && applyStep(text, step, format);
   if (step === undefined || after === undefined) return undefined;
   const isExact = isNoChange(step.apart);
+  if (!isExact && after === text) return undefined;
   const changes = isExact ? step.changes : replacement(text, after);
   const rest = isExact
     ? ahead.slice(0, -1)
     : withGap(ahead.slice(0, -1), compose(invert(changes), compose(step.apart, step.changes)));
-  return {
-    text: after,
-    ahead: dropDeadSteps(after, rest, format),
-    behind: [...behind, stepFrom(after, step.what, invert(changes))],
-    at: endOf(changes),
-  };
+  return { text: after, ahead: rest, behind: [...behind, stepFrom(after, step, invert(changes))], at: endOf(changes) };
 }
 
 /** The text after applying a step, or `undefined` if the step conflicts with remote edits. */
@@ -139,17 +139,11 @@ function applyStep(text: string, { apart, changes }: Step, format: Format): stri
   return mergeText({ common, mine: apply(common, changes), theirs: text, ...format });
 }
 
-/** Drops steps from the top of the stack that conflict or no longer change anything. */
-function dropDeadSteps(text: string, steps: readonly Step[], format: Format): readonly Step[] {
-  let left = steps;
-  for (let merges = 0; merges < MERGES_MAX; merges += 1) {
-    const next = left.at(-1);
-    if (next === undefined || isNoChange(next.apart)) return left;
-    const after = applyStep(text, next, format);
-    if (after !== undefined && after !== text) return left;
-    left = withGap(left.slice(0, -1), compose(next.apart, next.changes));
-  }
-  return [];
+/** Drops the steps above the one with this id, whose changes then count as remote edits. */
+function upTo(steps: readonly Step[], id: number | undefined): readonly Step[] {
+  const top = steps.at(-1);
+  if (top === undefined || !steps.some((step) => step.id === id)) return [];
+  return top.id === id ? steps : upTo(withGap(steps.slice(0, -1), compose(top.apart, top.changes)), id);
 }
 
 /** @param way The changes from the current text to the text that the steps applied to. */
@@ -164,12 +158,12 @@ function rebaseSteps(news: RemoteChange, text: string, steps: readonly Step[], j
   if (found === undefined) return withGap(steps, replacement(joined, text));
   const over: Step[] = [];
   let end = theirs;
-  for (const [index, { what, from }] of found.unsaved.entries()) {
+  for (const [index, { step, from }] of found.unsaved.entries()) {
     const later = found.unsaved.length - 1 - index;
     if (later > MERGES_MAX) continue;
     const start = later === 0 ? joined : mergeText({ ...news, mine: from });
     if (start === undefined || start === end) continue;
-    over.push(stepFrom(start, what, replacement(start, end)));
+    over.push(stepFrom(start, step, replacement(start, end)));
     end = start;
   }
   return [...withGap(found.rest, replacement(theirs, common)), ...over];
@@ -179,7 +173,7 @@ interface SplitSteps {
   /** The steps that apply from the common base onward. */
   readonly rest: readonly Step[];
   /** The steps between the common base and the current text, oldest first, each with its starting text. */
-  readonly unsaved: readonly { readonly what: string; readonly from: string }[];
+  readonly unsaved: readonly { readonly step: Step; readonly from: string }[];
 }
 
 /**
@@ -194,16 +188,16 @@ function splitAt(common: string, text: string, steps: readonly Step[]): SplitSte
     const step = rest.at(-1);
     if (step === undefined || !isNoChange(step.apart)) return found;
     const end = apply(at, step.changes);
-    [rest, unsaved] = [rest.slice(0, -1), [{ what: step.what, from: at }, ...unsaved]];
+    [rest, unsaved] = [rest.slice(0, -1), [{ step, from: at }, ...unsaved]];
     if (step.saved !== undefined && apply(at, step.saved) === common) {
-      found = { rest: [...rest, stepFrom(common, step.what, replacement(common, end))], unsaved };
+      found = { rest: [...rest, stepFrom(common, step, replacement(common, end))], unsaved };
     }
     at = end;
   }
 }
 
-function stepFrom(text: string, what: string, changes: Changes): Step {
-  return { what, apart: changesOf(text, []), changes };
+function stepFrom(text: string, { id, what }: Pick<Step, 'id' | 'what'>, changes: Changes): Step {
+  return { id, what, apart: changesOf(text, []), changes };
 }
 
 /** Enforces the limits by joining the two oldest steps, or by dropping the oldest if a remote edit separates them. */

@@ -1,7 +1,8 @@
 <script lang="ts">
   /** Connects the undo stack to its keys, the desktop's Edit menu, the palette and the jobs that this window starts. */
-  import { undoCommandOf } from '../../ui/undo-command.ts';
+  import { isTracked, undoCommandOf, type Direction } from '../../ui/undo-command.ts';
   import { getApp } from '../app.svelte.ts';
+  import { FINAL_CALLS } from './final-calls.ts';
   import { t } from './messages.ts';
   import { jobStartedBy } from './own-jobs.ts';
 
@@ -20,6 +21,8 @@
 
   $effect(() =>
     app.client.onAnswer((answer) => {
+      const kind = FINAL_CALLS[answer.call];
+      if (kind !== undefined) app.undo.pushFinal(kind);
       const job = jobStartedBy(answer);
       if (job === undefined) return;
       app.moves.jobs.own.add(job.id);
@@ -36,7 +39,7 @@
           return t('undoStep', { label: app.undo.last?.label ?? '' });
         },
         detail: t('lastChange'),
-        can: () => app.undo.last !== undefined,
+        can: () => app.undo.last !== undefined && app.undo.last.isFinal !== true,
         run: () => void app.undo.undoLast(),
       },
     ]),
@@ -47,8 +50,8 @@
   }
 
   /** A cell's editor always keeps the key, because it may have opened with a typed letter. */
-  function hasOwnUndo(target: EventTarget | null, command: 'undo' | 'redo'): boolean {
-    if (!isTextField(target)) return false;
+  function hasOwnUndo(target: EventTarget | null, command: Direction): boolean {
+    if (!isTextField(target) || isTracked(target)) return false;
     if (command === 'redo' && untyped.has(target)) return true;
     return target.closest('[role="gridcell"]') !== null || (untyped.get(target) ?? target.value) !== target.value;
   }
@@ -70,9 +73,9 @@
   function onbeforeinput(event: InputEvent): void {
     const { target } = event;
     // `undoFromMenu` sends an untrusted event. A trusted one is the browser's own undo of some text.
-    if (!event.isTrusted) onUndo(event);
+    if (!event.isTrusted || (isTextField(target) && isTracked(target))) onUndo(event);
     else if (isTextField(target) && !untyped.has(target)) untyped.set(target, target.value);
-    else if (event.inputType === 'historyUndo' && target instanceof HTMLElement && target.isContentEditable)
+    else if (undoCommandOf(event) !== undefined && target instanceof HTMLElement && target.isContentEditable)
       event.preventDefault();
   }
 </script>

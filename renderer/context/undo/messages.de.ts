@@ -39,6 +39,18 @@ export default {
       [0] Nicht rückgängig gemacht: { $title } wurde inzwischen geändert.
      *[other] Nicht rückgängig gemacht: { $title } und { $others } weitere wurden inzwischen geändert.
     }`,
+    final: 'Das lässt sich nicht rückgängig machen: { $label }. Ein weiteres Rückgängig gilt dem Schritt davor.',
+    finalChange: `{ $kind ->
+      [access] Änderung der Rechte
+      [attachment] Anhang an eine geschlossene Notiz
+      [format] Änderung von Dateityp oder Kodierung
+      [members] Änderung der Geräte im Team
+      [trash] Leeren des Papierkorbs
+      [version] Wahl zwischen Versionen
+     *[settings] Änderung von Einstellungen
+    }`,
+    edited: '{ $title } bearbeitet',
+    choiceAdded: 'Auswahl { $choice } hinzugefügt',
     created: '{ $title } angelegt',
     merged: '{ $title } zusammengeführt',
     uploaded: `{ $others ->

@@ -37,6 +37,18 @@ export const t = translator('undo', {
     [0] Not undone: { $title } has changed since.
    *[other] Not undone: { $title } and { $others } more have changed since.
   }`,
+  final: 'This cannot be undone: { $label }. Undo again for the step before.',
+  finalChange: `{ $kind ->
+    [access] Change of access
+    [attachment] File added to a closed note
+    [format] Change of the file type or encoding
+    [members] Change of the team’s devices
+    [trash] Emptying the trash
+    [version] Choice between versions
+   *[settings] Change of settings
+  }`,
+  edited: 'Edited { $title }',
+  choiceAdded: 'Added the choice { $choice }',
   created: 'Created { $title }',
   merged: 'Merged { $title }',
   uploaded: `{ $others ->

@@ -2,9 +2,11 @@
  * The undo history of this window. The keyboard, the Edit menu, toasts, the palette and the status indicator
  * all undo through it, so each step is undone once.
  */
-import { SvelteMap, SvelteSet } from 'svelte/reactivity';
+import { SvelteMap } from 'svelte/reactivity';
 import { messageOf } from '../../client/client.ts';
 import type { Notice, notify } from '../../ui/notices.ts';
+import type { Direction } from '../../ui/undo-command.ts';
+import type { FinalKind } from './final-calls.ts';
 import { t } from './messages.ts';
 
 export interface UndoStep {
@@ -19,6 +21,8 @@ export interface UndoStep {
   redo?(): Promise<Notice | null>;
   /** False while there is nothing to revert, for example after another window has undone the job. */
   isLive?(): boolean;
+  /** The change has no undo, and `undo` only says so. */
+  readonly isFinal?: true;
   /** The id of the member's job that made the change. */
   readonly job?: string | undefined;
   /** The editor that the step keeps in memory. It orders its own undos, so they do not wait for each other. */
@@ -27,7 +31,7 @@ export interface UndoStep {
 
 /** A toast of a successful undo or redo replaces the previous one. */
 const TOPIC = 'undo';
-const STEPS_MAX = 200;
+export const STEPS_MAX = 500;
 /** A table's editor holds all its rows. */
 const EDITORS_MAX = 8;
 
@@ -40,7 +44,7 @@ export class UndoStack {
   /** The steps that can be redone, in the order of their undos. */
   #undone = $state.raw<readonly UndoStep[]>([]);
   /** The running redos. Pushing one of these steps keeps `#undone`. */
-  readonly #redoing = new SvelteSet<UndoStep>();
+  readonly #redoing = new SvelteMap<UndoStep, Promise<void>>();
 
   constructor(show: typeof notify) {
     this.#notify = show;
@@ -52,7 +56,7 @@ export class UndoStack {
   }
 
   hasStepOf(editor: object): boolean {
-    return [...this.#steps, ...this.#undone, ...this.#running.keys(), ...this.#redoing].some(
+    return [...this.#steps, ...this.#undone, ...this.#running.keys(), ...this.#redoing.keys()].some(
       (step) => step.editor === editor,
     );
   }
@@ -70,6 +74,49 @@ export class UndoStack {
     const cut = steps.findLastIndex(({ editor }) => editor !== undefined && editors.add(editor).size > EDITORS_MAX);
     this.#steps = steps.slice(cut + 1);
     return () => this.undo(step);
+  }
+
+  /** Adds a change that has no undo. Ctrl+Z reports that once, and only then reaches the step before. */
+  pushFinal(kind: FinalKind): void {
+    const label = t('finalChange', { kind });
+    this.push({ label, isFinal: true, undo: () => Promise.resolve({ tone: 'info', text: t('final', { label }) }) });
+  }
+
+  /** Makes a step that can be redone. @param apply Returns a notice if it left everything as it was. */
+  reversible(label: () => string, apply: (direction: Direction) => Promise<Notice | null>): UndoStep {
+    const run = async (direction: Direction): Promise<Notice | null> => {
+      const refusal = await apply(direction);
+      if (refusal !== null) return refusal;
+      if (direction === 'undo') this.offerRedo(step);
+      else this.push(step);
+      return null;
+    };
+    const step: UndoStep = {
+      get label() {
+        return label();
+      },
+      undo: () => run('undo'),
+      redo: () => this.expect(run('redo')),
+    };
+    return step;
+  }
+
+  /** The next step, unless it has to wait for other work. */
+  ready(direction: Direction): UndoStep | undefined {
+    if (this.#pending.length > 0) return undefined;
+    return direction === 'undo' ? this.last : this.#undone.at(-1);
+  }
+
+  /** Records that an editor has applied the `ready` step itself. A step that was applied in part stays the next one. */
+  markApplied(step: UndoStep, direction: Direction, isPartial: boolean): void {
+    const placed = (steps: readonly UndoStep[], isTarget: boolean): readonly UndoStep[] =>
+      steps.filter((one) => one !== step).concat(isTarget || isPartial ? step : []);
+    this.#steps = placed(this.#steps, direction === 'redo');
+    this.#undone = placed(this.#undone, direction === 'undo');
+  }
+
+  get #pending(): readonly Promise<unknown>[] {
+    return [...this.#expected, ...this.#running.values(), ...this.#redoing.values()];
   }
 
   /** Adds a step, and shows its label in a toast with an Undo button. */
@@ -101,7 +148,7 @@ export class UndoStack {
   /** Reverts a step that is not on the stack, after the undos that were requested earlier. */
   async run(step: UndoStep): Promise<void> {
     if (this.#running.has(step)) return;
-    const earlier = [...this.#running];
+    const earlier = [...this.#running, ...this.#redoing];
     const mustWait = earlier.some(([{ editor }]) => editor === undefined || editor !== step.editor);
     const running = mustWait
       ? Promise.all(earlier.map(([, ended]) => ended)).then(() => this.#revert(step))
@@ -113,18 +160,19 @@ export class UndoStack {
 
   /** Records that a step is undone, by this stack or by its editor. It can be redone until a new step is pushed. */
   offerRedo(step: UndoStep): void {
-    this.#undone = [...this.#undone, step];
+    this.#undone = [...this.#undone.filter((one) => one !== step), step];
   }
 
   async redoLast(): Promise<void> {
     // An undo that waits for its turn has not offered its redo yet.
-    if (this.#running.size > 0) await Promise.all(this.#running.values());
+    while (this.#pending.length > 0) await Promise.allSettled(this.#pending);
     await this.#redo(this.#undone.at(-1));
   }
 
   async #redo(step: UndoStep | undefined): Promise<void> {
     if (step?.redo === undefined || !this.#undone.includes(step)) return this.#notify('info', t('nothingToRedo'));
-    this.#redoing.add(step);
+    let onEnd = (): void => undefined;
+    this.#redoing.set(step, new Promise((resolve) => (onEnd = resolve)));
     this.#undone = this.#undone.filter((one) => one !== step);
     try {
       const notice = await step.redo();
@@ -134,6 +182,7 @@ export class UndoStack {
       this.#notify('error', t('redoFailed', { reason: messageOf(error) }));
     } finally {
       this.#redoing.delete(step);
+      onEnd();
     }
   }
 

@@ -23,7 +23,10 @@
   const app = getApp();
   const form = new BucketSettingsForm({
     api: app.client,
-    onSaved: (saved) => notify('success', t('folderSettingsSaved', { folder: visibleFolder(saved) })),
+    onSaved: (saved) => {
+      app.undo.pushFinal('settings');
+      notify('success', t('folderSettingsSaved', { folder: visibleFolder(saved) }));
+    },
   });
   onDestroy(app.onReconnect(() => void form.refresh()));
   // The route selects the bucket.

@@ -16,6 +16,7 @@
   const names = new OwnNames({
     client: app.client,
     onSaved: () => {
+      app.undo.pushFinal('settings');
       notify('success', t('namesSaved'));
       void app.refreshTeam();
     },

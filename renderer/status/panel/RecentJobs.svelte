@@ -24,7 +24,11 @@
     jobs.all.filter((job) => !isWorking(job) && (job.undoes === undefined || job.state !== 'done' || job.failed > 0)),
   );
   const shown = $derived([...jobs.running, ...(showsAll ? ended : ended.slice(0, SHOWN_AT_FIRST))]);
-  const last = $derived(app.isReader || shown.some(({ id }) => id === app.undo.last?.job) ? undefined : app.undo.last);
+  const last = $derived(
+    app.isReader || app.undo.last?.isFinal === true || shown.some(({ id }) => id === app.undo.last?.job)
+      ? undefined
+      : app.undo.last,
+  );
 
   onMount(() => void jobs.refresh());
 

@@ -74,7 +74,6 @@
       { id: 'save', label: t('save'), can: () => !entry.readOnly, run: () => void entry.save() },
       { id: 'form-or-source', label: t('formOrSource'), can: () => form.hasForm || isNote, run: turn },
       { id: 'print', label: t('print'), can: () => !entry.binary, run: () => void print() },
-      { id: 'undo-form', label: t('undo'), can: () => entry.canUndo, run: () => void form.undo() },
       {
         id: 'discard-draft',
         label: t('discardTheDraft'),

@@ -115,7 +115,7 @@
     upload: (file) => attachOrQueue({ client: app.client, uploads, notify }, home(), file),
     putLate: (left, markdown) =>
       void putLate(client, home(), left, markdown).then(
-        (isThere) => !isThere && notify('info', notLinked()),
+        (isThere) => (isThere ? app.undo.pushFinal('attachment') : notify('info', notLinked())),
         (error: unknown) => notify('error', `${notLinked()} ${messageOf(error)}`),
       ),
   };

@@ -257,7 +257,7 @@ export class TextEditor {
     remoteTyping,
   }: TextEditorOptions): Extension {
     const undo = (): boolean => this.#applyUndo(onUndo);
-    const redo = (): boolean => (this.#applyUndo(onRedo), true);
+    const redo = (): boolean => this.#applyUndo(onRedo);
     return [
       nonceExtension(),
       highlightSpecialChars(),
@@ -307,10 +307,10 @@ function mapSelection({ doc, selection }: EditorState, changes: ChangeSet): Edit
 
 function undoKeys(undo: () => boolean, redo: () => boolean): readonly KeyBinding[] {
   return [
-    // With nothing to undo in the text, the keystroke reaches the window's undo stack.
+    // Unless the next step is an edit of this text, the keystroke reaches the window's undo stack.
     { key: 'Mod-z', run: undo },
-    { key: 'Mod-y', mac: 'Mod-Shift-z', run: redo, preventDefault: true },
-    { linux: 'Ctrl-Shift-z', win: 'Ctrl-Shift-z', run: redo, preventDefault: true },
+    { key: 'Mod-y', mac: 'Mod-Shift-z', run: redo },
+    { linux: 'Ctrl-Shift-z', win: 'Ctrl-Shift-z', run: redo },
   ];
 }
 

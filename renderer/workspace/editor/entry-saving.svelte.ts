@@ -160,6 +160,7 @@ export class EntrySaving {
   async saveAsText(): Promise<void> {
     this.jsonError = null;
     this.#text.setContentType('text/plain');
+    this.#context.app.undo.pushFinal('format');
     await this.#start();
   }
 
@@ -184,6 +185,7 @@ export class EntrySaving {
     const put = { ...this.#context.name(), ...declaredAs(current, charset), context: read.context };
     try {
       await this.#queue.run(() => this.#writer.put(put));
+      this.#context.app.undo.pushFinal('format');
     } finally {
       // Edits and remote changes had to wait for this write.
       this.scheduleSoon();

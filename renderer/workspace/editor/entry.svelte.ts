@@ -6,6 +6,7 @@
  *   key-text        text and versions        move-follower    a move by someone else
  *   entry-saving    saves and retries        entry-copies     which devices have a copy
  *   entry-draft     unsaved edits on disk    closed-entries   unsaved edits after closing
+ *   entry-undo      the window's undo steps
  *
  * A save carries the context of the version that was read, so it replaces that version and nothing newer. Only the
  * user's own edits start a save; loading and merging never do.
@@ -26,6 +27,7 @@ import { EntryCopies } from './entry-copies.svelte.ts';
 import { EntryDraft, type UndoDiscard } from './entry-draft.svelte.ts';
 import { EntryOpening } from './entry-opening.svelte.ts';
 import { EntrySaving } from './entry-saving.svelte.ts';
+import { EntryUndo } from './entry-undo.ts';
 import { KeyText, type Collaborators } from './key-text.svelte.ts';
 import { MoveFollower } from './move-follower.ts';
 import { RemoteChanges } from './remote-changes.ts';
@@ -43,6 +45,7 @@ export class Entry {
   readonly #follower: MoveFollower;
   readonly #rename: UnmarkedRename;
   readonly #opening: Readonly<EntryOpening>;
+  readonly #undo: EntryUndo;
   readonly #unsubscribes: readonly Unsubscribe[];
   #isClosed = false;
 
@@ -123,6 +126,13 @@ export class Entry {
       },
     });
     this.#opening = new EntryOpening({ ...parts, remote: this.#remote, previous });
+    this.#undo = new EntryUndo({
+      ...context,
+      closedEntries,
+      isReadOnly: () => this.readOnly,
+      onEdit: () => this.#onEdit(),
+      settle: () => this.settle(),
+    });
     this.#unsubscribes = [
       app.onEvent((event) => this.#onEvent(event)),
       app.onReconnect(() => void this.refresh()),
@@ -228,8 +238,9 @@ export class Entry {
     return this.#text.savedText;
   }
 
-  get canUndo(): boolean {
-    return !this.readOnly && this.#text.body.canUndo;
+  /** The record's title, as messages show it. */
+  get title(): string {
+    return this.#undo.title;
   }
 
   get dirty(): boolean {
@@ -274,7 +285,7 @@ export class Entry {
    */
   edit(change: Changes | string, place: string, typing: boolean): void {
     if (this.readOnly) return;
-    this.#text.body.edit(change, place, typing);
+    this.#undo.edit(change, place, typing);
     this.#onEdit();
   }
 
@@ -287,17 +298,18 @@ export class Entry {
     this.#text.body.endUndoStep();
   }
 
-  /** Undoes the user's last edit, never someone else's. @returns its offset, or `undefined` if there is none. */
+  /** Undoes the window's last step if it is an edit of this text. @returns its offset, or else `undefined`. */
   undo(): number | undefined {
-    return this.#applyHistory(() => this.#text.body.undo());
+    return this.#undo.applyNext('undo');
   }
 
   redo(): number | undefined {
-    return this.#applyHistory(() => this.#text.body.redo());
+    return this.#undo.applyNext('redo');
   }
 
   setContentType(contentType: string): void {
     this.#text.setContentType(contentType);
+    this.#app.undo.pushFinal('format');
     this.invalidReason = null;
     this.#onEdit();
   }
@@ -367,12 +379,6 @@ export class Entry {
     if (this.dirty) return;
     await this.load();
     if (!this.dirty) this.takeRemote();
-  }
-
-  #applyHistory(step: () => number | undefined): number | undefined {
-    const offset = this.readOnly ? undefined : step();
-    if (offset !== undefined) this.#onEdit();
-    return offset;
   }
 
   #onEdit(): void {

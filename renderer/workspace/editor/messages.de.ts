@@ -37,7 +37,6 @@ export default {
     commandGroup: 'Editor',
     save: 'Speichern',
     print: 'Drucken',
-    undo: 'Rückgängig',
     deleteNote: 'Diese Notiz löschen',
     mergeNote: 'Diese Notiz zusammenführen',
     printLabel: 'Dieses Etikett drucken',

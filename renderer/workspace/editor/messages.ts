@@ -35,7 +35,6 @@ export const t = translator('editor', {
   commandGroup: 'Editor',
   save: 'Save',
   print: 'Print',
-  undo: 'Undo',
   deleteNote: 'Delete this note',
   mergeNote: 'Merge this note',
   printLabel: 'Print this label',

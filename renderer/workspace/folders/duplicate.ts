@@ -8,7 +8,11 @@ import { notify } from '../../ui/notices.ts';
 import { t } from './messages.ts';
 
 /** Duplicates notes with their unsaved typing, and stops at the first failure. */
-export async function duplicate(app: Pick<App, 'client' | 'moves' | 'undo'>, notes: readonly KeyName[]): Promise<void> {
+export function duplicate(app: Pick<App, 'client' | 'moves' | 'undo'>, notes: readonly KeyName[]): Promise<void> {
+  return app.undo.expect(duplicateEach(app, notes));
+}
+
+async function duplicateEach(app: Pick<App, 'client' | 'moves' | 'undo'>, notes: readonly KeyName[]): Promise<void> {
   const copies: Written[] = [];
   for (const name of notes) {
     try {

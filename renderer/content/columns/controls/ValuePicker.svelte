@@ -21,6 +21,7 @@
   import type { LinkedRecords } from '../linked-records.svelte.ts';
   import { valueView } from '../values/value-view.ts';
   import Value from '../values/Value.svelte';
+  import { addChoice } from './new-choice.ts';
   import FileChooser from './FileChooser.svelte';
   import { createLinkedRow } from './linked-row.ts';
   import { t } from './messages.ts';
@@ -118,14 +119,10 @@
 
   function choose({ value: choice, isNew }: Option, event?: KeyboardEvent): void {
     const isSame = choice === value;
-    if (isNew && spec.kind !== 'person') addChoice(choice);
+    if (isNew && spec.kind !== 'person') addChoice(app.undo, schema, column, choice).catch(report);
     if (!isMultiple) return void end(isSame ? undefined : { written: JSON.stringify(choice) }, event);
     ticks.set(choice, !chosen.includes(choice));
     text = '';
-  }
-
-  function addChoice(choice: string): void {
-    schema.change([{ column: spec.field, set: { choices: [...(column.choices ?? []), choice] } }]).catch(report);
   }
 
   function commitChoice({ event, option, isTyped }: Commit): void {

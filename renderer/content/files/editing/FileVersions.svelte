@@ -34,6 +34,7 @@
 
   async function choose({ value, encoding, contentType }: Sibling): Promise<void> {
     await app.client.put({ ...name, value: value ?? '', encoding, contentType, context: read.context, fallback: true });
+    app.undo.pushFinal('version');
     notify('success', t('chosen'));
   }
 

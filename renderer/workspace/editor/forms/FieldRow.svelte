@@ -14,6 +14,7 @@
   } from '../../../../main/shared/fields/record.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
+  import { markTracked } from '../../../ui/undo-command.ts';
   import type { Form } from '../form.svelte.ts';
   import ErrorText from '../../../ui/ErrorText.svelte';
   import FieldValue from './FieldValue.svelte';
@@ -80,6 +81,7 @@
   <span class="field-people"><PeopleHere names={people} /></span>
   <div class="name">
     <input
+      {@attach markTracked}
       type="text"
       value={heldName?.typed ?? field.name}
       readonly={readOnly}

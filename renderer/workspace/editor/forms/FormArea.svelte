@@ -74,9 +74,10 @@
       event.target.value !== '';
     const isInComments = event.target instanceof Element && event.target.closest('[data-comments]') !== null;
     if (direction === undefined || isDraft || isInComments) return false;
-    // With nothing to undo in the form, the event reaches the window's undo stack.
-    if (direction === 'undo' && !entry.canUndo && entry.invalidReason === null) return false;
-    void keepFocus(() => (direction === 'undo' ? form.undo() : form.redo()));
+    const place = fields().findIndex((field) => field === document.activeElement);
+    // Unless the next step is an edit of this form, the event reaches the window's undo stack.
+    if (!form[direction]()) return false;
+    void keepFocus(place);
     return true;
   }
 
@@ -84,11 +85,12 @@
     if (!event.defaultPrevented && handleUndo(event)) event.preventDefault();
   }
 
-  /** Runs an undo or redo. If that removes the focused input, the input that takes its position gets the focus. */
-  async function keepFocus(step: () => boolean): Promise<void> {
-    const fields = (): HTMLElement[] => [...(area?.querySelectorAll<HTMLElement>('textarea, input') ?? [])];
-    const place = fields().findIndex((field) => field === document.activeElement);
-    if (!step()) return;
+  function fields(): HTMLElement[] {
+    return [...(area?.querySelectorAll<HTMLElement>('textarea, input') ?? [])];
+  }
+
+  /** If an undo or redo removes the focused input, the input that takes its position gets the focus. */
+  async function keepFocus(place: number): Promise<void> {
     await tick();
     if (area?.contains(document.activeElement) !== true)
       fields()[Math.min(Math.max(0, place), fields().length - 1)]?.focus();

@@ -1,6 +1,7 @@
 import type { Attachment } from 'svelte/attachments';
 import { splicesBetween } from '../../../../main/shared/merge/difference.ts';
 import { mapOffset } from '../../../content/text/rebase.ts';
+import { markTracked } from '../../../ui/undo-command.ts';
 
 /**
  * Sets the text of an input and keeps the selection on the same characters. Binding `value` would move the caret to the
@@ -8,6 +9,7 @@ import { mapOffset } from '../../../content/text/rebase.ts';
  */
 export function syncText(text: string): Attachment<HTMLInputElement | HTMLTextAreaElement> {
   return (field) => {
+    markTracked(field);
     if (field.value === text) return;
     const { selectionStart, selectionEnd, selectionDirection, value } = field;
     field.value = text;

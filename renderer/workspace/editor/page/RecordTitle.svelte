@@ -27,7 +27,7 @@
 
   function undoOrRedo(event: KeyboardEvent | InputEvent): void {
     const direction = undoCommandOf(event);
-    if (direction !== undefined && (entry[direction]() !== undefined || direction === 'redo')) event.preventDefault();
+    if (direction !== undefined && entry[direction]() !== undefined) event.preventDefault();
   }
 
   function onkeydown(event: KeyboardEvent): void {

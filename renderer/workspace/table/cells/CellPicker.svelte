@@ -6,6 +6,7 @@
   import type { RecordTable } from '../record-table.svelte.ts';
   import { valueIn, type TableRow } from '../../../../main/shared/table/rows.ts';
   import type { CellEditing } from '../saving/cell-editing.svelte.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
 
   interface Props {
     table: RecordTable;
@@ -16,6 +17,7 @@
     onClose: (event?: KeyboardEvent) => void;
   }
   let props: Props = $props();
+  const app = getApp();
 
   /** The picker edits the value that the user saw, and must not follow the row while it closes. */
   const { table, editing, spec, row, onClose } = untrack(() => ({ ...props }));
@@ -48,7 +50,7 @@
     schema={table.schema}
     links={table.links}
     onPick={(written) => editing.pick(written)}
-    onPickLater={(written) => void editing.pickLater(written)}
+    onPickLater={(written) => void app.undo.expect(editing.pickLater(written))}
     onClose={close}
     isCell
   />

@@ -31,6 +31,7 @@ import type { RecordTable } from '../record-table.svelte.ts';
 import type { EditedCell } from './table-typing.svelte.ts';
 import type { RecordStep, StepResult } from '../../history/deletion/deleted-records.ts';
 import { newWriteId } from '../../../../main/shared/write-id.ts';
+import { STEPS_MAX } from '../../../context/undo/undo-stack.svelte.ts';
 import { t } from './messages.ts';
 
 export type StepNotice = StepResult<Step>;
@@ -64,7 +65,6 @@ interface EditingPorts extends CellPorts {
   readonly onNotice?: (notice: StepNotice) => void;
 }
 
-const UNDO_MAX = 200;
 /** The most record names that one message lists. */
 const NAMED_MAX = 5;
 
@@ -415,7 +415,7 @@ export class CellEditing {
   /** Adds a step that is not written cell by cell to the undo stack. */
   add(step: RecordStep): void {
     this.#undone = [];
-    this.#done = [...this.#done, step].slice(-UNDO_MAX);
+    this.#done = [...this.#done, step].slice(-STEPS_MAX);
     this.#onStep?.(step);
   }
 
@@ -623,7 +623,7 @@ export class CellEditing {
         else step.takeOver(one);
       }
     this.#undone = [];
-    this.#done = [...this.#done, step].slice(-UNDO_MAX);
+    this.#done = [...this.#done, step].slice(-STEPS_MAX);
     this.#onStep?.(step);
     this.#track(step);
   }

@@ -89,7 +89,7 @@
     const label = name;
     const input = amountInput;
     try {
-      if (!(await record.counts.add(spec.field, by))) notify('error', t('countUnsaved'));
+      if (!(await record.counts.add(spec, by))) notify('error', t('countUnsaved'));
       // Props must not be read after the form has closed.
       else if (input?.isConnected === true) form.announcement = t('countIs', { name: label, count: text });
     } catch (error) {

@@ -175,7 +175,7 @@
     {schema}
     {links}
     onPick={write}
-    onPickLater={(finding) => void writeLater(finding)}
+    onPickLater={(finding) => void app.undo.expect(writeLater(finding))}
     onClose={close}
   />
 {/if}

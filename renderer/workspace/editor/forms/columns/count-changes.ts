@@ -1,25 +1,39 @@
 /**
  * Takes from and adds to the counts of the open record. A movement never edits the form's text, because the next
  * autosave would write the new number as a stocktaking. The member adds it, and the form receives the result as it
- * receives a teammate's save.
+ * receives a teammate's save. An undo adds the opposite amount, which keeps what others have added since.
  */
-import type { Api } from '../../../../../main/contract/index.ts';
+import type { Api, ColumnSpec, KeyName } from '../../../../../main/contract/index.ts';
 import { readRecord } from '../../../../../main/shared/fields/record.ts';
 import { parseSource } from '../../../../../main/shared/merge/json-source.ts';
+import { visible } from '../../../../../main/shared/visible.ts';
 import { newWriteId } from '../../../../../main/shared/write-id.ts';
+import { readFollowingMoves } from '../../../../client/reading.ts';
 import { retryUntilReachable } from '../../../../content/files/retry-until-reachable.ts';
+import { t } from '../../../../context/undo/messages.ts';
+import type { UndoStack, UndoStep } from '../../../../context/undo/undo-stack.svelte.ts';
 import type { Entry } from '../../entry.svelte.ts';
 import { SaveQueue } from '../../saving.svelte.ts';
 
-export type CountEntry = Pick<Entry, 'bucket' | 'key' | 'text' | 'savedText' | 'isNew' | 'save' | 'settle' | 'refresh'>;
+export type CountEntry = Pick<
+  Entry,
+  'bucket' | 'key' | 'title' | 'text' | 'savedText' | 'isNew' | 'save' | 'settle' | 'refresh'
+>;
+
+interface CountPorts {
+  readonly client: Pick<Api, 'get' | 'patch'>;
+  readonly undo: UndoStack;
+}
+
+type CountColumn = Pick<ColumnSpec, 'field' | 'label'>;
 
 export class CountChanges {
-  readonly #client: Pick<Api, 'patch'>;
+  readonly #app: CountPorts;
   readonly #entry: CountEntry;
   readonly #queue = new SaveQueue();
 
-  constructor(client: Pick<Api, 'patch'>, entry: CountEntry) {
-    this.#client = client;
+  constructor(app: CountPorts, entry: CountEntry) {
+    this.#app = app;
     this.#entry = entry;
   }
 
@@ -28,17 +42,49 @@ export class CountChanges {
    * @param amount A JSON number.
    * @returns false if nothing was added, because the record or a typed number cannot be saved.
    */
-  add(field: string, amount: string): Promise<boolean> {
+  add(column: CountColumn, amount: string): Promise<boolean> {
     const entry = this.#entry;
-    return this.#queue.run(async () => {
-      await entry.settle();
-      if (entry.isNew) await entry.save();
-      if (entry.isNew || writtenIn(entry.text, field) !== writtenIn(entry.savedText, field)) return false;
-      const change = { fields: [], add: [{ field, amount }], writeId: newWriteId(), fallback: true };
-      await retryUntilReachable(() => this.#client.patch({ bucket: entry.bucket, key: entry.key, ...change }));
-      await entry.refresh();
-      return true;
+    const { field } = column;
+    const { undo } = this.#app;
+    let isRefused = false;
+    // The step takes its place at the press, before the edits that are made while the member answers.
+    undo.push(Object.assign(this.#stepOf(column, amount), { isLive: () => !isRefused }));
+    const adding = this.#queue.run(async () => {
+      let isAdded = false;
+      try {
+        await entry.settle();
+        if (entry.isNew) await entry.save();
+        if (entry.isNew || writtenIn(entry.text, field) !== writtenIn(entry.savedText, field)) return false;
+        await this.#send(entry, field, amount, newWriteId());
+        isAdded = true;
+        return true;
+      } finally {
+        isRefused = !isAdded;
+      }
     });
+    return undo.expect(adding);
+  }
+
+  #stepOf({ field, label }: CountColumn, amount: string): UndoStep {
+    const opposite = amount.startsWith('-') ? amount.slice(1) : `-${amount}`;
+    /** Kept after a failure, so that another try counts once. */
+    let writeId = newWriteId();
+    return this.#app.undo.reversible(
+      () => t('cellChange', { column: visible(label), record: this.#entry.title }),
+      (direction) =>
+        this.#queue.run(async () => {
+          const { name } = await readFollowingMoves(this.#app.client, this.#entry);
+          await this.#send(name, field, direction === 'undo' ? opposite : amount, writeId);
+          writeId = newWriteId();
+          return null;
+        }),
+    );
+  }
+
+  async #send({ bucket, key }: KeyName, field: string, amount: string, writeId: string): Promise<void> {
+    const patch = { bucket, key, fields: [], add: [{ field, amount }], writeId, fallback: true };
+    await retryUntilReachable(() => this.#app.client.patch(patch));
+    await this.#entry.refresh();
   }
 }
 

@@ -55,7 +55,7 @@ export class DeclaredRecord {
     this.entry = entry;
     this.schema = new FolderSchema(app, entry.bucket);
     this.links = new LinkedRecords(app);
-    this.counts = new CountChanges(app.client, entry);
+    this.counts = new CountChanges(app, entry);
   }
 
   async loadFormulas(): Promise<void> {

@@ -12,7 +12,7 @@ import {
 import { setField } from '../../../../../main/shared/fields/record.ts';
 import { parseSource } from '../../../../../main/shared/merge/json-source.ts';
 import { sibling } from '../conflicts/support.ts';
-import { open } from './open-entry.ts';
+import { open, TEXT } from './open-entry.ts';
 
 const JSON_TYPE = 'application/json';
 
@@ -99,32 +99,64 @@ test('undo of an added item leaves others’ items', async (context) => {
   assert.equal(shown(after), '- Milk, - Rice, - Bread, - Eggs');
 });
 
-test('an edit that others also made is no undo step', async (context) => {
-  const { entry, after, theirs } = await open(context, {
+test('an edit that others also made is not undone', async (context) => {
+  const { app, told, entry, after, theirs } = await open(context, {
     there: [sibling('ada:1', RECORD, { contentType: JSON_TYPE })],
   });
   entry.edit(setField(entry.text, 'article', '"Light"'), 'article', false);
   await after(1_000);
   entry.edit(setField(entry.text, 'price', '200'), 'price', false);
   await theirs(entry.text, JSON_TYPE);
-  assert.equal(entry.canUndo, true);
+  await app.undo.undoLast();
+  assert.deepEqual(told, ['Not undone: k has changed since.']);
   entry.undo();
   assert.equal(entry.text, RECORD.replace('100', '200'));
-  assert.equal(entry.canUndo, false);
+  assert.equal(app.undo.last, undefined);
   entry.redo();
   assert.equal(entry.text, RECORD.replace('100', '200').replace('Lamp', 'Light'));
 });
 
 test('an older step can be undone after others changed the latest', async (context) => {
-  const { entry, after, theirs } = await open(context, {
+  const { app, told, entry, after, theirs } = await open(context, {
     there: [sibling('ada:1', RECORD, { contentType: JSON_TYPE })],
   });
   entry.edit(setField(entry.text, 'article', '"Light"'), 'article', false);
   entry.edit(setField(entry.text, 'price', '200'), 'price', false);
   await after(1_000);
   await theirs(setField(entry.text, 'price', '300'), JSON_TYPE);
+  assert.equal(entry.undo(), undefined);
+  await app.undo.undoLast();
+  assert.deepEqual(told, ['Not undone: k has changed since.']);
   entry.undo();
-  assert.deepEqual([entry.text, entry.canUndo], [RECORD.replace('100', '300'), false]);
+  assert.deepEqual([entry.text, app.undo.last], [RECORD.replace('100', '300'), undefined]);
+});
+
+test('the editor does not skip another change between two runs of typing', async (context) => {
+  const { app, told, entry } = await open(context);
+  entry.edit(`${TEXT}a`, 'source', true);
+  app.undo.pushFinal('trash');
+  entry.edit(`${TEXT}ab`, 'source', true);
+  entry.undo();
+  assert.equal(entry.undo(), undefined);
+  await app.undo.undoLast();
+  assert.match(told.join(), /^This cannot be undone: Emptying the trash/);
+  assert.equal(entry.text, `${TEXT}a`);
+  entry.undo();
+  assert.equal(entry.text, TEXT);
+});
+
+test('the edits of a closed key are undone and redone, and those of others stay', async (context) => {
+  const { app, api, entry, after, theirs } = await open(context);
+  for (const word of ['one', 'two', 'three']) entry.edit(entry.text.replace(word, word.toUpperCase()), 'source', false);
+  entry.close();
+  await after(0);
+  await theirs('ONE\n\ntheirs\n\nTHREE\n');
+  await Promise.all([app.undo.undoLast(), app.undo.undoLast()]);
+  assert.deepEqual(api.values(), ['ONE\n\ntheirs\n\nthree\n']);
+  await app.undo.undoLast();
+  assert.deepEqual(api.values(), ['one\n\ntheirs\n\nthree\n']);
+  await Promise.all([app.undo.redoLast(), app.undo.redoLast()]);
+  assert.deepEqual(api.values(), ['ONE\n\ntheirs\n\nTHREE\n']);
 });
 
 test('typing after a save is undone although others edited the line', async (context) => {

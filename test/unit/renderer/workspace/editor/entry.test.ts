@@ -403,7 +403,7 @@ test('a stale read reverts nothing', async (context) => {
 
 test('a second reply keeps the edits made after the first', async (context) => {
   for (const pauseMs of [100, 1_500]) {
-    const { api, after, again, answerLate, answerAtOnce } = await open(context);
+    const { app, api, after, again, answerLate, answerAtOnce } = await open(context);
     const answers = answerLate();
     const next = await again();
     // A teammate's device has come back.
@@ -416,9 +416,10 @@ test('a second reply keeps the edits made after the first', async (context) => {
     await after(pauseMs);
     for (const answer of answers) answer();
     await settle();
-    assert.deepEqual([next.text, next.canUndo], [`${TEXT}typed`, true]);
+    assert.deepEqual([next.text, app.undo.last?.label], [`${TEXT}typed`, 'Edited k']);
     await after(10_000);
     assert.deepEqual(api.values(), [`${TEXT}typed`]);
+    assert.notEqual(next.undo(), undefined);
     context.mock.timers.reset();
   }
 });

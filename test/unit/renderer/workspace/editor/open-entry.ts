@@ -104,12 +104,11 @@ export async function open(
     replace: (route: typeof NAME & { readonly screen: string }) => void Object.assign(router, { route }),
   };
   const told: string[] = [];
+  const undo = new UndoStack((_tone, text) => void told.push(text));
   const moves = new Moves(
-    {
-      router,
-      undo: new UndoStack(() => undefined),
-      client: { get: () => new Promise(() => undefined) },
-    } as unknown as ConstructorParameters<typeof Moves>[0],
+    { router, undo, client: { get: () => new Promise(() => undefined) } } as unknown as ConstructorParameters<
+      typeof Moves
+    >[0],
     (_kind, words) => told.push(words),
   );
   const app = {
@@ -130,6 +129,7 @@ export async function open(
     overlays: { takeNewKey: () => begun, isNewKey: () => begun !== null },
     readAhead: new ReadAhead(),
     moves,
+    undo,
     beginBucket: () => Promise.resolve(),
     onEvent: (handler: (event: ApiEvent) => void) => (handlers.add(handler), () => handlers.delete(handler)),
     onReconnect: () => () => undefined,

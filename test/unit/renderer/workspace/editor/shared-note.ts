@@ -12,6 +12,7 @@ import { FakeApi } from '../conflicts/fake-api.ts';
 import { sibling } from '../conflicts/support.ts';
 import { NAME, settle } from './open-entry.ts';
 
+const { UndoStack } = await import('../../../../../renderer/context/undo/undo-stack.svelte.ts');
 const { Entry } = await import('../../../../../renderer/workspace/editor/entry.svelte.ts');
 const { LiveTyping } = await import('../../../../../renderer/workspace/editor/live-typing.svelte.ts');
 
@@ -94,6 +95,7 @@ export function sharedNote(context: TestContext, text: string, delayMs: number) 
       client: clientOf(member),
       status: { memberId: member, team: { teamId: 't' } },
       presence: { id: member, openWindowIds: () => Promise.resolve(new Set([member])) },
+      undo: new UndoStack(() => undefined),
       overlays: { takeNewKey: () => null, isNewKey: () => false },
       readAhead: new ReadAhead(),
       moves,

@@ -1,0 +1,23 @@
+/** The changes of the team that have no undo. Each is a step nevertheless, so that Ctrl+Z does not skip it. */
+import type { CallName } from '../../../main/contract/index.ts';
+
+/** Selects the text of the message `finalChange`. */
+export type FinalKind = 'access' | 'attachment' | 'format' | 'members' | 'settings' | 'trash' | 'version';
+
+export const FINAL_CALLS: Readonly<Partial<Record<CallName, FinalKind>>> = {
+  answerDoor: 'members',
+  answerEverywhere: 'settings',
+  answerMirror: 'version',
+  createRecovery: 'access',
+  emptyTrash: 'trash',
+  enableAccess: 'access',
+  keepBoth: 'version',
+  keepTitle: 'version',
+  limitFiles: 'settings',
+  removeExpiry: 'settings',
+  removeMember: 'members',
+  removeMembers: 'members',
+  setAccess: 'access',
+  setExpiry: 'settings',
+  setMembersAccess: 'access',
+};
