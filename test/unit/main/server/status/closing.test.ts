@@ -56,7 +56,7 @@ test('the texts match the counts', () => {
   assert.equal(about({}, { hereOnly: 3, unconfirmed: 5 }).words, '3 only here');
   assert.match(
     about({}, { unconfirmed: 10_000, isWhole: false }).detail,
-    /^Without this device 10000 or more records changed here are on fewer devices/,
+    /^10000 or more records changed here still have to reach more devices/,
   );
   assert.match(
     about({ hints: HINTS }, { inherited: 1 }).detail,
