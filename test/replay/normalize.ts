@@ -11,6 +11,8 @@ const RANDOM_FIELDS: ReadonlySet<string> = new Set(
     'partition position stamp writeId inviteId',
   ].flatMap((line) => line.split(' ')),
 );
+/** This field describes the machine's disk, and appears only once a background check has ended. */
+const OMITTED_FIELD = 'encryption';
 const DAY_MS = 86_400_000;
 const TIME = /(\d{4}-\d{2}-\d{2})(?:[T ]\d{2}:\d{2}(?::\d{2}(?:\.\d+)?)?)?/g;
 const RANDOM_TEXTS: readonly (readonly [RegExp, (found: string) => string])[] = [
@@ -39,10 +41,12 @@ export function normalize(value: Json, random: Randomness): Json {
   if (Array.isArray(value)) return value.map((item) => normalize(item, random));
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(
-    Object.entries(value).map(([name, item]) => [
-      normalizeText(name, { ...random, fields: [] }),
-      random.fields.includes(name) ? '<any>' : RANDOM_FIELDS.has(name) ? typeOf(item) : normalize(item, random),
-    ]),
+    Object.entries(value)
+      .filter(([name]) => name !== OMITTED_FIELD)
+      .map(([name, item]) => [
+        normalizeText(name, { ...random, fields: [] }),
+        random.fields.includes(name) ? '<any>' : RANDOM_FIELDS.has(name) ? typeOf(item) : normalize(item, random),
+      ]),
   );
 }
 
@@ -86,11 +90,17 @@ interface Operation {
   readonly responses: object;
 }
 
+interface Tool {
+  readonly name: string;
+  readonly inputSchema: { readonly properties: object; readonly required?: string[] };
+  readonly annotations: Json;
+}
+
 /** Reduce a long answer to the names that programs rely on. Objects hold the names, so that new ones are additions. */
 export const SUMMARIES: Readonly<Record<string, (bytes: Uint8Array) => Json>> = {
   options: (bytes) => setOf(strFromU8(bytes).match(/--[a-z][a-z-]*/g) ?? []),
   commands: (bytes) => setOf(strFromU8(bytes).match(/(?<=^ringleaf )[a-z-]+/gm) ?? []),
-  fields: (bytes) => setOf(Object.keys(JSON.parse(strFromU8(bytes)) as object)),
+  fields: (bytes) => setOf([JSON.parse(strFromU8(bytes)) as object].flat().flatMap(Object.keys)),
   rows: (bytes) => setOf(strFromU8(bytes).match(/^\S.*?(?= {2})/gm) ?? []),
   metrics: (bytes) => setOf(strFromU8(bytes).match(/(?<=^# TYPE )ringleaf.*/gm) ?? []),
   routes: (bytes) => {
@@ -104,6 +114,15 @@ export const SUMMARIES: Readonly<Record<string, (bytes: Uint8Array) => Json>> = 
       ),
     );
   },
+  tools: (bytes) =>
+    Object.fromEntries(
+      (JSON.parse(strFromU8(bytes)) as { result: { tools: Tool[] } }).result.tools.map(
+        ({ name, inputSchema: { properties, required = [] }, annotations }) => [
+          name,
+          { inputs: setOf(Object.keys(properties)), required, annotations },
+        ],
+      ),
+    ),
   cells: (bytes) => {
     const files = unzipSync(bytes);
     const xml = (name: string): string => strFromU8(files[`xl/${name}.xml`] ?? new Uint8Array());

@@ -1,14 +1,16 @@
-/** Plays a script against real members and the command line of one release, and collects the normalized answers. */
+/** Plays a script against the members, command line and client of one release, and collects the normalized answers. */
 import { execFile, fork, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdir, readFile, realpath, writeFile } from 'node:fs/promises';
 import { get, type IncomingMessage } from 'node:http';
 import { dirname, join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { PATIENCE_MS } from '../patience.ts';
 import { removeDir, startMember, temporaryDir, until, type RunningMember } from '../cluster/member-harness.ts';
 import type { CommandRequest, CommandResult } from './command-host.ts';
 import { CELL_GAP } from './compare.ts';
 import { decode, normalize, SUMMARIES, type Json } from './normalize.ts';
+import { ClientProgram, RunningCommand, type ClientExports } from './programs.ts';
 import type { Script, Step } from './script.ts';
 
 export type Answers = Record<string, Json>;
@@ -18,9 +20,13 @@ const FIXTURES = join(import.meta.dirname, '../fixtures');
 const USUAL_HEADERS =
   /^(?:date|connection|keep-alive|content-length|transfer-encoding|cache-control|content-security-policy|cross-origin-.*|referrer-policy|x-content-type-options|x-frame-options|permissions-policy)$/;
 
+/** The number of these in an event stream depends on the machine's speed. */
+const HEARTBEAT = ': alive\n\n';
+
 /** The code under test. */
 export class Product {
   readonly launcher: string;
+  readonly #root: string;
   readonly #host: ChildProcess;
   #queue: Promise<unknown> = Promise.resolve();
 
@@ -29,10 +35,15 @@ export class Product {
     // Members and commands inherit these. They decide code pages, currencies and local times.
     Object.assign(process.env, { TZ: 'UTC', LC_ALL: 'en_US.UTF-8' });
     this.launcher = launcher;
+    this.#root = root;
     this.#host = fork(join(import.meta.dirname, 'command-host.ts'), [join(root, 'main/cli/index.ts')], {
       serialization: 'advanced',
       execArgv: [],
     });
+  }
+
+  client(): Promise<ClientExports> {
+    return import(pathToFileURL(join(this.#root, 'main/client/index.ts')).href) as Promise<ClientExports>;
   }
 
   command(request: CommandRequest): Promise<CommandResult> {
@@ -101,8 +112,11 @@ class Player {
   readonly #members = new Map<string, RunningMember>();
   readonly #variables = new Map<string, string>();
   readonly #known = new Map<string, string>();
+  readonly #commands: RunningCommand[] = [];
+  #program: ClientProgram | undefined;
   #current = '';
-  #events = '';
+  /** The output of the latest `watch` or `spawn`. */
+  #events = { text: '' };
 
   constructor(product: Product, dir: string) {
     this.#product = product;
@@ -112,6 +126,8 @@ class Player {
   }
 
   async close(): Promise<void> {
+    this.#program?.close();
+    for (const command of this.#commands) command.close();
     await Promise.all([...this.#members.values()].map((member) => member.kill()));
     await removeDir(this.#dir);
   }
@@ -126,6 +142,8 @@ class Player {
     else if (verb === 'write') await this.#write(first, await this.#bytes(others[0]));
     else if (verb === 'now') await this.#now(first);
     else if (verb === 'watch') await this.#watch(first);
+    else if (verb === 'spawn') this.#spawn(words);
+    else if (verb === 'let') await (await this.#client()).define(first, others.join(' '));
     else return this.#observe(verb, words, step.modifiers);
     return undefined;
   }
@@ -136,7 +154,9 @@ class Player {
     const [[summary], [stdin], [file]] = [given('only'), given('stdin'), given('save')];
     const perform = async (): Promise<Outcome> => {
       if (verb === 'ringleaf') return this.#command(words, await this.#bytes(stdin));
-      if (verb === 'events') return contents(Buffer.from(this.#events));
+      if (verb === 'events') return contents(Buffer.from(this.#events.text.replaceAll(HEARTBEAT, '')));
+      if (verb === 'client') return contents(Buffer.from(await (await this.#client()).observe(words.join(' '))), true);
+      if (verb === 'rpc') return this.#rpc(words);
       if (verb === 'read')
         return contents(await readFile(join(this.#dir, words[0] ?? '')).catch(() => Buffer.from('no file')));
       return this.#request(verb, words, modifiers.includes('all-headers'));
@@ -185,7 +205,10 @@ class Player {
   async #start(name: string, args: readonly string[]): Promise<void> {
     const member = await startMember(join(this.#dir, name), name, args, this.#product.launcher);
     this.#members.set(name, member);
-    this.#variables.set(name, member.memberId).set(`${name}.port`, String(member.port));
+    this.#variables
+      .set(name, member.memberId)
+      .set(`${name}.port`, String(member.port))
+      .set(`${name}.token`, member.token);
     this.#known.set(member.memberId, `<member ${name}>`);
     this.#current = name;
   }
@@ -206,9 +229,28 @@ class Player {
     const { url, token } = this.#member;
     const request = get(url + path, { headers: { authorization: `Bearer ${token}` }, agent: false });
     const [response] = (await once(request, 'response')) as [IncomingMessage];
+    const events = { text: '' };
+    this.#events = events;
     // The stream breaks off when the member is stopped.
     request.on('error', () => undefined);
-    response.on('error', () => undefined).on('data', (chunk: Buffer) => (this.#events += String(chunk)));
+    response.on('error', () => undefined).on('data', (chunk: Buffer) => (events.text += String(chunk)));
+  }
+
+  #spawn(argv: readonly string[]): void {
+    const dataDir = join(this.#dir, this.#current);
+    const command = new RunningCommand(this.#product.launcher, { argv, cwd: this.#dir, dataDir });
+    this.#commands.push(command);
+    this.#events = command;
+  }
+
+  async #rpc([method = '', params = '{}']: readonly string[]): Promise<Outcome> {
+    const command = this.#commands.at(-1);
+    if (command === undefined) throw new Error('the script has spawned no command');
+    return contents(Buffer.from(await command.request(method, params)), true);
+  }
+
+  async #client(): Promise<ClientProgram> {
+    return (this.#program ??= new ClientProgram(await this.#product.client()));
   }
 
   async #request(method: string, [path = '', ...words]: readonly string[], hasAllHeaders: boolean): Promise<Outcome> {
@@ -252,8 +294,8 @@ class Player {
   }
 }
 
-function contents(bytes: Uint8Array): Outcome {
-  return { code: {}, rest: { body: decode(bytes, false) }, bytes };
+function contents(bytes: Uint8Array, isJson = false): Outcome {
+  return { code: {}, rest: { body: decode(bytes, isJson) }, bytes };
 }
 
 function summaryOf(name: string, bytes: Uint8Array): Json {

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** The recorded releases, oldest first. */
-export const RELEASES: readonly string[] = ['8983cfe2', 'b48c349a'];
+export const RELEASES: readonly string[] = ['8983cfe2', 'b48c349a', 'd6e6b334'];
 
 export interface Step {
   /** The line, with a number if the script repeats it. */
@@ -15,7 +15,7 @@ export interface Step {
 
 export interface Script {
   readonly name: string;
-  /** The releases that have all its routes and commands. */
+  /** The releases whose answers are recorded. */
   readonly releases: readonly string[];
   readonly steps: readonly Step[];
 }
@@ -28,7 +28,8 @@ export function readScripts(): readonly Script[] {
     const [since = '', ...lines] = readFileSync(join(FOLDER, file), 'utf8')
       .split(/\r?\n/)
       .filter((line) => line !== '' && !line.startsWith('#'));
-    const first = RELEASES.indexOf(since.replace('since ', ''));
+    const [, oldest = '', excepted] = /^since (\w+)(?: except (\w+))?$/.exec(since) ?? [];
+    const first = RELEASES.indexOf(oldest);
     if (first < 0) throw new Error(`${file} does not begin with "since" and a release`);
     const counts = new Map<string, number>();
     const steps = lines.map((line) => {
@@ -44,7 +45,7 @@ export function readScripts(): readonly Script[] {
         modifiers: words.slice(cut + 1),
       };
     });
-    return { name: file.replace('.txt', ''), releases: RELEASES.slice(first), steps };
+    return { name: file.replace('.txt', ''), releases: RELEASES.slice(first).filter((one) => one !== excepted), steps };
   });
 }
 
