@@ -1,6 +1,7 @@
-/** Runs the real code of release 8983cfe2 in one team with this one. */
+/** Runs the real code of earlier releases beside this one: that of 8983cfe2, unless a test names another. */
 import assert from 'node:assert/strict';
-import { randomBytes } from 'node:crypto';
+import { randomBytes, randomUUID } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, afterEach, before, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
@@ -8,6 +9,10 @@ import type { DoctorReport } from '../../main/contract/doctor-report.ts';
 import type { LevelInfo } from '../../main/contract/index.ts';
 import { stablePort } from '../../main/base/device/listen-ports.ts';
 import { provideRelease } from '../provide/release.ts';
+import { differences } from '../replay/compare.ts';
+import type { Json } from '../replay/normalize.ts';
+import { play, Product, type Answers } from '../replay/player.ts';
+import { answersPath, readScripts, RELEASES } from '../replay/script.ts';
 import { databaseBytes, partFilesOf } from '../unit/storage/parts/part-samples.ts';
 import {
   LAUNCHER,
@@ -95,7 +100,16 @@ test('MB-170 MB-174 a mixed team writes files that both releases open, until the
   assert.equal((await levelAt(await start('old', []))).current, 2);
 });
 
-for (const commit of ['8983cfe2', 'b48c349a'])
+for (const script of readScripts().filter(({ name }) => name.startsWith('client')))
+  for (const commit of script.releases)
+    test(`the client of ${commit} gets its recorded answers to "${script.name}" from this member`, async (t) => {
+      const product = new Product(await provideRelease(commit), LAUNCHER);
+      t.after(() => product.close());
+      const recorded = JSON.parse(readFileSync(answersPath(commit, script.name), 'utf8')) as Answers;
+      assert.deepEqual(differences(recorded, await play(product, script)), []);
+    });
+
+for (const commit of RELEASES)
   test(`MB-9 CV-15 beside release ${commit}, histories are whole and only a hung member is suspected`, async () => {
     const launcher = join(await provideRelease(commit), 'main/ringleaf.js');
     const old = await start(`old-${commit}`, FOUNDING, launcher);
@@ -122,6 +136,59 @@ for (const commit of ['8983cfe2', 'b48c349a'])
     ben.child.kill('SIGCONT');
     await allSeeAll([old, ada, ben]);
   });
+
+test('beside release d6e6b334, each member continues the other’s work at level 2, and restores its backup', async () => {
+  const launcher = join(await provideRelease('d6e6b334'), 'main/ringleaf.js');
+  const send = async (member: RunningMember, method: string, path: string, json?: object, more = {}) => {
+    const headers = { 'content-type': 'application/json', 'idempotency-key': randomUUID(), ...more };
+    const answer = await answered(() => member.ask(method, `/v1/${path}`, { headers, body: JSON.stringify(json) }));
+    assert.equal(answer.status, 200, `${method} ${path}: ${answer.text}`);
+    return answer.json();
+  };
+  const shows = (member: RunningMember, path: string, expected: Json): Promise<void> =>
+    soon(async () => assert.deepEqual(differences(expected, await send(member, 'GET', `buckets/${path}`)), []));
+  const current = await start('current', FOUNDING);
+  await send(current, 'PUT', 'buckets/first/title', { title: 'Level 2' });
+  const previous = await start('previous', ['--join', await inviteOf(current)], launcher);
+  await allSeeAll([current, previous]);
+
+  for (const [bucket, one, other, restoring] of [
+    ['shed', current, previous, launcher],
+    ['yard', previous, current, LAUNCHER],
+  ] as const) {
+    const [folder, drill] = [`buckets/${bucket}`, `buckets/${bucket}/keys/Drill`];
+    await send(one, 'PUT', folder, { merging: 'auto', n: 'all' });
+    await shows(other, bucket, { merging: 'auto' });
+    await send(one, 'PUT', `${folder}/title`, { title: `The ${bucket}` });
+    const { etag } = await send(one, 'PUT', drill, { n: 10 }, { 'if-none-match': '*' });
+    await send(other, 'PATCH', drill, { add: { n: -1 } }, { 'if-match': etag });
+    await send(one, 'POST', `${drill}/comments`, { text: 'Blunt' });
+    await send(other, 'POST', 'move', { from: { bucket, key: 'Drill' }, to: { bucket, key: 'Borer' } });
+    await shows(one, `${bucket}/keys/Borer`, { n: 9 });
+    await send(one, 'PATCH', `${folder}/keys/Borer`, { add: { n: -2 } });
+
+    await send(one, 'PUT', `${folder}/keys/Pass`, { until: '2020-05-01' });
+    await send(one, 'PUT', `${folder}/expiry`, { field: 'until' });
+    await soon(async () => {
+      await send(other, 'POST', `${folder}/expiry/run`);
+      assert.equal((await one.ask('GET', `/v1/${folder}/keys/Pass`)).status, 404);
+    });
+    await send(one, 'POST', `${folder}/keys/Pass/undelete`);
+    await send(other, 'PATCH', `${folder}/keys/Pass`, { set: { n: 1 } });
+    for (const member of [one, other]) assert.equal((await send(member, 'POST', `${folder}/expiry/run`)).deleted, 0);
+
+    const restored = await start(`restored-${bucket}`, FOUNDING, restoring);
+    const body = (await answered(() => one.ask('GET', '/v1/export'))).bytes;
+    assert.equal((await restored.ask('POST', '/v1/import', { body })).json().failures, 0);
+    for (const member of [one, other, restored]) {
+      await shows(member, `${bucket}/title`, { title: `The ${bucket}` });
+      await shows(member, `${bucket}/expiry`, { field: 'until' });
+      await shows(member, `${bucket}/keys/Borer/comments`, { comments: [{ text: 'Blunt' }] });
+      await shows(member, `${bucket}/records`, { records: [7, 1].map((n) => ({ values: { n }, siblings: 1 })) });
+    }
+    await restored.stop();
+  }
+});
 
 test('MB-172 an older release cannot join once the level is raised, and joins by the same invite when updated', async () => {
   const ben = await start('ben', FOUNDING);
