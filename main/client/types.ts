@@ -155,7 +155,7 @@ export interface ListOptions extends RetryOptions {
   readonly after?: string | undefined;
   /** Receives `MAYBE_STALE` for each page that may lack keys. */
   readonly onWarning?: QueryOptions['onWarning'];
-  /** `false` omits `storedAt`, which makes the list faster. */
+  /** Adds `storedAt`, for which the member reads each key. By default, only a short list of local keys has it. */
   readonly storedAt?: boolean | undefined;
   /** Skips keys whose owners are all unreachable, instead of failing. */
   readonly allowPartial?: boolean | undefined;

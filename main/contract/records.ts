@@ -30,8 +30,10 @@ export interface RecordCalls {
     readonly deleted?: boolean;
     /** Lists from the local store if the bucket has `n: 'all'`. */
     readonly here?: boolean;
-    /** Adds `storedAt`, for which the member reads each key. Over HTTP, the default is true. */
+    /** Adds `storedAt`, for which the member reads each key. Over HTTP, a short list of local keys has it by default. */
     readonly storedAt?: boolean;
+    /** Unless `storedAt` is given, adds that field to a short list of local keys. */
+    readonly storedAtIfCheap?: boolean;
   }) => KeyPage;
   /** Like `keys`, but includes the values of JSON records. `only` reads just the given keys. */
   rows: (params: {
@@ -310,7 +312,7 @@ export interface KeyRow {
   readonly size: number;
   readonly writtenBy: string;
   readonly writtenAt: string;
-  /** In a list of keys: the latest `storedAt` of the key's values. Absent if the key could not be read. */
+  /** In a list of keys: the latest `storedAt` of the key's values. Absent if the key was not read. */
   readonly storedAt?: string;
   /** All siblings are deletions. */
   readonly deleted?: true;

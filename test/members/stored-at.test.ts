@@ -26,3 +26,19 @@ test('storedAt shows each move, also at a member without a copy', TIMEOUT, async
     last = storedAt;
   }
 });
+
+test('unless asked, only a short list of local keys has storedAt', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
+  await ada.call('setBucket', { bucket, n: 1 });
+  await team.pass(5_000);
+  for (const key of ['a', 'b'])
+    await ada.call('put', { bucket, key, value: 'Text', encoding: 'utf8', contentType: 'text/plain' });
+  const timedRows = async (range: { prefix?: string; limit?: number }) => {
+    const pages = await Promise.all(
+      [ada, ben].map((one) => one.call('keys', { bucket, storedAtIfCheap: true, ...range })),
+    );
+    return pages.flatMap(({ keys }) => keys).filter(({ storedAt }) => storedAt !== undefined).length;
+  };
+  assert.equal(await timedRows({ prefix: 'a' }), 1);
+  assert.equal(await timedRows({ limit: 1 }), 0);
+});

@@ -57,7 +57,7 @@ import { answerEverywhere, beginBucket, everywhereOffer, isNewBucket } from '../
 import { keepFolder, madeFolders, removedFolders } from '../folders/made-folders.ts';
 import { readRows, recordPage } from './record-rows.ts';
 import type { OwnStore } from '../../base/engine/own-store.ts';
-import { withStoredAt } from './stored-at.ts';
+import { withCheapStoredAt, withStoredAt } from './stored-at.ts';
 import { readSummaries } from './summaries.ts';
 import { fieldPatches, patch, patchWriteId } from './patch.ts';
 import { inBatches } from '../../base/engine/batches.ts';
@@ -153,7 +153,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
 
   keys: {
     needs: 'reader',
-    params: v.strictObject({ ...listing, deleted: flag, here: flag, storedAt: flag }),
+    params: v.strictObject({ ...listing, deleted: flag, here: flag, storedAt: flag, storedAtIfCheap: flag }),
     http: {
       method: 'GET',
       path: '/v1/buckets/:bucket/keys',
@@ -166,18 +166,18 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
         here: 'boolean',
         storedAt: 'boolean',
       },
-      defaults: { storedAt: true },
+      defaults: { storedAtIfCheap: true },
     },
     phone: true,
     scoped: true,
-    async handle(host, { after, deleted = false, here = false, storedAt = false, ...range }) {
+    async handle(host, { after, deleted = false, here = false, storedAt, storedAtIfCheap = false, ...range }) {
       const page = await listKeys(host, { ...range, withDeleted: deleted, isHere: here }, after);
-      if (!storedAt) return toKeyPage(page);
+      const { own } = host.session.local;
+      if (storedAt === undefined && storedAtIfCheap && after === undefined && page.next === undefined)
+        return toKeyPage({ ...page, entries: await withCheapStoredAt(own, range.bucket, page.entries) });
+      if (storedAt !== true) return toKeyPage(page);
       const source = { bucket: range.bucket, isHere: here };
-      return toKeyPage({
-        ...page,
-        entries: await withStoredAt(engineOf(host), host.session.local.own, source, page.entries),
-      });
+      return toKeyPage({ ...page, entries: await withStoredAt(engineOf(host), own, source, page.entries) });
     },
   },
   rows: {

@@ -8,6 +8,25 @@ import type { OwnStore } from '../../base/engine/own-store.ts';
 
 type Row = IndexEntry & { readonly storedAt: number | undefined };
 
+const CHEAP_KEYS_MAX = 100;
+const CHEAP_BYTES_MAX = 256 * 1_024;
+
+/** Adds `storedAt` to all entries if that takes only a few small reads of this device's store, and otherwise to none. */
+export async function withCheapStoredAt(
+  own: Pick<OwnStore, 'storedAt'>,
+  bucket: string,
+  entries: readonly IndexEntry[],
+): Promise<readonly (IndexEntry | Row)[]> {
+  const bytes = entries.reduce((sum, { live, size }) => sum + live * size, 0);
+  if (entries.length > CHEAP_KEYS_MAX || bytes > CHEAP_BYTES_MAX) return entries;
+  const times = await Promise.all(entries.map((entry) => localTime(own, bucket, entry)));
+  return times.includes(undefined) ? entries : entries.map((entry, at) => ({ ...entry, storedAt: times[at] }));
+}
+
+function localTime(own: Pick<OwnStore, 'storedAt'>, bucket: string, entry: IndexEntry): Promise<number | undefined> {
+  return entry.live === 0 ? Promise.resolve(entry.writtenAt) : own.storedAt(bucket, entry);
+}
+
 /** `storedAt` is `undefined` for a key that cannot be read. */
 export async function withStoredAt(
   engine: Engine,
@@ -30,10 +49,7 @@ export async function withStoredAt(
   };
   const toRow = async (entry: IndexEntry): Promise<Row> => ({
     ...entry,
-    storedAt:
-      entry.live === 0
-        ? entry.writtenAt
-        : ((await own.storedAt(source.bucket, entry)) ?? (await fromOwners(entry.key))),
+    storedAt: (await localTime(own, source.bucket, entry)) ?? (await fromOwners(entry.key)),
   });
   const rows: Row[] = [];
   for (const group of groupsOf(entries, ({ live, size }) => live * size))
