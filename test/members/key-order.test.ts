@@ -134,3 +134,12 @@ test('an import holds the present key of a record that has moved', async (t) => 
       );
     });
 });
+
+test('two undeletions at one member restore a record once', async (t) => {
+  const { ada } = await formTeam(t, ['ada']);
+  const name = { bucket: 'rows', key };
+  await ada.call('put', { ...name, value: '{}', ...JSON_VALUE });
+  await ada.call('deleteRecord', name);
+  const results = await Promise.all([ada.call('undelete', name), ada.call('undelete', name)]);
+  assert.equal(results.flatMap(({ undeleted }) => undeleted).length, 1);
+});

@@ -105,9 +105,9 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost & RestoresHost>()
     phone: true,
     async handle(host, { version, ...name }) {
       const api = { ...recordApi(host), links: host.session.links };
-      const result = await (version === undefined
-        ? undelete(api, name)
-        : undeleteVersion(api, host.session.moves, name, version));
+      const result = await engineOf(host).keyOrder.run(name, () =>
+        version === undefined ? undelete(api, name) : undeleteVersion(api, host.session.moves, name, version),
+      );
       return { ...result, undeleted: await inTheirFolders(host, result.undeleted) };
     },
   },

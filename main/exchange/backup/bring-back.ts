@@ -40,7 +40,7 @@ interface Wanted {
  * @throws ApiError if a record cannot be found or written now.
  */
 export async function bringBack(init: BringBackInit, line: KeyLine, isForeign: boolean): Promise<number> {
-  const { ports, records, writing } = init;
+  const { ports, records } = init;
   const now = await ports.keys.read({ bucket: line.bucket, key: line.key });
   const wanted = new Map<string, readonly Wanted[]>();
   for (const sibling of line.siblings.filter(isLive)) {
@@ -55,13 +55,8 @@ export async function bringBack(init: BringBackInit, line: KeyLine, isForeign: b
   for (const group of wanted.values()) {
     const [first] = group;
     if (first === undefined) continue;
-    const id = keyId(nameOf(first));
-    while (writing.has(id)) await Promise.allSettled([writing.get(id)]);
-    const write = (first.found.state === 'live' ? overwrite : undelete)(init, first, group).finally(() =>
-      writing.delete(id),
-    );
-    writing.set(id, write);
-    written += await write;
+    const write = first.found.state === 'live' ? overwrite : undelete;
+    written += await ports.keyOrder.run(nameOf(first), () => write(init, first, group));
   }
   return written;
 }

@@ -62,7 +62,7 @@ export const EDITING_CALLS = defineCalls<EditingHost>()({
     async handle(host, params) {
       const engine = engineOf(host);
       const writerOf = (member: string): string => engine.personOf(member) ?? engine.nameOf(member);
-      return { keys: await keepBoth(host.session.moves, params, writerOf) };
+      return { keys: await engine.keyOrder.run(params, () => keepBoth(host.session.moves, params, writerOf)) };
     },
   },
 });
