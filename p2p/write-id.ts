@@ -6,6 +6,10 @@ export const MERGED = 'merged-';
 export const APART = 'apart-';
 /** Prefix of the two writes of a move: the copy at the new key and the deletion at the old one. */
 export const MOVED = 'moved-';
+/** Prefix of a version that an import of files, or its undo, wrote. */
+export const IMPORTED = 'import-';
+/** Prefix of a row that an import of a spreadsheet wrote. */
+export const SHEET_ROW = 'sheet-row-';
 
 export type WriteOrigin = 'merged' | 'apart' | 'moved';
 

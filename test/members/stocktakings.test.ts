@@ -66,3 +66,19 @@ test('equal stocktakings stay siblings when one follows a move', TIMEOUT, async 
   await team.pass(60_000);
   assert.deepEqual(await numbersAt(ada, to), [9, 9]);
 });
+
+for (const hasMovements of [false, true])
+  test(`equal imports join, ${hasMovements ? 'with' : 'without'} earlier movements`, TIMEOUT, async (t) => {
+    const { team, ada, ben } = await shop(t);
+    if (hasMovements) await take(ada);
+    const importSheet = async (device: Device) => {
+      const { id } = await device.call('openSheetImport', { name: 'a.csv', bucket: name.bucket, dryRun: false });
+      await device.call('uploadSheet', { id, bytes: btoa('key,n\ndrill,25\n'), isLast: true });
+      await device.call('awaitJob', { id });
+    };
+    await team.separate([ada]);
+    for (const device of [ada, ben]) await importSheet(device);
+    await team.heal();
+    await team.pass(60_000);
+    assert.deepEqual(await numbersAt(ada), [25]);
+  });

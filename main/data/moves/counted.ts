@@ -17,7 +17,7 @@ import {
   withMovements,
 } from '../../base/formats/movements.ts';
 import { encodeValue, mergeVersionOf } from '../../base/formats/values.ts';
-import { isStocktaking } from '../../shared/merge/stocktakings.ts';
+import { areRivalStocktakings } from '../../shared/merge/stocktakings.ts';
 import { groupEqual, kindOf } from '../../shared/merge/versions.ts';
 import { deletionsOf, dotOf, expiryMarksIn, originMark } from './marks.ts';
 import type { MovePorts } from './move-log.ts';
@@ -157,12 +157,12 @@ export async function alignedDeleted<V extends ReadSibling>(
 function sumOf(siblings: readonly Counted[], bases: readonly Counted[]): Counted | undefined {
   const [newest] = siblings.toSorted((a, b) => b.version.writtenAt - a.version.writtenAt);
   if (newest === undefined) return undefined;
+  const versions = siblings.map(({ version }) => mergeVersionOf(version));
   const isSetSince = (base: Counted): boolean =>
-    isSameRecord(base, newest) && isStocktaking(mergeVersionOf(newest.version), mergeVersionOf(base.version));
+    isSameRecord(base, newest) && areRivalStocktakings(versions, mergeVersionOf(base.version));
   if (bases.some(isSetSince)) return undefined;
   const mayJoin = (one: Counted): boolean =>
     isSameRecord(one, newest) && isLive(one.version) && one.version.origin !== 'apart';
-  const versions = siblings.map(({ version }) => mergeVersionOf(version));
   return siblings.every(mayJoin) && groupEqual(versions, kindOf(versions)).length === 1 ? newest : undefined;
 }
 

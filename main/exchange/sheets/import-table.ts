@@ -2,6 +2,8 @@
  * Writes the rows of a table as records. Each write carries the causal context of the preceding read, so a concurrent
  * change is not overwritten: the record gets two versions instead.
  */
+import { randomUUID } from 'node:crypto';
+import { SHEET_ROW } from '../../../p2p/write-id.ts';
 import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
 import type { KeyName, SheetReport } from '../../contract/index.ts';
@@ -390,7 +392,13 @@ async function writeRow(
   const { context, siblings } = read;
   const isDeleted = siblings.length > 0 && !siblings.some(isLive);
   const marks = isDeleted && { past: await revivingMarks(ports, name, siblings) };
-  const put = { ...name, value: Buffer.from(text), contentType: JSON_TYPE, ...marks };
+  const put = {
+    ...name,
+    value: Buffer.from(text),
+    contentType: JSON_TYPE,
+    writeId: SHEET_ROW + randomUUID(),
+    ...marks,
+  };
   const written = await (steps?.write(reach, at, { ...put, read }) ??
     reach.put({ ...put, ...(context !== '' && { context }) }));
   if (siblings.length === 0) await adoptLostIds(ids, name);

@@ -3,8 +3,9 @@ import type { ColumnSpec } from '../../contract/tables.ts';
 import { isObject, member } from './json-value.ts';
 import { columnOf, type EqualVersions, groupEqual, kindOf, type MergeKind, type Version } from './versions.ts';
 
-/** Whether a record has another number than its base in a field that may be a count. */
+/** Whether a record has another number than its base in a field that may be a count. An import takes nothing. */
 export function isStocktaking(version: Version, base: Version, specs: readonly ColumnSpec[] = []): boolean {
+  if (version.isImported === true) return false;
   const kind = kindOf([base, version]);
   const [before, after] = [base, version].map((one) => columnOf(one, kind).json);
   if (before === undefined || after === undefined || !isObject(before) || !isObject(after)) return false;
@@ -15,6 +16,11 @@ export function isStocktaking(version: Version, base: Version, specs: readonly C
   });
 }
 
+/** Whether several of these equal versions are stocktakings. */
+export function areRivalStocktakings(equal: readonly Version[], base: Version, specs?: readonly ColumnSpec[]): boolean {
+  return equal.length > 1 && equal.filter((one) => isStocktaking(one, base, specs)).length > 1;
+}
+
 /** Like `groupEqual`, but each stocktaking forms its own group. */
 export function groupAgreeing<V extends Version>(
   versions: readonly V[],
@@ -23,8 +29,6 @@ export function groupAgreeing<V extends Version>(
   specs?: readonly ColumnSpec[],
 ): readonly EqualVersions<V>[] {
   return groupEqual(versions, kind).flatMap((group): readonly EqualVersions<V>[] =>
-    group.length > 1 && base !== undefined && isStocktaking(group[0], base, specs)
-      ? group.map((one) => [one])
-      : [group],
+    base !== undefined && areRivalStocktakings(group, base, specs) ? group.map((one) => [one]) : [group],
   );
 }

@@ -14,6 +14,8 @@ export interface Version {
   readonly value: string | null;
   readonly encoding: 'utf8' | 'base64';
   readonly contentType: string;
+  /** An import wrote this version, so its numbers were not computed from the stored ones. */
+  readonly isImported?: boolean;
 }
 
 export interface Column {
