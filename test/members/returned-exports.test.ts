@@ -4,6 +4,7 @@ import { Readable } from 'node:stream';
 import { test, type TestContext } from 'node:test';
 import type { ExportLine } from '../../main/exchange/backup/backup-line.ts';
 import { exportLines } from '../../main/exchange/backup/transfer-export.ts';
+import { TeamSource } from '../../main/exchange/exports/source.ts';
 import { exportTable } from '../../main/exchange/sheets/index.ts';
 import { COMMENTS_BUCKET } from '../../main/base/formats/internal-buckets.ts';
 import { TIMEOUT } from '../patience.ts';
@@ -58,4 +59,16 @@ test('a spreadsheet has the rows of the current view', TIMEOUT, async (t) => {
     [...rows].map(([key]) => key),
     ['key', 'r1', 'r2'],
   );
+});
+
+test('an export of files has the tables, titles and ids that the device missed', TIMEOUT, async (t) => {
+  const { team, session } = await behind(t, async (ada, run) => {
+    await ada.call('setColumns', { bucket: `Empty${run}`, columns: [{ field: 'n', label: 'n', kind: 'number' }] });
+    await ada.call('setFolderTitle', { bucket, title: `Title ${run}` });
+    await ada.call('recordIds', { bucket, keys: [`r${run}`] });
+  });
+  const source = new TeamSource(session, false, t.signal);
+  assert.deepEqual(await team.run(source.buckets()), ['Empty1', 'Empty2', bucket]);
+  assert.equal((await team.run(source.titles()))[0]?.title, 'Title 2');
+  assert.equal((await team.run(Readable.from(source.ids()).toArray())).length, 2);
 });
