@@ -9,6 +9,7 @@ import { test } from 'node:test';
 import { cipherOf } from '../../../../../main/exchange/backup/daily/set-cipher.ts';
 import { writeBackup } from '../../../../../main/exchange/backup/daily/write-backup.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
+import { KeyOrder } from '../../../../../main/base/engine/key-order.ts';
 import { plainExport } from '../../../../../main/exchange/exports/index.ts';
 import { moveKey } from '../../../../../main/data/moves/move-key.ts';
 import { movePortsOf } from '../../../../../main/data/moves/reads.ts';
@@ -40,6 +41,8 @@ function interrupted(moment: Moment, change: () => Promise<void>, engine = team.
   let changed: Promise<void> | undefined;
   return {
     ...engine,
+    // The change stands for another member's, which does not wait for this member's updates.
+    keyOrder: new KeyOrder(),
     async execute(command) {
       if (moment(command)) changed ??= change();
       await changed;
