@@ -1,8 +1,9 @@
 /** The operation and the law of expiry. A rule lasts for one step, so that the model knows what its deletions had seen. */
+import { kindOf, linksIn } from './content.ts';
 import type { Event, Model } from './model.ts';
 import type { Operation } from './operation.ts';
 import { type Allowed, type Person, skip } from './person.ts';
-import { nameOf, type View } from './view.ts';
+import { nameOf, type Item, type View } from './view.ts';
 import type { World } from './world.ts';
 
 /** Long enough for every owner to see the keys, and for the first one to delete them. */
@@ -24,11 +25,15 @@ export const EXPIRY_OPERATIONS: Readonly<Record<string, Operation>> = {
       await api.runExpiry({ bucket });
       await api.removeExpiry({ bucket });
       world.expiries.add(now.step);
-      await person.review((_, item) =>
-        paused === undefined && item?.isConflict === false && nameOf(item.place).bucket === bucket
-          ? [undefined]
-          : undefined,
-      );
+      const isDue = (item: Item): boolean =>
+        paused === undefined && !item.isConflict && nameOf(item.place).bucket === bucket;
+      const links = person.view.filter((item) => !isDue(item)).flatMap(({ texts }) => texts.flatMap(linksIn));
+      await person.review((thing, item) => {
+        if (item === undefined || !isDue(item)) return undefined;
+        // A picture stays with a note that stays, unless a move made apart has broken the link.
+        const isAttached = kindOf(item.place) === 'picture' && links.some((link) => link.thing === thing);
+        return isAttached ? [item.content, undefined] : [undefined];
+      });
     },
   },
 };
@@ -39,7 +44,9 @@ export function afterUndoneMove({ model, world, now }: Person, thing: string, mo
   const isExpiry = ({ kind, step }: Event): boolean => kind === 'delete' && world.expiries.has(step);
   if (!model.isSequential(thing, now)) return events.some(isExpiry) ? 'any' : undefined;
   const [source = move, last = move] = [events.findLast(({ step }) => step < move.step), events.at(-1)];
-  const hasEntered = nameOf(source.place).bucket !== nameOf(move.place).bucket;
+  // A thing follows a folder's move that was made apart without an event of its own.
+  const mayHaveFollowed = model.folderMoves.some(({ step }) => step < move.step);
+  const hasEntered = mayHaveFollowed || nameOf(source.place).bucket !== nameOf(move.place).bucket;
   return hasEntered && isExpiry(last) && last.place === move.place ? [last.before, undefined] : undefined;
 }
 
