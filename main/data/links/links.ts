@@ -215,8 +215,8 @@ export class Links {
     const access = new BulkAccess(inBatches(this.#engine), true);
     const before = this.#scanned.get(bucket);
     const scanned = new Map<string, KnownKey>();
-    for await (const { entries, partial } of listPages(this.#engine, { bucket, prefix: '' })) {
-      requireCompleteListing(partial);
+    for await (const { entries, partial, isGainingCopy } of listPages(this.#engine, { bucket, prefix: '' })) {
+      requireCompleteListing(isGainingCopy ? [] : partial);
       await eachLimit(entries, UNSIZED_KEYS, async ({ key, hash, contentType }) => {
         const id = Buffer.from(hash).toString('base64') + key;
         const { links, aliases } = isFile(contentType)
