@@ -9,7 +9,7 @@ import { visible } from './visible.ts';
 export const TITLE_SLASH = '\u2215';
 const HIDDEN_EXTENSION = /(?<=[^/])\.(?:md|json)$/i;
 /** The suffix that separates rows or attachments with the same title. A copy's number or an extension may follow. */
-const SUFFIX = /(?<=[^/]) ~[\da-f]{12}(?= |(?:\.\w+)?$)/;
+export const SUFFIX = /(?<=[^/]) ~[\da-f]{12}(?= |(?:\.\w+)?$)/;
 const SUFFIX_DIGITS = 12;
 
 /** The suffix that `shownTitle` hides, made of the first of these hex digits. */
@@ -23,9 +23,13 @@ export function suffixedFile(key: string, digits: string): string {
   return key.slice(0, key.lastIndexOf('/') + 1) + name;
 }
 
+export function withoutSuffix(key: string): string {
+  return key.replace(SUFFIX, '');
+}
+
 /** The name under which a file is saved or opened: its key without the folder and the hidden suffix. */
 export function plainFileName(key: string): string {
-  return key.slice(key.lastIndexOf('/') + 1).replace(SUFFIX, '');
+  return withoutSuffix(key.slice(key.lastIndexOf('/') + 1));
 }
 
 /** The key segment that stores a typed title. */
@@ -40,7 +44,7 @@ export function withSlashes(stored: string): string {
 
 /** A key, or the end of one, with its typed slashes and without `.md`, `.json` or the hidden suffix. */
 export function shownTitle(key: string): string {
-  return withSlashes(key.replace(HIDDEN_EXTENSION, '').replace(SUFFIX, ''));
+  return withSlashes(withoutSuffix(key.replace(HIDDEN_EXTENSION, '')));
 }
 
 /** Like `shownTitle`, and safe to display. */

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import type { CallName, Params } from '../../main/contract/index.ts';
+import { shownTarget } from '../../main/shared/links/targets.ts';
 import { shownTitle } from '../../main/shared/titles.ts';
 import type { Client } from '../../renderer/client/client.ts';
 import { attachFile } from '../../renderer/content/files/attach.ts';
@@ -79,6 +80,13 @@ test('files of one name that the window attaches apart never share a key', async
   }
   await team.heal();
   await untilSeparate();
+});
+
+test('a link hides the suffix of an attachment, and nothing of a web address', () => {
+  const key = 'SDS ~0123456789ab.pdf';
+  const url = `https://example.com/${encodeURI(key)}`;
+  assert.equal(shownTarget({ kind: 'address', target: encodeURI(key) }), 'SDS.pdf');
+  assert.equal(shownTarget({ kind: 'address', target: url }), url);
 });
 
 test('attachments under one key are separated, also after a rename and a teammate’s edit', async (t) => {

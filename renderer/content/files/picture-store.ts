@@ -3,7 +3,7 @@ import { previewUrl } from '../../ui/blob-url.ts';
 import { fetchPictures } from './pictures.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import type { KeyName, ResolvedLink } from '../../../main/contract/index.ts';
-import { isExternal, webUrlOf, type WrittenTarget } from '../../../main/shared/links/targets.ts';
+import { isExternal, shownTarget, webUrlOf, type WrittenTarget } from '../../../main/shared/links/targets.ts';
 import { messageOf, type Client } from '../../client/client.ts';
 import { findTarget } from './find-target.ts';
 import { t } from './messages.ts';
@@ -106,13 +106,13 @@ export class Pictures {
     let found = await findTarget(this.#client, target, this.#note);
     for (let tries = 1; found === 'indexing' && tries < INDEXING_TRIES && !this.#isClosed; tries += 1)
       found = await findTarget(this.#client, target, this.#note);
-    if (found === 'indexing') return t('stillIndexing', { name: visible(target.target) });
+    if (found === 'indexing') return t('stillIndexing', { name: visible(shownTarget(target)) });
     const blobs =
       found === 'missing' ? [] : await fetchPictures(this.#client, { bucket: found.bucket, key: found.key });
     if (blobs.length === 0) {
       if (found !== 'missing' && this.#parts.embed !== undefined) return this.#parts.embed(found);
       const isNote = target.kind === 'name' && !/\.[a-z]{3,4}(?:#|$)/i.test(target.target);
-      return t(isNote ? 'embedMissing' : 'pictureMissing', { name: visible(target.target) });
+      return t(isNote ? 'embedMissing' : 'pictureMissing', { name: visible(shownTarget(target)) });
     }
     if (blobs.every((one) => one instanceof Error)) return failure(target, blobs[0]);
     const imageOf = async (one: Blob | Error): Promise<HTMLImageElement | string> =>
@@ -145,10 +145,10 @@ export class Pictures {
  * @param pictures There are several if disconnected devices used the same name. A string is the error message for a
  * picture that cannot be shown.
  */
-function pictureEmbed({ target }: WrittenTarget, pictures: readonly (HTMLImageElement | string)[]): Embed {
+function pictureEmbed(target: WrittenTarget, pictures: readonly (HTMLImageElement | string)[]): Embed {
   const images = pictures.filter((one) => typeof one !== 'string');
   const heading = (): readonly string[] =>
-    pictures.length === 1 ? [] : [t('severalPictures', { count: pictures.length, name: visible(target) })];
+    pictures.length === 1 ? [] : [t('severalPictures', { count: pictures.length, name: visible(shownTarget(target)) })];
   return {
     draw: (look) => [...heading(), ...pictures.map((one) => (typeof one === 'string' ? one : sized(one.src, look)))],
     ready: () => Promise.all(images.map((one) => one.decode().catch(() => undefined))),
@@ -164,6 +164,6 @@ function sized(src: string, { words, width, height }: SizedWords): HTMLImageElem
   return image;
 }
 
-function failure({ target }: WrittenTarget, error: unknown): string {
-  return t('pictureFailed', { name: visible(target), reason: messageOf(error) });
+function failure(target: WrittenTarget, error: unknown): string {
+  return t('pictureFailed', { name: visible(shownTarget(target)), reason: messageOf(error) });
 }

@@ -3,7 +3,7 @@ import type { KeyName, ResolvedLink } from '../../../main/contract/index.ts';
 import { visible } from '../../../main/shared/visible.ts';
 import { visibleTitle } from '../../../main/shared/titles.ts';
 import { newNameOf } from '../../../main/shared/links/resolve.ts';
-import { isExternal, webUrlOf, type WrittenTarget } from '../../../main/shared/links/targets.ts';
+import { isExternal, shownTarget, webUrlOf, type WrittenTarget } from '../../../main/shared/links/targets.ts';
 import type { App } from '../../context/app.svelte.ts';
 import { inExistingFolder } from '../../client/typed-keys.ts';
 import { notify } from '../../ui/notices.ts';
@@ -31,7 +31,7 @@ export async function followLink(app: LinkApp, link: WrittenTarget, note: KeyNam
   const url = webUrlOf(link);
   if (url !== undefined) return void window.open(url, '_blank', 'noopener,noreferrer');
   const found = isExternal(link) ? 'missing' : await findTarget(app.client, link, note);
-  if (found === 'indexing') return notify('info', t('stillIndexing', { name: visible(link.target) }));
+  if (found === 'indexing') return notify('info', t('stillIndexing', { name: visible(shownTarget(link)) }));
   if (found !== 'missing') return openTarget(app, found);
   const path = newNameOf(link, note, (folder) => listedBucket(app, folder));
   if (path === undefined || app.isReader) return notify('info', t('deadLink'));

@@ -14,7 +14,8 @@ import { lineSyntaxOf, type LeadPart, type LineSyntax } from './line-syntax.ts';
 import type { DrawParts } from './draw.ts';
 import { linkOf, pictureOf } from '../../../main/shared/links/link-at.ts';
 import { FRONT_MATTER_CHARS_MAX, frontMatterEnd } from '../../../main/shared/links/front-matter.ts';
-import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
+import { shownTarget, type WrittenTarget } from '../../../main/shared/links/targets.ts';
+import { SUFFIX } from '../../../main/shared/titles.ts';
 import { t } from './messages.ts';
 import { altOf, isLineBreak } from './pieces.ts';
 import { propertiesOf, type Property } from './properties.ts';
@@ -170,14 +171,15 @@ class Page {
     }
     const link = linkOf(state, node);
     if (link === null) return true;
-    const { from, to, textFrom, textTo, target } = link;
+    const { from, to, textFrom, textTo } = link;
     const isOpen = this.#isIn(from, to);
     const words = Decoration.mark(
       isOpen
         ? { class: 'note-link' }
-        : { class: 'note-link note-link-closed', attributes: { title: visibleText(target) } },
+        : { class: 'note-link note-link-closed', attributes: { title: visibleText(shownTarget(link)) } },
     );
     if (textFrom < textTo) this.drawn.push(words.range(textFrom, textTo));
+    if (!isOpen) this.#hideSuffix(textFrom, textTo);
     for (const [start, end] of [
       [from, textFrom],
       [textTo, to],
@@ -186,6 +188,12 @@ class Page {
       else this.#hide(start, end);
     }
     return true;
+  }
+
+  /** A link without a label shows its key, which may have a hidden suffix. */
+  #hideSuffix(from: number, to: number): void {
+    const found = SUFFIX.exec(this.#shown.state.sliceDoc(from, to));
+    if (found !== null) this.#hide(from + found.index, from + found.index + found[0].length);
   }
 
   /** Hides the closing marker of `## Title ##`. */

@@ -16,7 +16,7 @@ import { pasting } from './pasting.ts';
 import { targetsIn } from '../../../main/shared/links/target-places.ts';
 import { CELL_SCOPE } from './table-cell.ts';
 import { tables } from './tables.ts';
-import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
+import { shownTarget, type WrittenTarget } from '../../../main/shared/links/targets.ts';
 import { linkAt, pictureBeside } from './editor-syntax.ts';
 
 export interface PageParts extends CompletionParts {
@@ -32,7 +32,7 @@ export interface PageParts extends CompletionParts {
 export function notePage({ onFormats, onFollow, picture, attach, tell, ...parts }: PageParts): Extension {
   const link: DrawParts['link'] = (element, target) => {
     element.className = 'note-link note-link-closed';
-    element.title = visibleText(target.target);
+    element.title = visibleText(shownTarget(target));
     element.addEventListener('click', () => onFollow(target));
   };
   return [

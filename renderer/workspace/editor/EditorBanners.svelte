@@ -1,6 +1,7 @@
 <script lang="ts">
   import { GitMerge } from '@lucide/svelte';
   import { languageOf } from '../../../main/shared/content-type.ts';
+  import { plainFileName } from '../../../main/shared/titles.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Banner from '../../ui/Banner.svelte';
   import Button from '../../ui/Button.svelte';
@@ -34,7 +35,7 @@
   const isStranded = $derived(app.isReader && (entry.dirty || entry.invalidInputs.length > 0));
   const EXTENSIONS = { markdown: '.md', json: '.json', text: '.txt' } as const;
   const draftName = $derived.by(() => {
-    const title = entry.key.slice(entry.key.lastIndexOf('/') + 1);
+    const title = plainFileName(entry.key);
     if (entry.invalidInputs.length > 0) return title + EXTENSIONS.text;
     return /\.\w+$/.test(title) ? title : title + EXTENSIONS[languageOf(entry.contentType)];
   });

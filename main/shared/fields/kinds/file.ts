@@ -1,5 +1,7 @@
 /** A string with a Markdown link, `[name](target)`, so that moves and backlinks treat it like any link in a field. */
 import { linksIn, type FieldLink } from '../../links/field-links.ts';
+import { decoded } from '../../links/targets.ts';
+import { plainFileName } from '../../titles.ts';
 import type { Declared } from '../kind.ts';
 import { t } from '../messages.ts';
 
@@ -21,5 +23,5 @@ export const declaredFile: Declared<string> = {
 };
 
 export function fileNameOf({ words, target }: FieldLink): string {
-  return words === '' ? target.slice(target.lastIndexOf('/') + 1) : words;
+  return words === '' ? plainFileName(decoded(target)) : words;
 }
