@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
+import { Registry } from '../../main/data/ids/registry.ts';
 import { MANIFEST_NAME } from '../../main/exchange/exports/manifest.ts';
 import { BasePages } from '../../main/exchange/import-bases/base-pages.ts';
 import { importNow, type SheetState } from '../../main/exchange/sheets/sheet-job.ts';
@@ -152,6 +153,12 @@ test('links find a row that an import of release 0.4 made a new record, but no r
   await ada.start();
   await team.pass(MINUTE_MS);
   await team.until(async () => assert.deepEqual(await keysOf(ids), ['Bolt', undefined, 'Peg']));
+
+  const lookups = t.mock.method(Registry.prototype, 'idsAt');
+  await ada.stop();
+  await ada.start();
+  await team.pass(MINUTE_MS);
+  assert.ok(!lookups.mock.calls.some((call) => call.arguments[0].key === 'Nut'), 'a row is checked once');
 });
 
 test('a program is warned of each row that keeps later work, with the option', TIMEOUT, async (t) => {

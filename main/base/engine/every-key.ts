@@ -90,7 +90,7 @@ export async function storedRows(
   store: Pick<Store, 'list'>,
   bucket: string,
   prefix: string,
-  filter: { readonly liveOnly?: boolean } = {},
+  filter: { readonly liveOnly?: boolean; readonly conflictsOnly?: boolean } = {},
 ): Promise<IndexEntry[]> {
   const range = { bucket, prefix, limit: KEYS_LIMIT_MAX, conflictsOnly: false, ...filter };
   const rows: IndexEntry[] = [];

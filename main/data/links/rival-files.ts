@@ -4,13 +4,16 @@
  * are rewritten. Keys and write ids are derived from the versions, so members that repeat a step make one write.
  */
 import { createHash } from 'node:crypto';
+import * as v from 'valibot';
 import { KEY_BYTES_MAX } from '../../../p2p/bounds.ts';
 import { asLastChanged, EMPTY_CONTEXT, isInternalBucket, type ReadSibling, type Store } from '../../../p2p/index.ts';
 import { isReader } from '../../base/engine/access.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listPages, storedRows } from '../../base/engine/every-key.ts';
 import { execute } from '../../base/engine/outcomes.ts';
+import { turnOf } from '../../base/engine/turns.ts';
 import { splitExtension } from '../../base/formats/name-type.ts';
+import { savedRows } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { repeat, WorkQueue } from '../../base/runtime/work-queue.ts';
 import type { KeyName } from '../../contract/index.ts';
@@ -26,7 +29,8 @@ import { relink } from './relink.ts';
 
 interface RivalFilesInit {
   readonly engine: Engine;
-  readonly store: Pick<Store, 'list'>;
+  readonly store: Pick<Store, 'list' | 'meta' | 'commit'>;
+  readonly self: string;
   readonly ports: MovePorts;
   readonly links: Pick<Links, 'links' | 'scan' | 'planRelink'>;
 }
@@ -42,6 +46,7 @@ interface Rival {
 
 /** The delay before each attempt. The records that link to a file may arrive long after it. */
 const DELAYS_MS = [2_000, 5_000, 15_000, 60_000, 600_000] as const;
+const TURN_MS = 10_000;
 const WAITING_MAX = 10_000;
 const PASS = { firstMs: 120_000, restMs: 86_400_000 };
 /** The author that "keep all" adds to a key, as in `report (Bo).pdf`. */
@@ -54,7 +59,6 @@ export function separateRivalFiles(scope: Scope, init: RivalFilesInit): void {
     !isInternalBucket(bucket) && isFollowedIn(ports, bucket) && !isReader(engine);
   const queue = new WorkQueue<{ readonly name: KeyName; attempts: number }>(scope, {
     idOf: ({ name }) => keyId(name),
-    delayMs: DELAYS_MS[0],
     waitingMax: WAITING_MAX,
     isDetached: true,
     failure,
@@ -69,22 +73,39 @@ export function separateRivalFiles(scope: Scope, init: RivalFilesInit): void {
     },
   });
   const add = (bucket: string, key: string): void => {
-    if (isWanted(bucket)) queue.add({ name: { bucket, key }, attempts: 0 });
+    if (isWanted(bucket))
+      queue.add({ name: { bucket, key }, attempts: 0 }, DELAYS_MS[0] + TURN_MS * turnOf(init, { bucket, key }));
   };
   scope.onStop(
     engine.onNotice((notice) => {
       if (notice.kind === 'conflict' || notice.kind === 'resolved') add(notice.bucket, notice.key);
+      // A device that was off during the conflict receives only the result of "keep all".
+      else if (notice.kind === 'put' && KEPT_BY.test(notice.key)) add(notice.bucket, notice.key.replace(KEPT_BY, ''));
     }),
   );
+  const searched = savedRows(store, 'rival-search/1/', { schema: v.literal(true) });
   repeat(scope, { ...PASS, failure }, async () => {
     const { configured } = await execute(engine, { kind: 'buckets' }, 'buckets');
-    for (const { bucket } of configured.filter((one) => isWanted(one.bucket)))
-      for (const { key, live, contentType } of await storedRows(store, bucket, '', { liveOnly: true })) {
-        if (!isFile(contentType)) continue;
-        if (live > 1) add(bucket, key);
-        if (KEPT_BY.test(key)) add(bucket, key.replace(KEPT_BY, ''));
-      }
+    const buckets = configured.map(({ bucket }) => bucket).filter(isWanted);
+    for (const bucket of buckets)
+      for (const { key } of await storedRows(store, bucket, '', { conflictsOnly: true })) add(bucket, key);
+    const done = await searched.all();
+    for (const bucket of buckets)
+      if (!done.has(bucket) && (await separateKept(init, bucket))) await searched.put(bucket, true);
   });
+}
+
+/** Searches all keys of a bucket for the results of "keep all". Returns false if the links are still being indexed. */
+async function separateKept(init: RivalFilesInit, bucket: string): Promise<boolean> {
+  const rows = await storedRows(init.store, bucket, '', { liveOnly: true });
+  const files = new Set(rows.filter(({ contentType }) => isFile(contentType)).map(({ key }) => key));
+  const originals = new Set([...files].filter((key) => KEPT_BY.test(key)).map((key) => key.replace(KEPT_BY, '')));
+  for (const key of originals) {
+    if (!files.has(key)) continue;
+    if (!(await init.links.links({ bucket, key })).complete) return false;
+    await separate(init, { bucket, key });
+  }
+  return true;
 }
 
 /** Returns false if the key has no rivals. */

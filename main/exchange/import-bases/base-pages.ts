@@ -76,14 +76,15 @@ export class BasePages {
     return pages.toSorted(({ value: a }, { value: b }) => a.rank - b.rank || a.at - b.at);
   }
 
-  /** The pages of all spreadsheets, oldest first. */
-  async ofSheets(): Promise<readonly Page[]> {
-    const pages = this.exist ? await readAll(this.#engine, IMPORTS_BUCKET, PAGE, { part: 'sheet/' }) : [];
+  /** The pages of spreadsheets whose keys pass `isWanted`, oldest first. */
+  async ofSheets(isWanted: (key: string) => boolean = () => true): Promise<readonly Page[]> {
+    const only = (key: string): boolean => key.includes('sheet/') && isWanted(key);
+    const pages = this.exist ? await readAll(this.#engine, IMPORTS_BUCKET, PAGE, { only }) : [];
     return pages.toSorted(({ value: a }, { value: b }) => a.at - b.at);
   }
 
   async ofJob(job: string): Promise<readonly Page[]> {
-    return this.exist ? readAll(this.#engine, IMPORTS_BUCKET, PAGE, { part: `/${job}/` }) : [];
+    return this.exist ? readAll(this.#engine, IMPORTS_BUCKET, PAGE, { only: (key) => key.includes(`/${job}/`) }) : [];
   }
 
   async add(
@@ -115,12 +116,12 @@ function prefixOf(bucket: string, source: Source): string {
   return `${hashOf(bucket)}/${source}/`;
 }
 
-/** Reads the keys that begin with `prefix` and contain `part` from the reachable devices. Skips other formats. */
+/** Reads the keys that begin with `prefix` and pass `only` from the reachable devices. Skips other formats. */
 export async function readAll<T>(
   engine: Engine,
   bucket: string,
   schema: v.GenericSchema<unknown, T>,
-  { prefix = '', part = '' } = {},
+  { prefix = '', only = () => true }: { readonly prefix?: string; readonly only?: (key: string) => boolean } = {},
 ): Promise<readonly Stored<T>[]> {
   const keys = new BulkAccess(inBatches(engine), true);
   const all: Stored<T>[] = [];
@@ -130,7 +131,7 @@ export async function readAll<T>(
     withDeleted: false,
     acceptsStale: true,
     requiresAllOwners: false,
-    only: ({ key }) => key.includes(part),
+    only: ({ key }) => only(key),
     read: (key) => keys.read({ bucket, key }),
   });
   for await (const { key, found } of walk) {

@@ -1,10 +1,19 @@
 /** A spreadsheet row that returns under the key of a deleted record is that record, so links and labels find it. */
-import { type CausalContext, covers, EMPTY_CONTEXT, type ReadSibling, withoutMarks } from '../../../p2p/index.ts';
+import * as v from 'valibot';
+import {
+  type CausalContext,
+  covers,
+  EMPTY_CONTEXT,
+  type ReadSibling,
+  type Store,
+  withoutMarks,
+} from '../../../p2p/index.ts';
 import { isReader } from '../../base/engine/access.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
+import { savedRows } from '../../base/runtime/saved.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import { repeat } from '../../base/runtime/work-queue.ts';
 import type { KeyName } from '../../contract/index.ts';
@@ -17,7 +26,7 @@ import { sightingOf } from '../../data/moves/sightings.ts';
 import { isLive } from '../../data/moves/writes.ts';
 import { eachLimit } from '../../shared/each-limit.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
-import { BasePages } from './base-pages.ts';
+import { BasePages, type Page } from './base-pages.ts';
 
 const REPAIR = { firstMs: 30_000, restMs: 24 * 3_600_000, failure: 'Links to imported rows could not be repaired.' };
 /** An import stores a page of bases within this time after it writes the page's rows. */
@@ -44,18 +53,32 @@ export async function adoptLostIds(registry: Registry, name: KeyName): Promise<v
   }
 }
 
-/** Release 0.4 makes a new record of a returning row. A daily pass gives that record the ids of the deleted one. */
-export function repairReturnedRows(scope: Scope, engine: Engine): void {
+/**
+ * Release 0.4 makes a new record of a returning row. This pass gives that record the ids of the deleted one. Each page
+ * of bases is checked once; the pass repeats because a teammate may still run 0.4.
+ */
+export function repairReturnedRows(scope: Scope, engine: Engine, store: Pick<Store, 'meta' | 'commit'>): void {
   const registry = new Registry(inBatches(engine));
+  const pages = new BasePages(engine);
+  const saved = savedRows(store, 'checked-base-page/1/', { schema: v.literal(true) });
   repeat(scope, REPAIR, async () => {
     if (!registry.exists || isReader(engine)) return;
-    await eachLimit(await rowsToCheck(engine), UNSIZED_KEYS, async (row) => {
-      if (!scope.signal.aborted) await unlessUnreachable(repairRow(registry, row));
+    const checked = await saved.all();
+    const unchecked = await pages.ofSheets((key) => !checked.has(key));
+    const rows = unchecked.every(({ value }) => value.revives) ? [] : importedRecords(await pages.ofSheets());
+    const done = new Set(unchecked.map(({ key }) => key));
+    await eachLimit(rows, UNSIZED_KEYS, async (row) => {
+      if (scope.signal.aborted || checked.has(row.page)) return;
+      const isChecked = await unlessUnreachable(repairRow(registry, row).then(() => true));
+      if (isChecked !== true) done.delete(row.page);
     });
+    if (done.size > 0 && !scope.signal.aborted) await store.commit([...done].map((key) => saved.mutation(key, true)));
   });
 }
 
 interface ImportedRecord {
+  /** The key of the page with the record's first base. */
+  readonly page: string;
   readonly name: KeyName;
   readonly origin: string;
   /** The wall time of the record's first base. */
@@ -65,14 +88,14 @@ interface ImportedRecord {
 }
 
 /** The last record that release 0.4 has imported to each key. */
-async function rowsToCheck(engine: Engine): Promise<readonly ImportedRecord[]> {
+function importedRecords(pages: readonly Page[]): readonly ImportedRecord[] {
   const rows = new Map<string, ImportedRecord>();
-  for (const { value: page } of await new BasePages(engine).ofSheets())
+  for (const { key: pageKey, value: page } of pages)
     for (const { key, movedTo, origin } of page.revives ? [] : page.bases) {
       const name = movedTo ?? { bucket: page.bucket, key };
       const earlier = rows.get(keyId(name));
       if (earlier?.origin !== origin)
-        rows.set(keyId(name), { name, origin, at: page.at, hasPredecessor: earlier !== undefined });
+        rows.set(keyId(name), { page: pageKey, name, origin, at: page.at, hasPredecessor: earlier !== undefined });
     }
   return [...rows.values()];
 }

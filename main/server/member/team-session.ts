@@ -138,7 +138,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   await followLateDeletions(scope, { engine, store, moves, self });
   const links = new Links({ engine, search });
   completeLateEdits(scope, { engine, ports: moves, links, search, moves: folderMoves });
-  separateRivalFiles(scope, { engine, store, ports: moves, links });
+  separateRivalFiles(scope, { engine, store, self, ports: moves, links });
   const jobs = new Jobs(scope, {
     dataDir,
     team: teamId,
@@ -199,7 +199,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   });
   const counts = new Counts(scope, { engine, store, self, requireLevel: () => level.require('counts') });
   updateIds(scope, { engine, isPaused, self });
-  repairReturnedRows(scope, engine);
+  repairReturnedRows(scope, engine, store);
   const reminders = startReminders(scope, { engine, ownership: membership.ownership, store, search, moves, people });
   const inbox = new Inbox(scope, { engine, store, search, people, self });
   const emptyings = new Emptyings(scope, { engine, store, received, self, free: (ids) => collector.free(ids) });
