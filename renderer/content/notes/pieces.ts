@@ -11,6 +11,7 @@ import { linkOf, pictureOf } from '../../../main/shared/links/link-at.ts';
 import { frontMatterEnd } from '../../../main/shared/links/front-matter.ts';
 import { MARKDOWN_EXTENSIONS } from '../../../main/shared/links/markdown.ts';
 import { definitionsOf, parsePart, type Definitions } from '../../../main/shared/links/markdown-definitions.ts';
+import { withoutSuffix } from '../../../main/shared/titles.ts';
 import { calloutOf, type Callout, type Tone } from './callouts.ts';
 import { cellAt, readTable, type Align } from '../text/table-text.ts';
 import type { WrittenTarget } from '../../../main/shared/links/targets.ts';
@@ -287,8 +288,9 @@ class Reader {
     const target = pictureOf(this.#doc, node);
     if (target !== null) return [{ tag: 'img', target, in: [altOf(target.words)] }];
     const link = linkOf(this.#doc, node);
-    if (link !== null) return [{ tag: 'a', target: link, in: this.inside(node, link.textFrom, link.textTo) }];
-    return [name === 'HardBreak' || isLineBreak(text) ? '\n' : text];
+    if (link === null) return [name === 'HardBreak' || isLineBreak(text) ? '\n' : text];
+    const label = this.inside(node, link.textFrom, link.textTo);
+    return [{ tag: 'a', target: link, in: label.map((one) => (typeof one === 'string' ? withoutSuffix(one) : one)) }];
   }
 }
 
