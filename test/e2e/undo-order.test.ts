@@ -45,9 +45,9 @@ test('a press on a count, a tick and a price are undone before an earlier cell',
   const { page } = opened;
   const cell = page.getByTestId('cell').first();
   const price = page.locator('[data-field=price]').getByTestId('field-value');
-  const openRow = async (): Promise<void> => {
+  const openRow = async (shownPrice = '3'): Promise<void> => {
     await goTo(page, '#/keys/parts');
-    await cell.getByText('3').waitFor();
+    await cell.getByText(shownPrice).waitFor();
     await goTo(page, '#/keys/parts/Bolt');
   };
   const press = async (keys: string, changes?: object): Promise<void> => {
@@ -74,14 +74,20 @@ test('a press on a count, a tick and a price are undone before an earlier cell',
   await price.fill('4');
   await cell.click();
   await holds({ ...ticked, price: 4 });
-  await cell.getByText('4').waitFor();
   await press('z', ticked);
-  await cell.getByText('3').waitFor();
   await press('y', { ...ticked, price: 4 });
 
+  // A cell previews the page's typing before its row is current, so the table is loaded again.
+  await goTo(page, '#/keys/shops');
+  await cell.getByText('Oslo').waitFor();
+  await openRow('4');
+  await price.waitFor();
   // Page and grid take turns at one field, and the focus stays on the page.
-  await cell.getByText('4').waitFor();
+  await cell.click();
   await page.keyboard.type('5\n');
+  await holds({ ...ticked, price: 5 });
+  // Without the focus, the input would preview the grid's typing.
+  await price.click();
   await soon(async () => assert.equal(await price.inputValue(), '5'));
   await price.fill('6');
   await holds({ ...ticked, price: 6 });
