@@ -26,8 +26,6 @@ export interface BringBackInit extends KeyImportInit {
   readonly dryRun: boolean;
   /** A wall time. A record that somebody else has written since is left as it is. */
   readonly keepsAfter: number;
-  /** The writes in progress, by `keyId`. The records of several lines may be at one key now. */
-  readonly writing: Map<string, Promise<unknown>>;
 }
 
 interface Wanted {

@@ -405,7 +405,9 @@ class ImportRun {
       return outcome;
     const { bucket, key } = command;
     const brought = await (command.kind === 'record'
-      ? overwriteFromBackup(keys.reach, { bucket, key }, [command], keys)
+      ? keys.ports.keyOrder.run({ bucket, key }, () =>
+          overwriteFromBackup(keys.reach, { bucket, key }, [command], keys),
+        )
       : bringBack(keys, command, outcome.isForeign === true));
     if (brought === 0) return outcome;
     if (command.kind === 'record') keys.onChange({ bucket, key, becomes: 'earlier' });
@@ -484,7 +486,6 @@ function keyPorts(engine: Engine, choice: ImportChoice): KeyPorts {
     journal,
     dryRun,
     keepsAfter: resumed?.startedAt ?? Infinity,
-    writing: new Map(),
     records: new BackupRecords(ports),
     reach: journal === undefined ? writer : new BulkAccess(journaling(keeping, journal), fallback),
     execute: (line) => expectWithRetry(engine, { ...line, ...(fallback && { acceptsStale: true }) }, 'imported'),
