@@ -125,8 +125,8 @@ test('merging equal siblings is the identity, and asks only about stocktakings',
           Array.from({ length: n }, () => value),
         ),
       );
-      const before = new Map(Object.entries(base ?? value));
-      if (Object.entries(value).some(([field, now]) => typeof now === 'number' && now !== before.get(field))) {
+      const before = new Map(Object.entries(base ?? value ?? {}));
+      if (Object.entries(value ?? {}).some(([field, now]) => typeof now === 'number' && now !== before.get(field))) {
         assert.deepEqual([model.columns.length, isFullyAutomatic(model)], [n, false]);
         return;
       }
