@@ -12,6 +12,7 @@ import {
 import { movementsIn } from '../../base/formats/movements.ts';
 import { hasSameValue } from '../../base/formats/values.ts';
 import type { KeyName } from '../../contract/index.ts';
+import { isSameKey } from '../../shared/same-key.ts';
 import { aligned, counted, type Counted, deletedMovements, marksIn } from './counted.ts';
 import { homeAfter, type Lineage, lineageOf, losesToDeletion, partsOf } from './lineage.ts';
 import {
@@ -163,6 +164,8 @@ async function deleteCopy(ports: MovePorts, move: Move, { sibling, seen, hasLeft
   const edits = own.filter((one) => !isCopy(one));
   const copies = own.filter((one) => !edits.some(({ dot }) => covers(covering([one]), dotOf(dot))));
   if (copies.length === 0) return true;
+  // If rival copies have met at one key, the carried deletion lands beside its source, and must not be carried again.
+  if (isSameKey(move.from, move.to) && copies.every(({ dot }) => covers(sibling.past, dotOf(dot)))) return true;
   const id = [...carried.upper.keys(), ...copies.map(({ dot }) => dot).toSorted()];
   const past = covering(copies);
   const stay = stayOf(move.arrival);

@@ -2,7 +2,7 @@
  * Resolves a conflict in the move log. If two moves took the same note to different keys, the copy with the lower rank
  * is moved into the other, and the note then asks which title it should keep.
  */
-import { EMPTY_CONTEXT, intersection, union, type ReadOutcome } from '../../../p2p/index.ts';
+import { EMPTY_CONTEXT, intersection, MOVES_BUCKET, union, type ReadOutcome } from '../../../p2p/index.ts';
 import { carryDeletions } from './deleted.ts';
 import { homeAfter, Lineage, partsOf } from './lineage.ts';
 import { arrivalMark, byRank, contextOf, departureMark, hashOf } from './marks.ts';
@@ -29,6 +29,10 @@ export async function resolveLog(ports: MovePorts, log: string, read: ReadOutcom
     for (const b of lineage.moves.slice(index + 1))
       if (partsOf(b).some((part) => lineage.hasTaken(a, part)) && !(await join(ports, a, b))) isDone = false;
   if (!isDone || !isWhole) return false;
+  // The checks may outlast a turn. A second resolution would conflict with the first, and start them again.
+  const { siblings } = await ports.keys.read({ bucket: MOVES_BUCKET, key: log });
+  if (!read.siblings.every(({ writeId }) => siblings.some((one) => one.writeId === writeId)))
+    return siblings.length === 1;
   // This device's copy of the key may lack a departure that another device has recorded as lost.
   const lost = [...new Set([...stored.lost, ...lineage.lost])].sort();
   await writeLog(ports, log, { moves, lost }, read.context);
