@@ -132,7 +132,7 @@ export class Model {
     const isKept = (token: string, event: Event): boolean =>
       event.before?.tokens.includes(token) === true
         ? !isDropped(token)
-        : !events.some((other) => !saw(event, other) && drops(other, token));
+        : !events.some((other) => !saw(event, other) && (drops(other, token) || rollsBack(other, token)));
     return this.#unseenByDeletions(thing)
       .filter(({ kind }) => kind !== 'move' && kind !== 'relink')
       .filter((event) => !this.events(thing, 'revive').some((later) => later.isRollback === true && saw(later, event)))
