@@ -57,6 +57,7 @@ async function withNotes(t: TestContext, merging: 'auto' | 'people') {
       const scoped = scopedDispatch(ada.member.dispatch, grantOf(buckets, false));
       const name = nameOf(path);
       const answers = Promise.all([
+        scoped.call('get', name),
         scoped.read(name).then((read) => read.result()),
         scoped.call('batch', { bucket: name.bucket, gets: [name.key] }),
         scoped.call('history', { ...name, withOlder: true }),
