@@ -6,7 +6,7 @@
  *     npm run test:full        everything
  *     npm run test:changed     the tests affected by the changes since `main`, or since `--base REF`
  *
- * Further arguments limit the run to tiers, folders or files: `npm test -- unit test/e2e/table.test.ts`.
+ * Further arguments limit the run to tiers, folders or files: `npm test -- unit test/e2e/tables/table.test.ts`.
  */
 import { parseArgs } from 'node:util';
 import { build } from '../main/scripts/build.ts';

@@ -13,8 +13,8 @@ import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { chromium } from 'playwright-core';
 import { CLI_SWITCH, HEADLESS_SWITCHES } from '../main/desktop/cli-mode.ts';
-import { ask, socketOf, soon, startMember, until } from './cluster/member-harness.ts';
-import { allSeeAll, type Asked } from './cluster/team-steps.ts';
+import { ask, socketOf, soon, startMember, until } from './cluster/harness/member-harness.ts';
+import { allSeeAll, type Asked } from './cluster/harness/team-steps.ts';
 import { PATIENCE_MS } from './patience.ts';
 
 const program = resolve(process.argv[2] ?? assert.fail('usage: npm run smoke -- PROGRAM'));

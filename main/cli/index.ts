@@ -4,7 +4,7 @@ import { messageOf } from '../shared/message-of.ts';
 import type { Command } from './command.ts';
 import { commandNamed } from './commands.ts';
 import { CliError } from './exit-codes.ts';
-import { closestCommand, helpOf, helpTopic, OVERVIEW, usageOf, wordsMax } from './help.ts';
+import { closestCommand, helpOf, helpTopic, OVERVIEW, usageOf, wordsMax } from './output/help.ts';
 import type { Invocation } from './invocation.ts';
 
 /** The options that are sent as headers, by header name. */
@@ -26,9 +26,9 @@ async function main([name = '', ...rest]: readonly string[]): Promise<number> {
   try {
     const [run, { invocationOf }, { checkStrayOptions }, { withBucketNames }] = await Promise.all([
       command.load(),
-      import('./arguments.ts'),
-      import('./stray-options.ts'),
-      import('./titled-buckets.ts'),
+      import('./input/arguments.ts'),
+      import('./input/stray-options.ts'),
+      import('./connection/titled-buckets.ts'),
     ]);
     const call = await inChosenTeam(invocationOf(command, rest, process.env));
     const surplus = call.words[wordsMax(command)];
@@ -44,7 +44,7 @@ async function main([name = '', ...rest]: readonly string[]): Promise<number> {
 async function inChosenTeam(call: Invocation): Promise<Invocation> {
   const chosen = call.option('team') ?? (process.env['RINGLEAF_TEAM'] || undefined);
   if (chosen === undefined) return call;
-  return (await import('./chosen-team.ts')).inTeam(call, chosen);
+  return (await import('./connection/chosen-team.ts')).inTeam(call, chosen);
 }
 
 /** Handles errors on stdout. A running member prints only its ready line, so it keeps serving. */

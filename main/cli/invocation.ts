@@ -1,7 +1,7 @@
 /** A command's handler receives an invocation: its arguments and options, the member, and the output. */
 import type { KeyName } from '../contract/index.ts';
-import { apiOf, type MemberApi } from './api.ts';
-import { memberClient, type MemberClient, type RequestScope } from './member-client.ts';
+import { apiOf, type MemberApi } from './connection/api.ts';
+import { memberClient, type MemberClient, type RequestScope } from './connection/member-client.ts';
 import type { ListOption, OptionName, ValueOption } from './options.ts';
 
 export interface Invocation {

@@ -27,7 +27,7 @@ export function generatedFiles(): Readonly<Record<string, string>> {
   const contract = contractSchemas();
   return {
     'main/server/api/openapi/contract.json': `${JSON.stringify(contract, undefined, 2)}\n`,
-    'main/cli/routes.json': routeTable(routes),
+    'main/cli/connection/routes.json': routeTable(routes),
     [HTTP_PAGE]: withRoutes(read(HTTP_PAGE), routes, contract.calls),
     [COMMANDS_PAGE]: withCommands(read(COMMANDS_PAGE)),
     [ARCHITECTURE_PAGE]: withBuckets(read(ARCHITECTURE_PAGE)),

@@ -7,7 +7,7 @@
  * opposite order.
  */
 import { resolve } from 'node:path';
-import { LAUNCHER, removeDir, temporaryDir } from '../cluster/member-harness.ts';
+import { LAUNCHER, removeDir, temporaryDir } from '../cluster/harness/member-harness.ts';
 import { drive } from './load.ts';
 import type { PeerSystem } from './peer-system.ts';
 import { cpuMicros } from './processes.ts';

@@ -9,8 +9,8 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';
 import { build, DESKTOP_APP } from '../../main/scripts/build.ts';
-import { startMember } from '../cluster/member-harness.ts';
-import { orphansAfter, processesMarked } from '../e2e/orphans.ts';
+import { startMember } from '../cluster/harness/member-harness.ts';
+import { orphansAfter, processesMarked } from '../e2e/desktop/orphans.ts';
 import { provideElectron, provideXvfb } from '../provide/index.ts';
 import { median } from './ratios.ts';
 

@@ -6,7 +6,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { type ClientHttp2Session, connect } from 'node:http2';
 import { join } from 'node:path';
-import { freePort, until } from '../cluster/member-harness.ts';
+import { freePort, until } from '../cluster/harness/member-harness.ts';
 import type { PeerSystem } from './peer-system.ts';
 
 const MEMBERS = 3;

@@ -17,7 +17,7 @@ import { summarize } from '../../p2p/replica/object-summary.ts';
 import type { Mutation } from '../../p2p/ports.ts';
 import { keyRef } from '../../p2p/ring/position.ts';
 import { openStore } from '../../storage/index.ts';
-import { removeDir, startMember, temporaryDir, until, type RunningMember } from '../cluster/member-harness.ts';
+import { removeDir, startMember, temporaryDir, until, type RunningMember } from '../cluster/harness/member-harness.ts';
 
 const KEYS = 100_000;
 const KEYS_A_BATCH = 2_000;

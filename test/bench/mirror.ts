@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Mirror } from '../../main/contract/index.ts';
-import { removeDir, soon, startMember, startTeam, temporaryDir } from '../cluster/member-harness.ts';
+import { removeDir, soon, startMember, startTeam, temporaryDir } from '../cluster/harness/member-harness.ts';
 import { cpuMicros, untilQuiet } from './processes.ts';
 
 const FILES = Number(process.argv[2] ?? 10_000);

@@ -5,8 +5,8 @@
 import assert from 'node:assert/strict';
 import type { MoveReport } from '../../main/contract/index.ts';
 import { eachLimit } from '../../main/shared/each-limit.ts';
-import { removeDir, startTeam, temporaryDir } from '../cluster/member-harness.ts';
-import { writeToAll } from '../cluster/team-steps.ts';
+import { removeDir, startTeam, temporaryDir } from '../cluster/harness/member-harness.ts';
+import { writeToAll } from '../cluster/harness/team-steps.ts';
 import { cpuMicros, untilQuiet } from './processes.ts';
 
 const NOTES = Number(process.argv[2] ?? 1_000);

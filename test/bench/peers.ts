@@ -18,7 +18,7 @@ import { mkdir, mkdtemp, rename, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { until } from '../cluster/member-harness.ts';
+import { until } from '../cluster/harness/member-harness.ts';
 import { startEtcd } from './etcd.ts';
 import { startFloor } from './floor-over-http.ts';
 import { cpuMicros as ownCpuMicros, drive, type LoadResult } from './load.ts';

@@ -8,7 +8,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import type { QueryPage } from '../../main/contract/index.ts';
 import { build, PROJECT_ROOT } from '../../main/scripts/build.ts';
-import { removeDir, startMember, temporaryDir, until } from '../cluster/member-harness.ts';
+import { removeDir, startMember, temporaryDir, until } from '../cluster/harness/member-harness.ts';
 import { cpuMicros, untilQuiet } from './processes.ts';
 
 const ROUNDS = 5;

@@ -5,11 +5,11 @@
  */
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { startMember, removeDir, temporaryDir, until, type RunningMember } from '../cluster/member-harness.ts';
-import type { ChangingTeam } from '../cluster/ring-change-steps.ts';
-import { CHANGES, ringChanges, settled } from '../cluster/ring-change-steps.ts';
-import type { Stretch } from '../cluster/steady-load.ts';
-import { percentile, SteadyLoad } from '../cluster/steady-load.ts';
+import { startMember, removeDir, temporaryDir, until, type RunningMember } from '../cluster/harness/member-harness.ts';
+import type { ChangingTeam } from '../cluster/team/ring-change-steps.ts';
+import { CHANGES, ringChanges, settled } from '../cluster/team/ring-change-steps.ts';
+import type { Stretch } from '../cluster/harness/steady-load.ts';
+import { percentile, SteadyLoad } from '../cluster/harness/steady-load.ts';
 
 const MEMBERS = 4;
 const KEYS = Number(process.argv[2] ?? 20_000);

@@ -1,5 +1,5 @@
 /** Three ordinary members, and an HTTP client with keep-alive connections to them. */
-import { LAUNCHER, startTeam } from '../cluster/member-harness.ts';
+import { LAUNCHER, startTeam } from '../cluster/harness/member-harness.ts';
 import { KeptConnections } from './kept-connections.ts';
 import type { Batches, PeerSystem } from './peer-system.ts';
 

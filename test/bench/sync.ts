@@ -13,7 +13,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { LAUNCHER, type RunningMember, startMember, startTeam, until } from '../cluster/member-harness.ts';
+import { LAUNCHER, type RunningMember, startMember, startTeam, until } from '../cluster/harness/member-harness.ts';
 import { cpuMicros, untilQuiet } from './processes.ts';
 
 const MEBIBYTE = 1024 * 1024;

@@ -11,7 +11,7 @@ import { parseArgs } from 'node:util';
 import { chromium, type Page } from 'playwright-core';
 import type { ColumnSpec } from '../../main/contract/index.ts';
 import { build } from '../../main/scripts/build.ts';
-import { startMember, temporaryDir } from '../cluster/member-harness.ts';
+import { startMember, temporaryDir } from '../cluster/harness/member-harness.ts';
 import { provideChromium } from '../provide/index.ts';
 import { median, quantile } from './ratios.ts';
 

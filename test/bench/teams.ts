@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { TeamList } from '../../main/contract/index.ts';
 import { build, PROJECT_ROOT } from '../../main/scripts/build.ts';
-import { ask, removeDir, startMember, temporaryDir } from '../cluster/member-harness.ts';
-import { launchDesktop } from '../e2e/electron-harness.ts';
+import { ask, removeDir, startMember, temporaryDir } from '../cluster/harness/member-harness.ts';
+import { launchDesktop } from '../e2e/desktop/electron-harness.ts';
 
 const MARK_MIB = 100;
 const FURTHER_TEAMS = 3;

@@ -9,7 +9,7 @@ import type { AddressInfo } from 'node:net';
 import { chromium, type Browser, type Page } from 'playwright-core';
 import { WebSocketServer } from 'ws';
 import { build } from '../../main/scripts/build.ts';
-import { startTeam, temporaryDir } from '../cluster/member-harness.ts';
+import { startTeam, temporaryDir } from '../cluster/harness/member-harness.ts';
 import { provideChromium } from '../provide/index.ts';
 import { line, median, quantile } from './ratios.ts';
 

@@ -3,7 +3,7 @@
  * keystrokes, and the throughput with a key held down.
  */
 import type { Page } from 'playwright-core';
-import { LinkGate } from '../e2e/link-gate.ts';
+import { LinkGate } from '../e2e/harness/link-gate.ts';
 import { line, median, quantile } from './ratios.ts';
 
 const KEYSTROKES = 60;

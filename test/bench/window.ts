@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { chromium } from 'playwright-core';
 import { build } from '../../main/scripts/build.ts';
-import { startMember, temporaryDir, type RunningMember } from '../cluster/member-harness.ts';
+import { startMember, temporaryDir, type RunningMember } from '../cluster/harness/member-harness.ts';
 import { provideChromium } from '../provide/index.ts';
 import { line, median, quantile } from './ratios.ts';
 import { RECORDS, typing } from './window-typing.ts';

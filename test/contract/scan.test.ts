@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openStore } from '../../storage/index.ts';
 import { objectKey } from '../../storage/base/keyspace.ts';
-import { Disk } from '../sim/disk.ts';
-import { EventQueue } from '../sim/queue.ts';
-import { SeededRandom } from '../sim/random.ts';
+import { Disk } from '../sim/disk/disk.ts';
+import { EventQueue } from '../sim/world/queue.ts';
+import { SeededRandom } from '../sim/world/random.ts';
 import { scanContract } from './scan-contract.ts';
 import { spoilRow } from './spoil-row.ts';
 

@@ -6,10 +6,10 @@ import { compareText } from '../../p2p/bytes/text-order.ts';
 import type { StoreAnswer, StoreQuery } from '../../p2p/kernel/events.ts';
 import { CorruptRecordError, type Store, type StoreCounts, StoreReadOnlyError } from '../../p2p/ports.ts';
 import { isInternalBucket } from '../../p2p/buckets.ts';
-import { hintBytesOf } from '../sim/disk-answers.ts';
-import { Disk, type Written } from '../sim/disk.ts';
-import { EventQueue } from '../sim/queue.ts';
-import { SeededRandom } from '../sim/random.ts';
+import { hintBytesOf } from '../sim/disk/disk-answers.ts';
+import { Disk, type Written } from '../sim/disk/disk.ts';
+import { EventQueue } from '../sim/world/queue.ts';
+import { SeededRandom } from '../sim/world/random.ts';
 
 /** Enough simulated time for a disk without latency to answer. */
 const ANSWER_MS = 1;

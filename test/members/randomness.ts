@@ -1,7 +1,7 @@
 /** Replaces Node's sources of randomness, so that member ids, rings and timers are the same in every run. */
 import crypto from 'node:crypto';
 import { syncBuiltinESMExports } from 'node:module';
-import type { SeededRandom } from '../sim/random.ts';
+import type { SeededRandom } from '../sim/world/random.ts';
 
 const REAL = { randomBytes: crypto.randomBytes, randomUUID: crypto.randomUUID, randomFillSync: crypto.randomFillSync };
 

@@ -23,7 +23,7 @@ import { openMember } from '../../main/server/member/member.ts';
 import { partsWith } from '../../main/server/member/parts.ts';
 import { DEFAULT_CONFIG, type NodeConfig, type Store } from '../../p2p/index.ts';
 import { PATIENCE_MS } from '../patience.ts';
-import { SeededRandom } from '../sim/random.ts';
+import { SeededRandom } from '../sim/world/random.ts';
 import { VirtualClock } from '../virtual-time.ts';
 import { inlineSearch } from './inline-threads.ts';
 import { MemoryNetwork } from './memory-network.ts';

@@ -19,8 +19,8 @@ import {
   startTeam,
   temporaryDir,
   type RunningMember,
-} from '../cluster/member-harness.ts';
-import { allSeeAll, answered, writeToAll } from '../cluster/team-steps.ts';
+} from '../cluster/harness/member-harness.ts';
+import { allSeeAll, answered, writeToAll } from '../cluster/harness/team-steps.ts';
 import { TIMEOUT } from '../patience.ts';
 import { provideLibreOffice, provideUno } from '../provide/libreoffice.ts';
 import { officeBucket } from '../unit/main/exchange/sheets/office-records.ts';

@@ -7,7 +7,7 @@ import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { exportTable, writeTable } from '../../main/exchange/sheets/index.ts';
-import { removeDir, temporaryDir } from '../cluster/member-harness.ts';
+import { removeDir, temporaryDir } from '../cluster/harness/member-harness.ts';
 import { PATIENCE_MS, TIMEOUT } from '../patience.ts';
 import { provideLibreOffice } from '../provide/libreoffice.ts';
 import { changesBy, officeBucket } from '../unit/main/exchange/sheets/office-records.ts';

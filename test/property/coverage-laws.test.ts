@@ -4,9 +4,9 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { utf8Encode } from '../../p2p/bytes/utf8.ts';
 import type { ConflictsOutcome, ListOutcome, RowName } from '../../p2p/kernel/commands.ts';
-import { CoverageTeam } from '../sim/coverage-team.ts';
-import type { Row } from '../sim/row-store.ts';
-import { makeRow, writtenOver } from '../sim/row-store.ts';
+import { CoverageTeam } from '../sim/reports/coverage-team.ts';
+import type { Row } from '../sim/disk/row-store.ts';
+import { makeRow, writtenOver } from '../sim/disk/row-store.ts';
 
 const PARTITIONS = 8;
 const BUCKET = 'notes';

@@ -17,7 +17,7 @@ import { decodeInvite, encodeInvite } from '../../p2p/libp2p/joining/invite.ts';
 import type { Message } from '../../p2p/wire/message.ts';
 import { decodeMessage, encodeMessage } from '../../p2p/wire/codec.ts';
 import { DEFAULT_SETTINGS } from '../../p2p/buckets.ts';
-import { fakeSigner } from '../sim/fake-signer.ts';
+import { fakeSigner } from '../sim/world/fake-signer.ts';
 import { time } from './arbitraries.ts';
 
 const RUNS = { numRuns: 1_000 };

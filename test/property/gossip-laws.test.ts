@@ -13,9 +13,9 @@ import type { MemberId, MemberRecord } from '../../p2p/types.ts';
 import { DEFAULT_SETTINGS } from '../../p2p/buckets.ts';
 import { decodeMessage, encodeMessage } from '../../p2p/wire/codec.ts';
 import type { Message } from '../../p2p/wire/message.ts';
-import { fakeSigner } from '../sim/fake-signer.ts';
-import { GossipMember, gossipRecord } from '../sim/gossip-member.ts';
-import { SeededRandom } from '../sim/random.ts';
+import { fakeSigner } from '../sim/world/fake-signer.ts';
+import { GossipMember, gossipRecord } from '../sim/membership/gossip-member.ts';
+import { SeededRandom } from '../sim/world/random.ts';
 import { memberRecord } from './arbitraries.ts';
 import { remove } from './signed-members.ts';
 

@@ -9,7 +9,7 @@ import { changesOf } from '../../main/shared/merge/changes.ts';
 import type { App } from '../../renderer/context/app.svelte.ts';
 import { ClosedEntries } from '../../renderer/workspace/editor/closed-entries.ts';
 import { ReadAhead } from '../../renderer/client/read-ahead.ts';
-import { SeededRandom } from '../sim/random.ts';
+import { SeededRandom } from '../sim/world/random.ts';
 import { sibling } from '../unit/renderer/workspace/conflicts/support.ts';
 
 const { UndoStack } = await import('../../renderer/context/undo/undo-stack.svelte.ts');

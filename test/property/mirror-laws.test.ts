@@ -8,7 +8,7 @@ import { covering } from '../../main/data/moves/marks.ts';
 import { moveKey } from '../../main/data/moves/move-key.ts';
 import { isLive } from '../../main/data/moves/writes.ts';
 import { BUCKET, FOLDER, textOf } from '../sim/moves/team.ts';
-import { SeededRandom } from '../sim/random.ts';
+import { SeededRandom } from '../sim/world/random.ts';
 import type { Inode } from '../unit/main/exchange/mirror/memory-disk.ts';
 import { Crash, Mirrored } from '../unit/main/exchange/mirror/mirrored.ts';
 

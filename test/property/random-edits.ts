@@ -2,7 +2,7 @@
  * Random documents, edited concurrently by two or three people. The generator tracks the identity of each line, so a
  * test can check a merge without diffing texts as the product does.
  */
-import { SeededRandom } from '../sim/random.ts';
+import { SeededRandom } from '../sim/world/random.ts';
 
 export const KINDS = ['note', 'checklist', 'table', 'JSON checklist', 'record'] as const;
 export type Kind = (typeof KINDS)[number];

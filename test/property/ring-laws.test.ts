@@ -11,7 +11,7 @@ import { Placement } from '../../p2p/ring/placement.ts';
 import { arcOf, hashPosition, keyRef, partitionEnd, positionToBigint } from '../../p2p/ring/position.ts';
 import { LEAVES_PER_PARTITION } from '../../p2p/ports.ts';
 import { compareText } from '../../p2p/bytes/text-order.ts';
-import { grownTeam } from '../sim/placement-report.ts';
+import { grownTeam } from '../sim/reports/placement-report.ts';
 import { text } from './arbitraries.ts';
 import { slowLists } from './slow-placement.ts';
 

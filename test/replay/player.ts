@@ -6,7 +6,7 @@ import { get, type IncomingMessage } from 'node:http';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { PATIENCE_MS } from '../patience.ts';
-import { removeDir, startMember, temporaryDir, until, type RunningMember } from '../cluster/member-harness.ts';
+import { removeDir, startMember, temporaryDir, until, type RunningMember } from '../cluster/harness/member-harness.ts';
 import type { CommandRequest, CommandResult } from './command-host.ts';
 import { CELL_GAP } from './compare.ts';
 import { decode, normalize, SUMMARIES, type Json } from './normalize.ts';

@@ -17,7 +17,7 @@
  *     export ada cart as=x               saves a backup of the key as x
  *     import ada cart from=x [edit=y] [dry]   imports x; edit first changes its values to y
  *     interleave 50 ada ben cart         two clients write in turn, each with its own last context
- *     crash ben                          any fault of `test/sim/fault-kinds.ts`; [for=seconds] [amount=…]
+ *     crash ben                          any fault of `test/sim/plans/fault-kinds.ts`; [for=seconds] [amount=…]
  *     start ben | disk-ok ben | heal     undoes one fault, or all
  *     join fay                           adds a member
  *     leave ada [force]                  ada hands off her data and leaves
@@ -29,19 +29,19 @@
  *     at 1.5 put …                       schedules a command, without waiting for its reply
  *     judge                              runs to the end, heals all faults and prints any violation
  *
- * A failing run is printed with `team … seed=` (`test/sim/shrink.ts`). In that form the team gets no time to settle,
+ * A failing run is printed with `team … seed=` (`test/sim/plans/shrink.ts`). In that form the team gets no time to settle,
  * and times count from the start. Commands that need no team are in `tables.ts`.
  */
 import { decodeObject } from '../../p2p/causality/object-codec.ts';
 import type { Command, ExportOutcome, Outcome } from '../../p2p/kernel/commands.ts';
 import { keyRef } from '../../p2p/ring/position.ts';
-import type { Disk } from '../sim/disk.ts';
-import type { SimOptions } from '../sim/options.ts';
+import type { Disk } from '../sim/disk/disk.ts';
+import type { SimOptions } from '../sim/plans/options.ts';
 import { Run } from '../sim/run-plan.ts';
-import type { Operation, Step } from '../sim/step.ts';
-import type { Words } from '../sim/step-text.ts';
-import { parseBucket, parseStep, parseTeam, wordsOf } from '../sim/step-text.ts';
-import { Violation } from '../sim/violation.ts';
+import type { Operation, Step } from '../sim/plans/step.ts';
+import type { Words } from '../sim/plans/step-text.ts';
+import { parseBucket, parseStep, parseTeam, wordsOf } from '../sim/plans/step-text.ts';
+import { Violation } from '../sim/checkers/violation.ts';
 import { Tables } from './tables.ts';
 
 const BUCKET = 'notes';

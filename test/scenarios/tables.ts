@@ -18,7 +18,7 @@ import type { FailureDomain, VirtualNode } from '../../p2p/ring/hash-ring.ts';
 import { createRing, walk } from '../../p2p/ring/hash-ring.ts';
 import { keyRef } from '../../p2p/ring/position.ts';
 import type { KeyRef } from '../../p2p/types.ts';
-import type { Words } from '../sim/step-text.ts';
+import type { Words } from '../sim/plans/step-text.ts';
 
 interface TreeRow {
   readonly ref: KeyRef;

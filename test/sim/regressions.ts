@@ -1,5 +1,5 @@
 /** Seeds that once failed, with the defect that each one found. They are always run. */
-import type { DrawMore } from './swarm.ts';
+import type { DrawMore } from './plans/swarm.ts';
 
 export interface Regression {
   readonly seed: number;

@@ -1,11 +1,11 @@
 /** Seeded simulations with random faults. `npm run sim -- seed N` replays a seed. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { drawPlan } from './plan.ts';
+import { drawPlan } from './plans/plan.ts';
 import { REGRESSIONS } from './regressions.ts';
 import { runPlan } from './run-plan.ts';
-import { parseStep, parseTeam, planText, stepText, wordsOf } from './step-text.ts';
-import { drawSwarm } from './swarm.ts';
+import { parseStep, parseTeam, planText, stepText, wordsOf } from './plans/step-text.ts';
+import { drawSwarm } from './plans/swarm.ts';
 import { runSeed } from './sweep.ts';
 import { sweepInParallel } from './workers.ts';
 

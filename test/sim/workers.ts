@@ -1,7 +1,7 @@
 /** Runs seeds in parallel worker processes. Each worker takes the next small batch. */
 import { fork } from 'node:child_process';
 import { join } from 'node:path';
-import type { DrawMore } from './swarm.ts';
+import type { DrawMore } from './plans/swarm.ts';
 
 export interface Failure {
   readonly seed: number;

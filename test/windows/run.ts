@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { withLock } from '../../main/scripts/build-lock.ts';
 import { build } from '../../main/scripts/build.ts';
-import { removeDir, temporaryDir } from '../cluster/member-harness.ts';
+import { removeDir, temporaryDir } from '../cluster/harness/member-harness.ts';
 import { provideProgram } from '../provide/apt.ts';
 import { provideNamespaces } from '../provide/namespaces.ts';
 import { provideWine, WINE } from '../provide/wine.ts';

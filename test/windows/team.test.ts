@@ -18,8 +18,16 @@ import {
   startMember,
   temporaryDir,
   until,
-} from '../cluster/member-harness.ts';
-import { allKept, allSeeAll, answered, type Asked, copyAt, writeToAll, writeUntilDead } from '../cluster/team-steps.ts';
+} from '../cluster/harness/member-harness.ts';
+import {
+  allKept,
+  allSeeAll,
+  answered,
+  type Asked,
+  copyAt,
+  writeToAll,
+  writeUntilDead,
+} from '../cluster/harness/team-steps.ts';
 import { PATIENCE_MS, TIMEOUT } from '../patience.ts';
 import { WINDOWS_NODE } from './wine.ts';
 

@@ -5,7 +5,7 @@ import { serveStdio } from '@modelcontextprotocol/server/stdio';
 import manifest from '../../../package.json' with { type: 'json' };
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import { type Invocation, memberAt } from '../invocation.ts';
-import { warnOfNoBucket } from '../no-bucket.ts';
+import { warnOfNoBucket } from '../output/no-bucket.ts';
 import { readingTools, type Tool, writingTools } from './tools.ts';
 
 const INSTRUCTIONS = `Ringleaf holds a team's notes, tables and files in folders. Begin with "folders".

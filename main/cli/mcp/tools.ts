@@ -9,7 +9,7 @@ import { typeOfName } from '../../base/formats/name-type.ts';
 import type { KeyName, ReadResult, Sibling, WriteResult } from '../../contract/index.ts';
 import { hasCode } from '../../shared/reads.ts';
 import type { Member } from '../invocation.ts';
-import { at, type MemberRequest } from '../member-client.ts';
+import { at, type MemberRequest } from '../connection/member-client.ts';
 import { WriteIds } from './write-ids.ts';
 
 export interface Tool {

@@ -1,7 +1,7 @@
 /** The latency of small requests: one client at each member alternates reads and writes of 1 KiB. */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { RunningMember } from '../../cluster/member-harness.ts';
+import type { RunningMember } from '../../cluster/harness/member-harness.ts';
 
 const PAUSE_MS = 50;
 const KEYS = '/v1/buckets/people/keys/';

@@ -5,7 +5,14 @@ import { request, type IncomingMessage, type OutgoingHttpHeaders } from 'node:ht
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
-import { ask, samePlace, startMember, startTeam, until, type RunningMember } from '../../cluster/member-harness.ts';
+import {
+  ask,
+  samePlace,
+  startMember,
+  startTeam,
+  until,
+  type RunningMember,
+} from '../../cluster/harness/member-harness.ts';
 import type { Pair } from './pair.ts';
 
 export interface RingleafPair extends Pair {

@@ -9,7 +9,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { promisify } from 'node:util';
-import { ask, freePort, until, type Answer } from '../../cluster/member-harness.ts';
+import { ask, freePort, until, type Answer } from '../../cluster/harness/member-harness.ts';
 import type { Pair } from './pair.ts';
 
 const run = promisify(execFile);

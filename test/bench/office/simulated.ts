@@ -1,7 +1,7 @@
 /** An office in the engine's simulator, which has neither renames nor files. */
 import assert from 'node:assert/strict';
 import { agedLine } from '../../aged.ts';
-import { Lab } from '../../sim/lab.ts';
+import { Lab } from '../../sim/world/lab.ts';
 import { DEFAULT_CONFIG } from '../../../p2p/config.ts';
 import { add, type BytesByKind } from './messages.ts';
 import type { Office } from './workday.ts';

@@ -6,9 +6,9 @@ import { keyRef } from '../../../p2p/ring/position.ts';
 import { storedBackups } from '../../../p2p/replica/stored-backup.ts';
 import type { Access } from '../../../p2p/types.ts';
 import { messages } from '../../../p2p/wire/message.ts';
-import { decoded } from '../decoded.ts';
+import { decoded } from '../checkers/decoded.ts';
 import { Run } from '../run-plan.ts';
-import { parseStep, parseTeam, wordsOf } from '../step-text.ts';
+import { parseStep, parseTeam, wordsOf } from '../plans/step-text.ts';
 
 /** Long enough for gossip, a handover and a reader's next fetch. */
 const SETTLE_MS = 20_000;

@@ -3,10 +3,10 @@
  * generators, so the rest of the plan is unaffected.
  */
 import type { Access } from '../../../p2p/types.ts';
-import type { Swarm } from '../options.ts';
-import { NAMES } from '../options.ts';
-import { SeededRandom } from '../random.ts';
-import type { AccessStep, ChurnStep, FaultStep, Operation, Step } from '../step.ts';
+import type { Swarm } from '../plans/options.ts';
+import { NAMES } from '../plans/options.ts';
+import { SeededRandom } from '../world/random.ts';
+import type { AccessStep, ChurnStep, FaultStep, Operation, Step } from '../plans/step.ts';
 
 const GRANTED: readonly Access[] = ['reader', 'reader', 'reader', 'editor', 'admin', 'admin'];
 /** Time for a statement to reach every member of a healthy team. */

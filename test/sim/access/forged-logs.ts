@@ -2,7 +2,7 @@
 import type { Claim, Statement } from '../../../p2p/access/statement.ts';
 import { encodeStatements, signStatement } from '../../../p2p/access/statement.ts';
 import type { TeamState } from '../../../p2p/membership/team-state.ts';
-import { fakeSigner } from '../fake-signer.ts';
+import { fakeSigner } from '../world/fake-signer.ts';
 import { FORGED } from './marks.ts';
 
 export function forgedLogs(victim: TeamState, forger: string): readonly Uint8Array[] {

@@ -20,7 +20,7 @@ import { encodeMessage } from '../../../p2p/wire/codec.ts';
 import { FACT_RANGES, HASH_BYTES } from '../../../p2p/wire/limits.ts';
 import type { MessageKind, MessageOf } from '../../../p2p/wire/message.ts';
 import { isBatchable } from '../../../p2p/wire/message.ts';
-import { fakeSigner } from '../fake-signer.ts';
+import { fakeSigner } from '../world/fake-signer.ts';
 import { forgedLogs } from './forged-logs.ts';
 import { FORGED, FORGED_NUMBER } from './marks.ts';
 

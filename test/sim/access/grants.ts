@@ -5,10 +5,10 @@
  */
 import type { Command, Outcome } from '../../../p2p/kernel/commands.ts';
 import type { Access } from '../../../p2p/types.ts';
-import type { SimMember } from '../member.ts';
-import type { Simulator } from '../simulator.ts';
-import type { AccessStep } from '../step.ts';
-import { demand } from '../violation.ts';
+import type { SimMember } from '../world/member.ts';
+import type { Simulator } from '../world/simulator.ts';
+import type { AccessStep } from '../plans/step.ts';
+import { demand } from '../checkers/violation.ts';
 
 const AGAIN_MS = 500;
 

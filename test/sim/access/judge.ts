@@ -2,11 +2,11 @@
 import { keyRef } from '../../../p2p/ring/position.ts';
 import { checkOffline, findOtherCopy, readersOf } from '../checkers/access.ts';
 import { checkUnforged } from '../checkers/forged.ts';
-import type { Clients } from '../clients.ts';
-import type { History } from '../history.ts';
-import { QUIET } from '../options.ts';
-import type { Simulator } from '../simulator.ts';
-import { parseStep, wordsOf } from '../step-text.ts';
+import type { Clients } from '../clients/clients.ts';
+import type { History } from '../checkers/history.ts';
+import { QUIET } from '../plans/options.ts';
+import type { Simulator } from '../world/simulator.ts';
+import { parseStep, wordsOf } from '../plans/step-text.ts';
 import type { Forgers } from './forgers.ts';
 import type { Grants } from './grants.ts';
 

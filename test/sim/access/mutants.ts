@@ -2,8 +2,8 @@
 import type { Effect } from '../../../p2p/kernel/events.ts';
 import type { Node } from '../../../p2p/node/node.ts';
 import type { MessageKind } from '../../../p2p/wire/message.ts';
-import { intercept } from '../intercept.ts';
-import type { Mutant } from '../mutant.ts';
+import { intercept } from '../world/intercept.ts';
+import type { Mutant } from '../mutants/mutant.ts';
 
 const more = { access: true };
 

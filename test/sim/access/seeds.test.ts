@@ -1,9 +1,9 @@
 /** Random runs with access on. `npm run sim -- seed N --access` replays one. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { drawPlan } from '../plan.ts';
-import { parseStep, stepText, wordsOf } from '../step-text.ts';
-import { drawSwarm } from '../swarm.ts';
+import { drawPlan } from '../plans/plan.ts';
+import { parseStep, stepText, wordsOf } from '../plans/step-text.ts';
+import { drawSwarm } from '../plans/swarm.ts';
 import { runSeed } from '../sweep.ts';
 
 /** `npm test` runs fewer seeds. */

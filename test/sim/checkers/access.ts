@@ -8,11 +8,11 @@ import { covers, intersection, only, union, unionOf } from '../../../p2p/causali
 import { dotName } from '../../../p2p/causality/dot.ts';
 import type { Command, Outcome } from '../../../p2p/kernel/commands.ts';
 import type { Dot, KeyRef } from '../../../p2p/types.ts';
-import { decoded } from '../decoded.ts';
-import type { History } from '../history.ts';
-import type { SimMember } from '../member.ts';
-import type { Simulator } from '../simulator.ts';
-import { demand } from '../violation.ts';
+import { decoded } from './decoded.ts';
+import type { History } from './history.ts';
+import type { SimMember } from '../world/member.ts';
+import type { Simulator } from '../world/simulator.ts';
+import { demand } from './violation.ts';
 
 const ENOUGH = 200;
 const ANSWERING_MS = 6_000;

@@ -2,9 +2,9 @@
  * I1: every acknowledged write is visible, or was replaced by a write that had seen it. In a bucket that is or was
  * last-writer-wins, any later write may replace it too. A deletion may be missing if its tombstone was collected.
  */
-import type { History } from '../history.ts';
-import { isGone } from '../history.ts';
-import { demand } from '../violation.ts';
+import type { History } from './history.ts';
+import { isGone } from './history.ts';
+import { demand } from './violation.ts';
 import type { Shown } from './shown.ts';
 import { showsWrite } from './shown.ts';
 

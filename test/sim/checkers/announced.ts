@@ -4,9 +4,9 @@
  */
 import { OWNERSHIP_ROW } from '../../../p2p/handoff/partition-fetcher.ts';
 import { decodeLedger } from '../../../p2p/handoff/pending-transfers-codec.ts';
-import { NAMES } from '../options.ts';
-import type { Simulator } from '../simulator.ts';
-import { demand } from '../violation.ts';
+import { NAMES } from '../plans/options.ts';
+import type { Simulator } from '../world/simulator.ts';
+import { demand } from './violation.ts';
 
 export function checkAnnounced(sim: Simulator, process: string): void {
   const member = sim.members.get(process);

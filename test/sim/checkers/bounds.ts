@@ -3,9 +3,9 @@
  * time.
  */
 import type { NodeLoad } from '../../../p2p/node/node.ts';
-import type { SimMember } from '../member.ts';
-import type { Simulator } from '../simulator.ts';
-import { demand } from '../violation.ts';
+import type { SimMember } from '../world/member.ts';
+import type { Simulator } from '../world/simulator.ts';
+import { demand } from './violation.ts';
 
 /** Each bound is a few times the peak over 2,000 seeds (`sweep` prints the peaks). */
 export const BOUNDS: Readonly<Record<keyof NodeLoad | 'effects' | 'inFlight', number>> = {

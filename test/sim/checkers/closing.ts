@@ -5,10 +5,10 @@
  */
 import { covers } from '../../../p2p/causality/causal-context.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
-import type { History } from '../history.ts';
-import type { SimMember } from '../member.ts';
-import type { Simulator } from '../simulator.ts';
-import { demand } from '../violation.ts';
+import type { History } from './history.ts';
+import type { SimMember } from '../world/member.ts';
+import type { Simulator } from '../world/simulator.ts';
+import { demand } from './violation.ts';
 import { isRingMoving } from './copies.ts';
 
 const LOOK_EVERY_MS = 1_000;

@@ -1,5 +1,5 @@
 /** Once all members are back online, no member reports unconfirmed writes. */
-import type { Simulator } from '../simulator.ts';
+import type { Simulator } from '../world/simulator.ts';
 
 /** Describes a member that still reports an under-replicated write, or returns `undefined`. */
 export function findUnconfirmed(sim: Simulator): string | undefined {

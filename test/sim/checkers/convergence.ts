@@ -2,10 +2,10 @@
 import { bytesEqual } from '../../../p2p/bytes/bytes.ts';
 import { covers } from '../../../p2p/causality/causal-context.ts';
 import { EMPTY_OBJECT } from '../../../p2p/causality/key-object.ts';
-import { decoded } from '../decoded.ts';
-import type { History } from '../history.ts';
-import type { SimMember } from '../member.ts';
-import type { Simulator } from '../simulator.ts';
+import { decoded } from './decoded.ts';
+import type { History } from './history.ts';
+import type { SimMember } from '../world/member.ts';
+import type { Simulator } from '../world/simulator.ts';
 
 export function findDifference(sim: Simulator, history: History): string | undefined {
   const [first, ...others] = sim.running();

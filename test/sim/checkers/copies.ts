@@ -6,10 +6,10 @@ import { parseDot } from '../../../p2p/causality/dot.ts';
 import type { Notice, PlacementOutcome, WriteOutcome } from '../../../p2p/kernel/commands.ts';
 import type { TeamState } from '../../../p2p/membership/team-state.ts';
 import type { KeyRef, WriteQuorumSpec } from '../../../p2p/types.ts';
-import type { History, WriteRecord } from '../history.ts';
-import { cloneOf } from '../network.ts';
-import type { Simulator } from '../simulator.ts';
-import { demand } from '../violation.ts';
+import type { History, WriteRecord } from './history.ts';
+import { cloneOf } from '../world/network.ts';
+import type { Simulator } from '../world/simulator.ts';
+import { demand } from './violation.ts';
 
 /** The requested write quorum, and whether the ring was changing when the write started. */
 export interface Asked {

@@ -8,9 +8,9 @@ import { dotName } from '../../../p2p/causality/dot.ts';
 import type { KeyObject } from '../../../p2p/causality/sibling.ts';
 import { holds } from '../../../p2p/causality/key-object.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
-import type { History } from '../history.ts';
-import { isRepeated, nameOf } from '../history.ts';
-import { demand } from '../violation.ts';
+import type { History } from './history.ts';
+import { isRepeated, nameOf } from './history.ts';
+import { demand } from './violation.ts';
 import type { Shown } from './shown.ts';
 
 export class Deletions {

@@ -6,11 +6,11 @@
 import { covers } from '../../../p2p/causality/causal-context.ts';
 import { quorumSize } from '../../../p2p/quorum/quorum-size.ts';
 import type { KeyRef, QuorumSpec } from '../../../p2p/types.ts';
-import { decoded } from '../decoded.ts';
-import type { History, WriteRecord } from '../history.ts';
-import type { SimMember } from '../member.ts';
-import type { Simulator } from '../simulator.ts';
-import { demand } from '../violation.ts';
+import { decoded } from './decoded.ts';
+import type { History, WriteRecord } from './history.ts';
+import type { SimMember } from '../world/member.ts';
+import type { Simulator } from '../world/simulator.ts';
+import { demand } from './violation.ts';
 
 /**
  * Starts watching a request to `member`. @returns A callback that checks the writes shown for a key in a definitive

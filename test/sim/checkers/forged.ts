@@ -3,9 +3,9 @@ import type { KeyObject } from '../../../p2p/causality/sibling.ts';
 import type { Notice } from '../../../p2p/kernel/commands.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
 import { FORGED, FORGED_NUMBER } from '../access/marks.ts';
-import type { SimMember } from '../member.ts';
-import type { Simulator } from '../simulator.ts';
-import { demand } from '../violation.ts';
+import type { SimMember } from '../world/member.ts';
+import type { Simulator } from '../world/simulator.ts';
+import { demand } from './violation.ts';
 
 /** Checks an object or hint as it becomes durable. */
 export function checkStoredUnforged(process: string, ref: KeyRef, { context, siblings }: KeyObject): void {

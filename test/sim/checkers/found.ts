@@ -6,11 +6,11 @@ import { covers } from '../../../p2p/causality/causal-context.ts';
 import type { KeyObject } from '../../../p2p/causality/sibling.ts';
 import { dotName } from '../../../p2p/causality/dot.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
-import { decoded } from '../decoded.ts';
-import type { History } from '../history.ts';
-import type { SimMember } from '../member.ts';
-import type { Simulator } from '../simulator.ts';
-import { demand } from '../violation.ts';
+import { decoded } from './decoded.ts';
+import type { History } from './history.ts';
+import type { SimMember } from '../world/member.ts';
+import type { Simulator } from '../world/simulator.ts';
+import { demand } from './violation.ts';
 
 /** A replica as it was when the request started. */
 interface Held {

@@ -4,9 +4,9 @@
  */
 import { dotName } from '../../../p2p/causality/dot.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
-import { isRepeated, lastingDots, type History, type WriteRecord } from '../history.ts';
-import type { Simulator } from '../simulator.ts';
-import { versionName } from '../version-name.ts';
+import { isRepeated, lastingDots, type History, type WriteRecord } from './history.ts';
+import type { Simulator } from '../world/simulator.ts';
+import { versionName } from './version-name.ts';
 import { showsWrite, type Shown } from './shown.ts';
 
 const DAY_MS = 86_400_000;

@@ -3,13 +3,13 @@
  * key.
  */
 import { compareText } from '../../../p2p/bytes/text-order.ts';
-import type { History } from '../history.ts';
-import { isRepeated } from '../history.ts';
-import type { SimMember } from '../member.ts';
-import type { PagedCommand } from '../paging.ts';
-import { pageThrough } from '../paging.ts';
-import type { Simulator } from '../simulator.ts';
-import { demand } from '../violation.ts';
+import type { History } from './history.ts';
+import { isRepeated } from './history.ts';
+import type { SimMember } from '../world/member.ts';
+import type { PagedCommand } from '../clients/paging.ts';
+import { pageThrough } from '../clients/paging.ts';
+import type { Simulator } from '../world/simulator.ts';
+import { demand } from './violation.ts';
 import type { Shown } from './shown.ts';
 
 const ENOUGH = 200;

@@ -4,11 +4,11 @@
  */
 import { distinctWrites } from '../../../p2p/causality/replaced-writes.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
-import { decoded } from '../decoded.ts';
-import { isRepeated, type History, type WriteRecord } from '../history.ts';
-import { editOf, isPaper, MANY_VERSIONS, textWith } from '../papers.ts';
-import type { Simulator } from '../simulator.ts';
-import { demand } from '../violation.ts';
+import { decoded } from './decoded.ts';
+import { isRepeated, type History, type WriteRecord } from './history.ts';
+import { editOf, isPaper, MANY_VERSIONS, textWith } from '../clients/papers.ts';
+import type { Simulator } from '../world/simulator.ts';
+import { demand } from './violation.ts';
 import type { Shown } from './shown.ts';
 import { MERGED } from '../../../p2p/write-id.ts';
 

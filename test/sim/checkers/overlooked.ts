@@ -7,11 +7,11 @@ import type { Command, Outcome } from '../../../p2p/kernel/commands.ts';
 import { quorumSize } from '../../../p2p/quorum/quorum-size.ts';
 import { keyRef } from '../../../p2p/ring/position.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
-import { decoded } from '../decoded.ts';
-import type { History, WriteRecord } from '../history.ts';
-import type { SimMember } from '../member.ts';
-import type { Simulator } from '../simulator.ts';
-import { demand } from '../violation.ts';
+import { decoded } from './decoded.ts';
+import type { History, WriteRecord } from './history.ts';
+import type { SimMember } from '../world/member.ts';
+import type { Simulator } from '../world/simulator.ts';
+import { demand } from './violation.ts';
 import { isRingMoving } from './copies.ts';
 import { isForOne } from './denied.ts';
 

@@ -4,9 +4,9 @@
  */
 import type { Placement } from '../../../p2p/ring/placement.ts';
 import type { BucketName, MemberId, PartitionId } from '../../../p2p/types.ts';
-import type { SimMember } from '../member.ts';
-import type { Simulator } from '../simulator.ts';
-import { demand } from '../violation.ts';
+import type { SimMember } from '../world/member.ts';
+import type { Simulator } from '../world/simulator.ts';
+import { demand } from './violation.ts';
 
 type Verdict = (partial: readonly PartitionId[]) => void;
 

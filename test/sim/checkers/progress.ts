@@ -7,11 +7,11 @@ import type { Outcome } from '../../../p2p/kernel/commands.ts';
 import { countsLostStores } from '../../../p2p/quorum/absent-owners.ts';
 import { isOneEnough, overlapSize } from '../../../p2p/quorum/quorum-size.ts';
 import { keyRef } from '../../../p2p/ring/position.ts';
-import type { Faults } from '../faults.ts';
-import { QUIET } from '../options.ts';
-import type { Simulator } from '../simulator.ts';
-import type { Operation } from '../step.ts';
-import { demand } from '../violation.ts';
+import type { Faults } from '../world/faults.ts';
+import { QUIET } from '../plans/options.ts';
+import type { Simulator } from '../world/simulator.ts';
+import type { Operation } from '../plans/step.ts';
+import { demand } from './violation.ts';
 
 /** Time after the last fault for suspicions to clear and connections to be re-established. */
 const CALM_AFTER_MS = 6_000;

@@ -1,5 +1,5 @@
 /** The final siblings of every key, by key id. */
-import type { WriteRecord } from '../history.ts';
+import type { WriteRecord } from './history.ts';
 
 export type Shown = ReadonlyMap<string, readonly WriteRecord[]>;
 

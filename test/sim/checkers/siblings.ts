@@ -4,9 +4,9 @@
  */
 import { REPLACED_MAX } from '../../../p2p/causality/replaced-writes.ts';
 import type { BucketName, KeyRef } from '../../../p2p/types.ts';
-import type { History, WriteRecord } from '../history.ts';
-import { isRepeated } from '../history.ts';
-import { demand } from '../violation.ts';
+import type { History, WriteRecord } from './history.ts';
+import { isRepeated } from './history.ts';
+import { demand } from './violation.ts';
 import type { Shown } from './shown.ts';
 
 export function checkSiblings(history: History, shown: Shown, isLatestOnly: (bucket: BucketName) => boolean): void {

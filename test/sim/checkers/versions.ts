@@ -7,10 +7,10 @@ import { readToken } from '../../../p2p/causality/context-token.ts';
 import { dotName } from '../../../p2p/causality/dot.ts';
 import type { Outcome } from '../../../p2p/kernel/commands.ts';
 import type { KeyRef } from '../../../p2p/types.ts';
-import { isRepeated, type History, type WriteRecord } from '../history.ts';
-import type { SimMember } from '../member.ts';
-import type { Simulator } from '../simulator.ts';
-import { demand } from '../violation.ts';
+import { isRepeated, type History, type WriteRecord } from './history.ts';
+import type { SimMember } from '../world/member.ts';
+import type { Simulator } from '../world/simulator.ts';
+import { demand } from './violation.ts';
 import { isRingMoving } from './copies.ts';
 
 /** Starts watching a history request on `member`, and returns a callback that checks the outcome. */

@@ -1,4 +1,4 @@
-import { printCoverageReport } from '../coverage-report.ts';
+import { printCoverageReport } from '../reports/coverage-report.ts';
 
 const COUNTS = [1_000, 10_000, 100_000];
 const TEAMS = [3, 6];

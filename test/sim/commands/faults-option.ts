@@ -1,6 +1,6 @@
 /** Command-line options that add faults: `--fault wipe=4000 --fault clone=8000 --no-joins --devices --folders --access`. */
-import { FAULT_KINDS, type FaultKind } from '../fault-kinds.ts';
-import type { DrawMore } from '../swarm.ts';
+import { FAULT_KINDS, type FaultKind } from '../plans/fault-kinds.ts';
+import type { DrawMore } from '../plans/swarm.ts';
 
 export const MORE_OPTIONS = {
   fault: { type: 'string', multiple: true, default: [] as string[] },

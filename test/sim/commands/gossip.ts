@@ -3,8 +3,8 @@
  * `gossip-scale.ts`, one row per team size and message loss rate.
  */
 import { parseArgs } from 'node:util';
-import { measureGossip } from '../gossip-scale.ts';
-import type { GossipFigures } from '../gossip-scale.ts';
+import { measureGossip } from '../reports/gossip-scale.ts';
+import type { GossipFigures } from '../reports/gossip-scale.ts';
 
 const HEAD =
   '| members | loss | at rest after | join, rounds | ÷ log₂ N | death, rounds | ÷ log₂ N | sent, messages/s | sent, B/s | received, B/s | most received | watched ÷ silence | false alarms |';

@@ -8,7 +8,7 @@ import { performance } from 'node:perf_hooks';
 import { parseArgs } from 'node:util';
 import type { Failure, Turn } from '../workers.ts';
 import { sweepInParallel } from '../workers.ts';
-import type { DrawMore } from '../swarm.ts';
+import type { DrawMore } from '../plans/swarm.ts';
 import { commitName } from './commit.ts';
 import { MORE_OPTIONS, moreOf } from './faults-option.ts';
 import { shrunkText } from './shrink.ts';

@@ -1,4 +1,4 @@
-import { printMerkleReport } from '../merkle-report.ts';
+import { printMerkleReport } from '../reports/merkle-report.ts';
 
 const COUNTS = [1_000, 10_000, 100_000, 1_000_000];
 

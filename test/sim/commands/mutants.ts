@@ -1,6 +1,6 @@
 /** Runs each mutant from seed 1 until a checker catches it, and prints which checker did. */
-import { huntMutant } from '../hunt.ts';
-import { MUTANTS } from '../mutants.ts';
+import { huntMutant } from '../mutants/hunt.ts';
+import { MUTANTS } from '../mutants/mutants.ts';
 
 const SEEDS_MAX = 2_000;
 

@@ -1,4 +1,4 @@
-import { printPlacementReport } from '../placement-report.ts';
+import { printPlacementReport } from '../reports/placement-report.ts';
 
 const SIZES = [3, 5, 10, 30, 100, 1_000, 10_000];
 

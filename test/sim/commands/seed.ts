@@ -1,8 +1,8 @@
 /** Replays one run. */
 import { parseArgs } from 'node:util';
-import { drawPlan } from '../plan.ts';
+import { drawPlan } from '../plans/plan.ts';
 import { runPlan } from '../run-plan.ts';
-import { drawSwarm } from '../swarm.ts';
+import { drawSwarm } from '../plans/swarm.ts';
 import { MORE_OPTIONS, moreOf } from './faults-option.ts';
 
 export function main(args: readonly string[]): number {

@@ -1,12 +1,12 @@
 /** Shrinks a failing run and prints it as a replayable scenario. */
 import { parseArgs } from 'node:util';
-import { MUTANTS } from '../mutants.ts';
-import { drawPlan } from '../plan.ts';
-import { shrink } from '../shrink.ts';
-import { planText } from '../step-text.ts';
-import type { DrawMore } from '../swarm.ts';
-import { drawSwarm } from '../swarm.ts';
-import type { Tamper } from '../tamper.ts';
+import { MUTANTS } from '../mutants/mutants.ts';
+import { drawPlan } from '../plans/plan.ts';
+import { shrink } from '../plans/shrink.ts';
+import { planText } from '../plans/step-text.ts';
+import type { DrawMore } from '../plans/swarm.ts';
+import { drawSwarm } from '../plans/swarm.ts';
+import type { Tamper } from '../mutants/tamper.ts';
 import { commitName } from './commit.ts';
 import { MORE_OPTIONS, moreOf } from './faults-option.ts';
 

@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { printTeamCosts } from '../team-cost.ts';
+import { printTeamCosts } from '../reports/team-cost.ts';
 
 const MEMBERS = [3, 20, 50];
 

@@ -2,7 +2,7 @@
 import { logOf } from '../../../main/data/moves/marks.ts';
 import { isDeparture, isLive } from '../../../main/data/moves/writes.ts';
 import { MOVES_BUCKET, type ReadSibling } from '../../../p2p/index.ts';
-import { demand } from '../violation.ts';
+import { demand } from '../checkers/violation.ts';
 import { textOf, type MoveTeam } from './team.ts';
 import { marksIn, nameOf, TITLES, type Users } from './users.ts';
 

@@ -1,10 +1,10 @@
 /** Runs one seed of moves. The team, its network and its faults are drawn as in the other simulations. */
-import { drawFaults } from '../fault-draws.ts';
-import { Faults } from '../faults.ts';
-import { NAMES, QUIET } from '../options.ts';
-import { SeededRandom } from '../random.ts';
-import { drawSwarm } from '../swarm.ts';
-import { Violation } from '../violation.ts';
+import { drawFaults } from '../plans/fault-draws.ts';
+import { Faults } from '../world/faults.ts';
+import { NAMES, QUIET } from '../plans/options.ts';
+import { SeededRandom } from '../world/random.ts';
+import { drawSwarm } from '../plans/swarm.ts';
+import { Violation } from '../checkers/violation.ts';
 import { awaitRest, checkNotes } from './checker.ts';
 import { MoveTeam, type TeamOptions } from './team.ts';
 import { nameOf, TITLES, Users, type Action } from './users.ts';

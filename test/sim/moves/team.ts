@@ -9,8 +9,8 @@ import { settle } from '../../../main/data/counts/settle.ts';
 import { MergeScheduler } from '../../../main/data/records/merge-scheduler.ts';
 import { COUNTS_BUCKET, DEFAULT_SETTINGS, IDS_BUCKET, MOVES_BUCKET } from '../../../p2p/index.ts';
 import type { BucketSettings, Command, Notice, Outcome, ReadOutcome } from '../../../p2p/index.ts';
-import { QUIET, type SimOptions } from '../options.ts';
-import { Simulator, UNWATCHED } from '../simulator.ts';
+import { QUIET, type SimOptions } from '../plans/options.ts';
+import { Simulator, UNWATCHED } from '../world/simulator.ts';
 import { systemClock } from '../../../main/base/runtime/clock.ts';
 import { INTERNAL_BUCKETS } from '../../../main/base/formats/internal-buckets.ts';
 

@@ -3,7 +3,7 @@ import type { KeyName } from '../../../main/contract/index.ts';
 import { moveKey } from '../../../main/data/moves/move-key.ts';
 import { isLive } from '../../../main/data/moves/writes.ts';
 import { hasCode } from '../../../main/shared/reads.ts';
-import type { SeededRandom } from '../random.ts';
+import type { SeededRandom } from '../world/random.ts';
 import { BUCKET, textOf, type MoveTeam } from './team.ts';
 
 export const TITLES = ['a', 'b', 'c', 'd', 'e', 'f'] as const;

@@ -1,6 +1,6 @@
 /** Operations and the law of access. The founder stays an administrator. */
 import { hasCode } from '../../../main/shared/reads.ts';
-import { demand } from '../violation.ts';
+import { demand } from '../checkers/violation.ts';
 import type { Operation } from './operation.ts';
 import { type Person, skip } from './person.ts';
 import { apiOf } from './view.ts';

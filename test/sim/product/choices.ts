@@ -1,5 +1,5 @@
 /** Draws the arguments of a step from what its person sees. There are few names, so that steps often collide. */
-import type { SeededRandom } from '../random.ts';
+import type { SeededRandom } from '../world/random.ts';
 import { EXTENSIONS, type Kind, kindOf } from './content.ts';
 import { folderOf, titleOf } from './model.ts';
 import { type Person, skip } from './person.ts';

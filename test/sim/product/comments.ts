@@ -1,7 +1,7 @@
 /** Operations and laws of comments. Step 17 writes the text `c17`. */
 import type { CommentName } from '../../../main/contract/index.ts';
 import { COMMENTS_BUCKET } from '../../../main/base/formats/internal-buckets.ts';
-import { demand } from '../violation.ts';
+import { demand } from '../checkers/violation.ts';
 import type { Choices } from './choices.ts';
 import { latest, type Model, saw } from './model.ts';
 import type { Operation } from './operation.ts';

@@ -1,6 +1,6 @@
 /** A program edits a thing with `ifMatch`, while a second program tries the same. */
 import { hasCode, readKey } from '../../../main/shared/reads.ts';
-import { demand } from '../violation.ts';
+import { demand } from '../checkers/violation.ts';
 import { contentOf, edited, valueOf } from './content.ts';
 import type { Operation } from './operation.ts';
 import { skip } from './person.ts';

@@ -6,7 +6,7 @@ import { bodyColumn } from '../../../main/shared/columns/roles.ts';
 import { BODY_FIELD } from '../../../main/shared/merge/body-field.ts';
 import { readHistory, readKey } from '../../../main/shared/reads.ts';
 import type { Device } from '../../members/virtual-team.ts';
-import { demand } from '../violation.ts';
+import { demand } from '../checkers/violation.ts';
 import { wrongAccess } from './access.ts';
 import { unerasedComments, wrongInboxes, wrongThreads } from './comments.ts';
 import { contentOf, kindOf, linksIn, thingIn } from './content.ts';

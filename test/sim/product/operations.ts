@@ -6,7 +6,7 @@ import type { ColumnSpec } from '../../../main/contract/index.ts';
 import { withField } from '../../../main/shared/fields/record.ts';
 import { bodyFieldOf } from '../../../main/shared/merge/body-field.ts';
 import { readKey } from '../../../main/shared/reads.ts';
-import { demand } from '../violation.ts';
+import { demand } from '../checkers/violation.ts';
 import { ACCESS_OPERATIONS } from './access.ts';
 import { COMMENT_OPERATIONS } from './comments.ts';
 import { CONDITIONAL_EDIT } from './conditions.ts';

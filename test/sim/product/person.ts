@@ -2,7 +2,7 @@
 import type { Api, Job } from '../../../main/contract/index.ts';
 import { readKey } from '../../../main/shared/reads.ts';
 import type { Device } from '../../members/virtual-team.ts';
-import { demand } from '../violation.ts';
+import { demand } from '../checkers/violation.ts';
 import { contentOf, firstText, kindOf, valueOf } from './content.ts';
 import type { Change, Content, Model, Moment } from './model.ts';
 import type { Step } from './step.ts';

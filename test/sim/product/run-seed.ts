@@ -1,8 +1,8 @@
 /** Draws or replays the steps of a run, and shrinks a run that fails. */
 import { ApiError } from '../../../main/contract/api-error.ts';
 import { replaceRandomness } from '../../members/randomness.ts';
-import { SeededRandom } from '../random.ts';
-import { demand, Violation } from '../violation.ts';
+import { SeededRandom } from '../world/random.ts';
+import { demand, Violation } from '../checkers/violation.ts';
 import { Choices } from './choices.ts';
 import { checkAtRest, checkBackup } from './laws.ts';
 import { type Model, titleOf } from './model.ts';

@@ -4,8 +4,8 @@ import { generateKeyPairFromSeed } from '@libp2p/crypto/keys';
 import type { Parts } from '../../../main/base/engine/engine.ts';
 import { identityOf } from '../../../p2p/libp2p/keys/identity.ts';
 import { type Device, formTeam, type VirtualTeam } from '../../members/virtual-team.ts';
-import { fakeSigner } from '../fake-signer.ts';
-import { demand } from '../violation.ts';
+import { fakeSigner } from '../world/fake-signer.ts';
+import { demand } from '../checkers/violation.ts';
 import { Model, type Moment } from './model.ts';
 import { apiOf, type View } from './view.ts';
 

@@ -1,14 +1,14 @@
 /** Runs one seed of counts, and checks that at rest each count is the sum of its changes. */
 import { aligned, counted, type Counted } from '../../../main/data/moves/counted.ts';
 import { isDeparture, isLive } from '../../../main/data/moves/writes.ts';
-import { drawFaults } from '../fault-draws.ts';
-import { Faults } from '../faults.ts';
+import { drawFaults } from '../plans/fault-draws.ts';
+import { Faults } from '../world/faults.ts';
 import { MoveTeam, type TeamOptions } from '../moves/team.ts';
 import { nameOf, TITLES } from '../moves/users.ts';
-import { NAMES, QUIET } from '../options.ts';
-import { SeededRandom } from '../random.ts';
-import { drawSwarm } from '../swarm.ts';
-import { demand, Violation } from '../violation.ts';
+import { NAMES, QUIET } from '../plans/options.ts';
+import { SeededRandom } from '../world/random.ts';
+import { drawSwarm } from '../plans/swarm.ts';
+import { demand, Violation } from '../checkers/violation.ts';
 import { type Action, recordIn, StockUsers } from './stock-users.ts';
 
 export interface StockRun {

@@ -12,7 +12,7 @@ import { hasCode } from '../../../main/shared/reads.ts';
 import type { ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
 import { textOf, type MoveTeam } from '../moves/team.ts';
 import { nameOf, TITLES } from '../moves/users.ts';
-import type { SeededRandom } from '../random.ts';
+import type { SeededRandom } from '../world/random.ts';
 
 export type Action = 'add' | 'edit' | 'create' | 'move' | 'swap' | 'import';
 

@@ -5,7 +5,7 @@ import { expect, toReadResult, toWriteResult } from '../../../main/base/engine/o
 import { ApiError } from '../../../main/contract/api-error.ts';
 import type { Params, ReadResult, WriteResult } from '../../../main/contract/index.ts';
 import type { Command, Outcome } from '../../../p2p/index.ts';
-import type { Lab } from '../../sim/lab.ts';
+import type { Lab } from '../../sim/world/lab.ts';
 
 const { CallError } = await import('../../../renderer/client/client.ts');
 

@@ -47,10 +47,14 @@ test('only unit tests depend on everything below the project root', () => {
 });
 
 test('the window affects all end-to-end tests, and its feature’s test most', () => {
-  const sources = { 'test/e2e/table.test.ts': '', 'test/e2e/notes.test.ts': '', 'test/sim/table.test.ts': '' };
+  const sources = {
+    'test/e2e/tables/table.test.ts': '',
+    'test/e2e/notes/notes.test.ts': '',
+    'test/sim/table.test.ts': '',
+  };
   assert.deepEqual(affected(sources, 'renderer/workspace/table/Grid.svelte'), {
-    'test/e2e/table.test.ts': 1,
-    'test/e2e/notes.test.ts': 4,
+    'test/e2e/tables/table.test.ts': 1,
+    'test/e2e/notes/notes.test.ts': 4,
   });
 });
 

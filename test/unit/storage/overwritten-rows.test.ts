@@ -15,7 +15,7 @@ import { type Level, createLevel } from '../../../storage/level/level.ts';
 import { encodeSummary, objectPrefix } from '../../../storage/rows/records.ts';
 import { joinSplitRows } from '../../../storage/recovery/split-rows.ts';
 import { liveTables } from '../../../storage/tables/manifest.ts';
-import { soon } from '../../cluster/member-harness.ts';
+import { soon } from '../../cluster/harness/member-harness.ts';
 import { keyRef, objectMutation } from '../../contract/store-samples.ts';
 
 const MIB = 1024 * 1024;

@@ -9,11 +9,11 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { test } from 'node:test';
-import { inAscii } from '../../../../main/cli/ascii-json.ts';
+import { inAscii } from '../../../../main/cli/output/ascii-json.ts';
 import { COMMANDS } from '../../../../main/cli/commands.ts';
-import { helpOf } from '../../../../main/cli/help.ts';
+import { helpOf } from '../../../../main/cli/output/help.ts';
 import { OPTIONS } from '../../../../main/cli/options.ts';
-import { show, showName, table } from '../../../../main/cli/table.ts';
+import { show, showName, table } from '../../../../main/cli/output/table.ts';
 import { visible } from '../../../../main/shared/visible.ts';
 import { CLI, run, withMember } from './fake-member.ts';
 

@@ -3,7 +3,7 @@ import { relative } from 'node:path';
 import { test } from 'node:test';
 import { commandNamed } from '../../../../main/cli/commands.ts';
 import { exitCodeOf } from '../../../../main/cli/exit-codes.ts';
-import { invocationOf } from '../../../../main/cli/arguments.ts';
+import { invocationOf } from '../../../../main/cli/input/arguments.ts';
 import { pipePath } from '../../../../main/base/device/data-dir-name.ts';
 import { parseStartOptions } from '../../../../main/base/device/options.ts';
 

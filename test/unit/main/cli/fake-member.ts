@@ -5,7 +5,7 @@ import { createServer, type RequestListener } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { LAUNCHER, socketOf } from '../../../cluster/member-harness.ts';
+import { LAUNCHER, socketOf } from '../../../cluster/harness/member-harness.ts';
 
 export const CLI = LAUNCHER;
 /** The quotes of a suggested command, around a word with a blank and around a plain word. */

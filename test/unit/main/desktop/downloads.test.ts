@@ -7,7 +7,7 @@ import { after, test } from 'node:test';
 import type { FileSaved } from '../../../../main/contract/desktop.ts';
 import { keepForGood, openCopy, reserveCopyPath, sweepCopies } from '../../../../main/desktop/opened-copies.ts';
 import { type Downloads, handleDownloads } from '../../../../main/desktop/downloads.ts';
-import { soon } from '../../../cluster/member-harness.ts';
+import { soon } from '../../../cluster/harness/member-harness.ts';
 
 const URL = 'blob:app://ringleaf/1';
 const COPIES = mkdtempSync(join(tmpdir(), 'ringleaf-copies-'));

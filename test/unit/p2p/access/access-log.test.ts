@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decodeStatement, encodeStatement, signStatement } from '../../../../p2p/access/statement.ts';
 import { MalformedError } from '../../../../p2p/bytes/byte-reader.ts';
-import { fakeSigner } from '../../../sim/fake-signer.ts';
+import { fakeSigner } from '../../../sim/world/fake-signer.ts';
 import type { Name } from './logs.ts';
 import { ENABLE, grant, logOf, Logs, NAMES, TEAM } from './logs.ts';
 

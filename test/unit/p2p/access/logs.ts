@@ -2,7 +2,7 @@
 import { AccessLog } from '../../../../p2p/access/access-log.ts';
 import type { Claim, Statement } from '../../../../p2p/access/statement.ts';
 import type { Access } from '../../../../p2p/types.ts';
-import { fakeSigner } from '../../../sim/fake-signer.ts';
+import { fakeSigner } from '../../../sim/world/fake-signer.ts';
 
 export const TEAM = 'orchard';
 export const NAMES = ['ada', 'ben', 'cleo', 'dan'] as const;

@@ -10,7 +10,7 @@ import type { Node } from '../../../../p2p/node/node.ts';
 import { signBoot } from '../../../../p2p/fencing/signed-boots.ts';
 import { BOOT_ROW, QUIET_MS } from '../../../../p2p/fencing/clone-detector.ts';
 import { decodeMessage, encodeMessage } from '../../../../p2p/wire/codec.ts';
-import { fakeSigner } from '../../../sim/fake-signer.ts';
+import { fakeSigner } from '../../../sim/world/fake-signer.ts';
 import { testNode } from '../node/test-node.ts';
 
 const LIFE = 1_000_000_000;

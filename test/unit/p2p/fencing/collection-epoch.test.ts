@@ -7,7 +7,7 @@ import { EPOCH_ROW } from '../../../../p2p/fencing/collection-epoch.ts';
 import type { SignedEpoch } from '../../../../p2p/fencing/signed-epochs.ts';
 import { SIGNED_EPOCH_ROW, signEpoch } from '../../../../p2p/fencing/signed-epochs.ts';
 import type { Node } from '../../../../p2p/node/node.ts';
-import { fakeSigner } from '../../../sim/fake-signer.ts';
+import { fakeSigner } from '../../../sim/world/fake-signer.ts';
 import { testNode } from '../node/test-node.ts';
 
 const NOW = { nowMs: 1_000, wallMs: 50_000 };

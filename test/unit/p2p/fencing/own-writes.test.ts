@@ -5,7 +5,7 @@ import { OWN_WRITES_ROW } from '../../../../p2p/fencing/own-writes.ts';
 import { signEpoch } from '../../../../p2p/fencing/signed-epochs.ts';
 import type { Effect, Event } from '../../../../p2p/kernel/events.ts';
 import type { Node } from '../../../../p2p/node/node.ts';
-import { fakeSigner } from '../../../sim/fake-signer.ts';
+import { fakeSigner } from '../../../sim/world/fake-signer.ts';
 import { testNode } from '../node/test-node.ts';
 
 const AGREES = { raised: 0, minEpoch: 0, isSure: true };

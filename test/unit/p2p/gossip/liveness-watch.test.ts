@@ -4,8 +4,8 @@ import { test } from 'node:test';
 import { LivenessWatch } from '../../../../p2p/gossip/liveness-watch.ts';
 import { foundTeam } from '../../../../p2p/membership/team.ts';
 import type { MemberId } from '../../../../p2p/types.ts';
-import { GossipMember, gossipRecord } from '../../../sim/gossip-member.ts';
-import { SeededRandom } from '../../../sim/random.ts';
+import { GossipMember, gossipRecord } from '../../../sim/membership/gossip-member.ts';
+import { SeededRandom } from '../../../sim/world/random.ts';
 
 const team = foundTeam({ name: 'team', partitions: 1, founder: 'm0', nonce: new Uint8Array(16) });
 const SILENCE = { members: 8, connectedMs: 0, distantMs: 60_000, answerMs: 0 };

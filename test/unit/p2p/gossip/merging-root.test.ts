@@ -7,7 +7,7 @@ import { Gossip } from '../../../../p2p/gossip/gossip.ts';
 import { BucketRegistry, type BucketRecord } from '../../../../p2p/membership/bucket-registry.ts';
 import { FactTree } from '../../../../p2p/membership/fact-tree.ts';
 import { DEFAULT_SETTINGS } from '../../../../p2p/buckets.ts';
-import { SeededRandom } from '../../../sim/random.ts';
+import { SeededRandom } from '../../../sim/world/random.ts';
 import { trio } from '../node/trio.ts';
 
 const CONTACTS = 400;

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { BucketSettings } from '../../../../p2p/types.ts';
 import { PARTS_BUCKET } from '../../../../p2p/buckets.ts';
-import { Lab } from '../../../sim/lab.ts';
+import { Lab } from '../../../sim/world/lab.ts';
 
 const TEAM = ['ada', 'ben', 'cleo'];
 const KEYS = 70;

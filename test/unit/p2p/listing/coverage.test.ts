@@ -3,11 +3,11 @@ import assert from 'node:assert/strict';
 import { before, describe, it, test } from 'node:test';
 import type { Command, ConflictsOutcome, ListOutcome } from '../../../../p2p/kernel/commands.ts';
 import { DEFAULT_SETTINGS } from '../../../../p2p/buckets.ts';
-import { manyRows, pageCosts } from '../../../sim/coverage-report.ts';
-import type { PageCost } from '../../../sim/coverage-report.ts';
-import { CoverageTeam } from '../../../sim/coverage-team.ts';
-import type { Row } from '../../../sim/row-store.ts';
-import { makeRow, writtenOver } from '../../../sim/row-store.ts';
+import { manyRows, pageCosts } from '../../../sim/reports/coverage-report.ts';
+import type { PageCost } from '../../../sim/reports/coverage-report.ts';
+import { CoverageTeam } from '../../../sim/reports/coverage-team.ts';
+import type { Row } from '../../../sim/disk/row-store.ts';
+import { makeRow, writtenOver } from '../../../sim/disk/row-store.ts';
 
 const PARTITIONS = 16;
 const LIST = { kind: 'list', bucket: 'notes', prefix: '', limit: 100 } as const;

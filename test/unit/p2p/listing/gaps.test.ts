@@ -4,8 +4,8 @@ import { test } from 'node:test';
 import type { Kernel } from '../../../../p2p/kernel/kernel.ts';
 import { ListingServer, type RangePage } from '../../../../p2p/listing/listing-server.ts';
 import { RangeScan, type ScanPage } from '../../../../p2p/listing/range-scan.ts';
-import { CoverageTeam } from '../../../sim/coverage-team.ts';
-import { makeRow } from '../../../sim/row-store.ts';
+import { CoverageTeam } from '../../../sim/reports/coverage-team.ts';
+import { makeRow } from '../../../sim/disk/row-store.ts';
 
 const QUERY = { kind: 'list', bucket: 'notes', prefix: '', after: undefined, limit: 10 } as const;
 const coreOf = () => new CoverageTeam({ members: 3, partitions: 8 }).node('m1').core;

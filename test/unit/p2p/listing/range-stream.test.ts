@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Row } from '../../../../p2p/listing/listing-server.ts';
 import { RangeStream } from '../../../../p2p/listing/range-stream.ts';
-import { makeRow } from '../../../sim/row-store.ts';
+import { makeRow } from '../../../sim/disk/row-store.ts';
 
 const rows = (...keys: readonly string[]): readonly Row[] =>
   keys.map((key) => ({ bucket: 'b', entry: makeRow('b', key, 8).entry }));

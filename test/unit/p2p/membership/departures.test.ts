@@ -7,7 +7,7 @@ import type { Node } from '../../../../p2p/node/node.ts';
 import { decodeRecord, encodeRecord } from '../../../../p2p/membership/member-record.ts';
 import { MEMBER_ROW } from '../../../../p2p/membership/local-member.ts';
 import type { MemberRecord, OwnStatus } from '../../../../p2p/types.ts';
-import { fakeSigner } from '../../../sim/fake-signer.ts';
+import { fakeSigner } from '../../../sim/world/fake-signer.ts';
 import { testNode } from '../node/test-node.ts';
 
 const NOW = { nowMs: 1_000, wallMs: 50_000 };

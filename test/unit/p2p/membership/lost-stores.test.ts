@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Command, Outcome } from '../../../../p2p/kernel/commands.ts';
-import { Lab } from '../../../sim/lab.ts';
+import { Lab } from '../../../sim/world/lab.ts';
 
 const AWAY_MS = 40_000;
 const PLAN = { kind: 'get', bucket: 'notes', key: 'plan' } as const;

@@ -11,7 +11,7 @@ import { isPersonName } from '../../../../p2p/membership/person-name.ts';
 import { foundTeam } from '../../../../p2p/membership/team.ts';
 import type { MemberRecord } from '../../../../p2p/types.ts';
 import { memberRecord, person } from '../../../property/arbitraries.ts';
-import { fakeSigner } from '../../../sim/fake-signer.ts';
+import { fakeSigner } from '../../../sim/world/fake-signer.ts';
 
 /** Records encoded before user names existed. Their bytes must never change. */
 const BEFORE = [

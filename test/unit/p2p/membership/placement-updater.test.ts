@@ -5,7 +5,7 @@ import { admitMember, signRecord } from '../../../../p2p/membership/admission.ts
 import { CREDIT_EVERY_MS, CREDIT_MAX } from '../../../../p2p/membership/placement-updater.ts';
 import type { Node } from '../../../../p2p/node/node.ts';
 import type { MemberRecord, OwnStatus } from '../../../../p2p/types.ts';
-import { fakeSigner } from '../../../sim/fake-signer.ts';
+import { fakeSigner } from '../../../sim/world/fake-signer.ts';
 import { testNode } from '../node/test-node.ts';
 
 let incarnation = 10;

@@ -8,9 +8,9 @@ import { STAMP_MAX, CLIENT_STAMP_MAX, stampOfWall } from '../../../../p2p/causal
 import type { BackupSibling, Command, ExportOutcome, Outcome } from '../../../../p2p/kernel/commands.ts';
 import { keyRef } from '../../../../p2p/ring/position.ts';
 import type { BucketSettings } from '../../../../p2p/types.ts';
-import type { SimOptions } from '../../../sim/options.ts';
-import { QUIET } from '../../../sim/options.ts';
-import { Simulator, UNWATCHED } from '../../../sim/simulator.ts';
+import type { SimOptions } from '../../../sim/plans/options.ts';
+import { QUIET } from '../../../sim/plans/options.ts';
+import { Simulator, UNWATCHED } from '../../../sim/world/simulator.ts';
 
 const OPTIONS: SimOptions = { ...QUIET, exchangeIntervalMs: 2_000 };
 const SETTINGS: BucketSettings = {

@@ -8,7 +8,7 @@ import type { Effect } from '../../../../p2p/kernel/events.ts';
 import type { Node } from '../../../../p2p/node/node.ts';
 import { PartPacer } from '../../../../p2p/node/part-pacer.ts';
 import { PARTS_BUCKET } from '../../../../p2p/buckets.ts';
-import { Lab } from '../../../sim/lab.ts';
+import { Lab } from '../../../sim/world/lab.ts';
 import { testNode } from './test-node.ts';
 
 const BYTES = 100_000;

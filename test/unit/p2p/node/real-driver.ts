@@ -4,7 +4,7 @@ import { DEFAULT_CONFIG, type NodeConfig } from '../../../../p2p/config.ts';
 import { admitMember, signRecord } from '../../../../p2p/membership/admission.ts';
 import { foundTeam } from '../../../../p2p/membership/team.ts';
 import { Driver } from '../../../../p2p/node/driver.ts';
-import { fakeSigner } from '../../../sim/fake-signer.ts';
+import { fakeSigner } from '../../../sim/world/fake-signer.ts';
 import type { Store } from '../../../../p2p/ports.ts';
 import { systemClock } from '../../../../main/base/runtime/clock.ts';
 

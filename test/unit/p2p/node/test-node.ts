@@ -7,7 +7,7 @@ import { foundTeam } from '../../../../p2p/membership/team.ts';
 import type { NodeInit } from '../../../../p2p/node/node.ts';
 import { Node } from '../../../../p2p/node/node.ts';
 import type { StoreIdentity } from '../../../../p2p/ports.ts';
-import { fakeSigner } from '../../../sim/fake-signer.ts';
+import { fakeSigner } from '../../../sim/world/fake-signer.ts';
 
 interface Given {
   readonly identity?: Partial<StoreIdentity>;

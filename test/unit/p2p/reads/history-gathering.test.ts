@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Message } from '../../../../p2p/wire/message.ts';
-import { QUIET } from '../../../sim/options.ts';
+import { QUIET } from '../../../sim/plans/options.ts';
 import type { Command, Outcome } from '../../../../p2p/kernel/commands.ts';
 import { DEFAULT_SETTINGS } from '../../../../p2p/buckets.ts';
-import { Simulator, UNWATCHED } from '../../../sim/simulator.ts';
+import { Simulator, UNWATCHED } from '../../../sim/world/simulator.ts';
 
 const NAME = { bucket: 'b', key: 'k' };
 const WHOLE = { values: [3, 2, 1], silent: [], isWhole: true };

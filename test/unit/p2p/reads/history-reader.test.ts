@@ -4,9 +4,9 @@ import { test } from 'node:test';
 import type { Command, HistoryOutcome, Outcome } from '../../../../p2p/kernel/commands.ts';
 import type { Message } from '../../../../p2p/wire/message.ts';
 import { DEFAULT_SETTINGS } from '../../../../p2p/buckets.ts';
-import type { SimOptions } from '../../../sim/options.ts';
-import { QUIET } from '../../../sim/options.ts';
-import { Simulator, UNWATCHED } from '../../../sim/simulator.ts';
+import type { SimOptions } from '../../../sim/plans/options.ts';
+import { QUIET } from '../../../sim/plans/options.ts';
+import { Simulator, UNWATCHED } from '../../../sim/world/simulator.ts';
 
 /**
  * Three fully replicated members, and the messages between them.

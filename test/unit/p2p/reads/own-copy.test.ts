@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Outcome } from '../../../../p2p/kernel/commands.ts';
-import { Lab } from '../../../sim/lab.ts';
+import { Lab } from '../../../sim/world/lab.ts';
 
 const TEAM = ['ada', 'ben', 'cleo', 'dan', 'eve'];
 

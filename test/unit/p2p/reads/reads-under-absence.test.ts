@@ -4,9 +4,9 @@ import { test } from 'node:test';
 import type { Command, Outcome } from '../../../../p2p/kernel/commands.ts';
 import { keyRef } from '../../../../p2p/ring/position.ts';
 import { DEFAULT_SETTINGS } from '../../../../p2p/buckets.ts';
-import type { SimOptions } from '../../../sim/options.ts';
-import { QUIET } from '../../../sim/options.ts';
-import { Simulator, UNWATCHED } from '../../../sim/simulator.ts';
+import type { SimOptions } from '../../../sim/plans/options.ts';
+import { QUIET } from '../../../sim/plans/options.ts';
+import { Simulator, UNWATCHED } from '../../../sim/world/simulator.ts';
 
 const KEYS = Array.from({ length: 40 }, (_, index) => `k${index}`);
 const AWAY_MS = 45_000;

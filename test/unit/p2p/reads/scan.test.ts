@@ -1,7 +1,7 @@
 /** A scan returns what a `get` would, or leaves the key to one. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Lab } from '../../../sim/lab.ts';
+import { Lab } from '../../../sim/world/lab.ts';
 
 const KEYS = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
 

@@ -5,7 +5,7 @@ import type { ExchangeResult } from '../../../../p2p/repair/anti-entropy.ts';
 import { ExchangeTurns } from '../../../../p2p/repair/exchange-turns.ts';
 import { repairNow } from '../../../../p2p/repair/repair-now.ts';
 import { PARTS_BUCKET } from '../../../../p2p/buckets.ts';
-import { Lab } from '../../../sim/lab.ts';
+import { Lab } from '../../../sim/world/lab.ts';
 
 const TEAM = ['ada', 'ben', 'cleo', 'dan', 'eve', 'fay'];
 const KEYS = 40;

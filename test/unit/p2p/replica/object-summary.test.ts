@@ -6,8 +6,8 @@ import { decodeObject } from '../../../../p2p/causality/object-codec.ts';
 import type { Command, Notice, Outcome } from '../../../../p2p/kernel/commands.ts';
 import { keyRef } from '../../../../p2p/ring/position.ts';
 import type { BucketSettings, Resolution } from '../../../../p2p/types.ts';
-import { QUIET } from '../../../sim/options.ts';
-import { Simulator, UNWATCHED } from '../../../sim/simulator.ts';
+import { QUIET } from '../../../sim/plans/options.ts';
+import { Simulator, UNWATCHED } from '../../../sim/world/simulator.ts';
 
 const SETTINGS: BucketSettings = {
   n: 3,

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { RingMember } from '../../../../p2p/ring/ring-member.ts';
 import { chooseSeed } from '../../../../p2p/ring/seed-choice.ts';
-import { grownTeam, ours } from '../../../sim/placement-report.ts';
+import { grownTeam, ours } from '../../../sim/reports/placement-report.ts';
 
 const PARTITIONS = 1_024;
 

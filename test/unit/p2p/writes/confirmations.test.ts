@@ -15,11 +15,11 @@ import {
 } from '../../../../p2p/buckets.ts';
 import { UNCONFIRMED_MAX } from '../../../../p2p/writes/confirmations.ts';
 import { INTERNAL_BUCKETS } from '../../../../main/base/formats/internal-buckets.ts';
-import { hintBytesOf } from '../../../sim/disk-answers.ts';
-import { Lab } from '../../../sim/lab.ts';
-import type { SimOptions } from '../../../sim/options.ts';
-import { QUIET } from '../../../sim/options.ts';
-import { Simulator, UNWATCHED } from '../../../sim/simulator.ts';
+import { hintBytesOf } from '../../../sim/disk/disk-answers.ts';
+import { Lab } from '../../../sim/world/lab.ts';
+import type { SimOptions } from '../../../sim/plans/options.ts';
+import { QUIET } from '../../../sim/plans/options.ts';
+import { Simulator, UNWATCHED } from '../../../sim/world/simulator.ts';
 
 const OPTIONS: SimOptions = {
   ...QUIET,

@@ -1,7 +1,7 @@
 /** Hints with full replication and many members offline. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Lab } from '../../../sim/lab.ts';
+import { Lab } from '../../../sim/world/lab.ts';
 
 const TEAM = ['ada', 'ben', 'cleo', 'dan', 'eve', 'fay'];
 

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import type { Api, SearchHit } from '../../../../main/contract/index.ts';
 import type { App } from '../../../../renderer/context/app.svelte.ts';
 import { CallError } from '../../../../renderer/client/client.ts';
-import { soon } from '../../../cluster/member-harness.ts';
+import { soon } from '../../../cluster/harness/member-harness.ts';
 import type { Features } from '../../../../renderer/app/features.ts';
 
 const { Palette } = await import('../../../../renderer/app/palette.svelte.ts');

@@ -5,7 +5,7 @@ import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Store } from '../../../../p2p/ports.ts';
 import { type StoreOptions } from '../../../../storage/index.ts';
-import { soon } from '../../../cluster/member-harness.ts';
+import { soon } from '../../../cluster/harness/member-harness.ts';
 import { copyStore } from '../copy-store.ts';
 import { PART_BYTES, partFilesOf, SYNCS_FOLDERS, watchedDisk } from './part-samples.ts';
 

@@ -12,7 +12,7 @@ import { putOperation } from '../../../../storage/level/database.ts';
 import { createLevel } from '../../../../storage/level/level.ts';
 import { wholeHint } from '../../../../storage/rows/hint-rows.ts';
 import { wholeObject } from '../../../../storage/rows/object-rows.ts';
-import { soon } from '../../../cluster/member-harness.ts';
+import { soon } from '../../../cluster/harness/member-harness.ts';
 import { bytesOf } from '../../../contract/store-samples.ts';
 import {
   databaseBytes,

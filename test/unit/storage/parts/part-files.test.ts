@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { openStore } from '../../../../storage/index.ts';
 import { fileKey, systemKey } from '../../../../storage/base/keyspace.ts';
 import { createLevel } from '../../../../storage/level/level.ts';
-import { soon } from '../../../cluster/member-harness.ts';
+import { soon } from '../../../cluster/harness/member-harness.ts';
 import { keyRef, objectMutation } from '../../../contract/store-samples.ts';
 import {
   databaseBytes,

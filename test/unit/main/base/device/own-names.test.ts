@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { parseStartOptions } from '../../../../../main/base/device/options.ts';
 import { OwnNames } from '../../../../../main/base/device/own-names.ts';
-import { removeDir, temporaryDir } from '../../../../cluster/member-harness.ts';
+import { removeDir, temporaryDir } from '../../../../cluster/harness/member-harness.ts';
 
 const HOST = parseStartOptions([], {}).name;
 

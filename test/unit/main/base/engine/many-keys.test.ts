@@ -20,7 +20,7 @@ import { startMember } from '../../../../../main/server/member/member.ts';
 import { realParts } from '../../../../../main/server/member/parts.ts';
 import { exportTable, importSheet, type SheetImport } from '../../../../../main/exchange/sheets/index.ts';
 import { isKeyCommand, type Command } from '../../../../../p2p/index.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
+import { soon } from '../../../../cluster/harness/member-harness.ts';
 
 const MEBIBYTE = 1024 * 1024;
 const KEYS = Array.from({ length: 300 }, (_, at) => `rows/${String(at).padStart(3, '0')}`);

@@ -4,7 +4,7 @@ import { Readable } from 'node:stream';
 import { test } from 'node:test';
 import { exportLines } from '../../../../../main/exchange/backup/transfer-export.ts';
 import { importLines } from '../../../../../main/exchange/backup/transfer-import.ts';
-import { backupOf } from '../../../../../main/cli/backup-of.ts';
+import { backupOf } from '../../../../../main/cli/exchange/backup-of.ts';
 import type { ApiEvent, SchemaChange } from '../../../../../main/contract/index.ts';
 import { loneMember, putRecord } from './lone-member.ts';
 

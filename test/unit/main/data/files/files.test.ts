@@ -17,7 +17,7 @@ import { parseStartOptions } from '../../../../../main/base/device/options.ts';
 import { PARTS_BUCKET } from '../../../../../p2p/index.ts';
 import { collectorAt } from './collector-at.ts';
 import { partsOf } from './manifests.ts';
-import { ask, LAUNCHER, until, type Answer } from '../../../../cluster/member-harness.ts';
+import { ask, LAUNCHER, until, type Answer } from '../../../../cluster/harness/member-harness.ts';
 
 const BYTES = randomBytes(2 * PART_BYTES + 1_000);
 const PARTS = partsOf(BYTES).length;

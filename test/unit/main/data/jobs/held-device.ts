@@ -5,7 +5,7 @@ import type { Parts } from '../../../../../main/base/engine/engine.ts';
 import { type Clock, systemClock } from '../../../../../main/base/runtime/clock.ts';
 import { partsWith } from '../../../../../main/server/member/parts.ts';
 import { type Command, DEFAULT_CONFIG } from '../../../../../p2p/index.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
+import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { Device } from '../../exchange/other-teams/device.ts';
 
 interface Hold {

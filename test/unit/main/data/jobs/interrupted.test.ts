@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { test, type TestContext } from 'node:test';
 import type { Job } from '../../../../../main/contract/index.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
+import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { Device } from '../../exchange/other-teams/device.ts';
 import { HeldDevice } from './held-device.ts';
 import { KEYS, KINDS } from './kinds.ts';

@@ -4,7 +4,7 @@ import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Job } from '../../../../../main/contract/index.ts';
 import type { SessionDispatch } from '../../../../../main/server/api/socket/frames.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
+import { soon } from '../../../../cluster/harness/member-harness.ts';
 
 /** More than one group of keys, so that a stop leaves some. */
 export const KEYS = Array.from({ length: 130 }, (_, n) => `${1_000 + n}.json`);

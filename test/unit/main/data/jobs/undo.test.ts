@@ -12,7 +12,7 @@ import { UndoJournal } from '../../../../../main/data/undo/journal.ts';
 import { changeColumns, declareColumns, journaling } from '../../../../../main/data/undo/journaling.ts';
 import { revertJournal } from '../../../../../main/data/undo/revert.ts';
 import { withLastChange } from '../../../../../p2p/causality/last-change.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
+import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 import { folderWith } from '../../exchange/imports/folders.ts';
 import { Device } from '../../exchange/other-teams/device.ts';

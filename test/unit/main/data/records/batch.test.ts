@@ -8,7 +8,7 @@ import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import type { WriteHost } from '../../../../../main/data/files/calls.ts';
 import { runBatch } from '../../../../../main/data/records/batch.ts';
 import type { Command, Outcome } from '../../../../../p2p/index.ts';
-import { ask, type Answer, type AskOptions } from '../../../../cluster/member-harness.ts';
+import { ask, type Answer, type AskOptions } from '../../../../cluster/harness/member-harness.ts';
 import { loneMember } from '../columns/lone-member.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 

@@ -8,7 +8,7 @@ import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { openSearch, type Search } from '../../../../../main/data/search/search.ts';
 import { DEFAULT_SETTINGS, PARTS_BUCKET, type Notice } from '../../../../../p2p/index.ts';
 import { openStore } from '../../../../../storage/index.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
+import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { testScope } from '../../../../virtual-time.ts';
 import { commitText, dropKey } from './stored-texts.ts';
 

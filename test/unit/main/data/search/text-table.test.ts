@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { openIndex } from '../../../../../main/data/search/index-file.ts';
-import { removeDir, temporaryDir } from '../../../../cluster/member-harness.ts';
+import { removeDir, temporaryDir } from '../../../../cluster/harness/member-harness.ts';
 
 test('a hit shows only the text of a value that the key has now', async (t) => {
   const dir = await temporaryDir();

@@ -11,7 +11,7 @@ import { importLines } from '../../../../../main/exchange/backup/transfer-import
 import type { ImportReport } from '../../../../../main/contract/index.ts';
 import { parseStartOptions } from '../../../../../main/base/device/options.ts';
 import { startMember, type Member } from '../../../../../main/server/member/member.ts';
-import { ask, removeDir, socketOf, temporaryDir, type Answer } from '../../../../cluster/member-harness.ts';
+import { ask, removeDir, socketOf, temporaryDir, type Answer } from '../../../../cluster/harness/member-harness.ts';
 import { collectorAt } from '../../data/files/collector-at.ts';
 
 const HOUR_MS = 3_600_000;

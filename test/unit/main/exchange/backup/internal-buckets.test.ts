@@ -8,7 +8,7 @@ import { departureMark, logOf } from '../../../../../main/data/moves/marks.ts';
 import { readLog, writeLog } from '../../../../../main/data/moves/move-log.ts';
 import { movePortsOf } from '../../../../../main/data/moves/reads.ts';
 import { MOVES_BUCKET } from '../../../../../p2p/index.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
+import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { backupOf, movingTeam, nameOf } from '../../data/moves/moving-team.ts';
 
 const team = await movingTeam();

@@ -4,7 +4,7 @@ import { after, test } from 'node:test';
 import { openExtractor } from '../../../../../main/exchange/file-text/extractor.ts';
 import { kindOf, TEXT_BYTES_MAX, type DocumentKind } from '../../../../../main/exchange/file-text/kinds.ts';
 import { writeWorkbook } from '../../../../../main/exchange/sheets/xlsx/write-workbook.ts';
-import { hostilePdf } from '../../../../e2e/hostile-pdf.ts';
+import { hostilePdf } from '../../../../e2e/harness/hostile-pdf.ts';
 import { pdfWith, wordWith, zipWith } from './documents.ts';
 
 const extractor = openExtractor();

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { test, type TestContext } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { refuseForeignJson } from '../../../../../main/cli/import-files.ts';
+import { refuseForeignJson } from '../../../../../main/cli/exchange/import-files.ts';
 import { Scratch } from '../../../../../main/exchange/imports/scratch.ts';
 import { formatOfBytes } from '../../../../../main/exchange/imports/sources/recognize.ts';
 import { listSource } from '../../../../../main/exchange/imports/sources/source.ts';

@@ -7,7 +7,7 @@ import { test, type TestContext } from 'node:test';
 import { movePortsOf } from '../../../../../main/data/moves/reads.ts';
 import { Routes } from '../../../../../main/data/folder-moves/routes.ts';
 import { Mirrors } from '../../../../../main/exchange/mirror/mirrors.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
+import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 import { openedMember, putRecord } from '../../data/columns/lone-member.ts';
 

@@ -5,7 +5,7 @@ import { buffer } from 'node:stream/consumers';
 import { test, type TestContext } from 'node:test';
 import type { Params, TeamCopy } from '../../../../../main/contract/index.ts';
 import { decodeManifest } from '../../../../../main/base/formats/manifest.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
+import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { Device } from './device.ts';
 
 type Call = ReturnType<Device['window']>;

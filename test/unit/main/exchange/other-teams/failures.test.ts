@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { test } from 'node:test';
 import { decodeManifest } from '../../../../../main/base/formats/manifest.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
+import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { run } from '../../cli/fake-member.ts';
 import { Device } from './device.ts';
 

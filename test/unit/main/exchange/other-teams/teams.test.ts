@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFile
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { furtherOptions, parseStartOptions } from '../../../../../main/base/device/options.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
+import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { Device } from './device.ts';
 
 const NOTE = { bucket: 'notes', key: 'a.md', value: 'one', encoding: 'utf8', contentType: 'text/markdown' };

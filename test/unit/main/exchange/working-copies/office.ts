@@ -16,8 +16,8 @@ import { keepingFiles } from '../../../../../main/data/files/keeping-files.ts';
 import { decodeManifest } from '../../../../../main/base/formats/manifest.ts';
 import { movePortsOf } from '../../../../../main/data/moves/reads.ts';
 import { DEFAULT_SETTINGS, type BucketSettings, type Command, type Outcome } from '../../../../../p2p/index.ts';
-import { QUIET } from '../../../../sim/options.ts';
-import { Simulator, UNWATCHED } from '../../../../sim/simulator.ts';
+import { QUIET } from '../../../../sim/plans/options.ts';
+import { Simulator, UNWATCHED } from '../../../../sim/world/simulator.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 import { testScope, type TestScope } from '../../../../virtual-time.ts';
 

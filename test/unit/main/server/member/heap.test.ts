@@ -4,7 +4,7 @@ import { constants, PerformanceObserver } from 'node:perf_hooks';
 import { test } from 'node:test';
 import { GCProfiler } from 'node:v8';
 import { tuneHeap } from '../../../../../main/server/member/heap.ts';
-import { until } from '../../../../cluster/member-harness.ts';
+import { until } from '../../../../cluster/harness/member-harness.ts';
 
 const PARTS = 512;
 const PART_BYTES = 512 * 1024;

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { exportLines } from '../../../../../main/exchange/backup/transfer-export.ts';
 import type { ApiEvent } from '../../../../../main/contract/index.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
+import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { openedMember } from '../../data/columns/lone-member.ts';
 
 const LATER = '.ringleaf-later';

@@ -4,7 +4,7 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
-import { removeDir, temporaryDir } from '../../../../cluster/member-harness.ts';
+import { removeDir, temporaryDir } from '../../../../cluster/harness/member-harness.ts';
 import { PATIENCE_MS, TIMEOUT } from '../../../../patience.ts';
 
 const UTILITY = join(import.meta.dirname, '../../../../../main/server/member/utility.ts');

@@ -7,7 +7,7 @@ import { test, type TestContext } from 'node:test';
 import { ActivityFile } from '../../../../../main/server/status/activity-file.ts';
 import { ActivityLog } from '../../../../../main/server/status/activity.ts';
 import { testScope, VirtualClock } from '../../../../virtual-time.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
+import { soon } from '../../../../cluster/harness/member-harness.ts';
 
 async function setUp(t: TestContext) {
   const dir = await mkdtemp(join(tmpdir(), 'ringleaf-activity-'));

@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { test, type TestContext } from 'node:test';
 import type { ApiEvent, ColumnSpec, KeyName } from '../../../../../main/contract/index.ts';
 import { RANDOM_LETTERS, spellRecordId } from '../../../../../main/shared/record-id.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
+import { soon } from '../../../../cluster/harness/member-harness.ts';
 
 const { LinkedRecords } = await import('../../../../../renderer/content/columns/linked-records.svelte.ts');
 

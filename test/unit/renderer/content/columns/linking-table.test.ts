@@ -5,7 +5,7 @@ import type { ApiEvent, Params } from '../../../../../main/contract/index.ts';
 import { FormulaError } from '../../../../../main/shared/formula/formula-error.ts';
 import { compileFormulas } from '../../../../../main/shared/formula/formulas.ts';
 import { RANDOM_LETTERS, spellRecordId } from '../../../../../main/shared/record-id.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
+import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { tablePorts } from '../../workspace/table/table-ports.ts';
 
 const { LinkedRecords } = await import('../../../../../renderer/content/columns/linked-records.svelte.ts');

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { FileParts } from '../../../../../renderer/content/files/file-parts.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
+import { soon } from '../../../../cluster/harness/member-harness.ts';
 
 test('a missing part of a PDF does not block other pages', async () => {
   const away = new Set([0, 1, 2, 3, 4, 5, 6]);

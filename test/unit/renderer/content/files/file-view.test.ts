@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import type { Params, Sibling } from '../../../../../main/contract/index.ts';
 import type { SaveOutcome, SaveOptions } from '../../../../../renderer/ui/save-file.ts';
 import type { FilePorts, FileView } from '../../../../../renderer/content/files/file-view.svelte.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
+import { soon } from '../../../../cluster/harness/member-harness.ts';
 
 const PART_BYTES = 512 * 1024;
 const ADDRESS = 'app://ringleaf/files/?x';

@@ -5,7 +5,7 @@ import { linksIn } from '../../../../../main/shared/links/field-links.ts';
 import { previewOf } from '../../../../../renderer/content/files/kinds.ts';
 import type { Uploads as UploadsType } from '../../../../../renderer/content/files/uploads.svelte.ts';
 import type { App } from '../../../../../renderer/context/app.svelte.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
+import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { mergeModel } from '../../../../../renderer/workspace/conflicts/model/merge-model.ts';
 import { outcomeOf } from '../../../../../renderer/workspace/conflicts/model/outcome.ts';
 import { reading, sibling } from '../../workspace/conflicts/support.ts';

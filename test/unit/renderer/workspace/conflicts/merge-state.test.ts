@@ -3,7 +3,7 @@ import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ApiEvent } from '../../../../../main/contract/index.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
+import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { FakeApi } from './fake-api.ts';
 import { counts, json } from './support.ts';
 

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import type { ColumnSpec, Params, RecordPage, TableSchema } from '../../../../../main/contract/index.ts';
 import { RANDOM_LETTERS, spellRecordId } from '../../../../../main/shared/record-id.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
+import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { tablePorts, type Declarations } from './table-ports.ts';
 
 const { RecordTable } = await import('../../../../../renderer/workspace/table/record-table.svelte.ts');

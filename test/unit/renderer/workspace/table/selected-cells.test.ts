@@ -6,7 +6,7 @@ import { planChanges } from '../../../../../renderer/workspace/table/bulk-edit.t
 import { CallError } from '../../../../../renderer/client/client.ts';
 import { asRecords, clipboardText, pasteConverter } from '../../../../../renderer/workspace/table/pasted-values.ts';
 import { rowOf } from '../../../../../main/shared/table/rows.ts';
-import { soon } from '../../../../cluster/member-harness.ts';
+import { soon } from '../../../../cluster/harness/member-harness.ts';
 import { openTable } from './saving/open-table.ts';
 import { undoableEditing, undoLast } from './saving/undo-last.ts';
 

@@ -15,7 +15,7 @@ import { parseStartOptions } from '../../../../../../main/base/device/options.ts
 import type { Engine } from '../../../../../../main/base/engine/engine.ts';
 import { systemClock } from '../../../../../../main/base/runtime/clock.ts';
 import { startMember } from '../../../../../../main/server/member/member.ts';
-import { ask, removeDir, socketOf, temporaryDir } from '../../../../../cluster/member-harness.ts';
+import { ask, removeDir, socketOf, temporaryDir } from '../../../../../cluster/harness/member-harness.ts';
 import { testScope } from '../../../../../virtual-time.ts';
 
 const DAY_MS = 86_400_000;

@@ -9,7 +9,7 @@ import { socketPath } from '../../../../../../main/base/device/data-dir-name.ts'
 import { parseStartOptions } from '../../../../../../main/base/device/options.ts';
 import type { ImportReport } from '../../../../../../main/contract/index.ts';
 import { startMember } from '../../../../../../main/server/member/member.ts';
-import { ask, removeDir, temporaryDir } from '../../../../../cluster/member-harness.ts';
+import { ask, removeDir, temporaryDir } from '../../../../../cluster/harness/member-harness.ts';
 
 const CLI = join(import.meta.dirname, '../../../../../../main/cli/index.ts');
 const ARGS = ['--create-team', 'Orchard', '--partitions', '4', '--no-mdns', '--no-dht'];

@@ -12,7 +12,7 @@ import {
 } from '../../../../../../main/exchange/backup/daily/schedule.ts';
 import { surplusOf, type Dated } from '../../../../../../main/exchange/backup/daily/thinning.ts';
 import { writeVerified } from '../../../../../../main/exchange/backup/daily/verified-file.ts';
-import { removeDir, temporaryDir } from '../../../../../cluster/member-harness.ts';
+import { removeDir, temporaryDir } from '../../../../../cluster/harness/member-harness.ts';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;

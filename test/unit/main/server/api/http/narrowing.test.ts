@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { socketGuard } from '../../../../../../main/server/api/http/guard.ts';
 import { startHttp } from '../../../../../../main/server/api/http/http-server.ts';
-import { ask, type Answer } from '../../../../../cluster/member-harness.ts';
+import { ask, type Answer } from '../../../../../cluster/harness/member-harness.ts';
 import { loneMember } from '../../../data/columns/lone-member.ts';
 
 const server = await startHttp({

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { serveFiles } from '../../../../../../main/server/api/http/static-files.ts';
-import { removeDir, temporaryDir } from '../../../../../cluster/member-harness.ts';
+import { removeDir, temporaryDir } from '../../../../../cluster/harness/member-harness.ts';
 
 test('only content-hashed files are cacheable', async () => {
   const root = await temporaryDir();

@@ -7,7 +7,7 @@ import type { Dispatch } from '../../../../../../main/server/api/dispatch.ts';
 import { allRoutes } from '../../../../../../main/server/api/http/routes/index.ts';
 import { openApiDocument } from '../../../../../../main/server/api/openapi/document.ts';
 import { generatedFiles, read } from '../../../../../../main/scripts/openapi.ts';
-import { Conformance, type OpenApi } from '../../../../../cluster/openapi-conformance.ts';
+import { Conformance, type OpenApi } from '../../../../../cluster/api/openapi-conformance.ts';
 
 const routes = allRoutes({} as Dispatch, {} as never, {} as never);
 const text = JSON.stringify(openApiDocument(routes, '1.2.3'));

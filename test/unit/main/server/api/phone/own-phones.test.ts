@@ -8,7 +8,7 @@ import type { ApiEvent, CallName } from '../../../../../../main/contract/index.t
 import type { Dispatch } from '../../../../../../main/server/api/dispatch.ts';
 import { CODE_LIVES_MS, KEY_IDLE_MS } from '../../../../../../main/server/api/phone/phone-keys.ts';
 import { OwnPhones, type SavedPhones } from '../../../../../../main/server/api/phone/own-phones.ts';
-import { ask, soon } from '../../../../../cluster/member-harness.ts';
+import { ask, soon } from '../../../../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../../../../patience.ts';
 import { testScope } from '../../../../../virtual-time.ts';
 import { systemClock } from '../../../../../../main/base/runtime/clock.ts';

@@ -3,7 +3,7 @@ import '../../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import type { ColumnSpec, Params, PatchResult } from '../../../../../../main/contract/index.ts';
 import { withField } from '../../../../../../main/shared/fields/record.ts';
-import { soon } from '../../../../../cluster/member-harness.ts';
+import { soon } from '../../../../../cluster/harness/member-harness.ts';
 import { NO_JOBS, tablePorts } from '../table-ports.ts';
 import { undoableEditing } from '../saving/undo-last.ts';
 

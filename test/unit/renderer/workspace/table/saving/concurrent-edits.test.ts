@@ -1,7 +1,7 @@
 /** Cells that are saved while others write in the same records, while writing is slow, and while it fails. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { soon } from '../../../../../cluster/member-harness.ts';
+import { soon } from '../../../../../cluster/harness/member-harness.ts';
 import { writtenIn } from '../../../../../../renderer/workspace/table/saving/save-field.ts';
 import { openTable } from './open-table.ts';
 import { undoableEditing, undoLast } from './undo-last.ts';

@@ -9,7 +9,7 @@ import { withMemberCalls } from '../../../member-calls.ts';
 import { saveField } from '../../../../../../renderer/workspace/table/saving/save-field.ts';
 import { FakeApi } from '../../conflicts/fake-api.ts';
 import { sibling } from '../../conflicts/support.ts';
-import { soon } from '../../../../../cluster/member-harness.ts';
+import { soon } from '../../../../../cluster/harness/member-harness.ts';
 import { NO_JOBS, tablePorts } from '../table-ports.ts';
 import { undoableEditing, undoLast } from './undo-last.ts';
 

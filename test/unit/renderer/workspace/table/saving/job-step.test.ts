@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { startInPieces } from '../../../../../../main/shared/table-change.ts';
 import type { JobPorts } from '../../../../../../renderer/workspace/table/saving/job-step.svelte.ts';
-import { soon } from '../../../../../cluster/member-harness.ts';
+import { soon } from '../../../../../cluster/harness/member-harness.ts';
 import { loneMember } from '../../../../main/data/columns/lone-member.ts';
 import { tablePorts } from '../table-ports.ts';
 import { undoableEditing, undoLast } from './undo-last.ts';

@@ -2,7 +2,7 @@
 import '../../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import type { Params, RecordPage } from '../../../../../../main/contract/index.ts';
-import { soon } from '../../../../../cluster/member-harness.ts';
+import { soon } from '../../../../../cluster/harness/member-harness.ts';
 import { withMemberCalls } from '../../../member-calls.ts';
 import { FakeApi } from '../../conflicts/fake-api.ts';
 import { sibling } from '../../conflicts/support.ts';

@@ -5,7 +5,7 @@ import type { Params } from '../../../../../../main/contract/index.ts';
 import { newWriteId } from '../../../../../../main/shared/write-id.ts';
 import type { App } from '../../../../../../renderer/context/app.svelte.ts';
 import type { OpenText } from '../../../../../../renderer/context/moves.svelte.ts';
-import { soon } from '../../../../../cluster/member-harness.ts';
+import { soon } from '../../../../../cluster/harness/member-harness.ts';
 import { withMemberCalls } from '../../../member-calls.ts';
 import { tablePorts } from '../table-ports.ts';
 import { openTable } from './open-table.ts';

@@ -1,0 +1,124 @@
+/** The command line's client for a member: HTTP over the data folder's socket. */
+import { request as httpRequest, type IncomingMessage } from 'node:http';
+import { text } from 'node:stream/consumers';
+import { socketPath } from '../../base/device/data-dir-name.ts';
+import { codeOf } from '../../base/disk/local-file.ts';
+import { toAscii } from '../output/ascii-json.ts';
+import { CliError, exitCodeOf } from '../exit-codes.ts';
+
+export interface MemberRequest {
+  readonly method?: string;
+  readonly path: string;
+  /** Omits `undefined`, and `false` as a flag that is off. */
+  readonly query?: Readonly<Record<string, unknown>>;
+  readonly headers?: Readonly<Record<string, string | undefined>>;
+  /** No timeout by default. */
+  readonly timeoutMs?: number;
+  readonly body?: Uint8Array | string | NodeJS.ReadableStream;
+}
+
+export interface MemberClient {
+  /** Returns the response stream. @throws CliError if the member is unreachable or responds with an error. */
+  stream(ask: MemberRequest): Promise<IncomingMessage>;
+  /** Like `stream`, but parses the response as JSON. */
+  json<Body>(ask: MemberRequest): Promise<Body>;
+}
+
+/** Limits requests as a token for these buckets would. */
+export interface RequestScope {
+  readonly buckets: readonly string[];
+  readonly write: boolean;
+}
+
+/** The connection closed before the response was complete, so the request may or may not have taken effect. */
+export class ConnectionLost extends CliError {}
+
+/** @throws CliError with `advice` if the member stops during a request that writes. */
+export function orAdvice<Answer>(request: Promise<Answer>, isDryRun: boolean, advice: string): Promise<Answer> {
+  return request.catch((error: unknown) => {
+    throw error instanceof ConnectionLost && !isDryRun ? new CliError(5, advice) : error;
+  });
+}
+
+/** @throws CliError when the path of the data dir is too long for a socket. */
+export function memberClient(dataDir: string, scope?: RequestScope): MemberClient {
+  const path = socketPath(dataDir);
+  if (path === undefined) throw new CliError(5, `the path ${dataDir} is too long for a socket`);
+  const scopeHeader = scope === undefined ? undefined : toAscii(JSON.stringify(scope));
+  const stream = async (ask: MemberRequest): Promise<IncomingMessage> => {
+    const answer = await send(path, dataDir, { ...ask, headers: { ...ask.headers, 'x-scope': scopeHeader } });
+    if ((answer.statusCode ?? 500) >= 400) throw await failureOf(answer);
+    if (scope !== undefined && answer.headers['x-scope'] !== 'applied') {
+      answer.destroy();
+      throw new CliError(5, `the member on ${dataDir} runs a release without scopes: update and restart it`);
+    }
+    return answer;
+  };
+  return {
+    stream,
+    json: async <Body>(ask: MemberRequest) => JSON.parse(await whole(await stream(ask), dataDir)) as Body,
+  };
+}
+
+/** Matches the member's limit, which fits a causal context. */
+const HEADER_BYTES_MAX = 80 * 1024;
+
+/** `/v1/…` with each part percent-encoded. */
+export function at(...parts: readonly string[]): string {
+  return `/v1/${parts.map(encodeURIComponent).join('/')}`;
+}
+
+function send(socket: string, dataDir: string, ask: MemberRequest): Promise<IncomingMessage> {
+  const given = Object.entries(ask.query ?? {}).flatMap(([name, value]) =>
+    value === undefined || value === false ? [] : [[name, typeof value === 'string' ? value : JSON.stringify(value)]],
+  );
+  const query = given.length === 0 ? '' : `?${String(new URLSearchParams(given))}`;
+  const headers = Object.fromEntries(Object.entries(ask.headers ?? {}).filter(([, value]) => value !== undefined));
+  return new Promise((resolve, reject) => {
+    const request = httpRequest(
+      {
+        socketPath: socket,
+        maxHeaderSize: HEADER_BYTES_MAX,
+        path: ask.path + query,
+        method: ask.method ?? 'GET',
+        headers: { host: 'localhost', ...headers },
+      },
+      resolve,
+    );
+    if (ask.timeoutMs !== undefined)
+      request.setTimeout(ask.timeoutMs, () => request.destroy(Object.assign(new Error(), { code: 'ETIMEDOUT' })));
+    request.on('error', (error) => reject(lost(error, dataDir)));
+    if (ask.body === undefined || typeof ask.body === 'string' || ask.body instanceof Uint8Array) request.end(ask.body);
+    else ask.body.on('error', (error) => request.destroy(error)).pipe(request);
+  });
+}
+
+function lost(error: Error, dataDir: string): CliError {
+  // Reading the request body failed.
+  if (error instanceof CliError) return error;
+  const code = codeOf(error);
+  if (['ENOENT', 'ECONNREFUSED', 'ENOTDIR', 'ENOTSOCK'].includes(code))
+    return new CliError(5, `no member runs on ${dataDir}: start one with "ringleaf start"`);
+  if (['EACCES', 'EPERM'].includes(code))
+    return new CliError(5, `the member on ${dataDir} belongs to another user of this computer`);
+  if (code === 'ETIMEDOUT') return new CliError(5, `the member on ${dataDir} does not answer`);
+  return new ConnectionLost(
+    5,
+    `the member on ${dataDir} stopped before it had answered: what it was asked to do may be done`,
+  );
+}
+
+async function whole(answer: IncomingMessage, dataDir: string): Promise<string> {
+  return text(answer).catch((error: Error) => Promise.reject(lost(error, dataDir)));
+}
+
+async function failureOf(answer: IncomingMessage): Promise<CliError> {
+  const body = await text(answer).catch(() => '');
+  try {
+    const failure = JSON.parse(body) as { code?: unknown; message?: unknown };
+    const code = String(failure.code);
+    return new CliError(exitCodeOf(code), String(failure.message), { code, body });
+  } catch {
+    return new CliError(5, `the member answered ${answer.statusCode ?? 0}`);
+  }
+}

@@ -1,0 +1,122 @@
+/** The `backups` command, and the restore of a daily backup. */
+import { existsSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { AGE_EXTENSION, backupNameOf, MARKER_FILE } from '../../exchange/backup/daily/layout.ts';
+import type { BackupState, Params } from '../../contract/index.ts';
+import { hiddenLine } from '../../base/device/passphrase.ts';
+import { warnOfAbsent } from '../output/absent.ts';
+import { CliError, type ExitCode } from '../exit-codes.ts';
+import type { Invocation } from '../invocation.ts';
+import { show as printable, table } from '../output/table.ts';
+
+const VARIABLE = 'RINGLEAF_BACKUP_PASSPHRASE';
+
+export async function backups(call: Invocation): Promise<ExitCode> {
+  const [action, path] = call.words;
+  if (path !== undefined && (action === 'run' || action === 'off'))
+    throw new CliError(1, `"${path}" is one word too many`);
+  switch (action) {
+    case undefined:
+      return showState(call, await call.api.backups({}));
+    case 'set':
+      await showState(call, await call.api.setBackups(await choiceOf(call, path)));
+      // The choice is saved, even if the last run failed.
+      return 0;
+    case 'run':
+      return showState(call, await call.api.runBackup({}));
+    case 'off':
+      return showState(call, await call.api.stopBackups({}));
+    case 'list':
+      return list(call, path);
+    default:
+      throw new CliError(1, `"${action}" is none of set, run, list and off. "ringleaf import FILE" restores a backup`);
+  }
+}
+
+/** True if the file needs its folder to be imported. */
+export function isDailyBackup(file: string): boolean {
+  if (file.endsWith(`.jsonl${AGE_EXTENSION}`) || backupNameOf(basename(file)) !== undefined) return true;
+  return file.endsWith('.jsonl') && existsSync(join(dirname(file), MARKER_FILE));
+}
+
+export async function restoreParams(call: Invocation, file: string): Promise<Params<'restoreBackup'>> {
+  return {
+    file: resolve(file),
+    dryRun: call.dryRun,
+    bringBack: call.has('bring-back'),
+    ...(call.has('salvage') && { salvage: true }),
+    ...(call.has('fallback') && { fallback: true }),
+    ...(file.endsWith(AGE_EXTENSION) && { passphrase: await passphraseOf('Passphrase of the backup: ') }),
+  };
+}
+
+async function choiceOf(call: Invocation, dir: string | undefined): Promise<Params<'setBackups'>> {
+  const keep = call.option('keep');
+  if (dir === '') throw new CliError(1, 'DIR is empty');
+  if (keep !== undefined && !/^\d+$/.test(keep)) throw new CliError(1, '--keep: a whole number');
+  const encrypt = call.option('encrypt');
+  if (![undefined, 'true', 'false'].includes(encrypt)) throw new CliError(1, '--encrypt: true or false');
+  return {
+    ...(dir !== undefined && { dir: resolve(dir) }),
+    ...(keep !== undefined && { keep: Number(keep) }),
+    ...(encrypt !== undefined && { passphrase: encrypt === 'true' ? await newPassphrase() : null }),
+  };
+}
+
+async function newPassphrase(): Promise<string> {
+  const passphrase = await passphraseOf('New passphrase for the backups: ');
+  if (passphrase !== (await passphraseOf('Repeat it: '))) throw new CliError(1, 'the two passphrases differ');
+  return passphrase;
+}
+
+async function passphraseOf(prompt: string): Promise<string> {
+  const given = process.env[VARIABLE] ?? '';
+  if (given !== '') return given;
+  if (!process.stdin.isTTY) throw new CliError(1, `give the passphrase in ${VARIABLE}, or use a terminal`);
+  process.stderr.write(prompt);
+  return hiddenLine(process.stdin)
+    .catch(() => Promise.reject(new CliError(1, 'no passphrase was given')))
+    .finally(() => process.stderr.write('\n'));
+}
+
+/** Exits with 4 if the last run failed. */
+async function showState(call: Invocation, state: BackupState): Promise<ExitCode> {
+  const { last, error } = state;
+  call.print(state, described);
+  await warnOfAbsent(call, 'the last backup may be old', last?.away);
+  if (last?.withoutContents !== undefined)
+    call.warn(
+      `${last.withoutContents} files are in the last backup by name alone: no reachable device had their contents`,
+    );
+  if (error === undefined) return 0;
+  call.warn(`the backup failed: ${error.message}`);
+  return 4;
+}
+
+function described({ dir, keep, encrypted, last, running }: BackupState): string {
+  if (dir === null) return 'backups are off: "ringleaf backups set DIR" switches them on\n';
+  const rows = [
+    ['folder', dir],
+    ['keep', String(keep)],
+    ['encrypted', encrypted ? 'yes' : 'no'],
+    ['last', last === null ? 'none yet' : `${last.at}, verified${last.complete ? '' : ', incomplete'}`],
+    ...(last === null ? [] : [['file', last.file]]),
+    ...(running === undefined ? [] : [['running', `${running.keys} keys so far`]]),
+    ...(last?.signedOff === undefined
+      ? []
+      : [['offline', `${last.signedOff.length} of the devices, included up to their last known shutdown or sleep`]]),
+  ];
+  return rows.map(([name = '', value]) => `${name.padEnd(11)}${value}\n`).join('');
+}
+
+async function list(call: Invocation, dir: string | undefined): Promise<ExitCode> {
+  const result = await call.api.listBackups({ dir: dir === undefined ? undefined : resolve(dir) });
+  const rows = result.backups.map((one) => [
+    one.at,
+    one.encrypted ? '(encrypted)' : printable(one.team ?? ''),
+    one.bytes,
+    one.complete ? 'yes' : 'no',
+    one.file,
+  ]);
+  return call.print(result, () => table(['time', 'team', 'bytes', 'complete', 'file'], rows));
+}

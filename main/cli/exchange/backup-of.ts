@@ -1,0 +1,43 @@
+/** Checks that a backup imported with `--bucket` contains only that bucket. */
+import { toBucket } from '../../base/formats/names.ts';
+import { PARTS_BUCKET } from '../../../p2p/buckets.ts';
+import { CliError } from '../exit-codes.ts';
+
+/** Passes the bytes through. @throws CliError (exit 1) before yielding the end of a line for another bucket. */
+export async function* backupOf(
+  bucket: string,
+  body: AsyncIterable<Uint8Array>,
+  ending: string,
+): AsyncGenerator<Uint8Array> {
+  const own = toBucket(bucket);
+  const decoder = new TextDecoder();
+  let rest = '';
+  let number = 0;
+  const check = (line: string): void => {
+    number += 1;
+    const named = bucketIn(line);
+    if (named === undefined || named === own || named === PARTS_BUCKET) return;
+    throw new CliError(
+      1,
+      `a backup goes into the buckets that its lines name, and line ${number} names ${JSON.stringify(named)}, not ${JSON.stringify(own)}; ${ending}`,
+    );
+  };
+  for await (const piece of body) {
+    // Dropping zero bytes makes ASCII in UTF-16 readable.
+    const lines = (rest + decoder.decode(piece, { stream: true }).replaceAll('\0', '')).split('\n');
+    rest = lines.pop() ?? '';
+    lines.forEach(check);
+    yield piece;
+  }
+  check(rest);
+}
+
+/** Returns `undefined` for a malformed line, which the member reports. */
+function bucketIn(line: string): string | undefined {
+  try {
+    const { bucket } = JSON.parse(line.replace(/^[^{]*/, '')) as Readonly<Record<string, unknown>>;
+    return typeof bucket === 'string' ? toBucket(bucket) : undefined;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,36 @@
+/** `ringleaf export --format files`: the member writes the files, and the command follows its progress. */
+import { resolve } from 'node:path';
+import { warnOfAbsent } from '../output/absent.ts';
+import { CliError, type ExitCode, jobError } from '../exit-codes.ts';
+import { followJob } from '../output/follow-job.ts';
+import type { Invocation } from '../invocation.ts';
+import { warnOfNoBucket } from '../output/no-bucket.ts';
+
+export const USE_REACHABLE = '--reachable exports what can be read now, and lists the rest';
+
+export async function exportFolder(call: Invocation, bucket: string | undefined): Promise<ExitCode> {
+  const dir = call.option('dir');
+  if (dir === undefined || dir === '' || call.option('file') !== undefined)
+    throw new CliError(1, '--format files writes into --dir DIR, and --format zip into --file F');
+  const { id } = await call.api.startFolderExport({ bucket, dir: resolve(dir), reachable: call.has('reachable') });
+  const { details: run } = await followJob<'export'>(call, id, () => call.api.stopFolderExport({ id }));
+  const { state, error, keys, files, bytes, inConflict, missing, maybeStale, away } = run;
+  if (error !== undefined) {
+    const advice = error.code === 'QUORUM_UNREACHABLE' ? `; ${USE_REACHABLE}` : '';
+    throw jobError(error, `${error.message} Nothing was exported${advice}`);
+  }
+  if (state === 'stopped') throw new CliError(4, 'the export was stopped, and its files were removed');
+  const [ofKeys, ofFiles, ofBytes] = [keys, files, bytes].map((count) => count.toLocaleString('en'));
+  call.print(run, () => `exported to ${dir}: ${ofKeys} keys as ${ofFiles} files, ${ofBytes} bytes\n`);
+  if (bucket !== undefined && run.total === 0) await warnOfNoBucket(call, bucket);
+  if (inConflict > 0)
+    call.warn(`${inConflict} keys have several versions: the older ones have "(conflict)" in their names`);
+  if (away !== undefined) await warnOfAbsent(call, 'this export may be old', away);
+  else if (maybeStale === true) call.warn('this export may be old or incomplete: too few devices could be asked');
+  warnOfMissing(call, missing);
+  return 0;
+}
+
+export function warnOfMissing(call: Invocation, missing: number): void {
+  if (missing > 0) call.warn(`${missing} files are not in the export: its "Not exported.txt" lists them`);
+}

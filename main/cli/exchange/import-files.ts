@@ -1,0 +1,124 @@
+/** `import` of a folder, an archive or a document, and the undo of such an import. */
+import { readFile, stat } from 'node:fs/promises';
+import { resolve } from 'node:path';
+import type { FileImport, FileImportReport, LeftOutReason } from '../../contract/index.ts';
+import { reportOf } from '../../exchange/imports/report.ts';
+import { CliError, failureCode, type ExitCode, jobError } from '../exit-codes.ts';
+import { followJob } from '../output/follow-job.ts';
+import type { Invocation } from '../invocation.ts';
+import { show, table, textOfLines } from '../output/table.ts';
+
+const JSON_BYTES_MAX = 64 * 1024 ** 2;
+const REASONS: Readonly<Record<LeftOutReason, string>> = {
+  system: 'a system file',
+  deleted: 'deleted in its app',
+  encrypted: 'encrypted',
+  missing: 'missing from the export',
+  damaged: 'unreadable',
+  truncated: 'truncated: the file ends too early, and its last notes are missing',
+  unsupported: 'not supported',
+  link: 'a symbolic link',
+  name: 'an unsafe or too long name',
+  size: 'too large',
+  placeholder: 'only in the cloud: download it first',
+  view: 'a view, whose rows are in another table',
+  text: 'kept as plain text',
+  format: 'this format is not read, and the file is kept as it is',
+};
+
+/** Whether the path is a folder, or a file that is neither a spreadsheet nor a backup. */
+export async function holdsFiles(path: string): Promise<boolean> {
+  const found = await stat(path).catch(() => undefined);
+  if (found?.isFile() !== true) return found?.isDirectory() === true;
+  const { formatOfFile } = await import('../../exchange/imports/sources/recognize.ts');
+  return /\.(?:docx|enex)$/i.test(path) ? true : (await formatOfFile(path).catch(() => 'other')) !== 'other';
+}
+
+/** @throws CliError (exit 1) for a JSON document with a list that names no bucket, such as a board of Trello. */
+export async function refuseForeignJson(path: string): Promise<void> {
+  const found = /\.json$/i.test(path) ? await stat(path).catch(() => undefined) : undefined;
+  if (found?.isFile() !== true || found.size > JSON_BYTES_MAX) return;
+  const document = await readFile(path, 'utf8')
+    .then((text): unknown => JSON.parse(text))
+    .catch(() => undefined);
+  if (typeof document !== 'object' || document === null || 'bucket' in document) return;
+  if (Object.values(document).some((value) => Array.isArray(value)))
+    throw new CliError(1, `${show(path)} is JSON, but no backup, and this format is not read; export it as CSV`);
+}
+
+export async function importFiles(call: Invocation, path: string, bucket: string): Promise<ExitCode> {
+  const { dryRun } = call;
+  const codePage = call.option('code-page');
+  for (const option of ['key', 'sheet', 'header-row'] as const)
+    if (call.has(option)) call.warn(`--${option} is for spreadsheets, and these are files`);
+  const { id } = await call.api.startFileImport({
+    bucket,
+    prefix: call.option('prefix'),
+    paths: [resolve(path)],
+    dryRun,
+    codePage: codePage === undefined ? undefined : Number(codePage),
+    fallback: call.has('fallback'),
+    ...(call.has('bring-back') && { bringBack: true }),
+  });
+  const { details: ended } = await followJob<'import'>(call, id, () => call.api.stopFileImport({ id }));
+  if (dryRun && ended.state !== 'stopped') await call.api.stopFileImport({ id: ended.id });
+  if (ended.error !== undefined) {
+    if (ended.written > 0 && !dryRun) call.warn(`${ended.written} keys were written: ${undoHint(ended.id)}`);
+    throw jobError(ended.error);
+  }
+  return printReport(call, reportOf(ended, dryRun));
+}
+
+export function printReport(call: Invocation, report: FileImportReport): ExitCode {
+  const { id, dryRun, counts, written, changed, unchanged, superseded = 0, failed, failures, leftOut } = report;
+  const { legacyNames } = report;
+  call.print(report, () => {
+    const { notes, records, pictures, files } = counts;
+    const head = ['notes', 'records', 'pictures', 'other files', dryRun ? 'would be written' : 'written'];
+    const row = [notes, records, pictures, files, written, changed, unchanged, failed];
+
+    const unnamed = Object.values(leftOut.counts).reduce((sum, count) => sum + count, 0) - leftOut.files.length;
+    const lines = [
+      ...report.tables.map((bucket) => `the bucket ${show(bucket)} has a table`),
+      ...(report.otherBuckets ?? []).map((bucket) => `keys also go into the bucket ${show(bucket)}`),
+      ...(superseded > 0
+        ? [`${superseded} of the unchanged keys were edited since, and keep their edits (--bring-back overwrites them)`]
+        : []),
+      ...leftOut.files.map(
+        ({ name, reason }) =>
+          `${reason === 'text' || reason === 'format' ? 'not converted' : 'left out'}: ${show(name)} (${REASONS[reason]})`,
+      ),
+      ...(unnamed > 0 ? [`left out: ${unnamed} more`] : []),
+      ...(legacyNames
+        ? [
+            `names in code page ${legacyNames.codePage} (--code-page chooses another): ${show(legacyNames.examples.join(', '))}`,
+          ]
+        : []),
+      ...failureLines(report),
+      ...(id !== undefined && written > 0 ? [undoHint(id)] : []),
+    ];
+    return table([...head, 'of them replacing', 'unchanged', 'failed'], [row]) + textOfLines(lines);
+  });
+  if (report.stopped !== true) return failureCode(failures.map(({ code }) => code));
+  call.warn('the import was stopped; the same command writes the rest');
+  return 1;
+}
+
+export async function undoImport(call: Invocation, id: string): Promise<ExitCode> {
+  if (call.dryRun) throw new CliError(1, '--undo has no --dry-run');
+  await call.api.undoFileImport({ id });
+  const { details: ended } = await followJob<'import'>(call, id);
+  const { error, done, kept = 0, failed, failures } = ended;
+  if (error !== undefined) throw jobError(error);
+  const counts = table(['reverted', 'kept, as changed since', 'failed'], [[done - kept - failed, kept, failed]]);
+  call.print(ended, () => counts + textOfLines(failureLines(ended)));
+  return failureCode(failures.map(({ code }) => code));
+}
+
+function failureLines({ failures }: Pick<FileImport, 'failures'>): readonly string[] {
+  return failures.map(({ key, code, message }) => `${show(key)}: ${code} ${show(message)}`);
+}
+
+function undoHint(id: string): string {
+  return `"ringleaf import --undo ${id}" takes it back`;
+}

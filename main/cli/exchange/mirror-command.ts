@@ -1,0 +1,49 @@
+/** The command that keeps a folder on disk in step with a bucket. The member does the work. */
+import { resolve } from 'node:path';
+import type { Mirror } from '../../contract/index.ts';
+import { CliError, exitCodeOf, type ExitCode } from '../exit-codes.ts';
+import { warnOfExpiry } from '../records/expiry-command.ts';
+import type { Invocation } from '../invocation.ts';
+import { showName, table } from '../output/table.ts';
+
+export async function mirror(call: Invocation): Promise<ExitCode> {
+  const [bucket, dir] = call.words;
+  const isStop = call.has('stop');
+  const answer = call.option('answer');
+  if ([dir !== undefined, isStop, answer !== undefined].filter(Boolean).length > 1)
+    throw new CliError(1, 'give only one of DIR, --stop and --answer');
+  if (dir === '') throw new CliError(1, 'DIR is empty');
+  if (dir === undefined && !isStop && answer === undefined) return list(call, bucket);
+  const name = { bucket: call.word(0, 'BUCKET') };
+  if (isStop) return call.print(await call.api.stopMirror(name), () => '');
+  if (dir !== undefined) await warnOfExpiry(call, name.bucket, { isMirror: true });
+  const found = await (dir === undefined
+    ? call.api.answerMirror({ ...name, answer: answer ?? '' })
+    : call.api.startMirror({ ...name, dir: resolve(dir) }));
+  call.print(found, () => `${found.state}: ${found.files} files in ${found.dir}\n`);
+  warn(call, found);
+  if (found.error !== undefined) return exitCodeOf(found.error.code);
+  return found.question === undefined ? 0 : 4;
+}
+
+async function list(call: Invocation, bucket: string | undefined): Promise<ExitCode> {
+  const all = await call.api.mirrors({});
+  const mirrors = all.mirrors.filter((one) => bucket === undefined || one.bucket === bucket.normalize());
+  if (bucket !== undefined && mirrors.length === 0)
+    throw new CliError(exitCodeOf('NOT_FOUND'), `${showName(bucket)} has no mirror`);
+  const rows = mirrors.map((one) => [showName(one.bucket), one.state, `${one.files}`, `${one.conflicts}`, one.dir]);
+  call.print({ mirrors }, () => table(['BUCKET', 'STATE', 'FILES', 'CONFLICTS', 'DIR'], rows));
+  for (const one of mirrors) warn(call, one);
+  return 0;
+}
+
+function warn(call: Invocation, { bucket, dir, error, question, problems, problemCount }: Mirror): void {
+  for (const { name, message } of problems) call.warn(`${showName(name || bucket)}: ${message}`);
+  if (problemCount > problems.length) call.warn(`${problemCount - problems.length} more are not in step`);
+  if (error !== undefined) call.warn(`${dir}: ${error.message}`);
+  if (question === undefined) return;
+  const cause = question.reason === 'folder-missing' ? `${dir} or its marker is missing` : `files are gone from ${dir}`;
+  call.warn(
+    `${showName(bucket)} is paused: ${cause}. "--answer restore" brings the files back, and "--answer delete" deletes ${question.files} in the team too`,
+  );
+}

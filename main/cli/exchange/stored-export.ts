@@ -1,0 +1,51 @@
+/** `ringleaf export --from FOLDER`: backs up a store directly from disk, without the member or its key. */
+import { Readable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import { codeOf } from '../../base/disk/local-file.ts';
+import { explainFolderError } from '../../server/status/folder.ts';
+import { openStoredRecords, type StoredRecords } from '../../exchange/backup/stored-records.ts';
+import { inAscii } from '../output/ascii-json.ts';
+import { CliError, type ExitCode } from '../exit-codes.ts';
+import { saveTo } from '../input/files.ts';
+import type { Invocation } from '../invocation.ts';
+
+export async function exportStored(call: Invocation, folder: string): Promise<ExitCode> {
+  const isPart = call.words.length > 0 || call.option('bucket') !== undefined || call.option('format') !== undefined;
+  if (isPart || call.has('reachable'))
+    throw new CliError(1, '--from is for a backup of all records in a folder: only --file goes with it');
+  const records = await opened(folder);
+  try {
+    for (const warning of records.warnings) call.warn(warning);
+    const lines = Readable.from(inBytes(records.lines));
+    const file = call.option('file') ?? '-';
+    if (file === '-')
+      await pipeline(process.platform === 'win32' ? inAscii(lines) : lines, process.stdout, { end: false });
+    else {
+      const bytes = await saveTo(file, lines);
+      call.print({ file, bytes }, () => `exported to ${file}: ${bytes.toLocaleString('en')} bytes\n`);
+    }
+    if (records.lacksSome()) call.warn('some records are damaged on this disk, and not in the backup');
+    return 0;
+  } finally {
+    await records.close();
+  }
+}
+
+async function opened(folder: string): Promise<StoredRecords> {
+  const records = await openStoredRecords(folder).catch(async (error: unknown) => {
+    const isInUse = codeOf(error) === 'STORE_LOCKED';
+    throw new CliError(
+      5,
+      isInUse
+        ? `Ringleaf runs on ${folder}: close it first, or export without --from`
+        : `${folder} cannot be read: ${await explainFolderError(folder, error)}`,
+    );
+  });
+  if (records === undefined)
+    throw new CliError(1, `${folder} is no data folder of Ringleaf, and no store that was set aside in one`);
+  return records;
+}
+
+async function* inBytes(lines: AsyncIterable<string>): AsyncGenerator<Buffer> {
+  for await (const line of lines) yield Buffer.from(line);
+}

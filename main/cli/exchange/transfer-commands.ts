@@ -1,0 +1,319 @@
+/** The `export` and `import` commands, for backups and spreadsheets. */
+import type { IncomingMessage } from 'node:http';
+import { Readable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import type { BackupDamage, FileImportReport, ImportReport, SheetReport } from '../../contract/index.ts';
+import { REPORTED_ROWS_MAX } from '../../exchange/sheets/sheet.ts';
+import { inAscii } from '../output/ascii-json.ts';
+import { warnOfAbsent } from '../output/absent.ts';
+import { isDailyBackup, restoreParams } from './backup-commands.ts';
+import { backupOf } from './backup-of.ts';
+import { CliError, failureCode, type ExitCode } from '../exit-codes.ts';
+import { warnOfExpiry } from '../records/expiry-command.ts';
+import { openFile, saveTo } from '../input/files.ts';
+import { exportFolder, USE_REACHABLE, warnOfMissing } from './folder-export.ts';
+import { withProgress } from '../output/follow-job.ts';
+import { holdsFiles, importFiles, printReport, refuseForeignJson, undoImport } from './import-files.ts';
+import type { Invocation } from '../invocation.ts';
+import { at, type MemberRequest, orAdvice } from '../connection/member-client.ts';
+import { warnOfNoBucket } from '../output/no-bucket.ts';
+import { shellWord } from '../../base/formats/shell-word.ts';
+import { show as printable, showName, table, summaryTable, textOfLines } from '../output/table.ts';
+
+const HALF_IMPORTED =
+  'the member stopped in the middle of the import, and a part was written. Start it and import the same file again: that finishes it, and writes nothing twice';
+/** With `--bucket`, any file counts as a spreadsheet unless it looks like a backup. These names always do. */
+const SHEET_NAME = /\.(?:csv|tsv|tab|xlsx?|xlsm|ods)$/i;
+const BACKUP_NAME = /\.(?:jsonl|ndjson|json)$/i;
+/** An empty workbook has about 3 KB. */
+const EMPTY_TABLE_BYTES_MAX = 4_096;
+/** The name of the key field in backup lines. */
+const KEY_NAME = 'key';
+
+export async function exportAll(call: Invocation): Promise<ExitCode> {
+  const format = call.option('format');
+  if (call.has('view') && ((format !== 'csv' && format !== 'xlsx') || call.has('from')))
+    throw new CliError(1, '--view goes with --format csv or xlsx; nothing was done');
+  if (call.option('from') !== undefined)
+    return (await import('./stored-export.ts')).exportStored(call, call.option('from') ?? '');
+  const bucket = call.either(call.words[0], call.option('bucket'));
+  if (format === 'files') return exportFolder(call, bucket);
+  const file = call.option('file') ?? '-';
+  if (format === 'zip' && file === '-' && process.stdout.isTTY) throw new CliError(1, 'a zip goes into --file F');
+  const answer = await call.client.stream(exportRequest(call, bucket, format));
+  const advice = format === 'zip' && !call.has('reachable') ? `. If devices are offline, ${USE_REACHABLE}` : '';
+  const brokeOff = (error: unknown): never => {
+    throw error instanceof CliError
+      ? error
+      : new CliError(
+          4,
+          `the export broke off: it is not complete${file === '-' ? '' : `, and ${file} is as it was`}${advice}`,
+        );
+  };
+  const isRewritten = process.platform === 'win32' && format === undefined;
+  let bytes = 0;
+  if (file === '-') {
+    const counted = async function* (pieces: AsyncIterable<Uint8Array | string>): AsyncGenerator<Uint8Array | string> {
+      for await (const piece of pieces) {
+        bytes += piece.length;
+        yield piece;
+      }
+    };
+    await pipeline(isRewritten ? inAscii(answer) : answer, counted, process.stdout, { end: false }).catch(brokeOff);
+  } else {
+    bytes = await saveTo(file, answer).catch(brokeOff);
+    call.print({ file, bytes }, () => `exported to ${file}: ${bytes.toLocaleString('en')} bytes\n`);
+  }
+  await warnOfOther(call, bucket, file, bytes);
+  await warnOfGaps(call, answer);
+  return 0;
+}
+
+/** @throws CliError if the options do not go together. */
+function exportRequest(call: Invocation, bucket: string | undefined, format: string | undefined): MemberRequest {
+  if (call.option('dir') !== undefined) throw new CliError(1, '--dir goes with --format files');
+  if (format === undefined || format === 'zip')
+    return { path: at('export'), query: { bucket, format, reachable: call.has('reachable') } };
+  if (bucket === undefined) throw new CliError(1, `a table is of one bucket: export BUCKET --format ${format}`);
+  if (call.has('reachable'))
+    throw new CliError(1, '--reachable is for backups and plain files: a table has the records that a majority knows');
+  return { path: at('buckets', bucket, 'export'), query: { format, view: call.option('view') } };
+}
+
+/** Warns if the export is probably not what the user intended. */
+async function warnOfOther(call: Invocation, bucket: string | undefined, file: string, bytes: number): Promise<void> {
+  const format = call.option('format');
+  if (bucket !== undefined && bytes <= (format === undefined ? 0 : EMPTY_TABLE_BYTES_MAX))
+    await warnOfNoBucket(call, bucket);
+  if (format === undefined && /\.zip$/i.test(file))
+    call.warn(`${file} is a backup and no zip: --format zip writes plain files`);
+  if (format === undefined && SHEET_NAME.test(file))
+    call.warn(
+      `${file} is a backup, which no spreadsheet reads: "ringleaf export ${shellWord(bucket ?? 'BUCKET')} --format ${/\.xl\w*$/i.test(file) ? 'xlsx' : 'csv'}" writes a table`,
+    );
+}
+
+/** Warns if the export may be incomplete. Call this after the body is read, when the trailers are available. */
+async function warnOfGaps(call: Invocation, answer: IncomingMessage): Promise<void> {
+  const away = answer.headers['x-away'];
+  if (typeof away === 'string') await warnOfAbsent(call, 'this export may be old', away.split(', '));
+  else if (answer.headers['x-maybe-stale'] === 'true')
+    call.warn(
+      'this export may be old: it has what this device holds, and too few others could be asked for later writes',
+    );
+  const withoutContents = Number(answer.trailers['x-without-contents'] ?? 0);
+  if (withoutContents > 0)
+    call.warn(`${withoutContents} files are in it by name alone: their contents are on devices that are away`);
+  warnOfMissing(call, Number(answer.trailers['x-missing'] ?? 0));
+  const [leftOut, inConflict] = ['x-left-out', 'x-in-conflict'].map((name) => Number(answer.headers[name] ?? 0));
+  if (leftOut) call.warn(`${leftOut} keys are no records, and not in the table`);
+  if (inConflict) call.warn(`${inConflict} records have several versions, and the newest is in the table`);
+}
+
+export async function importAll(call: Invocation): Promise<ExitCode> {
+  const undone = call.option('undo');
+  if (undone !== undefined) {
+    const part = call.given.find((option) => option === 'key' || option === 'prefix');
+    if (part !== undefined)
+      throw new CliError(1, `--undo takes back a whole import, and has no --${part}; nothing was done`);
+    return undoImport(call, undone);
+  }
+  const file = call.either(call.option('file'), call.words[0]) ?? call.word(0, 'FILE (or -)');
+  const bucket = call.option('bucket');
+  if (bucket !== undefined) await warnOfExpiry(call, bucket);
+  if (bucket === undefined && isDailyBackup(file)) {
+    requireWholeBackup(call);
+    return showImport(call, call.api.restoreBackup(await restoreParams(call, file)));
+  }
+  if (file !== '-' && (await holdsFiles(file))) {
+    if (bucket !== undefined) return importFiles(call, file, bucket);
+    throw new CliError(1, `files go into a bucket: import ${shellWord(file)} --bucket BUCKET`);
+  }
+  await refuseForeignJson(file);
+  if (SHEET_NAME.test(file) && bucket === undefined)
+    throw new CliError(1, `a table goes into a bucket: import ${file} --bucket BUCKET`);
+  const body = file === '-' ? process.stdin : await openFile(file);
+  if (bucket === undefined) return importBackup(call, body);
+  if (!BACKUP_NAME.test(file) && !(await beginsAsJson(body))) return importSheet(call, body, bucket);
+  if (file === '-')
+    return importBackup(call, Readable.from(backupOf(bucket, body, 'what stands before it may be written')));
+  for await (const piece of backupOf(bucket, body, 'nothing was written')) void piece;
+  return importBackup(call, await openFile(file));
+}
+
+/** @throws CliError (exit 1) for an option that asks for a part of a backup, whose lines name their own keys. */
+function requireWholeBackup(call: Invocation): void {
+  const hasKey = (call.option('key') ?? KEY_NAME) !== KEY_NAME;
+  if (hasKey || call.option('prefix'))
+    throw new CliError(
+      1,
+      `the lines of a backup name their keys, so it takes no --${hasKey ? 'key' : 'prefix'}; nothing was written`,
+    );
+}
+
+/** Detects a backup by its leading brace, without consuming the stream. */
+async function beginsAsJson(body: Readable): Promise<boolean> {
+  await new Promise((resolve) => {
+    body.once('readable', resolve).once('end', resolve).once('error', resolve);
+  });
+  const first: unknown = body.read();
+  if (!(first instanceof Uint8Array)) return false;
+  body.unshift(first);
+  return /^\s*\{/.test(
+    Buffer.from(first)
+      .toString('utf8')
+      .replaceAll('\0', '')
+      .replace(/^[^\s\x21-\x7e]+/, ''),
+  );
+}
+
+async function importBackup(call: Invocation, body: Readable): Promise<ExitCode> {
+  try {
+    requireWholeBackup(call);
+  } catch (error) {
+    body.destroy();
+    throw error;
+  }
+  if (call.has('respelled')) call.warn('--respelled is for spreadsheets: a backup has the names as they are');
+  if ((call.option('sheet') ?? call.option('header-row')) !== undefined)
+    call.warn('--sheet and --header-row are for spreadsheets, and this is a backup');
+  const query = { dryRun: call.dryRun, bringBack: call.has('bring-back'), fallback: call.has('fallback') };
+  const headers = { 'content-type': call.option('type') };
+  return showImport(call, call.client.json({ method: 'POST', path: at('import'), query, headers, body }));
+}
+
+async function showImport(call: Invocation, request: Promise<ImportReport>): Promise<ExitCode> {
+  const report = await orAdvice(withProgress(call, 'backup-restore', request), call.dryRun, HALF_IMPORTED);
+  if (!call.has('bucket')) for (const { message } of report.expiryWarnings ?? []) call.warn(printable(message));
+  call.print(report, ({ lines, written, present, superseded, broughtBack, settings, failures, changed, job }) => {
+    const counts = summaryTable([
+      ['lines', lines],
+      [call.dryRun ? 'would be written' : 'written', written],
+      ['there already', present],
+      ['replaced since', superseded],
+      ['settings', settings.written],
+      ['failed', failures],
+      ['of them changed', changed > 0 ? changed : undefined],
+      [call.dryRun ? 'would be brought back' : 'brought back', broughtBack],
+      ['job', job],
+    ]);
+    const failed = report.failed.map(({ line, error }) => `line ${line}: ${error.code} ${printable(error.message)}`);
+    return counts + textOfLines(report.damage ? [...failed.slice(0, -1), ...damageLines(report.damage)] : failed);
+  });
+  // Scripts read the last line of stdout as the counts.
+  if (report.records !== undefined && !call.has('json')) call.warn(changesOf(report.records));
+  await warnOfAbsent(call, 'later versions may stand beside what was written', report.away);
+  return failureCode(report.failed.map(({ error }) => error.code));
+}
+
+function damageLines({ count, first, unverified }: BackupDamage): readonly string[] {
+  const reasons = { contents: 'the backup lacks its contents', damaged: 'damaged in the backup' };
+  return [
+    ...first.map(({ bucket, key, reason }) => {
+      const name = key === undefined ? `the settings of ${showName(bucket)}` : `${showName(bucket)}/${showName(key)}`;
+      return `lost: ${name} (${reasons[reason]})`;
+    }),
+    ...(count > first.length ? [`lost: ${count - first.length} more`] : []),
+    ...(unverified === true
+      ? ['the backup is damaged and its lines cannot be checked: more may be lost, and a value may be altered']
+      : []),
+  ];
+}
+
+function changesOf({ count, first }: NonNullable<ImportReport['records']>): string {
+  const names = first.map(({ bucket, key, becomes }) => `${showName(bucket)}/${showName(key)} (${becomes})`);
+  return `would change ${names.join(', ')}${count > first.length ? ` and ${count - first.length} more` : ''}`;
+}
+
+async function importSheet(call: Invocation, body: Readable, bucket: string): Promise<ExitCode> {
+  const query = {
+    key: call.option('key'),
+    sheet: call.option('sheet'),
+    headerRow: call.option('header-row'),
+    dryRun: call.dryRun,
+    respelled: call.has('respelled'),
+    amounts: call.has('amounts'),
+    keepText: call.has('keep-text'),
+    ...(call.has('bring-back') && { bringBack: true }),
+    prefix: call.option('prefix'),
+    fallback: call.has('fallback'),
+  };
+  const ask: MemberRequest = {
+    method: 'POST',
+    path: at('buckets', bucket, 'import'),
+    query,
+    headers: { 'content-type': call.option('type') ?? 'text/csv' },
+    body,
+  };
+  const before = new Date().toISOString();
+  const request = withProgress(call, 'sheet-import', call.client.json<SheetReport | FileImportReport>(ask));
+  const report = await orAdvice(request, call.dryRun, HALF_IMPORTED);
+  // Standard input may have been an archive.
+  if ('app' in report) return printReport(call, report);
+  call.print(report, ({ columns, rows, written, unchanged, failed, failures }) => {
+    const kinds = columns.map(({ name, kind, isEitherDate }) => [
+      printable(name),
+      isEitherDate === true ? 'text: day or month first?' : kind,
+    ]);
+    const head = ['rows', call.dryRun ? 'would be written' : 'written', 'unchanged', 'failed'];
+    const errors = failures.map(({ row, code, message }) => `row ${row}: ${code} ${printable(message)}`);
+    const tables = table(['column', 'read as'], kinds) + table(head, [[rows, written, unchanged, failed]]);
+    return tables + textOfLines([...remarksOn(report), ...errors]);
+  });
+  if (!call.has('respelled')) warnOfRespelled(call, report, `ringleaf restore ${shellWord(bucket)} --at ${before}`);
+  if (report.isGuess === true)
+    call.warn(
+      `the letters were read as ${report.charset ?? ''}, which is a guess. If they are wrong, name the encoding, as with --type "text/csv; charset=macintosh"`,
+    );
+  await warnOfAbsent(call, 'later versions may stand beside what was written', report.away);
+  return failureCode(report.failures.map(({ code }) => code));
+}
+
+/** Describes how the file was interpreted, where that may surprise the user. */
+function remarksOn({
+  sheet,
+  headerRow,
+  leftOut = {},
+  respelled = [],
+  warnings = [],
+  warned,
+  later,
+}: SheetReport): readonly string[] {
+  const { above = [], totalRow, sheets = [], columns = [], links, comments } = leftOut;
+  return [
+    ...(sheet === undefined ? [] : [`sheet ${printable(sheet)} was read (--sheet chooses another)`]),
+    // A running member of an earlier release reports no heading row.
+    ...(Number.isInteger(headerRow)
+      ? [`${headerRow === 0 ? 'no row' : `row ${headerRow}`} has the headings (--header-row chooses another)`]
+      : []),
+    ...above.map((row) => `row ${row} stands above the names of the columns and is left out`),
+    ...(totalRow === undefined ? [] : [`row ${totalRow} adds up those above it and is left out`]),
+    ...sheets.map((name) => `sheet ${printable(name)} is left out`),
+    ...columns.map((name) => `column ${printable(name)} is deleted in the bucket, and left out`),
+    ...(links === undefined ? [] : [`link addresses are left out: ${printable(links.join(', '))}`]),
+    ...(comments === undefined ? [] : [`comments are left out: ${printable(comments.join(', '))}`]),
+    ...(later === undefined ? [] : [`records that keep later changes: ${later} (--bring-back overwrites them)`]),
+    ...warnings.map(({ row, code, message }) => `row ${row}: ${code} ${printable(message)}`),
+    ...(warned > warnings.length ? [`${warned - warnings.length} more warnings`] : []),
+    ...respelled.map(
+      ({ row, name, keys }) =>
+        `row ${row}: a spreadsheet may write ${keys.map(printable).join(' or ')} as ${printable(name)}`,
+    ),
+  ];
+}
+
+/** Warns of rows that become new records although their names look like reformatted existing keys. */
+function warnOfRespelled(call: Invocation, { dryRun, respelled = [] }: SheetReport, undo: string): void {
+  const [first] = respelled;
+  if (first === undefined) return;
+  const rows =
+    respelled.length === 1
+      ? '1 row seems'
+      : `${respelled.length < REPORTED_ROWS_MAX ? '' : 'at least '}${respelled.length} rows seem`;
+  const seem = `${rows} to be about records that are there, whose names a spreadsheet has written otherwise, such as ${showName(first.keys[0] ?? '')} as ${showName(first.name)}`;
+  call.warn(
+    dryRun
+      ? `${seem}. With --respelled they are`
+      : `${seem}. They are new records now. If that is wrong, "${undo}" takes back all that was written there since: then import the file again with --respelled`,
+  );
+}

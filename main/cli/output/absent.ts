@@ -1,0 +1,39 @@
+/** Names the offline devices that a result may be missing data from. */
+import type { ApiErrorBody } from '../../contract/index.ts';
+import { CliError } from '../exit-codes.ts';
+import type { Invocation } from '../invocation.ts';
+import { showName } from './table.ts';
+
+const NAMED_MAX = 5;
+
+/** Returns a function from member id to name. Unknown members are shown by id. */
+export async function memberNames(call: Invocation): Promise<(id: string) => string> {
+  const known = await call.api.members({}).catch(() => []);
+  return (id) => showName(known.find(({ memberId }) => memberId === id)?.name ?? id);
+}
+
+/** @param members Ids. */
+export async function namesOf(call: Invocation, members: readonly string[]): Promise<string> {
+  const names = members.map(await memberNames(call));
+  const more = names.length - NAMED_MAX;
+  return names.slice(0, NAMED_MAX).join(', ') + (more > 0 ? ` and ${more} more` : '');
+}
+
+/** @param what The start of the warning, saying what may be stale or incomplete. */
+export async function warnOfAbsent(call: Invocation, what: string, away: readonly string[] | undefined): Promise<void> {
+  if (away !== undefined && away.length > 0)
+    call.warn(`${what}: it was made without ${await namesOf(call, away)}, which may have what nobody else has`);
+}
+
+/** Rewrites the query parameter that a refused read recommends as an option. */
+export function inOptionSpelling(message: string): string {
+  return message.replace(' r=one ', ' --r one ');
+}
+
+/** Rethrows a quorum failure with the names of the devices that did not reply. */
+export async function refusedWithNames(call: Invocation, error: unknown): Promise<never> {
+  if (!(error instanceof CliError) || error.api?.code !== 'QUORUM_UNREACHABLE') throw error;
+  const { silent = [] } = JSON.parse(error.api.body) as Partial<ApiErrorBody>;
+  const names = silent.length === 0 ? '' : ` Without an answer, and may have it: ${await namesOf(call, silent)}`;
+  throw new CliError(error.exitCode, inOptionSpelling(error.message) + names, error.api);
+}

@@ -1,0 +1,50 @@
+/** The command that writes, deletes and reads many keys in one request. */
+import type { BatchResult } from '../../contract/index.ts';
+import { inOptionSpelling } from '../output/absent.ts';
+import { exitCodeOf, type ExitCode } from '../exit-codes.ts';
+import type { Invocation } from '../invocation.ts';
+import { readJson } from '../input/json-input.ts';
+import { readQuery, writeQuery } from './key-commands.ts';
+import { at } from '../connection/member-client.ts';
+import { showName, table } from '../output/table.ts';
+
+type Item = BatchResult[keyof BatchResult][number];
+
+/** The command ends with the first of these codes that any key has. */
+const WORST_FIRST: readonly ExitCode[] = [5, 1, 4, 6, 3, 2];
+const VALUE_CHARS_MAX = 60;
+
+export async function batch(call: Invocation): Promise<ExitCode> {
+  const path = at('buckets', call.word(0, 'the bucket'), 'batch');
+  const lists = await readJson(call.either(call.option('file'), call.words[1]) ?? '-');
+  const result = await call.client.json<BatchResult>({
+    method: 'POST',
+    path,
+    query: { ...readQuery(call), ...writeQuery(call) },
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify(lists),
+  });
+  const { puts, deletes, gets } = result;
+  const rows = Object.entries({ put: puts, delete: deletes, get: gets }).flatMap(([request, items]) =>
+    items.map((item: Item) => [request, showName(item.key), item.status, summaryOf(item)]),
+  );
+  call.print(result, () => table(['request', 'key', 'status', 'result'], rows));
+  const codes = new Set([...puts, ...deletes, ...gets].map(exitCodeOfItem));
+  return WORST_FIRST.find((code) => codes.has(code)) ?? 0;
+}
+
+function exitCodeOfItem(item: Item): ExitCode {
+  if ('code' in item) return exitCodeOf(item.code);
+  return item.status === 300 ? 3 : 0;
+}
+
+function summaryOf(item: Item): string {
+  if ('code' in item) return inOptionSpelling(item.message);
+  if ('copies' in item) return `context ${item.context}`;
+  const [only, ...others] = item.siblings;
+  if (only === undefined || others.length > 0) return `${item.siblings.length} siblings`;
+  if (only.file !== undefined) return `a file of ${only.file.size} bytes`;
+  const value = only.value ?? '';
+  if (only.encoding === 'base64') return `${Buffer.byteLength(value, 'base64')} bytes`;
+  return value.length > VALUE_CHARS_MAX ? `${value.slice(0, VALUE_CHARS_MAX)}…` : value;
+}

@@ -1,0 +1,74 @@
+/** Commands that list, add, edit, delete and restore comments, and that read the inbox. */
+import type { CommentName, RecordComment } from '../../contract/index.ts';
+import { CliError, type ExitCode } from '../exit-codes.ts';
+import { type Invocation, keyNamed } from '../invocation.ts';
+import { readJson } from '../input/json-input.ts';
+import { show, showName, textOfLines } from '../output/table.ts';
+
+export async function comments(call: Invocation): Promise<ExitCode> {
+  const thread = await call.api.comments(keyNamed(call));
+  if (!thread.found) throw new CliError(2, 'There is no record with this key.');
+  return call.print(thread, () => thread.comments.map(showComment).join('\n'));
+}
+
+export async function comment(call: Invocation): Promise<ExitCode> {
+  const added = await call.api.addComment({
+    ...keyNamed(call),
+    text: call.word(2, 'TEXT'),
+    mentions: call.all('mention'),
+    quote: call.option('quote'),
+    writeId: call.option('write-id'),
+  });
+  return call.print(added, ({ record, id }) => `${record}/${id}\n`);
+}
+
+export async function editComment(call: Invocation): Promise<ExitCode> {
+  const mentions = call.has('mention') ? call.all('mention').filter((name) => name !== '') : undefined;
+  const edited = await call.api.editComment({ ...commentNamed(call), text: call.word(1, 'TEXT'), mentions });
+  return call.print(edited, showComment);
+}
+
+export async function deleteComment(call: Invocation): Promise<ExitCode> {
+  return call.print(await call.api.deleteComment(commentNamed(call)), (deleted) => `deleted ${showComment(deleted)}`);
+}
+
+export async function restoreComment(call: Invocation): Promise<ExitCode> {
+  const deleted = (await readJson(call.option('file') ?? '-')) as RecordComment;
+  return call.print(await call.api.restoreComment({ ...deleted }), showComment);
+}
+
+export async function inbox(call: Invocation): Promise<ExitCode> {
+  const list = await call.api.inbox({ unread: call.has('unread'), limit: call.option('limit') });
+  const headed = list.items.map(
+    (item) =>
+      `${item.isRead ? '' : 'unread '}${item.reason} in ${showName(item.bucket)} ${showName(item.key)}\n${showComment(item)}`,
+  );
+  if (!list.complete) call.warn('The search index is being built, so comments may be missing.');
+  return call.print(list, () => headed.join('\n'));
+}
+
+export async function markRead(call: Invocation): Promise<ExitCode> {
+  const ids = [call.word(0, 'COMMENT'), ...call.words.slice(1)].map((word) => word.slice(word.indexOf('/') + 1));
+  return call.print(await call.api.markRead({ ids }), ({ marked }) => `${marked} marked as read\n`);
+}
+
+function commentNamed(call: Invocation): CommentName {
+  const [, record, id] = /^(\w+)\/(\w+)$/.exec(call.word(0, 'COMMENT')) ?? [];
+  if (record === undefined || id === undefined)
+    throw new CliError(1, 'COMMENT has the form RECORD/ID, as "ringleaf comments" prints it');
+  return { record, id };
+}
+
+/** A user's lines are indented, so that none can pass for the heading of another comment. */
+function showComment({ record, id, at, by, mentions, edited, quote, text, otherTexts = [] }: RecordComment): string {
+  const indent = (lines: string, prefix = '    '): string[] =>
+    lines.split(/\r?\n/).map((line) => prefix + line.split('\t').map(show).join('\t'));
+  return textOfLines([
+    `${record}/${id}  ${at}  ${showName(by)}`,
+    ...(mentions.length === 0 ? [] : [`  mentions ${mentions.map(showName).join(', ')}`]),
+    ...(edited === undefined ? [] : [`  edited ${edited.at} by ${showName(edited.by)}`]),
+    ...(quote === undefined ? [] : indent(quote, '  > ')),
+    ...indent(text),
+    ...otherTexts.flatMap((other) => ['  a concurrent edit:', ...indent(other)]),
+  ]);
+}

@@ -1,0 +1,67 @@
+/** The command that reads, changes and runs a bucket's rule of expiry. */
+import type { ChangedExpiry, Expiry, ExpiryCounts, ExpiryPause } from '../../contract/index.ts';
+import { expiryWarning } from '../../shared/expiry-warning.ts';
+import { CliError, type ExitCode } from '../exit-codes.ts';
+import type { Invocation } from '../invocation.ts';
+import { show, showName } from '../output/table.ts';
+
+const ACTIONS = ['field', 'after-s', 'remove', 'run'] as const;
+/** The member answers a scan after at most 20 s and one more page. */
+const SCAN = { timeoutMs: 120_000 };
+const PAUSES: Readonly<Record<ExpiryPause, string>> = {
+  alone: 'no other machine is online to confirm the time',
+  clocks: "this device's clock is not confirmed",
+  lww: 'the bucket is last-writer-wins',
+  imported: "the rule came with another team's backup; set it again",
+  column: "the field's column was deleted or no longer holds times; restore it, or set the rule again",
+};
+
+export async function expiry(call: Invocation): Promise<ExitCode> {
+  const { api, dryRun } = call;
+  const bucket = call.word(0, 'BUCKET');
+  const [action, other] = ACTIONS.filter((name) => call.has(name));
+  if (other !== undefined) throw new CliError(1, `--${action} and --${other} exclude each other`);
+  const trustWriteTimes = call.has('trust-write-times');
+  if (trustWriteTimes && action !== 'run') throw new CliError(1, '--trust-write-times needs --run');
+  if (action === undefined) return print(call, await api.expiry({ bucket }), ruleText);
+  if (action === 'remove') return call.print(await api.removeExpiry({ bucket, dryRun }), changeText);
+  if (action === 'run') {
+    const run = await api.runExpiry({ bucket, dryRun, trustWriteTimes }, SCAN);
+    return print(call, run, () => countsText(run, dryRun) + pauseText(run));
+  }
+  const seconds = call.option('after-s');
+  const rule = { field: call.option('field'), afterS: /^\d+$/.test(seconds ?? '') ? Number(seconds) : seconds };
+  return print(call, await api.setExpiry({ bucket, ...rule, dryRun }, SCAN), changeText);
+}
+
+/** Call this before a command brings keys into a bucket. */
+export async function warnOfExpiry(call: Invocation, bucket: string, { isMirror = false } = {}): Promise<void> {
+  // An earlier release lacks the route, and the command itself reports any other failure.
+  const warning = expiryWarning(await call.api.expiry({ bucket }).catch(() => ({ bucket })), isMirror);
+  if (warning !== undefined) call.warn(show(warning));
+}
+
+function print<R extends Pick<Expiry, 'warnings'>>(call: Invocation, result: R, text: (result: R) => string): ExitCode {
+  for (const { message } of result.warnings ?? []) call.warn(show(message));
+  return call.print(result, text);
+}
+
+function ruleText(rule: Expiry): string {
+  if (rule.field !== undefined) return `keys expire at the time in "${showName(rule.field)}"\n${pauseText(rule)}`;
+  if (rule.afterS !== undefined) return `keys expire after ${rule.afterS} s without a change\n${pauseText(rule)}`;
+  return 'keys do not expire\n';
+}
+
+function changeText(change: ChangedExpiry): string {
+  const preview = change.preview === undefined ? '' : countsText(change.preview, true);
+  return `${change.dryRun ? 'dry run: ' : ''}${ruleText(change)}${preview}`;
+}
+
+function countsText({ deleted, waiting, conflicts, complete }: ExpiryCounts, dryRun: boolean): string {
+  const counts = `${dryRun ? 'would delete' : 'deleted'} ${deleted}, waiting ${waiting}, in conflict ${conflicts}`;
+  return `${counts}${complete ? '' : '; some keys were not checked'}\n`;
+}
+
+function pauseText({ paused }: Pick<Expiry, 'paused'>): string {
+  return paused === undefined ? '' : `paused: ${PAUSES[paused]}\n`;
+}

@@ -1,0 +1,85 @@
+/** The commands that move, duplicate and delete many keys. The member does the work, so Ctrl+C does not stop it. */
+import { text } from 'node:stream/consumers';
+import type { Job, MoveReport, RecordChange } from '../../contract/index.ts';
+import { startInPieces } from '../../shared/table-change.ts';
+import { CliError, exitCodeOf, type ExitCode } from '../exit-codes.ts';
+import { warnOfExpiry } from './expiry-command.ts';
+import { followJob } from '../output/follow-job.ts';
+import { keyNamed, type Invocation } from '../invocation.ts';
+import { assignments } from './key-commands.ts';
+import { showName, showState, table } from '../output/table.ts';
+
+const DONE: Partial<Record<Job['kind'], string>> = { move: 'moved', deletion: 'deleted', undeletion: 'undeleted' };
+/** A request's body has at most 64 KiB, and one character may take three bytes. */
+const REQUEST_CHARS = 20_000;
+
+export async function mv(call: Invocation): Promise<ExitCode> {
+  const from = keyNamed(call);
+  const to = { bucket: call.word(2, 'TO_BUCKET'), key: call.word(3, 'TO_KEY') };
+  if (to.bucket !== from.bucket) await warnOfExpiry(call, to.bucket);
+  const report = await call.api.move({ from, to, folder: call.has('folder') });
+  return finish(call, report, `moved ${report.moved}, relinked ${report.relinked}; job ${report.job}`);
+}
+
+export async function deleteAll(call: Invocation): Promise<ExitCode> {
+  const items = [{ bucket: call.word(0, 'BUCKET'), key: call.word(1, 'PREFIX'), folder: true }];
+  return awaitJob(call, await call.api.startDeletion({ items }));
+}
+
+export async function change(call: Invocation): Promise<ExitCode> {
+  const bucket = call.word(0, 'BUCKET');
+  const isPiped = call.word(1, 'KEY') === '-' && call.words.length === 2;
+  const fields = [...assignments(call, 'set'), ...call.all('unset').map((field) => ({ field, to: null }))];
+  if (fields.length === 0) throw new CliError(1, '--set or --unset is missing');
+  const keys = isPiped ? (await text(process.stdin)).split(/\r?\n/).filter((key) => key !== '') : call.words.slice(1);
+  const records = [...new Set(keys)].map((key): RecordChange => ({ key, fields }));
+  return awaitJob(call, await startInPieces(call.api, { bucket, records }, REQUEST_CHARS));
+}
+
+export async function renameChoice(call: Invocation): Promise<ExitCode> {
+  const column = { bucket: call.word(0, 'BUCKET'), field: call.word(1, 'FIELD') };
+  const length = Math.max(1, Math.ceil(call.words.length / 2) - 1);
+  const renames = Array.from({ length }, (_, at) => ({
+    from: call.word(2 * at + 2, 'OLD'),
+    to: call.word(2 * at + 3, 'NEW'),
+  }));
+  return awaitJob(call, await call.api.renameChoices({ ...column, renames }));
+}
+
+export async function duplicate(call: Invocation): Promise<ExitCode> {
+  const copy = await call.api.duplicate(keyNamed(call));
+  return call.print(copy, () => `${showName(copy.key)}\n`);
+}
+
+export async function jobs(call: Invocation): Promise<ExitCode> {
+  const [action] = call.words;
+  if (action === 'stop' || action === 'undo')
+    return awaitJob(call, await call.api[`${action}Job`]({ id: call.word(1, 'JOB') }));
+  if (action === 'wait') return awaitJob(call, { id: call.word(1, 'JOB') });
+  if (action !== undefined) throw new CliError(1, `"${action}" is neither "stop" nor "undo"`);
+  const result = await call.api.jobs(call.has('all') ? { all: true } : {});
+  const rows = result.jobs.map(({ id, kind, state, done, total, failed, canUndo }) => [
+    id,
+    kind,
+    showState(state, done, failed),
+    `${done}/${total}`,
+    canUndo ? 'yes' : 'no',
+  ]);
+  return call.print(result, () => table(['JOB', 'KIND', 'STATE', 'KEYS', 'UNDO'], rows));
+}
+
+async function awaitJob(call: Invocation, { id }: Pick<Job, 'id'>): Promise<ExitCode> {
+  const job = await followJob(call, id);
+  const kept = (job.kept ?? 0) > 0 ? `, kept ${job.kept}` : '';
+  const code = finish(call, job, `${DONE[job.kind] ?? job.state} ${job.done} of ${job.total}${kept}; job ${id}`);
+  if (job.error !== undefined) throw new CliError(exitCodeOf(job.error.code), job.error.message);
+  return code;
+}
+
+function finish(call: Invocation, result: Job | MoveReport, summary: string): ExitCode {
+  call.print(result, () => `${summary}\n`);
+  for (const { key, message } of result.failures) call.warn(`${showName(key)}: ${message}`);
+  if (result.linksIncomplete === true) call.warn('notes that this device does not have may still link to the old keys');
+  const [first] = result.failures;
+  return first === undefined ? 0 : exitCodeOf(first.code);
+}

@@ -1,0 +1,54 @@
+/** Commands that list links, tags and recently changed keys. */
+import type { Indexed, KeyName, TitlePage } from '../../contract/index.ts';
+import type { ExitCode } from '../exit-codes.ts';
+import { pageOf, type Invocation, nextPage } from '../invocation.ts';
+import { showName, table } from '../output/table.ts';
+
+export async function links(call: Invocation): Promise<ExitCode> {
+  const name = { bucket: call.word(0, 'the bucket'), key: call.word(1, 'the key') };
+  const cells = (to: KeyName | null): readonly string[] =>
+    to === null ? ['', '(missing)'] : [showName(to.bucket), showName(to.key)];
+  return show(call, await call.api.links(name), (found) =>
+    table(
+      ['kind', 'written', 'bucket', 'key'],
+      [
+        ...found.links.map(({ target, embed, to }) => [embed ? 'embed' : 'link', showName(target), ...cells(to)]),
+        ...found.backlinks.map((source) => ['backlink', '', ...cells(source)]),
+        ...found.tags.map((tag) => ['tag', showName(`#${tag}`), '', '']),
+      ],
+    ),
+  );
+}
+
+export async function tags(call: Invocation): Promise<ExitCode> {
+  const [tag] = call.words;
+  const bucket = call.option('bucket');
+  if (tag !== undefined)
+    return showTitles(call, await call.api.tagged({ tag, bucket, prefix: call.option('prefix'), ...pageOf(call) }));
+  return show(call, await call.api.tags({ bucket }), (found) =>
+    table(
+      ['tag', 'notes'],
+      found.tags.map((one) => [showName(one.tag), one.count]),
+    ),
+  );
+}
+
+export async function titles(call: Invocation): Promise<ExitCode> {
+  const bucket = call.either(call.option('bucket'), call.words[0]);
+  const prefix = call.either(call.option('prefix'), call.words[1]);
+  return showTitles(call, await call.api.titles({ bucket, prefix, ...pageOf(call) }));
+}
+
+function showTitles(call: Invocation, page: TitlePage): ExitCode {
+  return show(call, page, ({ keys }) => {
+    const rows = keys.map(({ bucket, key, writtenAt }) => [showName(bucket), showName(key), writtenAt]);
+    return table(['bucket', 'key', 'written'], rows) + nextPage(page);
+  });
+}
+
+function show<T extends Indexed>(call: Invocation, found: T, format: (found: T) => string): ExitCode {
+  call.print(found, format);
+  if (!found.complete) call.warn('the index is being made: there may be more');
+  if (found.partial === true) call.warn('this device keeps only a part of this bucket: there may be more');
+  return 0;
+}

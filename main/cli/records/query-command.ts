@@ -1,0 +1,26 @@
+/** The `query` command. */
+import type { ExitCode } from '../exit-codes.ts';
+import { nextPage, pageOf, type Invocation } from '../invocation.ts';
+import { warnOfNoBucket } from '../output/no-bucket.ts';
+import { show, showName, table } from '../output/table.ts';
+
+export async function query(call: Invocation): Promise<ExitCode> {
+  const bucket = call.word(0, 'BUCKET');
+  const [view, where, sort, fields] = (['view', 'where', 'sort', 'fields'] as const).map((name) => call.option(name));
+  const page = await call.api.queryRecords({ bucket, view, where, sort, fields, ...pageOf(call) });
+  const { records, partial, warnings } = page;
+  call.print(page, () => {
+    const names = [...new Set(records.flatMap(({ values }) => Object.keys(values)))];
+    const rows = records.map(({ key, values }) => [
+      showName(key),
+      ...names.map((name) => (Object.hasOwn(values, name) ? values[name] : undefined)),
+    ]);
+    return table(['key', ...names.map(showName)], rows) + nextPage(page);
+  });
+  for (const { message } of warnings) call.warn(show(message));
+  const inConflict = records.filter(({ siblings }) => siblings > 1).length;
+  if (inConflict > 0) call.warn(`${inConflict} records have several versions, and the newest is shown`);
+  if (partial !== undefined) call.warn(`${partial.length} partitions cannot be reached: records may be missing`);
+  else if (records.length === 0) await warnOfNoBucket(call, bucket);
+  return 0;
+}

@@ -1,0 +1,56 @@
+/** Commands that list what is due and mark it as done. */
+import type { DueItem } from '../../contract/index.ts';
+import type { ExitCode } from '../exit-codes.ts';
+import type { Invocation } from '../invocation.ts';
+import { showName, table } from '../output/table.ts';
+
+export async function due(call: Invocation): Promise<ExitCode> {
+  const query = { for: call.option('for'), days: call.option('days'), limit: call.option('limit') };
+  const list = await call.api.due(query);
+  const { items, total, complete, partial } = list;
+  // Scripts may read the rest of a line as the person, so the last columns appear only if they are needed.
+  const hasTimes = items.some(({ time }) => time !== undefined);
+  const hasTitles = items.some(({ title }) => title !== undefined);
+  const rows = items.map((item) => [
+    whenOf(item),
+    ...[item.bucket, item.key, item.field].map(showName),
+    item.date,
+    item.person === null ? 'everybody' : showName(item.person),
+    ...(hasTimes ? [item.time ?? '-'] : []),
+    ...(hasTitles ? [showName(item.title ?? '-')] : []),
+  ]);
+  call.print(list, () =>
+    table(
+      ['when', 'bucket', 'key', 'field', 'date', 'for', ...(hasTimes ? ['time'] : []), ...(hasTitles ? ['title'] : [])],
+      rows,
+    ),
+  );
+  if (total > items.length) call.warn(`${total - items.length} more: raise --limit`);
+  if (!complete) call.warn('the index is being made: there may be more');
+  for (const bucket of partial) call.warn(`this device keeps only a part of ${showName(bucket)}: there may be more`);
+  return 0;
+}
+
+export function done(call: Invocation): Promise<ExitCode> {
+  return change(call, 'done');
+}
+
+export function undone(call: Invocation): Promise<ExitCode> {
+  return change(call, 'undone');
+}
+
+async function change(call: Invocation, action: 'done' | 'undone'): Promise<ExitCode> {
+  const result = await call.api[action === 'done' ? 'markDone' : 'undoDone']({
+    bucket: call.word(0, 'the bucket'),
+    key: call.word(1, 'the key'),
+    field: call.word(2, 'the field'),
+    date: call.word(3, 'the date'),
+  });
+  const outcome = `${result.changed ? action : 'nothing changed'}; the date is ${result.date ?? 'empty'}`;
+  return call.print(result, () => `${outcome}\n`);
+}
+
+function whenOf({ inDays }: DueItem): string {
+  if (inDays === 0) return 'today';
+  return inDays < 0 ? 'overdue' : 'coming';
+}

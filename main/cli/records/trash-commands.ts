@@ -1,0 +1,85 @@
+/** The commands that show and empty the Trash, and show what takes the space. */
+import type { Emptying, SpaceReport, TrashAmount } from '../../contract/index.ts';
+import { CliError, type ExitCode } from '../exit-codes.ts';
+import type { Invocation } from '../invocation.ts';
+import { saysYes } from '../team/neighbour-commands.ts';
+import { show, showName, table } from '../output/table.ts';
+
+export async function trash(call: Invocation): Promise<ExitCode> {
+  const contents = await call.api.trashContents(scopeOf(call));
+  const { emptying } = await call.api.emptying({});
+  return call.print({ ...contents, emptying }, () => `${amount(contents)}\n${progress(emptying)}`);
+}
+
+export async function emptyTrash(call: Invocation): Promise<ExitCode> {
+  const ifUnchanged = call.has('yes') ? undefined : await confirmed(call);
+  const result = await call.api.emptyTrash({ ...scopeOf(call), ifUnchanged });
+  return call.print(result, () => `emptied ${amount(result.emptied)}\n${progress(result.emptying)}`);
+}
+
+export async function space(call: Invocation): Promise<ExitCode> {
+  const report = await call.api.space({});
+  if (report.maybeStale === true) call.warn('offline devices may hold files that are not counted');
+  return call.print(report, spaceTables);
+}
+
+function spaceTables(report: SpaceReport): string {
+  const { records, fileParts, localCopies, searchIndex, archives, free } = report.device;
+  const device = [
+    ['records', size(records)],
+    ['file parts', size(fileParts)],
+    ['local copies', size(localCopies)],
+    ['search index', size(searchIndex)],
+    ['archives', size(archives)],
+    ['free', free === null ? null : size(free)],
+  ];
+  const folders = report.folders.map((one) => [
+    showName(one.bucket),
+    ...[one.current, one.earlier, one.trash].map(size),
+  ]);
+  const largest = report.largest.map(({ bucket, key, bytes }) => [showName(bucket), showName(key), size(bytes)]);
+  return [
+    table(['THIS DEVICE', 'SIZE'], device),
+    table(['BUCKET', 'CURRENT', 'EARLIER', 'TRASH'], folders),
+    table(['BUCKET', 'LARGEST FILES', 'SIZE'], largest),
+  ].join('\n');
+}
+
+/** @returns The token of the contents that the user agreed to. @throws CliError (exit 1) without that agreement. */
+async function confirmed(call: Invocation): Promise<string> {
+  const contents = await call.api.trashContents(scopeOf(call));
+  if (contents.items === 0) return contents.token;
+  const warning = `this deletes ${amount(contents)} on every device, and cannot be undone`;
+  if (!process.stdin.isTTY || !process.stderr.isTTY) throw new CliError(1, `${warning}; add --yes to do it`);
+  call.warn(warning);
+  if (!(await saysYes('Empty the Trash? [y/N] '))) throw new CliError(1, 'nothing was emptied');
+  return contents.token;
+}
+
+/** @throws CliError (exit 1) if an argument and an option name different things. */
+function scopeOf(call: Invocation): Readonly<Record<'bucket' | 'key', string | undefined>> {
+  const [bucket, key] = (['bucket', 'key'] as const).map((name, index) => {
+    const word = call.words[index];
+    const option = call.option(name);
+    if (word !== undefined && option !== undefined && word !== option)
+      throw new CliError(1, `"${word}" and --${name} ${option} are both given; nothing was done`);
+    return word ?? option;
+  });
+  return { bucket, key };
+}
+
+function progress(emptying: Emptying | null): string {
+  if (emptying === null) return '';
+  const names = emptying.waitingFor.map(({ member, name }) => show(name || member)).join(', ');
+  return `being freed: ${amount(emptying)}${names === '' ? '' : `; waiting for ${names}`}\n`;
+}
+
+function amount({ items, bytes }: TrashAmount): string {
+  return `${items} ${items === 1 ? 'item' : 'items'} (${size(bytes)})`;
+}
+
+function size(bytes: number): string {
+  if (bytes < 1_000) return `${bytes} B`;
+  const [unit, factor] = bytes < 1e6 ? ['KB', 1e3] : bytes < 1e9 ? ['MB', 1e6] : ['GB', 1e9];
+  return `${(bytes / factor).toFixed(1)} ${unit}`;
+}

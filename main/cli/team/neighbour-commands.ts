@@ -1,0 +1,151 @@
+/** The two sides of pairing: `near` joins a nearby team, and `admit` accepts a nearby device. */
+import { createInterface } from 'node:readline/promises';
+import { systemClock } from '../../base/runtime/clock.ts';
+import type { NeighbourInfo, NeighboursInfo } from '../../contract/index.ts';
+import { CliError, type ExitCode } from '../exit-codes.ts';
+import type { Invocation } from '../invocation.ts';
+import { show, table } from '../output/table.ts';
+import { personGiven } from './team-commands.ts';
+
+/** How long to search for nearby teams. Discovery usually takes less than 3 s. */
+const SEARCH_MS = 7_000;
+const LOOK_EVERY_MS = 500;
+
+/** Lists nearby teams that accept pairing, or joins one. Exits with 2 if none is found. */
+export async function near(call: Invocation): Promise<ExitCode> {
+  const wanted = call.words[0];
+  const found = await search(call, wanted);
+  if (wanted !== undefined) return ask(call, found, wanted);
+  const rows = found.neighbours.map(({ team, person, id }) => [team, person, id]);
+  call.print(found, () => table(['team', 'person', 'id'], rows));
+  return rows.length === 0 ? 2 : 0;
+}
+
+/** Accepts pairing requests until one device is admitted. Exits with 4 if pairing ends first. */
+export async function admit(call: Invocation): Promise<ExitCode> {
+  let info = await call.api.openDoor({});
+  call.warn(
+    'this team is listed now on devices nearby that are in none: "ringleaf near", or "Teams near you" in the window',
+  );
+  const terminal = createInterface({ input: process.stdin, output: process.stderr });
+  process.once('SIGINT', () => terminal.close());
+  // Resolves on Ctrl-C or end of input.
+  const gone = new Promise<string>((resolve) => terminal.once('close', () => resolve('')));
+  let isOver = false;
+  void gone.then(() => (isOver = true));
+  try {
+    while (!isOver && (info.openUntil !== null || info.asking !== null)) {
+      const { asking } = info;
+      if (asking !== null) {
+        const who = asking.person === null ? asking.name : `${asking.person} on ${asking.name}`;
+        const said = await Promise.race([
+          terminal.question(
+            `${show(who)} asks to be let in. Does that screen show these words?\n\n  ${asking.words.join(' ')}\n\n[y/N] `,
+          ),
+          gone,
+        ]);
+        const isWelcome = isYes(said);
+        if (await answer(call, asking.memberId, isWelcome)) {
+          call.print(asking, () => `let in ${show(who)}\n`);
+          await warnOfLevel(call);
+          return 0;
+        }
+      }
+      await systemClock.sleep(LOOK_EVERY_MS);
+      info = await call.api.door({});
+    }
+    return 4;
+  } finally {
+    terminal.close();
+    await call.api.closeDoor({});
+  }
+}
+
+/** A device reveals its release only when it joins, which is after pairing. */
+async function warnOfLevel(call: Invocation): Promise<void> {
+  const { level } = await call.api.status({});
+  if (level !== undefined && level.current > 0)
+    call.warn('a release that is too old for this team is still refused: "ringleaf status" then says so');
+}
+
+async function search(call: Invocation, wanted: string | undefined): Promise<NeighboursInfo> {
+  const untilMs = systemClock.nowMs() + SEARCH_MS;
+  for (;;) {
+    const info = await call.api.neighbours({});
+    if (!info.isLooking)
+      throw new CliError(4, 'this member was started with --no-mdns, so it finds nobody nearby: join with an invite');
+    const isThere = info.neighbours.some((one) => wanted === undefined || isCalled(one, wanted));
+    if (isThere || systemClock.nowMs() > untilMs) return info;
+    await systemClock.sleep(LOOK_EVERY_MS);
+  }
+}
+
+function isCalled({ id, team, person }: NeighbourInfo, wanted: string): boolean {
+  return [id, team, person].includes(wanted);
+}
+
+async function ask(call: Invocation, { neighbours }: NeighboursInfo, wanted: string): Promise<ExitCode> {
+  const [neighbour, ...others] = neighbours.filter((one) => isCalled(one, wanted));
+  if (neighbour === undefined) throw new CliError(2, `nobody nearby is called ${wanted} and lets somebody in`);
+  if (others.length > 0)
+    throw new CliError(
+      1,
+      `${others.length + 1} devices nearby say that they are ${wanted}: give the id, and compare the words well`,
+    );
+  const confirms = process.stdin.isTTY && process.stderr.isTTY && !call.json;
+  const { asked } = await call.api.askNeighbour({
+    id: neighbour.id,
+    ...personGiven(call),
+    ...(confirms && { confirms }),
+  });
+  const words = `\n\n  ${asked?.words.join(' ') ?? ''}\n`;
+  const stopAsking = (): Promise<unknown> => call.api.stopAsking({}).catch(() => undefined);
+  process.once('SIGINT', () => void stopAsking().finally(() => process.exit(4)));
+  if (!confirms) call.warn(`if the other screen shows other words than these, press Ctrl-C:${words}`);
+  else if (await saysYes(`Does the other screen show these words?${words}\n[y/N] `)) await call.api.confirmWords({});
+  else {
+    await stopAsking();
+    throw new CliError(4, 'not joined: only the same words mean that nobody is in between');
+  }
+  for (;;) {
+    const { team } = await call.api.status({});
+    if (team !== null) return call.print(team, () => `joined ${show(team.name)}\n`);
+    const failure = await failureOf(call);
+    if (failure !== undefined) throw new CliError(4, failure);
+    await systemClock.sleep(LOOK_EVERY_MS);
+  }
+}
+
+/** Ctrl-C and end of input count as no. */
+export async function saysYes(question: string): Promise<boolean> {
+  const terminal = createInterface({ input: process.stdin, output: process.stderr });
+  const gone = new Promise<string>((resolve) => terminal.once('close', () => resolve('')));
+  const said = await Promise.race([terminal.question(question), gone]);
+  terminal.close();
+  return isYes(said);
+}
+
+const isYes = (said: string): boolean => /^y(es)?$/i.test(said.trim());
+
+/** Returns `undefined` while pairing is in progress or has just succeeded. */
+async function failureOf(call: Invocation): Promise<string | undefined> {
+  try {
+    const { asked } = await call.api.neighbours({});
+    return asked?.message ?? undefined;
+  } catch (error) {
+    if (error instanceof CliError && error.api?.code === 'ALREADY_IN_TEAM') return undefined;
+    throw error;
+  }
+}
+
+/** Returns whether the device was admitted. It may have disconnected in the meantime. */
+async function answer(call: Invocation, member: string, isWelcome: boolean): Promise<boolean> {
+  try {
+    await call.api.answerDoor({ member, isWelcome, access: call.option('access') });
+    return isWelcome;
+  } catch (error) {
+    if (!(error instanceof CliError) || error.exitCode !== 2) throw error;
+    call.warn(error.message);
+    return false;
+  }
+}

@@ -1,0 +1,305 @@
+/** Commands about the team and whole buckets. */
+import { pipeline } from 'node:stream/promises';
+import type { InviteInfo, KeyPage, MemberInfo, Status } from '../../contract/index.ts';
+import { formatAuthor } from '../../base/formats/author.ts';
+import { outdatedDevices } from '../../shared/outdated-devices.ts';
+import { namesOf } from '../output/absent.ts';
+import type { MemberApi } from '../connection/api.ts';
+import { CliError, type ExitCode } from '../exit-codes.ts';
+import { pageOf, type Invocation, nextPage } from '../invocation.ts';
+import { at } from '../connection/member-client.ts';
+import { warnOfNoBucket } from '../output/no-bucket.ts';
+import { shellWord } from '../../base/formats/shell-word.ts';
+import { show as printable, showName, table } from '../output/table.ts';
+
+/** The member's default page size. */
+const ROWS = 100;
+
+export async function ls(call: Invocation): Promise<ExitCode> {
+  const bucket = call.words[0];
+  if (bucket === undefined) {
+    return call.print(await call.api.buckets({}), ({ buckets, titles = {}, partial }) => {
+      const titled = new Map(Object.entries(titles));
+      const rows = buckets.map((name) => (titled.size > 0 ? [name, titled.get(name) ?? name] : [name]).map(showName));
+      return table(titled.size > 0 ? ['bucket', 'title'] : ['bucket'], rows) + missing(partial);
+    });
+  }
+  const prefix = call.either(call.option('prefix'), call.words[1]);
+  const page = await filledPage(call, { bucket, prefix, ...pageOf(call), deleted: call.has('deleted') });
+  call.print(page, ({ keys, next, partial, maybeStale }) => {
+    if (maybeStale === true)
+      call.warn('this list may be old: too few of the devices that keep these records could be asked');
+    const rows = keys.map(({ key, siblings, contentType, size, writtenAt, deleted }) => [
+      showName(key),
+      siblings,
+      deleted ? '(deleted)' : contentType,
+      size,
+      writtenAt,
+    ]);
+    const more = next === undefined ? '' : `more: --after=${shellWord(next)}\n`;
+    return table(['key', 'siblings', 'type', 'bytes', 'written'], rows) + more + missing(partial);
+  });
+  if (!call.json && page.keys.length === 0) await warnOfNoBucket(call, bucket);
+  return 0;
+}
+
+export async function search(call: Invocation): Promise<ExitCode> {
+  call.word(0, 'a word to look for');
+  const query = { q: call.words.join(' '), loose: call.has('loose'), bucket: call.option('bucket') };
+  const page = await call.api.search({ ...query, ...pageOf(call) });
+  call.print(page, () => {
+    const rows = page.hits.map(({ bucket, key, where, field, snippet }) => [
+      showName(bucket),
+      showName(key),
+      printable(field ?? (where === 'text' ? '' : where)),
+      printable(snippet),
+    ]);
+    return table(['bucket', 'key', 'field', 'line'], rows) + nextPage(page);
+  });
+  if (page.cut === true) call.warn('too many words match loosely: a longer word may find more');
+  else if (!page.complete) call.warn('the index is being made: there may be more');
+  return page.hits.length === 0 ? 2 : 0;
+}
+
+export async function conflicts(call: Invocation): Promise<ExitCode> {
+  const bucket = call.either(call.words[0], call.option('bucket'));
+  return call.print(await call.api.conflicts({ bucket, ...pageOf(call) }), (page) => {
+    const rows = page.conflicts.map((row) => [showName(row.bucket), showName(row.key), row.siblings, row.writtenAt]);
+    return table(['bucket', 'key', 'siblings', 'written'], rows) + nextPage(page) + missing(page.partial);
+  });
+}
+
+/** Notes that a list is incomplete. */
+function missing(partial: readonly number[] | undefined): string {
+  return partial === undefined ? '' : `${partial.length} partitions could not be reached\n`;
+}
+
+export async function status(call: Invocation): Promise<ExitCode> {
+  const now = await call.api.status({});
+  const absent = call.json ? [] : await absentRows(call, now);
+  return call.print(now, () =>
+    table(
+      ['what', 'now'],
+      [
+        ['member', now.memberId],
+        ['name', now.name],
+        ['person', now.person],
+        ['team', now.team?.name],
+        ['membership', now.membership?.status],
+        ['keys', now.counts.keys],
+        ['conflicts', now.counts.siblings],
+        ['partitions', now.counts.partitions],
+        ['members', `${now.counts.alive} of ${now.counts.members} alive`],
+        ...levelRows(now),
+        ...accessRows(now),
+        ['hints', now.hints],
+        ['safe to close', `${now.closing.isSafe ? 'yes' : 'no'}: ${now.closing.detail}`],
+        ['last repair round', now.antiEntropy.lastRound],
+        ['partitions to fetch', now.transfers.owed],
+        ['last scrub', now.disk.scrub.last],
+        ['damaged records', now.disk.scrub.refused],
+        ['deletions to forget', deletionsText(now.reaping)],
+        ['read only', now.disk.readOnly],
+        ['quarantine', now.quarantine],
+        ['disk encryption', now.disk.encryption?.state],
+        ...now.listen.map((address) => ['listens', address]),
+        ...now.warnings.map((warning) => ['warning', warning]),
+        ...absent,
+      ],
+    ),
+  );
+}
+
+async function absentRows(call: Invocation, { reaping }: Status): Promise<readonly (readonly [string, string])[]> {
+  if (reaping.absent === undefined) return [];
+  const all = await call.api.members({});
+  return reaping.absent.map(({ member, name, days }) => {
+    const person = all.find(({ memberId }) => memberId === member)?.person ?? null;
+    const device = showName(person === null ? name : `${name} (${person})`);
+    return [
+      'absent',
+      `${device}, for ${days} days; deleted data stays until it returns, or: ringleaf remove ${member}`,
+    ];
+  });
+}
+
+function accessRows({ teamAccess }: Partial<Status>): readonly (readonly [string, string])[] {
+  // A running member of an earlier release has no `teamAccess`.
+  if (teamAccess?.enabled !== true) return [];
+  const { own, hasCopy, kept } = teamAccess;
+  return [
+    ['access', hasCopy ? own : `${own}, still fetching its copy`],
+    ...(kept === 0 ? [] : [['kept changes', `${kept}: see "ringleaf kept"`] as const]),
+  ];
+}
+
+function levelRows({ level, version }: Status): readonly (readonly [string, string | number])[] {
+  if (level === undefined) return [];
+  const tooOld = {
+    files: 'it cannot open newer large files',
+    identity: 'it can confuse records that have had one key',
+  };
+  const awaited = {
+    files: 'sending only the changes of files and emptying the Trash wait for it',
+    identity: 'titles of folders and origins of records wait for it',
+  };
+  return [
+    ['level', level.current],
+    ...outdatedDevices(level).flatMap(({ devices, isTooOld, lacks }) =>
+      devices.map(
+        ({ name }) => ['needs an update', `${name}, to ${version}: ${(isTooOld ? tooOld : awaited)[lacks]}`] as const,
+      ),
+    ),
+    ...(level.refusedAt === null ? [] : [['refused a device', `${level.refusedAt}: its release is too old`] as const]),
+  ];
+}
+
+export async function members(call: Invocation): Promise<ExitCode> {
+  const nameOf = ({ name, self }: MemberInfo): string => (self ? `${name} (this device)` : name);
+  return call.print(await call.api.members({}), (all) =>
+    call.has('words')
+      ? table(
+          ['name', 'person', 'words', 'member'],
+          all.map((one) => [nameOf(one), one.person, one.words.join(' '), one.memberId]),
+        )
+      : table(
+          ['name', 'person', 'role', 'status', 'liveness', 'partitions', 'hints', 'connection', 'member'],
+          all.map((one) => [
+            nameOf(one),
+            one.person,
+            one.role,
+            one.status,
+            one.liveness,
+            one.partitionsOwned,
+            one.hintsFor,
+            connectionOf(one, all),
+            one.memberId,
+          ]),
+        ),
+  );
+}
+
+function connectionOf({ connection }: MemberInfo, all: readonly MemberInfo[]): string | null {
+  if (connection?.kind !== 'relayed') return connection?.kind ?? null;
+  return `through ${all.find(({ memberId }) => memberId === connection.via)?.name ?? connection.via}`;
+}
+
+export async function ring(call: Invocation): Promise<ExitCode> {
+  return call.print(
+    await call.api.ring({}),
+    (now) =>
+      `${now.partitions} partitions, ring ${now.version}\n${table(
+        ['partition', 'owners'],
+        now.owners.map((owners, index) => [index, owners.join(' ')]),
+      )}`,
+  );
+}
+
+function deletionsText({ waiting, reaped, blockedBy }: Status['reaping']): string {
+  const held = blockedBy.length === 0 ? '' : `, held up by ${blockedBy.join(' ')}`;
+  return `${waiting} waiting, ${reaped} forgotten since the start${held}`;
+}
+
+export async function repair(call: Invocation): Promise<ExitCode> {
+  const report = await call.api.repair({ bucket: call.either(call.words[0], call.option('bucket')) });
+  const { partitions, exchanged, differing, repaired, leftOut = [] } = report;
+  const row = [partitions, exchanged, differing, repaired];
+  call.print(report, () => table(['partitions', 'comparisons', 'keys that differed', 'repaired'], [row]));
+  if (leftOut.length > 0)
+    call.warn(`busy, and not wholly compared with: ${await namesOf(call, leftOut)}. Repair again later`);
+  return 0;
+}
+
+export async function invite(call: Invocation): Promise<ExitCode> {
+  const withdrawn = call.option('withdraw');
+  if (withdrawn !== undefined) return call.print(await call.api.withdrawInvite({ inviteId: withdrawn }), invitesTable);
+  if (call.has('list')) return call.print(await call.api.invites({}), invitesTable);
+  const expires = call.option('expires-in-s');
+  const wanted = { ...(expires !== undefined && { expiresInS: Number(expires) }), access: call.option('access') };
+  return call.print(await call.api.invite(wanted), (made) => `${made.invite}\n`);
+}
+
+function invitesTable(all: readonly InviteInfo[]): string {
+  const rows = all.map(({ inviteId, madeAt, expiresAt, used, tooOldAt, access }) => [
+    inviteId,
+    used === null
+      ? `open${tooOldAt === undefined ? '' : '; refused a release that is too old'}`
+      : `used by ${formatAuthor({ id: used.by, name: used.byName, person: used.byPerson })}`,
+    madeAt,
+    expiresAt,
+    used?.at,
+    access,
+  ]);
+  return table(['invite', 'state', 'made', 'expires', 'used', 'access'], rows);
+}
+
+export async function join(call: Invocation): Promise<ExitCode> {
+  const team = await call.api.join({ invite: call.word(0, 'INVITE'), ...personGiven(call) });
+  return call.print(team, ({ name }) => `joined ${name}\n`);
+}
+
+/** Shows the names, and sets those given as options. An empty `--person` clears the user's name. */
+export async function names(call: Invocation): Promise<ExitCode> {
+  const same = call.option('same-person');
+  if (same !== undefined && same !== 'true' && same !== 'false')
+    throw new CliError(1, '--same-person is true or false');
+  const change = { name: call.option('name'), ...personGiven(call), ...(same && { samePerson: same === 'true' }) };
+  return call.print(await call.api.rename(change), (now) =>
+    table(
+      ['what', 'now'],
+      [
+        ['device', now.name],
+        ['person', now.person],
+      ],
+    ),
+  );
+}
+
+export function personGiven(call: Invocation): { readonly person?: string | null } {
+  const person = call.option('person')?.trim();
+  return person === undefined ? {} : { person: person || null };
+}
+
+/** Exits with 0 once the device has left, or with 4 while the handoff continues in the background. */
+export async function leave(call: Invocation): Promise<ExitCode> {
+  const answer = await call.api.leave({ force: call.has('force') });
+  const waits = `leaving: not everything is handed over yet, ${answer.waitingFor.length} members that are to take it are away, busy, or without room on their disks; it goes on by itself\n`;
+  const text = answer.status === 'left' ? `left; what this device kept is in ${answer.setAside ?? ''}\n` : waits;
+  call.print(answer, () => text);
+  return answer.status === 'left' ? 0 : 4;
+}
+
+export async function remove(call: Invocation): Promise<ExitCode> {
+  const member = await memberIdOf(call, call.word(0, 'MEMBER (its id or name)'));
+  return call.print(await call.api.removeMember({ member }), ({ name, memberId }) => `removed ${name} ${memberId}\n`);
+}
+
+/** Finds a member by id or by unique name. */
+export async function memberIdOf(call: Invocation, wanted: string): Promise<string> {
+  const all = await call.api.members({});
+  const named = all.filter(
+    ({ memberId, name, status: now }) =>
+      memberId === wanted || (name === wanted && now !== 'removed' && now !== 'left'),
+  );
+  if (named.length > 1) throw new CliError(1, `${named.length} members are called ${wanted}: give the id`);
+  return named[0]?.memberId ?? wanted;
+}
+
+export async function watch(call: Invocation): Promise<ExitCode> {
+  const query = { bucket: call.words[0], prefix: call.either(call.option('prefix'), call.words[1]) };
+  await pipeline(await call.client.stream({ path: at('watch'), query }), process.stdout, { end: false });
+  return 5;
+}
+
+/** Without `--json`, fills a page that deleted keys have shortened from the following pages. */
+async function filledPage(call: Invocation, query: Parameters<MemberApi['keys']>[0]): Promise<KeyPage> {
+  let page = await call.api.keys(query);
+  const limit = Number(call.option('limit') ?? ROWS);
+  while (!call.json && page.next !== undefined && page.keys.length < limit) {
+    const { next, keys, partial = [], ...rest } = page;
+    const more = await call.api.keys({ ...query, after: next, limit: limit - keys.length });
+    const missing = [...new Set([...partial, ...(more.partial ?? [])])];
+    page = { ...rest, ...more, keys: [...keys, ...more.keys], ...(missing.length > 0 && { partial: missing }) };
+  }
+  return page;
+}

@@ -1,0 +1,121 @@
+/** `ringleaf teams`: lists, adds, opens and removes the teams of this device, and copies or moves keys between them. */
+import type { LocalTeam, TeamCopy } from '../../contract/index.ts';
+import { askAtTerminal, askGiven, takePassphrase } from '../../base/device/passphrase.ts';
+import { CliError, exitCodeOf, failureCode, type ExitCode } from '../exit-codes.ts';
+import { followJob } from '../output/follow-job.ts';
+import type { Invocation } from '../invocation.ts';
+import { show as printable, showName, showState, table } from '../output/table.ts';
+
+export async function teams(call: Invocation): Promise<ExitCode> {
+  const [action] = call.words;
+  if (action === undefined) return list(call);
+  if (action === 'create') return show(call, await call.api.addTeam({ name: call.word(1, 'NAME') }));
+  if (action === 'join') return show(call, await call.api.addTeam({ invite: call.word(1, 'INVITE') }));
+  if (action === 'open') return open(call, call.word(1, 'TEAM'));
+  if (action !== 'remove') throw new CliError(1, `"${action}" is none of create, join, open and remove`);
+  const result = await call.api.removeTeam({ team: call.word(1, 'TEAM') });
+  const words = result.keptAt === null ? 'removed' : `removed; its data stays in ${result.keptAt}`;
+  return call.print(result, () => `${words}\n`);
+}
+
+export function copyTo(call: Invocation): Promise<ExitCode> {
+  return start(call, false);
+}
+
+export function moveTo(call: Invocation): Promise<ExitCode> {
+  return start(call, true);
+}
+
+export async function copies(call: Invocation): Promise<ExitCode> {
+  const [action] = call.words;
+  if (action === 'stop' || action === 'undo')
+    return report(call, await ended(call, await call.api[`${action}TeamCopy`]({ id: call.word(1, 'ID') })));
+  if (action !== undefined) throw new CliError(1, `"${action}" is neither "stop" nor "undo"`);
+  const result = await call.api.teamCopies({});
+  const rows = result.copies.map(({ id, move, bucket, teamName, state, done, total, written, unchanged, failed }) => [
+    id,
+    move ? 'move' : 'copy',
+    showName(bucket),
+    showName(teamName),
+    showState(state, written + unchanged, failed),
+    `${done}/${total}`,
+  ]);
+  return call.print(result, () => table(['ID', 'KIND', 'BUCKET', 'TO', 'STATE', 'KEYS'], rows));
+}
+
+async function list(call: Invocation): Promise<ExitCode> {
+  const result = await call.api.teams({});
+  call.print(result, () => tableOf(result.teams));
+  for (const { id, name, error } of result.teams)
+    if (error !== undefined) call.warn(`${showName(name ?? id)}: ${error}`);
+  if (result.error !== undefined) call.warn(result.error.message);
+  return 0;
+}
+
+async function open(call: Invocation, team: string): Promise<ExitCode> {
+  const opened = await call.api.openTeam({ team });
+  if (opened.state !== 'locked') return show(call, opened);
+  const prompt = askAtTerminal(process.stdin, (text) => process.stderr.write(text));
+  const passphrase = await askGiven(takePassphrase(process.env), prompt)(false);
+  return show(call, await call.api.openTeam({ team, passphrase }));
+}
+
+function show(call: Invocation, team: LocalTeam): ExitCode {
+  call.print(team, () => tableOf([team]));
+  if (team.error !== undefined) call.warn(team.error);
+  return team.state === 'running' ? 0 : 4;
+}
+
+function tableOf(all: readonly LocalTeam[]): string {
+  const rows = all.map(({ id, name, state, conflicts, closing, dataDir }) => [
+    id,
+    showName(name ?? '-'),
+    closing?.words ?? state,
+    String(conflicts),
+    dataDir,
+  ]);
+  return table(['ID', 'TEAM', 'STATE', 'TO MERGE', 'DATA FOLDER'], rows);
+}
+
+async function start(call: Invocation, move: boolean): Promise<ExitCode> {
+  const team = call.word(0, 'TEAM');
+  const bucket = call.word(1, 'BUCKET');
+  const key = call.words[2];
+  const isFolder = call.has('folder');
+  if (key === undefined && !isFolder) throw new CliError(1, 'KEY is missing; --folder alone takes the whole bucket');
+  const selected = isFolder ? { folders: [key ?? ''] } : { keys: [key ?? ''] };
+  const body = { team, bucket, ...selected, toBucket: call.option('bucket'), move, dryRun: call.dryRun };
+  const started = await call.api.startTeamCopy(body);
+  for (const { message } of started.expiryWarnings ?? []) call.warn(printable(message));
+  const copy = await ended(call, started);
+  if (call.dryRun) await call.api.stopTeamCopy({ id: copy.id });
+  return report(call, copy);
+}
+
+async function ended(call: Invocation, started: TeamCopy): Promise<TeamCopy> {
+  // A preview that was stopped is forgotten already.
+  return started.state === 'stopped' || started.state === 'failed'
+    ? started
+    : (await followJob<'copy'>(call, started.id)).details;
+}
+
+function report(call: Invocation, copy: TeamCopy): ExitCode {
+  call.print(copy, () => `${summaryOf(copy)}\n`);
+  for (const { key, message } of copy.failures) call.warn(`${showName(key)}: ${message}`);
+  if (copy.failed > copy.failures.length) call.warn(`and ${copy.failed - copy.failures.length} more`);
+  if (copy.maybeStale === true) call.warn('devices are offline that may have further keys, or newer versions');
+  if (copy.removed > 0) call.warn('the history stays in this team, whose members can still read the keys in the Trash');
+  if (copy.error === undefined) return failureCode(copy.failures.map(({ code }) => code));
+  call.warn(copy.error.message);
+  return exitCodeOf(copy.error.code);
+}
+
+function summaryOf({ id, state, move, written, unchanged, removed, shared, kept, failed }: TeamCopy): string {
+  if (state === 'preview') return `would copy ${written}, there already ${unchanged}, left out ${failed}`;
+  if (state === 'undone')
+    return `undone; ${kept} stay in the other team, because they changed there or are missing here`;
+  const here = move ? `, deleted here ${removed}, shared files kept here ${shared}` : '';
+  const failures = failed > 0 ? `, failed ${failed}` : '';
+  const outcome = showState(state, written + unchanged, failed);
+  return `${outcome}: copied ${written}, there already ${unchanged}${here}${failures}; copy ${id}`;
+}

@@ -1,0 +1,32 @@
+/** The `tokens` command. */
+import type { TokenInfo } from '../../contract/index.ts';
+import { CliError, type ExitCode } from '../exit-codes.ts';
+import type { Invocation } from '../invocation.ts';
+import { table } from '../output/table.ts';
+import { bucketsNamed } from '../connection/titled-buckets.ts';
+
+export async function tokens(call: Invocation): Promise<ExitCode> {
+  const { api } = call;
+  const [action, first, ...rest] = call.words;
+  if (action === undefined) return call.print(await api.tokens({}), (result) => tokenTable(result.tokens));
+  if (action === 'create' && first !== undefined && rest.length > 0) {
+    const scope = { name: first, buckets: await bucketsNamed(call, rest), write: call.has('write') };
+    return call.print(await api.createToken(scope), ({ token }) => `${token}\n`);
+  }
+  if (action === 'revoke' && first !== undefined && rest.length === 0)
+    return call.print(await api.revokeToken({ id: first }), () => 'revoked\n');
+  throw new CliError(1, 'use "create NAME BUCKET…" or "revoke ID"');
+}
+
+function tokenTable(all: readonly TokenInfo[]): string {
+  return table(
+    ['id', 'name', 'access', 'created', 'buckets'],
+    all.map(({ id, name, write, createdAt, buckets }) => [
+      id,
+      name,
+      write ? 'write' : 'read',
+      createdAt,
+      buckets.join(', '),
+    ]),
+  );
+}

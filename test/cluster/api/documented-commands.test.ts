@@ -1,0 +1,98 @@
+/**
+ * Checks that every command in the README and under docs/ works as written. Each `sh` block runs in a copy of the
+ * project folder, against a member on loopback.
+ */
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { mkdir, readdir, symlink } from 'node:fs/promises';
+import { delimiter, dirname, join } from 'node:path';
+import { after, before, describe, it } from 'node:test';
+import { text } from 'node:stream/consumers';
+import { provideProgram } from '../../provide/apt.ts';
+import { blocksOf, pages, ROOT, type Block } from '../../unit/house/documents.ts';
+import { PATIENCE_MS } from '../../patience.ts';
+import { removeDir, startMember, temporaryDir, type RunningMember } from '../harness/member-harness.ts';
+
+const BLOCK_MAX_MS = PATIENCE_MS;
+/**
+ * Replaces `npx` with a direct call, which saves a second per command. The README's commands still use the real `npx`.
+ */
+const QUICK_NPX = 'npx() { "$@"; }\n';
+
+/** Commands that this test skips, by prefix, with the reason for each. */
+const NOT_HERE: Readonly<Record<string, string>> = {
+  'npm ci': 'installs the project in which this test runs',
+  'npm start': 'opens a window until it is closed: test/e2e/install/quickstart.test.ts follows the README',
+  'npm test': 'runs this test',
+  'npm run test:full': 'runs this test',
+  'npm run test:changed': 'may run this test',
+  'npm run dev': 'runs until it is stopped: test/e2e/install/dev.test.ts',
+  'npm run format': 'rewrites the sources',
+  'npm run check': 'takes minutes and has no use for a member',
+  'ringleaf start --new-identity': 'replaces a member: test/cluster/faults/copies.test.ts and key-protection.test.ts',
+};
+
+const blocks = pages.flatMap(blocksOf).filter(({ language }) => language === 'sh');
+
+const reasonOf = (line: string): string | undefined =>
+  Object.keys(NOT_HERE).find((start) => line === start || line.startsWith(`${start} `));
+
+function scriptOf({ text: script }: Block): string {
+  return script
+    .split('\n')
+    .filter((line) => reasonOf(line) === undefined)
+    .join('\n');
+}
+
+const hasCommands = (script: string): boolean =>
+  script.split('\n').some((line) => line.trim() !== '' && !line.startsWith('#'));
+
+describe('commands in the documentation', () => {
+  let dir: string;
+  let member: RunningMember;
+
+  before(async () => {
+    await provideProgram(['curl']);
+    dir = await temporaryDir();
+    const folder = join(dir, 'project');
+    await mkdir(folder);
+    for (const name of await readdir(ROOT)) await symlink(join(ROOT, name), join(folder, name));
+    member = await startMember(join(dir, 'data'), 'documented', ['--create-team', 'Documented', '--partitions', '64']);
+  });
+  after(async () => {
+    await member.stop();
+    await removeDir(dir);
+  });
+
+  for (const block of blocks) {
+    const script = scriptOf(block);
+    const [first = ''] = script.split('\n').filter((line) => line !== '' && !line.startsWith('#'));
+    if (hasCommands(script))
+      it(`${block.page}: ${first}`, { timeout: BLOCK_MAX_MS }, () =>
+        run(block.page === 'README.md' ? script : QUICK_NPX + script),
+      );
+  }
+
+  it('every skipped command still appears in the documentation', () => {
+    const left = new Set(blocks.flatMap(({ text: script }) => script.split('\n').map(reasonOf)));
+    assert.deepEqual(
+      Object.keys(NOT_HERE).filter((start) => !left.has(start)),
+      [],
+    );
+  });
+
+  async function run(script: string): Promise<void> {
+    const cwd = join(dir, 'project');
+    const path = [dirname(process.execPath), join(cwd, 'node_modules/.bin'), process.env['PATH']].join(delimiter);
+    const env = { ...process.env, PATH: path, RINGLEAF_DATA_DIR: member.dataDir, npm_config_update_notifier: 'false' };
+    const child = spawn('bash', ['-euo', 'pipefail', '-c', script], {
+      cwd,
+      env,
+      stdio: ['ignore', 'pipe', 'pipe'],
+      timeout: BLOCK_MAX_MS,
+    });
+    const code = new Promise<number | null>((resolve) => child.once('close', resolve));
+    const [out, err] = await Promise.all([text(child.stdout), text(child.stderr)]);
+    assert.equal(await code, 0, `${script}\n${out}\n${err}`);
+  }
+});

@@ -1,0 +1,125 @@
+/** Updates a team of an earlier release one member at a time, while every member is given writes. */
+import assert from 'node:assert/strict';
+import { randomBytes, randomUUID } from 'node:crypto';
+import { join } from 'node:path';
+import { test, type TestContext } from 'node:test';
+import type { ReadResult } from '../../../main/contract/index.ts';
+import { TIMEOUT } from '../../patience.ts';
+import { provideRelease } from '../../provide/release.ts';
+import {
+  type Answer,
+  type AskOptions,
+  removeDir,
+  type RunningMember,
+  samePlace,
+  soon,
+  startMember,
+  startTeam,
+  temporaryDir,
+  until,
+} from '../harness/member-harness.ts';
+import { allSeeAll, answered, writeToAll } from '../harness/team-steps.ts';
+
+const NOTES = '/v1/buckets/notes/keys';
+const CART = '/v1/buckets/carts/keys/shared';
+const BELLS = '/v1/buckets/stock/keys/Bell.json';
+const AS_JSON = { accept: 'application/json' };
+/** Each member completes this many rounds of writes in each state of the team. */
+const ROUNDS_PER_STATE = 6;
+const ROUNDS_MAX = 2_000;
+
+/** Writes through one member, and repeats each request until it is acknowledged, also across a restart. */
+class Writer {
+  readonly values = new Map<string, Buffer>();
+  readonly items: string[] = [];
+  isRunning = true;
+  member: RunningMember;
+
+  constructor(member: RunningMember) {
+    this.member = member;
+  }
+
+  async run(name: string): Promise<void> {
+    for (let round = 0; this.isRunning && round < ROUNDS_MAX; round += 1) {
+      const item = `${name}-${round}`;
+      // Some values are files in parts.
+      const body = randomBytes(round % ROUNDS_PER_STATE === 0 ? 1_100_000 : 100);
+      await this.#send('PUT', `${NOTES}/${item}`, { body });
+      this.values.set(`${NOTES}/${item}`, body);
+      const cart = await this.#send('GET', CART, { headers: AS_JSON });
+      const headers = { 'x-causal-context': cart.json().context };
+      await this.#send('PUT', CART, { headers, body: [...itemsOf(cart), item].join(' ') });
+      await this.#send('PATCH', BELLS, { body: '{"add":{"count":1}}' });
+      this.items.push(item);
+    }
+  }
+
+  async #send(method: string, path: string, { headers, ...options }: AskOptions): Promise<Answer> {
+    const request = { ...options, headers: { ...headers, 'idempotency-key': randomUUID() } };
+    let answer: Answer | undefined;
+    await until(`${method} ${path} is acknowledged`, async () => {
+      answer = await this.member.ask(method, path, request).catch(() => undefined);
+      return answer?.status === 200 || answer?.status === 300;
+    });
+    return answer ?? assert.fail();
+  }
+}
+
+function itemsOf(answer: Answer): readonly string[] {
+  const { siblings }: ReadResult = answer.json();
+  return [...new Set(siblings.flatMap(({ value }) => value?.split(' ') ?? []))].toSorted();
+}
+
+for (const release of ['b48c349a', 'd6e6b334'])
+  test(`a rolling upgrade from ${release} under writes loses nothing`, TIMEOUT, (t) => upgradeFrom(t, release));
+
+async function upgradeFrom(t: TestContext, release: string): Promise<void> {
+  const dir = await temporaryDir();
+  const released = join(await provideRelease(release), 'main/ringleaf.js');
+  const writers = (await startTeam(dir, 3, 'Test', () => [], released)).map((member) => new Writer(member));
+  const members = (): RunningMember[] => writers.map(({ member }) => member);
+  t.after(async () => {
+    for (const writer of writers) writer.isRunning = false;
+    await Promise.all(members().map((member) => member.kill()));
+    await removeDir(dir);
+  });
+  const [first = assert.fail()] = writers;
+  await writeToAll(first.member, '/v1/buckets/stock', { body: '{"merging":"auto"}' });
+  await writeToAll(first.member, BELLS, { body: '{"count":0}', headers: { 'content-type': 'application/json' } });
+  await writeToAll(first.member, CART, { body: 'basket' });
+
+  const writing = Promise.all(writers.map((writer, index) => writer.run(`m${index + 1}`)));
+  const allHaveWritten = async (): Promise<void> => {
+    for (const { items } of writers) {
+      const goal = items.length + ROUNDS_PER_STATE;
+      await Promise.race([writing, until('the member has taken more writes', async () => items.length >= goal)]);
+    }
+  };
+  await allHaveWritten();
+  for (const [index, writer] of writers.entries()) {
+    await writer.member.stop();
+    writer.member = await startMember(writer.member.dataDir, `m${index + 1}`, samePlace(writer.member));
+    await allSeeAll(members());
+    await allHaveWritten();
+  }
+  // A title needs level 2, which changes how origins, contexts and parts are written. A team of 0.4 has
+  // reached that level with its first file.
+  await soon(async () => {
+    const titled = await first.member.ask('PUT', '/v1/buckets/stock/title', { body: '{"title":"Stock"}' });
+    assert.equal(titled.status, 200, titled.text);
+  });
+  await allHaveWritten();
+  for (const writer of writers) writer.isRunning = false;
+  await writing;
+
+  const items = writers.flatMap((writer) => writer.items);
+  for (const member of members()) {
+    assert.equal((await member.ask('GET', '/v1/status')).json().level.current, 2);
+    for (const [path, value] of writers.flatMap(({ values }) => [...values]))
+      assert.ok((await answered(() => member.ask('GET', path))).bytes.equals(value), path);
+    const cart = await answered(() => member.ask('GET', CART, { headers: AS_JSON }));
+    assert.deepEqual(itemsOf(cart), ['basket', ...items].toSorted());
+    await soon(async () => assert.equal((await member.ask('GET', BELLS)).json().count, items.length));
+  }
+  t.diagnostic(`${3 * items.length} acknowledged writes`);
+}

@@ -1,0 +1,66 @@
+/**
+ * Tests joining after the inviter has changed address: other members or mDNS supply the new one. Runs in network
+ * namespaces.
+ */
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+import { provideNamespaces } from '../../provide/index.ts';
+import { TIMEOUT } from '../../patience.ts';
+import { removeDir, startMemberIn, temporaryDir, type SeatedMember } from '../harness/member-harness.ts';
+import { NamespaceLab } from '../harness/namespace-lab.ts';
+import { allSeeAll, joinTeamIn } from '../harness/team-steps.ts';
+
+const NAMES = ['m1', 'm2', 'm3', 'm4'] as const;
+type Name = (typeof NAMES)[number];
+
+let dir: string;
+let lab: NamespaceLab;
+const members = new Map<Name, SeatedMember>();
+
+before(async () => {
+  await provideNamespaces();
+  dir = await temporaryDir();
+  lab = new NamespaceLab(NAMES.map((name) => ({ name, subnet: 0 })));
+  const seats = (['m1', 'm2'] as const).map((name) => ({ name, prefix: lab.prefix(name) }));
+  const [m1, m2] = (await joinTeamIn(dir, seats, ['--no-dht'])) as [SeatedMember, SeatedMember];
+  members.set('m1', m1).set('m2', m2);
+}, TIMEOUT);
+after(async () => {
+  await Promise.all([...members.values()].map((member) => member.kill()));
+  lab?.destroy();
+  await removeDir(dir);
+});
+
+test('MB-154 a joiner finds a moved inviter through another member', TIMEOUT, async () => {
+  const invite = await inviteOf('m1');
+  await move('m1');
+  await allSeeAll([...members.values()]);
+  await start('m3', ['--no-mdns', '--join', invite]);
+  await allSeeAll([...members.values()]);
+});
+
+test('MB-154 a joiner finds a moved inviter through mDNS', TIMEOUT, async () => {
+  const invite = await inviteOf('m2');
+  for (const name of ['m1', 'm3'] as const) assert.equal(await members.get(name)?.stop(), 0);
+  await move('m2');
+  const joined = await start('m4', ['--join', invite]);
+  assert.equal(joined.teamId, members.get('m2')?.teamId);
+});
+
+async function inviteOf(name: Name): Promise<string> {
+  return (await members.get(name)?.ask('POST', '/v1/invites'))?.json().invite;
+}
+
+/** Restarts the member at a new address. */
+async function move(name: Name): Promise<void> {
+  assert.equal(await members.get(name)?.stop(), 0);
+  lab.readdress(name);
+  await start(name);
+}
+
+async function start(name: Name, args: readonly string[] = []): Promise<SeatedMember> {
+  const member = await startMemberIn(lab.prefix(name), join(dir, name), name, ['--no-dht', ...args]);
+  members.set(name, member);
+  return member;
+}

@@ -1,0 +1,100 @@
+/** Tests unlocking an encrypted device key in a real Electron. */
+import assert from 'node:assert/strict';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { before, test } from 'node:test';
+import type { ElectronApplication, Page } from 'playwright-core';
+import { build } from '../../../main/scripts/build.ts';
+import { removeDir, soon, temporaryDir, until } from '../../cluster/harness/member-harness.ts';
+import { DeviceKey } from '../../../p2p/libp2p/keys/device-key.ts';
+import { answering, protectionOf } from '../../unit/p2p/libp2p/openers.ts';
+import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
+import { assertAccessible, goTo } from '../harness/browser.ts';
+import { untilShown, withDesktop } from './electron-harness.ts';
+
+const WAIT = { timeout: PATIENCE_MS };
+const ENV = { RINGLEAF_NAME: 'Front desk', RINGLEAF_MACHINE: 'desktop', RINGLEAF_NO_DHT: '1' };
+const PASSPHRASE = 'correct horse & battery+';
+
+before(() => build());
+
+const unlock = async (page: Page, passphrase: string): Promise<void> => {
+  await page.getByLabel('Passphrase').fill(passphrase);
+  await page.getByRole('button', { name: 'Unlock' }).click();
+};
+
+const historyOf = (app: ElectronApplication): Promise<readonly string[]> =>
+  app.evaluate(({ BrowserWindow }) =>
+    BrowserWindow.getAllWindows().flatMap(({ webContents }) =>
+      webContents.navigationHistory.getAllEntries().map(({ url }) => url),
+    ),
+  );
+
+test('startup asks for the passphrase; a restart after a crash does not', TIMEOUT, async () => {
+  const dataDir = await temporaryDir();
+  try {
+    await withDesktop({ env: ENV, dataDir }, async ({ page }) => {
+      await page.getByTestId('team-name').fill('Lab');
+      await page.getByTestId('welcome-submit').click();
+      await page.getByTestId('team-switcher').waitFor(WAIT);
+      await goTo(page, '#/advanced');
+      await page.getByTestId('key-by-passphrase').check(WAIT);
+      await page.getByTestId('key-passphrase').fill(PASSPHRASE);
+      await page.getByTestId('key-again').fill(PASSPHRASE);
+      await page.getByTestId('key-protect').click();
+      await page.getByTestId('key-state').filter({ hasText: 'encrypted by a passphrase' }).waitFor(WAIT);
+    });
+    const file = readFileSync(join(dataDir, 'identity.key'));
+    assert.equal(file.subarray(0, 7).toString('latin1'), 'RINGKEY');
+
+    await withDesktop({ env: ENV, dataDir, args: ['--hidden'] }, async ({ app, page, processes }) => {
+      await page.getByRole('heading', { name: 'Unlock this device' }).waitFor(WAIT);
+      assert.equal(page.url(), 'app://ringleaf/unlock');
+      await page.getByLabel('Passphrase').press('Tab');
+      await unlock(page, 'incorrect horse');
+      await page.getByRole('alert').filter({ hasText: 'not the passphrase' }).waitFor(WAIT);
+      assert.deepEqual(readFileSync(join(dataDir, 'identity.key')), file);
+      await unlock(page, PASSPHRASE);
+      await page.getByTestId('team-switcher').waitFor(WAIT);
+      // The route that was open when the window last closed.
+      const there = 'app://ringleaf/#/advanced';
+      await soon(async () => assert.equal(page.url(), there));
+      await until('the form that was sent is forgotten', async () => (await historyOf(app)).join() === there);
+
+      const members = () => processes().filter(({ command }) => command.includes('node.mojom.NodeService'));
+      const killed = members()[0]?.pid ?? assert.fail('no member');
+      process.kill(killed, 'SIGKILL');
+      await untilShown(() => members().some(({ pid }) => pid !== killed));
+      await page.getByTestId('engine-lost').waitFor({ state: 'detached', ...WAIT });
+      await goTo(page, '#/advanced');
+      await page.getByTestId('key-by-nothing').check(WAIT);
+      await page.getByTestId('key-protect').click();
+      await page.getByTestId('key-state').filter({ hasText: 'is not encrypted' }).waitFor(WAIT);
+    });
+    const log = join(dataDir, 'logs', 'ringleaf.log');
+    assert.ok(existsSync(log));
+    for (const secret of [PASSPHRASE, encodeURIComponent(PASSPHRASE), 'incorrect horse'])
+      assert.equal(readFileSync(log, 'utf8').includes(secret), false);
+    await withDesktop({ env: ENV, dataDir }, async ({ page }) => {
+      await page.getByTestId('team-switcher').waitFor(WAIT);
+    });
+  } finally {
+    await removeDir(dataDir);
+  }
+});
+
+test('quitting at the unlock page leaves only the unchanged key', TIMEOUT, async () => {
+  const dataDir = await temporaryDir();
+  try {
+    const key = await DeviceKey.open(dataDir, answering());
+    await key.protect(protectionOf(PASSPHRASE));
+    const file = readFileSync(join(dataDir, 'identity.key'));
+    await withDesktop({ env: ENV, dataDir }, async ({ page }) => {
+      await page.getByRole('button', { name: 'Unlock' }).waitFor(WAIT);
+      await assertAccessible(page, 'the unlock page');
+    });
+    assert.deepEqual(readFileSync(join(dataDir, 'identity.key')), file);
+  } finally {
+    await removeDir(dataDir);
+  }
+});

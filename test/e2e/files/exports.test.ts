@@ -1,0 +1,54 @@
+/** Exports plain files from the window. */
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { unzipSync } from 'fflate';
+import { writeToAll } from '../../cluster/harness/team-steps.ts';
+import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
+import { assertAccessible, close, runCommand } from '../harness/browser.ts';
+import { setStage } from '../harness/stage.ts';
+import { screenshot, screenshotThemes } from '../harness/story.ts';
+
+const STEP = { timeout: PATIENCE_MS };
+const FILES = ['.ringleaf-export.json', 'Plan (conflict).md', 'Plan.md'];
+
+const stage = setStage(1, async () => {
+  for (const body of ['ours', 'theirs'])
+    await writeToAll(stage.member(0), '/v1/buckets/notes/keys/Plan', {
+      headers: { 'content-type': 'text/markdown' },
+      body,
+    });
+});
+
+test('the open folder goes out as a zip, and into a new folder on this computer', TIMEOUT, async () => {
+  const window = await stage.open('#/keys/notes', stage.member(0));
+  const { page } = window;
+  await page.getByTestId('key-row').first().waitFor(STEP);
+  await runCommand(page, 'export');
+  await page.getByTestId('export-as-zip').check();
+  const download = page.waitForEvent('download');
+  await page.getByTestId('export-now').press('Enter');
+  const saved = await download;
+  assert.match(saved.suggestedFilename(), /^ringleaf-notes-[\d-]+\.zip$/);
+  assert.deepEqual(Object.keys(unzipSync(readFileSync(await saved.path()))).sort(), FILES);
+  await page.getByTestId('export-close').click();
+  await page.getByTestId('export-dialog').waitFor({ state: 'detached' });
+
+  await runCommand(page, 'export');
+  await page.getByTestId('export-as-folder').check();
+  await page.getByTestId('disk-folder').fill(join(stage.dir, 'unplugged'));
+  await page.getByTestId('disk-folder').press('Enter');
+  await page.getByText('There is no folder').waitFor(STEP);
+  await assertAccessible(page, 'export into a folder');
+  await screenshotThemes(page, 'export-folder');
+  await page.setViewportSize({ width: 390, height: 800 });
+  await screenshot(page, 'export-folder-narrow');
+  await page.getByTestId('disk-folder').fill(stage.dir);
+  await page.getByTestId('export-now').click();
+  await page.getByTestId('export-done').filter({ hasText: '3 files' }).waitFor(STEP);
+  await assertAccessible(page, 'exported into a folder');
+  await screenshot(page, 'export-folder-done');
+  assert.deepEqual(readdirSync(await page.getByTestId('export-place').innerText()).sort(), FILES);
+  await close(window);
+});

@@ -1,0 +1,138 @@
+/** Opens a member's window in a real Chromium, and provides the checks that every screen must pass. */
+import assert from 'node:assert/strict';
+import axe from 'axe-core';
+import type { Browser, BrowserContext, Locator, Page } from 'playwright-core';
+import type { RunningMember } from '../../cluster/harness/member-harness.ts';
+import { PATIENCE_MS } from '../../patience.ts';
+import { outOfReach, SMALL_SIZES } from './fits.ts';
+
+const SIZE = { width: 1280, height: 800 };
+
+export interface OpenWindow {
+  readonly page: Page;
+  readonly context: BrowserContext;
+  /** The page's errors and console warnings so far. */
+  readonly complaints: string[];
+}
+
+export async function newContext(browser: Browser): Promise<BrowserContext> {
+  const context = await browser.newContext({ viewport: SIZE });
+  context.setDefaultTimeout(PATIENCE_MS);
+  return context;
+}
+
+/** Opens the member's window, authenticated with its token. */
+export async function openWindow(browser: Browser, member: RunningMember): Promise<OpenWindow> {
+  const context = await newContext(browser);
+  const page = await context.newPage();
+  const complaints: string[] = [];
+  page.on('pageerror', (error) => complaints.push(error.message));
+  page.on('console', (message) => {
+    if (message.type() === 'error' || message.type() === 'warning') complaints.push(message.text());
+  });
+  await page.goto(`${member.url}/?token=${member.token}`);
+  return { page, context, complaints };
+}
+
+/** Asserts that the page logged no errors or warnings, then closes it. */
+export async function close({ context, complaints }: OpenWindow): Promise<void> {
+  assert.deepEqual(complaints, []);
+  await context.close();
+}
+
+/** Navigates to a route such as `#/keys/notes` without reloading. */
+export async function goTo(page: Page, hash: string): Promise<void> {
+  await page.evaluate((to) => (location.hash = to), hash);
+}
+
+/** Chooses an entry of the menu under the team's name, such as `nav-team`, `nav-trash` or `open-guide`. */
+export async function teamMenu(page: Page, testid: string): Promise<void> {
+  await page.getByTestId('team-switcher').click();
+  await page.getByTestId('team-menu').getByTestId(testid).click();
+  await page.getByTestId('team-menu').waitFor({ state: 'detached' });
+}
+
+/** Drops files or folders from the disk on an element, as a file manager does. */
+export async function dropPaths(page: Page, target: Locator, files: readonly string[]): Promise<void> {
+  const { x, y, width, height } = (await target.boundingBox()) ?? assert.fail('the target is hidden');
+  const session = await page.context().newCDPSession(page);
+  const data = { items: [], files: [...files], dragOperationsMask: 1 };
+  for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
+    await session.send('Input.dispatchDragEvent', { type, x: x + width / 2, y: y + height / 2, data });
+  await session.detach();
+}
+
+/** Hovers over a toast so that it does not dismiss itself. */
+export async function keepNotice(page: Page, words: string): Promise<void> {
+  await page.getByText(words).hover();
+}
+
+/** Runs a palette command using only the keyboard, skipping any matching records listed above it. */
+export async function runCommand(page: Page, words: string): Promise<void> {
+  await page.keyboard.press('Control+k');
+  await page.getByTestId('palette-input').fill(words);
+  await page.locator('#palette-list[aria-busy=false]').waitFor();
+  const command = page
+    .locator('[data-testid=palette-item]:not([data-kind=key])')
+    .filter({ hasText: new RegExp(words, 'i') })
+    .first();
+  const place = Number((await command.getAttribute('id'))?.replace('palette-', ''));
+  for (let at = 0; at < place; at += 1) await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('Enter');
+  await page.getByTestId('palette').waitFor({ state: 'hidden' });
+}
+
+/** Asserts that axe finds no violations. The dark theme differs only in colours, so only colour rules run there. */
+export async function assertAccessible(page: Page, screen: string): Promise<void> {
+  for (const [colorScheme, rules] of [
+    ['light', {}],
+    ['dark', { runOnly: ['color-contrast', 'link-in-text-block'] }],
+  ] as const) {
+    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+    await settled(page);
+    assert.deepEqual(await violationsOn(page, rules), [], `${screen}, ${colorScheme}`);
+  }
+}
+
+/** Like `assertAccessible`, and also asserts that every control is reachable in a small window and at 200 % zoom. */
+export async function assertUsable(page: Page, screen: string): Promise<void> {
+  await assertAccessible(page, screen);
+  const size = page.viewportSize();
+  for (const small of SMALL_SIZES) {
+    await page.setViewportSize(small);
+    await settled(page);
+    assert.deepEqual(await outOfReach(page), [], `${screen}, ${small.width} × ${small.height}`);
+  }
+  if (size !== null) await page.setViewportSize(size);
+}
+
+/**
+ * Injects axe once per page. Its Playwright wrapper would inject it for every check and open a second page, at ten
+ * times the cost of the check. The app has no frames that would need the wrapper.
+ */
+async function violationsOn(page: Page, rules: { readonly runOnly?: readonly string[] }): Promise<readonly string[]> {
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source);
+  return await page.evaluate(async ({ runOnly }) => {
+    const { violations } = await (window as unknown as { axe: typeof axe }).axe.run({
+      // Every rule still runs, but axe builds no selectors for the elements that pass.
+      resultTypes: ['violations'],
+      ...(runOnly === undefined ? {} : { runOnly: [...runOnly] }),
+    });
+    return violations.map(({ id, nodes: [node] }) => `${id} at ${node?.html ?? ''}: ${node?.any[0]?.message ?? ''}`);
+  }, rules);
+}
+
+/** Waits for fonts and animations, so that colours are not measured in the middle of a theme transition. */
+export async function settled(page: Page): Promise<void> {
+  await page.evaluate(async () => {
+    const frame = () => new Promise((resolve) => requestAnimationFrame(resolve));
+    await document.fonts.ready;
+    await frame();
+    await frame();
+    const ending = document
+      .getAnimations()
+      .filter((animation) => Number.isFinite(animation.effect?.getComputedTiming().endTime));
+    await Promise.allSettled(ending.map(({ finished }) => finished));
+    await frame();
+  });
+}

@@ -1,0 +1,98 @@
+/** Uses the client from a project that has installed the package. */
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { connectAssistant } from '../../cluster/api/assistant.ts';
+import { removeDir, startMember, temporaryDir } from '../../cluster/harness/member-harness.ts';
+import { PATIENCE_MS } from '../../patience.ts';
+import { blocksOf, pageAt, ROOT } from '../../unit/house/documents.ts';
+
+const run = promisify(execFile);
+const COMPILERS = ['node_modules/@typescript/native/bin/tsc', 'node_modules/typescript/bin/tsc6'];
+
+const MISUSE = `
+import { connect } from 'ringleaf';
+const client = await connect();
+// @ts-expect-error The value has another type.
+await client.bucket<number>('a').put('key', 'text');
+// @ts-expect-error A key may be missing.
+export const text: string = await client.bucket('a', { as: 'text' }).get('key');
+// @ts-expect-error A sibling may be a deletion.
+client.bucket<number>('a', { resolve: (siblings) => Math.max(...siblings) });
+// @ts-expect-error No such code exists.
+export const code: import('ringleaf').RingleafErrorCode = 'NO_SUCH_CODE';
+`;
+
+function codeIn(page: string, wanted: string): readonly string[] {
+  return blocksOf(pageAt(page))
+    .filter(({ language }) => language === wanted)
+    .map(({ text }) => text);
+}
+
+/** Runs the README's code against a member of the installed package. */
+export async function runsCart(project: string, env: NodeJS.ProcessEnv): Promise<void> {
+  const cart = codeIn('README.md', 'js').find((code) => code.includes("from 'ringleaf'")) ?? assert.fail('no cart');
+  await writeFile(join(project, 'cart.mjs'), cart);
+  await withMember(project, async (dataDir) => {
+    const options = { cwd: project, env: { ...env, RINGLEAF_DATA_DIR: dataDir }, timeout: PATIENCE_MS };
+    assert.deepEqual(await run('node', ['cart.mjs'], options), { stdout: "[ 'bread', 'milk', 'tea' ]\n", stderr: '' });
+  });
+}
+
+/** Lets the official MCP client start the installed command, write a row and find it again. */
+export async function servesAssistant(project: string, env: NodeJS.ProcessEnv): Promise<void> {
+  await withMember(project, async (dataDir) => {
+    const command = [join(project, 'node_modules/.bin/ringleaf'), 'mcp', '--bucket', 'stock', '--write'];
+    const assistant = await connectAssistant([...command, '--data-dir', dataDir], env);
+    try {
+      await assistant.use('create', { bucket: 'stock', key: 'Bell.json', text: '{"stock":3}' });
+      const { records } = await assistant.use('query', { bucket: 'stock', where: '[stock] < 5' });
+      assert.deepEqual(records, [{ key: 'Bell.json', values: { stock: 3 }, siblings: 1 }]);
+    } finally {
+      await assistant.client.close();
+    }
+  });
+}
+
+async function withMember(project: string, use: (dataDir: string) => Promise<void>): Promise<void> {
+  const dataDir = await temporaryDir();
+  const launcher = join(project, 'node_modules/ringleaf/main/ringleaf.js');
+  const member = await startMember(dataDir, 'shop', ['--create-team', 'Shop', '--partitions', '64'], launcher);
+  try {
+    await use(dataDir);
+  } finally {
+    await member.stop();
+    await removeDir(dataDir);
+  }
+}
+
+/** Compiles the examples of the reference page, without the types of Node. */
+export async function checksTypes(project: string): Promise<void> {
+  await writeFile(join(project, 'reference.mts'), codeIn('docs/reference/client.md', 'ts').join('\n'));
+  await writeFile(join(project, 'misuse.mts'), MISUSE);
+  const compilerOptions = {
+    module: 'nodenext',
+    target: 'es2022',
+    types: [],
+    strict: true,
+    exactOptionalPropertyTypes: true,
+    skipLibCheck: false,
+    noEmit: true,
+  };
+  await writeFile(join(project, 'tsconfig.json'), JSON.stringify({ compilerOptions, include: ['*.mts'] }));
+  for (const compiler of COMPILERS)
+    await run(process.execPath, [join(ROOT, compiler), '-p', project]).catch((error: Error & { stdout: string }) =>
+      assert.fail(`${error.message}${error.stdout}`),
+    );
+}
+
+/** Programs could resolve these paths before the package had `exports`. */
+export async function resolvesFiles(project: string, env: NodeJS.ProcessEnv): Promise<void> {
+  const paths = ['package.json', 'package', 'main/ringleaf.js', 'dist/main/cli.js', 'dist/renderer/index.html'];
+  await run('node', ['-e', paths.map((path) => `require.resolve('ringleaf/${path}');`).join('')], {
+    cwd: project,
+    env,
+  });
+}

@@ -1,0 +1,202 @@
+/**
+ * Tests the ways to install Ringleaf, on each supported Node version: `npm ci` in a checkout, the tarball from `npm
+ * pack`, and a git URL.
+ */
+import assert from 'node:assert/strict';
+import { execFile, spawn, type ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, join, relative } from 'node:path';
+import { createInterface } from 'node:readline';
+import { after, before, describe, test, type TestContext } from 'node:test';
+import { pathToFileURL } from 'node:url';
+import { promisify } from 'node:util';
+import { PROJECT_ROOT } from '../../../main/scripts/build.ts';
+import { provideNode } from '../../provide/index.ts';
+import { checksTypes, resolvesFiles, runsCart, servesAssistant } from './installed-client.ts';
+
+const run = promisify(execFile);
+const NODES = [20, 22, 24];
+const INSTALL_TIMEOUT_MS = 900_000;
+const PACKAGE_BYTES_MAX = 12_500_000;
+const CLIENT_BYTES_MAX = 40_000;
+/** Folders that a fresh clone does not have. */
+const NOT_CLONED = ['node_modules', 'dist', 'release', '.cache', '.git'];
+
+interface Packed {
+  readonly filename: string;
+  readonly unpackedSize: number;
+  readonly files: readonly { readonly path: string; readonly size: number }[];
+}
+
+describe('installing', { concurrency: false, timeout: 4 * INSTALL_TIMEOUT_MS }, () => {
+  const folder = mkdtempSync(join(tmpdir(), 'ringleaf-installing-'));
+  const checkout = join(folder, 'My Projects', 'ringleaf');
+  const [oldest = 0] = NODES;
+  let packed: Packed;
+  let consumer: string;
+
+  before(() => {
+    cpSync(PROJECT_ROOT, checkout, {
+      recursive: true,
+      filter: (path) => !NOT_CLONED.includes(relative(PROJECT_ROOT, path)),
+    });
+  });
+  after(() => rmSync(folder, { recursive: true, force: true }));
+
+  test('a checkout with a space in its path installs and runs', async () => {
+    const env = await surroundings(oldest);
+    const { stdout, stderr } = await run('npm', ['ci', '--no-audit', '--no-fund'], {
+      cwd: checkout,
+      env,
+      timeout: INSTALL_TIMEOUT_MS,
+    });
+    assert.doesNotMatch(stdout + stderr, /EBADENGINE|Unsupported engine/);
+    assert.ok(readdirSync(join(checkout, 'node_modules/.bin')).includes('ringleaf'));
+    await teamOfOne(checkout, env);
+  });
+
+  test('the package contains only runtime files', async () => {
+    const { stdout } = await run('npm', ['pack', '--json', '--ignore-scripts', '--pack-destination', folder], {
+      cwd: checkout,
+      env: await surroundings(oldest),
+    });
+    packed = (JSON.parse(stdout) as [Packed])[0];
+    const known =
+      /^(package\.json|LICENSE|README\.md|main\/ringleaf\.js|dist\/main\/([\w-]+\.js|THIRD-PARTY\.txt)|dist\/client\/(index\.js|types\/\w+\/[\w-]+\.d\.ts)|dist\/renderer\/(index\.html|THIRD-PARTY\.txt|assets\/[\w.-]+\.\w+|pdf\/((cmaps|fonts)\/)?[\w-]+(\.(js|bcmap|pfb))?))$/;
+    assert.deepEqual(
+      packed.files.filter(({ path }) => !known.test(path)),
+      [],
+    );
+    assert.ok(packed.unpackedSize < PACKAGE_BYTES_MAX, `${packed.unpackedSize} bytes`);
+  });
+
+  test('the tarball installs and runs on each Node version', async (t) => {
+    consumer = await installed('from a file', join(folder, packed.filename));
+    for (const major of NODES)
+      await t.test(`Node ${major}`, async (one) => await withNode(one, major, (env) => teamOfOne(consumer, env)));
+  });
+
+  test('the shopping cart of the README keeps all concurrent additions on each Node version', async (t) => {
+    for (const major of NODES)
+      await t.test(`Node ${major}`, async (one) => await withNode(one, major, (env) => runsCart(consumer, env)));
+  });
+
+  test('the installed package serves an assistant on each Node version', async (t) => {
+    for (const major of NODES)
+      await t.test(`Node ${major}`, async (one) => await withNode(one, major, (env) => servesAssistant(consumer, env)));
+  });
+
+  test('the client is small, has types for a strict project, and hides no file of the package', async () => {
+    const client = packed.files.filter(({ path }) => path.startsWith('dist/client/'));
+    const bytes = client.reduce((sum, { size }) => sum + size, 0);
+    assert.ok(bytes < CLIENT_BYTES_MAX, `${bytes} bytes`);
+    await checksTypes(consumer);
+    await resolvesFiles(consumer, await surroundings(oldest));
+  });
+
+  test('the package installs from a git URL and runs', async () => {
+    const git = async (...args: string[]): Promise<unknown> =>
+      await run('git', ['-c', 'user.name=Test', '-c', 'user.email=test@localhost', ...args], { cwd: checkout });
+    await git('init', '--quiet');
+    await git('add', '--all');
+    await git('commit', '--quiet', '--message=All');
+    // npm installs the build dependencies into a clone; most are cached by now.
+    await teamOfOne(
+      await installed('from git', `git+${pathToFileURL(checkout).href}`, '--prefer-offline'),
+      await surroundings(oldest),
+    );
+  });
+
+  async function installed(name: string, address: string, ...options: string[]): Promise<string> {
+    const elsewhere = join(folder, name);
+    mkdirSync(elsewhere);
+    writeFileSync(join(elsewhere, 'package.json'), JSON.stringify({ name: 'elsewhere', version: '1.0.0' }));
+    await run('npm', ['install', '--no-audit', '--no-fund', ...options, address], {
+      cwd: elsewhere,
+      env: await surroundings(oldest),
+      timeout: INSTALL_TIMEOUT_MS,
+    });
+    return elsewhere;
+  }
+});
+
+async function withNode(t: TestContext, major: number, work: (env: NodeJS.ProcessEnv) => Promise<void>): Promise<void> {
+  let env: NodeJS.ProcessEnv;
+  try {
+    env = await surroundings(major);
+  } catch (error) {
+    t.skip(`not tried: ${String(error)}`);
+    return;
+  }
+  await work(env);
+}
+
+/** The environment of a plain shell with this Node version, outside any npm script. */
+async function surroundings(major: number): Promise<NodeJS.ProcessEnv> {
+  const path = (process.env['PATH'] ?? '').split(delimiter).filter((one) => !one.includes('node_modules'));
+  const env = Object.fromEntries(
+    Object.entries(process.env).filter(
+      ([name]) => !/^(npm_(package|lifecycle)_|INIT_CWD$|NODE_(OPTIONS|TEST_CONTEXT)$)/.test(name),
+    ),
+  );
+  return { ...env, PATH: [await provideNode(major), ...path].join(delimiter) };
+}
+
+/** Creates a team, fetches its window, then writes a value and reads it back. */
+async function teamOfOne(folder: string, env: NodeJS.ProcessEnv): Promise<void> {
+  const dataDir = mkdtempSync(join(tmpdir(), 'ringleaf-one-'));
+  const ringleaf = async (...args: string[]): Promise<string> =>
+    (await run('npx', ['--no', 'ringleaf', ...args, '--data-dir', dataDir], { cwd: folder, env })).stdout.trim();
+  const options = [
+    '--create-team',
+    'Lab',
+    '--no-mdns',
+    '--no-dht',
+    '--listen',
+    '/ip4/127.0.0.1/tcp/0',
+    '--http',
+    '127.0.0.1:0',
+    '--data-dir',
+    dataDir,
+  ];
+  const npx = spawn('npx', ['--no', 'ringleaf', 'start', ...options], {
+    cwd: folder,
+    env,
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  const exited = once(npx, 'exit');
+  try {
+    const { pid, ui } = await readyLine(npx);
+    try {
+      await windowIsServed(ui);
+      await ringleaf('put', 'notes', 'hello', 'hi there', '--type', 'text/plain');
+      assert.equal(await ringleaf('get', 'notes', 'hello'), 'hi there');
+      assert.match(await ringleaf('doctor'), /Nothing is wrong/);
+    } finally {
+      process.kill(pid, 'SIGTERM');
+    }
+    assert.deepEqual(await exited, [0, null]);
+  } finally {
+    npx.kill('SIGKILL');
+    rmSync(dataDir, { recursive: true, force: true });
+  }
+}
+
+async function readyLine(npx: ChildProcess): Promise<{ readonly pid: number; readonly ui: string }> {
+  assert.ok(npx.stdout !== null);
+  for await (const line of createInterface({ input: npx.stdout })) {
+    if (line.startsWith('{"event":"ready"')) return JSON.parse(line) as { pid: number; ui: string };
+  }
+  return assert.fail('it ended before it was ready');
+}
+
+/** Asserts that the page and its first script are served. */
+async function windowIsServed(ui: string): Promise<void> {
+  const page = await (await fetch(ui)).text();
+  const script = /src="(\.\/assets\/[^"]+\.js)"/.exec(page)?.[1] ?? assert.fail(`no window: ${page.slice(0, 200)}`);
+  const answer = await fetch(new URL(script, ui));
+  assert.equal(answer.status, 200);
+  await answer.arrayBuffer();
+}

@@ -1,0 +1,154 @@
+/** Tests the page around a note in Chromium: title, width, outline, templates, backlinks and tags. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Locator } from 'playwright-core';
+import { soon } from '../../cluster/harness/member-harness.ts';
+import { TIMEOUT } from '../../patience.ts';
+import { pathOf } from '../harness/apart.ts';
+import { assertAccessible, assertUsable, close, goTo, runCommand } from '../harness/browser.ts';
+import { setStage } from '../harness/stage.ts';
+import { screenshotThemes } from '../harness/story.ts';
+
+const JSON_TYPE = 'application/json';
+const FILLER = 'Check the pressure and write it down.\n\n'.repeat(60);
+
+const stage = setStage(1, () =>
+  write('Shed', 'Boiler', `# Rounds\n\n${FILLER}## Spare *parts*\n\n${FILLER}### Valves\n\n${FILLER}`),
+);
+
+async function write(bucket: string, key: string, body: string, type = 'text/markdown'): Promise<void> {
+  const answer = await stage.member().ask('PUT', pathOf(bucket, key), { headers: { 'content-type': type }, body });
+  assert.equal(answer.status, 200, answer.text);
+}
+
+const fontSize = (text: Locator): Promise<number> =>
+  text.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
+
+test('the title is the largest text; list and menu fold away', TIMEOUT, async () => {
+  const opened = await stage.open('#/keys/Shed/Boiler');
+  const { page } = opened;
+  assert.ok((await fontSize(page.getByTestId('title'))) > (await fontSize(page.locator('.note-h1'))));
+  await screenshotThemes(page, 'note-page');
+  await page.getByTestId('editor-text').click();
+  await page.keyboard.press('Control+Shift+F');
+  await page.getByTestId('buckets').waitFor({ state: 'hidden' });
+  await page.reload();
+  const width = async (id: string): Promise<number> => (await page.getByTestId(id).boundingBox())?.width ?? Number.NaN;
+  await soon(async () => {
+    assert.ok((await width('sidebar')) < 80, 'the sidebar shows only icons');
+    assert.equal((await width('sidebar')) + (await width('editor')), 1280);
+  });
+  await assertAccessible(page, 'a wide note');
+  await goTo(page, '#/keys/Shed');
+  await page.getByTestId('buckets').waitFor();
+  await page.getByTestId('key-row').filter({ hasText: 'Boiler' }).click();
+  await page.getByTestId('toggle-wide').click();
+  await page.getByTestId('key-list').waitFor();
+  await runCommand(page, 'Hide list and menu');
+  await page.getByTestId('key-list').waitFor({ state: 'hidden' });
+  await close(opened);
+});
+
+test('a checklist does not offer its JSON; a table draws ticks', TIMEOUT, async () => {
+  await write('Lists', 'Shopping', '{"items":[{"id":1,"text":"Oil","done":false}]}', JSON_TYPE);
+  for (let at = 0; at < 10; at += 1) await write('Stock', `Saw ${at}`, `{"Sharp":${at % 3 === 0}}`, JSON_TYPE);
+  const opened = await stage.open('#/keys/Lists/Shopping');
+  const { page } = opened;
+  await page.getByTestId('checklist-item').first().waitFor();
+  assert.equal(await page.getByTestId('view-source').count(), 0);
+  await page.keyboard.press('Control+e');
+  await page.getByTestId('view-form').click();
+
+  await goTo(page, '#/keys/Stock');
+  const cell = page.getByTestId('cell').first();
+  await cell.getByRole('img', { name: 'yes' }).click();
+  await soon(async () =>
+    assert.equal((await stage.member().ask('GET', pathOf('Stock', 'Saw 0'))).text, '{"Sharp":false}'),
+  );
+  await cell.getByRole('img', { name: 'no' }).waitFor();
+  await screenshotThemes(page, 'table-ticks');
+  await close(opened);
+});
+
+test('the outline leads to a heading by keyboard, and follows typing', TIMEOUT, async () => {
+  const opened = await stage.open('#/keys/Shed/Boiler');
+  const { page } = opened;
+  await page.locator('.note-h1').waitFor();
+  await page.keyboard.press('Control+Shift+O');
+  const entries = page.getByTestId('outline').getByRole('button');
+  await entries.first().and(page.locator(':focus')).waitFor();
+  assert.deepEqual(await entries.allInnerTexts(), ['Rounds', 'Spare parts', 'Valves']);
+  for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
+  await soon(async () => {
+    const top = (await page.locator('.note-h3').boundingBox())?.y ?? -1;
+    assert.ok(top > 0 && top < 250, `the heading is at ${top}`);
+  });
+  await page.keyboard.type(' and taps');
+  await entries.filter({ hasText: 'Valves and taps' }).waitFor();
+  await screenshotThemes(page, 'outline');
+  await assertUsable(page, 'the outline');
+  await close(opened);
+});
+
+test('a note starts from a template, whose picture lists it', TIMEOUT, async () => {
+  await write(
+    'Templates',
+    'logo.svg',
+    '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"/>',
+    'image/svg+xml',
+  );
+  await write('Templates', 'Visit', '![Logo](logo.svg)\n\nVisit to {{title}}: ');
+  const opened = await stage.open('#/keys/Shed');
+  const { page } = opened;
+  await page.getByTestId('new-key').click();
+  await page.getByTestId('new-choice-template').click();
+  await page.getByTestId('new-key-template').waitFor();
+  await page.getByTestId('new-key-kind-checklist').check();
+  await page.getByTestId('new-key-template').waitFor({ state: 'detached' });
+  await page.keyboard.press('Control+k');
+  await page.getByTestId('palette-item').filter({ hasText: 'from template: Visit' }).click();
+  await page.getByTestId('new-key-name').fill('Miller');
+  await screenshotThemes(page, 'new-from-template');
+  await assertAccessible(page, 'a new page with templates');
+  await page.getByTestId('new-key-name').press('Enter');
+  await page.keyboard.type('fine');
+  await page.getByTestId('editor-text').locator('img[src^="data:image/svg+xml"]').waitFor();
+  await soon(async () =>
+    assert.match((await stage.member().ask('GET', pathOf('Shed', 'Miller'))).text, /Visit to Miller: fine$/),
+  );
+
+  await goTo(page, '#/keys/Templates/logo.svg');
+  await page.locator('[data-testid=editor][aria-label="logo.svg"]').getByTestId('toggle-side-panel').click();
+  const links = page.getByTestId('links-here').getByRole('link');
+  await soon(async () => assert.equal(await links.count(), 2));
+  await screenshotThemes(page, 'links-here');
+  await links.filter({ hasText: 'Miller' }).click();
+  await page.getByTestId('links-here').filter({ hasText: 'Nothing on this device links here' }).waitFor();
+  await write('Shed', 'Plan', 'See [[miller]].');
+  await links.filter({ hasText: 'Plan' }).waitFor();
+  await close(opened);
+});
+
+test('tags are completed, opened by a click and found by the palette', TIMEOUT, async () => {
+  await write('Shed', 'Pump', 'Leaks.');
+  const opened = await stage.open('#/keys/Shed/Pump');
+  const { page } = opened;
+  await page.getByTestId('editor-text').click();
+  await write('Lists', 'Roof', 'Tiles #urgent #outside/top');
+  await soon(async () => assert.equal((await stage.member().ask('GET', '/v1/search?q=urgent')).json().hits.length, 1));
+  await page.keyboard.press('Control+End');
+  await page.keyboard.type(' #ur');
+  await page.getByRole('option', { name: '#urgent' }).click();
+  await page.keyboard.type(' today');
+  await page.locator('.cm-tag').click();
+  const notes = page.getByTestId('tagged').locator('strong');
+  await soon(async () => assert.deepEqual(await notes.allInnerTexts(), ['Pump', 'Roof']));
+  await soon(async () => assert.match(await page.getByTestId('tag').last().innerText(), /^#urgent\s2$/));
+  await screenshotThemes(page, 'tags');
+  await assertUsable(page, 'tags');
+  await page.keyboard.press('Control+k');
+  await page.getByTestId('palette-input').fill('#outside');
+  const items = page.getByTestId('palette-item').locator('.label');
+  await soon(async () => assert.deepEqual(await items.allInnerTexts(), ['Roof', '#outside/top']));
+  await close(opened);
+});

@@ -1,0 +1,204 @@
+/** Tests that values look the same everywhere, and the shorthands of cells, in Chromium with one real member. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { ColumnSpec } from '../../../main/contract/index.ts';
+import { today } from '../../../renderer/content/forms/today.ts';
+import { soon } from '../../cluster/harness/member-harness.ts';
+import { answered } from '../../cluster/harness/team-steps.ts';
+import { TIMEOUT } from '../../patience.ts';
+import { pathOf, writeApart } from '../harness/apart.ts';
+import { assertUsable, close, goTo } from '../harness/browser.ts';
+import { setStage } from '../harness/stage.ts';
+import { screenshotThemes } from '../harness/story.ts';
+
+const COLUMNS: readonly ColumnSpec[] = [
+  { field: 'f1', label: 'In stock', kind: 'count' },
+  { field: 'f2', label: 'Due', kind: 'date' },
+  { field: 'f3', label: 'Price', kind: 'money', currency: 'EUR' },
+  { field: 'f4', label: 'Supplier', kind: 'link', folder: 'suppliers' },
+  { field: 'f5', label: 'Group', kind: 'choice', choices: ['Parts', 'Tools', 'Paint', 'Glue'] },
+  { field: 'f6', label: 'Owner', kind: 'person' },
+  { field: 'f7', label: 'Lent', kind: 'boolean' },
+  { field: 'f8', label: 'Worth', kind: 'formula', formula: 'f3 * f1' },
+  { field: 'f9', label: 'Page text', kind: 'text', role: 'body', hidden: true },
+];
+const SUPPLIERS = ['Northparts', 'Spoke & Co', 'Velo Trade', 'Miller'];
+
+const stage = setStage(1);
+const send = (method: 'PUT' | 'POST', path: string, body: object) =>
+  answered(() =>
+    stage.member().ask(method, path, { headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) }),
+  );
+const stored = async () => JSON.parse((await stage.member().ask('GET', pathOf('stock', 'Bell'))).text) as object;
+
+test('a row is merged, typed into, printed and listed with the values of its table', TIMEOUT, async () => {
+  await send('PUT', '/v1/buckets/suppliers/columns', {
+    columns: [{ field: 'name', label: 'Name', kind: 'text', role: 'title' }],
+  });
+  for (const [at, name] of SUPPLIERS.entries()) await send('PUT', pathOf('suppliers', `s${at}`), { name });
+  const ids = (await send('POST', '/v1/buckets/suppliers/ids', { keys: ['s0', 's1', 's2', 's3'] })).json()
+    .ids as string[];
+  await send('PUT', '/v1/buckets/stock/columns', { columns: COLUMNS });
+  const records = [0, 1, 2].map((at) => ({
+    f9: `A brass bell.\n\nIt is ${['quiet', 'loud', 'shrill'][at]}.\n`,
+    f1: 10,
+    f2: `2027-03-0${at + 1}`,
+    f3: 30 + at,
+    f4: ids[at],
+    f5: COLUMNS[4]?.choices?.[at],
+    f6: ['Anna Berg', 'Ben Ito', 'Cleo Diaz'][at],
+    f7: at === 1,
+  }));
+  const [base = '', ...versions] = records.map((record) => JSON.stringify(record));
+  await writeApart(stage.members, { bucket: 'stock', key: 'Bell', contentType: 'application/json', base, versions });
+  const opened = await stage.open('#/inbox');
+  const { page } = opened;
+  const shows = (selector: string, text: RegExp) =>
+    soon(async () => assert.match((await page.locator(selector).allTextContents()).join('|'), text));
+
+  await shows('[data-testid=conflict-asked]', /Price: €31\.00 or €32\.00 · Supplier: Spoke & Co or Velo Trade/);
+  await screenshotThemes(page, 'cells-inbox');
+  await page.getByTestId('conflict-row').click();
+  await shows('[data-testid=merge-card] [data-testid=merge-take]', /quiet.*loud.*shrill/s);
+  await assertUsable(page, 'the merge of a row');
+  for (const width of [390, 1_280]) {
+    await page.setViewportSize({ width, height: 1_300 });
+    await screenshotThemes(page, `cells-merge-${width}`);
+  }
+  await page.keyboard.press('Shift+Digit1');
+  const edit = (label: string) => page.locator(`[data-label="${label}"]`).getByTestId('result-cell').press('Enter');
+  await edit('Supplier');
+  await shows('[data-testid=picker-option]', /Northparts.*Miller/s);
+  await page.getByTestId('picker-input').press('Escape');
+  await edit('Supplier');
+  await page.getByTestId('picker-option').filter({ hasText: 'Miller' }).click();
+  await edit('Group');
+  await page.getByTestId('picker-input').fill('glu');
+  await page.keyboard.press('Enter');
+  await page.locator('[data-label=Group] [data-testid=result-cell]:focus').waitFor();
+  await edit('Price');
+  await page.getByTestId('result-edit').fill('+5');
+  await page.getByText('A merge has no single number to add to.').waitFor();
+  await page.getByTestId('result-edit').fill('31');
+  await page.keyboard.press('Enter');
+  await edit('Due');
+  await page.getByTestId('result-edit').fill('tomorrow');
+  await screenshotThemes(page, 'cells-own-value');
+  await page.keyboard.press('Enter');
+  await shows('[data-testid=merge-preview] dd', /€31\.00\|Miller\|Glue\|.*It is loud/s);
+  await page.keyboard.press('Control+Enter');
+  await page.getByTestId('merge-saved').waitFor();
+  const merged = { ...records[1], f2: today(1), f4: ids[3], f5: 'Glue' };
+  assert.deepEqual(await stored(), merged);
+
+  await goTo(page, '#/keys/stock');
+  await page.getByTestId('cell').first().locator('.words').click();
+  await page.keyboard.type('-3');
+  await shows('[data-testid=cell-hint]', /^Takes 3, leaves 7$/);
+  await screenshotThemes(page, 'cells-typing');
+  for (const text of ['in 2 Wochen', '+1.5']) {
+    await page.keyboard.press('Tab');
+    await page.keyboard.type(text);
+  }
+  await page.keyboard.press('Tab');
+  await soon(async () => assert.deepEqual(await stored(), { ...merged, f1: 7, f2: today(14), f3: 32.5 }));
+
+  await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')));
+  await shows('[data-print-sheet] td', /€32\.50\|Miller\|Glue\|.*Ben Ito\|Yes\|€227\.50$/);
+  await page.evaluate(() => window.dispatchEvent(new Event('afterprint')));
+
+  await page.getByTestId('show-list').click();
+  await shows('[data-testid=key-line]', /^In stock: 7 · Due: .* · Price: €32\.50 · Supplier: Miller · Group: Glue$/);
+  await page.getByTestId('key-row').click();
+  await page.getByTestId('open-history').click();
+  await shows('[data-testid=history-save]', /Price €31\.00 → €32\.50/);
+  await screenshotThemes(page, 'cells-history');
+  await close(opened);
+});
+
+test('a sum continues a count, and a link creates its row', TIMEOUT, async () => {
+  await send('PUT', '/v1/buckets/makers/columns', {
+    columns: [{ field: 'name', label: 'Name', kind: 'text', role: 'title' }],
+  });
+  await send('PUT', '/v1/buckets/parts/columns', { columns: [COLUMNS[0], { ...COLUMNS[3], folder: 'makers' }] });
+  await send('PUT', pathOf('parts', 'Tube'), { f1: -3 });
+  const hasMakers = (count: number) =>
+    soon(async () =>
+      assert.equal(
+        ((await stage.member().ask('GET', '/v1/buckets/makers/keys')).json().keys as unknown[]).length,
+        count,
+      ),
+    );
+  const opened = await stage.open('#/keys/parts');
+  const { page } = opened;
+  await page.getByTestId('cell').first().locator('.words').dblclick();
+  await page.keyboard.press('End');
+  await page.keyboard.type('+5');
+  await page
+    .getByTestId('cell-hint')
+    .filter({ hasText: /^Adds 5, \w+ 2$/ })
+    .waitFor();
+  await page.keyboard.press('Tab');
+  await page.keyboard.type('Velo A/S');
+  await page.getByTestId('picker-option').getByText('Create “Velo A/S”').waitFor();
+  await screenshotThemes(page, 'cells-create');
+  await page.getByTestId('picker-option').click();
+  await page.getByTestId('cell-link').getByText('Velo A/S', { exact: true }).waitFor();
+  await hasMakers(1);
+  await page.keyboard.press('Control+z');
+  await page.getByTestId('cell-link').waitFor({ state: 'detached' });
+  await page.keyboard.press('Control+z');
+  await hasMakers(0);
+  assert.deepEqual(JSON.parse((await stage.member().ask('GET', pathOf('parts', 'Tube'))).text), { f1: 2 });
+  await close(opened);
+});
+
+test('a bulk edit adds to each count and price', TIMEOUT, async () => {
+  await send('PUT', '/v1/buckets/bolts/columns', { columns: [COLUMNS[0], COLUMNS[2]] });
+  for (const f3 of [1, 2]) await send('PUT', pathOf('bolts', `M${f3}`), { f1: -3, f3 });
+  const read = async (key: string): Promise<unknown> =>
+    JSON.parse((await stage.member().ask('GET', pathOf('bolts', key))).text);
+  const holds = (f1: number, prices: readonly number[]) =>
+    soon(async () =>
+      assert.deepEqual(
+        [await read('M1'), await read('M2')],
+        prices.map((f3) => ({ f1, f3 })),
+      ),
+    );
+  const opened = await stage.open('#/keys/bolts');
+  const { page } = opened;
+  await page.getByTestId('cell').first().locator('.words').click();
+  await page.keyboard.press('Shift+ArrowDown');
+  await page.getByTestId('many-open').click();
+  await page.getByTestId('many-preview').getByText('Nothing changes').waitFor();
+  await page.getByTestId('many-value').fill('+5');
+  await screenshotThemes(page, 'cells-add-to-many');
+  await page.getByTestId('many-run').click();
+  await holds(2, [1, 2]);
+  await page.keyboard.press('Control+z');
+  await holds(-3, [1, 2]);
+  await page.getByTestId('many-open').click();
+  await page.getByTestId('many-field').selectOption('f3');
+  await page.getByTestId('many-value').fill('+5');
+  await page.getByTestId('many-run').click();
+  await holds(-3, [6, 7]);
+  await close(opened);
+});
+
+test("a formula follows the rename of a linked table's choice", TIMEOUT, async () => {
+  const formerChoices = [{ name: 'Tols', choice: 'Tools' }];
+  await send('PUT', '/v1/buckets/goods/columns', { columns: [{ ...COLUMNS[4], formerChoices }] });
+  await send('PUT', pathOf('goods', 'Saw'), { f5: 'Tools' });
+  const [f4] = (await send('POST', '/v1/buckets/goods/ids', { keys: ['Saw'] })).json().ids as string[];
+  await send('PUT', pathOf('loans', 'Monday'), { f4 });
+  const formula = 'IF(f4.f5 = "Tols", "A tool", "Other")';
+  await send('PUT', '/v1/buckets/loans/columns', {
+    columns: [
+      { ...COLUMNS[3], folder: 'goods' },
+      { ...COLUMNS[7], formula },
+    ],
+  });
+  const opened = await stage.open('#/keys/loans');
+  await opened.page.getByTestId('cell').getByText('A tool').waitFor();
+  await close(opened);
+});

@@ -1,0 +1,169 @@
+/** Asking a colleague about a row, and comments on notes and files. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Page } from 'playwright-core';
+import { soon } from '../../cluster/harness/member-harness.ts';
+import { writeToAll } from '../../cluster/harness/team-steps.ts';
+import { TIMEOUT } from '../../patience.ts';
+import { pathOf } from '../harness/apart.ts';
+import { assertUsable, close, goTo, runCommand } from '../harness/browser.ts';
+import { setStage } from '../harness/stage.ts';
+import { screenshot, screenshotThemes } from '../harness/story.ts';
+
+const stage = setStage(2, async () => {
+  const write = (bucket: string, key: string, type: string, body: string | Uint8Array) =>
+    writeToAll(stage.member(), pathOf(bucket, key), { headers: { 'content-type': type }, body });
+  await write('Stock', 'Bell', 'application/json', '{"stock":3,"shelf":"A3"}');
+  await write('Notes', 'Monday', 'text/markdown', 'Order by Friday\n\n[[/Stock/Bell]]\n');
+  await write('Notes', 'Plan.bin', 'application/octet-stream', Uint8Array.of(0, 255, 1));
+});
+
+async function send(method: string, path: string, body: object) {
+  const answer = await stage.member().ask(method, path, { body: JSON.stringify(body) });
+  assert.equal(answer.status, 200, answer.text);
+  return answer.json();
+}
+
+const focused = (page: Page, testid: string) => page.locator(`[data-testid=${testid}]:focus`);
+const shows = (page: Page, ...texts: string[]) =>
+  soon(async () => assert.deepEqual(await page.getByTestId('comment-text').allTextContents(), texts));
+
+test('a question about a row reaches a colleague, who answers', TIMEOUT, async () => {
+  const windows = [await stage.open('#/keys/Stock/Bell'), await stage.open('#/home', stage.member(1))] as const;
+  const [{ page: anna }, { page: ben }] = windows;
+  const question = '@Ben Ito <i>brass</i> or **steel**?';
+  await anna.getByTestId('add-comment').waitFor();
+  await runCommand(anna, 'Add a comment');
+  await focused(anna, 'comment-input').pressSequentially('@it');
+  await anna.getByRole('option', { name: 'Ben Ito' }).waitFor();
+  await screenshot(anna, 'comments-picker');
+  await assertUsable(anna, 'a comment with its list of people');
+  await anna.keyboard.press('Enter');
+  await anna.keyboard.insertText('<i>brass</i> or **steel**?');
+  await anna.keyboard.press('Control+Enter');
+  await shows(anna, question);
+  await focused(anna, 'add-comment').waitFor();
+  await goTo(anna, '#/home');
+
+  const toast = (page: Page) => page.locator('[data-sonner-toast]').getByRole('button', { name: 'Open' });
+  await toast(ben).waitFor();
+  await ben.getByTestId('nav-unread-count').click();
+  const row = ben.getByTestId('mention-row').filter({ hasText: question });
+  await row.waitFor();
+  await screenshot(ben, 'comments-inbox');
+  await assertUsable(ben, 'mentions in the Inbox');
+  await row.getByRole('link').click();
+  await focused(ben, 'comment').waitFor();
+  await ben.getByTestId('nav-unread-count').waitFor({ state: 'detached' });
+  await toast(ben).waitFor({ state: 'detached' });
+  assert.equal(await ben.getByLabel('Edit the comment').count(), 0);
+  // Del must not open the dialog that deletes the row, which would block the shortcut.
+  await ben.keyboard.press('Delete');
+  await ben.keyboard.press('Control+Shift+M');
+  await focused(ben, 'comment-input').fill('Brass, please.');
+  await ben.getByTestId('comment-send').click();
+
+  await toast(anna).click();
+  await focused(anna, 'comment').getByText('Brass, please.').waitFor();
+  await screenshotThemes(anna, 'comments-row');
+
+  await ben.getByLabel('Edit the comment').click();
+  await focused(ben, 'comment-input').fill('Steel.');
+  await ben.keyboard.press('Control+Enter');
+  await shows(anna, question, 'Steel.');
+  await focused(ben, 'comment').getByLabel('Delete the comment').click();
+  await shows(anna, question);
+  await focused(ben, 'add-comment').press('Control+z');
+  await shows(anna, question, 'Steel.');
+  await ben.keyboard.press('Control+z');
+  await shows(anna, question, 'Brass, please.');
+  for (const opened of windows) await close(opened);
+});
+
+test('a quoted draft survives a refusal, a rename and a reload', TIMEOUT, async () => {
+  const opened = await stage.open();
+  const { page } = opened;
+  let isRefusing = true;
+  await page.routeWebSocket(/./, (socket) => {
+    const member = socket.connectToServer();
+    socket.onMessage((sent) =>
+      member.send(isRefusing && typeof sent === 'string' ? sent.replace('"mentions":[]', '"mentions":0') : sent),
+    );
+  });
+  await goTo(page, '#/keys/Notes/Monday');
+  await page.reload();
+  await page.getByText('Order by Friday').last().waitFor();
+  await page.locator('.cm-content').press('Control+Home');
+  await page.keyboard.press('Shift+End');
+  await page.getByTestId('add-comment').waitFor();
+  await runCommand(page, 'Add a comment');
+  await focused(page, 'comment-input').fill('x'.repeat(10_001));
+  await page.getByText('A comment can have 10,000 characters. This one has 10,001.').waitFor();
+  assert.ok(await page.getByTestId('comment-send').isDisabled());
+  await page.getByTestId('comment-input').fill('Thursday is safer.');
+  await page.getByTestId('comment-send').click();
+  await page.getByText('Sending failed').waitFor();
+  isRefusing = false;
+
+  await send('POST', '/v1/move', { from: { bucket: 'Notes', key: 'Monday' }, to: { bucket: 'Notes', key: 'Week' } });
+  await page.waitForURL(/Week$/);
+  await page.getByTestId('title').click();
+  await page.getByTestId('title-edit').fill('Orders');
+  await page.keyboard.press('Enter');
+  await page.waitForURL(/Orders/);
+  await page.reload();
+  await page.getByTestId('comment-send').click();
+  await shows(page, 'Thursday is safer.');
+  assert.equal(await page.getByTestId('comment').getByRole('blockquote').textContent(), 'Order by Friday');
+
+  await page.getByTestId('nav-activity').click();
+  await soon(async () => assert.equal((await stage.member().ask('GET', '/v1/search?q=safer')).json().hits.length, 1));
+  await page.keyboard.press('Control+k');
+  await page.getByTestId('palette-input').fill('safer');
+  await page.getByText('Comment: Thursday is safer.').click();
+  await focused(page, 'comment').waitFor();
+  assert.equal(await page.getByTestId('comment-input').count(), 0);
+  await screenshot(page, 'comments-note');
+  await assertUsable(page, 'the comments of a note');
+  await close(opened);
+});
+
+test('a phone comments on a file, and a reader reads it', TIMEOUT, async () => {
+  const desk = await stage.open('#/team');
+  await desk.page.getByTestId('use-phone').click();
+  await desk.page.getByTestId('show-phone-code').click();
+  const context = await stage.browser.newContext({
+    viewport: { width: 390, height: 844 },
+    hasTouch: true,
+    isMobile: true,
+  });
+  const phone = await context.newPage();
+  await phone.goto(await desk.page.getByTestId('phone-address').inputValue());
+  await phone.getByTestId('nav-keys').waitFor();
+  await goTo(phone, '#/keys/Notes/Plan.bin');
+  await phone.getByTestId('save-file').waitFor();
+  await phone.getByTestId('add-comment').tap();
+  await focused(phone, 'comment-input').fill('For');
+  await phone.getByRole('button', { name: 'Mention somebody' }).tap();
+  await phone.getByRole('option', { name: 'Ben Ito' }).tap();
+  await phone.getByTestId('comment-send').tap();
+  await shows(phone, 'For @Ben Ito');
+  await phone.getByTestId('add-comment').tap();
+  await screenshot(phone, 'comments-phone');
+  await context.close();
+  await close(desk);
+
+  await send('PUT', '/v1/access', { enabled: true });
+  const { memberId } = (await stage.member(1).ask('GET', '/v1/status')).json();
+  await send('PUT', `/v1/members/${memberId}/access`, { access: 'reader' });
+  const reader = await stage.open('#/keys/Notes/Plan.bin', stage.member(1));
+  const { page } = reader;
+  await page.getByTestId('read-only-mark').waitFor();
+  await page.getByTestId('nav-unread-count').waitFor();
+  await screenshot(page, 'comments-folded');
+  await page.getByTestId('toggle-comments').click();
+  await shows(page, 'For @Ben Ito');
+  assert.equal(await page.getByTestId('comments').getByRole('button').count(), 1);
+  await page.getByTestId('nav-unread-count').waitFor({ state: 'detached' });
+  await close(reader);
+});

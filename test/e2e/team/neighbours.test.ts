@@ -1,0 +1,132 @@
+/**
+ * Tests the path from first start to a shared note on two computers, using only mouse and keyboard. Each computer is a
+ * network namespace with its own member and browser.
+ */
+import assert from 'node:assert/strict';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+import { chromium, type Browser, type Locator, type Page } from 'playwright-core';
+import { build } from '../../../main/scripts/build.ts';
+import {
+  removeDir,
+  soon,
+  startMemberIn,
+  temporaryDir,
+  type RunningMember,
+} from '../../cluster/harness/member-harness.ts';
+import { NamespaceLab } from '../../cluster/harness/namespace-lab.ts';
+import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
+import { provideChromium, provideNamespaces } from '../../provide/index.ts';
+import { assertAccessible, close, openWindow, type OpenWindow } from '../harness/browser.ts';
+import { screenshotThemes } from '../harness/story.ts';
+
+const PORT = 4_800;
+const NOTE = 'Bins go out on Monday.';
+
+let dir: string;
+let lab: NamespaceLab;
+const members: RunningMember[] = [];
+const browsers: Browser[] = [];
+let [anna, ben]: OpenWindow[] = [];
+
+before(async () => {
+  await Promise.all([provideNamespaces(), build()]);
+  dir = await temporaryDir();
+  lab = new NamespaceLab(['anna', 'ben'].map((name) => ({ name, subnet: 0 })));
+  [anna, ben] = await Promise.all([sitAt('anna', 'Front desk'), sitAt('ben', 'Workshop')]);
+}, TIMEOUT);
+after(async () => {
+  await Promise.all(browsers.map((browser) => browser.close()));
+  await Promise.all(members.map((member) => member.kill()));
+  lab?.destroy();
+  await removeDir(dir);
+});
+
+/** Starts a member without a team in the given namespace and opens its window. */
+async function sitAt(seat: string, name: string): Promise<OpenWindow> {
+  const prefix = lab.prefix(seat);
+  const member = await startMemberIn(prefix, join(dir, seat), seat, [
+    '--no-dht',
+    '--name',
+    name,
+    '--http',
+    `127.0.0.1:${PORT}`,
+  ]);
+  const token = (await readFile(join(dir, seat, 'http-token'), 'utf8')).trim();
+  const running = { ...member, url: `http://127.0.0.1:${PORT}`, port: PORT, token };
+  members.push(running);
+  const { executablePath, args } = await provideChromium();
+  const launcher = join(dir, `${seat}-browser`);
+  await writeFile(launcher, `#!/bin/sh\nexec ${prefix.join(' ')} ${executablePath} "$@"\n`, { mode: 0o755 });
+  const browser = await chromium.launch({ executablePath: launcher, args: [...args], timeout: PATIENCE_MS });
+  browsers.push(browser);
+  const opened = await openWindow(browser, running);
+  await opened.page.getByTestId('welcome').waitFor();
+  return opened;
+}
+
+test('two new computers share a note after seven clicks', TIMEOUT, async (t) => {
+  const [here, there] = [anna, ben].map((opened) => (opened ?? assert.fail('no window')).page) as [Page, Page];
+  let clicks = 0;
+  const click = async (target: Locator): Promise<void> => {
+    await target.click();
+    clicks += 1;
+  };
+  let lookedMs = 0;
+  /** Screenshots and axe checks are excluded from the measured time. */
+  const look = async (page: Page, name: string): Promise<void> => {
+    const fromMs = performance.now();
+    await screenshotThemes(page, name);
+    await assertAccessible(page, name);
+    lookedMs += performance.now() - fromMs;
+  };
+  await there.getByTestId('near-you').waitFor();
+  await look(there, 'near-nobody');
+  const beganMs = performance.now();
+  lookedMs = 0;
+
+  await here.locator('[data-testid=team-name]:focus').waitFor();
+  await here.keyboard.type('Orchard');
+  await here.keyboard.press('Tab');
+  await here.keyboard.type('Anna Berg');
+  await here.keyboard.press('Enter');
+  await click(here.getByTestId('new-key'));
+  await here.getByTestId('new-page').locator('input:focus').waitFor();
+  await here.keyboard.type('Bins');
+  await here.keyboard.press('Enter');
+  await here.locator('[data-testid=editor-text]:focus-within').waitFor();
+  await here.keyboard.type(NOTE);
+  await click(here.getByTestId('nav-invite'));
+  await click(here.getByTestId('invite-nearby'));
+  await here.getByTestId('let-in-stop').waitFor();
+  await look(here, 'let-in-open');
+
+  await there.getByTestId('neighbour').filter({ hasText: 'Orchard' }).filter({ hasText: 'Anna Berg' }).waitFor();
+  await there.getByTestId('near-you').getByTestId('welcome-person').waitFor();
+  assert.equal(await there.getByLabel('Your name').count(), 1, 'who joins is asked once, above the teams');
+  await look(there, 'near-you');
+  await click(there.getByTestId('ask-neighbour'));
+  await here.getByTestId('let-in-words').waitFor();
+  const words = (page: Page, testid: string) => page.getByTestId(testid).locator('li').allInnerTexts();
+  await soon(async () => {
+    const shown = await words(here, 'let-in-words');
+    assert.equal(shown.length, 6);
+    assert.deepEqual(await words(there, 'asked-words'), shown);
+  });
+  await look(here, 'let-in-words');
+  await look(there, 'asked-words');
+  await click(there.getByTestId('same-words'));
+  await click(here.getByTestId('let-in-yes'));
+  await click(there.getByTestId('key-row').filter({ hasText: 'Bins' }));
+  await there.getByTestId('editor-text').filter({ hasText: NOTE }).waitFor();
+  t.diagnostic(`${clicks} clicks, ${((performance.now() - beganMs - lookedMs) / 1_000).toFixed(1)} s`);
+  assert.equal(clicks, 7);
+  await here.getByTestId('member').filter({ hasText: 'Workshop' }).waitFor();
+  await click(here.getByTestId('let-in-stop'));
+  await here.getByTestId('let-in-open').waitFor();
+  await look(here, 'let-in-closed');
+  await here.getByTestId('let-in-open').click();
+  await here.getByTestId('let-in-stop').waitFor();
+  for (const opened of [anna, ben]) if (opened !== undefined) await close(opened);
+});

@@ -1,0 +1,18 @@
+/** A deliberate defect, and the runs that must catch it. */
+import type { Swarm } from '../plans/options.ts';
+import type { DrawMore } from '../plans/swarm.ts';
+import type { Tamper } from './tamper.ts';
+
+export interface Mutant {
+  readonly name: string;
+  /** The failure that the defect causes. */
+  readonly breaks: string;
+  /** The invariants whose checkers may catch the mutant. */
+  readonly caughtBy: readonly string[];
+  readonly atSeed: number;
+  readonly tamper: Tamper;
+  /** Faults that must be enabled for the defect to show. */
+  readonly more?: DrawMore;
+  /** Selects the runs in which the defect can show. */
+  readonly suits?: (swarm: Swarm) => boolean;
+}

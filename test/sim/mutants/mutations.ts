@@ -1,0 +1,354 @@
+/** Implements the defects of `mutants.ts` by altering effects, events, messages and nodes. */
+import { difference } from '../../../p2p/causality/causal-context.ts';
+import { EMPTY_OBJECT } from '../../../p2p/causality/key-object.ts';
+import { clockHash, decodeObject, encodeObject } from '../../../p2p/causality/object-codec.ts';
+import type { KeyObject } from '../../../p2p/causality/sibling.ts';
+import { OWNERSHIP_ROW } from '../../../p2p/handoff/partition-fetcher.ts';
+import type { Effect, Event } from '../../../p2p/kernel/events.ts';
+import type { Node } from '../../../p2p/node/node.ts';
+import type { Copy } from '../../../p2p/types.ts';
+import type { Message } from '../../../p2p/wire/message.ts';
+import type { PutCommand } from './tamper.ts';
+
+const TEAM = ['ada', 'ben', 'cleo'];
+
+function changeObjects(effect: Effect, change: (object: KeyObject) => KeyObject): Effect {
+  if (effect.kind !== 'commit') return effect;
+  const batch = effect.batch.map((mutation) =>
+    mutation.kind === 'object' ? { ...mutation, object: changed(mutation.object, change) } : mutation,
+  );
+  return { ...effect, batch };
+}
+
+function changed(bytes: Uint8Array, change: (object: KeyObject) => KeyObject): Uint8Array {
+  return encodeObject(change(decodeObject(bytes)));
+}
+
+function onlyLast(object: KeyObject): KeyObject {
+  return { ...object, siblings: object.siblings.slice(-1) };
+}
+
+/** Defect: a merge drops one edit. */
+export function dropsAnEdit(put: PutCommand): PutCommand {
+  const text = new TextDecoder().decode(put.value);
+  return { ...put, value: new TextEncoder().encode(text.replace(/edited by \S+/, '')) };
+}
+
+export function replacesNothing({ context: _context, ...put }: PutCommand): PutCommand {
+  return put;
+}
+
+/** Defect: each member gives its auto-merge a different id and text, so concurrent merges conflict. */
+export function namesItsMerge(put: PutCommand, member: string): PutCommand {
+  return {
+    ...put,
+    writeId: `merged-${member}-${put.writeId?.slice(-20)}`,
+    value: new TextEncoder().encode(`${new TextDecoder().decode(put.value)}\n\nmerged by ${member}`),
+  };
+}
+
+export function keepOwnSibling(effect: Effect): Effect {
+  return changeObjects(effect, onlyLast);
+}
+
+export function onlyLastObject(message: Message): Message {
+  return message.kind === 'replicate' ? { ...message, object: changed(message.object, onlyLast) } : message;
+}
+
+/** Defect: a write remembers only one of the write ids that it replaced. */
+export function remembersOne(effect: Effect): Effect {
+  const cut = ({ replaced, ...sibling }: KeyObject['siblings'][number]) => ({
+    ...sibling,
+    ...(replaced && { replaced: replaced.slice(-1) }),
+  });
+  return changeObjects(effect, (object) => ({ ...object, siblings: object.siblings.map(cut) }));
+}
+
+/** Defect: a key whose siblings are all deletions is stored as if it had never existed. */
+export function dropDeletions(effect: Effect): Effect {
+  return changeObjects(effect, (object) =>
+    object.siblings.every(({ value }) => value === undefined) ? EMPTY_OBJECT : object,
+  );
+}
+
+export function pruneContext(message: Message): Message {
+  if (message.kind !== 'replicate') return message;
+  const prune = (object: KeyObject): KeyObject => {
+    const upper = new Map<string, number>();
+    for (const { dot } of object.siblings) upper.set(dot.actor, Math.max(dot.counter, upper.get(dot.actor) ?? 0));
+    return { ...object, context: difference(object.context, difference(object.context, { upper, except: [] })) };
+  };
+  return { ...message, object: changed(message.object, prune) };
+}
+
+/** Defect: a read reply's context claims slightly higher counters than it has seen. */
+export function claimAll(message: Message): Message {
+  if (message.kind !== 'read-reply' || message.object === undefined) return message;
+  const claim = (object: KeyObject): KeyObject => {
+    const upper = new Map([...object.context.upper].map(([actor, counter]) => [actor, counter + 2]));
+    return { ...object, context: { ...object.context, upper } };
+  };
+  return { ...message, object: changed(message.object, claim) };
+}
+
+export function mergedAcrossKeys(message: Message): Message {
+  return message.kind === 'replicate' && message.key !== 'k1' ? { ...message, key: 'k1' } : message;
+}
+
+export function arrivalTimes(): (message: Message) => Message {
+  let arrivals = 0;
+  return (message) => {
+    if (message.kind !== 'replicate') return message;
+    arrivals += 1;
+    const retime = (object: KeyObject): KeyObject => ({
+      ...object,
+      siblings: object.siblings.map((sibling) => ({ ...sibling, stamp: 2 ** 50 + arrivals })),
+    });
+    return { ...message, object: changed(message.object, retime) };
+  };
+}
+
+export function boast(effect: Effect): Effect {
+  if (effect.kind !== 'reply' || effect.outcome.kind !== 'written') return effect;
+  const { outcome } = effect;
+  const copies = withMissing(outcome.copies);
+  return { ...effect, outcome: { ...outcome, copies, acks: outcome.acks + copies.length - outcome.copies.length } };
+}
+
+export function boastLater(effect: Effect): Effect {
+  if (effect.kind !== 'notify' || effect.notice.kind !== 'copies') return effect;
+  return { ...effect, notice: { ...effect.notice, copies: withMissing(effect.notice.copies) } };
+}
+
+function withMissing(copies: readonly Copy[]): readonly Copy[] {
+  const missing = TEAM.find((name) => !copies.some(({ member }) => member === name));
+  return missing === undefined ? copies : [...copies, { member: missing, role: 'primary', durable: true }];
+}
+
+export function asPrimaries(effect: Effect): Effect {
+  if (effect.kind !== 'reply' || effect.outcome.kind !== 'written') return effect;
+  const copies = effect.outcome.copies.map((copy): Copy => ({ ...copy, role: 'primary' }));
+  return { ...effect, outcome: { ...effect.outcome, copies } };
+}
+
+/** Defect: the ledger of partitions to fetch is reported as committed but never stored. */
+export function keepsNoLedger(effect: Effect): Effect {
+  if (effect.kind !== 'commit') return effect;
+  return {
+    ...effect,
+    batch: effect.batch.filter((mutation) => mutation.kind !== 'meta' || mutation.name !== OWNERSHIP_ROW),
+  };
+}
+
+export function refuseAsDone(event: Event): Event {
+  return event.kind === 'store-failed' && event.failure === 'read-only'
+    ? { kind: 'committed', token: event.token }
+    : event;
+}
+
+export function isUnaware(event: Event): Event | undefined {
+  return event.kind === 'rows-lost' ? undefined : event;
+}
+
+export function takeForDamage(event: Event): Event {
+  return event.kind === 'store-failed' && event.failure === 'transient' ? { ...event, failure: 'damaged' } : event;
+}
+
+export function forgetContext(event: Event): Event {
+  if (event.kind !== 'client' || event.command.kind !== 'put') return event;
+  const { context: _, ...command } = event.command;
+  return { ...event, command };
+}
+
+export function isFromDisk(event: Event): Event {
+  return event.kind === 'read' ? { ...event, object: undefined } : event;
+}
+
+export function blindScrub(event: Event): Event {
+  if (event.kind !== 'answered' || event.answer.kind !== 'scan') return event;
+  return { ...event, answer: { ...event.answer, damaged: [], unlisted: [], miscounted: [] } };
+}
+
+/** Drops every `every`th matching event. */
+export function everySo(every: number, matches: (event: Event) => boolean): (event: Event) => Event | undefined {
+  let count = 0;
+  return (event) => {
+    if (!matches(event)) return event;
+    count += 1;
+    return count % every === 0 ? undefined : event;
+  };
+}
+
+/** Defect: gossip deltas and heartbeats carry no member records. */
+export function withoutRecords(message: Message): Message {
+  if (message.kind === 'gossip-delta') return { ...message, records: [] };
+  return message.kind === 'heartbeat' ? { ...message, record: undefined } : message;
+}
+
+export function dropsReplyRows(message: Message): Message {
+  return message.kind === 'list-reply' ? { ...message, entries: [] } : message;
+}
+
+/** Defect: all Merkle tree requests fail. */
+export function neverExchanges({ core }: Node): void {
+  const request = core.kernel.request.bind(core.kernel);
+  core.kernel.request = (to, lane, message, done) => {
+    if (!message.kind.startsWith('tree-')) return request(to, lane, message, done);
+    core.kernel.after(0, () => done(undefined, false));
+    return 0;
+  };
+}
+
+/** Defect: a hint counts as received once it is sent. */
+export function keepsHintsUnsafely({ core }: Node): void {
+  const request = core.kernel.request.bind(core.kernel);
+  core.kernel.request = (to, lane, message, done) => {
+    if (lane !== 'bulk' || message.kind !== 'replicate') return request(to, lane, message, done);
+    const id = request(to, lane, message, () => undefined);
+    core.kernel.after(0, () => {
+      core.kernel.forget(id);
+      done({ kind: 'replicate-reply', id, durable: true, notOwner: false }, false);
+    });
+    return id;
+  };
+}
+
+/** Defect: finished peer requests never release their slot in the limiter. */
+export function keepsPeerWork({ core, peerLimiter }: Node): void {
+  const take = peerLimiter.take.bind(peerLimiter);
+  peerLimiter.take = (from, requests, work) => {
+    take(from, requests, (request) => {
+      work(request, (reply) => {
+        if (reply !== undefined && request.id !== 0) core.kernel.send(from, 'quorum', reply);
+      });
+    });
+  };
+}
+
+export function leaksRequests({ core }: Node): void {
+  core.kernel.forget = () => undefined;
+}
+
+/** Defect: ignores lost stores, and assumes that the writes they acknowledged are on all remaining owners. */
+export function forgetsLostStores({ core }: Node): void {
+  core.team.lostStores.update = () => undefined;
+}
+
+export function stopsBeingAlive({ core }: Node): void {
+  const { detector } = core.team;
+  const doubted = new Set<string>();
+  const liveness = detector.liveness.bind(detector);
+  detector.probeFailed = (member) => void doubted.add(member);
+  detector.liveness = (member, nowMs) => (doubted.has(member) ? 'suspect' : liveness(member, nowMs));
+}
+
+export function neverHedges({ core }: Node): void {
+  skipTimers(core, (delayMs) => delayMs === core.kernel.config.hedgeAfterMs);
+}
+
+export function neverTimesOut({ core }: Node): void {
+  skipTimers(
+    core,
+    (delayMs) =>
+      delayMs >= 200 &&
+      delayMs <= core.kernel.config.requestTimeoutMs &&
+      delayMs !== core.kernel.config.gossipIntervalMs,
+  );
+}
+
+function skipTimers(core: Node['core'], skips: (delayMs: number) => boolean): void {
+  const after = core.kernel.after.bind(core.kernel);
+  core.kernel.after = (delayMs, run) => after(delayMs, skips(delayMs) ? () => undefined : run);
+}
+
+/** Defect: nothing is replicated to joining members. */
+export function swallowsWrites({ core }: Node): void {
+  const send = core.kernel.send.bind(core.kernel);
+  core.kernel.send = (to, lane, message) => {
+    if (message.kind !== 'replicate' || core.team.roster.get(to)?.status !== 'joining') send(to, lane, message);
+  };
+}
+
+/** Defect: deletes tombstones without the votes or epoch signatures of offline members. */
+export function asksOnlyThoseWhoAreHere({ core, tombstoneCollector }: Node): void {
+  const { proofs } = core.fencing.epoch;
+  tombstoneCollector.others = () => core.team.alivePeers();
+  proofs.coverTeam = (epoch) => core.team.alivePeers().every((member) => proofs.epochOf(member) >= epoch);
+}
+
+/** Defect: deletes tombstones after one vote, skipping the seal phase, recheck and quiet period. */
+export function sealsNothing({ core, tombstoneCollector, votes }: Node): void {
+  Object.assign(core.kernel.config, { reapQuietMs: 0 });
+  const askAll = tombstoneCollector.askAll.bind(tombstoneCollector);
+  tombstoneCollector.askAll = (phase, epoch, keys, done) =>
+    phase === 'seal' ? done(keys) : askAll(phase, epoch, keys, done);
+  votes.mayGo = ({ isHeld }) => isHeld;
+}
+
+/** Defect: deleting a tombstone also deletes any write made to its key after the vote. */
+export function dropsWhatever(node: Node): void {
+  sealsNothing(node);
+  const { core, votes } = node;
+  core.kernel.onBatch = () => undefined;
+  votes.dropKey = (ref, _, done) => {
+    core.kernel.read(ref, (bytes) => {
+      const object = bytes === undefined ? EMPTY_OBJECT : decodeObject(bytes);
+      if (bytes === undefined) done(false, true);
+      else
+        core.kernel.commit([{ kind: 'drop', ref, leafDelta: clockHash(ref, object), keysDelta: 0 }], ({ ok }) =>
+          done(ok, ok),
+        );
+    });
+  };
+}
+
+/** Defect: a store that missed a tombstone collection is treated as current instead of being archived. */
+export function ignoresHorizons({
+  core: {
+    fencing: { epoch },
+  },
+}: Node): void {
+  const heard = epoch.receive.bind(epoch);
+  epoch.receive = (from, told) => heard(from, { ...told, minEpoch: 0, isSure: true });
+  epoch.isBefore = () => false;
+}
+
+/** Defect: a refused read is reported as an absent key. */
+export function denies(effect: Effect): Effect {
+  if (effect.kind !== 'reply' || effect.outcome.kind !== 'unreachable' || effect.outcome.silent === undefined)
+    return effect;
+  const { needed, acks } = effect.outcome;
+  return {
+    ...effect,
+    outcome: {
+      kind: 'read',
+      context: '',
+      siblings: [],
+      base: undefined,
+      replies: [],
+      needed,
+      acks,
+      isMaybeStale: false,
+    },
+  };
+}
+
+/** Defect: the outcomes of a batch's reads are not in the order of its commands. */
+export function swapsReads(effect: Effect): Effect {
+  if (effect.kind !== 'reply' || effect.outcome.kind !== 'batch') return effect;
+  const reads = effect.outcome.outcomes.filter(({ kind }) => kind === 'read');
+  const outcomes = effect.outcome.outcomes.map((one) => (one.kind === 'read' ? (reads.pop() ?? one) : one));
+  return { ...effect, outcome: { kind: 'batch', outcomes } };
+}
+
+/** Defect: a commit that several keys share stores only the first, and succeeds for all. */
+export function commitsFirstKey(effect: Effect): Effect {
+  if (effect.kind !== 'commit') return effect;
+  const first = effect.batch.find(({ kind }) => kind === 'object');
+  return { ...effect, batch: effect.batch.filter((mutation) => mutation.kind !== 'object' || mutation === first) };
+}
+
+/** Defect: a peer that once accepted batches is assumed to accept them on every later connection. */
+export function remembersReleases({ core }: Node): void {
+  core.batchPeers.forget = () => undefined;
+}

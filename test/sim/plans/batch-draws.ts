@@ -1,0 +1,82 @@
+/**
+ * Draws the batches of a run. A batch is a group of ordinary operations with one time and one member, so the checkers
+ * judge each key as a single request, and the shrinker removes keys one by one. Batches use their own random
+ * generators, so the rest of the plan is unaffected.
+ */
+import type { Swarm } from './options.ts';
+import { NAMES, QUIET } from './options.ts';
+import { SeededRandom } from '../world/random.ts';
+import type { FaultStep, Operation, Verb } from './step.ts';
+
+/** Limits the operations of all groups together, because the checkers' time grows with the writes of a key. */
+const OPERATIONS_MAX = 90;
+const SIZES = [1, 2, 2, 3, 3, 5, 8, 12, 30];
+
+/** Draws one operation of a client. */
+export type DrawOperation = (random: SeededRandom, client: string, value: string) => Operation;
+
+type BatchOptions = Pick<Swarm, 'batches' | 'batchKeysAtOnce' | 'batchKeysMax' | 'older' | 'downgraded'>;
+
+export function drawBatches(seed: number, members: number, isOn: boolean | undefined): BatchOptions {
+  const random = new SeededRandom(seed, 'batches');
+  const isDrawn = random.chance(0.75);
+  const { batchKeysAtOnce, batchKeysMax, older, downgraded } = QUIET;
+  if (isOn === false || !(isDrawn || isOn === true))
+    return { batches: undefined, batchKeysAtOnce, batchKeysMax, older, downgraded };
+  const some = (): readonly string[] =>
+    random.chance(0.25) ? NAMES.slice(0, members).filter(() => random.chance(0.4)) : [];
+  return {
+    batches: { count: random.between(2, 12), moreKeys: random.pick([0, 3, 10]), turnShare: random.pick([0, 0.3, 0.6]) },
+    batchKeysAtOnce: random.chance(0.4) ? random.pick([1, 2, 5]) : batchKeysAtOnce,
+    batchKeysMax: random.chance(0.2) ? random.pick([1, 10]) : batchKeysMax,
+    older: some(),
+    downgraded: some(),
+  };
+}
+
+/** Restarts each member that changes its release, once or twice. */
+export function drawDowngrades({ seed, safetyMs, downgraded }: Swarm): readonly FaultStep[] {
+  const random = new SeededRandom(seed, 'downgrades');
+  return downgraded.flatMap((member) =>
+    Array.from({ length: random.between(1, 2) }, (): FaultStep => ({
+      type: 'fault',
+      atMs: random.between(1_000, safetyMs - 1),
+      kind: random.pick(['crash', 'stop'] as const),
+      who: [member],
+      forMs: random.between(1, 1_000),
+      amount: undefined,
+    })),
+  );
+}
+
+export function drawGroups(swarm: Swarm, names: readonly string[], draw: DrawOperation): readonly Operation[] {
+  const { batches, seed, safetyMs } = swarm;
+  if (batches === undefined) return [];
+  const random = new SeededRandom(seed, 'groups');
+  const operations: Operation[] = [];
+  for (let group = 1; group <= batches.count && operations.length < OPERATIONS_MAX; group += 1) {
+    const shared = {
+      atMs: random.between(100, safetyMs - 1),
+      member: random.pick(names),
+      group: { kind: random.chance(batches.turnShare) ? 'turn' : 'batch', name: `g${group}` } as const,
+    };
+    const client = `c${random.between(1, swarm.clients)}`;
+    for (let index = random.pick(SIZES); index > 0; index -= 1) {
+      const drawn = forOneKey(swarm, random, draw(random, client, `w${group}.${index}`));
+      const key = random.chance(0.5) ? drawn.key : `k${random.between(1, swarm.keys + batches.moreKeys)}`;
+      const operation = { ...drawn, ...shared, key };
+      // A client may repeat a write in the same batch. Only a blind write is sure to have the same context both times.
+      const isRepeated = drawn.verb === 'put' && drawn.seen === undefined && drawn.hasId && random.chance(0.1);
+      operations.push(...(isRepeated ? [operation, operation] : [operation]));
+    }
+  }
+  return operations;
+}
+
+/** Replaces an operation that cannot be part of a batch. Runs with histories also batch those, and imports. */
+function forOneKey({ histories }: Swarm, random: SeededRandom, operation: Operation): Operation {
+  const fits = ['put', 'delete', 'merge', 'get'].includes(operation.verb);
+  if (fits && !(histories > 0 && operation.verb === 'get' && random.chance(0.4))) return operation;
+  const verb: Verb = histories > 0 ? random.pick(['history', 'import'] as const) : 'get';
+  return { ...operation, verb, as: undefined, r: undefined, timeoutMs: undefined, settings: undefined };
+}

@@ -1,0 +1,127 @@
+/**
+ * Tests records that become unreadable during tombstone collection, when no other member has a copy to repair them
+ * from.
+ */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { LabOptions } from '../world/lab.ts';
+import { ALL, CONFIG, everywhere, ReapingLab, refOf } from './reaping-lab.ts';
+
+/** Sets up a tombstone that is almost old enough to collect, and returns the member that will propose collecting it. */
+function labWithDeletion(config: LabOptions['config'] = {}): {
+  readonly lab: ReapingLab;
+  readonly proposer: string;
+  readonly others: readonly string[];
+} {
+  const lab = new ReapingLab({ config: { ...CONFIG, ...config } });
+  lab.put('notes', 'k', 'milk');
+  lab.delete('k');
+  lab.days(29);
+  const [proposer = '', ...others] = lab.primaries(refOf('k'));
+  return { lab, proposer, others };
+}
+
+/** Calls `act` once, just before the first `drop` message arrives at `who` (default: at any member). */
+function beforeDrop(lab: ReapingLab, act: () => void, who?: string): void {
+  let isOver = false;
+  lab.onMessage = (_, to, message) => {
+    if (isOver || message.kind !== 'reap' || message.phase !== 'drop' || (who ?? to) !== to) return;
+    isOver = true;
+    act();
+  };
+}
+
+for (const role of ['proposer', 'other'] as const) {
+  test(`AE-30 a tombstone damaged after the vote is still collected, at the ${role}`, () => {
+    const { lab, proposer, others } = labWithDeletion();
+    const { disk } = lab.member(role === 'proposer' ? proposer : (others.at(-1) ?? ''));
+    beforeDrop(lab, () => disk.flip(refOf('k').id));
+    lab.days(3);
+    assert.deepEqual(lab.on('k'), everywhere('nothing'));
+    assert.equal(disk.damaged.size, 0);
+    for (const name of ALL) {
+      const { leaves } = lab.member(name).disk.image();
+      assert.equal(lab.member(name).node?.corruptionRepair.counts.refused, 0, name);
+      const sums = [...leaves.values()].flatMap((buckets) => [...buckets.values()]);
+      assert.ok(
+        sums.every((sum) => sum.every((byte) => byte === 0)),
+        `${name} counts nothing`,
+      );
+    }
+  });
+}
+
+test('AE-30 a damaged newer record is repaired, not dropped', () => {
+  const {
+    lab,
+    others: [other = ''],
+  } = labWithDeletion();
+  const { disk } = lab.member(other);
+  let isWritten = false;
+  let dropped = 0;
+  disk.onDrop = () => (dropped += 1);
+  beforeDrop(
+    lab,
+    () => {
+      lab
+        .member(other)
+        .execute(
+          { kind: 'put', bucket: 'notes', key: 'k', value: new TextEncoder().encode('eggs'), contentType: 't' },
+          () => (isWritten = true),
+        );
+      lab.until('it is on disk there', () =>
+        lab.on('k').some((held) => held.startsWith(other) && held.includes('eggs')),
+      );
+      disk.flip(refOf('k').id);
+    },
+    other,
+  );
+  lab.days(3);
+  assert.deepEqual([isWritten, dropped], [true, 0]);
+  assert.ok(
+    lab.on('k').every((held) => held.includes('eggs')),
+    lab.on('k').join(),
+  );
+});
+
+test('RP-4 a tombstone that one member could not read is collected later', () => {
+  const {
+    lab,
+    proposer,
+    others: [other = ''],
+  } = labWithDeletion();
+  const { disk } = lab.member(other);
+  let kept: readonly string[] = [];
+  beforeDrop(lab, () => {
+    disk.readErrors = 1;
+    lab.queue.after(1_000, () => {
+      disk.readErrors = 0;
+      kept = lab.on('k').filter((held) => held.endsWith('(deleted)'));
+    });
+  });
+  lab.days(3);
+  assert.deepEqual([...kept].sort(), [`${other} (deleted)`, `${proposer} (deleted)`].sort());
+  assert.deepEqual(lab.on('k'), everywhere('nothing'));
+});
+
+test('RP-4 a drop request is repeated if its reply is lost', () => {
+  // The long interval keeps anti-entropy from restoring the deletion before the second request.
+  const {
+    lab,
+    proposer,
+    others: [other = ''],
+  } = labWithDeletion({ exchangeIntervalMs: 600_000 });
+  const member = lab.member(proposer);
+  const receive = member.receive.bind(member);
+  let drops = 0;
+  let isLost = false;
+  lab.onMessage = (from, to, message) => {
+    if (message.kind === 'reap' && message.phase === 'drop' && to === other) drops += 1;
+    const isFirst = message.kind === 'reap-reply' && from === other && drops === 1 && !isLost;
+    member.receive = isFirst && to === proposer ? () => (isLost = true) : receive;
+  };
+  lab.days(3);
+  assert.ok(isLost);
+  assert.equal(drops, 2, 'asked again, and then it is over');
+  assert.deepEqual(lab.on('k'), everywhere('nothing'));
+});

@@ -1,0 +1,38 @@
+/** Emulates a member of a release that predates batches: it sends single messages, and drops the kinds it does not know. */
+import { isPacking } from '../../../p2p/packing/packed-messages.ts';
+import type { Tamper } from '../mutants/tamper.ts';
+import { demand } from '../checkers/violation.ts';
+
+export interface OlderRelease {
+  readonly name: string;
+  /** True if the member runs the older release at this start. Starts count from 1. */
+  readonly isOlderAt: (start: number) => boolean;
+  /** True if a clone may have answered for this member. */
+  readonly mayBeMistaken: () => boolean;
+}
+
+export function olderTamper(tamper: Tamper, { name, isOlderAt, mayBeMistaken }: OlderRelease): Tamper {
+  let starts = 0;
+  return {
+    ...tamper,
+    node: (node) => {
+      starts += 1;
+      tamper.node?.(node);
+      if (!isOlderAt(starts)) return;
+      node.core.batchPeers.accepts = () => false;
+      node.core.kernel.sendPacked = () => false;
+    },
+    event: (event) => {
+      if (event.kind === 'message' && isOlderAt(starts)) {
+        const { from, message } = event;
+        demand(
+          !['batch', 'packed'].includes(message.kind) || mayBeMistaken(),
+          'I7',
+          () => `${from} sends a ${message.kind} to ${name}, whose release drops it`,
+        );
+        if (message.kind === 'batch' || message.kind === 'accepts-batches' || isPacking(message)) return undefined;
+      }
+      return tamper.event === undefined ? event : tamper.event(event);
+    },
+  };
+}

@@ -1,0 +1,49 @@
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { test } from 'node:test';
+import { QUOTE, run, withMember } from '../fake-member.ts';
+
+test('each list says how many partitions it lacks', async () => {
+  await withMember(
+    (_, response) => response.end(JSON.stringify({ buckets: ['notes'], keys: [], conflicts: [], partial: [1, 2, 3] })),
+    async (dir) => {
+      for (const words of [['ls'], ['ls', 'notes'], ['conflicts']])
+        assert.match((await run(dir, ...words)).out, /\n3 partitions could not be reached\n$/, words.join(' '));
+    },
+  );
+});
+
+test('a list prints the option that fetches the next page', async () => {
+  const row = { key: 'milk 2', siblings: 1, contentType: 'text/plain', size: 1, writtenAt: '' };
+  await withMember(
+    (_, response) => response.end(JSON.stringify({ keys: [row], next: row.key })),
+    async (dir) => {
+      assert.match(
+        (await run(dir, 'ls', 'notes', '--limit', '1')).out,
+        new RegExp(`\nmore: --after=${QUOTE}milk 2${QUOTE}\n$`),
+      );
+    },
+  );
+});
+
+test('the list of jobs says which ones failed, wholly or in part', async () => {
+  const job = { id: 'id', kind: 'move', state: 'done', total: 2 };
+  const jobs = [0, 1, 2].map((done) => ({ ...job, done, failed: 2 - done }));
+  await withMember(
+    (_, response) => response.end(JSON.stringify({ jobs })),
+    async (dir) =>
+      assert.match((await run(dir, 'jobs')).out, / failed +0\/2 +no\n.* incomplete +1\/2 +no\n.* done +2\/2 +no\n/),
+  );
+});
+
+test('status works against a running member of a release without access levels', async () => {
+  const answers = await readFile(new URL('../../../../fixtures/answers-8983cfe2/team.json', import.meta.url), 'utf8');
+  await withMember(
+    (_, response) => response.end(JSON.stringify(JSON.parse(answers)['GET /v1/status'].body)),
+    async (dir) => {
+      const { code, out, err } = await run(dir, 'status');
+      assert.deepEqual({ code, err }, { code: 0, err: '' });
+      assert.match(out, /^team +Office$/m);
+    },
+  );
+});
