@@ -17,7 +17,7 @@ import {
   originsIn,
   questionMark,
 } from './marks.ts';
-import { ancestryOf, baseOf, mergedOf } from './merge-base.ts';
+import { ancestryOf, baseOf, isRevivedApart, mergedOf } from './merge-base.ts';
 import { isFollowedIn, type Move, type MovePorts } from './move-log.ts';
 import { stayOf } from './origin.ts';
 import { DELETED, isLive, isSame, writeStep } from './writes.ts';
@@ -65,7 +65,8 @@ export async function carry(
       await writeStep(ports, home.name, DELETED, { id: [...id, context], context, past });
       return 'written';
     }
-    if (beatsRival(deletion, move, home) && (await isUnchangedCopy(ports, move, edit, base))) return 'there';
+    const isBeaten = beatsRival(deletion, move, home) && (await isUnchangedCopy(ports, move, edit, base));
+    if (isBeaten && !(await isRevivedApart(ports, move, 'from', deletion))) return 'there';
     if (isExpiry(deletion)) {
       const expired = expiredBy(deletion, (await ports.keys.history(home.name)).versions);
       // The next round merges the edit into that version.

@@ -31,6 +31,7 @@ import {
   logOf,
   otherTeamMark,
 } from './marks.ts';
+import { isRevivedApart } from './merge-base.ts';
 import { addMove, isFollowedIn, type Move, type MovePorts, readMoves } from './move-log.ts';
 import { hasDeleted, originsOf, sharesStay, stayOf, staysOf } from './origin.ts';
 import { unusedKey } from './unused-key.ts';
@@ -163,7 +164,7 @@ async function deleteCopy(ports: MovePorts, move: Move, { sibling, seen, hasLeft
   };
   const edits = own.filter((one) => !isCopy(one));
   const copies = own.filter((one) => !edits.some(({ dot }) => covers(covering([one]), dotOf(dot))));
-  if (copies.length === 0) return true;
+  if (copies.length === 0 || (await isRevivedApart(ports, move, 'to', sibling))) return true;
   // If rival copies have met at one key, the carried deletion lands beside its source, and must not be carried again.
   if (isSameKey(move.from, move.to) && copies.every(({ dot }) => covers(sibling.past, dotOf(dot)))) return true;
   const id = [...carried.upper.keys(), ...copies.map(({ dot }) => dot).toSorted()];
