@@ -4,11 +4,13 @@ import { isJsonType } from '../../base/formats/charset.ts';
 import { parseJson } from '../../base/formats/parse.ts';
 import { parseTimestamp } from '../../base/formats/timestamp.ts';
 import { textOf } from '../moves/counted.ts';
-import { EXPIRED, hasMark } from '../moves/marks.ts';
+import { EXPIRED, expiryMarksIn, hasMark } from '../moves/marks.ts';
 import { type Content, REVIVED } from '../moves/writes.ts';
 
 /** September 2001. An earlier time is more likely a duration, a price or a placeholder for "never", such as year 1. */
 const TIME_MS_MIN = 1e12;
+/** A program that keeps writing old times to one key must not make its context grow without limit. */
+const MARKS_MAX = 32;
 /** Why a value gives no time that will pass. */
 export const FLAWS = ['missing', 'milliseconds', 'no-time'] as const;
 export type Flaw = (typeof FLAWS)[number];
@@ -63,7 +65,8 @@ export function expiryOf(version: ReadSibling, field: string): number | undefine
 
 /** Every write that has seen the deletion inherits these marks, so the same time does not expire the key again. */
 export function expiredMarks(over: CausalContext, ms: number): CausalContext {
-  return (over.upper.get(EXPIRED) ?? 0) > counterOf(ms) ? keptMarks(ms) : latestMark(ms);
+  const isEarlier = (over.upper.get(EXPIRED) ?? 0) > counterOf(ms);
+  return isEarlier && expiryMarksIn(over).upper.size < MARKS_MAX ? keptMarks(ms) : latestMark(ms);
 }
 
 /** A counter only rises, so a time that must outlast later ones gets an actor of its own. */

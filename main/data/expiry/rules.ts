@@ -36,8 +36,10 @@ export function mayHaveRules(engine: Pick<Engine, 'bucketSettings'>): boolean {
 
 export async function readRule(engine: RegisterEngine, bucket: string, access: Access = {}): Promise<Rule | null> {
   const { registers, hasLaterFormat } = await RULES.read(engine, bucket, access);
-  const rule = hasLaterFormat ? null : parseOrNull(stored, registers.get(pathKey(PATH))?.value);
-  const isDate = rule !== null && 'field' in rule && registers.get(pathKey(DATE_PATH))?.value === rule.field;
+  const [own, date] = [PATH, DATE_PATH].map((path) => registers.get(pathKey(path)));
+  const rule = hasLaterFormat ? null : parseOrNull(stored, own?.value);
+  // Release 0.4 keeps the `dateField` of an earlier rule when it sets a new one.
+  const isDate = rule !== null && 'field' in rule && date?.value === rule.field && date.stamp === own?.stamp;
   return isDate ? { ...rule, isDate } : rule;
 }
 

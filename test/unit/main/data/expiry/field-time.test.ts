@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { timeOf } from '../../../../../main/data/expiry/field-time.ts';
+import { EMPTY_CONTEXT, union } from '../../../../../p2p/index.ts';
+import { expiredMarks, timeOf } from '../../../../../main/data/expiry/field-time.ts';
 
 test('a time without a zone has passed once it has passed in every zone', () => {
   for (const [value, utc] of [
@@ -22,4 +23,15 @@ test('other values are no time', () => {
 test('the dates that programs write for "unset" are no time', () => {
   for (const value of ['0001-01-01T00:00:00Z', '0001-01-01T00:00:00', '1899-12-30', '1970-01-01T00:00:00.000Z'])
     assert.equal(timeOf(value), undefined, value);
+});
+
+test('the marks of a key that expires every day for five years stay bounded', () => {
+  for (const [stepMs, marks] of [
+    [86_400_000, 1],
+    [-86_400_000, 32],
+  ] as const) {
+    let context = EMPTY_CONTEXT;
+    for (let day = 0; day < 5 * 365; day += 1) context = union(context, expiredMarks(context, 1.8e12 + day * stepMs));
+    assert.equal(context.upper.size, marks);
+  }
 });
