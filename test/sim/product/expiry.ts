@@ -1,6 +1,6 @@
 /** The operation and the law of expiry. A rule lasts for one step, so that the model knows what its deletions had seen. */
 import { kindOf, linksIn } from './content.ts';
-import type { Event, Model } from './model.ts';
+import { areConcurrent, type Event, type Model } from './model.ts';
 import type { Operation } from './operation.ts';
 import { type Allowed, type Person, skip } from './person.ts';
 import { nameOf, type Item, type View } from './view.ts';
@@ -14,7 +14,7 @@ export const EXPIRY_OPERATIONS: Readonly<Record<string, Operation>> = {
     weight: 3,
     draw: (choose) => [choose.bucket()],
     async run(person, bucket) {
-      const { api, world, device, now } = person;
+      const { api, world, device, now, model } = person;
       if (
         person.at(`${bucket}/`).length === 0 ||
         device.member.backend.activeSession.engine.standing().access !== 'admin'
@@ -27,12 +27,18 @@ export const EXPIRY_OPERATIONS: Readonly<Record<string, Operation>> = {
       world.expiries.add(now.step);
       const isDue = (item: Item): boolean =>
         paused === undefined && !item.isConflict && nameOf(item.place).bucket === bucket;
-      const links = person.view.filter((item) => !isDue(item)).flatMap(({ texts }) => texts.flatMap(linksIn));
+      const staying = person.view.filter((item) => !isDue(item));
+      const isSettled = ({ thing }: Item): boolean => model.isSequential(thing, now) && !model.sharesTitle(thing);
       await person.review((thing, item) => {
         if (item === undefined || !isDue(item)) return undefined;
+        const notes = staying.filter(({ texts }) => texts.flatMap(linksIn).some((link) => link.thing === thing));
+        if (kindOf(item.place) !== 'picture' || notes.length === 0) return [undefined];
         // A picture stays with a note that stays, unless a move made apart has broken the link.
-        const isAttached = kindOf(item.place) === 'picture' && links.some((link) => link.thing === thing);
-        return isAttached ? [item.content, undefined] : [undefined];
+        const moves = [...model.folderMoves, ...model.events(thing, 'move')];
+        const isLinked = (note: Item): boolean =>
+          isSettled(note) && model.events(note.thing).every((one) => !moves.some((move) => areConcurrent(one, move)));
+        const isCertain = model.torn.size === 0 && isSettled(item) && notes.some(isLinked);
+        return isCertain ? [item.content] : [item.content, undefined];
       });
     },
   },
@@ -47,7 +53,10 @@ export function afterUndoneMove({ model, world, now }: Person, thing: string, mo
   // A thing follows a folder's move that was made apart without an event of its own.
   const mayHaveFollowed = model.folderMoves.some(({ step }) => step < move.step);
   const hasEntered = mayHaveFollowed || nameOf(source.place).bucket !== nameOf(move.place).bucket;
-  return hasEntered && isExpiry(last) && last.place === move.place ? [last.before, undefined] : undefined;
+  if (!hasEntered || !isExpiry(last) || last.place !== move.place) return undefined;
+  const hasStayed = model.events(thing, 'move', 'carry', 'revive').at(-1) === move;
+  const isCertain = hasStayed && !mayHaveFollowed && model.isRetained(thing) && !model.sharesTitle(thing);
+  return isCertain ? [last.before] : [last.before, undefined];
 }
 
 /** An edit that an expiry had not seen survives without a conflict. */

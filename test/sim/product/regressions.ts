@@ -314,4 +314,19 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     1,
     '4 ada create shop/a/N4.json; 12 cleo separate; 17 cleo move-folder shop/a/ shop/b/; 20 ben edit t4; 22 cleo edit t4; 23 ada separate; 35 ada edit t4; 37 ben delete t4',
   ],
+  [
+    'an undeleted record survives the deletion of its rival copy',
+    1,
+    '2 ada create office/N2.md; 9 ben move-bucket office/ yard/; 12 ada separate ben; 13 cleo move-bucket yard/ shop/; 16 ada expire yard; 17 ada separate; 18 ben undelete t2; 19 cleo separate ada; 21 ben move-bucket yard/ office/',
+  ],
+  [
+    'an undo brings back what has expired after its move',
+    1,
+    '1 ada create shop/N1.json; 2 ada move t1 office/N1.json; 3 ada expire office; 4 ada undo 2',
+  ],
+  [
+    'a linked picture does not expire',
+    1,
+    '1 ada create shop/N1.md; 2 ada attach t1; 3 ada create office/N3.md; 4 ada link t3 t2; 5 ada expire shop',
+  ],
 ];
