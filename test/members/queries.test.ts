@@ -330,3 +330,37 @@ test('an empty list of fields returns keys without values', TIMEOUT, async (t) =
     [['a', {}]],
   );
 });
+
+test('linked records do not wait for a teammate whose disk has stalled', TIMEOUT, async (t) => {
+  let stall: PromiseWithResolvers<void> | undefined;
+  const { team, ada } = await formTeam(t, ['ada', 'ben', 'cleo'], {
+    adapt: (parts, device) => ({
+      ...parts,
+      async openStore(dir) {
+        const store = await parts.openStore(dir);
+        const read: typeof store.read = async (ref) => {
+          if (device === 'cleo' && ref.bucket === 'Shops') await stall?.promise;
+          return store.read(ref);
+        };
+        return { ...store, read };
+      },
+    }),
+  });
+  await ada.call('setBucket', { bucket: 'Shops', n: 'all', w: 2 });
+  await put(ada, { acme: { n: 1 } }, 'Shops');
+  const [shop] = (await ada.call('recordIds', { bucket: 'Shops', keys: ['acme'] })).ids;
+  await ada.call('setColumns', { bucket, columns: [column('shop', 'link', { folder: 'Shops' })] });
+  await put(ada, { bolt: { shop } });
+  // The restart empties cleo's cache.
+  await team.devices[2]?.stop();
+  await team.devices[2]?.start();
+  await team.pass(5_000);
+
+  stall = Promise.withResolvers();
+  const startedMs = team.clock.nowMs();
+  const page = await query(ada, { where: 'shop.n = 1' });
+  const tookMs = team.clock.nowMs() - startedMs;
+  stall.resolve();
+  assert.deepEqual([keysOf(page), codesOf(page)], [['bolt'], []]);
+  assert.ok(tookMs < 1_000, `${tookMs} ms`);
+});

@@ -79,9 +79,7 @@ export class RowReader implements RecordReader {
 
   async #read({ bucket, key }: KeyName, onGap?: () => void): Promise<RecordRow | undefined> {
     const name = { bucket, key };
-    // In these buckets, a read quorum may consist of devices that have all missed a write.
-    const isThorough = this.#readsOne(bucket) || this.#engine.bucketSettings(bucket).n === 'all';
-    const stored = await readReachable(this.#engine, { ...name, isThorough });
+    const stored = await readReachable(this.#engine, { ...name, isThorough: this.#readsOne(bucket) });
     if (stored === undefined) {
       this.unreadable ??= name;
       onGap?.();
@@ -92,7 +90,7 @@ export class RowReader implements RecordReader {
     return toRow(this.#engine, name, stored);
   }
 
-  /** Whether the local copy alone would meet the bucket's read quorum. */
+  /** Whether the local copy alone would meet the read quorum. Larger quorums overlap every write quorum. */
   #readsOne(bucket: string): boolean {
     const { r } = this.#engine.bucketSettings(bucket);
     return r === 'one' || r === 1;
