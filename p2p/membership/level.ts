@@ -1,5 +1,5 @@
 /**
- * The newest level of data formats that this release understands. See docs/design/levels.md.
+ * The newest level of data formats that this release understands. See docs/releases.md.
  *
  *     0   releases up to 0.2
  *     1   0.3: files cut by content, emptying the Trash, counts, access
