@@ -172,12 +172,17 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     scoped: true,
     async handle(host, { after, deleted = false, here = false, storedAt, storedAtIfCheap = false, ...range }) {
       const page = await listKeys(host, { ...range, withDeleted: deleted, isHere: here }, after);
-      const { own } = host.session.local;
       if (storedAt === undefined && storedAtIfCheap && after === undefined && page.next === undefined)
-        return toKeyPage({ ...page, entries: await withCheapStoredAt(own, range.bucket, page.entries) });
+        return toKeyPage({
+          ...page,
+          entries: await withCheapStoredAt(host.session.local.own, range.bucket, page.entries),
+        });
       if (storedAt !== true) return toKeyPage(page);
       const source = { bucket: range.bucket, isHere: here };
-      return toKeyPage({ ...page, entries: await withStoredAt(engineOf(host), own, source, page.entries) });
+      return toKeyPage({
+        ...page,
+        entries: await withStoredAt(engineOf(host), host.session.local.own, source, page.entries),
+      });
     },
   },
   rows: {

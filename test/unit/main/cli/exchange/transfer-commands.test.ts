@@ -1,17 +1,19 @@
 import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
-import type { RequestListener } from 'node:http';
+import type { IncomingMessage, RequestListener } from 'node:http';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { test } from 'node:test';
 import { PLAIN_QUOTE, QUOTE, run, withMember } from '../fake-member.ts';
 
 const line = (bucket: string, key: string): string => `${JSON.stringify({ bucket, key, value: 'Monday' })}\n`;
+const asksForExpiry = ({ url = '' }: IncomingMessage): boolean => url.endsWith('/expiry');
 
 /** Accepts imports and records their bodies. */
 function importer(): { readonly answer: RequestListener; readonly came: string[] } {
   const came: string[] = [];
   const answer: RequestListener = (request, response) => {
+    if (asksForExpiry(request)) return void response.end('{}');
     void text(request).then(
       (body) => {
         came.push(body);
@@ -107,6 +109,7 @@ test('an import reports how many names look reformatted, and the command to matc
   ];
   await withMember(
     (request, response) => {
+      if (asksForExpiry(request)) return void response.end('{}');
       asked.push(request.url ?? '');
       const dryRun = request.url?.includes('dryRun') === true;
       request

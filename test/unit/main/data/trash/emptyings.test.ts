@@ -5,7 +5,7 @@ import { test, type TestContext } from 'node:test';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { Emptyings } from '../../../../../main/data/trash/emptyings.ts';
 import { ReceivedMarkers } from '../../../../../main/data/trash/received-markers.ts';
-import type { Command, Notice, Store } from '../../../../../p2p/index.ts';
+import { type Command, DEFAULT_SETTINGS, type Notice, type Store } from '../../../../../p2p/index.ts';
 import { testScope, VirtualClock } from '../../../../virtual-time.ts';
 
 const MARKER = { version: 1 as const, items: [], versions: [], files: ['film'], bytes: 9 };
@@ -51,6 +51,7 @@ async function setUp(t: TestContext) {
     writes: () => ({ unconfirmed: world.unconfirmed, isWhole: true }),
     standing: () => ({ status: 'up' }),
     nameOf: (member: string) => member,
+    bucketSettings: () => DEFAULT_SETTINGS,
     isLowOnDisk: () => false,
     earliestMs: () => 0,
   } as unknown as Engine;

@@ -18,7 +18,7 @@ test('unnamed pictures get different names on each device', async () => {
   for (const note of ['Boiler', 'Alarm', 'Roof'])
     await attachFile(client, { bucket: 'b', key: note }, pictureOf('image.png'));
   assert.equal(new Set(keys).size, 3);
-  for (const key of keys) assert.match(key, /^Picture \d{4}-\d\d-\d\d \d\d\.\d\d\.\d\d [a-z]{4}\.png$/);
+  for (const key of keys) assert.match(key, /^Picture \d{4}-\d\d-\d\d \d\d\.\d\d\.\d\d [a-z]{4} ~[0-9a-f]{12}\.png$/);
 });
 
 test('all distinct pictures with the same name are shown', async () => {
