@@ -127,7 +127,7 @@ test('the reference has every error code and metric', () => {
 
 test('the reference has every start option and finding', () => {
   const page = pageAt('docs/reference/command-line.md');
-  const lists = [...read('main/base/device/options.ts').matchAll(/_OPTIONS = \[([^\]]+)\]/g)]
+  const lists = [...read('main/base/device/option-names.ts').matchAll(/_OPTIONS = \[([^\]]+)\]/g)]
     .map(([, names = '']) => names)
     .join();
   const options = [...lists.matchAll(/'([\w-]+)'/g)].map(([, name = '']) => `--${name}`);
