@@ -37,6 +37,8 @@ jobs:
       - run: npm run check
       # The tests create network namespaces and install missing programs, which needs root.
       - run: sudo --preserve-env env "PATH=$PATH" HOME=/root npm run "$SUITE"
+      - if: ${{ !cancelled() && env.SUITE == 'test' }}
+        run: sudo --preserve-env env "PATH=$PATH" HOME=/root npm run test:ci
 
   portable:
     strategy:

@@ -1,3 +1,4 @@
+// @tier full
 /** The identity of records in mirrors and working copies, and after a move to another team. */
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -83,6 +84,7 @@ async function setUp(t: TestContext, merging: 'auto' | 'people' = 'auto') {
 }
 
 for (const merging of ['auto', 'people'] as const)
+  // @tier quick
   test(`a working copy of a departed record keeps its saves on disk, with merging ${merging}`, TIMEOUT, async (t) => {
     const { ada, ben, open, depart, expect, expectRefused } = await setUp(t, merging);
     const path = await open();
@@ -255,6 +257,7 @@ test('a file that returns to a mirror soon, or with the same content, is the sam
 });
 
 for (const change of ['taking', 'stocktaking'] as const)
+  // @tier quick
   test(`a save that may not have seen a ${change} asks about the count, and keeps its edit`, TIMEOUT, async (t) => {
     const { team, ben, file, sync, expect, expectFiles } = await setUp(t);
     await sync();

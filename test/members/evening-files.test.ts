@@ -1,3 +1,4 @@
+// @tier full
 /** Files in a team whose devices are mostly off. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
@@ -119,6 +120,7 @@ test('with 8 of 12 devices off, one keeper serves reads, backups, exports and mi
   }, 20_000);
 });
 
+// @tier quick
 test('a part comes from any device that has it intact, or the download does not begin', async (t) => {
   let isDamaging = true;
   const adapt = (parts: Parts): Parts => ({
@@ -152,6 +154,7 @@ test('a part comes from any device that has it intact, or the download does not 
   assert.equal((await ben.call('readFile', { ...start, length: 9 })).bytes, file.bytes.toString('base64', 0, 9));
 });
 
+// @tier quick
 test('a keeper finds a new bucket, and lists and serves keys whose owners are off', async (t) => {
   const { team, ada, ben, nas } = await formTeam(t, ['ada', 'ben', 'nas'], { partitions: 64 });
   await nas.call('keepEverything', { enabled: true });
@@ -260,6 +263,7 @@ test('a reader serves parts while all their owners are off', async (t) => {
   await opens(team, ben, file);
 });
 
+// @tier quick
 test('devices fill their allowance with whole files, but not over a relay', async (t) => {
   const relayed = (parts: Parts): Parts => ({
     ...parts,

@@ -1,3 +1,4 @@
+// @tier full: a long simulation; the random seeds check the same invariants
 /** Expiry while most devices are off. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,4 @@
+// @tier full
 /** Moves of prefixes among whole members. */
 import assert from 'node:assert/strict';
 import { readdirSync, statSync, writeFileSync } from 'node:fs';
@@ -106,6 +107,7 @@ const KINDS: readonly { kind: string; old: string; now: string; rival: string; o
 ];
 
 for (const { kind, old, now, rival, others } of KINDS) {
+  // @tier quick
   test(`additions and deletions made apart follow ${kind}`, TIMEOUT, async (t) => {
     const { ada, ben, expect, separate } = await setUp(t, {
       ...others,
@@ -309,6 +311,7 @@ test('a renamed bucket keeps its settings, its limit and late changes of columns
   assert.equal((await ada.call('folderFiles', { bucket: 'a' })).bytesMax, 7_000);
 });
 
+// @tier quick
 test("a moved row's columns come along", TIMEOUT, async (t) => {
   const row = '{"price":45,"due":"2020-01-01","maker":"BCDFGHJKLNPRSTVX"}';
   const { ada } = await setUp(t, { 'a/row': row, 'b/own': '{}', 'c/own': '{"price":1}' });
@@ -380,6 +383,7 @@ test('a link in a late edit keeps its target', TIMEOUT, async (t) => {
   await expect({ 'a/x': 'x', 'b/note': '[[/a/x]] [[missing]]', 'a/reused': '[[x]] new', 'b/reused': '[[/a/x]]' });
 });
 
+// @tier quick
 test('a mirror follows its bucket, or else keeps its files and fails', TIMEOUT, async (t) => {
   const { team, ada, ben, expect } = await setUp(t, { 'a/x.md': 'x', 'a/y.md': 'y', 'c/own.md': 'c' });
   const dir = join(team.dir, 'mirror');

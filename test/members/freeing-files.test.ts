@@ -1,3 +1,4 @@
+// @tier full
 /** The garbage collection of files in a team that never has a quorum in all partitions at once. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
@@ -60,6 +61,7 @@ async function setUp(t: TestContext) {
   return { team, home, others, count: manifest.parts.length, attach, erase, workWithout, isIntact };
 }
 
+// @tier quick
 test('a deleted file is freed once every device has been seen, although two are always off', async (t) => {
   const { team, home, others, count, attach, erase, workWithout } = await setUp(t);
   await workWithout(home[0], others[0]);

@@ -1,3 +1,4 @@
+// @tier full
 /** Files and spreadsheets are imported again, after people have worked on their records. */
 import assert from 'node:assert/strict';
 import { utimesSync } from 'node:fs';
@@ -75,6 +76,7 @@ for (const source of ['files', 'rows'] as const) {
       return importFiles(t, device, Object.fromEntries(files), { bucket: folder });
     };
 
+  // @tier quick
   test(`${source} change only what changed in them, wherever their records are`, TIMEOUT, async (t) => {
     const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
     const run = importer(t);

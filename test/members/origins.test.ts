@@ -1,3 +1,4 @@
+// @tier full
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { locate } from '../../main/data/moves/locate.ts';
@@ -74,6 +75,7 @@ for (const age of ['from before level 2', 'created at level 2', 'that was moved'
     return { team, ada, ben, cleo, expect, version: first!.dot };
   }
 
+  // @tier ci
   test(`a record ${age}`, TIMEOUT, async (suite) => {
     await suite.test('keeps late takings when a new record has its title', async (t) => {
       const { team, ada, ben, cleo, expect } = await setUp(t);
@@ -229,6 +231,7 @@ test('the token of a title that is reused again and again stays below 4 kB', TIM
   assert.ok(Math.max(...lengths) < 4_000, lengths.join());
 });
 
+// @tier quick
 test('a retried creation answers with the context of its first attempt', TIMEOUT, async (t) => {
   const { ada } = await formTeam(t, ['ada']);
   await ada.call('beginBucket', { bucket });

@@ -1,3 +1,4 @@
+// @tier full: starts many processes, waits for real timeouts or searches many inputs
 /** Random work on a mirrored folder and in its team, with crashes and separations. `MIRROR_SEEDS=A-B` sets the seeds. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

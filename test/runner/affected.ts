@@ -67,7 +67,7 @@ export function findAffected(
 
 /**
  * Picks near and cheap tests first until the budget is spent. A changed test is always picked. The best test of each
- * tier goes before all others, so that cheap unit tests do not crowd out the simulator and real members.
+ * folder goes before all others, so that cheap unit tests do not crowd out the simulator and real members.
  */
 export function pickWithinBudget(
   distances: ReadonlyMap<string, number>,
@@ -77,8 +77,8 @@ export function pickWithinBudget(
   const ranked = [...distances].sort(
     ([a, aDistance], [b, bDistance]) => aDistance * secondsOf(a) - bDistance * secondsOf(b),
   );
-  const tierOf = ([file]: readonly [string, number]): string | undefined => file.split('/')[1];
-  const leaders = ranked.filter((test) => ranked.find((other) => tierOf(other) === tierOf(test)) === test);
+  const folderOf = ([file]: readonly [string, number]): string | undefined => file.split('/')[1];
+  const leaders = ranked.filter((test) => ranked.find((other) => folderOf(other) === folderOf(test)) === test);
   const picked: string[] = [];
   let spentSeconds = 0;
   for (const [file, distance] of new Set([...leaders, ...ranked])) {

@@ -4,6 +4,7 @@
  */
 import { describe, mock, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
+import { holdSharedTeam } from '../cluster/harness/shared-team.ts';
 import { END_OF_FILE } from './groups.ts';
 
 /** Test helpers install these in place of a browser. */
@@ -19,6 +20,7 @@ const deadline = setTimeout(() => {
   process.exit(1);
 }, FILE_MS_MAX);
 
+const releaseTeam = holdSharedTeam();
 for (const file of process.argv.slice(2)) {
   void describe(file, async () => void (await import(pathToFileURL(file).href)));
   // A suite cannot be awaited, but the test that follows it can.
@@ -31,4 +33,5 @@ for (const file of process.argv.slice(2)) {
     }
   });
 }
+await releaseTeam();
 deadline.unref();

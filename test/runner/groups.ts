@@ -9,6 +9,11 @@ const GROUP_FILES_MAX = 24;
 /** These can change the process for the files that follow, or depend on being the first to load a module. */
 const PROCESS_STATE = /\b(?:globalThis|registerHooks|process\.(?:chdir|on|once|memoryUsage))\b|process\.env\S* = /;
 
+/** Of the files that start real members, only these gain from sharing a process. */
+export function usesSharedTeam(file: string): boolean {
+  return readFileSync(file, 'utf8').includes('useSharedTeam(');
+}
+
 /** Splits `files` into groups of neighbours. A file that needs its own process forms a group of one. */
 export function groupFiles(files: readonly string[]): readonly (readonly string[])[] {
   const needsOwnProcess = (file: string): boolean =>

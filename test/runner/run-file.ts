@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { END_OF_FILE } from './groups.ts';
-import type { Shortening } from './plan.ts';
 import { CACHE, ROOT } from './project.ts';
+import { type Part, titlePattern, WHOLE } from './tiers.ts';
 
 export interface Timing {
   readonly wallSeconds: number;
@@ -30,7 +30,7 @@ export interface GroupResult extends FileResult {
 }
 
 export interface FileOptions {
-  readonly shortening?: Shortening | undefined;
+  readonly part?: Part | undefined;
   readonly lowPriority?: boolean | undefined;
 }
 
@@ -55,9 +55,18 @@ export function runFile(file: string, options: FileOptions = {}): Promise<FileRe
   return run([file], options);
 }
 
-/** Runs the files one after another in one process. */
-export async function runGroup(files: readonly string[], lowPriority?: boolean): Promise<GroupResult> {
-  const result = await run([GROUP_ENTRY, ...files], { lowPriority });
+/**
+ * Runs the files one after another in one process.
+ * @param exceptOf The titles of a file's top-level tests to leave out.
+ */
+export async function runGroup(
+  files: readonly string[],
+  lowPriority?: boolean,
+  exceptOf: (file: string) => readonly string[] = () => [],
+): Promise<GroupResult> {
+  // Node also matches a title with its suite's name in front, and each file is a suite.
+  const titles = files.flatMap((file) => exceptOf(file).map((title) => `${file} ${title}`));
+  const result = await run([GROUP_ENTRY, ...files], { lowPriority, part: { mode: 'except', titles } });
   const lines = result.output.split('\n');
   const kept = lines.filter((line) => !line.startsWith(`✔ ${END_OF_FILE} (`));
   const ended = lines.length - kept.length;
@@ -74,22 +83,19 @@ export async function runGroup(files: readonly string[], lowPriority?: boolean):
   };
 }
 
-async function run(files: readonly string[], { shortening, lowPriority }: FileOptions): Promise<FileResult> {
-  const only = shortening?.only ?? [];
+async function run(files: readonly string[], { part = WHOLE, lowPriority }: FileOptions): Promise<FileResult> {
+  const isOnly = part.mode === 'only';
   const [program = '', ...args] = [
     ...(process.platform === 'win32' ? [] : [...TIMED, ...(lowPriority ? ['nice'] : [])]),
     process.execPath,
     '--test-reporter=spec',
     ...(lowPriority ? [LARGE_YOUNG_GENERATION] : []),
     ...(files.some((file) => readFileSync(file, 'utf8').includes('fast-check')) ? ['--import', SEED] : []),
-    ...only.map((title) => `--test-name-pattern=${title.replaceAll(/[\\^$.*+?()[\]{}|/]/g, '\\$&')}`),
+    ...part.titles.map((title) => `--test-${isOnly ? 'name' : 'skip'}-pattern=^${titlePattern(title)}$`),
     ...files,
   ];
   const startMs = performance.now();
-  const child = spawn(program, args, {
-    env: { ...ENV, ...shortening?.env },
-    stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
-  });
+  const child = spawn(program, args, { env: ENV, stdio: ['ignore', 'pipe', 'pipe', 'pipe'] });
   let output = '';
   for (const stream of [child.stdout, child.stderr])
     stream?.setEncoding('utf8').on('data', (chunk: string) => (output += chunk));
@@ -100,11 +106,11 @@ async function run(files: readonly string[], { shortening, lowPriority }: FileOp
 
   const count = (kind: string): number => Number(new RegExp(`^ℹ ${kind} (\\d+)$`, 'm').exec(output)?.[1] ?? 0);
   const lines = output.split('\n').filter((line) => line !== '' && !SUMMARY_LINE.test(line));
-  const unmatched = only.filter((title) => !lines.some((line) => line.includes(title)));
+  const unmatched = isOnly ? part.titles.filter((title) => !new RegExp(titlePattern(title)).test(output)) : [];
   const failed = count('fail') + count('cancelled');
   return {
     ok: code === 0 && failed === 0 && unmatched.length === 0,
-    output: [...lines, ...unmatched.map((title) => `✖ test/runner/plan.ts names a missing test: ${title}`)].join('\n'),
+    output: [...lines, ...unmatched.map((title) => `✖ a declared test did not run: ${title}`)].join('\n'),
     passed: count('pass'),
     failed,
     skipped: count('skipped') + count('todo'),

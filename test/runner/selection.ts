@@ -2,14 +2,15 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { findAffected, pickWithinBudget } from './affected.ts';
-import { FULL_ONLY, SERIAL, SHORTENED, type Shortening, SLOW, TIERS } from './plan.ts';
+import { FOLDERS } from './plan.ts';
 import { findFiles, readCache } from './project.ts';
 import type { Timing } from './run-file.ts';
+import { type Declarations, parseDeclarations, type Part, partOf, type Tier, TIERS, WHOLE } from './tiers.ts';
 
 export interface Selection {
-  readonly files: readonly string[];
-  readonly shortened: Readonly<Record<string, Shortening>>;
-  /** Whether files that start no real members may share a process. */
+  /** What runs, by file. */
+  readonly parts: ReadonlyMap<string, Part>;
+  /** Whether files may share a process. */
   readonly isGrouped: boolean;
   /** Lines for the summary. */
   readonly omissions: readonly string[];
@@ -19,43 +20,47 @@ export const TIMINGS_FILE = 'test-times.json';
 
 /** About a minute on two cores, which leaves another minute for the checks. */
 const CHANGED_BUDGET_SECONDS = 130;
-/** A file in `SLOW` is assumed to take this many times as long as a typical file of its tier. */
+/** A `@slow` file is assumed to take this many times as long as a typical file of its folder. */
 const SLOW_FACTOR = 2;
 const LISTED_MAX = 12;
 
 const timings = readCache<Timing>(TIMINGS_FILE);
-const fullOnly = FULL_ONLY.flatMap(({ files }) => files);
+const declarations = new Map<string, Declarations>();
 
 /**
- * The test files in the given tiers, folders and files; all test files if `names` is empty.
- * @throws if a name here or in the plan matches nothing.
+ * The test files in the given folders and files; all test files if `names` is empty.
+ * @throws if a name matches nothing.
  */
 export function findTests(names: readonly string[]): readonly string[] {
-  const all = findFiles(TIERS.map(({ name }) => `test/${name}/**/*.test.ts`));
-  const missing = [...SLOW, ...SERIAL, ...fullOnly, ...Object.keys(SHORTENED)].filter((file) => !all.includes(file));
-  if (missing.length > 0) throw new Error(`test/runner/plan.ts names missing files: ${missing.join(', ')}`);
+  const all = findFiles(FOLDERS.map(({ name }) => `test/${name}/**/*.test.ts`));
   const matches = (name: string, file: string): boolean =>
     file === name || [name, `test/${name}`].some((folder) => file.startsWith(`${folder.replace(/\/$/, '')}/`));
-  const unknown = (names.length > 0 ? names : TIERS.map(({ name }) => name)).filter(
+  const unknown = (names.length > 0 ? names : FOLDERS.map(({ name }) => name)).filter(
     (name) => !all.some((file) => matches(name, file)),
   );
   if (unknown.length > 0)
-    throw new Error(`no tests in ${unknown.join(', ')}; the tiers are ${TIERS.map(({ name }) => name).join(', ')}`);
+    throw new Error(`no tests in ${unknown.join(', ')}; the folders are ${FOLDERS.map(({ name }) => name).join(', ')}`);
   return names.length === 0 ? all : all.filter((file) => names.some((name) => matches(name, file)));
 }
 
-export function selectFull(tests: readonly string[]): Selection {
-  return { files: tests, shortened: {}, isGrouped: false, omissions: [] };
+export function declarationsOf(file: string): Declarations {
+  const declared = declarations.get(file) ?? parseDeclarations(file, readFileSync(file, 'utf8'));
+  declarations.set(file, declared);
+  return declared;
 }
 
-/** @param named Files given on the command line, which run even if the plan leaves them out. */
-export function selectQuick(tests: readonly string[], named: readonly string[]): Selection {
-  const files = tests.filter((file) => named.includes(file) || !fullOnly.includes(file));
-  const omitted = FULL_ONLY.flatMap(({ reason, files: group }) => {
-    const left = group.filter((file) => tests.includes(file) && !files.includes(file));
-    return left.length === 0 ? [] : [`${reason}:\n    ${left.map(shortName).join(', ')}`];
-  });
-  return { files, shortened: SHORTENED, isGrouped: true, omissions: [...omitted, ...describeShortened(files)] };
+export function selectFull(tests: readonly string[]): Selection {
+  return { parts: new Map(tests.map((file) => [file, WHOLE])), isGrouped: false, omissions: [] };
+}
+
+/** @param named Files given on the command line, which run whole. */
+export function selectTier(tests: readonly string[], tier: Tier, named: readonly string[]): Selection {
+  const parts = new Map<string, Part>();
+  for (const file of tests) {
+    const part = named.includes(file) ? WHOLE : partOf(declarationsOf(file), [tier]);
+    if (part !== undefined) parts.set(file, part);
+  }
+  return { parts, isGrouped: true, omissions: describeLaterTiers(tests, parts, tier) };
 }
 
 /** The tests affected by the commits since `base` and by uncommitted changes. */
@@ -64,35 +69,38 @@ export function selectChanged(tests: readonly string[], base: string): Selection
   const modules = findFiles(['{p2p,storage,main,renderer,test}/**/*.{ts,js,svelte}']);
   const sources = new Map(modules.map((file) => [file, readFileSync(file, 'utf8')]));
   const affected = [...findAffected(sources, changed)].filter(([file]) => tests.includes(file));
-  const candidates = affected.filter(([file, distance]) => distance <= 1 || !fullOnly.includes(file));
-  const files = pickWithinBudget(new Map(candidates), estimateCost, CHANGED_BUDGET_SECONDS);
+  const regularPart = (file: string) => partOf(declarationsOf(file), ['quick', 'ci']);
+  const costOf = (file: string): number => estimateCost(file, regularPart(file) ?? WHOLE);
+  const candidates = affected.filter(([file, distance]) => distance <= 1 || regularPart(file) !== undefined);
+  const files = pickWithinBudget(new Map(candidates), costOf, CHANGED_BUDGET_SECONDS);
   console.log(`${changed.length} changed files can affect ${affected.length} test files; running ${files.length}.`);
 
-  const omitted = TIERS.flatMap(({ name }) => {
+  const omitted = FOLDERS.flatMap(({ name }) => {
     const left = affected
       .map(([file]) => file)
       .filter((file) => file.startsWith(`test/${name}/`) && !files.includes(file));
     const listed = left.slice(0, LISTED_MAX).map(shortName).join(', ') + (left.length > LISTED_MAX ? ', …' : '');
     return left.length === 0 ? [] : [`${left.length} affected ${name} files that did not fit:\n    ${listed}`];
   });
-  return { files, shortened: SHORTENED, isGrouped: false, omissions: [...omitted, ...describeShortened(files)] };
+  const parts = new Map(files.map((file) => [file, regularPart(file) ?? WHOLE]));
+  return { parts, isGrouped: false, omissions: [...omitted, ...describeLaterTiers(files, parts, 'ci')] };
 }
 
-/** A shortened run has its own timing. */
-export function timingKey(file: string, isShortened: boolean): string {
-  return isShortened ? `${file} (shortened)` : file;
+/** Each part of a file has its own timing. */
+export function timingKey(file: string, { mode, titles }: Part): string {
+  return titles.length === 0 ? file : `${file} (${mode} ${titles.length})`;
 }
 
 /** The timing of the file's last successful run, or a guess. */
-export function estimateTiming(file: string, isShortened: boolean): Timing {
-  const typicalSeconds = TIERS.find(({ name }) => file.startsWith(`test/${name}/`))?.typicalSeconds ?? 0;
-  const wallSeconds = SLOW.includes(file) ? typicalSeconds * SLOW_FACTOR : typicalSeconds;
-  return timings[timingKey(file, isShortened)] ?? { wallSeconds, cpuSeconds: undefined };
+export function estimateTiming(file: string, part: Part): Timing {
+  const typicalSeconds = FOLDERS.find(({ name }) => file.startsWith(`test/${name}/`))?.typicalSeconds ?? 0;
+  const wallSeconds = declarationsOf(file).flags.includes('slow') ? typicalSeconds * SLOW_FACTOR : typicalSeconds;
+  return timings[timingKey(file, part)] ?? { wallSeconds, cpuSeconds: undefined };
 }
 
 /** CPU seconds. A file that mostly waits still occupies a slot, so it costs at least half of its wall time. */
-function estimateCost(file: string): number {
-  const { wallSeconds, cpuSeconds = wallSeconds } = estimateTiming(file, file in SHORTENED);
+function estimateCost(file: string, part: Part): number {
+  const { wallSeconds, cpuSeconds = wallSeconds } = estimateTiming(file, part);
   return Math.max(cpuSeconds, wallSeconds / 2);
 }
 
@@ -104,10 +112,15 @@ function findChanged(base: string): readonly string[] {
   ].filter((file) => file !== '');
 }
 
-function describeShortened(files: readonly string[]): readonly string[] {
-  return Object.entries(SHORTENED)
-    .filter(([file]) => files.includes(file))
-    .map(([file, { reason }]) => `the rest of ${shortName(file)}, which ran ${reason}`);
+/** Names the files whose tests of a tier after `last` do not run. */
+function describeLaterTiers(tests: readonly string[], parts: Selection['parts'], last: Tier): readonly string[] {
+  return TIERS.slice(TIERS.indexOf(last) + 1).flatMap((tier) => {
+    const names = tests.flatMap((file) => {
+      const left = parts.get(file) === WHOLE ? undefined : partOf(declarationsOf(file), [tier]);
+      return left === undefined ? [] : [shortName(file) + (parts.has(file) || left.titles.length > 0 ? ' (part)' : '')];
+    });
+    return names.length === 0 ? [] : [`${names.length} files for \`npm run test:${tier}\`:\n    ${names.join(', ')}`];
+  });
 }
 
 function shortName(file: string): string {

@@ -1,3 +1,4 @@
+// @slow
 /** Seeded simulations with random faults. `npm run sim -- seed N` replays a seed. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -9,21 +10,29 @@ import { drawSwarm } from './plans/swarm.ts';
 import { runSeed } from './sweep.ts';
 import { sweepInParallel } from './workers.ts';
 
-/** `npm test` runs fewer seeds, and `npm run sim -- sweep` runs more. */
-const SEEDS = Number(process.env['SIM_SEEDS'] ?? 700);
 const WORKERS = 2;
 
-test(`seeds 1 to ${SEEDS} keep every invariant`, async () => {
-  const { failures, seeds, demanded } = await sweepInParallel({ first: 1, count: SEEDS, workers: WORKERS, more: {} });
-  assert.equal(seeds, SEEDS);
-  assert.ok(demanded > SEEDS, 'requests are made while all is well');
+async function checkSeeds(first: number, last: number): Promise<void> {
+  const count = last - first + 1;
+  const { failures, seeds, demanded } = await sweepInParallel({ first, count, workers: WORKERS, more: {} });
+  assert.equal(seeds, count);
+  assert.ok(demanded > count, 'requests are made while all is well');
   assert.deepEqual(
     failures.map(({ seed, message }) => `seed ${seed}: ${message}`),
     [],
   );
-});
+}
+
+test('seeds 1 to 10 keep every invariant', () => checkSeeds(1, 10));
+
+// @tier ci
+test('seeds 11 to 60 keep every invariant', () => checkSeeds(11, 60));
+
+// @tier full
+test('seeds 61 to 700 keep every invariant', () => checkSeeds(61, 700));
 
 for (const { seed, more, found } of REGRESSIONS) {
+  // @tier full
   test(`seed ${seed} keeps every invariant${more?.access === true ? ' with access on' : ''}`, () => {
     const { violation, tail } = runSeed(seed, more, {}, 'kept');
     assert.equal(violation, undefined, `${violation?.message}\nIt once found this: ${found}\n${tail}`);

@@ -184,6 +184,7 @@ describe('the client', TIMEOUT, () => {
     }
   });
 
+  // @tier full
   it('a batch is split at 1,000 keys, and survives a lost answer', async () => {
     const bucket = proxied.bucket<number>('many');
     const keys = Array.from({ length: 1_100 }, (_, number) => `k${1_000 + number}`);
@@ -193,6 +194,7 @@ describe('the client', TIMEOUT, () => {
     assert.deepEqual(outcomes(gets), [...keys.keys()]);
   });
 
+  // @tier full
   it('a list pages through all keys, and does not skip unreachable ones in silence', async () => {
     const bucket = proxied.bucket('many', { retryForMs: 0 });
     const listed = async (options = {}): Promise<readonly string[]> => {
@@ -234,6 +236,7 @@ describe('the client', TIMEOUT, () => {
     assert.deepEqual(outcomes((await bucket.batch({ gets: ['a'] })).gets), ['NEEDS_UPDATE']);
   });
 
+  // @tier full
   it('a batch exceeds the size limits of request and answer', async () => {
     const bucket = client.bucket('large', { as: 'bytes', timeoutMs: 60_000 });
     const puts = Array.from({ length: 28 }, (_, at) => ({
@@ -264,6 +267,7 @@ describe('the client', TIMEOUT, () => {
     assert.equal((await closed!).done, true);
   });
 
+  // @tier full
   it('writes and watches continue after a restart with a new token or port', async () => {
     const located = await connect({ locate: () => second, retryForMs: Infinity });
     const local = await connect({ dataDir: second.dataDir, retryForMs: Infinity });

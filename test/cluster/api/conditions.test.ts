@@ -1,3 +1,4 @@
+// @tier full: unusual networks, load or rare administration
 /** Conditional writes through HTTP, the client and the command line of one real member. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
@@ -81,6 +82,7 @@ test('every write obeys both headers as RFC 9110 says', TIMEOUT, async () => {
   assert.equal((await member.ask('DELETE', `${KEYS}/missing`, { headers: ABSENT })).status, 404);
 });
 
+// @tier ci
 test('a read with If-Match never returns another version', TIMEOUT, async () => {
   for (const size of [8, 2 * MIB]) {
     const key = `download-${size}`;
@@ -106,6 +108,7 @@ test('a read with If-Match never returns another version', TIMEOUT, async () => 
   assert.equal((await member.ask('GET', `${KEYS}/missing`, { headers: { 'if-match': '"a"' } })).status, 404);
 });
 
+// @tier ci
 test('a program that polls gets storedAt from lists and reads', TIMEOUT, async (t) => {
   const client = await connect({ dataDir: member.dataDir });
   t.after(() => client.close());

@@ -1,3 +1,4 @@
+// @tier full: installing, packaging or developer commands
 /** Runs `npm run demo` as a new user would. */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';

@@ -1,3 +1,4 @@
+// @tier full: installing, packaging or developer commands
 /**
  * Checks that every command in the README and under docs/ works as written. Each `sh` block runs in a copy of the
  * project folder, against a member on loopback.
@@ -24,6 +25,7 @@ const NOT_HERE: Readonly<Record<string, string>> = {
   'npm ci': 'installs the project in which this test runs',
   'npm start': 'opens a window until it is closed: test/e2e/install/quickstart.test.ts follows the README',
   'npm test': 'runs this test',
+  'npm run test:ci': 'runs other tests',
   'npm run test:full': 'runs this test',
   'npm run test:changed': 'may run this test',
   'npm run dev': 'runs until it is stopped: test/e2e/install/dev.test.ts',

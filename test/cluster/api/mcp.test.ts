@@ -1,3 +1,4 @@
+// @tier full: unusual networks, load or rare administration
 /** Uses `ringleaf mcp` with the official client, against a real member. */
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';

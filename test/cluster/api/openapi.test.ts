@@ -1,3 +1,4 @@
+// @tier ci
 /** Calls every operation of the OpenAPI document on real members, and checks each exchange against the document. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';

@@ -1,3 +1,4 @@
+// @tier ci
 /** Queries over HTTP, in the client and on the command line, and their agreement with the window and with exports. */
 import '../../unit/renderer/svelte-modules.ts';
 import assert from 'node:assert/strict';

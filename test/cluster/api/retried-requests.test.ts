@@ -1,3 +1,4 @@
+// @tier ci
 /** An assistant's patch and a comment take effect once, however their first attempt ends. */
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';

@@ -1,3 +1,4 @@
+// @tier ci
 /** Scoped tokens and `X-Scope` on a real member. Everything about the hidden bucket has the word "zebra". */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';

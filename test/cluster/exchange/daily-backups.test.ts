@@ -1,3 +1,4 @@
+// @tier full: waits in real time; the simulator covers the logic
 /** Daily backups with offline devices, a killed member and a real full disk. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';

@@ -1,3 +1,4 @@
+// @tier full: unusual networks, load or rare administration
 /** A real member imports large ENEX files. `ENEX_MIB=1024` sets the size of the larger one. */
 import assert from 'node:assert/strict';
 import { createHash, randomBytes, type Hash } from 'node:crypto';

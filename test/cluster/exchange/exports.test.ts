@@ -1,3 +1,4 @@
+// @tier full: waits in real time; the simulator covers the logic
 /** Exports plain files from real members, on the command line and over HTTP. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';

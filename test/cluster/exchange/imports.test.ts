@@ -1,3 +1,4 @@
+// @tier full: waits in real time; the simulator covers the logic
 /** Importing files over HTTP and on the command line, with a real member. */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';

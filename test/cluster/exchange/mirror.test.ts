@@ -1,3 +1,4 @@
+// @tier full: waits in real time; the simulator covers the logic
 /** A mirror on a real disk, in a team of two. The bucket has one copy of each key, so Anna lacks about half of them. */
 import assert from 'node:assert/strict';
 import { execFile, execFileSync } from 'node:child_process';

@@ -1,3 +1,4 @@
+// @tier ci
 /** The options that let one of three members work alone, over HTTP, from the command line and in the client. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';

@@ -1,3 +1,4 @@
+// @tier ci
 /** Tests the safe-to-close status with real members, including across a restart. */
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';

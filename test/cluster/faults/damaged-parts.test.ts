@@ -1,3 +1,4 @@
+// @tier full: unusual networks, load or rare administration
 /** A real member loses part files while it is stopped, and gets them back from its teammate. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';

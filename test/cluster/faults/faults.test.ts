@@ -1,3 +1,4 @@
+// @tier ci
 /** Tests members that are killed, hung, stopped, started twice, or restarted with an empty store. */
 import assert from 'node:assert/strict';
 import { rm } from 'node:fs/promises';

@@ -1,3 +1,4 @@
+// @tier full: waits in real time; the simulator covers the logic
 /** Tests restoring an old copy of a data folder after the team has collected the tombstones of later deletions. */
 import assert from 'node:assert/strict';
 import { cp, readdir, rm } from 'node:fs/promises';

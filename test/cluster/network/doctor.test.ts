@@ -1,3 +1,4 @@
+// @tier full: unusual networks, load or rare administration
 /**
  * Tests the network doctor with real members on loopback: an absent peer, a wrong address, the right address, and no
  * running member.

@@ -1,3 +1,4 @@
+// @tier full: unusual networks, load or rare administration
 /** A firewall silently drops incoming connections, while addresses that exist on every computer refuse them at once. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';

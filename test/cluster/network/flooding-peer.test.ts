@@ -1,3 +1,5 @@
+// @tier full: unusual networks, load or rare administration
+// @serial: measures or causes load
 /**
  * A malicious team member sends endless requests without reading the replies, opens many streams, and sends a frame one
  * byte at a time. It has a real member's key and records but runs its own code; its victim is a real process.

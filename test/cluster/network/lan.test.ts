@@ -1,3 +1,5 @@
+// @tier full: unusual networks, load or rare administration
+// @slow
 /**
  * Three members on one LAN, each in its own network namespace. Covers rediscovery by mDNS after all addresses change, a
  * killed member, and concurrent edits during a partition.

@@ -1,3 +1,4 @@
+// @tier full: unusual networks, load or rare administration
 /** A server in the office relays for Ada and Ben, who are at home behind different routers. The tests build on each other. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';

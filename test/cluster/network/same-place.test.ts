@@ -1,3 +1,4 @@
+// @tier full: unusual networks, load or rare administration
 /** Tests that members keep their loopback ports across restarts, so peers and windows find them without mDNS. */
 import assert from 'node:assert/strict';
 import { createServer, type Server } from 'node:net';

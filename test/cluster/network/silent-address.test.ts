@@ -1,3 +1,4 @@
+// @tier full: unusual networks, load or rare administration
 /** Two members in network namespaces, without mDNS. The first address that each advertises drops packets. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';

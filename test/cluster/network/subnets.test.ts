@@ -1,3 +1,4 @@
+// @tier full: unusual networks, load or rare administration
 /**
  * Two routed subnets without mDNS: members that move are found again through one member with a known address. A member
  * detects its own new address and publishes it in its signed record, which a third member relays. Until the record

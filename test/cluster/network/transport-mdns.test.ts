@@ -1,3 +1,4 @@
+// @tier ci
 /**
  * Tests mDNS between two network namespaces joined by veth pairs. Members must be found on every adapter, including one
  * that was unplugged and reconnected. Requires root and iproute2.

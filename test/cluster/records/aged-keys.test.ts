@@ -1,3 +1,4 @@
+// @tier full: runs an earlier release, which needs the git history
 /** Tests aged keys, a keeper and a sign-off beside release b48c349a, and aged keys through Node's `fetch`. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';

@@ -1,36 +1,17 @@
 /** Tests counts on two real members, over HTTP and from the command line. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { after, before, test } from 'node:test';
+import { test } from 'node:test';
 import type { MovementInfo, ReadResult } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
-import {
-  LAUNCHER,
-  removeDir,
-  samePlace,
-  soon,
-  startMember,
-  startTeam,
-  temporaryDir,
-  type Answer,
-  type RunningMember,
-} from '../harness/member-harness.ts';
+import { LAUNCHER, samePlace, soon, startMember, type Answer, type RunningMember } from '../harness/member-harness.ts';
+import { useSharedTeam } from '../harness/shared-team.ts';
 import { answered, writeToAll } from '../harness/team-steps.ts';
 
-let dir = '';
-let members: RunningMember[] = [];
-
-before(async () => {
-  dir = await temporaryDir();
-  members = await startTeam(dir, 2);
+const members = useSharedTeam(async () => {
   const settings = JSON.stringify({ n: 'all', merging: 'auto' });
   assert.equal((await ada().ask('PUT', '/v1/buckets/stock', { body: settings })).status, 200);
   await soon(async () => assert.equal((await ben().ask('GET', '/v1/buckets/stock')).json().merging, 'auto'));
-}, TIMEOUT);
-
-after(async () => {
-  await Promise.all(members.map((member) => member.kill()));
-  await removeDir(dir);
 });
 
 const ada = (): RunningMember => members[0] ?? assert.fail();
@@ -71,6 +52,7 @@ test('additions at both members at once all count, and every read is plain', TIM
   assert.equal((await read('screws')).text, '{"name": "M6", "count": 70, "price": 0.10, "kg": 3}');
 });
 
+// @tier full
 test('takings, retries and stocktakings made apart add up', TIMEOUT, async () => {
   for (const key of ['taken', 'retried', 'counted', 'twice']) await create(key, '{"count":10}');
   const backup = (await ada().ask('GET', '/v1/export?bucket=stock')).text;
@@ -100,6 +82,7 @@ test('takings, retries and stocktakings made apart add up', TIMEOUT, async () =>
   assert.deepEqual(await counts(), [8, 9, 17]);
 });
 
+// @tier full
 test('a conflict keeps its movements when it is exported, kept twice or undeleted', TIMEOUT, async () => {
   const keys = ['both', 'deleted'];
   for (const key of keys) {
@@ -118,6 +101,7 @@ test('a conflict keeps its movements when it is exported, kept twice or undelete
   for (const key of keys) assert.equal((await read(key)).json().count, 7, key);
 });
 
+// @tier full
 test('a retry is not cancelled in a bucket that people merge', TIMEOUT, async () => {
   const key = '/v1/buckets/manual/keys/bolt';
   await writeToAll(ada(), key, { headers: { 'content-type': 'application/json' }, body: '{"count":10}' });
@@ -137,6 +121,7 @@ test('a retry is not cancelled in a bucket that people merge', TIMEOUT, async ()
   assert.equal((await ada().ask('GET', key)).text, '{"count":9}');
 });
 
+// @tier full
 test('the command line adds, and lists the movements after a move', TIMEOUT, async () => {
   await create('belt', '{"count":4}');
   const cli = (...words: readonly string[]) =>
@@ -151,6 +136,7 @@ test('the command line adds, and lists the movements after a move', TIMEOUT, asy
   assert.deepEqual((await ada().ask('GET', '/v1/buckets')).json().buckets, ['manual', 'stock']);
 });
 
+// @tier full
 test('a context does not grow with the number of changes', TIMEOUT, async () => {
   await create('nuts', '{"count":0}');
   const lengthAfter = async (changes: number): Promise<number> => {
@@ -163,6 +149,7 @@ test('a context does not grow with the number of changes', TIMEOUT, async () => 
   assert.equal((await read('nuts')).text, '{"count":60}');
 });
 
+// @tier full
 test('an impossible addition names its cause and changes nothing', TIMEOUT, async () => {
   await create('oil', '{"name":"oil","count":1}');
   assert.equal((await patch(ada(), 'oil', { add: { count: 1 } }, 'once')).status, 200);

@@ -2,33 +2,15 @@
 import assert from 'node:assert/strict';
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { after, before, test } from 'node:test';
+import { test } from 'node:test';
 import type { SearchPage } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { pdfWith, wordWith } from '../../unit/main/exchange/file-text/documents.ts';
-import {
-  removeDir,
-  samePlace,
-  soon,
-  startMember,
-  startTeam,
-  temporaryDir,
-  type RunningMember,
-} from '../harness/member-harness.ts';
+import { samePlace, soon, startMember, type RunningMember } from '../harness/member-harness.ts';
+import { useSharedTeam } from '../harness/shared-team.ts';
 import { answered, writeToAll } from '../harness/team-steps.ts';
 
-let dir = '';
-let members: RunningMember[] = [];
-
-before(async () => {
-  dir = await temporaryDir();
-  members = await startTeam(dir, 2);
-}, TIMEOUT);
-
-after(async () => {
-  await Promise.all(members.map((member) => member.kill()));
-  await removeDir(dir);
-});
+const members = useSharedTeam();
 
 const ada = (): RunningMember => members[0] ?? assert.fail();
 const ben = (): RunningMember => members[1] ?? assert.fail();
@@ -62,6 +44,7 @@ test('every member finds the words of a PDF and a Word file, until they are repl
   await finds(ben(), 'counterweight', ['b.docx text Oil the counterweight']);
 });
 
+// @tier full
 test('the text of a large file is stored beside its parts, and goes with them', TIMEOUT, async () => {
   // The text is large enough to be kept in a file of its own, like a part.
   const pages = ['Grease the flywheel', ...Array.from({ length: 1_500 }, () => 'and so on '.repeat(10))];

@@ -1,24 +1,15 @@
 /** Tests files larger than the value limit over HTTP, with two real members. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
-import { after, before, test } from 'node:test';
-import { removeDir, startTeam, temporaryDir, type RunningMember } from '../harness/member-harness.ts';
+import { test } from 'node:test';
+import { useSharedTeam } from '../harness/shared-team.ts';
 
 const FILE = '/v1/buckets/manuals/keys/lift.pdf';
 const PART_BYTES = 512 * 1024;
 const BYTES = randomBytes(5 * PART_BYTES + 3);
 const UPLOAD = { 'idempotency-key': 'lift-1', 'content-type': 'application/pdf' };
 
-let dir: string;
-let members: RunningMember[] = [];
-before(async () => {
-  dir = await temporaryDir();
-  members = await startTeam(dir, 2);
-});
-after(async () => {
-  await Promise.all(members.map((member) => member.stop()));
-  await removeDir(dir);
-});
+const members = useSharedTeam();
 
 test('an interrupted upload resumes at another member', async () => {
   const [one, two] = members as [RunningMember, RunningMember];

@@ -1,3 +1,4 @@
+// @tier full: runs an earlier release, which needs the git history
 /** Tests permanent ids on two real members and one of release 8983cfe2, over HTTP. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';

@@ -1,24 +1,14 @@
 /** Tests links, tags and titles on real members, over HTTP and from the command line. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { after, before, test } from 'node:test';
+import { test } from 'node:test';
 import type { KeyLinks, TitlePage } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { LAUNCHER, removeDir, soon, startTeam, temporaryDir, type RunningMember } from '../harness/member-harness.ts';
+import { LAUNCHER, soon, type RunningMember } from '../harness/member-harness.ts';
+import { useSharedTeam } from '../harness/shared-team.ts';
 import { answered, writeToAll } from '../harness/team-steps.ts';
 
-let dir = '';
-let members: RunningMember[] = [];
-
-before(async () => {
-  dir = await temporaryDir();
-  members = await startTeam(dir, 2);
-}, TIMEOUT);
-
-after(async () => {
-  await Promise.all(members.map((member) => member.kill()));
-  await removeDir(dir);
-});
+const members = useSharedTeam();
 
 const ada = (): RunningMember => members[0] ?? assert.fail();
 const pathOf = (bucket: string, key: string): string => `/v1/buckets/${bucket}/keys/${encodeURIComponent(key)}`;

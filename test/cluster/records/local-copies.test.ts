@@ -1,3 +1,4 @@
+// @tier full: waits in real time; the simulator covers the logic
 /** Tests local copies in a team that grows from three members to five, in a bucket with three copies of each key. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';

@@ -1,3 +1,4 @@
+// @tier ci
 /** Tests that members merge non-conflicting edits even when no window is open. */
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';

@@ -3,38 +3,26 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
-import { after, before, test } from 'node:test';
+import { test } from 'node:test';
 import type { HistoryResult, Job, KeyPage } from '../../../main/contract/index.ts';
 import { eachLimit } from '../../../main/shared/each-limit.ts';
 import { TIMEOUT } from '../../patience.ts';
 import {
   LAUNCHER,
-  removeDir,
   samePlace,
   soon,
   startMember,
-  startTeam,
-  temporaryDir,
   until,
   type Answer,
   type RunningMember,
 } from '../harness/member-harness.ts';
+import { useSharedTeam } from '../harness/shared-team.ts';
 import { allSeeAll, answered, writeToAll } from '../harness/team-steps.ts';
 
-let dir = '';
-let members: RunningMember[] = [];
-
-before(async () => {
-  dir = await temporaryDir();
-  members = await startTeam(dir, 2);
+const members = useSharedTeam(async () => {
   const settings = JSON.stringify({ n: 'all', merging: 'auto' });
   assert.equal((await ada().ask('PUT', '/v1/buckets/notes', { body: settings })).status, 200);
   await soon(async () => assert.equal((await ben().ask('GET', '/v1/buckets/notes')).json().merging, 'auto'));
-}, TIMEOUT);
-
-after(async () => {
-  await Promise.all(members.map((member) => member.kill()));
-  await removeDir(dir);
 });
 
 const ada = (): RunningMember => members[0] ?? assert.fail();
@@ -91,6 +79,7 @@ test('a moved note keeps its history, and links to it follow', TIMEOUT, async ()
   assert.equal((await post(`${path('Release 1.2.md')}/undelete`)).status, 404);
 });
 
+// @tier full
 test('a move that cannot work names its cause and changes nothing', TIMEOUT, async () => {
   await write('bad/a.md', 'a');
   await write('bad/b.md', 'b');
@@ -110,6 +99,7 @@ test('a move that cannot work names its cause and changes nothing', TIMEOUT, asy
   assert.equal(cli('mv', 'notes', 'bad/none.md', 'notes', 'bad/c.md').status, 2);
 });
 
+// @tier full
 test('attachments and large files move with their note, and an undo moves them back', TIMEOUT, async () => {
   const file = randomBytes(1_500_000);
   await write('desk/scan.bin', file, 'application/octet-stream');
@@ -126,6 +116,7 @@ test('attachments and large files move with their note, and an undo moves them b
   assert.deepEqual(await keysIn('desk'), ['desk/Card.md', 'desk/Letter.md', 'desk/logo.png', 'desk/scan.bin']);
 });
 
+// @tier full
 test('a restore keeps the new titles and uses the history from before the move', TIMEOUT, async () => {
   await write('draft/a.md', 'good');
   const at = new Date().toISOString();
@@ -138,6 +129,7 @@ test('a restore keeps the new titles and uses the history from before the move',
   assert.equal((await read('draft 2/a.md')).text, 'good');
 });
 
+// @tier full
 test('a folder is deleted with one undo, and a note is duplicated', TIMEOUT, async () => {
   await write('junk/a.md', 'a');
   assert.equal(cli('duplicate', 'notes', 'junk/a.md').stdout, 'junk/a 2.md\n');
@@ -147,6 +139,7 @@ test('a folder is deleted with one undo, and a note is duplicated', TIMEOUT, asy
   assert.deepEqual([await keysIn('junk'), (await read('junk/a 2.md')).text], [['junk/a 2.md', 'junk/a.md'], 'a']);
 });
 
+// @tier full
 test('a job can be stopped, and is finished after kill -9', TIMEOUT, async () => {
   const names = Array.from({ length: 300 }, (_, index) => `n${index}.md`);
   await eachLimit(names, 16, (name) => write(`big/${name}`, name));
@@ -169,6 +162,7 @@ test('a job can be stopped, and is finished after kill -9', TIMEOUT, async () =>
   assert.equal((await read('Big.md')).text, names.map((name) => `[${name}](huge/${name})`).join('\n'));
 });
 
+// @tier full
 test('of two notes that move onto one key, the second stays', TIMEOUT, async () => {
   const items = ['left', 'right'].map((side) => ({
     from: { bucket: 'notes', key: `${side}/x.md` },
@@ -182,6 +176,7 @@ test('of two notes that move onto one key, the second stays', TIMEOUT, async () 
   assert.equal((await read('middle/x.md')).status, 200);
 });
 
+// @tier full
 test('a restore neither breaks rewritten links nor replaces a note that took a title', TIMEOUT, async () => {
   await write('then/Plan.md', 'old plan');
   await write('then/Sketch.md', 'sketch');
@@ -195,6 +190,7 @@ test('a restore neither breaks rewritten links nor replaces a note that took a t
   assert.deepEqual([(await read('then/Plan.md')).text, (await read('then/List.md')).text], ['sketch', '[[then/Plan]]']);
 });
 
+// @tier full
 test('an undo restores only what the deletion removed', TIMEOUT, async () => {
   await write('reused/a.md', 'secret');
   assert.equal(cli('del', 'notes', 'reused/a.md').status, 0);
@@ -204,6 +200,7 @@ test('an undo restores only what the deletion removed', TIMEOUT, async () => {
   assert.equal((await read('reused/a.md')).text, 'new');
 });
 
+// @tier full
 test('rewriting links keeps every other byte of a text that is not UTF-8', TIMEOUT, async () => {
   const bytesWith = (link: string): Buffer => Buffer.from(`\xcf\xf0\xe8\xe2\xe5\xf2 [[${link}]]`, 'latin1');
   await write('Greeting.md', bytesWith('Moscow'));
@@ -213,11 +210,12 @@ test('rewriting links keeps every other byte of a text that is not UTF-8', TIMEO
   assert.deepEqual((await read('Greeting.md')).bytes, bytesWith('Kazan'));
 });
 
+// @tier full
 test('a backup keeps moved keys apart from deleted ones', TIMEOUT, async () => {
   await write('Saved.md', 'text');
   assert.equal((await move('Saved.md', 'Kept.md')).status, 200);
   const backup = await answered(() => ada().ask('GET', '/v1/export'));
-  const other = await startMember(join(dir, 'other'), 'other', ['--create-team', 'Other']);
+  const other = await startMember(join(ada().dataDir, '..', 'other'), 'other', ['--create-team', 'Other']);
   try {
     assert.equal((await other.ask('POST', '/v1/import', { body: backup.bytes })).json().failures, 0);
     assert.equal((await read('Kept.md', 'notes', other)).text, 'text');
@@ -229,6 +227,7 @@ test('a backup keeps moved keys apart from deleted ones', TIMEOUT, async () => {
   }
 });
 
+// @tier full
 test('a late edit is listed as a conflict only where it cannot follow', TIMEOUT, async () => {
   for (const bucket of ['notes', 'manual']) {
     const headers = { 'content-type': 'text/markdown' };
@@ -251,6 +250,7 @@ test('a late edit is listed as a conflict only where it cannot follow', TIMEOUT,
   }
 });
 
+// @tier full
 test('a sentence that was added apart follows a rename', TIMEOUT, async () => {
   await write('Trip.md', 'Pack.\n');
   await ben().stop();

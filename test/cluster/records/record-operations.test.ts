@@ -3,26 +3,16 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { after, before, test } from 'node:test';
+import { test } from 'node:test';
 import type { HistoryResult } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { LAUNCHER, removeDir, startTeam, temporaryDir, type RunningMember } from '../harness/member-harness.ts';
+import { LAUNCHER, type RunningMember } from '../harness/member-harness.ts';
+import { useSharedTeam } from '../harness/shared-team.ts';
 import { answered, writeToAll } from '../harness/team-steps.ts';
 
 const KEYS = '/v1/buckets/lab/keys';
 
-let dir = '';
-let members: RunningMember[] = [];
-
-before(async () => {
-  dir = await temporaryDir();
-  members = await startTeam(dir, 2);
-}, TIMEOUT);
-
-after(async () => {
-  await Promise.all(members.map((member) => member.kill()));
-  await removeDir(dir);
-});
+const members = useSharedTeam();
 
 const ada = (): RunningMember => members[0] ?? assert.fail();
 const read = (key: string, r = 'all') => answered(() => ada().ask('GET', `${KEYS}/${key}?r=${r}`));
@@ -107,7 +97,7 @@ test('an isolated member imports a backup with --fallback', TIMEOUT, async () =>
   await members[1]?.kill();
   // The second name is that of a daily backup, which the member reads itself.
   for (const key of ['export', 'ringleaf-2026-01-05-0001']) {
-    const file = join(dir, `${key}.jsonl`);
+    const file = join(ada().dataDir, '..', `${key}.jsonl`);
     await writeFile(file, JSON.stringify({ bucket: 'lab', key, value: 'restored' }));
     const run = cli('import', file, '--fallback');
     assert.equal(run.status, 0, run.stdout + run.stderr);

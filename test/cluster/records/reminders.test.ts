@@ -1,3 +1,4 @@
+// @tier full: waits in real time; the simulator covers the logic
 /** Tests reminders on two real members, over HTTP and from the command line. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';

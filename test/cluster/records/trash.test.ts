@@ -1,3 +1,4 @@
+// @tier full: waits in real time; the simulator covers the logic
 /** Empties the Trash of three real members. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';

@@ -1,3 +1,4 @@
+// @tier full: runs an earlier release, which needs the git history
 /** Runs the real code of release b48c349a in one team with this one. Each test continues the team of the last. */
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';

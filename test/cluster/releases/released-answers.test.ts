@@ -1,3 +1,5 @@
+// @tier ci
+// @slow
 /** Replays the scripts in `test/replay` and compares the answers with those that the releases gave. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @tier ci
 /** Opens a data folder written by an earlier release and compares it with what that release read from it. */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';

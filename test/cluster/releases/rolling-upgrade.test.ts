@@ -1,3 +1,4 @@
+// @tier full: waits in real time; the simulator covers the logic
 /** Updates a team of an earlier release one member at a time, while every member is given writes. */
 import assert from 'node:assert/strict';
 import { randomBytes, randomUUID } from 'node:crypto';

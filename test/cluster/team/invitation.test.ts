@@ -1,3 +1,4 @@
+// @tier ci
 /**
  * Tests joining after the inviter has changed address: other members or mDNS supply the new one. Runs in network
  * namespaces.

@@ -1,3 +1,4 @@
+// @tier full: unusual networks, load or rare administration
 /** Starts a real member with an encrypted key, with and without its passphrase or keychain. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';

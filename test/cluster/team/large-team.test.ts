@@ -1,3 +1,5 @@
+// @tier full: unusual networks, load or rare administration
+// @serial: measures or causes load
 /** More members than gossipsub tolerates on one IP address by default, and more than one heartbeat probes. */
 import { test } from 'node:test';
 import { TIMEOUT } from '../../patience.ts';

@@ -1,3 +1,4 @@
+// @tier ci
 /** MB-35, MB-36: tests how device and user names propagate between two real members. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';

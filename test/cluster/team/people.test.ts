@@ -1,3 +1,4 @@
+// @tier ci
 /** People on the command line, and across starts with `--person`. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';

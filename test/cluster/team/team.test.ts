@@ -1,3 +1,4 @@
+// @tier ci
 /** Tests up to three real members: invites, quorums, a failed member, a second process and running without a team. */
 import assert from 'node:assert/strict';
 import { chmod } from 'node:fs/promises';
@@ -6,6 +7,7 @@ import { test } from 'node:test';
 import { TIMEOUT } from '../../patience.ts';
 import { removeDir, startMember, startTeam, temporaryDir, until } from '../harness/member-harness.ts';
 
+// @tier quick
 test('two of three members keep working when the third is down', TIMEOUT, async () => {
   const dir = await temporaryDir();
   const members = await startTeam(dir, 3);

@@ -1,3 +1,4 @@
+// @tier full: unusual networks, load or rare administration
 /** Several teams in one process, over the command line and with a teammate. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';

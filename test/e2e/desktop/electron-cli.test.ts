@@ -1,3 +1,4 @@
+// @tier ci
 /** Tests the CLI inside Electron, as the installed app runs it. */
 import assert from 'node:assert/strict';
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';

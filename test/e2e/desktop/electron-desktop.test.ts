@@ -1,3 +1,4 @@
+// @tier full: desktop integration in depth
 /** Tests the tray, notifications and quitting in a real Electron with a fake member. */
 import assert from 'node:assert/strict';
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

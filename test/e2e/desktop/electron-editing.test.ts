@@ -1,3 +1,4 @@
+// @tier full: desktop integration in depth
 /** Edits a file in place in a real Electron, with a teammate. The test stands in for the program. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';

@@ -1,3 +1,4 @@
+// @tier full: desktop integration in depth
 /** Tests protecting the device key with the system keychain in a real Electron. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @tier full: desktop integration in depth
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -244,6 +245,7 @@ describe('the desktop shell in a real Electron', { concurrency: false }, () => {
     });
   });
 
+  // @tier ci
   test('a second instance passes on its team, and names the options that need a restart', async () => {
     await withFixture({}, [], async ({ page, dataDir, app }) => {
       await callMember(page, 'status');

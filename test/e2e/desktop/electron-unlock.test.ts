@@ -1,3 +1,4 @@
+// @tier full: desktop integration in depth
 /** Tests unlocking an encrypted device key in a real Electron. */
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';

@@ -1,3 +1,5 @@
+// @tier ci
+// @slow
 /** Tests the main workflow in a real Electron: the window, its member in a utilityProcess, and a teammate. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
@@ -54,6 +56,7 @@ async function makeTeam(desktop: DesktopUnderTest, mateName: string): Promise<Ru
   return mate;
 }
 
+// @tier quick
 test('a desktop makes a team, merges conflicts and undoes by menu', TIMEOUT, async () => {
   await withDesktop({ env: ENV }, async (desktop) => {
     const { page } = desktop;

@@ -1,3 +1,4 @@
+// @tier full: screens beyond daily work
 /** Tests daily backups in the window. */
 import assert from 'node:assert/strict';
 import { glob, mkdir, readFile, rename, writeFile } from 'node:fs/promises';

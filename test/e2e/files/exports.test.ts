@@ -1,3 +1,4 @@
+// @tier ci
 /** Exports plain files from the window. */
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';

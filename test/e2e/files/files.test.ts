@@ -1,3 +1,4 @@
+// @tier full
 /** Tests adding, viewing and downloading files in Chromium. */
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
@@ -21,6 +22,7 @@ const PIXEL = Buffer.from(
 /** Padded beyond the value size limit. Decoders ignore bytes after the end of a PNG. */
 const PHOTO = Buffer.concat([PIXEL, Buffer.alloc(2_500_000, 7)]);
 
+// @tier ci
 test('a photo is added, shown and downloaded unchanged', TIMEOUT, async () => {
   const member = stage.member();
   await member.ask('PUT', '/v1/buckets/garden/keys/plan.md', {

@@ -1,3 +1,4 @@
+// @tier full: a feature in depth; other browser tests walk its main path
 /** Tests the marks for files on this device, and keeping them. With one copy per key, two members suffice. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';

@@ -1,3 +1,4 @@
+// @tier ci
 /** Starts, answers and stops a mirror in the window. */
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';

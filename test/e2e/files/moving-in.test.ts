@@ -1,3 +1,4 @@
+// @tier full
 /** Tests importing folders and other apps' exports in Chromium, with a real member. */
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
@@ -49,6 +50,7 @@ async function checkScreen(page: Page, name: string): Promise<void> {
   await page.setViewportSize(size);
 }
 
+// @tier ci
 test('a dropped folder is previewed, imported and undone', TIMEOUT, async () => {
   const vault = writeFolder('Garden', {
     'Home.md': HOME,
@@ -173,6 +175,7 @@ test('an import of many files outlasts the window', TIMEOUT, async () => {
   await close(opened);
 });
 
+// @tier ci
 test('a preview shows the rule of expiry first, and replaces an edit only on request', TIMEOUT, async () => {
   const member = stage.member();
   const path = '/v1/buckets/Log/keys/Day.md';

@@ -1,3 +1,4 @@
+// @tier full: screens beyond daily work
 /** Tests the page on disk space, and emptying the Trash in the window. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';

@@ -1,3 +1,4 @@
+// @tier full: screens beyond daily work
 /** Tests export and import in Chromium with real members. */
 import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';

@@ -1,3 +1,4 @@
+// @tier ci
 /** The size of the files that the window loads before its first paint. */
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';

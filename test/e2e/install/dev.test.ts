@@ -1,3 +1,4 @@
+// @tier full: installing, packaging or developer commands
 /** `npm run dev`, on a copy of the sources that the tests edit. */
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';

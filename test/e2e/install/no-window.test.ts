@@ -1,3 +1,4 @@
+// @tier ci
 /**
  * Tests `npm start` on a system where Electron's sandbox is unavailable, using a script that crashes as Electron does
  * there.

@@ -1,3 +1,4 @@
+// @tier full: installing, packaging or developer commands
 /** Tests the app as packaged by electron-builder: its contents, fuses and first run. */
 import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';

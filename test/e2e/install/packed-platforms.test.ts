@@ -1,3 +1,4 @@
+// @tier full: installing, packaging or developer commands
 /** Tests the contents of the app when it is packaged for each platform. */
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @tier ci
 /**
  * Native binaries ship as one npm package per platform. A lock file that lacks some of them installs here but fails
  * elsewhere, so these tests check every platform.

@@ -1,3 +1,4 @@
+// @tier ci
 /**
  * Follows the README's "From nothing to a shared note" literally, as a new user would: only the listed steps, in order.
  */

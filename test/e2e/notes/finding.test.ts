@@ -1,3 +1,4 @@
+// @tier full: a feature in depth; other browser tests walk its main path
 /** Tests full-text search, and locating unavailable records, in Chromium. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';

@@ -1,3 +1,4 @@
+// @tier full
 /** Tests that the window follows moves, in Chromium with two members. Stopping them in turn keeps them apart. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -39,6 +40,7 @@ async function keysIn(prefix: string): Promise<readonly string[]> {
   return (page.json() as KeyPage).keys.map(({ key }) => key);
 }
 
+// @tier ci
 test('a sentence typed apart follows a rename, and the old title stays usable', TIMEOUT, async () => {
   await write('Trip.md', 'Pack.\n');
   await stage.member(1).stop();

@@ -1,3 +1,4 @@
+// @tier full: a feature in depth; other browser tests walk its main path
 /** Tests the links, pictures and embeds of an Obsidian vault in Chromium. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,5 @@
+// @tier full
+// @slow
 /** Two people on two devices edit the same keys: everything is saved automatically, without conflicts or losses. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -43,6 +45,7 @@ async function typeAfter(page: Page, line: string, words: string): Promise<void>
   await page.keyboard.type(words, { delay: 20 });
 }
 
+// @tier ci
 test('a note is saved automatically and shows its copies', TIMEOUT, async () => {
   await write('alone', NOTE);
   const opened = await stage.open('#/keys/desk/alone');
@@ -58,6 +61,7 @@ test('a note is saved automatically and shows its copies', TIMEOUT, async () => 
   await close(opened);
 });
 
+// @tier ci
 test('two people write in one note and both see everything', TIMEOUT, async () => {
   await write('rounds', NOTE);
   const windows = await openBoth('rounds');
@@ -121,6 +125,7 @@ test('two people type at the end of one line, and their saves cross', TIMEOUT, a
   for (const opened of windows) await close(opened);
 });
 
+// @tier ci
 test('unsaved typing is never safe to close', TIMEOUT, async () => {
   await write('draft.json', '[1]', 'application/json');
   await write('beside', NOTE);
@@ -144,6 +149,7 @@ test('unsaved typing is never safe to close', TIMEOUT, async () => {
   await close(opened);
 });
 
+// @tier ci
 test('each sees what the other types before it is saved', TIMEOUT, async () => {
   // Invalid JSON is never saved, so the unsaved typing stays visible.
   await write('numbers.json', '[1, 2]', 'application/json');
@@ -169,6 +175,7 @@ test('each sees what the other types before it is saved', TIMEOUT, async () => {
   await close(windows[0] ?? assert.fail('Anna has no window'));
 });
 
+// @tier ci
 test('two people tick one checklist without a conflict', TIMEOUT, async () => {
   await write('shopping', LIST, 'application/json');
   const windows = await openBoth('shopping');

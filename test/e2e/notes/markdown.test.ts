@@ -1,3 +1,4 @@
+// @tier full: a feature in depth; other browser tests walk its main path
 /** Tests how the note page shows and types Markdown, in Chromium with a real member. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,4 @@
+// @tier ci
 /** Tests merging conflicts in Chromium with real members, mostly by keyboard. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,4 @@
+// @tier full
 /** Tests the page around a note in Chromium: title, width, outline, templates, backlinks and tags. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -70,6 +71,7 @@ test('a checklist does not offer its JSON; a table draws ticks', TIMEOUT, async 
   await close(opened);
 });
 
+// @tier ci
 test('the outline leads to a heading by keyboard, and follows typing', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/Shed/Boiler');
   const { page } = opened;
@@ -90,6 +92,7 @@ test('the outline leads to a heading by keyboard, and follows typing', TIMEOUT, 
   await close(opened);
 });
 
+// @tier ci
 test('a note starts from a template, whose picture lists it', TIMEOUT, async () => {
   await write(
     'Templates',
@@ -129,6 +132,7 @@ test('a note starts from a template, whose picture lists it', TIMEOUT, async () 
   await close(opened);
 });
 
+// @tier ci
 test('tags are completed, opened by a click and found by the palette', TIMEOUT, async () => {
   await write('Shed', 'Pump', 'Leaks.');
   const opened = await stage.open('#/keys/Shed/Pump');

@@ -1,3 +1,5 @@
+// @tier ci
+// @slow
 /** Tests the note editor in Chromium with a real member. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,5 @@
+// @tier full: a feature in depth; other browser tests walk its main path
+// @slow
 /** Tests new pages, empty folders and a note's attachments in Chromium. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,4 @@
+// @tier full
 /** Tests tidying up in the list: choosing several entries, dragging, deleting, duplicating, sorting and favourites. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -38,6 +39,7 @@ function shows(page: Page, selector: string, keys: readonly string[]): Promise<v
   );
 }
 
+// @tier ci
 test('chosen notes are dragged into a folder, and a folder to the sidebar', TIMEOUT, async () => {
   await write('desk', ['a', 'b', 'c', 'd', 'old/x']);
   await write('shelf', ['y']);
@@ -113,6 +115,7 @@ test('the order by last change is remembered', TIMEOUT, async () => {
   await close(opened);
 });
 
+// @tier ci
 test('taps choose what is duplicated and deleted, and a reload keeps the undo', TIMEOUT, async () => {
   await write('attic', ['a.md', 'box/1', 'box/2', 'keep']);
   const opened = await stage.open('#/keys/attic');

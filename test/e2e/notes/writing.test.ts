@@ -1,3 +1,4 @@
+// @tier full: a feature in depth; other browser tests walk its main path
 /** Writing in a note's tables, and returning to a note, in Chromium with a real member. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,4 @@
+// @tier full: screens beyond daily work
 /** Tests the editing of a table's columns from its headings, in Chromium with real members. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,4 @@
+// @tier full: a feature in depth; other browser tests walk its main path
 /** Tests the record's form in a folder with declared columns, in Chromium with two members. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

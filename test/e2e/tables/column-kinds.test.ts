@@ -1,3 +1,4 @@
+// @tier full: screens beyond daily work
 /** Tests typing and merging in every kind of column, in Chromium with one real member. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,4 @@
+// @tier full: screens beyond daily work
 /** Tests the Inbox's due dates, their count and their toast. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,4 @@
+// @tier full: screens beyond daily work
 /** Tests expiry in the window, and that the client and the command line see the same rule. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -63,6 +64,7 @@ test('an administrator sets a rule after a preview, and the Trash names the caus
   await close(opened);
 });
 
+// @tier ci
 test('a folder shows its rule, and a drop, a mirror and a command warn of it', TIMEOUT, async (t) => {
   const { dataDir } = stage.member();
   const client = await connect({ dataDir });

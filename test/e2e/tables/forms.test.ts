@@ -1,3 +1,4 @@
+// @tier full
 /** Tests the form editors for checklists, records and JSON, in Chromium with real members. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -173,6 +174,7 @@ test('a dragged item stays where it was dropped', TIMEOUT, async () => {
   await close(opened);
 });
 
+// @tier ci
 test('a record can be edited by keyboard; invalid input blocks saving', TIMEOUT, async () => {
   const source =
     '{\n  "name": "Microscope 3",\n  "lenses": 4.0,\n  "serial": 12345678901234567890,\n  "serviced": "2026-03-02",\n  "loaned": false,\n  "place": { "room": "B12",  "shelf": 1e0 },\n  "note": null\n}';

@@ -1,3 +1,4 @@
+// @tier ci
 /** Tests the formula editor and formula cells in Chromium with a real member. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

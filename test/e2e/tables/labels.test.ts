@@ -1,3 +1,4 @@
+// @tier full: screens beyond daily work
 /** Prints QR labels and scans them, in Chromium with a real member. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';

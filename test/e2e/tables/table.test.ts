@@ -1,3 +1,5 @@
+// @tier full
+// @slow
 /** Tests the table view of a folder in Chromium with real members. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -31,6 +33,7 @@ async function undeclareColumns(): Promise<void> {
 
 const names = (page: Page): Promise<string[]> => page.getByTestId('record-name').allInnerTexts();
 
+// @tier ci
 test('records open as a table that can sort and filter', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;
@@ -219,6 +222,7 @@ test('the keyboard alone edits cells and saves them everywhere', TIMEOUT, async 
   await close(opened);
 });
 
+// @tier ci
 test('a spreadsheet is checked, imported and opened as a table', TIMEOUT, async () => {
   const opened = await stage.open('#/keys/inventory');
   const { page } = opened;

@@ -1,3 +1,4 @@
+// @tier ci
 /** Person cells, the filter "Me", formulas and spreadsheets follow a corrected name. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,4 @@
+// @tier ci
 /** Tests that values look the same everywhere, and the shorthands of cells, in Chromium with one real member. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,4 @@
+// @tier ci
 /** The jobs "correct a choice" and "service dates", and a column as the title, in Chromium. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

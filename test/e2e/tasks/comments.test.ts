@@ -1,3 +1,4 @@
+// @tier ci
 /** Asking a colleague about a row, and comments on notes and files. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

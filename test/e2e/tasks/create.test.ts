@@ -1,3 +1,4 @@
+// @tier ci
 /** Starts tables and pages in an empty team, and uses a folder's menu. The tests build on each other. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,4 @@
+// @tier ci
 /** Finding out whether a lost laptop is readable. The members probe the disk that the test runs on. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,4 @@
+// @tier ci
 /** Finding one's way: the tree, the team's menu, Home, the Inbox and the palette. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,4 @@
+// @tier ci
 /** The job "see what a supplier delivers, and its sum". */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

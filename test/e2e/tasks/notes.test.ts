@@ -1,3 +1,4 @@
+// @tier ci
 /** Slash commands and embedded views in a note. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

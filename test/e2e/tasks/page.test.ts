@@ -1,3 +1,4 @@
+// @tier ci
 /** A row as a page: describing a machine, writing in it together, and printing it. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,4 @@
+// @tier ci
 /** Correcting one's name, and using two computers and a phone as one person. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

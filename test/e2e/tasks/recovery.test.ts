@@ -1,3 +1,4 @@
+// @tier ci
 /** Prints recovery words, loses the administrator's computer, and recovers the team as a reader. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

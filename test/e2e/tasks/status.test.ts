@@ -1,3 +1,4 @@
+// @tier ci
 /** Taking something back, and working while a colleague's laptop is off. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

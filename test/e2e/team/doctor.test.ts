@@ -1,3 +1,4 @@
+// @tier full: screens beyond daily work
 /** Tests the network doctor, device details and the first sync in Chromium with real members. */
 import assert from 'node:assert/strict';
 import { rm } from 'node:fs/promises';

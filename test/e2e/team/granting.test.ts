@@ -1,3 +1,4 @@
+// @tier full: screens beyond daily work
 /** Switches access on in the window, invites a reader, changes access, and handles kept changes and phones. */
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';

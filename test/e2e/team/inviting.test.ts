@@ -1,3 +1,4 @@
+// @tier full: a feature in depth; other browser tests walk its main path
 /** Tests inviting and joining: links, codes, QR pictures, the six words, and withdrawing an invitation. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,4 @@
+// @tier full: a feature in depth; other browser tests walk its main path
 /**
  * Tests the path from first start to a shared note on two computers, using only mouse and keyboard. Each computer is a
  * network namespace with its own member and browser.

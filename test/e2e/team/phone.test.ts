@@ -1,3 +1,4 @@
+// @tier ci
 /** Emulates a phone in Chromium: 390 × 844, touch input, and no secure-context APIs. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,4 @@
+// @tier full: visits every screen
 /** Walks a reader through every screen, and follows a window through a demotion and a promotion. */
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';

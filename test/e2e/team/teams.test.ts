@@ -1,3 +1,4 @@
+// @tier full
 /** Several teams in one window, in a browser and in the desktop app. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
@@ -38,6 +39,7 @@ function shows(page: Page, team: string): Promise<void> {
   return page.getByTestId('team-switcher').filter({ hasText: team }).waitFor();
 }
 
+// @tier ci
 test('a browser adds “Only me”, moves a note there, and keeps each team’s place', TIMEOUT, async () => {
   const office = await stage.start('office', ['--create-team', 'Office', '--partitions', '8']);
   const film = randomBytes(2 * 1024 * 1024);

@@ -1,3 +1,4 @@
+// @tier full
 /** Tests history, trash, copies and the safe-to-close status in Chromium with real members. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -54,6 +55,7 @@ const PLANS = [
   PLAN.with(3, 'Ask Cleo about the freezer.').with(18, 'Signed: Ada and Ben').toSpliced(3, 0, 'Clean the hoods.'),
 ].map((lines) => lines.join('\n'));
 
+// @tier ci
 test('history compares a note’s lines, restores versions and undoes that', TIMEOUT, async () => {
   await writeInTurn('notes/plan.md', 'text/markdown', PLANS, [0, 1, 2]);
   const opened = await open('#/keys/notes/plan.md');
@@ -117,6 +119,7 @@ test('history compares a note’s lines, restores versions and undoes that', TIM
   await close(opened);
 });
 
+// @tier ci
 test('a folder can be restored to an earlier time, and the restore undone', TIMEOUT, async () => {
   await writeInTurn('shelf/changed', 'text/plain', ['then']);
   await writeInTurn('shelf/deleted', 'text/plain', ['then']);
@@ -191,6 +194,7 @@ test('records are compared by field, bytes by size and fingerprint', TIMEOUT, as
   await close(opened);
 });
 
+// @tier ci
 test('a history says if it is limited, off or empty', TIMEOUT, async () => {
   await member(0).ask('PUT', '/v1/buckets/short', {
     headers: { 'content-type': 'application/json' },
@@ -233,6 +237,7 @@ test('a history says if it is limited, off or empty', TIMEOUT, async () => {
   await close(opened);
 });
 
+// @tier ci
 test('the trash shows who deleted what, and undeletes or explains', TIMEOUT, async () => {
   await writeInTurn('drafts/letter.md', 'text/markdown', ['Dear all', null], [0, 1]);
   await writeInTurn('drafts/old.md', 'text/markdown', ['Older', 'Old', null], [0, 1, 2]);
@@ -282,6 +287,7 @@ test('the trash shows who deleted what, and undeletes or explains', TIMEOUT, asy
   await close(opened);
 });
 
+// @tier ci
 test('badge and list show where the copies are', TIMEOUT, async () => {
   await writeInTurn('notes/copied', 'text/plain', ['a']);
   await writeInTurn('notes/large', 'text/plain', ['a'.repeat(200_000)]);

@@ -1,3 +1,4 @@
+// @tier ci
 /** Tests the UI in a real Chromium, served by real members over loopback. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,5 @@
+// @tier full: visits every screen
+// @slow
 /** The window in German and in the pseudo-language, in a real Chromium. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

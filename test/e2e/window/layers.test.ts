@@ -1,3 +1,4 @@
+// @tier full: a feature in depth; other browser tests walk its main path
 /** An open dialog, popover or palette captures the keyboard, and returns it to the screen when it closes. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,4 @@
+// @tier full: screens beyond daily work
 /** Tests the ring, settings and activity screens in Chromium with real members. */
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';

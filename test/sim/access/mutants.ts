@@ -88,6 +88,7 @@ const TRUSTED: readonly (readonly [MessageKind, string])[] = [
 export const ACCESS_MUTANTS: readonly Mutant[] = [
   ...TRUSTED.map(([kind, breaks]) => ({
     name: `a reader's ${kind} is trusted`,
+    isSample: kind === 'replicate',
     breaks,
     caughtBy: ['A1'],
     atSeed: 2,

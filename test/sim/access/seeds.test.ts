@@ -6,16 +6,21 @@ import { parseStep, stepText, wordsOf } from '../plans/step-text.ts';
 import { drawSwarm } from '../plans/swarm.ts';
 import { runSeed } from '../sweep.ts';
 
-/** `npm test` runs fewer seeds. */
-const SEEDS = Number(process.env['SIM_SEEDS'] ?? 150);
-
-test(`AX-112 seeds 1 to ${SEEDS} keep every invariant with access on`, () => {
-  const failures = Array.from({ length: SEEDS }, (_, index) => index + 1).flatMap((seed) => {
+function checkSeeds(first: number, last: number): void {
+  const failures = Array.from({ length: last - first + 1 }, (_, index) => first + index).flatMap((seed) => {
     const { violation } = runSeed(seed, { access: true });
     return violation === undefined ? [] : [`seed ${seed}: ${violation.message}`];
   });
   assert.deepEqual(failures, []);
-});
+}
+
+test('AX-112 seed 1 keeps every invariant with access on', () => checkSeeds(1, 1));
+
+// @tier ci
+test('AX-112 seeds 2 to 4 keep every invariant with access on', () => checkSeeds(2, 4));
+
+// @tier full
+test('AX-112 seeds 5 to 150 keep every invariant with access on', () => checkSeeds(5, 150));
 
 test('AX-112 access steps survive a round trip through text', () => {
   const steps = Array.from({ length: 20 }, (_, seed) => drawPlan(drawSwarm(seed, { access: true })).steps)

@@ -1,3 +1,4 @@
+// @tier full: a long simulation; the random seeds check the same invariants
 /** TR-12: during a ring change, a write is acknowledged only once the key's next owners have it too. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,4 @@
+// @tier full: a long simulation; the random seeds check the same invariants
 /** SC-30 to SC-32: a member archives its store only if peers present an epoch that the member itself has signed. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

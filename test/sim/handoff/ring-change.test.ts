@@ -1,3 +1,4 @@
+// @tier full: a long simulation; the random seeds check the same invariants
 /** TR: after any change to the ring or the replication factor, each key ends up on its owners and nowhere else. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,4 @@
+// @tier full: a long simulation; the random seeds check the same invariants
 /** CV-21: earlier versions are transferred with their key to each new owner. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,4 @@
+// @tier full: a long simulation; the random seeds check the same invariants
 /** MB-22 at several team sizes: news spreads in O(log n) rounds, with bounded traffic and no false alarms. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

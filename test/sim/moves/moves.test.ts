@@ -1,3 +1,4 @@
+// @tier full: a long simulation; the random seeds check the same invariants
 /** Seeded simulations of moves under faults. `npm run sim -- moves --first N --trace` replays a seed. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

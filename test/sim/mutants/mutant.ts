@@ -10,6 +10,8 @@ export interface Mutant {
   /** The invariants whose checkers may catch the mutant. */
   readonly caughtBy: readonly string[];
   readonly atSeed: number;
+  /** CI hunts only the samples: one quickly caught mutant for each invariant but A2 to A5. */
+  readonly isSample?: boolean;
   readonly tamper: Tamper;
   /** Faults that must be enabled for the defect to show. */
   readonly more?: DrawMore;

@@ -1,3 +1,5 @@
+// @tier ci
+// @slow
 /** Tests the invariant checkers: each deliberate defect must be caught by a checker that is meant to catch it. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -6,15 +8,22 @@ import { MUTANTS } from './mutants.ts';
 
 const SEEDS_MAX = 2_000;
 
-for (const mutant of MUTANTS) {
-  test(`caught: ${mutant.name}`, () => {
-    const caught = huntMutant(mutant, mutant.atSeed, 1) ?? huntMutant(mutant, 1, SEEDS_MAX);
-    assert.ok(caught !== undefined, `not noticed in ${SEEDS_MAX} seeds`);
-    assert.ok(
-      mutant.caughtBy.includes(caught.violation.invariant),
-      `seed ${caught.seed}: noticed as ${caught.violation.message}`,
-    );
-  });
+function assertCaught(mutant: (typeof MUTANTS)[number]): void {
+  const caught = huntMutant(mutant, mutant.atSeed, 1) ?? huntMutant(mutant, 1, SEEDS_MAX);
+  assert.ok(caught !== undefined, `not noticed in ${SEEDS_MAX} seeds`);
+  assert.ok(
+    mutant.caughtBy.includes(caught.violation.invariant),
+    `seed ${caught.seed}: noticed as ${caught.violation.message}`,
+  );
+}
+
+for (const mutant of MUTANTS.filter(({ isSample }) => isSample)) {
+  test(`caught: ${mutant.name}`, () => assertCaught(mutant));
+}
+
+for (const mutant of MUTANTS.filter(({ isSample }) => !isSample)) {
+  // @tier full
+  test(`also caught: ${mutant.name}`, () => assertCaught(mutant));
 }
 
 test('every invariant has a mutant of its own', () => {

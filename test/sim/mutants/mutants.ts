@@ -91,6 +91,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'all stores write under one actor',
+    isSample: true,
     breaks: 'one dot names two writes, and one of them dies',
     caughtBy: ['dots', 'I1', 'I4', 'replies'],
     atSeed: 1,
@@ -147,6 +148,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'an object is merged into another key',
+    isSample: true,
     breaks: 'a value stands where nobody wrote it',
     caughtBy: ['I6'],
     atSeed: 1,
@@ -246,6 +248,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'a joiner claims everything before its disk has it',
+    isSample: true,
     breaks: 'after a crash it refuses reads until those are back whom it fetched from',
     caughtBy: ['I7'],
     atSeed: 47,
@@ -255,6 +258,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'a large merge remembers one of its replaced writes',
+    isSample: true,
     breaks: 'a write that was tried again elsewhere comes back beside the merge',
     caughtBy: ['I4'],
     atSeed: 15,
@@ -273,6 +277,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'a merge replaces none of the versions it joins',
+    isSample: true,
     breaks: 'each merge is one more version to merge',
     caughtBy: ['I9', 'I4'],
     atSeed: 2,
@@ -291,6 +296,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'a copy is reported that was not made',
+    isSample: true,
     breaks: 'a person trusts in a copy that does not exist',
     caughtBy: ['I5'],
     atSeed: 1,
@@ -338,6 +344,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'requests are answered twice',
+    isSample: true,
     breaks: 'an answer is taken for that of another request',
     caughtBy: ['replies'],
     atSeed: 1,
@@ -382,6 +389,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'requests that were given up are kept',
+    isSample: true,
     breaks: 'memory grows with every lost frame',
     caughtBy: ['I8', 'replies'],
     atSeed: 12,
@@ -425,6 +433,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'what others say of members is ignored',
+    isSample: true,
     breaks: 'members have different rings',
     caughtBy: ['I2'],
     atSeed: 1,
@@ -433,6 +442,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'a key is called absent by too few owners',
+    isSample: true,
     breaks: 'a record is begun anew, and the old one replaced or in conflict with it',
     caughtBy: ['I1'],
     atSeed: 5,
@@ -525,6 +535,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'deletions are reaped at the first consent',
+    isSample: true,
     breaks: 'what was read before brings the deleted back',
     caughtBy: ['I3', 'I1', 'I4'],
     atSeed: 34,

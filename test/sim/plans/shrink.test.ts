@@ -1,3 +1,4 @@
+// @tier full: a long simulation; the random seeds check the same invariants
 /** Shrinking turns a failing run into a scenario that fails in the same way. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,4 @@
+// @slow
 /** Whole members against the model. `npm run sim -- product --seed N --shrink` shortens a seed that fails. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -6,14 +7,13 @@ import type { Plan, Run } from './run-seed.ts';
 import { parseSteps } from './step.ts';
 import { replayOf, runPlans } from './workers.ts';
 
-const SEEDS = 5;
-
 async function runsOf(plans: readonly Plan[]): Promise<Run[]> {
   const runs: Run[] = [];
   await runPlans(plans, 1, (run) => runs.push(run));
   return runs;
 }
 
+// @tier ci
 test('lists of steps that once failed keep every law', async (t) => {
   const plans = REGRESSIONS.map(([, seed, steps]) => ({ seed, steps: parseSteps(steps) }));
   for (const [at, run] of (await runsOf(plans)).entries())
@@ -23,10 +23,15 @@ test('lists of steps that once failed keep every law', async (t) => {
     });
 });
 
-test(`seeds 1 to ${SEEDS} keep every law`, async () => {
-  const runs = await runsOf(Array.from({ length: SEEDS }, (_, at) => ({ seed: at + 1 })));
+async function checkSeeds(seeds: readonly number[]): Promise<void> {
+  const runs = await runsOf(seeds.map((seed) => ({ seed })));
   assert.deepEqual(
     runs.flatMap(({ seed, failure }) => (failure ? [`seed ${seed}: ${failure.message}`] : [])),
     [],
   );
-});
+}
+
+test('seed 1 keeps every law', () => checkSeeds([1]));
+
+// @tier ci
+test('seeds 2 to 5 keep every law', () => checkSeeds([2, 3, 4, 5]));

@@ -1,3 +1,4 @@
+// @tier full: a long simulation; the random seeds check the same invariants
 /** WR-8: while a large object makes progress on a slow link, it neither times out nor is resent. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -1,3 +1,4 @@
+// @tier full: a long simulation; the random seeds check the same invariants
 /** Restoring records to a point in time through the engine, including times that the version history does not cover. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

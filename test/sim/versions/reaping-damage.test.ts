@@ -1,3 +1,4 @@
+// @tier full: a long simulation; the random seeds check the same invariants
 /**
  * Tests records that become unreadable during tombstone collection, when no other member has a copy to repair them
  * from.

@@ -1,3 +1,4 @@
+// @tier full: a long simulation; the random seeds check the same invariants
 /** Tombstone collection by unanimous vote, in small teams on virtual time. Days pass by advancing the wall clocks. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

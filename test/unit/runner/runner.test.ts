@@ -4,9 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { groupFiles } from '../../runner/groups.ts';
-import { TIERS } from '../../runner/plan.ts';
+import { FOLDERS } from '../../runner/plan.ts';
 import { runFile, runGroup } from '../../runner/run-file.ts';
-import { findTests, selectQuick } from '../../runner/selection.ts';
+import { findTests, selectTier } from '../../runner/selection.ts';
+import { parseDeclarations, type Tier } from '../../runner/tiers.ts';
 
 const dir = mkdtempSync(join(tmpdir(), 'ringleaf-runner-'));
 const file = join(dir, 'sample.mjs');
@@ -23,15 +24,15 @@ test('a failing test fails its file and is counted', async () => {
   assert.deepEqual({ ok, passed, failed }, { ok: false, passed: 1, failed: 1 });
 });
 
-test('a shortened file runs only the named tests', async () => {
-  const { ok, passed, failed } = await runFile(file, { shortening: { reason: '', only: ['passes (1+1)'] } });
+test('a part of a file runs only the named tests', async () => {
+  const { ok, passed, failed } = await runFile(file, { part: { mode: 'only', titles: ['passes (1+1)'] } });
   assert.deepEqual({ ok, passed, failed }, { ok: true, passed: 1, failed: 0 });
 });
 
 test('a title that matches no test fails the file', async () => {
-  const { ok, output } = await runFile(file, { shortening: { reason: '', only: ['passes', 'renamed'] } });
+  const { ok, output } = await runFile(file, { part: { mode: 'only', titles: ['passes (1+1)', 'renamed'] } });
   assert.equal(ok, false);
-  assert.match(output, /missing test: renamed/);
+  assert.match(output, /did not run: renamed/);
 });
 
 function sample(name: string, body: string): string {
@@ -63,19 +64,70 @@ test('each file is in exactly one group, and alone if it changes the process', (
   assert.equal(groups.find((group) => group.includes('test/unit/renderer/app/app.test.ts'))?.length, 1);
 });
 
-test('an unknown tier or file is an error', () => {
+test('an unknown folder or file is an error', () => {
   assert.throws(() => findTests(['unit', 'test/unit/missing.test.ts']), /no tests in test\/unit\/missing/);
 });
 
-test('the quick run covers every tier and reports every file that it leaves out', () => {
+test('the quick run covers every folder and reports every file that it leaves out', () => {
   const tests = findTests([]);
-  const { files, omissions } = selectQuick(tests, []);
-  for (const { name } of TIERS)
+  const { parts, omissions } = selectTier(tests, 'quick', []);
+  const files = [...parts.keys()];
+  for (const { name } of FOLDERS)
     assert.ok(
       files.some((path) => path.startsWith(`test/${name}/`)),
       name,
     );
   const reported = omissions.join(' ').split(/[\s,]+/);
-  const unreported = tests.filter((path) => !files.includes(path) && !reported.includes(path.slice(5, -8)));
+  const unreported = tests.filter(
+    (path) => parts.get(path)?.titles.length !== 0 && !reported.includes(path.slice(5, -8)),
+  );
   assert.deepEqual(unreported, []);
+});
+
+const TIERED = [
+  `test('plain', () => {});`,
+  '// @tier ci: a reason',
+  `test('it\\'s (slow)', () => {});`,
+  `test("it's (slow) too", () => {});`,
+  'for (const seed of [1, 2])',
+  '  // @tier full',
+  `  test(\`seed \${seed}\`, () => {});`,
+].join('\n');
+
+async function titlesRun(path: string, tier: Tier): Promise<readonly string[]> {
+  const part = selectTier([path], tier, []).parts.get(path);
+  if (part === undefined) return [];
+  const { ok, output } = await runFile(path, { part });
+  assert.ok(ok, output);
+  return [...output.matchAll(/^✔ (.+) \(/gm)].map(([, title = '']) => title);
+}
+
+test('each test runs in exactly one tier', async () => {
+  const path = sample('tiered', TIERED);
+  assert.deepEqual(await titlesRun(path, 'quick'), ['plain', "it's (slow) too"]);
+  assert.deepEqual(await titlesRun(path, 'ci'), ["it's (slow)"]);
+  assert.deepEqual(await titlesRun(path, 'full'), ['seed 1', 'seed 2']);
+});
+
+test('the first line sets the tier of the tests that declare none', async () => {
+  const path = join(dir, 'headed.mjs');
+  writeFileSync(path, `// @tier ci\nimport { test } from 'node:test';\n${TIERED}`);
+  assert.deepEqual(await titlesRun(path, 'quick'), []);
+  assert.deepEqual(await titlesRun(path, 'ci'), ['plain', "it's (slow)", "it's (slow) too"]);
+});
+
+test('an ordered file repeats its quick tests', async () => {
+  const path = sample('ordered', `// @ordered\n${TIERED}`);
+  assert.deepEqual(await titlesRun(path, 'ci'), ['plain', "it's (slow)", "it's (slow) too"]);
+});
+
+test('a group leaves out a title only in the file that declares it', async () => {
+  const namesake = sample('namesake', `test('fails', () => {});`);
+  const { ok, passed } = await runGroup([file, namesake], false, (path) => (path === file ? ['fails'] : []));
+  assert.deepEqual({ ok, passed }, { ok: true, passed: 2 });
+});
+
+test('an unknown or misplaced declaration is an error', () => {
+  assert.throws(() => parseDeclarations('a.ts', '// @tier nightly'), /a.ts: unknown declaration/);
+  assert.throws(() => parseDeclarations('a.ts', '\n// @tier ci\ntest(title, run);'), /literal title/);
 });

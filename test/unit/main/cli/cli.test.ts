@@ -1,3 +1,4 @@
+// @tier full: starts many processes, waits for real timeouts or searches many inputs
 /** Runs the command line as a process, without a member and with a fake one. */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';

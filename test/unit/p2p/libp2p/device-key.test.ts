@@ -1,3 +1,4 @@
+// @tier full: starts many processes, waits for real timeouts or searches many inputs
 /** SC-14: changing the key's protection replaces the file atomically, and unlocking never writes. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';

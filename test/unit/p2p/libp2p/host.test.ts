@@ -1,3 +1,4 @@
+// @tier full: starts many processes, waits for real timeouts or searches many inputs
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setTimeout as delay } from 'node:timers/promises';

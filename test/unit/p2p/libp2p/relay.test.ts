@@ -1,3 +1,4 @@
+// @tier full: starts many processes, waits for real timeouts or searches many inputs
 /** Hosts on loopback that know only the relay's address, so that they can meet only through it. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';

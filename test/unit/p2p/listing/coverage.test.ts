@@ -1,3 +1,4 @@
+// @tier full: starts many processes, waits for real timeouts or searches many inputs
 /** The cost of listings at the stores and on the wire, and which members they query. */
 import assert from 'node:assert/strict';
 import { before, describe, it, test } from 'node:test';

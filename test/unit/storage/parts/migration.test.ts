@@ -1,3 +1,4 @@
+// @tier full: starts many processes, waits for real timeouts or searches many inputs
 /** The parts of earlier releases move into files, whatever interrupts that. */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';

@@ -1,3 +1,4 @@
+// @tier full: starts many processes, waits for real timeouts or searches many inputs
 /** Operations on many keys form batches. The tests count the requests that the engine of a real member receives. */
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @tier full: starts many processes, waits for real timeouts or searches many inputs
 import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import type { RequestListener } from 'node:http';

@@ -1,3 +1,4 @@
+// @tier ci
 /** The rules that hold for every kind of job. All kinds run side by side on one device, and share its restarts. */
 import assert from 'node:assert/strict';
 import { mkdirSync } from 'node:fs';

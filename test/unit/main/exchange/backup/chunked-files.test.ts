@@ -1,3 +1,4 @@
+// @tier full: starts many processes, waits for real timeouts or searches many inputs
 /** Exports and imports files that are cut by content, with real members that are each a team of one. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';

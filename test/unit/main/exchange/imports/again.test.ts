@@ -1,3 +1,4 @@
+// @tier full: starts many processes, waits for real timeouts or searches many inputs
 /** Files are imported into a team that has seen them before. */
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';

@@ -1,3 +1,4 @@
+// @tier full
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { Readable } from 'node:stream';
@@ -45,6 +46,7 @@ function problems({ failures }: TeamCopy): readonly string[] {
   return failures.map(({ key, code }) => `${key}: ${code}`).sort();
 }
 
+// @tier quick
 test('a note moves with its pictures, a shared one stays too, and one undo reverts both teams', async (t) => {
   const plan = { 'Plan.md': '![](own.png) ![[shared.png]] [[Other]]', 'own.png': 'own' };
   const rest = { 'Other.md': '![](shared.png)', 'shared.png': 'shared' };
@@ -66,6 +68,7 @@ test('a note moves with its pictures, a shared one stays too, and one undo rever
   assert.deepEqual(await contents(mine), { 'own.png': 'retouched' });
 });
 
+// @tier quick
 test('a folder takes its columns, ids, counts and large files along', async (t) => {
   const { device, team, office, mine, copy } = await twoTeams(t, {});
   await office('beginBucket', { bucket: 'notes' });
@@ -111,6 +114,7 @@ test('a move overwrites nothing, and deletes only what the other team has', asyn
   assert.deepEqual([again.written, again.removed, await contents(mine)], [0, 0, there]);
 });
 
+// @tier quick
 test('a move goes on after a restart, and a stopped one can be undone', async (t) => {
   const { device, office, mine, copy, ended } = await twoTeams(t, {});
   const keys = Array.from({ length: 600 }, (_, at) => `${at}.md`);

@@ -1,3 +1,4 @@
+// @tier full: starts many processes, waits for real timeouts or searches many inputs
 /** Saved state that cannot be read, and operations that fail in part, as a device and its command line report them. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';

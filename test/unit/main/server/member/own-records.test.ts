@@ -1,3 +1,4 @@
+// @tier full: starts many processes, waits for real timeouts or searches many inputs
 /** Intact records on a single computer's disk must stay recoverable. */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';

@@ -1,3 +1,4 @@
+// @tier full: starts many processes, waits for real timeouts or searches many inputs
 /** Daily backups with real members that are each a team of one. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';

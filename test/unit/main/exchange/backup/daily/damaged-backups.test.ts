@@ -1,3 +1,4 @@
+// @tier full: starts many processes, waits for real timeouts or searches many inputs
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
