@@ -1,18 +1,31 @@
-/** `npm run demo`: the sample team in a temporary folder. */
+/** `npm run demo [-- --no-open]`: the sample team in a temporary folder, and the "Start here" page. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { openBrowser } from '../base/device/open-browser.ts';
+import { shellWord } from '../base/formats/shell-word.ts';
 import { runUntilStopped, SampleTeam } from './sample-team.ts';
+import { serveTour } from './tour/server.ts';
+import { Tour } from './tour/tour.ts';
 
+const { values } = parseArgs({ options: { 'no-open': { type: 'boolean' } }, strict: false });
 const dir = await mkdtemp(join(tmpdir(), 'ringleaf-demo-'));
 const team = new SampleTeam(dir);
 
 await runUntilStopped(
   async () => {
     await team.open();
+    const page = await serveTour(new Tour(team));
     for (const { person, name, url } of team.members) console.log(`${`${person}, ${name}`.padEnd(24)} ${url}`);
     console.log('Look at the tables Stock, Suppliers and Machines, and at "Monday meeting" in Notes.');
     console.log('Two conflicts wait in the Inbox, and a comment for each person. Ctrl-C stops all.');
+    // Programs read the members' URLs from the lines above, so further output belongs below.
+    const [first] = team.members;
+    const assign = process.platform === 'win32' ? '$env:' : 'export ';
+    console.log(`\nTo aim "npx ringleaf" at ${first.name}: ${assign}RINGLEAF_DATA_DIR=${shellWord(first.dir)}`);
+    console.log(`\nStart here: ${page}`);
+    if (values['no-open'] !== true) openBrowser(page);
   },
   async () => {
     await team.close();

@@ -16,7 +16,7 @@ export interface ProxyInit {
   /** 0 picks a free port. */
   readonly port: number;
   readonly vitePort: number;
-  /** Called for every request, because the port changes when the member restarts. */
+  /** Called for every request, because the port may change when the member restarts. */
   readonly memberPort: () => number;
 }
 

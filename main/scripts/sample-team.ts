@@ -2,6 +2,7 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { writeBookings } from './demo-bookings.ts';
 import { countryRecords } from './demo-countries.ts';
 import { writeWorkshop } from './demo-workshop.ts';
 import { SampleMember } from './sample-member.ts';
@@ -21,7 +22,7 @@ const COMMENTS = [
   [1, 'machines/Planer', { text: '@Cleo Diaz is the motor still under warranty?', mentions: ['Cleo Diaz'] }],
   [2, 'notes/Monday meeting.md', { text: 'That was the last bag.', quote: 'Empty the dust extractor' }],
 ] as const;
-const TITLES = ['Countries', 'Inventory', 'Machines', 'Notes', 'Stock', 'Suppliers'];
+const TITLES = ['Bookings', 'Countries', 'Inventory', 'Machines', 'Notes', 'Stock', 'Suppliers'];
 const STOCK_KEY = 'inventory/desk-lamp';
 const STOCK = { item: 'Desk lamp', count: 12, shelf: 'A3' };
 const STOCK_COLUMNS = [
@@ -64,6 +65,7 @@ export class SampleTeam {
     if (existsSync(this.#addressFile)) return this.restart();
     await this.#create();
     await this.#writeRecords();
+    await writeBookings(this.members[0]);
     await writeWorkshop(this.members);
     for (const title of TITLES)
       await this.members[0].json('PUT', `/v1/buckets/${title.toLowerCase()}/title`, { title });
@@ -76,6 +78,22 @@ export class SampleTeam {
   async restart(): Promise<void> {
     await this.#stopAll();
     await Promise.all(this.members.map((member) => this.#start(member)));
+  }
+
+  async setOn(member: SampleMember, isOn: boolean): Promise<void> {
+    if (!isOn) await member.stop();
+    else if (member.power === 'off') await this.#start(member);
+  }
+
+  /** After a cut, the member dials its peers at once. Its own retries back off to 30 s. */
+  async setCut(member: SampleMember, isCut: boolean): Promise<void> {
+    await member.setCut(isCut);
+    if (isCut || member.power !== 'on') return;
+    for (const peer of this.members) {
+      if (peer === member || peer.isCut || peer.power !== 'on') continue;
+      await member.json('POST', '/v1/dial', { address: peer.listen });
+      await member.json('POST', '/v1/dial/forget', { address: peer.listen });
+    }
   }
 
   /** Stops all members. An `open` or `restart` that is still running starts no more of them. */
@@ -109,21 +127,18 @@ export class SampleTeam {
     await first.json('PUT', '/v1/buckets/inventory/columns', { columns: STOCK_COLUMNS });
   }
 
-  /** Two members change the same keys, each while the other two are stopped. */
+  /** Two members change the same keys on opposite sides of a network partition. */
   async #writeConflicts(): Promise<void> {
     console.log('Two members now write the same keys while they are apart…');
-    const [first, second, third] = this.members;
+    const [first, second] = this.members;
     const note = await readContext(first, NOTE_KEY);
     const stock = await readContext(first, STOCK_KEY);
-    await Promise.all([second.stop(), third.stop()]);
+    await this.setCut(second, true);
     await write(first, NOTE_KEY, `${NOTE}- Tea\n`, 'text/markdown', note);
     await write(first, STOCK_KEY, JSON.stringify({ ...STOCK, count: 10 }), 'application/json', stock);
-    await first.stop();
-    await this.#start(second);
     await write(second, NOTE_KEY, `${NOTE}- Envelopes\n`, 'text/markdown', note);
     await write(second, STOCK_KEY, JSON.stringify({ ...STOCK, count: 9, shelf: 'B1' }), 'application/json', stock);
-    await this.#start(third);
-    await this.#start(first);
+    await this.setCut(second, false);
     await this.#untilConnected();
     await until('every member lists both conflicts', async () => {
       // Read repair brings the two versions together without waiting for anti-entropy.

@@ -1,6 +1,6 @@
 /** `ringleaf start`: runs the members of this device's teams in the foreground until it receives a signal. */
 import './older-node.ts';
-import { spawn } from 'node:child_process';
+import { openBrowser } from '../../base/device/open-browser.ts';
 import { openLog } from '../../base/engine/log.ts';
 import type { Parts } from '../../base/engine/engine.ts';
 import { tuneHeap } from './heap.ts';
@@ -50,7 +50,9 @@ export async function start(
     const member = await lead;
     tuneHeap();
     process.stdout.write(`${JSON.stringify(member.ready)}\n`);
-    if (options.open && member.ready.ui !== null) openBrowser(member.ready.ui);
+    const { ui } = member.ready;
+    if (options.open && ui !== null)
+      openBrowser(ui, () => process.stderr.write(`ringleaf: no browser could be opened; go to ${ui}\n`));
     await stopAsked;
     setTimeout(() => process.exit(1), STOP_DEADLINE_MS).unref();
     await group.stop();
@@ -67,17 +69,4 @@ export async function start(
 /** `--open` implies an HTTP server. */
 function withHttpForOpen(options: StartOptions): StartOptions {
   return options.open && options.http === undefined ? { ...options, http: { host: '127.0.0.1', port: 0 } } : options;
-}
-
-function openBrowser(url: string): void {
-  const [command, ...args] =
-    process.platform === 'win32'
-      ? ['rundll32', 'url.dll,FileProtocolHandler', url]
-      : [process.platform === 'darwin' ? 'open' : 'xdg-open', url];
-  const child = spawn(command, args, { stdio: 'ignore', detached: true });
-  const offer = (): void => void process.stderr.write(`ringleaf: no browser could be opened; go to ${url}\n`);
-  child.on('error', offer);
-  // Without a display, the opener starts but exits with an error.
-  child.on('exit', (code) => code !== 0 && offer());
-  child.unref();
 }

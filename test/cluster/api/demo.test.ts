@@ -11,7 +11,7 @@ const DEMO = fileURLToPath(new URL('../../../main/scripts/demo.ts', import.meta.
 const URL_LINE = /(http:\/\/127\.0\.0\.1:\d+)\/\?token=([0-9a-f]+)/;
 
 test('the demo shows three members and two conflicts, and stops', TIMEOUT, async () => {
-  const demo = spawn(process.execPath, [DEMO], { stdio: ['ignore', 'pipe', 'pipe'] });
+  const demo = spawn(process.execPath, [DEMO, '--no-open'], { stdio: ['ignore', 'pipe', 'pipe'] });
   let trouble = '';
   demo.stderr.on('data', (chunk: Buffer) => (trouble += String(chunk)));
   const ended = new Promise<number | null>((resolve) => demo.once('exit', resolve));
