@@ -3,6 +3,7 @@ export { DEFAULT_CONFIG } from './config.ts';
 export type { NodeConfig } from './config.ts';
 export * from './buckets.ts';
 export * from './ports.ts';
+export type { RepairStatus } from './repair/anti-entropy.ts';
 export type * from './types.ts';
 export {
   covers,

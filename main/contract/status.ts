@@ -69,6 +69,8 @@ export interface Status {
     readonly lastRound: string | null;
     readonly differing: number;
     readonly repaired: number;
+    /** The round that ended at `lastRound`. */
+    readonly last?: RepairRound;
   };
   readonly transfers: {
     /** Partitions that this member owns but has not fully fetched. It serves no reads for them. */
@@ -130,6 +132,15 @@ export interface ScrubInfo {
   readonly mended: number;
   /** Damaged records with no reachable copy. They are never served. */
   readonly refused: number;
+}
+
+/** One round of anti-entropy with one member. */
+export interface RepairRound {
+  readonly member: string;
+  readonly differing: number;
+  readonly repaired: number;
+  /** False if either side was busy, or the member stopped answering. */
+  readonly complete: boolean;
 }
 
 export interface RepairReport {

@@ -41,6 +41,15 @@ export interface ExchangeResult {
   readonly isCut?: true;
 }
 
+interface RoundSummary {
+  readonly member: MemberId;
+  readonly differing: number;
+  readonly repaired: number;
+  readonly complete: boolean;
+}
+
+export type RepairStatus = Readonly<Pick<AntiEntropy, 'lastRoundMs' | 'last' | 'differing' | 'repaired'>>;
+
 export interface PartitionOutcome {
   readonly partition: PartitionId;
   readonly differing: number;
@@ -104,6 +113,7 @@ const NOTHING: ExchangeResult = { partitions: 0, differing: 0, repaired: 0 };
 
 export class AntiEntropy {
   lastRoundMs: number | undefined;
+  last: RoundSummary | undefined;
   differing = 0;
   repaired = 0;
   readonly #kernel: Kernel;
@@ -171,6 +181,7 @@ export class AntiEntropy {
       this.#rounds.delete(peer);
       this.lastRoundMs = this.#kernel.now.wallMs;
       const { partitions, differing, repaired, isCut = false } = result;
+      this.last = { member: peer, differing, repaired, complete: !isCut };
       if (round.skipsOwed) this.#recordRound(peer, { losses, hadAll, isWhole: !isCut });
       this.#kernel.emit({ kind: 'trace', event: { kind: 'exchange', peer, partitions, differing, repaired } });
       done(result);

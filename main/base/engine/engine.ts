@@ -35,6 +35,7 @@ import type {
   WritesOfActor,
   WritesSnapshot,
   RingSnapshot,
+  RepairStatus,
 } from '../../../p2p/index.ts';
 import type { KeyOpeners, KeyProtection } from '../../../p2p/libp2p/keys/device-key.ts';
 import type { Neighbour, PairingDiscovery, Offer } from '../../../p2p/libp2p/discovery/pairing-discovery.ts';
@@ -87,7 +88,7 @@ export interface Engine {
   bucketsWithSettings(): readonly { readonly bucket: BucketName; readonly settings: BucketSettings }[];
   /** A key's owners that appear to be online, in preference order. */
   ownersOf(bucket: BucketName, key: string): readonly MemberId[];
-  antiEntropy(): { readonly lastRoundMs: number | undefined; readonly differing: number; readonly repaired: number };
+  antiEntropy(): RepairStatus;
   scrub(): ScrubSnapshot;
   standing(): Standing;
   /** The wall time to use for expiry, in ms. A clock that runs ahead temporarily does not advance it. */

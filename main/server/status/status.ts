@@ -80,6 +80,7 @@ export function statusFrom(source: StatusSource): Status {
       lastRound: repair?.lastRoundMs === undefined ? null : toIso(repair.lastRoundMs),
       differing: repair?.differing ?? 0,
       repaired: repair?.repaired ?? 0,
+      ...(repair?.last && { last: repair.last }),
     },
     transfers: engine?.transfers() ?? { owed: 0, keysMoved: 0, underWay: [] },
     reaping: engine?.reaping() ?? { waiting: 0, reaped: 0, blockedBy: [] },
