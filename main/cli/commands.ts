@@ -343,7 +343,7 @@ If the folder or many of its files are gone, the mirror pauses until --answer de
   defineCommand('where', {
     words: 'BUCKET KEY',
     does: 'show which members hold copies',
-    load: async () => (await import('./records/key-commands.ts')).where,
+    load: async () => (await import('./records/where-command.ts')).where,
   }),
   defineCommand('keep', {
     words: 'BUCKET [KEY]',

@@ -51,8 +51,8 @@ export interface RecordCalls {
   copies: (params: { readonly bucket: string; readonly keys: readonly string[] }) => {
     readonly copies: readonly KeyCopies[];
   };
-  /** Asks each holder now. */
-  placement: (params: KeyName) => Placement;
+  /** Asks each holder now, and repairs nothing. `isBrief` omits the version vectors, which cost a read of the history. */
+  placement: (params: KeyName & { readonly isBrief?: boolean }) => Placement;
   conflicts: (params: { readonly bucket?: string; readonly after?: string; readonly limit?: number }) => ConflictPage;
   /**
    * Merges a key's siblings now, if the bucket allows it and they do not overlap. `isOne` is true if one version
@@ -354,13 +354,50 @@ export interface MergingKey extends KeyName {
   readonly by: readonly string[];
 }
 
+/** One entry of a version vector: the actor's writes to the key up to `counter`. */
+export interface VectorEntry {
+  readonly actor: string;
+  readonly counter: number;
+  /** Inclusive ranges of lower counters that were not seen. */
+  readonly except?: readonly { readonly from: number; readonly to: number }[];
+}
+
 export interface Placement {
   readonly partition: number;
   /** 32 hex digits. */
   readonly position: string;
   readonly primaries: readonly string[];
   readonly fallbacks: readonly string[];
-  readonly holders: readonly { readonly member: string; readonly dots: readonly string[]; readonly durable: boolean }[];
+  readonly holders: readonly {
+    readonly member: string;
+    readonly dots: readonly string[];
+    readonly durable: boolean;
+    /** This holder's own version vector, restricted to `actors`. */
+    readonly vector?: readonly VectorEntry[];
+    /**
+     * Compares whole vectors. `current`: has seen all that the other holders have. `behind`: another holder has seen
+     * the same and more. `concurrent`: neither.
+     */
+    readonly state?: 'current' | 'behind' | 'concurrent';
+  }[];
+  /**
+   * Up to eight actors: those of `versions`, then those in which holders differ, then the most recent. An actor is one
+   * boot of a member that coordinated writes. `writers` are the members that made those writes, as far as their
+   * versions are retained.
+   */
+  readonly actors?: readonly { readonly actor: string; readonly writers: readonly string[] }[];
+  /** The number of further actors that have written the key. */
+  readonly actorsOmitted?: number;
+  /** The current versions, oldest first. They are concurrent with each other. */
+  readonly versions?: readonly {
+    readonly dot: string;
+    readonly writtenBy: string;
+    /** ISO 8601. */
+    readonly writtenAt: string;
+    readonly deleted: boolean;
+    /** What the writer had seen, restricted to `actors`. */
+    readonly seen: readonly VectorEntry[];
+  }[];
   /** The dots of the current siblings, combined from all holders. */
   readonly dots: readonly string[];
   /** Asked, and did not answer: they may have it or not. */

@@ -2,6 +2,7 @@
  * The commands that clients send to the engine, and their outcomes. Expected failures are outcomes, never exceptions.
  */
 import type { CausalContext } from '../causality/causal-context.ts';
+import type { Causality, ComparedCopy } from '../causality/copy-comparison.ts';
 import type { IndexEntry, Signer } from '../ports.ts';
 import type {
   Access,
@@ -118,7 +119,8 @@ export type Command =
       /** If this device stores the whole bucket, an unknown key has an empty history although owners are offline. */
       readonly acceptsMiss?: boolean;
     }
-  | { readonly kind: 'placement'; readonly bucket: BucketName; readonly key: string }
+  /** `withVectors` also compares the copies, which reads the holders' histories. */
+  | { readonly kind: 'placement'; readonly bucket: BucketName; readonly key: string; readonly withVectors?: boolean }
   /** Queries a peer's local copies of files. With `isPart`, the request is paced like the read of a part. */
   | { readonly kind: 'local-copies'; readonly member: MemberId; readonly query: Uint8Array; readonly isPart: boolean }
   /** Hands off all data and leaves the team. `force` leaves immediately, without waiting for the handoff. */
@@ -439,11 +441,12 @@ export interface PlacementOutcome {
   readonly position: string;
   readonly primaries: readonly MemberId[];
   readonly fallbacks: readonly MemberId[];
-  readonly holders: readonly {
+  readonly holders: readonly (Partial<ComparedCopy> & {
     readonly member: MemberId;
     readonly dots: readonly string[];
     readonly durable: boolean;
-  }[];
+  })[];
+  readonly causality?: Causality;
   /** The union of the holders' dots, minus those that any holder has seen replaced. */
   readonly dots: readonly string[];
   /** Members that did not reply, and may or may not have the key. */

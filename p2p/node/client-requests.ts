@@ -505,7 +505,8 @@ export class ClientRequests {
   #placement(command: CommandOf<'placement'>, respond: (outcome: Outcome) => void): void {
     const ref = this.#team.keyRef(command.bucket, command.key);
     const list = this.#team.placement.preferenceList(ref.partition, this.#team.buckets.settings(command.bucket).n);
-    new PlacementLookup(this.#kernel, this.#team, this.#parts.replicaServer, ref, (found) => {
+    const histories = command.withVectors === true ? this.#parts.histories : undefined;
+    new PlacementLookup(this.#kernel, this.#team, { replicas: this.#parts.replicaServer, histories }, ref, (found) => {
       const isHereOnly = this.#parts.confirmations.isHereOnly(ref);
       respond({
         kind: 'placed',

@@ -144,6 +144,19 @@ export class HistoryReader {
     this.#gets.readHere(ref, (own) => (own === undefined ? read() : answer(own, true)));
   }
 
+  /** Collects the versions that this device and `members` retain. Unlike `history`, it causes no read repair. */
+  retained(ref: KeyRef, members: readonly MemberId[], done: (versions: readonly StoredSibling[]) => void): void {
+    const { self } = this.#team;
+    new HistoryGathering(this.#kernel, {
+      ref,
+      self,
+      peers: members.filter((member) => member !== self),
+      withinMs: this.#kernel.config.requestTimeoutMs / 4,
+      readOwn: (read) => this.#own(ref, [], read),
+      done: (answers) => done([...answers.values()].flatMap(({ versions }) => versions)),
+    }).start();
+  }
+
   /** Returns the earlier versions of a permanently lost record, which may have survived. */
   #withoutCurrent(
     ref: KeyRef,

@@ -6,9 +6,11 @@
  */
 import { MalformedError } from '../bytes/byte-reader.ts';
 import { toHex } from '../bytes/bytes.ts';
+import { compareCopies } from '../causality/copy-comparison.ts';
 import { dotName } from '../causality/dot.ts';
 import { EMPTY_OBJECT, merge } from '../causality/key-object.ts';
 import { clockHash, decodeObject } from '../causality/object-codec.ts';
+import { distinctWrites } from '../causality/replaced-writes.ts';
 import type { KeyObject } from '../causality/sibling.ts';
 import type { PlacementOutcome } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -16,8 +18,15 @@ import type { TeamState } from '../membership/team-state.ts';
 import { visibleSiblings } from '../replica/object-summary.ts';
 import type { ReplicaServer } from '../replica/replica-server.ts';
 import type { KeyRef, MemberId } from '../types.ts';
+import type { HistoryReader } from './history-reader.ts';
 
-export type Found = Pick<PlacementOutcome, 'holders' | 'dots' | 'silent'>;
+export type Found = Pick<PlacementOutcome, 'holders' | 'dots' | 'silent' | 'causality'>;
+
+interface LookupParts {
+  readonly replicas: ReplicaServer;
+  /** If given, the result includes version vectors. */
+  readonly histories: HistoryReader | undefined;
+}
 
 /** The hash of a member that does not have the key. */
 const NOTHING = '';
@@ -26,7 +35,7 @@ const NOTHING = '';
 export class PlacementLookup {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
-  readonly #replicas: ReplicaServer;
+  readonly #parts: LookupParts;
   readonly #ref: KeyRef;
   readonly #done: (found: Found) => void;
   readonly #waiting: Set<MemberId>;
@@ -42,10 +51,10 @@ export class PlacementLookup {
   #timer: ReturnType<Kernel['after']> | undefined;
   #isDone = false;
 
-  constructor(kernel: Kernel, team: TeamState, replicas: ReplicaServer, ref: KeyRef, done: (found: Found) => void) {
+  constructor(kernel: Kernel, team: TeamState, parts: LookupParts, ref: KeyRef, done: (found: Found) => void) {
     this.#kernel = kernel;
     this.#team = team;
-    this.#replicas = replicas;
+    this.#parts = parts;
     this.#ref = ref;
     this.#done = done;
     const { n } = team.buckets.settings(ref.bucket);
@@ -56,7 +65,7 @@ export class PlacementLookup {
   start(): void {
     const others = [...this.#waiting].filter((member) => member !== this.#team.self);
     this.#timer = this.#kernel.after(this.#kernel.config.requestTimeoutMs / 2, () => this.#finish());
-    this.#replicas.readHere(this.#ref, (held) => {
+    this.#parts.replicas.readHere(this.#ref, (held) => {
       if (typeof held === 'object') this.#objects.set(this.#hashOf(held.object), held.object);
       this.#answered(
         this.#team.self,
@@ -136,14 +145,28 @@ export class PlacementLookup {
     this.#isDone = true;
     if (this.#timer !== undefined) this.#kernel.timers.cancel(this.#timer);
     for (const id of this.#requestIds) this.#kernel.forget(id);
-    const known = new Map([...this.#objects, [NOTHING, EMPTY_OBJECT]]);
-    const holders = [...this.#hashes].flatMap(([member, hash]) => {
-      const object = known.get(hash);
-      return hash === NOTHING || object === undefined ? [] : [{ member, dots: dotsOf(object), durable: true }];
+    const held = [...this.#hashes].flatMap(([member, hash]) => {
+      const object = this.#objects.get(hash);
+      return object === undefined ? [] : [{ object, holder: { member, dots: dotsOf(object), durable: true } }];
     });
-    const unknown = [...this.#hashes].filter(([, hash]) => !known.has(hash)).map(([member]) => member);
-    const shown = visibleSiblings(this.#team, this.#ref, [...this.#objects.values()].reduce(merge, EMPTY_OBJECT));
-    this.#done({ holders, dots: dotsOf(shown), silent: [...this.#silent, ...unknown, ...this.#waiting] });
+    const unknown = [...this.#hashes]
+      .filter(([, hash]) => hash !== NOTHING && !this.#objects.has(hash))
+      .map(([member]) => member);
+    const objects = [...this.#objects.values()];
+    const shown = visibleSiblings(this.#team, this.#ref, objects.reduce(merge, EMPTY_OBJECT));
+    const found: Found = {
+      holders: held.map(({ holder }) => holder),
+      dots: dotsOf(shown),
+      silent: [...this.#silent, ...unknown, ...this.#waiting],
+    };
+    const { histories } = this.#parts;
+    if (histories === undefined) return this.#done(found);
+    const members = found.holders.map(({ member }) => member);
+    histories.retained(this.#ref, members, (earlier) => {
+      const { causality, copies } = compareCopies(objects, distinctWrites(shown.siblings), earlier);
+      const holders = held.map(({ object, holder }) => ({ ...holder, ...copies.get(object) }));
+      this.#done({ ...found, holders, causality });
+    });
   }
 
   #hashOf(object: KeyObject): string {

@@ -1,4 +1,4 @@
-/** Commands about one key: get, put, del, resolve, history, restore, where. */
+/** Commands about one key: get, put, del, resolve, history, restore. */
 import { randomUUID } from 'node:crypto';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
@@ -13,7 +13,7 @@ import type {
 } from '../../contract/index.ts';
 import { typeOfName } from '../../base/formats/name-type.ts';
 import { formatAuthor } from '../../base/formats/author.ts';
-import { memberNames, refusedWithNames, warnOfAbsent } from '../output/absent.ts';
+import { refusedWithNames, warnOfAbsent } from '../output/absent.ts';
 import { decodeManifest, encodeManifest, storedTypeOf } from '../../base/formats/manifest.ts';
 import { CliError, type ExitCode, jobError } from '../exit-codes.ts';
 import { saveTo } from '../input/files.ts';
@@ -254,24 +254,6 @@ function printUndo(
     );
   if (undoneApart > undoApart.length)
     call.out(`to undo ${undoneApart - undoApart.length} more: "ringleaf history" names what was there\n`);
-}
-
-export async function where(call: Invocation): Promise<ExitCode> {
-  const placed = await call.api.placement(keyNamed(call));
-  if (call.json) call.out(`${JSON.stringify(placed)}\n`);
-  else {
-    call.out(`partition ${placed.partition}, position ${placed.position}\n`);
-    const nameOf = await memberNames(call);
-    const rowsOf = (role: string, members: readonly string[]) =>
-      members.map((member) => {
-        const holder = placed.holders.find((candidate) => candidate.member === member);
-        const answer = placed.silent.includes(member) ? 'did not answer' : holder?.dots.join(' ');
-        return [role, member, answer, holder?.durable, nameOf(member)];
-      });
-    const rows = [...rowsOf('primary', placed.primaries), ...rowsOf('fallback', placed.fallbacks)];
-    call.out(table(['role', 'member', 'holds', 'durable', 'name'], rows));
-  }
-  return 0;
 }
 
 /** Runs the read that a write is based on. `--w any` and `--fallback` apply to that read too. */

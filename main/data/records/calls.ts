@@ -51,7 +51,7 @@ import {
   withTag,
 } from './conditions.ts';
 import { conflictsWithin } from './scoped-conflicts.ts';
-import { readCopies } from './copies.ts';
+import { readCopies, readPlacement } from './copies.ts';
 import { contextRequired, deleteKey } from './delete-key.ts';
 import { answerEverywhere, beginBucket, everywhereOffer, isNewBucket } from '../folders/everywhere.ts';
 import { keepFolder, madeFolders, removedFolders } from '../folders/made-folders.ts';
@@ -213,18 +213,14 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
   },
   placement: {
     needs: 'reader',
-    params: v.strictObject(keyName),
+    params: v.strictObject({ ...keyName, isBrief: optional(flag) }),
     http: {
       method: 'GET',
       path: '/v1/buckets/:bucket/keys/:key/placement',
       summary: 'Find the members that own and hold a key',
     },
     phone: true,
-    async handle(host, name) {
-      const placed = await execute(engineOf(host), { kind: 'placement', ...name }, 'placed');
-      const { partition, position, primaries, fallbacks, holders, dots, silent, hereOnly } = placed;
-      return { partition, position, primaries, fallbacks, holders, dots, silent, ...(hereOnly && { hereOnly }) };
-    },
+    handle: (host, params) => readPlacement(engineOf(host), params),
   },
 
   conflicts: {

@@ -1,12 +1,21 @@
-/** Counts the copies of several keys in one call, for the rows of a list. Every holder of each key is queried. */
+/** Finds the copies of one key, or counts those of the rows of a list. Every holder of each key is queried. */
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import type { KeyCopies } from '../../contract/index.ts';
-import { unlessRefused } from '../../base/engine/outcomes.ts';
+import type { KeyCopies, Params, Placement } from '../../contract/index.ts';
+import { execute, toIso, unlessRefused } from '../../base/engine/outcomes.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
 
 /** In a large team one screen of rows causes thousands of requests, which must not delay reads and writes. */
 const AT_ONCE = 8;
+
+export async function readPlacement(engine: Engine, { isBrief, ...name }: Params<'placement'>): Promise<Placement> {
+  const placed = await execute(engine, { kind: 'placement', ...name, withVectors: isBrief !== true }, 'placed');
+  const { partition, position, primaries, fallbacks, holders, dots, silent, hereOnly, causality } = placed;
+  const brief = { partition, position, primaries, fallbacks, holders, dots, silent, ...(hereOnly && { hereOnly }) };
+  if (causality === undefined) return brief;
+  const versions = causality.versions.map((version) => ({ ...version, writtenAt: toIso(version.writtenAt) }));
+  return { ...brief, ...causality, versions };
+}
 
 /** Omits keys whose placement cannot be queried. */
 export async function readCopies(

@@ -1,0 +1,34 @@
+/** The `where` command: the holders of a key, and their version vectors. */
+import type { VectorEntry } from '../../contract/index.ts';
+import { formatExceptions, nameActors } from '../../shared/version-vector.ts';
+import type { ExitCode } from '../exit-codes.ts';
+import { keyNamed, type Invocation } from '../invocation.ts';
+import { memberNames } from '../output/absent.ts';
+import { table } from '../output/table.ts';
+
+export async function where(call: Invocation): Promise<ExitCode> {
+  const placed = await call.api.placement(keyNamed(call));
+  if (call.json) {
+    call.out(`${JSON.stringify(placed)}\n`);
+    return 0;
+  }
+  const { holders, silent, actors, actorsOmitted = 0 } = placed;
+  const nameOf = await memberNames(call);
+  const labels = new Map(nameActors(placed, nameOf).map(({ actor, name, tag }) => [actor, name + (tag && `#${tag}`)]));
+  const entryText = (entry: VectorEntry): string =>
+    `${labels.get(entry.actor)}:${entry.counter}${entry.except ? ` (without ${formatExceptions(entry)})` : ''}`;
+  const vectorText = (vector: readonly VectorEntry[]): string =>
+    [...vector.map(entryText), ...(actorsOmitted > 0 ? ['…'] : [])].join(', ');
+  const rowsOf = (role: string, members: readonly string[]) =>
+    members.map((member) => {
+      const holder = holders.find((candidate) => candidate.member === member);
+      const holds = silent.includes(member) ? 'did not answer' : holder?.dots.join(' ');
+      const compared = [holder?.state, holder?.vector && vectorText(holder.vector)];
+      return [role, member, holds, holder?.durable, nameOf(member), ...(actors ? compared : [])];
+    });
+  // A member of an earlier release reports no vectors.
+  const head = ['role', 'member', 'holds', 'durable', 'name', ...(actors ? ['state', 'vector'] : [])];
+  call.out(`partition ${placed.partition}, position ${placed.position}\n`);
+  call.out(table(head, [...rowsOf('primary', placed.primaries), ...rowsOf('fallback', placed.fallbacks)]));
+  return 0;
+}
