@@ -3,7 +3,8 @@ import { accessOf, isAllowed, type Restricted } from '../context/access.ts';
 import { TEMPLATES } from '../content/forms/templates.ts';
 import type { App } from '../context/app.svelte.ts';
 import { isCommandOnPhone } from '../context/on-phone.ts';
-import { ALL_SCREENS, routeTo, bucketIn, type Screen } from '../context/screens.ts';
+import { ALL_SCREENS, routeTo, bucketIn, type Route, type Screen } from '../context/screens.ts';
+import type { KeyName } from '../../main/contract/index.ts';
 import type { RecordKind } from '../../main/shared/content-type.ts';
 import type { ThemeChoice } from '../ui/theme.svelte.ts';
 import { visible } from '../../main/shared/visible.ts';
@@ -18,6 +19,8 @@ export interface Command extends Restricted {
   readonly label: string;
   readonly detail: string;
   readonly kind: 'screen' | 'action' | 'key';
+  /** Further words that find the command. They are not shown. */
+  readonly keywords?: string;
   /** Selects the icon of a search result. */
   readonly thing?: RecordKind;
   /** The matching line of a search result. */
@@ -31,7 +34,11 @@ export type CommandApp = Pick<App, 'actions' | 'buckets' | 'router' | 'overlays'
 
 type Tables = Pick<FolderTables, 'isTable' | 'viewsOf'>;
 
-const DETAILS: Partial<Record<Screen, 'homeDetail' | 'inboxDetail'>> = { home: 'homeDetail', inbox: 'inboxDetail' };
+const DETAILS: Partial<Record<Screen, 'homeDetail' | 'inboxDetail' | 'ringDetail'>> = {
+  home: 'homeDetail',
+  inbox: 'inboxDetail',
+  ring: 'ringDetail',
+};
 const THEMES: readonly ThemeChoice[] = ['light', 'dark', 'system'];
 
 export function commandsOf(
@@ -48,6 +55,7 @@ export function commandsOf(
     ...globalActions(app, pairingHost, bucket),
     ...savedViews(app, tables),
     ...folderSettings(app),
+    ...replication(app),
   ].filter((command) => isAllowed(accessOf(app.status), command));
   return app.status?.phone === undefined ? all : all.filter(isCommandOnPhone);
 }
@@ -62,6 +70,7 @@ function screens({ router }: CommandApp, open: string): readonly Command[] {
         id: screen,
         label: label(),
         detail: takes === 'bucket' ? visibleFolder(open) : t(DETAILS[screen] ?? 'goTo'),
+        ...(screen === 'inbox' && { keywords: t('inboxKeywords') }),
         kind: 'screen',
         run: () => router.go(route),
       },
@@ -113,6 +122,32 @@ function globalActions(
     action('doctor', t('connectionHelp'), t('connectionHelpDetail'), () => overlays.show('doctor')),
     action('guide', t('openGuide'), t('helpGroup'), () => overlays.show('guide')),
     action('help', t('shortcuts'), t('helpGroup'), () => overlays.show('help')),
+  ];
+}
+
+/** Leads from the terms of replication to the places that show them. */
+function replication({ buckets, router, overlays }: CommandApp): readonly Command[] {
+  const { bucket, key }: Pick<Route, 'screen'> & Partial<KeyName> = router.route;
+  const folder = bucket ?? buckets?.[0];
+  return [
+    ...(['replicas', 'hints', 'repair'] as const).map((section): Command => ({
+      id: `ring-${section}`,
+      label: t('ringSection', { section }),
+      detail: t('ringDetail'),
+      keywords: t('ringKeywords', { section }),
+      kind: 'screen',
+      run: () => {
+        overlays.ringSection = section;
+        router.go({ screen: 'ring', ...(bucket && key && { bucket, key }) });
+      },
+    })),
+    {
+      id: 'quorum',
+      label: t('quorums'),
+      detail: folder === undefined ? t('advancedGroup') : visibleFolder(folder),
+      kind: 'screen',
+      run: () => router.go(routeTo('folder', folder) ?? { screen: 'advanced' }),
+    },
   ];
 }
 

@@ -137,6 +137,19 @@ export default {
     viewOf: 'Ansicht von { $table }',
     homeDetail: 'Zuletzt verwendet, Änderungen',
     inboxDetail: 'Konflikte, fällig',
+    inboxKeywords: 'conflicts, siblings',
+    ringDetail: 'Ring',
+    ringSection: `{ $section ->
+      [replicas] Replikate und Versionsvektoren
+      [hints] Hints für abwesende Geräte
+     *[repair] Reparatur der Kopien
+    }`,
+    ringKeywords: `{ $section ->
+      [replicas] Replikation, Vektoruhren, replicas
+      [hints] Hinweise, hinted handoff
+     *[repair] jetzt reparieren, Abgleich, repair, Merkle
+    }`,
+    quorums: 'Quorum für Lesen und Schreiben',
     advancedGroup: 'Erweitert',
     exportFile: 'In eine Datei exportieren',
     exportFileDetail: 'Alles oder einen Ordner',

@@ -129,7 +129,20 @@ export const t = translator('app', {
   tableGroup: 'Table',
   viewOf: 'View of { $table }',
   homeDetail: 'Recent work, changes',
-  inboxDetail: 'To merge, due',
+  inboxDetail: 'Conflicts to merge, due',
+  inboxKeywords: 'siblings',
+  ringDetail: 'Ring',
+  ringSection: `{ $section ->
+    [replicas] Replicas and version vectors
+    [hints] Hints waiting for absent devices
+   *[repair] Repair of copies
+  }`,
+  ringKeywords: `{ $section ->
+    [replicas] replication, vector clocks
+    [hints] hinted handoff
+   *[repair] repair now, anti-entropy, Merkle
+  }`,
+  quorums: 'Read and write quorums',
   advancedGroup: 'Advanced',
   exportFile: 'Export to a file',
   exportFileDetail: 'Everything, or a folder',

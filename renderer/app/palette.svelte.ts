@@ -72,8 +72,8 @@ export class Palette {
 
   readonly items = $derived.by(() => {
     const words = this.query.toLowerCase().split(/\s+/).filter(Boolean);
-    const has = ({ label, detail, line = '' }: Command): boolean =>
-      words.every((word) => `${label} ${detail} ${line}`.toLowerCase().includes(word));
+    const has = ({ label, detail, line = '', keywords = '' }: Command): boolean =>
+      words.every((word) => `${label} ${detail} ${line} ${keywords}`.toLowerCase().includes(word));
     // While a search is pending, filter the old results so that Enter cannot open one that does not match.
     const found = words.length === 0 ? this.#recent : this.isSearching ? this.#found.filter(has) : this.#found;
     const commands = [

@@ -84,6 +84,8 @@ export class Overlays {
   exportKeys = $state.raw<readonly string[] | null>(null);
   /** The state of the spreadsheet import dialog. */
   sheet = $state.raw<{ readonly folder: string; readonly file: File } | null>(null);
+  /** The part of the Ring screen that a command leads to, until that part has the focus. */
+  ringSection = $state<'replicas' | 'hints' | 'repair' | null>(null);
   /** The search query that led to a note. The editor scrolls to its first match. */
   searchTarget = $state.raw<{ readonly name: KeyName; readonly words: string } | null>(null);
   /** The heading or block that a link led to. The editor scrolls to it. */

@@ -1,11 +1,12 @@
 <script lang="ts">
   import type { MemberInfo } from '../../../main/contract/index.ts';
-  import { Fingerprint, LogOut, MailOpen, Stethoscope, UserPlus } from '@lucide/svelte';
+  import { CircleDashed, Fingerprint, LogOut, MailOpen, Stethoscope, UserPlus } from '@lucide/svelte';
   import { liveQuery } from '../../client/live-query.svelte.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import { getApp } from '../../context/app.svelte.ts';
+  import { hrefOf } from '../../context/router.svelte.ts';
   import AccessSection from '../../status/access/AccessSection.svelte';
   import AbsentDevices from '../../status/space/AbsentDevices.svelte';
   import { Departure } from './departure.svelte.ts';
@@ -77,6 +78,9 @@
       {#if members.length > 0}<p>
           {t('devicesOnline', { alive, count: members.length })}
         </p>{/if}
+      <a class="inline-s" href={hrefOf({ screen: 'ring' })} data-testid="team-ring">
+        <CircleDashed size={14} aria-hidden="true" />{t('showRing')}
+      </a>
     </div>
     <div class="button-row">
       <Button variant="ghost" data-testid="open-doctor" onclick={() => app.overlays.show('doctor')}>
@@ -182,6 +186,11 @@
   p {
     color: var(--text-muted);
     font-variant-numeric: tabular-nums;
+  }
+  header a {
+    width: fit-content;
+    padding-block: var(--space-1);
+    font-size: var(--size-s);
   }
   .absent > :global(.banner) {
     margin-top: var(--space-3);

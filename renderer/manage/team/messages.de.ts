@@ -10,6 +10,7 @@ export default {
     stop: 'Beenden',
     close: 'Schließen',
     done: 'Fertig',
+    showRing: 'Ring: wo Kopien liegen',
     connectionHelp: 'Verbindungshilfe',
     yourTeammate: 'Ihr Teammitglied',
 

@@ -8,6 +8,7 @@ export const t = translator('team', {
   stop: 'Stop',
   close: 'Close',
   done: 'Done',
+  showRing: 'Ring: where copies are',
   connectionHelp: 'Connection help',
   yourTeammate: 'Your teammate',
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-  /** Lists the position and the replicas of the key that was looked up. */
-  import { CircleOff, HardDrive, Hourglass, X } from '@lucide/svelte';
+  /** Shows the position, the replicas and the versions of the key that was looked up. */
+  import { RefreshCw, X } from '@lucide/svelte';
   import type { MemberInfo } from '../../../main/contract/index.ts';
   import IconButton from '../../ui/IconButton.svelte';
   import Spinner from '../../ui/Spinner.svelte';
@@ -9,7 +9,7 @@
   import { hrefOf } from '../../context/router.svelte.ts';
   import ErrorText from '../../ui/ErrorText.svelte';
   import type { RingScreen } from './ring.svelte.ts';
-  import { colourOf } from './member-labels.ts';
+  import VectorTable from './VectorTable.svelte';
   import Message from '../../ui/Message.svelte';
   import { t } from './messages.ts';
   import { visibleKey } from '../../../main/shared/visible.ts';
@@ -21,24 +21,43 @@
   }
   let { screen, members }: Props = $props();
 
+  const POLL_MS = 2_000;
+
   const app = getApp();
   const lookup = $derived(screen.lookup);
   const placement = $derived(lookup?.placement ?? null);
-  const rows = $derived(
-    placement === null ? [] : replicasOf(placement, (id) => members.find(({ memberId }) => memberId === id)?.liveness),
+  const livenessOf = (id: string) => members.find(({ memberId }) => memberId === id)?.liveness;
+  const rows = $derived(placement === null ? [] : replicasOf(placement, livenessOf));
+  const kept = $derived(placement?.holders.length ?? 0);
+  const versions = $derived(placement?.versions ?? []);
+  const isConflict = $derived(versions.length > 1 && versions.some(({ deleted }) => !deleted));
+  const isPartial = $derived(rows.some(({ state }) => state === 'unreachable'));
+  /** An online primary lacks something, or a fallback can hand its copy over. */
+  const isCatchingUp = $derived(
+    kept > 0 &&
+      rows.some(({ member, rank, state }) =>
+        rank === null
+          ? !isPartial && placement?.fallbacks.includes(member)
+          : state !== 'kept' && livenessOf(member) === 'alive',
+      ),
   );
-  const kept = $derived(rows.filter(({ state }) => state === 'kept').length);
-  const ICONS = { kept: HardDrive, unsynced: Hourglass, missing: Hourglass, unreachable: CircleOff };
+  // No event reports that another device has caught up.
+  $effect(() => {
+    if (!isCatchingUp) return;
+    const timer = setInterval(() => void screen.refreshLookup(), POLL_MS);
+    return () => clearInterval(timer);
+  });
 </script>
 
 {#if lookup !== null}
-  <section aria-labelledby="looked-up" aria-live="polite" data-testid="ring-answer" data-state={lookup.state}>
+  <section class="outlined" aria-labelledby="looked-up" data-testid="ring-answer" data-state={lookup.state}>
     <header>
       <h2 id="looked-up">
         <a href={hrefOf({ screen: 'keys', ...lookup.name })}>
           {visibleKey(folderName(lookup.name.bucket), lookup.name.key)}
         </a>
       </h2>
+      <IconButton label={t('refresh')} onclick={() => void screen.refreshLookup()}><RefreshCw /></IconButton>
       <IconButton
         label={t('lookupClear')}
         data-testid="ring-lookup-clear"
@@ -52,7 +71,7 @@
     {:else if placement === null}
       <p class="small-print"><Spinner /> {t('lookingUp')}</p>
     {:else}
-      <p class="small-print">
+      <p class="small-print" role="status">
         <Message
           parts={t.rich('position', {
             partition: String(placement.partition),
@@ -61,49 +80,36 @@
         >
           {#snippet code(text: string)}<code title={placement.position}>{text}</code>{/snippet}
         </Message>
-        {kept === 0 && !rows.some(({ state }) => state === 'unreachable')
-          ? t('noCopies')
-          : t('copiesOnDisk', { count: kept })}
+        {kept === 0 && !isPartial ? t('noCopies') : t('copiesOnDisk', { count: kept })}
+        {#if isPartial}{t('maybeNewer')}{/if}
       </p>
-      <ol class="stack-s">
-        {#each rows as row (row.member)}
-          {@const Icon = ICONS[row.state]}
-          {@const state = t('copyState', { state: row.state })}
-          <li
-            class="inline-s"
-            data-testid="ring-keeper"
-            data-member={row.member}
-            data-state={row.state}
-            style:--ink={colourOf(members, row.member)}
-          >
-            <span class="rank" aria-hidden="true">{row.rank ?? '+'}</span>
-            <span class="name truncate">
-              {app.nameOf(row.member)}<span class="visually-hidden">
-                {row.rank === null ? t('fallbackRank') : t('copyRank', { rank: row.rank })}
-              </span>
-            </span>
-            <span class={['state', row.state]}>
-              <Icon size={13} aria-hidden="true" />{row.rank === null ? t('asFallback', { state }) : state}
-            </span>
-          </li>
-        {/each}
-      </ol>
+      <VectorTable {placement} {rows} {members} />
+      {#if placement.actorsOmitted}
+        <p class="fine-print">{t('actorsOmitted', { count: placement.actorsOmitted })}</p>
+      {/if}
+      {#if isConflict}
+        <p class="conflict">
+          {t('concurrentVersions')}
+          <a href={hrefOf({ screen: 'merge', ...lookup.name })} data-testid="ring-merge">{t('compareVersions')}</a>
+        </p>
+      {/if}
     {/if}
   </section>
 {/if}
 
 <style>
   section {
-    padding-bottom: var(--space-4);
-    border-bottom: 1px solid var(--line);
+    margin-bottom: var(--space-4);
+    padding: var(--space-3) var(--space-4);
+    background: var(--surface);
   }
   header {
     display: flex;
     align-items: flex-start;
-    justify-content: space-between;
     gap: var(--space-2);
   }
   h2 {
+    flex: 1;
     padding-top: var(--space-1);
     font-size: var(--size-m);
     overflow-wrap: anywhere;
@@ -111,35 +117,20 @@
   code {
     font-family: var(--font-mono);
   }
-  ol {
-    padding-top: var(--space-3);
+  [role='status'] {
+    padding-bottom: var(--space-2);
   }
-  .rank {
-    display: grid;
-    place-items: center;
-    flex: none;
-    width: 1.25rem;
-    height: 1.25rem;
-    border: 2px solid var(--ink);
-    border-radius: 50%;
-    font-size: var(--size-xs);
+  .conflict {
+    margin-top: var(--space-2);
+    padding: var(--space-2) var(--space-3);
+    border-radius: var(--radius-m);
+    background: var(--conflict-soft);
+    color: var(--conflict);
+    font-size: var(--size-s);
+  }
+  .conflict a {
+    color: inherit;
     font-weight: var(--weight-strong);
-  }
-  .name {
-    flex: 1;
-    min-width: 0;
-  }
-  .state {
-    display: inline-flex;
-    align-items: center;
-    gap: var(--space-1);
-    color: var(--warn);
-    font-size: var(--size-xs);
-  }
-  .kept {
-    color: var(--ok);
-  }
-  .unreachable {
-    color: var(--danger);
+    text-decoration: underline;
   }
 </style>

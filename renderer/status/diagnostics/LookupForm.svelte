@@ -61,6 +61,7 @@
       placeholder={t('lookupPlaceholder')}
       aria-invalid={error !== null}
       aria-describedby={error === null ? undefined : 'lookup-error'}
+      data-section="replicas"
       data-testid="ring-lookup"
     />
   </div>
@@ -71,12 +72,13 @@
 <style>
   form {
     position: relative;
+    flex-wrap: nowrap;
     min-width: 0;
     max-width: 100%;
   }
   .field {
     width: 17rem;
-    max-width: 100%;
+    min-width: 0;
   }
   p {
     position: absolute;
@@ -84,5 +86,14 @@
     left: 0;
     color: var(--danger);
     font-size: var(--size-xs);
+  }
+  @media (max-width: 40rem) {
+    form {
+      order: 1;
+      width: 100%;
+    }
+    .field {
+      flex: 1;
+    }
   }
 </style>

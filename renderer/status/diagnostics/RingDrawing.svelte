@@ -83,7 +83,7 @@
 
 <div class="drawing">
   <div
-    class="dial"
+    class={['dial', { compact: screen.lookup !== null }]}
     role="slider"
     tabindex="0"
     aria-label={t('ringSlider')}
@@ -161,6 +161,9 @@
     min-width: 18rem;
     border-radius: var(--radius-l);
     touch-action: pan-y;
+  }
+  .compact {
+    width: min(100%, 38rem, max(18.5rem, 100vh - 33rem));
   }
   svg {
     display: block;

@@ -12,6 +12,7 @@
   import LookupAnswer from './LookupAnswer.svelte';
   import LookupForm from './LookupForm.svelte';
   import MemberLegend from './MemberLegend.svelte';
+  import RepairSection from './RepairSection.svelte';
   import RingDrawing from './RingDrawing.svelte';
   import RingTables from './RingTables.svelte';
   import Traffic from './Traffic.svelte';
@@ -42,6 +43,18 @@
   const coverage = $derived(coverageOf(groups));
   const isWhole = $derived(coverage.lacking.every((count) => count === 0));
 
+  let root = $state<HTMLElement>();
+  $effect(() => {
+    const section = app.overlays.ringSection;
+    if (section === null || ring === null || members.length === 0) return;
+    // The closing palette first returns the focus to its opener.
+    const frame = requestAnimationFrame(() => {
+      root?.querySelector<HTMLElement>(`[data-section=${section}]`)?.focus();
+      app.overlays.ringSection = null;
+    });
+    return () => cancelAnimationFrame(frame);
+  });
+
   function onkeydown(event: KeyboardEvent): void {
     if (event.key !== 't' || !isForScreen(app, event)) return;
     event.preventDefault();
@@ -62,7 +75,7 @@
 
 <svelte:window {onkeydown} />
 
-<div class="ring" data-testid="ring">
+<div class="ring" bind:this={root} data-testid="ring">
   <header>
     <div class="words">
       <h1 class="screen-title">{t('ring')}</h1>
@@ -102,6 +115,7 @@
   {:else}
     <div class="body">
       <div class="shown">
+        <LookupAnswer {screen} {members} />
         {#if screen.showsTable}
           <RingTables {ring} {members} {groups} />
         {:else}
@@ -109,9 +123,9 @@
         {/if}
       </div>
       <aside aria-label={t('aboutRing')}>
-        <LookupAnswer {screen} {members} />
         <MemberLegend {screen} {ring} {members} />
         <Traffic {members} />
+        <RepairSection {members} onRepaired={() => screen.refreshLookup()} />
       </aside>
     </div>
   {/if}
@@ -165,6 +179,10 @@
     border-left: 1px solid var(--line);
     background: var(--bg-sunken);
   }
+  aside > :global([data-section]) {
+    border-radius: var(--radius-m);
+    outline-offset: var(--space-2);
+  }
   @media (max-width: 64rem) {
     .ring {
       overflow: auto;
@@ -176,6 +194,15 @@
     aside {
       border-top: 1px solid var(--line);
       border-left: 0;
+    }
+  }
+  @media (max-width: 40rem) {
+    .words {
+      min-width: 10rem;
+    }
+    header,
+    .shown {
+      padding-inline: var(--space-3);
     }
   }
 </style>

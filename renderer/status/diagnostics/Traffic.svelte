@@ -15,7 +15,7 @@
   const isCalm = $derived(waiting.length === 0 && transfers.owed === 0 && transfers.underWay.length === 0);
 </script>
 
-<section aria-labelledby="ring-traffic" data-testid="ring-traffic">
+<section aria-labelledby="ring-traffic" tabindex="-1" data-section="hints" data-testid="ring-traffic">
   <h2 id="ring-traffic">{t('traffic')}</h2>
   <ul>
     {#each waiting as { memberId, name, hintsFor } (memberId)}
@@ -29,6 +29,7 @@
     {#if transfers.owed > 0}<li>{t('toFetch', { count: transfers.owed })}</li>{/if}
     {#if isCalm}<li class="calm">{t('noTraffic')}</li>{/if}
   </ul>
+  <p class="fine-print">{t('hintsMeaning')}</p>
 </section>
 
 <style>
@@ -41,6 +42,9 @@
     gap: var(--space-1);
     font-size: var(--size-s);
     font-variant-numeric: tabular-nums;
+  }
+  p {
+    padding-top: var(--space-1);
   }
   .calm {
     color: var(--text-muted);

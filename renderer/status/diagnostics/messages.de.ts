@@ -203,7 +203,8 @@ export default {
      *[other] { $liveness }
     }`,
     share: '{ $percent } % der ersten Kopien, insgesamt { $count } Partitionen',
-    traffic: 'Zwischen diesem Gerät und anderen',
+    traffic: 'Hints und Übertragungen',
+    hintsMeaning: 'Ein Hint ist eine Änderung, die dieses Gerät für ein abwesendes aufbewahrt und ihm später übergibt.',
     hintsQueued: `{ $count ->
       [one] 1 Änderung wartet hier auf { $name }
      *[other] { $count } Änderungen warten hier auf { $name }
@@ -255,14 +256,50 @@ export default {
       [one] 1 Kopie gespeichert.
      *[other] { $count } Kopien gespeichert.
     }`,
+    maybeNewer: 'Ein nicht erreichbares Gerät kann Neueres haben.',
     copyState: `{ $state ->
-      [kept] Hat eine Kopie
+      [kept] Aktuell
+      [behind] Veraltet
+      [concurrent] Parallel
       [unsynced] Speichert gerade
       [missing] Hat noch keine
      *[unreachable] Nicht erreichbar
     }`,
-    asFallback: '{ $state }, als Vertretung',
+    fallback: 'Vertretung',
     copyRank: ', Kopie { $rank }',
-    fallbackRank: ', Vertretung',
+    vectors: 'Versionsvektoren',
+    holderColumn: 'Replikat auf',
+    vectorColumns: 'Versionsvektor: letzte bekannte Änderung von',
+    versionColumns: 'Was sie kannte → ihre eigene Nummer',
+    unknownWriter: 'Unbekannt',
+    without: 'ohne { $counters }',
+    holdsVersion: 'Hat Version { $letter }',
+    deletion: 'Gelöscht',
+    currentVersions: `{ $count ->
+      [one] Aktuelle Version
+     *[other] { $count } parallele Versionen
+    }`,
+    concurrentVersions: 'Jede Version entstand ohne Kenntnis der anderen.',
+    compareVersions: 'Vergleichen',
+    actorsOmitted: `Ein Gerät beginnt bei jedem Start eine neue Spalte. { $count ->
+      [one] 1 weitere Spalte wird
+     *[other] { $count } weitere Spalten werden
+    } verglichen, aber nicht gezeigt.`,
+
+    repairTitle: 'Reparatur',
+    lastRepair: 'Letzte Reparatur',
+    comparedWith: 'Verglichen mit',
+    repairResult: 'Ergebnis',
+    noRepairYet: 'Dieses Gerät hat seine Kopien seit dem Start noch mit keinem anderen verglichen.',
+    readerRepair: 'Dieses Gerät liest nur. Es holt laufend, was seiner Kopie fehlt.',
+    repairNow: 'Jetzt reparieren',
+    noDifferences: 'Keine Unterschiede gefunden.',
+    repairedCount: `{ $differing ->
+      [one] 1 Unterschied
+     *[other] { $differing } Unterschiede
+    } gefunden, { $repaired } behoben.`,
+    repairIncomplete: 'Der Vergleich wurde nicht abgeschlossen.',
+    notCompared: 'Noch zu vergleichen: { $names }.',
+    nobodyToCompare: 'Es ist kein Gerät zum Vergleichen der Kopien erreichbar.',
   },
 } satisfies Translation<typeof t>;

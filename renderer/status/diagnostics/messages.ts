@@ -199,7 +199,8 @@ export const t = translator('diagnostics', {
    *[other] { $liveness }
   }`,
   share: '{ $percent } % of first copies, { $count } partitions in all',
-  traffic: 'Between this device and others',
+  traffic: 'Hints and transfers',
+  hintsMeaning: 'A hint is a write that this device keeps for an absent one, and hands over when it returns.',
   hintsQueued: `{ $count ->
     [one] 1 write waits here for { $name }
    *[other] { $count } writes wait here for { $name }
@@ -251,14 +252,50 @@ export const t = translator('diagnostics', {
     [one] 1 copy on disk.
    *[other] { $count } copies on disk.
   }`,
+  maybeNewer: 'A device that cannot be asked may have something newer.',
   copyState: `{ $state ->
-    [kept] Has it on disk
+    [kept] Up to date
+    [behind] Behind
+    [concurrent] Concurrent
     [unsynced] Is writing it
     [missing] Has none yet
    *[unreachable] Cannot be asked
   }`,
-  asFallback: '{ $state }, standing in',
-  // Screen readers read these after a device's name.
+  fallback: 'Standing in',
+  // Screen readers read this after a device's name.
   copyRank: ', copy { $rank }',
-  fallbackRank: ', stands in',
+  vectors: 'Version vectors',
+  holderColumn: 'Replica on',
+  vectorColumns: 'Version vector: last write seen from',
+  versionColumns: 'What it had seen → its own number',
+  unknownWriter: 'Unknown',
+  without: 'without { $counters }',
+  holdsVersion: 'Holds version { $letter }',
+  deletion: 'Deleted',
+  currentVersions: `{ $count ->
+    [one] Current version
+   *[other] { $count } concurrent versions
+  }`,
+  concurrentVersions: 'Each version was written without seeing the others.',
+  compareVersions: 'Compare them',
+  actorsOmitted: `A device begins a new column each time it starts. { $count ->
+    [one] 1 more column is
+   *[other] { $count } more columns are
+  } compared, but not shown.`,
+
+  repairTitle: 'Repair',
+  lastRepair: 'Last repair',
+  comparedWith: 'Compared with',
+  repairResult: 'Result',
+  noRepairYet: 'This device has not compared its copies with another since it started.',
+  readerRepair: 'This device only reads. It keeps fetching what its copy lacks.',
+  repairNow: 'Repair now',
+  noDifferences: 'No differences found.',
+  repairedCount: `{ $differing ->
+    [one] 1 difference
+   *[other] { $differing } differences
+  } found, { $repaired } repaired.`,
+  repairIncomplete: 'The comparison did not finish.',
+  notCompared: 'Still to compare: { $names }.',
+  nobodyToCompare: 'No device can be reached to compare copies with.',
 });

@@ -97,7 +97,7 @@ function availability({ partitions, copies, lacking }: Coverage): string {
   return t('someLacking', { partitions, groups: groups.join(', ') });
 }
 
-export type CopyState = 'kept' | 'unsynced' | 'missing' | 'unreachable';
+export type CopyState = 'kept' | 'behind' | 'concurrent' | 'unsynced' | 'missing' | 'unreachable';
 
 /** A device that holds a key or should hold it. */
 export interface ReplicaRow {
@@ -109,14 +109,16 @@ export interface ReplicaRow {
 
 /** Returns the primaries in order, followed by the fallback replicas that hold data. */
 export function replicasOf(
-  { primaries, holders }: Placement,
+  { primaries, holders, silent }: Placement,
   livenessOf: (member: string) => Liveness | undefined,
 ): readonly ReplicaRow[] {
   const held = new Map(holders.map((holder) => [holder.member, holder]));
   const stateOf = (member: string): CopyState => {
     const holder = held.get(member);
-    if (holder !== undefined && holder.dots.length > 0) return holder.durable ? 'kept' : 'unsynced';
-    return livenessOf(member) === 'alive' ? 'missing' : 'unreachable';
+    if (holder === undefined || holder.dots.length === 0)
+      return livenessOf(member) === 'alive' && !silent.includes(member) ? 'missing' : 'unreachable';
+    if (holder.state === 'behind' || holder.state === 'concurrent') return holder.state;
+    return holder.durable ? 'kept' : 'unsynced';
   };
   const standIns = holders.filter(({ member, dots }) => !primaries.includes(member) && dots.length > 0);
   return [

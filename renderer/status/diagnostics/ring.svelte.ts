@@ -51,6 +51,10 @@ export class RingScreen {
     return this.#placement.refresh();
   }
 
+  refreshLookup(): Promise<void> {
+    return this.#placement.refresh();
+  }
+
   select(member: string): void {
     this.selected = this.selected === member ? null : member;
   }

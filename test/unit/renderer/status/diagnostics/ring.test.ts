@@ -128,6 +128,23 @@ test('a key’s replicas are its primaries in order, then fallbacks', () => {
   );
 });
 
+test('a replica shows how it compares, and a silent one is not called empty', () => {
+  const holders = [{ member: 'a', dots: ['x:1'], durable: true, state: 'behind' }] as const;
+  const placement = {
+    partition: 1,
+    position: '',
+    primaries: ['a', 'b'],
+    fallbacks: [],
+    dots: [],
+    silent: ['b'],
+    holders,
+  };
+  assert.deepEqual(
+    replicasOf(placement, () => 'alive').map(({ state }) => state),
+    ['behind', 'unreachable'],
+  );
+});
+
 test('many overlapping refreshes cause only one repeat', async () => {
   let asked = 0;
   const ask = oneAtATime(async () => {
