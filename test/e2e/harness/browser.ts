@@ -21,6 +21,21 @@ export async function newContext(browser: Browser): Promise<BrowserContext> {
   return context;
 }
 
+/** Removes the APIs that a browser offers on 127.0.0.1 but not over plain HTTP from another computer. */
+function withoutHttps(): void {
+  Object.defineProperty(window, 'isSecureContext', { value: false });
+  for (const name of ['subtle', 'randomUUID']) Object.defineProperty(Crypto.prototype, name, { value: undefined });
+  Object.defineProperty(Navigator.prototype, 'clipboard', { value: undefined });
+}
+
+/** Emulates a phone: a small touch screen without secure-context APIs. */
+export async function phoneContext(browser: Browser): Promise<BrowserContext> {
+  const context = await browser.newContext({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+  context.setDefaultTimeout(PATIENCE_MS);
+  await context.addInitScript(withoutHttps);
+  return context;
+}
+
 /** Opens the member's window, authenticated with its token. */
 export async function openWindow(browser: Browser, member: RunningMember): Promise<OpenWindow> {
   const context = await newContext(browser);

@@ -2,11 +2,11 @@
 /** Emulates a phone in Chromium: 390 × 844, touch input, and no secure-context APIs. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { BrowserContext, Locator, Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { soon } from '../../cluster/harness/member-harness.ts';
 import { answered, writeToAll } from '../../cluster/harness/team-steps.ts';
-import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
-import { assertAccessible, close, goTo } from '../harness/browser.ts';
+import { TIMEOUT } from '../../patience.ts';
+import { assertAccessible, close, goTo, phoneContext } from '../harness/browser.ts';
 import { setStage } from '../harness/stage.ts';
 import { screenshotThemes } from '../harness/story.ts';
 
@@ -25,24 +25,6 @@ const PIXEL = Buffer.from(
   'base64',
 );
 const THUMB_PX = 40;
-
-/** Removes the APIs that a browser offers on 127.0.0.1 but not over plain HTTP from another computer. */
-function withoutHttps(): void {
-  Object.defineProperty(window, 'isSecureContext', { value: false });
-  for (const name of ['subtle', 'randomUUID']) Object.defineProperty(Crypto.prototype, name, { value: undefined });
-  Object.defineProperty(Navigator.prototype, 'clipboard', { value: undefined });
-}
-
-async function phoneContext(): Promise<BrowserContext> {
-  const context = await stage.browser.newContext({
-    viewport: { width: 390, height: 844 },
-    hasTouch: true,
-    isMobile: true,
-  });
-  context.setDefaultTimeout(PATIENCE_MS);
-  await context.addInitScript(withoutHttps);
-  return context;
-}
 
 /** Describes the controls that are unusable by touch: too small, off screen, or inputs that make the browser zoom. */
 function unusable(page: Page): Promise<readonly string[]> {
@@ -93,7 +75,7 @@ test('a phone ticks a list, adds a photo, and loses access at once when removed'
   await desk.page.getByTestId('qr-code').waitFor();
   await screenshotThemes(desk.page, 'phone-code');
 
-  const context = await phoneContext();
+  const context = await phoneContext(stage.browser);
   const page = await context.newPage();
   const complaints: string[] = [];
   page.on('pageerror', (error) => complaints.push(error.message));
