@@ -1,0 +1,29 @@
+/** Walks through the sidebar, Home and the language setting. */
+import { teamMenu } from '../harness/browser.ts';
+import { click, seedNote, walk } from './walk.ts';
+
+walk('Home leads to the change of a teammate, and the tree to its folder', async (page) => {
+  await seedNote('Board', 'Holidays', 'None', 'Closed in August');
+  await page
+    .getByTestId('home')
+    .getByRole('link', { name: /Holidays/ })
+    .first()
+    .click();
+  await page.getByTestId('editor-text').getByText('Closed in August').waitFor();
+  await click(page, 'nav-activity');
+  await page.getByTestId('recent').filter({ hasText: 'Holidays' }).waitFor();
+  await page.getByTestId('bucket').filter({ hasText: 'Board' }).click();
+  await page.getByTestId('key-row').filter({ hasText: 'Holidays' }).waitFor();
+});
+
+walk('the window stays German after a reload, and opens the guide', async (page) => {
+  await teamMenu(page, 'nav-settings');
+  await click(page, 'language-de');
+  await page.locator('html[lang=de]').waitFor();
+  await page.reload();
+  await teamMenu(page, 'open-guide');
+  await page.getByText('Die Anleitung gibt es nur auf Englisch.').waitFor();
+  await page.keyboard.press('Escape');
+  await click(page, 'language-en');
+  await page.locator('html[lang=en]').waitFor();
+});
