@@ -160,19 +160,20 @@ test('a file is put together from its parts', async () => {
   assert.ok(Buffer.from(await blob.arrayBuffer()).equals(BYTES));
 });
 
-test('a file in a note gets a free name', async () => {
+const withoutRandom = (text: string): string => text.replace(/~[0-9a-f]{12}/, '~ID');
+
+test('a file in a note gets a key of its own', async () => {
   const member = new Member();
   const note = { bucket: 'b', key: 'plans/roof.md' };
-  member.keysThere = ['plans/plan (1).png'];
   const attach = (name: string, type: string): Promise<string> =>
-    attachFile(member.api, note, fileOf(Buffer.from('x'), name, type));
-  assert.equal(await attach('plan (1).png', 'image/png'), '![plan (1) 2](plan%20%281%29%202.png)');
-  assert.equal(await attach('a/b[c].pdf', 'application/pdf'), '[a-b\\[c\\]](a-b%5Bc%5D.pdf)');
-  assert.equal(await attach('www.firma.de.png', 'image/png'), '![www.firma.de](./www.firma.de.png)');
+    attachFile(member.api, note, fileOf(Buffer.from('x'), name, type)).then(withoutRandom);
+  assert.equal(await attach('plan (1).png', 'image/png'), '![plan (1)](plan%20%281%29%20~ID.png)');
+  assert.equal(await attach('a/b[c].pdf', 'application/pdf'), '[a-b\\[c\\]](a-b%5Bc%5D%20~ID.pdf)');
+  assert.equal(await attach('www.firma.de.png', 'image/png'), '![www.firma.de](./www.firma.de%20~ID.png)');
   assert.match(await attach('image.png', 'image/png'), /^!\[Picture \d{4}-\d\d-\d\d/);
-  assert.deepEqual(member.puts.map(({ bucket, key }) => [bucket, key]).slice(0, 2), [
-    ['b', 'plans/plan (1) 2.png'],
-    ['b', 'plans/a-b[c].pdf'],
+  assert.deepEqual(member.puts.map(({ bucket, key }) => [bucket, withoutRandom(key)]).slice(0, 2), [
+    ['b', 'plans/plan (1) ~ID.png'],
+    ['b', 'plans/a-b[c] ~ID.pdf'],
   ]);
 });
 
@@ -183,8 +184,6 @@ test('two files with the same name, added together, get different keys', async (
       attachFile(member.api, { bucket: 'b', key: 'roof.md' }, fileOf(Buffer.from('x'), 'photo.jpg', 'image/jpeg')),
     ),
   );
-  assert.deepEqual(
-    member.puts.map(({ key }) => key),
-    ['photo.jpg', 'photo 2.jpg'],
-  );
+  const keys = new Set(member.puts.map(({ key }) => key));
+  assert.deepEqual([...keys].map(withoutRandom), ['photo ~ID.jpg', 'photo ~ID.jpg']);
 });
