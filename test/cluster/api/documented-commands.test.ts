@@ -24,6 +24,7 @@ const QUICK_NPX = 'npx() { "$@"; }\n';
 const NOT_HERE: Readonly<Record<string, string>> = {
   'npm ci': 'installs the project in which this test runs',
   'npm start': 'opens a window until it is closed: test/e2e/install/quickstart.test.ts follows the README',
+  'npm run demo': 'runs until it is stopped: test/cluster/api/demo.test.ts',
   'npm test': 'runs this test',
   'npm run test:ci': 'runs other tests',
   'npm run test:full': 'runs this test',
