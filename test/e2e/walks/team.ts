@@ -62,6 +62,23 @@ walk('an edit made offline syncs when a teammate returns, and the status says so
   await assertStored('Trips', 'Berlin', 'Tickets, hotel');
 });
 
+walk('the ring names the holders of a key, and repairs on request', async (page) => {
+  await seedNote('Shifts', 'Rota', 'Early', 'Late');
+  await teamMenu(page, 'nav-team');
+  await click(page, 'team-ring');
+  await enter(page, 'ring-lookup', 'Shifts/Rota');
+  for (const hasText of ['Front desk', 'Workshop']) {
+    await page.getByTestId('ring-keeper').filter({ hasText }).waitFor();
+    await page.getByTestId('ring-actor').filter({ hasText }).first().waitFor();
+  }
+  await click(page, 'ring-repair');
+  await page
+    .getByTestId('ring-repair-result')
+    .filter({ hasText: /differences? found/ })
+    .waitFor();
+  await page.getByTestId('ring-last-repair').getByText('Workshop').waitFor();
+});
+
 walk('connection help reaches a teammate by address', async (page) => {
   const port = /\/tcp\/(\d+)/.exec(ben().listen.join())?.[1] ?? assert.fail('Ben has no port');
   await teamMenu(page, 'nav-team');
