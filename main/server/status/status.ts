@@ -49,7 +49,6 @@ export function statusFrom(source: StatusSource): Status {
   const engine = source.engine();
   const counts = source.counts();
   const overview = engine?.overview() ?? { partitionsOwned: 0, alive: 0, members: 0, joining: [] };
-  const repair = engine?.antiEntropy();
   const backup = source.backups.summary();
   const hintRoom = hintRoomFrom(counts, engine);
   const condition = engine?.condition() ?? { quarantine: undefined, warnings: [] };
@@ -76,12 +75,7 @@ export function statusFrom(source: StatusSource): Status {
     hints: Object.fromEntries(counts.hints),
     hintBytes: Object.fromEntries(counts.hintBytes),
     hintRoom,
-    antiEntropy: {
-      lastRound: repair?.lastRoundMs === undefined ? null : toIso(repair.lastRoundMs),
-      differing: repair?.differing ?? 0,
-      repaired: repair?.repaired ?? 0,
-      ...(repair?.last && { last: repair.last }),
-    },
+    antiEntropy: antiEntropyFrom(source),
     transfers: engine?.transfers() ?? { owed: 0, keysMoved: 0, underWay: [] },
     reaping: engine?.reaping() ?? { waiting: 0, reaped: 0, blockedBy: [] },
     disk: { ...diskFrom(counts, engine, condition.lowDisks), ...encryptionFrom(source) },
@@ -92,6 +86,16 @@ export function statusFrom(source: StatusSource): Status {
     warnings: warnings.map(english),
     warningPhrases: warnings,
     ...setAsideFrom(source),
+  };
+}
+
+function antiEntropyFrom(source: StatusSource): Status['antiEntropy'] {
+  const { lastRoundMs, last, differing = 0, repaired = 0 } = source.engine()?.antiEntropy() ?? {};
+  return {
+    lastRound: lastRoundMs === undefined ? null : toIso(lastRoundMs),
+    differing,
+    repaired,
+    ...(last && { last }),
   };
 }
 
