@@ -60,3 +60,21 @@ test('a lookup leaves a holder behind, and a repair brings it up to date', async
   const { last } = (await ben.call('status', {})).antiEntropy;
   assert.deepEqual(last, { member: memberId, differing, repaired, complete: true });
 });
+
+test('after a rename, both keys show named actors and no marks', async (t) => {
+  const { ada, ben } = await formTeam(t, ['ada', 'ben']);
+  const to = { ...NAME, key: 'rota' };
+  await ada.call('put', { ...NAME, value: 'v', encoding: 'utf8', contentType: 'text/plain', w: 'all' });
+  await ben.call('move', { from: NAME, to });
+  for (const name of [NAME, to]) {
+    const { actors, versions } = await ada.call('placement', name);
+    assert.deepEqual(
+      actors?.filter(({ writers }) => writers.length === 0),
+      [],
+    );
+    assert.deepEqual(
+      versions?.map(({ deleted }) => deleted),
+      [name === NAME],
+    );
+  }
+});
