@@ -89,6 +89,7 @@ test('a backup is complete without devices that shut down with nothing unsent', 
   assert.deepEqual((await backUp()).away, []);
 });
 
+// @tier ci
 test('a sign-off counts only while a device that received it is online', TIMEOUT, async (t) => {
   const { ada, ben, cleo, dan, eve, backUp, online } = await office(t);
   await ada.stop();
@@ -103,6 +104,7 @@ test('a sign-off counts only while a device that received it is online', TIMEOUT
   assert.match(text, /"drill"/);
 });
 
+// @tier ci
 test('a backup names devices that stopped apart, or crashed after an earlier sign-off', TIMEOUT, async (t) => {
   const { team, cleo, dan, eve, backUp, online } = await office(t);
   await dan.stop();
@@ -127,6 +129,7 @@ test('a backup names the devices that it includes only up to their sign-off', TI
   assert.deepEqual([away, signedOff], [[], ['dan', 'eve']]);
 });
 
+// @tier ci
 test('a sleep signs off until the device wakes or writes', TIMEOUT, async (t) => {
   const { team, ada, ben, cleo, dan, eve, backUp, online } = await office(t);
   const sleep = (device: Device) => team.run(engineOf(device).execute({ kind: 'sign-off', isSleep: true }));
@@ -178,6 +181,7 @@ test('sign-offs do not make up for a partition that nobody has listed', TIMEOUT,
   assert.deepEqual([last?.complete, last?.signedOff], [false, undefined]);
 });
 
+// @tier ci
 test('with three copies, a complete backup needs an owner of each partition', TIMEOUT, async (t) => {
   const { ben, cleo, dan, eve, backUp } = await office(t);
   await eve.call('setBucket', { bucket: 'plain', n: 3 });
@@ -190,6 +194,7 @@ test('with three copies, a complete backup needs an owner of each partition', TI
   assert.deepEqual((await backUp()).away, ['ben', 'cleo', 'dan', 'eve']);
 });
 
+// @tier ci
 test('a backup has no line for a deleted movement', TIMEOUT, async (t) => {
   const { team, ada, eve, backUp } = await office(t);
   await eve.stop();
@@ -208,6 +213,7 @@ test('a backup has no line for a deleted movement', TIMEOUT, async (t) => {
   assert.deepEqual(await ledger(), others);
 });
 
+// @tier ci
 test('deleted movements add no row to what lists and backups read', TIMEOUT, async (t) => {
   const { listed, options } = counting(COUNTS_BUCKET);
   const { team, ada, eve, backUp } = await office(t, options);
@@ -230,6 +236,7 @@ test('deleted movements add no row to what lists and backups read', TIMEOUT, asy
   assert.equal(await rowsRead(), before);
 });
 
+// @tier ci
 test('an emptying of the Trash ends although some device is always off', TIMEOUT, async (t) => {
   const { team, ada, dan, eve, online } = await office(t);
   await eve.stop();
@@ -250,6 +257,7 @@ test('an emptying of the Trash ends although some device is always off', TIMEOUT
   await team.until(async () => assert.equal((await ada.call('emptying', {})).emptying, null), 120_000);
 });
 
+// @tier ci
 test('the status names a device that nobody has seen for 30 days, until its removal', TIMEOUT, async (t) => {
   const { team, ada, ben, cleo, drawer } = await formTeam(t, ['ada', 'ben', 'cleo', 'drawer'], {
     config: { dayMs: HOUR_MS / 5 },

@@ -43,7 +43,7 @@ async function setUp(t: TestContext, boots: number) {
   return { ...formed, age };
 }
 
-// @tier quick
+// @tier ci
 test('a record of 60,000 boots is saved, merged, counted, deleted, undeleted and renamed', TIMEOUT, async (t) => {
   const { team, ada, ben, cleo, age } = await setUp(t, 60_000);
   await save(ben, { n: 100, a: 0, b: 0 }, (await read(ada)).context);
@@ -76,7 +76,7 @@ test('a record of 60,000 boots is saved, merged, counted, deleted, undeleted and
   );
 });
 
-// @tier quick
+// @tier ci
 test('a token outlives restarts and concurrent folds, and replaces only what it has seen', TIMEOUT, async (t) => {
   const { team, ada, ben, cleo, age } = await setUp(t, 600);
   await ada.call('setBucket', { bucket, merging: 'people' });
@@ -94,7 +94,7 @@ test('a token outlives restarts and concurrent folds, and replaces only what it 
   assert.equal((await save(cleo, { n: 2 }, old)).siblings, 2);
 });
 
-// @tier quick
+// @tier ci
 test('a write is refused until the segment of its token is reachable', TIMEOUT, async (t) => {
   const { team, ada, cleo, age } = await setUp(t, 600);
   await team.separate([cleo]);
@@ -127,7 +127,7 @@ test('a moved aged record returns from a backup in a new team, and leaves the Tr
   await team.until(async () => assert.equal((await versions()).length, 0));
 });
 
-// @tier quick
+// @tier ci
 test('a device that was away follows the move of an aged record by itself', TIMEOUT, async (t) => {
   const { team, ada, cleo } = await setUp(t, 700);
   await team.separate([cleo]);

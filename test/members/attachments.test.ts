@@ -119,6 +119,7 @@ test('pictures that took the key of a deleted one are separated', async (t) => {
   }, 180_000);
 });
 
+// @tier ci
 test('after “keep all”, a row gets its file back, and a later link stays', async (t) => {
   const { team, ada, ben, attachByName, untilSeparate } = await apart(t, 'people');
   await attachByName();
@@ -139,6 +140,7 @@ for (const [title, prepare] of [
   ['two edits of one file', (ada: Device) => save(ada, 'SDS.dwg', FILE_TYPE, 'first')],
   ['files with a link that could mean either', (ada: Device) => save(ada, 'Thinner', JSON_TYPE, ROW)],
 ] as const)
+  // @tier ci
   test(`${title} remain a conflict`, async (t) => {
     const { team, ada, attachByName } = await apart(t, 'auto', prepare);
     await attachByName();

@@ -179,7 +179,7 @@ function inStore(records: object): object {
 }
 
 for (const age of AGES) {
-  // @tier quick
+  // @tier ci
   test(`records ${age} are brought back under their new titles`, TIMEOUT, async (t) => {
     const { shop, drill } = await shopOnMonday(t, age);
     const monday = await shop.export();
@@ -259,7 +259,7 @@ test('backups of release 0.3.0 give a new team the later state', TIMEOUT, async 
   }
 });
 
-// @tier quick
+// @tier ci
 test('a later backup is previewed by title, and can be undone', TIMEOUT, async (t) => {
   const { world, shop, drill } = await shopOnMonday(t);
   const fresh = await Office.open(world);

@@ -110,6 +110,7 @@ test('emptying erases late comments too, but not those of restored records', TIM
 });
 
 for (const kind of ['full', 'daily', 'one-bucket', 'plain-bucket'])
+  // @tier ci
   test(`a ${kind} backup carries comments and aliases, and brings erased comments back`, TIMEOUT, async (t) => {
     const team = new VirtualTeam(t);
     const [shop, other] = [await office(team, 'shop'), await office(team, 'other')];
@@ -141,6 +142,7 @@ for (const kind of ['full', 'daily', 'one-bucket', 'plain-bucket'])
     assert.deepEqual(await thread(shop, 'Plan'), ['Why?']);
   });
 
+// @tier ci
 test('a move takes comments along, and its undo returns them', TIMEOUT, async (t) => {
   const team = new VirtualTeam(t);
   const [shop, mine] = [await office(team, 'shop'), await office(team, 'mine')];

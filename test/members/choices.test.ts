@@ -96,6 +96,7 @@ test('renames reach rows and references, and are undone', TIMEOUT, async (t) => 
     await assert.rejects(rename(ada, names), { code: 'BAD_REQUEST' });
 });
 
+// @tier ci
 test('an old name set apart follows, and passes to no other choice', TIMEOUT, async (t) => {
   const { team, ada, ben, agree } = await setUp(t);
   await team.separate([ada], [ben]);
@@ -109,6 +110,7 @@ test('an old name set apart follows, and passes to no other choice', TIMEOUT, as
   await agree(expected('Open', 'Closed', ['Closed', 'Open', 'Closed']));
 });
 
+// @tier ci
 test('of two renames apart the later wins, without a conflict', TIMEOUT, async (t) => {
   const { team, ada, ben, agree } = await setUp(t);
   await team.separate([ada], [ben]);
@@ -121,6 +123,7 @@ test('of two renames apart the later wins, without a conflict', TIMEOUT, async (
   await assert.rejects(undo(ada, lost), { code: 'NOT_FOUND' });
 });
 
+// @tier ci
 test('a choice does not take a name that a row holds already', TIMEOUT, async (t) => {
   const { ada, agree } = await setUp(t);
   await put(ada, 'd', { state: 'Lost' });
@@ -129,6 +132,7 @@ test('a choice does not take a name that a row holds already', TIMEOUT, async (t
   await agree(expected('Open', 'Done', ['Open', 'Done', 'Done', 'Lost']));
 });
 
+// @tier ci
 test('a late rename follows its moved table', TIMEOUT, async (t) => {
   const { team, ada, ben, agree } = await setUp(t);
   await team.separate([ada], [ben]);

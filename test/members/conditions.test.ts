@@ -59,6 +59,7 @@ test('of 64 racers at one member one wins, whatever the settings of the bucket',
 });
 
 for (const settings of [{}, { resolution: 'lww' }, { merging: 'auto' }] as const)
+  // @tier ci
   test(`a retried winner succeeds and replaces nothing, with ${JSON.stringify(settings)}`, TIMEOUT, async (t) => {
     const { ada, ben } = await formTeam(t, ['ada', 'ben']);
     await ada.call('setBucket', { bucket: name.bucket, ...settings });
@@ -119,6 +120,7 @@ test('a minority cannot write conditionally, and two members can both win', TIME
   assert.deepEqual(await valuesAt(ada), ['{"n":5}']);
 });
 
+// @tier ci
 test('a tag changes with the sum of concurrent counts, and fails after a move', TIMEOUT, async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
   await ada.call('beginBucket', { bucket: name.bucket });
@@ -146,6 +148,7 @@ test('a tag changes with the sum of concurrent counts, and fails after a move', 
 });
 
 for (const offline of [{ fallback: true }, { w: 'any' }] as const)
+  // @tier ci
   test(`with ${JSON.stringify(offline)}, a minority compares with the reachable copies`, TIMEOUT, async (t) => {
     const { team, ada } = await formTeam(t, ['ada', 'ben', 'cleo']);
     await put(ada, 0, { w: 'all' });

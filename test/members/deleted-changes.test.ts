@@ -110,6 +110,7 @@ for (const [rule, settings, rows] of [
     await settles('row', ...rows);
   });
 
+// @tier ci
 test('a renewal gets the expired changes after a move on either side', TIMEOUT, async (t) => {
   const { team, ada, cleo, expire, settles } = await changedApart(t, ['ada', 'cleo', 'a/before', 'a/after']);
   await move(ada, 'ada', 'by ada');
@@ -123,6 +124,7 @@ test('a renewal gets the expired changes after a move on either side', TIMEOUT, 
 });
 
 for (const key of ['a/row', 'b/row'])
+  // @tier ci
   test(`a version deleted at ${key} is no merge base for the sibling that moves on`, TIMEOUT, async (t) => {
     const { team, ada, ben, cleo, settles } = await changedApart(t, ['a/row']);
     if (key === 'b/row') await move(cleo, 'a/', 'b/');

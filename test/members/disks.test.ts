@@ -1,4 +1,3 @@
-// @tier full
 /** The identity of records in mirrors and working copies, and after a move to another team. */
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -84,7 +83,6 @@ async function setUp(t: TestContext, merging: 'auto' | 'people' = 'auto') {
 }
 
 for (const merging of ['auto', 'people'] as const)
-  // @tier quick
   test(`a working copy of a departed record keeps its saves on disk, with merging ${merging}`, TIMEOUT, async (t) => {
     const { ada, ben, open, depart, expect, expectRefused } = await setUp(t, merging);
     const path = await open();
@@ -107,6 +105,7 @@ for (const merging of ['auto', 'people'] as const)
     assert.equal(readFileSync(path, 'utf8'), PRIVATE);
   });
 
+// @tier full
 test('a save that a departure has refused waits for the user, even after an undo', TIMEOUT, async (t) => {
   const { team, open, depart, expect, expectRefused } = await setUp(t);
   const path = await open();
@@ -120,6 +119,7 @@ test('a save that a departure has refused waits for the user, even after an undo
   await expect({ [KEY]: [PRIVATE] });
 });
 
+// @tier full
 test('a working copy that is first saved after the undo of a departure is stored', TIMEOUT, async (t) => {
   const { open, depart, expect } = await setUp(t);
   const path = await open();
@@ -128,6 +128,7 @@ test('a working copy that is first saved after the undo of a departure is stored
   await expect({ [KEY]: [record(100, 'oiled')] });
 });
 
+// @tier full
 test('a working copy follows its record past a taking and a new record under its title', TIMEOUT, async (t) => {
   const { ada, ben, open, expect } = await setUp(t);
   await take(ada, 10);
@@ -144,6 +145,7 @@ test('a working copy follows its record past a taking and a new record under its
 });
 
 for (const when of ['before', 'after'] as const)
+  // @tier full
   test(`a mirror keeps a save of a departed record on disk, ${when} it has removed the file`, TIMEOUT, async (t) => {
     const { team, ada, ben, dir, file, sync, depart, expect, expectFiles } = await setUp(t);
     await sync();
@@ -170,6 +172,7 @@ for (const when of ['before', 'after'] as const)
     await expect({ [KEY]: [record(2)], 'Shared.json': [PRIVATE] });
   });
 
+// @tier full
 test('going back to a time does not revive a departed record', TIMEOUT, async (t) => {
   const { team, ben, depart, expect } = await setUp(t);
   await team.pass(2_000);
@@ -181,6 +184,7 @@ test('going back to a time does not revive a departed record', TIMEOUT, async (t
   await expect({});
 });
 
+// @tier full
 test('a rename apart does not revive a departed record, and an undo then restores it once', TIMEOUT, async (t) => {
   const { team, ada, ben, depart, expect, labelled } = await setUp(t);
   await team.separate([ada], [ben]);
@@ -194,6 +198,7 @@ test('a rename apart does not revive a departed record, and an undo then restore
 });
 
 for (const title of ['free', 'taken'] as const)
+  // @tier full
   test(`the undo of a departure restores the record with its label, if its title is ${title}`, TIMEOUT, async (t) => {
     const { ada, depart, expect, labelled } = await setUp(t);
     await take(ada, 30);
@@ -206,6 +211,7 @@ for (const title of ['free', 'taken'] as const)
     assert.deepEqual([await labelled(), await valuesAt(home)], [{ state: 'found', bucket, key }, {}]);
   });
 
+// @tier full
 test('a copy to another team finds its folder by title, or creates one', TIMEOUT, async (t) => {
   const { team, ada } = await setUp(t);
   const home = await team.add('home');
@@ -219,6 +225,7 @@ test('a copy to another team finds its folder by title, or creates one', TIMEOUT
   }
 });
 
+// @tier full
 test('a mirror removes the folder that a teammate has moved, and keeps one that was emptied', TIMEOUT, async (t) => {
   const { team, ben, dir, sync } = await setUp(t);
   const expectPaths = (...paths: readonly string[]) =>
@@ -236,6 +243,7 @@ test('a mirror removes the folder that a teammate has moved, and keeps one that 
   await expectPaths('Inbox', 'May', `May/${KEY}`);
 });
 
+// @tier full
 test('a file that returns to a mirror soon, or with the same content, is the same record', TIMEOUT, async (t) => {
   const { team, ada, file, sync, expect, labelled } = await setUp(t);
   await sync();
@@ -257,7 +265,7 @@ test('a file that returns to a mirror soon, or with the same content, is the sam
 });
 
 for (const change of ['taking', 'stocktaking'] as const)
-  // @tier quick
+  // @tier ci
   test(`a save that may not have seen a ${change} asks about the count, and keeps its edit`, TIMEOUT, async (t) => {
     const { team, ben, file, sync, expect, expectFiles } = await setUp(t);
     await sync();
@@ -277,6 +285,7 @@ for (const change of ['taking', 'stocktaking'] as const)
     await expect({ [KEY]: [record(70, 'oiled')] });
   });
 
+// @tier full
 test('a mirror asks nothing about a number that is no count, or a count that a save has shown', TIMEOUT, async (t) => {
   const { ben, file, sync, expect, expectFiles } = await setUp(t);
   const saveFile = async (text: string): Promise<void> => {

@@ -1,4 +1,3 @@
-// @tier full
 /** Files in a team whose devices are mostly off. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
@@ -81,6 +80,7 @@ const stateOf = async (device: Device, { key }: Added) => (await device.call('lo
 const keepersAt = async (device: Device) =>
   (await device.call('keepers', {})).keepers.map(({ name, state }) => `${name} ${state}`);
 
+// @tier full
 test('with 8 of 12 devices off, one keeper serves reads, backups, exports and mirrors', async (t) => {
   const { team, ada, ben, cy, nas } = await formTeam(
     t,
@@ -120,7 +120,7 @@ test('with 8 of 12 devices off, one keeper serves reads, backups, exports and mi
   }, 20_000);
 });
 
-// @tier quick
+// @tier ci
 test('a part comes from any device that has it intact, or the download does not begin', async (t) => {
   let isDamaging = true;
   const adapt = (parts: Parts): Parts => ({
@@ -154,7 +154,6 @@ test('a part comes from any device that has it intact, or the download does not 
   assert.equal((await ben.call('readFile', { ...start, length: 9 })).bytes, file.bytes.toString('base64', 0, 9));
 });
 
-// @tier quick
 test('a keeper finds a new bucket, and lists and serves keys whose owners are off', async (t) => {
   const { team, ada, ben, nas } = await formTeam(t, ['ada', 'ben', 'nas'], { partitions: 64 });
   await nas.call('keepEverything', { enabled: true });
@@ -171,6 +170,7 @@ test('a keeper finds a new bucket, and lists and serves keys whose owners are of
   await assert.rejects(ben.call('get', { bucket, key: keys[0]!, r: 'quorum' }), { code: 'QUORUM_UNREACHABLE' });
 });
 
+// @tier full
 test('a keeper that missed a deletion drops the file when it learns that the Trash was emptied', async (t) => {
   const { team, ada, ben, nas } = await formTeam(t, ['ada', 'ben', 'nas', 'd', 'e'], { partitions: 64 });
   const keys = await keysOnlyOn(team, ada);
@@ -195,6 +195,7 @@ test('a keeper that missed a deletion drops the file when it learns that the Tra
   await opens(team, ben, kept);
 });
 
+// @tier full
 test('a keeper is complete only after it has listed every bucket in full', async (t) => {
   const { team, ada, ben, nas } = await formTeam(t, ['ada', 'ben', 'nas'], { partitions: 64 });
   const file = await add(team, ada, (await keysOnlyOn(team, ada))[0]!);
@@ -210,6 +211,7 @@ test('a keeper is complete only after it has listed every bucket in full', async
   await opens(team, ben, file);
 });
 
+// @tier full
 test('a keeper stays complete over a restart in the evening, until it is switched off', async (t) => {
   const { team, ada, ben, nas } = await formTeam(t, ['ada', 'ben', 'nas'], { partitions: 64 });
   await add(team, ada, (await keysOnlyOn(team, ada))[0]!);
@@ -229,6 +231,7 @@ test('a keeper stays complete over a restart in the evening, until it is switche
   assert.deepEqual(await keepersAt(nas), ['nas fetching']);
 });
 
+// @tier full
 test('a keeper that hangs delays a list or a read only briefly', async (t) => {
   const adapt = (parts: Parts): Parts => ({
     ...parts,
@@ -251,6 +254,7 @@ test('a keeper that hangs delays a list or a read only briefly', async (t) => {
   assert.deepEqual(await team.run(copies.rows(query), 3_000), [[], []]);
 });
 
+// @tier full
 test('a reader serves parts while all their owners are off', async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben', 'c', 'd'], { partitions: 64 });
   await withoutAllowance(ben);
@@ -263,7 +267,7 @@ test('a reader serves parts while all their owners are off', async (t) => {
   await opens(team, ben, file);
 });
 
-// @tier quick
+// @tier ci
 test('devices fill their allowance with whole files, but not over a relay', async (t) => {
   const relayed = (parts: Parts): Parts => ({
     ...parts,
@@ -292,6 +296,7 @@ test('devices fill their allowance with whole files, but not over a relay', asyn
   await opens(team, small, file);
 });
 
+// @tier full
 test('files that only fill the allowance are evicted first, also after a restart', async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben', 'c', 'd'], { partitions: 64 });
   await ada.call('setBucket', { bucket, n: 'all', w: 2 });

@@ -108,6 +108,7 @@ test('a period counts from the first sighting, and survives a restart', TIMEOUT,
 });
 
 for (const merging of ['people', 'auto'] as const)
+  // @tier ci
   test(`a renewal made apart survives without a conflict, with merging ${merging}`, TIMEOUT, async (t) => {
     const { team, ada, ben, cleo } = await form(t, ['ada', 'ben', 'cleo']);
     await ada.call('setBucket', { bucket, merging });
@@ -139,6 +140,7 @@ for (const merging of ['people', 'auto'] as const)
     assert.deepEqual(await valuesOn(ada, 'left'), [1]);
   });
 
+// @tier ci
 test('a renewal with the same bytes survives, although its folder moved apart', TIMEOUT, async (t) => {
   const { team, ada, cleo } = await form(t, ['ada', 'ben', 'cleo']);
   await ada.call('beginBucket', { bucket });
@@ -155,6 +157,7 @@ test('a renewal with the same bytes survives, although its folder moved apart', 
   assert.deepEqual(await keysOn(ada), ['kept/renewed']);
 });
 
+// @tier ci
 test('a conditional write sees an expired key as absent, and a renewal keeps its tag', TIMEOUT, async (t) => {
   const { team, ada, ben, cleo, dan, eve } = await form(t, ['ada', 'ben', 'cleo', 'dan', 'eve']);
   const put = (key: string, until: string, condition: object) => {
@@ -177,6 +180,7 @@ test('a conditional write sees an expired key as absent, and a renewal keeps its
   assert.equal((await put('left', FUTURE, { ifAbsent: true })).siblings, 1);
 });
 
+// @tier ci
 test('a scanner whose clock is 30 days ahead deletes nothing, and the others go on', TIMEOUT, async (t) => {
   const { team, skews, ada, ben, cleo } = await form(t, ['ada', 'ben', 'cleo']);
   await write(ada, 'week', { until: inMs(team, 7 * DAY_MS) });
@@ -260,6 +264,7 @@ test('conflicts are skipped, bad rules are refused, and only administrators deci
   assert.deepEqual(await ben.call('expiry', { bucket }), { bucket, field });
 });
 
+// @tier ci
 test('a rule stays with its bucket, and is paused in a team that restores it', TIMEOUT, async (t) => {
   const { team, ada } = await form(t, ['ada']);
   await ada.call('beginBucket', { bucket });
@@ -322,6 +327,7 @@ for (const merging of ['people', 'auto'] as const) {
     assert.deepEqual(await keysOn(ada), ['b/deleted', 'b/restored']);
   });
 
+  // @tier ci
   test(`an undo brings back what its job has exposed to the rule, with merging ${merging}`, TIMEOUT, async (t) => {
     const { team, ada } = await form(t, ['ada']);
     for (const name of [bucket, 'archive']) await ada.call('setBucket', { bucket: name, merging });
@@ -357,6 +363,7 @@ test('a move into a bucket, a restore and a mirror warn of its rule', TIMEOUT, a
 });
 
 for (const n of ['all', 1] as const)
+  // @tier ci
   test(`an attachment stays as long as its note, with n = ${n}`, TIMEOUT, async (t) => {
     const { team, ada } = await form(t, ['ada', 'ben']);
     await ada.call('setBucket', { bucket, n, r: 1, w: 1 });

@@ -1,4 +1,3 @@
-// @tier full
 /** Moves of prefixes among whole members. */
 import assert from 'node:assert/strict';
 import { readdirSync, statSync, writeFileSync } from 'node:fs';
@@ -107,7 +106,6 @@ const KINDS: readonly { kind: string; old: string; now: string; rival: string; o
 ];
 
 for (const { kind, old, now, rival, others } of KINDS) {
-  // @tier quick
   test(`additions and deletions made apart follow ${kind}`, TIMEOUT, async (t) => {
     const { ada, ben, expect, separate } = await setUp(t, {
       ...others,
@@ -136,6 +134,7 @@ for (const { kind, old, now, rival, others } of KINDS) {
     );
   });
 
+  // @tier full
   test(`rival moves of ${kind} have one winner`, TIMEOUT, async (t) => {
     const notes = (folder: string) => ({
       ...others,
@@ -150,6 +149,7 @@ for (const { kind, old, now, rival, others } of KINDS) {
     await expect(...[now, rival].map((folder) => ({ ...notes(folder), [`${folder}late`]: 'l' })));
   });
 
+  // @tier full
   test(`deleted notes return into ${kind}, with working links`, TIMEOUT, async (t) => {
     const notes = (folder: string) => ({
       ...others,
@@ -176,6 +176,7 @@ for (const { kind, old, now, rival, others } of KINDS) {
     await expect(notes(now));
   });
 
+  // @tier full
   test(`a teammate's kept place follows ${kind}`, TIMEOUT, async (t) => {
     const { team, ada, ben } = await setUp(t, { ...others, [`${old}Plans/x`]: 'x' });
     const placeIn = (folder: string) => ({ bucket: at(folder).bucket, prefix: `${at(folder).key}Plans/` });
@@ -189,6 +190,7 @@ for (const { kind, old, now, rival, others } of KINDS) {
   });
 }
 
+// @tier full
 test('equal copies of a moved note become one without a common ancestor', TIMEOUT, async (t) => {
   const { team, ada, expect } = await setUp(t, { 'a/equal': 'x', 'a/other': 'x', 'a/back': 'x' });
   await move(ada, 'a/', 'b/');
@@ -204,6 +206,7 @@ test('equal copies of a moved note become one without a common ancestor', TIMEOU
   await expect({ 'b/equal': 'x', 'b/other': 'x | y', 'b/back': 'x' });
 });
 
+// @tier full
 test('keys and columns made on purpose under the old name stay', TIMEOUT, async (t) => {
   const { team, ada, ben, expect } = await setUp(t, { 'a/x': 'x', 'a/deleted': 'd', 'a/back': 'b' });
   await remove(ada, 'a/deleted');
@@ -218,6 +221,7 @@ test('keys and columns made on purpose under the old name stay', TIMEOUT, async 
   assert.deepEqual([await columnsOf(ada, 'a/'), await columnsOf(ada, 'b/')], [[PRICE], []]);
 });
 
+// @tier full
 test('a late key follows a chain of moves, and a collision keeps both', TIMEOUT, async (t) => {
   const { ada, ben, expect, separate } = await setUp(t, { 'a/1/x': 'x' });
   await separate();
@@ -236,6 +240,7 @@ test('a late key follows a chain of moves, and a collision keeps both', TIMEOUT,
   });
 });
 
+// @tier full
 test('undoing a move, or deleting its destination, ends forwarding', TIMEOUT, async (t) => {
   const { ada, ben, expect, separate } = await setUp(t, { 'a/1/x': 'x', 'a/3/y': 'y' });
   await separate();
@@ -246,6 +251,7 @@ test('undoing a move, or deleting its destination, ends forwarding', TIMEOUT, as
   await expect({ 'a/1/x': 'x', 'a/1/late': 'l', 'a/3/late': 'l' });
 });
 
+// @tier full
 test('keys of an older release stay, also after its update', TIMEOUT, async (t) => {
   const { ada, ben, expect, separate } = await setUp(t, { 'a/1/x': 'x' });
   await separate();
@@ -259,6 +265,7 @@ test('keys of an older release stay, also after its update', TIMEOUT, async (t) 
   await expect({ 'a/2/x': 'x', 'a/1/old': 'edited' });
 });
 
+// @tier full
 test("below the level, only the mover's kept places follow", TIMEOUT, async (t) => {
   const { ada, ben, expect, separate } = await setUp(t, { 'a/1/x': 'x' });
   t.mock.method(TeamLevel.prototype, 'reach', () => Promise.resolve(false));
@@ -270,6 +277,7 @@ test("below the level, only the mover's kept places follow", TIMEOUT, async (t) 
   assert.deepEqual((await ada.call('localCopies', {})).kept, [{ bucket: 'a', prefix: '2/' }]);
 });
 
+// @tier full
 test('a stopped move forwards nothing', TIMEOUT, async (t) => {
   const { ada, expect } = await setUp(t, Object.fromEntries(Array.from({ length: 80 }, (_, n) => [`a/${n}`, 'x'])));
   const { dispatch } = ada.member;
@@ -283,6 +291,7 @@ test('a stopped move forwards nothing', TIMEOUT, async (t) => {
   await expect(await contentsOf(ada));
 });
 
+// @tier full
 test('failed keys of a join, and late keys of a plain bucket, stay', TIMEOUT, async (t) => {
   const { ada, ben, expect, separate } = await setUp(t, { 'a/x': 'a', 'a/y': 'y', 'b/x': 'b' });
   await save(ada, { 'c/1/x': 'x' });
@@ -293,6 +302,7 @@ test('failed keys of a join, and late keys of a plain bucket, stay', TIMEOUT, as
   await expect({ 'a/x': 'a', 'b/x': 'b', 'b/y': 'y', 'b/late': 'l', 'c/2/x': 'x', 'c/1/late': 'l' });
 });
 
+// @tier full
 test('a renamed bucket keeps its settings, its limit and late changes of columns', TIMEOUT, async (t) => {
   const { ada, ben, expect, separate } = await setUp(t, { 'a/x': 'x' });
   await declare(ada, 'a/', PRICE);
@@ -311,7 +321,7 @@ test('a renamed bucket keeps its settings, its limit and late changes of columns
   assert.equal((await ada.call('folderFiles', { bucket: 'a' })).bytesMax, 7_000);
 });
 
-// @tier quick
+// @tier ci
 test("a moved row's columns come along", TIMEOUT, async (t) => {
   const row = '{"price":45,"due":"2020-01-01","maker":"BCDFGHJKLNPRSTVX"}';
   const { ada } = await setUp(t, { 'a/row': row, 'b/own': '{}', 'c/own': '{"price":1}' });
@@ -334,6 +344,7 @@ test("a moved row's columns come along", TIMEOUT, async (t) => {
   );
 });
 
+// @tier full
 test('columns follow a late edit, and an undo keeps those in use', TIMEOUT, async (t) => {
   const { team, ada, ben, expect, separate } = await setUp(t, { 'a/row': '{"price":1}' });
   await declare(ada, 'a/', PRICE);
@@ -349,6 +360,7 @@ test('columns follow a late edit, and an undo keeps those in use', TIMEOUT, asyn
   for (const path of ['a/', 'b/']) assert.deepEqual(new Set(await columnsOf(ada, path)), new Set([PRICE, DUE, MAKER]));
 });
 
+// @tier full
 test('buckets that are moved into each other keep the columns in use', TIMEOUT, async (t) => {
   const row = '{"price":1}';
   const { team, ada, ben, expect, separate } = await setUp(t, { 'a/x': row, 'b/y': 'y' });
@@ -363,6 +375,7 @@ test('buckets that are moved into each other keep the columns in use', TIMEOUT, 
   assert.deepEqual([await columnsOf(ada, 'a/'), await columnsOf(ada, 'b/')], [[], []]);
 });
 
+// @tier full
 test('a late edit beside a deletion follows no earlier move', TIMEOUT, async (t) => {
   const { ada, ben, expect, separate } = await setUp(t, { 'a/x': 'x', 'c/note': 'text' });
   await move(ada, 'a/', 'b/');
@@ -373,6 +386,7 @@ test('a late edit beside a deletion follows no earlier move', TIMEOUT, async (t)
   await expect({ 'b/x': 'x', 'a/note': ' | late' });
 });
 
+// @tier full
 test('a link in a late edit keeps its target', TIMEOUT, async (t) => {
   const { ada, ben, expect, separate } = await setUp(t, { 'a/note': 'text', 'a/reused': 'text', 'a/x': 'x' });
   await separate();
@@ -383,7 +397,7 @@ test('a link in a late edit keeps its target', TIMEOUT, async (t) => {
   await expect({ 'a/x': 'x', 'b/note': '[[/a/x]] [[missing]]', 'a/reused': '[[x]] new', 'b/reused': '[[/a/x]]' });
 });
 
-// @tier quick
+// @tier ci
 test('a mirror follows its bucket, or else keeps its files and fails', TIMEOUT, async (t) => {
   const { team, ada, ben, expect } = await setUp(t, { 'a/x.md': 'x', 'a/y.md': 'y', 'c/own.md': 'c' });
   const dir = join(team.dir, 'mirror');
@@ -416,6 +430,7 @@ test('a mirror follows its bucket, or else keeps its files and fails', TIMEOUT, 
   await shows('c', 'synced', []);
 });
 
+// @tier full
 test('restores forward no key that belongs under an old name', TIMEOUT, async (t) => {
   const first = await setUp(t, { 'a/1/x': 'x' });
   await move(first.ada, 'a/1/', 'a/2/');
@@ -437,6 +452,7 @@ test('restores forward no key that belongs under an old name', TIMEOUT, async (t
   await second.expect({ 'a/1/own': 'o', 'a/2/x': 'x', 'a/3/y': 'y' });
 });
 
+// @tier full
 test('undoing a deletion keeps a new record with the same title', TIMEOUT, async (t) => {
   const { ada, expect } = await setUp(t, { 'a/x': 'first' });
   const { id } = await deleteInJob(ada, 'a/x');
@@ -445,6 +461,7 @@ test('undoing a deletion keeps a new record with the same title', TIMEOUT, async
   await expect({ 'a/x': 'second', 'a/x 2': 'first' });
 });
 
+// @tier full
 test('emptying the Trash erases earlier records of a title, but no live one', TIMEOUT, async (t) => {
   const { team, ada } = await setUp(t, { 'a/draft': 'secret 1', 'a/y': 'alive 1' });
   await move(ada, 'a/draft', 'a/x');

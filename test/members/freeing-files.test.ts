@@ -61,7 +61,7 @@ async function setUp(t: TestContext) {
   return { team, home, others, count: manifest.parts.length, attach, erase, workWithout, isIntact };
 }
 
-// @tier quick
+// @tier ci
 test('a deleted file is freed once every device has been seen, although two are always off', async (t) => {
   const { team, home, others, count, attach, erase, workWithout } = await setUp(t);
   await workWithout(home[0], others[0]);

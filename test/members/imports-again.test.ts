@@ -76,7 +76,7 @@ for (const source of ['files', 'rows'] as const) {
       return importFiles(t, device, Object.fromEntries(files), { bucket: folder });
     };
 
-  // @tier quick
+  // @tier ci
   test(`${source} change only what changed in them, wherever their records are`, TIMEOUT, async (t) => {
     const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
     const run = importer(t);

@@ -63,6 +63,7 @@ test('a mention notifies once, and is read on both computers', async (t) => {
   await shows(ada, 'reply Plan.md Monday');
 });
 
+// @tier ci
 test('items and marks follow a corrected name, a move and a deletion', async (t) => {
   const { ada, desk, shows } = await setUp(t);
   const { id } = await say(desk, 'One', 'Ada');
@@ -77,6 +78,7 @@ test('items and marks follow a corrected name, a move and a deletion', async (t)
   assert.deepEqual((await ada.call('search', { q: 'two' })).hits, []);
 });
 
+// @tier ci
 test('a mention that arrives after a newer one was read is new', async (t) => {
   const { team, ada, desk, laptop, shows } = await setUp(t);
   await team.separate([laptop]);
@@ -89,6 +91,7 @@ test('a mention that arrives after a newer one was read is new', async (t) => {
   await shows(ada, 'mention Plan.md Early', 'read Plan.md Later');
 });
 
+// @tier ci
 test('a reply under another id of the record reaches the inbox', async (t) => {
   const { team, ada, laptop, shows } = await setUp(t);
   await team.separate([laptop]);
@@ -99,6 +102,7 @@ test('a reply under another id of the record reaches the inbox', async (t) => {
   await shows(laptop, 'reply Plan.md Second');
 });
 
+// @tier ci
 test('a reader keeps its marks', async (t) => {
   const { team, ada, laptop, shows } = await setUp(t);
   await ada.call('enableAccess', { enabled: true });
@@ -110,6 +114,7 @@ test('a reader keeps its marks', async (t) => {
   await shows(laptop, 'read Plan.md Look');
 });
 
+// @tier ci
 test('search lists a record once, by its comment after the other hits', async (t) => {
   const { team, ada } = await setUp(t);
   await write(ada, GOAL, 'order spokes');
@@ -130,6 +135,7 @@ test('search lists a record once, by its comment after the other hits', async (t
   await team.until(async () => assert.deepEqual(await find({}), [byText, undefined]));
 });
 
+// @tier ci
 test('a returning computer notifies once, and not of what was read meanwhile', async (t) => {
   const { team, ada, desk, laptop, shows } = await setUp(t);
   const { id } = await say(ada, 'Old', 'Ben');
@@ -161,6 +167,7 @@ test("a phone has its user's inbox, or else that of its computer", async (t) => 
   assert.deepEqual(await textsFor(null), ['Answer']);
 });
 
+// @tier ci
 test('a comment is marked as read while the index is being built', async (t) => {
   const { ada, desk, laptop, shows } = await setUp(t);
   const { id } = await say(ada, 'Look', 'Ben');
@@ -172,6 +179,7 @@ test('a comment is marked as read while the index is being built', async (t) => 
   await shows(laptop, 'read Plan.md Look');
 });
 
+// @tier ci
 test('a notification names a row by its title column', async (t) => {
   const { team, ada, desk } = await setUp(t);
   const row = { bucket: PLAN.bucket, key: 'r17' };

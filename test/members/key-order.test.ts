@@ -115,6 +115,7 @@ test('changes of different fields never conflict at one member', async (t) => {
     }
 });
 
+// @tier ci
 test('an import holds the present key of a record that has moved', async (t) => {
   const { ada } = await formTeam(t, ['ada'], { partitions: 8, adapt: withSlowWrites });
   const imports = {

@@ -93,6 +93,7 @@ test('a row that arrives before its id makes the backlinks partial', TIMEOUT, as
 });
 
 for (const time of ['before', 'after'])
+  // @tier ci
   test(`a restore to ${time} its move brings back a replaced record`, TIMEOUT, async (t) => {
     const { team, ada } = await formTeam(t, ['ada', 'ben']);
     await write(ada, 'Suppliers/Velo', { phone: 1 });
@@ -115,6 +116,7 @@ for (const time of ['before', 'after'])
   });
 
 for (const field of [BODY_FIELD, 'text'])
+  // @tier ci
   test(`links and pictures in the body "${field}" count and follow`, TIMEOUT, async (t) => {
     const { ada } = await formTeam(t, ['ada']);
     const row = (name: string) => ({ [field]: `[[${name}|how]]\n\n![[a.png]] \`[x](Manual)\``, code: '[[Manual]]' });

@@ -1,4 +1,3 @@
-// @tier full
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { locate } from '../../main/data/moves/locate.ts';
@@ -220,6 +219,7 @@ for (const age of ['from before level 2', 'created at level 2', 'that was moved'
   });
 }
 
+// @tier full
 test('the token of a title that is reused again and again stays below 4 kB', TIMEOUT, async (t) => {
   const { ada } = await formTeam(t, ['ada']);
   await ada.call('beginBucket', { bucket });
@@ -231,7 +231,6 @@ test('the token of a title that is reused again and again stays below 4 kB', TIM
   assert.ok(Math.max(...lengths) < 4_000, lengths.join());
 });
 
-// @tier quick
 test('a retried creation answers with the context of its first attempt', TIMEOUT, async (t) => {
   const { ada } = await formTeam(t, ['ada']);
   await ada.call('beginBucket', { bucket });
@@ -243,6 +242,7 @@ test('a retried creation answers with the context of its first attempt', TIMEOUT
   }
 });
 
+// @tier full
 test('a record in conflict shows the same version after its deletion is undone', TIMEOUT, async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
   for (const [key, devices] of Object.entries({ Drill: [ada, ben], Saw: [ben, ada] }))

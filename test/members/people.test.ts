@@ -67,6 +67,7 @@ test('a shared name makes an alias only on request', async (t) => {
   await agree('Ada', 'Adah');
 });
 
+// @tier ci
 test('a correction on one computer holds for the other, but not for a newcomer', async (t) => {
   const { team, ada, ben, agree } = await named(t);
   await ben.call('rename', { person: 'Ada' });
@@ -86,6 +87,7 @@ test('a correction on one computer holds for the other, but not for a newcomer',
   await team.until(async () => assert.equal((await ben.call('people', {})).me, 'Adele'), 30_000);
 });
 
+// @tier ci
 test('a reader reports only free names for its own user, and only while it is a member', async (t) => {
   const { team, ada, ben, agree, isStored } = await named(t);
   await ada.call('rename', { person: 'Adah' });
@@ -109,6 +111,7 @@ test('a reader reports only free names for its own user, and only while it is a 
   assert.equal(await isStored('benny'), false);
 });
 
+// @tier ci
 test('a newcomer takes a former name, but not the names before it', async (t) => {
   const { team, ada, agree } = await named(t);
   for (const person of ['Anna', 'Berg']) await ada.call('rename', { person });
@@ -117,6 +120,7 @@ test('a newcomer takes a former name, but not the names before it', async (t) =>
   await agree('Anna', 'Ben=B.', 'Berg=Ada');
 });
 
+// @tier ci
 test('merges and corrections can be undone, also in a cycle', async (t) => {
   const { team, ada, ben, agree } = await named(t);
   await assert.rejects(ada.call('mergePeople', { from: 'ben', to: 'Ada' }), /still uses the name/);
@@ -133,6 +137,7 @@ test('merges and corrections can be undone, also in a cycle', async (t) => {
   await agree('Ada', 'Cleo');
 });
 
+// @tier ci
 test('the alias of a reader that started with another --person is stored after a promotion', async (t) => {
   const { team, ada, ben, agree, isStored } = await named(t);
   await ada.call('enableAccess', { enabled: true });
@@ -153,6 +158,7 @@ test('the alias of a reader that started with another --person is stored after a
   await team.until(async () => assert.ok(await isStored('ben')), 30_000);
 });
 
+// @tier ci
 test('below the level an alias holds, and is stored later', async (t) => {
   const { team, ada, agree, isStored } = await named(t);
   const mocks = team.devices.map(({ member }) =>
@@ -166,6 +172,7 @@ test('below the level an alias holds, and is stored later', async (t) => {
   await team.until(async () => assert.ok(await isStored('ada')), 30_000);
 });
 
+// @tier ci
 test('a phone has its own person, which the whole team sees', async (t) => {
   const { team, ada, ben, agree } = await named(t);
   await assign(ada, 'Cleo');
@@ -204,6 +211,7 @@ test('a phone has its own person, which the whole team sees', async (t) => {
   await agree('Adah=Ada', 'Ben', 'Clio=Cleo');
 });
 
+// @tier ci
 test('a change of several devices affects exactly the given ids', async (t) => {
   const { team, ada, ben, cleo } = await formTeam(t, ['ada', 'ben', 'cleo']);
   for (const device of team.devices) await device.call('rename', { person: 'Ada' });

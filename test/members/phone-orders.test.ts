@@ -80,6 +80,7 @@ test('a change reaches a phone whose computer is never on together with the admi
   assert.deepEqual(reportsOn(ada).of(adaId).phoneOrders, []);
 });
 
+// @tier ci
 test('an order applies once, and gives a phone no more than its computer has', async (t) => {
   const { team, ada, ben, phone, phones, agree, grant } = await office(t);
   await ben.stop();
@@ -104,6 +105,7 @@ test('an order applies once, and gives a phone no more than its computer has', a
   await agree('editor');
 });
 
+// @tier ci
 test('only an administrator’s order counts, and only on the computer that it names', async (t) => {
   const { team, ada, ben, cleo, phone, phones, agree } = await office(t);
   await assert.rejects(cleo.call('removeMembers', { phones }), { code: 'FORBIDDEN' });
@@ -133,6 +135,7 @@ test('only an administrator’s order counts, and only on the computer that it n
   await team.until(() => assert.deepEqual(reportsOn(ben).of(idOf(ada)).phoneOrders, []), WAIT_MS);
 });
 
+// @tier ci
 test('of orders given apart the latest wins, and a removal always', async (t) => {
   const { team, ada, ben, cleo, phones, agree, grant } = await office(t);
   await grant(cleo, 'admin');
@@ -152,6 +155,7 @@ test('of orders given apart the latest wins, and a removal always', async (t) =>
   await agree(undefined);
 });
 
+// @tier ci
 test('an administrator steps down only after another has taken its order over', async (t) => {
   const { team, ada, ben, cleo, phones, agree, grant } = await office(t);
   await grant(cleo, 'admin');
@@ -170,6 +174,7 @@ test('an administrator steps down only after another has taken its order over', 
   await agree('reader');
 });
 
+// @tier ci
 test('an order waits until the phone’s computer has saved it', async (t) => {
   const { team, ada, ben, phones, agree } = await office(t);
   const file = join(ben.dataDir, 'phones.json');

@@ -75,6 +75,7 @@ test('bad input is refused with its name', TIMEOUT, async (t) => {
     await assert.rejects(query(ada, asked), { code: 'BAD_REQUEST', message }, JSON.stringify(asked));
 });
 
+// @tier ci
 test('pages have each record once, and are bounded in size', TIMEOUT, async (t) => {
   const { ada } = await formTeam(t, ['ada']);
   await put(ada, { ...numbered(300, (at) => ({ n: at % 3 })), z: { n: 0, late: 1 } });
@@ -100,6 +101,7 @@ test('pages have each record once, and are bounded in size', TIMEOUT, async (t) 
   assert.ok(first.records[0]?.values['context'] === context, 'a field is not packed as a token');
 });
 
+// @tier ci
 test('the steps of all formulas in a request are bounded', TIMEOUT, async (t) => {
   const { ada } = await formTeam(t, ['ada']);
   const columns = Array.from({ length: 200 }, (_, at) => formula(`f${at}`, `IF(TRUE,1,${'1+'.repeat(990)}1)`));
@@ -111,6 +113,7 @@ test('the steps of all formulas in a request are bounded', TIMEOUT, async (t) =>
   await assert.rejects(query(ada, { limit: 300 }), /more than 100,000,000 steps/);
 });
 
+// @tier ci
 test('a query reports what offline owners hide, and an export fails', TIMEOUT, async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
   await ada.call('setBucket', { bucket, n: 1, r: 1, w: 1 });
@@ -166,6 +169,7 @@ test('a record with siblings has its newest values, and an unreadable one is rep
   assert.match(page.warnings[0]?.message ?? '', /“b”/);
 });
 
+// @tier ci
 test('no word of a bucket that the caller may not read appears', TIMEOUT, async (t) => {
   const { team, ada } = await formTeam(t, ['ada']);
   const idOf = async (folder: string, key: string) =>
@@ -235,6 +239,7 @@ test('an export sorts many rows as one sort would', async () => {
 });
 
 for (const settings of [{ n: 'all', w: 2 }, { n: 'all', w: 2, r: 1 }, { n: 3 }] as const)
+  // @tier ci
   test(`a device that has returned finds what it missed, with ${JSON.stringify(settings)}`, TIMEOUT, async (t) => {
     let isBehind = false;
     const { team, ada, cleo } = await formTeam(t, ['ada', 'ben', 'cleo'], {

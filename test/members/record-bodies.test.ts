@@ -16,6 +16,7 @@ async function save(device: Device, record: object): Promise<void> {
 
 for (const field of [BODY_FIELD, 'notes'])
   for (const key of ['Lathe', 'Renamed'])
+    // @tier ci
     test(`bodies in ${field} that were begun apart merge in ${key}`, TIMEOUT, async (t) => {
       const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
       await ada.call('beginBucket', { bucket });

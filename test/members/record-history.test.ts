@@ -37,6 +37,7 @@ test('later records do not push out the versions of a moved or deleted one', TIM
 });
 
 for (const settings of [{ merging: 'auto' }, { resolution: 'lww' }] as const)
+  // @tier ci
   test(`a move and its rewritten links are no change, with ${JSON.stringify(settings)}`, TIMEOUT, async (t) => {
     const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
     await ada.call('setBucket', { bucket, ...settings });
@@ -65,6 +66,7 @@ for (const settings of [{ merging: 'auto' }, { resolution: 'lww' }] as const)
     assert.equal((await read(ada, 'C.md')).siblings[0]?.writtenBy, memberId);
   });
 
+// @tier ci
 test('a restore keeps rewritten links, and reports a key that another note had', TIMEOUT, async (t) => {
   const { team, ada } = await formTeam(t, ['ada']);
   await ada.call('beginBucket', { bucket });
@@ -82,6 +84,7 @@ test('a restore keeps rewritten links, and reports a key that another note had',
 });
 
 for (const key of ['Draft', 'Rival'])
+  // @tier ci
   test(`the history has the versions that were written at ${key} apart from a move`, TIMEOUT, async (t) => {
     const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
     await ada.call('beginBucket', { bucket });

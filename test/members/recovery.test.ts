@@ -48,6 +48,7 @@ test('an editor recovers the team, and the returning administrator is out', asyn
   await assert.rejects(cleo.call('useRecovery', sheet), REFUSED);
 });
 
+// @tier ci
 test('a reader that alone survives recovers, writes and invites', async (t) => {
   const { team, ada, ben, cleo, sheet, remove, agree } = await withWords(t, 'editor', 'reader');
   for (const lost of [ada, ben]) await lost.crash();
@@ -70,6 +71,7 @@ test('a reader that alone survives recovers, writes and invites', async (t) => {
   assert.equal((await dan.call('get', { bucket: 'notes', key: 'saw' })).siblings[0]?.value, 'Goggles');
 });
 
+// @tier ci
 test('wrong and replaced words change nothing', async (t) => {
   const { ada, ben, sheet, agree } = await withWords(t);
   const newer = await ada.call('createRecovery', {});
@@ -82,6 +84,7 @@ test('wrong and replaced words change nothing', async (t) => {
   await agree('admin admin editor');
 });
 
+// @tier ci
 test('demoting a device that has seen the words revokes them', async (t) => {
   const { ada, ben, sheet, grant, agree } = await withWords(t);
   await ben.call('useRecovery', sheet);
@@ -94,6 +97,7 @@ test('demoting a device that has seen the words revokes them', async (t) => {
   await assert.rejects(ada.call('useRecovery', newer), REFUSED);
 });
 
+// @tier ci
 test('the words are no successor for the last administrator', async (t) => {
   const { ada, grant } = await withWords(t);
   await assert.rejects(grant(ada, ada, 'editor'), /keeps an administrator/);
@@ -101,6 +105,7 @@ test('the words are no successor for the last administrator', async (t) => {
   assert.equal((await ada.call('recovery', {})).exists, true);
 });
 
+// @tier ci
 test('one of two administrators that step down apart remains', async (t) => {
   const { team, ada, ben, grant, agree } = await withWords(t, 'admin');
   await team.separate([ada], [ben]);
@@ -109,12 +114,14 @@ test('one of two administrators that step down apart remains', async (t) => {
   await agree('editor admin editor');
 });
 
+// @tier ci
 test('an heir follows two administrators that leave at once', async (t) => {
   const { ada, ben, cleo, agree } = await withWords(t, 'admin');
   await Promise.all([ada, ben].map((admin) => admin.call('leave', { force: true })));
   await agree('left left admin', [cleo]);
 });
 
+// @tier ci
 test('a recovery that missed a grant is void, and can be repeated', async (t) => {
   const { team, ada, ben, cleo, sheet, grant, agree } = await withWords(t, 'reader');
   await team.separate([ben]);
@@ -126,6 +133,7 @@ test('a recovery that missed a grant is void, and can be repeated', async (t) =>
   await agree('admin admin editor', [ben, cleo]);
 });
 
+// @tier ci
 test('a recovery is void once it meets a concurrent revocation', async (t) => {
   const { team, ada, ben, cleo, sheet, grant, agree } = await withWords(t);
   await team.separate([ben]);
@@ -136,6 +144,7 @@ test('a recovery is void once it meets a concurrent revocation', async (t) => {
   await agree('admin editor editor');
 });
 
+// @tier ci
 test('a senior reader withdraws a recovery that the others refuse', async (t) => {
   const { team, ada, ben, cleo, sheet, remove, agree } = await withWords(t, 'reader');
   await ada.crash();
@@ -148,6 +157,7 @@ test('a senior reader withdraws a recovery that the others refuse', async (t) =>
   await agree('removed reader admin', [ben, cleo]);
 });
 
+// @tier ci
 test('revoking used words keeps the recovery for an absent senior', async (t) => {
   const { team, ada, ben, cleo, sheet, remove, agree } = await withWords(t, 'editor', 'reader');
   await team.separate([ada], [ben], [cleo]);
@@ -160,6 +170,7 @@ test('revoking used words keeps the recovery for an absent senior', async (t) =>
   assert.equal((await ben.call('recovery', {})).exists, true);
 });
 
+// @tier ci
 test('two readers that recovered apart agree after promoting each other', async (t) => {
   const { team, ada, ben, cleo, sheet, grant, remove, agree } = await withWords(t, 'reader', 'reader');
   await ada.crash();

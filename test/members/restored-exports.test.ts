@@ -59,6 +59,7 @@ test('a copy with a share of the keys exports all keys or fails', TIMEOUT, async
   assert.equal(whole, KEYS);
 });
 
+// @tier ci
 test('an isolated copy of all keys is exported with a warning, and an empty store is not', TIMEOUT, async (t) => {
   const { ada, exported } = await teamWithCopy(t, ['ben', 'cleo']);
   await ada.start();

@@ -109,6 +109,7 @@ const STARTS = {
 };
 
 for (const [name, prepare] of Object.entries(STARTS))
+  // @tier ci
   test(`${name} goes on after a crash, spares later work, and is undone after a restart`, TIMEOUT, async (t) => {
     const { team, ada, ben, at } = await changedTeam(t);
     const work = await prepare(team, ada, at);

@@ -49,6 +49,7 @@ async function setUp(t: TestContext) {
 }
 
 for (const folder of [bucket, 'plain'])
+  // @tier ci
   test(`an untouched export of "${folder}" reverts a stock only on request`, TIMEOUT, async (t) => {
     const { ada, read, put, exportFiles, importFiles, moveBucket } = await setUp(t);
     for (const n of [100, 99]) await put('Bolt', `{"n":${n}}`, folder);
@@ -69,6 +70,7 @@ for (const [edits, hasManifest] of [
   [15, true],
   [1, false],
 ] as const)
+  // @tier ci
   test(`a moved note keeps its edits ${hasManifest ? 'with' : 'without'} the export’s manifest`, TIMEOUT, async (t) => {
     const { read, put, exportFiles, importFiles, moveBucket } = await setUp(t);
     for (const text of ['draft', 'old']) await put('Plan.md', text);
@@ -80,6 +82,7 @@ for (const [edits, hasManifest] of [
     assert.equal(await read('Plan.md', 'store'), `edit ${edits}`);
   });
 
+// @tier ci
 test('an export writes edited files, deleted keys, and the keys of another bucket', TIMEOUT, async (t) => {
   const { ada, read, put, exportFiles, importFiles } = await setUp(t);
   for (const key of ['a.md', 'b.md']) await put(key, 'old');
@@ -102,6 +105,7 @@ test('an exported spreadsheet keeps an edit from before a move', TIMEOUT, async 
   assert.equal(await read('Bolt', 'store'), '{"n":84}');
 });
 
+// @tier ci
 test('a row that returns under its key is the deleted record, but not a renamed one', TIMEOUT, async (t) => {
   const { ada, read, put, importCsv, idsOf, keysOf } = await setUp(t);
   for (const key of ['Bolt', 'Nut']) await put(key, '{"n":9}');
@@ -116,6 +120,7 @@ test('a row that returns under its key is the deleted record, but not a renamed 
   assert.ok((await ada.call('history', { bucket, key: 'Bolt' })).versions.every((one) => !one.otherRecord));
 });
 
+// @tier ci
 test('a row that returns after its deletion was collected gets its links back', TIMEOUT, async (t) => {
   const { team, ada, importCsv, idsOf, keysOf } = await setUp(t);
   await importCsv('key,n\nBolt,1');
@@ -131,6 +136,7 @@ test('a row that returns after its deletion was collected gets its links back', 
   assert.deepEqual(await keysOf(ids), ['Bolt']);
 });
 
+// @tier ci
 test('links find a row that an import of release 0.4 made a new record, but no reused title', TIMEOUT, async (t) => {
   const { team, ada, put, importCsv, idsOf, keysOf } = await setUp(t);
   await importCsv('key,n\nBolt,1\nNut,1\nPin,1');
@@ -176,6 +182,7 @@ test('a program is warned of each row that keeps later work, with the option', T
   assert.partialDeepStrictEqual(await importCsv(csv, { keepsLater: false }), { written: 2, warned: 0 });
 });
 
+// @tier ci
 test('a program is warned that 1.0 is read as a number, and can keep it as text', TIMEOUT, async (t) => {
   const { read, importCsv } = await setUp(t);
   for (const other of ['2.25', '2.0']) {

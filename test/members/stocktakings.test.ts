@@ -55,6 +55,7 @@ test('equal prices, and takings after one stocktaking, are no conflict', TIMEOUT
   assert.deepEqual(await numbersAt(ada), [6]);
 });
 
+// @tier ci
 test('equal stocktakings stay siblings when one follows a move', TIMEOUT, async (t) => {
   const { team, ada, ben } = await shop(t);
   const to = { ...name, key: 'hammer' };
@@ -68,6 +69,7 @@ test('equal stocktakings stay siblings when one follows a move', TIMEOUT, async 
 });
 
 for (const hasMovements of [false, true])
+  // @tier ci
   test(`equal imports join, ${hasMovements ? 'with' : 'without'} earlier movements`, TIMEOUT, async (t) => {
     const { team, ada, ben } = await shop(t);
     if (hasMovements) await take(ada);

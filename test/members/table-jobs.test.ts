@@ -61,6 +61,7 @@ async function restartAndEdit(team: VirtualTeam, ada: Device, edit: () => Promis
   await ada.start();
 }
 
+// @tier ci
 test('a killed import without a key column writes and counts each row once', TIMEOUT, async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben', 'cleo']);
   const lines = ['Item,Stock,Place', ...KEYS.map((_, at) => `screw,${at},shelf ${at % 7}`)];
@@ -85,6 +86,7 @@ test('a killed import without a key column writes and counts each row once', TIM
   assert.equal((await columns(ada)).length, 3, 'the record that stays needs its columns');
 });
 
+// @tier ci
 test('a killed table change does not write its records again', TIMEOUT, async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben', 'cleo']);
   await change(
@@ -164,6 +166,7 @@ test('the undo of an import takes back the choices that it added, unless later w
   assert.deepEqual(await columns(ada), [['Place', 'choice', 'attic', 'cellar']]);
 });
 
+// @tier ci
 test('a resumed table change does not delete a record that was edited while it was interrupted', TIMEOUT, async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben', 'cleo']);
   await change(
@@ -247,6 +250,7 @@ test('a bulk merge replaces exactly the shown siblings, and its undo spares late
   );
 });
 
+// @tier ci
 test('a killed bulk merge and its killed undo both continue, and the base returns', TIMEOUT, async (t) => {
   const { team, ada } = await formTeam(t, ['ada']);
   const keys = KEYS.slice(0, 180);

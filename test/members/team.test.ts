@@ -54,6 +54,7 @@ test('a member keeps its data over a restart and a crash, and catches up', TIMEO
   }
 });
 
+// @tier ci
 test('an invite expires while days pass, and the team still works', TIMEOUT, async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben', 'cleo']);
   const short = await ada.call('invite', { expiresInS: (2 * DAY_MS) / 1_000 });

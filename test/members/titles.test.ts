@@ -74,6 +74,7 @@ test('what a teammate adds and deletes apart belongs to the renamed folder', TIM
   });
 });
 
+// @tier ci
 test('folders that are renamed apart neither split nor merge', TIMEOUT, async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
   for (const folder of [bucket, 'a', 'b']) await write(ada, folder, 'Drill');
@@ -150,6 +151,7 @@ test('two people who reuse a deleted name apart get one folder without the old c
   assert.equal(JSON.parse((await ben.call('get', { bucket: fresh, key: 'saw' })).siblings[0]?.value ?? '').total, 5);
 });
 
+// @tier ci
 test('only a name that was used before gets a generation', TIMEOUT, async (t) => {
   const { ada } = await formTeam(t, ['ada']);
   const long = 'ü'.repeat(64);
@@ -170,6 +172,7 @@ test('only a name that was used before gets a generation', TIMEOUT, async (t) =>
   assert.equal(await claim(ada, 'moved'), 'moved~3');
 });
 
+// @tier ci
 test('titles are validated, and only the newest are remembered', TIMEOUT, async (t) => {
   const { ada } = await formTeam(t, ['ada']);
   for (const title of ['', ' ', 'a\nb', 'x'.repeat(129), '.ringleaf-x'])
@@ -179,6 +182,7 @@ test('titles are validated, and only the newest are remembered', TIMEOUT, async 
   assert.deepEqual([folder?.title, folder?.formerTitles.at(-1)], [String(TITLES_MAX), '1']);
 });
 
+// @tier ci
 test('an export shows titles, and comes back unchanged', TIMEOUT, async (t) => {
   const { team, ada } = await formTeam(t, ['ada']);
   await write(ada, bucket, 'Drill.md');

@@ -28,6 +28,7 @@ test('a token can do no more than its device, and ends when the device is remove
   await assert.rejects(ben.call('createToken', { ...SCOPE, write: false }), { code: 'NO_TEAM' });
 });
 
+// @tier ci
 test('a token does not return when its device leaves and joins again', async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
   const { token } = await ben.call('createToken', SCOPE);
@@ -68,6 +69,7 @@ async function withNotes(t: TestContext, merging: 'auto' | 'people') {
 }
 
 for (const merging of ['auto', 'people'] as const) {
+  // @tier ci
   test(`a note that has left the scope shows no text at its old keys, with merging ${merging}`, async (t) => {
     const { put, move, shown } = await withNotes(t, merging);
     const context = await put('open/a', 'secret 2', await put('open/a', 'secret 1'));
@@ -85,6 +87,7 @@ for (const merging of ['auto', 'people'] as const) {
     assert.match(await shown('open/b'), /another note/);
   });
 
+  // @tier ci
   test(`a conflict that enters the scope shows no earlier text, with merging ${merging}`, async (t) => {
     const { put, move, shown } = await withNotes(t, merging);
     for (const path of ['pay/a', 'open/own']) {
@@ -105,6 +108,7 @@ for (const merging of ['auto', 'people'] as const) {
   });
 }
 
+// @tier ci
 test('a late edit that follows its note into the scope shows no earlier text', async (t) => {
   const { team, put, move, shown } = await withNotes(t, 'auto');
   const context = await put('pay/a', 'secret');

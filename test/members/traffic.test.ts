@@ -31,6 +31,7 @@ test('a device reads a history that it has without transferring it', TIMEOUT, as
   assert.ok(sent.reduce((sum, { bytes }) => sum + bytes, 0) < 2_000);
 });
 
+// @tier ci
 test('teammates list a rename without querying each other', TIMEOUT, async (t) => {
   const { team, ada, ben, sent } = await teamWithNote(t);
   await ada.call('move', { from: NOTE, to: { ...NOTE, key: 'Final.md' } });

@@ -56,6 +56,7 @@ test('CV-2 context union is set union, in canonical form', () => {
   );
 });
 
+// @tier ci
 test('CV-2 context differences and single writes match set operations', () => {
   const encoded = (seen: CausalContext): Uint8Array => encodeObject({ context: seen, siblings: [] });
   fc.assert(
@@ -91,6 +92,7 @@ test('CV-3 a write never covers what its context left out', () => {
   );
 });
 
+// @tier ci
 test('CV-4 merge is commutative, associative and idempotent over reachable states', () => {
   fc.assert(
     fc.property(actions, fc.infiniteStream(fc.nat()), (script, picks) => {
@@ -108,6 +110,7 @@ test('CV-4 merge is commutative, associative and idempotent over reachable state
   );
 });
 
+// @tier ci
 test('CV-5 after all replicas sync, the siblings are the unreplaced writes', () => {
   fc.assert(
     fc.property(actions, fc.shuffledSubarray([0, 1, 2], { minLength: 3 }), (script, order) => {

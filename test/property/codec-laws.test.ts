@@ -84,6 +84,7 @@ for (const codec of codecs) {
     );
   });
 
+  // @tier ci
   test(`WR-2 ${codec.name}: corrupt bytes either decode or throw MalformedError`, () => {
     fc.assert(
       fc.property(fc.oneof({ weight: 4, arbitrary: mutated(encoded) }, fc.uint8Array({ maxLength: 200 })), (bytes) => {
@@ -129,6 +130,7 @@ function overgrown(value: unknown, dice: () => number): unknown {
 }
 
 for (const codec of codecs.filter(({ name }) => !['object', 'sibling', 'credentials'].includes(name))) {
+  // @tier ci
   test(`WR-10 ${codec.name}: the decoder accepts whatever the encoder does`, () => {
     fc.assert(
       fc.property(codec.value, fc.infiniteStream(fc.nat(5)), (value, rolls) => {
@@ -147,6 +149,7 @@ for (const codec of codecs.filter(({ name }) => !['object', 'sibling', 'credenti
   });
 }
 
+// @tier ci
 test('WR-3 a huge claimed length allocates no memory', () => {
   const claim = (length: number): Uint8Array => new ByteWriter().u8(1).varint(length).finish();
   const before = process.memoryUsage();

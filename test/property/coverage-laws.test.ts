@@ -1,3 +1,4 @@
+// @tier ci
 /** Checks team-wide lists against an oracle, for any placement, stale copies, silent members and page size. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

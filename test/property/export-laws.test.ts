@@ -62,6 +62,7 @@ test('every path is valid on every system, and distinct under case folding', asy
   );
 });
 
+// @tier ci
 test('an export that is imported again has the same keys, bytes, types, columns and views', async () => {
   const schema = {
     columns: [{ field: 'n', label: 'N', kind: 'number' }],
@@ -78,6 +79,7 @@ test('an export that is imported again has the same keys, bytes, types, columns 
   );
 });
 
+// @tier ci
 test('every link that works in Ringleaf opens the same note or file in Obsidian', async () => {
   await fc.assert(
     fc.asyncProperty(teams, scopes, async (all, only) => {

@@ -208,6 +208,7 @@ test('escaped property names are unescaped', () => {
   );
 });
 
+// @tier ci
 test('an edited item reads back, and others stay', () => {
   fc.assert(
     fc.property(checklist, fc.nat(), words, fc.boolean(), (source, pick, text, done) => {
@@ -333,6 +334,7 @@ test('text in a field keeps its line breaks', () => {
   );
 });
 
+// @tier ci
 test('edits and additions of different items merge automatically', () => {
   const type = { contentType: 'application/json' };
   const lossless = checklist.filter((source) => !source.includes('12345678901234567890'));

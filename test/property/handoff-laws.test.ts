@@ -82,6 +82,7 @@ const step = fc.oneof(
   fc.nat(Q - 1).map((pay) => ({ to: undefined, pay })),
 );
 
+// @tier ci
 test('TR-1 every missing partition is pending, and only owned ones are', () => {
   fc.assert(
     fc.property(stand, fc.array(step, { maxLength: 12 }), (first, steps) => {
@@ -110,6 +111,7 @@ test('TR-1 every missing partition is pending, and only owned ones are', () => {
   );
 });
 
+// @tier ci
 test('TR-1 while bucket settings are fixed, no complete partition is pending', () => {
   fc.assert(
     fc.property(classes, fc.array(fc.oneof(fc.tuple(ring, ring), fc.nat(Q - 1)), { maxLength: 12 }), (fixed, steps) => {
@@ -216,6 +218,7 @@ test('TR-6 when all members are joining, each fetches from all others', () => {
   }
 });
 
+// @tier ci
 test('TR-6 the transfer ledger round-trips, and invalid bytes are harmless', () => {
   const ledger = fc.tuple(stand, stand, fc.boolean()).map(([before, after, isNew]) => {
     return { stand: after, debts: grow(transfersOfEmptyStore(before, SELF), before, after, SELF), isNew };

@@ -49,6 +49,7 @@ test('an export imported again where it was made writes nothing', () => {
   );
 });
 
+// @tier ci
 test('an import into an empty key restores everything once', () => {
   fc.assert(
     fc.property(history, ({ reached }) => {
@@ -73,6 +74,7 @@ test('an older export never brings back what was replaced since', () => {
   );
 });
 
+// @tier ci
 test('an import into another history is like a merge', () => {
   fc.assert(
     fc.property(history, fc.nat(), fc.nat(), ({ reached }, a, b) => {
@@ -109,6 +111,7 @@ test('a partial import followed by a full import equals a merge', () => {
   );
 });
 
+// @tier ci
 test('a changed file replaces nothing and is added once', () => {
   const change = (object: KeyObject): KeyObject => ({
     ...object,

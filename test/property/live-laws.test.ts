@@ -321,6 +321,7 @@ async function writeTogether(
   return { values, typed: people.map(({ typed }) => typed) };
 }
 
+// @tier ci
 test('two people write for minutes and see each letter', async (context) => {
   const writers = [
     { name: 'Anna', mark: 'Mon' },
@@ -333,6 +334,7 @@ test('two people write for minutes and see each letter', async (context) => {
   assert.deepEqual(values, [`Mon${anna}\n\nTue${ben}\n`]);
 });
 
+// @tier ci
 test('two people share a line without a conflict', async (context) => {
   const writers = [
     { name: 'Anna', mark: 'Mon:' },
@@ -345,6 +347,7 @@ test('two people share a line without a conflict', async (context) => {
   assert.deepEqual(values, [`Mon:${anna} Tue:${ben}\nWed:\n`]);
 });
 
+// @tier ci
 test('two people share a field of a record without a conflict', async (context) => {
   const writers = [
     { name: 'Anna', mark: 'Mon:' },

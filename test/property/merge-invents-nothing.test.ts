@@ -20,6 +20,7 @@ for (const kind of KINDS) {
   });
 }
 
+// @tier ci
 test('more than three quarters of random edits merge automatically', () => {
   const samples = KINDS.flatMap((kind) =>
     [2, 3].flatMap((people) => SEEDS.map((seed) => sampleOf(kind, people, seed))),

@@ -437,6 +437,7 @@ const edited = (lines: Lines, who: string, steps: readonly Step[]): Lines =>
 const textOf = (lines: Lines): string => lines.map((line) => `${line}\n`).join('');
 const namesIn = (text: string): Lines => text.match(/\S+$/gm) ?? [];
 
+// @tier ci
 test('a merge has every line once, and no deleted line', () => {
   const steps = stepsOf(Object.keys(EDITS) as Step[0][]);
   fc.assert(
@@ -456,6 +457,7 @@ test('a merge has every line once, and no deleted line', () => {
   );
 });
 
+// @tier ci
 test('lines inserted at the same place stay under their own headings', () => {
   const headings = (text: string): ReadonlyMap<string, string> => {
     let heading = '';

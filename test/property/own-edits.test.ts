@@ -73,6 +73,7 @@ function turnedAll(edits: UndoHistory, turn: typeof undone): { readonly edits: U
   return { edits, steps };
 }
 
+// @tier ci
 test('undo stops at the latest remote text', () => {
   fc.assert(
     fc.property(text, fc.array(event, { maxLength: 25 }), (first, events) => {
@@ -103,6 +104,7 @@ test('undo stops at the latest remote text', () => {
   );
 });
 
+// @tier ci
 test('remote text is shown, and undo does not remove it', () => {
   const line = fc.nat({ max: 9 });
   const step = fc.oneof(
@@ -146,6 +148,7 @@ test('remote text is shown, and undo does not remove it', () => {
   );
 });
 
+// @tier ci
 test('undo and redo produce only values that were actually written', () => {
   type Fields = Readonly<Record<string, string>>;
   const step = fc.record({

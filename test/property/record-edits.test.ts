@@ -130,6 +130,7 @@ test('moving an entry to another list conflicts with moving or removing it', () 
   }
 });
 
+// @tier ci
 test('no tag occurs more often in a merge than in any version', () => {
   const tags = fc.array(fc.constantFrom(...'abcd'), { maxLength: 5 });
   fc.assert(
@@ -172,6 +173,7 @@ const steps = fc.array(fc.tuple(fc.constantFrom(...(Object.keys(EDITS) as Step[0
   maxLength: 3,
 });
 
+// @tier ci
 test('a merged list has every item once, with its edits, and no deleted item', () => {
   fc.assert(
     fc.property(fc.integer({ min: 2, max: 7 }), steps, steps, fc.boolean(), (length, one, other, hasIds) => {

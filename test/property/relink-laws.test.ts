@@ -1,3 +1,4 @@
+// @tier ci
 /** Moves random keys among notes with random links, and follows every link before and after. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

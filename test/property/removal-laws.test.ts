@@ -68,6 +68,7 @@ const forged = fc
   .array(fc.record({ by: fc.nat(4), at: fc.nat(9), removesAt: fc.option(fc.nat(99)) }), { minLength: 1, maxLength: 5 })
   .map(forge);
 
+// @tier ci
 test('MB-37 a removed member’s key cannot admit devices, in any record order', () => {
   const run = forged
     .map((records) => [...withoutAda(), ...records])

@@ -248,6 +248,7 @@ function listsOf(members: readonly RingMember[], partitions: number, n: number):
   return Array.from({ length: partitions }, (_, partition) => placement.preferenceList(partition, n).primaries);
 }
 
+// @tier ci
 test('RG-9 a join moves partitions only to the new member', () => {
   const [before, after] = [listsOf(grownTeam(6), 1_024, 3), listsOf(grownTeam(7), 1_024, 3)];
   for (const [partition, was] of before.entries()) {
@@ -259,6 +260,7 @@ test('RG-9 a join moves partitions only to the new member', () => {
   }
 });
 
+// @tier ci
 test('RG-10 no member exceeds its fair share by more than a tenth', () => {
   const sized = fc.array(fc.constantFrom(0.5, 1, 2), { minLength: 4, maxLength: 24 });
   fc.assert(
@@ -322,6 +324,7 @@ function assertSame(members: readonly RingMember[], partitions: number, n: numbe
   assert.deepEqual(lists, slowLists(members, partitions, n));
 }
 
+// @tier ci
 test('RG-30 placement agrees with a slow search', () => {
   fc.assert(
     fc.property(variedTeam, ({ salt, members, isZoned, partitions, n }) => {

@@ -56,6 +56,7 @@ function withoutColours({ columns, views }: TableSchema): TableSchema {
   return { columns: columns.map(({ choiceColours: _, ...column }) => column), views };
 }
 
+// @tier ci
 test('choices keep their colours, and only unusual ones are listed', () => {
   fc.assert(
     fc.property(changes, fc.boolean(), (list, isReplaced) => {
@@ -83,6 +84,7 @@ test('choices keep their colours, and only unusual ones are listed', () => {
   );
 });
 
+// @tier ci
 test('the stored schema equals that of the pure changes, whatever the clock shows', () => {
   fc.assert(
     fc.property(fc.array(fc.tuple(changes, fc.nat(1_000)), { maxLength: 4 }), (writes) => {
@@ -94,6 +96,7 @@ test('the stored schema equals that of the pure changes, whatever the clock show
   );
 });
 
+// @tier ci
 test('a replaced list reads back, and replacing it again writes nothing', () => {
   fc.assert(
     fc.property(changes, changes, (first, second) => {
@@ -110,6 +113,7 @@ test('a replaced list reads back, and replacing it again writes nothing', () => 
   );
 });
 
+// @tier ci
 test('devices that change and merge at random end with the same record', () => {
   const device = fc.nat(2);
   const step = fc.record({ at: device, from: fc.option(device), list: fc.array(change), wallMs: fc.nat(5) });
@@ -129,6 +133,7 @@ test('devices that change and merge at random end with the same record', () => {
   );
 });
 
+// @tier ci
 test('each device changes its own property, adds a choice and a column, and one moves a column: all survive', () => {
   const own = fc.record({ column: id, value: fc.string(), wallMs: fc.nat(9) });
   const edits = fc.array(own, { minLength: 2, maxLength: 4 });

@@ -35,4 +35,6 @@ export const CONCURRENCY = {
 export const OWN_PROCESS: readonly string[] = [
   // Their harness has an `after` hook, which only the first file of a group would get.
   'test/unit/p2p/libp2p/',
+  // It must be the first to read the limit of open files, which the module caches.
+  'test/unit/main/desktop/platforms.test.ts',
 ];

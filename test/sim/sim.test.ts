@@ -39,6 +39,7 @@ for (const { seed, more, found } of REGRESSIONS) {
   });
 }
 
+// @tier ci
 test('a run is determined by its seed', () => {
   const hashes = [3, 11, 42].map((seed) => {
     const [first, second] = [runSeed(seed), runSeed(seed, {}, {}, 'kept')];

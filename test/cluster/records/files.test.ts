@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { test } from 'node:test';
+import type { RunningMember } from '../harness/member-harness.ts';
 import { useSharedTeam } from '../harness/shared-team.ts';
 
 const FILE = '/v1/buckets/manuals/keys/lift.pdf';

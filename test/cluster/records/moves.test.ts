@@ -19,7 +19,11 @@ import {
 import { useSharedTeam } from '../harness/shared-team.ts';
 import { allSeeAll, answered, writeToAll } from '../harness/team-steps.ts';
 
+/** The buckets of the files that used the team before this one. */
+let otherBuckets: readonly string[] = [];
+
 const members = useSharedTeam(async () => {
+  otherBuckets = await listBuckets();
   const settings = JSON.stringify({ n: 'all', merging: 'auto' });
   assert.equal((await ada().ask('PUT', '/v1/buckets/notes', { body: settings })).status, 200);
   await soon(async () => assert.equal((await ben().ask('GET', '/v1/buckets/notes')).json().merging, 'auto'));
@@ -30,6 +34,7 @@ const ben = (): RunningMember => members[1] ?? assert.fail();
 const path = (key: string, bucket = 'notes'): string => `/v1/buckets/${bucket}/keys/${encodeURIComponent(key)}`;
 const read = (key: string, bucket?: string, by = ada()) => answered(() => by.ask('GET', path(key, bucket)));
 const post = (to: string, body: object = {}, by = ada()) => by.ask('POST', to, { body: JSON.stringify(body) });
+const listBuckets = async (): Promise<string[]> => (await ada().ask('GET', '/v1/buckets')).json().buckets;
 const cli = (...words: readonly string[]) =>
   spawnSync(process.execPath, [LAUNCHER, '--data-dir', ada().dataDir, ...words], { encoding: 'utf8' });
 
@@ -73,7 +78,7 @@ test('a moved note keeps its history, and links to it follow', TIMEOUT, async ()
   );
   assert.equal((await ada().ask('GET', `${path('Old.md', 'archive')}?version=${versions[2]?.dot}`)).text, 'first');
   assert.equal((await ada().ask('GET', '/v1/buckets/archive')).json().merging, 'auto');
-  assert.deepEqual((await ada().ask('GET', '/v1/buckets')).json().buckets, ['archive', 'notes']);
+  assert.deepEqual(await listBuckets(), [...otherBuckets, 'archive', 'notes'].sort());
   const listed = (await ada().ask('GET', '/v1/buckets/notes/keys?deleted=true&prefix=Release')).json() as KeyPage;
   assert.equal(listed.keys[0]?.moved, true);
   assert.equal((await post(`${path('Release 1.2.md')}/undelete`)).status, 404);

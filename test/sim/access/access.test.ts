@@ -133,6 +133,7 @@ for (const [how, steps] of Object.entries({
   'that was an administrator': ['invite dan admin', 'grant dan reader'],
   'whose handover is open': ['invite dan editor', 'stop cleo', 'grant dan reader'],
 })) {
+  // @tier ci
   test(`AX-103 no message of a reader ${how} changes anything`, () => {
     const team = new Team('3');
     team.play('put ada cart milk', 'enable ada', ...steps, 'forge dan');

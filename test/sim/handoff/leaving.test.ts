@@ -108,6 +108,7 @@ for (const sloppy of [true, false]) {
   });
 }
 
+// @tier ci
 test('TR-32 after a power loss, a leaving member has left or resumes leaving', () => {
   const SLOWNESS = 8;
   const endMs = leftAfterMs(SLOWNESS);

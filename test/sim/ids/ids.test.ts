@@ -122,6 +122,7 @@ test('the daily scan updates an entry whose move was missed', async () => {
   assert.equal(await find(id), 'c');
 });
 
+// @tier ci
 test('an id is not given to another record when the move log has dropped its move', async () => {
   const { team, ada, ben, apart, find } = await startTeam();
   const id = await apart(async () => {
@@ -137,6 +138,7 @@ test('an id is not given to another record when the move log has dropped its mov
 });
 
 for (let seed = 1; seed <= Number(process.env['ID_SEEDS'] ?? 8); seed += 1)
+  // @tier ci
   test(`each id leads to its own record after random moves that are made apart (seed ${seed})`, async () => {
     const { ada, ben, apart, find } = await startTeam({ seed });
     let state = seed;

@@ -28,6 +28,7 @@ test('MB-22 an idle exchange relays at most three heartbeats', () => {
 });
 
 for (const size of [3, 4, 12]) {
+  // @tier ci
   test(`MB-23 among ${size}, only the hung members are suspected`, () => {
     const lab = teamOf(size);
     const running = [...lab.members.keys()];
@@ -50,6 +51,7 @@ for (const size of [3, 4, 12]) {
     assert.deepEqual(suspected, new Set(running.flatMap((by) => hung.map((of) => `${by} ${of}`))));
   });
 
+  // @tier ci
   test(`MB-9 among ${size}, a member that only others reach is never down`, () => {
     const lab = teamOf(size);
     lab.network.block([['ada', 'ben']]);

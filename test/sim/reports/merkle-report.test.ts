@@ -14,6 +14,7 @@ test('AE-6 without differences a comparison costs a few bytes', () => {
   }
 });
 
+// @tier ci
 test('AE-6 traffic grows with the difference and the logarithm of the key count', () => {
   const [few, many] = [new ManyKeys(1_000, PARTITIONS), new ManyKeys(64_000, PARTITIONS)];
   for (const k of [1, 10, 100]) {

@@ -1,3 +1,4 @@
+// @tier ci
 /**
  * Records in a discarded part of a table are still reported as damaged after compactions have removed all trace of it.
  */

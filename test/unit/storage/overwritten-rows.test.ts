@@ -146,6 +146,7 @@ async function withSplitRow(isDown: boolean, use: (dir: string) => Promise<void>
 
 const turnOf = async (store: Store): Promise<number | undefined> => (await store.read(K))?.[0];
 
+// @tier ci
 test('ST-121 a row that an earlier release split is rewritten', () =>
   withSplitRow(false, async (dir) => {
     const level = createLevel(dir);
@@ -161,6 +162,7 @@ test('ST-121 a row that an earlier release split is rewritten', () =>
     await level.close();
   }));
 
+// @tier ci
 test('ST-122 a row that an earlier release revived is replaced', () =>
   withSplitRow(true, async (dir) => {
     const store = await openStore({ dir });
@@ -170,6 +172,7 @@ test('ST-122 a row that an earlier release revived is replaced', () =>
     await store.close();
   }));
 
+// @tier ci
 test('ST-123 a scan notices a record older than its index row', () =>
   withSplitRow(true, async (dir) => {
     const store = await openStore({ dir, purgeRoomBytes: Infinity });

@@ -1,3 +1,4 @@
+// @tier ci
 /** Scans with damage that only real files can have: corrupt index rows, corrupt tree rows and unreadable blocks. */
 import assert from 'node:assert/strict';
 import { cp, mkdtemp, readFile, readdir, rm, writeFile } from 'node:fs/promises';

@@ -141,6 +141,7 @@ test('an invite of an earlier version works and is listed', async () => {
   assert.equal(await invites.redeem('00ff00ff00ff00ff', knows, 'ada'), true);
 });
 
+// @tier ci
 test('too many open invites are refused until one is withdrawn', async () => {
   const { invites } = fixture();
   const made = await Promise.all(Array.from({ length: 1_000 }, () => invites.issue(1_000)));

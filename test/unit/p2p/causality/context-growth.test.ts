@@ -31,6 +31,7 @@ function writtenIn(openings: number): KeyObject {
   return object;
 }
 
+// @tier ci
 test("CV-17 each boot adds 11 bytes to a written key's context", () => {
   const [one, many] = [writtenIn(1), writtenIn(1_001)];
   assert.equal(many.context.upper.size, 1_001);

@@ -76,6 +76,7 @@ test('SC-2 a stranger gets no identify, ping, gossip or kad answer', TIMEOUT, as
   await Promise.all([node.stop(), host.host.stop(), friend.host.stop()]);
 });
 
+// @tier ci
 test('SC-11 a stranger at a member’s address is shown nothing', TIMEOUT, async () => {
   const node = await stranger(['/ip4/127.0.0.1/tcp/0']);
   const other = await startPeer(new Set(), { limits });
@@ -186,6 +187,7 @@ test('SC-19 an admitted member frees its stranger slot', TIMEOUT, async () => {
   await Promise.all([...nodes.map(async (node) => node.stop()), host.host.stop(), friend.host.stop()]);
 });
 
+// @tier ci
 test('a refused peer connects once it is admitted', TIMEOUT, async () => {
   const ofHost = new Set<string>();
   const ofOther = new Set<string>();

@@ -42,6 +42,7 @@ test('SC-13 the file hides key and passphrase, and is unique', async () => {
   }
 });
 
+// @tier ci
 test('SC-13 a new file costs at least what OWASP asks', async () => {
   const file = (await passphraseLock('correct horse')).wrap(PLAIN);
   assert.deepEqual([...file.subarray(HEAD_BYTES - 5, HEAD_BYTES)], [1, 1, 17, 8, 1]);

@@ -88,6 +88,7 @@ test('author, time, write id and context are kept, dots not', () => {
   assert.ok(siblings.every(({ dot }) => dot.startsWith('ada')));
 });
 
+// @tier ci
 test('two imports at once still show one sibling', () => {
   const once = teamOf();
   ask(once, ['ada', importOf(sibling())], ['ada', importOf(sibling())]);
@@ -107,6 +108,7 @@ test('two imports at once still show one sibling', () => {
   assert.ok(apart > 0, 'sometimes neither knew of the other');
 });
 
+// @tier ci
 test('an offline import causes no conflict when peers return', () => {
   const everywhere: BucketSettings = { ...SETTINGS, n: 'all', w: 2, sloppy: true };
   const sim = teamOf({ buckets: [{ name: 'b', settings: everywhere }] });
@@ -159,6 +161,7 @@ test('an offline import causes no conflict when peers return', () => {
   );
 });
 
+// @tier ci
 test('the highest importable stamp leaves room above it', () => {
   const sim = teamOf({ members: 5, buckets: [{ name: 'b', settings: { ...SETTINGS, w: 'all', resolution: 'lww' } }] });
   const [elsewhere] = [...sim.members.keys()].filter(
@@ -242,6 +245,7 @@ test('a forwarded import keeps its time and dot', () => {
   }
 });
 
+// @tier ci
 test('siblings larger than a user’s limit are imported', () => {
   const sim = teamOf();
   const large = Array.from({ length: 5 }, (_, index) =>

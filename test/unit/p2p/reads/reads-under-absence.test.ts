@@ -72,6 +72,7 @@ test('QP-6 a read asks as many owners as it needs', () => {
   assert.deepEqual(askedBy(sim, KEYS.slice(0, 8)).toSorted(), [1, 1, 1, 1, 1, 1, 1, 2]);
 });
 
+// @tier ci
 test("QP-100 with two of three owners offline, the third one's value is returned", () => {
   const sim = teamOf(5);
   writeAll(sim, 'ada');
@@ -123,6 +124,7 @@ test('QP-101 a read with too few owners is marked stale or refused', () => {
   }
 });
 
+// @tier ci
 test('QP-102 a device restored from a copy serves its records as possibly stale', () => {
   const sim = teamOf(3);
   writeAll(sim, 'ada');
@@ -155,6 +157,7 @@ test('QP-102 a device restored from a copy serves its records as possibly stale'
   }
 });
 
+// @tier ci
 test('CQ-100 a thorough listing is complete, or marked as incomplete', () => {
   const sim = teamOf(5);
   const image = sim.member('cleo').disk.image();
@@ -204,6 +207,7 @@ function teamWithAbsentWriters(): Simulator {
 
 const EVERYWHERE: SimOptions['buckets'][number] = { name: 'e', settings: { ...DEFAULT_SETTINGS, n: 'all', w: 2 } };
 
+// @tier ci
 test('QP-104 a write that only offline devices may have is not reported missing', () => {
   const sim = teamWithAbsentWriters();
   const bucket = EVERYWHERE.name;
@@ -276,6 +280,7 @@ function mostlyOffline(): Simulator {
 const countsOf = (outcome: Outcome | undefined): unknown =>
   outcome?.kind === 'unreachable' ? [outcome.needed, outcome.acks] : outcome?.kind;
 
+// @tier ci
 test('QP-107 a refusal names the replies that this read needs', () => {
   const get = { kind: 'get', bucket: 'e', key: 'old' } as const;
   const outcomes = ask(mostlyOffline(), 'ada', [
@@ -292,6 +297,7 @@ test('QP-107 a refusal names the replies that this read needs', () => {
   ]);
 });
 
+// @tier ci
 test('QP-107 a read that cannot meet its quorum waits for slow owners', () => {
   const sim = mostlyOffline();
   const get = { kind: 'get', bucket: 'e', key: 'old' } as const;

@@ -40,6 +40,7 @@ test('AE-40 a returning member receives each key once, however many peers have i
   assert.ok(travelled() - before < 1.5 * KEYS, `${travelled() - before} objects for ${KEYS} keys`);
 });
 
+// @tier ci
 test('AE-40 members that return together all get everything', () => {
   const { lab, travelled } = returning(TEAM.slice(1));
   lab.until('all have all', () => lab.difference() === undefined, 30_000);
@@ -49,6 +50,7 @@ test('AE-40 members that return together all get everything', () => {
   );
 });
 
+// @tier ci
 test('AE-7 a repair on demand waits for its turn', () => {
   const { lab } = returning(TEAM.slice(1));
   lab.until('all are there', () => lab.core('fay').team.alivePeers().length === TEAM.length - 1);

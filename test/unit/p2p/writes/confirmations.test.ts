@@ -98,6 +98,7 @@ test('a write made while cut off becomes safe later', () => {
   }
 });
 
+// @tier ci
 test('writes to keys that are not stored here stop being tracked', () => {
   const { sim, ada, writes } = team();
   const { confirmations, core } = ada.node ?? assert.fail();
@@ -292,6 +293,7 @@ for (const [online, size] of [
   [3, 5],
   [4, 12],
 ] as const)
+  // @tier ci
   test(`with ${online} of ${size} devices on, internal buckets of release 0.3 confirm their writes`, () => {
     const up = ['ada', ...Array.from({ length: size - 1 }, (_, at) => `m${at}`)];
     const lab = new Lab({ up, partitions: 8 });

@@ -1,3 +1,4 @@
+// @tier ci
 /** Part files survive `kill -9` and power loss at every step. */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';

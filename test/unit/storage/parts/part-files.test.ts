@@ -119,6 +119,7 @@ const DAMAGE = {
 };
 
 for (const [name, damage] of Object.entries(DAMAGE)) {
+  // @tier ci
   test(`ST-154 a ${name} file is a damaged record`, async (t) => {
     const dir = storeDir(t);
     let store = await openStore({ dir });
@@ -166,6 +167,7 @@ test('ST-155 a lack of file handles is no damage, and an unreadable sector is', 
   await store.close();
 });
 
+// @tier ci
 test('ST-156 a disk that refuses a part at any step makes the store read-only until it has space', async (t) => {
   const dir = storeDir(t);
   let [refused, nowMs]: [DiskStep | undefined, number] = [undefined, 0];
@@ -213,6 +215,7 @@ test('ST-157 an ordinary write does not wait for a part, and parts share the syn
   await store.close();
 });
 
+// @tier ci
 test('ST-158 the sweep removes orphans, keeps files in use, and reports missing ones', async (t) => {
   const [dir, copy] = [storeDir(t), storeDir(t)];
   const before = await openStore({ dir });
@@ -242,6 +245,7 @@ test('ST-158 the sweep removes orphans, keeps files in use, and reports missing 
   await store.close();
 });
 
+// @tier ci
 test('ST-158 a file that cannot be removed at once is swept', async (t) => {
   const dir = storeDir(t);
   let refusals = 3;

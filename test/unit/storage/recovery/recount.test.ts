@@ -111,6 +111,7 @@ test('HH-20 hints are recounted and delivered after their counters are lost', as
   assert.equal(await countersRow(dir), true);
 });
 
+// @tier ci
 test('HH-20 changes count once while a large store is counted', async () => {
   const count = 2 * SLICE_ROWS;
   const dir = await filled(count);
@@ -156,6 +157,7 @@ test('HH-20 changes count once while a large store is counted', async () => {
   await store.close();
 });
 
+// @tier ci
 test('HH-21 counters that may be old are recounted, also across restarts', async () => {
   const dir = await filled(2 * SLICE_ROWS);
   await setCounters(dir, { keys: 0, conflicts: 0, hints: [], hintBytes: [] });
@@ -181,6 +183,7 @@ test('HH-21 counters that may be old are recounted, also across restarts', async
   await store.close();
 });
 
+// @tier ci
 test('HH-21 a hint outlives a restart during a count of keys or conflicts', async () => {
   const [count, counters] = [4 * SLICE_ROWS, { keys: 4 * SLICE_ROWS, conflicts: 1, hints: [], hintBytes: [] }];
   for (const saved of [counters, { ...counters, withoutInternal: true }]) {

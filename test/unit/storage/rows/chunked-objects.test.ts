@@ -83,6 +83,7 @@ test('ST-130 a write to many siblings stores only what is new', async () => {
   await store.close();
 });
 
+// @tier ci
 test('ST-130 objects read as they were committed, in parts or whole', async () => {
   const refs = ['a', 'b', 'ab'].map((key) => keyRef('model', key));
   const step = fc.record({
@@ -231,6 +232,7 @@ test('ST-130 a hint with many siblings counts as one', async () => {
   );
 });
 
+// @tier ci
 test('ST-130 a torn log shows the last whole batch', async () => {
   const dir = await freshDir();
   const store = await openStore({ dir });

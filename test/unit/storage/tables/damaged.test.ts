@@ -1,3 +1,4 @@
+// @tier ci
 /**
  * Runs LevelDB on damaged tables after they were checked. A child process is used, so that an abort fails the test
  * instead of ending the test run.

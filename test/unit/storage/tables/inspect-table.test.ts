@@ -1,3 +1,4 @@
+// @tier ci
 /** Corrupts each byte of a real table in turn, and checks what is reported and repaired. */
 import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';

@@ -22,6 +22,7 @@ test('a call transfers buffers, reports progress and passes errors on, and the t
   assert.equal(await thread.call('id', []), id);
 });
 
+// @tier ci
 test('an abort or an exit rejects the pending calls, and only closing rejects later ones', async (t) => {
   const thread = sample(t);
   const stop = new AbortController();
@@ -33,6 +34,7 @@ test('an abort or an exit rejects the pending calls, and only closing rejects la
   await assert.rejects(thread.call('id', []), /is closed/);
 });
 
+// @tier ci
 test('progress postpones the bound on silence', async (t) => {
   const bounds = { silentMs: Infinity };
   const thread = openThread<SampleCalls>(
@@ -48,6 +50,7 @@ test('progress postpones the bound on silence', async (t) => {
   assert.equal(steps, 14);
 });
 
+// @tier ci
 test('buffers count towards the bound on memory', async (t) => {
   await assert.rejects(sample(t, { rssMib: 100 }).call('hoard', [250]), /more than 100 MiB/);
 });

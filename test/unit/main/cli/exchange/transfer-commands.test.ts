@@ -50,6 +50,7 @@ test('a backup is refused where another bucket or a column is named', async () =
   assert.deepEqual(came, []);
 });
 
+// @tier ci
 test('a backup is imported with the name of its own bucket', async () => {
   const { answer, came } = importer();
   const long = line('notes', 'x'.repeat(100_000));
@@ -73,6 +74,7 @@ test('a backup is imported with the name of its own bucket', async () => {
   assert.ok(files.every((file, at) => came[2 * at] === file && came[2 * at + 1] === file));
 });
 
+// @tier ci
 test('an import reports its guesses and omissions', async () => {
   const report = {
     dryRun: false,
@@ -101,6 +103,7 @@ test('an import reports its guesses and omissions', async () => {
   );
 });
 
+// @tier ci
 test('an import reports how many names look reformatted, and the command to match them', async () => {
   const asked: string[] = [];
   const respelled = [
@@ -153,6 +156,7 @@ test('an import reports how many names look reformatted, and the command to matc
   );
 });
 
+// @tier ci
 test('an option for the other file format causes a warning', async () => {
   const { answer } = importer();
   await withMember(answer, async (dir) => {
@@ -182,6 +186,7 @@ test('--bring-back asks for every cell of a spreadsheet', async () => {
   );
 });
 
+// @tier ci
 test('exporting a backup to a spreadsheet name causes a warning', async () => {
   await withMember(
     (_, response) => response.end(line('notes', 'plan')),
@@ -204,6 +209,7 @@ test('exporting a backup to a spreadsheet name causes a warning', async () => {
   );
 });
 
+// @tier ci
 test('an import that the disk refuses may succeed later', async () => {
   const failed = [
     { line: 1, error: { code: 'BAD_REQUEST', message: '' } },

@@ -31,6 +31,7 @@ test('comments prints control characters as text, and indents every line of a us
   );
 });
 
+// @tier ci
 test('comment prints the name that edit-comment takes, and an edit keeps the mentions', async () => {
   const requests: string[] = [];
   const member: RequestListener = (request, response) =>

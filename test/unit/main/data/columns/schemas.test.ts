@@ -1,3 +1,4 @@
+// @ordered: the tests share their members
 /** Columns and views at one real member. */
 import assert from 'node:assert/strict';
 import { Readable } from 'node:stream';
@@ -76,6 +77,7 @@ test('invalid columns and views are refused with the cause', async () => {
   assert.deepEqual(await schemaOf('bad'), { columns: [], views: [] });
 });
 
+// @tier ci
 test('the largest list of columns can be replaced again and again', async () => {
   for (const prefix of ['a', 'b', 'c', 'd']) {
     const columns = Array.from({ length: 1_000 }, (_, at) => ({ field: `${prefix}${at}`, label: 'L', kind: 'text' }));
@@ -117,6 +119,7 @@ test('every line of the backup of one bucket names that bucket, as earlier relea
   assert.equal((await other.call('get', { bucket: 'keyed', key: 'saw' })).siblings.length, 1);
 });
 
+// @tier ci
 test('a renamed bucket keeps its schema and its links, and the undo keeps later edits', async () => {
   await putRecord(member, 'parts', 'saw', {});
   const { undo: _, ...schema } = await change('parts', { column: 'a', set: { kind: 'count' } }, { view: 'v', set: {} });
@@ -130,6 +133,7 @@ test('a renamed bucket keeps its schema and its links, and the undo keeps later 
   assert.equal((await schemaOf('jobs')).columns[0]?.folder, 'parts');
 });
 
+// @tier ci
 test('a move into a bucket with columns adds to them, and the undo separates them again', async () => {
   const buckets = ['left', 'right', 'both'];
   for (const bucket of ['left', 'right']) {
@@ -145,6 +149,7 @@ test('a move into a bucket with columns adds to them, and the undo separates the
   assert.deepEqual(await Promise.all(buckets.map((bucket) => schemaOf(bucket))), before);
 });
 
+// @tier ci
 test('a bucket in which a key stays behind keeps its schema', async () => {
   await Promise.all([
     putRecord(member, 'half', 'a', {}),
@@ -156,6 +161,7 @@ test('a bucket in which a key stays behind keeps its schema', async () => {
   assert.deepEqual([await fieldsOf('half'), await fieldsOf('full')], [['x'], ['x']]);
 });
 
+// @tier ci
 test('a bucket without keys takes the columns of the bucket that moves into it, and the undo restores both', async () => {
   await change(
     'machines',
@@ -181,6 +187,7 @@ test('a bucket without keys takes the columns of the bucket that moves into it, 
   assert.deepEqual([await schemaOf('m2'), await schemaOf('machines')], [source, target]);
 });
 
+// @tier ci
 test('a deleted or formula column does not follow a move if it would cover a field of the target', async () => {
   await putRecord(member, 'own', 'x', { notes: 'keep', total: 99, a: 2 });
   await putRecord(member, 'coming', 'y', { a: 1, gone: 1 });

@@ -1,3 +1,4 @@
+// @ordered: the tests share their members
 /** Files in a team of one real member in this process, over HTTP and by its engine. */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -255,6 +256,7 @@ test('a copied manifest is the same file', async () => {
   assert.deepEqual((await put('gone.pdf', gone, { 'content-type': contentType })).json().code, 'NOT_FOUND');
 });
 
+// @tier ci
 test('an export holds and restores the parts of files', async () => {
   const lines: string[] = [];
   for await (const { text } of exportLines(engine(), 'manuals')) lines.push(text);

@@ -98,6 +98,7 @@ test('issuing an id leaves the record as it is, and a record has one id', async 
   assert.deepEqual(records, [null, null, nameOf('stock/Drill')]);
 });
 
+// @tier ci
 test('an id follows renames, moves of folders and a swap, and passes to no copy or successor', async () => {
   const { dispatch, put, move, id, find } = await newTeam();
   await put('stock/Drill');
@@ -121,6 +122,7 @@ test('an id follows renames, moves of folders and a swap, and passes to no copy 
   assert.equal(await id('machines/electric/Drill'), drill);
 });
 
+// @tier ci
 test('an id returns with its deleted record, unless another record has been moved to the title', async () => {
   const { dispatch, put, move, id, find } = await newTeam();
   await put('stock/Drill');
@@ -136,6 +138,7 @@ test('an id returns with its deleted record, unless another record has been move
   assert.notEqual(await id('stock/Drill'), drill);
 });
 
+// @tier ci
 test('an id needs neither the move log nor the history', async () => {
   const { dispatch, engine, put, move, id, find } = await newTeam();
   await dispatch.call('setBucket', { bucket: 'stock', historyVersions: 0 });
@@ -148,6 +151,7 @@ test('an id needs neither the move log nor the history', async () => {
   assert.equal(await find(drill), 'stock/Old drill');
 });
 
+// @tier ci
 test('ids survive a backup that is imported into a new team, and into another one after that', async () => {
   const first = await newTeam();
   for (const key of ['Drill', 'Saw', 'Vice', 'File']) await first.put(`stock/${key}`);
@@ -168,6 +172,7 @@ test('ids survive a backup that is imported into a new team, and into another on
   assert.deepEqual(await Promise.all(ids.map(third.find)), ['stock/Spare drill', 'stock/Hand saw', 'deleted']);
 });
 
+// @tier ci
 test('the search finds a record by its id', async () => {
   const { dispatch, put, move, id } = await newTeam();
   await put('stock/Drill');

@@ -55,6 +55,7 @@ test('a resumed import keeps what was edited or deleted since it began', async (
   }
 });
 
+// @tier ci
 test('the restore of an archived store continues after a crash, and can be undone', async (t) => {
   const { held, call, texts, ended, undo } = await setUp(t);
   const { device } = held;
@@ -81,6 +82,7 @@ test('the restore of an archived store continues after a crash, and can be undon
   assert.deepEqual((await call('status', {})).setAside, [{ folder: from, team: null }]);
 });
 
+// @tier ci
 test('a restarted export equals an uninterrupted one', async (t) => {
   const { held, call, ended } = await setUp(t);
   const [dir, whole] = [join(held.device.root, 'restarted'), join(held.device.root, 'whole')];
@@ -100,6 +102,7 @@ test('a restarted export equals an uninterrupted one', async (t) => {
   assert.deepEqual(filesIn(dir), filesIn(whole));
 });
 
+// @tier ci
 test('a backup that did not fit on the disk fails after a crash, says why, and can be undone', async (t) => {
   const { held, texts, ended, undo } = await setUp(t);
   const former = (await Device.start(t)).window();

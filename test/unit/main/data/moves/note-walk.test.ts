@@ -1,3 +1,4 @@
+// @ordered: the tests share their members
 /** Exports during which keys move. Each move is made at a chosen command of the export. */
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -138,6 +139,7 @@ test('a file export keeps the paths and the table of a bucket that is renamed', 
 });
 
 for (const to of ['a', 'z'])
+  // @tier ci
   test(`a note that is under both keys of a move to "${to}" is exported once`, async () => {
     const bucket = await filledBucket();
     const ports = movePortsOf(team.engine);
@@ -175,6 +177,7 @@ test('a daily backup restores each note of a folder that was renamed while it ra
   assert.equal((await fresh.member.call('columns', { bucket: 'Archive' })).columns.length, 1);
 });
 
+// @tier ci
 test('an export names a moved note that it cannot find', async () => {
   const withoutLog: Engine = {
     ...team.engine,

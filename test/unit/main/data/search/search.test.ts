@@ -88,6 +88,7 @@ test('the index finds umlauts in both spellings', async () => {
   });
 });
 
+// @tier ci
 test('a cut answer is not complete', async () => {
   await withStore(async ({ put, search }) => {
     await put('parts', Array.from({ length: 300 }, (_, at) => `p${at}x777`).join(' '));
@@ -112,6 +113,7 @@ test('a change is found, a replaced or deleted value not', async () => {
   });
 });
 
+// @tier ci
 test('file parts are indexed without being read', async () => {
   await withStore(async (desk) => {
     await desk.again(async () => {
@@ -125,6 +127,7 @@ test('file parts are indexed without being read', async () => {
   });
 });
 
+// @tier ci
 test('changes while the index was closed are found later', async () => {
   await withStore(async (desk, dir) => {
     await desk.put('a', 'apple');
@@ -141,6 +144,7 @@ test('changes while the index was closed are found later', async () => {
   });
 });
 
+// @tier ci
 test('words of any language are found', async () => {
   await withStore(async ({ put, keys }) => {
     const texts = {
@@ -157,6 +161,7 @@ test('words of any language are found', async () => {
   });
 });
 
+// @tier ci
 test('every word of a long query must match', async () => {
   await withStore(async ({ put, keys }) => {
     const words = Array.from({ length: 100 }, (_, number) => String.fromCodePoint(0x1000 + number));
@@ -166,6 +171,7 @@ test('every word of a long query must match', async () => {
   });
 });
 
+// @tier ci
 test('title matches rank first, and results can be filtered by bucket and paged', async () => {
   await withStore(async ({ put, keys, search }) => {
     for (let at = 0; at < 5; at += 1) await put(`note ${at}`, 'about the lamp');
@@ -185,6 +191,7 @@ test('title matches rank first, and results can be filtered by bucket and paged'
   });
 });
 
+// @tier ci
 test('a folder is searched by itself, however common a word is', async () => {
   await withStore(async ({ put, search }) => {
     const find = async (folder: string): Promise<readonly string[]> =>

@@ -1,3 +1,4 @@
+// @tier ci
 /** Restoring a backup into the team that it was made from. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -196,6 +196,7 @@ test('a backup lists files whose parts are unreachable', async () => {
   assert.deepEqual(lines, [['key', true]]);
 });
 
+// @tier ci
 test('an export fails if devices go offline after it started', async () => {
   let lists = 0;
   const leaving = (command: Command): Outcome | undefined => {
@@ -380,6 +381,7 @@ test('commands are retried while the engine is overloaded', async () => {
   assert.deepEqual([report.written, report.failures], [2, 0]);
 });
 
+// @tier ci
 test('lines wait for devices that do not answer', async (t) => {
   let [nowMs, backMs] = [0, 4_000];
   t.mock.method(performance, 'now', () => nowMs);
@@ -396,6 +398,7 @@ test('lines wait for devices that do not answer', async (t) => {
   assert.deepEqual([away.written, away.failures, nowMs <= 20_000], [0, 2, true]);
 });
 
+// @tier ci
 test('lines of absent devices do not hold up the others', async (t) => {
   let nowMs = 0;
   t.mock.method(performance, 'now', () => nowMs);

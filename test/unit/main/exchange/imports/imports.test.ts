@@ -59,6 +59,7 @@ test('an undo restores, deletes, and keeps what was edited since, also after a r
   assert.deepEqual(await texts('new.md', 'replaced.md', 'edited.md', 'large.bin'), ['(deleted)', 'old', 'Ben', LARGE]);
 });
 
+// @tier ci
 test('an import continues after a crash, writes nothing twice, and can be undone', async (t) => {
   const { office, open, puts, start, texts } = await setUp(t);
   const image = folderWith(t);
@@ -80,6 +81,7 @@ test('an import continues after a crash, writes nothing twice, and can be undone
   assert.deepEqual(await texts('1000.md', '1135.md', '1199.md'), Array(3).fill('(deleted)'));
 });
 
+// @tier ci
 test('a stop keeps what was written, and the import can continue', async (t) => {
   const { office, puts, start } = await setUp(t);
   const record = office.around;
@@ -96,6 +98,7 @@ test('a stop keeps what was written, and the import can continue', async (t) => 
   assert.equal(puts.length, 150);
 });
 
+// @tier ci
 test('a refused, discarded or abandoned import leaves no key and no file', async (t) => {
   const { office, imports, open, puts } = await setUp(t);
   const upload = async (bytes: Buffer) => {
@@ -113,6 +116,7 @@ test('a refused, discarded or abandoned import leaves no key and no file', async
   assert.deepEqual(readdirSync(join(office.dataDir, 'imports')), []);
 });
 
+// @tier ci
 test('a key in conflict and a file that changed after the preview fail alone', async (t) => {
   const { office, imports, texts } = await setUp(t);
   for (const text of ['x', 'y'])
@@ -128,6 +132,7 @@ test('a key in conflict and a file that changed after the preview fail alone', a
   assert.deepEqual(await texts('a.md', 'b.md', 'large.bin'), ['x,y', 'b', '']);
 });
 
+// @tier ci
 test('only an import from a window gives a new bucket the settings of a folder', async (t) => {
   const { team, start } = await setUp(t);
   const folder = folderWith(t, { 'a.md': 'a' });
@@ -172,6 +177,7 @@ test('columns, views and further versions are imported and undone', async (t) =>
   assert.deepEqual(await state(), [['own number', 'edited date'], 0, ['(deleted)']]);
 });
 
+// @tier ci
 test('reading that exceeds its memory ends with that cause', async (t) => {
   const source = folderWith(t, {
     'a.zip': zipOf(Array.from({ length: 60_000 }, (_, n) => ({ name: `${n}`, method: 0 }))),

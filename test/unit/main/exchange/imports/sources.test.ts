@@ -88,6 +88,7 @@ test('tar, gzip and zips in a zip are opened by their content', async (t) => {
   assert.deepEqual(Object.keys((await readFile(t, zipOf([...parts, { name: 'c' }]))).files), ['a.zip', 'b.zip', 'c']);
 });
 
+// @tier ci
 test('a damaged, encrypted or exploding archive is refused with its cause', async (t) => {
   const note = { name: 'a.md', content: 'words '.repeat(100) };
   const zeros = { name: 'zeros', content: Buffer.alloc(65 * 1024 ** 2) };

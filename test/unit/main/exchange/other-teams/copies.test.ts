@@ -1,4 +1,3 @@
-// @tier full
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { Readable } from 'node:stream';
@@ -46,7 +45,6 @@ function problems({ failures }: TeamCopy): readonly string[] {
   return failures.map(({ key, code }) => `${key}: ${code}`).sort();
 }
 
-// @tier quick
 test('a note moves with its pictures, a shared one stays too, and one undo reverts both teams', async (t) => {
   const plan = { 'Plan.md': '![](own.png) ![[shared.png]] [[Other]]', 'own.png': 'own' };
   const rest = { 'Other.md': '![](shared.png)', 'shared.png': 'shared' };
@@ -68,7 +66,7 @@ test('a note moves with its pictures, a shared one stays too, and one undo rever
   assert.deepEqual(await contents(mine), { 'own.png': 'retouched' });
 });
 
-// @tier quick
+// @tier ci
 test('a folder takes its columns, ids, counts and large files along', async (t) => {
   const { device, team, office, mine, copy } = await twoTeams(t, {});
   await office('beginBucket', { bucket: 'notes' });
@@ -94,6 +92,7 @@ test('a folder takes its columns, ids, counts and large files along', async (t) 
   assert.ok(bytes.equals(await buffer(target.session().files.read(manifest))));
 });
 
+// @tier full
 test('a move overwrites nothing, and deletes only what the other team has', async (t) => {
   const notes = { 'Taken.md': 'ours ![](a.png)', 'a.png': 'a', 'Edited.md': 'one', 'Same.md': 'same', 'Two.md': 'x' };
   const { office, mine, copy, ended } = await twoTeams(t, notes);
@@ -114,7 +113,7 @@ test('a move overwrites nothing, and deletes only what the other team has', asyn
   assert.deepEqual([again.written, again.removed, await contents(mine)], [0, 0, there]);
 });
 
-// @tier quick
+// @tier ci
 test('a move goes on after a restart, and a stopped one can be undone', async (t) => {
   const { device, office, mine, copy, ended } = await twoTeams(t, {});
   const keys = Array.from({ length: 600 }, (_, at) => `${at}.md`);
@@ -141,6 +140,7 @@ test('a move goes on after a restart, and a stopped one can be undone', async (t
   assert.deepEqual([await count(office), await count(mine)], [600, 0]);
 });
 
+// @tier full
 test('a copy without a source or a target is refused with its cause', async (t) => {
   const { office, copy } = await twoTeams(t, { 'a.md': 'a' });
   const keys = ['a.md'];
@@ -151,6 +151,7 @@ test('a copy without a source or a target is refused with its cause', async (t) 
   assert.equal((await copy({ keys: ['missing.md'] })).error?.code, 'NOT_FOUND');
 });
 
+// @tier full
 test('a reader’s move is refused and loses nothing, and a reader can copy out', async (t) => {
   const { device, office, copy, ended } = await twoTeams(t, { 'Ours.md': 'ours' });
   const boss = (await Device.start(t, 'Owners')).window();
@@ -175,6 +176,7 @@ test('a reader’s move is refused and loses nothing, and a reader can copy out'
   assert.deepEqual(await contents(boss), { 'Theirs.md': 'theirs' });
 });
 
+// @tier full
 test('an undo leaves a key in the other team if this team does not get it back', async (t) => {
   const notes = { 'One.md': '![](both.png)', 'Two.md': '![](both.png) two', 'both.png': 'both', 'Todo.md': 'old' };
   const { office, mine, copy, ended } = await twoTeams(t, notes);
@@ -188,6 +190,7 @@ test('an undo leaves a key in the other team if this team does not get it back',
   assert.deepEqual([undone.state, undone.kept], ['undone', 2]);
 });
 
+// @tier full
 test('a folder’s picture stays for a note outside, and a renamed note is not counted as moved', async (t) => {
   const notes = { 'Trip/a.png': 'a', 'Trip/b.png': 'b', 'Trip/Plan.md': 'plan', 'Other.md': '![](Trip/a.png)' };
   const { office, copy, ended } = await twoTeams(t, notes);

@@ -56,6 +56,7 @@ test('further teams inherit the device’s interfaces, but no port, peer, invite
   );
 });
 
+// @tier ci
 test('a locked or failing team leaves the others running, and can be opened later', async (t) => {
   const device = await Device.start(t);
   const office = device.window();
@@ -87,6 +88,7 @@ test('an unreadable list is reported and never overwritten', async (t) => {
   assert.equal(readFileSync(path, 'utf8'), later);
 });
 
+// @tier ci
 test('only a team that this device has left goes off the list, and its folder stays', async (t) => {
   const device = await Device.start(t);
   const office = device.window();
@@ -109,6 +111,7 @@ test('only a team that this device has left goes off the list, and its folder st
   assert.deepEqual(await states(device), ['Office: running', 'null: running']);
 });
 
+// @tier ci
 test('no import or mirror takes in another team’s data folder', async (t) => {
   const device = await Device.start(t);
   const office = device.window();

@@ -1,3 +1,4 @@
+// @ordered: the tests share their members
 /** Spreadsheets and declared columns, at one real member. */
 import assert from 'node:assert/strict';
 import { buffer } from 'node:stream/consumers';
@@ -93,6 +94,7 @@ test('an import proposes money, choices, dates and booleans, and leaves codes an
   assert.equal((await recordOf('tools of a program', 'T2'))['Price'], '1.242,50 €');
 });
 
+// @tier ci
 test('the number format of a workbook gives the currency and the decimals', async () => {
   const formats = ['#,##0.00\\ [$€-407]', '"£"#,##0', '[$CHF]\\ 0.000', '0.0', '0.0%', '[$R$-416]\\ 0.00', '0.0#'];
   const row = (name: string) => [{ value: name }, ...formats.map((format) => ({ value: 1.5, format }))];
@@ -113,6 +115,7 @@ test('the number format of a workbook gives the currency and the decimals', asyn
   await assertRoundTrips('formats');
 });
 
+// @tier ci
 test('the user can choose any stored kind, and the undo takes the columns back', async () => {
   const kinds = { Stock: 'count', Tags: 'choices', Who: 'person', Cost: 'money' } as const;
   const columns = Object.entries(kinds).map(([name, kind]) => ({ name, kind }));
@@ -171,6 +174,7 @@ test('headings match labels or fields, and cells are read by the declared kind',
   );
 });
 
+// @tier ci
 test('a title becomes the id of its record, also within one file, and an unknown title never replaces a link', async () => {
   await putRecord(member, 'suppliers', 'Acme', {});
   await declare('parts', [
@@ -191,6 +195,7 @@ test('a title becomes the id of its record, also within one file, and an unknown
   await assertRoundTrips('parts');
 });
 
+// @tier ci
 test('an export has labels, order, formats and formulas, and importing it writes nothing', async () => {
   await putRecord(member, 'rates', 'Full', { rate: 0.25 });
   await declare('rates', [{ field: 'factor', kind: 'formula', formula: '1 + rate' }]);
@@ -216,6 +221,7 @@ test('an export has labels, order, formats and formulas, and importing it writes
   assert.equal((await member.call('movements', { bucket: 'stock', key: 'saw' })).movements.length, 1);
 });
 
+// @tier ci
 test('labels that repeat, swap, or equal another field or "key" survive the round trip', async () => {
   const labels = { a: 'b', b: 'a', c: 'Same', d: 'Same', e: 'other', f: 'key', g: '', h: ' spaced ', key: 'Serial' };
   const record = Object.fromEntries([...Object.keys(labels), 'other'].map((field) => [field, `value of ${field}`]));
@@ -228,6 +234,7 @@ test('labels that repeat, swap, or equal another field or "key" survive the roun
   await assertRoundTrips('labels');
 });
 
+// @tier ci
 test('versions that differ only in a count are exported as their sum, and an import counts nothing twice', async () => {
   const name = { bucket: 'apart', key: 'bolt' };
   await member.call('beginBucket', { bucket: 'apart' });
@@ -295,6 +302,7 @@ test('a count that equals an earlier one is skipped with a warning that has both
   assert.equal((await take('shelf', 'item,n\nbolt,98\n')).written, 1);
 });
 
+// @tier ci
 test('a kind that an import inferred does not bind a later file', async () => {
   await take('inferred', 'name,qty,share,zip,state\na,n/a,0.5,12345,new\nb,5,0.25,54321,new\n');
   const relabel = [{ column: 'qty', set: { label: 'Quantity' } }];
@@ -347,6 +355,7 @@ test('an imported time of day stays when its reminder repeats', async () => {
   assert.equal((await recordOf('services', 'Boiler')).Due, '2026-01-31 14:30');
 });
 
+// @tier ci
 test('only a column of dates exports a timestamp as a date cell', async () => {
   await declare('stamps', [
     { field: 'due', label: 'due', kind: 'date' },
@@ -360,6 +369,7 @@ test('only a column of dates exports a timestamp as a date cell', async () => {
   await assertRoundTrips('stamps');
 });
 
+// @tier ci
 test('an export adds up linking rows, as numbers in their currency', async () => {
   for (const key of ['Idle', 'Velo']) await putRecord(member, 'vendors', key, {});
   await putRecord(member, 'taxes', 'Triple', { factor: 3 });
@@ -406,6 +416,7 @@ test('an exported typed slash finds the row with a real slash', async () => {
   assert.deepEqual(await valuesIn('rims'), ['26/28,2,26/28']);
 });
 
+// @tier ci
 test('rows that differ only in their slash each keep their record', async () => {
   const bucket = 'tyres';
   await member.call('beginBucket', { bucket });

@@ -109,6 +109,7 @@ test('a time zone is never dropped, and the order of day and month never guessed
   });
 });
 
+// @tier ci
 test('ISO dates that a workbook stores as text are dates, and its other texts are named', async () => {
   const rows = [
     ['Name', 'Due', 'Sent', 'Qty'],
@@ -119,6 +120,7 @@ test('ISO dates that a workbook stores as text are dates, and its other texts ar
   assert.deepEqual(named, ['Sent 2 LEFT_AS_TEXT', 'Qty 2 LEFT_AS_TEXT']);
 });
 
+// @tier ci
 test('times of day keep their spelling, and survive an export', async () => {
   const cells = [
     '2026-05-01 14:30',

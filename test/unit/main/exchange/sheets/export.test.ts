@@ -36,6 +36,7 @@ test('a bucket is exported with the key as its first column', async () => {
   assert.deepEqual([leftOut, inConflict], [1, 1]);
 });
 
+// @tier ci
 test("the window's export omits keys that a field duplicates", async () => {
   const bucket = new OneBucket()
     .put('00031', '{"Item":"Scales","No.":"00031"}')
@@ -80,6 +81,7 @@ test('a record named Total survives export and import', async () => {
   assert.equal((await importSheet(fresh.engine, file, OPTIONS)).written, 3);
 });
 
+// @tier ci
 test('a large workbook survives export and import', async () => {
   const rows = [
     ['key', 'Number', 'Due'],
@@ -186,6 +188,7 @@ test('an exported table has the same fields in another bucket', async () => {
   }
 });
 
+// @tier ci
 test('an exported table writes nothing when imported', async () => {
   await fc.assert(
     fc.asyncProperty(

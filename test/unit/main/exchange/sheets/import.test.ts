@@ -106,6 +106,7 @@ test('invalid rows are reported and the others imported', async () => {
   });
 });
 
+// @tier ci
 test('a file that is not a table is refused', async () => {
   const files: [string | Uint8Array, RegExp][] = [
     ['', /empty/],
@@ -209,6 +210,7 @@ test('a preview writes nothing', async () => {
   assert.deepEqual([(await take(bucket, INVENTORY, { dryRun: true })).written, bucket.writes], [3, 0]);
 });
 
+// @tier ci
 test('a long import yields to other work', async () => {
   const file = ['Name,Room', ...Array.from({ length: 20_000 }, (_, at) => `Item ${at},B12`)].join('\n');
   let [turns, isReading] = [0, false];
@@ -299,6 +301,7 @@ test('a number that was only reformatted is not written', async () => {
   assert.equal((await take(rounded, columnOf('3.14', '2.50'))).written, 0, 'the column has two decimals');
 });
 
+// @tier ci
 test('a file in any language leaves its numbers alone', async () => {
   const format = fc.record({
     language: fc.constantFrom('en', 'de', 'fr', 'de-CH'),
@@ -465,6 +468,7 @@ test('changes made after the file was saved are kept', async () => {
   );
 });
 
+// @tier ci
 test('importing a wide record takes time linear in its columns', TIMEOUT, async () => {
   const COLUMNS = 8_000;
   const lineOf = (cell: (at: number) => string): string =>
@@ -490,6 +494,7 @@ test("new fields are appended in the record's own layout", async () => {
   }
 });
 
+// @tier ci
 test('a formula error never overwrites a value', async () => {
   const sheet = [
     ['id', 'price', 'sum'],
@@ -531,6 +536,7 @@ test('only a report for the window has phrases, which repeat the English message
   );
 });
 
+// @tier ci
 test('an error keeps its phrase on the way out of the workbook worker', async () => {
   const notAWorkbook = zipSync({ 'other.xml': strToU8('<document/>') });
   await assert.rejects(

@@ -42,6 +42,7 @@ test("a new record's key has the displayed leading zeros", async () => {
   assert.equal((await take(bucket, ROWS)).written, 0);
 });
 
+// @tier ci
 test('a record with the unpadded key is matched', async () => {
   for (const keyColumn of [undefined, 'Number']) {
     for (const options of [{}, { keepsLater: true, findsRespelled: true, isHereEnough: true }]) {
@@ -70,12 +71,14 @@ test('a record with the unpadded key is matched', async () => {
   }
 });
 
+// @tier ci
 test('an unpadded key is matched despite literal text in the format', async () => {
   const bucket = plain().put('7 (2)', '{"Number":7,"Name":"Torch"}');
   await take(bucket, [...ROWS, [7, 'Torch', 1], [9, 'Desk', 1]], {}, '"D-"0000');
   assert.deepEqual([...bucket.keys.keys()], ['7', '8', '7 (2)', 'D-0009']);
 });
 
+// @tier ci
 test('a padded key is preferred, and a text cell keeps its zeros', async () => {
   const both = plain().put('0007', '{"Number":"0007","Name":"Lamp","Postcode":"0123"}');
   await take(both, [[7, 'Torch', 123]]);
@@ -96,6 +99,7 @@ test('a padded key is preferred, and a text cell keeps its zeros', async () => {
   assert.deepEqual([...texts.keys.keys()], ['7', '8', '0007', '0008'], 'also where another row has the number');
 });
 
+// @tier ci
 test('a record that was deleted under its number stays deleted', async () => {
   const bucket = plain();
   await bucket.engine.execute({

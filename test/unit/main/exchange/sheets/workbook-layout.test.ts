@@ -44,6 +44,7 @@ test('a cell over several rows counts in each of them', async () => {
   assert.deepEqual(bucket.json('Chair'), { Room: 'B12', Item: 'Chair', Count: 4 });
 });
 
+// @tier ci
 test('a two-row heading is read from its lower row', async () => {
   const people: Rows = [
     ['Name', 'Address', null],
@@ -58,6 +59,7 @@ test('a two-row heading is read from its lower row', async () => {
   );
 });
 
+// @tier ci
 test('a visible sheet is preferred to a hidden one', async () => {
   const list: Rows = [
     ['Name', 'Code'],
@@ -78,6 +80,7 @@ test('a visible sheet is preferred to a hidden one', async () => {
   assert.deepEqual([[...bucket.keys.keys()], leftOut], [['Lamp', 'Chair'], { sheets: ['Choices'] }]);
 });
 
+// @tier ci
 test('a chart sheet is skipped', async () => {
   const list: Rows = [
     ['Name', 'Code'],

@@ -169,6 +169,7 @@ test('a wrong checksum is damage, an omitted checksum or an empty optional part 
     assert.deepEqual((await readWorkbook(file)).rows[0]?.cells, ['a']);
 });
 
+// @tier ci
 test('a worker that runs out of memory or time fails only its import', async () => {
   const bytes = workbook({ One: '<row><c><v>1.5</v></c></row>'.repeat(400_000) });
   await assert.rejects(readWorkbookInWorker({ bytes, sheet: undefined }, { heapMib: 32 }), {

@@ -110,6 +110,7 @@ test('front matter is read as YAML', () => {
     }
 });
 
+// @tier ci
 test('a line of thousands of links is scanned whole, and unclosed ones take linear time', () => {
   const line = Array.from({ length: 3_000 }, (_, at) => `![[a ${at}]] [b](c${at})`).join(' ');
   assert.equal(scanned(line).links.length, 6_000);

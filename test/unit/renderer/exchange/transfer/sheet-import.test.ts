@@ -1,3 +1,4 @@
+// @ordered: the tests share their members
 /** Spreadsheet import and export between the window and a member. */
 import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
@@ -77,6 +78,7 @@ test('a second file gets its own folder, unless the user named one', async () =>
   assert.equal(sheet.folder, 'Staff');
 });
 
+// @tier ci
 test('the user can choose column kinds and the key column', async () => {
   const sheet = importInto('stock');
   await sheet.check(new File([CSV], 'a.csv'));
@@ -106,6 +108,7 @@ test('a file name in NFD imports into the NFC folder', async () => {
   assert.equal((await sheet.importNow())?.folder, 'B\u00fcro');
 });
 
+// @tier ci
 test('each import can be undone separately', async () => {
   const sheet = importInto('stopped');
   await sheet.check(new File([CSV], 'a.csv'));
@@ -146,6 +149,7 @@ test('a file that is not a table is refused', async () => {
   assert.match(sheet.trouble?.text ?? '', /Excel 2003/);
 });
 
+// @tier ci
 test('a folder survives export and import as a spreadsheet', async () => {
   const bucket = new OneBucket().put('Lamp', '{"Count":3,"Place":"=B12"}').put('Küche', '{"Count":null}');
   for (const key of bucket.keys.keys()) await putRecord(member, 'exported', key, bucket.json(key) as object);
@@ -164,6 +168,7 @@ test('a folder survives export and import as a spreadsheet', async () => {
   }
 });
 
+// @tier ci
 test('the window chooses the sheet and the heading row', async () => {
   const sheetOf = (sheet: string, ...rows: string[][]) => ({
     sheet,

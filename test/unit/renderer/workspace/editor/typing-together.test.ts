@@ -79,6 +79,7 @@ test('saves of one line that cross are joined', async (context) => {
   }
 });
 
+// @tier ci
 test('each text stays whole, at any pace and delay', async (context) => {
   const WORDS = [' and then a tank and all the taps', ' as Ann asks at ten, the attic too'] as const;
   const step = fc.record({
@@ -125,6 +126,7 @@ test('typing and its undo survive a column that a teammate adds', async (context
   assert.equal(await settled(note, [anna, ben]), wider);
 });
 
+// @tier ci
 test('three people who type lines at one place lose and repeat nothing', async (context) => {
   const ALPHABETS = ['abcdefghijklmnopqrstuvwxyz', 'ABCDEFGHIJKLMNOPQRSTUVWXYZ', 'абвгдежзиклмнопрстуфхцчшщэ'] as const;
   const step = fc.record({

@@ -44,6 +44,7 @@ test('AE-11 a repair may take longer than the idle timeout', () =>
     assert.deepEqual(await answer.json(), REPORT);
   }));
 
+// @tier ci
 test('a client that reads only after uploading gets the error', TIMEOUT, () =>
   withServer(async (port) => {
     const body = Buffer.alloc(32 * 1024 * 1024);
@@ -77,6 +78,7 @@ test('a request that offers HTTP/2 is answered', TIMEOUT, () =>
   ),
 );
 
+// @tier ci
 test('SC-4 a client that stops midway is cut off', TIMEOUT, () =>
   withServer(async (port) => {
     const silent = connect(port, '127.0.0.1');
@@ -121,6 +123,7 @@ test('an unsendable response closes only its own connection', TIMEOUT, async () 
   }
 });
 
+// @tier ci
 test('each of 1,500 connections at once is answered', TIMEOUT, async () => {
   const crowd = 1_500;
   const everybody = Promise.withResolvers<void>();

@@ -15,6 +15,7 @@ const document: OpenApi = JSON.parse(text);
 const conformance = new Conformance(document);
 const { operations } = conformance;
 
+// @tier ci
 test('the document is valid OpenAPI 3.1, and so is each schema in it', async () => {
   const validator = new Validator();
   assert.deepEqual(await validator.validate(JSON.parse(text)), { valid: true });
