@@ -1,7 +1,6 @@
 <script lang="ts">
   /** Shows `CopiesCard` beside a row in a list. */
   import { Popover } from 'bits-ui';
-  import CopiesCard from './CopiesCard.svelte';
   import { visibleTitle } from '../../../main/shared/titles.ts';
   import { t } from './messages.ts';
 
@@ -29,7 +28,7 @@
       strategy="fixed"
       data-testid="copies-popover"
     >
-      <CopiesCard {bucket} {entryKey} />
+      {#await import('./CopiesCard.svelte') then { default: CopiesCard }}<CopiesCard {bucket} {entryKey} />{/await}
     </Popover.Content>
   </Popover.Portal>
 </Popover.Root>

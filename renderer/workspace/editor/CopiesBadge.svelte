@@ -3,7 +3,6 @@
   import { Popover } from 'bits-ui';
   import type { Entry } from './entry.svelte.ts';
   import SavedBadge from '../../status/copies/SavedBadge.svelte';
-  import CopiesCard from '../../status/copies/CopiesCard.svelte';
   import { t } from './messages.ts';
 
   interface Props {
@@ -25,7 +24,10 @@
       collisionPadding={12}
       data-testid="copies-popover"
     >
-      <CopiesCard bucket={entry.bucket} entryKey={entry.key} />
+      {#await import('../../status/copies/CopiesCard.svelte') then { default: CopiesCard }}<CopiesCard
+          bucket={entry.bucket}
+          entryKey={entry.key}
+        />{/await}
     </Popover.Content>
   </Popover.Portal>
 </Popover.Root>
