@@ -337,14 +337,15 @@ test('an empty list of fields returns keys without values', TIMEOUT, async (t) =
 });
 
 test('linked records do not wait for a teammate whose disk has stalled', TIMEOUT, async (t) => {
-  let stall: PromiseWithResolvers<void> | undefined;
+  const stall = Promise.withResolvers<void>();
+  let isStalled = false;
   const { team, ada } = await formTeam(t, ['ada', 'ben', 'cleo'], {
     adapt: (parts, device) => ({
       ...parts,
       async openStore(dir) {
         const store = await parts.openStore(dir);
         const read: typeof store.read = async (ref) => {
-          if (device === 'cleo' && ref.bucket === 'Shops') await stall?.promise;
+          if (isStalled && device === 'cleo' && ref.bucket === 'Shops') await stall.promise;
           return store.read(ref);
         };
         return { ...store, read };
@@ -361,7 +362,7 @@ test('linked records do not wait for a teammate whose disk has stalled', TIMEOUT
   await team.devices[2]?.start();
   await team.pass(5_000);
 
-  stall = Promise.withResolvers();
+  isStalled = true;
   const startedMs = team.clock.nowMs();
   const page = await query(ada, { where: 'shop.n = 1' });
   const tookMs = team.clock.nowMs() - startedMs;

@@ -11,7 +11,6 @@ import type { KeyName } from '../../contract/index.ts';
 import type { Engine } from '../../base/engine/engine.ts';
 import { listPages } from '../../base/engine/every-key.ts';
 import { BulkAccess } from '../../base/engine/offline-fallback.ts';
-import { execute } from '../../base/engine/outcomes.ts';
 import { isSetUp, setUp } from '../../base/engine/internal-buckets.ts';
 import { logOf } from '../moves/marks.ts';
 import { type MovePorts, storedContext, withContexts } from '../moves/move-log.ts';

@@ -24,7 +24,6 @@ class Member {
   isAlone = false;
   generation: string | undefined;
   file: Params<'putFile'> | undefined;
-  keysThere: readonly string[] = [];
 
   /** Tracks the deleted keys. */
   readonly deletions = new Map<string, string>();
@@ -56,11 +55,8 @@ class Member {
     },
     put: (put: Params<'put'>) => {
       this.puts.push(put);
-      this.keysThere = [...this.keysThere, put.key];
       return Promise.resolve(WRITTEN);
     },
-    keys: ({ prefix = '' }: Params<'keys'>) =>
-      Promise.resolve({ keys: this.keysThere.filter((key) => key.startsWith(prefix)).map((key) => ({ key })) }),
   } as unknown as Client;
 }
 
