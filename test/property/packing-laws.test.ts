@@ -1,3 +1,4 @@
+// @tier ci
 /** Neither sharing nor packing changes a context. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

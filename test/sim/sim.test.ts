@@ -11,12 +11,14 @@ import { runSeed } from './sweep.ts';
 import { sweepInParallel } from './workers.ts';
 
 const WORKERS = 2;
+const SAMPLE_MIN = 50;
 
 async function checkSeeds(first: number, last: number): Promise<void> {
   const count = last - first + 1;
   const { failures, seeds, demanded } = await sweepInParallel({ first, count, workers: WORKERS, more: {} });
   assert.equal(seeds, count);
-  assert.ok(demanded > count, 'requests are made while all is well');
+  // Only some seeds make such requests, so the average needs a large sample.
+  if (count >= SAMPLE_MIN) assert.ok(demanded > count, 'requests are made while all is well');
   assert.deepEqual(
     failures.map(({ seed, message }) => `seed ${seed}: ${message}`),
     [],

@@ -51,6 +51,7 @@ function leftAfterMs(slowness = 1): number {
   return assert.fail('dan has not left');
 }
 
+// @tier ci
 test('TR-30 writes that a leaving member acknowledges survive its departure', () => {
   const endMs = leftAfterMs();
   let acknowledged = 0;

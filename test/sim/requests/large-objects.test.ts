@@ -1,3 +1,4 @@
+// @tier ci
 /**
  * Objects that merging grows beyond the user-facing size limit can still be replicated, read and fetched from the
  * history.

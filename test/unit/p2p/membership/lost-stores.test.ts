@@ -1,3 +1,4 @@
+// @tier ci
 /** QP-106: a write acknowledged by a lost store and an offline owner is not reported as missing. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

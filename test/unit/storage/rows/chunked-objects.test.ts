@@ -66,6 +66,7 @@ async function rowsOf(dir: string, family: string): Promise<readonly Buffer[]> {
   return keys;
 }
 
+// @tier ci
 test('ST-130 a write to many siblings stores only what is new', async () => {
   let bytes = 0;
   const store = await openStore({

@@ -36,6 +36,7 @@ function importer(): { readonly answer: RequestListener; readonly came: string[]
   return { answer, came };
 }
 
+// @tier ci
 test('a backup is refused where another bucket or a column is named', async () => {
   const { answer, came } = importer();
   await withMember(answer, async (dir) => {

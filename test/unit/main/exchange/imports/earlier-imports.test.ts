@@ -1,3 +1,4 @@
+// @tier ci
 /** Sources that release 0.3.0 read differently are imported again. */
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
@@ -20,7 +21,6 @@ test('a zip is read in its code page, and finds the keys that code page 437 gave
   assert.deepEqual(puts, ['M¢de.md', 'new/Møde.md']);
 });
 
-// @tier ci
 test('a Logseq graph that came in as plain files keeps its keys and its edits', async (t) => {
   const { start, texts, team } = await setUp(t);
   const folder = folderWith(t, { 'a.md': '- TODO a', 'b.md': '- TODO b', 'c.org': '* c', 'logseq/custom.css': '' });

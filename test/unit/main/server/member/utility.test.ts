@@ -1,3 +1,4 @@
+// @tier ci
 /** The member as the desktop's utility process, with a fake of Electron's parent port. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
