@@ -22,9 +22,17 @@
   let folderError = $state<string | null>(null);
   let file = $state('');
   let passphrase = $state('');
+  let timer: ReturnType<typeof setTimeout> | undefined;
   const chosen = $derived(found.find((one) => one.file === file));
 
-  const opening = action(async (listed: ListedBackup) => {
+  const opening = action(async () => {
+    const isListed = found.length > 0;
+    clearTimeout(timer);
+    if (!isListed) await list(dir.trim());
+    const listed = chosen;
+    if (listed === undefined) return;
+    // The field for the passphrase has only just appeared.
+    if (listed.encrypted && !isListed) return;
     // The preview names what a damaged backup has lost, before anything is written.
     const backup = { file, salvage: true, ...(listed.encrypted && passphrase !== '' && { passphrase }) };
     const name = backupLabel(listed, found);
@@ -42,7 +50,7 @@
     const path = dir.trim();
     [found, folderError] = [[], null];
     opening.clearError();
-    const timer = isFullPath(path) ? setTimeout(() => void list(path), PAUSE_MS) : undefined;
+    timer = isFullPath(path) ? setTimeout(() => void list(path), PAUSE_MS) : undefined;
     return () => clearTimeout(timer);
   });
 
@@ -57,8 +65,8 @@
 
   function onsubmit(event: SubmitEvent): void {
     event.preventDefault();
-    if (!isFullPath(dir.trim())) folderError = t('folderNeeded');
-    if (chosen !== undefined) void opening.run(chosen);
+    if (isFullPath(dir.trim())) void opening.run();
+    else folderError = t('folderNeeded');
   }
 </script>
 

@@ -83,7 +83,6 @@ walk('a new computer starts a team, and restores a backup into it', async (page,
   await enter(fresh, 'team-name', 'New orchard');
   await click(fresh, 'restore-first');
   await fresh.getByTestId('disk-folder').fill(drive);
-  await fresh.getByTestId('restore-day').waitFor();
   await click(fresh, 'restore-continue', 'import-now');
   await soon(async () =>
     assert.equal((await member.ask('GET', pathOf('Orchard', 'Quinces.md'))).text, 'Prune in March'),
