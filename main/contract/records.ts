@@ -51,8 +51,15 @@ export interface RecordCalls {
   copies: (params: { readonly bucket: string; readonly keys: readonly string[] }) => {
     readonly copies: readonly KeyCopies[];
   };
-  /** Asks each holder now, and repairs nothing. `isBrief` omits the version vectors, which cost a read of the history. */
-  placement: (params: KeyName & { readonly isBrief?: boolean }) => Placement;
+  /**
+   * Reads the record that had `context` at this key, wherever it is now. `found` is absent if the record is deleted,
+   * cannot be traced, or shares its key with another record.
+   */
+  followRecord: (params: KeyName & { readonly context: string }) => {
+    readonly found?: { readonly name: KeyName; readonly read: ReadResult };
+  };
+  /** Asks each holder now, and repairs nothing. `vectors` adds the version vectors, which cost a read of the history. */
+  placement: (params: KeyName & { readonly vectors?: boolean }) => Placement;
   conflicts: (params: { readonly bucket?: string; readonly after?: string; readonly limit?: number }) => ConflictPage;
   /**
    * Merges a key's siblings now, if the bucket allows it and they do not overlap. `isOne` is true if one version

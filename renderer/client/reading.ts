@@ -14,16 +14,6 @@ export async function merged(
   return isOne ? readKey(client, { bucket, key }) : read;
 }
 
-/** Reads a record at the key that it has now. */
-export async function readFollowingMoves(
-  client: Pick<Client, 'get'>,
-  { bucket, key }: KeyName,
-): Promise<{ readonly name: KeyName; readonly read: ReadResult }> {
-  const read = await readKey(client, { bucket, key });
-  const name = read.movedTo;
-  return name === undefined ? { name: { bucket, key }, read } : { name, read: await readKey(client, name) };
-}
-
 /** Reads the destination of a write. An unreachable key counts as new, so any existing value survives as a sibling. */
 export function readTarget(client: Pick<Client, 'get'>, to: KeyName): Promise<ReadResult> {
   return readKey(client, to).catch(newIfUnreachable);

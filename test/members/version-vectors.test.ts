@@ -4,11 +4,12 @@ import { nameActors } from '../../main/shared/version-vector.ts';
 import { type Device, formTeam } from './virtual-team.ts';
 
 const NAME = { bucket: 'notes', key: 'plan' };
+const LOOKUP = { ...NAME, vectors: true };
 
 test('every member reports the same vectors, named after the devices that wrote', async (t) => {
   const { team, ada, ben, cleo, dan } = await formTeam(t, ['ada', 'ben', 'cleo', 'dan']);
   const names = new Map((await ada.call('members', {})).map(({ memberId, name }) => [memberId, name]));
-  const { primaries } = await ada.call('placement', NAME);
+  const { primaries } = await ada.call('placement', LOOKUP);
   const [first, second, third] = primaries.map((id) => team.devices.find(({ name }) => name === names.get(id))!);
   const write = (device: Device, more: { context?: string }) =>
     device.call('put', { ...NAME, value: device.name, encoding: 'utf8', contentType: 'text/plain', w: 'all', ...more });
@@ -17,7 +18,7 @@ test('every member reports the same vectors, named after the devices that wrote'
   await team.pass(1_000);
   await write(third!, { context });
 
-  const placed = await ada.call('placement', NAME);
+  const placed = await ada.call('placement', LOOKUP);
   const actors = nameActors(placed, (id) => names.get(id)!);
   assert.deepEqual(
     actors.map(({ name }) => name),
@@ -33,10 +34,10 @@ test('every member reports the same vectors, named after the devices that wrote'
     Array(3).fill(['current', 3]),
   );
   for (const device of [ben, cleo, dan]) {
-    const other = await device.call('placement', NAME);
+    const other = await device.call('placement', LOOKUP);
     assert.deepEqual([other.actors, other.versions], [placed.actors, placed.versions]);
   }
-  assert.equal((await ada.call('placement', { ...NAME, isBrief: true })).actors, undefined);
+  assert.equal((await ada.call('placement', NAME)).actors, undefined);
 });
 
 test('a lookup leaves a holder behind, and a repair brings it up to date', async (t) => {
@@ -49,7 +50,7 @@ test('a lookup leaves a holder behind, and a repair brings it up to date', async
   // Ada takes the hint with her.
   await ada.stop();
   await cleo.start();
-  const atCleo = async () => (await ben.call('placement', NAME)).holders.find(({ member }) => member === memberId);
+  const atCleo = async () => (await ben.call('placement', LOOKUP)).holders.find(({ member }) => member === memberId);
   const before = await team.until(async () => (await atCleo()) ?? assert.fail('not connected'));
   assert.deepEqual([before.state, await atCleo()], ['behind', before]);
 
@@ -67,7 +68,7 @@ test('after a rename, both keys show named actors and no marks', async (t) => {
   await ada.call('put', { ...NAME, value: 'v', encoding: 'utf8', contentType: 'text/plain', w: 'all' });
   await ben.call('move', { from: NAME, to });
   for (const name of [NAME, to]) {
-    const { actors, versions } = await ada.call('placement', name);
+    const { actors, versions } = await ada.call('placement', { ...name, vectors: true });
     assert.deepEqual(
       actors?.filter(({ writers }) => writers.length === 0),
       [],

@@ -7,7 +7,7 @@ import { memberNames } from '../output/absent.ts';
 import { table } from '../output/table.ts';
 
 export async function where(call: Invocation): Promise<ExitCode> {
-  const placed = await call.api.placement(keyNamed(call));
+  const placed = await call.api.placement({ ...keyNamed(call), vectors: true });
   if (call.json) {
     call.out(`${JSON.stringify(placed)}\n`);
     return 0;

@@ -33,6 +33,7 @@ import {
 } from '../../base/formats/schemas.ts';
 import { encodeUnsaved, toTypingWindow, unsaved, windowName } from '../../base/formats/unsaved.ts';
 import { decodeValue } from '../../base/formats/values.ts';
+import { followRecord } from '../moves/follow-record.ts';
 import { batchWithin, readWithin } from '../moves/hidden.ts';
 import { withoutLateEdits } from '../moves/late-edits.ts';
 import { movePortsOf, readCounted, readHistory, withMoves } from '../moves/reads.ts';
@@ -211,13 +212,20 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     phone: true,
     handle: async (host, { bucket, keys }) => ({ copies: await readCopies(engineOf(host), bucket, keys) }),
   },
+  followRecord: {
+    needs: 'reader',
+    params: v.strictObject({ ...keyName, context }),
+    phone: true,
+    handle: (host, params) => followRecord(engineOf(host), params),
+  },
   placement: {
     needs: 'reader',
-    params: v.strictObject({ ...keyName, isBrief: optional(flag) }),
+    params: v.strictObject({ ...keyName, vectors: optional(flag) }),
     http: {
       method: 'GET',
       path: '/v1/buckets/:bucket/keys/:key/placement',
       summary: 'Find the members that own and hold a key',
+      query: { vectors: 'boolean' },
     },
     phone: true,
     handle: (host, params) => readPlacement(engineOf(host), params),

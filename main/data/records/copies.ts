@@ -8,8 +8,8 @@ import { mapLimit } from '../../shared/each-limit.ts';
 /** In a large team one screen of rows causes thousands of requests, which must not delay reads and writes. */
 const AT_ONCE = 8;
 
-export async function readPlacement(engine: Engine, { isBrief, ...name }: Params<'placement'>): Promise<Placement> {
-  const placed = await execute(engine, { kind: 'placement', ...name, withVectors: isBrief !== true }, 'placed');
+export async function readPlacement(engine: Engine, { vectors, ...name }: Params<'placement'>): Promise<Placement> {
+  const placed = await execute(engine, { kind: 'placement', ...name, withVectors: vectors === true }, 'placed');
   const { partition, position, primaries, fallbacks, holders, dots, silent, hereOnly, causality } = placed;
   const brief = { partition, position, primaries, fallbacks, holders, dots, silent, ...(hereOnly && { hereOnly }) };
   if (causality === undefined) return brief;

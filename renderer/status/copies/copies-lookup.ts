@@ -18,7 +18,7 @@ interface FoundCopies {
 
 export function lookUpCopies(ports: CopiesPorts, name: KeyName): LiveQuery<FoundCopies> {
   const ask = async (): Promise<FoundCopies> => {
-    const [placement, read] = await Promise.all([ports.api.placement({ ...name, isBrief: true }), ports.read(name)]);
+    const [placement, read] = await Promise.all([ports.api.placement(name), ports.read(name)]);
     return { placement, dots: read.siblings.map(({ dot }) => dot) };
   };
   return new LiveQuery(ports, ask, {

@@ -68,7 +68,7 @@ export class RingScreen {
   async #place(api: RingPorts['client']): Promise<void> {
     const asked = this.lookup?.name;
     if (asked === undefined) return;
-    const answer = await api.placement(asked).then(
+    const answer = await api.placement({ ...asked, vectors: true }).then(
       (placement): Lookup => ({ state: 'found', name: asked, placement }),
       (error: unknown): Lookup => ({ state: 'failed', name: asked, placement: null, message: messageOf(error) }),
     );

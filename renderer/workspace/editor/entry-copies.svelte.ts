@@ -47,7 +47,7 @@ export class EntryCopies {
   async #load(): Promise<boolean> {
     const { app, name, text } = this.#context;
     const context = text.read?.context;
-    const placement = await app.client.placement({ ...name(), isBrief: true }).catch(() => null);
+    const placement = await app.client.placement(name()).catch(() => null);
     if (this.#isClosed) return true;
     if (placement === null) return false;
     this.placement = placement;

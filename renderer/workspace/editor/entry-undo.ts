@@ -2,12 +2,12 @@
  * Puts each edit of a key on the window's undo stack. The stack decides which step is next, and the text's history
  * computes the result. After the editor has closed, a step is applied to the stored value.
  */
+import type { Params, Result } from '../../../main/contract/index.ts';
 import type { Changes } from '../../../main/shared/merge/changes.ts';
 import { specsOf } from '../../../main/shared/merge/json-merge.ts';
 import { isSameKey } from '../../../main/shared/same-key.ts';
 import { visibleTitle } from '../../../main/shared/titles.ts';
 import { visible } from '../../../main/shared/visible.ts';
-import { merged, readFollowingMoves } from '../../client/reading.ts';
 import type { EditedText } from '../../content/text/edited-text.svelte.ts';
 import { t as undoText } from '../../context/undo/messages.ts';
 import { changedNotice } from '../../context/undo/own-writes.ts';
@@ -26,6 +26,9 @@ interface UndoContext extends EntryContext {
   readonly onEdit: () => void;
   readonly settle: () => Promise<boolean>;
 }
+
+/** Identifies a record by a key and the context that it had there. */
+type Sighting = Params<'followRecord'>;
 
 export class EntryUndo {
   readonly #context: UndoContext;
@@ -71,19 +74,37 @@ export class EntryUndo {
   }
 
   #stepOf(id: number): UndoStep {
+    // A new record has no identity until it is saved.
+    const edited = this.#context.text.current === null ? undefined : this.#sighting();
     const step = this.#context.app.undo.reversible(
       () => undoText('edited', { title: this.title }),
-      async (direction) => ((await this.#apply(direction, id)) ? null : changedNotice(this.title)),
+      async (direction) => ((await this.#apply(direction, id, edited)) ? null : changedNotice(this.title)),
     );
     this.#ids.set(step, id);
     return step;
   }
 
-  async #apply(direction: Direction, id: number): Promise<boolean> {
+  #sighting(): Sighting {
+    const { name, text } = this.#context;
+    return { ...name(), context: text.read?.context ?? '' };
+  }
+
+  /** Reads the record wherever it is now, after the member has merged its siblings if it can. */
+  async #follow(sighting: Sighting): Promise<Result<'followRecord'>> {
+    // The record was never saved.
+    if (sighting.context === '') return {};
+    const { client } = this.#context.app;
+    const result = await client.followRecord(sighting);
+    if (result.found === undefined || result.found.read.siblings.length < 2) return result;
+    await client.mergeItself(result.found.name).catch(() => undefined);
+    return client.followRecord(sighting);
+  }
+
+  async #apply(direction: Direction, id: number, edited: Sighting | undefined): Promise<boolean> {
     const { text, isClosed, isReadOnly, refresh, onEdit, settle } = this.#context;
     // The previous undo may have changed the record.
     if (!isClosed()) await refresh();
-    if (isClosed()) return this.#applyToStored(direction, id);
+    if (isClosed()) return this.#applyToStored(direction, id, edited);
     const isOutdated = text.remoteVersion !== null && !text.dirty;
     if (isReadOnly() || isOutdated || !applyWhole(text.body, direction, id)) return false;
     onEdit();
@@ -91,13 +112,14 @@ export class EntryUndo {
     return true;
   }
 
-  async #applyToStored(direction: Direction, id: number): Promise<boolean> {
+  async #applyToStored(direction: Direction, id: number, edited: Sighting | undefined): Promise<boolean> {
     const { app, text, closedEntries } = this.#context;
     const closedAs = this.#context.name();
     await app.moves.settle(closedAs);
     if (closedEntries.names.some((one) => isSameKey(one, closedAs))) throw new Error(t('newerEditsUnsaved'));
-    const { name, read } = await readFollowingMoves(app.client, closedAs);
-    const { siblings, context } = await merged(app, name, read);
+    const { found } = await this.#follow(edited ?? this.#sighting());
+    if (found === undefined) return false;
+    const { siblings, context } = found.read;
     const [only] = siblings;
     if (siblings.length > 1 || only?.encoding !== 'utf8' || only.value === null) return false;
     const { contentType } = only;
@@ -106,7 +128,7 @@ export class EntryUndo {
     body.receive({ common: body.text, theirs, contentType, declared: text.declared }, theirs);
     if (!applyWhole(body, direction, id)) return false;
     const value = bom + body.text;
-    await new IdempotentWriter(app.client).put({ ...name, value, encoding: 'utf8', contentType, context });
+    await new IdempotentWriter(app.client).put({ ...found.name, value, encoding: 'utf8', contentType, context });
     this.#stored = body;
     return true;
   }

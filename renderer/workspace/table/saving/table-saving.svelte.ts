@@ -79,7 +79,7 @@ export class TableSaving {
   async #fetchCopies(): Promise<boolean> {
     const last = this.#last;
     if (last === null) return true;
-    const placement = await this.#app.client.placement({ ...last.name, isBrief: true }).catch(() => null);
+    const placement = await this.#app.client.placement(last.name).catch(() => null);
     if (placement === null || last.context !== this.#last?.context) return false;
     const { primaries, holders, dots } = placement;
     const copies = holders.filter((holder) => dots.every((dot) => holder.dots.includes(dot)));

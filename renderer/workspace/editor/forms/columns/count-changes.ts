@@ -3,14 +3,14 @@
  * autosave would write the new number as a stocktaking. The member adds it, and the form receives the result as it
  * receives a teammate's save. An undo adds the opposite amount, which keeps what others have added since.
  */
-import type { Api, ColumnSpec, KeyName } from '../../../../../main/contract/index.ts';
+import type { Api, ColumnSpec, KeyName, Params } from '../../../../../main/contract/index.ts';
 import { readRecord } from '../../../../../main/shared/fields/record.ts';
 import { parseSource } from '../../../../../main/shared/merge/json-source.ts';
 import { visible } from '../../../../../main/shared/visible.ts';
 import { newWriteId } from '../../../../../main/shared/write-id.ts';
-import { readFollowingMoves } from '../../../../client/reading.ts';
 import { retryUntilReachable } from '../../../../content/files/retry-until-reachable.ts';
 import { t } from '../../../../context/undo/messages.ts';
+import { changedNotice } from '../../../../context/undo/own-writes.ts';
 import type { UndoStack, UndoStep } from '../../../../context/undo/undo-stack.svelte.ts';
 import type { Entry } from '../../entry.svelte.ts';
 import { SaveQueue } from '../../saving.svelte.ts';
@@ -21,10 +21,12 @@ export type CountEntry = Pick<
 >;
 
 interface CountPorts {
-  readonly client: Pick<Api, 'get' | 'patch'>;
+  readonly client: Pick<Api, 'followRecord' | 'patch'>;
   readonly undo: UndoStack;
 }
 
+/** Identifies a record by a key and the context that it had there. */
+type Sighting = Params<'followRecord'>;
 type CountColumn = Pick<ColumnSpec, 'field' | 'label'>;
 
 export class CountChanges {
@@ -47,25 +49,29 @@ export class CountChanges {
     const { field } = column;
     const { undo } = this.#app;
     let isRefused = false;
+    let changed: Sighting | undefined;
     // The step takes its place at the press, before the edits that are made while the member answers.
-    undo.push(Object.assign(this.#stepOf(column, amount), { isLive: () => !isRefused }));
+    undo.push(
+      Object.assign(
+        this.#stepOf(column, amount, () => changed),
+        { isLive: () => !isRefused },
+      ),
+    );
     const adding = this.#queue.run(async () => {
-      let isAdded = false;
       try {
         await entry.settle();
         if (entry.isNew) await entry.save();
         if (entry.isNew || writtenIn(entry.text, field) !== writtenIn(entry.savedText, field)) return false;
-        await this.#send(entry, field, amount, newWriteId());
-        isAdded = true;
+        changed = await this.#send(entry, field, amount, newWriteId());
         return true;
       } finally {
-        isRefused = !isAdded;
+        isRefused = changed === undefined;
       }
     });
     return undo.expect(adding);
   }
 
-  #stepOf({ field, label }: CountColumn, amount: string): UndoStep {
+  #stepOf({ field, label }: CountColumn, amount: string, changed: () => Sighting | undefined): UndoStep {
     const opposite = amount.startsWith('-') ? amount.slice(1) : `-${amount}`;
     /** Kept after a failure, so that another try counts once. */
     let writeId = newWriteId();
@@ -73,18 +79,21 @@ export class CountChanges {
       () => t('cellChange', { column: visible(label), record: this.#entry.title }),
       (direction) =>
         this.#queue.run(async () => {
-          const { name } = await readFollowingMoves(this.#app.client, this.#entry);
-          await this.#send(name, field, direction === 'undo' ? opposite : amount, writeId);
+          const sighting = changed();
+          const found = sighting && (await this.#app.client.followRecord(sighting)).found;
+          if (found === undefined) return changedNotice(this.#entry.title);
+          await this.#send(found.name, field, direction === 'undo' ? opposite : amount, writeId);
           writeId = newWriteId();
           return null;
         }),
     );
   }
 
-  async #send({ bucket, key }: KeyName, field: string, amount: string, writeId: string): Promise<void> {
+  async #send({ bucket, key }: KeyName, field: string, amount: string, writeId: string): Promise<Sighting> {
     const patch = { bucket, key, fields: [], add: [{ field, amount }], writeId, fallback: true };
-    await retryUntilReachable(() => this.#app.client.patch(patch));
+    const { context } = await retryUntilReachable(() => this.#app.client.patch(patch));
     await this.#entry.refresh();
+    return { bucket, key, context };
   }
 }
 

@@ -30,9 +30,9 @@ function setUp(text: string, failures = 0) {
     if (sent.push(params) <= failures) throw new CallError('ENGINE_UNREACHABLE', 'lost');
     return { applied: [], text: null, context: '' };
   };
-  const get = async () => ({ ...NOTHING_READ, movedTo: { ...name, key: 'Renamed' } });
+  const followRecord = async () => ({ found: { name: { ...name, key: 'Renamed' }, read: NOTHING_READ } });
   const undo = new UndoStack(() => undefined);
-  return { sent, undo, counts: new CountChanges({ client: { get, patch }, undo }, entry) };
+  return { sent, undo, counts: new CountChanges({ client: { followRecord, patch }, undo }, entry) };
 }
 
 test('a movement is refused after an unsaved stocktaking, but not after other unsaved edits', async () => {

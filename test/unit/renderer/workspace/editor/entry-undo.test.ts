@@ -159,6 +159,17 @@ test('the edits of a closed key are undone and redone, and those of others stay'
   assert.deepEqual(api.values(), ['ONE\n\ntheirs\n\nTHREE\n']);
 });
 
+test('the undo of a closed key leaves another record that has taken the key', async (context) => {
+  const { app, api, told, entry, after, theirs } = await open(context);
+  entry.edit(`${TEXT}four`, 'source', false);
+  entry.close();
+  await after(0);
+  await theirs(`${TEXT}four`);
+  context.mock.method(app.client, 'followRecord', async () => ({}));
+  await app.undo.undoLast();
+  assert.deepEqual([api.values(), told], [[`${TEXT}four`], ['Not undone: k has changed since.']]);
+});
+
 test('typing after a save is undone although others edited the line', async (context) => {
   const { entry, after, theirs } = await open(context, {
     there: [sibling('ada:1', NOTE, { contentType: 'text/markdown' })],

@@ -118,6 +118,7 @@ export async function open(
       put,
       placement: () =>
         Promise.resolve({ partition: 0, position: '', primaries, fallbacks: [], holders: [], dots: [], silent: [] }),
+      followRecord: () => Promise.resolve({ found: { name: NAME, read: api.read } }),
       mergeItself: () => Promise.resolve({ isOne: false }),
       history: () => Promise.resolve({ versions: earlier.map((value) => sibling('me:0', value)) }),
     },

@@ -76,6 +76,7 @@ test('a phone can make only the calls declared for phones', async () => {
     'findFolder',
     'findRecord',
     'folderTitles',
+    'followRecord',
     'get',
     'getBucket',
     'history',
