@@ -382,6 +382,7 @@ The setting is saved. "ringleaf start --keep-everything" switches it on at each 
   }),
   defineCommand('ring', {
     does: 'show which members keep each partition',
+    options: ['summary'],
     load: async () => (await import('./team/team-commands.ts')).ring,
   }),
   defineCommand('invite', {

@@ -66,6 +66,8 @@ export class SampleTeam {
     await this.#create();
     await this.#writeRecords();
     await writeBookings(this.members[0]);
+    // With fewer copies than members, a write can go to a fallback.
+    await this.members[0].json('PUT', '/v1/buckets/pairs', { n: 2 });
     await writeWorkshop(this.members);
     for (const title of TITLES)
       await this.members[0].json('PUT', `/v1/buckets/${title.toLowerCase()}/title`, { title });

@@ -63,7 +63,7 @@
 {#if app.connection !== 'open'}
   <Banner tone="danger" testid="engine-lost">
     <strong>{app.connectionLostText}</strong>
-    {app.isPhone ? t('lostOnPhone') : t('lostOnComputer')}
+    {app.isPhone ? t('lostOnPhone') : t(app.desktop.isAvailable ? 'lostOnComputer' : 'lostInBrowser')}
     {#snippet actions()}<Button onclick={() => app.client.retryNow()}>{t('tryNow')}</Button>{/snippet}
   </Banner>
 {:else if app.error !== null}

@@ -7,6 +7,7 @@ export default {
     lostOnPhone:
       'Ihre Eingaben bleiben auf diesem Handy. Es geht von selbst weiter, sobald beide im selben Netzwerk sind.',
     lostOnComputer: 'Ihre Eingaben bleiben erhalten. Es wird von selbst neu gestartet.',
+    lostInBrowser: 'Ihre Eingaben bleiben erhalten. Falls Ringleaf beendet wurde, starten Sie es neu.',
     tryNow: 'Jetzt versuchen',
     wantsToJoin: '{ $person } möchte beitreten.',
     compareWords: 'Wörter vergleichen',

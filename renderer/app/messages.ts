@@ -4,6 +4,7 @@ export const t = translator('app', {
   everywhereAccepted: 'Every device gets its copies now.',
   lostOnPhone: 'What you type is kept on this phone. It goes on by itself once both are in one network.',
   lostOnComputer: 'What you type is kept here. It is started again by itself.',
+  lostInBrowser: 'What you type is kept here. If Ringleaf was stopped, start it again.',
   tryNow: 'Try now',
   wantsToJoin: '{ $person } wants to join.',
   compareWords: 'Compare words',

@@ -1,6 +1,6 @@
 /** Commands about the team and whole buckets. */
 import { pipeline } from 'node:stream/promises';
-import type { InviteInfo, KeyPage, MemberInfo, Status } from '../../contract/index.ts';
+import type { InviteInfo, KeyPage, MemberInfo, Result, Status } from '../../contract/index.ts';
 import { formatAuthor } from '../../base/formats/author.ts';
 import { outdatedDevices } from '../../shared/outdated-devices.ts';
 import { namesOf } from '../output/absent.ts';
@@ -185,14 +185,24 @@ function connectionOf({ connection }: MemberInfo, all: readonly MemberInfo[]): s
 }
 
 export async function ring(call: Invocation): Promise<ExitCode> {
-  return call.print(
-    await call.api.ring({}),
-    (now) =>
-      `${now.partitions} partitions, ring ${now.version}\n${table(
+  const now = await call.api.ring({});
+  const body = call.has('summary')
+    ? sharesTable(now, await call.api.members({}))
+    : table(
         ['partition', 'owners'],
         now.owners.map((owners, index) => [index, owners.join(' ')]),
-      )}`,
-  );
+      );
+  return call.print(now, () => `${now.partitions} partitions, ring ${now.version}\n${body}`);
+}
+
+function sharesTable({ owners, tokensPerMember }: Result<'ring'>, all: readonly MemberInfo[]): string {
+  const rows = all.flatMap(({ memberId, name, machine, weight }) => {
+    const owned = owners.filter((list) => list.includes(memberId));
+    const virtualNodes = Math.max(1, Math.round(weight * tokensPerMember));
+    const first = owned.filter(([owner]) => owner === memberId);
+    return owned.length === 0 ? [] : [[name, machine, virtualNodes, first.length, owned.length]];
+  });
+  return table(['name', 'machine', 'virtual nodes', 'first copies', 'all copies'], rows);
 }
 
 function deletionsText({ waiting, reaped, blockedBy }: Status['reaping']): string {

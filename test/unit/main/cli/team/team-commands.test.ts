@@ -47,3 +47,23 @@ test('status works against a running member of a release without access levels',
     },
   );
 });
+
+test('the ring’s summary gives each owner’s virtual nodes and share', async () => {
+  const ring = {
+    partitions: 3,
+    tokensPerMember: 32,
+    version: 'v',
+    owners: ['ab', 'ab', 'ba'].map((ids) => ids.split('')),
+  };
+  const members = Object.entries({ a: 2, b: 1, c: 0 }).map(([id, weight]) => ({
+    memberId: id,
+    name: `Desk-${id}`,
+    machine: `pc-${id}`,
+    weight,
+  }));
+  await withMember(
+    ({ url }, response) => response.end(JSON.stringify(url === '/v1/ring' ? ring : members)),
+    async (dir) =>
+      assert.match((await run(dir, 'ring', '--summary')).out, /\nDesk-a +pc-a +64 +2 +3\nDesk-b +pc-b +32 +1 +3\n$/),
+  );
+});
