@@ -417,7 +417,12 @@ test('a bucket is imported and exported as a spreadsheet', async () => {
   );
   assert.deepEqual(
     sent,
-    ['/v1/buckets/tools/import?key=a', '/v1/buckets/tools/export?format=csv', '/v1/buckets'],
+    [
+      '/v1/buckets/tools/expiry',
+      '/v1/buckets/tools/import?key=a',
+      '/v1/buckets/tools/export?format=csv',
+      '/v1/buckets',
+    ],
     'a small table may be of no bucket',
   );
 });
