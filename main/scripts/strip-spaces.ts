@@ -1,6 +1,6 @@
 import { parseSync, type Plugin, Visitor } from 'vite';
 
-/** Removes indentation and optional spaces from built chunks, which saves a sixth of their size. Line numbers stay. */
+/** Removes optional white space from built chunks, which saves a sixth of their size. Statements stay on separate lines. */
 export const stripSpaces: Plugin = {
   name: 'ringleaf-strip-spaces',
   generateBundle(_options, files) {
@@ -8,9 +8,12 @@ export const stripSpaces: Plugin = {
   },
 };
 
-/** Indentation, a space beside a bracket or separator, and a space between an operator and an operand. */
+/**
+ * A line break before a closing bracket or after an opening one, indentation, a space beside a bracket or separator,
+ * and a space between an operator and an operand.
+ */
 const OPTIONAL =
-  /(?<=\n)\t+|(?<=[,;:(){}[\]]) | (?=[,;:(){}[\]])|(?<=[\w$"`]) (?=[-+*%=<>!&|^?])|(?<=[-+*%=<>&|^?]) (?=[\w$"`])/g;
+  /\n(?=\t*[)}\]])|(?<=[({[])\n|(?<=\n)\t+|(?<=[,;:(){}[\]]) | (?=[,;:(){}[\]])|(?<=[\w$"`]) (?=[-+*%=<>!&|^?])|(?<=[-+*%=<>&|^?]) (?=[\w$"`])/g;
 
 /** Literals and comments stay as they are. */
 export function withoutSpaces(code: string): string {
@@ -19,7 +22,7 @@ export function withoutSpaces(code: string): string {
   const keep = ({ start, end }: { readonly start: number; readonly end: number }): void =>
     void isKept.fill(1, start, end);
   new Visitor({ Literal: keep, TemplateElement: keep }).visit(program);
-  for (const comment of comments) keep(comment);
+  for (const { type, start, end } of comments) keep({ start, end: type === 'Line' ? end + 1 : end });
   if (program.hashbang !== null) keep(program.hashbang);
   return code.replaceAll(OPTIONAL, (found, at: number) => (isKept[at] === 1 ? found : ''));
 }
