@@ -1,70 +1,72 @@
 /**
- * `npm run bench:beside DIR`: compares plain puts and gets with those of the checkout in DIR. Each runs three members on
- * loopback, with values of 1 KiB and 64 requests in flight.
- *
- * Both teams run at once and take turns of about a second. The machine's drift then affects both alike, and neither is
- * idle for long enough to collect garbage, which would discard its optimized code. The second round starts them in the
- * opposite order.
+ * `npm run bench:beside -- DIR`: compares this checkout's members and typed client with those of the checkout in DIR.
+ * Both teams run at once and take turns. A second pass starts new teams in the opposite order.
+ * docs/benchmarks.md has the method and the options.
  */
-import { resolve } from 'node:path';
-import { LAUNCHER, removeDir, temporaryDir } from '../cluster/harness/member-harness.ts';
-import { drive } from './load.ts';
-import type { PeerSystem } from './peer-system.ts';
-import { cpuMicros } from './processes.ts';
-import { startRingleaf } from './ringleaf.ts';
+import { join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { removeDir, temporaryDir } from '../cluster/harness/member-harness.ts';
+import { chosen, percentiles, positive, printHeader, printRow } from './peer-cli.ts';
+import { RINGLEAF_CLIENTS, startRingleaf, THIS_CHECKOUT, type Ringleaf } from './ringleaf.ts';
+import { runLine, runPreload, timeRatio, total, turnsOf, type Contender, type Round, type Turn } from './turns.ts';
+import { workloads } from './workloads.ts';
 
-const VALUE = Buffer.alloc(1024, 'x');
-const IN_FLIGHT = 64;
-const TURN_REQUESTS = 1_500;
-const WARM_UP_TURNS = 6;
-const TURNS = 24;
-const REQUESTS = {
-  put: (system: PeerSystem, index: number, key: string) => system.put(index, key, VALUE),
-  // A get goes to a different member than the one that took the write.
-  get: async (system: PeerSystem, index: number, key: string) => void (await system.get(index + 1, key)),
-};
+const { values: options, positionals } = parseArgs({
+  allowPositionals: true,
+  options: {
+    only: { type: 'string' },
+    lines: { type: 'string', default: 'put64,get64,put1,get1' },
+    seconds: { type: 'string', default: '60' },
+    scale: { type: 'string', default: '1' },
+  },
+});
+const [other] = positionals;
+if (other === undefined) throw new Error('Name the folder of another checkout.');
+const clients = chosen(RINGLEAF_CLIENTS, options.only);
+const seconds = positive('seconds', options.seconds);
+const scale = positive('scale', options.scale);
+const roundsByLine = new Map<string, Round[]>();
 
-interface Checkout {
-  readonly launcher: string;
-  /** The costs of all turns after the warm-up, by lines such as `puts, CPU`. */
-  readonly sums: Map<string, number>;
-}
-
-interface Team extends Checkout {
-  readonly dir: string;
-  readonly system: PeerSystem;
-}
-
-/** The turns of the warm-up are negative. */
-async function takeTurn(teams: readonly Team[], turn: number): Promise<void> {
-  for (const [verb, request] of Object.entries(REQUESTS))
-    for (const { system, sums } of turn % 2 === 0 ? teams : teams.toReversed()) {
-      const before = cpuMicros(system.pids);
-      const { opsPerSecond } = await drive(IN_FLIGHT, TURN_REQUESTS, (at) => request(system, at, `${turn}-${at}`));
-      if (turn < 0) continue;
-      for (const [unit, cost] of Object.entries({ time: 1 / opsPerSecond, CPU: cpuMicros(system.pids) - before }))
-        sums.set(`${verb}s, ${unit}`, (sums.get(`${verb}s, ${unit}`) ?? 0) + cost);
-    }
-}
-
-async function runRound(checkouts: readonly Checkout[]): Promise<void> {
-  const teams: Team[] = [];
+async function runPass(checkouts: readonly (readonly [string, string])[]): Promise<void> {
+  const { preload, lines } = workloads(scale);
+  const selected = chosen(lines, options.lines);
+  const dir = await temporaryDir();
+  const teams = new Map<string, Ringleaf>();
   try {
-    for (const checkout of checkouts) {
-      const dir = await temporaryDir();
-      teams.push({ ...checkout, dir, system: await startRingleaf(dir, checkout.launcher) });
+    for (const [side, checkout] of checkouts) teams.set(side, await startRingleaf(join(dir, side), checkout));
+    const contenders: Contender[] = [];
+    for (const { name, open } of clients)
+      for (const [side, system] of teams)
+        contenders.push({ name: `${side} ${name}`, system, client: await open(system) });
+    await runPreload(contenders, preload);
+    for (const line of selected) {
+      const rounds = await runLine(contenders, line, seconds / 2);
+      roundsByLine.set(line.title, [...(roundsByLine.get(line.title) ?? []), ...rounds]);
     }
-    for (let turn = -WARM_UP_TURNS; turn < TURNS; turn += 1) await takeTurn(teams, turn);
   } finally {
-    for (const { system, dir } of teams) await system.stop().finally(() => removeDir(dir));
+    await Promise.all([...teams.values()].map((team) => team.stop()));
+    await removeDir(dir);
   }
 }
 
-const [other] = process.argv.slice(2);
-if (other === undefined) throw new Error('Name the folder of another checkout.');
-const ours: Checkout = { launcher: LAUNCHER, sums: new Map() };
-const theirs: Checkout = { launcher: resolve(other, 'main/ringleaf.js'), sums: new Map() };
-await runRound([ours, theirs]);
-await runRound([theirs, ours]);
-for (const [line, cost] of ours.sums)
-  console.log(`${line}: ${(cost / (theirs.sums.get(line) ?? NaN)).toFixed(2)} of the other checkout's`);
+function cpuOf(turns: readonly Turn[]): number {
+  return total(turns, 'settledMicros') + total(turns, 'clientMicros');
+}
+
+const sides = Object.entries({ our: THIS_CHECKOUT, their: resolve(other) });
+await runPass(sides);
+await runPass(sides.toReversed());
+printHeader(['requests', 'through', 'time ratio (range)', 'CPU ratio', 'p50, p99 (ms): this · other', 'rounds']);
+for (const [line, rounds] of roundsByLine)
+  for (const { name, title } of clients) {
+    const [ours, theirs] = [turnsOf(rounds, `our ${name}`), turnsOf(rounds, `their ${name}`)];
+    if (ours.length === 0) continue;
+    printRow([
+      line,
+      title,
+      timeRatio(rounds, `our ${name}`, `their ${name}`),
+      (cpuOf(ours) / cpuOf(theirs)).toFixed(2),
+      `${percentiles(ours)} · ${percentiles(theirs)}`,
+      String(rounds.length),
+    ]);
+  }

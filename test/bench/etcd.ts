@@ -7,9 +7,8 @@ import { once } from 'node:events';
 import { type ClientHttp2Session, connect } from 'node:http2';
 import { join } from 'node:path';
 import { freePort, until } from '../cluster/harness/member-harness.ts';
-import type { PeerSystem } from './peer-system.ts';
+import { MEMBERS, type PeerSystem } from './peer-system.ts';
 
-const MEMBERS = 3;
 /** Protobuf tags of the `PutRequest` and `RangeRequest` fields: field number and wire type 2 (length-delimited). */
 const KEY = 0x0a;
 const VALUE = 0x12;
@@ -57,7 +56,7 @@ export async function startEtcd(dir: string): Promise<PeerSystem> {
   });
   await Promise.all(children.map(startedOrMissing));
   const sessions = await Promise.all(ports.map(({ client }) => connected(`http://127.0.0.1:${client}`)));
-  const session = (index: number): ClientHttp2Session => sessions[index % MEMBERS] ?? missing();
+  const session = (index: number): ClientHttp2Session => sessions[index] ?? missing();
   await until('etcd has a leader', async () => {
     try {
       await Promise.all(sessions.map((one) => call(one, 'Put', message(KEY, 'ready'))));
@@ -68,26 +67,24 @@ export async function startEtcd(dir: string): Promise<PeerSystem> {
   });
   const transact = (index: number, kind: number, requests: readonly Buffer[]): Promise<number> =>
     call(session(index), 'Txn', Buffer.concat(requests.map((request) => message(SUCCESS, message(kind, request)))));
+  const put = async (index: number, key: string, value: Buffer): Promise<void> =>
+    void (await call(session(index), 'Put', putRequest(key, value)));
   return {
     pids: children.flatMap(({ pid }) => pid ?? []),
-    put: async (index, key, value) =>
-      void (await call(session(index), 'Put', Buffer.concat([message(KEY, key), message(VALUE, value)]))),
-    get: async (index, key) => await call(session(index), 'Range', message(KEY, key)),
-    batches: {
-      async put(index, keys, value) {
-        const stored = message(VALUE, value);
-        await transact(
-          index,
-          PUT,
-          keys.map((key) => Buffer.concat([message(KEY, key), stored])),
-        );
+    client: {
+      put,
+      update: put,
+      get: (index, key) => call(session(index), 'Range', message(KEY, key)),
+      batches: {
+        async put(index, entries) {
+          const requests = entries.map(({ key, value }) => putRequest(key, value));
+          await transact(index, PUT, requests);
+        },
+        get(index, keys) {
+          const requests = keys.map((key) => message(KEY, key));
+          return transact(index, RANGE, requests);
+        },
       },
-      get: (index, keys) =>
-        transact(
-          index,
-          RANGE,
-          keys.map((key) => message(KEY, key)),
-        ),
     },
     async stop() {
       for (const one of sessions) one.destroy();
@@ -122,7 +119,8 @@ async function connected(url: string): Promise<ClientHttp2Session> {
 
 async function stopped(child: ChildProcess): Promise<void> {
   const exited = once(child, 'exit');
-  child.kill('SIGTERM');
+  // After SIGTERM, the leader would wait to hand over to members that are stopping too.
+  child.kill('SIGKILL');
   await exited;
 }
 
@@ -156,6 +154,10 @@ function call(session: ClientHttp2Session, method: 'Put' | 'Range' | 'Txn', body
     prefix.writeUInt32BE(body.length, 1);
     stream.end(Buffer.concat([prefix, body]));
   });
+}
+
+function putRequest(key: string, value: Buffer): Buffer {
+  return Buffer.concat([message(KEY, key), message(VALUE, value)]);
 }
 
 function message(field: number, value: string | Uint8Array): Buffer {

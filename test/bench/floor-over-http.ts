@@ -6,9 +6,7 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { KeptConnections } from './kept-connections.ts';
-import type { PeerSystem } from './peer-system.ts';
-
-const MEMBERS = 3;
+import { MEMBERS, type PeerSystem } from './peer-system.ts';
 
 interface Ports {
   readonly http: number;
@@ -32,13 +30,14 @@ export async function startFloor(dir: string): Promise<PeerSystem> {
       `${method} /${key} HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: ${body.length}\r\n\r\n`,
       'latin1',
     );
-    const answer = await doors[index % MEMBERS]?.call(Buffer.concat([head, body]));
+    const answer = await doors[index]?.call(Buffer.concat([head, body]));
     return answer?.body.length ?? 0;
   };
+  const put = async (index: number, key: string, value: Buffer): Promise<void> =>
+    void (await call(index, 'PUT', key, value));
   return {
     pids: children.flatMap(({ pid }) => pid ?? []),
-    put: async (index, key, value) => void (await call(index, 'PUT', key, value)),
-    get: (index, key) => call(index, 'GET', key, new Uint8Array()),
+    client: { put, update: put, get: (index, key) => call(index, 'GET', key, new Uint8Array()) },
     async stop() {
       for (const door of doors) door.close();
       await Promise.all(children.map(stopped));

@@ -4,10 +4,17 @@
  */
 import { connect, type Socket } from 'node:net';
 
+export interface HttpAnswer {
+  readonly status: number;
+  /** The status line and the headers. */
+  readonly head: string;
+  readonly body: Buffer;
+}
+
 interface Call {
   readonly request: Buffer;
   /** @param status `undefined` if the connection closed before a response began. */
-  readonly answered: (status: number | undefined, body: Buffer) => void;
+  readonly answered: (status: number | undefined, head: string, body: Buffer) => void;
 }
 
 const STATUS_AT = 'HTTP/1.1 '.length;
@@ -24,16 +31,16 @@ export class KeptConnections {
     this.#port = port;
   }
 
-  call(request: Buffer): Promise<{ readonly status: number; readonly body: Buffer }> {
+  call(request: Buffer): Promise<HttpAnswer> {
     const kept = this.#idle.pop();
     const connection = kept ?? this.#open();
     return new Promise((resolve, reject) => {
       connection.send({
         request,
-        answered: (status, body) => {
+        answered: (status, head, body) => {
           if (status !== undefined) {
             this.#idle.push(connection);
-            resolve({ status, body });
+            resolve({ status, head, body });
           } else if (kept === undefined) reject(new Error('a member closed the connection without an answer'));
           // The server closed the idle connection just as the request was sent, so retry.
           else this.call(request).then(resolve, reject);
@@ -63,6 +70,7 @@ class Connection {
   /** The bytes of an incomplete response header. */
   #head: Buffer | undefined;
   #status = 0;
+  #headText = '';
   #chunks: Buffer[] = [];
   #missingBytes = 0;
 
@@ -101,6 +109,7 @@ class Connection {
     this.#head = headBytes < 0 ? bytes : undefined;
     if (headBytes < 0) return false;
     const head = bytes.toString('latin1', 0, headBytes);
+    this.#headText = head;
     this.#status = Number(head.slice(STATUS_AT, STATUS_AT + STATUS_CHARS));
     const bodyBytes = Number(/\ncontent-length: *(\d+)/i.exec(head)?.[1]);
     if (Number.isNaN(bodyBytes)) throw new Error(`an answer without a length: ${head}`);
@@ -114,6 +123,10 @@ class Connection {
     const call = this.#call;
     this.#call = undefined;
     const [first] = this.#chunks;
-    call?.answered(status, first !== undefined && this.#chunks.length === 1 ? first : Buffer.concat(this.#chunks));
+    call?.answered(
+      status,
+      this.#headText,
+      first !== undefined && this.#chunks.length === 1 ? first : Buffer.concat(this.#chunks),
+    );
   }
 }

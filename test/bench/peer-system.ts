@@ -1,18 +1,28 @@
-/** A three-member database that `peers.ts` measures through its client API. */
+export const MEMBERS = 3;
+
+/** A three-member database that a benchmark measures through its clients. */
 export interface PeerSystem {
   readonly pids: readonly number[];
-  /** @param index Spreads the requests over the members. */
-  put(index: number, key: string, value: Uint8Array): Promise<void>;
-  /** @returns the number of bytes received, including any framing. */
-  get(index: number, key: string): Promise<number>;
-  readonly batches?: Batches;
+  /** The system's own client, or plain HTTP. */
+  readonly client: PeerClient;
+  /** Indexes pending writes for search. @returns whether every member's index is complete. */
+  readonly isIndexed?: () => Promise<boolean>;
   stop(): Promise<void>;
 }
 
-/** Requests for many keys. Each rejects if any key fails. */
-export interface Batches {
-  /** @param value UTF-8 text. */
-  put(index: number, keys: readonly string[], value: Buffer): Promise<void>;
+/** Each call goes to the member with the index `member`, and rejects if any key fails. */
+export interface PeerClient {
+  /** Writes a new key. */
+  put(member: number, key: string, value: Buffer): Promise<void>;
+  /** Replaces the value of an existing key. */
+  update(member: number, key: string, value: Buffer): Promise<void>;
   /** @returns the number of bytes received, including any framing. */
-  get(index: number, keys: readonly string[]): Promise<number>;
+  get(member: number, key: string): Promise<number>;
+  readonly batches?: Batches;
+}
+
+export interface Batches {
+  put(member: number, entries: readonly { readonly key: string; readonly value: Buffer }[]): Promise<void>;
+  /** @returns the number of bytes received, including any framing. */
+  get(member: number, keys: readonly string[]): Promise<number>;
 }
