@@ -2,10 +2,11 @@
 import { isUtf8 } from 'node:buffer';
 import { BATCH_KEYS_MAX, VALUE_BYTES_MAX } from '../../p2p/bounds.ts';
 import type { BatchDelete, BatchPut, BatchResult } from '../contract/index.ts';
+import type { Write } from './calls.ts';
 import type { Operation } from './connection.ts';
 import { failureOf, hasCode, isTransient, keyFailure } from './error-kinds.ts';
 import { RingleafError } from './error.ts';
-import type { Keys, Write } from './keys.ts';
+import type { Keys } from './keys.ts';
 import type { ReadOptions, WriteOptions } from './types.ts';
 
 const LISTS = ['puts', 'deletes', 'gets'] as const;

@@ -3,8 +3,8 @@ import { sendAll, type Item } from './batch-requests.ts';
 import { beginWrite, idOf } from './calls.ts';
 import type { Operation } from './connection.ts';
 import type { Contexts, Use } from './contexts.ts';
-import { keyFailure } from './error-kinds.ts';
-import { absent, valueOf, withWriteId, writtenOf, type Found, type Keys } from './keys.ts';
+import { copyOf, keyFailure } from './error-kinds.ts';
+import { absent, valueOf, writtenOf, type Found, type Keys } from './keys.ts';
 import type {
   Batch,
   BatchResults,
@@ -63,7 +63,7 @@ async function writeAll<T>(
   }
   return items.map(({ key, write, answer }) =>
     answer instanceof Error
-      ? { key, ok: false, error: keyFailure(write ? withWriteId(answer, write) : answer) }
+      ? { key, ok: false, error: keyFailure(write ? copyOf(answer, write.writeId) : answer) }
       : { key, ok: true, ...writtenOf(answer as Written) },
   );
 }

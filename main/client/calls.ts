@@ -4,8 +4,19 @@ import { keyId } from '../shared/same-key.ts';
 import { checkText } from './codecs.ts';
 import type { Contexts, Use } from './contexts.ts';
 import { RingleafError } from './error.ts';
-import type { Write } from './keys.ts';
 import type { Conditions, WriteIdentity } from './types.ts';
+
+/** Everything that identifies a write, fixed before its first attempt. */
+export interface Write {
+  readonly key: string;
+  /** `undefined` for a deletion. */
+  readonly value: Buffer | undefined;
+  readonly contentType: string;
+  readonly context: string;
+  readonly writeId: string;
+  readonly ifMatch?: string;
+  readonly ifAbsent?: true;
+}
 
 /** Identifies a key as the member does, which normalizes names. @throws TypeError */
 export function idOf(bucket: string, key: string): string {

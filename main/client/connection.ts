@@ -108,11 +108,23 @@ export class Connection {
 
   /** Makes one attempt and parses the response. */
   async json<R>(request: Request, signal: AbortSignal): Promise<R> {
-    const body = await this.bytes(request, signal);
+    return parse((await this.bytes(request, signal)).toString()) as R;
+  }
+
+  /** Makes one attempt, and parses each line of the response as it arrives. */
+  async lines(request: Request, signal: AbortSignal, receive: (line: unknown) => void): Promise<void> {
+    const response = await this.open(request, signal);
+    let rest = '';
     try {
-      return JSON.parse(body.toString()) as R;
-    } catch (cause) {
-      throw new RingleafError('BAD_RESPONSE', 'The response is not JSON.', { cause });
+      for await (const chunk of response.setEncoding('utf8')) {
+        const lines = (chunk as string).split('\n');
+        lines[0] = rest + (lines[0] ?? '');
+        rest = lines.pop() ?? '';
+        for (const line of lines) receive(parse(line));
+      }
+    } catch (error) {
+      signal.throwIfAborted();
+      throw error instanceof RingleafError ? error : this.#lost(error as Error, 'the member');
     }
   }
 
@@ -137,12 +149,10 @@ export class Connection {
 
   #send(endpoint: Endpoint, request: Request, signal: AbortSignal): Promise<IncomingMessage> {
     const { method = 'GET', path, query = {}, headers, body, isStream } = request;
-    const given = Object.entries(query).flatMap(([name, value]) => (value === undefined ? [] : [[name, `${value}`]]));
-    const search = given.length === 0 ? '' : `?${String(new URLSearchParams(given))}`;
     const sent = httpRequest({
       ...endpoint.target,
       method,
-      path: `/v1/${path.map(encodeURIComponent).join('/')}${search}`,
+      path: `/v1/${path.map(encodeURIComponent).join('/')}${searchOf(query)}`,
       headers: { ...endpoint.headers, ...headers },
       agent: isStream === true ? false : this.#agent,
       maxHeaderSize: HEADER_BYTES_MAX,
@@ -187,6 +197,21 @@ export class Connection {
       ? `No member runs on ${name}: start one with "ringleaf start".`
       : `The connection to ${name} failed: ${cause.message}`;
     return new RingleafError('NO_CONNECTION', message, { cause });
+  }
+}
+
+/** The query string with its `?`, or `''`. */
+export function searchOf(query: NonNullable<Request['query']>): string {
+  const given: [string, string][] = [];
+  for (const name of Object.keys(query)) if (query[name] !== undefined) given.push([name, `${query[name]}`]);
+  return given.length === 0 ? '' : `?${String(new URLSearchParams(given))}`;
+}
+
+function parse(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch (cause) {
+    throw new RingleafError('BAD_RESPONSE', 'The response is not JSON.', { cause });
   }
 }
 

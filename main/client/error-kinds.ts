@@ -10,6 +10,13 @@ export function failureOf(status: number, body: unknown, retryAfterMs = 0): Ring
     : new RingleafError('BAD_RESPONSE', `The response has status ${status} and no error code.`, { status });
 }
 
+/** Copies the error, because one failure can end many calls. */
+export function copyOf<E>(error: E, writeId?: string): E | RingleafError {
+  if (!(error instanceof RingleafError)) return error;
+  const { code, message, status, details, retryAfterMs, cause } = error;
+  return new RingleafError(code, message, { status, details, retryAfterMs, cause, writeId });
+}
+
 export function hasCode(error: unknown, ...codes: readonly RingleafErrorCode[]): error is RingleafError {
   return error instanceof RingleafError && codes.includes(error.code);
 }

@@ -4,7 +4,9 @@ import { checkText, CODECS } from './codecs.ts';
 import { Connection } from './connection.ts';
 import { Contexts } from './contexts.ts';
 import { locatorOf } from './endpoint.ts';
-import { Keys } from './keys.ts';
+import { Joiner } from './joiner.ts';
+import { KeyOrder } from './key-order.ts';
+import { Keys, type Transport } from './keys.ts';
 import { tokensOf } from './tokens.ts';
 import { Turns } from './turns.ts';
 import type { BucketOptions, Client, ConnectOptions } from './types.ts';
@@ -23,20 +25,21 @@ export async function connect(options: ConnectOptions = {}): Promise<Client> {
     connection.close();
     throw error;
   }
-  return sessionOf(connection, new Turns());
+  return sessionOf({ connection, joiner: new Joiner(connection), order: new KeyOrder() }, new Turns());
 }
 
-function sessionOf(connection: Connection, turns: Turns): Client {
+function sessionOf(transport: Transport, turns: Turns): Client {
+  const { connection } = transport;
   const contexts = new Contexts();
   const bucket = (name: string, { as = 'json', ...defaults }: BucketOptions<unknown> & { as?: string } = {}) => {
     const codec = CODECS.get(as);
     if (codec === undefined) throw new TypeError('"as" must be "json", "text" or "bytes".');
-    return bucketOf(new Keys(connection, checkText(name, 'bucket'), codec), contexts, turns, defaults);
+    return bucketOf(new Keys(transport, checkText(name, 'bucket'), codec), contexts, turns, defaults);
   };
   return {
     bucket: bucket as Client['bucket'],
     tokens: tokensOf(connection),
-    session: () => sessionOf(connection, turns),
+    session: () => sessionOf(transport, turns),
     close: () => connection.close(),
   };
 }

@@ -1,40 +1,46 @@
 /** Reads and writes single keys of one bucket, with retries. The caller supplies contexts. */
 import type { ReadResult, Sibling } from '../contract/index.ts';
 import { readForWrite } from '../shared/reads.ts';
+import { idOf, type Write } from './calls.ts';
 import { checkText, type Codec } from './codecs.ts';
 import type { Connection, Operation } from './connection.ts';
-import { hasCode } from './error-kinds.ts';
+import { copyOf, hasCode } from './error-kinds.ts';
 import { RingleafError } from './error.ts';
+import type { Joiner, KeyRequest } from './joiner.ts';
+import type { KeyOrder } from './key-order.ts';
 import type { Entry, ReadOptions, Resolver, Version, WriteOptions, Written } from './types.ts';
 
-/** Everything that identifies a write, fixed before its first attempt. */
-export interface Write {
-  readonly key: string;
-  /** `undefined` for a deletion. */
-  readonly value: Buffer | undefined;
-  readonly contentType: string;
-  readonly context: string;
-  readonly writeId: string;
-  readonly ifMatch?: string;
-  readonly ifAbsent?: true;
+/** The parts that all sessions of a client share. */
+export interface Transport {
+  readonly connection: Connection;
+  readonly joiner: Joiner;
+  readonly order: KeyOrder;
 }
 
 export class Keys<T> {
   readonly connection: Connection;
   readonly bucket: string;
   readonly codec: Codec<T>;
+  readonly #joiner: Joiner;
+  readonly #order: KeyOrder;
 
-  constructor(connection: Connection, bucket: string, codec: Codec<T>) {
+  constructor({ connection, joiner, order }: Transport, bucket: string, codec: Codec<T>) {
     this.connection = connection;
     this.bucket = bucket;
     this.codec = codec;
+    this.#joiner = joiner;
+    this.#order = order;
   }
 
   /** @param write The options of the write that is based on this read, if there is one. */
   async read(key: string, options: ReadOptions, operation: Operation, write: WriteOptions = {}): Promise<Entry<T>> {
     const attempt = async (used: ReadOptions) => {
       const request = { path: this.#path(key), query: readQuery(used), headers: { accept: 'application/json' } };
-      return { used, result: await this.connection.json<ReadResult>(request, operation.signal).catch(absent) };
+      const send = () => this.#joiner.json<ReadResult>(request, operation.signal);
+      return {
+        used,
+        result: await this.#order.run(idOf(this.bucket, key), false, operation.signal, send).catch(absent),
+      };
     };
     const { used, result } = await operation
       .backoff()
@@ -57,12 +63,17 @@ export class Keys<T> {
       },
       ...(value && { body: value }),
     } as const;
+    const { signal } = operation;
+    const send = async (): Promise<Written> => {
+      if (ifMatch !== undefined || ifAbsent) await this.connection.requireConditions(signal);
+      return this.#joiner.json(request, signal);
+    };
     try {
-      if (ifMatch !== undefined || ifAbsent)
-        await operation.backoff().retry(() => this.connection.requireConditions(operation.signal));
-      return writtenOf(await operation.backoff().retry(() => this.connection.json(request, operation.signal)));
+      return writtenOf(
+        await operation.backoff().retry(() => this.#order.run(idOf(this.bucket, key), true, signal, send)),
+      );
     } catch (error) {
-      throw withWriteId(error, write);
+      throw copyOf(error, writeId);
     }
   }
 
@@ -100,7 +111,7 @@ export class Keys<T> {
     }
   }
 
-  #path(key: string): readonly string[] {
+  #path(key: string): KeyRequest['path'] {
     return ['buckets', this.bucket, 'keys', checkText(key, 'key')];
   }
 }
@@ -128,13 +139,6 @@ export async function valueOf<T>(key: string, entry: Entry<T>, resolve?: Resolve
 
 export function writtenOf({ context, etag, maybeStale, acks, needed, siblings }: Written): Written {
   return { context, ...(etag !== undefined && { etag }), ...(maybeStale && { maybeStale }), acks, needed, siblings };
-}
-
-/** Copies the error, because one failure can end many writes. */
-export function withWriteId<E>(error: E, { writeId }: Write): E | RingleafError {
-  if (!(error instanceof RingleafError)) return error;
-  const { code, message, status, details, retryAfterMs, cause } = error;
-  return new RingleafError(code, message, { status, details, retryAfterMs, cause, writeId });
 }
 
 function unlessBadValue(error: unknown): undefined {

@@ -12,6 +12,7 @@ export interface HttpBodies {
   readonly read: ReadResult;
   readonly written: WriteResponse;
   readonly batch: BatchResult;
+  readonly joinedRequest: JoinedRequest;
   readonly patch: PatchRequest;
   readonly history: HistoryResult;
   readonly upload: UploadProgress;
@@ -23,6 +24,33 @@ export interface HttpBodies {
 
 /** An acknowledged write. */
 export type WriteResponse = Omit<WriteResult, 'hereOnly'>;
+
+export interface JoinedRequest {
+  /** At most 64. They run concurrently. */
+  readonly calls: readonly JoinedCall[];
+}
+
+/** A request for a single key, with its headers as fields. */
+export interface JoinedCall {
+  readonly method: 'GET' | 'PUT' | 'DELETE';
+  readonly key: string;
+  /** The body of a `PUT`, in base64. */
+  readonly value?: string;
+  readonly contentType?: string;
+  readonly context?: string;
+  readonly writeId?: string;
+  readonly ifMatch?: string;
+  readonly ifNoneMatch?: string;
+}
+
+/** The response that a call would get as a single request with `Accept: application/json`. */
+export interface JoinedAnswer {
+  /** The position in `calls`. */
+  readonly index: number;
+  readonly status: number;
+  readonly body: ReadResult | WriteResponse | ApiErrorBody;
+  readonly retryAfterMs?: number;
+}
 
 /** Changes to the fields of a JSON record. Numbers keep their spelling. */
 export interface PatchRequest {

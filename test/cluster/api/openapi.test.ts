@@ -217,6 +217,9 @@ test('responses fit the document: batches', TIMEOUT, async () => {
   );
   await send(batch, { body: { put: [] }, status: 400 });
   await send(batch, { body: { gets: Array.from({ length: 1_001 }, String) }, status: 413 });
+  const calls = Array.from({ length: 65 }, () => ({ method: 'GET', key: 'one' }));
+  await send('POST /v1/buckets/carts/joined?r=all', { body: { calls: calls.slice(1) } });
+  await send('POST /v1/buckets/carts/joined', { body: { calls }, status: 400 });
 });
 
 test('responses fit the document: records, columns and spreadsheets', TIMEOUT, async () => {

@@ -140,6 +140,7 @@ function openRequests(): Readonly<Record<string, readonly (string | readonly [st
     delete: [`DELETE ${A}/keys/left`],
     uploadProgress: [`GET ${A}/keys/new/upload?upload=u`],
     batch: [[`POST ${A}/batch`, { gets: keys.map(decodeURIComponent) }]],
+    joined: [[`POST ${A}/joined`, { calls: keys.map((key) => ({ method: 'GET', key: decodeURIComponent(key) })) }]],
     history: each('GET', '/history?withOlder=true'),
     columns: [`GET ${A}/columns`],
     views: [`GET ${A}/views`],
@@ -190,7 +191,8 @@ test('every route is closed to a scope, or reveals nothing of another bucket', T
     }
   }
   // Without a scope these requests do show the marker, so the sample data tests them.
-  const expected = 'batch buckets columns conflicts due exportSheet get history links patch queryRecords search views';
+  const expected =
+    'batch buckets columns conflicts due exportSheet get history joined links patch queryRecords search views';
   assert.equal([...leaking].toSorted().join(' '), expected);
 });
 
@@ -274,6 +276,7 @@ test('a failed condition does not say where a record has gone', TIMEOUT, async (
     send(`PATCH ${A}/keys/left`, { ...headers, 'if-match': '*' }, { set: { n: 1 } }),
     send(`DELETE ${A}/keys/left`, { ...headers, 'if-match': '*' }),
     send(`POST ${A}/batch`, headers, { puts: [{ key: 'left', value: '{}', ifMatch: '*' }] }),
+    send(`POST ${A}/joined`, headers, { calls: [{ method: 'PUT', key: 'left', value: '', ifMatch: '*' }] }),
   ];
   for (const headers of [{}, writer])
     for (const { text } of await Promise.all(attempts(headers))) {

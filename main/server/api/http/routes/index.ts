@@ -15,6 +15,7 @@ import { type Route, type RouteTable, tableOf } from '../router.ts';
 import type { Watchers } from '../watch.ts';
 import { batchRoute } from './batch.ts';
 import { callRoutes } from './calls.ts';
+import { joinedRoute } from './joined.ts';
 import { keyRoutes } from './keys.ts';
 import { memberRoutes, type MemberBackend } from './member.ts';
 import { sheetRoutes } from './sheets.ts';
@@ -63,7 +64,7 @@ export function allRoutes(
   { inTurn, files } = newLimits(),
 ): readonly Route[] {
   const routes: readonly Route[] = [
-    ...[...keyRoutes(dispatch, files), batchRoute(dispatch)].map(withQueryCheck),
+    ...[...keyRoutes(dispatch, files), batchRoute(dispatch), joinedRoute(dispatch)].map(withQueryCheck),
     ...callRoutes(dispatch),
     ...[...transferRoutes(dispatch, watchers, inTurn), ...sheetRoutes(dispatch, inTurn)].map(withQueryCheck),
     linkRoute(dispatch, teams),

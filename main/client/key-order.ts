@@ -1,0 +1,54 @@
+/**
+ * Orders the attempts on each key: a write waits for all earlier attempts, and a read for the earlier writes.
+ *
+ * A transient failure starts all waiting attempts of its key. Otherwise their timeouts would add up during an outage.
+ */
+import { untilAborted } from './connection.ts';
+import { isTransient } from './error-kinds.ts';
+
+interface Waiter {
+  readonly isWrite: boolean;
+  isStarted: boolean;
+  wake?: () => void;
+}
+
+interface Queue {
+  reads: number;
+  writes: number;
+  readonly waiting: Set<Waiter>;
+}
+
+export class KeyOrder {
+  readonly #queues = new Map<string, Queue>();
+
+  async run<R>(id: string, isWrite: boolean, signal: AbortSignal, attempt: () => Promise<R>): Promise<R> {
+    const queue = this.#queues.get(id) ?? { reads: 0, writes: 0, waiting: new Set() };
+    this.#queues.set(id, queue);
+    const waiter: Waiter = { isWrite, isStarted: false };
+    queue.waiting.add(waiter);
+    advance(queue, false);
+    let isOutage = false;
+    try {
+      if (!waiter.isStarted) await untilAborted(new Promise<void>((resolve) => (waiter.wake = resolve)), signal);
+      return await attempt();
+    } catch (error) {
+      isOutage = isTransient(error);
+      throw error;
+    } finally {
+      if (waiter.isStarted) queue[isWrite ? 'writes' : 'reads'] -= 1;
+      else queue.waiting.delete(waiter);
+      advance(queue, isOutage);
+      if (queue.reads + queue.writes === 0) this.#queues.delete(id);
+    }
+  }
+}
+
+function advance(queue: Queue, startsAll: boolean): void {
+  for (const waiter of queue.waiting) {
+    if (!startsAll && (queue.writes > 0 || (waiter.isWrite && queue.reads > 0))) return;
+    queue.waiting.delete(waiter);
+    queue[waiter.isWrite ? 'writes' : 'reads'] += 1;
+    waiter.isStarted = true;
+    waiter.wake?.();
+  }
+}

@@ -1,0 +1,118 @@
+/** Concurrent calls of the client, against the member's routes and a dispatcher that answers when the test says so. */
+import assert from 'node:assert/strict';
+import type { IncomingMessage } from 'node:http';
+import { test, type TestContext } from 'node:test';
+import { connect } from '../../../../main/client/index.ts';
+import { Joiner } from '../../../../main/client/joiner.ts';
+import { ApiError } from '../../../../main/contract/api-error.ts';
+import { startHttp } from '../../../../main/server/api/http/http-server.ts';
+import { soon } from '../../../cluster/harness/member-harness.ts';
+import { TIMEOUT } from '../../../patience.ts';
+
+interface Held {
+  readonly key: string;
+  readonly writeId: string;
+  /** Succeeds with the key as its context, or fails. */
+  end(error?: Error): void;
+}
+
+async function setUp(t: TestContext) {
+  const held: Held[] = [];
+  const requests: IncomingMessage[] = [];
+  const logged: unknown[] = [];
+  const write = (params: Held) =>
+    new Promise((resolve, reject) => {
+      held.push({ ...params, end: (error) => (error ? reject(error) : resolve({ context: params.key })) });
+    });
+  const server = await startHttp({
+    dispatch: { write, call: async () => ({}), require: () => undefined, onEvent: () => () => undefined } as never,
+    backend: {} as never,
+    serveFile: () => undefined as never,
+    listen: { host: '127.0.0.1', port: 0 },
+    guard: () => ({ checkSource: (one: IncomingMessage) => requests.push(one), checkToken: () => undefined }) as never,
+    onUnexpected: (error) => logged.push(error),
+  });
+  const client = await connect({ url: server.address, token: 'token' });
+  t.after(() => {
+    client.close();
+    return server.stop();
+  });
+  requests.length = 0;
+  const arrived = (count: number) => soon(async () => assert.equal(held.length, count));
+  return { client, bucket: client.bucket('b'), held, requests, logged, arrived };
+}
+
+test('a lone call is sent singly, before the event loop continues', async () => {
+  let hasTurned = false;
+  setImmediate(() => (hasTurned = true));
+  const joiner = new Joiner({ json: async () => hasTurned } as never);
+  assert.equal(await joiner.json({ path: ['buckets', 'b', 'keys', 'k'] }, new AbortController().signal), false);
+});
+
+test('a slow, failed or aborted call does not affect the others in its request', TIMEOUT, async (t) => {
+  const { bucket, held, requests, logged, arrived } = await setUp(t);
+  const stop = new AbortController();
+  const [slow, fast, bug, busy] = ['slow', 'fast', 'bug', 'busy'].map((key) => bucket.put(key, 1, { retryForMs: 0 }));
+  const aborted = bucket.put('aborted', 1, { signal: stop.signal });
+  await arrived(5);
+  assert.equal(requests.length, 1);
+  stop.abort(new Error('enough'));
+  await assert.rejects(aborted, /enough/);
+  held[2]!.end(new Error('a bug'));
+  await assert.rejects(bug!, { code: 'INTERNAL', status: 500, writeId: held[2]!.writeId });
+  held[3]!.end(new ApiError('OVERLOADED', 'Busy.'));
+  await assert.rejects(busy!, { status: 429, retryAfterMs: 1_000, writeId: held[3]!.writeId });
+  held[1]!.end();
+  assert.equal((await fast!).context, 'fast');
+  held[0]!.end();
+  assert.equal((await slow!).context, 'slow');
+  await soon(async () => assert.ok(requests[0]!.socket.destroyed));
+  held[4]!.end();
+  await soon(async () => assert.match(String(logged), /a bug/));
+});
+
+test('after a lost connection, each unanswered call follows its own retry limit', TIMEOUT, async (t) => {
+  const { bucket, held, requests, arrived } = await setUp(t);
+  const [done, retried, once] = [bucket.put('a', 1), bucket.put('b', 1), bucket.put('c', 1, { retryForMs: 0 })];
+  await arrived(3);
+  held[0]!.end();
+  await done;
+  requests[0]!.socket.destroy();
+  await assert.rejects(once, { code: 'NO_CONNECTION' });
+  await arrived(4);
+  assert.equal(held[3]!.writeId, held[1]!.writeId);
+  held[3]!.end();
+  await retried;
+});
+
+test('64 calls run at a time, and a call aborted while it waits is never sent', TIMEOUT, async (t) => {
+  const { client, bucket, held, arrived } = await setUp(t);
+  const stop = new AbortController();
+  const calls = Array.from({ length: 67 }, (_, at) =>
+    bucket.put(`${at}`, 1, { signal: at === 64 ? stop.signal : undefined }).catch((error: unknown) => error),
+  );
+  await arrived(64);
+  stop.abort();
+  held[0]!.end();
+  await arrived(65);
+  assert.equal(held[64]!.key, '65');
+  client.close();
+  for (const at of [1, 65, 66]) assert.match(String(await calls[at]), /closed/);
+});
+
+test('writes of one key wait for each other, but their timeouts do not add up', TIMEOUT, async (t) => {
+  const { bucket, held, arrived } = await setUp(t);
+  const stop = new AbortController();
+  const put = (key: string, writeId: string, signal?: AbortSignal) =>
+    bucket.put(key, 1, { context: '', writeId, signal, retryForMs: 0 }).catch(() => undefined);
+  const calls = [put('é', 'a'), put('é', 'b', stop.signal), put('e\u0301', 'c'), put('é', 'd'), put('é', 'e')];
+  stop.abort();
+  await calls[1];
+  void put('other', 'x');
+  await arrived(2);
+  held[0]!.end(new ApiError('BAD_REQUEST', 'Bad.'));
+  await arrived(3);
+  held[2]!.end(new ApiError('QUORUM_UNREACHABLE', 'Late.'));
+  await arrived(5);
+  assert.equal(held.map(({ writeId }) => writeId).join(''), 'axcde');
+});
