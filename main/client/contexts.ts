@@ -11,6 +11,9 @@ const KEYS_MAX = 10_000;
 const CHARS_MAX = 4_000_000;
 
 interface Memory {
+  readonly id: string;
+  older: Memory | undefined;
+  newer: Memory | undefined;
   context: string;
   /** `context` comes from a read that no write has followed yet. */
   isRead: boolean;
@@ -26,8 +29,10 @@ export interface Use {
 }
 
 export class Contexts {
-  /** Ordered from the least recently used. */
   readonly #keys = new Map<string, Memory>();
+  /** The ends of a list in the order of use. A `Map` finds its first entry only by skipping the deleted ones. */
+  #oldest: Memory | undefined;
+  #newest: Memory | undefined;
   #chars = 0;
 
   /** Starts a read whose value goes to the caller. */
@@ -57,9 +62,7 @@ export class Contexts {
   }
 
   #use(id: string, succeeded: (memory: Memory, context: string) => void): Use & { readonly memory: Memory } {
-    const memory = this.#keys.get(id) ?? { context: '', isRead: false, running: 0, isShared: false };
-    if (!this.#keys.delete(id)) this.#chars += id.length;
-    this.#keys.set(id, memory);
+    const memory = this.#touch(id);
     memory.isShared ||= memory.running > 0;
     memory.running += 1;
     return {
@@ -72,6 +75,29 @@ export class Contexts {
     };
   }
 
+  /** Makes the key the most recently used. */
+  #touch(id: string): Memory {
+    let memory = this.#keys.get(id);
+    if (memory === undefined) {
+      memory = { id, older: undefined, newer: undefined, context: '', isRead: false, running: 0, isShared: false };
+      this.#keys.set(id, memory);
+      this.#chars += id.length;
+    } else this.#unlink(memory);
+    memory.older = this.#newest;
+    if (this.#newest === undefined) this.#oldest = memory;
+    else this.#newest.newer = memory;
+    return (this.#newest = memory);
+  }
+
+  #unlink(memory: Memory): void {
+    const { older, newer } = memory;
+    if (older === undefined) this.#oldest = newer;
+    else older.newer = newer;
+    if (newer === undefined) this.#newest = older;
+    else newer.older = older;
+    memory.newer = undefined;
+  }
+
   #set(memory: Memory, context: string, isRead: boolean): void {
     this.#chars += context.length - memory.context.length;
     memory.context = context;
@@ -81,10 +107,11 @@ export class Contexts {
   /** A key in use stops the eviction. The end of its call resumes it. */
   #evict(): void {
     while (this.#keys.size > KEYS_MAX || this.#chars > CHARS_MAX) {
-      const [oldest] = this.#keys;
-      if (oldest === undefined || oldest[1].running > 0) return;
-      this.#chars -= oldest[0].length + oldest[1].context.length;
-      this.#keys.delete(oldest[0]);
+      const oldest = this.#oldest;
+      if (oldest === undefined || oldest.running > 0) return;
+      this.#chars -= oldest.id.length + oldest.context.length;
+      this.#keys.delete(oldest.id);
+      this.#unlink(oldest);
     }
   }
 }
