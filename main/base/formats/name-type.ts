@@ -60,10 +60,16 @@ export function typeOfName(name: string, value: Uint8Array | undefined): string 
     : type;
 }
 
+/** The first extension of each type. */
+const EXTENSIONS = new Map(
+  Object.entries(TYPES)
+    .map(([extension, type]) => [type, `.${extension}`] as const)
+    .toReversed(),
+);
+
 /** The usual extension of a content type, with its dot; empty if the type is unknown. */
 export function extensionOfType(contentType: string): string {
-  const [extension] = Object.entries(TYPES).find(([, type]) => type === contentType.split(';')[0]) ?? [];
-  return extension === undefined ? '' : `.${extension}`;
+  return EXTENSIONS.get(contentType.split(';')[0] ?? '') ?? '';
 }
 
 /** Splits `Plan.md` into `Plan` and `.md`. */
