@@ -1,13 +1,14 @@
 /**
- * `npm run bench:beside -- DIR`: compares this checkout's members and typed client with those of the checkout in DIR.
+ * `npm run bench:beside -- DIR`: compares this checkout's members and typed client with those built in DIR.
  * Both teams run at once and take turns. A second pass starts new teams in the opposite order.
  * docs/benchmarks.md has the method and the options.
  */
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { build, PROJECT_ROOT } from '../../main/scripts/build.ts';
 import { removeDir, temporaryDir } from '../cluster/harness/member-harness.ts';
 import { chosen, percentiles, positive, printHeader, printRow } from './peer-cli.ts';
-import { RINGLEAF_CLIENTS, startRingleaf, THIS_CHECKOUT, type Ringleaf } from './ringleaf.ts';
+import { RINGLEAF_CLIENTS, startRingleaf, type Ringleaf } from './ringleaf.ts';
 import { runLine, runPreload, timeRatio, total, turnsOf, type Contender, type Round, type Turn } from './turns.ts';
 import { workloads } from './workloads.ts';
 
@@ -53,7 +54,8 @@ function cpuOf(turns: readonly Turn[]): number {
   return total(turns, 'settledMicros') + total(turns, 'clientMicros');
 }
 
-const sides = Object.entries({ our: THIS_CHECKOUT, their: resolve(other) });
+await build({ only: ['main', 'client'] });
+const sides = Object.entries({ our: PROJECT_ROOT, their: resolve(other) });
 await runPass(sides);
 await runPass(sides.toReversed());
 printHeader(['requests', 'through', 'time ratio (range)', 'CPU ratio', 'p50, p99 (ms): this · other', 'rounds']);

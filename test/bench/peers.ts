@@ -6,12 +6,13 @@ import { existsSync } from 'node:fs';
 import { mkdir, rename } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { build, PROJECT_ROOT } from '../../main/scripts/build.ts';
 import { removeDir, temporaryDir, until } from '../cluster/harness/member-harness.ts';
 import { startEtcd } from './etcd.ts';
 import { startFloor } from './floor-over-http.ts';
 import { chosen, percentiles, positive, printHeader, printRow } from './peer-cli.ts';
 import type { PeerSystem } from './peer-system.ts';
-import { RINGLEAF_CLIENTS, startRingleaf, THIS_CHECKOUT, type Ringleaf } from './ringleaf.ts';
+import { RINGLEAF_CLIENTS, startRingleaf, type Ringleaf } from './ringleaf.ts';
 import { runLine, runPreload, timeRatio, total, turnsOf, type Contender, type Round } from './turns.ts';
 import { workloads } from './workloads.ts';
 
@@ -84,7 +85,7 @@ async function main(): Promise<void> {
   try {
     for (const entry of selected)
       if ('open' in entry) {
-        team ??= await startRingleaf(dir, THIS_CHECKOUT, options.text ? 'text/plain' : undefined);
+        team ??= await startRingleaf(dir, PROJECT_ROOT, options.text ? 'text/plain' : undefined);
         contenders.push({ name: entry.name, system: team, client: await entry.open(team) });
       } else {
         const system = await entry.start(dir);
@@ -111,4 +112,5 @@ async function main(): Promise<void> {
   }
 }
 
+await build({ only: ['main', 'client'] });
 await main();

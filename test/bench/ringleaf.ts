@@ -1,7 +1,7 @@
-/** Three ordinary members of a checkout, with a plain HTTP client and that checkout's typed client. */
+/** Three ordinary members of a built checkout, with a plain HTTP client and that checkout's typed client. */
 import assert from 'node:assert/strict';
 import { isUtf8 } from 'node:buffer';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Client, connect } from '../../main/client/index.ts';
 import { startTeam, type RunningMember } from '../cluster/harness/member-harness.ts';
@@ -16,7 +16,6 @@ export const RINGLEAF_CLIENTS = [
   { name: 'client', title: 'typed client', open: (team: Ringleaf) => team.connectTyped() },
   { name: 'http', title: 'plain HTTP', open: (team: Ringleaf) => Promise.resolve(team.client) },
 ];
-export const THIS_CHECKOUT = resolve(import.meta.dirname, '../..');
 
 const BUCKET = 'bench';
 const SUCCEEDED = Buffer.from('"status":200');
@@ -24,10 +23,10 @@ const HAS_SIBLINGS = 300;
 
 export async function startRingleaf(
   dir: string,
-  checkout = THIS_CHECKOUT,
+  checkout: string,
   contentType = 'application/octet-stream',
 ): Promise<Ringleaf> {
-  const members = await startTeam(dir, MEMBERS, 'Test', () => [], join(checkout, 'main/ringleaf.js'));
+  const members = await startTeam(dir, MEMBERS, 'Test', () => [], join(checkout, 'dist/main/cli.js'));
   const endpoints = members.map(({ port, token }) => ({
     connections: new KeptConnections(port),
     headers: `Host: 127.0.0.1:${port}\r\nAuthorization: Bearer ${token}\r\n`,
@@ -37,7 +36,7 @@ export async function startRingleaf(
     pids: members.flatMap(({ child }) => child.pid ?? []),
     client: httpClient(endpoints, contentType),
     async connectTyped() {
-      const source = pathToFileURL(join(checkout, 'main/client/index.ts'));
+      const source = pathToFileURL(join(checkout, 'dist/client/index.js'));
       const library = (await import(source.href)) as { connect: typeof connect };
       clients = await Promise.all(members.map(({ url, token }) => library.connect({ url, token })));
       return typedClient(clients, contentType);
