@@ -86,12 +86,13 @@ test('after a lost connection, each unanswered call follows its own retry limit'
 });
 
 test('64 calls run at a time, and a call aborted while it waits is never sent', TIMEOUT, async (t) => {
-  const { client, bucket, held, arrived } = await setUp(t);
+  const { client, bucket, held, requests, arrived } = await setUp(t);
   const stop = new AbortController();
   const calls = Array.from({ length: 67 }, (_, at) =>
     bucket.put(`${at}`, 1, { signal: at === 64 ? stop.signal : undefined }).catch((error: unknown) => error),
   );
   await arrived(64);
+  assert.equal(requests.length, 1);
   stop.abort();
   held[0]!.end();
   await arrived(65);
