@@ -1,6 +1,7 @@
 /**
- * Knows which peers understand `batch` messages. Releases up to 0.2 drop unknown messages, so a peer gets single ones
- * until it has said otherwise on the current connection. It is queried only when there is something to merge.
+ * Knows which peers understand a message for several keys: `batch` since release 0.3, or `read-hashes` after 0.4. Older
+ * releases drop unknown messages, so a peer gets single ones until it has said otherwise on the current connection. It
+ * is queried only when there is something to merge.
  *
  *     A ── accepts-batches ──────────► B      both now send batches
  *     A ◄── accepts-batches, reply ─── B
@@ -13,12 +14,16 @@ import type { MessageOf } from '../wire/message.ts';
 const FIRST_PAUSE_MS = 2_000;
 const PAUSE_GROWTH = 4;
 
+type Greeting = 'accepts-batches' | 'accepts-groups';
+
 export class BatchPeers {
   readonly #kernel: Kernel;
+  readonly #kind: Greeting;
   readonly #accepting = new Set<MemberId>();
   readonly #queried = new Map<MemberId, { readonly atMs: number; readonly pauseMs: number }>();
 
-  constructor(kernel: Kernel) {
+  constructor(kernel: Kernel, kind: Greeting) {
+    this.#kind = kind;
     this.#kernel = kernel;
   }
 
@@ -29,14 +34,14 @@ export class BatchPeers {
     const queried = this.#queried.get(member);
     if (queried === undefined || nowMs - queried.atMs >= queried.pauseMs) {
       this.#queried.set(member, { atMs: nowMs, pauseMs: queried ? queried.pauseMs * PAUSE_GROWTH : FIRST_PAUSE_MS });
-      this.#kernel.send(member, 'quorum', { kind: 'accepts-batches', isReply: false });
+      this.#kernel.send(member, 'quorum', { kind: this.#kind, isReply: false });
     }
     return false;
   }
 
-  receive(from: MemberId, { isReply }: MessageOf<'accepts-batches'>): void {
+  receive(from: MemberId, { isReply }: MessageOf<Greeting>): void {
     this.#accepting.add(from);
-    if (!isReply) this.#kernel.send(from, 'quorum', { kind: 'accepts-batches', isReply: true });
+    if (!isReply) this.#kernel.send(from, 'quorum', { kind: this.#kind, isReply: true });
   }
 
   /** Call when a connection opens or closes, since the peer may have restarted as another release. */

@@ -22,6 +22,7 @@ import type {
   Refusal,
   WriteOutcome,
 } from '../kernel/commands.ts';
+import { isKeyCommand } from '../kernel/commands.ts';
 import type { Token } from '../kernel/events.ts';
 import type { Answer, Kernel } from '../kernel/kernel.ts';
 import type { Usage } from '../kernel/reservations.ts';
@@ -35,7 +36,7 @@ import type { LocalMember } from '../membership/local-member.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import { isOneEnough, isPossible, quorumSize } from '../quorum/quorum-size.ts';
 import type { ReaderRole } from '../readers/reader-role.ts';
-import type { GetCoordinator } from '../reads/get-coordinator.ts';
+import type { GetGroups } from '../reads/get-groups.ts';
 import type { HistoryReader } from '../reads/history-reader.ts';
 import type { Reading } from '../reads/get-request.ts';
 import { readOwnCopy } from '../reads/own-copy.ts';
@@ -65,7 +66,7 @@ import { askCopies } from './local-copies.ts';
 import type { PartPacer } from './part-pacer.ts';
 
 export interface ClientParts {
-  readonly gets: GetCoordinator;
+  readonly gets: GetGroups;
   readonly segments: Segments;
   readonly puts: PutCoordinator;
   readonly router: PutRouter;
@@ -190,6 +191,9 @@ export class ClientRequests {
 
   /** Runs a single request, or one key of a batch. */
   #start(reservation: Reservation, command: Command, respond: (outcome: Outcome) => void): void {
+    // A command must not overtake an earlier read that it could affect.
+    const { gets } = this.#parts;
+    if (command.kind !== 'get' && (!isKeyCommand(command) || gets.isWaiting(command))) gets.start();
     const refusal = this.#refuseState(command);
     if (refusal !== undefined) return respond(refusal);
     if (WRITES.has(command.kind)) this.#parts.members.resume();
@@ -400,7 +404,7 @@ export class ClientRequests {
       );
     };
     const read = (): void =>
-      this.#parts.gets.coordinate({
+      this.#parts.gets.add({
         ref,
         r,
         sloppy: command.sloppy ?? settings.sloppy,

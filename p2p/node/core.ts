@@ -26,6 +26,7 @@ export class Core {
   readonly fencing: Fencing;
   readonly peerStats: PeerStats;
   readonly batchPeers: BatchPeers;
+  readonly groupPeers: BatchPeers;
 
   constructor(init: CoreInit) {
     this.kernel = new Kernel(init, {
@@ -43,7 +44,8 @@ export class Core {
     });
     this.team = new TeamState(this.kernel, init);
     this.fencing = new Fencing(this.kernel, this.team);
-    this.batchPeers = new BatchPeers(this.kernel);
+    this.batchPeers = new BatchPeers(this.kernel, 'accepts-batches');
+    this.groupPeers = new BatchPeers(this.kernel, 'accepts-groups');
     this.peerStats = new PeerStats(this.kernel, this.team, init.release ?? '');
   }
 }

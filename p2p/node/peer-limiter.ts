@@ -19,6 +19,7 @@ import { Reservation } from '../kernel/reservations.ts';
 import type { MemberId } from '../types.ts';
 import { PARTS_BUCKET } from '../buckets.ts';
 import type { RequestCost } from '../wire/declare.ts';
+import { SERVED_KEY_BYTES } from '../wire/limits.ts';
 import type { CountedRequest } from '../wire/message.ts';
 import { costOf } from '../wire/message.ts';
 import type { PartPacer } from './part-pacer.ts';
@@ -29,8 +30,6 @@ import { ResponseBudget } from './response-budget.ts';
  * Delay of scan replies during foreground activity. With 2 × 16 keys in flight, it allows about 1,200 keys per second.
  */
 const REST_MS = 25;
-/** The memory that each further request of a batch takes, apart from its object. */
-const KEY_BYTES = 2_048;
 
 type Work = (request: CountedRequest, answer: Answer) => void;
 
@@ -87,7 +86,7 @@ export class PeerLimiter {
     const { account } = first.cost;
     const name = `${account} ${from}`;
     const load = this.#loads.get(name) ?? { requests: 0, bytes: 0 };
-    const bytes = all.reduce((sum, { cost }) => sum + cost.bytes, (all.length - 1) * KEY_BYTES);
+    const bytes = all.reduce((sum, { cost }) => sum + cost.bytes, (all.length - 1) * SERVED_KEY_BYTES);
     if (!this.#fits(load, bytes)) return this.#refuse(from, all);
     this.#loads.set(name, load);
     const reservation = new Reservation(bytes, [load, this.#all], () => {

@@ -52,9 +52,10 @@ export class Hedging<R extends Hedged> {
     this.#steps = steps;
   }
 
-  begin(request: R): void {
+  /** @param elapsedMs The time since the request was sent. */
+  begin(request: R, elapsedMs = 0): void {
     const isBulk = laneOfBucket(request.request.ref.bucket) === 'bulk';
-    this.#hedgeAfter(request, this.#kernel.config.hedgeAfterMs * (isBulk ? BULK_TIMES : 1));
+    this.#hedgeAfter(request, this.#kernel.config.hedgeAfterMs * (isBulk ? BULK_TIMES : 1), elapsedMs);
   }
 
   failed(request: R, member: MemberId): void {
@@ -68,8 +69,8 @@ export class Hedging<R extends Hedged> {
     for (const id of requestIds) this.#kernel.forget(id);
   }
 
-  #hedgeAfter(request: R, afterMs: number): void {
-    request.timers.push(this.#kernel.after(afterMs, () => this.#hedge(request, afterMs)));
+  #hedgeAfter(request: R, afterMs: number, elapsedMs = 0): void {
+    request.timers.push(this.#kernel.after(Math.max(0, afterMs - elapsedMs), () => this.#hedge(request, afterMs)));
   }
 
   #hedge(request: R, afterMs: number): void {

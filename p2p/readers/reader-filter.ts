@@ -10,6 +10,7 @@ import type { Message, MessageKind } from '../wire/message.ts';
  */
 const FROM_READER: Readonly<Record<MessageKind, 'take' | 'drop'>> = {
   read: 'take',
+  'read-hashes': 'take',
   list: 'take',
   buckets: 'take',
   conflicts: 'take',
@@ -25,6 +26,7 @@ const FROM_READER: Readonly<Record<MessageKind, 'take' | 'drop'>> = {
   'hand-over': 'take',
   batch: 'take',
   'accepts-batches': 'take',
+  'accepts-groups': 'take',
   'accepts-packed': 'take',
   segments: 'take',
   follow: 'take',
@@ -62,6 +64,7 @@ const FROM_READER: Readonly<Record<MessageKind, 'take' | 'drop'>> = {
   changed: 'drop',
   merging: 'drop',
   'read-reply': 'drop',
+  'read-hashes-reply': 'drop',
   'replicate-reply': 'drop',
   'overloaded-reply': 'drop',
   'hints-full-reply': 'drop',

@@ -1,6 +1,7 @@
 /** The request of a read, and its result. */
 import type { KeyObject, StoredSibling } from '../causality/sibling.ts';
 import type { Refusal } from '../kernel/commands.ts';
+import type { Tally } from '../quorum/tally.ts';
 import type { Target } from '../quorum/targets.ts';
 import type { KeyRef, MemberId, QuorumSpec } from '../types.ts';
 
@@ -22,6 +23,29 @@ export interface GetRequest {
    */
   readonly acceptsMiss: boolean;
   readonly respond: (reading: Reading | Refusal) => void;
+}
+
+/** The targets of a read, and the member's state when it started. */
+export interface GetPlan {
+  readonly tally: Tally;
+  /** The number of owners that overlaps every write quorum. */
+  readonly overlap: number;
+  /** Owners that have not been queried yet. */
+  readonly spare: readonly Target[];
+  readonly startedMs: number;
+  readonly placementHash: Uint8Array;
+  readonly readEpoch: number;
+}
+
+/** One replica's reply for one key of a group. */
+export interface ReplicaReply {
+  readonly member: MemberId;
+  /** `failed` if the request was lost or rejected. `read-hashes-reply` describes the other states. */
+  readonly state: 'read' | 'refused' | 'deferred' | 'failed';
+  readonly hash: Uint8Array | undefined;
+  /** Only the local copy comes whole. */
+  readonly object: KeyObject | undefined;
+  readonly readEpoch: number;
 }
 
 export interface Reading {

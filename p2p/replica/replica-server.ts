@@ -20,6 +20,8 @@ export interface ReplicaServerParts {
   readonly replica: Replica;
   /** Fetches a key that this member owns but has not received yet. */
   readonly fetch: (ref: KeyRef, done: (isHere: boolean) => void) => void;
+  /** Whether this member has yet to fetch the key's partition. */
+  readonly owesKey: (ref: KeyRef) => boolean;
   readonly damaged: (ref: KeyRef) => void;
   /** Handles an object delivered by repair, and fetches its earlier versions before `done`. */
   readonly given: (ref: KeyRef, object: KeyObject, from: MemberId, done: () => void) => void;
@@ -27,6 +29,11 @@ export interface ReplicaServerParts {
   readonly departures: Departures;
   readonly contact: (peer: MemberId) => void;
 }
+
+type HashedCopy = MessageOf<'read-hashes-reply'>['copies'][number];
+
+const REFUSED: HashedCopy = { state: 'refused', hash: undefined };
+const DEFERRED: HashedCopy = { state: 'deferred', hash: undefined };
 
 /** Minimum interval between gossip contacts with one peer, since refusals come in bursts. */
 const GREET_EVERY_MS = 200;
@@ -72,6 +79,32 @@ export class ReplicaServer {
         reply(isComplete);
       });
     }
+  }
+
+  readHashes(from: MemberId, { id, bucket, keys }: MessageOf<'read-hashes'>, answer: Answer): void {
+    const { readEpoch } = this.#fencing.epoch;
+    const copies = keys.map(() => DEFERRED);
+    const reply = (): void => answer({ kind: 'read-hashes-reply', id, copies, readEpoch });
+    let left = keys.length;
+    if (left === 0) reply();
+    for (const [index, key] of keys.entries())
+      this.#readHash(from, this.#team.keyRef(bucket, key), (copy) => {
+        copies[index] = copy;
+        left -= 1;
+        if (left === 0) reply();
+      });
+  }
+
+  /** Defers the key wherever `read` would wait for a fetch or a write. */
+  #readHash(from: MemberId, ref: KeyRef, done: (copy: HashedCopy) => void): void {
+    if (!this.#isOwner(from, ref)) return done(REFUSED);
+    const isWriting = this.#parts.replica.isWriting(ref);
+    if (this.#parts.owesKey(ref) || (isWriting && this.#isRingChanging)) return done(DEFERRED);
+    this.#readNow(ref, (held) => {
+      if (typeof held === 'string') done(REFUSED);
+      else if (isWriting && !(held && showsValue(this.#team, ref, held.object))) done(DEFERRED);
+      else done({ state: 'read', hash: held && clockHash(ref, held.object) });
+    });
   }
 
   /**

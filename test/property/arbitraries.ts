@@ -183,6 +183,17 @@ const fields: { readonly [K in MessageKind]: fc.Arbitrary<Omit<MessageOf<K>, 'ki
     { id, refused: fc.boolean(), hash: optional(hash), object: optional(bytes()), readEpoch: epoch },
     plain,
   ),
+  'read-hashes': fc.record({ id, bucket, keys: fc.array(key) }, plain),
+  'read-hashes-reply': fc.record(
+    {
+      id,
+      copies: fc.array(
+        fc.record({ state: fc.constantFrom('read', 'refused', 'deferred'), hash: optional(hash) }, plain),
+      ),
+      readEpoch: epoch,
+    },
+    plain,
+  ),
   replicate: fc.record(
     { id, bucket, key, object: bytes(), standsFor: optional(member), asPrimary: fc.boolean(), readEpoch: epoch },
     plain,
@@ -336,6 +347,8 @@ const fields: { readonly [K in MessageKind]: fc.Arbitrary<Omit<MessageOf<K>, 'ki
           .constantFrom<KeyMessage['kind']>(
             'read',
             'read-reply',
+            'read-hashes',
+            'read-hashes-reply',
             'replicate',
             'replicate-reply',
             'forward-put',
@@ -355,6 +368,7 @@ const fields: { readonly [K in MessageKind]: fc.Arbitrary<Omit<MessageOf<K>, 'ki
   'segments-reply': fc.record({ id: fc.nat(), deltas: fc.array(bytes()) }, plain),
   'new-segment': fc.record({ segment: text(8) }, plain),
   'accepts-batches': fc.record({ isReply: fc.boolean() }, plain),
+  'accepts-groups': fc.record({ isReply: fc.boolean() }, plain),
   'gossip-life': fc.record(
     { member, boot: text(8), number: fc.nat(4_000_000), isPassedOn: fc.boolean(), signature: optional(bytes()) },
     plain,

@@ -52,6 +52,8 @@ const FORGERIES: Forgeries = {
   read: (a) => [{ ...about(a), digest: false, asPrimary: false }],
   'read-reply': (a) =>
     objectsOf(a).map((object) => ({ id: a.id, refused: false, hash: HASH, object, readEpoch: a.readEpoch })),
+  'read-hashes': ({ id, ref: { bucket, key } }) => [{ id, bucket, keys: [key] }],
+  'read-hashes-reply': ({ id, readEpoch }) => [{ id, copies: [{ state: 'read', hash: HASH }], readEpoch }],
   replicate: (a) =>
     objectsOf(a).flatMap((object) =>
       [
@@ -108,6 +110,7 @@ const FORGERIES: Forgeries = {
     },
   ],
   'accepts-batches': () => [{ isReply: true }],
+  'accepts-groups': () => [{ isReply: true }],
   list: ({ id, victim, ref: { bucket } }) => [
     { id, view: victim.placementHash(), bucket, prefix: '', after: undefined, limit: 10 },
   ],

@@ -352,3 +352,24 @@ export function commitsFirstKey(effect: Effect): Effect {
 export function remembersReleases({ core }: Node): void {
   core.batchPeers.forget = () => undefined;
 }
+
+/** Defect: a group of reads takes each hash of a peer for that of the local copy. */
+export function trustsOwnCopies({ core: { kernel, team } }: Node): void {
+  const [read, request] = [kernel.read.bind(kernel), kernel.request.bind(kernel)];
+  const stored = new Map<string, Uint8Array | undefined>();
+  kernel.read = (ref, done) =>
+    read(ref, (bytes, failure) => {
+      stored.set(ref.id, bytes);
+      done(bytes, failure);
+    });
+  kernel.request = (to, lane, message, done) =>
+    request(to, lane, message, (reply, isOverloaded) => {
+      if (message.kind !== 'read-hashes' || reply?.kind !== 'read-hashes-reply') return done(reply, isOverloaded);
+      const copies = reply.copies.map((copy, index) => {
+        const ref = team.keyRef(message.bucket, message.keys[index] ?? '');
+        const own = stored.get(ref.id);
+        return own === undefined ? copy : { ...copy, hash: clockHash(ref, decodeObject(own)) };
+      });
+      done({ ...reply, copies }, isOverloaded);
+    });
+}

@@ -7,10 +7,12 @@ import type { Swarm } from './options.ts';
 import { NAMES, QUIET } from './options.ts';
 import { SeededRandom } from '../world/random.ts';
 import type { FaultStep, Operation, Verb } from './step.ts';
+import { GROUP_KINDS } from './step.ts';
 
 /** Limits the operations of all groups together, because the checkers' time grows with the writes of a key. */
 const OPERATIONS_MAX = 90;
 const SIZES = [1, 2, 2, 3, 3, 5, 8, 12, 30];
+const READ_SERIES = 6;
 
 /** Draws one operation of a client. */
 export type DrawOperation = (random: SeededRandom, client: string, value: string) => Operation;
@@ -68,6 +70,35 @@ export function drawGroups(swarm: Swarm, names: readonly string[], draw: DrawOpe
       // A client may repeat a write in the same batch. Only a blind write is sure to have the same context both times.
       const isRepeated = drawn.verb === 'put' && drawn.seen === undefined && drawn.hasId && random.chance(0.1);
       operations.push(...(isRepeated ? [operation, operation] : [operation]));
+    }
+  }
+  return operations;
+}
+
+/**
+ * Draws series of groups that only read, with one bucket and quorum, so that their keys share a coordinator. The first
+ * group of a series makes the member ask its peers for support. The others surround the start or the end of a fault.
+ */
+export function drawReadGroups(
+  swarm: Swarm,
+  names: readonly string[],
+  faults: readonly FaultStep[],
+  draw: DrawOperation,
+): readonly Operation[] {
+  if (swarm.batches === undefined) return [];
+  const random = new SeededRandom(swarm.seed, 'read groups');
+  const edges = faults.flatMap(({ atMs, forMs = 0 }) => [atMs, atMs + forMs]).filter((atMs) => atMs < swarm.safetyMs);
+  const operations: Operation[] = [];
+  for (let series = 1; series <= READ_SERIES; series += 1) {
+    const edgeMs = random.pick([...edges, random.between(100, swarm.safetyMs - 1)]);
+    const drawn = Array.from({ length: 8 }, () => draw(random, 'c1', '')).find(({ verb }) => verb === 'get');
+    if (drawn === undefined) continue;
+    const member = random.pick(names);
+    for (const [index, offsetMs] of [-300, random.between(0, 10) - 5, random.between(10, 1_000)].entries()) {
+      const atMs = Math.min(Math.max(100, edgeMs + offsetMs), swarm.safetyMs - 1);
+      const group = { kind: random.pick(GROUP_KINDS), name: `r${series}.${index}` };
+      for (let left = random.between(2, 5); left > 0; left -= 1)
+        operations.push({ ...drawn, atMs, member, group, as: undefined, key: `k${random.between(1, swarm.keys)}` });
     }
   }
   return operations;

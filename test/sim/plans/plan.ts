@@ -4,7 +4,7 @@
  */
 import type { BucketSettings } from '../../../p2p/types.ts';
 import { asInvites, drawAccess } from '../access/draws.ts';
-import { drawDowngrades, drawGroups } from './batch-draws.ts';
+import { drawDowngrades, drawGroups, type DrawOperation, drawReadGroups } from './batch-draws.ts';
 import { drawFaults } from './fault-draws.ts';
 import { drawLostWriter } from './folders.ts';
 import type { Mix, Swarm } from './options.ts';
@@ -24,8 +24,11 @@ export function drawPlan(swarm: Swarm): Plan {
   const names = NAMES.slice(0, swarm.members + swarm.joiners);
   const ids = { next: 0 };
   const joins = drawJoins(swarm);
+  const faults = drawFaults(swarm);
+  const drawGrouped: DrawOperation = (random, client, value) =>
+    drawOperation(swarm, random, { atMs: 0, names, client, value, hasId: random.chance(swarm.idShare) });
   const steps: Step[] = [
-    ...drawFaults(swarm),
+    ...faults,
     ...asInvites(swarm, joins),
     ...drawAccess(swarm, names),
     ...drawJoinerCrashes(swarm, joins),
@@ -35,9 +38,8 @@ export function drawPlan(swarm: Swarm): Plan {
     ...drawRingChanges(swarm, names),
     ...drawLostWriter(swarm, names),
     ...drawDowngrades(swarm),
-    ...drawGroups(swarm, names, (random, client, value) =>
-      drawOperation(swarm, random, { atMs: 0, names, client, value, hasId: random.chance(swarm.idShare) }),
-    ),
+    ...drawGroups(swarm, names, drawGrouped),
+    ...drawReadGroups(swarm, names, faults, drawGrouped),
   ];
   for (let client = 1; client <= swarm.clients; client += 1) {
     const random = new SeededRandom(swarm.seed, `client ${client}`);

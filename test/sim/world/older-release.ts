@@ -20,17 +20,19 @@ export function olderTamper(tamper: Tamper, { name, isOlderAt, mayBeMistaken }: 
       tamper.node?.(node);
       if (!isOlderAt(starts)) return;
       node.core.batchPeers.accepts = () => false;
+      node.core.groupPeers.accepts = () => false;
       node.core.kernel.sendPacked = () => false;
     },
     event: (event) => {
       if (event.kind === 'message' && isOlderAt(starts)) {
         const { from, message } = event;
         demand(
-          !['batch', 'packed'].includes(message.kind) || mayBeMistaken(),
+          !['batch', 'packed', 'read-hashes'].includes(message.kind) || mayBeMistaken(),
           'I7',
           () => `${from} sends a ${message.kind} to ${name}, whose release drops it`,
         );
-        if (message.kind === 'batch' || message.kind === 'accepts-batches' || isPacking(message)) return undefined;
+        if (['batch', 'accepts-batches', 'read-hashes', 'accepts-groups'].includes(message.kind) || isPacking(message))
+          return undefined;
       }
       return tamper.event === undefined ? event : tamper.event(event);
     },
