@@ -48,7 +48,6 @@ import {
   stopsBeingAlive,
   swallowsWrites,
   swapsReads,
-  trustsOwnCopies,
   takeForDamage,
   withoutRecords,
 } from './mutations.ts';
@@ -604,15 +603,6 @@ export const MUTANTS: readonly Mutant[] = [
     tamper: { node: remembersReleases },
     more: { batches: true },
     suits: ({ downgraded, members }) => downgraded.length > 0 && members > 1,
-  },
-  {
-    name: 'a group of reads does not compare hashes',
-    breaks: 'an outdated local copy is returned as the answer of a quorum',
-    caughtBy: ['I1'],
-    atSeed: 9999,
-    tamper: { node: trustsOwnCopies },
-    more: { batches: true },
-    suits: many,
   },
   ...ACCESS_MUTANTS,
 ];

@@ -1,0 +1,59 @@
+// @tier ci
+/** SC-179: the simulator's checkers judge groups of gets before, during and after each kind of fault. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Message } from '../../../p2p/wire/message.ts';
+import { trustsOwnCopies } from '../mutants/mutations.ts';
+import { FAULT_KINDS, type FaultKind } from '../plans/fault-kinds.ts';
+import { NAMES } from '../plans/options.ts';
+import type { Plan } from '../plans/step.ts';
+import { parseStep, parseTeam, wordsOf } from '../plans/step-text.ts';
+import { runPlan } from '../run-plan.ts';
+
+const KEYS = ['k1', 'k2'];
+const FAULT_MS = 3_000;
+/** The first groups ask the peers for support, and the next two are in flight when the fault begins. */
+const GROUPS_MS = [2_000, FAULT_MS - 2, FAULT_MS - 1, FAULT_MS + 700, FAULT_MS + 2_500, FAULT_MS + 3_000];
+const OF_FIVE: readonly FaultKind[] = ['majorities', 'absence'];
+/** Other faults affect only ada. */
+const ARGUMENTS: Partial<Record<FaultKind, string>> = {
+  partition: 'ada / ben cleo',
+  bridge: 'ada / ben / cleo',
+  majorities: NAMES.slice(0, 5).join(' '),
+  absence: 'ada cleo',
+  cut: 'ben ada',
+  clog: 'ben ada',
+  flap: 'ada ben amount=300',
+  backup: 'ada amount=1000',
+  'read-errors': 'ada amount=1',
+  'clock-jump': 'ada amount=86400000',
+};
+
+function planWith(kind: FaultKind): Plan {
+  const at = (atMs: number, line: string) => parseStep(atMs, wordsOf(line)) ?? assert.fail(line);
+  const steps = [
+    ...KEYS.map((key) => at(1_500, `put ben ${key} old-${key}`)),
+    at(FAULT_MS, `${kind} ${ARGUMENTS[kind] ?? 'ada'} for=2`),
+    at(FAULT_MS + 100, 'put ben k1 new'),
+    ...GROUPS_MS.flatMap((atMs) =>
+      ['ada', 'ben', 'cleo'].flatMap((name) => KEYS.map((key) => at(atMs, `get ${name} ${key} turn=${name}${atMs}`))),
+    ),
+  ];
+  const team = parseTeam(wordsOf(OF_FIVE.includes(kind) ? 'team 5 n=5' : 'team 3'));
+  return { options: { ...team, safetyMs: FAULT_MS + 4_000 }, steps: steps.toSorted((a, b) => a.atMs - b.atMs) };
+}
+
+for (const kind of FAULT_KINDS)
+  test(`SC-179 groups keep every invariant under the fault ${kind}`, () => {
+    let requests = 0;
+    const message = (one: Message): Message => {
+      requests += Number(one.kind === 'read-hashes');
+      return one;
+    };
+    assert.equal(runPlan(planWith(kind), { message }).violation?.message, undefined);
+    assert.ok(requests > 0, 'no group was formed');
+  });
+
+test('SC-179 the checkers catch a group that does not compare hashes', () => {
+  assert.equal(runPlan(planWith('disk-full'), { node: trustsOwnCopies }).violation?.invariant, 'I1');
+});
