@@ -20,7 +20,7 @@ async function main([name = '', ...rest]: readonly string[]): Promise<number> {
   const topic = helpTopic(name, rest);
   if (topic !== undefined) return help(topic);
   if (name === '--version' || name === '-v') return version();
-  if (name === 'start') return (await import('../server/member/start.ts')).start(rest, process.env);
+  if (name === 'start') return start(rest);
   const command = commandNamed(name);
   if (command === undefined) return noCommand(name);
   try {
@@ -39,6 +39,11 @@ async function main([name = '', ...rest]: readonly string[]): Promise<number> {
   } catch (error) {
     return report(error, command, rest);
   }
+}
+
+async function start(argv: readonly string[]): Promise<number> {
+  (await import('../server/member/compile-cache.ts')).useCompileCache(argv, process.env);
+  return (await import('../server/member/start.ts')).start(argv, process.env);
 }
 
 async function inChosenTeam(call: Invocation): Promise<Invocation> {

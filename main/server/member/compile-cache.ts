@@ -1,0 +1,29 @@
+/** Keeps V8's compile cache in the data folder, because the installation may be read-only or shared by several users. */
+import { statSync } from 'node:fs';
+import * as nodeModule from 'node:module';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { memberDataDir } from '../../base/device/data-dir-name.ts';
+
+/** Available from Node 22.8. Without the cache, startup is only slower. */
+const { enableCompileCache } = nodeModule as Partial<Pick<typeof nodeModule, 'enableCompileCache'>>;
+const WRITABLE_BY_OTHERS = 0o022;
+
+/** Call this with the options of `start`, before importing the member. It never creates the data folder. */
+export function useCompileCache(argv: readonly string[], env: NodeJS.ProcessEnv): void {
+  const { values } = parseArgs({ args: [...argv], options: { 'data-dir': { type: 'string' } }, strict: false });
+  const given = values['data-dir'];
+  if (typeof given === 'boolean') return;
+  try {
+    const dataDir = memberDataDir(given, env);
+    if (isPrivate(dataDir)) enableCompileCache?.(join(dataDir, 'compiled'));
+  } catch {
+    // The member creates a missing folder, and reports an unusable one.
+  }
+}
+
+/** The cache is executable code, so no other user may supply it. Node reports no owners on Windows. */
+function isPrivate(folder: string): boolean {
+  const { uid, mode } = statSync(folder);
+  return process.geteuid === undefined || (uid === process.geteuid() && (mode & WRITABLE_BY_OTHERS) === 0);
+}
