@@ -96,6 +96,8 @@ export type Command =
       readonly isHere?: boolean;
       /** Cover only this partition. The page may include some keys of others. */
       readonly partition?: PartitionId;
+      /** Also compare the whole bucket with the members that replied: see `ListOutcome.digest`. */
+      readonly withDigest?: boolean;
     }
   /** `isHere` means the same as in `list`. */
   | {
@@ -376,6 +378,11 @@ export interface ListOutcome {
   readonly isGainingCopy?: boolean;
   /** This device owns the whole bucket, and has listed the `partial` partitions from a copied or restored store. */
   readonly isFromOldCopy?: boolean;
+  /**
+   * The XOR of the hashes of all the bucket's keys, including deleted ones. Present with `withDigest` if no partition is
+   * `partial`, and each member that replied stores the same versions as this device.
+   */
+  readonly digest?: bigint;
   /** Some partition had fewer replies than a read quorum, so keys may be missing. */
   readonly isMaybeStale?: boolean;
   /** Owners that did not reply, if there are enough of them to have acknowledged a write on their own. */

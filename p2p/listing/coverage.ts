@@ -15,6 +15,7 @@ import { showsValue, summarize, visibleSiblings } from '../replica/object-summar
 import { classOf, copiesOf } from '../ring/scope.ts';
 import type { BucketName, MemberId, PartitionId } from '../types.ts';
 import { DEFAULT_SETTINGS, LIVE_INDEXED_BUCKETS } from '../buckets.ts';
+import { BucketDigest, type DigestSource } from './bucket-digest.ts';
 import type { CopiesReader } from './copies-reader.ts';
 import type { BucketClass } from './coverage-plan.ts';
 import type { ListingServer, ListingServerParts, Row } from './listing-server.ts';
@@ -34,9 +35,11 @@ export interface ListRequest {
   readonly isHere: boolean;
   /** Cover only this partition. */
   readonly partition?: PartitionId | undefined;
+  readonly withDigest?: boolean | undefined;
 }
 
 export interface CoverageParts {
+  readonly trees: DigestSource;
   readonly copies: CopiesReader;
   readonly listingServer: ListingServer;
   readonly owes: ListingServerParts['owes'];
@@ -47,6 +50,7 @@ export class Coverage {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
   readonly #fencing: Fencing;
+  readonly #digest: BucketDigest;
   readonly #copies: CopiesReader;
   readonly #listingServer: ListingServer;
   readonly #owes: ListingServerParts['owes'];
@@ -56,6 +60,7 @@ export class Coverage {
     this.#kernel = kernel;
     this.#team = team;
     this.#fencing = fencing;
+    this.#digest = new BucketDigest(kernel, team, parts.trees);
     this.#copies = parts.copies;
     this.#listingServer = parts.listingServer;
     this.#owes = parts.owes;
@@ -63,7 +68,7 @@ export class Coverage {
   }
 
   list(
-    { bucket, prefix, after, limit, withDeleted, isThorough, isHere, partition }: ListRequest,
+    { bucket, prefix, after, limit, withDeleted, isThorough, isHere, partition, withDigest }: ListRequest,
     respond: (outcome: ListOutcome) => void,
   ): void {
     const { n, reads } = this.#classOf(bucket);
@@ -89,12 +94,12 @@ export class Coverage {
       isOpen: ({ entry }) => entry.siblings > 1 && this.#team.isLatestOnly(bucket),
       // If a peer has to help out, a key that only the peer lists may be deleted here.
       mustBeOnAllOwners: liveOnly,
-      respond: ({ rows, next, partial, isMaybeStale, away: silent }) => {
+      respond: ({ rows, next, partial, isMaybeStale, away: silent, sources }) => {
         const isShort = isMaybeStale || (isOwn && this.#isAlone(bucket));
         const away = isOwn ? [...new Set([...silent, ...this.#absentOwners(bucket)])] : silent;
         const isGainingCopy = partial.length > 0 && partial.every((one) => this.#isGainingCopy(bucket, one));
         const isFromOldCopy = partial.length > 0 && this.#fencing.clones.isStale && this.#keepsAll(bucket);
-        respond({
+        const page: ListOutcome = {
           kind: 'listed',
           entries: rows.map(({ entry }) => entry),
           next: next?.key,
@@ -103,7 +108,9 @@ export class Coverage {
           ...(isFromOldCopy && { isFromOldCopy }),
           ...(isShort && { isMaybeStale: true }),
           ...(away.length > 0 && { away }),
-        });
+        };
+        if (withDigest !== true || partial.length > 0) return respond(page);
+        this.#digest.agreed(bucket, sources, (digest) => respond(digest === undefined ? page : { ...page, digest }));
       },
     });
   }

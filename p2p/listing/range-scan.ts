@@ -52,6 +52,8 @@ export interface ScanPage {
   readonly isMaybeStale: boolean;
   /** Owners that did not reply, if there are enough of them to have acknowledged a write on their own. */
   readonly away: readonly MemberId[];
+  /** The members that have sent a page. */
+  readonly sources: readonly MemberId[];
 }
 
 export interface ScanParts {
@@ -100,6 +102,7 @@ export class RangeScan {
   /** The gaps of all rounds. A member that replies later adds nothing to the keys that are settled. */
   readonly #partial = new Set<PartitionId>();
   readonly #away = new Set<MemberId>();
+  readonly #sources = new Set<MemberId>();
   #isShort = false;
   /** All keys up to here are settled. */
   #settled: RowName | undefined;
@@ -170,7 +173,7 @@ export class RangeScan {
     const wasRestricted = stream.isRestricted;
     const wasLate = stream.isLate;
     if (page === undefined || !page.rows.every((row) => this.#request.belongs(row))) stream.state = 'failed';
-    else stream.take(page);
+    else if (stream.take(page)) this.#sources.add(stream.member);
     // A late reply may contain keys that are already settled.
     if (this.#settled !== undefined) stream.dropThrough(this.#settled);
     if (stream.state === 'failed' || wasLate || stream.isRestricted !== wasRestricted) this.#isUncovered = true;
@@ -361,6 +364,7 @@ export class RangeScan {
       partial: [...this.#partial].sort((a, b) => a - b),
       isMaybeStale: this.#isShort,
       away: [...this.#away],
+      sources: [...this.#sources],
     });
   }
 

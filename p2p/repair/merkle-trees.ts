@@ -1,6 +1,6 @@
 /**
  * Reads this member's Merkle trees for a scope: leaves, roots, and the keys under leaves. Roots of the classes in use
- * are cached until a write changes them.
+ * and of recently compared buckets are cached until a write changes them.
  */
 import { forEachLimit } from '../kernel/for-each-limit.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -10,18 +10,24 @@ import { isInScope, scopeName } from '../ring/scope.ts';
 import type { PartitionId } from '../types.ts';
 import type { Entry, LeafRange } from './leaf-range.ts';
 import { isWithin } from './leaf-range.ts';
-import { EMPTY_ROOT, rootOf, sumLeaves } from './merkle-hash.ts';
+import { EMPTY_ROOT, LEAF_BYTES, rootOf, sumLeaves } from './merkle-hash.ts';
 
 /** Concurrent store queries per exchange. */
 const QUERIES_AT_ONCE = 64;
+/** Each cached bucket adds a lookup to every write. */
+const BUCKETS_CACHED_MAX = 16;
 
 type Roots = ReadonlyMap<PartitionId, Uint8Array>;
 
 export class MerkleTrees {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
-  /** Root cache. Holds only scopes of all buckets with equal `n`, so the bucket settings bound its size. */
+  /** Root cache, by scope. The bucket settings bound the number of classes. */
   readonly #roots = new Map<string, Map<PartitionId, Uint8Array>>();
+  /** The cached scopes of single buckets, oldest first. */
+  readonly #bucketScopes = new Set<string>();
+  /** The XOR of the leaves under each root of a single bucket. */
+  readonly #digests = new WeakMap<Uint8Array, bigint>();
   readonly #changedMs = new Map<PartitionId, number>();
   /** Counts changes, so that a root read before a change is not cached. */
   #changes = 0;
@@ -83,6 +89,7 @@ export class MerkleTrees {
         const changes = this.#changes;
         this.leaves(scope, partition, (leaves) => {
           const root = leaves === undefined ? EMPTY_ROOT : rootOf(leaves);
+          if (leaves !== undefined && scope.bucket !== undefined) this.#digests.set(root, digestOf(leaves));
           isWhole &&= leaves !== undefined;
           roots.set(partition, root);
           if (leaves !== undefined && changes === this.#changes) this.#rootsOf(scope).set(partition, root);
@@ -91,6 +98,28 @@ export class MerkleTrees {
       },
       () => done(isWhole ? roots : undefined),
     );
+  }
+
+  /**
+   * Yields the concatenated roots of a single bucket and the XOR of all hashes under them, or `undefined` if a store
+   * query fails.
+   */
+  digest(
+    scope: Scope,
+    partitions: readonly PartitionId[],
+    done: (own: { readonly roots: Uint8Array; readonly digest: bigint } | undefined) => void,
+  ): void {
+    this.roots(scope, partitions, (found) => {
+      if (found === undefined) return done(undefined);
+      const roots = new Uint8Array(partitions.length * LEAF_BYTES);
+      let digest = 0n;
+      for (const [at, partition] of partitions.entries()) {
+        const root = found.get(partition) ?? EMPTY_ROOT;
+        roots.set(root, at * LEAF_BYTES);
+        digest ^= this.#digests.get(root) ?? 0n;
+      }
+      done({ roots, digest });
+    });
   }
 
   /** The keys of each range in a run (`runsOf`), ordered by position. Yields `undefined` if the store query fails. */
@@ -139,7 +168,21 @@ export class MerkleTrees {
     const known = this.#roots.get(name);
     if (known !== undefined) return known;
     const roots = new Map<PartitionId, Uint8Array>();
-    if (scope.bucket === undefined && this.#team.classes().some(({ n }) => n === scope.n)) this.#roots.set(name, roots);
+    if (!this.#team.classes().some(({ n }) => n === scope.n)) return roots;
+    this.#roots.set(name, roots);
+    if (scope.bucket !== undefined) this.#bucketScopes.add(name);
+    const [oldest] = this.#bucketScopes;
+    if (oldest !== undefined && this.#bucketScopes.size > BUCKETS_CACHED_MAX) {
+      this.#bucketScopes.delete(oldest);
+      this.#roots.delete(oldest);
+    }
     return roots;
   }
+}
+
+function digestOf(leaves: Uint8Array): bigint {
+  const view = new DataView(leaves.buffer, leaves.byteOffset, leaves.byteLength);
+  let digest = 0n;
+  for (let at = 0; at < leaves.length; at += LEAF_BYTES) digest ^= view.getBigUint64(at);
+  return digest;
 }

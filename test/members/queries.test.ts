@@ -5,6 +5,7 @@ import { encodeManifest, storedTypeOf } from '../../main/base/formats/manifest.t
 import type { ColumnSpec, Params, QueryPage } from '../../main/contract/index.ts';
 import { queryRecords } from '../../main/data/queries/query-page.ts';
 import { comparatorOf, sorted } from '../../main/data/queries/ranking.ts';
+import { RowCache } from '../../main/data/records/row-cache.ts';
 import { exportTable } from '../../main/exchange/sheets/index.ts';
 import { TIMEOUT } from '../patience.ts';
 import { manifestFor } from '../unit/main/data/files/manifests.ts';
@@ -164,7 +165,13 @@ test('a record with siblings has its newest values, and an unreadable one is rep
       ? Promise.resolve({ kind: 'unreachable', needed: 1, acks: 0, durable: 0 })
       : engine.execute(command);
   };
-  const page = await team.run(queryRecords({ ...engine, execute }, { bucket }, { me: null }));
+  const failing = { ...engine, execute };
+  const rows = new RowCache(ada.member.backend.scope, {
+    engine: failing,
+    store: { list: () => assert.fail() },
+    ownership: { ownsAll: () => false },
+  });
+  const page = await team.run(queryRecords({ engine: failing, rows }, { bucket }, { me: null }));
   assert.deepEqual([keysOf(page), codesOf(page)], [['a'], ['UNREADABLE']]);
   assert.match(page.warnings[0]?.message ?? '', /“b”/);
 });
@@ -207,7 +214,8 @@ test('no word of a bucket that the caller may not read appears', TIMEOUT, async 
   ]);
 
   const mayRead = (name: string): boolean => name !== 'HiddenBucket';
-  const scoped = (asked: Asked) => team.run(queryRecords(engineOf(ada), { bucket, ...asked }, { me: null, mayRead }));
+  const scoped = (asked: Asked) =>
+    team.run(queryRecords(ada.member.backend.activeSession, { bucket, ...asked }, { me: null, mayRead }));
   const page = await scoped({ where: 'orders >= 0' });
   assert.deepEqual(valuesOf(page), [
     { n: 1, orders: 1 },

@@ -16,12 +16,16 @@ export interface Call<Name extends CallName, Host, Schema extends v.GenericSchem
   readonly params: Schema;
   /** Runs before `params`, to reject input with another error than `BAD_REQUEST`. */
   readonly precheck?: (params: unknown) => void;
-  /** `phone` is the phone that makes the call, and `grant` the scope of a restricted request. */
+  /**
+   * `phone` is the phone that makes the call, and `grant` the scope of a restricted request. `signal` aborts when the
+   * client disconnects; only a call that changes nothing may stop for it.
+   */
   readonly handle: (
     host: Host,
     params: v.InferOutput<Schema>,
     phone?: Phone,
     grant?: Grant,
+    signal?: AbortSignal,
   ) => Result<Name> | Promise<Result<Name>>;
   readonly http?: JsonRoute<Name>;
   /** Allows the call on phones. A function also removes what a phone must not see from the result. */
@@ -38,6 +42,11 @@ export interface Call<Name extends CallName, Host, Schema extends v.GenericSchem
         engine: Engine,
         params: Params<Name>,
       ) => Result<Name> | Promise<Result<Name>>);
+}
+
+/** The reason of a call's `signal`. It is an `ApiError`, so that the call is not logged as a failure of the member. */
+export function abandoned(): ApiError {
+  return new ApiError('BAD_REQUEST', 'The client has disconnected.');
 }
 
 export interface Phone {

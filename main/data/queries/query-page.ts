@@ -1,4 +1,4 @@
-/** Answers a query with one page. It scans the bucket, and keeps only the rows of that page in memory. */
+/** Answers a query with one page. It scans the bucket's rows, and keeps only the matches of that page. */
 import type { Engine } from '../../base/engine/engine.ts';
 import type { Params, QueriedRecord, QueryPage } from '../../contract/index.ts';
 import { withCurrentChoices } from '../../shared/columns/choices.ts';
@@ -8,6 +8,7 @@ import { inserted } from '../../shared/table/row-order.ts';
 import { valueIn, type TableRow } from '../../shared/table/rows.ts';
 import { readSchema } from '../columns/schemas.ts';
 import { readPersonResolver } from '../people/people.ts';
+import type { RowCache } from '../records/row-cache.ts';
 import { criteriaOf, type Criteria } from './criteria.ts';
 import { comparatorOf, fromCursor, toCursor } from './ranking.ts';
 import { RowReader } from './row-reader.ts';
@@ -21,12 +22,17 @@ const PAGE_CHARS = 4 * 1024 * 1024;
 const VALUES_AT_ONCE = 32;
 
 /** @throws ApiError `BAD_REQUEST`, or `FORBIDDEN` if the filter or the order needs a bucket that `mayRead` refuses. */
-export async function queryRecords(engine: Engine, params: Params<'queryRecords'>, caller: Caller): Promise<QueryPage> {
+export async function queryRecords(
+  { engine, rows }: { readonly engine: Engine; readonly rows: RowCache },
+  params: Params<'queryRecords'>,
+  caller: Caller,
+  signal?: AbortSignal,
+): Promise<QueryPage> {
   const { bucket, limit = LIMIT_DEFAULT } = params;
   const criteria = criteriaOf(await readSchema(engine, bucket, { withQuorum: true }), params);
   const { orders } = criteria;
   const after = params.after === undefined ? undefined : fromCursor(orders, params.after);
-  const reader = new RowReader(engine, await readPersonResolver(engine));
+  const reader = new RowReader(engine, rows, await readPersonResolver(engine), signal);
   const selection = new Selection(engine, bucket, criteria, reader, caller);
   // Without an order, the rows arrive sorted, so the scan starts at the cursor and ends with the page.
   const isSorted = orders.length > 0;
@@ -93,7 +99,7 @@ async function recordsOf(page: readonly Match[], criteria: Criteria, selection: 
   for (let chars = 0; records.length < page.length && chars < PAGE_CHARS;) {
     const some = page.slice(records.length, records.length + VALUES_AT_ONCE);
     const read = await sources.evaluateEach(some, ({ record, row }) => ({ ...record, cells: cellsOf(row) }));
-    for (const { key, context, deferredContext, siblings, cells } of read) {
+    for (const { key, context, siblings, cells } of read) {
       // Without a prototype, `packTokens` does not mistake a field named `context` for a token.
       const values = Object.create(null) as Record<string, unknown>;
       for (const [field, value] of cells) {
@@ -101,7 +107,7 @@ async function recordsOf(page: readonly Match[], criteria: Criteria, selection: 
         if (value !== undefined) values[field] = value instanceof FormulaError ? null : value;
       }
       chars += JSON.stringify(values).length;
-      records.push({ key, values, context: deferredContext?.() ?? context, siblings });
+      records.push({ key, values, context, siblings });
     }
   }
   return records;

@@ -1,25 +1,22 @@
 /**
  * Reads the records for a query, and notes what may be missing. The local store cannot tell whether it has missed
- * writes, so the owners list the keys, and a local value is used only if it is the listed version.
+ * writes, so the owners list the keys or confirm the cached ones. A local value is used only if it is the listed version.
  */
 import type { IndexEntry } from '../../../p2p/index.ts';
 import { OfflineDevices } from '../../base/engine/away.ts';
-import { expectWithRetry } from '../../base/engine/backoff.ts';
+import { createYielder, expectWithRetry } from '../../base/engine/backoff.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { listPages } from '../../base/engine/every-key.ts';
 import { groupsOf } from '../../base/engine/groups.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
 import { fileFactsOf } from '../../base/formats/manifest.ts';
+import { KEYS_LIMIT_MAX } from '../../base/formats/schemas.ts';
 import type { KeyName, RecordRow } from '../../contract/index.ts';
 import { rowOf } from '../../shared/table/rows.ts';
-import { jsonOf, readReachable, toRow } from '../records/record-rows.ts';
+import { toListedKey } from '../records/key-index.ts';
+import type { CachedListing, ListedPage, ParsedRecord, RowCache } from '../records/row-cache.ts';
+import { readReachable, toRow } from '../records/record-rows.ts';
 import type { RecordReader } from './table-sources.ts';
-
-export interface ScannedRecord extends RecordRow {
-  /** Computes the token, and `context` is then empty. A scan needs the tokens of only a few of its rows. */
-  readonly deferredContext?: () => string;
-}
 
 export class RowReader implements RecordReader {
   readonly person: RecordReader['person'];
@@ -30,9 +27,12 @@ export class RowReader implements RecordReader {
   /** The first key whose JSON is stored as a file. */
   tooLarge: KeyName | undefined;
   readonly #engine: Engine;
+  readonly #cache: RowCache;
+  readonly #signal: AbortSignal | undefined;
 
-  constructor(engine: Engine, person: RecordReader['person']) {
-    [this.#engine, this.person] = [inBatches(engine), person];
+  /** @param signal Makes the next read throw. */
+  constructor(engine: Engine, cache: RowCache, person: RecordReader['person'], signal?: AbortSignal) {
+    [this.#engine, this.#cache, this.person, this.#signal] = [inBatches(engine), cache, person, signal];
   }
 
   get isComplete(): boolean {
@@ -40,9 +40,9 @@ export class RowReader implements RecordReader {
   }
 
   /** Yields a bucket's records in key order, a group at a time. */
-  async *scan(bucket: string, after?: string, onGap?: () => void): AsyncGenerator<readonly ScannedRecord[], void> {
-    const range = { bucket, prefix: '', isThorough: this.#readsOne(bucket), ...(after !== undefined && { after }) };
-    for await (const page of listPages(this.#engine, range)) {
+  async *scan(bucket: string, after?: string, onGap?: () => void): AsyncGenerator<readonly ParsedRecord[], void> {
+    const giveWay = createYielder();
+    for await (const page of this.#pages(bucket, after)) {
       this.offline.note(page);
       for (const partition of page.partial) this.partial.add(partition);
       if (page.partial.length > 0) onGap?.();
@@ -50,7 +50,11 @@ export class RowReader implements RecordReader {
       this.tooLarge ??= large && { bucket, key: large.key };
       const records = page.entries.filter(({ contentType }) => isJsonType(contentType));
       if (records.length === 0) yield [];
-      for (const group of groupsOf(records, ({ size }) => size)) yield await this.#readGroup(bucket, group, onGap);
+      for (const group of groupsOf(records, ({ size }) => size)) {
+        await giveWay();
+        this.#signal?.throwIfAborted();
+        yield await this.#cache.read(bucket, group, (key) => this.#read({ bucket, key }, onGap));
+      }
     }
   }
 
@@ -62,22 +66,31 @@ export class RowReader implements RecordReader {
   async *all(bucket: string): ReturnType<RecordReader['all']> {
     let isWhole = true;
     for await (const rows of this.scan(bucket, undefined, () => (isWhole = false)))
-      for (const { key, text } of rows.flatMap((row) => rowOf(row) ?? [])) yield { key, json: text ?? '{}' };
+      for (const { key, row } of rows) if (row !== undefined) yield { key, json: row.text ?? '{}', values: row.values };
     if (!isWhole) yield 'incomplete';
   }
 
-  async #readGroup(bucket: string, entries: readonly IndexEntry[], onGap?: () => void): Promise<ScannedRecord[]> {
-    const { values } = await expectWithRetry(this.#engine, { kind: 'scan', bucket, entries }, 'scanned');
-    const rows = entries.map(async ({ key }, at): Promise<ScannedRecord | undefined> => {
-      const scanned = values[at];
-      if (scanned === undefined) return this.#read({ bucket, key }, onGap);
-      const text = jsonOf(scanned);
-      return text === undefined ? undefined : { key, text, context: '', siblings: 1, deferredContext: scanned.token };
-    });
-    return (await Promise.all(rows)).filter((row) => row !== undefined);
+  async *#pages(bucket: string, start: string | undefined): AsyncGenerator<ListedPage, void> {
+    const sources = { bucket, isThorough: this.#readsOne(bucket) };
+    let cached: CachedListing | undefined;
+    let after = start;
+    do {
+      this.#signal?.throwIfAborted();
+      // A write that has not reached all owners fails the comparison, so the next page tries again.
+      cached ??= await this.#cache.listing(sources, after, this.#signal);
+      let page = cached?.(after, KEYS_LIMIT_MAX);
+      if (page === undefined) {
+        const range = { ...sources, prefix: '', limit: KEYS_LIMIT_MAX, ...(after !== undefined && { after }) };
+        const listed = await expectWithRetry(this.#engine, { kind: 'list', ...range }, 'listed');
+        page = { ...listed, entries: listed.entries.map(toListedKey) };
+      }
+      yield page;
+      after = page.next;
+    } while (after !== undefined);
   }
 
   async #read({ bucket, key }: KeyName, onGap?: () => void): Promise<RecordRow | undefined> {
+    this.#signal?.throwIfAborted();
     const name = { bucket, key };
     const stored = await readReachable(this.#engine, { ...name, isThorough: this.#readsOne(bucket) });
     if (stored === undefined) {

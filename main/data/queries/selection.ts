@@ -19,10 +19,10 @@ import {
 } from '../../shared/table/columns.ts';
 import { computedTextOf, declaredColumn } from '../../shared/table/declared-columns.ts';
 import { sortPosition } from '../../shared/table/row-order.ts';
-import { looseRowMatcherOf, matcherOf, NAME_COLUMN, rowOf, type TableRow } from '../../shared/table/rows.ts';
+import { looseRowMatcherOf, matcherOf, NAME_COLUMN, type TableRow } from '../../shared/table/rows.ts';
+import type { ParsedRecord } from '../records/row-cache.ts';
 import { badFormula, KEY_ORDER, unknownColumn, type Criteria } from './criteria.ts';
 import type { Ranked } from './ranking.ts';
-import type { ScannedRecord } from './row-reader.ts';
 import { TableSources, type MayRead, type RecordReader } from './table-sources.ts';
 
 export interface Caller {
@@ -33,7 +33,7 @@ export interface Caller {
 }
 
 interface ScannedRow {
-  readonly record: ScannedRecord;
+  readonly record: ParsedRecord;
   readonly row: TableRow;
 }
 
@@ -43,7 +43,7 @@ export interface Match extends Ranked, ScannedRow {}
 type Judge = (scanned: ScannedRow) => Match | FormulaError | boolean;
 
 /** Reads the bucket's records in the order of their keys. It may be called twice. */
-type Scan = () => AsyncIterable<readonly ScannedRecord[]>;
+type Scan = () => AsyncIterable<readonly ParsedRecord[]>;
 
 /** `where` is compiled as one more formula column, under a name that nobody gives a column. */
 const WHERE = '\0where';
@@ -185,14 +185,11 @@ export class Selection {
   }
 }
 
-/** Parses records, and collects them into groups that are large enough for a sample. */
+/** Collects records into groups that are large enough for a sample. */
 async function* tableRows(groups: ReturnType<Scan>): AsyncGenerator<readonly ScannedRow[], void> {
   const rows: ScannedRow[] = [];
   for await (const records of groups) {
-    for (const record of records) {
-      const row = rowOf(record);
-      if (row !== undefined) rows.push({ record, row });
-    }
+    for (const record of records) if (record.row !== undefined) rows.push({ record, row: record.row });
     if (rows.length >= SAMPLE_ROWS) yield rows.splice(0);
   }
   yield rows;

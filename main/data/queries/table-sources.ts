@@ -43,8 +43,12 @@ export interface RecordReader {
   readonly person: (name: string) => string;
   /** Returns the JSON of a record, or `undefined` if the key holds none. */
   one(name: KeyName): Promise<string | undefined>;
-  /** Yields each record of a bucket, and `incomplete` if some cannot be listed. */
-  all(bucket: string): AsyncIterable<{ readonly key: string; readonly json: string } | 'incomplete'>;
+  /** Yields each record of a bucket, and `incomplete` if some cannot be listed. `values` is the parsed `json`. */
+  all(
+    bucket: string,
+  ): AsyncIterable<
+    { readonly key: string; readonly json: string; readonly values?: FormulaRecord['values'] } | 'incomplete'
+  >;
 }
 
 /** Each round of evaluation loads the records that are one link further away. */
@@ -205,7 +209,7 @@ export class TableSources implements CellSources {
     let chars = 0;
     for await (const row of this.#reader.all(bucket)) {
       if (row === 'incomplete') return row;
-      rows.push({ key: row.key, values: valuesOf(row.json) });
+      rows.push({ key: row.key, values: row.values ?? valuesOf(row.json) });
       chars += row.json.length;
       if (rows.length > LINKING_ROWS_MAX || chars > LINKING_CHARS_MAX) return 'too-large';
     }

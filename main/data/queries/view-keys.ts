@@ -1,6 +1,6 @@
 /** Selects the records of a view for an export. */
 import type { Engine } from '../../base/engine/engine.ts';
-import type { RecordRow } from '../../contract/index.ts';
+import { parsed, type ParsedRecord } from '../records/row-cache.ts';
 import type { Criteria } from './criteria.ts';
 import { comparatorOf, sorted, type Ranked } from './ranking.ts';
 import { Selection, type Caller } from './selection.ts';
@@ -16,10 +16,10 @@ export async function viewKeys(
 ): Promise<readonly string[]> {
   const selection = new Selection(engine, bucket, criteria, reader, caller);
   let isWhole = true;
-  async function* scan(): AsyncGenerator<readonly RecordRow[], void> {
+  async function* scan(): AsyncGenerator<readonly ParsedRecord[], void> {
     for await (const record of reader.all(bucket))
       if (record === 'incomplete') isWhole = false;
-      else yield [{ key: record.key, text: record.json, context: '', siblings: 1 }];
+      else yield [parsed({ key: record.key, text: record.json, context: '', siblings: 1 })];
   }
   const rows: Ranked[] = [];
   for await (const matches of selection.matches(scan))

@@ -57,6 +57,7 @@ import { contextRequired, deleteKey } from './delete-key.ts';
 import { answerEverywhere, beginBucket, everywhereOffer, isNewBucket } from '../folders/everywhere.ts';
 import { keepFolder, madeFolders, removedFolders } from '../folders/made-folders.ts';
 import { readRows, recordPage } from './record-rows.ts';
+import type { RowsHost } from './row-cache.ts';
 import type { OwnStore } from '../../base/engine/own-store.ts';
 import { withCheapStoredAt, withStoredAt } from './stored-at.ts';
 import { readSummaries } from './summaries.ts';
@@ -66,6 +67,7 @@ import { withTimeLimit } from '../../base/engine/time-limit.ts';
 import { listTitles } from '../folders/titles.ts';
 
 export type RecordsHost = WriteHost &
+  RowsHost &
   CountsHost & {
     readonly session: {
       readonly local: { readonly own: Pick<OwnStore, 'storedAt'> };
@@ -193,10 +195,8 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
     async handle(host, { after, only, ...range }) {
       const engine = engineOf(host);
       if (only !== undefined) return { rows: await readRows(engine, range.bucket, only), others: 0 };
-      return recordPage(
-        engine,
-        range.bucket,
-        await listKeys(host, { ...range, withDeleted: false, isHere: true }, after),
+      return recordPage(engine, host.session.rows, { limit: KEYS_LIMIT_DEFAULT, ...range, after }, (isHere) =>
+        listKeys(host, { ...range, withDeleted: false, isHere }, after),
       );
     },
   },

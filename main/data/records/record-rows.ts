@@ -4,33 +4,50 @@
  */
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import type { IndexEntry, ReadOutcome, ReadSibling } from '../../../p2p/index.ts';
+import type { ListOutcome, ReadOutcome } from '../../../p2p/index.ts';
 import { unlessUnreachable } from '../../base/engine/outcomes.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
-import type { KeyName, KeyPage, RecordPage, RecordRow } from '../../contract/index.ts';
-import { encodeValue } from '../../base/formats/values.ts';
-import { isLateEdit } from '../moves/late-edits.ts';
+import type { KeyName, RecordPage, RecordRow } from '../../contract/index.ts';
+import { isLateEdit, withoutLateEdits } from '../moves/late-edits.ts';
 import { movePortsOf, withCounts } from '../moves/reads.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
+import { type ListedKey, toListedKey } from './key-index.ts';
+import { jsonOf, type RowCache } from './row-cache.ts';
 
 /** A page ends with the first record that crosses this limit. One record has at most 1 MiB. */
 const PAGE_BYTES = 512 * 1024;
 
-export interface Listed {
-  readonly entries: readonly Pick<IndexEntry, 'key' | 'contentType' | 'size'>[];
-  readonly next: string | undefined;
-  readonly partial: NonNullable<KeyPage['partial']>;
+interface RowRange {
+  readonly bucket: string;
+  readonly prefix?: string;
+  readonly after: string | undefined;
+  readonly limit: number;
 }
 
+/** @param list Lists the page's keys, without late edits, if the cache cannot. */
 export async function recordPage(
   engine: Engine,
-  bucket: string,
-  { entries, next, partial }: Listed,
+  cache: Pick<RowCache, 'listing' | 'read'>,
+  { bucket, prefix = '', after, limit }: RowRange,
+  list: (isHere: boolean) => Promise<Pick<ListOutcome, 'entries' | 'next' | 'partial'>>,
 ): Promise<RecordPage> {
+  const batched = inBatches(engine);
+  const isHere = isReadLocally(engine, bucket);
+  const cached = prefix === '' ? (await cache.listing({ bucket, isHere }, after))?.(after, limit) : undefined;
+  const kept = await withoutLateEdits(movePortsOf(batched), cached?.entries ?? [], (entry) => [bucket, entry]);
+  const { entries, next, partial } =
+    cached !== undefined && kept.length > 0
+      ? { ...cached, entries: kept }
+      : await list(isHere).then((page) => ({ ...page, entries: page.entries.map(toListedKey) }));
   const shown = entries.slice(0, fitting(entries));
   const records = shown.filter(({ contentType }) => isJsonType(contentType));
-  const rows = await readSized(engine, bucket, records);
+  const rows: RecordRow[] = [];
+  for (const group of groupsOf(records, ({ size }) => size)) {
+    const read = await cache.read(bucket, group, (key) => readRow(batched, { bucket, key }));
+    for (const { key, text, context, siblings } of read)
+      rows.push(text === undefined ? { key, context, siblings } : { key, text, context, siblings });
+  }
   const end = shown.length < entries.length ? shown.at(-1)?.key : next;
   return {
     rows,
@@ -41,27 +58,18 @@ export async function recordPage(
 }
 
 /** Reads the given records. Omits keys that are deleted or do not hold JSON. */
-export function readRows(engine: Engine, bucket: string, keys: readonly string[]): Promise<readonly RecordRow[]> {
-  const entries = keys.map((key) => ({ key, size: UNSIZED_BYTES }));
-  return readSized(engine, bucket, entries);
-}
-
-async function readSized(
-  engine: Engine,
-  bucket: string,
-  entries: readonly Pick<IndexEntry, 'key' | 'size'>[],
-): Promise<readonly RecordRow[]> {
+export async function readRows(engine: Engine, bucket: string, keys: readonly string[]): Promise<readonly RecordRow[]> {
   const batched = inBatches(engine);
   const rows: RecordRow[] = [];
-  for (const group of groupsOf(entries, ({ size }) => size)) {
-    const read = await Promise.all(group.map(({ key }) => readRow(batched, { bucket, key })));
+  for (const group of groupsOf(keys, () => UNSIZED_BYTES)) {
+    const read = await Promise.all(group.map((key) => readRow(batched, { bucket, key })));
     rows.push(...read.filter((row) => row !== undefined));
   }
   return rows;
 }
 
 /** The number of leading entries that fit in a page; at least one. */
-function fitting(entries: Listed['entries']): number {
+function fitting(entries: readonly ListedKey[]): number {
   let bytes = 0;
   const last = entries.findIndex(
     ({ contentType, size }) => (bytes += isJsonType(contentType) ? size : 0) >= PAGE_BYTES,
@@ -69,9 +77,13 @@ function fitting(entries: Listed['entries']): number {
   return last === -1 ? entries.length : last + 1;
 }
 
+/** A bucket that is on every device is read locally. Otherwise each row would query up to fifty members. */
+function isReadLocally(engine: Engine, bucket: string): boolean {
+  return engine.bucketSettings(bucket).n === 'all';
+}
+
 async function readRow(engine: Engine, name: KeyName): Promise<RecordRow | undefined> {
-  // Read locally if the bucket is on every device. Otherwise each row would query up to fifty members.
-  const stored = await readReachable(engine, { ...name, isHere: engine.bucketSettings(name.bucket).n === 'all' });
+  const stored = await readReachable(engine, { ...name, isHere: isReadLocally(engine, name.bucket) });
   return stored === undefined ? { key: name.key, context: '', siblings: 1 } : toRow(engine, name, stored);
 }
 
@@ -97,10 +109,4 @@ export async function toRow(engine: Engine, name: KeyName, stored: ReadOutcome):
   const newest = living.toSorted((a, b) => a.writtenAt - b.writtenAt).at(-1);
   const text = newest && jsonOf(newest);
   return text === undefined ? undefined : { key, text, context: read.context, siblings: read.siblings.length };
-}
-
-export function jsonOf({ value: bytes, contentType }: Pick<ReadSibling, 'value' | 'contentType'>): string | undefined {
-  if (bytes === undefined || !isJsonType(contentType)) return undefined;
-  const { value, encoding } = encodeValue(bytes);
-  return encoding === 'utf8' ? value : undefined;
 }

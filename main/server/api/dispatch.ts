@@ -34,7 +34,13 @@ export type Backend = CallHost & {
 
 export interface Dispatch {
   /** @throws ApiError for every expected failure. */
-  call<C extends CallName>(name: C, params: unknown, phone?: Phone, grant?: Grant): Promise<Result<C>>;
+  call<C extends CallName>(
+    name: C,
+    params: unknown,
+    phone?: Phone,
+    grant?: Grant,
+    signal?: AbortSignal,
+  ): Promise<Result<C>>;
   /** For HTTP routes that write without a call. @throws ApiError `FORBIDDEN`. */
   require(needed: Access): void;
   /** Runs `get` without encoding the values for JSON. */
@@ -92,7 +98,13 @@ export function createDispatch(backend: Backend): Dispatch {
     return packTokens(engine, await handle(whole instanceof Promise ? await whole : whole));
   };
   return {
-    call: <C extends CallName>(name: C, params: unknown, phone?: Phone, grant?: Grant): Promise<Result<C>> =>
+    call: <C extends CallName>(
+      name: C,
+      params: unknown,
+      phone?: Phone,
+      grant?: Grant,
+      signal?: AbortSignal,
+    ): Promise<Result<C>> =>
       measured(name, () => {
         const call: (typeof CALLS)[C] = CALLS[name];
         const { needs } = call;
@@ -100,7 +112,7 @@ export function createDispatch(backend: Backend): Dispatch {
         call.precheck?.(params);
         const checked = checkParams(call.params, params);
         if (typeof needs === 'function') requireAccess(backend.engine(), accessFor(needs(checked), checked));
-        return withWholeTokens(checked, (whole) => call.handle(backend, whole, phone, grant));
+        return withWholeTokens(checked, (whole) => call.handle(backend, whole, phone, grant, signal));
       }),
     require: (needed) => requireAccess(backend.engine(), needed),
     read: (params) =>

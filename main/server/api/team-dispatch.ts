@@ -1,6 +1,8 @@
 /** Connects a window to the team that it names. The window outlives the starts and stops of that team's member. */
 import { ApiError } from '../../contract/api-error.ts';
 import type { CallName, Result } from '../../contract/index.ts';
+import type { Phone } from '../../base/engine/call.ts';
+import type { Grant } from '../../base/engine/grant.ts';
 import { checkParams } from '../../base/formats/schemas.ts';
 import { TEAM_LIST_CALLS, type Teams } from '../../exchange/other-teams/calls.ts';
 import { CALLS, type CallHost } from './calls.ts';
@@ -25,8 +27,12 @@ export interface WindowTeams {
 
 export function teamSession(teams: TeamDispatches, id: string): SessionDispatch {
   return {
-    async call<C extends CallName>(name: C, params: unknown): Promise<Result<C>> {
-      if (!Object.hasOwn(TEAM_LIST_CALLS, name)) return (await teams.dispatchOf(id)).call(name, params);
+    async call<C extends CallName>(
+      name: C,
+      params: unknown,
+      ...caller: [Phone?, Grant?, AbortSignal?]
+    ): Promise<Result<C>> {
+      if (!Object.hasOwn(TEAM_LIST_CALLS, name)) return (await teams.dispatchOf(id)).call(name, params, ...caller);
       const call: (typeof CALLS)[C] = CALLS[name];
       // These calls use only `teams`.
       return call.handle({ teams: teams.teamsFor(id) } as CallHost, checkParams(call.params, params));

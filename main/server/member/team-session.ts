@@ -54,6 +54,7 @@ import { eraseEmptiedComments } from '../../data/trash/comment-eraser.ts';
 import { Emptyings } from '../../data/trash/emptyings.ts';
 import { ReceivedMarkers } from '../../data/trash/received-markers.ts';
 import { AutoMerge } from '../../data/records/auto-merge.ts';
+import { RowCache } from '../../data/records/row-cache.ts';
 import type { Engine, TeamCredentials } from '../../base/engine/engine.ts';
 import { withBucketAccess } from '../../base/engine/internal-buckets.ts';
 import { EXPIRY_BUCKET, TITLES_BUCKET } from '../../base/formats/internal-buckets.ts';
@@ -65,6 +66,7 @@ export interface TeamSession extends OpenTeam {
   readonly scope: Scope;
   readonly credentials: TeamCredentials;
   readonly engine: Engine;
+  readonly rows: RowCache;
   readonly search: Search;
   readonly links: Links;
   readonly people: People;
@@ -215,6 +217,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     scope,
     credentials,
     engine: withLocalCopies,
+    rows: new RowCache(scope, { engine, store, ownership: membership.ownership }),
     local,
     search,
     links,

@@ -8,6 +8,7 @@ import { ALL_KEYS } from '../../../../p2p/index.ts';
 import { ApiError, errorWithPhrase } from '../../../contract/api-error.ts';
 import type { ApiEvent, KeyName, ServerFrame } from '../../../contract/index.ts';
 import type { Dispatch } from '../dispatch.ts';
+import { abandoned } from '../../../base/engine/call.ts';
 import { checkParams } from '../../../base/formats/schemas.ts';
 import { CALLS, isCallName } from '../calls.ts';
 
@@ -51,11 +52,11 @@ export function openSession(
     hasMissed = false;
     tell({ type: 'missed' });
   };
-  let open = true;
+  const closed = new AbortController();
   let inFlight = 0;
 
   const answer = (frame: ServerFrame): void => {
-    if (open) send(frame);
+    if (!closed.signal.aborted) send(frame);
   };
   const serve = async (id: number, call: unknown, params: unknown): Promise<void> => {
     inFlight += 1;
@@ -63,7 +64,7 @@ export function openSession(
       if (inFlight > CALLS_IN_FLIGHT_MAX) throw new ApiError('OVERLOADED', 'Too many calls at once.');
       if (!isCallName(call)) throw new ApiError('BAD_REQUEST', 'There is no such call.');
       if (call === 'sayTyping') openKeys.take(params);
-      answer({ id, result: await dispatch.call(call, params) });
+      answer({ id, result: await dispatch.call(call, params, undefined, undefined, closed.signal) });
     } catch (error) {
       if (!(error instanceof ApiError)) onUnexpected(error);
       answer({ id, error: errorWithPhrase(error) });
@@ -80,7 +81,7 @@ export function openSession(
       void serve(frame.id, frame.call, frame.params);
     },
     close() {
-      open = false;
+      closed.abort(abandoned());
       stopEvents();
       openKeys.close();
     },

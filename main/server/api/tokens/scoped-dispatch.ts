@@ -35,7 +35,13 @@ export function scopedDispatch(dispatch: Dispatch, grant: Grant): Dispatch {
 
   return {
     ...dispatch,
-    async call<C extends CallName>(name: C, params: unknown): Promise<Result<C>> {
+    async call<C extends CallName>(
+      name: C,
+      params: unknown,
+      _phone?: unknown,
+      _grant?: Grant,
+      signal?: AbortSignal,
+    ): Promise<Result<C>> {
       const call: (typeof CALLS)[C] = CALLS[name];
       const { scoped } = call;
       if (scoped === undefined) throw outOfScope('this request');
@@ -44,7 +50,7 @@ export function scopedDispatch(dispatch: Dispatch, grant: Grant): Dispatch {
       const named = checked as Named;
       checkBucket(grant, named.bucket);
       if (neededAccess(name, params) !== 'reader') await checkWrites(named);
-      const result = await dispatch.call(name, params, undefined, grant);
+      const result = await dispatch.call(name, params, undefined, grant, signal);
       return scoped === true ? result : scoped(result, grant, dispatch.engine(), checked);
     },
     require(needed) {

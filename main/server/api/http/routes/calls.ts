@@ -11,7 +11,7 @@ import { refuseIgnored, undeclared, unusedFields } from '../narrowing.ts';
 import { json } from '../operation.ts';
 import { pick } from '../query.ts';
 import type { Route } from '../router.ts';
-import type { JsonRoute } from '../../../../base/engine/call.ts';
+import { abandoned, type JsonRoute } from '../../../../base/engine/call.ts';
 
 const JSON_BYTES_MAX = 64 * 1024;
 
@@ -64,7 +64,9 @@ function routeOf<Name extends CallName>(dispatch: Dispatch, name: Name): Route |
       refuseIgnored(route, undeclared(route, query), params);
       if (!hasBody && method !== 'GET')
         refuseIgnored(route, await unusedFields(route, request, JSON_BYTES_MAX), params);
-      const result = await dispatch.call(name, params);
+      const closed = new AbortController();
+      response.once('close', () => response.writableEnded || closed.abort(abandoned()));
+      const result = await dispatch.call(name, params, undefined, undefined, closed.signal);
       sendJson(response, accepted?.when(result) === true ? 202 : 200, body?.(result) ?? result);
     },
   };

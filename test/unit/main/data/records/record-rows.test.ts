@@ -2,24 +2,28 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readRows, recordPage } from '../../../../../main/data/records/record-rows.ts';
+import { parsed, type RowCache } from '../../../../../main/data/records/row-cache.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
-import { DEFAULT_SETTINGS, type Command, type Outcome } from '../../../../../p2p/index.ts';
-import { OneBucket } from '../../exchange/sheets/one-bucket.ts';
+import { DEFAULT_SETTINGS, type Command, type IndexEntry, type Outcome } from '../../../../../p2p/index.ts';
+import { entryOf, OneBucket } from '../../exchange/sheets/one-bucket.ts';
 import { systemClock } from '../../../../../main/base/runtime/clock.ts';
 
-const listed = (keys: readonly string[], size = 1, contentType = 'application/json') => ({
-  entries: keys.map((key) => ({ key, size, contentType })),
-  next: 'last',
-  partial: [],
-});
+const listed = (keys: readonly string[], size = 1, contentType = 'application/json') =>
+  keys.map((key) => ({ ...entryOf(key), size, contentType }));
+
+const emptyCache: Pick<RowCache, 'listing' | 'read'> = {
+  listing: () => Promise.resolve(undefined),
+  read: (_, entries, read) => Promise.all(entries.map(async ({ key }) => parsed((await read(key)) ?? assert.fail()))),
+};
+
+const pageOf = ({ engine }: OneBucket, entries: readonly IndexEntry[]) =>
+  recordPage(engine, emptyCache, { bucket: 'b', after: undefined, limit: 100 }, () =>
+    Promise.resolve({ entries, next: 'last', partial: [] }),
+  );
 
 test('a page has its records’ values and counts the rest', async () => {
   const bucket = new OneBucket().put('a', '{"n":1}').put('b', '{"n":2}', '{"n":3}');
-  const { entries, ...rest } = listed(['a', 'b']);
-  const page = await recordPage(bucket.engine, 'b', {
-    ...rest,
-    entries: [...entries, { key: 'note.md', size: 1, contentType: 'text/markdown' }],
-  });
+  const page = await pageOf(bucket, [...listed(['a', 'b']), ...listed(['note.md'], 1, 'text/markdown')]);
   assert.deepEqual(page, {
     rows: [
       { key: 'a', text: '{"n":1}', context: 'seen', siblings: 1 },
@@ -33,9 +37,9 @@ test('a page has its records’ values and counts the rest', async () => {
 test('a page ends after half a MiB', async () => {
   const keys = ['a', 'b', 'c', 'd'];
   const bucket = keys.reduce((all, key) => all.put(key, '{}'), new OneBucket());
-  const page = await recordPage(bucket.engine, 'b', listed(keys, 300 * 1024));
+  const page = await pageOf(bucket, listed(keys, 300 * 1024));
   assert.deepEqual([page.rows.map(({ key }) => key), page.next], [['a', 'b'], 'b']);
-  const large = await recordPage(bucket.engine, 'b', listed(keys, 1024 * 1024));
+  const large = await pageOf(bucket, listed(keys, 1024 * 1024));
   assert.deepEqual([large.rows.length, large.next], [1, 'a']);
 });
 
