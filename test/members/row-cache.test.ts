@@ -3,13 +3,12 @@ import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import fc from 'fast-check';
 import type { Engine } from '../../main/base/engine/engine.ts';
-import { listPages } from '../../main/base/engine/every-key.ts';
-import { unlessRefused } from '../../main/base/engine/outcomes.ts';
+import { execute, unlessRefused } from '../../main/base/engine/outcomes.ts';
 import type { RecordRow } from '../../main/contract/index.ts';
 import { RowReader } from '../../main/data/queries/row-reader.ts';
 import { toListedKey } from '../../main/data/records/key-index.ts';
 import { readReachable, toRow } from '../../main/data/records/record-rows.ts';
-import { RowCache } from '../../main/data/records/row-cache.ts';
+import { type ParsedRecord, RowCache } from '../../main/data/records/row-cache.ts';
 import { openSession } from '../../main/server/api/socket/frames.ts';
 import type { Store } from '../../p2p/index.ts';
 import { TIMEOUT } from '../patience.ts';
@@ -57,16 +56,17 @@ async function setUp(t: TestContext, n: 3 | 'all') {
   function open({ bytesMax = Infinity, hasNotices = true } = {}) {
     const { engine: plain, scope, membership } = sessionOf(ada);
     const counts = { pages: 0, rows: 0 };
-    const execute: Engine['execute'] = (command) => {
+    const counting: Engine['execute'] = (command) => {
       if (command.kind === 'list' && command.withDigest !== true) counts.pages += 1;
       counts.rows += command.kind === 'scan' ? command.entries.length : Number(command.kind === 'get');
       return plain.execute(command);
     };
-    const engine = { ...plain, execute, ...(!hasNotices && { onKeyChange: () => () => undefined }) };
+    const engine = { ...plain, execute: counting, ...(!hasNotices && { onKeyChange: () => () => undefined }) };
     const cache = new RowCache(scope, { engine, store: stores.get('ada')!, ownership: membership.ownership, bytesMax });
     async function scan(name = bucket) {
       const reader = new RowReader(engine, cache, String);
-      const records = (await Array.fromAsync(reader.scan(name, after))).flat();
+      const records: ParsedRecord[] = [];
+      for await (const group of reader.scan(name, after)) records.push(...group);
       assert.ok(cache.bytes <= bytesMax);
       for (const { row, text = '' } of records) assert.deepEqual(row?.values, JSON.parse(text));
       return records.map(({ key, text, context, siblings }) => ({ key, text, context, siblings }));
@@ -79,7 +79,7 @@ async function setUp(t: TestContext, n: 3 | 'all') {
 /** Lists the keys from their owners, and reads each with a quorum. */
 async function freshScan(device: Device) {
   const { engine } = sessionOf(device);
-  const [page = assert.fail()] = await Array.fromAsync(listPages(engine, { bucket, prefix: '' }));
+  const page = await execute(engine, { kind: 'list', bucket, prefix: '', limit: 1_000 }, 'listed');
   const rows: RecordRow[] = [];
   for (const { key } of page.entries) {
     const stored = await readReachable(engine, { bucket, key });
@@ -180,7 +180,10 @@ for (const seed of [1, 2, 3, 4])
         const page = (await team.run(cache.listing({ bucket }, after)))?.(after, 1_000);
         if (page === undefined) continue;
         proofs += 1;
-        assert.deepEqual(page, fresh.page);
+        assert.deepEqual(
+          { ...page, entries: page.entries.map((entry) => ({ ...entry, cached: undefined })) },
+          fresh.page,
+        );
         assert.deepEqual((await ada.call('rows', { bucket, after })).rows, fresh.rows);
       }
     }

@@ -168,5 +168,5 @@ function ownLanguage(): string {
 }
 
 export function isJsonType(contentType: string): boolean {
-  return /[/+]json$/.test(essenceOf(contentType));
+  return contentType === 'application/json' || /[/+]json$/.test(essenceOf(contentType));
 }

@@ -53,7 +53,7 @@ export class RowReader implements RecordReader {
       for (const group of groupsOf(records, ({ size }) => size)) {
         await giveWay();
         this.#signal?.throwIfAborted();
-        yield await this.#cache.read(bucket, group, (key) => this.#read({ bucket, key }, onGap));
+        yield await this.#cache.readParsed(bucket, group, (key) => this.#read({ bucket, key }, onGap));
       }
     }
   }
@@ -112,6 +112,7 @@ export class RowReader implements RecordReader {
 
 /** Whether a value is JSON of more than 1 MiB. */
 export function isJsonFile({ contentType }: Pick<IndexEntry, 'contentType'>): boolean {
+  if (contentType === 'application/json') return false;
   const file = fileFactsOf(contentType);
   return file !== undefined && isJsonType(file.contentType);
 }

@@ -91,11 +91,13 @@ export class Selection {
           judge = await this.sources.evaluate(() => this.#newJudge(words, matcher));
         const results = await this.sources.evaluateEach(rows, judge);
         hasWords ||= results.some((result) => result !== false);
-        yield rows.flatMap(({ row }, at) => {
-          const result = results[at];
-          if (result instanceof FormulaError) this.warnOfError(row.key, result);
-          return typeof result !== 'object' || result instanceof FormulaError ? [] : [result];
-        });
+        const matches: Match[] = [];
+        for (const [at, result] of results.entries()) {
+          if (typeof result === 'boolean') continue;
+          if (result instanceof FormulaError) this.warnOfError(rows[at]?.row.key ?? '', result);
+          else matches.push(result);
+        }
+        yield matches;
       }
       if (hasWords || !this.#hasRows) return;
       this.warnings.set('LOOSE_SEARCH', t('looseSearch'));

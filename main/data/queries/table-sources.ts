@@ -55,6 +55,8 @@ export interface RecordReader {
 const ROUNDS_MAX = 64;
 /** The linked records kept in memory between rows. */
 const CACHED_MAX = 10_000;
+/** Reading the clock costs a tenth as much as a simple filter, so it is not read after every item. */
+const ITEMS_PER_CHECK = 4;
 
 export class TableSources implements CellSources {
   /** `unlessForbidden` has left out a cell. */
@@ -154,6 +156,7 @@ export class TableSources implements CellSources {
         results.push(compute(item));
         if (this.#formulas.steps() > this.#stepsMax)
           throw new ApiError('BAD_REQUEST', t.phrase('tooManySteps', { max: this.#stepsMax }));
+        if (results.length % ITEMS_PER_CHECK !== 1) continue;
         const turn = this.#giveWay();
         if (turn !== undefined) await turn;
       }

@@ -4,11 +4,26 @@
  */
 import { compareText, type IndexEntry, type Store } from '../../../p2p/index.ts';
 import { KEYS_LIMIT_MAX } from '../../base/formats/schemas.ts';
+import type { RecordRow } from '../../contract/index.ts';
+import type { TableRow } from '../../shared/table/rows.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
 
 export interface ListedKey extends Pick<IndexEntry, 'key' | 'live' | 'siblings' | 'contentType' | 'size'> {
   /** The clock hash. A `bigint` takes a fraction of the memory of a `Uint8Array`. */
   readonly hash: bigint;
+  /** Set while the cache holds this version. It saves a scan one map lookup for each row. */
+  cached: CachedRow | undefined;
+}
+
+export interface CachedRow extends RecordRow {
+  readonly text: string;
+  /** The listed version, and the only entry that refers to this row. */
+  entry: ListedKey;
+  /** Tables need only the text, so the first query sets `row`. */
+  isParsed: boolean;
+  row: TableRow | undefined;
+  /** The estimated memory. */
+  bytes: number;
 }
 
 /** The memory of an entry, without its strings. */
@@ -97,7 +112,7 @@ export function toListedKey({ key, live, siblings, contentType: type, size, hash
   hashBytes.set(hash);
   // All entries of the usual type share one string.
   const contentType = type === JSON_TYPE ? JSON_TYPE : type;
-  return { key, live, siblings, contentType, size, hash: hashBytes.readBigUInt64BE() };
+  return { key, live, siblings, contentType, size, hash: hashBytes.readBigUInt64BE(), cached: undefined };
 }
 
 export function toScanEntry({ key, hash }: ListedKey): Pick<IndexEntry, 'key' | 'hash'> {

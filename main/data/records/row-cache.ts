@@ -11,7 +11,7 @@ import { within } from '../../base/runtime/clock.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import type { RecordRow } from '../../contract/index.ts';
 import { isFlatRow, rowOf, type TableRow } from '../../shared/table/rows.ts';
-import { KeyIndex, type ListedKey, toScanEntry } from './key-index.ts';
+import { type CachedRow, KeyIndex, type ListedKey, toScanEntry } from './key-index.ts';
 
 export interface RowsHost {
   readonly session: { readonly rows: RowCache };
@@ -36,11 +36,6 @@ export interface ListedPage extends Omit<ListOutcome, 'kind' | 'entries'> {
 /** Returns `undefined` if the engine has to list that page. */
 export type CachedListing = (after: string | undefined, limit: number) => ListedPage | undefined;
 
-interface CachedRow extends ParsedRecord {
-  readonly hash: bigint;
-  readonly bytes: number;
-}
-
 interface Table {
   readonly bucket: string;
   /** Stops when the table is evicted. */
@@ -60,6 +55,8 @@ interface Table {
 
 /** Fits 200,000 rows of six short fields. */
 const BYTES_MAX = 256 * 1024 * 1024;
+/** The memory of a row's objects in V8, without their strings and values. */
+const ROW_BYTES = 320;
 /** Each table adds a listener to every write. */
 const TABLES_MAX = 16;
 /** A table is evicted after a whole interval without a read. */
@@ -129,16 +126,31 @@ export class RowCache {
     bucket: string,
     entries: readonly ListedKey[],
     readOther: (key: string) => Promise<RecordRow | undefined>,
-  ): Promise<readonly ParsedRecord[]> {
+  ): Promise<readonly (CachedRow | RecordRow)[]> {
     const table = this.#use(bucket);
     const cached = entries.map((entry) => cachedRow(table, entry));
     if (cached.every((row) => row !== undefined)) return cached;
     const missing = entries.filter((_, at) => cached[at] === undefined);
     const loaded = await this.#loadOnce(table, missing);
-    const rows = entries.map(
-      async ({ key }, at) => cached[at] ?? loaded.get(key) ?? readOther(key).then((record) => record && parsed(record)),
-    );
+    const rows = entries.map(async ({ key }, at) => cached[at] ?? loaded.get(key) ?? readOther(key));
     return (await Promise.all(rows)).filter((row) => row !== undefined);
+  }
+
+  /** Like `read`, with the parsed values. */
+  async readParsed(...[bucket, ...rest]: Parameters<RowCache['read']>): Promise<readonly ParsedRecord[]> {
+    const records = await this.read(bucket, ...rest);
+    const table = this.#use(bucket);
+    return records.map((record) => {
+      if (!('isParsed' in record)) return parsed(record);
+      if (record.isParsed) return record;
+      [record.row, record.isParsed] = [rowOf(record), true];
+      if (table.rows.get(record.key) !== record) return record;
+      const bytes = parsedBytes(record);
+      record.bytes += bytes;
+      table.rowBytes += bytes;
+      if (!this.#makeSpace(table, 0)) forget(table, record.key);
+      return record;
+    });
   }
 
   /** Concurrent scans miss the same groups, so all but the first wait and then find the rows cached. */
@@ -156,19 +168,20 @@ export class RowCache {
     if (missing.length === 0) return rows;
     const scan = { kind: 'scan', bucket: table.bucket, entries: missing.map(toScanEntry) } as const;
     const { values } = await expectWithRetry(this.#init.engine, scan, 'scanned');
-    for (const [at, { key, hash }] of missing.entries()) {
+    for (const [at, entry] of missing.entries()) {
+      const { key } = entry;
       const value = values[at];
       const text = value && jsonOf(value);
       if (value === undefined || text === undefined) continue;
       const context = value.token();
-      const row = rowOf({ key, text, context, siblings: 1 });
-      const bytes = bytesOf(key, text, row) + context.length;
-      const record = { key, text, context, siblings: 1, row, hash, bytes };
+      const bytes = ROW_BYTES + context.length + textBytes(key, text);
+      const record = { key, text, context, siblings: 1, entry, isParsed: false, row: undefined, bytes };
       rows.set(key, record);
       forget(table, key);
       // A table that is too large keeps its first rows. Evicting those would make each scan miss every row.
       if (!this.#makeSpace(table, bytes)) continue;
       table.rows.set(key, record);
+      entry.cached = record;
       table.rowBytes += bytes;
     }
     return rows;
@@ -245,7 +258,7 @@ export class RowCache {
   #evict(table: Table): void {
     this.#tables.delete(table.bucket);
     // A running scan may still refer to the table.
-    table.rows.clear();
+    for (const key of table.rows.keys()) forget(table, key);
     void table.scope.stop();
   }
 }
@@ -260,21 +273,33 @@ export function jsonOf({ value: bytes, contentType }: Pick<ReadSibling, 'value' 
   return encoding === 'utf8' ? value : undefined;
 }
 
-function cachedRow({ rows }: Table, { key, hash }: ListedKey): CachedRow | undefined {
-  const row = rows.get(key);
-  return row?.hash === hash ? row : undefined;
+function cachedRow({ rows }: Table, entry: ListedKey): CachedRow | undefined {
+  if (entry.cached !== undefined) return entry.cached;
+  const row = rows.get(entry.key);
+  if (row?.entry.hash !== entry.hash) return undefined;
+  row.entry.cached = undefined;
+  row.entry = entry;
+  return (entry.cached = row);
 }
 
 function forget(table: Table, key: string): void {
-  table.rowBytes -= table.rows.get(key)?.bytes ?? 0;
+  const row = table.rows.get(key);
+  if (row === undefined) return;
+  row.entry.cached = undefined;
+  table.rowBytes -= row.bytes;
   table.rows.delete(key);
 }
 
-/** Estimates the memory of a row in V8. It holds its text as JSON, as values and for search, and perhaps as fields. */
-function bytesOf(key: string, text: string, row: TableRow | undefined): number {
-  const charBytes = /[\u0100-\uffff]/.test(key + text) ? 2 : 1;
+/** V8 stores Latin-1 text with one byte a character. */
+function textBytes(key: string, text: string): number {
+  return 2 * key.length + (/[\u0100-\uffff]/.test(text) ? 2 : 1) * text.length;
+}
+
+/** A parsed row holds its text again as values and for search, and a nested one also as fields. */
+function parsedBytes({ key, text, row }: CachedRow): number {
+  if (row === undefined) return 0;
   let values = 0;
   for (const mark of ',[{') for (let at = text.indexOf(mark); at >= 0; at = text.indexOf(mark, at + 1)) values += 1;
-  const [copies, valueBytes] = row === undefined || isFlatRow(row) ? [3, 32] : [5, 256];
-  return 320 + copies * charBytes * (key.length + text.length) + values * valueBytes;
+  const [copies, valueBytes] = isFlatRow(row) ? [2, 32] : [4, 256];
+  return copies * textBytes(key, text) + values * valueBytes;
 }

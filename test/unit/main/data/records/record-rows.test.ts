@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readRows, recordPage } from '../../../../../main/data/records/record-rows.ts';
-import { parsed, type RowCache } from '../../../../../main/data/records/row-cache.ts';
+import type { RowCache } from '../../../../../main/data/records/row-cache.ts';
 import type { Engine } from '../../../../../main/base/engine/engine.ts';
 import { DEFAULT_SETTINGS, type Command, type IndexEntry, type Outcome } from '../../../../../p2p/index.ts';
 import { entryOf, OneBucket } from '../../exchange/sheets/one-bucket.ts';
@@ -13,7 +13,7 @@ const listed = (keys: readonly string[], size = 1, contentType = 'application/js
 
 const emptyCache: Pick<RowCache, 'listing' | 'read'> = {
   listing: () => Promise.resolve(undefined),
-  read: (_, entries, read) => Promise.all(entries.map(async ({ key }) => parsed((await read(key)) ?? assert.fail()))),
+  read: (_, entries, read) => Promise.all(entries.map(async ({ key }) => (await read(key)) ?? assert.fail())),
 };
 
 const pageOf = ({ engine }: OneBucket, entries: readonly IndexEntry[]) =>
