@@ -34,6 +34,8 @@ let requests: Command[][] = [];
 const open = new Map<symbol, Command[]>();
 
 function count(command: Command): void {
+  // A scan is one request for all its keys.
+  if (command.kind === 'scan') requests.push(command.entries.map(() => command));
   if (!isKeyCommand(command)) return;
   const { batch = Symbol('single') } = command;
   if (open.size === 0) setImmediate(() => open.clear());
