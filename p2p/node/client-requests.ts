@@ -382,10 +382,14 @@ export class ClientRequests {
       isThorough = false,
       isHere = false,
       partition,
+      withDigest,
     }: CommandOf<'list'>,
     respond: (outcome: Outcome) => void,
   ): void {
-    this.#parts.coverage.list({ bucket, prefix, after, limit, withDeleted, isThorough, isHere, partition }, respond);
+    this.#parts.coverage.list(
+      { bucket, prefix, after, limit, withDeleted, isThorough, isHere, partition, withDigest },
+      respond,
+    );
   }
 
   #get(command: CommandOf<'get'>, respond: (outcome: Outcome) => void): void {
