@@ -270,7 +270,8 @@ const BEFORE_BATCHES: readonly Regression[] = [
   },
 ];
 
-export const REGRESSIONS: readonly Regression[] = [
+/** These seeds predate groups of gets. */
+const BEFORE_GET_GROUPS: readonly Regression[] = [
   ...BEFORE_BATCHES.map(({ more, ...one }) => ({ ...one, more: { ...more, batches: false } })),
   {
     seed: 1728,
@@ -313,3 +314,8 @@ export const REGRESSIONS: readonly Regression[] = [
   { seed: 1161, more: { access: true }, found: 'AX-107: an administrator stepped down for a device that had left' },
   { seed: 1922, more: { access: true }, found: "AX-112: a reader's copy lacked a sibling that its context covered" },
 ];
+
+export const REGRESSIONS: readonly Regression[] = BEFORE_GET_GROUPS.map(({ more, ...one }) => ({
+  ...one,
+  more: { ...more, getGroups: false },
+}));

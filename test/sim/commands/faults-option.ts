@@ -8,6 +8,7 @@ export const MORE_OPTIONS = {
   'no-settings': { type: 'boolean', default: false },
   packing: { type: 'boolean', default: false },
   'no-batches': { type: 'boolean', default: false },
+  'no-get-groups': { type: 'boolean', default: false },
   devices: { type: 'boolean', default: false },
   folders: { type: 'boolean', default: false },
   access: { type: 'boolean', default: false },
@@ -19,6 +20,7 @@ export interface MoreValues {
   readonly 'no-settings': boolean;
   readonly packing: boolean;
   readonly 'no-batches': boolean;
+  readonly 'no-get-groups': boolean;
   readonly devices: boolean;
   readonly folders: boolean;
   readonly access: boolean;
@@ -39,6 +41,7 @@ export function moreOf(values: MoreValues): DrawMore {
     settings: !values['no-settings'],
     ...(values.packing && { packing: true }),
     ...(values['no-batches'] && { batches: false }),
+    ...(values['no-get-groups'] && { getGroups: false }),
     ...(values.devices && { devices: true }),
     ...(values.folders && { folders: true }),
     ...(values.access && { access: true }),

@@ -7,13 +7,13 @@ import { runMoves } from './run-seed.ts';
 import { textOf, type Defect } from './team.ts';
 
 const SEEDS = Math.ceil(Number(process.env['SIM_SEEDS'] ?? 700) / 4);
-/** Each of these seeds once found a bug. */
+/** Each of these seeds once found a bug, and predates groups of gets. */
 const REGRESSIONS = [34, 71, 111, 207, 303, 442, 598, 755, 772, 939, 1_177];
 
 test(`seeds 1 to ${SEEDS} lose no edit, double no note and come to rest`, async () => {
   let moves = 0;
   for (const seed of new Set([...Array.from({ length: SEEDS }, (_, index) => index + 1), ...REGRESSIONS])) {
-    const run = await runMoves(seed);
+    const run = await runMoves(seed, { hasGetGroups: !REGRESSIONS.includes(seed) });
     assert.equal(run.violation?.message, undefined, `seed ${seed}`);
     moves += run.moves;
   }

@@ -19,6 +19,7 @@ export function huntMutant({ tamper, more, suits }: Mutant, first: number, count
       crowds: false,
       papers: false,
       batches: false,
+      getGroups: false,
       without: ['absence'],
       ...more,
     });

@@ -85,7 +85,7 @@ export function drawReadGroups(
   faults: readonly FaultStep[],
   draw: DrawOperation,
 ): readonly Operation[] {
-  if (swarm.batches === undefined) return [];
+  if (swarm.batches === undefined || !swarm.hasGetGroups) return [];
   const random = new SeededRandom(swarm.seed, 'read groups');
   const edges = faults.flatMap(({ atMs, forMs = 0 }) => [atMs, atMs + forMs]).filter((atMs) => atMs < swarm.safetyMs);
   const operations: Operation[] = [];

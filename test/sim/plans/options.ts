@@ -44,6 +44,8 @@ export interface SimOptions {
   readonly older: readonly string[];
   /** Members that emulate that release at every second start. */
   readonly downgraded: readonly string[];
+  /** Whether the gets of one step may share a coordinator. */
+  readonly hasGetGroups: boolean;
   /** Member weights other than the default of 1. */
   readonly weights: Readonly<Record<string, number>>;
   /** The zone of each member that has one. */
@@ -144,6 +146,7 @@ export const QUIET: SimOptions = {
   released: [],
   older: [],
   downgraded: [],
+  hasGetGroups: true,
   weights: {},
   zones: {},
 };

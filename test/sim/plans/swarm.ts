@@ -66,6 +66,8 @@ export interface DrawMore {
   readonly folders?: boolean;
   /** Adds batches. `true`: all runs; `false`: none; default: most. */
   readonly batches?: boolean;
+  /** `false` disables groups of gets and their extra reads, for replaying seeds that predate them. */
+  readonly getGroups?: boolean;
   /** Switches access on, and adds grants and a forging reader. Off by default. */
   readonly access?: boolean;
 }
@@ -112,6 +114,7 @@ export function drawSwarm(seed: number, more: DrawMore = {}): Swarm {
     faults: papers === undefined ? faults : withoutLostHistory(faults),
     papers,
     ...drawBatches(seed, members, more.batches),
+    hasGetGroups: more.getGroups !== false,
     foldBytes: more.packing === true ? new SeededRandom(seed, 'packing').pick([8, 48]) : QUIET.foldBytes,
     released: papers?.released ?? [],
     exports: more.exports === false ? 0 : drawExports(new SeededRandom(seed, 'exports')),

@@ -6,13 +6,13 @@ import { COUNTS_BUCKET } from '../../../p2p/index.ts';
 import { runStock } from './run-seed.ts';
 
 const SEEDS = Math.ceil(Number(process.env['SIM_SEEDS'] ?? 700) / 4);
-/** Each of these seeds once found a bug. */
+/** Each of these seeds once found a bug, and predates groups of gets. */
 const REGRESSIONS = [26, 38, 49, 73, 76, 143];
 
 test(`seeds 1 to ${SEEDS} count every change once`, async () => {
   let retries = 0;
   for (const seed of new Set([...Array.from({ length: SEEDS }, (_, index) => index + 1), ...REGRESSIONS])) {
-    const run = await runStock(seed);
+    const run = await runStock(seed, { hasGetGroups: !REGRESSIONS.includes(seed) });
     assert.equal(run.violation?.message, undefined, `seed ${seed}`);
     retries += run.retries;
   }

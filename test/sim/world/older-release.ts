@@ -1,4 +1,4 @@
-/** Emulates a member of a release that predates batches: it sends single messages, and drops the kinds it does not know. */
+/** Emulates older releases, which neither send nor understand the later message kinds. */
 import { isPacking } from '../../../p2p/packing/packed-messages.ts';
 import type { Tamper } from '../mutants/tamper.ts';
 import { demand } from '../checkers/violation.ts';
@@ -11,6 +11,7 @@ export interface OlderRelease {
   readonly mayBeMistaken: () => boolean;
 }
 
+/** Emulates a release that predates batches. */
 export function olderTamper(tamper: Tamper, { name, isOlderAt, mayBeMistaken }: OlderRelease): Tamper {
   let starts = 0;
   return {
@@ -35,6 +36,26 @@ export function olderTamper(tamper: Tamper, { name, isOlderAt, mayBeMistaken }: 
           return undefined;
       }
       return tamper.event === undefined ? event : tamper.event(event);
+    },
+  };
+}
+
+/** Emulates release 0.4, which sends batches but coordinates each get separately. */
+export function withoutGetGroups(tamper: Tamper): Tamper {
+  return {
+    ...tamper,
+    node: (node) => {
+      tamper.node?.(node);
+      const { getGroups } = node;
+      const add = getGroups.add.bind(getGroups);
+      getGroups.add = (request) => {
+        add(request);
+        getGroups.start();
+      };
+    },
+    message: (message) => {
+      if (['accepts-groups', 'read-hashes', 'read-hashes-reply'].includes(message.kind)) return undefined;
+      return tamper.message === undefined ? message : tamper.message(message);
     },
   };
 }
