@@ -1,5 +1,6 @@
 /** Idle timeouts and connection handling. */
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { request as httpRequest } from 'node:http';
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
@@ -19,7 +20,7 @@ const REPORT = { partitions: 1, exchanged: 1, differing: 0, repaired: 0 };
 async function withServer(
   run: (port: number) => Promise<void>,
   idleTimeoutMs = IDLE_MS,
-  call: () => Promise<unknown> = () => delay(2 * IDLE_MS, REPORT),
+  call: (...args: Parameters<Dispatch['call']>) => Promise<unknown> = () => delay(2 * IDLE_MS, REPORT),
 ): Promise<void> {
   const dispatch = { call, require: () => undefined, onEvent: () => () => undefined } as unknown as Dispatch;
   const server = await startHttp({
@@ -43,6 +44,28 @@ test('AE-11 a repair may take longer than the idle timeout', () =>
     const answer = await fetch(`http://127.0.0.1:${port}/v1/repair`, { method: 'POST' });
     assert.deepEqual(await answer.json(), REPORT);
   }));
+
+test('a query’s signal aborts when its client disconnects', TIMEOUT, () => {
+  const started = Promise.withResolvers<AbortSignal | undefined>();
+  const result = Promise.withResolvers<never>();
+  return withServer(
+    async (port) => {
+      const socket = connect(port, '127.0.0.1');
+      socket.write('GET /v1/buckets/b/records HTTP/1.1\r\nHost: here\r\n\r\n');
+      const signal = await started.promise;
+      socket.destroy();
+      assert.ok(signal?.aborted === false);
+      await once(signal, 'abort');
+      result.reject(signal.reason);
+      assert.ok(signal.reason instanceof ApiError);
+    },
+    60_000,
+    (_name, _params, _phone, _grant, signal) => {
+      started.resolve(signal);
+      return result.promise;
+    },
+  );
+});
 
 // @tier ci
 test('a client that reads only after uploading gets the error', TIMEOUT, () =>
