@@ -126,6 +126,27 @@ test('a full cache keeps the first rows of the latest bucket, and an idle one no
   assert.equal(cache.bytes, 0);
 });
 
+test('a row that is read under a passing resolution is not kept', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  const { engine, scope } = sessionOf(ada);
+  await write(ada, 'r', 1, true);
+  await write(ada, 'r', 2, true);
+  const { page, rows } = await team.run(freshScan(ada));
+  const changed = Promise.withResolvers<void>();
+  const cache = new RowCache(scope, {
+    engine: { ...engine, execute: (command) => changed.promise.then(() => engine.execute(command)) },
+    store: { list: () => assert.fail() },
+    ownership: { ownsAll: () => false },
+  });
+  const read = async () => (await cache.read(bucket, page.entries, () => Promise.resolve(rows[0])))[0]?.siblings;
+  const first = read();
+  await ada.call('setBucket', { bucket, resolution: 'lww' });
+  changed.resolve();
+  assert.equal(await team.run(first), 1);
+  await ada.call('setBucket', { bucket, resolution: 'siblings' });
+  assert.equal(await team.run(read()), 2);
+});
+
 test('a query stops when its client disconnects', TIMEOUT, async (t) => {
   const { team, ada } = await formTeam(t, ['ada']);
   await fill(ada, 130);

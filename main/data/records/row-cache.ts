@@ -168,6 +168,7 @@ export class RowCache {
     if (missing.length === 0) return rows;
     const scan = { kind: 'scan', bucket: table.bucket, entries: missing.map(toScanEntry) } as const;
     const { values } = await expectWithRetry(this.#init.engine, scan, 'scanned');
+    const isSameResolution = this.#init.engine.bucketSettings(table.bucket).resolution === table.resolution;
     for (const [at, entry] of missing.entries()) {
       const { key } = entry;
       const value = values[at];
@@ -179,7 +180,7 @@ export class RowCache {
       rows.set(key, record);
       forget(table, key);
       // A table that is too large keeps its first rows. Evicting those would make each scan miss every row.
-      if (!this.#makeSpace(table, bytes)) continue;
+      if (!isSameResolution || !this.#makeSpace(table, bytes)) continue;
       table.rows.set(key, record);
       entry.cached = record;
       table.rowBytes += bytes;
@@ -290,9 +291,9 @@ function forget(table: Table, key: string): void {
   table.rows.delete(key);
 }
 
-/** V8 stores Latin-1 text with one byte a character. */
+/** V8 stores Latin-1 text with one byte a character. An escape may parse to any other character. */
 function textBytes(key: string, text: string): number {
-  return 2 * key.length + (/[\u0100-\uffff]/.test(text) ? 2 : 1) * text.length;
+  return 2 * key.length + (/[\u0100-\uffff]|\\u(?!00)/.test(text) ? 2 : 1) * text.length;
 }
 
 /** A parsed row holds its text again as values and for search, and a nested one also as fields. */
