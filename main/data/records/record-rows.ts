@@ -30,29 +30,21 @@ export async function recordPage(
   engine: Engine,
   cache: Pick<RowCache, 'listing' | 'read'>,
   { bucket, prefix = '', after, limit }: RowRange,
-  list: (isHere: boolean) => Promise<Pick<ListOutcome, 'entries' | 'next' | 'partial' | 'isMaybeStale'>>,
+  list: (isHere: boolean) => Promise<Pick<ListOutcome, 'entries' | 'next' | 'partial'>>,
 ): Promise<RecordPage> {
   const batched = inBatches(engine);
   const isHere = isReadLocally(engine, bucket);
   const cached = prefix === '' ? (await cache.listing({ bucket, isHere }, after))?.(after, limit) : undefined;
   const kept = await withoutLateEdits(movePortsOf(batched), cached?.entries ?? [], (entry) => [bucket, entry]);
-  const { entries, next, partial, isMaybeStale } =
+  const { entries, next, partial } =
     cached !== undefined && kept.length > 0
       ? { ...cached, entries: kept }
       : await list(isHere).then((page) => ({ ...page, entries: page.entries.map(toListedKey) }));
   const shown = entries.slice(0, fitting(entries));
   const records = shown.filter(({ contentType }) => isJsonType(contentType));
-  // A listing asks only owners. If too few reply, a `get` may find a newer version in the hints of a fallback.
-  const isConfirmed = isHere || (isMaybeStale !== true && partial.length === 0);
   const rows: RecordRow[] = [];
   for (const group of groupsOf(records, ({ size }) => size)) {
-    const read = isConfirmed
-      ? await cache.read(bucket, group, (key) => readRow(batched, { bucket, key }))
-      : await readRows(
-          engine,
-          bucket,
-          group.map(({ key }) => key),
-        );
+    const read = await cache.read(bucket, group, (key) => readRow(batched, { bucket, key }));
     for (const { key, text, context, siblings } of read)
       rows.push(text === undefined ? { key, context, siblings } : { key, text, context, siblings });
   }

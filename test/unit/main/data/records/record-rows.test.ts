@@ -34,28 +34,6 @@ test('a page has its records’ values and counts the rest', async () => {
   });
 });
 
-test('with a numeric n, a page that is listed without a quorum gets each row', async () => {
-  const { engine } = new OneBucket().put('a', '{"n":2}');
-  const cache = {
-    ...emptyCache,
-    read: () => Promise.resolve([{ key: 'a', text: '{"n":1}', context: '', siblings: 1 }]),
-  };
-  for (const [n, gaps, text] of [
-    [3, {}, '{"n":1}'],
-    [3, { isMaybeStale: true }, '{"n":2}'],
-    [3, { partial: [7] }, '{"n":2}'],
-    ['all', { isMaybeStale: true }, '{"n":1}'],
-  ] as const) {
-    const { rows } = await recordPage(
-      { ...engine, bucketSettings: () => ({ ...DEFAULT_SETTINGS, n }) },
-      cache,
-      { bucket: 'b', after: undefined, limit: 100 },
-      () => Promise.resolve({ entries: listed(['a']), next: undefined, partial: [], ...gaps }),
-    );
-    assert.equal(rows[0]?.text, text);
-  }
-});
-
 test('a page ends after half a MiB', async () => {
   const keys = ['a', 'b', 'c', 'd'];
   const bucket = keys.reduce((all, key) => all.put(key, '{}'), new OneBucket());
