@@ -117,10 +117,13 @@ interface Served {
 }
 
 /**
- * True while a complete request awaits its response. Such a connection never times out, since a repair may take long.
+ * True while a complete request awaits its response, or the next part of it. Such a connection never times out, since a
+ * repair or a joined call may take long.
  */
 function isOurTurn(served: Served | undefined): boolean {
-  return served !== undefined && served.request.complete && !served.response.headersSent;
+  if (served?.request.complete !== true) return false;
+  const { headersSent, writableEnded, writableLength } = served.response;
+  return !headersSent || (!writableEnded && writableLength === 0);
 }
 
 /** Answers a malformed, oversized or slow request with the usual JSON error, and closes the connection. */

@@ -127,7 +127,8 @@ function openLines(response: ServerResponse): { send(answer: JoinedAnswer): void
   setSafeHeaders(response);
   let chunk = '';
   const flush = (): void => {
-    if (chunk !== '') response.write(chunk);
+    // A string would stay on the JavaScript heap, beside its encoded copy, until a slow client has read it.
+    if (chunk !== '') response.write(Buffer.from(chunk));
     chunk = '';
   };
   return {
