@@ -3,7 +3,7 @@ import { setImmediate } from 'node:timers';
 import type { JoinedAnswer, JoinedCall } from '../contract/index.ts';
 import { JOINED_CALLS_MAX } from '../shared/joined-calls.ts';
 import { searchOf, type Connection, type Request } from './connection.ts';
-import { copyOf, failureOf, hasCode, isTransient } from './error-kinds.ts';
+import { copyOf, failureOf, hasCode } from './error-kinds.ts';
 import { RingleafError } from './error.ts';
 
 export interface KeyRequest extends Request {
@@ -136,7 +136,7 @@ export class Joiner {
       const status = error instanceof RingleafError ? (error.status ?? 0) : 0;
       if (status === 404) this.#hasRoute = false;
       // No call of a refused request has run. Each gets its own answer from a single request.
-      const isRefused = status >= 400 && status < 500 && !isTransient(error);
+      const isRefused = status >= 400 && status < 500;
       for (const attempt of pending.values()) {
         if (isRefused) this.#sendSingle(attempt);
         else attempt.reject(copyOf(error));

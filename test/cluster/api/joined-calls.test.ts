@@ -112,3 +112,10 @@ test('a member without the route is asked for it once, and gets single requests'
   assert.deepEqual([value, ...(await Promise.all([bucket.get('old 1'), bucket.get('old 2')]))], [ONE, ONE, ONE]);
   assert.equal(joinedCount(), 1);
 });
+
+test('reads succeed while the member has no memory for request bodies', TIMEOUT, async (t) => {
+  const { bucket, proxy } = await setUp(t);
+  proxy.inject({ status: 429, code: 'OVERLOADED' });
+  const values = await Promise.all(['busy 1', 'busy 2'].map((key) => bucket.get(key, { retryForMs: 0 })));
+  assert.deepEqual(values, [undefined, undefined]);
+});
