@@ -37,10 +37,8 @@ export class Keys<T> {
     const attempt = async (used: ReadOptions) => {
       const request = { path: this.#path(key), query: readQuery(used), headers: { accept: 'application/json' } };
       const send = () => this.#joiner.json<ReadResult>(request, operation.signal);
-      return {
-        used,
-        result: await this.#order.run(idOf(this.bucket, key), false, operation.signal, send).catch(absent),
-      };
+      const call = { isWrite: false, signal: operation.signal, timeoutMs: used.timeoutMs };
+      return { used, result: await this.#order.run(idOf(this.bucket, key), call, send).catch(absent) };
     };
     const { used, result } = await operation
       .backoff()
@@ -64,14 +62,13 @@ export class Keys<T> {
       ...(value && { body: value }),
     } as const;
     const { signal } = operation;
+    const call = { isWrite: true, signal, timeoutMs };
     const send = async (): Promise<Written> => {
       if (ifMatch !== undefined || ifAbsent) await this.connection.requireConditions(signal);
       return this.#joiner.json(request, signal);
     };
     try {
-      return writtenOf(
-        await operation.backoff().retry(() => this.#order.run(idOf(this.bucket, key), true, signal, send)),
-      );
+      return writtenOf(await operation.backoff().retry(() => this.#order.run(idOf(this.bucket, key), call, send)));
     } catch (error) {
       throw copyOf(error, writeId);
     }

@@ -117,3 +117,24 @@ test('writes of one key wait for each other, but their timeouts do not add up', 
   await arrived(5);
   assert.equal(held.map(({ writeId }) => writeId).join(''), 'axcde');
 });
+
+test('a call waits for earlier calls of its key no longer than its own timeout', TIMEOUT, async (t) => {
+  const { bucket, held, arrived } = await setUp(t);
+  for (const options of [{ writeId: 'a' }, { writeId: 'b' }, { writeId: 'c', timeoutMs: 1 }])
+    void bucket.put('key', 1, { context: '', ...options }).catch(() => undefined);
+  await arrived(2);
+  assert.deepEqual(new Set(held.map(({ writeId }) => writeId)), new Set('ac'));
+  for (const call of held) call.end();
+  await arrived(3);
+});
+
+test('a joined call may take longer than the idle timeout after another has been answered', TIMEOUT, async (t) => {
+  const { bucket, held, requests, arrived } = await setUp(t);
+  const [fast, slow] = ['fast', 'slow'].map((key) => bucket.put(key, 1, { retryForMs: 0 }));
+  await arrived(2);
+  held[0]!.end();
+  await fast;
+  await new Promise<void>((resolve) => requests[0]!.socket.setTimeout(1, resolve));
+  held[1]!.end();
+  await slow;
+});
