@@ -25,8 +25,6 @@ const NODE_TARGET = 'node20.18';
 const MANIFEST = JSON.parse(readFileSync(join(PROJECT_ROOT, 'package.json'), 'utf8')) as Manifest;
 const EXTERNAL: readonly string[] = ['electron', ...Object.keys(MANIFEST.dependencies)];
 
-const KEPT_NAMES = { function: true, class: true };
-
 interface Manifest {
   readonly name: string;
   readonly version: string;
@@ -110,7 +108,14 @@ const PARTS: readonly Part[] = [
     needs: 'main/client/index.ts',
     build: async (root, outDir) => {
       const folder = join(root, 'main');
-      await bundle({ format: 'es', entries: { index: 'client/index.ts' }, folder, outDir, packages: new Set() });
+      await bundle({
+        format: 'es',
+        entries: { index: 'client/index.ts' },
+        folder,
+        outDir,
+        packages: new Set(),
+        isCompact: true,
+      });
       await writeDeclarations(folder, 'client/index.ts', join(outDir, 'types'));
     },
   },
@@ -162,9 +167,12 @@ interface Bundle {
   readonly format: 'es' | 'cjs';
   /** Receives the folders of the bundled packages. */
   readonly packages: Set<string>;
+  /** Also drops line breaks and the names of functions, for code that other programs embed. */
+  readonly isCompact?: boolean;
 }
 
-export async function bundle({ entries, folder, outDir, format, packages }: Bundle): Promise<void> {
+export async function bundle({ entries, folder, outDir, format, packages, isCompact = false }: Bundle): Promise<void> {
+  const keepNames = { class: true, function: !isCompact };
   const input = Object.fromEntries(Object.entries(entries).map(([name, file]) => [name, join(folder, file)]));
   const ending = format === 'cjs' ? 'cjs' : 'js';
   await viteBuild({
@@ -190,11 +198,7 @@ export async function bundle({ entries, folder, outDir, format, packages }: Bund
           format,
           comments: { jsdoc: false, annotation: false },
           // Function names and line breaks stay, so that the stack traces in a log can be read.
-          minify: {
-            compress: { keepNames: KEPT_NAMES },
-            mangle: { keepNames: KEPT_NAMES },
-            codegen: { removeWhitespace: false },
-          },
+          minify: { compress: { keepNames }, mangle: { keepNames }, codegen: { removeWhitespace: isCompact } },
           entryFileNames: `[name].${ending}`,
           chunkFileNames: `[name]-[hash].${ending}`,
         },

@@ -25,6 +25,6 @@ export async function writeDeclarations(folder: string, entry: string, outDir: s
     for (const [path] of outputText.matchAll(RELATIVE_IMPORT)) files.add(join(dirname(file), path));
     const target = join(outDir, file.replace(/\.ts$/, '.d.ts'));
     mkdirSync(dirname(target), { recursive: true });
-    writeFileSync(target, outputText.replaceAll(RELATIVE_IMPORT, '$1.js'));
+    writeFileSync(target, outputText.replaceAll(RELATIVE_IMPORT, '$1.js').replaceAll(/(?<=^ *) {4}/gm, '\t'));
   }
 }
