@@ -3,8 +3,6 @@
  * serving a whole table to a window, and for queries that scan it. SQLite runs the filter in alternating turns.
  * `--beside` also serves the table from the built checkout in DIR. With `BENCH_PROFILE_DIR`, each member saves a CPU
  * profile there.
- *
- * Target: a repeated filter takes at most three times as long as SQLite's scan with `json_extract`.
  */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
