@@ -173,6 +173,8 @@ describe('the client', TIMEOUT, () => {
       const [bucket, aborter, reason] = [own.bucket('retries'), new AbortController(), new Error('enough')];
       proxy.inject(fault, fault);
       const running = assert.rejects(bucket.update('k', assert.fail as never), { code: 'CLOSED' });
+      // Calls of one turn would share a request.
+      await until('the first request has arrived', async () => proxy.requests.length === 1);
       const { signal } = aborter;
       const aborted = [bucket.update('k', () => 2, { signal }), bucket.get('k', { signal })];
       await until('both requests have arrived', async () => proxy.requests.length === 2);
