@@ -9,7 +9,7 @@ const GROUP_FILES_MAX = 64;
 /** These can change the process for the files that follow, or depend on being the first to load a module. */
 const PROCESS_STATE = /\b(?:globalThis|registerHooks|process\.(?:chdir|on|once|memoryUsage))\b|process\.env\S* = /;
 
-/** Of the files that start real members, only these gain from sharing a process. */
+/** These are the only files with real members that gain from sharing a process. */
 export function usesSharedTeam(file: string): boolean {
   return readFileSync(file, 'utf8').includes('useSharedTeam(');
 }

@@ -8,7 +8,7 @@ import type { Timing } from './run-file.ts';
 import { type Declarations, parseDeclarations, type Part, partOf, type Tier, TIERS, WHOLE } from './tiers.ts';
 
 export interface Selection {
-  /** What runs, by file. */
+  /** The selected tests of each file. */
   readonly parts: ReadonlyMap<string, Part>;
   /** Whether files may share a process. */
   readonly isGrouped: boolean;
