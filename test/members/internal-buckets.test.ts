@@ -75,6 +75,7 @@ test('every route that writes needs the access of the bucket', async (t) => {
     .filter((id) => CALLS[id].needs === 'editor');
   const streams = routes.filter(({ needs }) => needs === 'editor');
   assert.ok(calls.length > 10 && streams.length > 0);
+  await assert.rejects(dispatch.call('put', { bucket: { toString: 1 } }), { code: 'BAD_REQUEST' });
   for (const bucket of NAMES) {
     const { needs } = INTERNAL_BUCKETS[bucket];
     const code = needs === 'admin' ? 'FORBIDDEN' : 'BAD_REQUEST';

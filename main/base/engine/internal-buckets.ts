@@ -23,7 +23,7 @@ export async function setUp(
 /** A call that writes to an internal bucket needs the access of that bucket, and is refused before it starts a job. */
 export function accessFor(needs: Access, params: unknown): Access {
   if (needs !== 'editor' || typeof params !== 'object' || params === null || !('bucket' in params)) return needs;
-  return internalBucket(String(params.bucket))?.needs ?? needs;
+  return typeof params.bucket === 'string' ? (internalBucket(params.bucket)?.needs ?? needs) : needs;
 }
 
 /** Returns an engine that lets only an administrator change the buckets that need one, by whichever call or job. */
