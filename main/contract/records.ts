@@ -402,7 +402,7 @@ export interface Placement {
     /** ISO 8601. */
     readonly writtenAt: string;
     readonly deleted: boolean;
-    /** What the writer had seen, restricted to `actors`. */
+    /** The writer's causal context, restricted to `actors`. */
     readonly seen: readonly VectorEntry[];
   }[];
   /** The dots of the current siblings, combined from all holders. */

@@ -252,8 +252,8 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
  * Builds the three engines that features use, with the parts that their wrappers need, and starts the network.
  *
  *     plain             runs commands as they are
- *     marking           also checks access to internal buckets, resolves former names, and adds the marks of origins
- *                       and of moved folders to writes
+ *     marking           also checks access to internal buckets, resolves former names, and adds the marks of origins,
+ *                       moved folders and expiry to writes
  *     withLocalCopies   also answers from this device's copies while a key's owners are offline
  */
 async function openEngines(scope: Scope, init: SessionInit, team: OpenTeam) {
