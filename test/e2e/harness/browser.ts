@@ -18,6 +18,9 @@ export interface OpenWindow {
 export async function newContext(browser: Browser): Promise<BrowserContext> {
   const context = await browser.newContext({ viewport: SIZE });
   context.setDefaultTimeout(PATIENCE_MS);
+  // Playwright intercepts file choosers only while it has a listener. A busy page handles keystrokes before that
+  // request, so a listener that is added just before them can miss the chooser.
+  context.on('page', (page) => page.on('filechooser', () => undefined));
   return context;
 }
 
