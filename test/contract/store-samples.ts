@@ -16,7 +16,7 @@ export function objectMutation(
   value: string | Uint8Array,
   summary: Partial<KeySummary> = {},
   { leafDelta = new Uint8Array(8), keysDelta = 1 } = {},
-): Mutation {
+): Extract<Mutation, { kind: 'object' }> {
   const object = typeof value === 'string' ? bytesOf(value) : value;
   const full = {
     live: 1,

@@ -19,7 +19,8 @@ import { hashOf, layoutOf, makeSample, put, REFS, spoil, tablesOf } from '../tab
 
 const NUMBER = 5;
 const REF = REFS[NUMBER] ?? assert.fail();
-const DROP: Mutation = { kind: 'drop', ref: REF, leafDelta: hashOf(NUMBER), keysDelta: -1 };
+const DROP = { kind: 'drop', ref: REF, leafDelta: hashOf(NUMBER), keysDelta: -1 } satisfies Mutation;
+const REPLACEMENT = hashOf(NUMBER).map((byte, at) => byte ^ hashOf(1_000)[at]!);
 const HINT = { target: 'away', ref: REF, object: new Uint8Array([1, 2, 3]) };
 
 interface Opened {
@@ -161,9 +162,10 @@ for (const isPurged of [false, true]) {
   test(title, () =>
     withSample(async (sample) => {
       const before = await open(sample);
-      await before.store.commit([put(REF, 1_000, 0)]);
+      // The recovery may consult the Merkle leaf, which must therefore match the new state.
+      await before.store.commit([{ ...put(REF, 1_000, 0), leafDelta: REPLACEMENT }]);
       if (isPurged) await before.store.purge();
-      await before.store.commit([DROP]);
+      await before.store.commit([{ ...DROP, leafDelta: hashOf(1_000) }]);
       await before.store.close();
       await (await open(sample)).store.close();
       const found = await afterDamage(sample);
