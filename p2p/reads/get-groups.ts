@@ -16,6 +16,7 @@ import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { Target } from '../quorum/targets.ts';
 import { showsValue, visibleSiblings } from '../replica/object-summary.ts';
+import type { Replica } from '../replica/replica.ts';
 import type { ReplicaServer } from '../replica/replica-server.ts';
 import type { KeyRef, MemberId } from '../types.ts';
 import { KEYS_IN_GROUP } from '../wire/limits.ts';
@@ -27,6 +28,7 @@ export interface GroupParts {
   readonly kernel: Kernel;
   readonly team: TeamState;
   readonly gets: GetCoordinator;
+  readonly replica: Replica;
   readonly replicaServer: ReplicaServer;
   readonly acceptsGroups: (peer: MemberId) => boolean;
   /** Whether this device has yet to fetch the key's partition. */
@@ -61,8 +63,10 @@ export class GetGroups {
 
   /** The read starts at the next `start`, within the current step. */
   add(request: GetRequest): void {
-    const { kernel, gets } = this.#parts;
-    if (request.isThorough || request.ref.bucket === PARTS_BUCKET) return gets.coordinate(request);
+    const { kernel, gets, replica } = this.#parts;
+    const { ref, isThorough } = request;
+    // Copies differ during a write, and a peer that defers the key would cost the read a second round trip.
+    if (isThorough || ref.bucket === PARTS_BUCKET || replica.isWriting(ref)) return gets.coordinate(request);
     const within = kernel.reservations.bound(run);
     this.#waiting.push({ request, within, replies: [], isAnswered: false, forward: undefined });
   }

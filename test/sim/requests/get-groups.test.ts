@@ -151,6 +151,13 @@ test('SC-180 a key that waits for a write does not delay its group', () => {
   );
 });
 
+test('SC-180 a key that this device is writing is read singly', () => {
+  const { lab, sent } = team();
+  const put = { kind: 'put', bucket: NOTES, key: 'k0', value: Uint8Array.of(65), contentType: 'text/plain' } as const;
+  inOneTurn(lab, [put, ...gets({ r: 'all' }, ['k0', 'k0'])]);
+  assert.deepEqual(new Set(sent), new Set(['read ben', 'read cleo']));
+});
+
 test('SC-180 a put does not overtake an earlier get of its key', () => {
   const { lab } = team({ up: ['ada'] });
   const put = { kind: 'put', bucket: NOTES, key: 'new', value: Uint8Array.of(65), contentType: 'text/plain' } as const;
