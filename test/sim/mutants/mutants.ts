@@ -49,6 +49,7 @@ import {
   swallowsWrites,
   swapsReads,
   takeForDamage,
+  trustsOwnCopies,
   withoutRecords,
 } from './mutations.ts';
 import type { Swarm } from '../plans/options.ts';
@@ -603,6 +604,24 @@ export const MUTANTS: readonly Mutant[] = [
     tamper: { node: remembersReleases },
     more: { batches: true },
     suits: ({ downgraded, members }) => downgraded.length > 0 && members > 1,
+  },
+  {
+    name: 'a group of reads does not compare hashes',
+    breaks: 'an outdated local copy is returned as the answer of a quorum',
+    caughtBy: ['I1'],
+    atSeed: 53,
+    tamper: { node: trustsOwnCopies },
+    // Groups form only in a stable team. A full disk outdates a copy while its member stays online.
+    more: {
+      batches: true,
+      getGroups: true,
+      joins: false,
+      devices: false,
+      folders: false,
+      settings: false,
+      faults: { 'disk-full': 2_000 },
+    },
+    suits: ({ members, faults }) => members === 3 && Object.keys(faults).length <= 4,
   },
   ...ACCESS_MUTANTS,
 ];
