@@ -1,7 +1,7 @@
 /** Views of a stored object: its visible siblings, its token and its index row. */
 import { MalformedError } from '../bytes/byte-reader.ts';
 import { contextToken } from '../causality/context-token.ts';
-import { withoutUnmergedExpiries } from '../causality/expiry.ts';
+import { isExpiry, withoutUnmergedExpiries } from '../causality/expiry.ts';
 import { isLive, latestOnly, liveSiblings } from '../causality/key-object.ts';
 import { asLastChanged } from '../causality/last-change.ts';
 import { decodeObject } from '../causality/object-codec.ts';
@@ -37,7 +37,9 @@ export function showsValue(team: TeamState, ref: Pick<KeyRef, 'bucket'>, object:
 
 /** The context token for a read of the object, with its newest writes and latest stamp. */
 export function tokenOf(team: TeamState, ref: KeyRef, object: KeyObject): string {
-  const { context, siblings } = withoutUnmergedExpiries(object, distinctWrites(object.siblings));
+  const { context, siblings } = object.siblings.some(isExpiry)
+    ? withoutUnmergedExpiries(object, distinctWrites(object.siblings))
+    : object;
   return contextToken(ref, context, team.seal, { stamp: latestStamp(siblings), writes: replacedBy(siblings) });
 }
 
