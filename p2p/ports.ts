@@ -16,6 +16,8 @@ export interface Clock {
   wakeAt(atMs: number, wake: () => void): void;
   /** Calls `run` once the I/O of the current event loop turn has been handled. */
   afterTurn(run: () => void): void;
+  /** Calls `run` once after `ms`, independently of `wakeAt`. Returns a function that cancels the call. */
+  after(ms: number, run: () => void): () => void;
 }
 
 export interface Random {

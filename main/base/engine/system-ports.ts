@@ -14,6 +14,7 @@ export function engineClock(clock: Clock): EngineClock & { stop(): void } {
       cancel = clock.after(atMs - clock.nowMs(), wake);
     },
     afterTurn: (run) => void setImmediate(run),
+    after: (ms, run) => clock.after(ms, run),
     stop: () => cancel?.(),
   };
 }
