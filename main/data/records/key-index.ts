@@ -7,8 +7,11 @@ import { KEYS_LIMIT_MAX } from '../../base/formats/schemas.ts';
 import type { RecordRow } from '../../contract/index.ts';
 import type { TableRow } from '../../shared/table/rows.ts';
 import { mapLimit } from '../../shared/each-limit.ts';
+import { wideStringBytes } from './heap-bytes.ts';
 
-export interface ListedKey extends Pick<IndexEntry, 'key' | 'live' | 'siblings' | 'contentType' | 'size'> {
+export interface ListedKey extends Pick<IndexEntry, 'live' | 'siblings' | 'contentType' | 'size'> {
+  /** An entry takes over the equal string of its cached row, so that both retain one copy. */
+  key: string;
   /** The clock hash. A `bigint` takes a fraction of the memory of a `Uint8Array`. */
   readonly hash: bigint;
   /** Set while the cache holds this version. It saves a scan one map lookup for each row. */
@@ -22,12 +25,18 @@ export interface CachedRow extends RecordRow {
   /** Tables need only the text, so the first query sets `row`. */
   isParsed: boolean;
   row: TableRow | undefined;
-  /** The estimated memory. */
+  /** An upper bound on the row's memory. */
   bytes: number;
 }
 
 /** The memory of an entry, without its strings. */
-const ENTRY_BYTES = 130;
+const ENTRY_BYTES = 104;
+/** A slot of an array that is half full. */
+const SLOT_BYTES = 16;
+const SET_ENTRY_BYTES = 40;
+/** V8 stores a substring of this length as a reference to the whole string. */
+const SLICE_CHARS_MIN = 13;
+const SLICE_BYTES = 32;
 const READS_AT_ONCE = 16;
 const JSON_TYPE = 'application/json';
 
@@ -51,6 +60,11 @@ export class KeyIndex {
     return this.#isLoaded;
   }
 
+  markChanged(key: string): void {
+    if (!this.changed.has(key)) this.bytes += SET_ENTRY_BYTES + keyBytes(this.#bucket, key);
+    this.changed.add(key);
+  }
+
   /** Loads one more page, and after the last one reads the changed keys. Calls must not overlap. */
   async refresh(): Promise<void> {
     if (!this.#isLoaded) {
@@ -60,6 +74,7 @@ export class KeyIndex {
     }
     const keys = [...this.changed];
     this.changed.clear();
+    for (const key of keys) this.bytes -= SET_ENTRY_BYTES + keyBytes(this.#bucket, key);
     await mapLimit(keys, READS_AT_ONCE, async (key) => {
       const found = (await this.#list(key, undefined, 1)).filter((entry) => entry.key === key);
       const end = this.#indexAfter(key);
@@ -90,9 +105,9 @@ export class KeyIndex {
     for (const entry of added) this.#count(entry, 1);
   }
 
-  #count({ key, contentType, hash }: ListedKey, sign: 1 | -1): void {
-    this.digest ^= hash;
-    this.bytes += sign * (ENTRY_BYTES + 2 * (key.length + (contentType === JSON_TYPE ? 0 : contentType.length)));
+  #count(entry: ListedKey, sign: 1 | -1): void {
+    this.digest ^= entry.hash;
+    this.bytes += sign * (SLOT_BYTES + entryBytes(this.#bucket, entry));
   }
 
   #indexAfter(key: string): number {
@@ -104,6 +119,15 @@ export class KeyIndex {
     }
     return from;
   }
+}
+
+export function entryBytes(bucket: string, { key, contentType }: ListedKey): number {
+  return ENTRY_BYTES + keyBytes(bucket, key) + (contentType === JSON_TYPE ? 0 : wideStringBytes(contentType.length));
+}
+
+/** The store cuts a key from a string that begins with the bucket. */
+function keyBytes(bucket: string, { length }: string): number {
+  return length < SLICE_CHARS_MIN ? wideStringBytes(length) : SLICE_BYTES + wideStringBytes(bucket.length + 1 + length);
 }
 
 const hashBytes = Buffer.alloc(8);

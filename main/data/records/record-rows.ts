@@ -35,7 +35,10 @@ export async function recordPage(
   const batched = inBatches(engine);
   const isHere = isReadLocally(engine, bucket);
   const cached = prefix === '' ? (await cache.listing({ bucket, isHere }, after))?.(after, limit) : undefined;
-  const kept = await withoutLateEdits(movePortsOf(batched), cached?.entries ?? [], (entry) => [bucket, entry]);
+  const listed = cached?.entries ?? [];
+  const kept = listed.some(({ siblings }) => siblings > 1)
+    ? await withoutLateEdits(movePortsOf(batched), listed, (entry) => [bucket, entry])
+    : listed;
   const { entries, next, partial } =
     cached !== undefined && kept.length > 0
       ? { ...cached, entries: kept }

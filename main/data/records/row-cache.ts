@@ -10,8 +10,10 @@ import { encodeValue } from '../../base/formats/values.ts';
 import { within } from '../../base/runtime/clock.ts';
 import type { Scope } from '../../base/runtime/scope.ts';
 import type { RecordRow } from '../../contract/index.ts';
-import { isFlatRow, rowOf, type TableRow } from '../../shared/table/rows.ts';
-import { type CachedRow, KeyIndex, type ListedKey, toScanEntry } from './key-index.ts';
+import { rowOf, type TableRow } from '../../shared/table/rows.ts';
+import { COUNTED_ROW_BYTES, CountedRow, type Grow } from './counted-row.ts';
+import { Shapes, stringBytes } from './heap-bytes.ts';
+import { type CachedRow, entryBytes, KeyIndex, type ListedKey, toScanEntry } from './key-index.ts';
 
 export interface RowsHost {
   readonly session: { readonly rows: RowCache };
@@ -45,6 +47,9 @@ interface Table {
   readonly rows: Map<string, CachedRow>;
   /** The running reads of the store, by their first key. */
   readonly reads: Map<string, Promise<unknown>>;
+  readonly shapes: Shapes;
+  readonly grow: Grow;
+  /** The memory of the rows and their shapes. */
   rowBytes: number;
   isUsed: boolean;
   index?: KeyIndex | undefined;
@@ -55,8 +60,8 @@ interface Table {
 
 /** Fits 200,000 rows of six short fields. */
 const BYTES_MAX = 256 * 1024 * 1024;
-/** The memory of a row's objects in V8, without their strings and values. */
-const ROW_BYTES = 320;
+/** A `CachedRow` without its strings, and its entry in a map that is a quarter full. */
+const ROW_BYTES = 88 + 112;
 /** Each table adds a listener to every write. */
 const TABLES_MAX = 16;
 /** A table is evicted after a whole interval without a read. */
@@ -79,7 +84,7 @@ export class RowCache {
     this.#init = { bytesMax: BYTES_MAX, ...init };
   }
 
-  /** The estimated memory of all tables. */
+  /** An upper bound on the memory of all tables. */
   get bytes(): number {
     let bytes = 0;
     for (const { rowBytes, index } of this.#tables.values()) bytes += rowBytes + (index?.bytes ?? 0);
@@ -130,9 +135,9 @@ export class RowCache {
     const table = this.#use(bucket);
     const cached = entries.map((entry) => cachedRow(table, entry));
     if (cached.every((row) => row !== undefined)) return cached;
-    const missing = entries.filter((_, at) => cached[at] === undefined);
-    const loaded = await this.#loadOnce(table, missing);
-    const rows = entries.map(async ({ key }, at) => cached[at] ?? loaded.get(key) ?? readOther(key));
+    const loaded = await this.#loadOnce(table, entries);
+    if (loaded.every((row) => row !== undefined)) return loaded;
+    const rows = entries.map(async ({ key }, at) => loaded[at] ?? readOther(key));
     return (await Promise.all(rows)).filter((row) => row !== undefined);
   }
 
@@ -143,18 +148,20 @@ export class RowCache {
     return records.map((record) => {
       if (!('isParsed' in record)) return parsed(record);
       if (record.isParsed) return record;
-      [record.row, record.isParsed] = [rowOf(record), true];
-      if (table.rows.get(record.key) !== record) return record;
-      const bytes = parsedBytes(record);
-      record.bytes += bytes;
-      table.rowBytes += bytes;
-      if (!this.#makeSpace(table, 0)) forget(table, record.key);
+      const row = rowOf(record);
+      if (row !== undefined) {
+        if (table.rows.get(record.key) !== record) return { ...record, row };
+        const { values, bytes } = table.shapes.share(row.values);
+        if (!table.grow(record, COUNTED_ROW_BYTES + bytes)) return { ...record, row };
+        record.row = new CountedRow(record, values, table.grow);
+      }
+      record.isParsed = true;
       return record;
     });
   }
 
   /** Concurrent scans miss the same groups, so all but the first wait and then find the rows cached. */
-  async #loadOnce(table: Table, entries: readonly ListedKey[]): Promise<ReadonlyMap<string, CachedRow | undefined>> {
+  async #loadOnce(table: Table, entries: readonly ListedKey[]): Promise<readonly (CachedRow | undefined)[]> {
     const id = entries[0]?.key ?? '';
     if (table.reads.has(id)) await Promise.allSettled([table.reads.get(id)]);
     const loading = this.#load(table, entries).finally(() => table.reads.delete(id));
@@ -162,30 +169,29 @@ export class RowCache {
     return loading;
   }
 
-  async #load(table: Table, entries: readonly ListedKey[]): Promise<ReadonlyMap<string, CachedRow | undefined>> {
-    const rows = new Map(entries.map((entry) => [entry.key, cachedRow(table, entry)]));
-    const missing = entries.filter(({ key }) => rows.get(key) === undefined);
+  async #load(table: Table, entries: readonly ListedKey[]): Promise<readonly (CachedRow | undefined)[]> {
+    const rows = entries.map((entry) => cachedRow(table, entry));
+    const missing = entries.filter((_, at) => rows[at] === undefined);
     if (missing.length === 0) return rows;
     const scan = { kind: 'scan', bucket: table.bucket, entries: missing.map(toScanEntry) } as const;
     const { values } = await expectWithRetry(this.#init.engine, scan, 'scanned');
     const isSameResolution = this.#init.engine.bucketSettings(table.bucket).resolution === table.resolution;
-    for (const [at, entry] of missing.entries()) {
-      const { key } = entry;
-      const value = values[at];
+    let next = 0;
+    return entries.map((entry, at) => {
+      if (rows[at] !== undefined) return rows[at];
+      const value = values[next++];
       const text = value && jsonOf(value);
-      if (value === undefined || text === undefined) continue;
+      if (value === undefined || text === undefined) return undefined;
+      const { key } = entry;
       const context = value.token();
-      const bytes = ROW_BYTES + context.length + textBytes(key, text);
+      // The entry counts here too, because the row may outlive the index.
+      const bytes = ROW_BYTES + entryBytes(table.bucket, entry) + stringBytes(context) + stringBytes(text);
       const record = { key, text, context, siblings: 1, entry, isParsed: false, row: undefined, bytes };
-      rows.set(key, record);
       forget(table, key);
       // A table that is too large keeps its first rows. Evicting those would make each scan miss every row.
-      if (!isSameResolution || !this.#makeSpace(table, bytes)) continue;
-      table.rows.set(key, record);
-      entry.cached = record;
-      table.rowBytes += bytes;
-    }
-    return rows;
+      if (isSameResolution && this.#reserve(table, bytes)) table.rows.set(key, (entry.cached = record));
+      return record;
+    });
   }
 
   async #refreshedIndex(table: Table, signal?: AbortSignal): Promise<KeyIndex | undefined> {
@@ -210,12 +216,24 @@ export class RowCache {
     await index.refresh().catch(() => (table.index = undefined));
     table.refresh = undefined;
     if (index.bytes > this.#init.bytesMax / 2) [table.index, table.reloadMs] = [undefined, Infinity];
+    this.#trim(table);
+    return true;
+  }
+
+  /** Restores the bound after the table's index has grown. */
+  #trim(table: Table): void {
+    if (this.#makeSpace(table, 0)) return;
     for (const key of table.rows.keys()) {
       if (this.#makeSpace(table, 0)) break;
       forget(table, key);
     }
     if (!this.#makeSpace(table, 0)) table.index = undefined;
-    return true;
+  }
+
+  #reserve(table: Table, bytes: number): boolean {
+    const fits = this.#makeSpace(table, bytes);
+    if (fits) table.rowBytes += bytes;
+    return fits;
   }
 
   /** Evicts other tables until so many more bytes fit. Returns whether the table may keep them. */
@@ -242,11 +260,28 @@ export class RowCache {
 
   #open(bucket: string, resolution: Table['resolution']): Table {
     const scope = this.#scope.child();
-    const table: Table = { bucket, scope, resolution, rows: new Map(), reads: new Map(), rowBytes: 0, isUsed: true };
+    const table: Table = {
+      bucket,
+      scope,
+      resolution,
+      rows: new Map(),
+      reads: new Map(),
+      rowBytes: 0,
+      isUsed: true,
+      shapes: new Shapes((bytes) => this.#reserve(table, bytes)),
+      grow: (record, bytes) => {
+        const fits = table.rows.get(record.key) === record && this.#reserve(table, bytes);
+        if (fits) record.bytes += bytes;
+        return fits;
+      },
+    };
     scope.onStop(
       this.#init.engine.onKeyChange(bucket, (key) => {
         forget(table, key);
-        if (table.index !== undefined && table.index.changed.add(key).size > CHANGED_MAX) table.index = undefined;
+        if (table.index === undefined) return;
+        table.index.markChanged(key);
+        if (table.index.changed.size > CHANGED_MAX) table.index = undefined;
+        else this.#trim(table);
       }),
     );
     scope.every(IDLE_MS, () => {
@@ -280,6 +315,7 @@ function cachedRow({ rows }: Table, entry: ListedKey): CachedRow | undefined {
   if (row?.entry.hash !== entry.hash) return undefined;
   row.entry.cached = undefined;
   row.entry = entry;
+  entry.key = row.key;
   return (entry.cached = row);
 }
 
@@ -289,18 +325,4 @@ function forget(table: Table, key: string): void {
   row.entry.cached = undefined;
   table.rowBytes -= row.bytes;
   table.rows.delete(key);
-}
-
-/** V8 stores Latin-1 text with one byte a character. An escape may parse to any other character. */
-function textBytes(key: string, text: string): number {
-  return 2 * key.length + (/[\u0100-\uffff]|\\u(?!00)/.test(text) ? 2 : 1) * text.length;
-}
-
-/** A parsed row holds its text again as values and for search, and a nested one also as fields. */
-function parsedBytes({ key, text, row }: CachedRow): number {
-  if (row === undefined) return 0;
-  let values = 0;
-  for (const mark of ',[{') for (let at = text.indexOf(mark); at >= 0; at = text.indexOf(mark, at + 1)) values += 1;
-  const [copies, valueBytes] = isFlatRow(row) ? [2, 32] : [4, 256];
-  return copies * textBytes(key, text) + values * valueBytes;
 }

@@ -83,11 +83,6 @@ class FlatRow implements TableRow {
   }
 }
 
-/** Whether the row parses its `fields` only on demand. */
-export function isFlatRow(row: TableRow): boolean {
-  return row instanceof FlatRow;
-}
-
 /** Captures the source of a number that follows a field name. */
 const WRITTEN = /\s*:\s*([^\s,}]+)/y;
 
