@@ -9,6 +9,7 @@ import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import { tokenOf, visibleSiblings } from '../replica/object-summary.ts';
 import type { ReplicaServer } from '../replica/replica-server.ts';
+import { uncachedKeyRef } from '../ring/position.ts';
 
 export function scan(
   { kernel, team }: { readonly kernel: Kernel; readonly team: TeamState },
@@ -30,8 +31,8 @@ export function scan(
   };
   // Peers may be quicker than a stalled disk.
   const timer = kernel.after(kernel.config.hedgeAfterMs, answer);
-  for (const [at, { key, hash }] of entries.entries()) {
-    const ref = team.keyRef(bucket, key);
+  entries.forEach(({ key, hash }, at) => {
+    const ref = uncachedKeyRef(bucket, key, team.partitions);
     pending += 1;
     replicaServer.readHere(ref, (held) => {
       if (pending < 0) return;
@@ -42,6 +43,6 @@ export function scan(
         values[at] = { value: only.value, contentType: only.contentType, token: () => tokenOf(team, ref, object) };
       onRead();
     });
-  }
+  });
   onRead();
 }
