@@ -26,6 +26,7 @@ export class BucketDigest {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
   readonly #trees: DigestSource;
+  #batches: readonly (readonly PartitionId[])[] | undefined;
   #pausedUntilMs = -Infinity;
 
   constructor(kernel: Kernel, team: TeamState, trees: DigestSource) {
@@ -40,8 +41,7 @@ export class BucketDigest {
     if (kernel.now.nowMs < this.#pausedUntilMs) return done(undefined);
     const scope = { n: classOf(this.#team.buckets.settings(bucket).n), bucket };
     const peers = members.filter((member) => member !== this.#team.self);
-    const all = Array.from({ length: this.#team.partitions }, (_, partition) => partition);
-    const batches = batchesOf(all, PARTITIONS_IN_TREE);
+    const batches = (this.#batches ??= batchesOf([...Array(this.#team.partitions).keys()], PARTITIONS_IN_TREE));
     const requestIds: number[] = [];
     const finish = kernel.within<bigint | 'late' | 'differs'>(kernel.config.hedgeAfterMs, 'late', (result) => {
       for (const id of requestIds) kernel.forget(id);
@@ -53,7 +53,8 @@ export class BucketDigest {
     for (const partitions of batches) {
       let first: Uint8Array | undefined;
       const compare = (roots: Uint8Array | undefined): void => {
-        if (roots === undefined || !bytesEqual((first ??= roots), roots)) return finish('differs');
+        if (roots === undefined || (first !== undefined && !bytesEqual(first, roots))) return finish('differs');
+        first = roots;
         pending -= 1;
         if (pending === 0) finish(digest);
       };

@@ -2,6 +2,7 @@
 import type { TeamState } from '../membership/team-state.ts';
 import { countsLostStores, mayHaveAlone } from '../quorum/absent-owners.ts';
 import { overlapSize, quorumSize } from '../quorum/quorum-size.ts';
+import type { Placement } from '../ring/placement.ts';
 import { copiesOf } from '../ring/scope.ts';
 import type { MemberId, PartitionId, QuorumSpec, WriteQuorumSpec } from '../types.ts';
 import { extendCover } from './cover.ts';
@@ -29,38 +30,61 @@ interface Place {
   readonly w: WriteQuorumSpec | undefined;
 }
 
+interface ClassPlaces {
+  readonly all: readonly Place[];
+  /** The first place of each preference list. A small team has far fewer lists than partitions. */
+  readonly distinct: readonly Place[];
+  /** Each member's number of primary partitions. */
+  readonly owned: ReadonlyMap<MemberId, number>;
+}
+
+const CLASSES_CACHED_MAX = 16;
+const cachedPlaces = new WeakMap<Placement, Map<string, ClassPlaces>>();
+
 export class CoveragePlan {
   readonly #team: TeamState;
   readonly #streams: ReadonlyMap<MemberId, RangeStream>;
-  readonly #places: readonly Place[];
-  /** Each member's number of primary partitions, in the class where it has the most. */
-  readonly #most = new Map<MemberId, number>();
+  readonly #classes: readonly ClassPlaces[];
 
   constructor(team: TeamState, classes: readonly BucketClass[], streams: ReadonlyMap<MemberId, RangeStream>) {
     this.#team = team;
     this.#streams = streams;
-    this.#places = classes.flatMap((one) => this.#placesOf(one));
+    this.#classes = classes.map((one) => {
+      const places = placesOf(team, one);
+      if (one.only === undefined) return places;
+      const all = places.all.slice(one.only, one.only + 1);
+      return { ...places, all, distinct: all };
+    });
+  }
+
+  get #all(): readonly Place[] {
+    return joined(this.#classes.map(({ all }) => all));
+  }
+
+  /** Places with the same preference list have the same replies, unless a stream omits some partitions. */
+  get #distinct(): readonly Place[] {
+    const isRestricted = [...this.#streams.values()].some((stream) => stream.isRestricted);
+    return isRestricted ? this.#all : joined(this.#classes.map(({ distinct }) => distinct));
   }
 
   /** The approximate fraction of a range's rows that the member stores. */
   share(member: MemberId): number {
     if (member === this.#team.self && this.#team.isCopyOnly) return 1;
-    return (this.#most.get(member) ?? 0) / this.#team.partitions;
+    return Math.max(0, ...this.#classes.map(({ owned }) => owned.get(member) ?? 0)) / this.#team.partitions;
   }
 
   /** Additional members to query so that every partition gets enough replies. */
   lacking(): readonly MemberId[] {
-    const slots = this.#places.map((place) => ({ ...place, lacking: place.wanted - this.#count(place, place.wanted) }));
+    const lacking = (place: Place): number => place.wanted - this.#count(place, place.wanted);
+    if (this.#distinct.every((place) => lacking(place) <= 0)) return [];
+    const slots = this.#all.map((place) => ({ ...place, lacking: lacking(place) }));
     return extendCover(slots, (member) => this.#canAsk(member));
   }
 
   /** Suspected members to query anyway, because no other primary covers some partition. */
   doubtful(): readonly MemberId[] {
-    const slots = this.#places.map((place) => ({
-      ...place,
-      fallbacks: [],
-      lacking: Number(!this.#hasPrimary(place, (stream) => stream.state !== 'failed')),
-    }));
+    const uncovered = this.#where((place) => !this.#hasPrimary(place, (stream) => stream.state !== 'failed'));
+    const slots = uncovered.map(({ primaries }) => ({ primaries, fallbacks: [], lacking: 1 }));
     return extendCover(slots, (member) => !this.#streams.has(member) && this.#team.liveness(member) === 'suspect');
   }
 
@@ -70,7 +94,7 @@ export class CoveragePlan {
     if (![...this.#streams.values()].some(isLate)) return false;
     const lacks = (place: Place): boolean =>
       this.#count(place, place.needed) < place.needed || !this.#hasPrimary(place, ({ state }) => state === 'heard');
-    return this.#places.some((place) => lacks(place) && this.#hasPrimary(place, isLate));
+    return this.#distinct.some((place) => lacks(place) && this.#hasPrimary(place, isLate));
   }
 
   /** Whether any partition has an offline owner. */
@@ -80,12 +104,12 @@ export class CoveragePlan {
         .map(({ member }) => member)
         .filter((member) => this.#team.liveness(member) !== 'alive'),
     );
-    return absent.size > 0 && this.#places.some(({ primaries }) => primaries.some((member) => absent.has(member)));
+    return absent.size > 0 && this.#distinct.some(({ primaries }) => primaries.some((member) => absent.has(member)));
   }
 
   /** Whether some partition had fewer replies than a read quorum. */
   isShort(): boolean {
-    return this.#places.some(
+    return this.#distinct.some(
       ({ n, partition, primaries, needed }) => this.#answeredOf(primaries, n, partition).length < needed,
     );
   }
@@ -93,7 +117,7 @@ export class CoveragePlan {
   /** Owners that did not reply, if there are enough of them to have acknowledged a write on their own. */
   away(): readonly MemberId[] {
     const away = new Set<MemberId>();
-    for (const { n, partition, primaries, needed, w } of this.#places) {
+    for (const { n, partition, primaries, needed, w } of this.#distinct) {
       const answered = this.#answeredOf(primaries, n, partition);
       const silent = primaries.filter((member) => !answered.includes(member));
       const isShort =
@@ -106,7 +130,7 @@ export class CoveragePlan {
 
   /** Partitions for which no owner replied. */
   partial(): readonly PartitionId[] {
-    const missing = this.#places.filter((place) => !this.#hasPrimary(place, ({ state }) => state === 'heard'));
+    const missing = this.#where((place) => !this.#hasPrimary(place, ({ state }) => state === 'heard'));
     return [...new Set(missing.map(({ partition }) => partition))].sort((a, b) => a - b);
   }
 
@@ -122,21 +146,8 @@ export class CoveragePlan {
     });
   }
 
-  #placesOf({ n, reads, w: acknowledging, only }: BucketClass): readonly Place[] {
-    const owned = new Map<MemberId, number>();
-    const wantsAll = countsLostStores(this.#team, { n: copiesOf({ n }) });
-    const places = Array.from({ length: this.#team.partitions }, (_, partition): Place => {
-      const { primaries, fallbacks } = this.#team.placement.preferenceList(partition, copiesOf({ n }));
-      for (const member of primaries) owned.set(member, (owned.get(member) ?? 0) + 1);
-      const needed = Math.max(...reads.map((r) => quorumSize(r, primaries.length)));
-      // A read quorum of one makes no overlap guarantee.
-      const w = needed === 1 ? undefined : acknowledging;
-      const wanted =
-        w === undefined ? needed : wantsAll ? primaries.length : Math.max(needed, overlapSize(w, primaries.length));
-      return { n, partition, primaries, fallbacks, needed, wanted, w };
-    });
-    for (const [member, count] of owned) this.#most.set(member, Math.max(count, this.#most.get(member) ?? 0));
-    return only === undefined ? places : places.slice(only, only + 1);
+  #where(test: (place: Place) => boolean): readonly Place[] {
+    return this.#distinct.some(test) ? this.#all.filter(test) : [];
   }
 
   /** Fallbacks count only to make up for unavailable primaries. */
@@ -162,4 +173,38 @@ export class CoveragePlan {
       return stream !== undefined && test(stream) && stream.answers(n, partition);
     });
   }
+}
+
+/** `concat` copies whole arrays, whereas `flat` visits each element. */
+function joined(lists: readonly (readonly Place[])[]): readonly Place[] {
+  return ([] as Place[]).concat(...lists);
+}
+
+function placesOf(team: TeamState, { n, reads, w: acknowledging }: BucketClass): ClassPlaces {
+  const { placement } = team;
+  const wantsAll = countsLostStores(team, { n: copiesOf({ n }) });
+  const id = JSON.stringify([n, reads, acknowledging, wantsAll]);
+  const cached = cachedPlaces.get(placement) ?? new Map<string, ClassPlaces>();
+  const known = cached.get(id);
+  if (known !== undefined) return known;
+  const owned = new Map<MemberId, number>();
+  const byList = new Map<string, Place>();
+  const ranks = new Map(placement.members.map(({ member }, rank) => [member, rank]));
+  const all = Array.from({ length: team.partitions }, (_, partition): Place => {
+    const { primaries, fallbacks } = placement.preferenceList(partition, copiesOf({ n }));
+    for (const member of primaries) owned.set(member, (owned.get(member) ?? 0) + 1);
+    const needed = Math.max(...reads.map((r) => quorumSize(r, primaries.length)));
+    // A read quorum of one makes no overlap guarantee.
+    const w = needed === 1 ? undefined : acknowledging;
+    const wanted =
+      w === undefined ? needed : wantsAll ? primaries.length : Math.max(needed, overlapSize(w, primaries.length));
+    const place = { n, partition, primaries, fallbacks, needed, wanted, w };
+    const list = [primaries, fallbacks].map((members) => members.map((member) => ranks.get(member)).join()).join(';');
+    if (!byList.has(list)) byList.set(list, place);
+    return place;
+  });
+  const places = { all, distinct: [...byList.values()], owned };
+  if (cached.size === CLASSES_CACHED_MAX) cached.clear();
+  cachedPlaces.set(placement, cached.set(id, places));
+  return places;
 }

@@ -19,6 +19,11 @@ const BUCKETS_CACHED_MAX = 16;
 
 type Roots = ReadonlyMap<PartitionId, Uint8Array>;
 
+interface Digest {
+  readonly roots: Uint8Array;
+  readonly digest: bigint;
+}
+
 export class MerkleTrees {
   readonly #kernel: Kernel;
   readonly #team: TeamState;
@@ -28,6 +33,8 @@ export class MerkleTrees {
   readonly #bucketScopes = new Set<string>();
   /** The XOR of the leaves under each root of a single bucket. */
   readonly #digests = new WeakMap<Uint8Array, bigint>();
+  /** The last digest of each list of partitions, and the root cache and change count that it stems from. */
+  readonly #lastDigests = new WeakMap<readonly PartitionId[], { known: Roots; changes: number; own: Digest }>();
   readonly #changedMs = new Map<PartitionId, number>();
   /** Counts changes, so that a root read before a change is not cached. */
   #changes = 0;
@@ -104,11 +111,11 @@ export class MerkleTrees {
    * Yields the concatenated roots of a single bucket and the XOR of all hashes under them, or `undefined` if a store
    * query fails.
    */
-  digest(
-    scope: Scope,
-    partitions: readonly PartitionId[],
-    done: (own: { readonly roots: Uint8Array; readonly digest: bigint } | undefined) => void,
-  ): void {
+  digest(scope: Scope, partitions: readonly PartitionId[], done: (own: Digest | undefined) => void): void {
+    const known = this.#rootsOf(scope);
+    const changes = this.#changes;
+    const last = this.#lastDigests.get(partitions);
+    if (last?.known === known && last.changes === changes) return done(last.own);
     this.roots(scope, partitions, (found) => {
       if (found === undefined) return done(undefined);
       const roots = new Uint8Array(partitions.length * LEAF_BYTES);
@@ -118,7 +125,9 @@ export class MerkleTrees {
         roots.set(root, at * LEAF_BYTES);
         digest ^= this.#digests.get(root) ?? 0n;
       }
-      done({ roots, digest });
+      const own = { roots, digest };
+      this.#lastDigests.set(partitions, { known, changes, own });
+      done(own);
     });
   }
 

@@ -66,7 +66,8 @@ export function createSocketEndpoint({ admit, onUnexpected }: SocketEndpointInit
       dispatch,
       (frame) => {
         if (client.bufferedAmount > QUEUED_BYTES_MAX) client.terminate();
-        else client.send(JSON.stringify(frame));
+        // A string would be measured twice before it is encoded.
+        else client.send(Buffer.from(JSON.stringify(frame)), { binary: false });
       },
       onUnexpected,
     );
