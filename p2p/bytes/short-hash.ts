@@ -71,7 +71,7 @@ function absorb(start: Int32Array, bytes: Uint8Array): number {
   return word;
 }
 
-function compress(): void {
+function extendSchedule(): void {
   for (let at = 16; at < 64; at += 1) {
     const x = words[at - 15] ?? 0;
     const y = words[at - 2] ?? 0;
@@ -79,6 +79,10 @@ function compress(): void {
     const sigma1 = ((y >>> 17) | (y << 15)) ^ ((y >>> 19) | (y << 13)) ^ (y >>> 10);
     words[at] = (sigma0 + sigma1 + (words[at - 7] ?? 0) + (words[at - 16] ?? 0)) | 0;
   }
+}
+
+function compress(): void {
+  extendSchedule();
   let a = state[0] ?? 0;
   let b = state[1] ?? 0;
   let c = state[2] ?? 0;
