@@ -3,17 +3,15 @@
  * is reopened. The gate records the reason and rejects commits. At most once per interval, a commit probes whether the
  * disk has enough space and only then reopens the database, because a failed reopen would also stop reads.
  */
-import { closeSync, fsyncSync, openSync, rmSync, writeSync } from 'node:fs';
+import { closeSync, fsyncSync, openSync, readdirSync, rmSync, statSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { StoreReadOnlyError } from '../../p2p/ports.ts';
 import type { Database } from './database.ts';
 import { describeError } from '../base/errors.ts';
-import { WRITE_BUFFER_BYTES } from './level.ts';
+import { USUAL_BUFFER_BYTES } from './level.ts';
 
 const PROBE_FILE = 'ringleaf-probe';
 const PROBE_CHUNK = Buffer.alloc(1024 * 1024);
-/** Free space needed to open LevelDB, which may write the whole replayed log to a table, plus a new manifest. */
-const PROBE_BYTES = WRITE_BUFFER_BYTES + PROBE_CHUNK.length;
 
 export interface ReadOnlyOptions {
   readonly dir: string;
@@ -86,11 +84,20 @@ export function lackOfSpace(dir: string): unknown {
   }
 }
 
+/** Free space needed to open LevelDB, which writes the replayed logs to tables, plus a new manifest. */
+export function bytesToOpen(dir: string): number {
+  const logBytes = readdirSync(dir)
+    .filter((name) => /^\d+\.log$/.test(name))
+    .reduce((sum, name) => sum + (statSync(join(dir, name), { throwIfNoEntry: false })?.size ?? 0), 0);
+  return Math.max(USUAL_BUFFER_BYTES, logBytes) + PROBE_CHUNK.length;
+}
+
 function probe(dir: string): void {
+  const bytes = bytesToOpen(dir);
   const path = join(dir, PROBE_FILE);
   const file = openSync(path, 'w', 0o600);
   try {
-    for (let written = 0; written < PROBE_BYTES;) written += writeSync(file, PROBE_CHUNK);
+    for (let written = 0; written < bytes;) written += writeSync(file, PROBE_CHUNK);
     fsyncSync(file);
   } finally {
     closeSync(file);

@@ -20,7 +20,7 @@ import { unseal } from '../base/envelope.ts';
 import { StoreUnavailableError } from '../base/errors.ts';
 import { defaultFlush } from '../level/flush-drive.ts';
 import { isHintKey, parseRowKey } from '../base/keyspace.ts';
-import { type Level, type LevelFactory, WRITE_BUFFER_BYTES } from '../level/level.ts';
+import { type Level, type LevelFactory, USUAL_BUFFER_BYTES } from '../level/level.ts';
 import { linkParts } from '../parts/link-parts.ts';
 import { decodeSummary } from '../rows/records.ts';
 import { copyNote, clearSalvageCount, saveSalvageCount, archiveStore } from './archive.ts';
@@ -125,7 +125,7 @@ async function gather(dir: string, files: string, read: ReadAt): Promise<boolean
   const names = readdirSync(dir).filter((name) => /^\d+\.(ldb|log)$/.test(name));
   await mustFit(
     dir,
-    names.reduce((sum, name) => sum + statSync(join(dir, name)).size, 2 * WRITE_BUFFER_BYTES),
+    names.reduce((sum, name) => sum + statSync(join(dir, name)).size, 2 * USUAL_BUFFER_BYTES),
   );
   let hasGaps = false;
   for (const name of names) {
@@ -163,7 +163,8 @@ async function copyRows(from: Level, to: Level, dir: string): Promise<Copied> {
   let [kept, records, bytes] = [0, 0, 0];
   rmSync(dir, { recursive: true, force: true });
   try {
-    await Promise.all([from.open(), to.open()]);
+    // `gather` has checked the free space for this buffer size.
+    await Promise.all([from.open(), to.open({ writeBufferSize: USUAL_BUFFER_BYTES })]);
     let batch = to.batch();
     const write = async (): Promise<void> => {
       await batch.write({ sync: true });

@@ -13,7 +13,7 @@ import { cpuMicros, untilQuiet } from './processes.ts';
 const KEYS = 150_000;
 const VALUE_BYTES = 1024;
 const IN_FLIGHT = 64;
-/** Long enough for the member to free its load filter and to collect garbage. */
+/** Long enough for the member to flush its write buffer and to collect garbage. */
 const REST_MS = 45_000;
 
 const dir = await temporaryDir();

@@ -1,0 +1,12 @@
+import { statfsSync } from 'node:fs';
+
+/** Returns the free space of the disk that holds `dir`, or `Infinity` if it is unknown. */
+export function freeBytesOf(dir: string): number {
+  try {
+    const { bavail, blocks, bsize } = statfsSync(dir);
+    // Some network and FUSE file systems report no size.
+    return blocks === 0 ? Infinity : bavail * bsize;
+  } catch {
+    return Infinity;
+  }
+}
