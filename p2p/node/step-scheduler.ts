@@ -3,7 +3,7 @@
  * event loop turn. Single gets may wait longer while the previous step's gets run, so that they form larger groups.
  */
 import { PARTS_BUCKET } from '../buckets.ts';
-import { type Command, isKeyCommand } from '../kernel/commands.ts';
+import { type Command, isKeyCommand, type KeyCommand } from '../kernel/commands.ts';
 import type { Clock } from '../ports.ts';
 
 /** A step with fewer gets indicates a light load, and delays no later get. */
@@ -72,7 +72,7 @@ export class StepScheduler {
   }
 }
 
-function mayWait(command: Command): boolean {
+function mayWait(command: KeyCommand): boolean {
   if (command.kind !== 'get') return false;
   const { batch, timeoutMs, isHere, bucket } = command;
   return batch === undefined && timeoutMs === undefined && isHere !== true && bucket !== PARTS_BUCKET;
