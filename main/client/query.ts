@@ -1,6 +1,6 @@
 /** Pages through the results of a query. */
 import type { QueryPage } from '../contract/index.ts';
-import { bracketName } from '../shared/formula/tokens.ts';
+import { bracketName } from '../shared/formula/bracket-name.ts';
 import type { Connection } from './connection.ts';
 import { RingleafError } from './error.ts';
 import type { QueriedRecord, QueryOptions } from './types.ts';

@@ -17,7 +17,7 @@ export async function writeDeclarations(folder: string, entry: string, outDir: s
     const source = readFileSync(join(folder, file), 'utf8');
     const { outputText, diagnostics = [] } = ts.transpileDeclaration(source, {
       fileName: file,
-      compilerOptions: { strict: true },
+      compilerOptions: { strict: true, stripInternal: true },
       reportDiagnostics: true,
     });
     const [problem] = diagnostics;

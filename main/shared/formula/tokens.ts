@@ -1,4 +1,5 @@
 /** Splits a formula into tokens. It accepts any text, because the editor also completes unfinished formulas. */
+import { bracketName } from './bracket-name.ts';
 import type { Span } from './formula-error.ts';
 
 export interface Token extends Span {
@@ -48,8 +49,4 @@ export function booleanNamed(word: string): boolean | undefined {
 /** Writes a column's name as a token, with brackets if it needs them. */
 export function quoteName(name: string): string {
   return WHOLE_WORD.test(name) && booleanNamed(name) === undefined ? name : bracketName(name);
-}
-
-export function bracketName(name: string): string {
-  return `[${name.replaceAll(']', ']]')}]`;
 }

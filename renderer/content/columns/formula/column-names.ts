@@ -1,16 +1,10 @@
 /** Translates between a stored formula, which names fields, and the editor's text, which names labels. */
+import { bracketName } from '../../../../main/shared/formula/bracket-name.ts';
 import type { ColumnSpec } from '../../../../main/contract/index.ts';
 import type { Span } from '../../../../main/shared/formula/formula-error.ts';
 import { findColumn } from '../../../../main/shared/formula/references.ts';
 import { rollupAt, withTables } from '../../../../main/shared/formula/table-names.ts';
-import {
-  booleanNamed,
-  bracketName,
-  isSymbol,
-  quoteName,
-  tokenize,
-  type Token,
-} from '../../../../main/shared/formula/tokens.ts';
+import { booleanNamed, isSymbol, quoteName, tokenize, type Token } from '../../../../main/shared/formula/tokens.ts';
 
 type Columns = readonly ColumnSpec[];
 

@@ -9,7 +9,8 @@ import {
   type FunctionName,
 } from '../../../../main/shared/formula/functions/all.ts';
 import type { RollupName } from '../../../../main/shared/formula/table-names.ts';
-import { bracketName, isSymbol, quoteName, tokenize, type Token } from '../../../../main/shared/formula/tokens.ts';
+import { bracketName } from '../../../../main/shared/formula/bracket-name.ts';
+import { isSymbol, quoteName, tokenize, type Token } from '../../../../main/shared/formula/tokens.ts';
 import { linkedColumns, shownName, shownReferences, type Reference, type Scope } from './column-names.ts';
 
 export interface Suggestion {

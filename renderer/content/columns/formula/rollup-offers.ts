@@ -1,6 +1,7 @@
 /** Ready formulas over the rows that link to a table, named in words: "Sum of Price in Stock". */
 import type { ColumnSpec } from '../../../../main/contract/index.ts';
-import { bracketName, quoteName } from '../../../../main/shared/formula/tokens.ts';
+import { bracketName } from '../../../../main/shared/formula/bracket-name.ts';
+import { quoteName } from '../../../../main/shared/formula/tokens.ts';
 import { shownName, shownTable, type Scope } from './column-names.ts';
 import type { Suggestion } from './completion.ts';
 import { t } from './messages.ts';
