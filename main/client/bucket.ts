@@ -16,9 +16,9 @@ export function bucketOf<T>(keys: Keys<T>, contexts: Contexts, turns: Turns, def
 
   /** Runs a call. Its options override the bucket's, unless they are `undefined`. */
   function call<O extends object, R>(given: O | undefined, work: (options: O, operation: Operation) => Promise<R>) {
-    const set = Object.entries(given ?? {}).filter(([, value]) => value !== undefined);
-    const options = { ...defaults, ...Object.fromEntries(set) } as O;
-    return connection.run(options, (operation) => work(options, operation));
+    const options: Record<string, unknown> = { ...defaults };
+    for (const [name, value] of Object.entries(given ?? {})) if (value !== undefined) options[name] = value;
+    return connection.run(options, (operation) => work(options as O, operation));
   }
 
   async function write(

@@ -30,16 +30,16 @@ export function idOf(bucket: string, key: string): string {
 export function beginWrite(
   contexts: Contexts,
   bucket: string,
-  wanted: Pick<Write, 'key' | 'value' | 'contentType'>,
+  { key, value, contentType }: Pick<Write, 'key' | 'value' | 'contentType'>,
   { context: given, writeId = randomUUID(), ifMatch, ifAbsent }: WriteIdentity & Conditions,
 ): { readonly write: Write; readonly use: Use } {
-  const id = idOf(bucket, wanted.key);
+  const id = idOf(bucket, key);
   const conditions = { ...(ifMatch !== undefined && { ifMatch }), ...(ifAbsent === true && { ifAbsent }) };
   const isConditional = Object.keys(conditions).length > 0;
   const context = given ?? (isConditional ? '' : undefined);
   const use = context === undefined ? contexts.write(id) : { ...contexts.writeApart(id), context };
-  if (wanted.value !== undefined || use.context !== '' || isConditional)
-    return { write: { ...wanted, ...conditions, context: use.context, writeId }, use };
+  if (value !== undefined || use.context !== '' || isConditional)
+    return { write: { key, value, contentType, context: use.context, writeId, ...conditions }, use };
   use.end();
-  throw new RingleafError('CONTEXT_REQUIRED', `No version of "${wanted.key}" was read, so none can be deleted.`);
+  throw new RingleafError('CONTEXT_REQUIRED', `No version of "${key}" was read, so none can be deleted.`);
 }

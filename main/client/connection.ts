@@ -2,6 +2,7 @@
 import { setMaxListeners } from 'node:events';
 import { Agent, request as httpRequest, type IncomingMessage } from 'node:http';
 import { NO_CONDITIONS, obeysConditions } from '../shared/conditions.ts';
+import { onAbort, untilAborted } from './abort.ts';
 import type { Endpoint, Locate } from './endpoint.ts';
 import { failureOf, hasCode } from './error-kinds.ts';
 import { RingleafError } from './error.ts';
@@ -37,43 +38,45 @@ const NOT_LISTENING: readonly unknown[] = ['ENOENT', 'ECONNREFUSED', 'ENOTDIR', 
 
 export class Connection {
   readonly #agent = new Agent({ keepAlive: true, maxSockets: SOCKETS_MAX });
-  readonly #operations = new Set<AbortController>();
+  readonly #closing = new AbortController();
   readonly #locate: Locate;
   readonly #retryForMs: number;
   #endpoint: Endpoint | undefined;
-  #isClosed = false;
   #obeysConditions = false;
 
   constructor(locate: Locate, retryForMs = RETRY_FOR_MS) {
     this.#locate = locate;
     this.#retryForMs = retryForMs;
+    setMaxListeners(0, this.#closing.signal);
   }
 
   get isClosed(): boolean {
-    return this.#isClosed;
+    return this.#closing.signal.aborted;
   }
 
   close(): void {
-    this.#isClosed = true;
-    for (const operation of this.#operations) operation.abort(closed());
+    this.#closing.abort(closed());
     this.#agent.destroy();
   }
 
   begin({ signal, retryForMs = this.#retryForMs }: RetryOptions): Operation {
-    if (this.#isClosed) throw closed();
-    signal?.throwIfAborted();
+    if (this.isClosed) throw closed();
+    const closing = this.#closing.signal;
+    if (signal === undefined)
+      return { signal: closing, backoff: () => new Backoff(retryForMs, closing), end: () => undefined };
+    signal.throwIfAborted();
     const own = new AbortController();
-    const abort = (): void => own.abort(signal?.reason);
+    const abort = (): void => own.abort(signal.reason);
     // Any number of calls may share a signal.
-    if (signal !== undefined) setMaxListeners(0, signal);
-    signal?.addEventListener('abort', abort);
-    this.#operations.add(own);
+    setMaxListeners(0, signal);
+    signal.addEventListener('abort', abort);
+    const unsubscribe = onAbort(closing, () => own.abort(closed()));
     return {
       signal: own.signal,
       backoff: () => new Backoff(retryForMs, own.signal),
       end: () => {
-        signal?.removeEventListener('abort', abort);
-        this.#operations.delete(own);
+        signal.removeEventListener('abort', abort);
+        unsubscribe();
       },
     };
   }
@@ -115,17 +118,12 @@ export class Connection {
   async lines(request: Request, signal: AbortSignal, receive: (line: unknown) => void): Promise<void> {
     const response = await this.open(request, signal);
     let rest = '';
-    try {
-      for await (const chunk of response.setEncoding('utf8')) {
-        const lines = (chunk as string).split('\n');
-        lines[0] = rest + (lines[0] ?? '');
-        rest = lines.pop() ?? '';
-        for (const line of lines) receive(parse(line));
-      }
-    } catch (error) {
-      signal.throwIfAborted();
-      throw error instanceof RingleafError ? error : this.#lost(error as Error, 'the member');
-    }
+    await this.#read(response.setEncoding('utf8'), signal, (chunk) => {
+      const lines = (chunk as string).split('\n');
+      lines[0] = rest + (lines[0] ?? '');
+      rest = lines.pop() ?? '';
+      for (const line of lines) receive(parse(line));
+    });
   }
 
   /** Makes one attempt and reads the response. */
@@ -149,6 +147,7 @@ export class Connection {
 
   #send(endpoint: Endpoint, request: Request, signal: AbortSignal): Promise<IncomingMessage> {
     const { method = 'GET', path, query = {}, headers, body, isStream } = request;
+    signal.throwIfAborted();
     const sent = httpRequest({
       ...endpoint.target,
       method,
@@ -157,26 +156,43 @@ export class Connection {
       agent: isStream === true ? false : this.#agent,
       maxHeaderSize: HEADER_BYTES_MAX,
       timeout: SILENCE_MS + (Math.max(Number(query['timeoutMs']), 0) || 0),
-      signal,
     });
-    const response = new Promise<IncomingMessage>((resolve, reject) => {
+    return new Promise((resolve, reject) => {
       sent.on('response', resolve).on('timeout', () => sent.destroy(new Error('no answer')));
-      sent.on('error', (error) => reject(signal.aborted ? signal.reason : this.#lost(error, endpoint.name)));
-      sent.end(body);
+      sent.on('error', (error) => signal.aborted || reject(this.#lost(error, endpoint.name)));
+      const unsubscribe = onAbort(signal, () => {
+        // A request that waits for a connection of the pool emits its error only when it gets one.
+        reject(signal.reason);
+        sent.destroy();
+      });
+      sent.on('close', unsubscribe).end(body);
     });
-    // A request that waits for a connection of the pool reports its abort only when it gets one.
-    return untilAborted(response, signal);
   }
 
   async #bodyOf(response: IncomingMessage, signal: AbortSignal): Promise<Buffer> {
     const chunks: Buffer[] = [];
-    try {
-      for await (const chunk of response) chunks.push(chunk as Buffer);
-    } catch (error) {
-      signal.throwIfAborted();
-      throw this.#lost(error as Error, 'the member');
-    }
+    await this.#read(response, signal, (chunk) => chunks.push(chunk as Buffer));
     return Buffer.concat(chunks);
+  }
+
+  /** Uses events, because an async iterator is slow to set up. */
+  #read(response: IncomingMessage, signal: AbortSignal, receive: (chunk: unknown) => void): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const end = (error?: Error): void => {
+        if (signal.aborted) reject(signal.reason);
+        else if (error) reject(this.#lost(error, 'the member'));
+        else resolve();
+      };
+      response.on('end', end).on('error', end);
+      response.on('data', (chunk) => {
+        try {
+          receive(chunk);
+        } catch (error) {
+          reject(error);
+          response.destroy();
+        }
+      });
+    });
   }
 
   async #failureOf(response: IncomingMessage, signal: AbortSignal): Promise<RingleafError> {
@@ -213,16 +229,6 @@ function parse(text: string): unknown {
   } catch (cause) {
     throw new RingleafError('BAD_RESPONSE', 'The response is not JSON.', { cause });
   }
-}
-
-/** Settles like `promise`, or rejects as soon as the signal aborts. */
-export function untilAborted<R>(promise: Promise<R>, signal: AbortSignal): Promise<R> {
-  return new Promise((resolve, reject) => {
-    const abort = (): void => reject(signal.reason);
-    if (signal.aborted) abort();
-    signal.addEventListener('abort', abort);
-    void promise.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort));
-  });
 }
 
 function closed(): RingleafError {

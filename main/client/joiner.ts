@@ -1,7 +1,9 @@
 /** Sends concurrent attempts with the same bucket and options in one request. Retries are left to each call. */
 import { setImmediate } from 'node:timers';
+import { systemClock, type Cancel, type Clock } from '../base/runtime/clock.ts';
 import type { JoinedAnswer, JoinedCall } from '../contract/index.ts';
-import { JOINED_CALLS_MAX } from '../shared/joined-calls.ts';
+import { JOINED_CALLS_MAX, READ_SINGLY } from '../shared/joined-calls.ts';
+import { onAbort } from './abort.ts';
 import { searchOf, type Connection, type Request } from './connection.ts';
 import { copyOf, failureOf, hasCode } from './error-kinds.ts';
 import { RingleafError } from './error.ts';
@@ -27,16 +29,26 @@ const VALUE_BYTES_MAX = 16 * 1024;
 const PLAIN_HEADER = /^(?! )[\x20-\x7e]{1,4096}(?<! )$/;
 /** A longer key could exceed the member's limit for a URL, which has its own error. */
 const KEY_CHARS_MAX = 512;
+/** An attempt that has run for this long no longer holds back others. */
+const HOLD_MS = 50;
+/** Fewer running attempts than this hold back nothing. */
+const BUSY_ATTEMPTS = 4;
 
 export class Joiner {
   readonly #connection: Connection;
   readonly #waiting = new Set<Attempt>();
-  /** At most `JOINED_CALLS_MAX`, so that the member has no more load than a pool of single requests gives it. */
-  readonly #running = new Set<Attempt>();
+  /**
+   * The time at which each attempt was sent, oldest first. At most `JOINED_CALLS_MAX`, so that the member has no more load
+   * than a pool of single requests gives it.
+   */
+  readonly #running = new Map<Attempt, number>();
+  readonly #clock: Clock;
+  #cancelHold: Cancel | undefined;
   #isScheduled = false;
   #hasRoute = true;
 
-  constructor(connection: Connection) {
+  constructor(connection: Connection, clock = systemClock) {
+    this.#clock = clock;
     this.#connection = connection;
   }
 
@@ -45,7 +57,7 @@ export class Joiner {
     return new Promise((resolve, reject) => {
       signal.throwIfAborted();
       const end = (): void => {
-        signal.removeEventListener('abort', abort);
+        unsubscribe();
         if (!this.#running.delete(attempt)) this.#waiting.delete(attempt);
         this.#schedule();
       };
@@ -68,7 +80,7 @@ export class Joiner {
           reject(error);
         },
       };
-      signal.addEventListener('abort', abort);
+      const unsubscribe = onAbort(signal, abort);
       this.#waiting.add(attempt);
       this.#schedule();
     });
@@ -84,20 +96,42 @@ export class Joiner {
 
   #flush(): void {
     this.#isScheduled = false;
-    const groups = new Map<string, [Attempt, ...Attempt[]]>();
+    this.#cancelHold?.();
+    const nowMs = this.#clock.nowMs();
+    const groups = new Map<string | Attempt, [Attempt, ...Attempt[]]>();
+    let free = JOINED_CALLS_MAX - this.#running.size;
     for (const attempt of this.#waiting) {
-      if (this.#running.size === JOINED_CALLS_MAX) break;
-      this.#waiting.delete(attempt);
-      this.#running.add(attempt);
-      const { group } = attempt;
-      if (group === undefined || !this.#hasRoute) this.#sendSingle(attempt);
-      else if (groups.has(group)) groups.get(group)?.push(attempt);
+      if (free-- === 0) break;
+      const group = (this.#hasRoute && attempt.group) || attempt;
+      if (groups.has(group)) groups.get(group)?.push(attempt);
       else groups.set(group, [attempt]);
     }
-    for (const attempts of groups.values()) {
+    let holdMs = Infinity;
+    for (const [group, attempts] of groups) {
+      const leftMs = this.#heldUntil(group, attempts.length) - nowMs;
+      if (leftMs > 0) {
+        holdMs = Math.min(holdMs, leftMs);
+        continue;
+      }
+      for (const attempt of attempts) {
+        this.#waiting.delete(attempt);
+        this.#running.set(attempt, nowMs);
+      }
       if (attempts.length === 1) this.#sendSingle(attempts[0]);
       else void this.#sendJoined(attempts[0].request, attempts);
     }
+    if (holdMs < Infinity) this.#cancelHold = this.#clock.after(holdMs, () => this.#schedule());
+  }
+
+  /**
+   * A member handles calls that arrive together at about half the cost. As in Nagle's algorithm, a busy group therefore
+   * collects attempts until its running ones end, or until they fill half a request.
+   */
+  #heldUntil(group: string | Attempt, ready: number): number {
+    if (ready >= JOINED_CALLS_MAX / 2) return -Infinity;
+    const times: number[] = [];
+    for (const [attempt, sentMs] of this.#running) if (attempt.group === group) times.push(sentMs);
+    return (times.at(-BUSY_ATTEMPTS) ?? -Infinity) + HOLD_MS;
   }
 
   #sendSingle({ request, signal, resolve, reject }: Attempt): void {
@@ -127,8 +161,11 @@ export class Joiner {
       } as const;
       await this.#connection.lines(request, abandoned.signal, (line) => {
         const { index = -1, status = 0, body, retryAfterMs } = (line ?? {}) as Partial<JoinedAnswer>;
-        if (status < 400) pending.get(index)?.resolve(body);
-        else pending.get(index)?.reject(failureOf(status, body, retryAfterMs));
+        const attempt = pending.get(index);
+        if (attempt === undefined) return;
+        if (status === READ_SINGLY) this.#sendSingle(attempt);
+        else if (status < 400) attempt.resolve(body);
+        else attempt.reject(failureOf(status, body, retryAfterMs));
         remove(index);
       });
       if (pending.size > 0) throw new RingleafError('BAD_RESPONSE', 'The response has no answer to this call.');

@@ -4,7 +4,7 @@
  * A transient failure starts all waiting attempts of its key. Otherwise their timeouts would add up during an outage.
  */
 import { systemClock } from '../base/runtime/clock.ts';
-import { untilAborted } from './connection.ts';
+import { untilAborted } from './abort.ts';
 import { isTransient } from './error-kinds.ts';
 
 interface Call {

@@ -34,6 +34,7 @@ export class Keys<T> {
 
   /** @param write The options of the write that is based on this read, if there is one. */
   async read(key: string, options: ReadOptions, operation: Operation, write: WriteOptions = {}): Promise<Entry<T>> {
+    const { w, fallback } = write;
     const attempt = async (used: ReadOptions) => {
       const request = { path: this.#path(key), query: readQuery(used), headers: { accept: 'application/json' } };
       const send = () => this.#joiner.json<ReadResult>(request, operation.signal);
@@ -42,7 +43,7 @@ export class Keys<T> {
     };
     const { used, result } = await operation
       .backoff()
-      .retry(() => readForWrite({ ...write, r: options.r }, (choice) => attempt({ ...options, ...choice })));
+      .retry(() => readForWrite({ w, fallback, r: options.r }, ({ r }) => attempt(r ? { ...options, r } : options)));
     return this.entryOf(key, result, used, operation);
   }
 
@@ -94,7 +95,7 @@ export class Keys<T> {
       ...(storedAt !== undefined && { storedAt }),
     };
     if (value === null) return { value: undefined, ...facts };
-    const request = { path: this.#path(key), query: { ...readQuery(options), version: dot } };
+    const request = { path: this.#path(key), query: { version: dot, ...readQuery(options) } };
     const bytes =
       file === undefined
         ? Buffer.from(value, encoding)

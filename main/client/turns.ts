@@ -1,5 +1,5 @@
 /** Runs tasks with the same id one after another. */
-import { untilAborted } from './connection.ts';
+import { untilAborted } from './abort.ts';
 
 export class Turns {
   readonly #last = new Map<string, Promise<unknown>>();

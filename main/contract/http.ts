@@ -48,7 +48,8 @@ export interface JoinedAnswer {
   /** The position in `calls`. */
   readonly index: number;
   readonly status: number;
-  readonly body: ReadResult | WriteResponse | ApiErrorBody;
+  /** Absent with status 303, which asks for a single request. */
+  readonly body?: ReadResult | WriteResponse | ApiErrorBody;
   readonly retryAfterMs?: number;
 }
 

@@ -2,12 +2,14 @@
 import assert from 'node:assert/strict';
 import type { IncomingMessage } from 'node:http';
 import { test, type TestContext } from 'node:test';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { connect } from '../../../../main/client/index.ts';
 import { Joiner } from '../../../../main/client/joiner.ts';
 import { ApiError } from '../../../../main/contract/api-error.ts';
 import { startHttp } from '../../../../main/server/api/http/http-server.ts';
 import { soon } from '../../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../../patience.ts';
+import { VirtualClock } from '../../../virtual-time.ts';
 
 interface Held {
   readonly key: string;
@@ -16,7 +18,7 @@ interface Held {
   end(error?: Error): void;
 }
 
-async function setUp(t: TestContext) {
+async function setUp(t: TestContext, read?: () => Promise<unknown>) {
   const held: Held[] = [];
   const requests: IncomingMessage[] = [];
   const logged: unknown[] = [];
@@ -25,7 +27,13 @@ async function setUp(t: TestContext) {
       held.push({ ...params, end: (error) => (error ? reject(error) : resolve({ context: params.key })) });
     });
   const server = await startHttp({
-    dispatch: { write, call: async () => ({}), require: () => undefined, onEvent: () => () => undefined } as never,
+    dispatch: {
+      read,
+      write,
+      call: async () => ({}),
+      require: () => undefined,
+      onEvent: () => () => undefined,
+    } as never,
     backend: {} as never,
     serveFile: () => undefined as never,
     listen: { host: '127.0.0.1', port: 0 },
@@ -137,4 +145,42 @@ test('a joined call may take longer than the idle timeout after another has been
   await new Promise<void>((resolve) => requests[0]!.socket.setTimeout(1, resolve));
   held[1]!.end();
   await slow;
+});
+
+test('a busy group collects calls until it is idle, half a request is ready, or 50 ms have passed', async () => {
+  const clock = new VirtualClock();
+  const sent: ((line: unknown) => void)[] = [];
+  const send = (_: unknown, __: unknown, receive: (line: unknown) => void) => new Promise(() => sent.push(receive));
+  const joiner = new Joiner({ json: send, lines: send } as never, clock);
+  const { signal } = new AbortController();
+  const requestsAfter = async (calls: number, bucket = 'b'): Promise<number> => {
+    for (let at = 0; at < calls; at += 1) void joiner.json({ path: ['buckets', bucket, 'keys', 'k'] }, signal);
+    await nextTurn();
+    return sent.length;
+  };
+  assert.equal(await requestsAfter(3), 1);
+  assert.equal(await requestsAfter(1), 2);
+  assert.equal(await requestsAfter(2), 2);
+  assert.equal(await requestsAfter(1, 'other'), 3);
+  sent[0]!({ index: 0, status: 200 });
+  assert.equal(await requestsAfter(0), 4);
+  assert.equal(await requestsAfter(31), 4);
+  assert.equal(await requestsAfter(1), 5);
+  assert.equal(await requestsAfter(1), 5);
+  await clock.advance(50);
+  assert.equal(await requestsAfter(0), 6);
+  assert.equal(await requestsAfter(1), 7);
+});
+
+test('reads that do not fit into the buffer of a response are repeated singly', TIMEOUT, async (t) => {
+  const value = 'x'.repeat(2 ** 20);
+  const found = { context: 'c', siblings: [{ value, encoding: 'utf8' }] };
+  const { client, requests } = await setUp(t, async () => ({ outcome: { siblings: [] }, result: async () => found }));
+  const bucket = client.bucket('b', { as: 'text', retryForMs: 0 });
+  const values = await Promise.all(Array.from({ length: 10 }, (_, at) => bucket.get(`${at}`)));
+  assert.ok(values.every((one) => one === value));
+  assert.deepEqual(
+    requests.map(({ method }) => method),
+    ['POST', 'GET', 'GET'],
+  );
 });

@@ -15,7 +15,7 @@ import type { JoinedAnswer, JoinedCall } from '../../../../contract/index.ts';
 import { withoutHiddenKeys } from '../../../../data/moves/hidden.ts';
 import { missingKey } from '../../../../data/records/missing-key.ts';
 import { rethrowWithAdvice } from '../../../../data/records/read-advice.ts';
-import { JOINED_CALLS_MAX } from '../../../../shared/joined-calls.ts';
+import { JOINED_CALLS_MAX, READ_SINGLY } from '../../../../shared/joined-calls.ts';
 import type { Dispatch } from '../../dispatch.ts';
 import { readJsonObject, setSafeHeaders } from '../exchange.ts';
 import { json } from '../operation.ts';
@@ -27,6 +27,8 @@ const LINES_TYPE = 'application/x-ndjson';
 const BODY_BYTES_MAX = 4 * 1024 * 1024;
 /** Collected answers are written at once when they reach this size. */
 const CHUNK_CHARS = 256 * 1024;
+/** A response buffers at most this much, plus one chunk and the small answers that carry no value. */
+const UNSENT_BYTES_MAX = 8 * 1024 * 1024;
 const { here: _, ...GET_QUERY } = READ_QUERY;
 
 const text = optional(v.string());
@@ -44,7 +46,7 @@ const joinedRequest = v.strictObject({
   calls: v.pipe(v.array(v.unknown()), v.maxLength(JOINED_CALLS_MAX), v.array(joinedCall)),
 });
 
-type Answer = Omit<JoinedAnswer, 'index'>;
+type Answer = Omit<JoinedAnswer, 'index'> & Required<Pick<JoinedAnswer, 'body'>>;
 
 export function joinedRoute(dispatch: Dispatch): Route {
   async function read(bucket: string, { key }: JoinedCall, query: URLSearchParams): Promise<Answer> {
@@ -96,7 +98,10 @@ export function joinedRoute(dispatch: Dispatch): Route {
       await Promise.all(
         calls.map(async (call, index) => {
           try {
-            lines.send({ index, ...(await (call.method === 'GET' ? read : write)(bucket, call, query)) });
+            const isRead = call.method === 'GET';
+            const { status, body } = await (isRead ? read : write)(bucket, call, query);
+            const fits = !isRead || response.writableLength < UNSENT_BYTES_MAX;
+            lines.send(fits ? { index, status, body } : { index, status: READ_SINGLY });
           } catch (error) {
             if (!(error instanceof ApiError)) unexpected.push(error);
             lines.send({ index, ...failureOf(error, grant) });
@@ -121,7 +126,7 @@ function failureOf(error: unknown, grant: Grant | undefined): Answer {
   };
 }
 
-/** Sends the answers that are ready together in one write. */
+/** Sends the answers of one event loop turn in one write. */
 function openLines(response: ServerResponse): { send(answer: JoinedAnswer): void; end(): void } {
   response.setHeader('Content-Type', LINES_TYPE);
   setSafeHeaders(response);
@@ -133,7 +138,7 @@ function openLines(response: ServerResponse): { send(answer: JoinedAnswer): void
   };
   return {
     send(answer) {
-      if (chunk === '') process.nextTick(flush);
+      if (chunk === '') setImmediate(flush);
       chunk += `${JSON.stringify(answer)}\n`;
       if (chunk.length >= CHUNK_CHARS) flush();
     },
