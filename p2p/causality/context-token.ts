@@ -21,12 +21,14 @@
  *
  * A token depends only on the data that was read, never on a clock, because clients compare tokens.
  */
+import { hmac } from '@noble/hashes/hmac.js';
+import { sha256 } from '@noble/hashes/sha2.js';
 import { TOKEN_CHARS_MAX } from '../bounds.ts';
 import { fromBase64url, toBase64url } from '../bytes/base64url.ts';
 import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import { bytesEqual } from '../bytes/bytes.ts';
-import { shortHash, shortMac } from '../bytes/short-hash.ts';
+import { shortHash } from '../bytes/short-hash.ts';
 import { utf8Encode } from '../bytes/utf8.ts';
 import type { KeyRef, Team } from '../types.ts';
 import type { CausalContext } from './causal-context.ts';
@@ -40,7 +42,6 @@ import { CLIENT_STAMP_MAX } from './stamp.ts';
 const VERSION = 2;
 const VERSION_WITH_WRITES = 3;
 const KEY_BYTES = 8;
-const MAC_KEY_BYTES = 32;
 const CHECK_BYTES = 4;
 export const SEAL_BYTES = 8;
 export const CONTEXT_OFFSET = 1 + KEY_BYTES;
@@ -64,7 +65,13 @@ export type Seal = (body: Uint8Array) => Uint8Array;
 
 /** Derives the MAC key from the team's nonce, which only members receive. */
 export function sealOf({ nonce }: Pick<Team, 'nonce'>): Seal {
-  return shortMac(shortMac(nonce, MAC_KEY_BYTES)(PURPOSE), SEAL_BYTES);
+  const keyed = hmac.create(sha256, hmac(sha256, nonce, PURPOSE));
+  const used = keyed.clone();
+  const mac = new Uint8Array(keyed.outputLen);
+  return (body) => {
+    keyed._cloneInto(used).update(body).digestInto(mac);
+    return mac.slice(0, SEAL_BYTES);
+  };
 }
 
 export interface TokenExtras {
@@ -123,7 +130,7 @@ export function readToken(ref: KeyRef, token: string, seal: Seal): TokenReading 
   const reader = new ByteReader(body);
   const version = reader.u8();
   if (version !== VERSION && version !== VERSION_WITH_WRITES) return { kind: 'malformed' };
-  if (!bytesEqual(reader.raw(KEY_BYTES), ref.position.slice(0, KEY_BYTES))) return { kind: 'mismatch' };
+  if (!bytesEqual(reader.raw(KEY_BYTES), ref.position.subarray(0, KEY_BYTES))) return { kind: 'mismatch' };
   try {
     const context = readContext(reader);
     const stamp = reader.varint(CLIENT_STAMP_MAX);

@@ -7,7 +7,7 @@ import { fromBase64url, toBase64url } from '../../p2p/bytes/base64url.ts';
 import { ByteReader, MalformedError } from '../../p2p/bytes/byte-reader.ts';
 import { ByteWriter } from '../../p2p/bytes/byte-writer.ts';
 import { sharedCopy } from '../../p2p/bytes/shared-copy.ts';
-import { shortHash, shortMac } from '../../p2p/bytes/short-hash.ts';
+import { shortHash } from '../../p2p/bytes/short-hash.ts';
 import { sealOf } from '../../p2p/causality/context-token.ts';
 import { decodeObject, decodeSibling, encodeObject, encodeSibling } from '../../p2p/causality/object-codec.ts';
 import { decodeBucketRecord, encodeBucketRecord } from '../../p2p/membership/bucket-registry.ts';
@@ -275,18 +275,6 @@ test('WR-1 short hashes and seals match SHA-256 and HMAC across calls', () => {
       assert.deepEqual(Buffer.from(seal(bytes)), createHmac('sha256', key).update(bytes).digest().subarray(0, 8));
     }),
   );
-});
-
-test('WR-1 short hashes and MACs match Node’s for inputs and keys of every length up to five blocks', () => {
-  for (const length of [...Array(321).keys(), 70_000]) {
-    const bytes = createHash('shake128', { outputLength: length + 1 })
-      .update(`${length}`)
-      .digest()
-      .subarray(1);
-    const key = bytes.toReversed();
-    assert.deepEqual(Buffer.from(shortHash(bytes, 32)), createHash('sha256').update(bytes).digest());
-    assert.deepEqual(Buffer.from(shortMac(key, 32)(bytes)), createHmac('sha256', key).update(bytes).digest());
-  }
 });
 
 test('WR-10 encoding a known admission of the wrong length throws', () => {
