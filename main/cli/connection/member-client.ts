@@ -28,6 +28,8 @@ export interface MemberClient {
 export interface RequestScope {
   readonly buckets: readonly string[];
   readonly write: boolean;
+  /** A scoped token that also limits the requests, and whose revocation ends them. */
+  readonly token?: string | undefined;
 }
 
 /** The connection closed before the response was complete, so the request may or may not have taken effect. */
@@ -44,9 +46,12 @@ export function orAdvice<Answer>(request: Promise<Answer>, isDryRun: boolean, ad
 export function memberClient(dataDir: string, scope?: RequestScope): MemberClient {
   const path = socketPath(dataDir);
   if (path === undefined) throw new CliError(5, `the path ${dataDir} is too long for a socket`);
-  const scopeHeader = scope === undefined ? undefined : toAscii(JSON.stringify(scope));
+  const scopeHeaders = scope && {
+    'x-scope': toAscii(JSON.stringify({ buckets: scope.buckets, write: scope.write })),
+    authorization: scope.token === undefined ? undefined : `Bearer ${scope.token}`,
+  };
   const stream = async (ask: MemberRequest): Promise<IncomingMessage> => {
-    const answer = await send(path, dataDir, { ...ask, headers: { ...ask.headers, 'x-scope': scopeHeader } });
+    const answer = await send(path, dataDir, { ...ask, headers: { ...ask.headers, ...scopeHeaders } });
     if ((answer.statusCode ?? 500) >= 400) throw await failureOf(answer);
     if (scope !== undefined && answer.headers['x-scope'] !== 'applied') {
       answer.destroy();
