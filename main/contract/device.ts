@@ -1,4 +1,5 @@
 /** This device's names, key and phones. */
+import type { Phrase } from './phrase.ts';
 
 export interface DeviceCalls {
   /**
@@ -21,6 +22,15 @@ export interface DeviceCalls {
   changePhone: (params: PhoneChange & { readonly phoneId: string; readonly samePerson?: boolean }) => Phones;
   /** Revokes the phone's key immediately. */
   removePhone: (params: { readonly phoneId: string }) => Phones;
+  /** Whether phones connect over HTTPS, and with which certificate. */
+  phoneTls: (params: Record<string, never>) => PhoneTls;
+  /**
+   * Serves phones only over HTTPS. Switching it on revokes every phone's key, and drafts that a phone has not saved
+   * stay at its old address. Replacing the certificate keeps the keys.
+   */
+  setPhoneTls: (params: PhoneTlsChoice) => PhoneTlsChange;
+  /** Serves phones over plain HTTP again, and revokes the keys that were issued over HTTPS. */
+  removePhoneTls: (params: Record<string, never>) => PhoneTlsChange;
 }
 
 /** How local programs reach the member, and how its key is stored. Contains paths, never secrets. */
@@ -80,6 +90,32 @@ export interface Phones {
   readonly phones: readonly PhoneInfo[];
 }
 
+export interface PhoneTlsChoice {
+  /** The host name or IPv4 address that phones open. The certificate must cover it. */
+  readonly name: string;
+  /** The absolute path of the certificate and its chain, on the member's computer. */
+  readonly certFile: string;
+  /** The absolute path of the private key. Defaults to `certFile`. */
+  readonly keyFile?: string;
+}
+
+/** The name and the paths are `null` unless HTTPS is `enabled`. */
+export interface PhoneTls {
+  readonly enabled: boolean;
+  readonly name: string | null;
+  readonly certFile: string | null;
+  readonly keyFile: string | null;
+  /** When the certificate expires, in ISO 8601; `null` if none is loaded. */
+  readonly expiresAt: string | null;
+  /** Reports unusable files, and an expiry within 14 days. */
+  readonly warnings: readonly string[];
+}
+
+export interface PhoneTlsChange extends PhoneTls {
+  /** The number of phones whose keys this request revoked. */
+  readonly revoked: number;
+}
+
 export interface NewPhone {
   readonly phoneId: string;
   /** A single-use URL for the phone's browser. */
@@ -122,4 +158,9 @@ export interface PhoneRegistry {
   change(phoneId: string, change: PhoneChange): Promise<Phones>;
   /** Revokes the key and closes the phone's open pages. @throws ApiError `NOT_FOUND`, `STORE_READ_ONLY`. */
   remove(phoneId: string): Promise<Phones>;
+  tls(): PhoneTls;
+  /** `undefined` switches HTTPS off. @throws ApiError `BAD_REQUEST`, `STORE_READ_ONLY`. */
+  setTls(choice: PhoneTlsChoice | undefined): Promise<PhoneTlsChange>;
+  /** The certificate's warnings. */
+  warnings(): readonly Phrase[];
 }

@@ -38,6 +38,8 @@ const keyChoice = v.pipe(
   }),
 );
 
+const filePath = v.pipe(v.string(), v.nonEmpty('a path'), v.maxLength(4_096));
+
 export const DEVICE_CALLS = defineCalls<DeviceHost>()({
   rename: {
     needs: 'reader',
@@ -106,5 +108,31 @@ export const DEVICE_CALLS = defineCalls<DeviceHost>()({
       errors: ['NOT_FOUND'],
     },
     handle: (host, { phoneId }) => host.phones.remove(phoneId),
+  },
+  phoneTls: {
+    needs: 'reader',
+    params: noParams,
+    http: { method: 'GET', path: '/v1/phone-tls', summary: 'Show the certificate for phones' },
+    handle: (host) => host.phones.tls(),
+  },
+  setPhoneTls: {
+    needs: 'reader',
+    params: v.strictObject({
+      name: v.pipe(v.string(), v.maxLength(254)),
+      certFile: filePath,
+      keyFile: optional(filePath),
+    }),
+    http: {
+      method: 'PUT',
+      path: '/v1/phone-tls',
+      summary: 'Serve phones over HTTPS, and revoke keys issued without it',
+    },
+    handle: (host, choice) => host.phones.setTls(choice),
+  },
+  removePhoneTls: {
+    needs: 'reader',
+    params: noParams,
+    http: { method: 'DELETE', path: '/v1/phone-tls', summary: 'Switch HTTPS for phones off, and revoke their keys' },
+    handle: (host) => host.phones.setTls(undefined),
   },
 });

@@ -21,9 +21,10 @@ export async function openSettings<T>(
   dataDir: string,
   name: string,
   schema: Format<T>['schema'],
+  latestVersion = 1,
 ): Promise<SettingsFile<T>> {
   const path = join(dataDir, name);
-  const file = savedFile(path, { schema, version: ['version', 1] }, { mode: 0o600 });
+  const file = savedFile(path, { schema, version: ['version', latestVersion] }, { mode: 0o600 });
   const read = await file.read();
   const archived = (await readdir(dataDir))
     .filter((one) => one.startsWith(`${name}.unreadable-`))

@@ -19,6 +19,7 @@ import type {
   PhoneRegistry,
   TeamInfo,
 } from '../../contract/index.ts';
+import type { Certificate } from '../api/tls/certificate.ts';
 import { memberWords } from '../../base/formats/member-words.ts';
 import { Editing } from '../../exchange/working-copies/editing.ts';
 import { WindowTransfers } from '../../base/engine/open-transfers.ts';
@@ -64,8 +65,8 @@ export interface MemberBackend extends Backend {
   readonly scope: Scope;
   /** @throws ApiError `NO_TEAM`, also after this device was removed. */
   readonly activeSession: TeamSession;
-  /** Records the address of the HTTP server. */
-  servesAt(http: string): void;
+  /** Records the address of the HTTP server, and the certificate whose warnings the status shows. */
+  servesAt(http: string, certificate?: Certificate): void;
   /** Resolves when the network has started, or at once without a team. Rejects if an address cannot be bound. */
   online(): Promise<void>;
 }
@@ -100,6 +101,7 @@ class LocalBackend implements MemberBackend {
   readonly #lifecycle: TeamLifecycle;
   readonly #entering: Entering;
   readonly #renames = new SerialQueue();
+  #certificate: Certificate | undefined;
   #http: string | undefined;
 
   constructor(scope: Scope, init: BackendInit) {
@@ -197,7 +199,8 @@ class LocalBackend implements MemberBackend {
     return this.#init.names.current.person ?? null;
   }
 
-  servesAt(http: string): void {
+  servesAt(http: string, certificate?: Certificate): void {
+    this.#certificate = certificate;
     this.#http = http;
   }
 
@@ -264,6 +267,8 @@ class LocalBackend implements MemberBackend {
       ...(standing?.status === 'removed' ? [removedPhrase(standing)] : []),
       ...localState.warnings,
       ...peerWarnings(options.peers),
+      ...(this.#certificate?.warnings() ?? []),
+      ...this.phones.warnings(),
       ...unreadableWarnings({
         jobs: this.#lifecycle.session?.jobs.unreadable ?? [],
         settings: [

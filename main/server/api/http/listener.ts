@@ -1,8 +1,9 @@
 /** The base of every HTTP listener: connection limits, timeouts and responses to malformed requests. */
-import type { IncomingMessage, Server, ServerResponse } from 'node:http';
+import type { IncomingMessage, Server, ServerOptions, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { Socket } from 'node:net';
 import { ApiError } from '../../../contract/api-error.ts';
+import type { Certificate } from '../tls/certificate.ts';
 import { createServer } from './node-http.ts';
 import { sendError } from './exchange.ts';
 
@@ -20,6 +21,8 @@ export interface Serving {
 
 export interface ListenerInit {
   readonly listen: { readonly path: string } | { readonly host: string; readonly port: number };
+  /** Serves only HTTPS, with this loaded certificate. */
+  readonly certificate?: Certificate | undefined;
   /** Called once with the bound port. */
   readonly serve: (port: number) => Serving;
   readonly onUnexpected: (error: unknown) => void;
@@ -42,19 +45,20 @@ const IDLE_TIMEOUT_MS = 120_000;
 
 /** @throws the listener's error, such as `EADDRINUSE`. */
 export async function openListener(init: ListenerInit): Promise<Listener> {
-  const server = createServer({
+  const options: ServerOptions = {
     maxHeaderSize: init.headerBytesMax,
     headersTimeout: HEADERS_TIMEOUT_MS,
     // Java's client sends an HTTP/2 upgrade header with its first request, which must still be served normally.
     shouldUpgradeCallback: ({ headers }) => headers.upgrade?.toLowerCase() === 'websocket',
-  });
+  };
+  const server = init.certificate === undefined ? createServer(options) : createTlsServer(options, init.certificate);
   server.maxConnections = init.connectionsMax;
   server.keepAliveTimeout = KEEP_ALIVE_MS;
   // Imports may take long, so requests have no overall deadline. Body reads have their own.
   server.requestTimeout = 0;
   server.setTimeout(init.idleTimeoutMs ?? IDLE_TIMEOUT_MS);
   const served = new WeakMap<Socket, Served>();
-  const connections = countConnections(server, init.connectionsOfOneMax ?? Infinity);
+  const connections = trackConnections(server, init.connectionsOfOneMax ?? Infinity);
   server.on('timeout', (socket: Socket) => {
     if (!isOurTurn(served.get(socket))) socket.destroy();
   });
@@ -63,7 +67,7 @@ export async function openListener(init: ListenerInit): Promise<Listener> {
 
   server.on('request', (request, response) => {
     served.set(request.socket, { request, response });
-    if (connections() > CROWD) response.shouldKeepAlive = false;
+    if (connections.size > CROWD) response.shouldKeepAlive = false;
     serving.request(request, response).catch((error: unknown) => {
       if (!(error instanceof ApiError)) init.onUnexpected(error);
       try {
@@ -84,30 +88,45 @@ export async function openListener(init: ListenerInit): Promise<Listener> {
       serving.stop();
       const closed = new Promise((resolve) => server.close(resolve));
       server.closeIdleConnections();
-      setTimeout(() => server.closeAllConnections(), 1_000).unref();
+      // `closeAllConnections()` would miss those that have not finished a TLS handshake.
+      setTimeout(() => connections.forEach((socket) => socket.destroy()), 1_000).unref();
       await closed;
     },
   };
 }
 
-/** Enforces the limit per remote address. @returns a function that counts the open connections. */
-function countConnections(server: Server, ofOneMax: number): () => number {
+function createTlsServer(options: ServerOptions, certificate: Certificate): Server {
+  const server = process
+    .getBuiltinModule('node:https')
+    .createServer({ ...options, handshakeTimeout: HEADERS_TIMEOUT_MS });
+  const useCertificate = (): void => server.setSecureContext({ ...certificate.pem });
+  server.once('listening', () => {
+    useCertificate();
+    server.once('close', certificate.onRenewal(useCertificate));
+  });
+  // Node passes a failed handshake on to `clientError`, whose response could never be sent.
+  server.prependListener('tlsClientError', (_error, socket) => socket.destroy());
+  return server;
+}
+
+/** Enforces the limit per remote address. @returns the live set of open connections. */
+function trackConnections(server: Server, ofOneMax: number): ReadonlySet<Socket> {
   const byAddress = new Map<string, number>();
-  let all = 0;
+  const all = new Set<Socket>();
   server.on('connection', (socket: Socket) => {
     const address = socket.remoteAddress ?? '';
     const ofOne = (byAddress.get(address) ?? 0) + 1;
     if (ofOne > ofOneMax) return void socket.destroy();
     byAddress.set(address, ofOne);
-    all += 1;
+    all.add(socket);
     socket.once('close', () => {
-      all -= 1;
+      all.delete(socket);
       const left = (byAddress.get(address) ?? 1) - 1;
       if (left === 0) byAddress.delete(address);
       else byAddress.set(address, left);
     });
   });
-  return () => all;
+  return all;
 }
 
 /** The latest request of a connection. */
@@ -149,6 +168,11 @@ function listen(server: Server, where: ListenerInit['listen']): Promise<number> 
       resolve(typeof address === 'object' && address !== null ? address.port : 0);
     });
   });
+}
+
+/** The URL of a TCP listener. */
+export function listenerUrl(host: string, port: number, certificate: Certificate | undefined): string {
+  return `${certificate === undefined ? 'http' : 'https'}://${bracketed(host)}:${port}`;
 }
 
 /** Formats a host for a URL. */

@@ -11,6 +11,9 @@ import type {
   PhoneInfo,
   PhoneOrder,
   Phones,
+  PhoneTls,
+  PhoneTlsChange,
+  PhoneTlsChoice,
   ReportedPhone,
 } from '../../../contract/index.ts';
 import type { Dispatch } from '../dispatch.ts';
@@ -22,12 +25,15 @@ import { stablePort } from '../../../base/device/listen-ports.ts';
 import { type PhoneServer, type Entered, NO_KEY, startPhoneServer, type PhoneKey } from './phone-server.ts';
 import { lanHosts } from './lan-hosts.ts';
 import { phoneDispatch } from './phone-dispatch.ts';
-import { CODE_LIVES_MS, KEY_IDLE_MS, PhoneKeys, phonesForm } from './phone-keys.ts';
+import { CODE_LIVES_MS, KEY_IDLE_MS, type Phone, PhoneKeys, phonesForm } from './phone-keys.ts';
 import { t } from '../../../shared/messages/errors.ts';
 import { SerialQueue } from '../../../shared/serial-queue.ts';
 import type { Cancel } from '../../../base/runtime/clock.ts';
 import { openSettings, type SettingsFile } from '../../../base/device/settings-file.ts';
 import { messageOf } from '../../../shared/message-of.ts';
+import type { Phrase } from '../../../contract/phrase.ts';
+import { t as certificateText } from '../../../shared/messages/certificates.ts';
+import { Certificate, toHostName } from '../tls/certificate.ts';
 
 export interface OwnPhonesInit {
   readonly file: SettingsFile<SavedPhones>;
@@ -47,6 +53,13 @@ interface Place {
   readonly port: number;
 }
 
+interface Tls {
+  readonly choice: Required<PhoneTlsChoice>;
+  readonly certificate: Certificate;
+  /** Runs the hourly reload. */
+  readonly scope: Scope;
+}
+
 type End = (reason: Dismissal) => void;
 
 /** Listening is retried, because a laptop may be on another network for a while. */
@@ -57,7 +70,11 @@ const SEEN_KEPT_MS = 10 * 60_000;
  * How often a key's last use is saved while its page stays open, so that the key is still valid after a power failure.
  */
 const OPEN_KEPT_MS = 24 * 3_600_000;
+/** The file has a version only while HTTPS is on. Release 0.4 then ignores it, and serves none of its keys over HTTP. */
+const TLS_VERSION = 2;
 const form = v.object({
+  version: v.exactOptional(v.number()),
+  tls: v.exactOptional(v.object({ name: v.string(), certFile: v.string(), keyFile: v.string() })),
   teamId: v.nullable(v.string()),
   place: v.nullable(
     v.object({ host: v.string(), port: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(65_535)) }),
@@ -69,7 +86,7 @@ export type SavedPhones = v.InferOutput<typeof form>;
 
 /** Opens the list of authorized phones and their key hashes. */
 export function openPhonesFile(dataDir: string): Promise<SettingsFile<SavedPhones>> {
-  return openSettings(dataDir, 'phones.json', form);
+  return openSettings(dataDir, 'phones.json', form, TLS_VERSION);
 }
 
 /** Emits `phones` when a phone is added, removed, connected or disconnected. */
@@ -84,6 +101,7 @@ export class OwnPhones implements PhoneRegistry {
   #teamId: string | null;
   #place: Place | null;
   #server: PhoneServer | undefined;
+  #tls: Tls | undefined;
   /** Why the server could not start. */
   #listenError: string | null = null;
   #keptAt = 0;
@@ -94,12 +112,13 @@ export class OwnPhones implements PhoneRegistry {
   #cancelRetry: Cancel | undefined;
 
   constructor(scope: Scope, init: OwnPhonesInit) {
-    const { teamId = null, place = null, phones = [] } = init.file.value ?? {};
+    const { teamId = null, place = null, phones = [], tls } = init.file.value ?? {};
     this.#scope = scope;
     this.#init = init;
     this.#keys = new PhoneKeys(phones, () => scope.clock.wallMs());
     this.#teamId = teamId;
     this.#place = place;
+    this.#tls = tls && this.#follow(tls, new Certificate(scope.clock, tls));
   }
 
   /** Starts the server if there are phones. */
@@ -108,6 +127,8 @@ export class OwnPhones implements PhoneRegistry {
     this.#scope.onStop(() => this.#stop());
     this.#scope.onStop(served.dispatch.onTeam(() => this.#onTeamChanged()));
     this.#onTeamChanged();
+    // `warnings()` reports a failure.
+    await this.#tls?.certificate.load().catch(() => undefined);
     await this.#settle();
   }
 
@@ -195,6 +216,65 @@ export class OwnPhones implements PhoneRegistry {
     if (!this.#isKept && !(await this.#keep())) throw new ApiError('STORE_READ_ONLY', t.phrase('phoneChangeNotSaved'));
   }
 
+  tls(): PhoneTls {
+    const expiresMs = this.#tls?.certificate.expiresMs;
+    return {
+      enabled: this.#tls !== undefined,
+      ...(this.#tls?.choice ?? { name: null, certFile: null, keyFile: null }),
+      expiresAt: expiresMs === undefined ? null : toIso(expiresMs),
+      warnings: this.warnings().map(({ text }) => text),
+    };
+  }
+
+  warnings(): readonly Phrase[] {
+    return this.#tls?.certificate.warnings() ?? [];
+  }
+
+  async setTls(given: PhoneTlsChoice | undefined): Promise<PhoneTlsChange> {
+    const choice = given && {
+      name: toHostName(given.name),
+      certFile: given.certFile,
+      keyFile: given.keyFile ?? given.certFile,
+    };
+    const revoked = await this.#queue.run(() => this.#changeTls(choice));
+    await this.#settle();
+    this.#notify();
+    return { ...this.tls(), revoked };
+  }
+
+  /** Changes nothing until the files are checked and the choice is saved. @returns the number of revoked keys. */
+  async #changeTls(choice: Tls['choice'] | undefined): Promise<number> {
+    const previous = this.#tls;
+    if (choice === undefined && previous === undefined) return 0;
+    const certificate = choice && new Certificate(this.#scope.clock, choice);
+    await certificate?.load();
+    // No key is valid over both HTTP and HTTPS.
+    const keepsKeys = choice !== undefined && previous !== undefined;
+    await this.#write(choice, keepsKeys ? this.#keys.phones : []).catch((error: unknown) => {
+      throw new ApiError('STORE_READ_ONLY', certificateText.phrase('notSaved', { why: messageOf(error) }));
+    });
+    const revoked = keepsKeys ? 0 : this.#revokeAll();
+    this.#tls = choice && certificate && this.#follow(choice, certificate);
+    await previous?.scope.stop();
+    await this.#close();
+    return revoked;
+  }
+
+  #follow(choice: Tls['choice'], certificate: Certificate): Tls {
+    const scope = this.#scope.child();
+    certificate.keepLoaded(scope);
+    scope.onStop(certificate.onRenewal(() => this.#notify()));
+    return { choice, certificate, scope };
+  }
+
+  /** Revokes all keys and codes. @returns the number of keys. */
+  #revokeAll(): number {
+    for (const end of [...this.#open.values()].flatMap((ends) => [...ends])) end(NO_KEY);
+    const count = this.#keys.phones.length;
+    this.#keys.clear();
+    return count;
+  }
+
   #revoke(phoneId: string): boolean {
     // Close the pages before revoking the key, so that they can still clear their typing state.
     for (const end of this.#open.get(phoneId) ?? []) end(NO_KEY);
@@ -225,10 +305,7 @@ export class OwnPhones implements PhoneRegistry {
     const teamId = this.#served?.teamId() ?? null;
     if (teamId === this.#teamId) return;
     this.#teamId = teamId;
-    for (const end of [...this.#open.values()].flatMap((ends) => [...ends])) end(NO_KEY);
-    const hadPhones = this.#keys.phones.length > 0;
-    this.#keys.clear();
-    if (hadPhones) void this.#keep('error', 'The keys of phones could not be taken off the disk.');
+    if (this.#revokeAll() > 0) void this.#keep('error', 'The keys of phones could not be taken off the disk.');
     void this.#settle();
     this.#notify();
   }
@@ -274,17 +351,20 @@ export class OwnPhones implements PhoneRegistry {
     const { clock, log } = this.#scope;
     const served = this.#served;
     if (served === undefined || this.#scope.signal.aborted) throw noTeam();
+    const certificate = this.#tls?.certificate;
     const listenAt = (port: number): Promise<PhoneServer> =>
       startPhoneServer({
         host,
         port,
         clock,
+        certificate,
         serveFile: served.serveFile,
         redeem: (code) => this.#redeem(code),
         enter: (key) => this.#enter(key, served.dispatch),
         onUnexpected: (error) => log('error', 'A phone’s call failed.', { err: error }),
       });
     try {
+      if (certificate?.pem === undefined) await certificate?.load();
       // Reuse the previous port, which is part of the URL that phones have saved.
       const server =
         at !== undefined && at.port !== 0
@@ -304,6 +384,7 @@ export class OwnPhones implements PhoneRegistry {
         this.#listenError = trouble;
         this.#notify();
       }
+      if (error instanceof ApiError) throw error;
       throw new ApiError('BAD_REQUEST', t.phrase('cannotListenForPhones', { host, why }));
     }
   }
@@ -380,13 +461,18 @@ export class OwnPhones implements PhoneRegistry {
       this.#keptAt = this.#scope.clock.wallMs();
       this.#isKept = false;
       try {
-        await this.#init.file.write({ teamId: this.#teamId, place: this.#place, phones: [...this.#keys.phones] });
+        await this.#write(this.#tls?.choice, this.#keys.phones);
         this.#isKept = true;
       } catch (error) {
         this.#scope.log(level, failure, { err: error });
       }
       return this.#isKept;
     });
+  }
+
+  #write(tls: Tls['choice'] | undefined, phones: readonly Phone[]): Promise<void> {
+    const saved = { teamId: this.#teamId, place: this.#place, phones: [...phones] };
+    return this.#init.file.write(tls === undefined ? saved : { version: TLS_VERSION, tls, ...saved });
   }
 
   #notify(): void {

@@ -8,9 +8,10 @@ import { ApiError } from '../../../contract/api-error.ts';
 import { parseTarget, readJson, sendJson } from '../http/exchange.ts';
 import type { SessionDispatch } from '../socket/frames.ts';
 import { sourceCheck } from '../http/guard.ts';
-import { bracketed, openListener } from '../http/listener.ts';
+import { listenerUrl, openListener } from '../http/listener.ts';
 import { createSocketEndpoint, type Admission, type Dismissal } from '../socket/socket.ts';
 import type { ServeFile } from '../http/static-files.ts';
+import type { Certificate } from '../tls/certificate.ts';
 import { KEY_IDLE_MS } from './phone-keys.ts';
 import type { Clock } from '../../../base/runtime/clock.ts';
 
@@ -32,6 +33,8 @@ export interface PhoneServerInit {
   readonly host: string;
   /** Pass 0 to let the system choose a port. */
   readonly port: number;
+  /** Serves only HTTPS, under the name in the certificate's `source`. */
+  readonly certificate: Certificate | undefined;
   readonly serveFile: ServeFile;
   /** Exchanges a code for a key. Returns `undefined` if the code is unknown, used or expired. */
   readonly redeem: (code: string) => PhoneKey | undefined;
@@ -58,7 +61,8 @@ const codeBody = v.strictObject({ code: v.pipe(v.string(), v.maxLength(64)) });
 
 /** @throws the listener's error, such as `EADDRNOTAVAIL`. */
 export async function startPhoneServer(init: PhoneServerInit): Promise<PhoneServer> {
-  const { host, clock, serveFile, redeem, enter, onUnexpected } = init;
+  const { host, clock, certificate, serveFile, redeem, enter, onUnexpected } = init;
+  const hostName = certificate?.source.name ?? host;
   const tries = new WrongTries(() => clock.nowMs());
   /** @throws ApiError `OVERLOADED`. */
   const inTries = <T>(
@@ -74,13 +78,14 @@ export async function startPhoneServer(init: PhoneServerInit): Promise<PhoneServ
 
   const listener = await openListener({
     listen: { host, port: init.port },
+    certificate,
     connectionsMax: CONNECTIONS_MAX,
     connectionsOfOneMax: CONNECTIONS_OF_ONE_MAX,
     headerBytesMax: HEADER_BYTES_MAX,
     onUnexpected,
     serve(port) {
-      const checkSource = sourceCheck(host, port);
-      const cookie = cookieOf(port);
+      const checkSource = sourceCheck(hostName, port, { certificate });
+      const cookie = cookieOf(port, certificate !== undefined);
       const sockets = createSocketEndpoint({
         admit(request): Admission {
           checkSource(request);
@@ -116,7 +121,7 @@ export async function startPhoneServer(init: PhoneServerInit): Promise<PhoneServ
       };
     },
   });
-  return { host, port: listener.port, address: `http://${bracketed(host)}:${listener.port}`, stop: listener.stop };
+  return { host, port: listener.port, address: listenerUrl(hostName, listener.port, certificate), stop: listener.stop };
 }
 
 interface Cookie {
@@ -124,9 +129,12 @@ interface Cookie {
   set(key: PhoneKey): string;
 }
 
-/** Browsers share cookies across the ports of a host, so the name includes the port. */
-function cookieOf(port: number): Cookie {
-  const name = `ringleaf-phone-${port}`;
+/**
+ * Browsers share cookies across the ports of a host, so the name includes the port. The prefix `__Host-` keeps plain
+ * HTTP and sibling domains from setting the cookie.
+ */
+function cookieOf(port: number, isSecure: boolean): Cookie {
+  const name = `${isSecure ? '__Host-' : ''}ringleaf-phone-${port}`;
   const pattern = new RegExp(`(?:^|; )${name}=([0-9a-f]{16})\\.([\\w-]{43})(?:;|$)`);
   return {
     in({ headers }) {
@@ -134,7 +142,7 @@ function cookieOf(port: number): Cookie {
       return phoneId === undefined || key === undefined ? undefined : { phoneId, key };
     },
     set: ({ phoneId, key }) =>
-      `${name}=${phoneId}.${key}; Path=/; Max-Age=${KEY_IDLE_MS / 1_000}; HttpOnly; SameSite=Strict`,
+      `${name}=${phoneId}.${key}; Path=/; Max-Age=${KEY_IDLE_MS / 1_000}; HttpOnly; SameSite=Strict${isSecure ? '; Secure' : ''}`,
   };
 }
 

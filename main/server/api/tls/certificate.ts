@@ -1,0 +1,125 @@
+/** The certificate of an HTTPS listener, for programs or for phones. */
+import type { X509Certificate } from 'node:crypto';
+import { isIP } from 'node:net';
+import { domainToASCII } from 'node:url';
+import type { Clock } from '../../../base/runtime/clock.ts';
+import type { Scope } from '../../../base/runtime/scope.ts';
+import { repeat } from '../../../base/runtime/work-queue.ts';
+import { ApiError } from '../../../contract/api-error.ts';
+import type { Phrase } from '../../../contract/phrase.ts';
+import { messageOf } from '../../../shared/message-of.ts';
+import { t } from '../../../shared/messages/certificates.ts';
+import { english, type Text } from '../../../shared/phrases.ts';
+import { type CertificateFiles, type Credentials, readCredentials, refusal } from './certificate-files.ts';
+
+export interface CertificateSource extends CertificateFiles {
+  /** The host name or IP address that the certificate must cover. */
+  readonly name?: string;
+}
+
+const RELOAD_MS = 3_600_000;
+const WARNING_MS = 14 * 24 * 3_600_000;
+const HOST_NAME = /^[\w-]+(\.[\w-]+)*$/;
+
+export class Certificate {
+  readonly source: CertificateSource;
+  readonly #clock: Clock;
+  readonly #handlers = new Set<() => void>();
+  #credentials: Credentials | undefined;
+  /** Why the last load failed. */
+  #error: Text | undefined;
+
+  constructor(clock: Clock, source: CertificateSource) {
+    this.#clock = clock;
+    this.source = source;
+  }
+
+  /** `undefined` until a load has succeeded. */
+  get pem(): Credentials['pem'] | undefined {
+    return this.#credentials?.pem;
+  }
+
+  /** `undefined` until a load has succeeded. */
+  get expiresMs(): number | undefined {
+    return this.#credentials && Date.parse(this.#credentials.leaf.validTo);
+  }
+
+  covers(name: string): boolean {
+    return this.#credentials !== undefined && covers(this.#credentials.leaf, name);
+  }
+
+  /** Reads and checks the files. A failure leaves the previous certificate in use. @throws ApiError `BAD_REQUEST`. */
+  async load(): Promise<void> {
+    const previous = this.pem?.cert;
+    try {
+      const credentials = await readCredentials(this.source);
+      this.#check(credentials.leaf);
+      this.#credentials = credentials;
+      this.#error = undefined;
+    } catch (error) {
+      this.#error = (error instanceof ApiError ? error.phrase : undefined) ?? messageOf(error);
+      throw error;
+    }
+    if (this.pem?.cert !== previous) for (const handler of this.#handlers) handler();
+  }
+
+  /** Reloads the files hourly until `scope` stops, and logs each new warning. */
+  keepLoaded(scope: Scope): void {
+    let logged: readonly string[] = [];
+    const logWarnings = (): void => {
+      const warnings = this.warnings().map(english);
+      for (const warning of warnings) if (!logged.includes(warning)) scope.log('warn', warning);
+      logged = warnings;
+    };
+    logWarnings();
+    repeat(scope, { firstMs: RELOAD_MS, restMs: RELOAD_MS, failure: 'A certificate could not be reloaded.' }, () =>
+      this.load().then(logWarnings, logWarnings),
+    );
+  }
+
+  /** Calls `handler` when `pem` has changed. @returns a function that unsubscribes. */
+  onRenewal(handler: () => void): () => void {
+    this.#handlers.add(handler);
+    return () => void this.#handlers.delete(handler);
+  }
+
+  warnings(): readonly Phrase[] {
+    const { expiresMs } = this;
+    const why = this.#error;
+    if (expiresMs === undefined) return why === undefined ? [] : [t.phrase('notServed', { why })];
+    const leftMs = expiresMs - this.#clock.wallMs();
+    const expiry = t.phrase(leftMs < 0 ? 'expired' : 'expiresSoon', this.#dated(expiresMs));
+    return [
+      ...(leftMs <= WARNING_MS ? [expiry] : []),
+      ...(why === undefined || english(why) === expiry.text ? [] : [t.phrase('notRenewed', { why })]),
+    ];
+  }
+
+  #check(leaf: X509Certificate): void {
+    const { name, certFile: file } = this.source;
+    if (name !== undefined && !covers(leaf, name)) {
+      const names = leaf.subjectAltName?.replaceAll(/DNS:|IP Address:/g, '');
+      throw refusal(names === undefined ? t.phrase('noNames', { file }) : t.phrase('wrongName', { file, name, names }));
+    }
+    const [fromMs, untilMs] = [Date.parse(leaf.validFrom), Date.parse(leaf.validTo)];
+    if (this.#clock.wallMs() < fromMs) throw refusal(t.phrase('notYetValid', this.#dated(fromMs)));
+    if (this.#clock.wallMs() > untilMs) throw refusal(t.phrase('expired', this.#dated(untilMs)));
+  }
+
+  #dated(ms: number): { readonly file: string; readonly time: string } {
+    return { file: this.source.certFile, time: `${new Date(ms).toISOString().slice(0, 16).replace('T', ' ')} UTC` };
+  }
+}
+
+/** Normalizes a typed host name or IPv4 address as browsers do. @throws ApiError `BAD_REQUEST`. */
+export function toHostName(typed: string): string {
+  const name = /[/\\?#]/.test(typed) ? '' : domainToASCII(typed.trim()).replace(/\.$/, '');
+  if (!HOST_NAME.test(name)) throw refusal(t.phrase('badName'));
+  return name;
+}
+
+/** Follows browsers, which ignore the common name and partial wildcards. */
+function covers(leaf: X509Certificate, name: string): boolean {
+  if (isIP(name) !== 0) return !name.includes('%') && leaf.checkIP(name) !== undefined;
+  return HOST_NAME.test(name) && leaf.checkHost(name, { subject: 'never', partialWildcards: false }) !== undefined;
+}

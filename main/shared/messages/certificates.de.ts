@@ -1,0 +1,31 @@
+import type { Translation } from '../i18n/translator.ts';
+import type { t } from './certificates.ts';
+
+export default {
+  certificates: {
+    notAbsolute: 'Geben Sie den vollständigen Pfad von { $file } an.',
+    missing: 'Die Datei { $file } gibt es nicht.',
+    unreadable: '{ $file } lässt sich nicht lesen: { $why }',
+    notSmallFile: '{ $file } muss eine Datei von höchstens 1 MB sein.',
+    pfx: '{ $file } ist eine PFX-Datei (PKCS #12). So wandeln Sie sie um: openssl pkcs12 -in DATEI -nodes -out both.pem',
+    pkcs7:
+      '{ $file } ist eine P7B-Datei (PKCS #7). So wandeln Sie sie um: openssl pkcs7 -print_certs -inform { $form } -in DATEI -out cert.pem',
+    request: '{ $file } ist ein Antrag auf ein Zertifikat. Wählen Sie das Zertifikat, das dafür ausgestellt wurde.',
+    noCertificate: '{ $file } enthält kein Zertifikat.',
+    damaged: 'Ein Zertifikat in { $file } ist beschädigt oder unvollständig.',
+    noKey: '{ $file } enthält keinen lesbaren privaten Schlüssel. Wählen Sie die Schlüsseldatei des Zertifikats.',
+    encryptedKey:
+      'Der Schlüssel in { $file } ist mit einem Passwort geschützt. Speichern Sie eine Kopie ohne Passwort: openssl pkey -in DATEI -out key.pem',
+    wrongKey: 'Der Schlüssel in { $keyFile } gehört nicht zum Zertifikat in { $certFile }.',
+    unusable: 'Das Zertifikat in { $file } lässt sich nicht verwenden: { $why }',
+    badName: 'Geben Sie nur den Namen an, etwa buero.example.com, ohne „https://“ und ohne Port.',
+    wrongName: 'Das Zertifikat in { $file } gilt nicht für den Namen { $name }, sondern nur für { $names }.',
+    noNames: 'Das Zertifikat in { $file } nennt keinen „Subject Alternative Name“. Browser lehnen es deshalb ab.',
+    notYetValid: 'Das Zertifikat in { $file } gilt erst ab { $time }. Prüfen Sie die Uhr dieses Computers.',
+    expired: 'Das Zertifikat in { $file } ist am { $time } abgelaufen. Ersetzen Sie es durch ein neues.',
+    expiresSoon: 'Das Zertifikat in { $file } läuft am { $time } ab. Ersetzen Sie es vorher.',
+    notRenewed: '{ $why } Das bisherige Zertifikat wird weiter verwendet.',
+    notServed: '{ $why } Bis das behoben ist, können sich Handys nicht verbinden.',
+    notSaved: 'Die Einstellung ließ sich nicht speichern, daher bleibt alles unverändert: { $why }',
+  },
+} satisfies Translation<typeof t>;
