@@ -3,9 +3,9 @@ export const LINK_CHARS_MAX = 2_048;
 
 /**
  * Any web page can open `ringleaf://…`, so links are untrusted. A link can only offer a base64url invite, which the
- * user must confirm.
+ * user must confirm. Mail programs may include the punctuation after a link, plain or percent-encoded.
  */
-const JOIN_LINK = /^ringleaf:\/\/join\/([A-Za-z0-9_.~-]+)\/?$/i;
+const JOIN_LINK = /^ringleaf:\/\/join\/([A-Za-z0-9_.~-]+)(?:[/.,;:!?'")\]}>*«»‘’“”…]|%[\dA-F]{2})*$/i;
 
 export interface DeepLink {
   readonly invite: string;

@@ -1,10 +1,10 @@
 /**
  * An invite as text: `ringleaf://join/<base64url>`, or the bare code. Its holder may join once before it expires; the
  * secret is never sent over the network (see `join.ts`). The text arrives by email, chat, picture or paper, so it is
- * untrusted and may contain line breaks.
+ * untrusted and may contain line breaks and surrounding prose.
  */
 import { ADDRESS_BYTES_MAX, ADVERTISED_ADDRESSES_MAX, MEMBER_BYTES_MAX, TEAM_NAME_BYTES_MAX } from '../../bounds.ts';
-import { fromBase64url, toBase64url } from '../../bytes/base64url.ts';
+import { toBase64url } from '../../bytes/base64url.ts';
 import { ByteReader } from '../../bytes/byte-reader.ts';
 import { ByteWriter } from '../../bytes/byte-writer.ts';
 import { LEVEL } from '../../membership/level.ts';
@@ -18,6 +18,12 @@ const FIRST_VERSION = 1;
 const ACCESS = ['reader', 'editor', 'admin'] as const;
 const PREFIX = 'ringleaf://join/';
 const TEXT_MAX_CHARS = 8_192;
+/** What mail and chat programs insert into a long word: white space, quoting marks and invisible characters. */
+const GAP = /[\s>\p{Cf}]+/u;
+const AFTER_PREFIX = new RegExp(`(?<=${PREFIX})[\\w-]`, 'gi');
+/** The first letter of a code encodes the upper bits of its version byte. */
+const CODE_START = new RegExp(`[A-${toBase64url(Uint8Array.of(FIRST_VERSION + LEVEL)).charAt(0)}]`, 'g');
+const DAMAGED = 'The invite is damaged. Copy the whole link, or ask for a new one.';
 
 export interface Invite {
   readonly teamId: string;
@@ -63,28 +69,50 @@ function withoutMember(address: string, member: MemberId): string {
   return address.endsWith(tail) ? address.slice(0, -tail.length) : address;
 }
 
-/** @throws InviteInvalidError for anything that `encodeInvite` would not have written. */
+/**
+ * Finds the invite in a text. A code contains its own length, which tells a wrapped line from the words after it.
+ *
+ * @throws InviteInvalidError unless the text contains exactly one invite, which may be repeated.
+ */
 export function decodeInvite(text: string): Invite {
-  const whole = text.length <= TEXT_MAX_CHARS ? text.replace(/\s/gu, '') : '';
-  const isLink = whole.startsWith(PREFIX);
-  const body = isLink ? whole.slice(PREFIX.length).replace(/\/$/, '') : whole;
-  const bytes = body === '' ? undefined : fromBase64url(body);
-  // Any word can be valid base64, so a bare code must also start with the version byte.
-  if (bytes === undefined || (!isLink && !isKnownVersion(bytes[0] ?? 0)))
-    throw new InviteInvalidError('This is not a Ringleaf invite.');
-  try {
-    return decodeBody(new ByteReader(bytes));
-  } catch (error) {
-    if (error instanceof InviteInvalidError) throw error;
-    throw new InviteInvalidError('The invite is damaged. Copy the whole link, or ask for a new one.');
+  const words = text.length <= TEXT_MAX_CHARS ? text.split(GAP) : [];
+  const joined = words.join('');
+  let offset = 0;
+  const gaps = new Set(words.map(({ length }) => (offset += length)));
+  const isEdge = (at: number): boolean =>
+    gaps.has(at) || !/[a-z\d]{2}/i.test(joined.charAt(at - 1) + joined.charAt(at));
+  const startsOf = (pattern: RegExp): number[] => [...joined.matchAll(pattern)].map(({ index }) => index);
+  const links = startsOf(AFTER_PREFIX);
+  const invites = new Map<string, Invite>();
+  let failure: InviteInvalidError | undefined;
+  for (const start of links.length > 0 ? links : startsOf(CODE_START).filter(isEdge)) {
+    const letters = /^[\w-]*/.exec(joined.slice(start))?.[0] ?? '';
+    const bytes = Buffer.from(letters, 'base64url');
+    const mayEnd = (bytesLeft: number): boolean => {
+      const code = toBase64url(bytes.subarray(0, bytes.length - bytesLeft));
+      return letters.startsWith(code) && isEdge(start + code.length);
+    };
+    try {
+      const invite = decodeBody(new ByteReader(bytes), mayEnd);
+      invites.set(`${invite.teamId} ${toBase64url(invite.inviteId)}`, invite);
+    } catch (error) {
+      // Any word can be valid base64, so a bare code counts as damaged only if it is the whole text.
+      if (links.length > 0 || (letters === joined && isKnownVersion(bytes[0] ?? 0)))
+        failure ??= error instanceof InviteInvalidError ? error : new InviteInvalidError(DAMAGED);
+    }
   }
+  if (invites.size > 1) throw new InviteInvalidError('This text contains several invites. Copy only one.');
+  const [invite] = invites.values();
+  if (invite === undefined) throw failure ?? new InviteInvalidError('This is not a Ringleaf invite.');
+  return invite;
 }
 
 function isKnownVersion(version: number): boolean {
   return version >= FIRST_VERSION && version <= FIRST_VERSION + LEVEL;
 }
 
-function decodeBody(reader: ByteReader): Invite {
+/** @param mayEnd Whether the code ends at a word boundary if so many bytes stay unread. */
+function decodeBody(reader: ByteReader, mayEnd: (bytesLeft: number) => boolean): Invite {
   const version = reader.u8();
   if (!isKnownVersion(version))
     throw new InviteInvalidError('The invite was made by another version of Ringleaf. Update this device.');
@@ -98,8 +126,9 @@ function decodeBody(reader: ByteReader): Invite {
   const count = reader.varint(ADVERTISED_ADDRESSES_MAX);
   const addresses: string[] = [];
   for (let index = 0; index < count; index += 1) addresses.push(reader.text(ADDRESS_BYTES_MAX));
-  const access = level > 0 && reader.left > 0 ? ACCESS[reader.varint(ACCESS.length - 1)] : undefined;
-  reader.end();
+  const { left } = reader;
+  const access = level > 0 && left > 0 && mayEnd(left - 1) ? ACCESS[reader.u8()] : undefined;
+  if (access === undefined && !mayEnd(left)) throw new InviteInvalidError(DAMAGED);
   if (teamId === '' || inviter === '' || count === 0) throw new InviteInvalidError('The invite is empty.');
   return {
     teamId,
