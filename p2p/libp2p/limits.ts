@@ -69,10 +69,13 @@ export const DIAL_BACKOFF_MIN_MS = 500;
 export const DIAL_BACKOFF_MAX_MS = 30_000;
 
 export const RESERVATIONS_MAX = 256;
-/** Circuits that a relay carries at once, including those being opened. */
-export const CIRCUITS_MAX = 1_024;
-/** Circuits from one member, and circuits to one member, at one relay. */
-export const CIRCUITS_PER_MEMBER_MAX = 48;
+/**
+ * Circuits that a relay carries at once, including those being opened and requests for a reservation. Two members that
+ * dial each other simultaneously keep two circuits, so 64 members need up to 64 × 64.
+ */
+export const CIRCUITS_MAX = 4_096;
+/** Circuits from one member, and circuits to one member, at one relay. Other protocols keep 32 streams. */
+export const CIRCUITS_PER_MEMBER_MAX = STREAMS_PER_CONNECTION_MAX - 32;
 /** Delay before a relay that granted no reservation is asked again. */
 export const RESERVE_AGAIN_MS = 3_000;
 /** Further relays are left out of a dial. */
