@@ -60,7 +60,7 @@ import { applyLanguage } from './desktop/language.ts';
 import { t } from './desktop/messages.ts';
 import { translate } from './shared/i18n/translator.ts';
 import { messageOf } from './shared/message-of.ts';
-import { quitAtSessionEnd } from './desktop/session-end.ts';
+import { quitAtSessionEnd, quitAtShutdown } from './desktop/session-end.ts';
 
 const built = import.meta.dirname;
 const CHANGED_COPIES_LISTED = 10;
@@ -186,7 +186,7 @@ class Desktop {
       if (request !== null && this.#window !== null) this.#companion.onRequest(request, this.#window);
     });
     this.#setMenu();
-    powerMonitor.on('shutdown', () => this.#quitting.begin(false));
+    quitAtShutdown(powerMonitor, () => this.#quitting.begin(false));
     powerMonitor.on('suspend', () => this.#host.setAsleep(true));
     powerMonitor.on('resume', () => this.#host.setAsleep(false));
     this.#host.start();
@@ -457,6 +457,8 @@ function useScratch(): void {
 /** @param args The command and its arguments. */
 async function runCommandLine(args: readonly string[]): Promise<void> {
   useScratch();
+  // A command gets no Dock icon, and leaves the focus in the terminal.
+  if (process.platform === 'darwin') app.setActivationPolicy('prohibited');
   await app.whenReady();
   exitLikeNode();
   process.argv = [process.execPath, 'ringleaf', ...args];

@@ -47,12 +47,6 @@ function execArgument(argument: string): string {
   return `"${quoted}"`.replaceAll('\\', '\\\\').replaceAll('%', '%%');
 }
 
-/** Quotes an argument for Windows' C runtime. Backslashes count only before a quote. */
-export function windowsArgument(argument: string): string {
-  if (argument !== '' && !/[\s"]/.test(argument)) return argument;
-  return `"${argument.replace(/(\\*)"/g, '$1$1\\"').replace(/\\+$/, '$&$&')}"`;
-}
-
 export function isAutostartOn(folder: string): boolean {
   return existsSync(join(folder, AUTOSTART_FILE));
 }

@@ -1,18 +1,18 @@
 import { homedir } from 'node:os';
 import { app } from 'electron';
-import { autostartDir, HIDDEN_SWITCH, isAutostartOn, setAutostart, windowsArgument } from './autostart.ts';
+import { autostartDir, HIDDEN_SWITCH, isAutostartOn, setAutostart } from './autostart.ts';
 import { t } from './messages.ts';
 
 /** The command that starts this installation of the app. */
 function ownCommand(dataDirArgs: readonly string[]): readonly string[] {
   // An AppImage runs from a temporary mount, which will not exist at the next login.
   const program = process.env['APPIMAGE'] ?? process.execPath;
-  return [program, ...(app.isPackaged ? [] : [app.getAppPath()]), ...dataDirArgs, HIDDEN_SWITCH];
+  return [program, ...entryArgs(dataDirArgs)];
 }
 
-/** Electron joins the arguments with spaces and does not quote them. It also uses them to look up its entry. */
+/** Electron quotes the arguments itself. It also uses them to look up its entry. */
 function entryArgs(dataDirArgs: readonly string[]): string[] {
-  return [...dataDirArgs, HIDDEN_SWITCH].map(windowsArgument);
+  return [...(app.isPackaged ? [] : [app.getAppPath()]), ...dataDirArgs, HIDDEN_SWITCH];
 }
 
 /** @param dataDirArgs Arguments that select a non-default data folder. */

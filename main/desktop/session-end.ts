@@ -13,3 +13,16 @@ export function quitAtSessionEnd(window: SessionWindow, hasUnsavedTyping: () => 
   });
   window.on('session-end', quit);
 }
+
+interface PowerMonitor {
+  /** Electron passes the event, although its type declarations omit it. */
+  on(event: 'shutdown', listener: (event?: { preventDefault(): void }) => void): unknown;
+}
+
+/** Asks Linux and macOS to delay a shutdown until the app has saved and quit. */
+export function quitAtShutdown(monitor: PowerMonitor, quit: () => void): void {
+  monitor.on('shutdown', (event) => {
+    event?.preventDefault();
+    quit();
+  });
+}

@@ -9,9 +9,12 @@ import { performance } from 'node:perf_hooks';
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 
+/**
+ * A minor collection starts when new buffers reach four times this size. The young generation keeps its size. V8 13 has
+ * this flag, and V8 15 rejects it.
+ */
+const V8_13_FLAG = '--scavenger-max-new-space-capacity-mb=3';
 const FLAGS: readonly string[] = [
-  // A minor collection starts when new buffers reach four times this size. The young generation keeps its size.
-  '--scavenger-max-new-space-capacity-mb=3',
   // The old generation may double between full collections. More would save time, but glibc keeps the peak.
   '--heap-growing-percent=100',
   // A burst of requests outlives one minor collection. V8 would then allocate all later requests in the old generation,
@@ -28,10 +31,17 @@ const GARBAGE_BYTES_MIN = 4 * 1024 * 1024;
 /** A process is idle below this event loop utilization. */
 const IDLE_SHARE = 0.1;
 
+/** The flags that a major version of V8 accepts. */
+export function heapFlags(major: number): readonly string[] {
+  if (major < V8_MAJOR_MIN) return [];
+  return major === 13 ? [V8_13_FLAG, ...FLAGS] : FLAGS;
+}
+
 /** Call this once, after startup, because V8 rejects code that was cached under other flags. */
 export function tuneHeap(checkEveryMs = CHECK_EVERY_MS): void {
-  if (Number.parseInt(process.versions.v8, 10) < V8_MAJOR_MIN) return;
-  for (const flag of FLAGS) setFlagsFromString(flag);
+  const flags = heapFlags(Number.parseInt(process.versions.v8, 10));
+  if (flags.length === 0) return;
+  for (const flag of flags) setFlagsFromString(flag);
   const startBytes = bufferBytes();
   let liveBytes = startBytes;
   let loop = performance.eventLoopUtilization();

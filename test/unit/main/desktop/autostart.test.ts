@@ -3,13 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import {
-  autostartDir,
-  autostartText,
-  isAutostartOn,
-  setAutostart,
-  windowsArgument,
-} from '../../../../main/desktop/autostart.ts';
+import { autostartDir, autostartText, isAutostartOn, setAutostart } from '../../../../main/desktop/autostart.ts';
 import { relaunchArgs, launchOf } from '../../../../main/desktop/launch.ts';
 
 test('the folder is that of the XDG specification', () => {
@@ -29,31 +23,6 @@ test('the autostart entry escapes and quotes its command', () => {
   assert.deepEqual(args, ['/opt/Ring "leaf"/a$b`c\\d', '100%', '--hidden']);
   assert.match(exec, / "100%%" /, 'a percent sign is no field code');
   assert.throws(() => autostartText(['a\nExec=evil']));
-});
-
-/** Splits a command line by the rules of `CommandLineToArgvW`. */
-function windowsArguments(line: string): string[] {
-  const args: string[] = [];
-  let [current, quoted, begun] = ['', false, false];
-  for (const [, slashes = '', quote, blank, other = ''] of line.matchAll(/(\\*)(?:(")|(\s)|([^\\"\s]+)|$)/g)) {
-    current += quote === undefined ? slashes : '\\'.repeat(Math.floor(slashes.length / 2));
-    if (quote !== undefined && slashes.length % 2 === 1) current += '"';
-    else if (quote !== undefined) [quoted, begun] = [!quoted, true];
-    else if (blank !== undefined && quoted) current += blank;
-    else if (blank !== undefined && (begun || current !== '')) {
-      args.push(current);
-      [current, begun] = ['', false];
-    }
-    current += other;
-  }
-  return begun || current !== '' ? [...args, current] : args;
-}
-
-test('a data folder with a space stays one argument', () => {
-  const args = ['--data-dir', 'C:\\Users\\Ada Lovelace\\My Data\\', '--hidden'];
-  assert.equal(args.map(windowsArgument).join(' '), '--data-dir "C:\\Users\\Ada Lovelace\\My Data\\\\" --hidden');
-  for (const hard of [args, ['a\\"b c', '', '\\\\server\\d e'], ['"', 'tab\there']])
-    assert.deepEqual(windowsArguments(hard.map(windowsArgument).join(' ')), hard);
 });
 
 test('start at login writes and removes its file', () => {

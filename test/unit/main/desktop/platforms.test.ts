@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { memberDataDir } from '../../../../main/base/device/data-dir-name.ts';
 import { launchOf } from '../../../../main/desktop/launch.ts';
-import { quitAtSessionEnd } from '../../../../main/desktop/session-end.ts';
+import { quitAtSessionEnd, quitAtShutdown } from '../../../../main/desktop/session-end.ts';
 import { filesToSpare } from '../../../../main/server/api/http/open-files.ts';
 
 function onWindows<T>(run: () => T): T {
@@ -46,6 +46,14 @@ for (const [rule, files, expected] of [
 test('Windows needs no diagnostic report, and further teams reuse the limit', (context) => {
   const report = context.mock.method(process.report, 'getReport');
   assert.deepEqual([onWindows(filesToSpare), filesToSpare(), report.mock.callCount()], [Infinity, Infinity, 0]);
+});
+
+test('a shutdown waits for the app to quit', () => {
+  const monitor = new EventEmitter();
+  const calls: string[] = [];
+  quitAtShutdown(monitor, () => calls.push('quit'));
+  monitor.emit('shutdown', { preventDefault: () => calls.push('delay') });
+  assert.deepEqual(calls, ['delay', 'quit']);
 });
 
 test('the end of the session quits, and only unsaved typing delays it', () => {

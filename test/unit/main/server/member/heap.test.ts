@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { constants, PerformanceObserver } from 'node:perf_hooks';
 import { test } from 'node:test';
 import { GCProfiler } from 'node:v8';
-import { tuneHeap } from '../../../../../main/server/member/heap.ts';
+import { heapFlags, tuneHeap } from '../../../../../main/server/member/heap.ts';
 import { until } from '../../../../cluster/harness/member-harness.ts';
 
 const PARTS = 512;
@@ -22,6 +22,10 @@ test('short-lived buffers are freed in frequent minor collections', () => {
   const minor = kinds.filter((kind) => kind === 'Scavenge').length;
   assert.ok(minor >= 8 && kinds.length - minor < minor, kinds.join(' '));
   assert.ok(live.length > 0);
+});
+
+test('V8 15 gets all flags but the one that it has dropped', () => {
+  assert.deepEqual(heapFlags(13), ['--scavenger-max-new-space-capacity-mb=3', ...heapFlags(15)]);
 });
 
 test('an idle process collects the buffers that a transfer has left', async () => {
