@@ -5,7 +5,6 @@ import type { Command } from './command.ts';
 import { commandNamed } from './commands.ts';
 import { CliError } from './exit-codes.ts';
 import { closestCommand, helpOf, helpTopic, OVERVIEW, usageOf, wordsMax } from './output/help.ts';
-import type { Invocation } from './invocation.ts';
 
 /** The options that are sent as headers, by header name. */
 const HEADERS: Readonly<Record<string, string>> = { 'Idempotency-Key': 'write-id', 'X-Causal-Context': 'context' };
@@ -24,18 +23,20 @@ async function main([name = '', ...rest]: readonly string[]): Promise<number> {
   const command = commandNamed(name);
   if (command === undefined) return noCommand(name);
   try {
-    const [run, { invocationOf }, { checkStrayOptions }, { withBucketNames }] = await Promise.all([
+    const [run, { invocationOf }, { checkStrayOptions }, { withBucketNames }, { inChosenTeam }] = await Promise.all([
       command.load(),
       import('./input/arguments.ts'),
       import('./input/stray-options.ts'),
       import('./connection/titled-buckets.ts'),
+      import('./connection/chosen-team.ts'),
     ]);
-    const call = await inChosenTeam(invocationOf(command, rest, process.env));
+    const call = invocationOf(command, rest, process.env);
     const surplus = call.words[wordsMax(command)];
     if (surplus !== undefined)
       throw new CliError(1, `"${surplus}" is one word too many. A name or value of several words stands in quotes`);
     checkStrayOptions(command, call);
-    return await run(await withBucketNames(command, call));
+    // `mcp` resolves its team and titles once the member runs.
+    return await run(name === 'mcp' ? call : await withBucketNames(command, await inChosenTeam(call)));
   } catch (error) {
     return report(error, command, rest);
   }
@@ -44,12 +45,6 @@ async function main([name = '', ...rest]: readonly string[]): Promise<number> {
 async function start(argv: readonly string[]): Promise<number> {
   (await import('../server/member/compile-cache.ts')).useCompileCache(argv, process.env);
   return (await import('../server/member/start.ts')).start(argv, process.env);
-}
-
-async function inChosenTeam(call: Invocation): Promise<Invocation> {
-  const chosen = call.option('team') ?? (process.env['RINGLEAF_TEAM'] || undefined);
-  if (chosen === undefined) return call;
-  return (await import('./connection/chosen-team.ts')).inTeam(call, chosen);
 }
 
 /** Handles errors on stdout. A running member prints only its ready line, so it keeps serving. */

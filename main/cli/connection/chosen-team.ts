@@ -1,15 +1,16 @@
 /** Resolves `--team` to the data folder of that team. */
-import { chosenTeamDir, placeOf, readTeamList } from '../../base/device/team-list.ts';
 import { messageOf } from '../../shared/message-of.ts';
 import { CliError } from '../exit-codes.ts';
 import { memberAt, type Invocation } from '../invocation.ts';
 
 /** @throws CliError. */
-export async function inTeam(call: Invocation, team: string): Promise<Invocation> {
-  return { ...call, ...memberAt(await dataDirOfTeam(call, team)) };
+export async function inChosenTeam(call: Invocation): Promise<Invocation> {
+  const team = call.option('team') ?? (process.env['RINGLEAF_TEAM'] || undefined);
+  return team === undefined ? call : { ...call, ...memberAt(await dataDirOfTeam(call, team)) };
 }
 
 async function dataDirOfTeam({ dataDir, api }: Invocation, team: string): Promise<string> {
+  const { chosenTeamDir, placeOf, readTeamList } = await import('../../base/device/team-list.ts');
   try {
     const listed = readTeamList(placeOf(dataDir).firstDir);
     if (listed.length > 0) return chosenTeamDir(dataDir, team, listed);

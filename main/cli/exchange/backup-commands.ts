@@ -1,6 +1,7 @@
 /** The `backups` command, and the restore of a daily backup. */
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { standardInput } from '../../base/device/standard-input.ts';
 import { AGE_EXTENSION, backupNameOf, MARKER_FILE } from '../../exchange/backup/daily/layout.ts';
 import type { BackupState, Params } from '../../contract/index.ts';
 import { hiddenLine } from '../../base/device/passphrase.ts';
@@ -72,9 +73,9 @@ async function newPassphrase(): Promise<string> {
 async function passphraseOf(prompt: string): Promise<string> {
   const given = process.env[VARIABLE] ?? '';
   if (given !== '') return given;
-  if (!process.stdin.isTTY) throw new CliError(1, `give the passphrase in ${VARIABLE}, or use a terminal`);
+  if (!standardInput().isTTY) throw new CliError(1, `give the passphrase in ${VARIABLE}, or use a terminal`);
   process.stderr.write(prompt);
-  return hiddenLine(process.stdin)
+  return hiddenLine(standardInput())
     .catch(() => Promise.reject(new CliError(1, 'no passphrase was given')))
     .finally(() => process.stderr.write('\n'));
 }

@@ -2,6 +2,7 @@
 import type { IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import { standardInput } from '../../base/device/standard-input.ts';
 import type { BackupDamage, FileImportReport, ImportReport, SheetReport } from '../../contract/index.ts';
 import { REPORTED_ROWS_MAX } from '../../exchange/sheets/sheet.ts';
 import { inAscii } from '../output/ascii-json.ts';
@@ -132,7 +133,7 @@ export async function importAll(call: Invocation): Promise<ExitCode> {
   await refuseForeignJson(file);
   if (SHEET_NAME.test(file) && bucket === undefined)
     throw new CliError(1, `a table goes into a bucket: import ${file} --bucket BUCKET`);
-  const body = file === '-' ? process.stdin : await openFile(file);
+  const body = file === '-' ? standardInput() : await openFile(file);
   if (bucket === undefined) return importBackup(call, body);
   if (!BACKUP_NAME.test(file) && !(await beginsAsJson(body))) return importSheet(call, body, bucket);
   if (file === '-')

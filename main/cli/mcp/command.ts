@@ -1,12 +1,13 @@
 /** `ringleaf mcp`: serves the Model Context Protocol on standard input and output. See docs/reference/mcp.md. */
 import { finished } from 'node:stream/promises';
 import { McpServer } from '@modelcontextprotocol/server';
-import { serveStdio } from '@modelcontextprotocol/server/stdio';
+import { serveStdio, StdioServerTransport } from '@modelcontextprotocol/server/stdio';
 import manifest from '../../../package.json' with { type: 'json' };
+import { standardInput } from '../../base/device/standard-input.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
-import { type Invocation, memberAt } from '../invocation.ts';
-import { warnOfNoBucket } from '../output/no-bucket.ts';
-import { readingTools, type Tool, writingTools } from './tools.ts';
+import type { Invocation } from '../invocation.ts';
+import { type Session, sessionOpener } from './session.ts';
+import { bucketSchema, readingTools, type Tool, writingTools } from './tools.ts';
 
 const INSTRUCTIONS = `Ringleaf holds a team's notes, tables and files in folders. Begin with "folders".
 A key that ends in .md is a Markdown note, and one that ends in .json is a row of the folder's table.
@@ -16,26 +17,39 @@ Tell the user if an answer has maybeStale, belowQuorum, partial, complete: false
 /** An answer must leave room in the assistant's context. */
 const ANSWER_CHARS_MAX = 100_000;
 
+/** `--team` and the titles in `call` are unresolved, because an assistant may start before the member. */
 export async function mcp(call: Invocation): Promise<ExitCode> {
-  const buckets = [...new Set(call.all('bucket').map((name) => name.normalize('NFC')))];
-  if (buckets.length === 0) throw new CliError(1, '--bucket is missing: name each folder that the assistant may read');
-  const write = call.has('write');
-  const member = memberAt(call.dataDir, { buckets, write });
-  // A missing or outdated member, or an invalid bucket name, ends the command before the assistant connects.
-  await member.api.buckets({});
-  for (const bucket of buckets) await warnOfNoBucket(call, bucket);
-  const tools = [...readingTools(member, buckets), ...(write ? writingTools(member, buckets) : [])];
-  const serving = serveStdio(() => serverOf(tools), { onerror: (error) => call.warn(error.message) });
-  await finished(process.stdin);
+  const folders = [...new Set(call.all('bucket').map((name) => name.normalize('NFC')))];
+  if (folders.length === 0) throw new CliError(1, '--bucket is missing: name each folder that the assistant may read');
+  const open = sessionOpener(call, folders);
+  let exitCode: ExitCode = 0;
+  const session = await open().catch((error: unknown) => {
+    // Waiting does not cure wrong usage.
+    if (!(error instanceof CliError) || error.exitCode === 1) throw error;
+    call.warn(error.message);
+    exitCode = error.exitCode;
+    return undefined;
+  });
+  const bucket = bucketSchema(session);
+  const tools = [...readingTools(bucket), ...(call.has('write') ? writingTools(bucket) : [])];
+  const serving = serveStdio(
+    () => {
+      // An assistant gets errors with each call. Only a script that sends nothing needs the exit code.
+      exitCode = 0;
+      return serverOf(tools, open);
+    },
+    { transport: new StdioServerTransport(standardInput()), onerror: (error) => call.warn(error.message) },
+  );
+  await finished(standardInput());
   await serving.close();
-  return 0;
+  return exitCode;
 }
 
-function serverOf(tools: readonly Tool[]): McpServer {
+function serverOf(tools: readonly Tool[], open: () => Promise<Session>): McpServer {
   const server = new McpServer({ name: 'ringleaf', version: manifest.version }, { instructions: INSTRUCTIONS });
   for (const { name, run, ...config } of tools)
     server.registerTool(name, config, async (input: unknown, { mcpReq }) => ({
-      content: [{ type: 'text', text: await answerOf(run(input, mcpReq.signal)) }],
+      content: [{ type: 'text', text: await answerOf(open().then((session) => run(input, session, mcpReq.signal))) }],
     }));
   return server;
 }

@@ -3,13 +3,14 @@
  * assistant. The member enforces the scope; the schemas only tell the assistant what it is.
  */
 import type { StandardSchemaWithJSON, ToolAnnotations } from '@modelcontextprotocol/server';
-import { toStandardJsonSchema } from '@valibot/to-json-schema';
+import { type ConversionConfig, toStandardJsonSchema } from '@valibot/to-json-schema';
 import * as v from 'valibot';
 import { typeOfName } from '../../base/formats/name-type.ts';
 import type { KeyName, ReadResult, Sibling, WriteResult } from '../../contract/index.ts';
 import { hasCode } from '../../shared/reads.ts';
 import type { Member } from '../invocation.ts';
 import { at, type MemberRequest } from '../connection/member-client.ts';
+import type { Session } from './session.ts';
 import { WriteIds } from './write-ids.ts';
 
 export interface Tool {
@@ -18,7 +19,7 @@ export interface Tool {
   readonly inputSchema: StandardSchemaWithJSON;
   readonly annotations: ToolAnnotations;
   /** `input` has passed `inputSchema`. `signal` aborts if the assistant cancels the call. */
-  readonly run: (input: unknown, signal: AbortSignal) => Promise<unknown>;
+  readonly run: (input: unknown, session: Session, signal: AbortSignal) => Promise<unknown>;
 }
 
 const READS = { readOnlyHint: true, openWorldHint: false };
@@ -37,14 +38,17 @@ const paging = {
   after: v.optional(text('The "next" of the previous answer.')),
 };
 
-export function readingTools(member: Member, buckets: readonly string[]): readonly Tool[] {
-  const { api } = member;
-  const bucket = v.picklist(buckets);
+/** Without a session, the buckets behind titles are unknown and cannot be listed. */
+export function bucketSchema(session: Session | undefined): v.GenericSchema<string> {
+  return session === undefined ? text('A "bucket" from "folders".') : v.picklist(session.buckets);
+}
+
+export function readingTools(bucket: v.GenericSchema<string>): readonly Tool[] {
   return [
     tool('folders', READS, {
       description: 'Lists the folders that you may use, with their titles, table columns and saved views.',
       input: { bucket: v.optional(bucket) },
-      async run(input) {
+      async run(input, { api, buckets }) {
         const { titles = {} } = await api.buckets({});
         const describe = async (name: string) => ({
           bucket: name,
@@ -58,18 +62,18 @@ export function readingTools(member: Member, buckets: readonly string[]): readon
     tool('list', READS, {
       description: 'Lists the keys of the notes, rows and files in a folder.',
       input: { bucket, prefix: v.optional(text('Only keys that begin with this.')), ...paging },
-      run: (input) => api.keys(input),
+      run: (input, { api }) => api.keys(input),
     }),
     tool('search', READS, {
       description: 'Searches titles, text, fields and the text of files. Every word has to match.',
       input: { q: text('The words to find.'), bucket: v.optional(bucket), ...paging },
-      run: (input) => api.search({ ...input, loose: true }),
+      run: (input, { api }) => api.search({ ...input, loose: true }),
     }),
     tool('read', READS, {
       description:
         'Reads a note or row. Several siblings are a conflict that people have to merge. A long text continues at "nextOffset". "etag" comes only with a whole text.',
       input: { bucket, key, offset: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0)), 0) },
-      run: async ({ offset, ...name }) => excerptOf(await read(member, name), offset),
+      run: async ({ offset, ...name }, member) => excerptOf(await read(member, name), offset),
     }),
     tool('query', READS, {
       description: 'Filters and sorts the rows of a table. The values include computed columns.',
@@ -81,7 +85,7 @@ export function readingTools(member: Member, buckets: readonly string[]): readon
         fields: v.optional(text('The columns to return, separated by commas.')),
         ...paging,
       },
-      async run(input) {
+      async run(input, { api }) {
         const page = await api.queryRecords(input);
         return { ...page, records: page.records.map(({ context: _, ...record }) => record) };
       },
@@ -93,13 +97,12 @@ export function readingTools(member: Member, buckets: readonly string[]): readon
         days: v.optional(integer(0, 366), 30),
         limit: paging.limit,
       },
-      run: (input) => api.due(input),
+      run: (input, { api }) => api.due(input),
     }),
   ];
 }
 
-export function writingTools(member: Member, buckets: readonly string[]): readonly Tool[] {
-  const bucket = v.picklist(buckets);
+export function writingTools(bucket: v.GenericSchema<string>): readonly Tool[] {
   // `If-Match: *` would replace versions that the assistant has not read.
   const etag = v.pipe(
     text('The "etag" from "read". The write fails if somebody has changed the record since.'),
@@ -107,16 +110,22 @@ export function writingTools(member: Member, buckets: readonly string[]): readon
   );
   const ids = new WriteIds();
   const retriable =
-    <Input extends object>(run: (input: Input, writeId: string) => Promise<unknown>) =>
-    (input: Input, signal: AbortSignal) =>
-      ids.run(input, signal, (writeId) => run(input, writeId));
-  const write = async (name: KeyName, request: Omit<MemberRequest, 'path'>) => {
+    <Input extends object>(run: (input: Input, member: Member, writeId: string) => Promise<unknown>) =>
+    (input: Input, member: Member, signal: AbortSignal) =>
+      ids.run(input, signal, (writeId) => run(input, member, writeId));
+  const write = async (member: Member, name: KeyName, request: Omit<MemberRequest, 'path'>) => {
     const { acks, siblings, maybeStale } = await member.client.json<WriteResult>({ ...request, path: pathOf(name) });
     return { ...name, copies: acks, siblings, maybeStale };
   };
-  const put = (name: KeyName, body: string, contentType: string, headers: Readonly<Record<string, string>>) => {
+  const put = (
+    member: Member,
+    name: KeyName,
+    body: string,
+    contentType: string,
+    headers: Readonly<Record<string, string>>,
+  ) => {
     if (contentType.startsWith('application/json')) JSON.parse(body);
-    return write(name, { method: 'PUT', headers: { 'content-type': contentType, ...headers }, body });
+    return write(member, name, { method: 'PUT', headers: { 'content-type': contentType, ...headers }, body });
   };
   return [
     tool('create', ADDS, {
@@ -126,21 +135,21 @@ export function writingTools(member: Member, buckets: readonly string[]): readon
         key,
         text: text('Markdown for a note; for a row, a JSON object with the fields of the columns.'),
       },
-      run: retriable(({ text: body, ...name }, writeId) => {
+      run: retriable(({ text: body, ...name }, member, writeId) => {
         const contentType = typeOfName(name.key, Buffer.from(body));
         if (contentType === undefined || !/^(?:text\/|application\/json$)/.test(contentType))
           throw new Error('The key must end in the extension of a text format, such as .md or .json.');
-        return put(name, body, contentType, { 'if-none-match': '*', 'idempotency-key': writeId });
+        return put(member, name, body, contentType, { 'if-none-match': '*', 'idempotency-key': writeId });
       }),
     }),
     tool('replace', CHANGES, {
       description: 'Replaces the whole text of a note or row. The old text stays in its history.',
       input: { bucket, key, text: text('The whole new text.'), etag },
-      run: retriable(async ({ text: body, etag: tag, ...name }, writeId) => {
+      run: retriable(async ({ text: body, etag: tag, ...name }, member, writeId) => {
         const current = (await read(member, name)).siblings.find(({ deleted }) => !deleted);
         if (current === undefined || textOf(current) === undefined) throw new Error('This key holds no text.');
         const contentType = current.contentType.replace(/charset=[^;]*/i, 'charset=utf-8');
-        return put(name, body, contentType, { 'if-match': tag, 'idempotency-key': writeId });
+        return put(member, name, body, contentType, { 'if-match': tag, 'idempotency-key': writeId });
       }),
     }),
     tool('patch', CHANGES, {
@@ -154,14 +163,14 @@ export function writingTools(member: Member, buckets: readonly string[]): readon
         add: v.optional(v.record(v.string(), v.number())),
         etag: v.optional(etag),
       },
-      run: retriable(async ({ set, unset, add, etag: tag, ...name }, writeId) => {
+      run: retriable(async ({ set, unset, add, etag: tag, ...name }, member, writeId) => {
         const headers = { 'if-match': tag, 'idempotency-key': writeId };
         const request = { method: 'PATCH', headers, body: JSON.stringify({ set, unset, add }) };
         try {
-          return await write(name, request);
+          return await write(member, name, request);
         } catch (error) {
           if (!hasCode(error, 'QUORUM_UNREACHABLE')) throw error;
-          return { ...(await write(name, { ...request, query: { w: 'any' } })), belowQuorum: true };
+          return { ...(await write(member, name, { ...request, query: { w: 'any' } })), belowQuorum: true };
         }
       }),
     }),
@@ -176,19 +185,34 @@ function tool<Entries extends v.ObjectEntries>(
     readonly input: Entries;
     readonly run: (
       input: v.InferOutput<v.StrictObjectSchema<Entries, undefined>>,
+      session: Session,
       signal: AbortSignal,
     ) => Promise<unknown>;
   },
 ): Tool {
-  const inputSchema = toStandardJsonSchema(v.strictObject(declared.input));
+  const inputSchema = portableSchema(v.strictObject(declared.input));
   const run = declared.run as Tool['run'];
   return {
     name,
     description: declared.description,
     inputSchema,
     annotations,
-    run: async (input, signal) => run(input, signal),
+    async run(input, session, signal) {
+      const given = input as { readonly bucket?: string };
+      const bucket = session.bucketOf.get(given.bucket ?? '');
+      return run(bucket === undefined ? given : { ...given, bucket }, session, signal);
+    },
   };
+}
+
+/** Omits `propertyNames`, which some assistants refuse. It would only say that keys are strings. */
+function portableSchema(schema: v.GenericSchema): StandardSchemaWithJSON {
+  const { jsonSchema, ...standard } = toStandardJsonSchema(schema)['~standard'];
+  const libraryOptions = {
+    overrideSchema: ({ jsonSchema: { propertyNames: _, ...rest } }) => rest,
+  } satisfies ConversionConfig;
+  const input: typeof jsonSchema.input = (options) => jsonSchema.input({ ...options, libraryOptions });
+  return { '~standard': { ...standard, jsonSchema: { ...jsonSchema, input } } };
 }
 
 function pathOf({ bucket, key: name }: KeyName): string {

@@ -1,5 +1,6 @@
 /** The commands that move, duplicate and delete many keys. The member does the work, so Ctrl+C does not stop it. */
 import { text } from 'node:stream/consumers';
+import { standardInput } from '../../base/device/standard-input.ts';
 import type { Job, MoveReport, RecordChange } from '../../contract/index.ts';
 import { startInPieces } from '../../shared/table-change.ts';
 import { CliError, exitCodeOf, type ExitCode } from '../exit-codes.ts';
@@ -31,7 +32,7 @@ export async function change(call: Invocation): Promise<ExitCode> {
   const isPiped = call.word(1, 'KEY') === '-' && call.words.length === 2;
   const fields = [...assignments(call, 'set'), ...call.all('unset').map((field) => ({ field, to: null }))];
   if (fields.length === 0) throw new CliError(1, '--set or --unset is missing');
-  const keys = isPiped ? (await text(process.stdin)).split(/\r?\n/).filter((key) => key !== '') : call.words.slice(1);
+  const keys = isPiped ? (await text(standardInput())).split(/\r?\n/).filter((key) => key !== '') : call.words.slice(1);
   const records = [...new Set(keys)].map((key): RecordChange => ({ key, fields }));
   return awaitJob(call, await startInPieces(call.api, { bucket, records }, REQUEST_CHARS));
 }

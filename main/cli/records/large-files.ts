@@ -4,6 +4,7 @@ import { createReadStream } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
 import { open, realpath, stat } from 'node:fs/promises';
 import { Readable } from 'node:stream';
+import { standardInput } from '../../base/device/standard-input.ts';
 import { systemClock } from '../../base/runtime/clock.ts';
 import type { HttpBodies, Sibling, WriteResult } from '../../contract/index.ts';
 import { CliError } from '../exit-codes.ts';
@@ -30,7 +31,7 @@ const BREAK_MS = 1_000;
 
 /** @param file `undefined`: standard input. @throws CliError (exit 1). */
 export async function givenBody(file: string | undefined): Promise<Uint8Array | LargeBody> {
-  if (file === undefined) return valueOrBody(process.stdin);
+  if (file === undefined) return valueOrBody(standardInput());
   const { size, mtimeMs } = await stat(file).catch(() => ({ size: 0, mtimeMs: 0 }));
   // A pipe reports size 0, so read it to find out.
   if (size === 0) return valueOrBody(await openFile(file));

@@ -1,4 +1,5 @@
 /** The commands that show and empty the Trash, and show what takes the space. */
+import { standardInput } from '../../base/device/standard-input.ts';
 import type { Emptying, SpaceReport, TrashAmount } from '../../contract/index.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
@@ -50,7 +51,7 @@ async function confirmed(call: Invocation): Promise<string> {
   const contents = await call.api.trashContents(scopeOf(call));
   if (contents.items === 0) return contents.token;
   const warning = `this deletes ${amount(contents)} on every device, and cannot be undone`;
-  if (!process.stdin.isTTY || !process.stderr.isTTY) throw new CliError(1, `${warning}; add --yes to do it`);
+  if (!standardInput().isTTY || !process.stderr.isTTY) throw new CliError(1, `${warning}; add --yes to do it`);
   call.warn(warning);
   if (!(await saysYes('Empty the Trash? [y/N] '))) throw new CliError(1, 'nothing was emptied');
   return contents.token;

@@ -1,5 +1,6 @@
 /** The two sides of pairing: `near` joins a nearby team, and `admit` accepts a nearby device. */
 import { createInterface } from 'node:readline/promises';
+import { standardInput } from '../../base/device/standard-input.ts';
 import { systemClock } from '../../base/runtime/clock.ts';
 import type { NeighbourInfo, NeighboursInfo } from '../../contract/index.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
@@ -27,7 +28,7 @@ export async function admit(call: Invocation): Promise<ExitCode> {
   call.warn(
     'this team is listed now on devices nearby that are in none: "ringleaf near", or "Teams near you" in the window',
   );
-  const terminal = createInterface({ input: process.stdin, output: process.stderr });
+  const terminal = createInterface({ input: standardInput(), output: process.stderr });
   process.once('SIGINT', () => terminal.close());
   // Resolves on Ctrl-C or end of input.
   const gone = new Promise<string>((resolve) => terminal.once('close', () => resolve('')));
@@ -92,7 +93,7 @@ async function ask(call: Invocation, { neighbours }: NeighboursInfo, wanted: str
       1,
       `${others.length + 1} devices nearby say that they are ${wanted}: give the id, and compare the words well`,
     );
-  const confirms = process.stdin.isTTY && process.stderr.isTTY && !call.json;
+  const confirms = standardInput().isTTY && process.stderr.isTTY && !call.json;
   const { asked } = await call.api.askNeighbour({
     id: neighbour.id,
     ...personGiven(call),
@@ -118,7 +119,7 @@ async function ask(call: Invocation, { neighbours }: NeighboursInfo, wanted: str
 
 /** Ctrl-C and end of input count as no. */
 export async function saysYes(question: string): Promise<boolean> {
-  const terminal = createInterface({ input: process.stdin, output: process.stderr });
+  const terminal = createInterface({ input: standardInput(), output: process.stderr });
   const gone = new Promise<string>((resolve) => terminal.once('close', () => resolve('')));
   const said = await Promise.race([terminal.question(question), gone]);
   terminal.close();

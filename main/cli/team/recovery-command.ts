@@ -1,5 +1,6 @@
 /** The `recovery` command. The words are never an argument, which the shell's history and the process list would show. */
 import { text } from 'node:stream/consumers';
+import { standardInput } from '../../base/device/standard-input.ts';
 import { toUtf8 } from '../../base/formats/utf8-body.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
@@ -20,8 +21,8 @@ export async function recovery(call: Invocation): Promise<ExitCode> {
     case 'use': {
       // Reading only one line would leave the rest of a pasted list to the shell and its history.
       const end = process.platform === 'win32' ? 'Ctrl-Z and Enter' : 'Ctrl-D';
-      if (process.stdin.isTTY) call.warn(`type the twelve words, then press Enter and ${end}`);
-      const words = await text(toUtf8(process.stdin, undefined));
+      if (standardInput().isTTY) call.warn(`type the twelve words, then press Enter and ${end}`);
+      const words = await text(toUtf8(standardInput(), undefined));
       return call.print(await call.api.useRecovery({ words }), () => 'this device is an administrator\n');
     }
     default:

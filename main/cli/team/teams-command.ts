@@ -1,4 +1,5 @@
 /** `ringleaf teams`: lists, adds, opens and removes the teams of this device, and copies or moves keys between them. */
+import { standardInput } from '../../base/device/standard-input.ts';
 import type { LocalTeam, TeamCopy } from '../../contract/index.ts';
 import { askAtTerminal, askGiven, takePassphrase } from '../../base/device/passphrase.ts';
 import { CliError, exitCodeOf, failureCode, type ExitCode } from '../exit-codes.ts';
@@ -55,7 +56,7 @@ async function list(call: Invocation): Promise<ExitCode> {
 async function open(call: Invocation, team: string): Promise<ExitCode> {
   const opened = await call.api.openTeam({ team });
   if (opened.state !== 'locked') return show(call, opened);
-  const prompt = askAtTerminal(process.stdin, (text) => process.stderr.write(text));
+  const prompt = askAtTerminal(standardInput(), (text) => process.stderr.write(text));
   const passphrase = await askGiven(takePassphrase(process.env), prompt)(false);
   return show(call, await call.api.openTeam({ team, passphrase }));
 }

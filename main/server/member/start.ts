@@ -1,5 +1,6 @@
 /** `ringleaf start`: runs the members of this device's teams in the foreground until it receives a signal. */
 import './older-node.ts';
+import { standardInput } from '../../base/device/standard-input.ts';
 import { openBrowser } from '../../base/device/open-browser.ts';
 import { openLog } from '../../base/engine/log.ts';
 import type { Parts } from '../../base/engine/engine.ts';
@@ -32,7 +33,7 @@ export async function start(
     const given = takePassphrase(env);
     const ask = askGiven(
       given,
-      askAtTerminal(process.stdin, (text) => process.stderr.write(text)),
+      askAtTerminal(standardInput(), (text) => process.stderr.write(text)),
     );
     const stopped = stopAsked.then(() =>
       Promise.reject(new StartError(5, 'It was stopped before its key was opened.')),

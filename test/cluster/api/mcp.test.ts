@@ -170,7 +170,9 @@ test('the command needs a bucket, and ends with its input', () => {
 
 test('the command refuses a member that ignores scopes', async (t) => {
   const dataDir = await temporaryDir();
-  const older = createServer((_request, response) => response.end('{"buckets":[]}')).listen(socketOf(dataDir));
+  const older = createServer((_request, response) => response.end('{"buckets":[],"folders":[]}')).listen(
+    socketOf(dataDir),
+  );
   t.after(async () => {
     older.close();
     await removeDir(dataDir);
