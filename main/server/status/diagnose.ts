@@ -7,9 +7,18 @@ import { deviceFindings } from './device-findings.ts';
 import { finding, isInTeam, otherMembers, textsOf } from './finding.ts';
 import { levelFindings } from './level-findings.ts';
 import { networkFindings } from './network-findings.ts';
+import { permissionFindings } from './permission-findings.ts';
 
-/** Returns at least one finding, most severe first. @param known Findings that do not follow from the facts. */
-export function diagnose(facts: DoctorFacts, known: readonly Finding[] = []): readonly Finding[] {
+/**
+ * Returns at least one finding, most severe first.
+ * @param known Findings that do not follow from the facts.
+ * @param program The member's executable, for firewall rules.
+ */
+export function diagnose(
+  facts: DoctorFacts,
+  known: readonly Finding[] = [],
+  program = process.execPath,
+): readonly Finding[] {
   const found = [
     ...teamFindings(facts),
     ...quarantineFindings(facts),
@@ -19,6 +28,7 @@ export function diagnose(facts: DoctorFacts, known: readonly Finding[] = []): re
     ...syncFindings(facts),
     ...known,
   ];
+  found.push(...permissionFindings(facts, found, program));
   // During discovery it is too early to report that all is well.
   const isWell = found.every(({ id, severity }) => isFine(severity) && id !== 'looking');
   return bySeverity(isWell ? [...found, allWell(facts)] : found);

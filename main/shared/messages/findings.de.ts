@@ -206,6 +206,21 @@ export default {
     noContactSinceStart: 'kein Kontakt seit dem Start',
     lastContact: 'vor { $span } zuletzt gehört',
 
+    windowsFirewall: 'Prüfen Sie die Windows-Firewall, wenn sich andere nicht verbinden können',
+    windowsFirewallSeen: 'Windows blockiert Verbindungen zu Ringleaf, bis ein Administrator sie erlaubt.',
+    windowsProfileTodo:
+      'Öffnen Sie in den Windows-Einstellungen Netzwerk und Internet, dann die Eigenschaften Ihres Büronetzwerks. Steht es auf Öffentlich, wählen Sie Privat.',
+    windowsRuleTodo:
+      'Tippen Sie im Startmenü „cmd“, wählen Sie „Als Administrator ausführen“ und geben Sie diese zwei Zeilen ein. Sie ersetzen die Regeln für dieses Programm.',
+    windowsManagedTodo:
+      'Verwaltet Ihre Firma diesen Computer oder hat er eine andere Firewall, lassen Sie das Programm dort erlauben.',
+    macNetwork: 'Prüfen Sie die Berechtigungen dieses Macs, wenn sich Geräte nicht verbinden können',
+    macNetworkSeen: 'Seit macOS 15 braucht eine App Ihre Erlaubnis für das lokale Netzwerk.',
+    macRestartTodo:
+      'Ist es schon erlaubt, schalten Sie es aus und wieder ein. Beenden Sie dann Ringleaf und öffnen Sie es erneut.',
+    macFirewallTodo:
+      'Ist die Firewall eingeschaltet, öffnen Sie Systemeinstellungen, Netzwerk, Firewall, Optionen. Schalten Sie „Alle eingehenden Verbindungen blockieren“ aus und erlauben Sie Ringleaf.',
+
     mdnsOff: 'Dieses Gerät sucht nicht per mDNS nach anderen',
     mdnsOffSeen: 'Es wurde mit „--no-mdns“ gestartet und findet andere nur über bekannte Adressen.',
     mdnsOffTodo: 'Starten Sie es ohne „--no-mdns“ oder geben Sie eine Adresse ein.',

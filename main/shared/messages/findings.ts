@@ -212,6 +212,20 @@ export const t = translator('findings', {
   noContactSinceStart: 'not heard since the start',
   lastContact: 'last heard { $span } ago',
 
+  windowsFirewall: 'If others cannot connect, check the Windows firewall',
+  windowsFirewallSeen: 'Windows blocks connections to Ringleaf until an administrator allows them.',
+  windowsProfileTodo:
+    'In the Windows settings, open Network & internet, then the properties of your office network. If it is set to Public, choose Private.',
+  windowsRuleTodo:
+    'Type "cmd" in the Start menu, choose "Run as administrator", and enter these two lines. They replace the rules for this program.',
+  windowsManagedTodo:
+    'If your company manages this computer, or it has another firewall, have the program allowed there.',
+  macNetwork: 'If devices cannot connect, check the permissions of this Mac',
+  macNetworkSeen: 'Since macOS 15, an app needs your permission to use the local network.',
+  macRestartTodo: 'If it is already allowed, switch it off and on. Then quit Ringleaf and open it again.',
+  macFirewallTodo:
+    'If the firewall is on, open System Settings, Network, Firewall, Options. Switch off "Block all incoming connections", and allow Ringleaf.',
+
   mdnsOff: 'This device does not look for others by mDNS',
   mdnsOffSeen: 'It was started with "--no-mdns": it finds others by the addresses that it knows.',
   mdnsOffTodo: 'Start it without "--no-mdns", or enter an address.',
