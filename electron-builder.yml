@@ -28,7 +28,7 @@ files:
 asarUnpack: ['**/*.node']
 protocols: { name: Ringleaf invite, schemes: [ringleaf] }
 electronFuses:
-  # Flipping fuses invalidates the signature, and Apple Silicon does not run unsigned programs.
+  # Flipping fuses and replacing the UUID invalidate the signature, and Apple Silicon does not run unsigned programs.
   resetAdHocDarwinSignature: true
   runAsNode: false
   enableNodeOptionsEnvironmentVariable: false
@@ -65,6 +65,7 @@ win:
   executableName: Ringleaf
   icon: build/icon.png
 nsis:
+  include: build/installer.nsh
   oneClick: false
   perMachine: false
   allowToChangeInstallationDirectory: true

@@ -63,11 +63,12 @@ StartupNotify=true
 /**
  * `/usr/bin/ringleaf`: runs the command line if the arguments hold a command or one of its flags, and the desktop app
  * otherwise. Arguments after a deep link do not count, because the link's author may have injected them.
+ * @param program The app's executable, below the folder two levels above the launcher's folder.
  */
-export function launcherText(): string {
+export function launcherText(program = `${APP_FOLDER}/ringleaf`): string {
   return `#!/bin/sh
 # ringleaf: the desktop app; with a command ("ringleaf status"), the command line.
-app="$(dirname "$(readlink -f "$0")")/../..${APP_FOLDER}/ringleaf"
+app="$(dirname "$(readlink -f "$0")")/../..${program}"
 is_command() {
   while [ $# -gt 0 ]; do
     case "$1" in

@@ -15,6 +15,7 @@ import { build as runBuilder, DIR_TARGET, Platform } from 'electron-builder';
 import { build, PROJECT_ROOT } from './build.ts';
 import { makeDeb } from './deb.ts';
 import { findElectron } from './electron-binary.ts';
+import { completeMacApp, completeWindowsApp } from './platform-files.ts';
 import { messageOf } from '../shared/message-of.ts';
 
 export interface PackOptions {
@@ -46,8 +47,11 @@ export async function pack(options: PackOptions = {}): Promise<string> {
       electronVersion: electron.version,
       ...(options.outDir === undefined ? {} : { directories: { output: resolve(options.outDir) } }),
       ...(forTest ? { electronFuses: { enableNodeCliInspectArguments: true } } : {}),
-      afterPack: async ({ appOutDir }) => {
+      afterPack: async ({ appOutDir, packager }) => {
         packed = appOutDir;
+        if (process.platform === 'win32') completeWindowsApp(appOutDir);
+        if (process.platform === 'darwin')
+          completeMacApp(join(appOutDir, 'Ringleaf.app'), electron.dist, packager.appInfo.id);
         if (forTest) await rm(join(appOutDir, 'resources/app'), { recursive: true, force: true });
       },
     },
