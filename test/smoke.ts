@@ -1,6 +1,6 @@
 /**
  * Smoke test of an installed app on any system: the desktop starts, creates a team, shows it in the window, and stores a
- * value through its command line. It is then killed and restarted, and must write while its teammate is offline. It
+ * value piped to its command line. It is then killed and restarted, and must write while its teammate is offline. It
  * needs a display.
  *
  *     npm run smoke -- PROGRAM
@@ -23,7 +23,7 @@ const dataDir = join(dir, 'app');
 
 try {
   await withDesktop(['--create-team', 'Smoke'], async () => {
-    await cli('put', 'notes', 'smoke', 'it works');
+    await cliWithInput('it works', 'put', 'notes', 'smoke', '-');
     assert.equal(await cli('get', 'notes', 'smoke'), 'it works');
     await addOfflineTeammate();
   });
@@ -87,9 +87,14 @@ async function debuggerUrl(desktop: ChildProcess): Promise<string> {
   return find() ?? assert.fail('the app exited during startup');
 }
 
-async function cli(...args: string[]): Promise<string> {
+function cli(...args: string[]): Promise<string> {
+  return cliWithInput(undefined, ...args);
+}
+
+async function cliWithInput(input: string | undefined, ...args: string[]): Promise<string> {
   const switches = [...HEADLESS_SWITCHES, CLI_SWITCH, '--'];
   const options = { timeout: PATIENCE_MS };
-  const { stdout } = await promisify(execFile)(program, [...switches, ...args, '--data-dir', dataDir], options);
-  return stdout.trim();
+  const running = promisify(execFile)(program, [...switches, ...args, '--data-dir', dataDir], options);
+  running.child.stdin?.end(input);
+  return (await running).stdout.trim();
 }

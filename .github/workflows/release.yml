@@ -1,6 +1,7 @@
-# A tag such as v1.2.3 builds the installers and attaches them to a draft release.
+# Each push and each manual run builds and smoke-tests the installers. A tag such as v1.2.3 also attaches them to a
+# draft release.
 #
-# Installers are signed if these secrets exist, and are unsigned otherwise:
+# A tag's installers are signed if these secrets exist, and are unsigned otherwise:
 #   Windows        WINDOWS_CERTIFICATE (a base64 .pfx), WINDOWS_CERTIFICATE_PASSWORD
 #   macOS          MACOS_CERTIFICATE (a base64 .p12), MACOS_CERTIFICATE_PASSWORD
 #   notarization   APPLE_ID, APPLE_APP_SPECIFIC_PASSWORD, APPLE_TEAM_ID
@@ -8,10 +9,16 @@ name: Release
 
 on:
   push:
+    branches: ['**']
     tags: ['v*']
+  workflow_dispatch:
 
 permissions:
   contents: read
+
+concurrency:
+  group: release-${{ github.ref }}
+  cancel-in-progress: true
 
 defaults:
   run:
@@ -19,6 +26,7 @@ defaults:
 
 jobs:
   test:
+    if: github.ref_type == 'tag'
     uses: ./.github/workflows/test.yml
 
   build:
@@ -37,6 +45,7 @@ jobs:
           node-version: 24
           package-manager-cache: false
       - name: Check that the tag matches package.json
+        if: github.ref_type == 'tag'
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
       - run: npm ci --no-audit --no-fund
       - run: npx install-electron
@@ -44,13 +53,13 @@ jobs:
       - name: Build the installers
         run: npm run dist:installers
         env:
-          WIN_CSC_LINK: ${{ runner.os == 'Windows' && secrets.WINDOWS_CERTIFICATE || '' }}
-          WIN_CSC_KEY_PASSWORD: ${{ runner.os == 'Windows' && secrets.WINDOWS_CERTIFICATE_PASSWORD || '' }}
-          CSC_LINK: ${{ runner.os == 'macOS' && secrets.MACOS_CERTIFICATE || '' }}
-          CSC_KEY_PASSWORD: ${{ runner.os == 'macOS' && secrets.MACOS_CERTIFICATE_PASSWORD || '' }}
-          APPLE_ID: ${{ runner.os == 'macOS' && secrets.APPLE_ID || '' }}
-          APPLE_APP_SPECIFIC_PASSWORD: ${{ runner.os == 'macOS' && secrets.APPLE_APP_SPECIFIC_PASSWORD || '' }}
-          APPLE_TEAM_ID: ${{ runner.os == 'macOS' && secrets.APPLE_TEAM_ID || '' }}
+          WIN_CSC_LINK: ${{ github.ref_type == 'tag' && runner.os == 'Windows' && secrets.WINDOWS_CERTIFICATE || '' }}
+          WIN_CSC_KEY_PASSWORD: ${{ github.ref_type == 'tag' && runner.os == 'Windows' && secrets.WINDOWS_CERTIFICATE_PASSWORD || '' }}
+          CSC_LINK: ${{ github.ref_type == 'tag' && runner.os == 'macOS' && secrets.MACOS_CERTIFICATE || '' }}
+          CSC_KEY_PASSWORD: ${{ github.ref_type == 'tag' && runner.os == 'macOS' && secrets.MACOS_CERTIFICATE_PASSWORD || '' }}
+          APPLE_ID: ${{ github.ref_type == 'tag' && runner.os == 'macOS' && secrets.APPLE_ID || '' }}
+          APPLE_APP_SPECIFIC_PASSWORD: ${{ github.ref_type == 'tag' && runner.os == 'macOS' && secrets.APPLE_APP_SPECIFIC_PASSWORD || '' }}
+          APPLE_TEAM_ID: ${{ github.ref_type == 'tag' && runner.os == 'macOS' && secrets.APPLE_TEAM_ID || '' }}
 
       - name: Install and smoke-test on Linux
         if: runner.os == 'Linux'
@@ -58,6 +67,7 @@ jobs:
           sudo apt-get update
           sudo apt-get install --yes xvfb ./release/*.deb
           xvfb-run npm run smoke -- /opt/Ringleaf/ringleaf
+          ringleaf --version
           # An AppImage has no setuid sandbox helper, so it needs user namespaces, which Ubuntu restricts.
           sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
           images=(./release/*.AppImage)
@@ -67,9 +77,18 @@ jobs:
         if: runner.os == 'Windows'
         shell: pwsh
         run: |
+          $PSNativeCommandUseErrorActionPreference = $true
+          $folder = "$env:RUNNER_TEMP\Ringleaf"
+          function Test-Rule { (Get-NetFirewallApplicationFilter).Program -contains "$folder\Ringleaf.exe" }
+          function Test-Command { [Environment]::GetEnvironmentVariable('Path', 'User') -split ';' -contains "$folder\bin" }
           $installer = (Get-Item release/*.exe).FullName
-          Start-Process -Wait $installer -ArgumentList '/S', "/D=$env:RUNNER_TEMP\Ringleaf"
-          node test/smoke.ts "$env:RUNNER_TEMP\Ringleaf\Ringleaf.exe"
+          Start-Process -Wait $installer -ArgumentList '/S', "/D=$folder"
+          if (-not (Test-Rule)) { throw 'The firewall rule is missing.' }
+          if (-not (Test-Command)) { throw 'The command is not on PATH.' }
+          if (-not ((& "$folder\bin\ringleaf.cmd" --version) -match '\d+\.\d+')) { throw 'The command prints no version.' }
+          node test/smoke.ts "$folder\Ringleaf.exe"
+          Start-Process -Wait "$folder\Uninstall Ringleaf.exe" -ArgumentList '/S'
+          if ((Test-Rule) -or (Test-Command)) { throw 'The uninstaller left the firewall rule or the PATH entry.' }
       - name: Install and smoke-test on macOS
         if: runner.os == 'macOS'
         run: |
@@ -77,7 +96,12 @@ jobs:
           ditto "$RUNNER_TEMP/dmg/Ringleaf.app" /Applications/Ringleaf.app
           hdiutil detach "$RUNNER_TEMP/dmg"
           codesign --verify --deep --strict /Applications/Ringleaf.app
-          npm run smoke -- /Applications/Ringleaf.app/Contents/MacOS/Ringleaf
+          contents=/Applications/Ringleaf.app/Contents
+          uuid() { dwarfdump --uuid "$1" | cut -d ' ' -f 2; }
+          test "$(uuid "$contents/MacOS/Ringleaf")" != "$(uuid node_modules/electron/dist/Electron.app/Contents/MacOS/Electron)"
+          ls "$contents"/Resources/{LICENSE.electron.txt,LICENSES.chromium.html}
+          "$contents/Resources/bin/ringleaf" --version
+          npm run smoke -- "$contents/MacOS/Ringleaf"
 
       - uses: actions/upload-artifact@v4
         with:
@@ -88,8 +112,10 @@ jobs:
             release/*.exe
             release/*.dmg
           if-no-files-found: error
+          retention-days: 7
 
   release:
+    if: github.ref_type == 'tag'
     needs: [test, build]
     runs-on: ubuntu-24.04
     timeout-minutes: 15

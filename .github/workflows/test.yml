@@ -34,6 +34,8 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm ci --no-audit --no-fund
+      # Without this step, the tests use an older Electron from the npm registry.
+      - run: npx install-electron
       - run: npm run check
       # The tests create network namespaces and install missing programs, which needs root.
       - run: sudo --preserve-env env "PATH=$PATH" HOME=/root npm run "$SUITE"
@@ -62,3 +64,28 @@ jobs:
         env:
           # The path of a socket has at most 103 bytes, of which the default on macOS takes half. Windows ignores this.
           TMPDIR: /private/tmp
+
+  containers:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    env:
+      SIMULATE_MACHINES: '1'
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: docker compose up --build --wait --wait-timeout 300
+      - name: Write on one member
+        run: |
+          test "$(docker compose exec -T ringleaf-1 id -u)" -ne 0
+          docker compose exec -T ringleaf-1 ringleaf put notes smoke 'it works'
+      - name: Recreate the containers, and read on every member
+        run: |
+          docker compose down
+          docker compose up --wait --wait-timeout 300
+          for n in 1 2 3; do
+            curl --fail --silent --show-error --retry 5 "http://127.0.0.1:940$n/readyz"
+            test "$(docker compose exec -T "ringleaf-$n" ringleaf get notes smoke)" = 'it works'
+          done
+      - if: failure()
+        run: docker compose logs
