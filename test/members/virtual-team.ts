@@ -228,10 +228,11 @@ export class Device {
     return this.#team.run(this.member.dispatch.call(name, params));
   }
 
-  async start(): Promise<void> {
+  /** @param args Further options of `ringleaf start`. */
+  async start(args: readonly string[] = []): Promise<void> {
     assert.ok(!this.isRunning, `${this.name} is running already`);
     const argv = ['--data-dir', this.dataDir, '--name', this.name, '--machine', this.name, '--no-mdns', '--no-dht'];
-    const options = { ...parseStartOptions(argv, {}), listen: [] };
+    const options = { ...parseStartOptions([...argv, ...args], {}), listen: [] };
     const log: Log = (level, message) => void (level === 'error' && !this.#isCrashing && this.errors.push(message));
     const keys = { passphrase: () => assert.fail('the key has no passphrase'), keychain: undefined };
     const teamsFor = (): Partial<Teams> => ({ copies: () => (this.#copies ??= this.#startCopies()) });

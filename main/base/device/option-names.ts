@@ -7,11 +7,21 @@ export const TEXT_OPTIONS = [
   'create-team',
   'join',
   'http',
+  'tls-cert',
+  'tls-key',
   'phones',
   'zone',
   'weight',
   'machine',
   'partitions',
 ] as const;
-export const LIST_OPTIONS = ['listen', 'peer', 'announce'] as const;
-export const FLAG_OPTIONS = ['no-mdns', 'no-dht', 'relay', 'keep-everything', 'open', 'new-identity'] as const;
+export const LIST_OPTIONS = ['listen', 'peer', 'announce', 'http-host'] as const;
+export const FLAG_OPTIONS = [
+  'no-mdns',
+  'no-dht',
+  'relay',
+  'keep-everything',
+  'open',
+  'hide-token',
+  'new-identity',
+] as const;

@@ -1,6 +1,7 @@
 /** The options of `start`: command line first, then `RINGLEAF_<NAME>`, then the default. */
 import { hostname } from 'node:os';
 import { isIP } from 'node:net';
+import { resolve } from 'node:path';
 import { parseArgs, type ParseArgsOptionsConfig } from 'node:util';
 import {
   ADDRESS_BYTES_MAX,
@@ -41,10 +42,18 @@ export interface StartOptions {
   readonly mdns: boolean;
   readonly dht: boolean;
   readonly http: { readonly host: string; readonly port: number } | undefined;
+  /** Further values of `Host` that HTTP accepts, as lowercase `NAME[:PORT]`. */
+  readonly httpHosts: readonly string[];
+  /** Absolute paths of PEM files. With them, `http` serves only HTTPS. */
+  readonly tls: { readonly certFile: string; readonly keyFile: string } | undefined;
+  /** Omits the token from the ready line. */
+  readonly hideToken: boolean;
   /** The phone server's address. `undefined` selects this computer's LAN address. */
   readonly phones: { readonly host: string; readonly port: number } | undefined;
-  readonly zone: string | undefined;
-  readonly weight: number;
+  /** `null` clears the saved zone, and `undefined` leaves it unchanged. */
+  readonly zone: string | null | undefined;
+  /** `undefined` leaves the saved weight unchanged. */
+  readonly weight: number | undefined;
   /** `undefined` selects this computer's machine id. */
   readonly machine: string | undefined;
   readonly partitions: number;
@@ -88,8 +97,11 @@ export function parseStartOptions(argv: readonly string[], env: Env): StartOptio
     mdns: !flag('no-mdns'),
     dht: !flag('no-dht'),
     http: toHostPort('http', text('http')),
+    httpHosts: list('http-host').map(toHttpHost),
+    tls: toTls(text('tls-cert'), text('tls-key')),
+    hideToken: flag('hide-token'),
     phones: toPhonesPlace(text('phones')),
-    zone: optionalTitle('zone', text('zone'), ZONE_BYTES_MAX),
+    zone: text('zone') === '' ? null : optionalTitle('zone', text('zone'), ZONE_BYTES_MAX),
     weight: toWeight(text('weight')),
     machine: optionalTitle('machine', text('machine'), MACHINE_BYTES_MAX),
     partitions: toPartitions(text('partitions')),
@@ -99,6 +111,7 @@ export function parseStartOptions(argv: readonly string[], env: Env): StartOptio
   if (options.createTeam !== undefined && options.join !== undefined) {
     throw new StartError(1, '--create-team and --join exclude each other');
   }
+  if (options.tls !== undefined && options.http === undefined) throw new StartError(1, '--tls-cert needs --http');
   return options;
 }
 
@@ -107,7 +120,7 @@ export function parseStartOptions(argv: readonly string[], env: Env): StartOptio
  * takes its own ports.
  */
 export function furtherOptions(lead: StartOptions, dataDir: string): StartOptions {
-  const { name, isNamed, mdns, dht, zone, machine, http, phones } = lead;
+  const { name, isNamed, mdns, dht, zone, machine, http, httpHosts, tls, phones } = lead;
   return {
     ...parseStartOptions([], {}),
     dataDir,
@@ -119,6 +132,8 @@ export function furtherOptions(lead: StartOptions, dataDir: string): StartOption
     machine,
     listen: [...new Set(lead.listen.map((address) => address.replace(/\d+$/, '0')))],
     http: http && { ...http, port: 0 },
+    httpHosts,
+    tls,
     phones: phones && { ...phones, port: 0 },
   };
 }
@@ -219,8 +234,24 @@ function toHostPort(option: string, text: string | undefined): StartOptions['htt
   throw new StartError(1, `--${option}: "${text}" is no HOST:PORT such as 127.0.0.1:0`);
 }
 
-function toWeight(text: string | undefined): number {
-  const weight = text === undefined ? 1 : text.trim() === '' ? Number.NaN : Number(text);
+/** Normalizes the name as clients do for their `Host` header. */
+function toHttpHost(text: string): string {
+  const [, name = '', port] = /^(\[[\da-f:.]+\]|[\p{L}\p{M}\p{N}_.-]+)(?::([1-9]\d{0,4}))?$/iu.exec(text) ?? [];
+  const host = URL.parse(`http://${name}`)?.hostname;
+  if (host !== undefined && Number(port ?? 0) <= PORT_MAX) return port === undefined ? host : `${host}:${port}`;
+  throw new StartError(1, `--http-host: "${text}" is no NAME or NAME:PORT such as nas.example.org:9400`);
+}
+
+/** Without `--tls-key`, the certificate's file also holds the key. */
+function toTls(certFile: string | undefined, keyFile: string | undefined): StartOptions['tls'] {
+  if (certFile !== undefined) return { certFile: resolve(certFile), keyFile: resolve(keyFile ?? certFile) };
+  if (keyFile !== undefined) throw new StartError(1, '--tls-key needs --tls-cert');
+  return undefined;
+}
+
+function toWeight(text: string | undefined): number | undefined {
+  if (text === undefined) return undefined;
+  const weight = text.trim() === '' ? Number.NaN : Number(text);
   if (weight >= 0 && weight <= WEIGHT_MAX) return weight;
   throw new StartError(1, `--weight: a number from 0 to ${WEIGHT_MAX}`);
 }

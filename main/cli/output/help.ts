@@ -18,10 +18,14 @@ const START = `ringleaf start [options]: run a member in the foreground
   --announce MULTIADDR name this public address too, such as /dns4/HOST/tcp/PORT; repeatable
   --no-mdns, --no-dht  do not search for members in this way
   --http HOST:PORT     serve HTTP; port 0 picks a free one
+  --http-host NAME     accept this NAME or NAME:PORT as the Host too; repeatable
+  --tls-cert FILE      serve --http as HTTPS with this certificate chain
+  --tls-key FILE       its private key, if that is in another file
+  --hide-token         omit the token from the ready line, for output that is logged
   --phones HOST:PORT   where phones come in, once somebody has added one in the window
   --open               open the window in a browser
-  --zone NAME          copies are spread over zones, such as rooms or buildings
-  --weight X           how much this device keeps compared to others, 0 to 64
+  --zone NAME          copies are spread over zones, such as rooms; saved, "" for none
+  --weight X           how much this device keeps compared to others, 0 to 64; saved
   --machine ID         machine id, for several members on one machine
   --new-identity       join as another member with the records that are here
 

@@ -36,6 +36,7 @@ import { takeNewIdentity } from '../../base/device/new-identity.ts';
 import { LocalState } from './local-state.ts';
 import type { StartOptions } from '../../base/device/options.ts';
 import { OwnNames } from '../../base/device/own-names.ts';
+import { openPlace } from '../../base/device/own-place.ts';
 import { realParts } from './parts.ts';
 import { peerWarnings } from '../../base/device/peer-address.ts';
 import { StartError } from '../../base/engine/start-error.ts';
@@ -121,7 +122,7 @@ export function openMember(
   parts: Parts,
   teams?: WindowTeams,
 ): Promise<Pick<Member, 'backend' | 'dispatch'> & { readonly phones: OwnPhones }> {
-  const { dataDir, zone, weight } = options;
+  const { dataDir } = options;
   const handlers = new Set<(event: ApiEvent) => void>();
   const emit = (event: ApiEvent): void => handlers.forEach((handler) => handler(event));
   return new Scope({ clock: parts.clock, log, emit }).start(async (scope) => {
@@ -138,6 +139,7 @@ export function openMember(
     const names = await OwnNames.open(dataDir, options);
     const localState = await LocalState.open({ dataDir, parts, log, store, key });
     storeOwner = localState;
+    const place = await openPlace(options, localState.store, key.identity.signer.member, log);
     const phonesFile = await openPhonesFile(dataDir);
     const phones = new OwnPhones(scope, { file: phonesFile, at: options.phones });
     const backend = await openBackend(scope, {
@@ -148,7 +150,7 @@ export function openMember(
       phones,
       phonesFile,
       tokensFile: await openTokensFile(dataDir),
-      place: { machine, zone, weight },
+      place: { machine, ...place },
       keychain: asking.keychain,
       log,
       version: packageVersion(),
@@ -240,7 +242,11 @@ async function openEndpoints(
   const { host, port } = options.http;
   const known = port === 0 ? await httpPort(options.dataDir) : undefined;
   const listenAt = (at: number): Promise<HttpServer> =>
-    startHttp({ ...shared, listen: { host, port: at }, guard: (bound) => tcpGuard({ host, port: bound, token }) });
+    startHttp({
+      ...shared,
+      listen: { host, port: at },
+      guard: (bound) => tcpGuard({ host, port: bound, token, names: options.httpHosts }),
+    });
   try {
     // Another process may take the port between the check and the bind.
     const http =

@@ -15,9 +15,14 @@ test('options have their defaults', () => {
       options.partitions,
       options.open,
     ],
-    [['/ip4/0.0.0.0/tcp/0', '/ip6/::/tcp/0'], [], true, true, undefined, 1, 1024, false],
+    [['/ip4/0.0.0.0/tcp/0', '/ip6/::/tcp/0'], [], true, true, undefined, undefined, 1024, false],
   );
   assert.match(options.dataDir, /Ringleaf$/);
+});
+
+test('host names are normalized as clients send them', () => {
+  const { httpHosts } = parseStartOptions([], { RINGLEAF_HTTP_HOST: 'NAS, büro.example:80,[0::1]:9401' });
+  assert.deepEqual(httpHosts, ['nas', 'xn--bro-hoa.example:80', '[::1]:9401']);
 });
 
 test('the command line wins over the environment', () => {
@@ -59,6 +64,12 @@ test('invalid options exit with 1 and are named', () => {
     [['--http', '127.0.0.1'], /--http/],
     [['--http', 'evil.example:1'], /--http/],
     [['--http', '127.0.0.1:70000'], /--http/],
+    [['--http-host', '*'], /--http-host/],
+    [['--http-host', 'http://nas'], /--http-host/],
+    [['--http-host', 'nas:70000'], /--http-host/],
+    [['--http-host='], /--http-host/],
+    [['--tls-key', 'key.pem'], /--tls-cert/],
+    [['--tls-cert', 'cert.pem'], /--http/],
     [['--weight', '-1'], /weight/],
     [['--weight', 'x'], /--weight/],
     [['--weight='], /--weight/],
