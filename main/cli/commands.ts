@@ -455,10 +455,11 @@ With --force, nobody waits for a new reader to hand over its teammates' writes.`
   }),
   defineCommand('tokens', {
     words: '[ACTION] …',
-    does: 'list, create or revoke tokens for some buckets',
-    options: ['write'],
-    more: `  ringleaf tokens create NAME BUCKET…   print a new token, once; read-only without --write
-  ringleaf tokens revoke ID             end a token and its open requests`,
+    does: 'list, create or revoke tokens for some buckets or the metrics',
+    options: ['write', 'metrics'],
+    more: `  ringleaf tokens create NAME BUCKET…     print a new token, once; read-only without --write
+  ringleaf tokens create NAME --metrics   print a token that opens only /metrics
+  ringleaf tokens revoke ID               end a token and its open requests`,
     isBulk: (call) => call.words.length > 0,
     load: async () => (await import('./team/tokens-command.ts')).tokens,
   }),

@@ -79,6 +79,7 @@ export const OPTIONS = {
   answer: { value: 'WORD', help: 'restore brings missing files back; delete deletes them in the team too' },
   access: { value: 'ACCESS', help: 'what the new device may do: admin, editor (default) or reader' },
   write: { help: 'also allow writing' },
+  metrics: { help: 'the token opens only /metrics' },
   discard: { help: 'delete the kept changes for good, after saving them if --file is given' },
   withdraw: { value: 'ID', help: 'take an invite back' },
   name: { value: 'N', help: 'what this device is called' },

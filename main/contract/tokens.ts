@@ -1,14 +1,16 @@
-/** Scoped tokens: bearer tokens for chosen buckets of this team, on this device. */
+/** Scoped tokens: bearer tokens for chosen buckets of this team, or for the metrics, on this device. */
 
 export interface TokenCalls {
   /** The member stores only a hash, so it cannot show the token again. */
   createToken: (params: {
     /** Says who uses the token. It need not be unique. */
     readonly name: string;
-    /** 1 to 100 bucket names. The buckets need not exist yet. */
-    readonly buckets: readonly string[];
+    /** 1 to 100 bucket names. The buckets need not exist yet. Required unless `metrics` is set. */
+    readonly buckets?: readonly string[];
     /** Also allows writing and deleting keys. Default: `false`. */
     readonly write?: boolean;
+    /** The token opens only `/metrics`. Excludes `buckets` and `write`. */
+    readonly metrics?: boolean;
   }) => NewToken;
   /** Oldest first. */
   tokens: (params: Record<string, never>) => { readonly tokens: readonly TokenInfo[] };
@@ -29,4 +31,6 @@ export interface TokenInfo {
   readonly write: boolean;
   /** ISO 8601. */
   readonly createdAt: string;
+  /** Present if the token opens only `/metrics`. Its `buckets` are empty. */
+  readonly metrics?: true;
 }

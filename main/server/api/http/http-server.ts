@@ -98,11 +98,11 @@ async function serve(
   const [first = ''] = exchange.segments;
   if (first !== 'v1' && first !== 'metrics') {
     if (method !== 'GET' && method !== 'HEAD') throw new ApiError('METHOD_NOT_ALLOWED', 'This address takes GET.');
-    // These two routes need no token. Health checks may use any path below `/healthz`.
-    if (first === 'healthz') return route(routesFor(), { ...exchange, segments: [first] });
+    // These routes need no token. Health checks may use any path below `/healthz` or `/readyz`.
+    if (first === 'healthz' || first === 'readyz') return route(routesFor(), { ...exchange, segments: [first] });
     if (first === LINKS_DIR) return route(routesFor(), exchange);
     return serveFile(exchange.segments, response);
   }
-  const grant = admit(request, response, guard, dispatch);
+  const grant = admit(exchange, guard, dispatch);
   return route(routesFor(grant), grant === undefined ? exchange : { ...exchange, grant });
 }

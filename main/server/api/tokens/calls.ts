@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { defineCalls } from '../../../base/engine/call.ts';
 import { flag, hexId, noParams, title, userBucket } from '../../../base/formats/schemas.ts';
+import { ApiError } from '../../../contract/api-error.ts';
 import type { Tokens } from './tokens.ts';
 
 export interface TokensHost {
@@ -19,9 +20,20 @@ export const scopeParams = v.strictObject({
 export const TOKEN_CALLS = defineCalls<TokensHost>()({
   createToken: {
     needs: ({ write }) => (write === true ? 'editor' : 'reader'),
-    params: v.strictObject({ name: title(), ...scopeParams.entries }),
-    http: { method: 'POST', path: '/v1/tokens', summary: 'Create a token for some buckets' },
-    handle: (host, params) => host.tokens.create(params),
+    params: v.strictObject({
+      name: title(),
+      buckets: v.exactOptional(scopeParams.entries.buckets),
+      write: flag,
+      metrics: flag,
+    }),
+    http: { method: 'POST', path: '/v1/tokens', summary: 'Create a token for some buckets, or for the metrics' },
+    handle(host, params) {
+      const { buckets, write = false, metrics = false } = params;
+      if (metrics && (buckets !== undefined || write))
+        throw new ApiError('BAD_REQUEST', 'metrics: a token for the metrics has no buckets and cannot write');
+      if (!metrics && buckets === undefined) throw new ApiError('BAD_REQUEST', 'buckets: at least one bucket');
+      return host.tokens.create(params);
+    },
   },
   tokens: {
     needs: 'reader',

@@ -1,11 +1,12 @@
 /** Finds the scope of a request, from its token and its header `X-Scope`. */
-import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { IncomingMessage } from 'node:http';
 import * as v from 'valibot';
 import { type Grant, grantOf, outOfScope } from '../../../base/engine/grant.ts';
 import { parseJson } from '../../../base/formats/parse.ts';
 import { checkParams } from '../../../base/formats/schemas.ts';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { Dispatch } from '../dispatch.ts';
+import type { Exchange } from '../http/exchange.ts';
 import { bearerOf, type Guard } from '../http/guard.ts';
 import { scopeParams } from './calls.ts';
 import { TOKEN_PREFIX } from './tokens.ts';
@@ -19,8 +20,7 @@ const scopeHeader = v.object({ 'X-Scope': scopeParams });
  * @throws ApiError `UNAUTHORIZED`, `BAD_REQUEST`, `FORBIDDEN`.
  */
 export function admit(
-  request: IncomingMessage,
-  response: ServerResponse,
+  { request, response, segments }: Exchange,
   guard: Guard,
   { tokens }: Pick<Dispatch, 'tokens'>,
 ): Grant | undefined {
@@ -28,15 +28,17 @@ export function admit(
   if (token === undefined) guard.checkToken(request);
   const bearer = token === undefined ? undefined : tokens.authenticate(token);
   if (bearer !== undefined) {
+    if (bearer.grant === 'metrics' && segments[0] !== 'metrics') throw outOfScope('anything but /metrics');
     const end = (): void => void response.destroy();
     bearer.signal.addEventListener('abort', end);
     response.once('close', () => bearer.signal.removeEventListener('abort', end));
   }
+  const grant = bearer?.grant === 'metrics' ? undefined : bearer?.grant;
   const header = request.headers['x-scope'];
-  if (header === undefined) return bearer?.grant;
+  if (header === undefined) return grant;
   const asked = parseScope(String(header));
   response.setHeader('X-Scope', 'applied');
-  const { mayRead, write } = bearer?.grant ?? asked;
+  const { mayRead, write } = grant ?? asked;
   const buckets = asked.buckets.filter(mayRead);
   if (buckets.length === 0) throw outOfScope('any bucket of X-Scope');
   return grantOf(buckets, asked.write && write);

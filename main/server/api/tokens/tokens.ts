@@ -21,6 +21,7 @@ const TOKENS_MAX = 256;
 const savedToken = v.object({
   id: hexId(2 * ID_BYTES),
   name: storedTitle,
+  /** Empty for a metrics token. */
   buckets: v.array(v.string()),
   write: v.boolean(),
   createdAt: v.number(),
@@ -34,14 +35,14 @@ const savedTokens = v.object({ version: v.literal(1), tokens: v.array(savedToken
 export type TokensFile = SettingsFile<v.InferOutput<typeof savedTokens>>;
 
 export interface Bearer {
-  readonly grant: Grant;
+  readonly grant: Grant | 'metrics';
   /** Aborts when the token is revoked. */
   readonly signal: AbortSignal;
 }
 
 interface Entry {
   readonly saved: v.InferOutput<typeof savedToken>;
-  readonly grant: Grant;
+  readonly grant: Bearer['grant'];
   readonly revocation: AbortController;
 }
 
@@ -71,24 +72,25 @@ export class Tokens {
 
   /** @throws ApiError `UNAUTHORIZED`. */
   authenticate(token: string): Bearer {
-    const entry = this.#entries.get(hashOf(token));
+    const entry = this.#entries.get(hashOf(token)) ?? this.#entries.get(metricsHashOf(token));
     if (entry === undefined || entry.revocation.signal.aborted)
       throw new ApiError('UNAUTHORIZED', 'This scoped token is unknown or was revoked.');
     return { grant: entry.grant, signal: entry.revocation.signal };
   }
 
   list(): readonly TokenInfo[] {
-    return [...this.#entries.values()].map(({ saved: { id, name, buckets, write, createdAt } }) => ({
+    return [...this.#entries.values()].map(({ saved: { id, name, buckets, write, createdAt }, grant }) => ({
       id,
       name,
       buckets,
       write,
       createdAt: toIso(createdAt),
+      ...(grant === 'metrics' && { metrics: true }),
     }));
   }
 
   /** @throws ApiError `NO_TEAM`, `BAD_REQUEST`. */
-  create({ name, buckets, write = false }: Params<'createToken'>): Promise<NewToken> {
+  create({ name, buckets = [], write = false }: Params<'createToken'>): Promise<NewToken> {
     return this.#changes.run(async () => {
       const issuer = this.#init.issuer();
       if (issuer === undefined) throw noTeam();
@@ -97,7 +99,8 @@ export class Tokens {
       const id = randomBytes(ID_BYTES).toString('hex');
       const token = TOKEN_PREFIX + randomBytes(TOKEN_BYTES).toString('hex');
       const createdAt = this.#scope.clock.wallMs();
-      const saved = { id, name, buckets: [...new Set(buckets)], write, createdAt, issuer, hash: hashOf(token) };
+      const hash = buckets.length === 0 ? metricsHashOf(token) : hashOf(token);
+      const saved = { id, name, buckets: [...new Set(buckets)], write, createdAt, issuer, hash };
       await this.#save([...this.#entries.values(), entryOf(saved)]);
       return { id, token };
     });
@@ -138,11 +141,19 @@ function entryOf(saved: Entry['saved']): Entry {
   const revocation = new AbortController();
   // Each open request listens.
   setMaxListeners(0, revocation.signal);
-  return { saved, grant: grantOf(saved.buckets, saved.write), revocation };
+  return { saved, grant: saved.buckets.length === 0 ? 'metrics' : grantOf(saved.buckets, saved.write), revocation };
 }
 
 function byHash(entries: readonly Entry[]): ReadonlyMap<string, Entry> {
   return new Map(entries.map((entry) => [entry.saved.hash, entry]));
+}
+
+/**
+ * Release 0.4 would accept a token without buckets on the scoped routes. It cannot match this hash, because a bearer
+ * token has no space, but it keeps the entry and can revoke it.
+ */
+function metricsHashOf(token: string): string {
+  return hashOf(`metrics ${token}`);
 }
 
 function hashOf(token: string): string {
