@@ -19,6 +19,7 @@ export interface HttpBodies {
   readonly importReport: ImportReport;
   readonly bucketImport: SheetReport | FileImportReport;
   readonly health: Health;
+  readonly readiness: Readiness;
   readonly object: Readonly<Record<string, unknown>>;
 }
 
@@ -69,6 +70,12 @@ export interface UploadProgress {
   readonly partBytes: number;
   /** The SHA-256 of each `partBytes` of the stored bytes, in base64url. */
   readonly hashes: readonly string[];
+}
+
+export interface Readiness {
+  readonly status: 'ready' | 'no-team' | 'removed' | 'quarantined' | 'read-only' | 'no-quorum';
+  /** Why the member is not ready. */
+  readonly message?: string;
 }
 
 export interface Health {

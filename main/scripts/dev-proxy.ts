@@ -10,7 +10,7 @@ import { sourceCheck } from '../server/api/http/guard.ts';
 import { LINKS_DIR } from '../data/files/file-links.ts';
 
 export const LOOPBACK = '127.0.0.1';
-const MEMBER_PATH = new RegExp(`^/(?:v1|metrics|healthz|${LINKS_DIR})(?:[/?]|$)`);
+const MEMBER_PATH = new RegExp(`^/(?:v1|metrics|healthz|readyz|${LINKS_DIR})(?:[/?]|$)`);
 
 export interface ProxyInit {
   /** 0 picks a free port. */

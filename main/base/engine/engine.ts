@@ -88,6 +88,8 @@ export interface Engine {
   bucketsWithSettings(): readonly { readonly bucket: BucketName; readonly settings: BucketSettings }[];
   /** A key's owners that appear to be online, in preference order. */
   ownersOf(bucket: BucketName, key: string): readonly MemberId[];
+  /** Whether enough members appear to be online to read and write every partition with the default settings. */
+  meetsDefaultQuorums(): boolean;
   antiEntropy(): RepairStatus;
   scrub(): ScrubSnapshot;
   standing(): Standing;

@@ -21,14 +21,18 @@ export async function deviceSpace(
   const bytesInAll = async (names: readonly string[]): Promise<number> =>
     sum(await mapLimit(names, 1, (name) => bytesIn(join(dataDir, name), true)));
   return {
-    // The parts are in a subfolder, and the store counts them itself.
-    records: await bytesIn(join(dataDir, STORE_DIR), false),
+    records: await databaseBytes(dataDir),
     fileParts: fileBytes,
     localCopies: copiedBytes + (await bytesInAll([EDITING_DIR])),
     searchIndex: await bytesInAll([INDEX_DIR]),
     archives: await bytesInAll(archived),
     free: disk === undefined ? null : disk.bavail * disk.bsize,
   };
+}
+
+/** The size of LevelDB's files. File parts are in a subfolder, and the store counts them itself. */
+export function databaseBytes(dataDir: string): Promise<number> {
+  return bytesIn(join(dataDir, STORE_DIR), false);
 }
 
 /** A folder or file that is missing, or disappears meanwhile, counts as empty. */

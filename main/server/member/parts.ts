@@ -194,6 +194,7 @@ async function openMembership(
     bucketSettings: (bucket) => driver.bucketSettings(bucket),
     bucketsWithSettings: () => driver.bucketsWithSettings(),
     ownersOf: (bucket, key) => driver.ownersOf(bucket, key),
+    meetsDefaultQuorums: () => driver.meetsDefaultQuorums(),
     antiEntropy: () => driver.antiEntropy(),
     scrub: () => driver.scrub(),
     standing: () => driver.standing(),

@@ -2,18 +2,20 @@
  * Prometheus metrics. Calls and trace events are counted as they happen. Gauges such as keys, hints and peers are read
  * at each scrape.
  */
+import { statfs } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
-import type { StoreCounts, TraceEvent } from '../../../p2p/index.ts';
+import type { TraceEvent } from '../../../p2p/index.ts';
 import { isActive, totalHintBytes } from '../../../p2p/index.ts';
 import type { BackupSummary } from '../../contract/index.ts';
 import { conflictsShown } from '../../data/records/conflicts-shown.ts';
-import type { Engine } from '../../base/engine/engine.ts';
+import { databaseBytes } from '../../data/trash/device-space.ts';
+import { readinessOf, type ReadinessSource } from './readiness.ts';
 
 /** Sources of the gauge values. */
-export interface MetricsSource {
-  counts(): StoreCounts;
-  engine(): Engine | undefined;
+export interface MetricsSource extends ReadinessSource {
+  readonly dataDir: string;
+  readonly version: string;
   backup(): BackupSummary | undefined;
 }
 
@@ -36,6 +38,7 @@ export function createMetrics(source: MetricsSource): Metrics {
   const registers = [registry];
   let measuring: Promise<void> | undefined;
   gauges(registers, source);
+  diskGauges(registers, source);
   const calls = new Histogram({
     name: 'ringleaf_call_seconds',
     help: 'Time from a call of the window, HTTP or the command line to its answer.',
@@ -110,6 +113,31 @@ function cached<T>(cache: Map<string, T>, name: string, make: () => T): T {
   return known;
 }
 
+/** These gauges read file sizes and counters, but no keys. A value that cannot be measured is NaN. */
+function diskGauges(registers: Registry[], source: MetricsSource): void {
+  const gauge = (name: string, help: string, measure: () => Promise<number>): void => {
+    new Gauge({
+      name: `ringleaf_${name}`,
+      help,
+      registers,
+      async collect() {
+        this.set(await measure().catch(() => Number.NaN));
+      },
+    });
+  };
+  const volumeBytes = async (blocks: 'bavail' | 'blocks'): Promise<number> => {
+    const volume = await statfs(source.dataDir);
+    return volume[blocks] * volume.bsize;
+  };
+  gauge('disk_free_bytes', 'Available space on the volume of the data folder.', () => volumeBytes('bavail'));
+  gauge('disk_size_bytes', 'Size of the volume of the data folder.', () => volumeBytes('blocks'));
+  gauge(
+    'store_bytes',
+    'Size of the database and the file parts on this device.',
+    async () => (await databaseBytes(source.dataDir)) + source.counts().fileBytes,
+  );
+}
+
 function gauges(registers: Registry[], source: MetricsSource): void {
   const register = (name: string, help: string, labelNames: string[], fill: (gauge: Gauge) => void): void => {
     new Gauge({
@@ -126,6 +154,20 @@ function gauges(registers: Registry[], source: MetricsSource): void {
   const gauge = (name: string, help: string, value: () => number): void =>
     register(name, help, [], (one) => one.set(value()));
 
+  register('build_info', 'Always 1; the label has the release.', ['version'], (info) =>
+    info.labels(source.version).set(1),
+  );
+  gauge('ready', '1 while /readyz responds with 200.', () => Number(readinessOf(source).status === 'ready'));
+  gauge(
+    'transfers_pending',
+    'Partitions that this device has yet to fetch.',
+    () => source.engine()?.transfers().owed ?? 0,
+  );
+  gauge(
+    'last_repair_timestamp_seconds',
+    'When the last round of anti-entropy ended; 0 if none has since the start.',
+    () => (source.engine()?.antiEntropy().lastRoundMs ?? 0) / 1_000,
+  );
   gauge('keys', 'Live keys on this device.', () => source.counts().keys);
   gauge('conflicts', 'Keys on this device of which a reader finds more than one sibling.', () =>
     conflictsShown(source.counts(), source.engine()),

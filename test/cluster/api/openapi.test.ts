@@ -398,7 +398,8 @@ test('responses fit the document: the Trash and the member’s state', TIMEOUT, 
   await send(`DELETE /v1/trash?bucket=notes&ifUnchanged=${token}`);
   await send('GET /v1/trash/emptying');
   await send('POST /v1/repair?bucket=notes');
-  for (const name of ['v1/status', 'v1/doctor', 'v1/activity', 'metrics', 'healthz']) await send(`GET /${name}`);
+  for (const name of ['v1/status', 'v1/doctor', 'v1/activity', 'metrics', 'healthz', 'readyz'])
+    await send(`GET /${name}`);
 });
 
 test('responses fit the document: without a quorum', TIMEOUT, async () => {

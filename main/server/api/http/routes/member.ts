@@ -1,11 +1,12 @@
-/** HTTP routes about the member process: its health, its metrics and its OpenAPI document. */
+/** HTTP routes about the member process: its health, readiness, metrics and OpenAPI document. */
 import type { Health } from '../../../../contract/index.ts';
+import { readinessOf } from '../../../status/readiness.ts';
 import type { Backend } from '../../dispatch.ts';
 import { JSON_TYPE, sendBytes, sendJson } from '../exchange.ts';
 import { json } from '../operation.ts';
 import type { Route } from '../router.ts';
 
-export type MemberBackend = Pick<Backend, 'metrics' | 'engine' | 'membership' | 'version'>;
+export type MemberBackend = Pick<Backend, 'metrics' | 'engine' | 'counts' | 'membership' | 'version'>;
 
 /** @param allRoutes Returns the routes to document, including these. */
 export function memberRoutes(backend: MemberBackend, allRoutes: () => readonly Route[]): readonly Route[] {
@@ -32,12 +33,32 @@ export function memberRoutes(backend: MemberBackend, allRoutes: () => readonly R
     },
     {
       method: 'GET',
+      path: '/readyz',
+      needs: 'reader',
+      operation: {
+        id: 'readiness',
+        tag: 'status',
+        summary: 'Check whether the member can meet the default quorums',
+        isPublic: true,
+        responses: {
+          200: { description: 'The member is ready.', content: json('readiness') },
+          503: { description: 'The member is not ready.', content: json('readiness') },
+        },
+      },
+      handle({ response }) {
+        const readiness = readinessOf(backend);
+        sendJson(response, readiness.status === 'ready' ? 200 : 503, readiness);
+      },
+    },
+    {
+      method: 'GET',
       path: '/metrics',
       needs: 'reader',
       operation: {
         id: 'metrics',
         tag: 'status',
         summary: 'Read the Prometheus metrics',
+        description: 'Also accepts a token that was created with `metrics`.',
         responses: { 200: { description: 'Prometheus’s text format.', content: { 'text/plain': 'text' } } },
       },
       async handle({ response }) {

@@ -17,7 +17,13 @@ const EMPTY_STORE: StoreCounts = {
 
 test('the first metrics count processor time from the start', async () => {
   const used = process.cpuUsage();
-  const metrics = createMetrics({ counts: () => EMPTY_STORE, engine: () => undefined, backup: () => undefined });
+  const metrics = createMetrics({
+    dataDir: import.meta.dirname,
+    version: '1.2.3',
+    counts: () => EMPTY_STORE,
+    engine: () => undefined,
+    backup: () => undefined,
+  });
   const text = await metrics.text();
   const value = (name: string): number =>
     Number(
