@@ -322,7 +322,7 @@ If the folder or many of its files are gone, the mirror pauses until --answer de
   defineCommand('watch', {
     words: '[BUCKET [PREFIX]]',
     does: 'print changes as they happen',
-    options: ['prefix'],
+    options: ['prefix', 'cursor-file', 'partial'],
     load: async () => (await import('./team/team-commands.ts')).watch,
   }),
   defineCommand('history', {

@@ -43,6 +43,8 @@ export const OPTIONS = {
   sort: { value: 'COLUMNS', help: 'sort by these columns; -Price sorts descending' },
   fields: { value: 'COLUMNS', help: 'only these columns, separated by commas' },
   prefix: { value: 'P', help: 'only keys that begin with it' },
+  'cursor-file': { value: 'F', help: 'continue from the cursor in this file, and keep it there' },
+  partial: { help: 'accept the changes of only those keys that this member stores' },
   after: { value: 'K', help: 'go on after this key' },
   limit: { value: 'N', help: 'as many rows at most, up to 1,000' },
   for: { value: 'me|all', help: 'whose reminders; me includes those for everybody' },
