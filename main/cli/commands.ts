@@ -453,6 +453,17 @@ With --force, nobody waits for a new reader to hand over its teammates' writes.`
     isBulk: (call) => call.words.length > 0,
     load: async () => (await import('./team/people-command.ts')).people,
   }),
+  defineCommand('phone-tls', {
+    words: '[ACTION] [NAME] [CERT] [KEY]',
+    does: 'show or change the certificate with which phones connect over HTTPS',
+    options: ['yes'],
+    more: `  ringleaf phone-tls on NAME CERT [KEY]   serve phones at https://NAME; KEY defaults to the file CERT
+  ringleaf phone-tls off                  serve them without encryption
+
+Switching on or off revokes every phone's key.`,
+    isBulk: (call) => call.words.length > 0,
+    load: async () => (await import('./team/phone-tls-command.ts')).phoneTls,
+  }),
   defineCommand('tokens', {
     words: '[ACTION] …',
     does: 'list, create or revoke tokens for some buckets or the metrics',

@@ -13,6 +13,7 @@ import { socketGuard, tcpGuard } from '../api/http/guard.ts';
 import { startHttp, type HttpServer, type HttpInit } from '../api/http/http-server.ts';
 import { serveFiles } from '../api/http/static-files.ts';
 import type { WindowTeams } from '../api/team-dispatch.ts';
+import { Certificate } from '../api/tls/certificate.ts';
 import { openTokensFile } from '../api/tokens/tokens.ts';
 import { FIRST_TEAM } from '../../base/device/team-list.ts';
 import { explainFolderError } from '../status/folder.ts';
@@ -82,14 +83,20 @@ export async function startMember(
 ): Promise<Member> {
   const { dataDir } = options;
   if (await isServed(dataDir)) throw inUse(dataDir);
+  // Checked first, so that a wrong file does not use up an invite.
+  const certificate = options.tls && new Certificate(parts.clock, options.tls);
+  await certificate?.load().catch((error: unknown) => {
+    throw new StartError(1, messageOf(error));
+  });
   const { backend, dispatch, phones } = await openMember(options, log, asking, parts, teams);
   return backend.scope.start(async (scope) => {
+    certificate?.keepLoaded(scope);
     const token = await httpToken(dataDir);
     const serveFile = serveFiles(INTERFACE_DIR);
-    const http = await openEndpoints(scope, { options, dispatch, backend, serveFile, token, teams });
+    const http = await openEndpoints(scope, { options, dispatch, backend, serveFile, token, teams, certificate });
     await phones.begin({ dispatch, serveFile, teamId: () => backend.team()?.teamId });
     const url = http?.address ?? null;
-    if (url !== null) backend.servesAt(url);
+    if (url !== null) backend.servesAt(url, certificate);
     const teamQuery = teams === undefined || teams.id === FIRST_TEAM ? '' : `&team=${teams.id}`;
     const online = backend.online();
     online.catch(() => undefined);
@@ -221,12 +228,13 @@ async function enterTeam(
 interface EndpointsInit extends Pick<HttpInit, 'dispatch' | 'backend' | 'serveFile' | 'teams'> {
   readonly options: StartOptions;
   readonly token: string;
+  readonly certificate: Certificate | undefined;
 }
 
 /** Opens the socket for the command line, and HTTP over TCP if configured. */
 async function openEndpoints(
   scope: Scope,
-  { options, token, ...served }: EndpointsInit,
+  { options, token, certificate, ...served }: EndpointsInit,
 ): Promise<HttpServer | undefined> {
   const { log } = scope;
   const shared = { ...served, onUnexpected: (error: unknown) => log('error', 'A call failed.', { err: error }) };
@@ -245,7 +253,8 @@ async function openEndpoints(
     startHttp({
       ...shared,
       listen: { host, port: at },
-      guard: (bound) => tcpGuard({ host, port: bound, token, names: options.httpHosts }),
+      certificate,
+      guard: (bound) => tcpGuard({ host, port: bound, token, names: options.httpHosts, certificate }),
     });
   try {
     // Another process may take the port between the check and the bind.

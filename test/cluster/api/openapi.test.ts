@@ -7,6 +7,7 @@ import { mkdtemp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import WebSocket from 'ws';
+import { issueCertificate, saveCertificate, testAuthority } from '../../certificates.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { zipOf } from '../../unit/main/exchange/imports/archives.ts';
 import { removeDir, soon, startMember, temporaryDir, until } from '../harness/member-harness.ts';
@@ -120,6 +121,10 @@ test('responses fit the document: the team', TIMEOUT, async () => {
   await send(`PUT /v1/phones/${phoneId}`, { body: { readOnly: true } });
   await send(`PUT /v1/phones/${UNKNOWN_ID}`, { body: { readOnly: true }, status: 404 });
   await send(`DELETE /v1/phones/${phoneId}`);
+  const files = saveCertificate(anna.dataDir, issueCertificate(testAuthority()));
+  await send('PUT /v1/phone-tls', { body: { name: 'localhost', ...files } });
+  await send('GET /v1/phone-tls');
+  await send('DELETE /v1/phone-tls');
   const issued = await json('POST /v1/tokens', { body: { name: 'Script', buckets: ['notes'] } });
   await send('GET /v1/tokens');
   await send('GET /v1/buckets', { headers: { 'x-scope': '{"buckets":["notes"]}' } });

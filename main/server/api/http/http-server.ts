@@ -7,7 +7,7 @@ import { ApiError } from '../../../contract/api-error.ts';
 import type { Dispatch } from '../dispatch.ts';
 import { parseTarget, type Exchange } from './exchange.ts';
 import type { Guard } from './guard.ts';
-import { bracketed, openListener, type ListenerInit } from './listener.ts';
+import { listenerUrl, openListener, type ListenerInit } from './listener.ts';
 import { LINKS_DIR } from '../../../data/files/file-links.ts';
 import { filesToSpare } from './open-files.ts';
 import { route } from './router.ts';
@@ -26,7 +26,7 @@ export interface HttpServer {
   stop(): Promise<void>;
 }
 
-export interface HttpInit extends Pick<ListenerInit, 'listen' | 'onUnexpected' | 'idleTimeoutMs'> {
+export interface HttpInit extends Pick<ListenerInit, 'listen' | 'certificate' | 'onUnexpected' | 'idleTimeoutMs'> {
   readonly dispatch: Dispatch;
   readonly backend: MemberBackend;
   readonly serveFile: ServeFile;
@@ -76,7 +76,7 @@ export async function startHttp(init: HttpInit): Promise<HttpServer> {
   });
   return {
     ...listener,
-    address: 'path' in init.listen ? init.listen.path : `http://${bracketed(init.listen.host)}:${listener.port}`,
+    address: 'path' in init.listen ? init.listen.path : listenerUrl(init.listen.host, listener.port, init.certificate),
   };
 }
 
