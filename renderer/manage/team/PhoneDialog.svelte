@@ -16,9 +16,10 @@
 
   interface Props {
     list: Phones | null;
+    isEncrypted: boolean;
     onClose: () => void;
   }
-  let { list, onClose }: Props = $props();
+  let { list, isEncrypted, onClose }: Props = $props();
 
   const app = getApp();
   let typedPerson = $state(app.people.me ?? '');
@@ -56,12 +57,14 @@
       <p>
         {t(app.isReader || readOnly ? 'phoneTextReadOnly' : 'phoneText')}
       </p>
-      <p class="open-air" data-testid="phone-warning">
-        <TriangleAlert size={16} aria-hidden="true" />
-        <span>
-          <Message parts={t.rich('phoneWarning')} />
-        </span>
-      </p>
+      {#if !isEncrypted}
+        <p class="open-air" data-testid="phone-warning">
+          <TriangleAlert size={16} aria-hidden="true" />
+          <span>
+            <Message parts={t.rich('phoneWarning')} />
+          </span>
+        </p>
+      {/if}
       <PhonePersonField bind:value={typedPerson} />
       <Field label={t('phoneName')} bind:value={() => name, (typed) => (typedName = typed)} data-testid="phone-name" />
       {#if !app.isReader}<label class="check">

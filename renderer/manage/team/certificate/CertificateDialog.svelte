@@ -1,0 +1,101 @@
+<script lang="ts">
+  /** Switches HTTPS for phones on or off, or replaces its certificate. */
+  import { untrack } from 'svelte';
+  import type { Phones, PhoneTls } from '../../../../main/contract/index.ts';
+  import { action } from '../../../client/action.svelte.ts';
+  import { getApp } from '../../../context/app.svelte.ts';
+  import Banner from '../../../ui/Banner.svelte';
+  import Button from '../../../ui/Button.svelte';
+  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
+  import Field from '../../../ui/Field.svelte';
+  import { exactTime } from '../../../ui/time.ts';
+  import { t } from './messages.ts';
+
+  let { tls, list, onClose }: { tls: PhoneTls; list: Phones; onClose: () => void } = $props();
+
+  const app = getApp();
+  const formId = $props.id();
+  const initial = untrack(() => tls);
+  let name = $state(initial.name ?? '');
+  let certFile = $state(initial.certFile ?? '');
+  let keyFile = $state(initial.keyFile === initial.certFile ? '' : (initial.keyFile ?? ''));
+  let isSwitchingOff = $state(false);
+
+  /** "Copy as path" on Windows adds quotation marks. */
+  const toPath = (typed: string): string => typed.trim().replace(/^"(.*)"$/, '$1');
+
+  const saving = action(async () => {
+    await app.client.setPhoneTls({
+      name,
+      certFile: toPath(certFile),
+      ...(toPath(keyFile) !== '' && { keyFile: toPath(keyFile) }),
+    });
+    onClose();
+  });
+  const removing = action(async () => {
+    await app.client.removePhoneTls({});
+    onClose();
+  });
+
+  function submit(event: SubmitEvent): void {
+    event.preventDefault();
+    void saving.run();
+  }
+</script>
+
+{#snippet newAddress()}
+  {#if list.phones.length > 0}
+    <Banner tone="warn" testid="phone-tls-warning">{t('newAddress', { count: list.phones.length })}</Banner>
+  {/if}
+{/snippet}
+
+{#if isSwitchingOff}
+  <ConfirmDialog
+    title={t('offTitle')}
+    label={t('switchOff')}
+    confirmTestid="phone-tls-off"
+    variant="danger"
+    prefersCancel
+    busy={removing.isBusy}
+    error={removing.error}
+    onConfirm={() => removing.run()}
+    {onClose}
+  >
+    <p>{t('offText')}</p>
+    {@render newAddress()}
+  </ConfirmDialog>
+{:else}
+  <ConfirmDialog
+    title={t('title')}
+    testid="phone-tls-dialog"
+    label={t(tls.enabled ? 'save' : 'switchOn')}
+    confirmTestid="phone-tls-save"
+    form={formId}
+    busy={saving.isBusy}
+    disabled={name.trim() === '' || toPath(certFile) === ''}
+    error={saving.error}
+    {onClose}
+  >
+    <form id={formId} onsubmit={submit}>
+      <p>{tls.expiresAt === null ? t('intro') : t('validUntil', { time: exactTime(tls.expiresAt) })}</p>
+      <Field
+        label={t('name')}
+        hint={list.hosts.length === 0 ? undefined : t('nameHint', { hosts: list.hosts.join(', ') })}
+        bind:value={name}
+      />
+      <Field label={t('certFile')} hint={t('certFileHint')} bind:value={certFile} />
+      <Field label={t('keyFile')} hint={t('keyFileHint')} bind:value={keyFile} />
+      {#if name.trim().toLowerCase() !== tls.name}{@render newAddress()}{/if}
+    </form>
+    {#snippet alternative()}
+      {#if tls.enabled}<Button onclick={() => (isSwitchingOff = true)}>{t('askOff')}</Button>{/if}
+    {/snippet}
+  </ConfirmDialog>
+{/if}
+
+<style>
+  form {
+    display: grid;
+    gap: var(--space-4);
+  }
+</style>
