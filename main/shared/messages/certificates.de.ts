@@ -12,7 +12,7 @@ export default {
       '{ $file } ist eine P7B-Datei (PKCS #7). So wandeln Sie sie um: openssl pkcs7 -print_certs -inform { $form } -in DATEI -out cert.pem',
     request: '{ $file } ist ein Antrag auf ein Zertifikat. Wählen Sie das Zertifikat, das dafür ausgestellt wurde.',
     noCertificate: '{ $file } enthält kein Zertifikat.',
-    damaged: 'Ein Zertifikat in { $file } ist beschädigt oder unvollständig.',
+    damaged: '{ $file } ist beschädigt oder unvollständig.',
     noKey: '{ $file } enthält keinen lesbaren privaten Schlüssel. Wählen Sie die Schlüsseldatei des Zertifikats.',
     encryptedKey:
       'Der Schlüssel in { $file } ist mit einem Passwort geschützt. Speichern Sie eine Kopie ohne Passwort: openssl pkey -in DATEI -out key.pem',

@@ -10,7 +10,7 @@ export const t = translator('certificates', {
     '{ $file } is a P7B (PKCS #7) file. Convert it with: openssl pkcs7 -print_certs -inform { $form } -in FILE -out cert.pem',
   request: '{ $file } is a request for a certificate. Choose the certificate that was issued for it.',
   noCertificate: '{ $file } contains no certificate.',
-  damaged: 'A certificate in { $file } is damaged or incomplete.',
+  damaged: '{ $file } is damaged or incomplete.',
   noKey: '{ $file } contains no readable private key. Choose the key file that belongs to the certificate.',
   encryptedKey:
     'The key in { $file } is encrypted with a password. Save a copy without one: openssl pkey -in FILE -out key.pem',

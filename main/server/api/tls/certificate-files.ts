@@ -74,7 +74,8 @@ async function readBlocks(file: string): Promise<readonly Block[]> {
   const [, ...parts] = bytes.toString('latin1').replaceAll('\0', '').split('-----BEGIN ');
   if (parts.length === 0) return [{ label: 'DER', der: bytes }];
   return parts.map((part) => {
-    const [label = '', body = ''] = part.split('-----');
+    const [label = '', body] = part.split('-----');
+    if (body === undefined) throw refusal(t.phrase('damaged', { file }));
     const der = Buffer.from(body, 'base64');
     // Windows labels a P7B as a certificate.
     if (PKCS7.test(der.toString('hex', 0, 16))) throw refusal(t.phrase('pkcs7', { file, form: 'PEM' }));

@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import type { IncomingMessage } from 'node:http';
+import { syncBuiltinESMExports } from 'node:module';
+import os from 'node:os';
 import { test } from 'node:test';
-import { socketGuard, tcpGuard } from '../../../../../../main/server/api/http/guard.ts';
+import { socketGuard, sourceCheck, tcpGuard } from '../../../../../../main/server/api/http/guard.ts';
 
 const guard = tcpGuard({ host: '127.0.0.1', port: 4000, token: 'secret' });
 const from = (headers: Record<string, string>): IncomingMessage => ({ headers }) as unknown as IncomingMessage;
@@ -47,4 +49,35 @@ test('a listener on all addresses rejects unknown host names', () => {
 test('the socket needs no token, and serves no browser', () => {
   socketGuard().checkToken(from({}));
   assert.throws(() => socketGuard().checkSource(from({ origin: 'http://localhost' })), { code: 'FORBIDDEN' });
+});
+
+test('further names are served, also behind a proxy that adds TLS', () => {
+  const check = sourceCheck('127.0.0.1', 4000, { names: ['NAS.test', 'mapped.test:8080', 'proxy.test:443'] });
+  for (const host of ['nas.test', 'nas.test:4000', 'mapped.test:8080', 'proxy.test'])
+    for (const scheme of ['http', 'https']) check(from({ host, origin: `${scheme}://${host}` }));
+  for (const host of ['nas.test:8080', 'mapped.test', 'mapped.test:4000', 'a.nas.test'])
+    assert.throws(() => check(from({ host })), { code: 'FORBIDDEN' }, host);
+});
+
+test('with HTTPS, the certificate’s names are served, but neither its other sites nor http: as Origin', () => {
+  const certificate = { covers: (name: string) => name.endsWith('.office.test') };
+  const check = sourceCheck('127.0.0.1', 443, { names: ['nas.test'], certificate });
+  const host = 'a.office.test';
+  check(from({ host, origin: `https://${host}` }));
+  for (const origin of [`http://${host}`, 'http://nas.test', 'https://b.office.test', `https://${host}:8443`])
+    assert.throws(() => check(from({ host, origin })), { code: 'FORBIDDEN' }, origin);
+});
+
+test('a listener on all addresses serves an address that appears after its start', (t) => {
+  const check = sourceCheck('0.0.0.0', 4000);
+  const request = from({ host: '203.0.113.7:4000' });
+  assert.throws(() => check(request), { code: 'FORBIDDEN' });
+  const { mock } = t.mock.method(os, 'networkInterfaces', () => ({ eth0: [{ address: '203.0.113.7' }] }));
+  try {
+    syncBuiltinESMExports();
+    check(request);
+  } finally {
+    mock.restore();
+    syncBuiltinESMExports();
+  }
 });
