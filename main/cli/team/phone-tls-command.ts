@@ -1,6 +1,7 @@
 /** The `phone-tls` command. */
 import { resolve } from 'node:path';
 import { domainToASCII } from 'node:url';
+import { standardInput } from '../../base/device/standard-input.ts';
 import type { PhoneTls } from '../../contract/index.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
@@ -37,7 +38,7 @@ async function confirmNewAddress(call: Invocation): Promise<void> {
   if (phones.length === 0) return;
   const warning = `every phone (${phones.length}) must scan a new code, and loses what it has not saved`;
   const mustAsk = !call.has('yes');
-  if (mustAsk && !(process.stdin.isTTY && process.stderr.isTTY))
+  if (mustAsk && !(standardInput().isTTY && process.stderr.isTTY))
     throw new CliError(1, `${warning}; add --yes to do it`);
   call.warn(warning);
   if (mustAsk && !(await saysYes('Continue? [y/N] '))) throw new CliError(1, 'nothing was changed');
