@@ -9,6 +9,7 @@ export const FINAL_CALLS: Readonly<Partial<Record<CallName, FinalKind>>> = {
   answerEverywhere: 'settings',
   answerMirror: 'version',
   createRecovery: 'access',
+  createToken: 'access',
   emptyTrash: 'trash',
   enableAccess: 'access',
   keepBoth: 'version',
@@ -17,7 +18,10 @@ export const FINAL_CALLS: Readonly<Partial<Record<CallName, FinalKind>>> = {
   removeExpiry: 'settings',
   removeMember: 'members',
   removeMembers: 'members',
+  removePhoneTls: 'settings',
+  revokeToken: 'access',
   setAccess: 'access',
   setExpiry: 'settings',
   setMembersAccess: 'access',
+  setPhoneTls: 'settings',
 };
