@@ -35,8 +35,11 @@ export class StepScheduler {
     this.#run = run;
   }
 
-  /** Schedules a request that has just been collected. */
-  add(command: Command, outcome: Promise<unknown>): void {
+  /**
+   * Schedules a request that has just been collected.
+   * @param onAnswer Registers a listener for the request's answer.
+   */
+  add(command: Command, onAnswer: (listener: () => void) => void): void {
     if (!isKeyCommand(command)) return this.flush();
     this.#scheduleCheck();
     const step = this.#next;
@@ -44,11 +47,10 @@ export class StepScheduler {
     if (step.isUrgent) return;
     step.gets += 1;
     step.unanswered += 1;
-    const answered = (): void => {
+    onAnswer(() => {
       step.unanswered -= 1;
       if (step.unanswered === 0 && this.#cancelWait !== undefined) this.#scheduleCheck();
-    };
-    outcome.then(answered, answered);
+    });
   }
 
   flush(): void {

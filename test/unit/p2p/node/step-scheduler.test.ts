@@ -20,7 +20,7 @@ async function behind(running: number) {
   const turn = async (command: Command, count = 1): Promise<void> => {
     for (let left = count; left > 0; left -= 1) {
       collected.push(command);
-      scheduler.add(command, outcome);
+      scheduler.add(command, (listener) => void outcome.then(listener));
     }
     await nextTurn();
   };
