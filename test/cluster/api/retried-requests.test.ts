@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { memberAt } from '../../../main/cli/invocation.ts';
-import { writingTools } from '../../../main/cli/mcp/tools.ts';
+import { bucketSchema, writingTools } from '../../../main/cli/mcp/tools.ts';
 import { ConnectionLost, type MemberRequest } from '../../../main/cli/connection/member-client.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { removeDir, type RunningMember, startTeam, temporaryDir } from '../harness/member-harness.ts';
@@ -30,10 +30,11 @@ async function takerOf(key: string, onAnswer?: () => void) {
   await writeToAll(ada(), `${KEYS}/${key}`, { body: '{"stock":20}' });
   const member = memberAt(ada().dataDir, { buckets: ['stock'], write: true });
   const json = <Body>(request: MemberRequest) => member.client.json<Body>(request).finally(onAnswer);
-  const tools = writingTools({ ...member, client: { ...member.client, json } }, ['stock']);
+  const session = { ...member, client: { ...member.client, json }, buckets: ['stock'], bucketOf: new Map() };
+  const tools = writingTools(bucketSchema(session));
   const { run } = tools.find(({ name }) => name === 'patch') ?? assert.fail();
   return (input = {}, { signal } = new AbortController()) =>
-    run({ bucket: 'stock', key, add: { stock: -5 }, ...input }, signal);
+    run({ bucket: 'stock', key, add: { stock: -5 }, ...input }, session, signal);
 }
 
 test('requests with one Idempotency-Key make one comment', TIMEOUT, async () => {
