@@ -1,6 +1,7 @@
 /** `ringleaf start`: runs the members of this device's teams in the foreground until it receives a signal. */
 import './older-node.ts';
 import { standardInput } from '../../base/device/standard-input.ts';
+import { fstatSync } from 'node:fs';
 import { openBrowser } from '../../base/device/open-browser.ts';
 import { openLog } from '../../base/engine/log.ts';
 import type { Parts } from '../../base/engine/engine.ts';
@@ -50,10 +51,13 @@ export async function start(
     await Promise.race([group.settled(), stopAsked]);
     const member = await lead;
     tuneHeap();
-    process.stdout.write(`${JSON.stringify(member.ready)}\n`);
     const { ui } = member.ready;
+    const shown = ui !== null && options.hideToken ? withoutToken(ui) : ui;
+    if (ui !== null && !options.hideToken && printsToJournal(env))
+      log('warn', 'The ready line puts the token into the journal. Start with --hide-token.');
+    process.stdout.write(`${JSON.stringify({ ...member.ready, ui: shown })}\n`);
     if (options.open && ui !== null)
-      openBrowser(ui, () => process.stderr.write(`ringleaf: no browser could be opened; go to ${ui}\n`));
+      openBrowser(ui, () => process.stderr.write(`ringleaf: no browser could be opened; go to ${String(shown)}\n`));
     await stopAsked;
     setTimeout(() => process.exit(1), STOP_DEADLINE_MS).unref();
     await group.stop();
@@ -65,6 +69,19 @@ export async function start(
   } finally {
     clearInterval(alive);
   }
+}
+
+function withoutToken(address: string): string {
+  const url = new URL(address);
+  url.searchParams.delete('token');
+  return url.href;
+}
+
+/** systemd names the device and inode of its journal's stream. A child with another output inherits the variable. */
+function printsToJournal({ JOURNAL_STREAM: stream }: NodeJS.ProcessEnv): boolean {
+  if (stream === undefined) return false;
+  const { dev, ino } = fstatSync(process.stdout.fd);
+  return stream === `${dev}:${ino}`;
 }
 
 /** `--open` implies an HTTP server. */
