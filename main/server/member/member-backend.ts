@@ -115,6 +115,8 @@ class LocalBackend implements MemberBackend {
     this.setAside = localState.setAside;
     this.transfers = new WindowTransfers(scope.clock);
     this.metrics = createMetrics({
+      dataDir: options.dataDir,
+      version: init.version,
       counts: () => this.counts(),
       engine: () => this.engine(),
       backup: () => this.backups.summary(),
