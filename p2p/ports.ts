@@ -179,6 +179,8 @@ export type Mutation =
       readonly summary: KeySummary;
       readonly leafDelta: Uint8Array;
       readonly keysDelta: number;
+      /** The type to log if a last-writer-wins bucket hides siblings that `summary` counts, now or before. */
+      readonly visibleAs?: 'put' | 'delete';
     }
   /**
    * Removes an object with its index row, conflict row, note and earlier versions, and folds `leafDelta`
@@ -294,12 +296,51 @@ export interface ConflictsQuery {
   readonly limit: number;
 }
 
+export type ChangeType = 'put' | 'delete' | 'conflict' | 'resolved' | 'dropped';
+
+export interface LoggedChange {
+  readonly type: ChangeType;
+  readonly bucket: BucketName;
+  readonly key: string;
+  readonly cursor: string;
+}
+
+export interface LoggedChanges {
+  readonly changes: readonly LoggedChange[];
+  readonly cursor: string;
+  readonly more: boolean;
+}
+
+export interface ChangesQuery {
+  /** A cursor. `undefined` starts at the end of the log, and switches the log on. */
+  readonly after: string | undefined;
+  readonly includes: (bucket: BucketName) => boolean;
+  readonly prefix: string;
+  readonly limit: number;
+  /** Makes the page's cursor differ each time, so that it does not show whether other buckets have changed. */
+  readonly isSalted: boolean;
+}
+
+/**
+ * The keys of `object` and `drop` mutations in commit order, without internal buckets. Dropping a deleted key erases
+ * its name from the log.
+ */
+export interface ChangeLog {
+  /** Returns `undefined` if the log does not have every included change after the cursor. */
+  read(query: ChangesQuery): Promise<LoggedChanges | undefined>;
+  /** Removes the changes from before a wall time, and all but the newest `rowsMax`. */
+  trim(beforeMs: number, rowsMax: number): Promise<void>;
+  /** Calls `handler` after the log has changed durably. Returns a function that unsubscribes. */
+  onChange(handler: () => void): () => void;
+}
+
 /**
  * Durable state. Objects are opaque bytes, handed back exactly as they were committed or not at
  * all: a record whose checksum fails is counted and never served.
  */
 export interface Store {
   readonly identity: StoreIdentity;
+  readonly changes: ChangeLog;
   /**
    * @throws CorruptRecordError if the checksum fails, or if the key is indexed but missing. A write must not treat such
    * a key as new, or it would claim to have seen versions that survive only on peers.

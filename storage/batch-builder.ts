@@ -8,6 +8,8 @@ import { type VersionFacts, versionFacts } from '../p2p/causality/stays.ts';
 import type { AddedVersion } from '../p2p/ports.ts';
 import type { KeyRef, MemberId } from '../p2p/types.ts';
 import { INTERNAL_PREFIX, PARTS_BUCKET } from '../p2p/buckets.ts';
+import type { StoredChangeLog } from './rows/change-log.ts';
+import { dropStep, type LogDraft, type LogStep, STATE_KEY, writeStep } from './rows/change-rows.ts';
 import { type Counters, CountersDraft, decodeCounters, encodeCounters, NO_COUNTERS } from './rows/counters.ts';
 import { type Database, type Operation, deleteOperation, putOperation } from './level/database.ts';
 import { unseal } from './base/envelope.ts';
@@ -74,10 +76,14 @@ export interface Draft {
   /** The part files to remove once the batch is durable. */
   freed: readonly string[];
   mayLeaveOrphans: boolean;
+  /** `undefined` if the change log is off and the group has no step for it. */
+  readonly logSteps: LogStep[] | undefined;
+  log: LogDraft | undefined;
 }
 
 export class BatchBuilder {
   readonly leaves = new MerkleLeaves();
+  readonly changes: StoredChangeLog;
   readonly #database: Database;
   readonly #rows: WholeRows;
   #counters: Counters = NO_COUNTERS;
@@ -90,7 +96,8 @@ export class BatchBuilder {
   /** By key id and dot. A version never changes, so only the first save of a reused key reads its history. */
   readonly #facts = new Map<string, VersionFacts>();
 
-  constructor(rows: WholeRows) {
+  constructor(rows: WholeRows, changes: StoredChangeLog) {
+    this.changes = changes;
     this.#database = rows.database;
     this.#rows = rows;
   }
@@ -114,6 +121,11 @@ export class BatchBuilder {
    */
   async reload(hasLost: boolean): Promise<void> {
     this.leaves.clear();
+    this.changes.reload();
+    if (hasLost && this.changes.isOn) {
+      this.changes.accept({ state: undefined });
+      await this.#database.write([deleteOperation(STATE_KEY)]);
+    }
     const saved = this.#database.get(COUNTERS_KEY);
     // Delete the saved counters now, because the loss flag may be cleared before a long recount ends.
     if (hasLost && saved !== undefined) await this.#database.write([deleteOperation(COUNTERS_KEY)]);
@@ -144,11 +156,17 @@ export class BatchBuilder {
       pending: new Map(),
       freed: [],
       mayLeaveOrphans: false,
+      logSteps: this.changes.isOn || mutations.some(({ kind }) => kind === 'log') ? [] : undefined,
+      log: undefined,
     };
     const isSlice = mutations.some(({ kind }) => kind === 'count');
     if (isSlice && draft.recountPosition !== undefined)
       draft.recountPosition = await countSlice(this.#database, draft.recountPosition, draft.counters);
     for (const mutation of mutations) this.#add(draft, mutation);
+    if (draft.logSteps !== undefined) {
+      draft.log = await this.changes.draft(draft.logSteps);
+      for (const operation of draft.log.operations) draft.operations.push(operation);
+    }
     const parts = touchedParts(mutations);
     if (parts.length > 0) await this.#addFiles(draft, parts);
     for (const { partition, bucket, leaf, delta } of deltas) draft.leaves.fold(partition, bucket, leaf, delta);
@@ -169,6 +187,7 @@ export class BatchBuilder {
   async write(draft: Draft): Promise<void> {
     if (draft.operations.length > 0) await this.#database.write(draft.operations);
     this.leaves.accept(draft.leaves);
+    if (draft.log !== undefined) this.changes.accept(draft.log);
     this.#counters = draft.counters;
     this.#recountPosition = draft.recountPosition;
     if (draft.recountPosition === undefined && draft.operations.length > 0) this.#isUnsaved = false;
@@ -226,6 +245,9 @@ export class BatchBuilder {
       case 'system':
         draft.operations.push(mutation.row);
         return;
+      case 'log':
+        draft.logSteps?.push(mutation.step);
+        return;
       case 'recount':
         if (mutation.replaced !== undefined) this.#uncount(draft, mutation.replaced);
         return;
@@ -245,6 +267,7 @@ export class BatchBuilder {
     draft.leaves.fold(from.ref.partition, from.ref.bucket, from.ref.leaf, from.leafDelta);
     const wasInConflict = this.#isInConflict(draft, conflict.key);
     count(draft, prepared, wasInConflict);
+    draft.logSteps?.push(writeStep(from, wasInConflict));
     if (conflict.value !== undefined) this.#conflictRows = true;
     if (conflict.value !== undefined || wasInConflict) push(draft, conflict);
     // Only keys with siblings are chunked, so other writes skip the lookup for chunks.
@@ -260,6 +283,7 @@ export class BatchBuilder {
     updateLiveIndex(draft.operations, from.ref, false);
     pushFor(from.ref, draft, row);
     draft.operations.push(note);
+    draft.logSteps?.push(dropStep(from.ref, from.keysDelta < 0 || this.#isListed(row.key)));
     this.#dropHistory(draft, from.ref.id);
     draft.leaves.fold(from.ref.partition, from.ref.bucket, from.ref.leaf, from.leafDelta);
     const wasInConflict = this.#isInConflict(draft, conflict.key);
@@ -272,12 +296,16 @@ export class BatchBuilder {
     for (const operation of dropObject(object.key, (key) => this.#find(draft, key))) push(draft, operation);
   }
 
-  /** Removes a replaced record from the key count. A damaged index row counts as a key; a missing one does not. */
+  /** Removes a replaced record from the key count. */
   #uncount(draft: Draft, { id, bucket }: KeyRef): void {
     const key = indexKey(id);
+    if (this.#isListed(key) && isCounted(draft.recountPosition, key)) draft.counters.addKeys(bucket, -1);
+  }
+
+  /** Whether an index row shows a live key, which the writer of a damaged record cannot know. A damaged row counts. */
+  #isListed(key: Buffer): boolean {
     const row = this.#database.find(key);
-    const isKey = row !== undefined && (row === 'damaged' || decodeSummary(row).live > 0);
-    if (isKey && isCounted(draft.recountPosition, key)) draft.counters.addKeys(bucket, -1);
+    return row !== undefined && (row === 'damaged' || decodeSummary(row).live > 0);
   }
 
   #isInConflict(draft: Draft, key: Buffer): boolean {

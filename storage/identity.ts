@@ -37,6 +37,11 @@ export interface SavedIdentity {
   readonly isSwept?: boolean;
   /** Set by `close` if the index of live keys is complete. Every release clears it on open. */
   readonly hasLiveIndex?: boolean;
+  /**
+   * The nonce of the boot since which the change log can have missed nothing. Releases without the log clear it on
+   * open, and a restore or a loss replaces it.
+   */
+  readonly logEpoch: string;
   readonly marker: string | undefined;
   /** The previous marker, which is still valid if a crash prevented the new one from being renamed into place. */
   readonly formerMarker?: string | undefined;
@@ -67,6 +72,7 @@ export async function newOpening(
     boots,
     leasedThrough: 0,
     clean: false,
+    logEpoch: (isRestored || hasLost ? undefined : before?.logEpoch) ?? bootNonce,
     marker: undefined,
     restoredAt,
   };

@@ -8,6 +8,7 @@ import { PARTS_BUCKET } from '../p2p/buckets.ts';
 import { type Operation, deleteOperation, putOperation } from './level/database.ts';
 import type { Commit } from './level/group-commit.ts';
 import { conflictKey, deletionKey, hintKey, indexKey, metaKey, objectKey } from './base/keyspace.ts';
+import type { LogStep } from './rows/change-rows.ts';
 import { encodeNotedAt, encodeSummary } from './rows/records.ts';
 import { hintPointer, mayHintBeChunked, wholeHint } from './rows/hint-rows.ts';
 import { LEAF_BYTES } from './rows/merkle-leaves.ts';
@@ -49,6 +50,7 @@ export type PreparedMutation =
   /** The operations depend on the versions already stored. */
   | { readonly kind: 'history'; readonly from: MutationOf<'history'> }
   | { readonly kind: 'system'; readonly row: Operation }
+  | { readonly kind: 'log'; readonly step: LogStep }
   | MaintenanceMutation
   | { readonly kind: 'load'; readonly partition: PartitionId }
   /** One slice of a running recount; see `recount.ts`. */
@@ -197,6 +199,8 @@ function preparedBytes(prepared: PreparedMutation): number {
     // A recount may rewrite the leaf, so it counts as a write.
     case 'recount':
       return LEAF_BYTES;
+    case 'log':
+      return 1;
     case 'load':
     case 'count':
       return 0;

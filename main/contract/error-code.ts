@@ -23,6 +23,8 @@ export type ErrorCode =
   | 'HAS_SIBLINGS'
   | 'KEY_EXISTS'
   | 'CHANGED_MEANWHILE'
+  | 'CURSOR_EXPIRED'
+  | 'PARTIAL_FEED'
   | 'INVITE_INVALID'
   | 'INVITE_REFUSED'
   | 'INVITE_USED'

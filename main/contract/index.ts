@@ -4,6 +4,7 @@
  */
 import type { AccessCalls } from './access.ts';
 import type { BackupCalls } from './backup.ts';
+import type { ChangeCalls } from './changes.ts';
 import type { CommentCalls } from './comments.ts';
 import type { CountCalls } from './counts.ts';
 import type { DailyBackupCalls } from './daily-backups.ts';
@@ -41,6 +42,7 @@ import type { TypingWindow, Unsaved } from './typing.ts';
 export type * from './access.ts';
 export type * from './activity.ts';
 export type * from './backup.ts';
+export type * from './changes.ts';
 export type * from './closing.ts';
 export type * from './comments.ts';
 export type * from './counts.ts';
@@ -86,6 +88,7 @@ export type { DialResult, DoctorReport, Finding, Layer, Severity } from './docto
 
 /** Every call, as a function from its parameters to its result. */
 export type Calls = RecordCalls &
+  ChangeCalls &
   CountCalls &
   TableCalls &
   QueryCalls &

@@ -38,6 +38,8 @@ export default {
     INVITER_UNREACHABLE:
       'Das einladende Gerät ist nicht erreichbar. Es muss eingeschaltet und im selben Netzwerk oder über einen Vermittler erreichbar sein.',
     NEEDS_UPDATE: 'Aktualisieren Sie Ringleaf zuerst auf allen Geräten.',
+    CURSOR_EXPIRED: 'Diese Änderungen sind nicht mehr verfügbar.',
+    PARTIAL_FEED: 'Dieses Gerät hat nur einen Teil der Einträge.',
     MDNS_OFF: 'Die Suche nach Geräten in der Nähe ist ausgeschaltet. Verwenden Sie eine Einladung.',
     CANNOT_LISTEN: 'Ringleaf kann unter dieser Adresse keine Verbindungen annehmen.',
     KEYCHAIN_UNAVAILABLE: 'Der Schlüsselbund ist nicht verfügbar.',

@@ -35,6 +35,8 @@ export const t = translator('client', {
   INVITER_UNREACHABLE:
     'The inviting device is not reachable. It has to be on, and in the same network or reachable through a relay.',
   NEEDS_UPDATE: 'Update Ringleaf on all devices first.',
+  CURSOR_EXPIRED: 'These changes are no longer available.',
+  PARTIAL_FEED: 'This device has only a part of the records.',
   MDNS_OFF: 'Discovery of nearby devices is turned off. Use an invitation.',
   CANNOT_LISTEN: 'Ringleaf cannot accept connections at this address.',
   KEYCHAIN_UNAVAILABLE: 'The keychain is not available.',

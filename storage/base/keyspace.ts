@@ -12,6 +12,8 @@
  *   v bucket \0 key \0 slot:2                           one earlier version; slots are reused
  *   d bucket \0 key                                     marks a key that has only tombstones
  *   l partition:2 bucket \0 leaf:1                      a Merkle leaf of a bucket
+ *   q sequence:6                                        a row of the change log (`rows/change-rows.ts`)
+ *   r bucket \0 key \0 sequence:6                       marks a row of the change log that names the key
  *   m name                                              metadata of the engine
  *   s name                                              metadata of the store
  *
@@ -32,6 +34,7 @@ const OBJECT_HEADER_BYTES = 20;
 const POSITION_BYTES = 16;
 const LEAF_ROW_HEADER_BYTES = 3;
 const SLOT_BYTES = 2;
+export const SEQUENCE_BYTES = 6;
 
 export function objectKey(ref: KeyRef): Buffer {
   const key = Buffer.allocUnsafe(OBJECT_HEADER_BYTES + Buffer.byteLength(ref.id));
@@ -154,6 +157,19 @@ export const isHintKey = (key: Buffer): boolean => key[0] === 0x68;
 
 export const fileKey = (name: string): Buffer => Buffer.from(`f${name}`);
 export const filesRange = (prefix: string): KeyRange => prefixRange(fileKey(prefix));
+
+export const changeKey = (sequence: number): Buffer => withSequence('q', sequence);
+export const keyChangeKey = (id: string, sequence: number): Buffer => withSequence(`r${id}\0`, sequence);
+export const keyChangesRange = (id: string): KeyRange => prefixRange(Buffer.from(`r${id}\0`));
+/** The families `q` and `r`. */
+export const changeLogRange = (): KeyRange => ({ gte: Buffer.from('q'), lt: Buffer.from('s') });
+export const sequenceOf = (key: Buffer): number => key.readUIntBE(key.length - SEQUENCE_BYTES, SEQUENCE_BYTES);
+
+function withSequence(prefix: string, sequence: number): Buffer {
+  const key = Buffer.allocUnsafe(Buffer.byteLength(prefix) + SEQUENCE_BYTES);
+  key.writeUIntBE(sequence, key.write(prefix), SEQUENCE_BYTES);
+  return key;
+}
 
 export const metaKey = (name: string): Buffer => Buffer.from(`m${name}`);
 export const metaRange = (prefix: string): KeyRange => prefixRange(Buffer.from(`m${prefix}`));

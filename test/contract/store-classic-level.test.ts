@@ -2,9 +2,13 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openStore } from '../../storage/index.ts';
-import { storeContract } from './store-contract.ts';
+import { changeLogContract } from './change-log-contract.ts';
+import { storeContract, type StoreUnderTest } from './store-contract.ts';
 
-storeContract('classic-level', async () => {
+storeContract('classic-level', newStore);
+changeLogContract('classic-level', newStore);
+
+async function newStore(): Promise<StoreUnderTest> {
   const root = await mkdtemp(join(tmpdir(), 'ringleaf-store-'));
   const dir = join(root, 'store');
   let store = await openStore({ dir });
@@ -20,4 +24,4 @@ storeContract('classic-level', async () => {
       await rm(root, { recursive: true });
     },
   };
-});
+}

@@ -4,12 +4,20 @@ import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { compareText } from '../../p2p/bytes/text-order.ts';
 import type { StoreAnswer, StoreQuery } from '../../p2p/kernel/events.ts';
-import { CorruptRecordError, type Store, type StoreCounts, StoreReadOnlyError } from '../../p2p/ports.ts';
+import {
+  CorruptRecordError,
+  type Mutation,
+  type Store,
+  type StoreCounts,
+  StoreReadOnlyError,
+} from '../../p2p/ports.ts';
 import { isInternalBucket } from '../../p2p/buckets.ts';
+import { dropStep, type LogStep, writeStep } from '../../storage/rows/change-rows.ts';
 import { hintBytesOf } from '../sim/disk/disk-answers.ts';
 import { Disk, type Written } from '../sim/disk/disk.ts';
 import { EventQueue } from '../sim/world/queue.ts';
 import { SeededRandom } from '../sim/world/random.ts';
+import { memoryChangeLog } from './memory-change-log.ts';
 
 /** Enough simulated time for a disk without latency to answer. */
 const ANSWER_MS = 1;
@@ -18,6 +26,12 @@ const ANSWER_MS = 1;
 export class MemoryDisks {
   readonly #queue = new EventQueue();
   readonly #disks = new Map<string, Disk>();
+  readonly #logs = new Map<string, Map<string, Buffer>>();
+  readonly #wallMs: () => number;
+
+  constructor(wallMs = Date.now) {
+    this.#wallMs = wallMs;
+  }
 
   open(dir: string): Store {
     const file = join(dir, 'disk');
@@ -29,11 +43,15 @@ export class MemoryDisks {
     const disk =
       this.#disks.get(name) ?? new Disk(name, this.#queue, new SeededRandom(1, name), { readMs: 0, syncMs: 0 }, {});
     this.#disks.set(name, disk);
-    return storeOn(disk, this.#queue);
+    const logRows = this.#logs.get(name) ?? new Map<string, Buffer>();
+    this.#logs.set(name, logRows);
+    return storeOn(disk, this.#queue, logRows, this.#wallMs);
   }
 }
 
-function storeOn(disk: Disk, queue: EventQueue): Store {
+function storeOn(disk: Disk, queue: EventQueue, logRows: Map<string, Buffer>, wallMs: () => number): Store {
+  const identity = disk.open();
+  const changes = memoryChangeLog(logRows, identity.bootNonce, wallMs);
   let isClosed = false;
   const request = <T>(start: (answer: (value: T) => void) => void): Promise<T> =>
     new Promise((resolve) => {
@@ -49,13 +67,21 @@ function storeOn(disk: Disk, queue: EventQueue): Store {
   const query = <Query extends StoreQuery>(asked: Query) =>
     request<unknown>((answer) => disk.query(asked, answer)) as Promise<Extract<StoreAnswer, Pick<Query, 'kind'>>>;
   return {
-    identity: disk.open(),
+    identity,
+    changes: changes.log,
     async read(ref) {
       const object = await request<Uint8Array | string | undefined>((answer) => disk.read(ref, answer));
       if (typeof object === 'string') throw new CorruptRecordError(object);
       return object;
     },
-    commit: (batch) => write((answer) => disk.commit(batch, answer)),
+    commit: (batch) =>
+      write((answer) => {
+        const steps = batch.flatMap((mutation) => logSteps(disk, mutation));
+        disk.commit(batch, (refusal) => {
+          if (refusal === undefined) void changes.commit(steps);
+          answer(refusal);
+        });
+      }),
     leaseDots: (through) => write((answer) => disk.lease(through, answer)),
     list: async (range) => (await query({ ...range, kind: 'list' })).entries,
     buckets: async () => (await query({ kind: 'buckets' })).buckets,
@@ -78,6 +104,12 @@ function storeOn(disk: Disk, queue: EventQueue): Store {
     onLoss: () => undefined,
     close: async () => void (isClosed = true),
   };
+}
+
+function logSteps({ objects }: Disk, mutation: Mutation): readonly LogStep[] {
+  if (mutation.kind !== 'object' && mutation.kind !== 'drop') return [];
+  const { live = 0, siblings = 0 } = objects.get(mutation.ref.id)?.summary ?? {};
+  return [mutation.kind === 'object' ? writeStep(mutation, siblings > 1) : dropStep(mutation.ref, live > 0)];
 }
 
 function countsOf({ objects, hints }: Disk): StoreCounts {

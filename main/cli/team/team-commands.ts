@@ -11,6 +11,7 @@ import { at } from '../connection/member-client.ts';
 import { warnOfNoBucket } from '../output/no-bucket.ts';
 import { shellWord } from '../../base/formats/shell-word.ts';
 import { show as printable, showName, table } from '../output/table.ts';
+import { follow } from './follow.ts';
 
 /** The member's default page size. */
 const ROWS = 100;
@@ -297,6 +298,8 @@ export async function memberIdOf(call: Invocation, wanted: string): Promise<stri
 
 export async function watch(call: Invocation): Promise<ExitCode> {
   const query = { bucket: call.words[0], prefix: call.either(call.option('prefix'), call.words[1]) };
+  const cursorFile = call.option('cursor-file');
+  if (cursorFile !== undefined) return follow(call, cursorFile, query);
   await pipeline(await call.client.stream({ path: at('watch'), query }), process.stdout, { end: false });
   return 5;
 }

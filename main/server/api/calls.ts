@@ -2,6 +2,7 @@
 import { ACCESS_CALLS, type AccessHost } from '../../team/access/calls.ts';
 import { BACKUP_CALLS, type BackupHost } from '../../exchange/backup/calls.ts';
 import { DAILY_BACKUP_CALLS } from '../../exchange/backup/daily/calls.ts';
+import { CHANGE_CALLS, type ChangesHost } from '../../data/changes/calls.ts';
 import { COLUMN_CALLS, type ColumnsHost } from '../../data/columns/calls.ts';
 import { INBOX_CALLS, type InboxHost } from '../../data/inbox/calls.ts';
 import { COMMENT_CALLS, type CommentsHost } from '../../data/comments/calls.ts';
@@ -38,6 +39,7 @@ import { TRASH_CALLS, type TrashHost } from '../../data/trash/calls.ts';
 /** A host's `session` holds the services that exist only in a team. Reading it without a team throws `NO_TEAM`. */
 export type CallHost = AccessHost &
   BackupHost &
+  ChangesHost &
   ColumnsHost &
   CommentsHost &
   InboxHost &
@@ -67,6 +69,7 @@ export type CallHost = AccessHost &
 
 const DECLARED = {
   ...RECORD_CALLS,
+  ...CHANGE_CALLS,
   ...COUNT_CALLS,
   ...COLUMN_CALLS,
   ...QUERY_CALLS,

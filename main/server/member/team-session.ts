@@ -2,6 +2,7 @@
 import { COLUMNS_BUCKET } from '../../../p2p/index.ts';
 import { isReader, whenWritable } from '../../base/engine/access.ts';
 import type { TableSchema } from '../../contract/index.ts';
+import { Feed } from '../../data/changes/feed.ts';
 import { readLocalSchema } from '../../data/columns/schemas.ts';
 import { SCHEMAS } from '../../data/columns/schema-registers.ts';
 import { reportComments } from '../../data/comments/events.ts';
@@ -67,6 +68,7 @@ export interface TeamSession extends OpenTeam {
   readonly credentials: TeamCredentials;
   readonly engine: Engine;
   readonly rows: RowCache;
+  readonly feed: Feed;
   readonly search: Search;
   readonly links: Links;
   readonly people: People;
@@ -218,6 +220,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     credentials,
     engine: withLocalCopies,
     rows: new RowCache(scope, { engine, store, ownership: membership.ownership }),
+    feed: new Feed(scope, { engine, ownership: membership.ownership, log: store.changes }),
     local,
     search,
     links,

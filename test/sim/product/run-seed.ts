@@ -4,6 +4,7 @@ import { replaceRandomness } from '../../members/randomness.ts';
 import { SeededRandom } from '../world/random.ts';
 import { demand, Violation } from '../checkers/violation.ts';
 import { Choices } from './choices.ts';
+import { Consumers } from './consumers.ts';
 import { checkAtRest, checkBackup } from './laws.ts';
 import { type Model, titleOf } from './model.ts';
 import { OPERATIONS } from './operations.ts';
@@ -73,6 +74,7 @@ async function play(world: World, { seed, steps, trace, only, law }: Plan, done:
   const operations = Object.entries(OPERATIONS)
     .filter(([name, { isBasic }]) => only?.includes(name) ?? isBasic ?? new SeededRandom(seed, name).chance(0.55))
     .flatMap(([name, { weight }]) => Array<string>(weight).fill(name));
+  const consumers = new Consumers();
   for (let number = 1; number <= (steps?.at(-1)?.number ?? STEPS); number += 1) {
     if (number === OLD_STEPS + 1) await raiseLevel(world);
     const given = steps?.find((step) => step.number === number);
@@ -100,9 +102,11 @@ async function play(world: World, { seed, steps, trace, only, law }: Plan, done:
     }
     world.spread(device, [number]);
     await world.team.pass(STEP_MS);
+    await consumers.check(world.devices);
     world.times.set(number, new Date(world.team.clock.wallMs() - 1).toISOString());
   }
   await checkAtRest(world);
+  await consumers.check(world.devices);
   if (law === undefined || law === 'backup') await checkBackup(world);
 }
 

@@ -1,11 +1,13 @@
 /** Sends server-sent events to watchers. A watcher that stops reading is disconnected. */
 import type { ServerResponse } from 'node:http';
 import { isInternalBucket } from '../../../../p2p/buckets.ts';
+import type { Grant } from '../../../base/engine/grant.ts';
 import { internalBucket } from '../../../base/formats/internal-buckets.ts';
 import { ApiError } from '../../../contract/api-error.ts';
-import type { ApiEvent } from '../../../contract/index.ts';
+import type { ApiEvent, Params } from '../../../contract/index.ts';
 import type { Dispatch } from '../dispatch.ts';
 import { setSafeHeaders } from './exchange.ts';
+import { FeedStream } from './feed-stream.ts';
 
 export interface WatchFilter {
   readonly bucket: string | undefined;
@@ -17,6 +19,8 @@ export interface WatchFilter {
 export interface Watchers {
   /** Turns the response into a stream of events. @throws ApiError `OVERLOADED`. */
   add(response: ServerResponse, filter: WatchFilter): void;
+  /** Like `add`, for the change feed. Resolves once the stream is open. @throws ApiError as `changes` does. */
+  follow(response: ServerResponse, query: Params<'changes'>, grant: Grant | undefined): Promise<void>;
   stop(): void;
 }
 
@@ -28,6 +32,14 @@ const HEARTBEAT_MS = 15_000;
 
 export function createWatchers(dispatch: Dispatch): Watchers {
   const watchers = new Map<ServerResponse, WatchFilter>();
+  const streams = new Map<ServerResponse, FeedStream>();
+  const open = (response: ServerResponse): void => {
+    if (watchers.size + streams.size >= WATCHERS_MAX) throw new ApiError('OVERLOADED', 'Too many watchers.');
+    response.setHeader('Content-Type', 'text/event-stream; charset=utf-8');
+    setSafeHeaders(response);
+    response.statusCode = 200;
+    response.write('retry: 1000\n: watching\n\n');
+  };
   const write = (response: ServerResponse, text: string): void => {
     if (response.writableLength > QUEUED_BYTES_MAX) response.destroy();
     else response.write(text);
@@ -46,24 +58,36 @@ export function createWatchers(dispatch: Dispatch): Watchers {
   };
   const heartbeat = setInterval(() => {
     for (const response of watchers.keys()) write(response, ': alive\n\n');
+    for (const stream of streams.values()) stream.heartbeat();
   }, HEARTBEAT_MS);
   heartbeat.unref();
 
   return {
     add(response, filter) {
-      if (watchers.size >= WATCHERS_MAX) throw new ApiError('OVERLOADED', 'Too many watchers.');
-      response.setHeader('Content-Type', 'text/event-stream; charset=utf-8');
-      setSafeHeaders(response);
-      response.statusCode = 200;
-      response.write('retry: 1000\n: watching\n\n');
+      open(response);
       watchers.set(response, filter);
       stopEvents ??= dispatch.onEvent(tell, (bucket) => internalBucket(bucket) !== undefined);
       response.on('close', () => left(response));
     },
+    async follow(response, { since = 'now', ...query }, grant) {
+      const { feed } = dispatch.session();
+      // The whole first page is checked, so that the error that ended a stream refuses the next one.
+      const first = await feed.page({ ...query, since }, grant);
+      open(response);
+      const stream = new FeedStream(response);
+      const unsubscribe = feed.onChange(() => stream.wake());
+      streams.set(response, stream);
+      void stream
+        .run(since === 'now' ? first.cursor : since, (cursor) => feed.page({ ...query, since: cursor }, grant))
+        .finally(() => {
+          unsubscribe();
+          streams.delete(response);
+        });
+    },
     stop() {
       clearInterval(heartbeat);
       stopEvents?.();
-      for (const response of watchers.keys()) response.end();
+      for (const response of [...watchers.keys(), ...streams.keys()]) response.end();
     },
   };
 }

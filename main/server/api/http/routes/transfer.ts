@@ -6,6 +6,8 @@ import type { Dispatch } from '../../dispatch.ts';
 import { drained, type Exchange, sendJson, setSafeHeaders } from '../exchange.ts';
 import { refuseForm } from '../form-body.ts';
 import { toBucket, toPrefix } from '../../../../base/formats/names.ts';
+import { checkParams } from '../../../../base/formats/schemas.ts';
+import { CHANGE_CALLS } from '../../../../data/changes/calls.ts';
 import { json, STALE_HEADERS, type Content } from '../operation.ts';
 import { pick } from '../query.ts';
 import type { Route } from '../router.ts';
@@ -19,6 +21,7 @@ import { MISSING_TRAILER, sendZip, ZIP_TYPE } from './zip-export.ts';
 const WITHOUT_CONTENTS = 'X-Without-Contents';
 
 const WATCH_QUERY = { bucket: 'text', prefix: 'text' } as const;
+const FEED_QUERY = { ...WATCH_QUERY, since: 'text', partial: 'boolean' } as const;
 const EXPORT_QUERY = { bucket: 'text', format: 'text', reachable: 'boolean' } as const;
 const IMPORT_QUERY = { dryRun: 'boolean', bringBack: 'boolean', fallback: 'boolean' } as const;
 const BACKUP: Content = { 'application/x-ndjson': 'text' };
@@ -34,22 +37,36 @@ export function transferRoutes(dispatch: Dispatch, watchers: Watchers, inTurn: L
         id: 'watch',
         tag: 'records',
         summary: 'Watch the writes that this member coordinates or stores',
-        query: WATCH_QUERY,
+        query: FEED_QUERY,
+        parameters: {
+          since: {
+            description:
+              'Follows the change feed from a cursor, or from `now`. The header `Last-Event-ID` overrides its value.',
+          },
+          partial: { description: 'With `since`: accepts the share of a member that does not store every key.' },
+        },
+        errors: ['CURSOR_EXPIRED', 'PARTIAL_FEED'],
         responses: {
           200: {
             description:
-              'Server-sent events `put`, `delete`, `conflict` and `resolved`, each with the data `{bucket, key, context}`.',
+              'Server-sent events `put`, `delete`, `conflict` and `resolved`, each with the data `{bucket, key, context}`. With `since`, the data is `{bucket, key, cursor}`, the `id` is the cursor, and there are also `dropped` and the heartbeat `cursor`.',
             content: { 'text/event-stream': 'text' },
           },
         },
       },
-      handle({ method, query, response, grant }) {
-        const { bucket, prefix } = pick(query, WATCH_QUERY);
-        watchers.add(response, {
-          bucket: typeof bucket === 'string' ? toBucket(bucket) : undefined,
-          prefix: typeof prefix === 'string' ? toPrefix(prefix) : '',
-          mayRead: grant?.mayRead,
-        });
+      async handle({ method, query, request, response, grant }) {
+        if (query.has('since')) {
+          const lastId = request.headers['last-event-id'];
+          const params = { ...pick(query, FEED_QUERY), ...(lastId && { since: lastId }) };
+          await watchers.follow(response, checkParams(CHANGE_CALLS.changes.params, params), grant);
+        } else {
+          const { bucket, prefix } = pick(query, WATCH_QUERY);
+          watchers.add(response, {
+            bucket: typeof bucket === 'string' ? toBucket(bucket) : undefined,
+            prefix: typeof prefix === 'string' ? toPrefix(prefix) : '',
+            mayRead: grant?.mayRead,
+          });
+        }
         if (method === 'HEAD') response.end();
       },
     },

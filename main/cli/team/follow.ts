@@ -1,0 +1,74 @@
+/** `watch --cursor-file`: prints the change feed, and saves the cursor of what it has printed. */
+import { readFile } from 'node:fs/promises';
+import type { IncomingMessage } from 'node:http';
+import { writeDurably } from '../../base/disk/durable.ts';
+import { codeOf, isMissing } from '../../base/disk/local-file.ts';
+import type { ChangePage } from '../../contract/index.ts';
+import { at } from '../connection/member-client.ts';
+import { CliError, type ExitCode } from '../exit-codes.ts';
+import type { Invocation } from '../invocation.ts';
+
+export async function follow(call: Invocation, file: string, filter: object): Promise<ExitCode> {
+  const query = { ...filter, partial: call.has('partial') };
+  const page = (since: string): Promise<ChangePage> =>
+    call.client.json<ChangePage>({ path: at('changes'), query: { ...query, since } });
+  try {
+    const saved = await readCursor(file);
+    // An earlier release has no such route, while its stream would ignore the cursor.
+    const first = await page(saved || 'now');
+    let since = saved || first.cursor;
+    await saveCursor(file, since);
+    for await (const events of eventsOf(await call.client.stream({ path: at('watch'), query: { ...query, since } }))) {
+      await print(events.filter((event) => !event.startsWith('event: cursor\n')).join(''));
+      since = /\nid: (\S+)\n\n$/.exec(events.at(-1) ?? '')?.[1] ?? since;
+      await saveCursor(file, since);
+    }
+    // This request fails with the reason for which the stream ended.
+    await page(since);
+    return 5;
+  } catch (error) {
+    throw error instanceof CliError ? withAdvice(error, file) : error;
+  }
+}
+
+function withAdvice(error: CliError, file: string): CliError {
+  const { code, exitCode, message, api } = error;
+  if (code === 'NOT_FOUND') return new CliError(5, 'the member runs a release without cursors: update and restart it');
+  if (code === 'PARTIAL_FEED') return new CliError(exitCode, message.replace('partial=true', '--partial'), api);
+  if (code !== 'CURSOR_EXPIRED') return error;
+  return new CliError(exitCode, `the cursor has expired: delete ${file}, watch again, and then list the keys`, api);
+}
+
+/** Yields the complete events of each chunk, until the stream ends or breaks. */
+async function* eventsOf(response: IncomingMessage): AsyncGenerator<readonly string[], void, undefined> {
+  let rest = '';
+  try {
+    for await (const chunk of response.setEncoding('utf8')) {
+      const blocks = (rest + String(chunk)).split('\n\n');
+      rest = blocks.pop() ?? '';
+      yield blocks.map((block) => `${block}\n\n`);
+    }
+  } catch {
+    return;
+  }
+}
+
+function print(text: string): Promise<void> {
+  return new Promise((resolve, reject) => process.stdout.write(text, (error) => (error ? reject(error) : resolve())));
+}
+
+/** Returns an empty string if the file does not exist. */
+async function readCursor(file: string): Promise<string> {
+  try {
+    return (await readFile(file, 'utf8')).trim();
+  } catch (error) {
+    if (isMissing(error)) return '';
+    throw new CliError(1, `cannot read ${file}: ${codeOf(error)}`);
+  }
+}
+
+async function saveCursor(file: string, cursor: string): Promise<void> {
+  await writeDurably(file, `${cursor}\n`).catch((error: unknown) => {
+    throw new CliError(1, `cannot write ${file}: ${codeOf(error)}`);
+  });
+}

@@ -1,0 +1,111 @@
+/** The change feed among whole members. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { grantOf } from '../../main/base/engine/grant.ts';
+import { TIMEOUT } from '../patience.ts';
+import { type Device, formTeam } from './virtual-team.ts';
+
+const bucket = 'orders';
+
+const put = (device: Device, key: string, value = key, into = bucket) =>
+  device.call('put', { bucket: into, key, value, encoding: 'utf8', contentType: 'text/plain', w: 1 });
+
+/** Follows an empty bucket as the reference describes. Returns a function that updates the copy and returns it. */
+async function consumer(device: Device): Promise<() => Promise<object>> {
+  const copy = new Map<string, string>();
+  let { cursor } = await device.call('changes', { bucket });
+  return async () => {
+    const page = await device.call('changes', { bucket, since: cursor });
+    for (const [key, type] of new Map(page.changes.map((change) => [change.key, change.type]))) {
+      if (type === 'delete') copy.delete(key);
+      else
+        copy.set(
+          key,
+          (await device.call('get', { bucket, key, here: true })).siblings.map(({ value }) => value).join(),
+        );
+    }
+    ({ cursor } = page);
+    return Object.fromEntries(copy);
+  };
+}
+
+test('a consumer’s copy equals the bucket after a kill, repair, moves and expiry', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben', 'cy']);
+  await ada.call('enableAccess', { enabled: true });
+  const reader = await team.join('dee', ada, { access: 'reader' });
+  const copies = [await consumer(ben), await consumer(reader)];
+  const become = async (expected: object) => {
+    for (const copy of copies) await team.until(async () => assert.deepEqual(await copy(), expected));
+  };
+  for (const key of ['a', 'b', 'c']) await put(ada, key);
+  await become({ a: 'a', b: 'b', c: 'c' });
+  await put(ben, 'd');
+  await ben.crash();
+  await ada.call('deleteRecord', { bucket, key: 'a' });
+  await ada.call('move', { from: { bucket, key: 'b' }, to: { bucket, key: 'renamed' } });
+  await ada.call('move', { from: { bucket, key: 'c' }, to: { bucket: 'archive', key: 'c' } });
+  await ben.start();
+  await become({ renamed: 'b', d: 'd' });
+  await ada.call('setExpiry', { bucket, afterS: 20 });
+  await become({});
+});
+
+test('a member that stores a share refuses each page, and reports what it hands over', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  await ada.call('setBucket', { bucket, n: 1 });
+  for (let index = 0; index < 20; index += 1) await put(ada, `k${index}`);
+  const { cursor: since } = await ada.call('changes', { bucket });
+  const ben = await team.join('ben', ada);
+  await team.until(async () => {
+    const { changes } = await ada.call('changes', { bucket, since, partial: true });
+    assert.ok(changes.some(({ type }) => type === 'dropped'));
+  });
+  for (const query of [{ bucket, since }, {}])
+    await assert.rejects(ada.call('changes', query), { code: 'PARTIAL_FEED', message: /n: "all"/ });
+  await ben.call('changes', { partial: true });
+  await assert.rejects(ben.call('changes', { since, partial: true }), { code: 'CURSOR_EXPIRED' });
+  await ada.call('setBucket', { bucket, n: 'all' });
+  await ada.call('changes', { since });
+});
+
+test('a scope learns nothing of other buckets, not even from its cursors', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  const read = (since: string) =>
+    team.run(ada.member.dispatch.call('changes', { since, limit: 1 }, undefined, grantOf([bucket], false)));
+  const { cursor } = await read('now');
+  assert.notEqual((await read(cursor)).cursor, cursor);
+  await put(ada, 'ours');
+  await put(ada, 'theirs', '', 'wages');
+  const { changes, more } = await read(cursor);
+  assert.deepEqual([changes.map(({ key }) => key), more], [['ours'], false]);
+  await assert.rejects(ada.call('changes', { bucket: '.ringleaf-mine' }), { code: 'BAD_REQUEST' });
+});
+
+test('a last-writer-wins bucket reports the winner, and no conflict', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  await ada.call('setBucket', { bucket, resolution: 'lww' });
+  const { cursor: since } = await ada.call('changes', {});
+  const { context } = await put(ada, 'a');
+  await put(ada, 'a', 'concurrent');
+  await team.pass(1_000);
+  await ada.call('delete', { bucket, key: 'a', context });
+  assert.equal((await ada.call('changes', { since })).changes.map(({ type }) => type).join(), 'put,put,delete');
+});
+
+// @tier ci: lets a month pass
+test('a cursor lasts for 30 days after the next change', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada'], { partitions: 8 });
+  const { cursor: since } = await ada.call('changes', {});
+  await put(ada, 'a');
+  const passDays = async (days: number) => {
+    team.clock.jump(days * 86_400_000);
+    await team.pass(120_000);
+  };
+  await passDays(29);
+  const { cursor } = await ada.call('changes', { since });
+  await passDays(2);
+  await put(ada, 'b');
+  await passDays(1);
+  await assert.rejects(ada.call('changes', { since }), { code: 'CURSOR_EXPIRED' });
+  assert.equal((await ada.call('changes', { since: cursor })).changes[0]?.key, 'b');
+});
