@@ -164,7 +164,19 @@ export async function members(call: Invocation): Promise<ExitCode> {
           all.map((one) => [nameOf(one), one.person, one.words.join(' '), one.memberId]),
         )
       : table(
-          ['name', 'person', 'role', 'status', 'liveness', 'partitions', 'hints', 'connection', 'member'],
+          [
+            'name',
+            'person',
+            'role',
+            'status',
+            'liveness',
+            'partitions',
+            'hints',
+            'connection',
+            'member',
+            'zone',
+            'weight',
+          ],
           all.map((one) => [
             nameOf(one),
             one.person,
@@ -175,6 +187,8 @@ export async function members(call: Invocation): Promise<ExitCode> {
             one.hintsFor,
             connectionOf(one, all),
             one.memberId,
+            one.zone,
+            one.weight,
           ]),
         ),
   );
@@ -187,11 +201,17 @@ function connectionOf({ connection }: MemberInfo, all: readonly MemberInfo[]): s
 
 export async function ring(call: Invocation): Promise<ExitCode> {
   const now = await call.api.ring({});
+  const all = call.json ? [] : await call.api.members({});
+  const namesById = new Map(all.map(({ memberId, name }) => [memberId, name]));
   const body = call.has('summary')
-    ? sharesTable(now, await call.api.members({}))
+    ? sharesTable(now, all)
     : table(
-        ['partition', 'owners'],
-        now.owners.map((owners, index) => [index, owners.join(' ')]),
+        ['partition', 'owners', 'names'],
+        now.owners.map((owners, index) => [
+          index,
+          owners.join(' '),
+          owners.map((id) => namesById.get(id) ?? id).join(', '),
+        ]),
       );
   return call.print(now, () => `${now.partitions} partitions, ring ${now.version}\n${body}`);
 }
