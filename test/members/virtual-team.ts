@@ -55,7 +55,7 @@ export class VirtualTeam {
   readonly network = new MemoryNetwork(this.clock);
   readonly dir = mkdtempSync(join(tmpdir(), 'ringleaf-team-'));
   readonly devices: Device[] = [];
-  readonly #disks = new MemoryDisks();
+  readonly #disks = new MemoryDisks(() => this.clock.wallMs());
   readonly #parts: Parts;
   readonly #adapt: TeamOptions['adapt'];
   /** The calls of `run` whose work has not settled. */
@@ -222,6 +222,10 @@ export class Device {
 
   get member(): Awaited<ReturnType<typeof openMember>> {
     return this.#member ?? assert.fail(`${this.name} is not running`);
+  }
+
+  get store(): Store {
+    return this.#store ?? assert.fail(`${this.name} has never run`);
   }
 
   call<Name extends CallName>(name: Name, params: Params<Name>): Promise<Result<Name>> {

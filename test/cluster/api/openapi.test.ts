@@ -150,6 +150,8 @@ test('responses fit the document: keys, siblings and events', TIMEOUT, async () 
   await send(`GET ${plan}/history`, { status: 404 });
   await send(`GET ${plan}?r=some`, { status: 400 });
 
+  await send('GET /v1/changes?bucket=notes&since=now&partial=true');
+  await send('GET /v1/changes?since=wrong&partial=true', { status: 410 });
   const events = await fetch(`${anna.url}/v1/watch?bucket=notes`, {
     headers: { authorization: `Bearer ${anna.token}` },
   });
