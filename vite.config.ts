@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
@@ -69,6 +70,23 @@ const pdfParts: Plugin = {
 };
 
 /**
+ * Ships the API of pdf.js as a file without imports, which the member loads too. As a chunk, it would import the
+ * window's startup code.
+ */
+const sharedPdfApi: Plugin = {
+  name: 'ringleaf-shared-pdf-api',
+  apply: 'build',
+  enforce: 'pre',
+  resolveId(id) {
+    if (id !== 'pdfjs-dist/legacy/build/pdf.mjs') return null;
+    const source = readFileSync(new URL('node_modules/pdfjs-dist/legacy/build/pdf.min.mjs', import.meta.url));
+    const name = `pdf.min-${hash('sha256', source).slice(0, 8)}.js`;
+    this.emitFile({ type: 'asset', fileName: `assets/${name}`, source });
+    return { id: `./${name}`, external: true };
+  },
+};
+
+/**
  * pdf.js silently drops images above `maxImageSize`, and counts neither masks nor totals. This patch applies our own
  * budget, and reports a refused image like an undecodable one: as `null` among the page's objects.
  */
@@ -113,7 +131,14 @@ const dialFirst: Plugin = {
 export default defineConfig({
   root: 'renderer',
   base: './',
-  plugins: [singleIcons, ownIcon, svelte(), pdfParts, dialFirst],
+  plugins: [
+    singleIcons,
+    ownIcon,
+    svelte({ compilerOptions: { discloseVersion: false } }),
+    sharedPdfApi,
+    pdfParts,
+    dialFirst,
+  ],
   // The pdf.js worker loads its decoders as modules.
   worker: { format: 'es', plugins: () => [pdfImageBudget] },
   // Pre-bundling would bypass the two icon plugins.
@@ -128,11 +153,18 @@ export default defineConfig({
     chunkSizeWarningLimit: 1_500,
     // One chunk holds the startup code, which saves a dozen requests before the first paint.
     rolldownOptions: {
+      makeAbsoluteExternalsRelative: false,
       output: {
+        // The first script lists every chunk and style sheet, so only the chunks that code imports by name keep theirs.
+        chunkFileNames: ({ isDynamicEntry, name }) =>
+          `assets/${isDynamicEntry || name === 'dial' ? '[name]' : 'part'}-[hash].js`,
+        assetFileNames: ({ names }) =>
+          `assets/${names.some((name) => name.endsWith('.css')) ? 'part' : '[name]'}-[hash][extname]`,
         codeSplitting: {
           groups: [
             { name: 'dial', test: /renderer\/(?:dial|client\/preconnect)\.ts$/, priority: 1 },
             { name: 'first', tags: ['$initial'] },
+            { name: 'icons', test: /@lucide[\\/]svelte[\\/]dist[\\/]icons/ },
           ],
         },
       },

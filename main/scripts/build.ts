@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { build as viteBuild } from 'vite';
+import { build as viteBuild, type Plugin } from 'vite';
 import { withLock } from './build-lock.ts';
 import { writeDeclarations } from './declarations.ts';
 import { packageCollector, writeThirdParty } from './licences.ts';
@@ -159,6 +159,14 @@ async function buildPart(part: Part, root: string, force: boolean): Promise<bool
   return true;
 }
 
+/** mammoth needs JSZip only to open an archive itself, and `docx.ts` passes it an open one. */
+const withoutJsZip: Plugin = {
+  name: 'ringleaf-without-jszip',
+  enforce: 'pre',
+  resolveId: (id, importer) => (id === 'jszip' && /[\\/]mammoth[\\/]/.test(importer ?? '') ? '\0no-jszip' : null),
+  load: (id) => (id === '\0no-jszip' ? 'export {};' : null),
+};
+
 interface Bundle {
   /** Entry files relative to `folder`, by bundle name. */
   readonly entries: Readonly<Record<string, string>>;
@@ -178,7 +186,7 @@ export async function bundle({ entries, folder, outDir, format, packages, isComp
   await viteBuild({
     configFile: false,
     publicDir: false,
-    plugins: [packageCollector(packages), stripSpaces],
+    plugins: [packageCollector(packages), withoutJsZip, stripSpaces],
     logLevel: 'warn',
     resolve: { alias: { '@modelcontextprotocol/server/_shims': join(import.meta.dirname, 'mcp-shims.ts') } },
     ssr: { noExternal: true, external: [...EXTERNAL] },

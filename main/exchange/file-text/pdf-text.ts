@@ -1,9 +1,10 @@
 /** Extracts the text of a PDF with pdf.js. No script of the PDF runs, and nothing is rendered. */
 import { readdir, readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
+import type * as PdfJs from 'pdfjs-dist/legacy/build/pdf.mjs';
 
 const IS_SOURCE = import.meta.url.endsWith('.ts');
-/** The bundle uses the window's copy of the parser and the character maps, which are 2 MB. */
+/** The bundle uses the window's copy of pdf.js and of the character maps, which are 2.5 MB. */
 const ASSETS = new URL('../renderer/assets/', import.meta.url);
 const CMAPS = new URL(
   IS_SOURCE ? '../../../node_modules/pdfjs-dist/cmaps/' : '../renderer/pdf/cmaps/',
@@ -23,8 +24,8 @@ export async function* pdfText(data: Uint8Array): AsyncGenerator<string, void> {
   // pdf.js creates a matrix when it loads, but uses it only for drawing.
   Object.assign(globalThis, { DOMMatrix: Object });
   // Once the parser is loaded, pdf.js runs it in this thread.
-  await import(/* @vite-ignore */ await parserModule());
-  const { getDocument } = await import('pdfjs-dist/legacy/build/pdf.mjs');
+  await importPart('pdf.worker');
+  const { getDocument } = (await importPart('pdf')) as typeof PdfJs;
   const fonts = { disableFontFace: true, useSystemFonts: false, useWorkerFetch: false, CMapReaderFactory };
   const task = getDocument({ data, ...fonts, isEvalSupported: false, useWasm: false, verbosity: 0 });
   try {
@@ -40,9 +41,10 @@ export async function* pdfText(data: Uint8Array): AsyncGenerator<string, void> {
   }
 }
 
-async function parserModule(): Promise<string> {
-  if (IS_SOURCE) return 'pdfjs-dist/legacy/build/pdf.worker.mjs';
-  const name = (await readdir(fileURLToPath(ASSETS))).find((one) => one.startsWith('pdf.worker-'));
+async function importPart(part: 'pdf' | 'pdf.worker'): Promise<unknown> {
+  if (IS_SOURCE) return import(/* @vite-ignore */ `pdfjs-dist/legacy/build/${part}.mjs`);
+  const prefix = part === 'pdf' ? 'pdf.min-' : 'pdf.worker-';
+  const name = (await readdir(fileURLToPath(ASSETS))).find((one) => one.startsWith(prefix));
   if (name === undefined) throw new Error('The window’s PDF parser is not installed.');
-  return new URL(name, ASSETS).href;
+  return import(/* @vite-ignore */ new URL(name, ASSETS).href);
 }
