@@ -13,6 +13,13 @@ import type { MembershipInfo, TeamInfo } from './team.ts';
 
 export interface StatusCalls {
   status: (params: Record<string, never>) => Status;
+  /** How a program on this device starts this installation's command line, and the data folder of this team. */
+  commandLine: (params: Record<string, never>) => {
+    readonly command: string;
+    /** The arguments that precede a command's name. */
+    readonly args: readonly string[];
+    readonly dataDir: string;
+  };
   /** Diagnoses sync problems. Also works without a team. */
   doctor: (params: Record<string, never>) => DoctorReport;
   /** Lists the last 300 writes and 300 other events. They survive a restart. */

@@ -1,19 +1,6 @@
-/**
- * The installed package has no Node except Electron's, and the `RunAsNode` fuse is off. The `ringleaf` command
- * therefore starts the app with `--ringleaf-cli -- ARGS`, which runs the command line without a window or an instance
- * lock. Chromium ignores everything after `--`.
- */
-export const CLI_SWITCH = '--ringleaf-cli';
+import { CLI_SWITCH } from '../base/device/own-command.ts';
 
-/** The command line shows no page, so it needs neither display nor sandbox. Chromium logs only fatal errors to its stderr. */
-export const HEADLESS_SWITCHES = [
-  '--ozone-platform=headless',
-  '--no-sandbox',
-  '--no-zygote',
-  '--disable-gpu',
-  '--disable-logging',
-  '--log-level=3',
-] as const;
+export { CLI_SWITCH, HEADLESS_SWITCHES } from '../base/device/own-command.ts';
 
 /** Returns the command line's arguments, or `null` for a normal start. A deep link cannot trigger this mode. */
 export function cliArgsOf(argv: readonly string[]): readonly string[] | null {

@@ -1,4 +1,5 @@
 import { type MessagePortMain, utilityProcess } from 'electron';
+import { APP_VARIABLE } from '../base/device/own-command.ts';
 import type { LinkPort } from './member-link.ts';
 import type { MemberEvents, MemberProcess } from './member-host.ts';
 
@@ -12,8 +13,13 @@ export interface MemberEntry {
 
 /** Starts the member in a utility process, isolated from the window and the main process. */
 export function spawnMember(entry: MemberEntry, events: MemberEvents): MemberProcess<MessagePortMain> {
+  const env = { ...process.env, [APP_VARIABLE]: process.execPath };
   // eslint-disable-next-line ringleaf/no-bare-text -- a process name
-  const child = utilityProcess.fork(entry.file, [...entry.args], { serviceName: 'Ringleaf member', stdio: 'pipe' });
+  const child = utilityProcess.fork(entry.file, [...entry.args], {
+    serviceName: 'Ringleaf member',
+    stdio: 'pipe',
+    env,
+  });
   for (const stream of [child.stdout, child.stderr])
     stream?.on('data', (bytes: Buffer) => entry.onOutput(bytes.toString('utf8')));
   let running = true;

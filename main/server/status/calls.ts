@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { DISK_REFUSES_WRITES } from '../../contract/api-error.ts';
 import type { Status } from '../../contract/index.ts';
+import { ownCommand } from '../../base/device/own-command.ts';
 import { execute } from '../../base/engine/outcomes.ts';
 import { defineCalls, engineOf } from '../../base/engine/call.ts';
 import { bucket, integer, KEYS_LIMIT_MAX, noParams, optional, pageLimit } from '../../base/formats/schemas.ts';
@@ -29,6 +30,7 @@ export const STATUS_CALLS = defineCalls<StatusHost>()({
     }),
     handle: statusFrom,
   },
+  commandLine: { needs: 'reader', params: noParams, handle: (host) => ({ ...ownCommand(), dataDir: host.dataDir }) },
   doctor: {
     needs: 'reader',
     params: noParams,

@@ -9,6 +9,7 @@
   import SettingsPage from './SettingsPage.svelte';
   import AppearanceSection from './AppearanceSection.svelte';
   import LinkCard from './LinkCard.svelte';
+  import TokensSection from './tokens/TokensSection.svelte';
   import { t } from './messages.ts';
 </script>
 
@@ -18,6 +19,7 @@
   <RelaySection />
   <AppearanceSection />
   <DesktopSection />
+  <TokensSection />
   <LinkCard
     route={{ screen: 'space' }}
     icon={HardDrive}

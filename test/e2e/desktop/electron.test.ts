@@ -13,6 +13,7 @@ import { goTo } from '../harness/browser.ts';
 import { type DesktopUnderTest, withDesktop } from './electron-harness.ts';
 import { hostilePdf } from '../harness/hostile-pdf.ts';
 import { assertMerged, makeConflicts, mergeNote, mergeRecord, screenshot, writeNote } from '../harness/story.ts';
+import { describeToken, startAssistant } from '../harness/tokens.ts';
 
 const WAIT = { timeout: PATIENCE_MS };
 const ENV = { RINGLEAF_NAME: 'Front desk', RINGLEAF_MACHINE: 'desktop', RINGLEAF_NO_DHT: '1' };
@@ -179,3 +180,19 @@ async function memberPid({ app }: DesktopUnderTest): Promise<number> {
   assert.equal(members.length, 1, JSON.stringify(members));
   return members[0]?.pid ?? assert.fail();
 }
+
+// @tier full: starts Electron twice
+test('an assistant starts the app’s command line from the configuration in Settings', TIMEOUT, async (t) => {
+  await withDesktop({ env: ENV }, async (desktop) => {
+    const { page } = desktop;
+    await page.getByTestId('team-name').fill('Lab');
+    await page.getByTestId('welcome-submit').click();
+    await page.getByTestId('team-switcher').waitFor();
+    await overSocket(desktop).ask('PUT', WELCOME, { body: 'Hello', headers: TEXT });
+    await describeToken(page, 'My assistant', 'notes');
+    await page.getByTestId('token-create').click();
+    const { mcpServers } = JSON.parse(await page.getByTestId('token-text').inputValue());
+    const assistant = await startAssistant(t, mcpServers.ringleaf);
+    assert.match((await assistant.attempt('read', { bucket: 'notes', key: 'welcome.md' })).text, /Hello/);
+  });
+});
