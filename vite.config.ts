@@ -77,12 +77,14 @@ const sharedPdfApi: Plugin = {
   name: 'ringleaf-shared-pdf-api',
   apply: 'build',
   enforce: 'pre',
-  resolveId(id) {
-    if (id !== 'pdfjs-dist/legacy/build/pdf.mjs') return null;
-    const source = readFileSync(new URL('node_modules/pdfjs-dist/legacy/build/pdf.min.mjs', import.meta.url));
-    const name = `pdf.min-${hash('sha256', source).slice(0, 8)}.js`;
-    this.emitFile({ type: 'asset', fileName: `assets/${name}`, source });
-    return { id: `./${name}`, external: true };
+  resolveId: {
+    filter: { id: /^pdfjs-dist\/legacy\/build\/pdf\.mjs$/ },
+    handler() {
+      const source = readFileSync(new URL('node_modules/pdfjs-dist/legacy/build/pdf.min.mjs', import.meta.url));
+      const name = `pdf.min-${hash('sha256', source).slice(0, 8)}.js`;
+      this.emitFile({ type: 'asset', fileName: `assets/${name}`, source });
+      return { id: `./${name}`, external: true };
+    },
   },
 };
 
@@ -134,7 +136,7 @@ export default defineConfig({
   plugins: [
     singleIcons,
     ownIcon,
-    svelte({ compilerOptions: { discloseVersion: false } }),
+    svelte({ compilerOptions: { discloseVersion: false, cssHash: (style) => `s${style.hash(style.filename)}` } }),
     sharedPdfApi,
     pdfParts,
     dialFirst,

@@ -1,6 +1,7 @@
 /** Text that explains why a history is empty or incomplete. */
 import type { BucketInfo, HistoryResult } from '../../main/contract/index.ts';
 import { t } from './messages.ts';
+import { formatNames } from './format-names.ts';
 
 type Retention = Pick<BucketInfo, 'historyVersions' | 'historyDays'>;
 type Answer = Pick<HistoryResult, 'versions' | 'partial' | 'away'>;
@@ -48,12 +49,4 @@ export function emptyHistoryText(
 
 function limitsOf({ historyVersions, historyDays }: Retention): { readonly versions: number; readonly days: number } {
   return { versions: historyVersions, days: historyDays };
-}
-
-/** Formats as "Ben", "Ben and Cleo" or "Ben, Cleo and 2 more". */
-export function formatNames(names: readonly string[], max = 3): string {
-  if (names.length > max)
-    return t('listOfSome', { names: names.slice(0, max - 1).join(', '), count: names.length - max + 1 });
-  const last = names.at(-1) ?? t('nobody');
-  return names.length < 2 ? last : t('listOfAll', { names: names.slice(0, -1).join(', '), last });
 }

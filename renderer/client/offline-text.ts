@@ -1,6 +1,6 @@
 /** Text about what an export, import or restore may lack because devices were offline. */
 import type { ApiErrorBody, ExportPart } from '../../main/contract/index.ts';
-import { formatNames } from './history-text.ts';
+import { formatNames } from './format-names.ts';
 import { errorText } from './error-text.ts';
 import { t } from './messages.ts';
 

@@ -5,31 +5,8 @@
 
 export type Block = readonly (readonly string[])[];
 
-/** The clipboard type for cells copied from a Ringleaf table, with their raw, unlocalized values. */
-export const OWN_CELLS = 'application/x-ringleaf-cells';
-
 /** Matches one cell and its terminator. */
 const CELL = /(?:"((?:[^"]|"")*)"(?=[\t\r\n]|$)|([^\t\r\n]*))(\t|\r\n|\r|\n|$)/gy;
-
-/** `null` if the clipboard has no text. Empty text is one empty cell. */
-export function blockIn(data: Pick<DataTransfer, 'types' | 'getData'> | null): Block | null {
-  return data?.types.includes('text/plain') === true
-    ? readBlock(data.getData(data.types.includes(OWN_CELLS) ? OWN_CELLS : 'text/plain'))
-    : null;
-}
-
-/** Pastes a cell's raw value into an input, instead of the localized number that other programs receive. */
-export function pasteOwnCells(
-  event: Pick<ClipboardEvent, 'clipboardData' | 'preventDefault'> & { readonly currentTarget: HTMLInputElement },
-): void {
-  const cells = event.clipboardData?.getData(OWN_CELLS) ?? '';
-  const { currentTarget: field } = event;
-  // An input would drop the line breaks between several cells and join their digits into one number.
-  if (cells === '' || /[\t\r\n]/.test(cells) || field.readOnly) return;
-  event.preventDefault();
-  field.setRangeText(cells, field.selectionStart ?? 0, field.selectionEnd ?? 0, 'end');
-  field.dispatchEvent(new Event('input', { bubbles: true }));
-}
 
 export function readBlock(text: string): Block {
   const rows: string[][] = [];
@@ -45,9 +22,4 @@ export function readBlock(text: string): Block {
     if (CELL.lastIndex === text.length) break;
   }
   return rows;
-}
-
-export function writeBlock(rows: Block): string {
-  const spell = (cell: string): string => (/["\t\r\n]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell);
-  return rows.map((row) => row.map(spell).join('\t')).join('\n');
 }

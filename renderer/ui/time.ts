@@ -1,10 +1,10 @@
-/** Relative times and durations as text. */
+/** Relative and exact times as text. */
 import { dateFormat } from './date-format.ts';
 import { t } from './messages.ts';
 
-const MINUTE_MS = 60_000;
-const HOUR_MS = 60 * MINUTE_MS;
-const DAY_MS = 24 * HOUR_MS;
+export const MINUTE_MS = 60_000;
+export const HOUR_MS = 60 * MINUTE_MS;
+export const DAY_MS = 24 * HOUR_MS;
 /** Applies to the near future too, because the writer's clock may be ahead. */
 const JUST_NOW_MS = 45_000;
 
@@ -32,30 +32,4 @@ export function relativeTime(atMs: number, nowMs: number): string {
 export function exactTime(at: string): string {
   const date = new Date(at);
   return Number.isNaN(date.getTime()) ? at : dateFormat({ dateStyle: 'full', timeStyle: 'medium' }).format(date);
-}
-
-/** Formats a duration in its largest unit: "4 s", "3 min". */
-export function formatDuration(ms: number): string {
-  if (ms < 1_000) return t('underASecond');
-  if (ms < MINUTE_MS) return t('seconds', { count: Math.round(ms / 1_000) });
-  if (ms < HOUR_MS) return t('minutes', { count: Math.round(ms / MINUTE_MS) });
-  if (ms < DAY_MS) return t('hours', { count: Math.round(ms / HOUR_MS) });
-  return t('days', { count: Math.round(ms / DAY_MS) });
-}
-
-/** Formats a past time to follow "Last seen": "at 14:02", "yesterday", "on Monday", "on 3 March". */
-export function formatLastSeen(atMs: number, nowMs: number): string {
-  const days = calendarDaysBetween(atMs, nowMs);
-  if (days <= 0) return t('atTime', { time: dateFormat({ timeStyle: 'short' }).format(atMs) });
-  if (days === 1) return t('daysAgo', { count: 1 });
-  const format =
-    days < 7
-      ? dateFormat({ weekday: 'long' })
-      : dateFormat({ day: 'numeric', month: 'long', ...(days > 300 && { year: 'numeric' }) });
-  return t('onDay', { day: format.format(atMs) });
-}
-
-/** Counts in the local time zone. The result is rounded because a day can have 23 or 25 hours. */
-export function calendarDaysBetween(fromMs: number, toMs: number): number {
-  return Math.round((new Date(toMs).setHours(0, 0, 0, 0) - new Date(fromMs).setHours(0, 0, 0, 0)) / DAY_MS);
 }

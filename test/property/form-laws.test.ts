@@ -2,17 +2,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
+import { readChecklist, type ChecklistItem } from '../../renderer/content/forms/checklist.ts';
 import {
   appendItems,
   insertItems,
   moveItem,
-  readChecklist,
   removeDone,
   removeItem,
   setItemDone,
   setItemText,
-  type ChecklistItem,
-} from '../../renderer/content/forms/checklist.ts';
+} from '../../renderer/content/forms/checklist-edits.ts';
 import { parseSource, type SourceNode } from '../../main/shared/merge/json-source.ts';
 import {
   addField,

@@ -7,7 +7,7 @@
   import { saveFile, type SaveOptions } from '../../ui/save-file.ts';
   import { formatSize } from '../../ui/size.ts';
   import OpenVersion from './editing/OpenVersion.svelte';
-  import { fileAddress } from './fetch-file.ts';
+  import { fileAddress } from './file-ranges.ts';
   import { fileKindLabel } from './kinds.ts';
   import { visible } from '../../../main/shared/visible.ts';
   import { getApp } from '../../context/app.svelte.ts';

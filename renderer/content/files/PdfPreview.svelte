@@ -7,7 +7,7 @@
   import { IMAGE_MEGAPIXELS_MAX, PAGE_MEGAPIXELS_MAX } from './pdf-image-budget.ts';
   import type { PdfPages } from './pdf-pages.ts';
   import { FileParts } from './file-parts.ts';
-  import type { ByteSource } from './fetch-file.ts';
+  import type { ByteSource } from './file-ranges.ts';
   import { t } from './messages.ts';
   import Message from '../../ui/Message.svelte';
 

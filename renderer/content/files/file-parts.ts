@@ -1,5 +1,5 @@
 /** Reads ranges of a file on demand. A failed read is kept for a retry and does not block other reads. */
-import type { ByteSource } from './fetch-file.ts';
+import type { ByteSource } from './file-ranges.ts';
 
 interface Part {
   readonly start: number;

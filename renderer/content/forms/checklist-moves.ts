@@ -1,4 +1,5 @@
 /** Keyboard edits of a checklist. Each returns the new source and the new caret position. */
+import type { ChecklistItem } from './checklist.ts';
 import {
   appendItems,
   insertItems,
@@ -6,9 +7,8 @@ import {
   removeItem,
   setItemDone,
   setItemText,
-  type ChecklistItem,
   type NewItem,
-} from './checklist.ts';
+} from './checklist-edits.ts';
 import { t } from './messages.ts';
 
 export interface Caret {

@@ -25,20 +25,17 @@ import {
 import { placeAfter, type Place } from '../text/table-match.ts';
 import { inlinePiecesOf } from './pieces.ts';
 import { remoteTextWithin, type DrawnMark } from './remote-marks.ts';
+import { cellAt, readTable, toRead, type Table } from '../text/table-text.ts';
 import {
   addColumn,
   addRow,
-  cellAt,
   cellOffset,
-  readTable,
-  toRead,
   removeColumn,
   removeRow,
   setCell,
   withCells,
   writtenOffset,
-  type Table,
-} from '../text/table-text.ts';
+} from '../text/table-splices.ts';
 import { t } from './messages.ts';
 
 const drawnWith = new WeakMap<Element, Definitions>();

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Asks whether a new user name corrects the old one. */
   import { visible } from '../../../main/shared/visible.ts';
-  import { formatNames } from '../../client/history-text.ts';
+  import { formatNames } from '../../client/format-names.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import ChoiceCard from '../../ui/ChoiceCard.svelte';
   import ConfirmDialog from '../../ui/ConfirmDialog.svelte';

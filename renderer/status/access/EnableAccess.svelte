@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Says what switching access on changes, and switches it on. */
   import { action } from '../../client/action.svelte.ts';
-  import { formatNames } from '../../client/history-text.ts';
+  import { formatNames } from '../../client/format-names.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import ErrorText from '../../ui/ErrorText.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Says whether the team has recovery words, and offers to create or enter them. */
-  import { formatNames } from '../../client/history-text.ts';
+  import { formatNames } from '../../client/format-names.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { adminsAmong } from './access-text.ts';

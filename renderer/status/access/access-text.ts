@@ -1,6 +1,7 @@
 /** Names and sentences about access. */
 import type { Access, MemberInfo } from '../../../main/contract/index.ts';
-import { writerAt, writersShort } from '../../client/writer.ts';
+import { writerAt } from '../../client/writer.ts';
+import { writersShort } from '../../client/writer-lists.ts';
 import { t } from './messages.ts';
 
 /** Lowest first. */

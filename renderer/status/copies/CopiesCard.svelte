@@ -6,8 +6,9 @@
   import Button from '../../ui/Button.svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import Spinner from '../../ui/Spinner.svelte';
-  import { formatDuration } from '../../ui/time.ts';
-  import { copyRows, copySummary, stateText, summaryText, type CopyRow } from './copy-rows.ts';
+  import { formatDuration } from '../../ui/durations.ts';
+  import { summaryText } from './copy-summary.ts';
+  import { copyRows, copySummary, stateText, type CopyRow } from './copy-rows.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { lookUpCopies } from './copies-lookup.ts';
   import { hrefOf } from '../../context/router.svelte.ts';

@@ -1,6 +1,7 @@
 /** Describes, for each replica of a key, whether it holds the current version. */
 import type { MemberInfo, Placement } from '../../../main/contract/index.ts';
 import { t } from './messages.ts';
+import type { CopySummary } from './copy-summary.ts';
 
 export type CopyState = 'held' | 'older' | 'missing' | 'unknown';
 
@@ -26,13 +27,6 @@ export interface CopyFacts {
   readonly members: readonly MemberInfo[];
   /** Hints queued on this device, by target member id. */
   readonly hints: Readonly<Record<string, number>>;
-}
-
-/** Three copies suffice even if the bucket replicates to every device, since some are usually offline. */
-const ENOUGH_COPIES = 3;
-
-export function isEnough(copies: number, wanted: number): boolean {
-  return copies >= Math.min(wanted, ENOUGH_COPIES);
 }
 
 /** Returns the primaries in order, followed by the fallback replicas. */
@@ -61,17 +55,6 @@ export function copyRows({ placement, dots, members, hints }: CopyFacts): readon
   });
 }
 
-export interface CopySummary {
-  /** Devices that have all current siblings on disk. */
-  readonly held: number;
-  readonly wanted: number;
-  readonly unknown: number;
-  /** Distinct zones among those devices. A device without a zone counts as its own zone. */
-  readonly zones: number;
-  /** True if any listed device has a zone. */
-  readonly isZoned: boolean;
-}
-
 export function copySummary(rows: readonly CopyRow[]): CopySummary {
   const held = rows.filter(({ state }) => state === 'held');
   return {
@@ -81,12 +64,6 @@ export function copySummary(rows: readonly CopyRow[]): CopySummary {
     zones: new Set(held.map(({ zone, member }) => (zone === null ? `member:${member}` : `zone:${zone}`))).size,
     isZoned: rows.some(({ zone }) => zone !== null),
   };
-}
-
-/** For example "3 of 3 copies on disk. One device could not be asked." */
-export function summaryText({ held, wanted, unknown, zones, isZoned }: CopySummary): string {
-  const copies = t(isZoned && held > 1 ? 'summaryWithZones' : 'summary', { held, wanted, zones });
-  return unknown === 0 ? copies : `${copies} ${t('summaryUnknown', { count: unknown })}`;
 }
 
 /** The status text under a device's name. */

@@ -4,7 +4,7 @@
  */
 import { SvelteMap } from 'svelte/reactivity';
 import type { Api, ApiEvent, KeyRow } from '../../../main/contract/index.ts';
-import type { CopySummary } from './copy-rows.ts';
+import type { CopySummary } from './copy-summary.ts';
 import { isChange } from '../../client/client.ts';
 
 export interface ListCopiesPorts {

@@ -1,4 +1,4 @@
-import { formatNames } from '../../client/history-text.ts';
+import { formatNames } from '../../client/format-names.ts';
 import { compareNames } from '../../ui/name-order.ts';
 import { t } from './messages.ts';
 

@@ -1,6 +1,6 @@
 /** The state of the save badge beside a record's name. */
 import type { CopyInfo } from '../../../main/contract/index.ts';
-import { isEnough } from './copy-rows.ts';
+import { isEnough } from './copy-summary.ts';
 import { t } from './messages.ts';
 
 export type SavedKind = 'new' | 'unsaved' | 'saving' | 'failed' | 'here' | 'spreading' | 'safe' | 'unknown';

@@ -1,6 +1,6 @@
 /** Explains why a record cannot be read on this device. */
 import type { ApiErrorBody } from '../../../main/contract/index.ts';
-import { formatNames } from '../../client/history-text.ts';
+import { formatNames } from '../../client/format-names.ts';
 import { t } from './messages.ts';
 
 export interface Unreadable {

@@ -2,7 +2,7 @@
   /** The team's other devices in the status panel, the offline ones first. */
   import { getApp } from '../../context/app.svelte.ts';
   import Button from '../../ui/Button.svelte';
-  import { formatDuration } from '../../ui/time.ts';
+  import { formatDuration } from '../../ui/durations.ts';
   import { getIsolation } from '../copies/isolated.svelte.ts';
   import { getOfflineDevices } from '../copies/offline-devices.svelte.ts';
   import { offlineNotice } from '../copies/offline-notice.ts';

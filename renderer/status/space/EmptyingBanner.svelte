@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Shows an emptying of the Trash that is in progress, and names the devices that it waits for. */
   import { visible } from '../../../main/shared/visible.ts';
-  import { formatNames } from '../../client/history-text.ts';
+  import { formatNames } from '../../client/format-names.ts';
   import { liveQuery } from '../../client/live-query.svelte.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import Banner from '../../ui/Banner.svelte';

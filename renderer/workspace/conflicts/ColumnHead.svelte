@@ -8,7 +8,8 @@
   import { clockEvidence } from './model/clock-evidence.ts';
   import type { Column } from './model/siblings.ts';
   import { isOwn } from './model/column-names.ts';
-  import { devicesText, writerShort, writerText } from '../../client/writer.ts';
+  import { writerShort, writerText } from '../../client/writer.ts';
+  import { devicesText } from '../../client/writer-lists.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { getMerge } from './merge.svelte.ts';
   import ColumnLabel from './ColumnLabel.svelte';

@@ -6,7 +6,8 @@
   import Badge from '../../ui/Badge.svelte';
   import RelativeTime from '../../context/RelativeTime.svelte';
   import { visibleTitle } from '../../../main/shared/titles.ts';
-  import { writersShort, writerShort, writerText } from '../../client/writer.ts';
+  import { writerShort, writerText } from '../../client/writer.ts';
+  import { writersShort } from '../../client/writer-lists.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { isAutoMergeable, type Inbox } from './inbox.svelte.ts';
   import OpenQuestion from './OpenQuestion.svelte';

@@ -3,7 +3,7 @@
   import Banner from '../../ui/Banner.svelte';
   import Button from '../../ui/Button.svelte';
   import { UsersRound } from '@lucide/svelte';
-  import { writersText } from '../../client/writer.ts';
+  import { writersText } from '../../client/writer-lists.ts';
   import { getApp } from '../../context/app.svelte.ts';
   import { getMerge } from './merge.svelte.ts';
   import { getMergePresence } from './merge-presence.svelte.ts';

@@ -4,7 +4,8 @@
   import Avatar from '../../ui/Avatar.svelte';
   import Badge from '../../ui/Badge.svelte';
   import IconButton from '../../ui/IconButton.svelte';
-  import { writerShort, writersShort, writersText } from '../../client/writer.ts';
+  import { writerShort } from '../../client/writer.ts';
+  import { writersShort, writersText } from '../../client/writer-lists.ts';
   import { getMerge } from './merge.svelte.ts';
   import { mergeTitle } from './model/merge-model.ts';
   import { t } from './messages.ts';

@@ -2,11 +2,11 @@
 import type { MemberInfo } from '../../../main/contract/index.ts';
 import { formatClockOffset as offsetWords } from '../../client/doctor-text.ts';
 import type { Decision, Verdict } from '../../../main/shared/merge/decision.ts';
-import { formatDuration } from '../../ui/time.ts';
+import { formatDuration } from '../../ui/durations.ts';
 import type { ClockEvidence } from './model/clock-evidence.ts';
 
 import type { Column } from './model/siblings.ts';
-import { writersShort } from '../../client/writer.ts';
+import { writersShort } from '../../client/writer-lists.ts';
 import type { Choice } from './model/resolution.ts';
 import { columnByDot } from './model/siblings.ts';
 import { t } from './messages.ts';

@@ -31,7 +31,8 @@ import {
   type Action,
   type Choice,
 } from './model/resolution.ts';
-import { isUndone, savePlan, undoOf, undoStep, type Saved, type Undo, type WriteApi } from './model/saving.ts';
+import { isUndone, undoOf, undoStep, type Saved, type Undo, type WriteApi } from './model/saving.ts';
+import { savePlan } from './model/save-plan.ts';
 import { isChange, messageOf } from '../../client/client.ts';
 import { oneAtATime } from '../../ui/one-at-a-time.ts';
 import { t } from './messages.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** An icon for the number of copies of a record that its owners reported. */
   import { CheckCheck, HardDrive, ShieldCheck } from '@lucide/svelte';
-  import { isEnough, summaryText, type CopySummary } from '../../status/copies/copy-rows.ts';
+  import { isEnough, summaryText, type CopySummary } from '../../status/copies/copy-summary.ts';
   import { t } from './messages.ts';
 
   interface Props {

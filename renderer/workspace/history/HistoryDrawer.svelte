@@ -8,7 +8,8 @@
   import EmptyState from '../../ui/EmptyState.svelte';
   import Kbd from '../../ui/Kbd.svelte';
   import Spinner from '../../ui/Spinner.svelte';
-  import { emptyHistoryText, historyNotes, formatNames } from '../../client/history-text.ts';
+  import { formatNames } from '../../client/format-names.ts';
+  import { emptyHistoryText, historyNotes } from '../../client/history-text.ts';
   import { visibleTitle } from '../../../main/shared/titles.ts';
   import { writerOf, writerShort } from '../../client/writer.ts';
   import { getApp } from '../../context/app.svelte.ts';

@@ -4,7 +4,8 @@
  */
 import type { Api, ApiEvent, BucketInfo, KeyName, KeyPage, KeyRow } from '../../../main/contract/index.ts';
 import { type UndoApi, deleteAgain } from './undo.ts';
-import { emptyHistoryText, historyNotes, formatNames } from '../../client/history-text.ts';
+import { formatNames } from '../../client/format-names.ts';
+import { emptyHistoryText, historyNotes } from '../../client/history-text.ts';
 import { CallError, isChange, messageOf } from '../../client/client.ts';
 import { withoutKey, withRow } from '../../client/key-tree.ts';
 import { visibleTitle } from '../../../main/shared/titles.ts';

@@ -5,7 +5,7 @@
   import Kbd from '../../ui/Kbd.svelte';
   import ErrorText from '../../ui/ErrorText.svelte';
   import type { CellEditing } from './saving/cell-editing.svelte.ts';
-  import { pasteOwnCells } from '../../ui/clipboard-cells.ts';
+  import { pasteOwnCells } from '../../ui/clipboard-blocks.ts';
   import CalendarButton from '../../content/columns/controls/CalendarButton.svelte';
   import { dateFormat } from '../../ui/date-format.ts';
   import { t as cellText } from './cells/messages.ts';

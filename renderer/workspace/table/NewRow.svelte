@@ -6,7 +6,7 @@
   import { visible } from '../../../main/shared/visible.ts';
   import ErrorText from '../../ui/ErrorText.svelte';
   import { NewRowState } from './saving/new-row.svelte.ts';
-  import { blockIn } from '../../ui/clipboard-cells.ts';
+  import { blockIn } from '../../ui/clipboard-blocks.ts';
   import { TypeAhead } from './cells/type-ahead.ts';
   import { t } from './messages.ts';
 

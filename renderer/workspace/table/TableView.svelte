@@ -4,7 +4,7 @@
   import { onDestroy, tick, untrack } from 'svelte';
   import Banner from '../../ui/Banner.svelte';
   import Button from '../../ui/Button.svelte';
-  import { writeBlock } from '../../ui/clipboard-cells.ts';
+  import { writeBlock } from '../../ui/clipboard-blocks.ts';
   import IconButton from '../../ui/IconButton.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import { getApp } from '../../context/app.svelte.ts';

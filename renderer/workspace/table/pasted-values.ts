@@ -14,7 +14,8 @@ import { PLAIN_NOTATION, systemNotation } from '../../../main/shared/fields/nota
 import { textOf, type RecordField } from '../../../main/shared/fields/record.ts';
 import { splitTime, YEAR_LAST } from '../../../main/shared/fields/spellings.ts';
 import { decimalMarkIn } from '../../../main/shared/merge/amounts.ts';
-import { OWN_CELLS, type Block } from '../../ui/clipboard-cells.ts';
+import type { Block } from '../../ui/clipboard-cells.ts';
+import { OWN_CELLS } from '../../ui/clipboard-blocks.ts';
 import { editorText, kindIn, type CellKind, type TypedTable } from './cell-edit.ts';
 
 /**

@@ -1,7 +1,8 @@
 /** The commands for a table's selected records and cells, and the notices that report their results. */
 import type { KeyName, RecordChange } from '../../../main/contract/index.ts';
 import { PLAIN_NOTATION, systemNotation } from '../../../main/shared/fields/notation.ts';
-import { blockIn, OWN_CELLS, writeBlock, type Block } from '../../ui/clipboard-cells.ts';
+import type { Block } from '../../ui/clipboard-cells.ts';
+import { blockIn, OWN_CELLS, writeBlock } from '../../ui/clipboard-blocks.ts';
 import { editorText } from './cell-edit.ts';
 import { t as cellText } from './cells/messages.ts';
 import { resolveTitles, titleIn } from './cells/pasted-links.ts';

@@ -6,7 +6,8 @@
   import { translated } from '../../../../main/shared/phrases.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { messageOf } from '../../../client/client.ts';
-  import { writerAt, writersShort } from '../../../client/writer.ts';
+  import { writerAt } from '../../../client/writer.ts';
+  import { writersShort } from '../../../client/writer-lists.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import Banner from '../../../ui/Banner.svelte';
   import Button from '../../../ui/Button.svelte';

@@ -4,7 +4,7 @@
   import { visible } from '../../../../main/shared/visible.ts';
   import { action } from '../../../client/action.svelte.ts';
   import { messageOf } from '../../../client/client.ts';
-  import { formatNames } from '../../../client/history-text.ts';
+  import { formatNames } from '../../../client/format-names.ts';
   import { formatTimestamp } from '../../../client/timestamps.ts';
   import { writerOf, writerText } from '../../../client/writer.ts';
   import { getApp } from '../../../context/app.svelte.ts';

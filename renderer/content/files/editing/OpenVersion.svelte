@@ -9,7 +9,8 @@
   import Button from '../../../ui/Button.svelte';
   import { notify } from '../../../ui/notices.ts';
   import { openFile, saveFile } from '../../../ui/save-file.ts';
-  import { fetchFile, fileAddress } from '../fetch-file.ts';
+  import { fetchFile } from '../fetch-file.ts';
+  import { fileAddress } from '../file-ranges.ts';
   import { typeOf } from '../pictures.ts';
   import { t as files } from '../messages.ts';
   import { t } from './messages.ts';

@@ -2,7 +2,7 @@
   /** Offers the team's people to a device that has just joined. Before its admission, a device learns no names. */
   import { X } from '@lucide/svelte';
   import { visible } from '../../../../main/shared/visible.ts';
-  import { formatNames } from '../../../client/history-text.ts';
+  import { formatNames } from '../../../client/format-names.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import Banner from '../../../ui/Banner.svelte';
   import Button from '../../../ui/Button.svelte';

@@ -3,7 +3,7 @@
   import { Merge, UserMinus } from '@lucide/svelte';
   import type { Snippet } from 'svelte';
   import { visible } from '../../../../main/shared/visible.ts';
-  import { formatNames } from '../../../client/history-text.ts';
+  import { formatNames } from '../../../client/format-names.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import Avatar from '../../../ui/Avatar.svelte';
   import Button from '../../../ui/Button.svelte';

@@ -3,7 +3,7 @@
   import { visible } from '../../../../main/shared/visible.ts';
   import { action } from '../../../client/action.svelte.ts';
   import { errorOfField } from '../../../client/field-error.ts';
-  import { formatNames } from '../../../client/history-text.ts';
+  import { formatNames } from '../../../client/format-names.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import ChoiceCard from '../../../ui/ChoiceCard.svelte';
   import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';

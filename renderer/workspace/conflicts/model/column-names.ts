@@ -1,5 +1,5 @@
 /** Display names for versions: "Yours" for this device's, and the author's name for any other. */
-import { writerNames } from '../../../client/writer.ts';
+import { writerNames } from '../../../client/writer-lists.ts';
 import type { Column } from './siblings.ts';
 import { t } from '../messages.ts';
 

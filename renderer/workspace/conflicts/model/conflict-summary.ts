@@ -2,7 +2,7 @@
  * The summary of a conflict for the list: its authors, its open decisions, and whether it can be merged automatically.
  */
 import type { ColumnSpec, ConflictRow, ReadResult } from '../../../../main/contract/index.ts';
-import { writersShort, writersText } from '../../../client/writer.ts';
+import { writersShort, writersText } from '../../../client/writer-lists.ts';
 import { isFullyAutomatic } from '../../../../main/shared/merge/merge-model.ts';
 import { mergeModel, mergeTitle, type MergeModel } from './merge-model.ts';
 import { outcomeOf, type Plan } from './outcome.ts';

@@ -1,5 +1,5 @@
 /**
- * Saves a merge and undoes the save.
+ * The writes of a merge, and their undo.
  *
  * A save passes the context of the read on screen, so it replaces exactly those siblings and keeps any later one. Undo
  * cannot revive dots, so it writes the former contents again, starting with the base. If the siblings were written on
@@ -14,14 +14,10 @@
  * Source: Preguiça et al., "Dotted Version Vectors", 2010.
  */
 import type { Api, KeyName, ReadResult, Sibling, WriteResult } from '../../../../main/contract/index.ts';
-import type { Plan, Value } from './outcome.ts';
-import { writersShort } from '../../../client/writer.ts';
+import type { Value } from './outcome.ts';
 import { commonAncestorOf } from '../../../client/sibling.ts';
-import type { Column } from './siblings.ts';
 import { newWriteId } from '../../../../main/shared/write-id.ts';
 import { APART } from '../../../../p2p/write-id.ts';
-import { t } from '../../../client/messages.ts';
-import { inEnglish } from '../../../../main/shared/i18n/translator.ts';
 import { hasCode } from '../../../../main/shared/reads.ts';
 
 export type WriteApi = Pick<Api, 'put' | 'delete' | 'get'>;
@@ -74,19 +70,6 @@ interface Apart {
 
 /** The state that an undo restores. */
 export type Former = Pick<ReadResult, 'siblings' | 'base' | 'baseIsOld' | 'context'>;
-
-export async function savePlan(api: WriteApi, name: KeyName, context: string, plan: Plan): Promise<Saved> {
-  const [first, ...rest] = plan.do === 'split' ? plan.columns : [];
-  const value = plan.do === 'put' ? plan : (first ?? null);
-  const taken = new Set([name.key]);
-  const newKeys: NewKey[] = [];
-  for (const column of rest) {
-    const key = await freeKey(api, name, column, taken);
-    const { context: written } = await write(api, { bucket: name.bucket, key }, '', column);
-    newKeys.push({ key, context: written });
-  }
-  return savedOf(await write(api, name, context, value), newKeys, value);
-}
 
 export function undoOf(
   name: KeyName,
@@ -153,43 +136,8 @@ function valueOf(version: Sibling | 'deletion'): Content {
   return version === 'deletion' || version.deleted ? null : { ...version, value: version.value ?? '' };
 }
 
-/** Adds the author to a key: `report.pdf` → `report (Bo 2).pdf`. */
-export function splitKey(key: string, author: string, attempt: number): string {
-  const who =
-    author
-      .replace(/[\p{Cc}\p{Cf}/]+/gu, ' ')
-      .trim()
-      .slice(0, 40) || 'other';
-  const suffix = attempt === 1 ? ` (${who})` : ` (${who} ${attempt})`;
-  const dot = key.lastIndexOf('.');
-  return dot > key.lastIndexOf('/') + 1 ? key.slice(0, dot) + suffix + key.slice(dot) : key + suffix;
-}
-
-const SPLIT_TRIES_MAX = 50;
-
-/** Finds an unused key. Writing to a used key without a context would lose nothing, but would create a conflict. */
-async function freeKey(api: WriteApi, name: KeyName, column: Column, taken: Set<string>): Promise<string> {
-  const authors = inEnglish(() => writersShort(column.authors, 2));
-  for (let attempt = 1; attempt <= SPLIT_TRIES_MAX; attempt += 1) {
-    const key = splitKey(name.key, authors, attempt).normalize('NFC');
-    if (taken.has(key)) continue;
-    taken.add(key);
-    if ((await siblingsAt(api, { bucket: name.bucket, key })) === 0) return key;
-  }
-  throw new Error(t('noFreeName', { key: name.key }));
-}
-
-async function siblingsAt(api: WriteApi, name: KeyName): Promise<number> {
-  try {
-    return (await api.get({ ...name, r: 'one' })).siblings.length;
-  } catch (error) {
-    if (hasCode(error, 'NOT_FOUND')) return 0;
-    throw error;
-  }
-}
-
 /** @param context Empty for a new key. */
-function write(
+export function write(
   api: WriteApi,
   name: KeyName,
   context: string,
@@ -200,10 +148,6 @@ function write(
   if (content === null) return api.delete({ ...options, context });
   const { value, encoding, contentType } = content;
   return api.put({ ...options, value, encoding, contentType, ...(context !== '' && { context }) });
-}
-
-function savedOf({ context, hereOnly, siblings }: WriteResult, newKeys: readonly NewKey[], value: Content): Saved {
-  return { context, hereOnly, others: Math.max(0, siblings - 1), newKeys, value };
 }
 
 function contentOf(content: Content): string {

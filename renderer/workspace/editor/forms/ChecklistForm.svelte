@@ -3,13 +3,8 @@
   import { onMount, tick } from 'svelte';
   import { getApp } from '../../../context/app.svelte.ts';
   import Button from '../../../ui/Button.svelte';
-  import {
-    appendItems,
-    moveItem,
-    removeDone,
-    setItemDone,
-    type ChecklistItem,
-  } from '../../../content/forms/checklist.ts';
+  import type { ChecklistItem } from '../../../content/forms/checklist.ts';
+  import { appendItems, moveItem, removeDone, setItemDone } from '../../../content/forms/checklist-edits.ts';
   import { paste, type Caret, type Move } from '../../../content/forms/checklist-moves.ts';
   import { pastedItems, type PastedItem } from '../../../content/forms/pasted.ts';
   import type { RecordField } from '../../../../main/shared/fields/record.ts';

@@ -3,7 +3,8 @@
   import { tick } from 'svelte';
   import PeopleHere from '../../../ui/PeopleHere.svelte';
   import { colorOf } from '../../../ui/hue.ts';
-  import { setItemText, type ChecklistItem } from '../../../content/forms/checklist.ts';
+  import type { ChecklistItem } from '../../../content/forms/checklist.ts';
+  import { setItemText } from '../../../content/forms/checklist-edits.ts';
   import { enter, positionText, remove, shift, type Caret, type Move } from '../../../content/forms/checklist-moves.ts';
   import { remoteValuesOf } from '../../../content/text/form-marks.ts';
   import { fromField, toField } from '../../../../main/shared/fields/text-field.ts';

@@ -16,7 +16,7 @@
   import type { Form } from '../form.svelte.ts';
   import { attachAll } from '../../../content/files/attach.ts';
   import { notify } from '../../../ui/notices.ts';
-  import { pasteOwnCells } from '../../../ui/clipboard-cells.ts';
+  import { pasteOwnCells } from '../../../ui/clipboard-blocks.ts';
   import { remoteValuesOf } from '../../../content/text/form-marks.ts';
   import FieldPicture from '../../../content/files/FieldPicture.svelte';
   import type { ColumnSpec } from '../../../../main/contract/index.ts';

@@ -4,7 +4,8 @@
   import { folderName } from '../../../client/folder-names.ts';
   import { messageOf } from '../../../client/client.ts';
   import { getApp } from '../../../context/app.svelte.ts';
-  import { blockIn, writeBlock, type Block } from '../../../ui/clipboard-cells.ts';
+  import type { Block } from '../../../ui/clipboard-cells.ts';
+  import { blockIn, writeBlock } from '../../../ui/clipboard-blocks.ts';
   import { notify } from '../../../ui/notices.ts';
   import { COLUMNS_MAX } from '../columns.ts';
   import { ColumnStep } from '../heading/column-step.ts';

@@ -4,16 +4,14 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { formatAuthor } from '../../../../main/base/formats/author.ts';
 import {
-  devicesText,
   writerAt,
   writerBy,
   writerOf,
   writerShort,
-  writersShort,
-  writersText,
   writerText,
   type Writer,
 } from '../../../../renderer/client/writer.ts';
+import { devicesText, writersShort, writersText } from '../../../../renderer/client/writer-lists.ts';
 
 const anna: Writer = { memberId: 'member-anna', device: 'Front desk laptop', person: 'Anna Berg' };
 const annaToo: Writer = { memberId: 'member-too', device: 'Workshop', person: 'Anna Berg' };

@@ -1,15 +1,14 @@
 /** Parsing, keyboard edits and pasting in forms. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { readChecklist, reuseUnchanged } from '../../../../../renderer/content/forms/checklist.ts';
 import {
   appendItems,
-  readChecklist,
   removeDone,
   removeItem,
   setItemDone,
   setItemText,
-  reuseUnchanged,
-} from '../../../../../renderer/content/forms/checklist.ts';
+} from '../../../../../renderer/content/forms/checklist-edits.ts';
 import { enter, paste, positionText, remove, shift } from '../../../../../renderer/content/forms/checklist-moves.ts';
 import { FieldMemory } from '../../../../../renderer/content/forms/field-memory.ts';
 import { formatJsonError, parseSource } from '../../../../../main/shared/merge/json-source.ts';

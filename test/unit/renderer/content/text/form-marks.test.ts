@@ -2,14 +2,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
+import type { ChecklistItem } from '../../../../../renderer/content/forms/checklist.ts';
 import {
   appendItems,
   insertItems,
   removeItem,
   setItemDone,
   setItemText,
-  type ChecklistItem,
-} from '../../../../../renderer/content/forms/checklist.ts';
+} from '../../../../../renderer/content/forms/checklist-edits.ts';
 import { offsetOf, placeAt } from '../../../../../renderer/content/forms/places.ts';
 import { addField, removeField, setField, type RecordField } from '../../../../../main/shared/fields/record.ts';
 import { shapeOf } from '../../../../../renderer/content/forms/shape.ts';

@@ -6,18 +6,16 @@ import { apply, changesOf, type Splice } from '../../../../../main/shared/merge/
 import { interleave } from '../../../../../renderer/content/text/interleave.ts';
 import { mergeText } from '../../../../../renderer/content/text/merge-text.ts';
 import { placeAfter } from '../../../../../renderer/content/text/table-match.ts';
+import { cellAt, readTable, type Table } from '../../../../../renderer/content/text/table-text.ts';
 import {
   addColumn,
   addRow,
-  cellAt,
   cellOffset,
-  readTable,
   removeColumn,
   removeRow,
   setCell,
   writtenOffset,
-  type Table,
-} from '../../../../../renderer/content/text/table-text.ts';
+} from '../../../../../renderer/content/text/table-splices.ts';
 
 const STOCK = '| Item | Count | Note |\n|---|--:|---|\n| Lamp | 12 |  |\n| Cable | 3 |  |';
 

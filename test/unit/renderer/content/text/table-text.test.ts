@@ -2,17 +2,15 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import { newTable } from '../../../../../main/shared/markdown-table.ts';
+import { cellAt, readTable, type Table } from '../../../../../renderer/content/text/table-text.ts';
 import {
   addColumn,
   addRow,
-  cellAt,
-  readTable,
   removeColumn,
   removeRow,
   setCell,
   withCells,
-  type Table,
-} from '../../../../../renderer/content/text/table-text.ts';
+} from '../../../../../renderer/content/text/table-splices.ts';
 import { apply, changesOf, type Splice } from '../../../../../main/shared/merge/changes.ts';
 
 const PLAIN = '| Item | Count |\n| --- | ---: |\n| Lamp | 12 |\n| Cable |  |';

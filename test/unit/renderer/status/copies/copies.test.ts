@@ -2,7 +2,8 @@ import '../../svelte-modules.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ApiEvent, MemberInfo, Placement } from '../../../../../main/contract/index.ts';
-import { copyRows, copySummary, stateText, summaryText } from '../../../../../renderer/status/copies/copy-rows.ts';
+import { summaryText } from '../../../../../renderer/status/copies/copy-summary.ts';
+import { copyRows, copySummary, stateText } from '../../../../../renderer/status/copies/copy-rows.ts';
 import { reading, sibling } from '../../workspace/conflicts/support.ts';
 
 const { lookUpCopies } = await import('../../../../../renderer/status/copies/copies-lookup.ts');

@@ -1,14 +1,14 @@
 /** Undo in an open key that others save too. */
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
+import { readChecklist } from '../../../../../renderer/content/forms/checklist.ts';
 import {
   insertItems,
   moveItem,
-  readChecklist,
   removeItem,
   setItemDone,
   setItemText,
-} from '../../../../../renderer/content/forms/checklist.ts';
+} from '../../../../../renderer/content/forms/checklist-edits.ts';
 import { setField } from '../../../../../main/shared/fields/record.ts';
 import { parseSource } from '../../../../../main/shared/merge/json-source.ts';
 import { sibling } from '../conflicts/support.ts';

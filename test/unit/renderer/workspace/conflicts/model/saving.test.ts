@@ -1,14 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { mergeInput } from '../../../../../../renderer/workspace/conflicts/model/siblings.ts';
-import {
-  isUndone,
-  savePlan,
-  splitKey,
-  undoOf,
-  undoStep,
-  type Undo,
-} from '../../../../../../renderer/workspace/conflicts/model/saving.ts';
+import { isUndone, undoOf, undoStep, type Undo } from '../../../../../../renderer/workspace/conflicts/model/saving.ts';
+import { savePlan, splitKey } from '../../../../../../renderer/workspace/conflicts/model/save-plan.ts';
 import { commonAncestorOf } from '../../../../../../renderer/client/sibling.ts';
 import { FakeApi } from '../fake-api.ts';
 import { sibling } from '../support.ts';
