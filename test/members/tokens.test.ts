@@ -12,6 +12,7 @@ test('a token can do no more than its device, and ends when the device is remove
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
   const { token } = await ben.call('createToken', SCOPE);
   const { grant, signal } = bearerOf(ben, token);
+  assert.ok(grant !== 'metrics');
   assert.throws(() => bearerOf(ada, token), { code: 'UNAUTHORIZED' });
   const batch = { bucket: 'stock', puts: [{ key: 'Saw', value: '{}' }] };
   const write = () => team.run(scopedDispatch(ben.member.dispatch, grant).call('batch', batch));
