@@ -1,0 +1,119 @@
+// @tier ci
+/** A member as an operator runs it: under a host name, probed and scraped. */
+import assert from 'node:assert/strict';
+import { execFile, spawn } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { once } from 'node:events';
+import { open, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+import { promisify } from 'node:util';
+import WebSocket from 'ws';
+import { allRoutes } from '../../../main/server/api/http/routes/index.ts';
+import { TIMEOUT } from '../../patience.ts';
+import { LAUNCHER, removeDir, soon, startMember, temporaryDir } from '../harness/member-harness.ts';
+import type { RunningMember } from '../harness/member-harness.ts';
+
+const HOSTS = ['--http-host', 'NAS.example', '--http-host', 'localhost:9401'];
+const ANONYMOUS = { headers: { authorization: undefined } };
+
+let dir: string;
+let member: RunningMember;
+
+async function ringleaf(...words: readonly string[]): Promise<string> {
+  return (await promisify(execFile)(process.execPath, [LAUNCHER, ...words, '--data-dir', member.dataDir])).stdout;
+}
+
+before(async () => {
+  dir = await temporaryDir();
+  const first = ['--create-team', 'Test', '--partitions', '2', '--zone', 'attic', '--weight', '2'];
+  member = await startMember(join(dir, 'nas'), 'nas', [...first, ...HOSTS]);
+});
+
+after(async () => {
+  await member.stop();
+  await removeDir(dir);
+});
+
+test('the named hosts are served, and no others', TIMEOUT, async () => {
+  const statusFor = async (host: string) => (await member.ask('GET', '/v1/status', { headers: { host } })).status;
+  for (const host of [`nas.example:${member.port}`, 'nas.example', 'localhost:9401'])
+    assert.equal(await statusFor(host), 200, host);
+  for (const host of [`other.example:${member.port}`, 'nas.example:9401', 'localhost:9402'])
+    assert.equal(await statusFor(host), 403, host);
+});
+
+test('a member without a team is healthy, but not ready', TIMEOUT, async (t) => {
+  const alone = await startMember(join(dir, 'alone'), 'alone');
+  t.after(() => alone.stop());
+  const refusal = await alone.ask('GET', '/readyz', ANONYMOUS);
+  assert.deepEqual([refusal.status, refusal.json().status], [503, 'no-team']);
+  assert.equal((await alone.ask('GET', '/healthz', ANONYMOUS)).status, 200);
+  const ready = await member.ask('GET', '/readyz', ANONYMOUS);
+  assert.deepEqual([ready.status, ready.json()], [200, { status: 'ready' }]);
+});
+
+test('a metrics token opens only the metrics, until it is revoked', TIMEOUT, async () => {
+  const { id, token } = JSON.parse(await ringleaf('tokens', 'create', 'Prometheus', '--metrics', '--json'));
+  await member.stop();
+  member = await startMember(member.dataDir, 'nas', HOSTS);
+  const headers = { authorization: `Bearer ${token}` };
+  assert.equal((await member.ask('GET', '/metrics', { headers })).status, 200);
+  for (const { method, path } of allRoutes({} as never, {} as never, {} as never))
+    if (path.startsWith('/v1/')) assert.equal((await member.ask(method, path, { headers })).status, 403, path);
+  const scoped = { ...headers, 'x-scope': '{"buckets":["notes"]}' };
+  assert.equal((await member.ask('GET', '/v1/buckets', { headers: scoped })).status, 403);
+  await assert.rejects(once(new WebSocket(`ws://127.0.0.1:${member.port}/v1/socket?token=${token}`), 'open'), /403/);
+  assert.match(await ringleaf('tokens'), / Prometheus +metrics /);
+
+  const saved = await readFile(join(member.dataDir, 'tokens.json'), 'utf8');
+  assert.ok(!saved.includes(createHash('sha256').update(token).digest('hex')), 'release 0.4 would accept the token');
+  await member.ask('DELETE', `/v1/tokens/${id}`);
+  assert.equal((await member.ask('GET', '/metrics', { headers })).status, 401);
+});
+
+test('a token is either for buckets or for the metrics', TIMEOUT, async () => {
+  for (const scope of [{}, { metrics: false }, { metrics: true, write: true }, { metrics: true, buckets: ['a'] }]) {
+    const body = JSON.stringify({ name: 'T', ...scope });
+    const answer = await member.ask('POST', '/v1/tokens', { headers: { 'content-type': 'application/json' }, body });
+    assert.equal(answer.status, 400, body);
+  }
+});
+
+test('the metrics have the version, readiness, disk use and pending transfers', TIMEOUT, async () => {
+  const { version } = (await member.ask('GET', '/v1/status')).json();
+  const { text } = await member.ask('GET', '/metrics');
+  for (const line of [`build_info{version="${version}"} 1`, 'ready 1', 'transfers_pending 0'])
+    assert.ok(text.includes(`\nringleaf_${line}\n`), line);
+  for (const name of ['store', 'disk_free', 'disk_size'])
+    assert.match(text, new RegExp(`^ringleaf_${name}_bytes [1-9]\\d*$`, 'm'));
+});
+
+test('the members end with zone and weight, and the ring with names', TIMEOUT, async () => {
+  assert.match(await ringleaf('members'), / member +zone +weight\n.* attic +2\n$/);
+  assert.match(await ringleaf('ring'), new RegExp(`\npartition +owners +names\n0 +${member.memberId} +nas\n`));
+});
+
+test('the token reaches the journal only without --hide-token, and then with a warning', TIMEOUT, async () => {
+  const [dataDir, path] = [join(dir, 'logged'), join(dir, 'journal')];
+  for (const isHidden of [true, false]) {
+    const journal = await open(path, 'w');
+    const { dev, ino } = await journal.stat();
+    const args = ['start', '--data-dir', dataDir, '--no-mdns', '--no-dht', '--http', '127.0.0.1:0'];
+    const child = spawn(process.execPath, [LAUNCHER, ...args, ...(isHidden ? ['--hide-token'] : [])], {
+      stdio: ['ignore', journal.fd, journal.fd],
+      env: { ...process.env, JOURNAL_STREAM: `${dev}:${ino}` },
+    });
+    const exited = once(child, 'exit');
+    try {
+      await soon(async () => assert.match(await readFile(path, 'utf8'), /"event":"ready"/));
+    } finally {
+      child.kill();
+      await exited;
+      await journal.close();
+    }
+    const token = (await readFile(join(dataDir, 'http-token'), 'utf8')).trim();
+    const text = await readFile(path, 'utf8');
+    assert.deepEqual([text.includes(token), text.includes('--hide-token')], [!isHidden, !isHidden]);
+  }
+});
