@@ -7,6 +7,7 @@
   import Banner from '../../../ui/Banner.svelte';
   import Button from '../../../ui/Button.svelte';
   import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
+  import ErrorText from '../../../ui/ErrorText.svelte';
   import Field from '../../../ui/Field.svelte';
   import { exactTime } from '../../../ui/time.ts';
   import { t } from './messages.ts';
@@ -73,10 +74,10 @@
     form={formId}
     busy={saving.isBusy}
     disabled={name.trim() === '' || toPath(certFile) === ''}
-    error={saving.error}
     {onClose}
   >
     <form id={formId} onsubmit={submit}>
+      {#if name.trim().toLowerCase() !== tls.name}{@render newAddress()}{/if}
       <p>{tls.expiresAt === null ? t('intro') : t('validUntil', { time: exactTime(tls.expiresAt) })}</p>
       <Field
         label={t('name')}
@@ -85,7 +86,9 @@
       />
       <Field label={t('certFile')} hint={t('certFileHint')} bind:value={certFile} />
       <Field label={t('keyFile')} hint={t('keyFileHint')} bind:value={keyFile} />
-      {#if name.trim().toLowerCase() !== tls.name}{@render newAddress()}{/if}
+      {#if saving.error}<div {@attach (element) => element.scrollIntoView({ block: 'nearest' })}>
+          <ErrorText error={saving.error} />
+        </div>{/if}
     </form>
     {#snippet alternative()}
       {#if tls.enabled}<Button onclick={() => (isSwitchingOff = true)}>{t('askOff')}</Button>{/if}
