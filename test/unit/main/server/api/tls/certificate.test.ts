@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { createPrivateKey, generateKeyPairSync, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { after, before, test } from 'node:test';
 import { systemClock } from '../../../../../../main/base/runtime/clock.ts';
 import { readCredentials } from '../../../../../../main/server/api/tls/certificate-files.ts';
 import { Certificate, toHostName } from '../../../../../../main/server/api/tls/certificate.ts';
@@ -14,7 +14,10 @@ import {
 } from '../../../../../certificates.ts';
 import { removeDir, temporaryDir } from '../../../../../cluster/harness/member-harness.ts';
 
-const dir = await temporaryDir();
+let dir: string;
+before(async () => {
+  dir = await temporaryDir();
+});
 after(() => removeDir(dir));
 
 const root = testAuthority();
