@@ -176,6 +176,6 @@ export function listenerUrl(host: string, port: number, certificate: Certificate
 }
 
 /** Formats a host for a URL. */
-export function bracketed(host: string): string {
+function bracketed(host: string): string {
   return host.includes(':') ? `[${host}]` : host;
 }
