@@ -82,6 +82,8 @@ export interface RecordCalls {
     params: KeyName & { readonly window: string; readonly unsaved: Unsaved | null },
   ) => readonly TypingWindow[];
   buckets: (params: Record<string, never>) => BucketPage;
+  /** Answers without the disk or other members, so a client can tell a hung member from a slow request. */
+  teamId: (params: Record<string, never>) => { readonly teamId: string };
   getBucket: (params: { readonly bucket: string }) => BucketInfo;
   setBucket: (params: { readonly bucket: string } & Partial<Omit<BucketInfo, 'bucket'>>) => BucketInfo;
   /** Call before a window's first write to a bucket. A new bucket gets a copy on every device and automatic merging. */
@@ -229,6 +231,8 @@ export interface WriteOptions {
   readonly writeId?: string;
   /** If no quorum answers, repeat the write with `w: 'any'` under the same write id. */
   readonly fallback?: boolean;
+  /** For a retry at another member: how often the client has changed its member since the first attempt. */
+  readonly failover?: number;
 }
 
 /** If a condition is false, the write fails with `PRECONDITION_FAILED`. Writes through other members can still race. */

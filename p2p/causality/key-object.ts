@@ -32,7 +32,7 @@ import {
 import { compareDots, sameDot } from './dot.ts';
 import { withoutMarks } from './marks.ts';
 import { withoutOverruledExpiries } from './expiry.ts';
-import { distinctWrites, replacedBy } from './replaced-writes.ts';
+import { distinctWrites, replacedBy, withoutAbandoned } from './replaced-writes.ts';
 import type { KeyObject, NewSibling, ReplacedWrite, StoredSibling } from './sibling.ts';
 import { isLater } from './stamp.ts';
 
@@ -153,7 +153,8 @@ export function superseded(before: KeyObject, after: KeyObject): readonly Stored
 /** Keeps only the latest sibling by (stamp, dot), for last-writer-wins reads. Every replica picks the same one. */
 export function latestOnly(object: KeyObject): KeyObject {
   const { context, siblings } = object;
-  return siblings.length < 2 ? object : { context, siblings: lastOf(withoutOverruledExpiries(siblings)) };
+  if (siblings.length < 2) return object;
+  return { context, siblings: lastOf(withoutOverruledExpiries(withoutAbandoned(siblings, [context]))) };
 }
 
 /** Whether a read would return a value. A late retry of a write that another sibling has replaced does not count. */

@@ -14,12 +14,18 @@
  * are recorded. All other ids start with `NO_RETRY`: they identify a write in exports, and only the original
  * coordinator, which knows the dot, retries them. An id that is reused with a different value denotes a different
  * write.
+ *
+ * A dead member may return with its attempt after any number of further writes. A retry that a client has moved to
+ * another member therefore also leaves a permanent mark, which hides the earlier attempts.
  */
+import { toBase64url } from '../bytes/base64url.ts';
 import { bytesEqual } from '../bytes/bytes.ts';
 import { shortHash } from '../bytes/short-hash.ts';
 import { utf8Encode } from '../bytes/utf8.ts';
 import type { Dot } from '../types.ts';
+import { type CausalContext, covers } from './causal-context.ts';
 import { withoutOverruledExpiries } from './expiry.ts';
+import { MARK_PREFIX, markEntries } from './marks.ts';
 import type { KeyObject, ReplacedWrite, StoredSibling } from './sibling.ts';
 
 /** A retry is recognized until this many further writes have been replaced. */
@@ -30,6 +36,8 @@ const ID_BYTES = 6;
 
 /** Prefix of write ids that are never sent to another coordinator. Client ids must not start with it. */
 export const NO_RETRY = '~';
+
+const FAILOVER = `${MARK_PREFIX}w`;
 
 /** The fields that identify a write across retries. */
 export type Attempt = Pick<StoredSibling, 'writeId' | 'value' | 'contentType'>;
@@ -85,6 +93,50 @@ export function isReused({ siblings }: KeyObject, { writeId }: Attempt): boolean
   return siblings.some((sibling) => sibling.writeId === writeId) || knownOf(siblings, writeId).length > 0;
 }
 
+/** The mark of an attempt that follows `failovers` changes of member. */
+export function failoverMark(attempt: Attempt, failovers: number): CausalContext {
+  return { upper: new Map([[failoverActor(attempt), failovers]]), except: [] };
+}
+
+function failoverActor(attempt: Attempt): string {
+  return FAILOVER + toBase64url(tagOf(attempt));
+}
+
+function hasFailovers(context: CausalContext): boolean {
+  return markEntries(context).some(([actor]) => actor.startsWith(FAILOVER));
+}
+
+/** Drops the attempts of which one of the contexts has seen a retry at another member. Never drops all siblings. */
+export function withoutAbandoned(
+  siblings: readonly StoredSibling[],
+  contexts: readonly CausalContext[],
+): readonly StoredSibling[] {
+  const marked = contexts.filter(hasFailovers);
+  if (marked.length === 0) return siblings;
+  const kept = siblings.filter((sibling) => {
+    const actor = failoverActor(sibling);
+    const own = sibling.seen.upper.get(actor) ?? 0;
+    return marked.every(({ upper }) => (upper.get(actor) ?? 0) <= own);
+  });
+  return kept.length === 0 ? siblings : kept;
+}
+
+/** Whether a retry from another member comes so late that its first attempt may have left the `replaced` lists. */
+export function mayBeForgotten(
+  siblings: readonly StoredSibling[],
+  attempt: Attempt & Pick<StoredSibling, 'seen'>,
+): boolean {
+  const { seen } = attempt;
+  return (
+    siblings.some(
+      ({ dot, replaced = [] }) =>
+        replaced.length >= REPLACED_MAX && !covers(seen, dot) && !replaced.some((write) => covers(seen, write.dot)),
+    ) &&
+    hasFailovers(seen) &&
+    seen.upper.has(failoverActor(attempt))
+  );
+}
+
 /** Two attempts are the same write if their id, content type and value are equal. */
 export function isSameWrite(a: Attempt, b: Attempt): boolean {
   if (a.writeId !== b.writeId || a.contentType !== b.contentType) return false;
@@ -109,8 +161,7 @@ export function writesWithId(known: readonly ReplacedWrite[], writeId: string): 
 /** Removes duplicates created by retries, retries of writes that another sibling has replaced, and overruled expiries. */
 export function distinctWrites(siblings: readonly StoredSibling[]): readonly StoredSibling[] {
   if (siblings.length < 2) return siblings;
-  const current = siblings.some(({ replaced }) => replaced !== undefined) ? withoutReplaced(siblings) : siblings;
-  return withoutOverruledExpiries(onePerWrite(current));
+  return withoutOverruledExpiries(onePerWrite(withoutReplaced(siblings)));
 }
 
 /** Keeps the first version of each write and drops duplicates created by retries. */
@@ -126,7 +177,12 @@ export function onePerWrite<T extends Attempt>(versions: readonly T[]): readonly
 }
 
 /** Indexes the tags by id to avoid quadratic time: a key may have a thousand siblings. */
-export function withoutReplaced(siblings: readonly StoredSibling[]): readonly StoredSibling[] {
+export function withoutReplaced(stored: readonly StoredSibling[]): readonly StoredSibling[] {
+  const siblings = withoutAbandoned(
+    stored,
+    stored.map(({ seen }) => seen),
+  );
+  if (siblings.every(({ replaced }) => replaced === undefined)) return siblings;
   const remembered = new Map<number, Remembered[]>();
   for (const by of siblings) {
     for (const { tag } of by.replaced ?? [])

@@ -78,6 +78,8 @@ export type Command =
       readonly past?: CausalContext;
       /** Shared by all retries of a write, so that they create only one sibling. */
       readonly writeId?: string;
+      /** How often the client has changed its member since its first attempt with `writeId`. */
+      readonly failover?: number;
       readonly w?: WriteQuorumSpec;
       readonly sloppy?: boolean;
       readonly timeoutMs?: number;

@@ -2,7 +2,8 @@
  * Validates client requests, local and forwarded, against the team's settings and dispatches them to their
  * coordinators.
  */
-import { EMPTY_CONTEXT, union } from '../causality/causal-context.ts';
+import { type CausalContext, EMPTY_CONTEXT, union } from '../causality/causal-context.ts';
+import { failoverMark } from '../causality/replaced-writes.ts';
 import { fold } from '../packing/folding.ts';
 import { expandToken, packToken } from '../packing/packed-tokens.ts';
 import type { Segments } from '../packing/segments.ts';
@@ -433,8 +434,8 @@ export class ClientRequests {
     const w = command.w ?? settings.w;
     const ref = this.#team.keyRef(command.bucket, command.key);
     const reader = { seal: this.#team.seal, dotAllocator: this.#parts.dotAllocator };
-    const token =
-      command.past === undefined ? command.context : extendToken(reader, ref, command.context, command.past);
+    const past = pastOf(command);
+    const token = past === undefined ? command.context : extendToken(reader, ref, command.context, past);
     const seen = parseContext(reader, ref, token);
     const bytesMax = valueBytesMaxIn(command.bucket, this.#kernel.config.valueBytesMax);
     const refusal = !isPossible(w, settings.n)
@@ -526,6 +527,11 @@ export class ClientRequests {
       });
     }).start();
   }
+}
+
+function pastOf({ past, failover, writeId, value, contentType }: CommandOf<'put'>): CausalContext | undefined {
+  if (failover === undefined || writeId === undefined) return past;
+  return union(past ?? EMPTY_CONTEXT, failoverMark({ writeId, value, contentType }, failover));
 }
 
 /** The memory of a command's values, in bytes. */

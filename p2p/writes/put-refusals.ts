@@ -1,7 +1,7 @@
 /** Checks on a user's write that depend on the key's current state. Imports are exempt, so that they lose no data. */
 import { VALUE_BYTES_MAX } from '../bounds.ts';
 import { covers } from '../causality/causal-context.ts';
-import { isReused } from '../causality/replaced-writes.ts';
+import { isReused, mayBeForgotten } from '../causality/replaced-writes.ts';
 import type { KeyObject } from '../causality/sibling.ts';
 import type { Refusal } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -29,6 +29,12 @@ export function refusalOf(
   const { objectBytesMax, siblingsMax } = kernel.config;
   // A last-writer-wins write replaces all existing siblings.
   const beside = team.isLatestOnly(ref.bucket) ? [] : before.siblings;
+  if (mayBeForgotten(beside, request))
+    return {
+      kind: 'bad-request',
+      code: 'BAD_REQUEST',
+      message: 'the key has changed too often to recognize this retry',
+    };
   const bytes = beside.reduce((sum, sibling) => sum + (sibling.value?.length ?? 0), value?.length ?? 0);
   if (value !== undefined && bytes > valueBytesMaxIn(ref.bucket, objectBytesMax)) {
     return { kind: 'too-large', message: `the siblings of this key hold ${bytes} bytes together; merge them first` };

@@ -115,6 +115,7 @@ export const writeOptions = {
   timeoutMs: optional(timeoutMs),
   writeId: optional(writeId),
   fallback: flag,
+  failover: optional(integer(1, 2 ** 31)),
 };
 
 /** The parameters of `put` without the value, which HTTP passes as bytes. */

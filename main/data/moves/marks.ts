@@ -13,7 +13,8 @@
  *     @!  id       a user has chosen between the two titles
  *     @=  origin stay   the record of this stay began at `origin` (`origin.ts`)
  *
- * Counts use `@#`, moves of prefixes `@~`, imports of backups `@i`, expiry `@e`, and packed contexts `@s`.
+ * Counts use `@#`, moves of prefixes `@~`, imports of backups `@i`, expiry `@e`, packed contexts `@s`, and
+ * retries at another member `@w`.
  */
 import { createHash } from 'node:crypto';
 import { EMPTY_CONTEXT, MARK_PREFIX, markEntries, only, parseDot, union, unionOf } from '../../../p2p/index.ts';

@@ -44,10 +44,15 @@ type InBucket<Options> = Options & { readonly bucket: string };
 
 /** @throws ApiError `NO_TEAM`, or `OVERLOADED` if the engine took none of the first keys. */
 export async function runBatch(host: WriteHost, params: BatchParams): Promise<BatchResult> {
-  const { puts = [], deletes = [], gets = [], r, w, fallback, ...shared } = params;
+  const { puts = [], deletes = [], gets = [], r, w, fallback, failover, ...shared } = params;
   const engine = inBatches(engineOf(host));
   const batching = { engine: () => engine, session: host.session };
-  const writing = { ...shared, ...(w !== undefined && { w }), ...(fallback !== undefined && { fallback }) };
+  const writing = {
+    ...shared,
+    ...(w !== undefined && { w }),
+    ...(fallback !== undefined && { fallback }),
+    ...(failover !== undefined && { failover }),
+  };
   // A conditional write holds its read in memory, and waits in the queue of `host` with the single requests.
   const reads = new Semaphore(UNSIZED_KEYS);
   const run = <T>(item: BatchDelete, write: (through: WriteHost) => Promise<T>): Promise<T> =>

@@ -70,6 +70,7 @@ export type RecordsHost = WriteHost &
   RowsHost &
   CountsHost & {
     readonly session: {
+      readonly credentials: { readonly team: { readonly id: string } };
       readonly local: { readonly own: Pick<OwnStore, 'storedAt'> };
       readonly merging: Pick<AutoMerge, 'merge'>;
       /** Lists omit the deletions that were emptied from the Trash. */
@@ -322,6 +323,13 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
         ...(partial.length > 0 && { partial }),
       };
     },
+  },
+  teamId: {
+    needs: 'reader',
+    params: noParams,
+    http: { method: 'GET', path: '/v1/team-id', summary: 'Read the id of the team' },
+    scoped: true,
+    handle: (host) => ({ teamId: host.session.credentials.team.id }),
   },
   getBucket: {
     needs: 'reader',

@@ -152,8 +152,10 @@ function openRequests(): Readonly<Record<string, readonly (string | readonly [st
     search: ['common', 'zebra', hiddenId, 'stripe&loose=true', 'zebrastrype&loose=true'].map(
       (q) => `GET /v1/search?q=${q}`,
     ),
+    teamId: ['GET /v1/team-id'],
     conflicts: ['GET /v1/conflicts'],
     due: ['GET /v1/due?for=all'],
+    changes: ['GET /v1/changes'],
     watch: ['HEAD /v1/watch'],
   };
 }

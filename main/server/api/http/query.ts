@@ -21,7 +21,13 @@ export function pick(
 }
 
 export const READ_QUERY = { r: 'quorum', sloppy: 'boolean', timeoutMs: 'number', here: 'boolean' } as const;
-export const WRITE_QUERY = { w: 'quorum', sloppy: 'boolean', timeoutMs: 'number', fallback: 'boolean' } as const;
+export const WRITE_QUERY = {
+  w: 'quorum',
+  sloppy: 'boolean',
+  timeoutMs: 'number',
+  fallback: 'boolean',
+  failover: 'number',
+} as const;
 
 function convert(name: string, kind: QueryType, text: string): unknown {
   switch (kind) {
