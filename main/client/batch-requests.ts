@@ -3,9 +3,10 @@ import { isUtf8 } from 'node:buffer';
 import { BATCH_KEYS_MAX, VALUE_BYTES_MAX } from '../../p2p/bounds.ts';
 import type { BatchDelete, BatchPut, BatchResult } from '../contract/index.ts';
 import type { Write } from './calls.ts';
-import type { Operation } from './connection.ts';
-import { failureOf, hasCode, isTransient, keyFailure } from './error-kinds.ts';
+import { JSON_HEADERS, type Operation } from './connection.ts';
+import { failureOf, hasCode, isTransient, keyFailure, newError } from './error-kinds.ts';
 import { RingleafError } from './error.ts';
+import { Failover } from './failover.ts';
 import type { Keys } from './keys.ts';
 import type { ReadOptions, WriteOptions } from './types.ts';
 
@@ -83,26 +84,35 @@ async function sendChunk<T>(
   { w, r, sloppy, timeoutMs, fallback }: ReadOptions & WriteOptions,
   operation: Operation,
 ): Promise<RingleafError | undefined> {
-  const target = { path: ['buckets', bucket, 'batch'], query: { w, r, sloppy, timeoutMs, fallback } };
+  // A chunk has only writes or only gets.
+  const failover = chunk[0]?.item.write && new Failover(connection);
+  const failed = <E>(error: E) => failover?.failed(error) ?? error;
   const backoff = operation.backoff();
   for (let pending = chunk; ;) {
     const lists = LISTS.map((list) => ({ list, sent: pending.filter(({ item }) => item.list === list) }));
     const body = `{${lists.map(({ list, sent }) => `"${list}":[${sent.map(({ json }) => json).join()}]`).join()}}`;
-    const request = { ...target, method: 'POST', headers: { 'content-type': 'application/json' }, body } as const;
-    const answers = await backoff
-      .retry(() => connection.json<BatchResult>(request, operation.signal))
-      .catch(keyFailure);
+    const request = { method: 'POST', path: ['buckets', bucket, 'batch'], headers: JSON_HEADERS, body } as const;
+    const send = () =>
+      connection
+        .json<BatchResult>(
+          { ...request, query: { w, r, sloppy, timeoutMs, fallback, failover: failover?.since } },
+          operation.signal,
+        )
+        .catch((error: unknown) => {
+          throw failed(error);
+        });
+    const answers = await backoff.retry(send).catch(keyFailure);
     operation.signal.throwIfAborted();
     if (answers instanceof RingleafError) {
       // This 404 is about the route. The gets must not report their keys as missing.
-      const error = answers.code === 'NOT_FOUND' ? new RingleafError('NEEDS_UPDATE', NO_ROUTE) : answers;
+      const error = answers.code === 'NOT_FOUND' ? newError('NEEDS_UPDATE', NO_ROUTE) : answers;
       for (const { item } of pending) item.answer = error;
       return error;
     }
     for (const { list, sent } of lists)
       for (const [index, { item }] of sent.entries()) {
         const { key: _, status = 500, ...fields } = answers[list][index] ?? {};
-        item.answer = status < 400 ? fields : failureOf(status, fields);
+        item.answer = status < 400 ? fields : failed(failureOf(status, fields));
       }
     const asked = pending.length;
     pending = pending.filter(({ item }) => isTransient(item.answer) || isCutOff(item));

@@ -72,6 +72,6 @@ export function bucketOf<T>(keys: Keys<T>, contexts: Contexts, turns: Turns, def
       call(given, (options, operation) => runBatch({ keys, contexts, options, operation }, batch)),
     list: (options) => list(connection, bucket, { retryForMs: defaults.retryForMs, ...options }),
     query: (options) => query(connection, bucket, { retryForMs: defaults.retryForMs, ...options }),
-    watch: (options = {}) => watch(connection, bucket, options),
+    watch: ((options = {}) => watch(connection, bucket, options)) as Bucket<T>['watch'],
   };
 }

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { keyId } from '../shared/same-key.ts';
 import { checkText } from './codecs.ts';
 import type { Contexts, Use } from './contexts.ts';
-import { RingleafError } from './error.ts';
+import { newError } from './error-kinds.ts';
 import type { Conditions, WriteIdentity } from './types.ts';
 
 /** Everything that identifies a write, fixed before its first attempt. */
@@ -41,5 +41,5 @@ export function beginWrite(
   if (value !== undefined || use.context !== '' || isConditional)
     return { write: { key, value, contentType, context: use.context, writeId, ...conditions }, use };
   use.end();
-  throw new RingleafError('CONTEXT_REQUIRED', `No version of "${key}" was read, so none can be deleted.`);
+  throw newError('CONTEXT_REQUIRED', `No version of "${key}" was read, so none can be deleted.`);
 }

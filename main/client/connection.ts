@@ -1,11 +1,13 @@
-/** HTTP requests to one member, over a pool of connections. */
+/** HTTP requests to one member at a time, over a pool of connections. */
 import { setMaxListeners } from 'node:events';
 import { Agent, request as httpRequest, type IncomingMessage } from 'node:http';
+import { Agent as TlsAgent, request as httpsRequest } from 'node:https';
+import { systemClock, type Cancel } from '../base/runtime/clock.ts';
 import { NO_CONDITIONS, obeysConditions } from '../shared/conditions.ts';
 import { onAbort, untilAborted } from './abort.ts';
 import type { Endpoint, Locate } from './endpoint.ts';
-import { failureOf, hasCode } from './error-kinds.ts';
-import { RingleafError } from './error.ts';
+import { failureOf, hasCode, isNotListening, isTransient, newError } from './error-kinds.ts';
+import type { RingleafError } from './error.ts';
 import { Backoff } from './retry.ts';
 import type { RetryOptions } from './types.ts';
 
@@ -13,11 +15,12 @@ export interface Request {
   readonly method?: 'GET' | 'PUT' | 'POST' | 'DELETE';
   /** The segments after `/v1`. */
   readonly path: readonly string[];
+  /** `failover` holds `Failover.since`. The member gets the number of switches since then. */
   readonly query?: Readonly<Record<string, string | number | boolean | undefined>>;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: Uint8Array | string;
-  /** The response has no end, so it must not occupy the pool. */
-  readonly isStream?: boolean;
+  /** The request neither occupies the pool nor waits for it. */
+  readonly isUnpooled?: boolean;
 }
 
 /** One call of the client. Its signal aborts when the caller's does, or when the client is closed. */
@@ -28,24 +31,40 @@ export interface Operation {
   end(): void;
 }
 
+export const JSON_HEADERS = { 'content-type': 'application/json' };
+
 const SOCKETS_MAX = 64;
 /** Matches the member's limit, which fits a causal context. */
 const HEADER_BYTES_MAX = 80 * 1024;
 /** A member that sends nothing for this long, plus `timeoutMs`, is hung. A watch gets a heartbeat every 15 s. */
 const SILENCE_MS = 40_000;
 const RETRY_FOR_MS = 30_000;
-const NOT_LISTENING: readonly unknown[] = ['ENOENT', 'ECONNREFUSED', 'ENOTDIR', 'ENOTSOCK'];
+const POOL = { keepAlive: true, maxSockets: SOCKETS_MAX };
+/** Among several members, an open request checks its member at this interval. That tells a hung one from slow work. */
+const CHECK_EVERY_MS = 3_000;
+const CHECK_SILENCE_MS = 5_000;
+const CHECK: Request = { path: ['team-id'], isUnpooled: true };
 
 export class Connection {
-  readonly #agent = new Agent({ keepAlive: true, maxSockets: SOCKETS_MAX });
+  readonly #agent = new Agent(POOL);
+  readonly #tlsAgent = new TlsAgent(POOL);
   readonly #closing = new AbortController();
-  readonly #locate: Locate;
+  readonly #hasSeveral: boolean;
   readonly #retryForMs: number;
+  /** Each function fails one open request. */
+  readonly #open = new Set<() => void>();
+  /** The member in use comes first. */
+  #members: readonly Locate[];
   #endpoint: Endpoint | undefined;
+  #selecting: Promise<Endpoint> | undefined;
+  #teamId: string | undefined;
   #obeysConditions = false;
+  /** How often the client has changed its member. */
+  switches = 0;
 
-  constructor(locate: Locate, retryForMs = RETRY_FOR_MS) {
-    this.#locate = locate;
+  constructor(members: readonly Locate[], retryForMs = RETRY_FOR_MS) {
+    this.#members = members;
+    this.#hasSeveral = members.length > 1;
     this.#retryForMs = retryForMs;
     setMaxListeners(0, this.#closing.signal);
   }
@@ -57,6 +76,7 @@ export class Connection {
   close(): void {
     this.#closing.abort(closed());
     this.#agent.destroy();
+    this.#tlsAgent.destroy();
   }
 
   begin({ signal, retryForMs = this.#retryForMs }: RetryOptions): Operation {
@@ -90,8 +110,14 @@ export class Connection {
     }
   }
 
+  /** Runs a call that consists of one request, which can be repeated without harm. */
+  retry<R>(options: RetryOptions, attempt: (signal: AbortSignal) => Promise<R>): Promise<R> {
+    return this.run(options, ({ backoff, signal }) => backoff().retry(() => attempt(signal)));
+  }
+
   /** Checks that the member answers. A scoped token may not read the status, and a member without a team lists no buckets. */
   async probe(signal: AbortSignal): Promise<void> {
+    if (this.#hasSeveral) return untilAborted(this.#probeAll(), signal);
     try {
       this.#obeysConditions = obeysConditions(await this.json({ path: ['status'] }, signal));
     } catch (error) {
@@ -102,11 +128,65 @@ export class Connection {
     }
   }
 
+  /** Reports a wrong token, team or release now, rather than during an outage. */
+  async #probeAll(): Promise<void> {
+    const probes = this.#members.map((locate) =>
+      this.#check(locate).catch((error: unknown) => {
+        if (hasCode(error, 'UNAUTHORIZED', 'FORBIDDEN', 'NEEDS_UPDATE', 'OTHER_TEAM')) throw error;
+      }),
+    );
+    await Promise.all([...probes, this.#select()]);
+    this.#obeysConditions = true;
+  }
+
+  /** Locates a member. One of several must also answer, and be in the same team as the others. */
+  async #check(locate: Locate): Promise<Endpoint> {
+    const endpoint = await locate();
+    if (!this.#hasSeveral) return endpoint;
+    const { signal } = this.#closing;
+    const response = await this.#send(endpoint, CHECK, signal);
+    if (response.statusCode !== 200) {
+      const error = await this.#failureOf(response, signal);
+      const code = error.status === 404 ? 'NEEDS_UPDATE' : error.code;
+      throw newError(code, `${endpoint.name} cannot be used: ${code}`, { cause: error });
+    }
+    const { teamId } = parse(String(await this.#bodyOf(response, signal))) as { readonly teamId: string };
+    if (teamId !== (this.#teamId ??= teamId)) throw newError('OTHER_TEAM', `${endpoint.name} is in another team.`);
+    return endpoint;
+  }
+
+  /** Concurrent requests share one search among several members. */
+  #select(): Promise<Endpoint> {
+    if (!this.#hasSeveral) return this.#search();
+    return (this.#selecting ??= this.#search().finally(() => (this.#selecting = undefined)));
+  }
+
+  /** Keeps the member in use if it passes its check, or else switches to the next that does. */
+  async #search(): Promise<Endpoint> {
+    const members = this.#members;
+    let failure: unknown;
+    for (const [index, locate] of members.entries()) {
+      try {
+        const endpoint = await this.#check(locate);
+        if (index > 0) {
+          this.#members = [...members.slice(index), ...members.slice(0, index)];
+          this.switches += 1;
+          for (const fail of this.#open) fail();
+        }
+        return (this.#endpoint = endpoint);
+      } catch (error) {
+        // An unreachable member may return, so its error keeps the retries going.
+        if (!hasCode(failure, 'NO_CONNECTION')) failure = error;
+      }
+    }
+    throw failure;
+  }
+
   /** @throws RingleafError `NEEDS_UPDATE` if the member would ignore a condition. */
   async requireConditions(signal: AbortSignal): Promise<void> {
     // The member may have been updated since the last probe.
     if (!this.#obeysConditions) await this.probe(signal);
-    if (!this.#obeysConditions) throw new RingleafError(NO_CONDITIONS.code, NO_CONDITIONS.message);
+    if (!this.#obeysConditions) throw newError(NO_CONDITIONS.code, NO_CONDITIONS.message);
   }
 
   /** Makes one attempt and parses the response. */
@@ -132,41 +212,57 @@ export class Connection {
   }
 
   /** Makes one attempt. If the address is refused and has changed since, repeats it at the new one. */
-  async open(request: Request, signal: AbortSignal): Promise<IncomingMessage> {
-    const endpoint = (this.#endpoint ??= await untilAborted(this.#locate(), signal));
-    let response = await this.#send(endpoint, request, signal);
-    if (response.statusCode === 401) {
-      const refusal = await this.#failureOf(response, signal);
-      const current = (this.#endpoint = await untilAborted(this.#locate(), signal));
-      if (JSON.stringify(current) === JSON.stringify(endpoint)) throw refusal;
-      response = await this.#send(current, request, signal);
-    }
-    if ((response.statusCode ?? 0) >= 400) throw await this.#failureOf(response, signal);
-    return response;
+  async open(request: Request, signal: AbortSignal, isRepeated = false): Promise<IncomingMessage> {
+    const endpoint = this.#endpoint ?? (await untilAborted(this.#select(), signal));
+    const response = await this.#send(endpoint, request, signal);
+    const { statusCode = 0 } = response;
+    if (statusCode < 400) return response;
+    const refusal = await this.#failureOf(response, signal);
+    // A member that is stopping, or the proxy in front of a dead one, still answers.
+    const isSuspect = statusCode === 401 || (this.#hasSeveral && statusCode > 500 && !isTransient(refusal));
+    if (!isSuspect || isRepeated) throw refusal;
+    if (JSON.stringify(await untilAborted(this.#select(), signal)) === JSON.stringify(endpoint)) throw refusal;
+    if (this.#hasSeveral) throw this.#lost(refusal, endpoint.name);
+    return this.open(request, signal, true);
   }
 
   #send(endpoint: Endpoint, request: Request, signal: AbortSignal): Promise<IncomingMessage> {
-    const { method = 'GET', path, query = {}, headers, body, isStream } = request;
+    const { method = 'GET', path, query = {}, headers, body, isUnpooled = false } = request;
     signal.throwIfAborted();
-    const sent = httpRequest({
+    const isTls = endpoint.target.protocol === 'https:';
+    const failover = this.switches - Number(query['failover']) || undefined;
+    const sent = (isTls ? httpsRequest : httpRequest)({
       ...endpoint.target,
       method,
-      path: `/v1/${path.map(encodeURIComponent).join('/')}${searchOf(query)}`,
+      path: `/v1/${path.map(encodeURIComponent).join('/')}${searchOf({ ...query, failover })}`,
       headers: { ...endpoint.headers, ...headers },
-      agent: isStream === true ? false : this.#agent,
+      agent: !isUnpooled && (isTls ? this.#tlsAgent : this.#agent),
       maxHeaderSize: HEADER_BYTES_MAX,
-      timeout: SILENCE_MS + (Math.max(Number(query['timeoutMs']), 0) || 0),
+      timeout: request === CHECK ? CHECK_SILENCE_MS : SILENCE_MS + (Math.max(Number(query['timeoutMs']), 0) || 0),
     });
     return new Promise((resolve, reject) => {
-      sent.on('response', resolve).on('timeout', () => sent.destroy(new Error('no answer')));
-      sent.on('error', (error) => signal.aborted || reject(this.#lost(error, endpoint.name)));
-      const unsubscribe = onAbort(signal, () => {
-        // A request that waits for a connection of the pool emits its error only when it gets one.
-        reject(signal.reason);
+      // A request that waits for a connection of the pool emits its error only when it gets one.
+      const fail = (cause = new Error('no answer')): void => {
+        reject(signal.aborted ? signal.reason : this.#lost(cause, endpoint.name));
         sent.destroy();
-      });
-      sent.on('close', unsubscribe).end(body);
+      };
+      if (this.#hasSeveral && request !== CHECK) sent.on('close', this.#supervise(fail));
+      sent.on('response', resolve).on('timeout', fail).on('error', fail).on('close', onAbort(signal, fail)).end(body);
     });
+  }
+
+  /** Checks the member until the returned function is called. A switch calls `fail`. */
+  #supervise(fail: () => void): Cancel {
+    const check = (): void => {
+      this.#select().catch(() => undefined);
+      cancel = systemClock.after(CHECK_EVERY_MS, check);
+    };
+    let cancel = systemClock.after(CHECK_EVERY_MS, check);
+    this.#open.add(fail);
+    return () => {
+      cancel();
+      this.#open.delete(fail);
+    };
   }
 
   async #bodyOf(response: IncomingMessage, signal: AbortSignal): Promise<Buffer> {
@@ -202,17 +298,17 @@ export class Connection {
     try {
       body = JSON.parse(text);
     } catch {
-      body = undefined;
+      // `failureOf` reports the missing body.
     }
     return failureOf(response.statusCode ?? 0, body, retryAfterMs);
   }
 
-  #lost(cause: NodeJS.ErrnoException, name: string): RingleafError {
+  #lost(cause: Error, name: string): RingleafError {
     this.#endpoint = undefined;
-    const message = NOT_LISTENING.includes(cause.code)
+    const message = isNotListening(cause)
       ? `No member runs on ${name}: start one with "ringleaf start".`
       : `The connection to ${name} failed: ${cause.message}`;
-    return new RingleafError('NO_CONNECTION', message, { cause });
+    return newError('NO_CONNECTION', message, { cause });
   }
 }
 
@@ -227,10 +323,10 @@ function parse(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch (cause) {
-    throw new RingleafError('BAD_RESPONSE', 'The response is not JSON.', { cause });
+    throw newError('BAD_RESPONSE', 'The response is not JSON.', { cause });
   }
 }
 
 function closed(): RingleafError {
-  return new RingleafError('CLOSED', 'The client is closed.');
+  return newError('CLOSED', 'The client is closed.');
 }

@@ -4,7 +4,7 @@
  * Calls that follow each other come from one caller. Calls on one key that overlap come from several, and nothing tells
  * whose read a later write follows. From then on, a write of that key needs its own context.
  */
-import { RingleafError } from './error.ts';
+import { newError } from './error-kinds.ts';
 
 const KEYS_MAX = 10_000;
 /** Bounds names and contexts together. A context grows with each restart of a member that writes its key. */
@@ -48,7 +48,7 @@ export class Contexts {
     const { memory, end } = this.#use(id, (written, context) => this.#set(written, context, false));
     if (!memory.isShared) return { context: memory.context, end };
     end();
-    throw new RingleafError(
+    throw newError(
       'CONTEXT_REQUIRED',
       'Calls on this key have overlapped in this session. Use update(), pass a context, or use a session() for each task.',
     );

@@ -1,20 +1,27 @@
 /** Creates and classifies the client's errors. */
 import type { ApiErrorBody } from '../contract/error-code.ts';
-import { RingleafError, type RingleafErrorCode } from './error.ts';
+import { RingleafError, type ErrorInit, type RingleafErrorCode } from './error.ts';
+
+const NOT_LISTENING: readonly unknown[] = ['ENOENT', 'ECONNREFUSED', 'ENOTDIR', 'ENOTSOCK'];
+
+/** The build shortens the name of this function, but keeps the name of the class. */
+export function newError(code: RingleafErrorCode, message: string, init?: ErrorInit): RingleafError {
+  return new RingleafError(code, message, init);
+}
 
 /** Converts the body of an error response, or a failed item of a batch. */
 export function failureOf(status: number, body: unknown, retryAfterMs = 0): RingleafError {
   const { code, message = '', ...details } = (body ?? {}) as Partial<ApiErrorBody>;
   return typeof code === 'string'
-    ? new RingleafError(code, message, { status, details, retryAfterMs })
-    : new RingleafError('BAD_RESPONSE', `The response has status ${status} and no error code.`, { status });
+    ? newError(code, message, { status, details, retryAfterMs })
+    : newError('BAD_RESPONSE', `The response has status ${status} and no error code.`, { status });
 }
 
 /** Copies the error, because one failure can end many calls. */
 export function copyOf<E>(error: E, writeId?: string): E | RingleafError {
   if (!(error instanceof RingleafError)) return error;
   const { code, message, status, details, retryAfterMs, cause } = error;
-  return new RingleafError(code, message, { status, details, retryAfterMs, cause, writeId });
+  return newError(code, message, { status, details, retryAfterMs, cause, writeId });
 }
 
 export function hasCode(error: unknown, ...codes: readonly RingleafErrorCode[]): error is RingleafError {
@@ -24,6 +31,15 @@ export function hasCode(error: unknown, ...codes: readonly RingleafErrorCode[]):
 /** A write that fails like this may have taken effect. Its retry is safe because it keeps the write id. */
 export function isTransient(error: unknown): error is RingleafError {
   return hasCode(error, 'NO_CONNECTION', 'OVERLOADED', 'QUORUM_UNREACHABLE');
+}
+
+export function isNotListening(cause: unknown): boolean {
+  return NOT_LISTENING.includes((cause as NodeJS.ErrnoException | undefined)?.code);
+}
+
+/** Whether a failed attempt has certainly stored nothing. */
+export function isUnsent({ code, cause }: RingleafError): boolean {
+  return code === 'OVERLOADED' || isNotListening(cause);
 }
 
 /** Returns an error that fails one key of a batch, and throws any other. */

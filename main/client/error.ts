@@ -1,8 +1,14 @@
 /** The error of every failed call, except for an abort and for invalid arguments. */
 import type { ApiErrorBody, ErrorCode } from '../contract/error-code.ts';
 
-/** The member's codes, and four of the client. */
-export type RingleafErrorCode = ErrorCode | 'NO_CONNECTION' | 'BAD_RESPONSE' | 'BAD_VALUE' | 'CLOSED';
+export type RingleafErrorCode =
+  | ErrorCode
+  | 'NO_CONNECTION'
+  | 'BAD_RESPONSE'
+  | 'BAD_VALUE'
+  | 'CLOSED'
+  | 'OTHER_TEAM'
+  | 'OUTCOME_UNKNOWN';
 
 export type ErrorDetails = Omit<ApiErrorBody, 'code' | 'message' | 'phrase'>;
 
@@ -23,7 +29,7 @@ export class RingleafError extends Error {
   readonly details: ErrorDetails;
   /** The pause that the member asked for, or 0. */
   readonly retryAfterMs: number;
-  /** Set if a write failed. It may still have taken effect; a repetition with this id cannot duplicate it. */
+  /** Set for a write, which may have taken effect. Repeat it with this id. */
   readonly writeId: string | undefined;
 
   constructor(code: RingleafErrorCode, message: string, init: ErrorInit = {}) {

@@ -3,7 +3,7 @@ import { bucketOf } from './bucket.ts';
 import { checkText, CODECS } from './codecs.ts';
 import { Connection } from './connection.ts';
 import { Contexts } from './contexts.ts';
-import { locatorOf } from './endpoint.ts';
+import { locatorsOf } from './endpoint.ts';
 import { Joiner } from './joiner.ts';
 import { KeyOrder } from './key-order.ts';
 import { Keys, type Transport } from './keys.ts';
@@ -16,10 +16,10 @@ export type * from './types.ts';
 
 /** Connects to a running member. Fails at once if there is none, unless `retryForMs` is given. */
 export async function connect(options: ConnectOptions = {}): Promise<Client> {
-  const connection = new Connection(locatorOf(options), options.retryForMs);
+  const connection = new Connection(locatorsOf(options), options.retryForMs);
   try {
-    await connection.run({ signal: options.signal, retryForMs: options.retryForMs ?? 0 }, ({ backoff, signal }) =>
-      backoff().retry(() => connection.probe(signal)),
+    await connection.retry({ signal: options.signal, retryForMs: options.retryForMs ?? 0 }, (signal) =>
+      connection.probe(signal),
     );
   } catch (error) {
     connection.close();

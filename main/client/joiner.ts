@@ -4,8 +4,8 @@ import { systemClock, type Cancel, type Clock } from '../base/runtime/clock.ts';
 import type { JoinedAnswer, JoinedCall } from '../contract/index.ts';
 import { JOINED_CALLS_MAX, READ_SINGLY } from '../shared/joined-calls.ts';
 import { onAbort } from './abort.ts';
-import { searchOf, type Connection, type Request } from './connection.ts';
-import { copyOf, failureOf, hasCode } from './error-kinds.ts';
+import { JSON_HEADERS, searchOf, type Connection, type Request } from './connection.ts';
+import { copyOf, failureOf, hasCode, newError } from './error-kinds.ts';
 import { RingleafError } from './error.ts';
 
 export interface KeyRequest extends Request {
@@ -156,7 +156,7 @@ export class Joiner {
         method: 'POST',
         path: ['buckets', path[1], 'joined'],
         query,
-        headers: { 'content-type': 'application/json' },
+        headers: JSON_HEADERS,
         body: JSON.stringify({ calls: attempts.map((attempt) => callOf(attempt.request)) }),
       } as const;
       await this.#connection.lines(request, abandoned.signal, (line) => {
@@ -168,7 +168,7 @@ export class Joiner {
         else attempt.reject(failureOf(status, body, retryAfterMs));
         remove(index);
       });
-      if (pending.size > 0) throw new RingleafError('BAD_RESPONSE', 'The response has no answer to this call.');
+      if (pending.size > 0) throw newError('BAD_RESPONSE', 'The response has no answer to this call.');
     } catch (error) {
       const status = error instanceof RingleafError ? (error.status ?? 0) : 0;
       if (status === 404) this.#hasRoute = false;
@@ -184,6 +184,8 @@ export class Joiner {
 
 function groupOf({ path: [, bucket, , key], query = {}, headers = {}, body }: KeyRequest): string | undefined {
   const isJoinable =
+    // The route for joined calls ignores `here`.
+    query['here'] !== true &&
     (body?.length ?? 0) <= VALUE_BYTES_MAX &&
     key.length <= KEY_CHARS_MAX &&
     Object.values(headers).every((value) => typeof value === 'string' && PLAIN_HEADER.test(value));

@@ -4,11 +4,11 @@ import { readForWrite } from '../shared/reads.ts';
 import { idOf, type Write } from './calls.ts';
 import { checkText, type Codec } from './codecs.ts';
 import type { Connection, Operation } from './connection.ts';
-import { copyOf, hasCode } from './error-kinds.ts';
-import { RingleafError } from './error.ts';
+import { copyOf, hasCode, newError } from './error-kinds.ts';
+import { Failover } from './failover.ts';
 import type { Joiner, KeyRequest } from './joiner.ts';
 import type { KeyOrder } from './key-order.ts';
-import type { Entry, ReadOptions, Resolver, Version, WriteOptions, Written } from './types.ts';
+import type { Entry, Here, ReadOptions, Resolver, Version, WriteOptions, Written } from './types.ts';
 
 /** The parts that all sessions of a client share. */
 export interface Transport {
@@ -52,7 +52,6 @@ export class Keys<T> {
     const request = {
       method: value === undefined ? 'DELETE' : 'PUT',
       path: this.#path(key),
-      query: { w, sloppy, timeoutMs, fallback },
       headers: {
         'idempotency-key': writeId,
         ...(context !== '' && { 'x-causal-context': context }),
@@ -64,9 +63,13 @@ export class Keys<T> {
     } as const;
     const { signal } = operation;
     const call = { isWrite: true, signal, timeoutMs };
+    const failover = new Failover(this.connection);
     const send = async (): Promise<Written> => {
       if (ifMatch !== undefined || ifAbsent) await this.connection.requireConditions(signal);
-      return this.#joiner.json(request, signal);
+      const query = { w, sloppy, timeoutMs, fallback, failover: failover.since };
+      return this.#joiner.json<Written>({ ...request, query }, signal).catch((error: unknown) => {
+        throw failover.failed(error);
+      });
     };
     try {
       return writtenOf(await operation.backoff().retry(() => this.#order.run(idOf(this.bucket, key), call, send)));
@@ -103,9 +106,7 @@ export class Keys<T> {
     try {
       return { value: this.codec.decode(bytes, text?.value), ...facts };
     } catch (cause) {
-      throw new RingleafError('BAD_VALUE', `The value of "${key}" cannot be read: ${(cause as Error).message}`, {
-        cause,
-      });
+      throw newError('BAD_VALUE', `The value of "${key}" cannot be read: ${(cause as Error).message}`, { cause });
     }
   }
 
@@ -114,8 +115,8 @@ export class Keys<T> {
   }
 }
 
-function readQuery({ r, sloppy, timeoutMs }: ReadOptions) {
-  return { r, sloppy, timeoutMs };
+function readQuery({ r, sloppy, timeoutMs, here }: ReadOptions & Here) {
+  return { r, sloppy, timeoutMs, here };
 }
 
 export type Found = Pick<ReadResult, 'siblings' | 'context' | 'etag' | 'base' | 'baseIsOld' | 'maybeStale'>;
@@ -132,7 +133,7 @@ export async function valueOf<T>(key: string, entry: Entry<T>, resolve?: Resolve
   const values = entry.siblings.map(({ value }) => value);
   if (values.length <= 1) return values[0];
   if (resolve !== undefined) return resolve(values, entry.base?.value, entry);
-  throw new RingleafError('HAS_SIBLINGS', `"${key}" has ${values.length} siblings. Pass "resolve" to merge them.`);
+  throw newError('HAS_SIBLINGS', `"${key}" has ${values.length} siblings. Pass "resolve" to merge them.`);
 }
 
 export function writtenOf({ context, etag, maybeStale, acks, needed, siblings }: Written): Written {

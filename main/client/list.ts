@@ -1,7 +1,7 @@
 /** Pages through the keys of a bucket. */
 import type { KeyPage } from '../contract/index.ts';
 import type { Connection } from './connection.ts';
-import { RingleafError } from './error.ts';
+import { newError } from './error-kinds.ts';
 import type { ListedKey, ListOptions } from './types.ts';
 
 const PAGE_KEYS = 1_000;
@@ -11,16 +11,16 @@ export async function* list(
   bucket: string,
   options: ListOptions,
 ): AsyncGenerator<ListedKey, void, undefined> {
-  const { prefix, storedAt, allowPartial = false } = options;
+  const { prefix, storedAt, here, allowPartial = false } = options;
   const readPage = async (after: string | undefined, signal: AbortSignal): Promise<KeyPage> => {
-    const request = { path: ['buckets', bucket, 'keys'], query: { prefix, after, storedAt, limit: PAGE_KEYS } };
+    const request = { path: ['buckets', bucket, 'keys'], query: { prefix, after, storedAt, here, limit: PAGE_KEYS } };
     const page = await connection.json<KeyPage>(request, signal);
     if (allowPartial || (page.partial ?? []).length === 0) return page;
-    throw new RingleafError('QUORUM_UNREACHABLE', 'Some keys have no reachable owner. "allowPartial" skips them.');
+    throw newError('QUORUM_UNREACHABLE', 'Some keys have no reachable owner. "allowPartial" skips them.');
   };
   let { after } = options;
   do {
-    const page = await connection.run(options, ({ backoff, signal }) => backoff().retry(() => readPage(after, signal)));
+    const page = await connection.retry(options, (signal) => readPage(after, signal));
     if (page.maybeStale === true)
       options.onWarning?.({ code: 'MAYBE_STALE', message: 'Devices that are offline may have further keys.' });
     for (const row of page.keys) {

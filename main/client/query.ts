@@ -2,7 +2,7 @@
 import type { QueryPage } from '../contract/index.ts';
 import { bracketName } from '../shared/formula/bracket-name.ts';
 import type { Connection } from './connection.ts';
-import { RingleafError } from './error.ts';
+import { newError } from './error-kinds.ts';
 import type { QueriedRecord, QueryOptions } from './types.ts';
 
 /** The largest page, because each sorted page scans the whole bucket. */
@@ -24,11 +24,11 @@ export async function* query<Values>(
     const page = await connection.json<QueryPage>({ path: ['buckets', bucket, 'records'], query }, signal);
     const isWhole = page.partial === undefined && page.warnings.every(({ code }) => code !== 'UNREADABLE');
     if (allowPartial || isWhole) return page;
-    throw new RingleafError('QUORUM_UNREACHABLE', 'Some records have no reachable owner. "allowPartial" skips them.');
+    throw newError('QUORUM_UNREACHABLE', 'Some records have no reachable owner. "allowPartial" skips them.');
   };
   let after: string | undefined;
   do {
-    const page = await connection.run(options, ({ backoff, signal }) => backoff().retry(() => readPage(after, signal)));
+    const page = await connection.retry(options, (signal) => readPage(after, signal));
     for (const warning of page.warnings) onWarning?.(warning);
     for (const record of page.records) {
       options.signal?.throwIfAborted();

@@ -9,10 +9,11 @@ export function tokensOf(connection: Connection): Tokens {
         connection.json({ method: 'POST', path: ['tokens'], body: JSON.stringify(scope) }, signal),
       ),
     list: (options = {}) =>
-      connection.run(options, async ({ backoff, signal }) => {
-        const read = () => connection.json<{ readonly tokens: readonly ListedToken[] }>({ path: ['tokens'] }, signal);
-        return (await backoff().retry(read)).tokens;
-      }),
+      connection.retry(
+        options,
+        async (signal) =>
+          (await connection.json<{ readonly tokens: readonly ListedToken[] }>({ path: ['tokens'] }, signal)).tokens,
+      ),
     revoke: (id, options = {}) =>
       connection.run(options, async ({ signal }) => {
         await connection.json({ method: 'DELETE', path: ['tokens', id] }, signal);

@@ -2,48 +2,51 @@
 import type { RingleafError } from './error.ts';
 
 export interface Address {
-  /** Such as `http://127.0.0.1:7000`. */
   readonly url: string;
-  /** The content of `http-token` in the member's data folder, or a scoped token. */
+  /** The member's `http-token`, or a scoped token. */
   readonly token: string;
 }
 
 export interface RetryOptions {
-  /** No retry starts later than this after the first failure. The default is 30,000; 0 disables retries. */
+  /** Counts from the first failure. Default: 30,000; 0 disables retries. */
   readonly retryForMs?: number | undefined;
-  /** The call rejects with the signal's reason. An aborted write may still take effect. */
+  /** An aborted write may still take effect. */
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Names at most one of `dataDir`, `url` and `locate`. `signal` aborts only `connect` itself. */
+/** Names at most one of `dataDir`, `url`, `members` and `locate`. `signal` aborts only `connect` itself. */
 export interface ConnectOptions extends RetryOptions, Partial<Address> {
   /** The default is `RINGLEAF_DATA_DIR`, then the desktop app's folder. */
   readonly dataDir?: string | undefined;
-  /** Returns the current address. It is called again after a lost connection or a refused token. */
+  /** Members of one team. The client uses one until it fails. */
+  readonly members?: readonly Address[] | undefined;
+  /** The roots to trust for `https:`, as PEM. */
+  readonly ca?: string | undefined;
+  /** Is called again after a lost connection or a refused token. */
   readonly locate?: (() => Address | Promise<Address>) | undefined;
 }
 
 export interface Client {
   bucket(name: string, options: BucketOptions<string> & { readonly as: 'text' }): Bucket<string>;
   bucket(name: string, options: BucketOptions<Uint8Array> & { readonly as: 'bytes' }): Bucket<Uint8Array>;
-  /** Values are parsed as JSON, but not checked against `T`. */
+  /** Values are not checked against `T`. */
   bucket<T = unknown>(name: string, options?: BucketOptions<T> & { readonly as?: 'json' }): Bucket<T>;
   readonly tokens: Tokens;
-  /** A client with the same connections and its own contexts. Give one to each concurrent task that uses `get`. */
+  /** Shares the connections, and has its own contexts. Use one per concurrent task. */
   session(): Client;
-  /** Closes the connections of all sessions. Watches end, and other calls fail with `CLOSED`. */
+  /** Closes all sessions. */
   close(): void;
 }
 
-/** Manages the member's scoped tokens. A scoped token cannot do this. */
+/** The scoped tokens of the member in use. */
 export interface Tokens {
-  /** Returns the token, which cannot be read again. It is read-only unless `write` is true. Never retried. */
+  /** The token cannot be read again. Never retried. */
   create(
     scope: { readonly name: string; readonly buckets: readonly string[]; readonly write?: boolean | undefined },
     options?: Pick<RetryOptions, 'signal'>,
   ): Promise<{ readonly id: string; readonly token: string }>;
   list(options?: RetryOptions): Promise<readonly ListedToken[]>;
-  /** Fails with `NOT_FOUND` if no token has this id. Never retried. */
+  /** Never retried. */
   revoke(id: string, options?: Pick<RetryOptions, 'signal'>): Promise<void>;
 }
 
@@ -68,6 +71,11 @@ export interface ReadOptions extends RequestOptions {
   readonly r?: Quorum | undefined;
 }
 
+export interface Here {
+  /** Prefers the member's own copy. */
+  readonly here?: boolean | undefined;
+}
+
 export interface GetOptions<T> extends ReadOptions {
   readonly resolve?: Resolver<T> | undefined;
 }
@@ -80,16 +88,13 @@ export interface WriteOptions extends RequestOptions {
 }
 
 export interface WriteIdentity {
-  /** The write replaces what this context covers, instead of what the client remembers. `''` replaces nothing. */
+  /** Overrides the remembered context. `''` replaces nothing. */
   readonly context?: string | undefined;
-  /** Random by default. Pass the `writeId` of an error to repeat that write. */
+  /** Pass the `writeId` of an error to repeat that write. */
   readonly writeId?: string | undefined;
 }
 
-/**
- * If a condition is false, the write fails with `PRECONDITION_FAILED`. Otherwise it replaces the version that the member
- * has compared, and needs no context. Writes through other members can still race.
- */
+/** A false condition fails with `PRECONDITION_FAILED`. Writes through other members can still race. */
 export interface Conditions {
   /** The value must have this `etag`. `'*'` matches any value. */
   readonly ifMatch?: string | undefined;
@@ -100,10 +105,7 @@ export interface Conditions {
 /** Defaults for the calls of a bucket. */
 export interface BucketOptions<T> extends Omit<GetOptions<T> & WriteOptions, 'signal'> {}
 
-/**
- * Merges concurrent values. `undefined` stands for a deletion, among the siblings and as the result. `base` is the
- * common ancestor, if one is kept.
- */
+/** Merges concurrent values. `undefined` stands for a deletion, and `base` is the common ancestor. */
 export type Resolver<T> = (
   siblings: readonly (T | undefined)[],
   base: T | undefined,
@@ -119,7 +121,7 @@ export interface Version<T> {
   readonly writtenBy: string;
   /** ISO 8601, by the writer's clock. */
   readonly writtenAt: string;
-  /** The time of the write that put the value under this key, which may be a move or an import. Since release 0.5. */
+  /** When a write, move or import put the value under this key. */
   readonly storedAt?: string;
 }
 
@@ -149,27 +151,21 @@ export interface Written {
   readonly siblings: number;
 }
 
-export interface ListOptions extends RetryOptions {
+export interface ListOptions extends RetryOptions, Here {
   readonly prefix?: string | undefined;
-  /** Starts after this key. */
   readonly after?: string | undefined;
   /** Receives `MAYBE_STALE` for each page that may lack keys. */
   readonly onWarning?: QueryOptions['onWarning'];
-  /** Adds `storedAt`, for which the member reads each key. By default, only a short list of local keys has it. */
+  /** Adds `storedAt`, for which the member reads each key. */
   readonly storedAt?: boolean | undefined;
   /** Skips keys whose owners are all unreachable, instead of failing. */
   readonly allowPartial?: boolean | undefined;
 }
 
-export interface ListedKey {
+export interface ListedKey extends Omit<Version<unknown>, 'value' | 'dot'> {
   readonly key: string;
   readonly siblings: number;
-  readonly contentType: string;
   readonly size: number;
-  readonly writtenBy: string;
-  readonly writtenAt: string;
-  /** The time of the write that put the value under this key, which may be a move or an import. Since release 0.5. */
-  readonly storedAt?: string;
 }
 
 /** Columns are named by field or by label. */
@@ -181,17 +177,15 @@ export interface QueryOptions extends RetryOptions {
   /** A leading `-` sorts descending. */
   readonly sort?: readonly string[] | undefined;
   readonly fields?: readonly string[] | undefined;
-  /** The most records to yield. By default there is no limit. */
   readonly limit?: number | undefined;
   /** Skips records whose owners are all unreachable, instead of failing. */
   readonly allowPartial?: boolean | undefined;
-  /** Receives the warnings of each page. */
   readonly onWarning?: ((warning: { readonly code: string; readonly message: string }) => void) | undefined;
 }
 
 export interface QueriedRecord<Values> {
   readonly key: string;
-  /** By field, with the results of formulas. They differ from the stored value, so do not write them back. */
+  /** Includes the results of formulas, so do not write it back. */
   readonly values: Values;
   readonly context: string;
   /** If it is above 1, the values are those of the newest sibling. */
@@ -224,6 +218,17 @@ export type WatchEvent =
   | { readonly type: 'put' | 'delete' | 'conflict' | 'resolved'; readonly key: string }
   | { readonly type: 'ready' | 'missed'; readonly key?: undefined };
 
+export interface FeedOptions extends WatchOptions {
+  /** `'now'`, or the `cursor` of an event. */
+  readonly since: string;
+  readonly allowPartial?: boolean | undefined;
+}
+
+export type FeedEvent = { readonly cursor: string } & (
+  | { readonly type: 'put' | 'delete' | 'conflict' | 'resolved' | 'dropped'; readonly key: string }
+  | { readonly type: 'cursor'; readonly key?: undefined }
+);
+
 export interface ExpiryRule {
   readonly field?: string;
   readonly afterS?: number;
@@ -246,7 +251,6 @@ export interface ExpiryOptions extends RetryOptions {
 }
 
 export interface BucketExpiry {
-  /** Without a rule, the result has neither `field` nor `afterS`. */
   get(options?: RetryOptions): Promise<ExpiryRule>;
   /** A dry run returns `preview`. */
   set(
@@ -260,12 +264,11 @@ export interface BucketExpiry {
 
 export interface Bucket<T> {
   readonly name: string;
-  /** The rule by which the keys expire. */
   readonly expiry: BucketExpiry;
   /** Returns the value or `undefined`, and remembers its context. Siblings need `resolve`. */
-  get(key: string, options?: GetOptions<T>): Promise<T | undefined>;
+  get(key: string, options?: GetOptions<T> & Here): Promise<T | undefined>;
   /** Returns all siblings and their context, and remembers nothing. */
-  read(key: string, options?: ReadOptions): Promise<Entry<T>>;
+  read(key: string, options?: ReadOptions & Here): Promise<Entry<T>>;
   /** Replaces what this client last read or wrote. Other versions stay as siblings. */
   put(key: string, value: T, options?: WriteOptions & WriteIdentity & Conditions): Promise<Written>;
   /** Deletes what this client last read or wrote. */
@@ -278,12 +281,14 @@ export interface Bucket<T> {
   ): Promise<T>;
   /** Lists the keys in the order of their bytes. */
   list(options?: ListOptions): AsyncGenerator<ListedKey, void, undefined>;
-  /** Yields the records that pass a saved view or a formula. Their values are not checked against `Values`. */
+  /** The values are not checked against `Values`. */
   query<Values = Readonly<Record<string, unknown>>>(
     options?: QueryOptions,
   ): AsyncGenerator<QueriedRecord<Values>, void, undefined>;
-  /** Runs any number of `put`, `delete` and `get` calls in few requests. Each key succeeds or fails alone. */
+  /** Takes any number of keys. Each succeeds or fails alone. */
   batch(batch: Batch<T>, options?: GetOptions<T> & WriteOptions): Promise<BatchResults<T>>;
-  /** Reports changes on this member. By default it reconnects without a time limit. */
+  /** Reports every change after `since`, or fails with `CURSOR_EXPIRED`. */
+  watch(options: FeedOptions): AsyncGenerator<FeedEvent, void, undefined>;
+  /** Reports changes on this member. */
   watch(options?: WatchOptions): AsyncGenerator<WatchEvent, void, undefined>;
 }

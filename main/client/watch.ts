@@ -2,28 +2,38 @@
 import type { IncomingMessage } from 'node:http';
 import { systemClock } from '../base/runtime/clock.ts';
 import type { Connection } from './connection.ts';
-import type { WatchEvent, WatchOptions } from './types.ts';
+import { hasCode, newError } from './error-kinds.ts';
+import type { FeedEvent, FeedOptions, WatchEvent } from './types.ts';
 
-const CHANGE = /^event: (put|delete|conflict|resolved)\ndata: (.*)$/s;
+const EVENT = /^event: (put|delete|conflict|resolved|dropped|cursor)\ndata: ([^\n]*)/;
 /** Limits the rate of reconnections if streams end as soon as they open. */
 const RECONNECT_MS = 100;
 
 export async function* watch(
   connection: Connection,
   bucket: string,
-  { prefix, signal: given, retryForMs = Infinity }: WatchOptions,
-): AsyncGenerator<WatchEvent, void, undefined> {
+  { prefix, since, allowPartial: partial, signal: given, retryForMs = Infinity }: Partial<FeedOptions>,
+): AsyncGenerator<WatchEvent | FeedEvent, void, undefined> {
   const operation = connection.begin({ signal: given, retryForMs });
   const { signal } = operation;
-  const request = { path: ['watch'], query: { bucket, prefix }, isStream: true };
+  const query = { bucket, prefix, since, partial };
+  const open = async (): Promise<IncomingMessage> => {
+    // A member without this route would ignore `since`.
+    if (since !== undefined)
+      await connection.json({ path: ['changes'], query: { ...query, limit: 1 } }, signal).catch((error: unknown) => {
+        throw hasCode(error, 'NOT_FOUND') ? newError('NEEDS_UPDATE', 'The member has no change feed.') : error;
+      });
+    return connection.open({ path: ['watch'], query, isUnpooled: true }, signal);
+  };
   try {
     for (let type: 'ready' | 'missed' = 'ready'; ; type = 'missed') {
-      const response = await operation.backoff().retry(() => connection.open(request, signal));
+      const response = await operation.backoff().retry(open);
       try {
         // The new stream is open by now, so a caller that reads the keys again misses nothing.
-        yield { type };
+        if (since === undefined) yield { type };
         for await (const event of eventsOf(response)) {
           signal.throwIfAborted();
+          query.since = 'cursor' in event ? event.cursor : query.since;
           yield event;
         }
       } finally {
@@ -41,15 +51,17 @@ export async function* watch(
 }
 
 /** Ends when the stream ends or breaks. Contexts are left out, because they cover values that the caller has not seen. */
-async function* eventsOf(response: IncomingMessage): AsyncGenerator<WatchEvent, void, undefined> {
+async function* eventsOf(response: IncomingMessage): AsyncGenerator<WatchEvent | FeedEvent, void, undefined> {
   let rest = '';
   try {
     for await (const chunk of response.setEncoding('utf8')) {
       const blocks = (rest + String(chunk)).split('\n\n');
       rest = blocks.pop() ?? '';
       for (const block of blocks) {
-        const [, type, data] = CHANGE.exec(block) ?? [];
-        if (data !== undefined) yield { type, key: (JSON.parse(data) as { key: string }).key } as WatchEvent;
+        const [, type, data] = EVENT.exec(block) ?? [];
+        if (data === undefined) continue;
+        const { key, cursor } = JSON.parse(data) as Partial<FeedEvent>;
+        yield { type, ...(key && { key }), ...(cursor && { cursor }) } as WatchEvent | FeedEvent;
       }
     }
   } catch {
