@@ -15,7 +15,6 @@ import {
 import { parseSource, type SourceNode } from '../../main/shared/merge/json-source.ts';
 import {
   addField,
-  convert,
   readRecord,
   removeField,
   renameField,
@@ -23,6 +22,7 @@ import {
   type FieldKind,
   type RecordField,
 } from '../../main/shared/fields/record.ts';
+import { convert } from '../../main/shared/fields/field-input.ts';
 import { fitsField, fromField } from '../../main/shared/fields/text-field.ts';
 import { isFullyAutomatic } from '../../main/shared/merge/merge-model.ts';
 import { mergeModel } from '../../renderer/workspace/conflicts/model/merge-model.ts';

@@ -9,7 +9,8 @@ import {
   readingsOf,
   type Amount,
 } from '../../shared/merge/amounts.ts';
-import { appendMembers, insertMember, replaceAll, type Edit } from '../../shared/merge/json-edit.ts';
+import { insertMember } from '../../shared/merge/json-edit.ts';
+import { appendMembers, replaceAll, type Edit } from '../../shared/merge/json-bulk-edit.ts';
 import { hasRepeatedNames, parseSource, type SourceNode, type SourceObject } from '../../shared/merge/json-source.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import { booleanOf } from '../../shared/fields/spellings.ts';

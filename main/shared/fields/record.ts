@@ -12,7 +12,6 @@ import {
 } from '../merge/json-source.ts';
 import { fitsField } from './text-field.ts';
 import { kindNamed, kindOf, type FieldKind } from './kinds.ts';
-import { t } from './messages.ts';
 
 export type { FieldKind };
 
@@ -24,8 +23,6 @@ export interface RecordField {
   /** The content of a string. It is `''` for other values, and for a string that is shown as JSON. */
   readonly text: string;
 }
-
-export type ParsedInput = { readonly written: string } | { readonly fault: string };
 
 /** Returns `undefined` if `root` is not an object or has duplicate names. */
 export function readRecord(source: string, root: SourceNode): readonly RecordField[] | undefined {
@@ -70,33 +67,6 @@ export function isToggle(field: RecordField | undefined): boolean {
   return field !== undefined && kindNamed(field.kind).control === 'switch';
 }
 
-/** The validation error for a field name, or `null` if the name is valid. */
-export function fieldNameError(name: string, others: readonly string[]): string | null {
-  if (name.trim() === '') return t('nameMissing');
-  return others.includes(name) ? t('nameTaken') : null;
-}
-
-/** Parses the input of a form's single-line control. A kind that is stored as a string may be left blank. */
-export function parseInput(kind: FieldKind, typed: string): ParsedInput {
-  const { parse, isString, mistyped } = kindNamed(kind);
-  const input = typed.trim();
-  const written = input === '' && isString ? '""' : parse(input);
-  return written === undefined ? { fault: mistyped?.message(input) ?? t('valueInvalid') } : { written };
-}
-
-/** Converts the value to another kind. Returns `undefined` if that would lose data. */
-export function convert(field: RecordField, kind: FieldKind, today: string): string | undefined {
-  if (kind === 'json' || kind === field.kind) return field.written;
-  if (isBlank(field)) return initialValue(kind, today);
-  const { parse, convert: fromText = parse } = kindNamed(kind);
-  return fromText(textOf(field));
-}
-
-/** The JSON that a new field of this kind starts with. */
-export function initialValue(kind: FieldKind, today: string): string {
-  return kindNamed(kind).initial(today);
-}
-
 /** Whether the control for `kind` can still show the field's value, so that it is not replaced while the user types. */
 export function canShowAs(kind: FieldKind, field: RecordField): boolean {
   if (kind === 'json' || kind === field.kind) return true;
@@ -116,11 +86,6 @@ function fieldOf(name: string, node: SourceNode, written: string): RecordField {
   const text = node.kind === 'string' ? node.text : '';
   if (!fitsField(text)) return { name, written, text: '', kind: 'json' };
   return { name, written, text, kind: kindOf(valueOfNode(node)).name };
-}
-
-/** Whether the value is `null`, `""`, `[]` or `{}`, and so can be replaced without loss. */
-function isBlank({ kind, text, written }: RecordField): boolean {
-  return kind === 'empty' || (kind === 'text' && text === '') || /^[[{]\s*[\]}]$/.test(written);
 }
 
 function objectIn(source: string): SourceObject | undefined {

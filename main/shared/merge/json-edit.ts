@@ -4,27 +4,12 @@
  */
 import type { SourceArray, SourceMember, SourceObject, Span } from './json-source.ts';
 
-type Container = SourceObject | SourceArray;
+export type Container = SourceObject | SourceArray;
 
 const INDENT = '  ';
 
 export function replace(text: string, { from, to }: Span, written: string): string {
   return text.slice(0, from) + written + text.slice(to);
-}
-
-export interface Edit extends Span {
-  readonly written: string;
-}
-
-/** Applies non-overlapping edits in one pass. */
-export function replaceAll(text: string, edits: readonly Edit[]): string {
-  let done = 0;
-  let changed = '';
-  for (const { from, to, written } of [...edits].sort((one, other) => one.from - other.from)) {
-    changed += text.slice(done, from) + written;
-    done = to;
-  }
-  return changed + text.slice(done);
 }
 
 /** Inserts the JSON text `written` as the part at `index`. */
@@ -51,21 +36,6 @@ export function insertMember(text: string, object: SourceObject, index: number, 
   return insertPart(text, object, index, `${JSON.stringify(name)}${colonIn(text, object)}${written}`);
 }
 
-/** Appends members to an object, which must not be empty. */
-export function appendMembers(
-  text: string,
-  object: SourceObject,
-  members: readonly (readonly [name: string, written: string])[],
-): string {
-  const colon = colonIn(text, object);
-  return insertParts(
-    text,
-    object,
-    object.parts.length,
-    members.map(([name, written]) => `${JSON.stringify(name)}${colon}${written}`),
-  );
-}
-
 export function removePart(text: string, container: Container, index: number): string {
   const { parts } = container;
   const part = parts[index];
@@ -77,52 +47,8 @@ export function removePart(text: string, container: Container, index: number): s
   return replace(text, { from: container.from + 1, to: container.to - 1 }, '');
 }
 
-/** Removes the parts at the ascending `indices` in one pass. */
-export function removeParts(text: string, { from, to, parts }: Container, indices: readonly number[]): string {
-  const gone = new Set(indices);
-  const kept = parts.flatMap((part, index) => (gone.has(index) ? [] : [{ part, index }]));
-  const [first] = kept;
-  if (first === undefined) return replace(text, { from: from + 1, to: to - 1 }, '');
-  const rest = kept.map(({ part, index }, place) => {
-    const lead = place === 0 ? '' : text.slice(parts[index - 1]?.to, part.from);
-    return lead + text.slice(part.from, part.to);
-  });
-  return replace(text, { from: parts[0]?.from ?? from, to: parts.at(-1)?.to ?? to }, rest.join(''));
-}
-
-/** Moves a part to the index `to`. Separators and whitespace stay in place. */
-export function movePart(text: string, { parts }: Container, from: number, to: number): string {
-  const spellings: string[] = parts.map((part) => text.slice(part.from, part.to));
-  spellings.splice(to, 0, ...spellings.splice(from, 1));
-  const first = parts[0];
-  const last = parts.at(-1);
-  if (first === undefined || last === undefined) return text;
-  const moved = spellings.map((spelling, index) => {
-    const next = parts[index + 1];
-    return next === undefined ? spelling : spelling + text.slice(parts[index]?.to, next.from);
-  });
-  return replace(text, { from: first.from, to: last.to }, moved.join(''));
-}
-
 export function renameMember(text: string, { from, nameTo }: SourceMember, name: string): string {
   return replace(text, { from, to: nameTo }, JSON.stringify(name));
-}
-
-/** Formats a flat object like the last element of `array`: on one line, or with a line per member. */
-export function writeRow(
-  text: string,
-  array: SourceArray,
-  row: Readonly<Record<string, string | number | boolean>>,
-): string {
-  const like = array.parts.at(-1);
-  const spelling = like === undefined ? '' : text.slice(like.from, like.to);
-  const blank = like === undefined ? (text.includes('\n') ? ' ' : '') : spelling.includes(': ') ? ' ' : '';
-  const members = Object.entries(row).map(
-    ([name, value]) => `${JSON.stringify(name)}:${blank}${JSON.stringify(value)}`,
-  );
-  if (!spelling.includes('\n') || like === undefined) return `{${members.join(`,${blank}`)}}`;
-  const outer = newlineOf(text) + indentAt(text, like.from);
-  return `{${members.map((member) => outer + indentOf(text) + member).join(',')}${outer}}`;
 }
 
 /** The whitespace after a comma in this container. */
@@ -135,7 +61,7 @@ function gapIn(text: string, { from, parts }: Container): string {
 }
 
 /** The colon with its surrounding whitespace, copied from the last member. */
-function colonIn(text: string, { parts }: SourceObject): string {
+export function colonIn(text: string, { parts }: SourceObject): string {
   const last = parts.at(-1);
   if (last !== undefined) return text.slice(last.nameTo, last.value.from);
   return text.includes('\n') || !/":\S/.test(text) ? ': ' : ':';
@@ -153,17 +79,17 @@ function fill(text: string, { from, to, kind }: Container, written: string): str
   return open + outer + indentOf(text) + written + outer + close;
 }
 
-function newlineOf(text: string): string {
+export function newlineOf(text: string): string {
   return text.includes('\r\n') ? '\r\n' : '\n';
 }
 
 /** The indentation of the line that contains the offset. */
-function indentAt(text: string, at: number): string {
+export function indentAt(text: string, at: number): string {
   const line = text.lastIndexOf('\n', at - 1) + 1;
   return /^[ \t]*/.exec(text.slice(line, at))?.[0] ?? '';
 }
 
 /** The indentation unit, taken from the first indented line. */
-function indentOf(text: string): string {
+export function indentOf(text: string): string {
   return /\n([ \t]+)\S/.exec(text)?.[1] ?? INDENT;
 }

@@ -1,14 +1,6 @@
 /** Edits the JSON text of a checklist. */
-import {
-  insertMember,
-  insertPart,
-  insertParts,
-  movePart,
-  removePart,
-  removeParts,
-  replace,
-  writeRow,
-} from '../../../main/shared/merge/json-edit.ts';
+import { insertMember, insertPart, insertParts, removePart, replace } from '../../../main/shared/merge/json-edit.ts';
+import { movePart, removeParts, writeRow } from '../../../main/shared/merge/json-bulk-edit.ts';
 import {
   memberNamed,
   parseSource,

@@ -3,7 +3,8 @@
   import { onMount } from 'svelte';
   import Button from '../../../ui/Button.svelte';
   import { COLUMN_KINDS } from '../../../../main/shared/fields/kinds.ts';
-  import { addField, fieldNameError, initialValue, type FieldKind } from '../../../../main/shared/fields/record.ts';
+  import { addField, type FieldKind } from '../../../../main/shared/fields/record.ts';
+  import { fieldNameError, initialValue } from '../../../../main/shared/fields/field-input.ts';
   import type { Form } from '../form.svelte.ts';
   import { typeInto, getTypedAhead } from '../typed-ahead.ts';
   import { today } from '../../../content/forms/today.ts';

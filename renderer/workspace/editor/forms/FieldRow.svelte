@@ -5,13 +5,8 @@
   import { colorOf } from '../../../ui/hue.ts';
   import type { ShownField } from '../../../content/forms/field-memory.ts';
   import { KINDS } from '../../../../main/shared/fields/kinds.ts';
-  import {
-    convert,
-    fieldNameError,
-    removeField,
-    setField,
-    type FieldKind,
-  } from '../../../../main/shared/fields/record.ts';
+  import { removeField, setField, type FieldKind } from '../../../../main/shared/fields/record.ts';
+  import { convert, fieldNameError } from '../../../../main/shared/fields/field-input.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';
   import { markTracked } from '../../../ui/undo-command.ts';

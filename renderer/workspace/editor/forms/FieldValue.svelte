@@ -3,13 +3,8 @@
   import type { ShownField } from '../../../content/forms/field-memory.ts';
   import { formatJsonError, parseSource } from '../../../../main/shared/merge/json-source.ts';
   import { kindNamed } from '../../../../main/shared/fields/kinds.ts';
-  import {
-    parseInput,
-    textOf,
-    withField,
-    type ParsedInput,
-    type RecordField,
-  } from '../../../../main/shared/fields/record.ts';
+  import { textOf, withField, type RecordField } from '../../../../main/shared/fields/record.ts';
+  import { parseInput, type ParsedInput } from '../../../../main/shared/fields/field-input.ts';
   import { fromField, toField } from '../../../../main/shared/fields/text-field.ts';
   import { visible } from '../../../../main/shared/visible.ts';
   import { getApp } from '../../../context/app.svelte.ts';

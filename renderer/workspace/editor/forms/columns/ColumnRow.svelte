@@ -5,12 +5,8 @@
   import type { ColumnSpec } from '../../../../../main/contract/index.ts';
   import { typeOf } from '../../../../../main/shared/fields/column-types.ts';
   import { systemNotation } from '../../../../../main/shared/fields/notation.ts';
-  import {
-    textOf,
-    type FieldKind,
-    type ParsedInput,
-    type RecordField,
-  } from '../../../../../main/shared/fields/record.ts';
+  import { textOf, type FieldKind, type RecordField } from '../../../../../main/shared/fields/record.ts';
+  import type { ParsedInput } from '../../../../../main/shared/fields/field-input.ts';
   import { visible, visibleText } from '../../../../../main/shared/visible.ts';
   import { getApp } from '../../../../context/app.svelte.ts';
   import { colorOf } from '../../../../ui/hue.ts';

@@ -2,7 +2,8 @@
   /** A count. Its buttons, `+5` and `-5` make movements, and another typed number is a stocktaking. */
   import { Minus, Plus } from '@lucide/svelte';
   import type { ColumnSpec } from '../../../../../main/contract/index.ts';
-  import { withField, type ParsedInput } from '../../../../../main/shared/fields/record.ts';
+  import { withField } from '../../../../../main/shared/fields/record.ts';
+  import type { ParsedInput } from '../../../../../main/shared/fields/field-input.ts';
   import { systemNotation } from '../../../../../main/shared/fields/notation.ts';
   import { plus, typedAmount, typedSum, withoutEquals } from '../../../../../main/shared/fields/typing.ts';
   import { visible } from '../../../../../main/shared/visible.ts';

@@ -15,16 +15,13 @@ import { formatJsonError, parseSource } from '../../../../../main/shared/merge/j
 import { pastedItems } from '../../../../../renderer/content/forms/pasted.ts';
 import {
   addField,
-  convert,
-  fieldNameError,
-  parseInput,
   readRecord,
   removeField,
   renameField,
   setField,
-  initialValue,
   type RecordField,
 } from '../../../../../main/shared/fields/record.ts';
+import { convert, fieldNameError, parseInput, initialValue } from '../../../../../main/shared/fields/field-input.ts';
 import { shapeOf } from '../../../../../renderer/content/forms/shape.ts';
 import { fromField } from '../../../../../main/shared/fields/text-field.ts';
 import { kindOfName, templateOf, TEMPLATES, typeOf } from '../../../../../renderer/content/forms/templates.ts';
