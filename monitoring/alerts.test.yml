@@ -1,0 +1,113 @@
+# promtool test rules monitoring/alerts.test.yml
+rule_files: [alerts.yml]
+tests:
+  - interval: 1m
+    input_series:
+      - { series: 'up{job="ringleaf-good"}', values: 1+0x5 }
+      - { series: 'up{job="ringleaf-bad"}', values: 0+0x5 }
+    alert_rule_test:
+      - { alertname: RingleafDown, eval_time: 4m, exp_alerts: [] }
+      - alertname: RingleafDown
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: { job: ringleaf-bad, severity: critical }
+            exp_annotations:
+              summary: The scrape fails. Check that the member runs, and that its token is valid.
+  - interval: 1m
+    input_series:
+      - { series: 'ringleaf_ready{job="ringleaf-good"}', values: 1+0x5 }
+      - { series: 'ringleaf_ready{job="ringleaf-bad"}', values: 0+0x5 }
+    alert_rule_test:
+      - { alertname: RingleafNotReady, eval_time: 4m, exp_alerts: [] }
+      - alertname: RingleafNotReady
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: { job: ringleaf-bad, severity: critical }
+            exp_annotations:
+              summary: The member has no team or no quorum. /readyz gives the reason.
+  - interval: 1m
+    input_series:
+      - { series: 'ringleaf_store_read_only{job="ringleaf-good"}', values: 0+0x1 }
+      - { series: 'ringleaf_store_read_only{job="ringleaf-bad"}', values: 1+0x1 }
+    alert_rule_test:
+      - { alertname: RingleafReadOnly, eval_time: 0m, exp_alerts: [] }
+      - alertname: RingleafReadOnly
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: { job: ringleaf-bad, severity: critical }
+            exp_annotations:
+              summary: The disk refuses writes. Free some space, or replace the member.
+  - interval: 1m
+    input_series:
+      - { series: 'ringleaf_quarantined{job="ringleaf-good"}', values: 0+0x5 }
+      - { series: 'ringleaf_quarantined{job="ringleaf-bad"}', values: 1+0x5 }
+    alert_rule_test:
+      - { alertname: RingleafQuarantined, eval_time: 4m, exp_alerts: [] }
+      - alertname: RingleafQuarantined
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: { job: ringleaf-bad, severity: critical }
+            exp_annotations:
+              summary: The data folder was copied or restored. Run ringleaf status.
+  - interval: 1m
+    input_series:
+      - { series: 'ringleaf_refused_records{job="ringleaf-good"}', values: 0+0x15 }
+      - { series: 'ringleaf_refused_records{job="ringleaf-bad"}', values: 2+0x15 }
+    alert_rule_test:
+      - { alertname: RingleafDamagedRecords, eval_time: 14m, exp_alerts: [] }
+      - alertname: RingleafDamagedRecords
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: { job: ringleaf-bad, severity: critical }
+            exp_annotations:
+              summary: Damaged records have no reachable copy. Start the other members, or restore a backup.
+  - interval: 1m
+    input_series:
+      - { series: 'ringleaf_disk_free_bytes{job="ringleaf-good"}', values: 10+0x15 }
+      - { series: 'ringleaf_disk_free_bytes{job="ringleaf-bad"}', values: 9+0x15 }
+      - { series: 'ringleaf_disk_size_bytes{job="ringleaf-good"}', values: 100+0x15 }
+      - { series: 'ringleaf_disk_size_bytes{job="ringleaf-bad"}', values: 100+0x15 }
+    alert_rule_test:
+      - { alertname: RingleafDiskLow, eval_time: 14m, exp_alerts: [] }
+      - alertname: RingleafDiskLow
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: { job: ringleaf-bad, severity: warning }
+            exp_annotations:
+              summary: Less than a tenth of the disk is free. Run ringleaf space.
+  - interval: 1m
+    input_series:
+      - { series: 'ringleaf_transfers_pending{job="ringleaf-good"}', values: 500-1x60 }
+      - { series: 'ringleaf_transfers_pending{job="ringleaf-bad"}', values: 5+0x60 }
+    alert_rule_test:
+      - { alertname: RingleafTransfersStuck, eval_time: 59m, exp_alerts: [] }
+      - alertname: RingleafTransfersStuck
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: { job: ringleaf-bad, severity: warning }
+            exp_annotations:
+              summary: No partition has arrived for an hour. Start the offline members, or remove lost ones.
+  - interval: 1m
+    input_series:
+      - { series: 'ringleaf_last_repair_timestamp_seconds{job="ringleaf-good"}', values: 0+0x5821 }
+      - { series: 'ringleaf_last_repair_timestamp_seconds{job="ringleaf-bad"}', values: 1+0x5821 }
+    alert_rule_test:
+      - { alertname: RingleafRepairOverdue, eval_time: 5820m, exp_alerts: [] }
+      - alertname: RingleafRepairOverdue
+        eval_time: 5821m
+        exp_alerts:
+          - exp_labels: { job: ringleaf-bad, severity: warning }
+            exp_annotations:
+              summary: No copies were compared for four days. Run ringleaf doctor.
+  - interval: 1m
+    input_series:
+      - { series: 'ringleaf_backup_problem{job="ringleaf-good"}', values: 0+0x60 }
+      - { series: 'ringleaf_backup_problem{job="ringleaf-bad"}', values: 1+0x60 }
+    alert_rule_test:
+      - { alertname: RingleafBackupProblem, eval_time: 59m, exp_alerts: [] }
+      - alertname: RingleafBackupProblem
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: { job: ringleaf-bad, severity: warning }
+            exp_annotations:
+              summary: Backups fail, or are old or incomplete. Run ringleaf backups.

@@ -1,0 +1,58 @@
+# Prometheus alert rules. Offline teammates raise no alert of their own, because laptops are often off.
+groups:
+  - name: ringleaf
+    rules:
+      - alert: RingleafDown
+        expr: up{job=~"ringleaf.*"} == 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: The scrape fails. Check that the member runs, and that its token is valid.
+      - alert: RingleafNotReady
+        expr: ringleaf_ready == 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: The member has no team or no quorum. /readyz gives the reason.
+      - alert: RingleafReadOnly
+        expr: ringleaf_store_read_only == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: The disk refuses writes. Free some space, or replace the member.
+      - alert: RingleafQuarantined
+        expr: ringleaf_quarantined == 1
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: The data folder was copied or restored. Run ringleaf status.
+      - alert: RingleafDamagedRecords
+        expr: ringleaf_refused_records > 0
+        for: 15m
+        labels: { severity: critical }
+        annotations:
+          summary: Damaged records have no reachable copy. Start the other members, or restore a backup.
+      - alert: RingleafDiskLow
+        expr: ringleaf_disk_free_bytes / ringleaf_disk_size_bytes < 0.1
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: Less than a tenth of the disk is free. Run ringleaf space.
+      - alert: RingleafTransfersStuck
+        expr: ringleaf_transfers_pending > 0 and changes(ringleaf_transfers_pending[5m]) == 0
+        for: 60m
+        labels: { severity: warning }
+        annotations:
+          summary: No partition has arrived for an hour. Start the offline members, or remove lost ones.
+      - alert: RingleafRepairOverdue
+        expr: time() - (ringleaf_last_repair_timestamp_seconds > 0) > 4 * 86400
+        for: 60m
+        labels: { severity: warning }
+        annotations:
+          summary: No copies were compared for four days. Run ringleaf doctor.
+      - alert: RingleafBackupProblem
+        expr: ringleaf_backup_problem == 1
+        for: 60m
+        labels: { severity: warning }
+        annotations:
+          summary: Backups fail, or are old or incomplete. Run ringleaf backups.
