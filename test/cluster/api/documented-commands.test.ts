@@ -35,7 +35,10 @@ const NOT_HERE: Readonly<Record<string, string>> = {
   'ringleaf start --new-identity': 'replaces a member: test/cluster/faults/copies.test.ts and key-protection.test.ts',
 };
 
-const blocks = pages.flatMap(blocksOf).filter(({ language }) => language === 'sh');
+/** test/cluster/team/containers.test.ts runs the blocks of this page. */
+const OPERATOR_PAGE = 'docs/reference/service.md';
+
+const blocks = pages.flatMap(blocksOf).filter(({ language, page }) => language === 'sh' && page !== OPERATOR_PAGE);
 
 const reasonOf = (line: string): string | undefined =>
   Object.keys(NOT_HERE).find((start) => line === start || line.startsWith(`${start} `));
