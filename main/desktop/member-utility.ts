@@ -14,8 +14,8 @@ export interface MemberEntry {
 /** Starts the member in a utility process, isolated from the window and the main process. */
 export function spawnMember(entry: MemberEntry, events: MemberEvents): MemberProcess<MessagePortMain> {
   const env = { ...process.env, [APP_VARIABLE]: process.execPath };
-  // eslint-disable-next-line ringleaf/no-bare-text -- a process name
   const child = utilityProcess.fork(entry.file, [...entry.args], {
+    // eslint-disable-next-line ringleaf/no-bare-text -- a process name
     serviceName: 'Ringleaf member',
     stdio: 'pipe',
     env,

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import type { SearchPage } from '../../../main/contract/index.ts';
 import { TIMEOUT } from '../../patience.ts';
-import { pdfWith, wordWith } from '../../unit/main/exchange/file-text/documents.ts';
+import { pdfWith, wordWith, zipWith } from '../../unit/main/exchange/file-text/documents.ts';
 import { samePlace, soon, startMember, type RunningMember } from '../harness/member-harness.ts';
 import { useSharedTeam } from '../harness/shared-team.ts';
 import { answered, writeToAll } from '../harness/team-steps.ts';
@@ -69,4 +69,19 @@ test('the text of a large file is stored beside its parts, and goes with them', 
   await finds(ben(), 'flywheel', []);
   await soon(async () => assert.equal((await ada().ask('DELETE', '/v1/trash')).status, 200));
   await soon(async () => assert.equal(await partFiles(), 0));
+});
+
+// @tier ci
+test('a Word file is imported as a note, although the build omits JSZip', TIMEOUT, async () => {
+  const namespace = 'http://schemas.openxmlformats.org/wordprocessingml/2006/main';
+  const content = '<w:body><w:p><w:r><w:t>Grease the spindle</w:t></w:r></w:p></w:body>';
+  const body = zipWith({
+    '[Content_Types].xml': '<Types/>',
+    'word/document.xml': `<w:document xmlns:w="${namespace}">${content}</w:document>`,
+  });
+  await answered(() => ada().ask('POST', '/v1/buckets/word-import/import', { body }));
+  await soon(async () => {
+    const { hits } = (await ada().ask('GET', '/v1/search?q=spindle&bucket=word-import')).json() as SearchPage;
+    assert.match(hits[0]?.key ?? '', /\.md$/);
+  });
 });

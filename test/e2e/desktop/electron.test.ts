@@ -194,5 +194,6 @@ test('an assistant starts the app’s command line from the configuration in Set
     const { mcpServers } = JSON.parse(await page.getByTestId('token-text').inputValue());
     const assistant = await startAssistant(t, mcpServers.ringleaf);
     assert.match((await assistant.attempt('read', { bucket: 'notes', key: 'welcome.md' })).text, /Hello/);
+    await assistant.client.close();
   });
 });
