@@ -19,6 +19,7 @@ import { type Database, type Operation, putOperation } from './level/database.ts
 import { familyRange, systemKey } from './base/keyspace.ts';
 import { placeMarker, prepareMarker, readMarker, withBirthTimeOf } from './marker-file.ts';
 import type { TableChecks } from './tables/table-checks.ts';
+import { LOG_VERSION } from './rows/change-rows.ts';
 
 const IDENTITY_KEY = systemKey('identity');
 const ID_BYTES = 8;
@@ -39,9 +40,10 @@ export interface SavedIdentity {
   readonly hasLiveIndex?: boolean;
   /**
    * The nonce of the boot since which the change log can have missed nothing. Releases without the log clear it on
-   * open, and a restore or a loss replaces it.
+   * open, and a restore, a loss or another `logVersion` replaces it.
    */
   readonly logEpoch: string;
+  readonly logVersion?: number;
   readonly marker: string | undefined;
   /** The previous marker, which is still valid if a crash prevented the new one from being renamed into place. */
   readonly formerMarker?: string | undefined;
@@ -72,7 +74,8 @@ export async function newOpening(
     boots,
     leasedThrough: 0,
     clean: false,
-    logEpoch: (isRestored || hasLost ? undefined : before?.logEpoch) ?? bootNonce,
+    logEpoch: !isRestored && !hasLost && before?.logVersion === LOG_VERSION ? before.logEpoch : bootNonce,
+    logVersion: LOG_VERSION,
     marker: undefined,
     restoredAt,
   };

@@ -12,6 +12,7 @@ import {
   type LogState,
   type LogStep,
   MARKER,
+  type Name,
   SLICE_ROWS,
   STATE_KEY,
 } from './change-rows.ts';
@@ -90,6 +91,10 @@ export class StoredChangeLog implements ChangeLog {
       for (let step = this.#nextTrim(beforeMs, rowsMax); step; step = this.#nextTrim(beforeMs, rowsMax))
         await this.commit(step);
     });
+  }
+
+  async eraseDropped(names: readonly Name[]): Promise<void> {
+    if (this.isOn) await this.commit({ kind: 'erase-dropped', names });
   }
 
   async #page({ secret, last }: LogState, from: Position, query: ChangesQuery): Promise<LoggedChanges | undefined> {

@@ -11,6 +11,8 @@ import { changeKey, keyChangeKey, keyChangesRange, sequenceOf, systemKey } from 
 import { type Database, deleteOperation, type Operation, putOperation } from '../level/database.ts';
 import { NONCE_BYTES } from './change-cursor.ts';
 
+/** The version of the rows, the state and the cursors. Opening a store with another version resets its log. */
+export const LOG_VERSION = 1;
 export const STATE_KEY = systemKey('change-log');
 /** The number of rows that one step reads or removes. */
 export const SLICE_ROWS = 1_000;
@@ -36,11 +38,12 @@ export interface ChangeRow {
   readonly key: string;
 }
 
-type Name = Pick<KeyRef, 'bucket' | 'key'>;
+export type Name = Pick<KeyRef, 'bucket' | 'key'>;
 
 export type LogStep =
   | { readonly kind: 'append'; readonly type: ChangeType; readonly name: Name }
   | { readonly kind: 'erase'; readonly name: Name }
+  | { readonly kind: 'erase-dropped'; readonly names: readonly Name[] }
   | { readonly kind: 'start'; readonly epoch: string; readonly secret: string }
   /** Removes the rows before `first`, and erases the key of that row, which no cursor can precede. */
   | { readonly kind: 'trim'; readonly first: number }
@@ -101,7 +104,8 @@ export class LogDraft {
       if (this.state === undefined) this.#addWhileOff(step);
       else if (step.kind === 'append') this.#append(this.state, step);
       else if (step.kind === 'trim') this.#trim(this.state, step.first);
-      else if (step.kind === 'erase') await this.#erase(idOf(step.name));
+      else if (step.kind === 'erase') await this.#erase(idOf(step.name), false);
+      else if (step.kind === 'erase-dropped') for (const name of step.names) await this.#erase(idOf(name), true);
     }
     if (this.state !== before) this.operations.push(putOperation(STATE_KEY, Buffer.from(JSON.stringify(this.state))));
   }
@@ -128,17 +132,20 @@ export class LogDraft {
     this.state = { ...state, first: Math.max(first, state.first) };
   }
 
-  async #erase(id: string): Promise<void> {
-    const blank = (sequence: number): void => {
+  async #erase(id: string, onlyIfDropped: boolean): Promise<void> {
+    const sequences: number[] = [];
+    await this.#rows.walk(keyChangesRange(id), SLICE_ROWS, (key) => {
+      sequences.push(sequenceOf(key));
+      return true;
+    });
+    for (const [sequence, row] of this.#pending) if (row?.key && idOf(row) === id) sequences.push(sequence);
+    const last = sequences.at(-1);
+    if (last === undefined || (onlyIfDropped && (this.#get(last)?.type ?? 'dropped') !== 'dropped')) return;
+    for (const sequence of sequences) {
       const row = this.#get(sequence);
       this.operations.push(deleteOperation(keyChangeKey(id, sequence)));
       this.#set(sequence, row && { ...row, key: '' });
-    };
-    for (const [sequence, row] of this.#pending) if (row?.key && idOf(row) === id) blank(sequence);
-    await this.#rows.walk(keyChangesRange(id), SLICE_ROWS, (key) => {
-      blank(sequenceOf(key));
-      return true;
-    });
+    }
   }
 
   #get(sequence: number): ChangeRow | undefined {

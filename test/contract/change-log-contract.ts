@@ -60,6 +60,15 @@ export function changeLogContract(name: string, factory: () => Promise<StoreUnde
       assert.equal(await changesAfter(store, last), 'put c');
     });
 
+    it('ST-172 erases the name of a dropped key, unless the key has returned', async () => {
+      await store.commit([put('back'), put('gone')]);
+      await store.commit([drop('back', -1), drop('gone', -1)]);
+      await Promise.all([store.commit([put('back')]), store.changes.eraseDropped([keyRef('b', 'back')])]);
+      assert.equal(await changesAfter(store, start), 'put back, put gone, dropped back, dropped gone, put back');
+      await store.changes.eraseDropped([keyRef('b', 'gone')]);
+      assert.equal(await changesAfter(store, start), 'expired');
+    });
+
     it('ST-172 erasing a name expires only the earlier cursors of its bucket', async () => {
       await store.commit([put('secret'), put('x', 'other')]);
       await store.commit([remove('secret')]);

@@ -68,6 +68,57 @@ test('a member that stores a share refuses each page, and reports what it hands 
   await ada.call('changes', { since });
 });
 
+test('emptying the Trash erases a title from the log of a member that has handed it over', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  await ada.call('setBucket', { bucket, n: 1 });
+  for (let index = 0; index < 20; index += 1) await put(ada, `k${index}`);
+  const { cursor: since } = await ada.call('changes', { bucket });
+  const ben = await team.join('ben', ada);
+  const read = () => ada.call('changes', { bucket, since, partial: true });
+  const { key } = await team.until(
+    async () => (await read()).changes.find(({ type }) => type === 'dropped') ?? assert.fail(),
+  );
+  await ben.call('deleteRecord', { bucket, key });
+  await read();
+  await ben.call('emptyTrash', {});
+  await team.until(() => assert.rejects(read(), { code: 'CURSOR_EXPIRED' }), 60_000);
+});
+
+test('the read after an event shows the copy that caused it, even if no owner in reach has it', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
+  await ada.call('enableAccess', { enabled: true });
+  const reader = await team.join('dee', ada, { access: 'reader' });
+  await ada.call('setBucket', { bucket, r: 1 });
+  const [early, late] = [await consumer(reader), await consumer(reader)];
+  const name = { bucket, key: 'a' };
+  const { context } = await put(ada, 'a', 'old');
+  await team.pass(1_000);
+  await team.separate([ada, reader], [ben]);
+  await ada.call('put', { ...name, context, value: 'new', encoding: 'utf8', contentType: 'text/plain', w: 1 });
+  await team.until(async () => assert.deepEqual(await early(), { a: 'new' }));
+  await team.separate([ada], [ben, reader]);
+  await team.until(async () => assert.equal((await reader.call('get', name)).siblings[0]?.value, 'old'), 60_000);
+  assert.deepEqual(await late(), { a: 'new' });
+});
+
+test('a consumer follows additions to a count, and the correction of a doubled one', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
+  await ada.call('setBucket', { bucket, merging: 'auto' });
+  const copy = await consumer(ben);
+  const becomes = (n: number) => team.until(async () => assert.deepEqual(await copy(), { a: `{"n":${n}}` }));
+  const name = { bucket, key: 'a', w: 1 };
+  await ada.call('put', { ...name, value: '{"n":10}', encoding: 'utf8', contentType: 'application/json' });
+  await becomes(10);
+  await team.separate([ada], [ben]);
+  const add = (device: Device, amount: string, writeId: string) =>
+    device.call('patch', { ...name, fields: [], add: [{ field: 'n', amount }], writeId });
+  for (const device of [ada, ben]) await add(device, '1', 'retried');
+  await add(ada, '5', 'other');
+  await becomes(11);
+  await team.heal();
+  await becomes(16);
+});
+
 test('a scope learns nothing of other buckets, not even from its cursors', TIMEOUT, async (t) => {
   const { team, ada } = await formTeam(t, ['ada']);
   const read = (since: string) =>

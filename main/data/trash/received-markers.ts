@@ -13,11 +13,13 @@ const GRACE_MS = 24 * 3_600_000;
 /** Keys per engine command. */
 const BATCH = 256;
 
+type MarkerStore = Pick<Store, 'meta' | 'commit'> & { readonly changes: Pick<Store['changes'], 'eraseDropped'> };
 type EraseCopies = (versions: Marker['versions']) => Promise<void>;
 
 export class ReceivedMarkers {
   readonly #engine: TrashEngine;
   readonly #rows: SavedSet<Marker>;
+  readonly #changes: MarkerStore['changes'];
   readonly #dataDir: string;
   /** The markers whose versions are gone from the undo journals and the local copies. */
   readonly #erased = new WeakSet<Marker>();
@@ -26,18 +28,15 @@ export class ReceivedMarkers {
   readonly #unswept = new Map<string, readonly RowName[]>();
   #eraseCopies: EraseCopies | undefined;
 
-  private constructor(engine: TrashEngine, store: Pick<Store, 'meta' | 'commit'>, dataDir: string) {
+  private constructor(engine: TrashEngine, store: MarkerStore, dataDir: string) {
     this.#dataDir = dataDir;
     this.#engine = engine;
+    this.#changes = store.changes;
     this.#rows = savedRows(store, ROW, MARKER_FORMAT);
   }
 
   /** Call this before the network starts, so that no peer can give forgotten versions back. */
-  static async open(
-    engine: TrashEngine,
-    store: Pick<Store, 'meta' | 'commit'>,
-    dataDir: string,
-  ): Promise<ReceivedMarkers> {
+  static async open(engine: TrashEngine, store: MarkerStore, dataDir: string): Promise<ReceivedMarkers> {
     const received = new ReceivedMarkers(engine, store, dataDir);
     for (const [id, read] of await received.#rows.all()) if ('value' in read) await received.#apply(id, read.value);
     return received;
@@ -58,7 +57,8 @@ export class ReceivedMarkers {
   }
 
   /**
-   * Removes a marker's versions from this device's histories, local copies and undo journals.
+   * Removes a marker's versions from this device's histories, local copies and undo journals, and the names of the
+   * keys that it has handed off from the change log.
    * @returns `behind` if a key still lacks its deletion, and `failed` if the disk refused. Call again in both cases.
    */
   async sweep(id: string): Promise<'done' | 'behind' | 'failed'> {
@@ -74,8 +74,13 @@ export class ReceivedMarkers {
     for (let from = 0; from < keys.length; from += BATCH) {
       const command = { kind: 'forget', keys: keys.slice(from, from + BATCH) } as const;
       const outcome = await expectWithRetry(this.#engine, command, 'forgotten');
-      behind.push(...outcome.behind);
-      failed.push(...outcome.failed);
+      try {
+        await this.#changes.eraseDropped(command.keys);
+        behind.push(...outcome.behind);
+        failed.push(...outcome.failed);
+      } catch {
+        failed.push(...command.keys);
+      }
     }
     this.#unswept.set(id, [...behind, ...failed]);
     // Read repair delivers the deletion sooner than anti-entropy would.

@@ -1,6 +1,6 @@
 /** The change log on disk: its cost, rollbacks, damage and erased names. */
 import assert from 'node:assert/strict';
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, it } from 'node:test';
@@ -8,10 +8,21 @@ import type { Store } from '../../../../p2p/ports.ts';
 import { changeKey, changeLogRange } from '../../../../storage/base/keyspace.ts';
 import { openStore } from '../../../../storage/index.ts';
 import { createLevel, type Level } from '../../../../storage/level/level.ts';
-import { STATE_KEY } from '../../../../storage/rows/change-rows.ts';
-import { changesAfter, cursorNow, drop, put, remove } from '../../../contract/change-samples.ts';
+import { LOG_VERSION, STATE_KEY } from '../../../../storage/rows/change-rows.ts';
+import { changesAfter, cursorNow, drop, EVERY_CHANGE, put, remove } from '../../../contract/change-samples.ts';
 import { loseRow, spoilRow } from '../../../contract/spoil-row.ts';
+import { memoryChangeLog } from '../../../members/memory-change-log.ts';
 import { layoutOf, makeSample, spoil } from '../tables/table-samples.ts';
+
+it('ST-171 continues from the saved rows and cursor of its format version', async () => {
+  const file = new URL(`../../../fixtures/change-log-${LOG_VERSION}.json`, import.meta.url);
+  const saved = JSON.parse(readFileSync(file, 'utf8')) as { rows: Record<string, string>; after: string; page: object };
+  const rows = new Map(Object.entries(saved.rows).map(([key, payload]) => [key, Buffer.from(payload, 'hex')]));
+  const { log } = memoryChangeLog(rows, 'later', () => 0);
+  assert.deepEqual(await log.read({ ...EVERY_CHANGE, after: saved.after }), saved.page);
+  await log.eraseDropped([{ bucket: 'b', key: 'Müller' }]);
+  assert.ok(![...rows.values()].some((payload) => payload.includes('Müller')));
+});
 
 describe('the change log on disk', () => {
   let root: string;

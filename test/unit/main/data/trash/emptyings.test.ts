@@ -68,7 +68,11 @@ async function setUp(t: TestContext) {
   const emptyings = new Emptyings(scope, {
     engine,
     store,
-    received: await ReceivedMarkers.open(engine, store, join(import.meta.dirname, 'no-data')),
+    received: await ReceivedMarkers.open(
+      engine,
+      { ...store, changes: { eraseDropped: async () => undefined } },
+      join(import.meta.dirname, 'no-data'),
+    ),
     self: 'ada',
     free: (files) => (world.freed.push(files), Promise.resolve(world.isBenOnline)),
   });
