@@ -133,14 +133,21 @@ test('a scope learns nothing of other buckets, not even from its cursors', TIMEO
 });
 
 test('a last-writer-wins bucket reports the winner, and no conflict', TIMEOUT, async (t) => {
-  const { team, ada } = await formTeam(t, ['ada']);
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
   await ada.call('setBucket', { bucket, resolution: 'lww' });
-  const { cursor: since } = await ada.call('changes', {});
-  const { context } = await put(ada, 'a');
-  await put(ada, 'a', 'concurrent');
+  const { context } = await put(ada, 'deleted');
+  await team.pass(5_000);
+  await team.separate([ada], [ben]);
+  for (const key of ['deleted', 'written']) await put(ada, key, 'earlier');
   await team.pass(1_000);
-  await ada.call('delete', { bucket, key: 'a', context });
-  assert.equal((await ada.call('changes', { since })).changes.map(({ type }) => type).join(), 'put,put,delete');
+  await ben.call('delete', { bucket, key: 'deleted', context, w: 1 });
+  await put(ben, 'written', 'later');
+  const { cursor: since } = await ada.call('changes', {});
+  await team.heal();
+  await team.until(async () => {
+    const events = (await ada.call('changes', { since })).changes.map(({ type, key }) => `${type} ${key}`);
+    assert.deepEqual(new Set(events), new Set(['delete deleted', 'put written']));
+  });
 });
 
 // @tier ci: lets a month pass
