@@ -88,6 +88,8 @@ export interface MembershipState {
   readonly access: Access;
   readonly isHandingOver: boolean;
   readonly isFormerReader: boolean;
+  /** Whether a member that may write refuses writes for now: after its promotion, or at the end of leaving. */
+  readonly areWritesPaused: boolean;
   /** False while a reader fetches its first copy. */
   readonly hasCopy: boolean;
 }
@@ -348,6 +350,7 @@ export class LocalMember {
       access: access.of(self),
       isHandingOver: access.isHandingOver(self),
       isFormerReader: !access.isReader(self) && access.standing(self)?.demotion !== undefined,
+      areWritesPaused: !access.isReader(self) && this.departures.isClosed,
       hasCopy: hasCopy || !isCopyOnly,
     };
   }

@@ -18,6 +18,8 @@ export function readinessOf(source: ReadinessSource): Readiness {
     return { status: 'quarantined', message: 'This member is quarantined.' };
   if (source.counts().readOnly !== undefined)
     return { status: 'read-only', message: 'The disk of this member accepts no writes.' };
+  if (engine.standing().areWritesPaused)
+    return { status: 'read-only', message: 'This member accepts no writes while it catches up or leaves.' };
   if (!engine.meetsDefaultQuorums())
     return { status: 'no-quorum', message: 'Too few members are reachable for the default quorums.' };
   return { status: 'ready' };
