@@ -2,6 +2,7 @@
 import { hostname } from 'node:os';
 import { isIP } from 'node:net';
 import { resolve } from 'node:path';
+import { domainToASCII } from 'node:url';
 import { parseArgs, type ParseArgsOptionsConfig } from 'node:util';
 import {
   ADDRESS_BYTES_MAX,
@@ -237,8 +238,8 @@ function toHostPort(option: string, text: string | undefined): StartOptions['htt
 /** Normalizes the name as clients do for their `Host` header. */
 function toHttpHost(text: string): string {
   const [, name = '', port] = /^(\[[\da-f:.]+\]|[\p{L}\p{M}\p{N}_.-]+)(?::([1-9]\d{0,4}))?$/iu.exec(text) ?? [];
-  const host = URL.parse(`http://${name}`)?.hostname;
-  if (host !== undefined && Number(port ?? 0) <= PORT_MAX) return port === undefined ? host : `${host}:${port}`;
+  const host = domainToASCII(name);
+  if (host !== '' && Number(port ?? 0) <= PORT_MAX) return port === undefined ? host : `${host}:${port}`;
   throw new StartError(1, `--http-host: "${text}" is no NAME or NAME:PORT such as nas.example.org:9400`);
 }
 

@@ -4,7 +4,7 @@ import type { Duplex } from 'node:stream';
 import type { Socket } from 'node:net';
 import { ApiError } from '../../../contract/api-error.ts';
 import type { Certificate } from '../tls/certificate.ts';
-import { createServer } from './node-http.ts';
+import { createServer, loadHttps } from './node-http.ts';
 import { sendError } from './exchange.ts';
 
 export interface Listener {
@@ -96,9 +96,7 @@ export async function openListener(init: ListenerInit): Promise<Listener> {
 }
 
 function createTlsServer(options: ServerOptions, certificate: Certificate): Server {
-  const server = process
-    .getBuiltinModule('node:https')
-    .createServer({ ...options, handshakeTimeout: HEADERS_TIMEOUT_MS });
+  const server = loadHttps().createServer({ ...options, handshakeTimeout: HEADERS_TIMEOUT_MS });
   const useCertificate = (): void => server.setSecureContext({ ...certificate.pem });
   server.once('listening', () => {
     useCertificate();

@@ -7,6 +7,7 @@ import { ApiError } from '../../../contract/api-error.ts';
 import type { Phrase } from '../../../contract/phrase.ts';
 import { messageOf } from '../../../shared/message-of.ts';
 import { t } from '../../../shared/messages/certificates.ts';
+import { loadTls } from '../http/node-http.ts';
 
 /** Both paths may name the same file. */
 export interface CertificateFiles {
@@ -47,7 +48,7 @@ export async function readCredentials({ certFile, keyFile }: CertificateFiles): 
   );
   const pem = { cert: chain.map(String).join(''), key: key.export({ type: 'pkcs8', format: 'pem' }).toString() };
   try {
-    process.getBuiltinModule('node:tls').createSecureContext(pem);
+    loadTls().createSecureContext(pem);
   } catch (error) {
     throw refusal(t.phrase('unusable', { file: certFile, why: messageOf(error) }));
   }
