@@ -3,7 +3,7 @@
  * loads the identity, starts the engine and the network if there is a team, and finally opens the client endpoints.
  */
 import { chmod } from 'node:fs/promises';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Store } from '../../../p2p/index.ts';
@@ -85,7 +85,8 @@ export async function startMember(
   if (await isServed(dataDir)) throw inUse(dataDir);
   // Checked first, so that a wrong file does not use up an invite.
   const certificate = options.tls && new Certificate(parts.clock, options.tls);
-  await certificate?.load().catch((error: unknown) => {
+  // A late renewal, or a clock that is not set yet, must not keep an existing replica offline.
+  await certificate?.load({ acceptsAnyDate: existsSync(join(dataDir, STORE_DIR)) }).catch((error: unknown) => {
     throw new StartError(1, messageOf(error));
   });
   const { backend, dispatch, phones } = await openMember(options, log, asking, parts, teams);

@@ -44,7 +44,7 @@ test('a member serves programs and phones with one certificate chain', TIMEOUT, 
   assert.match((await phoneTls('off', '--yes')).stdout, /without encryption/);
 });
 
-test('an expired certificate stops the start before the store is created', TIMEOUT, async () => {
+test('an expired certificate stops the first start before the store is created', TIMEOUT, async () => {
   const { cert, key } = issueCertificate(root, { untilMs: Date.now() - 60_000 });
   const { certFile } = saveCertificate(dir, { cert: cert + key, key: '' });
   const started = startMember(join(dir, 'b'), 'b', [...TEAM, '--tls-cert', certFile]);
@@ -53,4 +53,27 @@ test('an expired certificate stops the start before the store is created', TIMEO
     /expired on/,
   );
   assert.equal(existsSync(join(dir, 'b', 'store')), false);
+});
+
+test('a restart serves a certificate outside its dates, with a warning', TIMEOUT, async (t) => {
+  const dataDir = join(dir, 'c');
+  await (await startMember(dataDir, 'c', TEAM)).stop();
+  for (const [dates, code, warning] of [
+    [{ untilMs: Date.now() - 60_000 }, 'CERT_HAS_EXPIRED', /expired on/],
+    [{ fromMs: Date.now() + 86_400_000 }, 'CERT_NOT_YET_VALID', /not valid before/],
+  ] as const) {
+    const { certFile, keyFile } = saveCertificate(dir, issueCertificate(root, dates));
+    const member = await startMember(dataDir, 'c', ['--tls-cert', certFile, '--tls-key', keyFile]);
+    t.after(() => member.kill());
+    await assert.rejects(askSecurely(root, `https://localhost:${member.port}/healthz`), { code });
+    const { stdout } = await promisify(execFile)(process.execPath, [
+      LAUNCHER,
+      'status',
+      '--json',
+      '--data-dir',
+      dataDir,
+    ]);
+    assert.match(stdout, warning);
+    await member.stop();
+  }
 });

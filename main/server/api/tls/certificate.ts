@@ -48,12 +48,18 @@ export class Certificate {
     return this.#credentials !== undefined && covers(this.#credentials.leaf, name);
   }
 
-  /** Reads and checks the files. A failure leaves the previous certificate in use. @throws ApiError `BAD_REQUEST`. */
-  async load(): Promise<void> {
+  /**
+   * Reads and checks the files. A failure leaves the previous certificate in use. With `acceptsAnyDate`, a certificate
+   * outside its dates only causes a warning.
+   * @throws ApiError `BAD_REQUEST`.
+   */
+  async load({ acceptsAnyDate = false } = {}): Promise<void> {
     const previous = this.pem?.cert;
     try {
       const credentials = await readCredentials(this.source);
-      this.#check(credentials.leaf);
+      this.#checkName(credentials.leaf);
+      const dateError = this.#dateError(credentials.leaf);
+      if (dateError !== undefined && !acceptsAnyDate) throw refusal(dateError);
       this.#credentials = credentials;
       this.#error = undefined;
     } catch (error) {
@@ -84,26 +90,31 @@ export class Certificate {
   }
 
   warnings(): readonly Phrase[] {
-    const { expiresMs } = this;
+    const leaf = this.#credentials?.leaf;
     const why = this.#error;
-    if (expiresMs === undefined) return why === undefined ? [] : [t.phrase('notServed', { why })];
-    const leftMs = expiresMs - this.#clock.wallMs();
-    const expiry = t.phrase(leftMs < 0 ? 'expired' : 'expiresSoon', this.#dated(expiresMs));
+    if (leaf === undefined) return why === undefined ? [] : [t.phrase('notServed', { why })];
+    const expiresMs = Date.parse(leaf.validTo);
+    const expiresSoon = expiresMs - this.#clock.wallMs() <= WARNING_MS;
+    const dateWarning =
+      this.#dateError(leaf) ?? (expiresSoon ? t.phrase('expiresSoon', this.#dated(expiresMs)) : undefined);
     return [
-      ...(leftMs <= WARNING_MS ? [expiry] : []),
-      ...(why === undefined || english(why) === expiry.text ? [] : [t.phrase('notRenewed', { why })]),
+      ...(dateWarning === undefined ? [] : [dateWarning]),
+      ...(why === undefined || english(why) === dateWarning?.text ? [] : [t.phrase('notRenewed', { why })]),
     ];
   }
 
-  #check(leaf: X509Certificate): void {
+  #checkName(leaf: X509Certificate): void {
     const { name, certFile: file } = this.source;
     if (name !== undefined && !covers(leaf, name)) {
       const names = leaf.subjectAltName?.replaceAll(/DNS:|IP Address:/g, '');
       throw refusal(names === undefined ? t.phrase('noNames', { file }) : t.phrase('wrongName', { file, name, names }));
     }
+  }
+
+  #dateError(leaf: X509Certificate): Phrase | undefined {
     const [fromMs, untilMs] = [Date.parse(leaf.validFrom), Date.parse(leaf.validTo)];
-    if (this.#clock.wallMs() < fromMs) throw refusal(t.phrase('notYetValid', this.#dated(fromMs)));
-    if (this.#clock.wallMs() > untilMs) throw refusal(t.phrase('expired', this.#dated(untilMs)));
+    if (this.#clock.wallMs() < fromMs) return t.phrase('notYetValid', this.#dated(fromMs));
+    return this.#clock.wallMs() > untilMs ? t.phrase('expired', this.#dated(untilMs)) : undefined;
   }
 
   #dated(ms: number): { readonly file: string; readonly time: string } {
