@@ -66,13 +66,13 @@ jobs:
         run: |
           sudo apt-get update
           sudo apt-get install --yes xvfb ./release/*.deb
-          xvfb-run npm run smoke -- /opt/Ringleaf/ringleaf
+          xvfb-run --auto-servernum npm run smoke -- /opt/Ringleaf/ringleaf
           ringleaf --version
           # An AppImage has no setuid sandbox helper, so it needs user namespaces, which Ubuntu restricts.
           sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
           images=(./release/*.AppImage)
           "${images[0]}" --appimage-extract > /dev/null
-          xvfb-run npm run smoke -- squashfs-root/AppRun
+          xvfb-run --auto-servernum npm run smoke -- squashfs-root/AppRun
       - name: Install and smoke-test on Windows
         if: runner.os == 'Windows'
         shell: pwsh
@@ -94,7 +94,7 @@ jobs:
         run: |
           hdiutil attach -nobrowse -mountpoint "$RUNNER_TEMP/dmg" release/*.dmg
           ditto "$RUNNER_TEMP/dmg/Ringleaf.app" /Applications/Ringleaf.app
-          hdiutil detach "$RUNNER_TEMP/dmg"
+          hdiutil detach -force "$RUNNER_TEMP/dmg"
           codesign --verify --deep --strict /Applications/Ringleaf.app
           contents=/Applications/Ringleaf.app/Contents
           uuid() { dwarfdump --uuid "$1" | cut -d ' ' -f 2; }
