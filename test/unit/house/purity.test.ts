@@ -119,3 +119,11 @@ test('no path is the pathname of a URL', () => {
     [],
   );
 });
+
+test('only standardInput() uses process.stdin, which Electron empties on Windows', () => {
+  const direct = /\bprocess\.stdin\b|\bstdin\b[^{}]*\}\s*(?:=\s*process\b|from\b)/;
+  assert.deepEqual(
+    everything.filter((file) => !file.startsWith('test/') && direct.test(codeOf(file))),
+    ['main/base/device/standard-input.ts'],
+  );
+});
