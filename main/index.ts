@@ -18,7 +18,7 @@ import {
 import { systemClock } from './base/runtime/clock.ts';
 import type { DesktopCommand, GoMenuEntry } from './contract/desktop.ts';
 import { type DeepLink, deepLinkIn, parseDeepLink, welcomeRoute } from './desktop/deep-link.ts';
-import { cliArgsOf } from './desktop/cli-mode.ts';
+import { cliArgsOf, restoreOutputStreams } from './desktop/cli-mode.ts';
 import { closeAction } from './desktop/quit-plan.ts';
 import { Companion } from './desktop/companion.ts';
 import { type MenuActions, offerContextMenu, setMenu } from './desktop/menu.ts';
@@ -456,6 +456,7 @@ function useScratch(): void {
 
 /** @param args The command and its arguments. */
 async function runCommandLine(args: readonly string[]): Promise<void> {
+  restoreOutputStreams(process.argv);
   useScratch();
   // A command gets no Dock icon, and leaves the focus in the terminal.
   if (process.platform === 'darwin') app.setActivationPolicy('prohibited');

@@ -6,8 +6,8 @@
  *     npm run smoke -- PROGRAM
  */
 import assert from 'node:assert/strict';
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { type ChildProcess, exec, execFile, spawn } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
@@ -20,11 +20,13 @@ import { PATIENCE_MS } from './patience.ts';
 const program = resolve(process.argv[2] ?? assert.fail('usage: npm run smoke -- PROGRAM'));
 const dir = mkdtempSync(join(tmpdir(), 'ringleaf-smoke-'));
 const dataDir = join(dir, 'app');
+const EVERY_BYTE = Buffer.from(Array.from({ length: 256 }, (_, byte) => byte));
 
 try {
   await withDesktop(['--create-team', 'Smoke'], async () => {
     await cliWithInput('it works', 'put', 'notes', 'smoke', '-');
     assert.equal(await cli('get', 'notes', 'smoke'), 'it works');
+    await checkExactBytes();
     await addOfflineTeammate();
   });
   // The first restart replaces the store's marker file, and the second must recognize the replacement.
@@ -87,14 +89,31 @@ async function debuggerUrl(desktop: ChildProcess): Promise<string> {
   return find() ?? assert.fail('the app exited during startup');
 }
 
-function cli(...args: string[]): Promise<string> {
-  return cliWithInput(undefined, ...args);
+async function checkExactBytes(): Promise<void> {
+  const get = ['get', 'notes', 'bytes'];
+  await cliWithInput(EVERY_BYTE, 'put', 'notes', 'bytes', '-');
+  assert.deepEqual(await cliWithInput(undefined, ...get), EVERY_BYTE);
+  if (process.platform !== 'win32') return;
+  const file = join(dir, 'bytes');
+  await promisify(exec)(`${windowsCommand(get)} > "${file}"`, { timeout: PATIENCE_MS });
+  assert.deepEqual(readFileSync(file), EVERY_BYTE);
 }
 
-async function cliWithInput(input: string | undefined, ...args: string[]): Promise<string> {
+function windowsCommand(args: readonly string[]): string {
+  return [join(program, '../bin/ringleaf.cmd'), ...args, '--data-dir', dataDir].map((word) => `"${word}"`).join(' ');
+}
+
+async function cli(...args: string[]): Promise<string> {
+  return String(await cliWithInput(undefined, ...args));
+}
+
+async function cliWithInput(input: string | Buffer | undefined, ...args: string[]): Promise<Buffer> {
   const switches = [...HEADLESS_SWITCHES, CLI_SWITCH, '--'];
-  const options = { timeout: PATIENCE_MS };
-  const running = promisify(execFile)(program, [...switches, ...args, '--data-dir', dataDir], options);
+  const options = { timeout: PATIENCE_MS, encoding: 'buffer' } as const;
+  const running =
+    process.platform === 'win32'
+      ? promisify(exec)(windowsCommand(args), options)
+      : promisify(execFile)(program, [...switches, ...args, '--data-dir', dataDir], options);
   running.child.stdin?.end(input);
-  return (await running).stdout.trim();
+  return (await running).stdout;
 }

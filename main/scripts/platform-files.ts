@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { CLI_SWITCH, HEADLESS_SWITCHES } from '../desktop/cli-mode.ts';
+import { CLI_SWITCH, HEADLESS_SWITCHES, SWAPPED_SWITCH } from '../desktop/cli-mode.ts';
 import { launcherText } from './deb-files.ts';
 
 // From <mach-o/loader.h>.
@@ -14,10 +14,9 @@ const LC_UUID = 0x1b;
 /** Adds the `ringleaf` command in its own folder, because Windows prefers an .exe to a .cmd of the same name. */
 export function completeWindowsApp(appDir: string): void {
   mkdirSync(join(appDir, 'bin'), { recursive: true });
-  writeFileSync(
-    join(appDir, 'bin/ringleaf.cmd'),
-    `@"%~dp0..\\Ringleaf.exe" ${HEADLESS_SWITCHES.join(' ')} ${CLI_SWITCH} -- %*\r\n`,
-  );
+  const switches = [...HEADLESS_SWITCHES, SWAPPED_SWITCH, CLI_SWITCH].join(' ');
+  // The swap uses handle 9, because cmd.exe saves redirected handles in the lowest free ones.
+  writeFileSync(join(appDir, 'bin/ringleaf.cmd'), `@"%~dp0..\\Ringleaf.exe" 9>&1 1>&2 2>&9 ${switches} -- %*\r\n`);
 }
 
 /** Adds the `ringleaf` command and Electron's licences, and gives the executable its own UUID. */

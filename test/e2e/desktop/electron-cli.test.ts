@@ -8,7 +8,7 @@ import type { Readable } from 'node:stream';
 import { after, before, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { build, DESKTOP_APP } from '../../../main/scripts/build.ts';
-import { CLI_SWITCH, HEADLESS_SWITCHES } from '../../../main/desktop/cli-mode.ts';
+import { CLI_SWITCH, HEADLESS_SWITCHES, SWAPPED_SWITCH } from '../../../main/desktop/cli-mode.ts';
 import { removeDir, type RunningMember, startMember, temporaryDir } from '../../cluster/harness/member-harness.ts';
 import { TIMEOUT } from '../../patience.ts';
 import { provideElectron } from '../../provide/index.ts';
@@ -72,6 +72,15 @@ test('output to a full disk is an error', TIMEOUT, async () => {
   const { code, stderr } = await readSlowly(child);
   assert.equal(code, 1);
   assert.match(stderr, /the output is not complete: ENOSPC/);
+});
+
+test('values and errors follow the swapped descriptors of the Windows command', TIMEOUT, async () => {
+  const swapped = (...command: string[]) =>
+    readSlowly(spawn(electron, [SWAPPED_SWITCH, ...argsOf(command)], { env: environment() }));
+  const [value, misuse] = await Promise.all([swapped('get', 'notes', 'one'), swapped('get', 'notes', 'one', 'more')]);
+  assert.deepEqual([value.code, value.stderr.length, value.stdout], [0, VALUE.length, '']);
+  assert.deepEqual([misuse.code, misuse.stderr], [1, '']);
+  assert.match(misuse.stdout, /is one word too many/);
 });
 
 test('a command killed by a signal does not report success', TIMEOUT, async () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -68,4 +68,22 @@ test('the Mac command starts the command line through a symbolic link', () => {
 test('the Windows command passes its arguments to the command line', () => {
   completeWindowsApp(folder);
   assert.deepEqual(cliArgsOf(readFileSync(join(folder, 'bin/ringleaf.cmd'), 'utf8').trim().split(' ')), ['%*']);
+});
+
+test("the Windows command keeps Electron's empty line out of standard output", () => {
+  completeWindowsApp(folder);
+  const app = join(folder, 'app.mjs');
+  writeFileSync(
+    app,
+    `import { writeSync } from 'node:fs';
+    import { restoreOutputStreams } from ${JSON.stringify(import.meta.resolve('../../../../main/desktop/cli-mode.ts'))};
+    writeSync(1, '\\r\\n');
+    restoreOutputStreams(process.argv);
+    process.stdout.write('value');
+    console.error('warning');`,
+  );
+  // A POSIX shell has the same syntax for these redirections.
+  const line = readFileSync(join(folder, 'bin/ringleaf.cmd'), 'utf8').replace(/^@".*?"/, '"$@"');
+  const { stdout, stderr } = spawnSync('sh', ['-c', line, 'sh', process.execPath, app], { encoding: 'utf8' });
+  assert.deepEqual({ stdout, stderr }, { stdout: 'value', stderr: '\r\nwarning\n' });
 });
