@@ -42,7 +42,9 @@ export interface Client {
 export interface Tokens {
   /** The token cannot be read again. Never retried. */
   create(
-    scope: { readonly name: string; readonly buckets: readonly string[]; readonly write?: boolean | undefined },
+    scope:
+      | { readonly name: string; readonly buckets: readonly string[]; readonly write?: boolean | undefined }
+      | { readonly name: string; readonly metrics: true },
     options?: Pick<RetryOptions, 'signal'>,
   ): Promise<{ readonly id: string; readonly token: string }>;
   list(options?: RetryOptions): Promise<readonly ListedToken[]>;
@@ -55,6 +57,7 @@ export interface ListedToken {
   readonly name: string;
   readonly buckets: readonly string[];
   readonly write: boolean;
+  readonly metrics?: true;
   /** ISO 8601. */
   readonly createdAt: string;
 }

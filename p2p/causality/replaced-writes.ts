@@ -106,6 +106,11 @@ function hasFailovers(context: CausalContext): boolean {
   return markEntries(context).some(([actor]) => actor.startsWith(FAILOVER));
 }
 
+/** Whether the context has seen a retry of this write at another member. */
+export function hasFailedOver(context: CausalContext, attempt: Attempt): boolean {
+  return isRetryable(attempt) && hasFailovers(context) && context.upper.has(failoverActor(attempt));
+}
+
 /** Drops the attempts of which one of the contexts has seen a retry at another member. Never drops all siblings. */
 export function withoutAbandoned(
   siblings: readonly StoredSibling[],
@@ -131,9 +136,7 @@ export function mayBeForgotten(
     siblings.some(
       ({ dot, replaced = [] }) =>
         replaced.length >= REPLACED_MAX && !covers(seen, dot) && !replaced.some((write) => covers(seen, write.dot)),
-    ) &&
-    hasFailovers(seen) &&
-    seen.upper.has(failoverActor(attempt))
+    ) && hasFailedOver(seen, attempt)
   );
 }
 

@@ -1,7 +1,7 @@
 /** Checks on a user's write that depend on the key's current state. Imports are exempt, so that they lose no data. */
 import { VALUE_BYTES_MAX } from '../bounds.ts';
 import { covers } from '../causality/causal-context.ts';
-import { isReused, mayBeForgotten } from '../causality/replaced-writes.ts';
+import { hasFailedOver, isReused, mayBeForgotten } from '../causality/replaced-writes.ts';
 import type { KeyObject } from '../causality/sibling.ts';
 import type { Refusal } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -26,6 +26,9 @@ export function refusalOf(
 ): Refusal | undefined {
   const { ref, value, seen } = request;
   if (isReused(before, request)) return { kind: 'bad-request', code: 'BAD_REQUEST', message: WRITE_ID_REUSED };
+  // A repeated write would be hidden by its own mark, or replace later writes in a last-writer-wins bucket.
+  if (hasFailedOver(before.context, request))
+    return { kind: 'bad-request', code: 'BAD_REQUEST', message: 'this write has already been made and replaced' };
   const { objectBytesMax, siblingsMax } = kernel.config;
   // A last-writer-wins write replaces all existing siblings.
   const beside = team.isLatestOnly(ref.bucket) ? [] : before.siblings;

@@ -4,10 +4,11 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { test, type TestContext } from 'node:test';
 import { connect, type Address } from '../../../main/client/index.ts';
-import { issueCertificate, testAuthority } from '../../certificates.ts';
+import { issueCertificate, saveCertificate, testAuthority } from '../../certificates.ts';
 import { PATIENCE_MS, TIMEOUT } from '../../patience.ts';
 import { removeDir, samePlace, soon, startMember, startTeam, temporaryDir } from '../harness/member-harness.ts';
 import type { RunningMember } from '../harness/member-harness.ts';
@@ -164,4 +165,47 @@ test('a feed resumes after a kill, and its cursor expires at another member', TI
   const both = (await clientOf(...members)).bucket('b');
   await members[0].kill();
   await assert.rejects(both.watch({ since: cursor, allowPartial: true }).next(), { code: 'CURSOR_EXPIRED' });
+});
+
+test('an attempt that arrives long after its retry is refused', TIMEOUT, async (t) => {
+  const dir = await temporaryDir();
+  const [member = assert.fail()] = await startTeam(dir, 1);
+  t.after(() => member.kill().then(() => removeDir(dir)));
+  const client = await connect({ locate: () => member });
+  t.after(() => client.close());
+  assert.equal((await member.ask('PUT', '/v1/buckets/lww', { body: '{"resolution":"lww"}' })).status, 200);
+  for (const name of ['lww', 'siblings']) {
+    const request = { headers: { 'idempotency-key': 'late' }, body: '0' };
+    const attempt = async (query = '') =>
+      (await member.ask('PUT', `/v1/buckets/${name}/keys/k${query}`, request)).status;
+    const bucket = client.bucket<number>(name);
+    assert.deepEqual([await attempt('?failover=2'), await attempt()], [200, 200]);
+    for (let round = 0; round < MANY; round += 1) await bucket.update('k', (count = 0) => count + 1);
+    for (const query of ['', '?failover=1', '?failover=2', '?failover=3'])
+      assert.deepEqual([name, query, await attempt(query), await bucket.get('k')], [name, query, 400, MANY]);
+  }
+});
+
+test('the client follows the feed of a member that serves HTTPS itself', TIMEOUT, async (t) => {
+  const dir = await temporaryDir();
+  const { certFile, keyFile } = saveCertificate(dir, issueCertificate(root));
+  const args = ['--create-team', 'Test', '--partitions', '8', '--tls-cert', certFile, '--tls-key', keyFile];
+  const member = await startMember(join(dir, 'm1'), 'm1', args);
+  t.after(() => member.kill().then(() => removeDir(dir)));
+  const { url, token } = member;
+  await assert.rejects(connect({ url, token }), { code: 'NO_CONNECTION' });
+  const client = await connect({ url, token, ca: root.cert });
+  t.after(() => client.close());
+  const bucket = client.bucket<number>('b');
+  const feed = bucket.watch({ since: 'now', allowPartial: true });
+  await feed.next();
+  await bucket.put('k', 1);
+  await soon(async () => assert.equal((await feed.next()).value?.key, 'k'));
+  const reads = ['k', 'missing', 'other'].map((key) => bucket.get(key, { here: true }));
+  assert.deepEqual(await Promise.all(reads), [1, undefined, undefined]);
+  const listed: string[] = [];
+  for await (const { key } of bucket.list({ here: true })) listed.push(key);
+  assert.deepEqual(listed, ['k']);
+  await client.tokens.create({ name: 'Prometheus', metrics: true });
+  assert.equal((await client.tokens.list())[0]?.metrics, true);
 });
