@@ -5,8 +5,9 @@
  *     1   0.3: files cut by content, emptying the Trash, counts, access
  *     2   0.4: origins of records, titles of folders, moves of prefixes, packed contexts, reminders that read other
  *              columns, former names of people, comments, expiry
+ *     3   acts: what people did decides between concurrent moves and deletions, and records at one key are separated
  */
-export const LEVEL = 2;
+export const LEVEL = 3;
 
 /** The level that introduced each feature. A later `LEVEL` does not change what a feature needs. */
 export const FEATURE_LEVELS = {
@@ -23,5 +24,6 @@ export const FEATURE_LEVELS = {
   people: 2,
   reminderRules: 2,
   titles: 2,
+  acts: 3,
 } as const;
 export type Feature = keyof typeof FEATURE_LEVELS;

@@ -53,6 +53,7 @@ export function withOrigins<E extends Executor>(engine: E, level: Pick<TeamLevel
   }
 
   async function marked(put: Put, seen: CausalContext, marksOf: typeof deletionMarks): Promise<Outcome> {
+    if (!isLive(put)) await level.reach('acts');
     if (!(await level.reach('origins'))) return engine.execute(put);
     // If reads are refused, the write's own outcome tells the caller why.
     const marks = await marksOf(readerFor(engine, put), put, seen).catch((error: unknown) => {

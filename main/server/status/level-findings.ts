@@ -5,13 +5,14 @@ import { t } from '../../shared/messages/findings.ts';
 import { outdatedDevices } from '../../shared/outdated-devices.ts';
 import { finding, subjectOf, textsOf } from './finding.ts';
 
+const TOO_OLD = { files: 'tooOldSeen', identity: 'tooOldForIdentity', acts: 'tooOldForActs' } as const;
+const AWAITED = { files: 'updateAwaitedSeen', identity: 'identityAwaited', acts: 'actsAwaited' } as const;
+
 export function levelFindings({ level, release }: DoctorFacts): readonly Finding[] {
   if (level === undefined) return [];
   const found = outdatedDevices(level).map(({ devices, isTooOld, lacks }) => {
     const subject = subjectOf(devices);
-    const effect = isTooOld
-      ? t.phrase(lacks === 'files' ? 'tooOldSeen' : 'tooOldForIdentity', subject)
-      : t.phrase(lacks === 'files' ? 'updateAwaitedSeen' : 'identityAwaited');
+    const effect = isTooOld ? t.phrase(TOO_OLD[lacks], subject) : t.phrase(AWAITED[lacks]);
     return finding(isTooOld ? 'too-old' : 'update-awaited', isTooOld ? 'warning' : 'note', 'release', {
       title: t.phrase('updateNeeded', subject),
       seen: [effect],

@@ -86,6 +86,12 @@ export default {
       [one] Das Team nutzt ein neueres Format für große Dateien, das dieses Gerät weder öffnen noch sichern kann.
      *[other] Das Team nutzt ein neueres Format für große Dateien, das diese Geräte weder öffnen noch sichern können.
     }`,
+    actsAwaited:
+      'Bis dahin kann ein offline verschobenes oder gelöschtes Element zurückkehren oder in einem anderen Ordner landen.',
+    tooOldForActs: `{ $count ->
+      [one] Dieses Gerät kann offline Verschobenes oder Gelöschtes zurückholen.
+     *[other] Diese Geräte können offline Verschobenes oder Gelöschtes zurückholen.
+    }`,
     identityAwaited:
       'Bis dahin wird beim Umbenennen eines Ordners jedes Element verschoben, und ein neues Element mit dem Titel eines gelöschten setzt dieses fort.',
     tooOldForIdentity: `{ $count ->

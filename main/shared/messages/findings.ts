@@ -85,6 +85,11 @@ export const t = translator('findings', {
     [one] The team uses a newer format for large files, which that device cannot open or back up.
    *[other] The team uses a newer format for large files, which those devices cannot open or back up.
   }`,
+  actsAwaited: 'Until then, an item that was moved or deleted offline can come back, or end up in another folder.',
+  tooOldForActs: `{ $count ->
+    [one] That device can revert a move or a deletion that was made offline.
+   *[other] Those devices can revert a move or a deletion that was made offline.
+  }`,
   identityAwaited:
     'Until then, renaming a folder moves each item, and a new item under a deleted title continues the deleted one.',
   tooOldForIdentity: `{ $count ->

@@ -5,8 +5,8 @@
   import { getApp } from '../../context/app.svelte.ts';
   import { t } from './messages.ts';
 
-  const TOO_OLD = { files: 'devicesTooOld', identity: 'tooOldForIdentity' } as const;
-  const AWAITED = { files: 'updateAwaited', identity: 'identityAwaited' } as const;
+  const TOO_OLD = { files: 'devicesTooOld', identity: 'tooOldForIdentity', acts: 'actsAwaited' } as const;
+  const AWAITED = { files: 'updateAwaited', identity: 'identityAwaited', acts: 'actsAwaited' } as const;
 
   const app = getApp();
   const level = $derived(app.status?.level);

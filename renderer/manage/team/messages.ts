@@ -175,6 +175,10 @@ export const t = translator('team', {
     [one] One device needs Ringleaf { $release }. Until it is updated, it cannot open or back up the team’s newer large files.
    *[other] { $count } devices need Ringleaf { $release }. Until they are updated, they cannot open or back up the team’s newer large files.
   }`,
+  actsAwaited: `{ $count ->
+    [one] One device needs Ringleaf { $release }, and has to be online once with it. Until then, an item that was moved or deleted offline can come back, or end up in another folder.
+   *[other] { $count } devices need Ringleaf { $release }, and have to be online once with it. Until then, an item that was moved or deleted offline can come back, or end up in another folder.
+  }`,
   identityAwaited: `{ $count ->
     [one] One device needs Ringleaf { $release }, and has to be online once with it. Until then, renaming a folder moves each item, and a new item under a deleted title continues the deleted one.
    *[other] { $count } devices need Ringleaf { $release }, and have to be online once with it. Until then, renaming a folder moves each item, and a new item under a deleted title continues the deleted one.
