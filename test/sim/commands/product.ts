@@ -1,5 +1,8 @@
 /** Runs whole members against the model, and lists the seeds that fail. */
 import { parseArgs } from 'node:util';
+import { MIXES } from '../product/mixes.ts';
+import { groupBy } from '../product/model.ts';
+import type { Run } from '../product/run-seed.ts';
 import { formatStep, parseSteps } from '../product/step.ts';
 import { replayOf, runPlans } from '../product/workers.ts';
 
@@ -11,13 +14,14 @@ export async function main(args: readonly string[]): Promise<number> {
       first: { type: 'string', default: '1' },
       count: { type: 'string', default: '20' },
       workers: { type: 'string', default: '2' },
-      steps: { type: 'string' },
+      steps: { type: 'string', multiple: true },
+      mix: { type: 'string' },
       only: { type: 'string' },
       trace: { type: 'boolean', default: false },
       shrink: { type: 'boolean', default: false },
     },
   });
-  const { trace, shrink, steps } = values;
+  const { trace, shrink, steps, mix } = values;
   const range = Array.from({ length: Number(values.count) }, (_, at) => Number(values.first) + at);
   const seeds = values.seed?.split(',').map(Number) ?? range;
   const workers = Number(values.workers);
@@ -25,21 +29,29 @@ export async function main(args: readonly string[]): Promise<number> {
     console.error('--seed, --first, --count and --workers take positive integers');
     return 1;
   }
-  const plans = seeds.map((seed) => ({
-    seed,
-    trace,
-    shrink,
-    only: values.only?.split(','),
-    ...(steps !== undefined && { steps: parseSteps(steps) }),
-  }));
-  const sum = { steps: 0, failures: 0 };
-  await runPlans(plans, workers, (run) => {
-    sum.steps += run.steps.length;
-    if (run.failure === undefined) return;
-    sum.failures += 1;
-    console.log(`seed ${run.seed}, after ${run.steps.at(-1)?.operation}: ${run.failure.message}`);
-    console.log(`  ${shrink ? replayOf(run) : run.failure.suspects.map(formatStep).join('; ')}`);
+  if (mix !== undefined && !Object.hasOwn(MIXES, mix)) {
+    console.error(`--mix takes ${Object.keys(MIXES).join(' or ')}`);
+    return 1;
+  }
+  const lists = steps?.map((text) => ({ steps: parseSteps(text) })) ?? [{}];
+  const only = values.only?.split(',');
+  const plans = seeds.flatMap((seed) => lists.map((list) => ({ seed, trace, shrink, only, mix, ...list })));
+  const failed: Run[] = [];
+  let stepCount = 0;
+  await runPlans(plans, workers, (run, plan) => {
+    stepCount += run.steps.length;
+    if (run.failure !== undefined) {
+      failed.push(run);
+      console.log(`seed ${plan.seed}, after ${run.steps.at(-1)?.operation}: ${run.failure.message}`);
+    } else
+      for (const step of plan.steps ?? [])
+        if (!run.steps.some(({ number }) => number === step.number)) console.log(`skipped: ${formatStep(step)}`);
   });
-  console.log(`${seeds.length} seeds, ${sum.steps} steps, ${sum.failures} failures`);
-  return sum.failures > 0 ? 1 : 0;
+  failed.sort((a, b) => a.steps.length - b.steps.length);
+  for (const [law, runs] of groupBy(failed, ({ failure }) => failure!.law)) {
+    console.log(`\n${law}: ${runs.length}`);
+    for (const run of runs) console.log(`  ${run.failure!.message}\n    ${replayOf(run)}`);
+  }
+  console.log(`${plans.length} runs, ${stepCount} steps, ${failed.length} failures`);
+  return failed.length > 0 ? 1 : 0;
 }

@@ -6,12 +6,13 @@ import { demand, Violation } from '../checkers/violation.ts';
 import { Choices } from './choices.ts';
 import { Consumers } from './consumers.ts';
 import { checkAtRest, checkBackup } from './laws.ts';
+import { operationsOf } from './mixes.ts';
 import { type Model, titleOf } from './model.ts';
 import { OPERATIONS } from './operations.ts';
 import { Person, Skip } from './person.ts';
 import { formatStep, type Step } from './step.ts';
 import { apiOf, describe, trashOf, viewOf } from './view.ts';
-import { World } from './world.ts';
+import { NAMES, World } from './world.ts';
 
 export interface Plan {
   /** Decides the team's size, the members' randomness and, without `steps`, the steps. */
@@ -19,6 +20,8 @@ export interface Plan {
   readonly steps?: readonly Step[];
   /** The operations to draw. */
   readonly only?: readonly string[] | undefined;
+  /** An entry of `MIXES`. */
+  readonly mix?: string | undefined;
   /** The law that is expected to fail. */
   readonly law?: string;
   readonly trace?: boolean;
@@ -45,7 +48,7 @@ const RUN_MS_MAX = 365 * 86_400_000;
 
 export async function runPlan(plan: Plan): Promise<Run> {
   const run = await runOnce(plan);
-  return plan.shrink === true && run.failure !== undefined ? shrink(run) : run;
+  return plan.shrink === true && run.failure !== undefined ? shrink(run, plan) : run;
 }
 
 async function runOnce(plan: Plan): Promise<Run> {
@@ -69,11 +72,9 @@ async function runOnce(plan: Plan): Promise<Run> {
 }
 
 /** Appends each step to `done` before it runs. */
-async function play(world: World, { seed, steps, trace, only, law }: Plan, done: Step[]): Promise<void> {
+async function play(world: World, { seed, steps, trace, only, mix, law }: Plan, done: Step[]): Promise<void> {
   const random = new SeededRandom(seed, 'product');
-  const operations = Object.entries(OPERATIONS)
-    .filter(([name, { isBasic }]) => only?.includes(name) ?? isBasic ?? new SeededRandom(seed, name).chance(0.55))
-    .flatMap(([name, { weight }]) => Array<string>(weight).fill(name));
+  const operations = operationsOf(OPERATIONS, seed, mix, only);
   const consumers = new Consumers();
   for (let number = 1; number <= (steps?.at(-1)?.number ?? STEPS); number += 1) {
     if (number === OLD_STEPS + 1) await raiseLevel(world);
@@ -120,7 +121,7 @@ async function raiseLevel(world: World): Promise<void> {
   await api.setBucket({ bucket: name.bucket, resolution: 'lww' });
   await world.settle();
   for (const device of world.devices)
-    demand(device.member.backend.activeSession.level.isAt('origins'), 'level', () => `${device.name} is below level 2`);
+    demand(device.member.backend.activeSession.level.isAt('acts'), 'level', () => `${device.name} is below level 3`);
 }
 
 function drawStep(operation: string, person: Person, random: SeededRandom): Step {
@@ -144,20 +145,40 @@ function suspectsOf(model: Model, steps: readonly Step[], message: string): read
   });
 }
 
-/** Drops ever shorter ranges of steps, and then crashes, as long as the same law fails. */
-async function shrink(failed: Run): Promise<Run> {
+/** Drops devices, ever shorter ranges of steps, and then crashes, as long as the same law fails. */
+async function shrink(failed: Run, plan: Plan): Promise<Run> {
   let best = failed;
-  const attempt = async (steps: readonly Step[]): Promise<void> => {
-    const run = await runOnce({ seed: failed.seed, steps, law: failed.failure!.law });
+  const tried = new Set([JSON.stringify([failed.seed, failed.steps])]);
+  const attempt = async (steps: readonly Step[], seed = best.seed): Promise<void> => {
+    const id = JSON.stringify([seed, steps]);
+    if (tried.has(id)) return;
+    tried.add(id);
+    const run = await runOnce({ ...plan, trace: false, seed, steps, law: failed.failure!.law });
     if (run.failure?.law === failed.failure?.law) best = run;
   };
   await attempt(failed.failure!.suspects);
-  for (const size of [6, 2, 1])
-    for (let end = best.steps.length; end > 0; end = Math.min(end - size, best.steps.length))
-      await attempt(best.steps.filter((_, at) => at < end - size || at >= end));
+  for (const size of [6, 2, 1]) {
+    const smaller = onThreeDevices(best.steps);
+    if (smaller !== undefined) await attempt(smaller, 1);
+    for (let end = best.steps.length; end > 0; end = Math.min(end - size, best.steps.length)) {
+      const rest = best.steps.filter((_, at) => at < end - size || at >= end);
+      // The creation of a thing is needed while a step names the thing.
+      const named = new Set(rest.flatMap(({ args }) => args));
+      await attempt(best.steps.filter((step) => rest.includes(step) || named.has(`t${step.number}`)));
+    }
+  }
   for (const { number } of best.steps.filter(({ crash }) => crash))
     await attempt(best.steps.map((step) => (step.number === number ? { ...step, crash: undefined } : step)));
   return best;
+}
+
+/** Renames the devices for the smallest team, which runs fastest. Returns nothing if the steps need more. */
+function onThreeDevices(steps: readonly Step[]): Step[] | undefined {
+  const words = steps.flatMap(({ device, args }) => [device, ...args]);
+  const used: string[] = NAMES.filter((name) => words.includes(name));
+  if (used.length > 3) return undefined;
+  const rename = (word: string): string => NAMES[used.indexOf(word)] ?? word;
+  return steps.map((step) => ({ ...step, device: rename(step.device), args: step.args.map(rename) }));
 }
 
 /** Prints without calling a member, so that the trace does not change the run. */

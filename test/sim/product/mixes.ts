@@ -1,0 +1,37 @@
+/** Selects the operations that a seed draws. */
+import { SeededRandom } from '../world/random.ts';
+import type { Operation } from './operation.ts';
+
+/** Each mix lists the weights of its operations. */
+export const MIXES: Readonly<Record<string, Readonly<Record<string, number>>>> = {
+  /** Few things, which people often move and edit apart. */
+  moves: {
+    move: 12,
+    'move-folder': 6,
+    'move-bucket': 2,
+    edit: 8,
+    take: 3,
+    link: 2,
+    label: 1,
+    resolve: 2,
+    delete: 3,
+    undelete: 4,
+    undo: 3,
+    'reuse-title': 1,
+    separate: 7,
+    heal: 2,
+  },
+};
+
+/** Lists each operation as often as its weight says. */
+export function operationsOf(
+  all: Readonly<Record<string, Operation>>,
+  seed: number,
+  mix?: string,
+  only?: readonly string[],
+): string[] {
+  return Object.entries(all).flatMap(([name, { weight, isBasic }]) => {
+    const isDrawn = only?.includes(name) ?? isBasic ?? (mix !== undefined || new SeededRandom(seed, name).chance(0.55));
+    return isDrawn ? Array<string>(mix === undefined ? weight : (MIXES[mix]![name] ?? 0)).fill(name) : [];
+  });
+}
