@@ -150,7 +150,8 @@ function search(
   return { found: { state, name, read, siblings }, moves };
 }
 
-function endedStays(context: CausalContext): readonly string[] {
+/** The stays that a deletion has ended at this key, even if they have been resumed. */
+export function endedStays(context: CausalContext): readonly string[] {
   const arrivals = arrivalsIn(context);
   const all = ['', ...arrivals.map(stayOf), ...departuresIn(context).map((id) => stayOf({ id }))];
   return [
