@@ -330,8 +330,8 @@ export interface ChangeLog {
   read(query: ChangesQuery): Promise<LoggedChanges | undefined>;
   /** Removes the changes from before a wall time, and all but the newest `rowsMax`. */
   trim(beforeMs: number, rowsMax: number): Promise<void>;
-  /** Erases the names of those keys whose last change is `dropped`. No tombstone of theirs will be dropped here. */
-  eraseDropped(names: readonly Pick<KeyRef, 'bucket' | 'key'>[]): Promise<void>;
+  /** Erases the names of all keys whose last change is `dropped`. No tombstone of theirs will be dropped here. */
+  eraseDropped(): Promise<void>;
   /** Calls `handler` after the log has changed durably. Returns a function that unsubscribes. */
   onChange(handler: () => void): () => void;
 }

@@ -17,6 +17,9 @@ import {
   STATE_KEY,
 } from './change-rows.ts';
 
+/** Rows per step of `eraseDropped`. Each name costs a seek, during which writes wait. */
+const ERASED_ROWS = 256;
+
 interface LogInit {
   readonly rows: LogRows;
   /** A log that was started under another epoch may lack changes, and counts as off. */
@@ -93,8 +96,21 @@ export class StoredChangeLog implements ChangeLog {
     });
   }
 
-  async eraseDropped(names: readonly Name[]): Promise<void> {
-    if (this.isOn) await this.commit({ kind: 'erase-dropped', names });
+  eraseDropped(): Promise<void> {
+    return this.#inTurn(async () => {
+      if (this.#state === undefined) return;
+      const { first, last, examined = 0 } = this.#state;
+      for (let from = Math.max(first, examined + 1); from <= last; from += ERASED_ROWS) {
+        const end = Math.min(last + 1, from + ERASED_ROWS);
+        const names: Name[] = [];
+        await this.#init.rows.walk({ gte: changeKey(from), lt: changeKey(end) }, ERASED_ROWS, (_key, payload) => {
+          const row = decodeRow(payload);
+          if (row?.type === 'dropped' && row.key !== '') names.push(row);
+          return true;
+        });
+        if (names.length > 0 || end > last) await this.commit({ kind: 'erase-dropped', names, examined: end - 1 });
+      }
+    });
   }
 
   async #page({ secret, last }: LogState, from: Position, query: ChangesQuery): Promise<LoggedChanges | undefined> {

@@ -28,6 +28,8 @@ export interface LogState {
   readonly secret: string;
   readonly first: number;
   readonly last: number;
+  /** `eraseDropped` has examined the rows up to this one. If absent, it starts at `first`. */
+  readonly examined?: number;
 }
 
 export interface ChangeRow {
@@ -43,7 +45,7 @@ export type Name = Pick<KeyRef, 'bucket' | 'key'>;
 export type LogStep =
   | { readonly kind: 'append'; readonly type: ChangeType; readonly name: Name }
   | { readonly kind: 'erase'; readonly name: Name }
-  | { readonly kind: 'erase-dropped'; readonly names: readonly Name[] }
+  | { readonly kind: 'erase-dropped'; readonly names: readonly Name[]; readonly examined: number }
   | { readonly kind: 'start'; readonly epoch: string; readonly secret: string }
   /** Removes the rows before `first`, and erases the key of that row, which no cursor can precede. */
   | { readonly kind: 'trim'; readonly first: number }
@@ -105,7 +107,10 @@ export class LogDraft {
       else if (step.kind === 'append') this.#append(this.state, step);
       else if (step.kind === 'trim') this.#trim(this.state, step.first);
       else if (step.kind === 'erase') await this.#erase(idOf(step.name), false);
-      else if (step.kind === 'erase-dropped') for (const name of step.names) await this.#erase(idOf(name), true);
+      else if (step.kind === 'erase-dropped') {
+        this.state = { ...this.state, examined: step.examined };
+        for (const name of step.names) await this.#erase(idOf(name), true);
+      }
     }
     if (this.state !== before) this.operations.push(putOperation(STATE_KEY, Buffer.from(JSON.stringify(this.state))));
   }

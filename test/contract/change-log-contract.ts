@@ -62,10 +62,12 @@ export function changeLogContract(name: string, factory: () => Promise<StoreUnde
 
     it('ST-172 erases the name of a dropped key, unless the key has returned', async () => {
       await store.commit([put('back'), put('gone')]);
-      await store.commit([drop('back', -1), drop('gone', -1)]);
-      await Promise.all([store.commit([put('back')]), store.changes.eraseDropped([keyRef('b', 'back')])]);
-      assert.equal(await changesAfter(store, start), 'put back, put gone, dropped back, dropped gone, put back');
-      await store.changes.eraseDropped([keyRef('b', 'gone')]);
+      await store.commit([drop('back', -1)]);
+      await Promise.all([store.commit([put('back')]), store.changes.eraseDropped()]);
+      assert.equal(await changesAfter(store, start), 'put back, put gone, dropped back, put back');
+      await store.commit([...Array.from({ length: 300 }, (_, index) => put(`k${index}`)), drop('gone', -1)]);
+      store = await subject.reopen();
+      await store.changes.eraseDropped();
       assert.equal(await changesAfter(store, start), 'expired');
     });
 

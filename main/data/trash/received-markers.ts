@@ -75,7 +75,7 @@ export class ReceivedMarkers {
       const command = { kind: 'forget', keys: keys.slice(from, from + BATCH) } as const;
       const outcome = await expectWithRetry(this.#engine, command, 'forgotten');
       try {
-        await this.#changes.eraseDropped(command.keys);
+        await this.#changes.eraseDropped();
         behind.push(...outcome.behind);
         failed.push(...outcome.failed);
       } catch {

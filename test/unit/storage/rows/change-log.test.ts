@@ -20,7 +20,7 @@ it('ST-171 continues from the saved rows and cursor of its format version', asyn
   const rows = new Map(Object.entries(saved.rows).map(([key, payload]) => [key, Buffer.from(payload, 'hex')]));
   const { log } = memoryChangeLog(rows, 'later', () => 0);
   assert.deepEqual(await log.read({ ...EVERY_CHANGE, after: saved.after }), saved.page);
-  await log.eraseDropped([{ bucket: 'b', key: 'Müller' }]);
+  await log.eraseDropped();
   assert.ok(![...rows.values()].some((payload) => payload.includes('Müller')));
 });
 
