@@ -184,8 +184,8 @@ export class Joiner {
 
 function groupOf({ path: [, bucket, , key], query = {}, headers = {}, body }: KeyRequest): string | undefined {
   const isJoinable =
-    // The route for joined calls ignores `here`.
-    query['here'] !== true &&
+    // The route for joined calls ignores `ownCopy`.
+    query['ownCopy'] !== true &&
     (body?.length ?? 0) <= VALUE_BYTES_MAX &&
     key.length <= KEY_CHARS_MAX &&
     Object.values(headers).every((value) => typeof value === 'string' && PLAIN_HEADER.test(value));

@@ -8,7 +8,7 @@ import { copyOf, hasCode, newError } from './error-kinds.ts';
 import { Failover } from './failover.ts';
 import type { Joiner, KeyRequest } from './joiner.ts';
 import type { KeyOrder } from './key-order.ts';
-import type { Entry, Here, ReadOptions, Resolver, Version, WriteOptions, Written } from './types.ts';
+import type { Entry, OwnCopy, ReadOptions, Resolver, Version, WriteOptions, Written } from './types.ts';
 
 /** The parts that all sessions of a client share. */
 export interface Transport {
@@ -115,8 +115,8 @@ export class Keys<T> {
   }
 }
 
-function readQuery({ r, sloppy, timeoutMs, here }: ReadOptions & Here) {
-  return { r, sloppy, timeoutMs, here };
+function readQuery({ r, sloppy, timeoutMs, ownCopy }: ReadOptions & OwnCopy) {
+  return { r, sloppy, timeoutMs, ownCopy };
 }
 
 export type Found = Pick<ReadResult, 'siblings' | 'context' | 'etag' | 'base' | 'baseIsOld' | 'maybeStale'>;

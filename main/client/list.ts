@@ -11,9 +11,12 @@ export async function* list(
   bucket: string,
   options: ListOptions,
 ): AsyncGenerator<ListedKey, void, undefined> {
-  const { prefix, storedAt, here, allowPartial = false } = options;
+  const { prefix, storedAt, ownCopy, allowPartial = false } = options;
   const readPage = async (after: string | undefined, signal: AbortSignal): Promise<KeyPage> => {
-    const request = { path: ['buckets', bucket, 'keys'], query: { prefix, after, storedAt, here, limit: PAGE_KEYS } };
+    const request = {
+      path: ['buckets', bucket, 'keys'],
+      query: { prefix, after, storedAt, ownCopy, limit: PAGE_KEYS },
+    };
     const page = await connection.json<KeyPage>(request, signal);
     if (allowPartial || (page.partial ?? []).length === 0) return page;
     throw newError('QUORUM_UNREACHABLE', 'Some keys have no reachable owner. "allowPartial" skips them.');

@@ -74,9 +74,9 @@ export interface ReadOptions extends RequestOptions {
   readonly r?: Quorum | undefined;
 }
 
-export interface Here {
-  /** Prefers the member's own copy. */
-  readonly here?: boolean | undefined;
+export interface OwnCopy {
+  /** Includes the member's own copy, or fails. */
+  readonly ownCopy?: boolean | undefined;
 }
 
 export interface GetOptions<T> extends ReadOptions {
@@ -154,7 +154,7 @@ export interface Written {
   readonly siblings: number;
 }
 
-export interface ListOptions extends RetryOptions, Here {
+export interface ListOptions extends RetryOptions, OwnCopy {
   readonly prefix?: string | undefined;
   readonly after?: string | undefined;
   /** Receives `MAYBE_STALE` for each page that may lack keys. */
@@ -269,9 +269,9 @@ export interface Bucket<T> {
   readonly name: string;
   readonly expiry: BucketExpiry;
   /** Returns the value or `undefined`, and remembers its context. Siblings need `resolve`. */
-  get(key: string, options?: GetOptions<T> & Here): Promise<T | undefined>;
+  get(key: string, options?: GetOptions<T> & OwnCopy): Promise<T | undefined>;
   /** Returns all siblings and their context, and remembers nothing. */
-  read(key: string, options?: ReadOptions & Here): Promise<Entry<T>>;
+  read(key: string, options?: ReadOptions & OwnCopy): Promise<Entry<T>>;
   /** Replaces what this client last read or wrote. Other versions stay as siblings. */
   put(key: string, value: T, options?: WriteOptions & WriteIdentity & Conditions): Promise<Written>;
   /** Deletes what this client last read or wrote. */

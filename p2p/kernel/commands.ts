@@ -48,6 +48,8 @@ export type Command =
       readonly timeoutMs?: number;
       /** Return the local copy immediately if it has a value. The caller should read again to see remote writes. */
       readonly isHere?: boolean;
+      /** Like `isHere`, but also return a local deletion, and refuse if the local copy cannot be read in time. */
+      readonly ownCopy?: boolean;
       /**
        * Report "not found" even if offline devices alone may have acknowledged a write. This is the default in buckets
        * where one copy suffices.
@@ -96,6 +98,8 @@ export type Command =
       readonly isThorough?: boolean;
       /** List only local data, if this device stores the whole bucket. */
       readonly isHere?: boolean;
+      /** Like `isHere`, but local rows override those of peers. Refuse if they cannot be read in time. */
+      readonly ownCopy?: boolean;
       /** Cover only this partition. The page may include some keys of others. */
       readonly partition?: PartitionId;
       /** Also compare the whole bucket with the members that replied: see `ListOutcome.digest`. */

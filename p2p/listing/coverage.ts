@@ -5,12 +5,13 @@
 import { compareText } from '../bytes/text-order.ts';
 import { clockHash } from '../causality/object-codec.ts';
 import type { Fencing } from '../fencing/fencing.ts';
-import type { BucketsOutcome, ConflictsOutcome, ListOutcome } from '../kernel/commands.ts';
+import type { BucketsOutcome, ConflictsOutcome, ListOutcome, Refusal } from '../kernel/commands.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { TeamState } from '../membership/team-state.ts';
 import type { ConflictsQuery } from '../ports.ts';
 import { absentOwners } from '../quorum/absent-owners.ts';
 import { quorumSize } from '../quorum/quorum-size.ts';
+import { OWN_COPY_UNREAD } from '../reads/own-copy.ts';
 import { showsValue, summarize, visibleSiblings } from '../replica/object-summary.ts';
 import { classOf, copiesOf } from '../ring/scope.ts';
 import type { BucketName, MemberId, PartitionId } from '../types.ts';
@@ -33,6 +34,8 @@ export interface ListRequest {
   readonly isThorough: boolean;
   /** Query only this device, if it stores the whole bucket. */
   readonly isHere: boolean;
+  /** Like `isHere`, but refuse unless the page includes this device's rows. */
+  readonly ownCopy: boolean;
   /** Cover only this partition. */
   readonly partition?: PartitionId | undefined;
   readonly withDigest?: boolean | undefined;
@@ -68,17 +71,18 @@ export class Coverage {
   }
 
   list(
-    { bucket, prefix, after, limit, withDeleted, isThorough, isHere, partition, withDigest }: ListRequest,
-    respond: (outcome: ListOutcome) => void,
+    { bucket, prefix, after, limit, withDeleted, isThorough, isHere, ownCopy, partition, withDigest }: ListRequest,
+    respond: (outcome: ListOutcome | Refusal) => void,
   ): void {
     const { n, reads } = this.#classOf(bucket);
     const { w } = this.#team.buckets.settings(bucket);
-    const isOwn = isHere && !isThorough && this.#keepsAll(bucket);
+    const isOwn = (isHere || ownCopy) && !isThorough && this.#keepsAll(bucket);
     const liveOnly = isOwn && !withDeleted && LIVE_INDEXED_BUCKETS.has(bucket);
     this.#scan({
       classes: [{ n, reads: isOwn ? ['one'] : isThorough ? [...reads, 'quorum'] : reads, w, only: partition }],
       isThorough,
       isOwn,
+      needsOwnRows: ownCopy,
       query: (name, rows) => ({
         kind: 'list',
         bucket,
@@ -94,7 +98,8 @@ export class Coverage {
       isOpen: ({ entry }) => entry.siblings > 1 && this.#team.isLatestOnly(bucket),
       // If a peer has to help out, a key that only the peer lists may be deleted here.
       mustBeOnAllOwners: liveOnly,
-      respond: ({ rows, next, partial, isMaybeStale, away: silent, sources }) => {
+      respond: ({ rows, next, partial, isMaybeStale, away: silent, sources, lacksOwnRows }) => {
+        if (ownCopy && lacksOwnRows) return respond(OWN_COPY_UNREAD);
         const isShort = isMaybeStale || (isOwn && this.#isAlone(bucket));
         const away = isOwn ? [...new Set([...silent, ...this.#absentOwners(bucket)])] : silent;
         const isGainingCopy = partial.length > 0 && partial.every((one) => this.#isGainingCopy(bucket, one));

@@ -28,6 +28,8 @@ export interface RangePage {
   readonly isMore: boolean;
   /** Absent if the page covers everything that the member owns in the requester's view. */
   readonly answersFor: AnswersFor | undefined;
+  /** The store query failed. This is not sent to peers. */
+  readonly isUnread?: boolean;
 }
 
 export type RangeQuery =
@@ -86,7 +88,7 @@ export class ListingServer {
     const before = this.#answersFor(question.bucket, view);
     this.#kernel.query(query, (answer) => {
       const isRead = answer?.kind === 'list' || answer?.kind === 'conflicts';
-      if (!isRead) return done({ rows: [], isMore: false, answersFor: [] });
+      if (!isRead) return done({ rows: [], isMore: false, answersFor: [], isUnread: true });
       const read =
         answer.kind === 'list'
           ? answer.entries.map((entry) => ({ bucket: question.bucket ?? '', entry }))

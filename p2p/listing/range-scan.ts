@@ -28,6 +28,8 @@ export interface ScanRequest {
   readonly isThorough: boolean;
   /** If true, this device has all the data, and peers are queried only if the local disk does not respond. */
   readonly isOwn: boolean;
+  /** Wait for this device's rows even if the disk is slow, and let them override those of peers. */
+  readonly needsOwnRows?: boolean;
   readonly query: (after: RowName | undefined, limit: number) => RangeQuery;
   readonly after: RowName | undefined;
   readonly limit: number;
@@ -54,6 +56,8 @@ export interface ScanPage {
   readonly away: readonly MemberId[];
   /** The members that have sent a page. */
   readonly sources: readonly MemberId[];
+  /** The local store failed, or did not answer before the scan stopped waiting. */
+  readonly lacksOwnRows: boolean;
 }
 
 export interface ScanParts {
@@ -104,6 +108,7 @@ export class RangeScan {
   readonly #away = new Set<MemberId>();
   readonly #sources = new Set<MemberId>();
   #isShort = false;
+  #hasStoreFailed = false;
   /** All keys up to here are settled. */
   #settled: RowName | undefined;
   #examined = 0;
@@ -171,6 +176,7 @@ export class RangeScan {
   #receivePage(stream: RangeStream, page: RangePage | undefined): void {
     if (this.#isDone || stream.state !== 'asking') return;
     const wasRestricted = stream.isRestricted;
+    this.#hasStoreFailed ||= page?.isUnread === true;
     const wasLate = stream.isLate;
     if (page === undefined || !page.rows.every((row) => this.#request.belongs(row))) stream.state = 'failed';
     else if (stream.take(page)) this.#sources.add(stream.member);
@@ -184,6 +190,7 @@ export class RangeScan {
   #late(stream: RangeStream): void {
     if (this.#isDone || stream.state !== 'asking') return;
     if (stream.member !== this.#team.self) this.#team.prober.probe(stream.member);
+    else if (this.#request.needsOwnRows === true) return;
     if (stream.isDoubted) stream.state = 'failed';
     else stream.isLate = true;
     this.#isUncovered = true;
@@ -221,13 +228,14 @@ export class RangeScan {
     const taken: Row[] = [];
     const doubtful: DoubtfulKey[] = [];
     let examined = 0;
-    for (const group of groups) {
+    for (const received of groups) {
       if (
         this.#shown.length + taken.length + doubtful.length >= this.#request.limit ||
         this.#reads + doubtful.length >= READS_MAX
       )
         break;
       examined += 1;
+      const group = this.#preferringOwn(received);
       const newest = newestOf(group.rows);
       const kinds = this.#kindsOf(group);
       if (kinds.length > 1 || this.#request.isOpen(newest))
@@ -314,6 +322,12 @@ export class RangeScan {
     return [...groups.values()].sort((a, b) => compareNames(a.name, b.name));
   }
 
+  #preferringOwn(group: Group): Group {
+    if (this.#request.needsOwnRows !== true) return group;
+    const own = group.rows.find(({ member }) => member === this.#team.self);
+    return own === undefined ? group : { ...group, rows: [own] };
+  }
+
   /** Prefers a live value over a possibly concurrent deletion, except in last-writer-wins buckets. */
   #likelyRow({ name, rows }: Group): Row | undefined {
     const live = rows.filter(({ row }) => row.entry.live > 0);
@@ -365,6 +379,7 @@ export class RangeScan {
       isMaybeStale: this.#isShort,
       away: [...this.#away],
       sources: [...this.#sources],
+      lacksOwnRows: this.#hasStoreFailed || this.#streams.get(this.#team.self)?.state !== 'heard',
     });
   }
 

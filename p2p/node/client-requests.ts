@@ -382,13 +382,14 @@ export class ClientRequests {
       withDeleted = false,
       isThorough = false,
       isHere = false,
+      ownCopy = false,
       partition,
       withDigest,
     }: CommandOf<'list'>,
     respond: (outcome: Outcome) => void,
   ): void {
     this.#parts.coverage.list(
-      { bucket, prefix, after, limit, withDeleted, isThorough, isHere, partition, withDigest },
+      { bucket, prefix, after, limit, withDeleted, isThorough, isHere, ownCopy, partition, withDigest },
       respond,
     );
   }
@@ -403,7 +404,8 @@ export class ClientRequests {
     const ref = this.#team.keyRef(command.bucket, command.key);
     const timeoutMs = command.timeoutMs ?? this.#kernel.config.requestTimeoutMs;
     const deadlineMs = this.#kernel.now.nowMs + timeoutMs;
-    const show = (reading: Reading): void => {
+    const show = (reading: Reading | Refusal): void => {
+      if (reading.kind !== 'reading') return respond(reading);
       this.#parts.histories.base(ref, reading, deadlineMs, (base) =>
         respond(toReadOutcome(this.#team, ref, reading, base)),
       );
@@ -418,13 +420,11 @@ export class ClientRequests {
         acceptsStale: command.r === undefined || command.r === 'one' || command.r === 1,
         isThorough: command.isThorough === true,
         acceptsMiss: command.acceptsMiss ?? isOneEnough(settings.w),
-        respond: (reading) => {
-          if (reading.kind !== 'reading') respond(reading);
-          else show(reading);
-        },
+        respond: show,
       });
-    if (command.isHere !== true) return read();
-    readOwnCopy({ kernel: this.#kernel, team: this.#team, fencing: this.#fencing }, this.#parts, { ref, r }, (own) =>
+    if (command.isHere !== true && command.ownCopy !== true) return read();
+    const request = { ref, r, requiredWithinMs: command.ownCopy === true ? timeoutMs : undefined };
+    readOwnCopy({ kernel: this.#kernel, team: this.#team, fencing: this.#fencing }, this.#parts, request, (own) =>
       own === undefined ? read() : show(own),
     );
   }

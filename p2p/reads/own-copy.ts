@@ -21,26 +21,41 @@ interface OwnCopies {
   readonly owesKey: (ref: KeyRef) => boolean;
 }
 
-/** @param done Receives `undefined` if there is no local value or the disk is too slow. */
+interface OwnRead {
+  readonly ref: KeyRef;
+  readonly r: QuorumSpec;
+  /** If set, a deletion is an answer too, and a disk that fails or takes longer causes a refusal. */
+  readonly requiredWithinMs: number | undefined;
+}
+
+export const OWN_COPY_UNREAD: Refusal = {
+  kind: 'overloaded',
+  message: 'This member could not read its own copy. Try again.',
+};
+
+/** @param done Receives `undefined` if peers should answer: there is no local value, or the disk is too slow. */
 export function readOwnCopy(
   core: { readonly kernel: Kernel; readonly team: TeamState; readonly fencing: Fencing },
   { replicaServer, owesKey }: OwnCopies,
-  { ref, r }: { readonly ref: KeyRef; readonly r: QuorumSpec },
-  done: (reading: Reading | undefined) => void,
+  { ref, r, requiredWithinMs }: OwnRead,
+  done: (reading: Reading | Refusal | undefined) => void,
 ): void {
   const { kernel, team, fencing } = core;
   let isDone = false;
-  const answer = (reading: Reading | undefined): void => {
+  const answer = (reading: Reading | Refusal | undefined): void => {
     if (isDone) return;
     isDone = true;
     kernel.timers.cancel(timer);
     done(reading);
   };
-  const timer = kernel.after(kernel.config.hedgeAfterMs, () => answer(undefined));
+  const isRequired = requiredWithinMs !== undefined;
+  const giveUp = (): void => answer(isRequired ? OWN_COPY_UNREAD : undefined);
+  const timer = kernel.after(requiredWithinMs ?? kernel.config.hedgeAfterMs, giveUp);
   replicaServer.readHere(ref, (held) => {
-    if (typeof held !== 'object') return answer(undefined);
+    if (typeof held === 'string') return giveUp();
+    if (held === undefined) return answer(undefined);
     const object = visibleSiblings(team, ref, held.object);
-    if (liveSiblings(object).length === 0) return answer(undefined);
+    if ((isRequired ? object.siblings : liveSiblings(object)).length === 0) return answer(undefined);
     const settings = team.buckets.settings(ref.bucket);
     const { primaries } = team.placement.preferenceList(ref.partition, settings.n);
     const role = primaries.includes(team.self) ? 'primary' : 'fallback';

@@ -21,7 +21,7 @@ async function consumer(device: Device): Promise<() => Promise<object>> {
       else
         copy.set(
           key,
-          (await device.call('get', { bucket, key, here: true })).siblings.map(({ value }) => value).join(),
+          (await device.call('get', { bucket, key, ownCopy: true })).siblings.map(({ value }) => value).join(),
         );
     }
     ({ cursor } = page);
@@ -68,21 +68,37 @@ test('a member that stores a share refuses each page, and reports what it hands 
   await ada.call('changes', { since });
 });
 
-test('emptying the Trash erases a title from the log of a member that has handed it over', TIMEOUT, async (t) => {
-  const { team, ada } = await formTeam(t, ['ada']);
-  await ada.call('setBucket', { bucket, n: 1 });
-  for (let index = 0; index < 20; index += 1) await put(ada, `k${index}`);
-  const { cursor: since } = await ada.call('changes', { bucket });
-  const ben = await team.join('ben', ada);
-  const read = () => ada.call('changes', { bucket, since, partial: true });
-  const { key } = await team.until(
-    async () => (await read()).changes.find(({ type }) => type === 'dropped') ?? assert.fail(),
+for (const isRenamed of [false, true])
+  test(
+    `emptying the Trash erases a title that was handed over${isRenamed ? ' and renamed' : ''}`,
+    TIMEOUT,
+    async (t) => {
+      const { team, ada } = await formTeam(t, ['ada'], { partitions: 8 });
+      await ada.call('setBucket', { bucket, n: 2 });
+      for (let index = 0; index < 40; index += 1) await put(ada, `k${index}`);
+      const { cursor: since } = await ada.call('changes', { bucket });
+      const [ben, cy] = [await team.join('ben', ada), await team.join('cy', ada)];
+      const read = () => ada.call('changes', { bucket, since, partial: true });
+      const { key } = await team.until(
+        async () => (await read()).changes.find(({ type }) => type === 'dropped') ?? assert.fail(),
+      );
+      if (isRenamed) {
+        await team.pass(30_000);
+        // After concurrent renames, the emptying does not list the old title.
+        await team.separate([ada, ben], [cy]);
+        await team.pass(10_000);
+        for (const one of [ben, cy])
+          await one.call('move', { from: { bucket, key }, to: { bucket: 'archive', key: one.name } });
+        await team.heal();
+        await team.pass(30_000);
+      }
+      for (const title of isRenamed ? ['ben', 'cy'] : [key])
+        await ben.call('deleteRecord', { bucket: isRenamed ? 'archive' : bucket, key: title });
+      await read();
+      await ben.call('emptyTrash', {});
+      await team.until(() => assert.rejects(read(), { code: 'CURSOR_EXPIRED' }), 60_000);
+    },
   );
-  await ben.call('deleteRecord', { bucket, key });
-  await read();
-  await ben.call('emptyTrash', {});
-  await team.until(() => assert.rejects(read(), { code: 'CURSOR_EXPIRED' }), 60_000);
-});
 
 test('the read after an event shows the copy that caused it, even if no owner in reach has it', TIMEOUT, async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
@@ -100,6 +116,60 @@ test('the read after an event shows the copy that caused it, even if no owner in
   await team.until(async () => assert.equal((await reader.call('get', name)).siblings[0]?.value, 'old'), 60_000);
   assert.deepEqual(await late(), { a: 'new' });
 });
+
+for (const call of ['get', 'keys'] as const)
+  test(`${call} waits for the own copy on a slow disk, or fails`, TIMEOUT, async (t) => {
+    let disk = (): Promise<void> => Promise.resolve();
+    const { team, ada, ben } = await formTeam(t, ['ada', 'ben'], {
+      adapt: (parts, device) => ({
+        ...parts,
+        async openStore(dir) {
+          const store = await parts.openStore(dir);
+          if (device !== 'dee') return store;
+          return {
+            ...store,
+            read: (ref) => (ref.bucket === bucket ? disk().then(() => store.read(ref)) : store.read(ref)),
+            list: (query) => (query.bucket === bucket ? disk().then(() => store.list(query)) : store.list(query)),
+          };
+        },
+      }),
+    });
+    await ada.call('enableAccess', { enabled: true });
+    const reader = await team.join('dee', ada, { access: 'reader' });
+    await ada.call('setBucket', { bucket, r: 1, w: 1 });
+    const { cursor: since } = await reader.call('changes', { bucket });
+    const { context } = await put(ada, 'deleted');
+    await put(ada, 'changed', 'a');
+    await team.pass(1_000);
+    await team.separate([ada, reader], [ben]);
+    await ada.call('delete', { bucket, key: 'deleted', context });
+    await put(ada, 'new');
+    await put(ada, 'changed', 'b');
+    await team.until(async () => {
+      const { changes } = await reader.call('changes', { bucket, since });
+      const events = changes.map(({ type, key }) => `${type} ${key}`);
+      for (const event of ['delete deleted', 'put new', 'conflict changed']) assert.ok(events.includes(event));
+    });
+    await team.separate([ada], [ben, reader]);
+    await team.until(
+      async () => assert.equal((await reader.call('get', { bucket, key: 'deleted' })).siblings[0]?.value, 'deleted'),
+      60_000,
+    );
+    const read = async (how: { here: true } | { ownCopy: true }) => {
+      if (call === 'keys') return (await reader.call('keys', { bucket, ...how })).keys.map(({ key }) => key);
+      const valuesOf = async (key: string) =>
+        (await reader.call('get', { bucket, key, ...how })).siblings.flatMap((one) => (one.deleted ? [] : [one.value]));
+      return [...(await valuesOf('changed')), ...(await valuesOf('deleted'))].sort();
+    };
+    const slow = (ms: number) => () => new Promise<void>((resolve) => void team.clock.after(ms, resolve));
+    disk = slow(1_000);
+    assert.deepEqual(await read({ ownCopy: true }), call === 'get' ? ['a', 'b'] : ['changed', 'new']);
+    disk = slow(6_000);
+    assert.deepEqual(await read({ here: true }), [call === 'get' ? 'a' : 'changed', 'deleted']);
+    await assert.rejects(read({ ownCopy: true }), { code: 'OVERLOADED' });
+    disk = () => Promise.resolve();
+    await team.pass(6_000);
+  });
 
 test('a consumer follows additions to a count, and the correction of a doubled one', TIMEOUT, async (t) => {
   const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);

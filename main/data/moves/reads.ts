@@ -29,7 +29,7 @@ export function movePortsOf(engine: Pick<Engine, 'execute' | 'clock' | 'keyOrder
 /** Reads a key. Concurrent changes of counts are added up, before any member has merged them. */
 export async function readCounted(engine: Engine, params: Params<'get'>): Promise<CountedRead> {
   let read = await readKey(engine, params);
-  if (read.expiries !== undefined && params.here !== true) {
+  if (read.expiries !== undefined && params.here !== true && params.ownCopy !== true) {
     // No notice announces an expiry that release 0.4 has left unmerged.
     const name = { bucket: params.bucket, key: params.key };
     await unlessRefused(mergeExpired(movePortsOf(withTimeLimit(engine, params)), name));

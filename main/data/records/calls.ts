@@ -115,6 +115,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
       sloppy: flag,
       timeoutMs: optional(timeoutMs),
       here: flag,
+      ownCopy: flag,
     }),
     phone: true,
     scoped: readWithin,
@@ -157,7 +158,14 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
 
   keys: {
     needs: 'reader',
-    params: v.strictObject({ ...listing, deleted: flag, here: flag, storedAt: flag, storedAtIfCheap: flag }),
+    params: v.strictObject({
+      ...listing,
+      deleted: flag,
+      here: flag,
+      ownCopy: flag,
+      storedAt: flag,
+      storedAtIfCheap: flag,
+    }),
     http: {
       method: 'GET',
       path: '/v1/buckets/:bucket/keys',
@@ -168,6 +176,7 @@ export const RECORD_CALLS = defineCalls<RecordsHost>()({
         limit: 'number',
         deleted: 'boolean',
         here: 'boolean',
+        ownCopy: 'boolean',
         storedAt: 'boolean',
       },
       defaults: { storedAtIfCheap: true },
@@ -444,6 +453,7 @@ interface KeyRange {
   readonly limit?: number;
   readonly withDeleted: boolean;
   readonly isHere: boolean;
+  readonly ownCopy?: boolean;
 }
 
 async function listKeys(host: RecordsHost, range: KeyRange, after: string | undefined) {

@@ -201,10 +201,10 @@ test('the client follows the feed of a member that serves HTTPS itself', TIMEOUT
   await feed.next();
   await bucket.put('k', 1);
   await soon(async () => assert.equal((await feed.next()).value?.key, 'k'));
-  const reads = ['k', 'missing', 'other'].map((key) => bucket.get(key, { here: true }));
+  const reads = ['k', 'missing', 'other'].map((key) => bucket.get(key, { ownCopy: true }));
   assert.deepEqual(await Promise.all(reads), [1, undefined, undefined]);
   const listed: string[] = [];
-  for await (const { key } of bucket.list({ here: true })) listed.push(key);
+  for await (const { key } of bucket.list({ ownCopy: true })) listed.push(key);
   assert.deepEqual(listed, ['k']);
   await client.tokens.create({ name: 'Prometheus', metrics: true });
   assert.equal((await client.tokens.list())[0]?.metrics, true);

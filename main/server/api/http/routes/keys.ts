@@ -35,7 +35,7 @@ const KEY = '/v1/buckets/:bucket/keys/:key';
 /** Stands in for a streamed body when choosing its content type. It is invalid UTF-8, so no charset is added. */
 const UNSEEN = Uint8Array.of(0xff);
 
-const GET_QUERY = { ...READ_QUERY, version: 'text' } as const;
+const GET_QUERY = { ...READ_QUERY, ownCopy: 'boolean', version: 'text' } as const;
 const UPLOAD_QUERY = { upload: 'text' } as const;
 const PUT_QUERY = { ...WRITE_QUERY, ...UPLOAD_QUERY };
 const HISTORY_QUERY = { r: READ_QUERY.r, timeoutMs: 'number', withOlder: 'boolean' } as const;
@@ -103,7 +103,7 @@ export function keyRoutes(dispatch: Dispatch, inTurn?: Limit): readonly Route[] 
           .read({ ...args, ...options })
           .catch((error: unknown) => rethrowWithAdvice(error, options['r']));
         if (typeof version === 'string') {
-          const { r: _, sloppy: __, here: ___, ...name } = read.params;
+          const { r: _, sloppy: __, here: ___, ownCopy: ____, ...name } = read.params;
           await transfers.sendVersion(exchange, name, version, (await read.result()).siblings);
         } else if (!sendPlain(exchange, read.outcome)) await sendRead(exchange, await read.result(), transfers);
       },
