@@ -30,6 +30,8 @@ export interface RecordCalls {
     readonly deleted?: boolean;
     /** Lists from the local store if the bucket has `n: 'all'`. */
     readonly here?: boolean;
+    /** Like `here`, but fails with `OVERLOADED` instead of omitting the member's own keys. For the change feed. */
+    readonly ownCopy?: boolean;
     /** Adds `storedAt`, for which the member reads each key. Over HTTP, a short list of local keys has it by default. */
     readonly storedAt?: boolean;
     /** Unless `storedAt` is given, adds that field to a short list of local keys. */
@@ -191,6 +193,8 @@ export interface ReadOptions {
    * Returns the local copy immediately if it holds a value. The value may be stale, so read again without this option.
    */
   readonly here?: boolean;
+  /** Returns the local copy if there is one, or fails with `OVERLOADED` if it cannot be read. For the change feed. */
+  readonly ownCopy?: boolean;
 }
 
 export interface ReadResult {
