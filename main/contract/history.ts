@@ -10,6 +10,8 @@ export interface HistoryCalls {
       Pick<ReadOptions, 'r' | 'timeoutMs'> & {
         /** Adds the landmarks that are kept beyond the recent versions. */
         readonly withOlder?: boolean;
+        /** The `version` of a replaced record in the Trash. Lists that record's versions instead. */
+        readonly version?: string;
       },
   ) => HistoryResult;
   /** Overwrites the bucket with its state at the time `at`. Returns when the job has ended. */

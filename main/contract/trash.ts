@@ -1,9 +1,18 @@
 /** Emptying the Trash, and the report on what takes the space. */
-import type { KeyName } from './records.ts';
+import type { KeyName, KeyPage } from './records.ts';
 
 export interface TrashCalls {
   /** Counts what `emptyTrash` would remove. */
   trashContents: (params: TrashScope) => TrashContents;
+  /** Lists deleted records by key, including those whose key another record has taken. A page may be empty. */
+  trashItems: (params: {
+    readonly bucket: string;
+    /** Lists only the records that were deleted at this key. */
+    readonly key?: string;
+    readonly after?: string;
+    /** The number of keys to scan. */
+    readonly limit?: number;
+  }) => TrashPage;
   /** The buckets whose deleted keys form a bucket's Trash: itself, and those that have moved into it. */
   trashBuckets: (params: { readonly bucket: string }) => { readonly buckets: readonly string[] };
   /**
@@ -22,11 +31,33 @@ export interface TrashCalls {
   space: (params: Record<string, never>) => SpaceReport;
 }
 
-/** The whole Trash, one bucket's, or with `key` one item. */
+/** The whole Trash, one bucket's, one deleted key's, or with `version` one record. */
 export interface TrashScope {
   readonly bucket?: string;
   /** Needs `bucket`. */
   readonly key?: string;
+  /** The `version` of a listed record. Needs `key`. */
+  readonly version?: string;
+}
+
+export interface TrashRow {
+  readonly key: string;
+  /** The time of the deletion. With `replaced`, the last time at which the record is known to have existed. */
+  readonly writtenAt: string;
+  /** The member that deleted the record. Absent with `replaced`. */
+  readonly writtenBy?: string;
+  /** The bucket's rule of expiry deleted the record. */
+  readonly expired?: true;
+  /** Another record has taken the key. */
+  readonly replaced?: true;
+  /** Names the record in `undelete` and `emptyTrash`. Absent if the key alone does. */
+  readonly version?: string;
+}
+
+export interface TrashPage extends Omit<KeyPage, 'keys'> {
+  readonly items: readonly TrashRow[];
+  /** The number of keys scanned, deleted or not. */
+  readonly scanned: number;
 }
 
 export interface TrashAmount {

@@ -211,15 +211,17 @@ test('a record whose title was reused keeps its comments as long as its versions
   await comment(shop, 'Plan', 'Why?');
   await shop.call('deleteRecord', plan);
   await save(shop, 'Plan', 'second');
-  assert.equal((await shop.call('emptyTrash', {})).emptied.items, 0);
+  await shop.call('deleteRecord', plan);
+  const { items } = await shop.call('trashItems', plan);
+  await shop.call('emptyTrash', { ...plan, version: items[0]!.version! });
   await team.pass(30_000);
   assert.deepEqual([await hasFirstText(), await stored(team, shop)], [true, ['Why?']]);
 
-  await shop.call('move', { from: plan, to: { bucket, key: 'Goal' } });
-  await shop.call('deleteRecord', { bucket, key: 'Goal' });
+  await save(shop, 'Plan', 'third');
+  await comment(shop, 'Plan', 'New');
   await shop.call('emptyTrash', {});
   assert.equal(await hasFirstText(), false);
-  await stores(team, shop, []);
+  await stores(team, shop, ['New']);
 });
 
 test('plain key calls accept the buckets of comments and people, as in release 0.3', TIMEOUT, async (t) => {

@@ -1,15 +1,35 @@
 /** The commands that show and empty the Trash, and show what takes the space. */
 import { standardInput } from '../../base/device/standard-input.ts';
-import type { Emptying, SpaceReport, TrashAmount } from '../../contract/index.ts';
+import type { Emptying, SpaceReport, TrashAmount, TrashRow } from '../../contract/index.ts';
 import { CliError, type ExitCode } from '../exit-codes.ts';
 import type { Invocation } from '../invocation.ts';
 import { saysYes } from '../team/neighbour-commands.ts';
 import { show, showName, table } from '../output/table.ts';
 
 export async function trash(call: Invocation): Promise<ExitCode> {
+  if (call.has('list')) return list(call);
   const contents = await call.api.trashContents(scopeOf(call));
   const { emptying } = await call.api.emptying({});
   return call.print({ ...contents, emptying }, () => `${amount(contents)}\n${progress(emptying)}`);
+}
+
+async function list(call: Invocation): Promise<ExitCode> {
+  const { bucket: named, key } = scopeOf(call);
+  const buckets = named === undefined ? (await call.api.buckets({})).buckets : [named];
+  const items: (TrashRow & { readonly bucket: string })[] = [];
+  let isComplete = true;
+  for (const bucket of buckets) {
+    let after: string | undefined;
+    do {
+      const page = await call.api.trashItems({ bucket, key, after });
+      items.push(...page.items.map((row) => ({ bucket, ...row })));
+      isComplete &&= page.partial === undefined && page.maybeStale !== true;
+      after = page.next;
+    } while (after !== undefined);
+  }
+  if (!isComplete) call.warn('offline devices may hold records that are not listed');
+  const rows = items.map((one) => [showName(one.bucket), showName(one.key), one.writtenAt, one.version ?? null]);
+  return call.print({ items }, () => table(['BUCKET', 'KEY', 'DELETED', 'VERSION'], rows));
 }
 
 export async function emptyTrash(call: Invocation): Promise<ExitCode> {
@@ -58,7 +78,7 @@ async function confirmed(call: Invocation): Promise<string> {
 }
 
 /** @throws CliError (exit 1) if an argument and an option name different things. */
-function scopeOf(call: Invocation): Readonly<Record<'bucket' | 'key', string | undefined>> {
+function scopeOf(call: Invocation): Readonly<Record<'bucket' | 'key' | 'version', string | undefined>> {
   const [bucket, key] = (['bucket', 'key'] as const).map((name, index) => {
     const word = call.words[index];
     const option = call.option(name);
@@ -66,7 +86,7 @@ function scopeOf(call: Invocation): Readonly<Record<'bucket' | 'key', string | u
       throw new CliError(1, `"${word}" and --${name} ${option} are both given; nothing was done`);
     return word ?? option;
   });
-  return { bucket, key };
+  return { bucket, key, version: call.option('version') };
 }
 
 function progress(emptying: Emptying | null): string {

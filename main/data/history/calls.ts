@@ -29,7 +29,7 @@ import type { RestoreRequest, Restores } from './restore.ts';
 import type { WriteHost } from '../files/calls.ts';
 import type { LinksHost } from '../links/calls.ts';
 import { putParams, recordApi } from '../records/calls.ts';
-import { deleteRecord, restoreVersion, undelete, undeleteVersion } from './deletion.ts';
+import { deleteRecord, replacedHistory, restoreVersion, undelete, undeleteVersion } from './deletion.ts';
 
 export interface RestoresHost {
   readonly session: {
@@ -73,10 +73,17 @@ export const HISTORY_CALLS = defineCalls<WriteHost & LinksHost & RestoresHost>()
   // Its HTTP route answers 404 for an unknown key: see api/http/routes/keys.ts.
   history: {
     needs: 'reader',
-    params: v.strictObject({ ...keyName, r: optional(quorum), timeoutMs: optional(timeoutMs), withOlder: flag }),
+    params: v.strictObject({
+      ...keyName,
+      r: optional(quorum),
+      timeoutMs: optional(timeoutMs),
+      withOlder: flag,
+      version: optional(dot),
+    }),
     phone: true,
     scoped: historyWithin,
-    handle: (host, params) => readHistory(engineOf(host), params),
+    handle: (host, { version, ...params }) =>
+      version === undefined ? readHistory(engineOf(host), params) : replacedHistory(engineOf(host), params, version),
   },
   deleteRecord: {
     needs: 'editor',

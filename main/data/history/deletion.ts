@@ -4,17 +4,22 @@ import { ApiError } from '../../contract/api-error.ts';
 import type { Api, KeyName, Params, ReadResult, Result, Sibling, UndeletedKey } from '../../contract/index.ts';
 import type { Links } from '../links/links.ts';
 import { alignedDeleted } from '../moves/counted.ts';
+import { replacedAt } from '../moves/deleted-records.ts';
 import { locate } from '../moves/locate.ts';
 import { hashOf } from '../moves/marks.ts';
 import type { MovePorts } from '../moves/move-log.ts';
 import { originOf } from '../moves/origin.ts';
+import { movePortsOf } from '../moves/reads.ts';
 import { ARRIVING } from '../moves/sightings.ts';
 import { revive } from '../moves/revive.ts';
 import { REVIVED } from '../moves/writes.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { toHistoryResult, whoIn } from '../../base/engine/outcomes.ts';
 import { encodeValue } from '../../base/formats/values.ts';
 import { isFile } from '../../shared/content-type.ts';
 import { t } from '../../shared/messages/errors.ts';
 import { readHistory, readKey } from '../../shared/reads.ts';
+import { isSameKey } from '../../shared/same-key.ts';
 
 type Records = Pick<Api, 'get' | 'put' | 'delete' | 'history'>;
 type RecordsAndLinks = Records & { readonly links: Pick<Links, 'deletedTargets'> };
@@ -58,7 +63,7 @@ export async function undelete(api: RecordsAndLinks, { bucket, key }: KeyName): 
 }
 
 /**
- * Undeletes the record of one version, also if another record has its key now.
+ * Undeletes the record of one version or current deletion, also if another record has its key now.
  * @throws ApiError `NOT_FOUND` if the key's history lacks the version.
  */
 export async function undeleteVersion(
@@ -67,7 +72,11 @@ export async function undeleteVersion(
   name: KeyName,
   dot: string,
 ): Promise<Result<'undelete'>> {
-  const version = (await alignedDeleted(ports, name, await ports.keys.history(name))).find((one) => one.dot === dot);
+  const history = await ports.keys.history(name);
+  if (history.siblings.some((one) => one.dot === dot && one.value === undefined)) return undelete(api, name);
+  const own = (await replacedAt(ports, name, history)).find(({ last }) => last.dot === dot)?.remains[0];
+  const deleted = own === undefined ? history : { siblings: [], versions: own.versions };
+  const version = (await alignedDeleted(ports, name, deleted)).find((one) => one.dot === dot);
   if (version?.value === undefined) throw new ApiError('NOT_FOUND', t.phrase('noEarlierVersion'));
   const origin = await originOf(ports, name, version);
   const found = origin === undefined ? ARRIVING : await locate(ports, { ...name, origin });
@@ -78,6 +87,21 @@ export async function undeleteVersion(
   const { context } = await ports.keys.read(to);
   const shown = { ...encodeValue(version.value), contentType: version.contentType };
   return { undeleted: [{ ...to, context }, ...(await undeleteAttachments(api, to, shown))] };
+}
+
+/** The history of the replaced record whose last version is `dot`. It is empty once the record has left the Trash. */
+export async function replacedHistory(
+  engine: Engine,
+  { bucket, key }: KeyName,
+  dot: string,
+): Promise<Result<'history'>> {
+  const name = { bucket, key };
+  const ports = movePortsOf(engine);
+  const { merge: _, ...history } = await ports.keys.history(name);
+  const { remains = [] } = (await replacedAt(ports, name, history)).find(({ last }) => last.dot === dot) ?? {};
+  const keys = new Map(remains.flatMap((at) => at.versions.map((one) => [one, { bucket: at.bucket, key: at.key }])));
+  const versions = [...keys].map(([one, at]) => (isSameKey(at, name) ? one : { ...one, at }));
+  return toHistoryResult({ ...history, versions, unbroken: versions.length }, whoIn(engine));
 }
 
 /** Writes an earlier version again, like `put`. */

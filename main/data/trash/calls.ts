@@ -4,7 +4,7 @@ import type { StoreCounts } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { TrashScope } from '../../contract/index.ts';
 import { defineCalls, engineOf, type EngineHost } from '../../base/engine/call.ts';
-import { dataBucket, key, noParams, optional } from '../../base/formats/schemas.ts';
+import { dataBucket, dot, key, noParams, optional, pageLimit } from '../../base/formats/schemas.ts';
 import { t } from '../../shared/messages/errors.ts';
 import type { TeamLevel } from '../../team/level.ts';
 import type { LocalFiles } from '../files/local/local-files.ts';
@@ -13,7 +13,7 @@ import { deviceSpace } from './device-space.ts';
 import type { Emptyings } from './emptyings.ts';
 import { contentsOf, markersOf } from './markers.ts';
 import { teamSpace } from './team-space.ts';
-import { trashItems, type TrashItem } from './trash-items.ts';
+import { trashItems, type TrashItem, trashPage } from './trash-items.ts';
 
 export interface TrashHost extends EngineHost {
   readonly dataDir: string;
@@ -26,14 +26,35 @@ export interface TrashHost extends EngineHost {
   };
 }
 
-const scope = { bucket: optional(dataBucket), key: optional(key) };
+const scope = { bucket: optional(dataBucket), key: optional(key), version: optional(dot) };
 
 export const TRASH_CALLS = defineCalls<TrashHost>()({
   trashContents: {
     needs: 'reader',
     params: v.strictObject(scope),
-    http: { method: 'GET', path: '/v1/trash', summary: 'Measure the Trash', query: { bucket: 'text', key: 'text' } },
+    http: {
+      method: 'GET',
+      path: '/v1/trash',
+      summary: 'Measure the Trash',
+      query: { bucket: 'text', key: 'text', version: 'text' },
+    },
     handle: async (host, params) => contentsOf(await itemsIn(host, params)),
+  },
+  trashItems: {
+    needs: 'reader',
+    params: v.strictObject({
+      bucket: dataBucket,
+      key: optional(key),
+      after: optional(key),
+      limit: optional(pageLimit),
+    }),
+    http: {
+      method: 'GET',
+      path: '/v1/buckets/:bucket/trash',
+      summary: 'List the deleted records of a bucket',
+      query: { key: 'text', after: 'text', limit: 'number' },
+    },
+    handle: async (host, params) => trashPage(engineOf(host), await host.session.emptyings.isEmptied(), params),
   },
   trashBuckets: {
     needs: 'reader',
@@ -51,7 +72,7 @@ export const TRASH_CALLS = defineCalls<TrashHost>()({
       summary: 'Empty the Trash for good',
       isBulk: true,
       errors: ['NOT_FOUND', 'CHANGED_MEANWHILE', 'NEEDS_UPDATE'],
-      query: { bucket: 'text', key: 'text', ifUnchanged: 'text' },
+      query: { bucket: 'text', key: 'text', version: 'text', ifUnchanged: 'text' },
     },
     async handle(host, { ifUnchanged, ...params }) {
       await host.session.level.require('trash');
@@ -86,6 +107,8 @@ export const TRASH_CALLS = defineCalls<TrashHost>()({
 async function itemsIn(host: TrashHost, params: TrashScope): Promise<readonly TrashItem[]> {
   if (params.key !== undefined && params.bucket === undefined)
     throw new ApiError('BAD_REQUEST', 'A key needs its bucket.');
+  if (params.version !== undefined && params.key === undefined)
+    throw new ApiError('BAD_REQUEST', 'A version needs its key.');
   const { emptyings, folderMoves } = host.session;
   const isEmptied = await emptyings.isEmptied();
   let items = await trashItems(engineOf(host), isEmptied, params);

@@ -1,6 +1,8 @@
 /** Turns the items of the Trash into markers. */
 import { createHash, randomBytes } from 'node:crypto';
+import { EMPTY_CONTEXT, union } from '../../../p2p/index.ts';
 import type { TrashContents } from '../../contract/index.ts';
+import { keyId } from '../../shared/same-key.ts';
 import { SizeCount } from './size-count.ts';
 import type { TrashItem } from './trash-items.ts';
 import { encodeRecord, FORMAT, type Marker } from './trash-records.ts';
@@ -12,7 +14,8 @@ const ID_BYTES = 8;
 export function contentsOf(items: readonly TrashItem[]): TrashContents {
   const count = new SizeCount();
   const hash = createHash('sha256');
-  for (const { bucket, key, deletedAt } of items) hash.update(JSON.stringify([bucket, key, deletedAt]));
+  for (const { bucket, key, deletedAt, dots } of items)
+    hash.update(JSON.stringify([bucket, key, deletedAt > 0 ? deletedAt : dots]));
   const bytes = items.reduce((sum, { footprint }) => sum + count.add(footprint), 0);
   return { items: items.length, bytes, token: hash.digest('base64url') };
 }
@@ -33,9 +36,17 @@ export function markersOf(items: readonly TrashItem[]): ReadonlyMap<string, Mark
   const markerOf = (group: readonly TrashItem[]): Marker => ({
     version: FORMAT,
     items: group.map(({ bucket, key, deletedAt }) => ({ bucket, key, deletedAt })),
-    versions: group.flatMap(({ versions }) => versions),
+    versions: onePerKey(group.flatMap(({ versions }) => versions)),
     files: [...new Set(group.flatMap(({ footprint }) => [...footprint.files]))],
     bytes: group.reduce((sum, { footprint }) => sum + count.add(footprint), 0),
   });
   return new Map(groups.map((group) => [randomBytes(ID_BYTES).toString('hex'), markerOf(group)]));
+}
+
+/** Members look up one context for each key when they erase their undo journals. */
+function onePerKey(versions: Marker['versions']): Marker['versions'] {
+  const byKey = new Map<string, Marker['versions'][number]>();
+  for (const one of versions)
+    byKey.set(keyId(one), { ...one, context: union(one.context, byKey.get(keyId(one))?.context ?? EMPTY_CONTEXT) });
+  return [...byKey.values()];
 }

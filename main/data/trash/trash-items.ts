@@ -1,23 +1,35 @@
 /** Lists the items in the Trash with their versions. */
-import { isInternalBucket, type IndexEntry, type ListOutcome } from '../../../p2p/index.ts';
-import type { KeyName, TrashScope } from '../../contract/index.ts';
+import {
+  EXPIRED_TYPE,
+  isInternalBucket,
+  type IndexEntry,
+  type ListOutcome,
+  type ReadSibling,
+} from '../../../p2p/index.ts';
+import type { KeyName, Params, TrashPage, TrashRow, TrashScope } from '../../contract/index.ts';
 import { expectWithRetry } from '../../base/engine/backoff.ts';
 import type { Engine } from '../../base/engine/engine.ts';
-import { everyKey } from '../../base/engine/every-key.ts';
+import { pagesOf } from '../../base/engine/every-key.ts';
+import { groupsOf, HISTORY_BYTES } from '../../base/engine/groups.ts';
+import { toIso, toKeyPage, unlessUnreachable } from '../../base/engine/outcomes.ts';
+import { KEYS_LIMIT_MAX } from '../../base/formats/schemas.ts';
 import { MOVED_TYPE } from '../../base/formats/values.ts';
 import { type Marks, marksIn } from '../folder-moves/routes.ts';
+import { mayHaveReplaced, type Remains, remainsOf, replacedAt } from '../moves/deleted-records.ts';
 import { covering } from '../moves/marks.ts';
-import type { MovePorts } from '../moves/move-log.ts';
+import { isFollowedIn, type MovePorts } from '../moves/move-log.ts';
 import { movePortsOf } from '../moves/reads.ts';
 import { isLive } from '../moves/writes.ts';
-import { staysOf } from './deleted-versions.ts';
 import type { IsEmptied } from './emptied-rows.ts';
 import { footprintOf, type Footprint } from './size-count.ts';
 import type { Marker } from './trash-records.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 
 export interface TrashItem extends KeyName {
+  /** The time of the key's deletion, or 0 for a replaced record, which has no tombstone to hide. */
   readonly deletedAt: number;
+  /** The dots of the deletions, or of a replaced record's last version. */
+  readonly dots: readonly string[];
   readonly marks: Marks;
   readonly versions: Marker['versions'];
   readonly footprint: Footprint;
@@ -38,32 +50,120 @@ export async function trashItems(
   const ports = movePortsOf(inBatches(engine));
   const items: TrashItem[] = [];
   for (const bucket of scope.bucket === undefined ? await bucketsOf(engine) : [scope.bucket]) {
-    const deletedAt = new Map<string, number>();
-    const only = (row: IndexEntry): boolean => {
-      const isItem = row.live === 0 && row.contentType !== MOVED_TYPE && !isEmptied(bucket, row);
-      if (!isItem || (scope.key !== undefined && row.key !== scope.key)) return false;
-      deletedAt.set(row.key, row.writtenAt);
-      return true;
-    };
-    const read = (key: string) => itemOf(ports, { bucket, key }, deletedAt.get(key) ?? 0);
+    const only = ({ key }: IndexEntry): boolean => scope.key === undefined || key === scope.key;
     const walk = { bucket, prefix: scope.key ?? '', withDeleted: true, acceptsStale: true, requiresAllOwners: false };
-    for await (const { found } of everyKey(engine, { ...walk, onAway, only, read, readsHistory: true }))
-      if (found) items.push(found);
+    for await (const entries of pagesOf(engine, { ...walk, onAway, only }))
+      items.push(
+        ...(await readEach(await candidatesIn(ports, isEmptied, bucket, entries), (one) => itemsAt(ports, one))),
+      );
   }
-  return items;
+  const { key, version } = scope;
+  if (version !== undefined) return items.filter(({ dots }) => dots.includes(version));
+  // A key alone names nothing while it has a value.
+  return key === undefined || items.some(({ deletedAt }) => deletedAt > 0) ? items : [];
 }
 
-/** Returns `undefined` if the key was written since it was listed. */
-async function itemOf(ports: MovePorts, name: KeyName, deletedAt: number): Promise<TrashItem | undefined> {
+/** Lists the deleted records of one page of keys. */
+export async function trashPage(
+  engine: Engine,
+  isEmptied: IsEmptied,
+  { key, limit = KEYS_LIMIT_MAX, ...range }: Params<'trashItems'>,
+): Promise<TrashPage> {
+  const ports = movePortsOf(inBatches(engine));
+  // A key sorts first among the keys that have it as a prefix.
+  const keys = key === undefined ? { prefix: '', limit } : { prefix: key, limit: 1 };
+  const page = await expectWithRetry(engine, { kind: 'list', ...range, ...keys, withDeleted: true }, 'listed');
+  const entries = page.entries.filter((entry) => key === undefined || entry.key === key);
+  const items = await readEach(await candidatesIn(ports, isEmptied, range.bucket, entries), (one) =>
+    rowsAt(ports, one),
+  );
+  const { keys: _, ...rest } = toKeyPage({ ...page, entries: [], next: key === undefined ? page.next : undefined });
+  return { items, scanned: entries.length, ...rest };
+}
+
+/** A key that may have records in the Trash. */
+interface Candidate {
+  readonly name: KeyName;
+  /** The key's row, if its deletion is in the Trash. */
+  readonly deletion: IndexEntry | undefined;
+  readonly mayBeReused: boolean;
+}
+
+/** The index does not show that a key was reused, so each key of a bucket that merges automatically is read. */
+async function candidatesIn(
+  ports: MovePorts,
+  isEmptied: IsEmptied,
+  bucket: string,
+  entries: readonly IndexEntry[],
+): Promise<readonly Candidate[]> {
+  const check = async (entry: IndexEntry): Promise<readonly Candidate[]> => {
+    const name = { bucket, key: entry.key };
+    const isDeleted = entry.live === 0 && entry.contentType !== MOVED_TYPE && !isEmptied(bucket, entry);
+    const read = isFollowedIn(ports, bucket) ? await unlessUnreachable(ports.keys.read(name)) : undefined;
+    const mayBeReused = read !== undefined && mayHaveReplaced(read);
+    return isDeleted || mayBeReused ? [{ name, deletion: isDeleted ? entry : undefined, mayBeReused }] : [];
+  };
+  return readEach(entries, check, ({ live, size }) => live * size);
+}
+
+async function readEach<T, Found>(
+  all: readonly T[],
+  read: (one: T) => Promise<readonly Found[]>,
+  bytesOf: (one: T) => number = () => HISTORY_BYTES,
+): Promise<readonly Found[]> {
+  const found: Found[] = [];
+  for (const group of groupsOf(all, bytesOf)) found.push(...(await Promise.all(group.map(read))).flat());
+  return found;
+}
+
+async function rowsAt(ports: MovePorts, { name, deletion, mayBeReused }: Candidate): Promise<readonly TrashRow[]> {
+  const { key } = name;
+  const history = mayBeReused ? await ports.keys.history(name) : undefined;
+  const replaced = history && (await unlessUnreachable(replacedAt(ports, name, history)));
+  const rows = (replaced ?? []).map(({ last }): TrashRow => ({
+    key,
+    writtenAt: toIso(last.until ?? last.writtenAt),
+    replaced: true,
+    version: last.dot,
+  }));
+  if (deletion === undefined || history?.siblings.some(isLive) === true) return rows;
+  const { writtenAt, writtenBy, contentType } = deletion;
+  const version = rows.length > 0 ? history?.siblings[0]?.dot : undefined;
+  const expired = contentType === EXPIRED_TYPE;
+  return [
+    {
+      key,
+      writtenAt: toIso(writtenAt),
+      writtenBy,
+      ...(expired && { expired }),
+      ...(version !== undefined && { version }),
+    },
+    ...rows,
+  ];
+}
+
+async function itemsAt(ports: MovePorts, { name, deletion }: Candidate): Promise<readonly TrashItem[]> {
   const history = await ports.keys.history(name);
   const { siblings } = history;
-  if (siblings.some(isLive) || !siblings.some(({ writtenAt }) => writtenAt === deletedAt)) return undefined;
-  const stays = await staysOf(ports, name, history);
-  return {
+  const itemOf = (deletedAt: number, last: readonly ReadSibling[], remains: readonly Remains[]): TrashItem => ({
     ...name,
     deletedAt,
-    marks: marksIn(covering(siblings)),
-    versions: stays.map(({ bucket, key, context }) => ({ bucket, key, context })),
-    footprint: footprintOf(stays.flatMap(({ versions }) => versions)),
-  };
+    dots: last.map(({ dot }) => dot),
+    marks: marksIn(covering(last)),
+    versions: remains.map(({ bucket, key, context }) => ({ bucket, key, context })),
+    footprint: footprintOf([...new Set(remains.flatMap(({ versions }) => versions))]),
+  });
+  const replaced = await replacedAt(ports, name, history);
+  // In a plain bucket, a deleted record that a move has replaced is part of the key's item.
+  const [listed, unlisted] = isFollowedIn(ports, name.bucket) ? [replaced, []] : [[], replaced];
+  const items = listed.map(({ last, remains }) => itemOf(0, [last], remains));
+  // The key may have been written since it was listed.
+  if (
+    deletion === undefined ||
+    siblings.some(isLive) ||
+    !siblings.some(({ writtenAt }) => writtenAt === deletion.writtenAt)
+  )
+    return items;
+  const remains = [...(await remainsOf(ports, name, history)), ...unlisted.flatMap((one) => one.remains)];
+  return [itemOf(deletion.writtenAt, siblings, remains), ...items];
 }

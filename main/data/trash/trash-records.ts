@@ -24,7 +24,7 @@ export const FORMAT = 1;
 const name = { bucket: v.string(), key: v.string() };
 const emptied = v.object({
   version: v.literal(FORMAT),
-  /** `deletedAt` is the time of the deletion. It tells this deletion from a later one of the same key. */
+  /** `deletedAt` tells this deletion from a later one of the same key. It is 0 if another record had taken the key. */
   items: v.array(v.object({ ...name, deletedAt: v.number() })),
   /** The keys whose versions were forgotten. It may omit those of `items`. */
   versions: v.exactOptional(v.array(v.object(name))),

@@ -25,15 +25,17 @@
   interface Props {
     bucket: string;
     entryKey: string;
+    /** The `version` of a replaced record in the Trash, whose history is shown instead. */
+    replaced?: string | undefined;
     onClose: () => void;
     /** Called after a restore or its undo has written the key. */
     onWritten?: () => void;
   }
-  let { bucket, entryKey, onClose, onWritten = () => undefined }: Props = $props();
+  let { bucket, entryKey, replaced, onClose, onWritten = () => undefined }: Props = $props();
 
   const app = getApp();
   const history = untrack(
-    () => new KeyHistory({ ...historyPorts(app), onWritten: () => onWritten() }, { bucket, key: entryKey }),
+    () => new KeyHistory({ ...historyPorts(app), onWritten: () => onWritten() }, { bucket, key: entryKey }, replaced),
   );
   onDestroy(() => history.close());
   provideFieldLabels(

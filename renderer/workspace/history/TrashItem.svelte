@@ -26,10 +26,11 @@
   let { row, trash, isSelected, showsFolder, onLook, onEmpty }: Props = $props();
   const app = getApp();
   const refusal = $derived(trash.refusalOf(row));
-  const writer = $derived(app.writerOf(row.writtenBy));
-  const by = $derived(
-    row.writtenBy === app.status?.memberId ? t('deletedByYou') : t('deletedBy', { name: writerText(writer) }),
-  );
+  const writer = $derived(row.writtenBy === undefined ? null : app.writerOf(row.writtenBy));
+  const by = $derived.by(() => {
+    if (writer === null) return t('titleReused');
+    return row.writtenBy === app.status?.memberId ? t('deletedByYou') : t('deletedBy', { name: writerText(writer) });
+  });
 </script>
 
 {#snippet hidden(text: string)}<span class="visually-hidden">{text}</span>{/snippet}
@@ -40,7 +41,7 @@
   data-testid="trash-row"
   data-key={row.key}
 >
-  <Avatar name={writerShort(writer)} />
+  <Avatar name={writer === null ? '?' : writerShort(writer)} />
   <div class="words">
     <span class="name truncate">{visibleTitle(row.key)}</span>
     <span class="by fine-print">

@@ -16,6 +16,7 @@
   let { trash, showsFolder, onLook, onEmpty }: Props = $props();
 
   const NEAR_END_PX = 400;
+  const idOf = (row: DeletedRow): string => `${keyId(row)}\0${row.version ?? ''}`;
   let list = $state<Virtualizer<DeletedRow>>();
 
   function loadNearEnd(): void {
@@ -32,7 +33,7 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (scrolls by keyboard) -->
 <div class="list-frame" tabindex="0" role="region" aria-label={t('trash')} data-testid="trash-rows">
-  <Virtualizer bind:this={list} data={trash.rows} getKey={keyId} as="ul" item="li" onscroll={loadNearEnd}>
+  <Virtualizer bind:this={list} data={trash.rows} getKey={idOf} as="ul" item="li" onscroll={loadNearEnd}>
     {#snippet children(row: DeletedRow, index: number)}
       <TrashItem
         {row}

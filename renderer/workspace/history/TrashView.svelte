@@ -41,7 +41,8 @@
   let looking = $state.raw<DeletedRow | null>(null);
   /** The part of the Trash that the confirmation dialog is about. */
   let emptying = $state.raw<TrashScope | null>(null);
-  const emptyRow = (row: DeletedRow): void => void (emptying = { bucket: row.bucket, key: row.key });
+  const emptyRow = ({ version, ...row }: DeletedRow): void =>
+    void (emptying = { bucket: row.bucket, key: row.key, ...(version !== undefined && { version }) });
   const emptyShown = (): void => void (emptying = bucket === undefined ? {} : { bucket });
   const back = $derived<Route>(bucket === undefined ? { screen: 'keys' } : { screen: 'keys', bucket });
 
@@ -182,7 +183,12 @@
 
 {#if emptying !== null && !app.isReader}<EmptyTrashDialog scope={emptying} onClose={() => (emptying = null)} />{/if}
 {#if looking !== null}
-  <HistoryDrawer bucket={looking.bucket} entryKey={looking.key} onClose={() => (looking = null)} />
+  <HistoryDrawer
+    bucket={looking.bucket}
+    entryKey={looking.key}
+    replaced={looking.replaced && looking.version}
+    onClose={() => (looking = null)}
+  />
 {/if}
 
 <style>

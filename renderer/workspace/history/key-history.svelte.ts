@@ -42,6 +42,7 @@ const brokenOff = new WeakMap<UndoApi, Map<string, Undo>>();
 export class KeyHistory {
   readonly name: KeyName;
   readonly #ports: HistoryPorts;
+  readonly #replaced: string | undefined;
   readonly query: LiveQuery<Loaded>;
   restoring = $state(false);
   /** The remaining writes of an interrupted undo that recreates siblings. */
@@ -95,7 +96,9 @@ export class KeyHistory {
         this.isDeleted),
   );
 
-  constructor(ports: HistoryPorts, name: KeyName) {
+  /** @param replaced The `version` of a deleted record whose key another record has taken. */
+  constructor(ports: HistoryPorts, name: KeyName, replaced?: string) {
+    this.#replaced = replaced;
     this.#ports = ports;
     this.name = name;
     this.unfinished = this.#brokenOff.get(keyId(name)) ?? null;
@@ -112,6 +115,12 @@ export class KeyHistory {
 
   async #load(): Promise<Loaded> {
     const { api } = this.#ports;
+    if (this.#replaced !== undefined)
+      return {
+        history: await api.history({ ...this.name, version: this.#replaced }),
+        current: NOTHING_READ,
+        kept: null,
+      };
     const [history, found, kept] = await Promise.all([
       readHistory(api, this.name),
       // If the only copy of the current version is damaged, an earlier version can still be restored.
@@ -193,9 +202,9 @@ export class KeyHistory {
   }
 
   /** A deleted record returns beside the one that has its title now. */
-  async #undelete({ dot }: Sibling): Promise<boolean> {
+  async #undelete({ dot, at = this.name }: Sibling): Promise<boolean> {
     const { api, announce, onWritten } = this.#ports;
-    const { undeleted } = await api.undelete({ ...this.name, version: dot });
+    const { undeleted } = await api.undelete({ ...at, version: dot });
     const name = visibleTitle((undeleted[0] ?? this.name).key);
     if (undeleted.length === 0) announce('success', t('alreadyBack', { name }));
     else announce('success', t('undeleted', { name }), () => deleteAgain(api, undeleted));
@@ -213,7 +222,7 @@ export class KeyHistory {
     const name = visibleTitle(this.name.key);
     this.restoring = true;
     try {
-      if (chosen.otherRecord === true) return await this.#undelete(chosen);
+      if (chosen.otherRecord === true || this.#replaced !== undefined) return await this.#undelete(chosen);
       const { write, undeleted } = await api.restoreVersion({
         ...this.name,
         ...content,

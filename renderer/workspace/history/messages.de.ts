@@ -139,6 +139,7 @@ export default {
     }`,
     deletedByYou: 'Von Ihnen gelöscht',
     deletedBy: 'Gelöscht von { $name }',
+    titleReused: 'Gelöscht, der Titel wurde neu vergeben',
     rowHistory: 'Verlauf<hidden> von { $name }</hidden>',
     rowUndelete: '<hidden>{ $name } </hidden>Wiederherstellen',
     trash: 'Papierkorb',

@@ -132,6 +132,7 @@ export const t = translator('history', {
   moreLines: '{ $count } more lines are not shown.',
   deletedByYou: 'Deleted by you',
   deletedBy: 'Deleted by { $name }',
+  titleReused: 'Deleted, and its title was used again',
   rowHistory: 'History<hidden> of { $name }</hidden>',
   rowUndelete: 'Bring back<hidden> { $name }</hidden>',
   trash: 'Trash',

@@ -1,8 +1,8 @@
 /** The deleted records of one folder or of all folders, newest deletion first. */
-import type { KeyRow } from '../../../main/contract/index.ts';
-import { Trash, type TrashPorts } from './trash.svelte.ts';
+import type { TrashRow } from '../../../main/contract/index.ts';
+import { isSameRow, Trash, type TrashPorts } from './trash.svelte.ts';
 
-export interface DeletedRow extends KeyRow {
+export interface DeletedRow extends TrashRow {
   readonly bucket: string;
 }
 
@@ -67,14 +67,14 @@ export class TeamTrash {
     return this.#folders.some(({ busy }) => busy !== null);
   }
 
-  isUndeleting({ bucket, key }: DeletedRow): boolean {
-    return this.#of(bucket)?.busy === key;
+  isUndeleting(row: DeletedRow): boolean {
+    return isSameRow(this.#of(row.bucket)?.busy, row);
   }
 
   /** The error message from the last attempt to undelete this row. */
-  refusalOf({ bucket, key }: DeletedRow): string | null {
-    const refusal = this.#of(bucket)?.refusal;
-    return refusal?.key === key ? refusal.words : null;
+  refusalOf(row: DeletedRow): string | null {
+    const refusal = this.#of(row.bucket)?.refusal;
+    return refusal && isSameRow(refusal, row) ? refusal.words : null;
   }
 
   async reload(): Promise<void> {
@@ -85,8 +85,8 @@ export class TeamTrash {
     await Promise.all(this.#folders.map((folder) => folder.loadMore()));
   }
 
-  async undelete({ bucket, key }: DeletedRow): Promise<void> {
-    await this.#of(bucket)?.undelete(key);
+  async undelete({ bucket, key, version }: DeletedRow): Promise<void> {
+    await this.#of(bucket)?.undelete(key, version);
   }
 
   #of(bucket: string): Trash | undefined {

@@ -1,19 +1,18 @@
 /**
- * The deleted keys of one bucket. Finding them scans the live keys too, so each load reads a bounded number of pages
+ * The deleted records of one bucket. Finding them scans the live keys too, so each load reads a bounded number of pages
  * and reports its progress.
  */
-import type { Api, ApiEvent, BucketInfo, KeyName, KeyPage, KeyRow } from '../../../main/contract/index.ts';
+import type { Api, ApiEvent, BucketInfo, KeyName, TrashRow } from '../../../main/contract/index.ts';
 import { type UndoApi, deleteAgain } from './undo.ts';
 import { formatNames } from '../../client/format-names.ts';
 import { emptyHistoryText, historyNotes } from '../../client/history-text.ts';
 import { CallError, isChange, messageOf } from '../../client/client.ts';
-import { withoutKey, withRow } from '../../client/key-tree.ts';
 import { visibleTitle } from '../../../main/shared/titles.ts';
 import { t } from './messages.ts';
 import { hasCode, readHistory } from '../../../main/shared/reads.ts';
 
 export interface TrashPorts {
-  readonly api: UndoApi & Pick<Api, 'keys' | 'history' | 'getBucket' | 'undelete'>;
+  readonly api: UndoApi & Pick<Api, 'trashItems' | 'history' | 'getBucket' | 'undelete'>;
 
   readonly onEvent: (handler: (event: ApiEvent) => void) => () => void;
   readonly onReconnect: (handler: () => void) => () => void;
@@ -21,13 +20,18 @@ export interface TrashPorts {
   readonly announce: (kind: 'success' | 'error', words: string, undo?: () => Promise<void>) => void;
 }
 
+/** Names a row. Several deleted records can share a key. */
+type RowName = Pick<TrashRow, 'key' | 'version'>;
+
+export function isSameRow(a: RowName | null | undefined, b: RowName): boolean {
+  return a?.key === b.key && a.version === b.version;
+}
+
 /** A failed undelete and its error message. */
-export interface Refusal {
-  readonly key: string;
+export interface Refusal extends RowName {
   readonly words: string;
 }
 
-const PAGE_ROWS = 1_000;
 const WANTED_ROWS = 100;
 const PAGES_AT_ONCE = 10;
 
@@ -36,15 +40,15 @@ export class Trash {
   readonly #ports: TrashPorts;
   readonly #closers: readonly (() => void)[];
   #load = 0;
-  rows = $state.raw<readonly KeyRow[]>([]);
+  rows = $state.raw<readonly TrashRow[]>([]);
   /** The number of keys scanned, deleted or not. */
   seen = $state(0);
   next = $state<string | undefined>(undefined);
   partial = $state.raw<readonly number[]>([]);
   loading = $state(true);
   error = $state<string | null>(null);
-  /** The key being undeleted. */
-  busy = $state<string | null>(null);
+  /** The row being undeleted. */
+  busy = $state.raw<RowName | null>(null);
   refusal = $state.raw<Refusal | null>(null);
 
   constructor(ports: TrashPorts, bucket: string) {
@@ -69,27 +73,29 @@ export class Trash {
     if (!this.loading && this.next !== undefined) await this.#scan(this.#load, this);
   }
 
-  /** Undeletes a key, or sets `refusal` to explain why that failed. */
-  async undelete(key: string): Promise<void> {
+  /** Undeletes a record, or sets `refusal` to explain why that failed. */
+  async undelete(key: string, version?: string): Promise<void> {
     if (this.busy !== null) return;
-    this.busy = key;
+    const row = { key, ...(version !== undefined && { version }) };
+    this.busy = row;
     this.refusal = null;
     const name = { bucket: this.bucket, key };
     const { api, announce, nameOf } = this.#ports;
     try {
-      const { undeleted, maybeNewerOn } = await api.undelete(name);
-      this.rows = withoutKey(this.rows, key);
-      if (undeleted.length === 0) return announce('success', t('alreadyBack', { name: visibleTitle(key) }));
+      const { undeleted, maybeNewerOn } = await api.undelete({ ...name, ...row });
+      this.rows = this.rows.filter((one) => !isSameRow(one, row));
+      const title = visibleTitle(undeleted[0]?.key ?? key);
+      if (undeleted.length === 0) return announce('success', t('alreadyBack', { name: title }));
       const message =
         maybeNewerOn === undefined
-          ? t('undeleted', { name: visibleTitle(key) })
-          : t('undeletedMaybeOld', { name: visibleTitle(key), devices: formatNames(maybeNewerOn.map(nameOf)) });
+          ? t('undeleted', { name: title })
+          : t('undeletedMaybeOld', { name: title, devices: formatNames(maybeNewerOn.map(nameOf)) });
       announce('success', message, () => deleteAgain(api, undeleted));
     } catch (error) {
       const isMoved = error instanceof CallError && error.body?.movedTo !== undefined;
       const words =
         hasCode(error, 'NOT_FOUND') && !isMoved ? await this.#whyNotKept(name).catch(messageOf) : messageOf(error);
-      this.refusal = { key, words };
+      this.refusal = { ...row, words };
     } finally {
       this.busy = null;
     }
@@ -109,10 +115,13 @@ export class Trash {
     const wanted = before.rows.length + WANTED_ROWS;
     try {
       for (let pages = 0; pages < PAGES_AT_ONCE; pages += 1) {
-        const page = await this.#page('', PAGE_ROWS, before.next);
+        const page = await this.#ports.api.trashItems({
+          bucket: this.bucket,
+          ...(before.next !== undefined && { after: before.next }),
+        });
         if (load !== this.#load) return;
-        this.rows = [...before.rows, ...page.keys.filter(isDeleted)];
-        this.seen = before.seen + page.keys.length;
+        this.rows = [...before.rows, ...page.items];
+        this.seen = before.seen + page.scanned;
         this.next = page.next;
         this.partial = [...new Set([...before.partial, ...(page.partial ?? [])])];
         before = this;
@@ -126,25 +135,15 @@ export class Trash {
     }
   }
 
-  #page(prefix: string, limit: number, after?: string): Promise<KeyPage> {
-    const optional = { ...(prefix === '' ? {} : { prefix }), ...(after === undefined ? {} : { after }) };
-    return this.#ports.api.keys({ bucket: this.bucket, limit, deleted: true, ...optional });
-  }
-
-  /** Updates the row of a changed key. A key sorts first among all keys that have it as a prefix. */
+  /** Updates the rows of a changed key. */
   async #onEvent(event: ApiEvent): Promise<void> {
     if (event.type === 'trash' || (event.type === 'members' && this.partial.length > 0)) return this.reload();
     if (!isChange(event) || event.bucket !== this.bucket) return;
     const { key } = event;
     const load = this.#load;
-    const row = (await this.#page(key, 1).catch(() => null))?.keys[0];
-    if (row === undefined || load !== this.#load) return;
+    const page = await this.#ports.api.trashItems({ bucket: this.bucket, key }).catch(() => null);
+    if (page === null || page.scanned === 0 || load !== this.#load) return;
     const isBeyond = this.next !== undefined && key > this.next;
-    if (row.key !== key || !isDeleted(row)) this.rows = withoutKey(this.rows, key);
-    else if (!isBeyond) this.rows = withRow(this.rows, row);
+    this.rows = [...this.rows.filter((row) => row.key !== key), ...(isBeyond ? [] : page.items)];
   }
-}
-
-function isDeleted(row: KeyRow): boolean {
-  return row.deleted === true && row.moved !== true;
 }

@@ -400,6 +400,7 @@ test('responses fit the document: files', TIMEOUT, async () => {
 });
 
 test('responses fit the document: the Trash and the member’s state', TIMEOUT, async () => {
+  await send('GET /v1/buckets/notes/trash');
   const { token } = await json('GET /v1/trash?bucket=notes');
   await send('GET /v1/space');
   await send('DELETE /v1/trash?bucket=notes&ifUnchanged=other', { status: 409 });

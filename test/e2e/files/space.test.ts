@@ -63,6 +63,41 @@ test('Settings shows what takes the space, and the Trash is emptied', TIMEOUT, a
   await close(opened);
 });
 
+test('notes whose title was reused are read, brought back and erased in the Trash', TIMEOUT, async () => {
+  const member = stage.member();
+  const textAt = async (key: string) => (await run(member.dataDir, 'get', 'Reused', key)).out.trim();
+  await member.ask('PUT', '/v1/buckets/Reused', { body: JSON.stringify({ merging: 'auto' }) });
+  const versions = ['first', null, 'second', null, 'third'];
+  await writeInTurn([member], { bucket: 'Reused', key: 'Plan.md', contentType: 'text/markdown', versions });
+  const { items } = JSON.parse((await run(member.dataDir, 'trash', 'Reused', '--list', '--json')).out);
+  assert.equal(items.length, 2);
+  assert.match(
+    (await run(member.dataDir, 'trash', 'Reused', 'Plan.md', `--version=${items[1].version}`)).out,
+    /^1 item \(5 B/,
+  );
+  const opened = await stage.open('#/trash/Reused');
+  const { page } = opened;
+  const rows = page.getByTestId('trash-row').filter({ hasText: 'title was used again' });
+  await rows.nth(1).waitFor();
+  await screenshotThemes(page, 'trash-reused');
+  await rows.nth(1).getByTestId('trash-for-good').click();
+  await page
+    .getByTestId('empty-trash-amount')
+    .filter({ hasText: /One item .* 5 B/ })
+    .waitFor();
+  await page.getByTestId('empty-trash-confirm').click();
+  await rows.nth(1).waitFor({ state: 'detached' });
+  await rows.getByTestId('trash-history').click();
+  await page.getByRole('dialog').getByText('second', { exact: true }).first().waitFor();
+  await screenshotThemes(page, 'trash-reused-history');
+  await page.keyboard.press('Escape');
+  await rows.getByTestId('trash-undelete').click();
+  await page.getByText('Brought Plan 2 back').first().waitFor();
+  await page.getByText('The trash is empty').waitFor();
+  assert.deepEqual([await textAt('Plan.md'), await textAt('Plan 2.md')], ['third', 'second']);
+  await close(opened);
+});
+
 test('the banner about a low disk leads to the page on disk space', { ...TIMEOUT, ...LINUX }, async (t) => {
   const { disk, start } = await smallDisk(t, 100 * 1024 * 1024);
   const { invite } = (await stage.member().ask('POST', '/v1/invites')).json();

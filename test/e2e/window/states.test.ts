@@ -74,7 +74,7 @@ const SCREENS: readonly Screen[] = [
   {
     name: 'trash',
     hash: '#/trash/notes',
-    call: 'keys',
+    call: 'trashItems',
     waiting: 'Looking for what was deleted…',
     failed: 'The trash could not be read',
     ready: 'trash-row',

@@ -38,7 +38,7 @@ function folder(keys: Readonly<Record<string, readonly (string | null)[]>>) {
     delete: ({ key }: Params<'delete'>) => write(key, null),
     history: ({ key }: Params<'history'>): Promise<HistoryResult> =>
       Promise.resolve({ context: 'c', versions: (kept.get(key) ?? []).slice(1), replies: [] }),
-    keys: () => Promise.resolve({ keys: [] }),
+    trashItems: () => Promise.resolve({ items: [], scanned: 0 }),
     getBucket: () => Promise.reject(new Error('not asked')),
   };
   const undos: (() => void)[] = [];

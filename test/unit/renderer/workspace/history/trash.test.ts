@@ -33,14 +33,16 @@ async function setUp(
   const handlers = new Set<(event: ApiEvent) => void>();
   const said: { words: string; undo: (() => unknown) | undefined }[] = [];
   const world = { rows, asked: 0, error: null as Error | null };
-  const keys = ({ prefix = '', after = '', limit = 100, deleted }: Params<'keys'>) => {
+  const trashItems = ({ key: named, after = '', limit = 1_000 }: Params<'trashItems'>) => {
     world.asked += 1;
     if (world.error !== null) return Promise.reject(world.error);
-    const all = world.rows.filter(
-      ({ key, deleted: gone }) => key.startsWith(prefix) && key > after && (deleted === true || gone !== true),
-    );
+    const all = world.rows.filter(({ key }) => key === (named ?? key) && key > after);
     const page = all.slice(0, limit);
-    return Promise.resolve({ keys: page, ...(all.length > limit && { next: page.at(-1)?.key ?? '' }) });
+    return Promise.resolve({
+      items: page.filter(({ deleted }) => deleted),
+      scanned: page.length,
+      ...(all.length > limit && { next: page.at(-1)?.key ?? '' }),
+    });
   };
   const trash = new Trash(
     {
@@ -48,7 +50,7 @@ async function setUp(
         get: fake.get,
         put: fake.put,
         delete: fake.delete,
-        keys,
+        trashItems,
         getBucket: () =>
           Promise.resolve({
             bucket: 'b',
@@ -79,7 +81,7 @@ async function setUp(
   return { trash, fake, world, said, tell };
 }
 
-const listed = (trash: { rows: readonly KeyRow[] }): string[] => trash.rows.map(({ key }) => key);
+const listed = (trash: { rows: readonly { key: string }[] }): string[] => trash.rows.map(({ key }) => key).sort();
 
 test('only deleted keys are listed, page by page', async () => {
   const rows = Array.from({ length: 25_000 }, (_, at) => row(name(at), at % 10_000 === 5));
@@ -188,7 +190,7 @@ test('the trash of all folders is sorted by time', async () => {
         get: fake.get,
         put: fake.put,
         delete: fake.delete,
-        keys: ({ bucket }: Params<'keys'>) => Promise.resolve({ keys: folders[bucket] ?? [] }),
+        trashItems: ({ bucket }: Params<'trashItems'>) => Promise.resolve({ items: folders[bucket] ?? [], scanned: 2 }),
         getBucket: () => Promise.reject(new Error('not asked')),
         history: () => Promise.resolve({ context: 'c0', versions: [sibling('ada:1', 'last')], replies: [] }),
       }),

@@ -1,0 +1,232 @@
+/** Finds the deleted records of a key, and their versions at every key that they have had (docs/design/trash.md). */
+import { covers, difference, EMPTY_CONTEXT, intersection, only, union, unionOf } from '../../../p2p/index.ts';
+import type { CausalContext, EarlierVersion, HistoryOutcome, KeyState, ReadSibling } from '../../../p2p/index.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { groupBy } from '../../shared/group-by.ts';
+import { isSameKey, keyId } from '../../shared/same-key.ts';
+import { HOPS_MAX, lineageOf, partsOf, type Lineage } from './lineage.ts';
+import { endedStays, locate } from './locate.ts';
+import {
+  type Arrival,
+  arrivalMark,
+  arrivalsIn,
+  contextOf,
+  covering,
+  deletionsOf,
+  departureMark,
+  departuresIn,
+  dotOf,
+  hasMark,
+} from './marks.ts';
+import { isFollowedIn, type Move, type MovePorts } from './move-log.ts';
+import { marksToDelete, originsOf, stayOf, staysOf } from './origin.ts';
+import { findMove, splitVersions } from './trail.ts';
+import { isDeparture, isLive } from './writes.ts';
+
+/** A deleted record's versions at one key. */
+export interface Remains extends KeyName {
+  /** Covers the versions, also those that only offline devices have, and the deletion or move that followed them. */
+  readonly context: CausalContext;
+  /** The versions that the reachable devices have, newest first. */
+  readonly versions: readonly EarlierVersion[];
+}
+
+/** A deleted record whose key another record has taken. */
+export interface Replaced {
+  readonly last: EarlierVersion;
+  readonly remains: readonly Remains[];
+}
+
+interface Key {
+  readonly name: KeyName;
+  readonly history: HistoryOutcome;
+  readonly lineage: Lineage;
+  readonly isFollowed: boolean;
+  /** The earlier versions that no mark assigns to a record, such as a value that was put beside another and merged. */
+  readonly strays: ReadonlySet<ReadSibling>;
+}
+
+interface Stay {
+  readonly key: Key;
+  /** `undefined` if the record was created at the key without a birth. */
+  readonly arrival: Arrival | undefined;
+  /** A context that the record has had during the stay. */
+  readonly context: CausalContext;
+  readonly versions: readonly EarlierVersion[];
+  /** The moves that took the record away. */
+  readonly moves: readonly Move[];
+}
+
+/** False if `replacedAt` would find nothing. This needs no history. */
+export function mayHaveReplaced(state: KeyState): boolean {
+  const context = contextOf(state);
+  const ended = endedStays(context);
+  // A key that has seen only one stay has held only one record.
+  return ended.length > 0 && new Set([...ended, ...arrivalsIn(context).map(stayOf), ...departuresIn(context)]).size > 1;
+}
+
+/** @param history The history of a key that has only deletions. */
+export async function remainsOf(ports: MovePorts, name: KeyName, history: HistoryOutcome): Promise<readonly Remains[]> {
+  const key = await keyOf(ports, name, history);
+  // Without the whole move log, the record's versions cannot be told from those of another record.
+  if (!key.lineage.isComplete) return [{ ...key.name, context: EMPTY_CONTEXT, versions: [] }];
+  const last = staysAt(key, covering(history.siblings));
+  const stays = (await allStays(ports, last)) ?? last;
+  return stays.map((stay) => remainsIn(ports, stay, last.includes(stay)));
+}
+
+/** Lists the replaced records of which the key's history has a version, newest first. */
+export async function replacedAt(
+  ports: MovePorts,
+  name: KeyName,
+  history: HistoryOutcome,
+): Promise<readonly Replaced[]> {
+  if (!mayHaveReplaced(history)) return [];
+  const key = await keyOf(ports, name, history);
+  const { siblings } = history;
+  const holders = siblings.filter(siblings.some(isLive) ? isLive : (one) => !isDeparture(one));
+  const held = holders.flatMap(({ past }) => originsAt(key, past));
+  const versions = history.versions.filter((one) => isLive(one) && !key.strays.has(one));
+  const replaced: Replaced[] = [];
+  for (const [origin, [last]] of groupBy(versions, ({ past }) => originsAt(key, past)[0])) {
+    if (origin === undefined || last === undefined || held.includes(origin)) continue;
+    held.push(...originsAt(key, last.past));
+    const found = await locate(ports, { ...key.name, origin });
+    if (found.state === 'live' || found.state === 'unknown' || !isSameKey(found.name, name)) continue;
+    const stays = await allStays(ports, staysAt(key, covering([last])));
+    if (stays !== undefined) replaced.push({ last, remains: stays.map((stay) => remainsIn(ports, stay, false)) });
+  }
+  return replaced;
+}
+
+/**
+ * Follows a record's moves in both directions, which also finds the copies that rival moves have made.
+ * @returns `undefined` if the record is live at one of the keys, or a write that could show this has not arrived.
+ */
+async function allStays(ports: MovePorts, first: readonly Stay[]): Promise<readonly Stay[] | undefined> {
+  const stays = [...first];
+  const keys = new Map(first.map(({ key }) => [keyId(key.name), key]));
+  const read = async (name: KeyName): Promise<Key> => {
+    const key = keys.get(keyId(name)) ?? (await keyOf(ports, name, await ports.keys.history(name)));
+    keys.set(keyId(name), key);
+    return key;
+  };
+  const add = (found: readonly Stay[]): void => {
+    for (const stay of found)
+      if (stays.length < HOPS_MAX && !stays.some((known) => isSameStay(known, stay))) stays.push(stay);
+  };
+  // Rival copies are joined only in buckets that merge automatically. Elsewhere they are records with a shared past.
+  const isShared = ({ moves }: Stay): boolean =>
+    moves.length > 1 && !moves.every(({ to }) => isFollowedIn(ports, to.bucket));
+  for (const stay of stays) {
+    const { key, arrival, moves } = stay;
+    if (!key.lineage.isComplete || isShared(stay) || isLiveIn(stay)) return undefined;
+    for (const version of relatedTo(stay)) add(staysAt(key, covering([version])));
+    for (const move of moves) {
+      const to = await read(move.to);
+      if (!hasMark(contextOf(to.history), arrivalMark(move.arrival))) return undefined;
+      add(staysAt(to, arrivalMark(move.arrival)));
+    }
+    const move = arrival && (await findMove(ports, arrival));
+    if (move === undefined) continue;
+    const from = await read(move.from);
+    if (hasMark(contextOf(from.history), departureMark(move)))
+      add(partsOf(move).flatMap((part) => staysAt(from, part).filter((one) => !isShared(one))));
+  }
+  return stays;
+}
+
+async function keyOf(ports: MovePorts, { bucket, key }: KeyName, history: HistoryOutcome): Promise<Key> {
+  const name = { bucket, key };
+  const { siblings, versions } = history;
+  const lineage = await lineageOf(ports, name, history, versions);
+  const isStray = (version: ReadSibling): boolean => {
+    if (!isLive(version) || lineage.arrivalsOf(version.past).length > 0) return false;
+    const context = covering([version]);
+    if (lineage.moves.some((move) => lineage.hasTaken(move, context))) return false;
+    if (siblings.some((one) => isLive(one) && lineage.isSameNote(one.past, context))) return false;
+    const [stay] = staysOf(lineage, context);
+    const later = [...siblings, ...versions].filter(({ past }) => deletionsOf(past, stay) > deletionsOf(context, stay));
+    return later.length === 0 || (version.isFirst === true && !later.every(({ past }) => hasSeen(past, version)));
+  };
+  return { name, history, lineage, isFollowed: isFollowedIn(ports, bucket), strays: new Set(versions.filter(isStray)) };
+}
+
+/** The stays of the record that has this context. Concurrent moves to one key give it several. */
+function staysAt(key: Key, context: CausalContext): readonly Stay[] {
+  const { lineage, history } = key;
+  const arrivals = lineage.arrivalsOf(context);
+  return (arrivals.length > 0 ? arrivals : [undefined]).map((arrival) => {
+    const own = arrival === undefined ? context : arrivalMark(arrival);
+    const versions = history.versions.filter((one) => isLive(one) && lineage.isSameNote(covering([one]), own));
+    return { key, arrival, context, versions, moves: lineage.moves.filter((move) => lineage.hasTaken(move, own)) };
+  });
+}
+
+function isSameStay(a: Stay, b: Stay): boolean {
+  if (a.key !== b.key || a.arrival?.id !== b.arrival?.id) return false;
+  return (
+    a.arrival !== undefined ||
+    (b.versions.every((one) => a.versions.includes(one)) && b.moves.every((move) => a.moves.includes(move)))
+  );
+}
+
+/** A late edit counts only in a bucket where it will follow the record. */
+function isLiveIn({ key: { history, lineage, isFollowed }, arrival, context, moves }: Stay): boolean {
+  const own = arrival === undefined ? context : arrivalMark(arrival);
+  const isOwn = (one: ReadSibling): boolean => isLive(one) && lineage.isSameNote(covering([one]), own);
+  return (isFollowed || moves.length === 0) && history.siblings.some(isOwn);
+}
+
+/** One version of each further stay that a merge or a restore has given the record at this key. */
+function relatedTo({ key, context, versions }: Stay): readonly ReadSibling[] {
+  const { history, lineage, strays } = key;
+  const origins = originsAt(key, versions[0]?.past ?? context);
+  const isRestored = (one: ReadSibling): boolean => {
+    if (!isLive(one) || strays.has(one) || !originsAt(key, one.past).some((own) => origins.includes(own))) return false;
+    // The origin of a record without a birth can recur, so only its deletion here relates the two.
+    const [stay] = staysOf(lineage, one.past);
+    return lineage.arrivalsOf(one.past).length > 0 || deletionsOf(context, stay) > deletionsOf(one.past, stay);
+  };
+  const restored = key.isFollowed ? [...history.siblings, ...history.versions].filter(isRestored) : [];
+  const byStay = groupBy([...versions, ...restored], ({ past }) => staysOf(lineage, past).join());
+  return [...byStay.values()].flatMap((group) => group.slice(0, 1));
+}
+
+/** @param isLast The key's current deletion has ended the stay. */
+function remainsIn(ports: MovePorts, stay: Stay, isLast: boolean): Remains {
+  const { name, history, lineage, strays, isFollowed } = stay.key;
+  const values = history.versions.filter(isLive);
+  const seen = unionOf([stay.context, covering(stay.versions), ...stay.moves.map(({ context }) => context)]);
+  const gone = unionOf(lineage.seenBy(seen).map(({ context }) => context));
+  // In a last-writer-wins bucket, a write also replaces versions that its context does not cover.
+  const replacesAll = isLast && ports.bucketSettings(name.bucket).resolution === 'lww';
+  const own = new Set([...stay.versions, ...(replacesAll ? splitVersions(lineage, seen, values).own : [])]);
+  for (const stray of isFollowed || isLast ? strays : []) {
+    const next = values.findLast((one) => !strays.has(one) && hasSeen(one.past, stray));
+    if ((replacesAll || hasSeen(seen, stray)) && !hasSeen(gone, stray) && (next === undefined || own.has(next)))
+      own.add(stray);
+  }
+  const versions = values.filter((one) => own.has(one));
+  // The contexts also cover earlier records of the key, including versions that only offline devices have.
+  const stays = staysOf(lineage, stay.context);
+  const isSuccessor =
+    endedStays(seen).some((one) => !stays.includes(one)) || (!isLast && lineage.lastArrivalOf(seen) !== undefined);
+  const before = isSuccessor ? (versions.at(-1)?.past ?? seen) : EMPTY_CONTEXT;
+  const others = values.filter((one) => !own.has(one) && hasSeen(seen, one) && !hasSeen(before, one));
+  const context = unionOf([
+    difference(seen, unionOf([gone, before, covering(others)])),
+    ...versions.flatMap(({ dot, attempts = [dotOf(dot)] }) => attempts.map(only)),
+    ...stay.moves.map(departureMark),
+    intersection(marksToDelete(lineage, stay.context), contextOf(history)),
+  ]);
+  return { ...name, context, versions };
+}
+
+function originsAt({ name, lineage }: Key, context: CausalContext): readonly string[] {
+  return originsOf(name, context, staysOf(lineage, context));
+}
+
+function hasSeen(context: CausalContext, { dot }: ReadSibling): boolean {
+  return covers(context, dotOf(dot));
+}

@@ -1,0 +1,169 @@
+/** The Trash lists, undeletes and erases records, whichever keys they have had. */
+import assert from 'node:assert/strict';
+import { test, type TestContext } from 'node:test';
+import { TIMEOUT } from '../patience.ts';
+import { type Device, formTeam } from './virtual-team.ts';
+
+const bucket = 'shop';
+const TEXT = { encoding: 'utf8', contentType: 'text/markdown', fallback: true } as const;
+const PLAN = { bucket, key: 'Plan' };
+
+const remove = (device: Device, key: string) => device.call('deleteRecord', { bucket, key });
+const move = (device: Device, from: string, to: string) =>
+  device.call('move', { from: { bucket, key: from }, to: { bucket, key: to } });
+const rowsOf = async (device: Device) => (await device.call('trashItems', { bucket })).items;
+
+async function save(device: Device, key: string, ...values: readonly string[]): Promise<void> {
+  for (const value of values) {
+    const { context } = await device.call('get', { bucket, key, r: 'one' });
+    await device.call('put', { bucket, key, value, ...TEXT, ...(context !== '' && { context }) });
+  }
+}
+
+async function setUp(t: TestContext, { hasOrigins = true } = {}) {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
+  await ada.call('beginBucket', { bucket });
+  if (hasOrigins)
+    await team.until(async () => assert.ok(await team.run(ada.member.backend.activeSession.level.reach('origins'))));
+
+  async function settle(): Promise<void> {
+    await team.heal();
+    await team.pass(30_000);
+  }
+
+  /** Asserts the distinct texts that the devices store under these keys, once all emptyings have finished. */
+  async function assertStored(keys: readonly string[], expected: readonly string[]): Promise<void> {
+    await team.until(async () => assert.equal((await ada.call('emptying', {})).emptying, null), 120_000);
+    const texts = new Set<string>();
+    for (const { member } of [ada, ben])
+      for (const key of keys) {
+        const { siblings, versions } = await team.run(member.backend.session.moves.keys.history({ bucket, key }));
+        for (const { value } of [...siblings, ...versions]) if (value) texts.add(Buffer.from(value).toString());
+      }
+    assert.deepEqual([...texts].sort(), expected);
+  }
+  return { team, ada, ben, settle, assertStored };
+}
+
+for (const hasOrigins of [true, false]) {
+  const record = hasOrigins ? 'a record' : 'a record from before level 2';
+
+  test(`${record} whose title was reused is listed, and returns beside its successor`, TIMEOUT, async (t) => {
+    const { ada, assertStored } = await setUp(t, { hasOrigins });
+    await save(ada, 'Plan', 'a1', 'a2');
+    await remove(ada, 'Plan');
+    await save(ada, 'Plan', 'b1', 'b2');
+    assert.equal((await ada.call('trashContents', {})).items, 1);
+    const [row] = await rowsOf(ada);
+    assert.deepEqual([row?.key, row?.replaced], ['Plan', true]);
+    const named = { ...PLAN, version: row!.version! };
+    assert.deepEqual(
+      (await ada.call('history', named)).versions.map(({ value }) => value),
+      ['a2', 'a1'],
+    );
+
+    assert.deepEqual(
+      (await ada.call('keys', { bucket, deleted: true })).keys.filter(({ deleted }) => deleted),
+      [],
+    );
+    assert.deepEqual(await ada.call('undelete', PLAN), { undeleted: [] });
+    await assert.rejects(ada.call('emptyTrash', PLAN), { code: 'NOT_FOUND' });
+    for (const { dot } of [(await ada.call('get', PLAN)).siblings[0]!, (await ada.call('history', PLAN)).versions[0]!])
+      await assert.rejects(ada.call('emptyTrash', { ...PLAN, version: dot }), { code: 'NOT_FOUND' });
+
+    assert.equal((await ada.call('undelete', named)).undeleted[0]?.key, 'Plan 2');
+    assert.deepEqual(await rowsOf(ada), []);
+    await remove(ada, 'Plan');
+    await ada.call('emptyTrash', {});
+    await assertStored(['Plan', 'Plan 2'], ['a1', 'a2']);
+    await remove(ada, 'Plan 2');
+    await ada.call('emptyTrash', {});
+    await assertStored(['Plan', 'Plan 2'], []);
+  });
+
+  test(`${record} that two people renamed apart is erased at every key`, TIMEOUT, async (t) => {
+    const { team, ada, ben, settle, assertStored } = await setUp(t, { hasOrigins });
+    await save(ada, 'Plan', 'a1', 'a2');
+    await settle();
+    await team.separate([ada], [ben]);
+    await move(ada, 'Plan', 'A');
+    await save(ada, 'Plan', 'b1', 'b2');
+    await move(ben, 'Plan', 'B');
+    await move(ben, 'B', 'C');
+    await settle();
+    await remove(ada, (await ada.call('keys', { bucket })).keys[0]!.key);
+    await ada.call('emptyTrash', {});
+    await assertStored(['Plan', 'A', 'B', 'C'], ['b1', 'b2']);
+  });
+
+  test(`${record} that has returned to its key keeps all its versions`, TIMEOUT, async (t) => {
+    const { ada, assertStored } = await setUp(t, { hasOrigins });
+    for (const text of ['a', 'b', 'c']) {
+      await save(ada, 'Plan', `${text}1`, `${text}2`);
+      await remove(ada, 'Plan');
+    }
+    assert.equal((await ada.call('trashContents', PLAN)).items, 3);
+    const [c, , a] = await rowsOf(ada);
+    await ada.call('emptyTrash', { ...PLAN, version: c!.version! });
+    await assertStored(['Plan'], ['a1', 'a2', 'b1', 'b2']);
+    assert.equal((await rowsOf(ada)).length, 2);
+    await ada.call('undelete', { ...PLAN, version: a!.version! });
+    await ada.call('emptyTrash', {});
+    await assertStored(['Plan'], ['a1', 'a2']);
+  });
+
+  test(`${record} is erased without the versions of a successor that has moved on`, TIMEOUT, async (t) => {
+    const { ada, settle, assertStored } = await setUp(t, { hasOrigins });
+    await save(ada, 'Plan', 'a1');
+    await remove(ada, 'Plan');
+    await save(ada, 'Plan', 'b1');
+    await ada.call('put', { ...PLAN, value: 'b2 without a context', ...TEXT });
+    await save(ada, 'Plan', 'b3');
+    await move(ada, 'Plan', 'Goal');
+    await settle();
+    assert.equal((await ada.call('emptyTrash', {})).emptied.items, 1);
+    await assertStored(['Plan', 'Goal'], ['b1', 'b2 without a context', 'b3']);
+    assert.deepEqual(await rowsOf(ada), []);
+    await remove(ada, 'Goal');
+    await ada.call('emptyTrash', {});
+    await assertStored(['Plan', 'Goal'], []);
+  });
+}
+
+test('a record that left the team is erased although its titles were reused', TIMEOUT, async (t) => {
+  const { team, ada, assertStored } = await setUp(t);
+  await (await team.add('mine')).call('createTeam', { name: 'mine', partitions: 16 });
+  await save(ada, 'Draft', 'private 1', 'private 2');
+  await move(ada, 'Draft', 'Plan');
+  const { id } = await ada.call('startTeamCopy', { team: 'mine', bucket, keys: ['Plan'], move: true });
+  assert.deepEqual((await ada.call('awaitJob', { id })).failures, []);
+  await save(ada, 'Plan', 'b1', 'b2');
+  await ada.call('put', { bucket, key: 'Draft', value: 'c1', ...TEXT });
+  await ada.call('emptyTrash', {});
+  await assertStored(['Draft', 'Plan'], ['b1', 'b2', 'c1']);
+});
+
+test('a record that an offline device has brought back survives the emptying', TIMEOUT, async (t) => {
+  const { team, ada, ben, settle, assertStored } = await setUp(t);
+  await save(ada, 'Plan', 'a1');
+  await ada.call('addComment', { ...PLAN, text: 'Why?' });
+  await remove(ada, 'Plan');
+  await save(ada, 'Plan', 'b1');
+  await settle();
+  await team.separate([ada], [ben]);
+  assert.equal((await ada.call('emptyTrash', {})).emptied.items, 1);
+  await ben.call('undelete', { ...PLAN, version: (await rowsOf(ben))[0]!.version! });
+  await save(ben, 'Plan', 'b2');
+  await settle();
+  await assertStored(['Plan', 'Plan 2'], ['a1', 'b1', 'b2']);
+  await team.pass(30_000);
+  assert.equal((await ada.call('comments', { bucket, key: 'Plan 2' })).comments.length, 1);
+});
+
+test('in a plain bucket, a write over a deletion continues the record', TIMEOUT, async (t) => {
+  const { ada } = await formTeam(t, ['ada']);
+  await save(ada, 'Plan', 'a1');
+  await remove(ada, 'Plan');
+  await save(ada, 'Plan', 'a2');
+  assert.equal((await ada.call('emptyTrash', {})).emptied.items, 0);
+});
