@@ -7,7 +7,9 @@ import { openIndex } from '../../main/data/search/index-file.ts';
 
 type Listener = (message: { readonly id: unknown }) => void;
 
-const SEARCH = new URL('../../main/data/search/worker.ts', import.meta.url).href;
+const SEARCH = 'main/data/search/worker.ts';
+/** Each release opens its own format of the index. */
+const indexes = new Map([[new URL(`../../${SEARCH}`, import.meta.url).href, openIndex]]);
 const REAL = { Worker: threads.Worker, parentPort: threads.parentPort };
 const listeners = new Map<string, Listener>();
 let lastListener: Listener;
@@ -34,8 +36,9 @@ class InlineWorker extends EventEmitter {
 const INLINE = {
   Worker: new Proxy(REAL.Worker, {
     construct(Worker, [script, options]: [URL, WorkerOptions]) {
-      if (script.href === SEARCH) serveThread(openIndex((options.workerData as { readonly file: string }).file));
-      const listener = script.href === SEARCH ? lastListener : listeners.get(script.href);
+      const open = indexes.get(script.href);
+      if (open !== undefined) serveThread(open((options.workerData as { readonly file: string }).file));
+      const listener = open === undefined ? listeners.get(script.href) : lastListener;
       return listener === undefined ? new Worker(script, options) : new InlineWorker(listener);
     },
   }),
@@ -55,6 +58,13 @@ export function inlineSearch(): () => void {
   };
   count(1);
   return () => count(-1);
+}
+
+/** Also runs the search index of the release in the folder `root` on the main thread. */
+export async function inlineSearchOf(root: URL): Promise<void> {
+  const worker = new URL(SEARCH, root);
+  const module = (await import(new URL('index-file.ts', worker).href)) as { openIndex: typeof openIndex };
+  indexes.set(worker.href, module.openIndex);
 }
 
 /** Also runs a worker without state on the main thread, for the rest of the process. */

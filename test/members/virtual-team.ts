@@ -37,6 +37,10 @@ export interface TeamOptions {
   readonly adapt?: (parts: Parts, device: string) => Parts;
 }
 
+const CURRENT = { DEFAULT_CONFIG, openMember, parseStartOptions, partsWith };
+/** The code that starts a member. */
+export type Release = typeof CURRENT;
+
 type Test = Pick<TestContext, 'after'> & { readonly name?: string };
 
 const SEED = Number(process.env['TEST_SEED'] ?? 1);
@@ -56,7 +60,7 @@ export class VirtualTeam {
   readonly dir = mkdtempSync(join(tmpdir(), 'ringleaf-team-'));
   readonly devices: Device[] = [];
   readonly #disks = new MemoryDisks(() => this.clock.wallMs());
-  readonly #parts: Parts;
+  readonly #config: TeamOptions['config'];
   readonly #adapt: TeamOptions['adapt'];
   /** The calls of `run` whose work has not settled. */
   #waits = 0;
@@ -69,7 +73,7 @@ export class VirtualTeam {
   constructor(t: Test, config: TeamOptions['config'] = {}, adapt?: TeamOptions['adapt']) {
     const restoreRandomness = replaceRandomness(new SeededRandom(SEED, t.name ?? ''));
     this.#adapt = adapt;
-    this.#parts = partsWith({ ...DEFAULT_CONFIG, ...config }, this.clock);
+    this.#config = config;
     const restoreThreads = inlineSearch();
     t.after(async () => {
       for (const device of this.devices) if (device.isRunning) await device.stop();
@@ -80,20 +84,26 @@ export class VirtualTeam {
   }
 
   /** Starts a device that is in no team. */
-  async add(name: string): Promise<Device> {
-    const { openKey, newIdentity } = this.#parts;
+  async add(name: string, release?: Release): Promise<Device> {
+    const device = new Device(this, name, (code) => this.#partsOf(name, code));
+    device.release = release;
+    this.devices.push(device);
+    await device.start();
+    return device;
+  }
+
+  #partsOf(name: string, release: Release): Parts {
+    const real = release.partsWith({ ...release.DEFAULT_CONFIG, ...this.#config }, this.clock);
+    const { openKey, newIdentity } = real;
     const parts: Parts = {
-      ...this.#parts,
+      ...real,
       ...this.network.partsFor(name),
       openStore: async (dir) => this.#disks.open(dir),
       probeEncryption: async () => ({ state: 'unknown', system: null }),
       openKey: (...args) => this.#track(openKey(...args)),
       newIdentity: () => this.#track(newIdentity()),
     };
-    const device = new Device(this, name, this.#adapt?.(parts, name) ?? parts);
-    this.devices.push(device);
-    await device.start();
-    return device;
+    return this.#adapt?.(parts, name) ?? parts;
   }
 
   /** Starts a device, joins it by invite, and waits until it is `up`. */
@@ -202,18 +212,21 @@ export class Device {
   readonly events: ApiEvent[] = [];
   /** The messages that were logged as errors. */
   readonly errors: string[] = [];
+  /** The earlier release that the next start runs. Default: this checkout. */
+  release: Release | undefined;
   readonly #team: VirtualTeam;
-  readonly #parts: Parts;
+  readonly #partsOf: (release: Release) => Parts;
+  readonly #parts = new Map<Release, Parts>();
   #member: Awaited<ReturnType<typeof openMember>> | undefined;
   #store: Store | undefined;
   #copies: Promise<Copies> | undefined;
   #isCrashing = false;
 
-  constructor(team: VirtualTeam, name: string, parts: Parts) {
+  constructor(team: VirtualTeam, name: string, partsOf: (release: Release) => Parts) {
     this.name = name;
     this.dataDir = join(team.dir, name);
     this.#team = team;
-    this.#parts = { ...parts, openStore: async (dir) => (this.#store = await parts.openStore(dir)) };
+    this.#partsOf = partsOf;
   }
 
   get isRunning(): boolean {
@@ -236,13 +249,17 @@ export class Device {
   async start(args: readonly string[] = []): Promise<void> {
     assert.ok(!this.isRunning, `${this.name} is running already`);
     const argv = ['--data-dir', this.dataDir, '--name', this.name, '--machine', this.name, '--no-mdns', '--no-dht'];
-    const options = { ...parseStartOptions([...argv, ...args], {}), listen: [] };
+    const release = this.release ?? CURRENT;
+    const parts = this.#parts.get(release) ?? this.#partsOf(release);
+    this.#parts.set(release, parts);
+    const openStore: Parts['openStore'] = async (dir) => (this.#store = await parts.openStore(dir));
+    const options = { ...release.parseStartOptions([...argv, ...args], {}), listen: [] };
     const log: Log = (level, message) => void (level === 'error' && !this.#isCrashing && this.errors.push(message));
     const keys = { passphrase: () => assert.fail('the key has no passphrase'), keychain: undefined };
     const teamsFor = (): Partial<Teams> => ({ copies: () => (this.#copies ??= this.#startCopies()) });
     const teams = { id: this.name, all: { teamsFor } as unknown as TeamDispatches };
     this.#copies = undefined;
-    this.#member = await this.#team.run(openMember(options, log, keys, this.#parts, teams));
+    this.#member = await this.#team.run(release.openMember(options, log, keys, { ...parts, openStore }, teams));
     this.#member.dispatch.onEvent((event) => this.#isCrashing || this.events.push(event));
   }
 
