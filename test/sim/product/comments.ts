@@ -7,7 +7,7 @@ import { latest, type Model, saw } from './model.ts';
 import type { Operation } from './operation.ts';
 import { anyUser, pickName, userOf } from './people.ts';
 import { type Person, skip } from './person.ts';
-import { apiOf, nameOf, placeOf, threadsOf, type View } from './view.ts';
+import { apiOf, type Item, nameOf, placeOf, threadsOf, type View } from './view.ts';
 import type { Comment, World } from './world.ts';
 
 const anyComment = (choose: Choices): string[] => [choose.among(choose.person.world.comments.keys())];
@@ -107,12 +107,21 @@ export async function* unerasedComments({ world }: { world: World }): AsyncItera
 }
 
 function isErased(model: Model, { thing, writes }: Comment): boolean {
-  if (model.fate(thing) !== 'gone' || !model.isSequential(thing) || model.hasTwin(thing)) return false;
+  if (model.fate(thing) !== 'gone' || model.hasTwin(thing)) return false;
   const end = model.events(thing, 'delete', 'depart').at(-1)!;
-  if (end.kind === 'depart') return writes.every((write) => saw(end, write));
-  // A thing whose title was reused, or whose deletion has expired, is not in the Trash.
-  const isListed = !model.sharesTitle(thing) && end.step > model.expiredAt;
-  return isListed && model.events(thing, 'purge').some((purge) => saw(purge, end));
+  if (end.kind === 'depart' && model.isSequential(thing) && writes.every((write) => saw(end, write))) return true;
+  // A thing whose deletion has expired is not in the Trash.
+  return end.step > model.expiredAt && model.isEmptied(thing);
+}
+
+/** The texts of each comment that the person's device has received. The device is asked only if some may be erased. */
+export async function commentsOn({ api, world, model, now }: Person, item: Item): Promise<string[]> {
+  if (model.events(item.thing, 'purge', 'depart').length > 0 || model.hasTwin(item.thing))
+    return (await threadsOf(api, [item])).map(({ texts }) => texts);
+  return [...world.comments.values()]
+    .filter(({ thing }) => thing === item.thing)
+    .map(({ writes }) => latest(writes.filter((write) => saw(now, write))).flatMap(({ text }) => text ?? []))
+    .flatMap((texts) => (texts.length > 0 ? [texts.sort().join()] : []));
 }
 
 /** Sends the request twice, as a client does that has lost the response. */

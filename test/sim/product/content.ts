@@ -1,5 +1,5 @@
 /** The texts that people write. Each names its thing, such as `t3`, and has the tokens of its writes, such as `w17`. */
-import type { Content } from './model.ts';
+import type { Change, Content } from './model.ts';
 
 export type Kind = 'note' | 'row' | 'picture';
 
@@ -45,4 +45,24 @@ export function linksIn(text: string): { step: number; thing: string; target: st
     thing: thing!,
     target: target!,
   }));
+}
+
+/** The fields in which the versions of a row differ. Other texts have no fields. */
+export function differingFields(texts: readonly string[]): string[] {
+  const rows = texts.filter((text) => text.startsWith('{')).map((text) => JSON.parse(text) as Record<string, unknown>);
+  const fields = [...new Set(rows.flatMap((row) => Object.keys(row)))];
+  return fields.filter((field) => new Set(rows.map((row) => JSON.stringify(row[field]))).size > 1);
+}
+
+/** Whether two edits change the same slot or field. A picture has no parts. */
+export function overlaps(a: Change, b: Change): boolean {
+  return kindOf(a.place) === 'picture' || partsOf(a).some((part) => partsOf(b).includes(part));
+}
+
+function partsOf({ kind, before, after, fields = [] }: Change): readonly string[] {
+  if (fields.length > 0 || kind === 'count') return fields;
+  const tokens = [...(before?.tokens ?? []), ...(after?.tokens ?? [])];
+  const changed = tokens.filter((token) => tokens.indexOf(token) === tokens.lastIndexOf(token));
+  const slots = changed.map((token) => `slot${Number(token.slice(1)) % SLOTS}`);
+  return before?.count === after?.count ? slots : [...slots, 'stock'];
 }

@@ -28,7 +28,7 @@ export const EXPIRY_OPERATIONS: Readonly<Record<string, Operation>> = {
       const isDue = (item: Item): boolean =>
         paused === undefined && !item.isConflict && nameOf(item.place).bucket === bucket;
       const staying = person.view.filter((item) => !isDue(item));
-      const isSettled = ({ thing }: Item): boolean => model.isSequential(thing, now) && !model.sharesTitle(thing);
+      const isSettled = ({ thing }: Item): boolean => model.isSequential(thing, now);
       await person.review((thing, item) => {
         if (item === undefined || !isDue(item)) return undefined;
         const notes = staying.filter(({ texts }) => texts.flatMap(linksIn).some((link) => link.thing === thing));
@@ -45,7 +45,7 @@ export const EXPIRY_OPERATIONS: Readonly<Record<string, Operation>> = {
 };
 
 /** The undo of a move between buckets brings back what has expired at the destination, if the Trash still has it. */
-export function afterUndoneMove({ model, world, now }: Person, thing: string, move: Event): Allowed | undefined {
+export function afterUndoneMove({ model, world, now, view }: Person, thing: string, move: Event): Allowed | undefined {
   const events = model.events(thing);
   const isExpiry = ({ kind, step }: Event): boolean => kind === 'delete' && world.expiries.has(step);
   if (!model.isSequential(thing, now)) return events.some(isExpiry) ? 'any' : undefined;
@@ -55,7 +55,8 @@ export function afterUndoneMove({ model, world, now }: Person, thing: string, mo
   const hasEntered = mayHaveFollowed || nameOf(source.place).bucket !== nameOf(move.place).bucket;
   if (!hasEntered || !isExpiry(last) || last.place !== move.place) return undefined;
   const hasStayed = model.events(thing, 'move', 'carry', 'revive').at(-1) === move;
-  const isCertain = hasStayed && !mayHaveFollowed && model.isRetained(thing) && !model.sharesTitle(thing);
+  const isFree = view.every(({ place }) => place !== move.place && place !== move.from);
+  const isCertain = hasStayed && !mayHaveFollowed && model.isRetained(thing) && isFree;
   return isCertain ? [last.before] : [last.before, undefined];
 }
 
@@ -72,7 +73,7 @@ export function* disputedExpiries({
   for (const { thing, place, texts, isConflict } of view) {
     const ends = model.events(thing, 'delete', 'depart');
     const hasOnlyExpired = ends.length > 0 && ends.every(({ step }) => world.expiries.has(step));
-    if (hasOnlyExpired && isConflict && texts.length === 1 && !model.sharesTitle(thing))
+    if (hasOnlyExpired && isConflict && texts.length === 1 && !model.hasTwin(thing))
       yield `${thing} at ${place} conflicts with its expiry`;
   }
 }

@@ -1,17 +1,29 @@
 /** The laws that hold whenever all devices are connected and have stopped writing. */
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import type { Api } from '../../../main/contract/index.ts';
 import { currentChoice } from '../../../main/shared/columns/choices.ts';
 import { bodyColumn } from '../../../main/shared/columns/roles.ts';
 import { BODY_FIELD } from '../../../main/shared/merge/body-field.ts';
-import { readHistory, readKey } from '../../../main/shared/reads.ts';
+import { readHistory } from '../../../main/shared/reads.ts';
 import type { Device } from '../../members/virtual-team.ts';
 import { demand } from '../checkers/violation.ts';
 import { wrongAccess } from './access.ts';
 import { unerasedComments, wrongInboxes, wrongThreads } from './comments.ts';
-import { contentOf, kindOf, linksIn, thingIn } from './content.ts';
+import { contentOf, kindOf, linksIn, overlaps, thingIn } from './content.ts';
 import { disputedExpiries } from './expiry.ts';
-import { areConcurrent, folderOf, groupBy, latest, type Model, saw } from './model.ts';
+import {
+  areConcurrent,
+  CHANGES_KEPT,
+  type Event,
+  folderOf,
+  formCycle,
+  groupBy,
+  latest,
+  type Model,
+  type Moment,
+  saw,
+} from './model.ts';
 import { wrongPeople } from './people.ts';
 import {
   apiOf,
@@ -36,13 +48,11 @@ interface State {
   readonly trash: View;
 }
 
-/** The default of a bucket's `historyVersions`. */
-const VERSIONS_KEPT = 10;
 /** Members look for conflicts that they have missed at this interval. */
 const SCAN_MS = 10 * 60_000;
 
 /** Each law yields its violations. */
-const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | AsyncIterable<string>>> = {
+export const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | AsyncIterable<string>>> = {
   async *agreement({ world, view }) {
     for (const device of world.devices.slice(1))
       yield* differences(device.name, (await viewOf(apiOf(device))).map(describe), view.map(describe));
@@ -52,8 +62,8 @@ const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | AsyncIt
     for (const thing of model.things.keys()) {
       const fate = model.fate(thing);
       if (fate !== 'live' && fate !== 'recoverable') continue;
-      const items = [...view, ...(model.sharesTitle(thing) ? trash : [])].filter((item) => item.thing === thing);
-      if (itemOf(fate === 'live' ? view : items, thing) === undefined) yield `${thing} is lost`;
+      const items = [...view, ...(fate === 'recoverable' ? trash : [])].filter((item) => item.thing === thing);
+      if (items.length === 0) yield `${thing} is lost`;
       for (const token of model.requiredTokens(thing))
         if (!items.some(({ content }) => content.tokens.includes(token))) yield `${thing} has lost ${token}`;
     }
@@ -77,15 +87,30 @@ const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | AsyncIt
     }
   },
 
+  *distinct({ model, view }) {
+    for (const [place, items] of groupBy(view, (item) => item.place))
+      if (items.length > 1 && !items.every(({ thing }) => model.hasTwin(thing)))
+        yield `${items.map(({ thing }) => thing).join(' and ')} share ${place}`;
+  },
+
   *place({ model, view }) {
-    for (const { thing, place, isConflict } of view) {
-      if (model.hasTwin(thing)) continue;
-      const places = [...model.places(thing)];
-      // One of two things with the same title may get a free title beside it.
-      const part = model.sharesTitle(thing) ? folderOf : String;
-      if (!places.map(part).includes(part(place))) yield `${thing} is at ${place}, not ${places.join(' or ')}`;
-      if (isConflict && model.isSequential(thing) && !model.sharesTitle(thing))
-        yield `${thing} has a conflict without a cause`;
+    for (const { thing, place, hasOtherTitle } of view.filter((item) => !model.hasTwin(item.thing))) {
+      if (!model.allowsPlace(thing, place))
+        yield `${thing} is at ${place}, not ${[...model.places(thing)].join(' or ')}`;
+      const moves = model.events(thing, 'move');
+      if (hasOtherTitle && !moves.some((a) => moves.some((b) => areConcurrent(a, b))))
+        yield `${thing} asks for its title, which no two people chose`;
+    }
+  },
+
+  *merged({ model, view }) {
+    for (const { thing } of view.filter((item) => item.isConflict && !model.hasTwin(item.thing))) {
+      const edits = model.events(thing, 'write', 'count', 'rewrite', 'revive');
+      const wholes = model.events(thing, 'delete', 'depart', 'revive');
+      // A merge needs the version that both edits have seen.
+      const clash = (a: Event, b: Event): boolean => wholes.includes(b) || overlaps(a, b) || !model.isRetained(thing);
+      if (!edits.some((a) => [...edits, ...wholes].some((b) => areConcurrent(a, b) && clash(a, b))))
+        yield `${thing} has a conflict, although no edits clash`;
     }
   },
 
@@ -95,6 +120,15 @@ const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | AsyncIt
       if (new Set(items.map(({ place }) => folderOf(place))).size > 1)
         yield `a folder is split: ${items.map(describe).join(', ')}`;
     }
+    const [a, b] = model.folderMoves.slice(-2);
+    if (a === undefined || b === undefined || !formCycle(a, b)) return;
+    const hasWon = ({ step }: Moment): boolean =>
+      view.some(({ thing, place }) => {
+        const last = model.events(thing).at(-1)!;
+        const isCarried = last.step === step && model.isSequential(thing);
+        return isCarried && last.from !== undefined && folderOf(place) !== folderOf(last.from);
+      });
+    if (hasWon(a) && hasWon(b)) yield `${a.from} and ${b.from} have both moved into each other`;
   },
 
   *counts({ model, view }) {
@@ -107,12 +141,31 @@ const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | AsyncIt
     }
   },
 
-  *trash({ model, trash }) {
-    for (const thing of model.things.keys()) {
-      if (model.fate(thing) !== 'gone' || model.events(thing, 'depart').length > 0) continue;
-      if (model.isRetained(thing) && !model.sharesTitle(thing) && !itemOf(trash, thing))
-        yield `${thing} is not in the Trash`;
+  *trash({ model, view, trash }) {
+    for (const thing of [...model.things.keys()].filter((one) => !model.hasTwin(one))) {
+      const items = trash.filter((item) => item.thing === thing);
+      if (items.length > (itemOf(view, thing) ? 0 : 1))
+        yield `${thing} is also in the Trash, at ${items.at(-1)!.place}`;
+      if (model.fate(thing) !== 'gone' || !model.isRetained(thing)) continue;
+      const { before } = model.events(thing, 'delete', 'depart').at(-1)!;
+      if (items[0] === undefined) yield `${thing} is not in the Trash`;
+      else if (model.isSequential(thing) && !isDeepStrictEqual(items[0].content, before))
+        yield `the Trash has ${describe(items[0])}, which is not the deleted version`;
     }
+  },
+
+  async *emptied({ world, model, view, trash }) {
+    const things = [...model.things.keys()].filter((thing) => model.isEmptied(thing) && !model.hasTwin(thing));
+    const places = new Set([
+      ...[...view, ...trash, ...things.flatMap((thing) => model.events(thing))].map(({ place }) => place),
+      ...things.flatMap((thing) => [...model.places(thing)]),
+    ]);
+    for (const device of things.length > 0 ? world.devices : [])
+      for (const place of places) {
+        const found = textsOf((await readHistory(apiOf(device), nameOf(place))).versions).map(thingIn);
+        for (const thing of things)
+          if (found.includes(thing)) yield `${device.name} has ${thing} in the history of ${place}`;
+      }
   },
 
   labels: wrongLabels,
@@ -130,15 +183,14 @@ const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | AsyncIt
   },
   access: wrongAccess,
 
-  async *links({ model, api, view }) {
+  async *links({ api, view }) {
     for (const note of view.filter(({ isConflict }) => !isConflict))
       for (const { thing, target } of linksIn(note.texts[0]!)) {
         const place = itemOf(view, thing)?.place;
-        // A link is a name, so it leads to whatever has taken the name.
-        if (place === undefined || model.sharesTitle(thing)) continue;
-        const query = { note: nameOf(note.place), targets: [{ kind: 'name', target }], deleted: true } as const;
+        if (place === undefined) continue;
+        const query = { note: nameOf(note.place), targets: [{ kind: 'name', target }] } as const;
         const [to] = (await api.resolveLinks(query)).resolved;
-        const found = to && placeOf((await readKey(api, { bucket: to.bucket, key: to.key })).movedTo ?? to);
+        const found = to && placeOf(to);
         if (found !== place) yield `[[${target}]] in ${note.place} leads to ${found}, not ${place}`;
       }
   },
@@ -190,7 +242,7 @@ const LAWS: Readonly<Record<string, (state: State) => Iterable<string> | AsyncIt
 
   async *history({ model, api, view }) {
     for (const { thing, place, texts } of view) {
-      if (!model.isRetained(thing) || model.events(thing).length > VERSIONS_KEPT / 2 + 2) continue;
+      if (!model.isRetained(thing) || model.events(thing).length > CHANGES_KEPT) continue;
       const versions = [...texts, ...textsOf((await readHistory(api, nameOf(place))).versions)];
       const kept = versions.filter((text) => thingIn(text) === thing).map((text) => contentOf([text]).tokens.join());
       const ends = model.events(thing, 'delete', 'depart');

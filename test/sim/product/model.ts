@@ -15,10 +15,17 @@ export interface Content {
 }
 
 export interface Change {
-  /** `carry`: a move of the thing's folder. `relink`: a move of something else rewrote a link in it. */
-  readonly kind: 'create' | 'write' | 'count' | 'revive' | 'relink' | 'move' | 'carry' | 'delete' | 'depart' | 'purge';
+  /**
+   * `carry`: a move of the thing's folder. `rewrite`: a job changed the text, but no token. A rewritten link is no
+   * change, because no person has made it.
+   */
+  readonly kind: 'create' | 'write' | 'count' | 'revive' | 'rewrite' | 'move' | 'carry' | 'delete' | 'depart' | 'purge';
   /** The place after the change. */
   readonly place: string;
+  /** The place before a move. */
+  readonly from?: string | undefined;
+  /** The fields of a row that have changed. */
+  readonly fields?: readonly string[];
   /** Absent while the thing is deleted. */
   readonly before?: Content | undefined;
   readonly after?: Content | undefined;
@@ -35,12 +42,17 @@ export interface FolderMove extends Moment {
   readonly isRename: boolean;
 }
 
+/** A history with more changes may be thinned, at the default of `historyVersions`. */
+export const CHANGES_KEPT = 7;
+
 export const saw = (later: Moment, earlier: Moment): boolean => later.seen.has(earlier.step);
 /** The entry of a folder's move spreads as the negated step, because backups deliver only the moved keys. */
 const knows = (later: Moment, move: FolderMove): boolean => later.seen.has(-move.step);
 export const areConcurrent = (a: Moment, b: Moment): boolean => a.step !== b.step && !saw(a, b) && !saw(b, a);
 export const folderOf = (place: string): string => place.slice(0, place.lastIndexOf('/') + 1);
 export const titleOf = (place: string): string => place.slice(place.lastIndexOf('/') + 1);
+/** Removes the number that sets `Plan 2.md` apart from `Plan.md`. */
+const unnumbered = (place: string): string => place.replace(/( \d+)+(?=(\.\w+)?$)/, '');
 
 /** The moments that no other one has seen. */
 export function latest<T extends Moment>(moments: readonly T[]): T[] {
@@ -76,6 +88,21 @@ export class Model {
     return (this.things.get(thing) ?? []).filter(({ kind }) => kinds.length === 0 || kinds.includes(kind));
   }
 
+  /** The model of the steps that a device had received. */
+  knownAt(now: Moment): Model {
+    const known = new Model();
+    const isKnown = ({ step }: Moment): boolean => step === now.step || now.seen.has(step);
+    for (const [thing, events] of this.things)
+      if (events.some(isKnown)) known.things.set(thing, events.filter(isKnown));
+    known.folderMoves.push(...this.folderMoves.filter((move) => isKnown(move) || this.torn.has(move.step)));
+    return Object.assign(known, { undone: this.undone, torn: this.torn, expiredAt: this.expiredAt });
+  }
+
+  /** Whether the device may have received a part of an interrupted job that changed the thing. */
+  isTorn(thing: string, now: Moment): boolean {
+    return this.events(thing).some(({ step }) => step < now.step && this.torn.has(step) && !now.seen.has(step));
+  }
+
   /** Whether everybody who changed the thing had seen all earlier changes. */
   isSequential(thing: string, now?: Moment): boolean {
     const moments = [...this.events(thing), ...(now ? [now] : [])];
@@ -92,12 +119,22 @@ export class Model {
       (event) => event.kind !== 'move' || !ends.some((end) => end.kind === 'depart' && areConcurrent(end, event)),
     );
     const certain = survivors.filter(
-      (event) => event.kind !== 'relink' && !(this.torn.has(event.step) && ends.some(({ step }) => step > event.step)),
+      (event) => event.kind !== 'rewrite' && !(this.torn.has(event.step) && ends.some(({ step }) => step > event.step)),
     );
     if (certain.length === 0) return survivors.length === 0 ? 'gone' : 'either';
-    const isDisputed = ends.some((end) => certain.some((event) => areConcurrent(end, event)));
-    if (!isDisputed || !this.sharesTitle(thing)) return 'live';
-    return this.isRetained(thing) ? 'recoverable' : 'either';
+    const isLateEdit = (event: Event): boolean =>
+      ['write', 'count'].includes(event.kind) &&
+      ends.some((end) => areConcurrent(end, event) && this.#isSucceeded(thing, end));
+    if (!certain.every(isLateEdit)) return 'live';
+    const isErased = (edit: Event): boolean =>
+      edit.step < this.expiredAt || this.events(thing, 'purge').some((purge) => saw(purge, edit));
+    return certain.some(isErased) ? 'either' : 'recoverable';
+  }
+
+  /** Whether somebody who had seen all that people did to the thing has emptied it from the Trash. */
+  isEmptied(thing: string): boolean {
+    const acts = this.events(thing).filter(({ kind }) => kind !== 'purge' && kind !== 'carry');
+    return this.events(thing, 'purge').some((purge) => acts.every((act) => saw(purge, act)));
   }
 
   /** Whether the thing's versions have neither expired nor been emptied from the Trash. */
@@ -105,11 +142,11 @@ export class Model {
     return this.events(thing).every(({ kind, step }) => kind !== 'purge' && step > this.expiredAt);
   }
 
-  /** Whether another thing has had one of this thing's titles. */
-  sharesTitle(thing: string): boolean {
-    const titles = new Set(this.events(thing).map(({ place }) => titleOf(place)));
-    return [...this.things].some(
-      ([other, all]) => other !== thing && all.some(({ place }) => titles.has(titleOf(place))),
+  /** The other things that may have been at one of this thing's places. */
+  contenders(thing: string): string[] {
+    const own = this.#trail(thing);
+    return [...this.things.keys()].filter(
+      (other) => other !== thing && [...this.#trail(other)].some((place) => own.has(place)),
     );
   }
 
@@ -134,7 +171,7 @@ export class Model {
         ? !isDropped(token)
         : !events.some((other) => !saw(event, other) && (drops(other, token) || rollsBack(other, token)));
     return this.#unseenByDeletions(thing)
-      .filter(({ kind }) => kind !== 'move' && kind !== 'relink')
+      .filter(({ kind }) => kind !== 'move' && kind !== 'rewrite')
       .filter((event) => !this.events(thing, 'revive').some((later) => later.isRollback === true && saw(later, event)))
       .flatMap((event) => event.after?.tokens.filter((token) => isKept(token, event)) ?? []);
   }
@@ -172,14 +209,47 @@ export class Model {
     });
   }
 
-  /** The places where people last put the thing, and those to which concurrent moves of folders lead from there. */
+  /** The titles that people chose last. There is one, unless two people chose apart. */
+  titles(thing: string): string[] {
+    return [...new Set(this.#choices(thing, titleOf).map(({ place }) => titleOf(place)))];
+  }
+
+  /** Each allowed title in each allowed folder. */
   places(thing: string): Set<string> {
-    const placings = this.events(thing, 'create', 'move', 'carry', 'revive');
+    return new Set([...this.#folders(thing)].flatMap((folder) => this.titles(thing).map((title) => folder + title)));
+  }
+
+  /** A thing gets a number only if it has come to the place of another thing without a person seeing both. */
+  allowsPlace(thing: string, place: string): boolean {
+    const places = [...this.places(thing)];
+    if (places.includes(place)) return true;
+    if (place === unnumbered(place) || !places.map(unnumbered).includes(unnumbered(place))) return false;
+    return this.contenders(thing).some((other) => {
+      const events = [...this.events(thing), ...this.events(other)];
+      const moments = [...events, ...this.folderMoves];
+      return this.events(thing, 'revive').length > 0 || events.some((a) => moments.some((b) => areConcurrent(a, b)));
+    });
+  }
+
+  /** The creation or the moves that last set a part of the thing's place. */
+  #choices(thing: string, part: (place: string) => string): Event[] {
+    return latest(this.events(thing, 'create', 'move').filter((event) => sets(event, part)));
+  }
+
+  /**
+   * The folders where people last put the thing, and those to which moves of folders lead from there. A folder's move
+   * that has not seen the thing leave does not take it along.
+   */
+  #folders(thing: string): Set<string> {
+    const filings = this.#choices(thing, folderOf);
+    const placings = this.events(thing, 'create', 'move', 'carry', 'revive').filter((one) =>
+      filings.some((filing) => one.step === filing.step || saw(one, filing)),
+    );
     // Rival moves have one winner, and the loser's later moves may lose with it.
     const candidates = placings.filter(
       (one) => latest(placings).includes(one) || this.events(thing).some((other) => areConcurrent(one, other)),
     );
-    const places = new Set(candidates.map(({ place }) => place));
+    const places = new Set(candidates.map(({ place }) => folderOf(place)));
     // A restored thing appears at its old key, and then follows the moves that it has missed in the Trash.
     const unaware = candidates.some(({ kind }) => kind === 'revive')
       ? [...candidates, ...latest(placings.filter(({ kind, after }) => kind !== 'revive' && after !== undefined))]
@@ -204,7 +274,9 @@ export class Model {
   }
 
   hasRival(move: FolderMove): boolean {
-    return this.folderMoves.some((other) => areConcurrent(move, other) && overlap(move.from, other.from));
+    return this.folderMoves.some(
+      (other) => areConcurrent(move, other) && (overlap(move.from, other.from) || formCycle(move, other)),
+    );
   }
 
   /** Groups of things that were in one folder when it moved, or were added to it apart. Each group stays together. */
@@ -217,7 +289,7 @@ export class Model {
       );
       const folderAtMove = (thing: string): string => {
         const placings = this.events(thing, 'create', 'move', 'carry');
-        if (isEnded || placings.some((one) => one.kind === 'move' && !saw(move, one))) return '';
+        if (isEnded || placings.some((one) => one.kind === 'move' && sets(one, folderOf) && !saw(move, one))) return '';
         // The undo of an earlier move takes back only the things of that move.
         const isUndo = (one: Event): boolean => !this.folderMoves.some(({ step }) => step === one.step);
         if (placings.some((one) => one.kind === 'carry' && isUndo(one) && saw(one, move))) return '';
@@ -242,12 +314,39 @@ export class Model {
     });
   }
 
+  /** All places, without numbers, that the thing may have passed. */
+  #trail(thing: string): Set<string> {
+    const events = this.events(thing);
+    const places = new Set([...events.map(({ place }) => place), ...this.places(thing)].map(unnumbered));
+    const missed = this.folderMoves.filter((move) => events.some((one) => areConcurrent(one, move)));
+    for (const { from, to } of missed)
+      for (const place of Array.from(places)) if (place.startsWith(from)) places.add(to + place.slice(from.length));
+    return places;
+  }
+
+  /** Whether somebody has put another thing over this deletion. */
+  #isSucceeded(thing: string, end: Event): boolean {
+    return this.contenders(thing)
+      .flatMap((other) => this.events(other, 'create', 'move', 'carry', 'revive'))
+      .some((one) => titleOf(one.place) === titleOf(end.place) && (one.step === end.step || saw(one, end)));
+  }
+
   #unseenByDeletions(thing: string): Event[] {
     const ends = this.events(thing, 'delete', 'depart');
-    return this.events(thing, 'create', 'write', 'count', 'revive', 'move', 'relink').filter(
+    return this.events(thing, 'create', 'write', 'count', 'revive', 'move', 'rewrite').filter(
       (event) => !ends.some((end) => saw(end, event)),
     );
   }
+}
+
+/** Whether two folders were moved into each other apart. */
+export function formCycle(a: FolderMove, b: FolderMove): boolean {
+  const enters = ({ to }: FolderMove, { from }: FolderMove): boolean => to !== from && to.startsWith(from);
+  return areConcurrent(a, b) && !overlap(a.from, b.from) && enters(a, b) && enters(b, a);
+}
+
+function sets({ from, place }: Change, part: (place: string) => string): boolean {
+  return from === undefined || part(from) !== part(place);
 }
 
 function adds({ before, after }: Change, token: string): boolean {

@@ -1,23 +1,23 @@
 /** Everything that people and their devices do. A new feature adds an entry here, and a law if it needs one. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import type { ColumnSpec } from '../../../main/contract/index.ts';
 import { withField } from '../../../main/shared/fields/record.ts';
 import { bodyFieldOf } from '../../../main/shared/merge/body-field.ts';
 import { readKey } from '../../../main/shared/reads.ts';
 import { demand } from '../checkers/violation.ts';
 import { ACCESS_OPERATIONS } from './access.ts';
-import { COMMENT_OPERATIONS } from './comments.ts';
+import { COMMENT_OPERATIONS, commentsOn } from './comments.ts';
 import { CONDITIONAL_EDIT } from './conditions.ts';
 import { contentOf, DUE, edited, firstText, kindOf, thingIn } from './content.ts';
-import { afterUndoneMove, EXPIRY_OPERATIONS } from './expiry.ts';
+import { EXPIRY_OPERATIONS } from './expiry.ts';
 import { backUp, checkAtRest, demandFiles, demandSame } from './laws.ts';
-import { folderOf, latest, type Moment, saw } from './model.ts';
+import { folderOf, type Moment, saw } from './model.ts';
 import type { Operation } from './operation.ts';
 import { PEOPLE_OPERATIONS } from './people.ts';
-import { type Allowed, type Person, skip } from './person.ts';
-import { apiOf, filesIn, type Item, itemOf, nameOf, placeOf, textsOf, trashOf, viewOf } from './view.ts';
+import { type Person, skip } from './person.ts';
+import { afterGoingBack, afterUndo, hasLeft, isAttached, placesAfterMove, placesAfterUndo } from './predictions.ts';
+import { apiOf, filesIn, type Item, itemOf, nameOf, placeOf, textsOf, threadsOf, trashOf, viewOf } from './view.ts';
 
 const MINUTE_MS = 60_000;
 const RETENTION_MS = 32 * 24 * 60 * MINUTE_MS;
@@ -232,9 +232,13 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
     draw: (choose) => [choose.deletedThing()],
     async run(person, thing) {
       if (itemOf(person.view, thing) !== undefined) skip();
-      const { place, content } = itemOf(await trashOf(person.api), thing) ?? skip();
-      await person.api.undelete(nameOf(place));
-      await person.review((other) => (other === thing ? [content] : asAttachment(person, other)));
+      const trash = await trashOf(person.api);
+      const item = itemOf(trash, thing) ?? skip();
+      await person.api.undelete(nameOf(item.place));
+      await person.review((other, old) => {
+        if (other === thing) return [item.content];
+        return old === undefined && isAttached(person, other, [item]) ? [itemOf(trash, other)?.content] : undefined;
+      });
     },
   },
   'empty-trash': {
@@ -258,22 +262,13 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
     isJob: true,
     draw: (choose) => [choose.bucket(), choose.among([...choose.person.world.times.keys()].slice(-12))],
     async run(person, bucket, step) {
-      const { api, model, world, now } = person;
+      const { api, world } = person;
       const { id } = await api.previewRestore({ bucket, at: world.times.get(Number(step)) ?? skip() });
       await api.awaitJob({ id });
       const job = await person.finish(await api.runRestore({ id }));
       const left = job.kind === 'restore' ? [...job.details.unknown, ...job.details.skipped] : [];
-      await person.review(
-        (thing, item) => {
-          if (item === undefined ? hasLeft(person, thing) : nameOf(item.place).bucket !== bucket) return undefined;
-          if (!model.isSequential(thing, now) || !model.isRetained(thing)) return 'any';
-          const then = model.events(thing).findLast((event) => event.step <= Number(step))?.after;
-          const last = nameOf(item?.place ?? model.events(thing).at(-1)!.place);
-          const isDue = last.bucket === bucket && !left.includes(last.key) && !model.sharesTitle(thing);
-          return asAttachment(person, thing) ?? (isDue ? [then] : [then, item?.content]);
-        },
-        { isRollback: true },
-      );
+      const request = { bucket, step: Number(step), left };
+      await person.review((thing, item) => afterGoingBack(person, request, thing, item), { isRollback: true });
     },
   },
   'back-up': {
@@ -390,14 +385,34 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
     isJob: true,
     draw: (choose) => [choose.thing()],
     async run(person, thing) {
-      const { place, content } = person.open(thing);
-      const { bucket, key } = nameOf(place);
+      const item = person.open(thing);
+      const { bucket, key } = nameOf(item.place);
+      const comments = await commentsOn(person, item);
       const other = await person.world.otherTeam('private');
       const copy = { team: other.name, bucket, keys: [key], toBucket: `from-${person.now.step}`, move: true };
       await person.finish(await person.api.startTeamCopy(copy));
-      await person.review((one) => (one === thing ? [undefined] : asAttachment(person, one)), { end: 'depart' });
-      const arrived = (await viewOf(apiOf(other))).find((item) => item.place === `${copy.toBucket}/${key}`);
-      demandSame('effect', 'the other team', [JSON.stringify(arrived?.content)], [JSON.stringify(content)]);
+      const view = await person.review(
+        (one, old) =>
+          one === thing ? [undefined] : isAttached(person, one, [item]) ? [old?.content, undefined] : undefined,
+        { end: 'depart' },
+      );
+      const copies = (await viewOf(apiOf(other))).filter(({ place }) => nameOf(place).bucket === copy.toBucket);
+      for (const left of person.view.filter((one) => !itemOf(view, one.thing)))
+        demandSame(
+          'arrived',
+          `the copy of ${left.thing}`,
+          [JSON.stringify(itemOf(copies, left.thing)?.content)],
+          [JSON.stringify(left.content)],
+        );
+      const arrived = itemOf(copies, thing)!;
+      demandSame('arrived', 'the other team', [arrived.place], [`${copy.toBucket}/${key}`]);
+      const threads = await threadsOf(apiOf(other), [arrived]);
+      demandSame(
+        'arrived',
+        `the copy of ${thing}`,
+        threads.map(({ texts }) => texts),
+        comments,
+      );
     },
   },
   undo: {
@@ -413,17 +428,10 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
       for (const ended of [step, now.step]) world.jobs.delete(ended);
       model.undone.add(step);
       const isFolderMove = model.folderMoves.some((one) => one.step === step);
-      const allowed = (thing: string, item: Item | undefined): Allowed | undefined => {
-        const done = model.events(thing).find((event) => event.step === step);
-        if (done === undefined) return asAttachment(person, thing);
-        if (item === undefined && ['move', 'carry'].includes(done.kind)) return afterUndoneMove(person, thing, done);
-        if (['move', 'carry', 'relink'].includes(done.kind)) return undefined;
-        if (!model.isSequential(thing, now) || model.sharesTitle(thing)) return 'any';
-        if (!isDeepStrictEqual(item?.content, done.after)) return undefined;
-        const isLast = model.events(thing).at(-1)?.step === step && done.after === undefined;
-        return isLast ? [done.before] : item === undefined ? 'any' : [done.before, item.content];
-      };
-      await person.review(allowed, { move: isFolderMove ? 'carry' : 'move' });
+      await person.review((thing, item) => afterUndo(person, step, thing, item), {
+        places: (thing, item) => placesAfterUndo(person, step, thing, item),
+        move: isFolderMove ? 'carry' : 'move',
+      });
     },
   },
   ...COMMENT_OPERATIONS,
@@ -481,7 +489,7 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
   },
 };
 
-function edit(person: Person, thing: string, suffix?: string): Promise<void> {
+export function edit(person: Person, thing: string, suffix?: string): Promise<void> {
   const item = person.open(thing);
   return person.save(item, edited(item.texts[0]!, person.now.step, suffix));
 }
@@ -509,18 +517,7 @@ function link(from: string, to: string): string {
   return nameOf(from).bucket === nameOf(to).bucket ? `[[${nameOf(to).key}]]` : `[[/${to}]]`;
 }
 
-/** Pictures are deleted and undeleted with the notes that show them. */
-function asAttachment({ model }: Person, thing: string): Allowed | undefined {
-  return kindOf(model.events(thing)[0]!.place) === 'picture' ? 'any' : undefined;
-}
-
-/** Whether the person's device knows that the thing has gone to another team. */
-function hasLeft({ model, now }: Person, thing: string): boolean {
-  const known = model.events(thing, 'depart', 'revive', 'delete').filter((event) => saw(now, event));
-  return latest(known).some(({ kind }) => kind === 'depart');
-}
-
-async function move(person: Person, from: string, to: string): Promise<void> {
+export async function move(person: Person, from: string, to: string): Promise<void> {
   const { api, model, now } = person;
   const folder = from.endsWith('/');
   const items = person.at(from);
@@ -529,12 +526,11 @@ async function move(person: Person, from: string, to: string): Promise<void> {
   if (items.length === 0 || to.startsWith(from) || items.some(({ place }) => isTaken(place))) skip();
   const isRename =
     nameOf(to).key === '' && ![...model.things.values()].flat().some(({ place }) => place.startsWith(to));
-  const job = await person.finish(await api.startMove({ items: [{ from: nameOf(from), to: nameOf(to), folder }] }));
-  const view = await person.review(() => undefined, { move: folder ? 'carry' : 'move' });
-  for (const { thing, place } of items) {
-    const found = itemOf(view, thing)?.place;
-    demand(found === moved(place), 'effect', () => `${thing} is at ${found}. ${job.failures[0]?.message ?? ''}`);
-  }
+  await person.finish(await api.startMove({ items: [{ from: nameOf(from), to: nameOf(to), folder }] }));
+  const view = await person.review(() => undefined, {
+    places: (_, item) => item && placesAfterMove(person, item, from, to),
+    move: folder ? 'carry' : 'move',
+  });
   if (!folder) return;
   model.folderMoves.push({ ...now, from, to, isRename });
   person.world.spread(person.device, [-now.step]);
@@ -583,11 +579,18 @@ async function restore(person: Person, step: number, bringBack: boolean): Promis
       const saved = itemOf(backup.view, thing);
       if (saved === undefined) return undefined;
       // Without its tombstone, a deleted thing is merely missing.
-      if (item === undefined && step < model.expiredAt) return 'any';
+      if (item === undefined && step < model.expiredAt) return [saved.content, undefined];
       if (!bringBack || (item === undefined && hasLeft(person, thing))) return undefined;
       return saved.isConflict || item?.isConflict === true ? 'any' : [saved.content];
     },
-    { isRollback: bringBack },
+    {
+      isRollback: bringBack,
+      // The team may have forgotten where an erased thing was last.
+      places: (thing, item) =>
+        item === undefined && !model.isRetained(thing)
+          ? backup.view.filter((one) => one.thing === thing).map(({ place }) => place)
+          : undefined,
+    },
   );
 }
 

@@ -3,8 +3,8 @@ import type { Api, Job } from '../../../main/contract/index.ts';
 import { readKey } from '../../../main/shared/reads.ts';
 import type { Device } from '../../members/virtual-team.ts';
 import { demand } from '../checkers/violation.ts';
-import { contentOf, firstText, kindOf, valueOf } from './content.ts';
-import type { Change, Content, Model, Moment } from './model.ts';
+import { contentOf, differingFields, firstText, kindOf, valueOf } from './content.ts';
+import { type Change, type Content, latest, type Model, type Moment } from './model.ts';
 import type { Step } from './step.ts';
 import { apiOf, type Item, itemOf, nameOf, type View, viewOf } from './view.ts';
 import type { Register, World } from './world.ts';
@@ -18,6 +18,15 @@ export function skip(): never {
 
 /** The states that a step may leave a thing in. `undefined` stands for deleted. */
 export type Allowed = readonly (Content | undefined)[] | 'any';
+
+interface Effects {
+  /** The places to which the step may take a thing. By default, the step moves nothing. */
+  readonly places?: (thing: string, before: Item | undefined) => readonly string[] | undefined;
+  /** The kinds under which the model records the step's moves and deletions. */
+  readonly move?: 'move' | 'carry';
+  readonly end?: 'delete' | 'depart';
+  readonly isRollback?: boolean;
+}
 
 export class Person {
   readonly world: World;
@@ -71,9 +80,15 @@ export class Person {
     return thing;
   }
 
-  async save({ thing, place, content, context }: Item, text: string): Promise<void> {
+  async save({ thing, place, content, context, texts }: Item, text: string): Promise<void> {
     await this.put(place, text, context);
-    this.record(thing, { kind: 'write', place, before: content, after: contentOf([text]) });
+    this.record(thing, {
+      kind: 'write',
+      place,
+      before: content,
+      after: contentOf([text]),
+      fields: differingFields([...texts, text]),
+    });
   }
 
   put(place: string, text: string, context: string): Promise<unknown> {
@@ -117,15 +132,10 @@ export class Person {
   /**
    * Checks and records the effects of a step that changes several things.
    * @param allowed Returns nothing for a thing that must stay as it is.
-   * @param kinds Names the step's moves and deletions.
    */
   async review(
     allowed: (thing: string, before: Item | undefined) => Allowed | undefined,
-    {
-      move = 'move',
-      end = 'delete',
-      isRollback = false,
-    }: { move?: 'move' | 'carry'; end?: 'delete' | 'depart'; isRollback?: boolean } = {},
+    { places: placesOf, move = 'move', end = 'delete', isRollback = false }: Effects = {},
   ): Promise<View> {
     await this.world.team.pass(100);
     const view = await viewOf(this.api);
@@ -141,17 +151,41 @@ export class Person {
         'effect',
         () => `${thing} was ${spell(before)} and is ${spell(after)}, not ${[states].flat().map(spell).join(' or ')}`,
       );
-      const record = (kind: Change['kind']): void =>
-        this.record(thing, { kind, place: (item ?? old)!.place, before, after, isRollback });
-      if (old === undefined || item === undefined) {
-        if (old !== item) record(item === undefined ? end : 'revive');
+      const record = (kind: Change['kind'], details?: Pick<Change, 'from' | 'fields'>): void =>
+        this.record(thing, { kind, place: (item ?? old)!.place, before, after, isRollback, ...details });
+      if (item === undefined) {
+        if (old !== undefined) record(end);
         continue;
       }
-      if (old.place !== item.place) record(move);
-      if (spell(before) !== spell(after)) record('write');
-      else if (old.texts.toSorted().join() !== item.texts.toSorted().join()) record('relink');
+      const predicted = placesOf?.(thing, old);
+      const isPut = predicted?.includes(item.place) === true;
+      const mayStay = old === undefined || (predicted?.includes(old.place) ?? true);
+      const hasStayed = mayStay && (item.place === old?.place || this.#belongsAt(item, old === undefined));
+      demand(
+        isPut || hasStayed,
+        'effect',
+        () => `${thing} is at ${item.place}, not ${[...(predicted ?? this.model.places(thing))].join(' or ')}`,
+      );
+      if (old === undefined) {
+        if (!hasStayed) record(move, { from: this.model.knownAt(this.now).events(thing).at(-1)?.place });
+        record('revive');
+        continue;
+      }
+      if (isPut && old.place !== item.place) record(move, { from: old.place });
+      const fields = differingFields([...old.texts, ...item.texts]);
+      if (spell(before) !== spell(after)) record('write', { fields });
+      else if (old.texts.join() !== item.texts.join() && (fields.length > 0 || isRollback))
+        record('rewrite', { fields });
     }
     return view;
+  }
+
+  /** Whether earlier steps explain the place. A thing returns where it was deleted, and then follows its folder. */
+  #belongsAt({ thing, place }: Item, hasReturned: boolean): boolean {
+    const known = this.model.knownAt(this.now);
+    for (const end of hasReturned ? latest(known.events(thing, 'delete', 'depart')) : [])
+      known.record(thing, { ...this.now, kind: 'revive', place: end.place });
+    return known.allowsPlace(thing, place) || this.model.isTorn(thing, this.now) || this.model.hasTwin(thing);
   }
 
   /** A thing is at two places while the device that crashed in its move is unreachable. People leave it alone. */

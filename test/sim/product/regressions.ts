@@ -329,4 +329,89 @@ export const REGRESSIONS: readonly (readonly [rule: string, seed: number, steps:
     1,
     '1 ada create shop/N1.md; 2 ada attach t1; 3 ada create office/N3.md; 4 ada link t3 t2; 5 ada expire shop',
   ],
+  [
+    'two notes that are moved to one key stay two',
+    1,
+    '4 ada create shop/N4.md; 5 ada create shop/N5.md; 6 ada back-up; 7 ben separate; 8 ada move t4 shop/X.md; 9 ben move t5 shop/X.md; 10 ada heal; 11 ada delete t5; 12 ada bring-back 6',
+  ],
+  [
+    'the move of a note beats the move of its folder',
+    1,
+    '4 ada create shop/a/N4.md; 5 ben separate; 6 ben move t4 shop/done/N4.md; 7 ada move-folder shop/a/ shop/c/',
+  ],
+  [
+    'a note that is renamed apart follows its folder',
+    1,
+    '3 ada create shop/a/N3.md; 4 ada create shop/a/N4.md; 5 ben separate; 6 ben move t4 shop/a/A.md; 7 ada move-folder shop/a/ shop/c/',
+  ],
+  [
+    'a rewritten link revives no note',
+    1,
+    '4 ada create shop/N4.md; 5 ada create shop/N5.md; 6 ada link t5 t4; 7 ben separate; 8 ben delete t5; 9 ada move t4 shop/A.md',
+  ],
+  [
+    'an undeleted note survives a deletion and rival moves of its folder',
+    1,
+    '4 ada create shop/a/N4.md; 6 ben separate; 7 ada delete t4; 8 ada undelete t4; 9 ben move-folder shop/a/ shop/b/; 10 ben delete t4; 11 ada move-folder shop/a/ shop/c/',
+  ],
+  [
+    'an undo revives no deleted successor',
+    70058,
+    '4 cleo create shop/N4.json; 11 cleo delete-folder shop/; 32 cleo reuse-title shop/N4.json; 33 ben separate; 34 cleo undo 11; 40 ben delete t32',
+  ],
+  [
+    'a restore beside a late edit revives no note that left the team',
+    112,
+    '4 ada create shop/N4.md; 5 cleo crash; 8 ben replace t4; 12 ada back-up; 13 cleo separate; 18 ben move-to-team t8; 20 cleo start; 21 cleo edit t4; 25 cleo restore 12',
+  ],
+  [
+    'the move of a note beats the forwarding of its restored copy',
+    247,
+    '1 ada create shop/a/N1.md; 3 cleo create office/a/N3.md; 4 ada create office/a/N4.md; 15 cleo move-folder office/a/ office/c/ crash-alone=2; 16 cleo import shop/a/N16.md; 20 cleo back-up; 23 cleo move t16 office/a/N16.md; 26 ben move-folder shop/a/ shop/c/; 29 ben restore 20',
+  ],
+  [
+    'a late link means the note that its writer saw',
+    1,
+    '4 ada create shop/N4.md; 5 ada create shop/N5.md; 6 ben separate; 7 ada move t4 shop/Old.md; 8 ada reuse-title shop/N4.md; 9 ben link t5 t4',
+  ],
+  [
+    'a late link outlives the tombstone',
+    1,
+    '4 ada create shop/N4.md; 5 ada create shop/N5.md; 6 ben separate; 7 ada move t4 shop/Old.md; 9 ben link t5 t4; 10 ada collect',
+  ],
+  [
+    'a repeated import finds its moved and undeleted note',
+    488,
+    '17 ben import attic/N17.md; 18 ben move-folder attic/ office/c/; 19 ben undo 17; 20 ada undelete t17; 27 ada import-again 17',
+  ],
+  [
+    'the Trash lists a note whose title is reused',
+    1,
+    '4 ada create shop/N4.md; 5 ada delete t4; 6 ada reuse-title shop/N4.md',
+  ],
+  [
+    'a note whose title is reused returns beside its successor',
+    1,
+    '4 ada create shop/N4.md; 5 ada delete t4; 6 ada reuse-title shop/N4.md; 7 ada undelete t4',
+  ],
+  [
+    'emptying erases a note that left the team, although its title is reused',
+    1,
+    '4 ada create shop/N4.md; 5 ada move-to-team t4; 6 ada reuse-title shop/N4.md; 7 ada empty-trash',
+  ],
+  [
+    'emptying erases the versions before rival moves',
+    1,
+    '4 ada create shop/N4.md; 5 ben separate; 6 ada move t4 shop/A.md; 7 ben move t4 shop/B.md; 8 ada heal; 9 ada delete t4; 10 ada empty-trash',
+  ],
+  [
+    'the first comment of a team moves to another team',
+    70189,
+    '3 ada create shop/N3.md; 7 ben comment t3; 16 ada move-to-team t3',
+  ],
+  [
+    'one move wins if two folders are moved into each other',
+    1,
+    '4 ada create shop/a/N4.md; 5 ada create shop/b/N5.md; 6 ben separate; 7 ada move-folder shop/a/ shop/b/a/; 8 ben move-folder shop/b/ shop/a/b/',
+  ],
 ];

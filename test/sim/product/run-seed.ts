@@ -5,6 +5,7 @@ import { SeededRandom } from '../world/random.ts';
 import { demand, Violation } from '../checkers/violation.ts';
 import { Choices } from './choices.ts';
 import { Consumers } from './consumers.ts';
+import { injectDefect } from './defects.ts';
 import { checkAtRest, checkBackup } from './laws.ts';
 import { operationsOf } from './mixes.ts';
 import { type Model, titleOf } from './model.ts';
@@ -24,6 +25,8 @@ export interface Plan {
   readonly mix?: string | undefined;
   /** The law that is expected to fail. */
   readonly law?: string;
+  /** The name of an entry of `DEFECTS`. */
+  readonly defect?: string;
   readonly trace?: boolean;
   readonly shrink?: boolean;
 }
@@ -53,6 +56,7 @@ export async function runPlan(plan: Plan): Promise<Run> {
 
 async function runOnce(plan: Plan): Promise<Run> {
   const { seed, trace = false } = plan;
+  const removeDefect = injectDefect(plan.defect);
   const restoreRandomness = replaceRandomness(new SeededRandom(seed, 'members'));
   const world = new World(seed);
   const steps: Step[] = [];
@@ -66,6 +70,7 @@ async function runOnce(plan: Plan): Promise<Run> {
     const message = error instanceof Violation ? error.message : `${law}: ${String(error)}`;
     return { seed, steps, failure: { law, message, suspects: suspectsOf(world.model, steps, message) } };
   } finally {
+    removeDefect();
     if (trace) await world.team.run(printEnd(world));
     await world.close().finally(restoreRandomness);
   }

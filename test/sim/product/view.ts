@@ -5,6 +5,7 @@ import type { Api, CallName, KeyName, ReadResult, Sibling } from '../../../main/
 import { readHistory, readKey } from '../../../main/shared/reads.ts';
 import type { Device } from '../../members/virtual-team.ts';
 import { contentOf, thingIn } from './content.ts';
+import { callWithDefect } from './defects.ts';
 import { type Content, groupBy } from './model.ts';
 
 export interface Item {
@@ -15,6 +16,8 @@ export interface Item {
   readonly content: Content;
   /** The key also has another version, a deletion or another thing. */
   readonly isConflict: boolean;
+  /** The thing asks which of two places it should keep. */
+  readonly hasOtherTitle: boolean;
   readonly context: string;
 }
 
@@ -33,7 +36,7 @@ export function itemOf(view: View, thing: string): Item | undefined {
 
 /** The calls of a device, as a window has them. They do not move the clock. */
 export function apiOf(device: Device): Api {
-  const get = (_: Api, name: CallName) => (params: unknown) => device.member.dispatch.call(name, params);
+  const get = (_: Api, name: CallName) => (params: unknown) => callWithDefect(device, name, params);
   return new Proxy({} as Api, { get });
 }
 
@@ -94,8 +97,16 @@ async function namesOf(api: Api, deleted: boolean): Promise<KeyName[]> {
   return names;
 }
 
-function itemsOf(name: KeyName, { siblings, context }: Pick<ReadResult, 'siblings' | 'context'>): Item[] {
-  const shared = { place: placeOf(name), isConflict: siblings.length > 1, context };
+function itemsOf(
+  name: KeyName,
+  { siblings, context, otherTitle }: Pick<ReadResult, 'siblings' | 'context' | 'otherTitle'>,
+): Item[] {
+  const shared = {
+    place: placeOf(name),
+    isConflict: siblings.length > 1,
+    hasOtherTitle: otherTitle !== undefined,
+    context,
+  };
   return [...groupBy(textsOf(siblings).sort(), thingIn)].flatMap(([thing, texts]) =>
     thing === undefined ? [] : [{ ...shared, thing, texts, content: contentOf(texts) }],
   );

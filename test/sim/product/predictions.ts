@@ -1,0 +1,89 @@
+/** Predicts the effects of moves, undos and going back, from the steps that the person's device has received. */
+import { isDeepStrictEqual } from 'node:util';
+import { kindOf, linksIn } from './content.ts';
+import { afterUndoneMove } from './expiry.ts';
+import { CHANGES_KEPT, type Event, folderOf, latest, saw } from './model.ts';
+import type { Allowed, Person } from './person.ts';
+import { type Item, nameOf, type View } from './view.ts';
+
+/** Whether the person's device knows that the thing has gone to another team. */
+export function hasLeft({ model, now }: Person, thing: string): boolean {
+  const known = model.events(thing, 'depart', 'revive', 'delete').filter((event) => saw(now, event));
+  return latest(known).some(({ kind }) => kind === 'depart');
+}
+
+/** Whether the thing is a picture that one of the notes links to. */
+export function isAttached({ model }: Person, thing: string, notes: View): boolean {
+  const links = notes.flatMap(({ texts }) => texts.flatMap(linksIn));
+  return kindOf(model.events(thing)[0]!.place) === 'picture' && links.some((link) => link.thing === thing);
+}
+
+/** A note may take along the pictures in or below its folder. */
+export function placesAfterMove(person: Person, item: Item, from: string, to: string): string[] | undefined {
+  const { thing, place } = item;
+  if (person.at(from).includes(item)) return [to + place.slice(from.length)];
+  if (!isAttached(person, thing, person.at(from)) || !place.startsWith(folderOf(from))) return undefined;
+  return [place, folderOf(to) + place.slice(folderOf(from).length)];
+}
+
+/** An undo takes back each thing that is still where the job put it, if its former place is free. */
+export function placesAfterUndo(
+  person: Person,
+  step: number,
+  thing: string,
+  item: Item | undefined,
+): string[] | undefined {
+  const done = person.model.events(thing, 'move', 'carry').find((event) => event.step === step);
+  if (done?.from === undefined) return undefined;
+  if (item === undefined) return [done.from];
+  if (item.place !== done.place || person.view.some(({ place }) => place === done.from)) return undefined;
+  const hasStayed = since(person, thing, done).every(({ kind }) => !['move', 'carry', 'revive'].includes(kind));
+  return hasStayed && !person.model.isTorn(thing, person.now) ? [done.from] : [done.from, item.place];
+}
+
+/** An undo reverts each thing that still holds what the job left. */
+export function afterUndo(person: Person, step: number, thing: string, item: Item | undefined): Allowed | undefined {
+  const done = person.model.events(thing).findLast((event) => event.step === step);
+  if (done === undefined) return undefined;
+  if (isMove(done)) return item === undefined ? afterUndoneMove(person, thing, done) : undefined;
+  const later = since(person, thing, done).filter((event) => !isMove(event));
+  if (!isDeepStrictEqual(item?.content, done.after))
+    return item === undefined || item.isConflict ? [done.before, item?.content] : undefined;
+  const mayStay = item?.isConflict === true || (done.before === undefined && isAttached(person, thing, person.view));
+  if (later.length === 0 && !mayStay && !person.model.isTorn(thing, person.now)) return [done.before];
+  if (item !== undefined) return [done.before, item.content];
+  // The Trash may hold a merge of late edits.
+  if (later.some((event) => event.after !== undefined && !saw(event, done))) return 'any';
+  return [undefined, done.before, ...later.map(({ before }) => before)];
+}
+
+/** @param left The keys that the job reports as not restored. The model must know a reason for each. */
+export function afterGoingBack(
+  person: Person,
+  { bucket, step, left }: { readonly bucket: string; readonly step: number; readonly left: readonly string[] },
+  thing: string,
+  item: Item | undefined,
+): Allowed | undefined {
+  const { model, now, world, crash } = person;
+  if (item === undefined ? hasLeft(person, thing) : nameOf(item.place).bucket !== bucket) return undefined;
+  const known = model.knownAt(now);
+  if (model.isTorn(thing, now) || !known.isSequential(thing)) return 'any';
+  const events = known.events(thing);
+  if (events.length === 0 || known.isEmptied(thing)) return undefined;
+  const then = events.findLast((event) => event.step <= step)?.after;
+  if (!known.isRetained(thing)) return [then, item?.content, undefined];
+  const last = nameOf(item?.place ?? events.at(-1)!.place);
+  const mayBeLeft =
+    !world.isWhole || crash !== undefined || events.length > CHANGES_KEPT || known.contenders(thing).length > 0;
+  const isDue = last.bucket === bucket && !(mayBeLeft && left.includes(last.key));
+  return isDue ? [then] : [then, item?.content];
+}
+
+function isMove({ kind }: Event): boolean {
+  return kind === 'move' || kind === 'carry';
+}
+
+/** The changes that the device has received since it made `done`. */
+function since({ model, now }: Person, thing: string, done: Event): Event[] {
+  return model.events(thing).filter((event) => event.step !== done.step && saw(now, event) && !saw(done, event));
+}
