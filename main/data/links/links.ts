@@ -28,11 +28,12 @@ import type { Value } from '../search/texts.ts';
 import { isFile } from '../../shared/content-type.ts';
 import { eachLimit, mapLimit } from '../../shared/each-limit.ts';
 import { distinctNames, sortedNames, type KnownKey } from '../../shared/links/graph.ts';
-import type { Move, RelinkSource } from '../../shared/links/plan.ts';
+import { type LinkMoves, type Move, redirectsOf, type RelinkSource } from '../../shared/links/plan.ts';
+import type { Rewrite } from '../../shared/links/rewrites.ts';
 import { exactNamesOf } from '../../shared/links/resolve.ts';
 import { inBatches } from '../../base/engine/batches.ts';
 import { UNSIZED_KEYS } from '../../base/engine/groups.ts';
-import { keyId } from '../../shared/same-key.ts';
+import { isSameKey, keyId } from '../../shared/same-key.ts';
 import { listTitles } from '../folders/titles.ts';
 import type { FolderTitles } from '../../shared/folder-titles.ts';
 import { isJsonType } from '../../base/formats/charset.ts';
@@ -155,6 +156,48 @@ export class Links {
       return body === undefined ? source : { ...source, rewrites: source.rewrites.map((one) => ({ ...one, body })) };
     });
     return { sources, complete: complete && buckets.every((bucket) => this.#holdsAll(bucket)) };
+  }
+
+  /**
+   * Plans the change of one link, unless it leads to its target. Returns `undefined` while the index is catching up.
+   * @param taken Targets that mean other records in this note.
+   */
+  async planRedirect(
+    link: WrittenTarget,
+    moves: LinkMoves,
+    taken: readonly string[],
+  ): Promise<{ readonly rewrites: readonly Rewrite[]; readonly isDead: boolean } | undefined> {
+    if (!(await this.#search.linkIndex().catchUp(MOVE_WAIT_MS))) return undefined;
+    const note = moves.note.to;
+    const folders = await listTitles(this.#engine);
+    const options = redirectsOf(link, moves, folders).filter(({ to }) => !taken.includes(to));
+    const targets = options.map(({ kind, from, to, label }) => ({
+      kind: label === undefined ? kind : 'address',
+      target: to + link.target.trim().slice(from.length),
+    }));
+    // The target may be deleted, or on other devices.
+    const meant = { ...moves.target.to, links: [], aliases: [], isFile: false };
+    const read = await this.#unindexed(namesIn({ ...note, links: [link, ...targets] }, folders), true);
+    const resolved = await this.#search
+      .linkIndex()
+      .resolve(note, [link, ...targets], { keys: [...read, meant], folders });
+    const [holds, ...fits] = resolved.map((to) => to !== null && isSameKey(to, moves.target.to));
+    const rewrite = holds === true ? undefined : options[fits.indexOf(true)];
+    const isDead = resolved[0] === null;
+    if (rewrite === undefined) return { rewrites: [], isDead };
+    // `[[C# notes]]` must not be read as a heading of a renamed note `C`.
+    const others = (await this.scan(note.bucket, await this.#valuesOf(note))).links
+      .map(({ kind, target }) => ({ kind, from: target.trim(), to: target.trim() }))
+      .filter(({ from }) => from !== rewrite.from && from !== link.target.trim());
+    const body = bodiesOf(await this.#tables()).get(note.bucket);
+    return { rewrites: [rewrite, ...others].map((one) => ({ ...one, ...(body !== undefined && { body }) })), isDead };
+  }
+
+  /** Returns those of `names` that a text on this device links to. */
+  async linkedAmong(names: readonly KeyName[]): Promise<readonly KeyName[]> {
+    const index = this.#search.linkIndex();
+    await index.catchUp(WAIT_MS);
+    return index.linkedFiles(names, [], await this.#withTargets([], true));
   }
 
   /**

@@ -6,15 +6,27 @@ import type { MovePorts } from '../moves/move-log.ts';
 import { RELINKED, writeStep } from '../moves/writes.ts';
 
 type Relinked = 'changed' | 'same' | 'skipped';
+/** Selects the lines that may change. */
+export type LineFilter = (line: string) => boolean;
 
 const OTHER_CHARSET = /;\s*charset=(?!"?utf-?8\b)/i;
 
 /** Rewrites the links in each sibling of a key. `skipped` means that this would have changed a text's charset. */
-export function relink(ports: MovePorts, name: KeyName, rewrites: readonly Rewrite[]): Promise<Relinked> {
-  return ports.keyOrder.run(name, () => relinkSiblings(ports, name, rewrites));
+export function relink(
+  ports: MovePorts,
+  name: KeyName,
+  rewrites: readonly Rewrite[],
+  only?: LineFilter,
+): Promise<Relinked> {
+  return ports.keyOrder.run(name, () => relinkSiblings(ports, name, rewrites, only));
 }
 
-async function relinkSiblings(ports: MovePorts, name: KeyName, rewrites: readonly Rewrite[]): Promise<Relinked> {
+async function relinkSiblings(
+  ports: MovePorts,
+  name: KeyName,
+  rewrites: readonly Rewrite[],
+  only?: LineFilter,
+): Promise<Relinked> {
   const results = new Set<'changed' | 'skipped'>();
   for (const sibling of (await ports.keys.read(name)).siblings) {
     const bytes = Buffer.from(sibling.value ?? []);
@@ -23,7 +35,9 @@ async function relinkSiblings(ports: MovePorts, name: KeyName, rewrites: readonl
     const charset = isUnicode ? 'utf8' : 'latin1';
     const usable = rewrites.filter(({ from, to, label = '' }) => isUnicode || isAscii(Buffer.from(from + to + label)));
     if (usable.length < rewrites.length || bytes.includes(0)) results.add('skipped');
-    const value = Buffer.from(relinked(bytes.toString(charset), sibling.contentType, usable), charset);
+    const before = bytes.toString(charset);
+    const after = relinked(before, sibling.contentType, usable);
+    const value = Buffer.from(only === undefined ? after : withLines(before, after, only), charset);
     if (value.equals(bytes)) continue;
     await writeStep(
       ports,
@@ -34,4 +48,10 @@ async function relinkSiblings(ports: MovePorts, name: KeyName, rewrites: readonl
     results.add('changed');
   }
   return results.has('skipped') ? 'skipped' : results.has('changed') ? 'changed' : 'same';
+}
+
+function withLines(before: string, after: string, only: LineFilter): string {
+  const [old, changed] = [before.split('\n'), after.split('\n')];
+  if (old.length !== changed.length) return old.every(only) ? after : before;
+  return old.map((line, at) => (only(line) ? changed[at] : line)).join('\n');
 }

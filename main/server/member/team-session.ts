@@ -45,6 +45,7 @@ import { BackupRestores, type BackupSources } from '../../exchange/backup/restor
 import { People, withPeople } from '../../data/people/people.ts';
 import { ALIASES } from '../../data/people/aliases.ts';
 import { Inbox } from '../../data/inbox/inbox.ts';
+import { followLateLinks, withLinkWrites, type WriteListeners } from '../../data/links/late-links.ts';
 import { Links } from '../../data/links/links.ts';
 import { separateRivalFiles } from '../../data/links/rival-files.ts';
 import type { Reminders } from '../../data/reminders/reminders.ts';
@@ -115,7 +116,7 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
   const team = await openTeam(scope, init);
   const { membership, network, level } = team;
   const roomBytes = (): Promise<number> => roomForFiles(dataDir);
-  const { engines, folderMoves, phoneOrders, people, received, local, newFollower } = await openEngines(
+  const { engines, folderMoves, phoneOrders, people, received, local, newFollower, linkWrites } = await openEngines(
     scope,
     init,
     team,
@@ -136,12 +137,13 @@ async function startParts(scope: Scope, init: SessionInit): Promise<TeamSession>
     documents: new FileTexts(scope, { engine, files, self }),
   });
   const isPaused = (): boolean => isReader(engine);
-  const portsOf = (one: Engine) => ({ ...movePortsOf(keepingFiles(one, files)), self });
+  const portsOf = (one: Engine) => ({ ...movePortsOf(keepingFiles(one, files)), self, level });
   const moves = portsOf(engine);
   const merging = new AutoMerge(scope, { engine, moves, isPaused, self });
   await followLateDeletions(scope, { engine, store, moves, self });
   const links = new Links({ engine, search });
   completeLateEdits(scope, { engine, ports: moves, links, search, moves: folderMoves });
+  followLateLinks(scope, { engine, store, self, ports: moves, links, linkWrites });
   separateRivalFiles(scope, { engine, store, self, ports: moves, links });
   const jobs = new Jobs(scope, {
     dataDir,
@@ -268,8 +270,10 @@ async function openEngines(scope: Scope, init: SessionInit, team: OpenTeam) {
   const folderMoves = await FolderMoves.open(scope, { engine: plain, store, team: credentials.team, level });
   const phoneOrders = new PhoneOrders(scope, { ...init, engine: plain, reports: team.reports, self });
   const people = new People(scope, { engine: plain, reports: team.reports, phoneOrders, level, self });
+  const linkWrites: WriteListeners = new Set();
+  const guarded = withLinkWrites(withBucketAccess(plain), linkWrites);
   const marking = withFolderMarks(
-    withOrigins(withPackingLevel(withPeople(withKeptTimes(withBucketAccess(plain)), people), level), level),
+    withOrigins(withPackingLevel(withPeople(withKeptTimes(guarded), people), level), level),
     () => folderMoves.routes,
   );
   const received = await ReceivedMarkers.open(marking, store, dataDir);
@@ -291,5 +295,5 @@ async function openEngines(scope: Scope, init: SessionInit, team: OpenTeam) {
   });
   received.eraseCopiesWith((versions) => local.forget(versions));
   const engines = { plain, marking, withLocalCopies: local.engine };
-  return { engines, folderMoves, phoneOrders, people, received, local, newFollower };
+  return { engines, folderMoves, phoneOrders, people, received, local, newFollower, linkWrites };
 }

@@ -2,10 +2,10 @@
 import type { KeyName, WrittenTarget } from '../../contract/index.ts';
 import { isSameKey, keyId } from '../same-key.ts';
 import { changedCatalogue, distinctNames, mentioningAny, withKnown, type Graph, type KnownKey } from './graph.ts';
-import { resolve, splitsOf, type Catalogue, type Resolved } from './resolve.ts';
+import { catalogueOf, resolve, splitsOf, type Catalogue, type Resolved } from './resolve.ts';
 import type { Rewrite } from './rewrites.ts';
 import { addressTo, encodedPart, fromHere, titleOf } from './targets.ts';
-import { titleOfBucket } from '../folder-titles.ts';
+import { type FolderTitles, titleOfBucket } from '../folder-titles.ts';
 
 export interface Move {
   readonly from: KeyName;
@@ -67,6 +67,25 @@ export function planRelinkAfter(index: Graph, moves: readonly Move[]): readonly 
     return entry === undefined ? [] : [{ ...entry, ...from }];
   });
   return planRelink(withKnown(without, sources), moves);
+}
+
+/** The moves of a link's note and of its target. Either may have stayed at its key. */
+export type LinkMoves = Readonly<Record<'note' | 'target', Move>>;
+
+/** Lists the rewrites that may lead one link to its target again, best first. A link to an alias has none. */
+export function redirectsOf(
+  link: WrittenTarget,
+  { note, target }: LinkMoves,
+  folders: FolderTitles,
+): readonly Rewrite[] {
+  const was = resolve(link, note.from, { ...catalogueOf([target.from]), folders });
+  if (was === undefined || was.written === '') return [];
+  const { bucket, key } = target.to;
+  const old = { kind: link.kind, from: was.written };
+  const addresses = addressesFor(target.to, note.to, was).map((to) => ({ ...old, to }));
+  if (link.kind === 'address') return addresses;
+  const names = namesFor(target.to, note.to, was, [titleOfBucket(folders, bucket), bucket]);
+  return [...names.map((to) => ({ ...old, to })), ...addresses.map((one) => ({ ...one, label: titleOf(key) }))];
 }
 
 function rewritesOf(source: KeyName, links: readonly WrittenTarget[], change: Change): readonly Rewrite[] {

@@ -1,0 +1,302 @@
+/**
+ * Keeps a link leading to the record that its writer saw. A move rewrites only the links that its device has, so each
+ * device remembers the targets of the links that it writes, and rewrites those that a move has missed.
+ * docs/design/notes.md explains the design.
+ */
+import * as v from 'valibot';
+import { covers, isInternalBucket, MOVES_BUCKET, type ReadSibling, type Store } from '../../../p2p/index.ts';
+import { APART, IMPORTED, MERGED, MOVED, SHEET_ROW } from '../../../p2p/write-id.ts';
+import { isReader } from '../../base/engine/access.ts';
+import type { Engine } from '../../base/engine/engine.ts';
+import { unlessRefused } from '../../base/engine/outcomes.ts';
+import { savedRows, type SavedRows, valueOf } from '../../base/runtime/saved.ts';
+import type { Scope } from '../../base/runtime/scope.ts';
+import { type Progress, repeat, WorkQueue } from '../../base/runtime/work-queue.ts';
+import type { KeyName, WrittenTarget } from '../../contract/index.ts';
+import { languageOf } from '../../shared/content-type.ts';
+import { isSameKey, keyId } from '../../shared/same-key.ts';
+import { locate } from '../moves/locate.ts';
+import { dotOf, hashOf, logOf } from '../moves/marks.ts';
+import { isFollowedIn, type MovePorts, readMoves } from '../moves/move-log.ts';
+import { originOf } from '../moves/origin.ts';
+import { movePortsOf } from '../moves/reads.ts';
+import { trailOf, type TrailVersion } from '../moves/trail.ts';
+import { FOLLOWED, isLive, REVIVED } from '../moves/writes.ts';
+import { hasSeen, latestOf } from './link-author.ts';
+import type { Links } from './links.ts';
+import { type LineFilter, relink } from './relink.ts';
+
+const RECORD = v.object({ bucket: v.string(), key: v.string(), origin: v.string() });
+const WRITTEN_LINK = v.object({
+  note: RECORD,
+  /** The version of the note that added the link, and its wall time in ms. */
+  dot: v.string(),
+  at: v.number(),
+  link: v.object({ kind: v.picklist(['name', 'address']), target: v.string() }),
+  target: RECORD,
+});
+type WrittenLink = v.InferOutput<typeof WRITTEN_LINK>;
+
+/** A write of this device, and the hash of its value. */
+type Write = KeyName & { readonly hash: string };
+export type WriteListeners = Set<(write: Write) => void>;
+
+interface LateLinksInit {
+  readonly engine: Engine;
+  readonly store: Pick<Store, 'meta' | 'commit'>;
+  readonly ports: MovePorts;
+  readonly links: Pick<Links, 'scan' | 'resolve' | 'planRedirect'>;
+  readonly linkWrites: WriteListeners;
+  readonly self: string;
+}
+
+const DAY_MS = 86_400_000;
+const KEPT_MS = 180 * DAY_MS;
+const LINKS_MAX = 20_000;
+/** The move's own job has usually rewritten the link by then. */
+const DELAY_MS = 4_000;
+const QUEUE = { failure: 'A link could not follow its target; it is tried again.', isDetached: true };
+/** Prefixes of the writes that repeat the links of other versions. */
+const COPIES = [MERGED, APART, MOVED, FOLLOWED, REVIVED];
+/** The author of an imported link has not seen the team's records. */
+const UNWATCHED = [...COPIES, IMPORTED, SHEET_ROW];
+const LINK_SIGNS = ['[[', '](', ']:'];
+
+/** Reports the writes that may add links, in buckets that merge automatically. */
+export function withLinkWrites(engine: Engine, listeners: WriteListeners): Engine {
+  const ports = movePortsOf(engine);
+  const execute: Engine['execute'] = (command) => {
+    const result = engine.execute(command);
+    if (command.kind !== 'put' || !isFollowedIn(ports, command.bucket)) return result;
+    const { bucket, key, value, contentType, writeId = '' } = command;
+    if (value === undefined || isInternalBucket(bucket) || languageOf(contentType) === 'text') return result;
+    const bytes = Buffer.from(value.buffer, value.byteOffset, value.length);
+    if (hasPrefix(writeId, UNWATCHED) || !LINK_SIGNS.some((sign) => bytes.includes(sign))) return result;
+    // A write that misses its quorum may be stored too.
+    return result.finally(() => listeners.forEach((listener) => listener({ bucket, key, hash: hashOf(value) })));
+  };
+  return { ...engine, execute };
+}
+
+export function followLateLinks(scope: Scope, init: LateLinksInit): void {
+  void new LateLinks(scope, init);
+}
+
+class LateLinks {
+  readonly #init: LateLinksInit;
+  /** Its reads prefer this device's copy. */
+  readonly #local: MovePorts;
+  readonly #saved: SavedRows<WrittenLink>;
+  readonly #links = new Map<string, WrittenLink>();
+  /** The ids of the links that a move away from a key concerns, by the `logOf` that key. */
+  readonly #watched = new Map<string, Set<string>>();
+  readonly #checks: WorkQueue<string>;
+
+  constructor(scope: Scope, init: LateLinksInit) {
+    const { engine, ports } = (this.#init = init);
+    this.#local = movePortsOf({
+      ...engine,
+      execute: (command) =>
+        engine.execute(
+          command.kind === 'get' && engine.bucketSettings(command.bucket).n === 'all'
+            ? { ...command, isHere: true }
+            : command,
+        ),
+    });
+    this.#saved = savedRows(init.store, 'written-link/1/', { schema: WRITTEN_LINK });
+    this.#checks = new WorkQueue(scope, {
+      ...QUEUE,
+      idOf: (id) => id,
+      delayMs: DELAY_MS,
+      run: (id) => this.#check(id),
+    });
+    const writes = new WorkQueue<Write>(scope, {
+      ...QUEUE,
+      idOf: (write) => write.hash + keyId(write),
+      waitingMax: LINKS_MAX,
+      // A later attempt could find other records than the writer saw.
+      run: (write) => unlessRefused(this.#remember(write)).then(() => 'done'),
+    });
+    init.linkWrites.add((write) => writes.add(write));
+    const changed = (log: string): void => this.#watched.get(log)?.forEach((id) => this.#checks.add(id));
+    scope.onStop(engine.onKeyChange(MOVES_BUCKET, changed));
+    // The deletion at the old key may arrive after the log's entry, and inside a later write.
+    scope.onStop(
+      engine.onNotice((notice) => {
+        if (this.#links.size === 0 || !('writtenAt' in notice) || !isFollowedIn(ports, notice.bucket)) return;
+        if (notice.kind !== 'put' || notice.by !== init.self) changed(logOf(notice));
+      }),
+    );
+    repeat(scope, { ...QUEUE, firstMs: DELAY_MS, restMs: DAY_MS }, () => this.#checkAll());
+  }
+
+  async #remember({ hash, ...name }: Write): Promise<void> {
+    const { ports, links, store, self } = this.#init;
+    const find = async (isHere: boolean) => {
+      const { siblings, versions } = await ports.keys.history({ ...name, isHere });
+      const all = [...siblings, ...versions];
+      const own = all.find(({ writtenBy, value }) => writtenBy === self && hashOf(value) === hash);
+      return own && { own, parents: parentsOf(own, all) };
+    };
+    const { own, parents = [] } = (await find(true)) ?? (await find(false)) ?? {};
+    if (own?.value === undefined) return;
+    const scanned = await links.scan(name.bucket, [{ bytes: own.value, contentType: own.contentType }]);
+    const [text, before] = [textOf(own), parents.map(textOf)];
+    const targets = scanned.links.filter((link) => isAdded(link, text, before));
+    const origin = targets.length === 0 ? undefined : await originOf(this.#local, name, own);
+    if (origin === undefined) return;
+    const { resolved } = await links.resolve({ note: name, targets });
+    const mutations = [];
+    for (const [at, { kind, target: written }] of targets.entries()) {
+      const to = resolved[at];
+      const [target, other] = to && isFollowedIn(ports, to.bucket) ? await this.#recordsAt(to) : [];
+      if (target === undefined || other !== undefined) continue;
+      const id = hashOf(origin, kind, written, target.origin);
+      const one = {
+        note: { ...name, origin },
+        dot: own.dot,
+        at: own.writtenAt,
+        link: { kind, target: written },
+        target,
+      };
+      this.#links.set(id, one);
+      this.#checks.add(id);
+      mutations.push(this.#saved.mutation(id, one));
+    }
+    if (mutations.length > 0) await store.commit(mutations);
+  }
+
+  async #recordsAt({ bucket, key }: KeyName): Promise<readonly WrittenLink['target'][]> {
+    const name = { bucket, key };
+    const live = (await this.#local.keys.read(name)).siblings.filter(isLive);
+    const origins = await Promise.all(live.map((one) => originOf(this.#local, name, one)));
+    return [...new Set(origins)].flatMap((origin) => (origin === undefined ? [] : { ...name, origin }));
+  }
+
+  /** Finds the moves that arrived just before a stop, and drops the oldest links. */
+  async #checkAll(): Promise<void> {
+    const { engine, store } = this.#init;
+    for (const [id, row] of await this.#saved.all()) {
+      const link = this.#links.get(id) ?? valueOf(row);
+      if (link !== undefined) this.#links.set(id, link);
+    }
+    const oldestMs = engine.earliestMs() - KEPT_MS;
+    const dropped = [...this.#links]
+      .sort(([, a], [, b]) => b.at - a.at)
+      .filter(([, { at }], rank) => rank >= LINKS_MAX || at < oldestMs);
+    for (const [id] of dropped) this.#links.delete(id);
+    this.#watched.clear();
+    for (const id of this.#links.keys()) this.#checks.add(id, 0);
+    if (dropped.length > 0) await store.commit(dropped.map(([id]) => this.#saved.mutation(id, undefined)));
+  }
+
+  async #check(id: string): Promise<Progress> {
+    const written = this.#links.get(id);
+    if (written === undefined || isReader(this.#init.engine)) return 'done';
+    const isAtFirstKey = (await this.#recordsAt(written.note)).some(({ origin }) => origin === written.note.origin);
+    const [note, target] = [await this.#locate(id, written.note), await this.#locate(id, written.target)];
+    if ([note, target].some((one) => one.state === 'unknown' && one.isArriving)) return 'retry';
+    if (note.state !== 'live' || target.state === 'unknown' || target.siblings.length === 0) return 'done';
+    const hasNoteMoved = !isSameKey(note.name, written.note);
+    if (!hasNoteMoved && isSameKey(target.name, written.target)) return 'done';
+    if (target.state !== 'live' && (await this.#wasReplaced(written.target, target.name))) return 'done';
+    // The edit with the link has yet to follow its note.
+    if (hasNoteMoved && isAtFirstKey) return 'retry';
+    const result = await this.#redirect(written, note.name, target.name);
+    if (result !== 'settled') return result;
+    if (this.#links.get(id) === written && this.#links.delete(id)) await this.#saved.remove(id);
+    return 'done';
+  }
+
+  /** Whether a deleted record has only made room for a new one, which takes over its links. */
+  async #wasReplaced(from: KeyName, now: KeyName): Promise<boolean> {
+    return (await readMoves(this.#local, logOf(from))).some(({ isDeleted, to }) => isDeleted && isSameKey(to, now));
+  }
+
+  async #locate(id: string, record: WrittenLink['target']): ReturnType<typeof locate> {
+    const watch = (log: string): unknown => this.#watched.set(log, (this.#watched.get(log) ?? new Set()).add(id));
+    watch(logOf(record));
+    const found = await locate(this.#local, record);
+    if (found.state !== 'unknown') watch(logOf(found.name));
+    return found;
+  }
+
+  /** Returns `settled` if the link needs no further check. A rewritten link is remembered like any other. */
+  async #redirect(written: WrittenLink, note: KeyName, target: KeyName): Promise<Progress | 'settled'> {
+    const { ports, links, self } = this.#init;
+    const { link } = written;
+    const history = await ports.keys.history(note);
+    if (!history.siblings.some((one) => countOf(link, textOf(one)) > 0)) return 'settled';
+    const taken = [...this.#links.values()]
+      .filter((one) => one.note.origin === written.note.origin && one.target.origin !== written.target.origin)
+      .map((one) => one.link.target);
+    const moves = { note: { from: written.note, to: note }, target: { from: written.target, to: target } };
+    const plan = await links.planRedirect(link, moves, taken);
+    if (plan === undefined) return 'retry';
+    if (plan.rewrites.length === 0) return 'done';
+    const { siblings, versions } = await trailOf(ports, note, history);
+    const trail = [...siblings, ...versions].map((one) => ({ at: note, ...one }));
+    // The trail lists a late edit only once if it has followed its note unchanged.
+    const first = isSameKey(note, written.note) ? [] : (await ports.keys.history(nameOf(written.note))).versions;
+    const late = first.filter(({ dot }) => dot === written.dot).map((one) => ({ ...one, at: written.note }));
+    const isOwn = ownLines(written, [...trail, ...late], self);
+    if (isOwn !== undefined || plan.isDead) await relink(ports, note, plan.rewrites, isOwn);
+    return 'settled';
+  }
+}
+
+/**
+ * Tells the lines with this device's link from those on which somebody has written the same link since, who may have
+ * meant another record. Returns `undefined` if the history does not reach back far enough.
+ */
+function ownLines(
+  { note, dot, link }: WrittenLink,
+  trail: readonly (TrailVersion & { readonly at: KeyName })[],
+  self: string,
+): LineFilter | undefined {
+  const versionsAt = (name: KeyName) => trail.filter(({ at, otherRecord }) => !otherRecord && isSameKey(at, name));
+  const since = versionsAt(note).filter((one) => one.dot === dot || covers(one.past, dotOf(dot)));
+  const own = since.find((one) => one.writtenBy === self && !since.some((earlier) => hasSeen(one, earlier)));
+  if (own === undefined) return undefined;
+  const others = trail.flatMap((one) => {
+    const isEarlier = isSameKey(one.at, note) && (one.dot === own.dot || hasSeen(own, one));
+    if (isEarlier || one.otherRecord || hasPrefix(one.writeId, COPIES)) return [];
+    const before = parentsOf(one, versionsAt(one.at)).map(textOf);
+    const old = new Set(before.flatMap(linesOf));
+    return isAdded(link, textOf(one), before) ? linesOf(textOf(one)).filter((line) => !old.has(line)) : [];
+  });
+  const [written, excluded] = [new Set(linesOf(textOf(own))), new Set(others)];
+  return (line) => excluded.size === 0 || (written.has(line) && !excluded.has(line));
+}
+
+function parentsOf(version: ReadSibling, all: readonly ReadSibling[]): readonly ReadSibling[] {
+  return latestOf(all.filter((one) => hasSeen(version, one)));
+}
+
+/** Whether a text has the link more often than each of the texts that it replaces. */
+function isAdded(link: WrittenTarget, text: string, before: readonly string[]): boolean {
+  return countOf(link, text) > Math.max(0, ...before.map((one) => countOf(link, one)));
+}
+
+/** Counts without parsing, so the result includes links in code. */
+function countOf({ kind, target }: WrittenTarget, text: string): number {
+  const [opening, closing] = kind === 'name' ? [/\[\[\s*$/, /^\s*[\]|\\]/] : [/[(:<]\s*$/, /^(?:[\s)>"\\]|$)/];
+  const parts = text.split(text.includes(target) ? target : JSON.stringify(target).slice(1, -1));
+  return parts.filter((part, at) => closing.test(part) && opening.test(parts[at - 1] ?? '')).length;
+}
+
+function textOf({ value = new Uint8Array() }: ReadSibling): string {
+  return Buffer.from(value).toString();
+}
+
+function linesOf(text: string): readonly string[] {
+  return text.split('\n');
+}
+
+function nameOf({ bucket, key }: KeyName): KeyName {
+  return { bucket, key };
+}
+
+function hasPrefix(writeId: string, prefixes: readonly string[]): boolean {
+  return prefixes.some((prefix) => writeId.startsWith(prefix));
+}
