@@ -2,8 +2,11 @@
 import { randomBytes } from 'node:crypto';
 import type { ReadSibling } from '../../../p2p/index.ts';
 import type { FoundRecord, KeyName, Result } from '../../contract/index.ts';
+import { hasDeparted } from '../moves/departing.ts';
+import { movePortsOf } from '../moves/reads.ts';
 import { locate, type Located } from '../moves/locate.ts';
 import { sightingOf } from '../moves/sightings.ts';
+import type { MovePorts } from '../moves/move-log.ts';
 import { logOf } from '../moves/marks.ts';
 import { knownLineage, originsOf, staysOf } from '../moves/origin.ts';
 import { movedTo } from '../moves/trail.ts';
@@ -31,11 +34,14 @@ export interface RecordIdentity {
 /** The ids of one operation. Its concurrent requests form batches. */
 export class Ids {
   readonly #registry: Registry;
+  /** Unlike the registry's ports, these read from a quorum. */
+  readonly #ports: MovePorts;
   readonly #running: Map<string, Promise<string | null>>;
 
   /** @param engine The member's own engine, which identifies the member. */
   constructor(engine: IdEngine) {
     this.#registry = new Registry(inBatches(engine));
+    this.#ports = movePortsOf(inBatches(engine));
     this.#running = issuing.get(engine) ?? new Map<string, Promise<string | null>>();
     issuing.set(engine, this.#running);
   }
@@ -59,6 +65,24 @@ export class Ids {
       const { siblings } = await registry.ports.keys.read(known);
       if (siblings.length === 0 || siblings.some((one) => isLive(one) || !isUndo(one))) return;
     }
+    await this.assign(id, name);
+  }
+
+  /** The key from which the id's record has left the team. Once its deletion is collected, every record counts. */
+  async departedFrom(id: string): Promise<KeyName | undefined> {
+    const sighting = this.#registry.exists ? await this.#registry.read(id) : undefined;
+    if (sighting === undefined) return undefined;
+    const found = await locate(this.#ports, sighting);
+    if (found.state !== 'unknown') return hasDeparted(found) ? found.name : undefined;
+    const name = { bucket: sighting.bucket, key: sighting.key };
+    // A device that has only a part of the bucket cannot tell a collected deletion from offline owners.
+    const isKnown = this.#ports.bucketSettings(name.bucket).n === 'all' || !(await this.#ports.keys.read(name)).away;
+    return isKnown && !found.isArriving && (await this.resolve(id)) === null ? name : undefined;
+  }
+
+  /** Makes the id name the key's record, if the key has a value. */
+  async assign(id: string, name: KeyName): Promise<void> {
+    const registry = this.#registry;
     const read = await registry.ports.keys.read(name);
     const live = read.siblings.find(isLive);
     if (live === undefined) return;

@@ -52,8 +52,8 @@ const fileSchema = v.object({
   ),
   /** The SHA-256 of a derived file or of a note that may have links. It shows whether the file was edited. */
   hash: optional(v.string()),
-  /** The dot of the exported version, and the hash of its value as in a base. */
-  exported: optional(v.object({ dot: v.string(), hash: v.string() })),
+  /** The dot of the exported version, the hash of its value as in a base, and the origin of its record. */
+  exported: optional(v.object({ dot: v.string(), hash: v.string(), record: v.exactOptional(v.string()) })),
   /** The rewritten links in order: the offset in UTF-16 code units, the text in the file, and the text in the value. */
   links: optional(v.array(v.tuple([integer(0), v.string(), v.string()]))),
 });

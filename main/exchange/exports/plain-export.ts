@@ -234,10 +234,14 @@ export class PlainExport {
   }
 
   /** Adds a version to the manifest, and returns its content. A stream is added when it ends. */
-  #list(entry: ManifestFile, { dot, contentType }: Version, content: Content): Content {
+  #list(entry: ManifestFile, { dot, record, contentType }: Version, content: Content): Content {
     const hash = beginFileHash(contentType);
+    const origin = record !== undefined && { record };
     const add = (): void =>
-      void this.#listed.push({ ...entry, ...(dot !== undefined && { exported: { dot, hash: endFileHash(hash) } }) });
+      void this.#listed.push({
+        ...entry,
+        ...(dot !== undefined && { exported: { dot, hash: endFileHash(hash), ...origin } }),
+      });
     if (!(content instanceof Uint8Array)) return withEnd(hashed(content, hash), add);
     hash.update(content);
     add();

@@ -20,7 +20,8 @@ import type { Files } from '../../data/files/files.ts';
 import { decodeManifest, fileFactsOf, type Manifest } from '../../base/formats/manifest.ts';
 import { everyId } from '../../data/ids/ids.ts';
 import { NoteWalk } from '../../data/moves/note-walk.ts';
-import { withCounts } from '../../data/moves/reads.ts';
+import { originOf } from '../../data/moves/origin.ts';
+import { movePortsOf, withCounts } from '../../data/moves/reads.ts';
 import { isLive } from '../../data/moves/writes.ts';
 import { hasCode } from '../../shared/reads.ts';
 import type { Clock } from '../../base/runtime/clock.ts';
@@ -38,6 +39,8 @@ export interface ListedKey {
 
 export interface Version {
   readonly dot?: string;
+  /** The record's origin, if the bucket merges automatically. */
+  readonly record?: string | undefined;
   /** The bucket merges automatically, and no import has a base for this version. */
   readonly needsManifest?: boolean;
   readonly contentType: string;
@@ -184,12 +187,15 @@ export class TeamSource implements ExportSource {
     const { siblings } = await withCounts(this.#batched, name, found);
     const isMerged = this.#batched.bucketSettings(name.bucket).merging === 'auto';
     const needsManifest = isMerged && siblings.some(({ writeId }) => !writeId.startsWith(IMPORTED));
+    const origins = new Map<string, string | undefined>();
+    for (const one of isMerged ? siblings : [])
+      origins.set(one.dot, await unlessUnreachable(originOf(movePortsOf(this.#batched), name, one)));
     return siblings
       .map(asLastChanged)
       .toSorted((a, b) => b.writtenAt - a.writtenAt)
       .flatMap(({ value, contentType, writtenAt, dot }): readonly Version[] => {
         if (value === undefined) return [];
-        const facts = { dot, writtenAt, needsManifest };
+        const facts = { dot, record: origins.get(dot), writtenAt, needsManifest };
         const file = decodeManifest(value, contentType);
         if (file === undefined)
           return [{ ...facts, contentType, size: value.length, open: () => Promise.resolve(value) }];

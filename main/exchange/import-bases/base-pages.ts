@@ -1,7 +1,7 @@
 /**
  * Stores the bases of imports in `.ringleaf-imports`, one page for each group of keys:
  *
- *     BUCKET-HASH/SOURCE/JOB/PAGE-HASH    {version: 1, bucket, rank, at, revives?, bases}
+ *     BUCKET-HASH/SOURCE/JOB/PAGE-HASH    {version: 1, bucket, rank, at, revives?, bases, undone?}
  *     moves/ID                            a copy of a folder's move (`folder-moves/entries.ts`), for backups
  *
  * A key's base is the one in the page with the highest rank. A page is written once and then only loses bases, so
@@ -44,6 +44,8 @@ const PAGE = v.object({
   /** Absent if release 0.4 wrote the page: see `returned-rows.ts`. */
   revives: v.exactOptional(v.literal(true)),
   bases: v.array(BASE),
+  /** The bases of the records that were deleted when the import was undone. One counts while its record is live. */
+  undone: v.exactOptional(v.array(BASE)),
 });
 
 export type Base = v.InferOutput<typeof BASE>;
@@ -107,7 +109,8 @@ export class BasePages {
 
   /** Deletes a page that has no bases. */
   async write({ key, context, value: page }: Page, bases = page.bases): Promise<void> {
-    const value = bases.length === 0 ? undefined : Buffer.from(JSON.stringify({ ...page, bases }));
+    const isEmpty = bases.length + (page.undone?.length ?? 0) === 0;
+    const value = isEmpty ? undefined : Buffer.from(JSON.stringify({ ...page, bases }));
     await this.#keys.write({ bucket: IMPORTS_BUCKET, key, context, value, contentType: 'application/json' });
   }
 }

@@ -27,6 +27,7 @@ import { t } from '../../shared/messages/errors.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
 import type { TeamLevel } from '../../team/level.ts';
 import { type Base, BasePages, type Page, readAll, type Source } from './base-pages.ts';
+import { locateByValue, locateExported } from './exported-records.ts';
 
 export type Hashes = Pick<Base, 'files' | 'fields'>;
 
@@ -51,8 +52,11 @@ interface Incoming {
   matchesValue(values: readonly ReadSibling[]): boolean | Promise<boolean>;
 }
 
+/** What the manifest of an export says about a file. */
+type Exported = KeyName & { readonly dot: string; readonly record?: string };
+
 export type Earlier =
-  | { readonly state: 'live'; readonly base: Base; readonly name: KeyName; readonly read: ReadOutcome }
+  | { readonly state: 'live'; readonly base?: Base; readonly name: KeyName; readonly read: ReadOutcome }
   /** The source is unchanged. `gone`: the record has left the team, or was deleted and another has its key. */
   | { readonly state: 'deleted' | 'gone' };
 
@@ -62,6 +66,7 @@ export type Sighting = KeyName & { readonly past: CausalContext | string };
 interface BucketBases {
   readonly pages: readonly Page[];
   readonly bases: Map<string, Base>;
+  readonly undone: Map<string, Base>;
   readonly unsaved: Base[];
   rank: number;
 }
@@ -111,16 +116,38 @@ export class ImportBases {
   }
 
   /**
-   * Finds the record that an earlier import made of a file or row. Returns `undefined` if its key alone decides.
+   * Finds the record that a file or row was exported from or imported as. Returns `undefined` if its key alone decides.
    * @throws ApiError `QUORUM_UNREACHABLE`, also while a move of the record is arriving.
    */
-  async find(name: KeyName, incoming: Incoming): Promise<Earlier | undefined> {
-    if (!isFollowedIn(this.#ports, name.bucket) || !this.#pages.exist) return undefined;
+  async find(name: KeyName, incoming: Incoming, exported?: Exported): Promise<Earlier | undefined> {
+    if (!isFollowedIn(this.#ports, name.bucket)) return undefined;
+    // An import into another folder makes a copy.
+    if (!this.isExport || !isSameKey(exported ?? name, name)) return this.#imported(name, incoming);
+    if (exported?.record === undefined) return (await this.#imported(name, incoming)) ?? this.#byValue(name, incoming);
+    const { origin, found } = (await locateExported(this.#ports, exported, exported.record)) ?? {};
+    if (found?.state === 'unknown' && found.isArriving) throw stillArriving();
+    if (found?.state !== 'live') return this.#imported(name, incoming);
+    const base = (await this.#of(name.bucket)).bases.get(name.key);
+    return this.#live(found, base?.origin === origin ? base : undefined);
+  }
+
+  async #byValue({ bucket, key }: KeyName, incoming: Incoming): Promise<Earlier | undefined> {
+    const moved = await locateByValue(this.#ports, { bucket, key }, (versions) => incoming.matchesValue(versions));
+    if (moved?.found.state !== 'live' || (await this.#isClaimed(moved.found.name, moved))) return undefined;
+    return this.#live(moved.found, undefined);
+  }
+
+  async #live({ name, read }: { name: KeyName; read: ReadOutcome }, base: Base | undefined): Promise<Earlier> {
+    return { state: 'live', name, read: await withCounts(this.#engine, name, read), ...(base && { base }) };
+  }
+
+  async #imported(name: KeyName, incoming: Incoming): Promise<Earlier | undefined> {
+    if (!this.#pages.exist) return undefined;
     const earlier = (await this.#locate(name)) ?? (await this.#locateFormer(name));
     if (earlier === undefined) return undefined;
     const { base, found } = earlier;
     if (found.state === 'unknown') {
-      if (found.isArriving) throw new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
+      if (found.isArriving) throw stillArriving();
       return undefined;
     }
     const isUnchanged = await incoming.matchesBase(base);
@@ -135,7 +162,7 @@ export class ImportBases {
       const others = isUnchanged ? [] : await this.#valuesAt(name);
       if (others.length > 0 && (this.isExport || (await incoming.matchesValue(others)))) return undefined;
     }
-    return { state: 'live', base, name: found.name, read: await withCounts(this.#engine, found.name, found.read) };
+    return this.#live(found, base);
   }
 
   /** Sets the base of the file or row `name`. `hashesOf` gets the record's present base, if it has one. */
@@ -182,16 +209,20 @@ export class ImportBases {
   async #prune(pages: readonly Page[]): Promise<void> {
     const replaced = new Set<string>();
     for (const page of pages.toReversed()) {
-      const { bases, at } = page.value;
+      const { bases, undone = [], at } = page.value;
       const needed = bases.filter(({ key }) => !replaced.has(key));
-      if (2 * needed.length <= bases.length) await this.#pages.write(page, needed);
+      const value = { ...page.value, undone: undone.filter(({ key }) => !replaced.has(key)) };
+      if (2 * (needed.length + value.undone.length) <= bases.length + undone.length)
+        await this.#pages.write({ ...page, value }, needed);
       if (at < this.#engine.earliestMs() - UNDO_MS) for (const { key } of needed) replaced.add(key);
     }
   }
 
   async #locate(name: KeyName): Promise<{ readonly base: Base; readonly found: Located } | undefined> {
-    const base = (await this.#of(name.bucket)).bases.get(name.key);
-    return base && { base, found: await locateBase(this.#ports, name.bucket, base) };
+    const { bases, undone } = await this.#of(name.bucket);
+    const find = async (base?: Base) => base && { base, found: await locateBase(this.#ports, name.bucket, base) };
+    const undeleted = await find(undone.get(name.key));
+    return undeleted?.found.state === 'live' ? undeleted : find(bases.get(name.key));
   }
 
   /** Finds a record that was imported under a former name of its folder, and is still in that folder. */
@@ -210,7 +241,7 @@ export class ImportBases {
   }
 
   /** Whether another file or row names a moved record by its present key, and stands for no other record. */
-  async #isClaimed(name: KeyName, { origin }: Base): Promise<boolean> {
+  async #isClaimed(name: KeyName, { origin }: Pick<Base, 'origin'>): Promise<boolean> {
     if (!(await (this.#names ??= this.#options.names())).has(keyId(name))) return false;
     const other = (await this.#locate(name)) ?? (await this.#locateFormer(name));
     return other === undefined || other.base.origin === origin;
@@ -229,7 +260,12 @@ export class ImportBases {
   async #load(bucket: string): Promise<BucketBases> {
     const pages = isFollowedIn(this.#ports, bucket) ? await this.#pages.ofBucket(bucket, this.#options.source) : [];
     const bases = new Map(pages.flatMap(({ value }) => value.bases.map((base) => [base.key, base])));
-    return { pages, bases, unsaved: [], rank: pages.at(-1)?.value.rank ?? 0 };
+    const undone = new Map<string, Base>();
+    for (const { value } of pages) {
+      for (const { key } of value.bases) undone.delete(key);
+      for (const base of value.undone ?? []) undone.set(base.key, base);
+    }
+    return { pages, bases, undone, unsaved: [], rank: pages.at(-1)?.value.rank ?? 0 };
   }
 }
 
@@ -247,11 +283,17 @@ export async function undoImport(
     (found.state === 'live' && found.siblings.some(({ writeId }) => writeId.includes(options.writeId)));
   for (const page of await pages.ofJob(job.id)) {
     job.signal.throwIfAborted();
-    const { bucket, bases } = page.value;
-    const reverted = await Promise.all(bases.map((base) => locateBase(ports, bucket, base).then(isReverted)));
+    const { bucket, bases, undone = [] } = page.value;
+    const found = await Promise.all(bases.map((base) => locateBase(ports, bucket, base)));
+    const reverted = found.map(isReverted);
     const kept = bases.filter((_, at) => reverted[at] !== true);
-    if (kept.length < bases.length) await pages.write(page, kept);
+    const value = { ...page.value, undone: [...undone, ...bases.filter((_, at) => found[at]?.state === 'deleted')] };
+    if (kept.length < bases.length) await pages.write({ ...page, value }, kept);
   }
+}
+
+function stillArriving(): ApiError {
+  return new ApiError('QUORUM_UNREACHABLE', t.phrase('moveStillArriving'));
 }
 
 function locateBase(ports: MovePorts, bucket: string, { key, movedTo, origin }: Base): Promise<Located> {

@@ -62,6 +62,8 @@ export interface ValueItem {
 export interface ExportedVersion extends KeyName {
   readonly dot: string;
   readonly hash: string;
+  /** The record's origin. */
+  readonly record?: string;
 }
 
 /** Declares columns. Those that the bucket has already are kept. The rows follow as JSON values. */

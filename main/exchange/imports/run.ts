@@ -24,6 +24,7 @@ import { keepingFiles } from '../../data/files/keeping-files.ts';
 import type { EncodedManifest } from '../../data/files/uploads.ts';
 import { initializeTitle, readTitle } from '../../data/folders/titles.ts';
 import { Ids } from '../../data/ids/ids.ts';
+import { relink } from '../../data/links/relink.ts';
 import type { MovePorts } from '../../data/moves/move-log.ts';
 import { movePortsOf } from '../../data/moves/reads.ts';
 import { isLive } from '../../data/moves/writes.ts';
@@ -31,6 +32,7 @@ import { beginBucket } from '../../data/folders/everywhere.ts';
 import { dotsOf, entryOf, type JournalEntry, type UndoJournal, type WriteEntry } from '../../data/undo/journal.ts';
 import { declareColumns } from '../../data/undo/journaling.ts';
 import { refuseLater } from '../../data/undo/steps.ts';
+import type { Move } from '../../shared/links/plan.ts';
 import { t } from '../../shared/messages/imports.ts';
 import { t as teams } from '../../shared/messages/teams.ts';
 import { isSameKey, keyId } from '../../shared/same-key.ts';
@@ -93,7 +95,7 @@ export function writeIdOf(importId: string, hash: string): string {
 }
 
 /** Whether an import or its undo wrote the version. */
-function isImported({ writeId }: ReadSibling): boolean {
+export function isImported({ writeId }: ReadSibling): boolean {
   return writeId.startsWith(IMPORTED);
 }
 
@@ -235,20 +237,39 @@ class Run {
   }
 
   /** Registers the permanent ids of the keys that did not fail, so that link columns find them. */
-  #withIds(steps: readonly ValueStep[], results: readonly Result[]): Promise<readonly Result[]> {
+  async #withIds(steps: readonly ValueStep[], results: readonly Result[]): Promise<readonly Result[]> {
     const registry = new Ids(this.#options.team.engine);
-    return Promise.all(
+    const returns: (Move & { readonly id: string })[] = [];
+    const all = await Promise.all(
       results.map(async (result, at): Promise<Result> => {
         const step = steps[at];
         if (step?.ids === undefined || typeof result === 'object' || this.#elsewhere.has(step)) return result;
         try {
-          for (const id of step.ids) await registry.adopt(id, { bucket: step.bucket, key: step.key }, isImported);
+          for (const id of step.ids) {
+            const from = this.#options.keepsExisting ? await registry.departedFrom(id) : undefined;
+            if (from === undefined) await registry.adopt(id, nameOf(step), isImported);
+            else returns.push({ id, from, to: nameOf(step) });
+          }
           return result;
         } catch (error) {
           return { key: step.key, error };
         }
       }),
     );
+    // The ids come last, because a resumed job finds the former keys by them.
+    await this.#relinkReturned(returns);
+    for (const { id, to } of returns) await registry.assign(id, to);
+    return all;
+  }
+
+  /** Rewrites the links to records that return from another team, unless their former keys have been reused. */
+  async #relinkReturned(returns: readonly Move[]): Promise<void> {
+    const moves = new Map<string, Move>();
+    for (const { from, to } of returns)
+      if (!(await this.#keys.read(from)).siblings.some(isLive)) moves.set(keyId(from), { from, to });
+    if (moves.size === 0) return;
+    for (const { rewrites, ...source } of (await this.#options.team.links.planRelink([...moves.values()])).sources)
+      if (!moves.has(keyId(source))) await relink(this.#ports, source, rewrites);
   }
 
   async #prepare(file: ImportedFile, isNew: boolean): Promise<Write | Result> {
@@ -259,7 +280,7 @@ class Run {
       await this.#bases?.setWritten(step, pending, (base) => file.hashesAfter(base));
       return resultOf(pending);
     }
-    const earlier = await this.#bases?.find(step, file);
+    const earlier = await this.#bases?.find(step, file, step.exported);
     if (earlier?.state === 'live') {
       if (!isSameKey(earlier.name, step)) this.#elsewhere.add(step);
       return this.#compare(file, earlier);

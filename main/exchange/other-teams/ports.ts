@@ -13,7 +13,7 @@ export interface CopyTeam {
   readonly isReader: boolean;
   readonly engine: Engine;
   readonly files: Pick<Files, 'read' | 'keep'>;
-  readonly links: Pick<Links, 'links'>;
+  readonly links: Pick<Links, 'links' | 'linkedAmong'>;
   readonly level: Pick<TeamLevel, 'reach' | 'isWithinReach'>;
   readonly folderMoves: KnownMoves;
   readonly imports: Imports;

@@ -6,19 +6,23 @@ import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import * as v from 'valibot';
 import { VALUE_BYTES_MAX } from '../../../p2p/bounds.ts';
-import { EMPTY_CONTEXT, type CausalContext, type ReadOutcome } from '../../../p2p/index.ts';
+import { EMPTY_CONTEXT, IDS_BUCKET, type CausalContext, type ReadOutcome } from '../../../p2p/index.ts';
 import { ApiError, errorWithPhrase } from '../../contract/api-error.ts';
 import type { KeyName } from '../../contract/index.ts';
 import { inBatches } from '../../base/engine/batches.ts';
+import { fetchMissed, setUpUsed } from '../../base/engine/fetch-missed.ts';
+import { COMMENTS_BUCKET } from '../../base/formats/internal-buckets.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { parseJsonOrNull } from '../../base/formats/parse.ts';
 import { isOneOffline } from '../exports/source.ts';
 import { decodeManifest } from '../../base/formats/manifest.ts';
+import { isImported } from '../imports/run.ts';
 import { isSameContent } from '../imports/same-content.ts';
 import { streamed } from '../imports/sources/entry.ts';
 import type { KeyFailure } from '../../base/runtime/job-progress.ts';
 import { undelete } from '../../data/bulk/key-steps.ts';
 import { keepingFiles } from '../../data/files/keeping-files.ts';
+import { Ids } from '../../data/ids/ids.ts';
 import { locate } from '../../data/moves/locate.ts';
 import { contextOf, covering, hashOf } from '../../data/moves/marks.ts';
 import { isFollowedIn, type MovePorts } from '../../data/moves/move-log.ts';
@@ -66,11 +70,16 @@ interface Deletion extends KeyName {
 export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]): Promise<void> {
   const { source, target, folder, signal, onResults } = init;
   const journal = new UndoJournal(folder);
+  for (const bucket of await setUpUsed(source.engine, [IDS_BUCKET, COMMENTS_BUCKET]))
+    await fetchMissed(source.engine, bucket);
   const comments = await MovedComments.open(source, target, folder);
   const engine = inBatches(source.engine);
   const ports = movePortsOf(engine);
   const here = ports.keys;
   const there = movePortsOf(inBatches(target.engine)).keys;
+  const [sourceIds, targetIds] = [new Ids(source.engine), new Ids(target.engine)];
+  const merging = keys.filter(({ bucket }) => isFollowedIn(ports, bucket));
+  const linked = new Set((merging.length === 0 ? [] : await source.links.linkedAmong(merging)).map(keyId));
 
   const prepare = async ({ role, ...name }: CopiedKey): Promise<Deletion | Removal> => {
     const read = await here.read(name);
@@ -86,6 +95,9 @@ export async function removeCopied(init: RemovalInit, keys: readonly CopiedKey[]
     if (!(await isHeld(source, counted, await withCounts(target.engine, copy, await there.read(copy)))))
       return init.hasFailed(name) ? 'uncopied' : { key: name.key, error: changed() };
     if (role !== 'note' && (await isNeeded(init, { ...name, role }))) return 'shared';
+    // The id lets links find the record again if it returns under another key.
+    const id = linked.has(keyId(name)) ? await sourceIds.idOf(name) : null;
+    if (id !== null) await targetIds.adopt(id, copy, isImported);
     await comments.copy(name, copy);
     const hasOrigins = isFollowedIn(ports, name.bucket) && (await source.level.reach('origins'));
     return {
@@ -131,11 +143,14 @@ export async function restoreRemoved(
   // The journal may have a file whose parts were collected since.
   const ports = movePortsOf(keepingFiles(inBatches(engine), files));
   const journal = new UndoJournal(folder);
+  const ids = new Ids(engine);
   const places = new Map<string, KeyName>();
   const restore = async ({ dots, ...name }: Removed): Promise<void> => {
     try {
       const place = await restoreKey(ports, journal, name, dots);
       if (place !== undefined) places.set(keyId(name), place);
+      // The record's ids may have gone to a copy whose return from the other team was undone.
+      else for (const id of await ids.listedAt(name)) await ids.adopt(id, name, isImported);
     } catch (error) {
       const { code, message, phrase } = errorWithPhrase(error);
       throw new ApiError(code, t.phrase('notRestored', { key: name.key, reason: phrase ?? message }));

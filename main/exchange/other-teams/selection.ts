@@ -1,8 +1,10 @@
 /** Reads the selected keys and their attachments with the reader of exports, and yields them as the items of an import. */
+import { IDS_BUCKET } from '../../../p2p/index.ts';
 import { ApiError } from '../../contract/api-error.ts';
 import type { KeyName, Params } from '../../contract/index.ts';
 import { unless } from '../../base/disk/local-file.ts';
 import { createYielder } from '../../base/engine/backoff.ts';
+import { setUpUsed } from '../../base/engine/fetch-missed.ts';
 import { groupsOf, UNSIZED_BYTES } from '../../base/engine/groups.ts';
 import { isOneOffline, TeamSource, type Version } from '../exports/source.ts';
 import type { Item, ValueItem } from '../imports/reader.ts';
@@ -54,6 +56,7 @@ export class Selection {
     const weights = new Map(keys.map((key) => [key, UNSIZED_BYTES]));
     for (const prefix of folders)
       for await (const { key, weight } of this.#source.list(bucket, prefix)) weights.set(key, weight);
+    await setUpUsed(this.#team.engine, [IDS_BUCKET]);
     for await (const { id, name } of this.#source.ids()) {
       this.#signal.throwIfAborted();
       if (name.bucket === bucket) this.#ids.set(name.key, [...(this.#ids.get(name.key) ?? []), id]);

@@ -24,9 +24,12 @@ export class ImportedRow {
     return this.#columns.every((column) => this.#isUnchanged(column, fields.get(idOf(column))));
   }
 
+  /** Ignores link columns, whose cells hold titles while their fields hold ids. */
   matchesValue(values: readonly ReadSibling[]): boolean {
+    const plain = this.#columns.filter(({ spec }) => spec?.kind !== 'link');
+    const columns = plain.length > 0 ? plain : this.#columns;
     return values.some(
-      ({ value = [] }) => differingColumns(Buffer.from(value).toString(), this.#columns, this.#cells)?.length === 0,
+      ({ value = [] }) => differingColumns(Buffer.from(value).toString(), columns, this.#cells)?.length === 0,
     );
   }
 

@@ -1,0 +1,46 @@
+/** Finds the records that the files and rows of an export were made of. */
+import { EMPTY_CONTEXT, MOVES_BUCKET, type ReadSibling } from '../../../p2p/index.ts';
+import { isSetUp } from '../../base/engine/internal-buckets.ts';
+import type { KeyName } from '../../contract/index.ts';
+import { locate, type Located } from '../../data/moves/locate.ts';
+import { logOf } from '../../data/moves/marks.ts';
+import { type MovePorts, readMoves } from '../../data/moves/move-log.ts';
+import { originOf } from '../../data/moves/origin.ts';
+import { isLive } from '../../data/moves/writes.ts';
+import { descendsFrom, historyAcrossMoves } from './ancestry.ts';
+
+export interface ExportedRecord {
+  readonly origin: string;
+  readonly found: Located;
+}
+
+/** Finds a record by the origin in an export's manifest. */
+export async function locateExported(
+  ports: MovePorts,
+  version: KeyName & { readonly dot: string },
+  origin: string,
+): Promise<ExportedRecord | undefined> {
+  const found = await locate(ports, { ...version, origin });
+  // An origin that derives from the key alone also names unrelated records, such as those of another team.
+  const isShared = found.state !== 'unknown' && origin === (await originOf(ports, version, { past: EMPTY_CONTEXT }));
+  return isShared && !(await descendsFrom(ports, found.name, found.read, version)) ? undefined : { origin, found };
+}
+
+/** For an export without origins, finds the record that has vacated a key and has had the exported value. */
+export async function locateByValue(
+  ports: MovePorts,
+  name: KeyName,
+  matches: (versions: readonly ReadSibling[]) => boolean | Promise<boolean>,
+): Promise<ExportedRecord | undefined> {
+  const moves = isSetUp(ports, MOVES_BUCKET) ? await readMoves(ports, logOf(name)) : [];
+  if (moves.length === 0 || (await ports.keys.read(name)).siblings.some(isLive)) return undefined;
+  for (const { context: past } of moves.toReversed()) {
+    const origin = await originOf(ports, name, { past });
+    if (origin === undefined) continue;
+    const found = await locate(ports, { ...name, origin });
+    if (found.state !== 'live') continue;
+    const { versions } = await historyAcrossMoves(ports, found.name);
+    if (await matches([...found.siblings, ...versions].filter(isLive))) return { origin, found };
+  }
+  return undefined;
+}

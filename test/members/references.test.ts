@@ -1,0 +1,190 @@
+/** Links, exports and labels keep leading to their records. */
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test, type TestContext } from 'node:test';
+import { TIMEOUT } from '../patience.ts';
+import { folderWith } from '../unit/main/exchange/imports/folders.ts';
+import { type Device, formTeam, type VirtualTeam } from './virtual-team.ts';
+
+const bucket = 'shop';
+const WAIT_MS = 90_000;
+
+async function save(device: Device, key: string, value = key): Promise<void> {
+  const { context } = await device.call('get', { bucket, key, r: 'one' });
+  const seen = context !== '' && { context };
+  const contentType = key.endsWith('.md') ? 'text/markdown' : 'application/json';
+  await device.call('put', { bucket, key, value, encoding: 'utf8', contentType, ...seen, fallback: true });
+}
+
+const move = (device: Device, from: string, to: string) =>
+  device.call('move', { from: { bucket, key: from }, to: { bucket, key: to } });
+const keysOf = async (device: Device) => (await device.call('keys', { bucket })).keys.map(({ key }) => key);
+const textOf = async (device: Device, key: string) =>
+  (await device.call('get', { bucket, key })).siblings.map(({ value }) => value).join('|');
+
+async function finish(device: Device, { id }: { readonly id: string }): Promise<{ readonly id: string }> {
+  const { error, failures } = await device.call('awaitJob', { id });
+  assert.deepEqual([error, failures], [undefined, []]);
+  return { id };
+}
+
+async function importFiles(device: Device, dir: string, into = bucket) {
+  const { id } = await device.call('openFileImport', { bucket: into, paths: [dir] });
+  return finish(device, await device.call('runFileImport', { id }));
+}
+
+async function send(from: Device, to: Device, key: string) {
+  return finish(from, await from.call('startTeamCopy', { team: to.name, bucket, keys: [key], move: true }));
+}
+
+async function otherTeam(team: VirtualTeam): Promise<Device> {
+  const device = await team.add('home');
+  await device.call('createTeam', { name: 'home', partitions: 16 });
+  return device;
+}
+
+async function withNotes(t: TestContext) {
+  const { team, ada, ben } = await formTeam(t, ['ada', 'ben']);
+  await ada.call('beginBucket', { bucket });
+  await save(ada, 'Draft.md');
+  await save(ada, 'Index.md', 'a\n\nb\n');
+  await team.pass(10_000);
+  const becomes = (key: string, text: string) =>
+    team.until(async () => assert.equal(await textOf(ada, key), text), WAIT_MS);
+  return { team, ada, ben, becomes };
+}
+
+test('a late link is rewritten, also after a restart and a move of its own note', TIMEOUT, async (t) => {
+  const { team, ada, ben, becomes } = await withNotes(t);
+  await team.separate([ada], [ben]);
+  await move(ada, 'Draft.md', 'Roof.md');
+  await move(ada, 'Index.md', 'List.md');
+  await save(ben, 'Index.md', '[[Draft#Costs|costs]] [x](Draft.md)');
+  await team.pass(5_000);
+  await ben.stop();
+  await ben.start();
+  await team.heal();
+  await becomes('List.md', '[[Roof#Costs|costs]] [x](Roof.md)');
+});
+
+test('a late link follows a note that was moved and then deleted', TIMEOUT, async (t) => {
+  const { team, ada, ben, becomes } = await withNotes(t);
+  await team.separate([ada], [ben]);
+  await move(ada, 'Draft.md', 'Roof.md');
+  await ada.call('deleteRecord', { bucket, key: 'Roof.md' });
+  await save(ben, 'Index.md', '[[Draft]]');
+  await team.heal();
+  await becomes('Index.md', '[[Roof]]');
+});
+
+test('each link to a reused title means the note that its writer saw', TIMEOUT, async (t) => {
+  const { team, ada, ben, becomes } = await withNotes(t);
+  await team.separate([ada], [ben]);
+  await move(ada, 'Draft.md', 'Roof.md');
+  await save(ada, 'Draft.md', 'another');
+  await save(ada, 'Index.md', 'a [[Draft]]\n\nb\n');
+  await save(ben, 'Index.md', 'a\n\nb [[Draft]]\n');
+  await team.heal();
+  await becomes('Index.md', 'a [[Draft]]\n\nb [[Roof]]\n');
+});
+
+test('a link that somebody points back at its old title stays', TIMEOUT, async (t) => {
+  const { team, ada, ben, becomes } = await withNotes(t);
+  await save(ben, 'Index.md', '[[Draft]]');
+  await team.pass(5_000);
+  await team.separate([ada], [ben]);
+  await move(ada, 'Draft.md', 'Roof.md');
+  await save(ada, 'Draft.md', 'another');
+  await save(ada, 'Index.md', '[[Draft]]');
+  await save(ben, 'Late.md', '[[Draft]]');
+  await team.heal();
+  await becomes('Late.md', '[[Roof]]');
+  await team.pass(20_000);
+  assert.equal(await textOf(ada, 'Index.md'), '[[Draft]]');
+});
+
+// @tier ci
+test('an export finds its renamed records', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  await ada.call('beginBucket', { bucket });
+  for (const key of ['A.json', 'B.json']) await save(ada, key, '{"n":1}');
+  const dir = join(team.dir, 'export');
+  await finish(ada, await ada.call('startFolderExport', { dir, bucket }));
+  await move(ada, 'A.json', 'C.json');
+  await move(ada, 'B.json', 'D.json');
+  await save(ada, 'C.json', '{"n":2}');
+  await save(ada, 'B.json', '{"n":3}');
+  writeFileSync(join(dir, 'B.json'), '{"n":4}');
+  await importFiles(ada, dir);
+  await importFiles(ada, dir, 'copy');
+  assert.deepEqual(await keysOf(ada), ['B.json', 'C.json', 'D.json']);
+  for (const [key, n] of Object.entries({ B: 3, C: 2, D: 4 }))
+    assert.equal(await textOf(ada, `${key}.json`), `{"n":${n}}`);
+  assert.equal((await ada.call('keys', { bucket: 'copy' })).keys.length, 2);
+});
+
+test('an exported row finds its renamed record, and another row takes a free title', TIMEOUT, async (t) => {
+  const { ada } = await formTeam(t, ['ada']);
+  await ada.call('beginBucket', { bucket });
+  for (const key of ['A', 'B']) {
+    await save(ada, key, '{"n":1}');
+    await move(ada, key, `Old ${key}`);
+  }
+  const { id } = await ada.call('openSheetImport', { name: 'a.csv', bucket, dryRun: false, overwrites: true });
+  await ada.call('uploadSheet', { id, bytes: btoa('key,n\nA,1\nB,7'), isLast: true });
+  await finish(ada, { id });
+  assert.deepEqual(await keysOf(ada), ['B', 'Old A', 'Old B']);
+});
+
+// @tier ci
+test('an import finds a record that was undeleted after its undo', TIMEOUT, async (t) => {
+  const { ada } = await formTeam(t, ['ada']);
+  const dir = folderWith(t, { 'A.md': 'text' });
+  const job = await importFiles(ada, dir);
+  await move(ada, 'A.md', 'B.md');
+  await finish(ada, await ada.call('undoJob', job));
+  await save(ada, 'B.md', 'text');
+  await importFiles(ada, dir);
+  assert.deepEqual(await keysOf(ada), ['B.md']);
+});
+
+test('records that return from another team keep their labels, comments and links', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  const home = await otherTeam(team);
+  await ada.call('beginBucket', { bucket });
+  for (const key of ['Drill', 'Saw']) await save(ada, key, '{"n":1}');
+  await save(ada, 'Index.md', '[[Drill]] [[Saw]]');
+  const { record } = await ada.call('addComment', { bucket, key: 'Drill', text: 'blunt' });
+  for (const key of ['Drill', 'Saw']) {
+    await send(ada, home, key);
+    await move(home, key, `My ${key}`);
+    await send(home, ada, `My ${key}`);
+  }
+  await ada.call('emptyTrash', {});
+  await team.pass(60_000);
+  assert.deepEqual((await ada.call('resolveIds', { ids: [record] })).records, [{ bucket, key: 'My Drill' }]);
+  assert.equal((await ada.call('comments', { bucket, key: 'My Drill' })).comments.length, 1);
+  assert.equal(await textOf(ada, 'Index.md'), '[[My Drill]] [[My Saw]]');
+});
+
+test('undoing both moves between teams keeps the label', TIMEOUT, async (t) => {
+  const { team, ada } = await formTeam(t, ['ada']);
+  const home = await otherTeam(team);
+  await ada.call('beginBucket', { bucket });
+  await save(ada, 'Drill', '{"n":1}');
+  const label = await ada.call('recordIds', { bucket, keys: ['Drill'] });
+  const away = await send(ada, home, 'Drill');
+  await move(home, 'Drill', 'Mine');
+  await finish(home, await home.call('undoJob', await send(home, ada, 'Mine')));
+  await finish(ada, await ada.call('undoJob', away));
+  assert.deepEqual(await ada.call('recordIds', { bucket, keys: ['Drill'] }), label);
+});
+
+test('a move takes along the first comment of the team', TIMEOUT, async (t) => {
+  const { team, ada, ben } = await withNotes(t);
+  const home = await otherTeam(team);
+  await ben.call('addComment', { bucket, key: 'Draft.md', text: 'first' });
+  await send(ada, home, 'Draft.md');
+  assert.equal((await home.call('comments', { bucket, key: 'Draft.md' })).comments.length, 1);
+});
